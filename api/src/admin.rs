@@ -107,7 +107,7 @@ pub struct BulkAnswer {
 pub struct BulkResult {
     /// HTTP status: 200, or that of the error in `problem`.
     pub status: u16,
-    /// The log entry of the change.
+    /// Log index at which the change was stored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub index: Option<u64>,
     /// Whether the restaurant was left unchanged because of `keep_own`.
@@ -145,7 +145,7 @@ pub struct ClusterStatus {
     pub snapshot: Option<u64>,
     /// Log index up to which old entries were deleted; absent if none were.
     pub purged: Option<u64>,
-    /// Log index that the search index and the map have reached.
+    /// Log index up to which the search index and the map include all changes.
     pub derived: u64,
     /// All nodes of the city.
     pub members: Vec<Member>,
@@ -234,7 +234,8 @@ pub struct StateHash {
 pub struct Comparison {
     /// Log entry at which the nodes compute their hashes.
     pub index: u64,
-    /// Nodes that compute a hash. Others do not answer or run an older release.
+    /// Nodes that compute a hash of their data. Nodes that do not answer or run an older release
+    /// are left out.
     pub nodes: Vec<u64>,
 }
 
@@ -289,8 +290,8 @@ pub struct Health {
     pub leader_id: Option<u64>,
     /// Log index up to which this node has applied all changes.
     pub applied: u64,
-    /// Last log entry at which this node's results are known to match those of a majority; absent
-    /// before the first comparison.
+    /// Last log index at which this node's results are known to match those of a majority of the
+    /// nodes; absent before the first comparison.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub confirmed: Option<u64>,
     /// `warming` until the first search index is built, then `ready`.
@@ -300,7 +301,7 @@ pub struct Health {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(example = json!(["the city has no leader"]))]
     pub missing: Vec<String>,
-    /// Settings that are only for tests, in words.
+    /// Active settings that are meant only for tests, as text.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(example = json!(["test cards are taken as paid"]))]
     pub test_only: Vec<String>,

@@ -71,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn path_matches_app_only_as_whole_segment() {
+    fn url_path_belongs_to_web_app_only_if_whole_first_segment_matches() {
         for (path, app) in [
             ("/app", Some((App::Customer, ""))),
             ("/app/", Some((App::Customer, ""))),
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn browser_accept_header_gets_page_and_program_gets_data() {
+    fn html_page_is_chosen_only_if_accept_header_prefers_html_to_json() {
         let browser = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8";
         for (accept, wants) in [
             (Some(browser), true),

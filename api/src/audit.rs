@@ -85,7 +85,7 @@ pub struct SignedHead {
     /// The content that was signed, as plain JSON fields.
     #[serde(flatten)]
     pub head: AuditHead,
-    /// The same content as a compact JWS. Verify it with the key in `/.well-known/jwks.json`.
+    /// The fields of `head` as a compact JWS. Verify it with the key in `/.well-known/jwks.json`.
     #[schema(example = "eyJhbGciOiJFZERTQSJ9.eyJjaXR5IjoxfQ.c2lnbmF0dXJl")]
     pub signed: String,
 }
@@ -96,7 +96,7 @@ pub struct SignedHead {
 pub struct InvalidAuditEntry {
     /// Index of the entry.
     pub index: u64,
-    /// Name of the invalid member.
+    /// Name of the field whose value is invalid.
     pub what: &'static str,
 }
 
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn audit_entry_survives_conversion_in_both_directions() {
+    fn audit_entry_is_unchanged_after_conversion_to_api_type_and_back() {
         let account = Actor::Account {
             account_id: AccountId([3; 16]),
             session_id: Some(SessionId([4; 16])),
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn invalid_digest_text_parses_to_none() {
+    fn text_that_is_not_64_hex_digits_is_not_parsed_as_digest() {
         for wrong in ["", "xy", &"g".repeat(64), &"é".repeat(32)] {
             assert_eq!(unhex(wrong), None, "{wrong}");
         }

@@ -12,16 +12,16 @@ pub const FORWARDED_FOR: &str = "x-forwarded-for";
 /// Origin of a request, as far as it can be trusted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Origin {
-    /// Address of the client. It is the last proxy's address if that proxy does not name its
-    /// client.
+    /// IP address of the client. If a trusted proxy does not name its client, this is the address
+    /// of that proxy.
     pub address: IpAddr,
     /// Whether the client is a program on this machine, and not a client behind a local proxy.
     pub is_local: bool,
 }
 
-/// Finds the origin of a request. `peer` is the other end of the connection, and `lines` are the
-/// header's lines in their order. Trusted proxies are `proxies` and every program on this machine
-/// that forwards a request.
+/// Finds the client's address of a request. `peer` is the other end of the connection, and `lines`
+/// are the `X-Forwarded-For` headers in their order. Trusted proxies are `proxies` and every
+/// program on this machine that forwards a request.
 pub fn origin<'a>(
     peer: IpAddr,
     lines: impl DoubleEndedIterator<Item = &'a [u8]>,
@@ -46,7 +46,8 @@ pub fn origin<'a>(
     Origin { address, is_local: address.is_loopback() }
 }
 
-/// Header for the next server, in one line: all received entries, then the peer's address.
+/// Builds the `X-Forwarded-For` value for the next server: all received entries, then the peer's
+/// address.
 pub fn passed_on<'a>(peer: IpAddr, lines: impl Iterator<Item = &'a [u8]>) -> Vec<u8> {
     let mut all = Vec::new();
     for line in lines {
@@ -110,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_before_unreadable_address_are_ignored() {
+    fn forwarded_for_entries_left_of_an_invalid_address_are_ignored() {
         for named in ["unknown", "_hidden", "", "203.0.113", "203.0.113.7 6.6.6.6"] {
             let first = format!("6.6.6.6, {named}");
             assert_eq!(told("10.0.0.1", &[&first, "10.0.0.2"]), "10.0.0.2", "{named}");
@@ -132,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn forwarded_lines_are_joined_into_one() {
+    fn forwarded_for_headers_are_joined_and_peer_address_is_appended() {
         let peer = "::ffff:198.51.100.4".parse().unwrap();
         let lines = [&b"6.6.6.6"[..], b"203.0.113.7, 10.0.0.2"];
         let all = passed_on(peer, lines.into_iter());

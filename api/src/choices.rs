@@ -82,8 +82,8 @@ choices! {
     ChoiceVerdict = all!(ChoiceVerdict: Chosen Dearer NoPlace Declined Unfit), as "chosen";
     /// Whether a stop is accepted by its courier, offered to them, or only planned.
     StopCommitment = all!(StopCommitment: Accepted Offered Planned), as "accepted";
-    /// Origin of the reasons for a courier: stored with an offer, an addition or an exchange, or
-    /// taken from the current plan.
+    /// Source of the explanation why a courier was chosen: stored when the delivery was offered,
+    /// added to another delivery or exchanged, or taken from the current plan.
     ReasonSource = all!(ReasonSource: Offer Join Swap Plan None), as "offer";
     /// State of a payment.
     PaymentState = domain::payment::PaymentStatus::ALL, as "authorized";
@@ -97,10 +97,10 @@ choices! {
     RejectReason = reject_reasons(), as "busy";
     /// Why an order was cancelled.
     CancelReason = cancel_reasons(), as "customer_changed_mind";
-    /// Reason that a restaurant gives: one of `RejectReason` with `rejected`, one of `CancelReason`
-    /// with `cancelled`.
+    /// Reason that a restaurant gives for ending an order: a `RejectReason` for the status
+    /// `rejected`, a `CancelReason` for the status `cancelled`.
     KitchenReason = kitchen_reasons(), as "busy";
-    /// Party that pays for the loss.
+    /// Party that pays for the loss from a cancelled, failed or refunded order.
     Fault = all!(Fault: Customer Restaurant Courier Platform), as "restaurant";
     /// Why a delivery failed.
     FailReason = all!(FailReason: CustomerAbsent WrongAddress Refused Unsafe Damaged Lost Accident
@@ -169,14 +169,14 @@ choices! {
     NoticeState = domain::notice::NoticeState::ALL, as "failed";
     /// Channel of a message.
     NoticeChannel = domain::notice::Channel::ALL, as "sms";
-    /// Step of the alert if a restaurant does not answer an order.
+    /// Escalation step of the alert to a restaurant that does not answer an order.
     AlertStep = domain::order::AlertStep::ALL, as "sms";
     /// Subject of a quality score: restaurant or courier.
     QualityKind = domain::quality::QualityKind::ALL, as "restaurant";
     /// Type of a problem that lowers a quality score.
     QualityMeasured = all!(ScoreCategory: Unfulfilled Late Inaccurate Poor Failed GivenBack Stars),
         as "unfulfilled";
-    /// Measure against a low quality score.
+    /// Sanction for a low quality score, such as a warning or a pause.
     QualityStep = all!(MeasureLevel: Warn Limit Pause Hide), as "pause";
     /// Why a webhook is off.
     WebhookOffReason = all!(OffReason: ByHand Failing Gone RightEnded), as "failing";
@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn kitchen_reasons_contain_both_kinds_without_duplicates() {
+    fn restaurant_reasons_list_each_reject_and_cancel_reason_once() {
         let all = kitchen_reasons();
         for reason in ["busy", "operator", "out_of_stock"] {
             let times = all.iter().filter(|known| **known == json!(reason)).count();

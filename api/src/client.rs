@@ -35,7 +35,7 @@ pub struct ApiResponse<T> {
     pub value: T,
     /// HTTP status.
     pub status: u16,
-    /// Log index that the answer reflects.
+    /// Log index up to which the answer includes all changes.
     pub index: Option<u64>,
     /// Whether the answer repeats the result of an earlier request with the same idempotency key.
     pub replayed: bool,
@@ -98,7 +98,8 @@ pub enum ClientError {
 pub struct Client {
     shared: Arc<ClientState>,
     deadline: Duration,
-    /// Position of the address that is asked first. If `None`, this is the one that answered last.
+    /// Index in the list of nodes of the one to ask first. If `None`, the node that answered last
+    /// is asked first.
     first: Option<usize>,
 }
 
@@ -106,7 +107,7 @@ pub struct Client {
 struct ClientState {
     http: reqwest::Client,
     urls: Vec<String>,
-    /// Position of the node that answered last. It is asked first.
+    /// Index in the list of nodes of the one that answered last. It is asked first.
     preferred: AtomicUsize,
     token: RwLock<Option<String>>,
     /// Highest log index of all answers. Reads ask for at least this index.
@@ -200,7 +201,7 @@ enum Attempt {
     Answered(Response),
     /// Redirect to this address.
     Redirected(String),
-    /// Retry at another node, after this delay if the node named one.
+    /// The request should be retried at another node, after a delay if the node asked for one.
     Again {
         happened: bool,
         why: String,
@@ -253,8 +254,8 @@ impl Client {
         Self { deadline, ..self }
     }
 
-    /// Sets the position of the address that is asked first. Positions past the end start again at
-    /// the first address.
+    /// Sets which node is asked first, as an index in the list of addresses. Indexes past the end
+    /// wrap around.
     #[must_use]
     pub fn asking_first(self, place: usize) -> Self {
         Self { first: Some(place % self.shared.urls.len()), ..self }

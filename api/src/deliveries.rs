@@ -37,7 +37,8 @@ pub struct Offer {
     #[schema(value_type = String)]
     pub order_id: OrderId,
     pub expires_at: Time,
-    /// Number of the offer. Send it with each step, so that a step for an old offer is rejected.
+    /// Fencing token of the offer. Send it with each status update, so that updates for an older
+    /// offer are rejected.
     pub fence: u32,
     pub pickup: RouteStop,
     pub drop: RouteStop,
@@ -69,7 +70,8 @@ pub struct AssignedDelivery {
     pub order_id: OrderId,
     #[schema(value_type = choices::DeliveryState)]
     pub state: DeliveryState,
-    /// Number of the offer. Send it with each step, so that a step for an old offer is rejected.
+    /// Fencing token of the accepted offer. Send it with each status update, so that updates for an
+    /// older offer are rejected.
     pub fence: u32,
     pub ready_at: Time,
     /// The next stops, in driving order.
@@ -117,7 +119,8 @@ pub enum StopKind {
     Drop,
 }
 
-/// Proof that a courier sends with a step. `proof_missing` names what is needed.
+/// Proof that a courier sends with a status update. If a required proof is absent, the error
+/// `proof_missing` names it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Proof {
@@ -156,7 +159,7 @@ pub enum ProofKind {
 /// The answer to `POST /v1/delivery/{id}/order/{order_id}/proof`.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ProofTaken {
-    /// Log entry of the change.
+    /// Log index at which the change was stored.
     pub index: u64,
     /// Hash of the picture, for `proof` of the step `delivered`. It is attached to the delivery
     /// already.
@@ -168,7 +171,8 @@ pub struct ProofTaken {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ContactRequest {
-    /// An id that the app chooses for this attempt. Repeating it counts once.
+    /// An id that the app chooses for this attempt to reach the customer. Requests with the same id
+    /// count as one attempt.
     #[schema(example = "call-1", min_length = 1, max_length = 100)]
     pub event_id: String,
     /// Fencing token (`fence`) of the courier's assignment; the current one if absent.
@@ -176,7 +180,7 @@ pub struct ContactRequest {
     pub fence: Option<u32>,
 }
 
-/// `POST /v1/delivery/{id}/batch`: steps made while the phone was offline.
+/// `POST /v1/delivery/{id}/batch`: status updates that a courier made while the phone was offline.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BatchRequest {
@@ -222,7 +226,7 @@ pub struct BatchResult {
     /// HTTP status that this event would get as a request of its own.
     #[schema(example = 200)]
     pub status: u16,
-    /// Log entry of the change.
+    /// Log index at which the change was stored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub index: Option<u64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]

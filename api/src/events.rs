@@ -66,7 +66,8 @@ pub fn data() -> Value {
     })
 }
 
-/// Types of the domain that are text in JSON, besides ids.
+/// Names of the Rust types in events that are strings in JSON. Id types are strings too, but are
+/// not listed.
 const TEXTS: [&str; 3] = ["Cursor", "ImageHash", "String"];
 
 /// Returns the JSON schema of an event's field, from the name of its Rust type in the domain's
@@ -124,7 +125,7 @@ mod tests {
     use domain::restaurant::AvailabilityMode;
 
     #[test]
-    fn event_schema_lists_all_members_of_event() {
+    fn event_schema_lists_every_field_of_a_serialized_event() {
         let data = data();
         let restaurant_id = RestaurantId([7; 16]);
         let told = [

@@ -39,7 +39,7 @@ pub struct FraudCase {
     #[schema(example = 2)]
     pub rules_version: u64,
     pub opened_at: Time,
-    /// Deadline of an open case.
+    /// Time by which an operator must decide an open fraud case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub decide_by: Option<Time>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -65,7 +65,7 @@ pub struct RuleHit {
     /// Points that the rule adds.
     #[schema(example = 40)]
     pub points: u32,
-    /// Value of the signal.
+    /// Value that the rule's signal had for this order.
     #[schema(example = 6)]
     pub value: i64,
     /// Explanation of the signal.
@@ -83,7 +83,8 @@ pub struct Rule {
     /// Smallest value that matches.
     #[schema(example = 5)]
     pub at_least: i64,
-    /// Points. Those of all matching rules are added.
+    /// Points that the rule adds to an order's fraud score. The points of all matching rules are
+    /// summed.
     #[schema(example = 40)]
     pub points: u32,
 }
@@ -153,15 +154,15 @@ pub struct RulesTried {
     pub orders: u64,
     /// Whether there were more orders than a dry run checks.
     pub truncated: bool,
-    /// Results with the new rules.
+    /// Number of orders that the new rules would allow, hold for review and refuse.
     pub now: Verdicts,
-    /// Results with the rules that applied when each order was placed.
+    /// Number of orders that were allowed, held for review and refused by the rules of their time.
     pub then: Verdicts,
     /// Number of matches of each rule, in the order of the rules.
     pub rules: Vec<RuleHits>,
 }
 
-/// Number of orders by result.
+/// Number of orders that fraud rules allow, hold for review and refuse.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Verdicts {
     /// Orders that are allowed.

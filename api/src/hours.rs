@@ -71,7 +71,7 @@ pub struct Closing {
     pub reason: Option<String>,
 }
 
-/// The next 14 days after a change of the opening hours.
+/// Opening hours of the next 14 days, returned after a change of the opening hours.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[schema(example = json!({"index": 42, "closing_id": "cls_00400000000000000000000000", "days": [
     {"date": "2026-12-24", "rule": "closing", "ranges": [], "pickup_ranges": [],
@@ -79,7 +79,7 @@ pub struct Closing {
     {"date": "2026-12-25", "rule": "week", "ranges": ["11:30-15:00"],
      "pickup_ranges": ["11:30-15:00"]}]}))]
 pub struct NextDays {
-    /// Log entry of the change.
+    /// Log index at which the change was stored.
     pub index: u64,
     /// Id of the new closing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -255,10 +255,10 @@ pub struct TimeSlot {
     pub to: Time,
 }
 
-/// Parses time ranges.
+/// Parses time ranges such as `18:00-02:00`.
 ///
 /// # Errors
-/// Position of the first range that cannot be parsed.
+/// Index of the first range that cannot be parsed.
 pub fn ranges(texts: &[String]) -> Result<Vec<Range>, usize> {
     let read = |(place, text): (usize, &String)| range(text).ok_or(place);
     texts.iter().enumerate().map(read).collect()
@@ -275,7 +275,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn omitted_members_have_defaults_and_invalid_hours_are_rejected() {
+    fn hours_requests_default_omitted_fields_and_reject_invalid_dates_and_ranges() {
         let closing: ClosingRequest = serde_json::from_str(r#"{"from":"2026-12-24"}"#).unwrap();
         assert_eq!((closing.to, closing.ranges.len()), (None, 0));
         assert!(serde_json::from_str::<ClosingRequest>(r#"{"from":"24.12.2026"}"#).is_err());

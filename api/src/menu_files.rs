@@ -33,7 +33,7 @@ pub struct MenuFileTaken {
     pub kept: usize,
     /// All dishes of the file, in its order.
     pub dishes: Vec<FileDish>,
-    /// Errors. Without `leave_out` a file with errors changes nothing.
+    /// Errors in the file. Unless the request sets `leave_out`, a file with errors changes nothing.
     pub problems: Vec<FileRemark>,
     /// Notes, for example about columns that were ignored.
     pub notes: Vec<FileRemark>,

@@ -84,7 +84,7 @@ impl Lines {
         let _ = write!(self.0, "# HELP {name} {help}.\n# TYPE {name} {kind}\n{value}\n");
     }
 
-    /// Returns the text.
+    /// Returns all metrics added so far, as OpenMetrics text.
     pub fn text(self) -> String {
         self.0
     }
@@ -141,7 +141,7 @@ impl Program {
     }
 }
 
-/// First number after a name at the beginning of a line.
+/// Finds the first line of `text` that begins with `name`, and parses the number that follows.
 fn number_after(text: &str, name: &str) -> Option<u64> {
     let line = text.lines().find_map(|line| line.strip_prefix(name))?;
     line.split_whitespace().next()?.parse().ok()

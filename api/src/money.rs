@@ -89,7 +89,7 @@ pub struct EarningsRow {
 /// Answer to `GET /v1/restaurant/{id}/earnings`, `GET /v1/delivery/{id}/earnings`.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct Earnings {
-    /// Rows, oldest first.
+    /// Earnings and costs, one row for each event, oldest first.
     pub data: Vec<EarningsRow>,
     /// Totals of these rows, by purpose.
     pub totals: Vec<AmountPart>,

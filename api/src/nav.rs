@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// Basis of an answer.
+/// Source of a route or travel time: real roads or an estimate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum NavSource {
@@ -15,7 +15,7 @@ pub enum NavSource {
     Estimate,
 }
 
-/// Members that all answers about roads have.
+/// Fields that all navigation answers share.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct NavFacts {
     /// Always `Ok`. Errors are problem documents.
@@ -103,14 +103,14 @@ pub struct NavLineString {
 /// A route from the first stop to the last.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct NavRoute {
-    /// Metres.
+    /// Length of the route, in metres.
     pub distance: f64,
     /// Seconds, without any time at the stops.
     pub duration: f64,
-    /// Absent with `overview=false`.
+    /// Line of the route on the map; absent with `overview=false`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub geometry: Option<NavLine>,
-    /// One between each two stops.
+    /// Parts of the route, one from each stop to the next.
     pub legs: Vec<NavLeg>,
     /// Language of the texts, as a BCP 47 tag.
     #[serde(rename = "voiceLocale")]
@@ -121,16 +121,16 @@ pub struct NavRoute {
 /// Part of a route from one stop to the next.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct NavLeg {
-    /// Metres.
+    /// Length of the leg, in metres.
     pub distance: f64,
-    /// Seconds.
+    /// Travel time of the leg, in seconds.
     pub duration: f64,
-    /// The two named roads with the longest steps; may be empty.
+    /// Names of the two roads on which the leg has its longest steps; may be empty.
     #[schema(example = "Calle Mayor, Avenida del Mar")]
     pub summary: String,
-    /// Empty without `steps=true`.
+    /// Turn-by-turn steps of the leg; empty unless the request has `steps=true`.
     pub steps: Vec<NavStep>,
-    /// Absent without `annotations`.
+    /// Values for each segment of the leg's line; absent unless the request has `annotations`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub annotation: Option<NavAnnotation>,
 }
@@ -138,11 +138,11 @@ pub struct NavLeg {
 /// Values for each segment of a leg's line.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct NavAnnotation {
-    /// Metres.
+    /// Length of each segment, in metres.
     pub distance: Vec<f64>,
-    /// Seconds.
+    /// Travel time of each segment, in seconds.
     pub duration: Vec<f64>,
-    /// Metres per second.
+    /// Speed on each segment, in metres per second.
     pub speed: Vec<f64>,
 }
 
@@ -162,9 +162,9 @@ pub struct NavStep {
     /// Side on which traffic keeps: `left` or `right`.
     #[schema(example = "right")]
     pub driving_side: String,
-    /// Metres.
+    /// Length of the step, in metres.
     pub distance: f64,
-    /// Seconds.
+    /// Travel time of the step, in seconds.
     pub duration: f64,
     pub geometry: NavLine,
     pub maneuver: NavManeuver,
@@ -193,9 +193,9 @@ pub struct NavManeuver {
     /// Longitude and latitude.
     #[schema(example = json!([-5.92, 43.55]))]
     pub location: [f64; 2],
-    /// Direction before, in degrees clockwise from north.
+    /// Direction of travel before the maneuver, in degrees clockwise from north.
     pub bearing_before: u16,
-    /// Direction after, in degrees clockwise from north.
+    /// Direction of travel after the maneuver, in degrees clockwise from north.
     pub bearing_after: u16,
     /// Exit of a roundabout, from 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -213,12 +213,12 @@ pub struct NavIntersection {
     pub location: [f64; 2],
     /// Direction in which each road leaves, in degrees clockwise from north.
     pub bearings: Vec<u16>,
-    /// Whether the vehicle may take each road.
+    /// For each road in `bearings`, whether the vehicle may enter it.
     pub entry: Vec<bool>,
-    /// Index of the road by which the route arrives; absent at the departure.
+    /// Index in `bearings` of the road by which the route arrives; absent at the departure.
     #[serde(rename = "in", default, skip_serializing_if = "Option::is_none")]
     pub arrives_by: Option<usize>,
-    /// Index of the road by which the route leaves; absent at the arrival.
+    /// Index in `bearings` of the road by which the route leaves; absent at the arrival.
     #[serde(rename = "out", default, skip_serializing_if = "Option::is_none")]
     pub leaves_by: Option<usize>,
 }
@@ -226,7 +226,7 @@ pub struct NavIntersection {
 /// Text to show before a maneuver.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct NavBanner {
-    /// Metres before the end of the step from which to show it.
+    /// Distance before the end of the step from which to show the banner, in metres.
     #[serde(rename = "distanceAlongGeometry")]
     pub distance_along_geometry: f64,
     pub primary: NavBannerText,
@@ -275,7 +275,7 @@ pub struct NavVoice {
     /// Metres before the end of the step at which to speak.
     #[serde(rename = "distanceAlongGeometry")]
     pub distance_along_geometry: f64,
-    /// Sentence without abbreviated units.
+    /// Sentence to speak, with units written out in full.
     #[schema(example = "In 200 metres, turn left onto Calle Mayor")]
     pub announcement: String,
 }

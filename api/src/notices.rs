@@ -55,7 +55,7 @@ pub struct Device {
     #[schema(value_type = String, example = "dev_00000000000000000000000000")]
     pub device_id: DeviceId,
     pub renewed_at: Time,
-    /// Whether it belongs to the login that sent the request.
+    /// Whether the device was registered by the login that sent the request.
     #[schema(example = true)]
     pub this_login: bool,
 }
@@ -104,7 +104,7 @@ pub struct Notice {
     pub event: String,
     /// Time of the event.
     pub at: Time,
-    /// Account or restaurant that it is for.
+    /// Account or restaurant that the message is for.
     #[schema(example = "acc_00000000000000000000000000")]
     pub recipient: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -122,8 +122,8 @@ pub struct Notice {
     pub error: Option<String>,
 }
 
-/// A message that was stored instead of sent, because the city has no provider. Contacts are not
-/// stored.
+/// A message that was stored instead of sent, because the city has no provider to send it. The
+/// recipient's phone number or address is not stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct OutboxRow {
     #[schema(value_type = String, example = "ntc_00000000000000000000000000")]

@@ -285,8 +285,8 @@ pub struct Order {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "ord_00000000000000000000000000.0")]
     pub ticket_id: Option<String>,
-    /// When somebody at the restaurant first saw the alert, which stops it on all tablets. For the
-    /// restaurant and operators.
+    /// When somebody at the restaurant first saw the alert for this order, which stops the alert on
+    /// all tablets. Shown to the restaurant and operators.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seen_at: Option<Time>,
     /// When operators were alerted that the restaurant does not react.
@@ -350,16 +350,17 @@ pub struct EtaWindow {
 /// Estimate of when the customer gets the food.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Arrival {
-    /// Start of the window to show: `early`, or earlier where the window is widened to 10 minutes
-    /// because the food has not left the restaurant.
+    /// Start of the arrival window to show. It equals `early`, unless the window is widened to 10
+    /// minutes because the food has not left the restaurant.
     pub from: Time,
-    /// End of the window to show: `late`, or later where the window is widened.
+    /// End of the arrival window to show. It equals `late`, unless the window is widened to 10
+    /// minutes because the food has not left the restaurant.
     pub to: Time,
-    /// One in five such orders arrives before this time.
+    /// Early estimate: the food arrives before this time with a probability of 20 %.
     pub early: Time,
-    /// Half of such orders arrive before this time.
+    /// Median estimate: the food arrives before this time with a probability of 50 %.
     pub likely: Time,
-    /// Four in five such orders arrive before this time.
+    /// Late estimate: the food arrives before this time with a probability of 80 %.
     pub late: Time,
 }
 
@@ -417,7 +418,7 @@ pub struct StaffStatusPatch {
     pub pin: Option<String>,
 }
 
-/// Steps that a restaurant can report.
+/// Order statuses that a restaurant can report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum StaffStatus {
@@ -464,7 +465,7 @@ pub struct CourierStatusPatch {
     pub proof: Option<Proof>,
 }
 
-/// Steps that a courier can report.
+/// Delivery statuses that a courier can report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum CourierStatus {

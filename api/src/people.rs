@@ -26,7 +26,8 @@ pub struct EraseOwnRequest {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PersonRequest {
-    /// Reason for the audit chain, such as the letter that asks for it.
+    /// Reason for the erasure or export, such as a reference to the person's letter. It is recorded
+    /// in the audit chain.
     #[schema(example = "letter of 2026-03-01")]
     pub reason: String,
 }

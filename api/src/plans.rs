@@ -10,7 +10,7 @@ use domain::ids::{CourierId, DeliveryId, OrderId, RestaurantId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// Pickup or handover of one delivery. Two orders from one counter are two stops.
+/// Pickup or handover of one delivery. Two orders from the same restaurant are two stops.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct PlanStop {
     pub kind: StopKind,
@@ -30,13 +30,14 @@ pub struct PlanStop {
     pub commitment: StopCommitment,
 }
 
-/// Degree to which a stop belongs to its courier.
+/// Whether the courier has accepted the delivery of a stop, is being offered it, or is only planned
+/// for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StopCommitment {
     /// The courier has accepted the delivery.
     Accepted,
-    /// The courier is being asked.
+    /// The delivery is offered to the courier, who has not answered yet.
     Offered,
     /// The delivery is not offered yet, and may still move to another courier.
     Planned,
@@ -56,7 +57,8 @@ pub struct CourierRoute {
     pub directions: Option<Directions>,
 }
 
-/// Restaurant near which an idle courier will probably get work sooner. It needs no answer.
+/// Suggested restaurant near which an idle courier will probably get work sooner. The courier does
+/// not have to accept or decline the suggestion.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
 pub struct WaitingPlace {
     pub point: Point,
@@ -117,7 +119,7 @@ pub struct CourierReasons {
     pub courier_id: Option<CourierId>,
     #[schema(value_type = choices::ReasonSource)]
     pub source: ReasonSource,
-    /// Explanation if `source` is `none`.
+    /// Why no reasons for the choice of the courier are known. Set if `source` is `none`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "the city has no leader at the moment")]
     pub note: Option<String>,
@@ -127,23 +129,26 @@ pub struct CourierReasons {
     pub candidates: Vec<CourierCandidate>,
 }
 
-/// Origin of the reasons for a courier.
+/// Source of the explanation why a courier was chosen for a delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ReasonSource {
-    /// The reasons were stored with the offer.
+    /// The reasons for choosing the courier were stored when the delivery was offered.
     Offer,
-    /// The reasons were stored when the delivery was added to another one of its restaurant.
+    /// The reasons for choosing the courier were stored when the delivery was added to another
+    /// delivery from the same restaurant.
     Join,
-    /// Two couriers exchanged deliveries at the counter.
+    /// The courier got the delivery by exchanging deliveries with another courier at the
+    /// restaurant.
     Swap,
-    /// The reasons come from the leader's current plan, since no courier was asked yet.
+    /// The reasons for choosing the courier come from the leader's current plan, since the delivery
+    /// was not offered yet.
     Plan,
-    /// No reasons are known.
+    /// It is not known why the courier was chosen.
     None,
 }
 
-/// Courier who was compared for a delivery.
+/// A courier who was considered for a delivery.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct CourierCandidate {
     #[schema(value_type = String)]
@@ -152,7 +157,8 @@ pub struct CourierCandidate {
     pub door_at: Time,
     #[schema(value_type = choices::ChoiceVerdict)]
     pub verdict: ChoiceVerdict,
-    /// With `dearer`: seconds that all customers together would wait longer.
+    /// Seconds that all customers together would wait longer if this courier got the delivery. Set
+    /// only if `verdict` is `dearer`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 95)]
     pub dearer_by_s: Option<i64>,

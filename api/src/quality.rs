@@ -1,4 +1,4 @@
-//! Quality scores of restaurants and couriers, and the measures that follow from them.
+//! Quality scores of restaurants and couriers, and the sanctions for low scores.
 
 use crate::choices;
 use crate::wire::Time;
@@ -22,12 +22,12 @@ pub struct Quality {
     /// Number of orders that count. Orders that failed because of others are left out.
     #[schema(example = 120)]
     pub orders: i64,
-    /// Number of days that count, including today.
+    /// Number of recent days whose orders count for the score, including today.
     #[schema(example = 84)]
     pub window_days: i64,
     /// Problems that lowered the score.
     pub parts: Vec<QualityPart>,
-    /// Current measure; absent if there is none.
+    /// Current sanction, such as a warning or a pause; absent if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub measure: Option<Measure>,
     /// Time until which a low score causes no new measure, such as a pause. Set when an operator
@@ -58,7 +58,7 @@ pub struct QualityPart {
     pub at_most: u32,
 }
 
-/// Measure against a restaurant or courier.
+/// Sanction against a restaurant or courier, such as a warning or a pause.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct Measure {
     /// `warn`: only a warning. `limit`: a restaurant gets half of its capacity, a courier one
@@ -79,7 +79,7 @@ pub struct Measure {
     pub reason: Option<String>,
 }
 
-/// Measure that an operator can take.
+/// Sanction that an operator can impose on a restaurant or courier, or `clear` to lift it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Action {

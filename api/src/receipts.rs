@@ -59,7 +59,7 @@ pub struct TaxLine {
     pub tax: Money,
 }
 
-/// Discount of the coupon.
+/// The coupon that was used for an order, with its discount.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct UsedCoupon {
     #[schema(value_type = String)]
@@ -107,7 +107,7 @@ pub struct ReceiptOption {
     pub title: String,
     pub quantity: u32,
     pub price: Money,
-    /// Part of `quantity` that is free of charge.
+    /// Number of units of this option, out of `quantity`, that are free of charge.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub free: u32,
 }

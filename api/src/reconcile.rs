@@ -121,7 +121,7 @@ pub struct ReconcileReport {
     /// Number of the gateway's payments that were compared.
     #[schema(example = 1200)]
     pub checked: u64,
-    /// Missing events that were added.
+    /// Gateway events that the city had missed and that the reconciliation added.
     pub repaired: Vec<RepairedFact>,
     /// The gateway's ids of authorizations without an order, which are being voided.
     #[schema(example = json!(["ch_17"]))]
@@ -175,7 +175,8 @@ pub struct PaymentDifference {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[schema(as = Retried)]
 pub struct PaymentRetryAnswer {
-    /// The requests that were repeated and their results, one line each; empty if nothing is open.
+    /// Requests that were sent to the gateway again, with their results, one line each; empty if
+    /// none was pending.
     #[schema(example = json!(["capture: done"]))]
     pub asked: Vec<String>,
 }

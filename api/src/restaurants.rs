@@ -62,7 +62,8 @@ pub struct RestaurantSummary {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 30)]
     pub minutes_from: Option<i64>,
-    /// End of that window, in minutes; at least 10 more than `minutes_from`.
+    /// End of the window around `minutes` in which most orders arrive, in minutes; at least 10 more
+    /// than `minutes_from`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 42)]
     pub minutes_to: Option<i64>,
@@ -301,7 +302,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn weekly_hours_survive_conversion_in_both_directions() {
+    fn weekly_hours_are_unchanged_after_parsing_and_formatting() {
         let text = r#"{"monday":["11:30-15:00","18:00-02:00"],"sunday":["00:00-24:00"]}"#;
         let hours: Hours = serde_json::from_str(text).unwrap();
         let week = hours.to_domain().unwrap();

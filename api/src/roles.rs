@@ -51,13 +51,13 @@ pub struct Role {
     /// When the role ends; never if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<Time>,
-    /// `false` while a second operator has to approve it.
+    /// Whether the role is in effect. `false` while a second operator has to approve it.
     #[schema(example = true)]
     pub holds: bool,
-    /// The operator who gave or requested it.
+    /// The operator who gave or requested the role.
     #[schema(value_type = String, example = "acc_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub by: AccountId,
-    /// When it was given or requested.
+    /// When the role was given or requested.
     pub at: Time,
     /// Reason that the operator gave.
     #[schema(example = "on call at weekends")]

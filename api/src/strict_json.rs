@@ -23,7 +23,7 @@ const EXACT: f64 = 9_007_199_254_740_992.0;
 pub struct JsonError {
     /// JSON pointer to the error. Empty for the whole document.
     pub pointer: String,
-    /// Error at this position.
+    /// Description of what is wrong with the value at `pointer`.
     pub why: serde_json::Error,
 }
 
@@ -85,7 +85,7 @@ pub fn escaped(name: &str) -> String {
 #[derive(Debug)]
 struct StrictDeserializer<T>(T);
 
-/// Kind of value that a type expects at one position.
+/// Kind of JSON value that is expected: an object, an integer or anything.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ExpectedKind {
     Anything,

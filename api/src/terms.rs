@@ -308,14 +308,15 @@ pub struct TermsPut {
 pub struct DryRun {
     /// Number of recent orders that were priced again under the new terms; at most 1,000.
     pub orders: u64,
-    /// Number of these orders outside of all zones. Neither sum includes them.
+    /// Number of repriced orders that would be outside of all delivery zones. `before` and `after`
+    /// do not include them.
     pub not_deliverable: u64,
-    /// Number of these orders that would cost more.
+    /// Number of recent orders that would cost more under the new terms.
     pub dearer: u64,
-    /// Number of these orders that would cost less.
+    /// Number of recent orders that would cost less under the new terms.
     pub cheaper: u64,
-    /// Sum of the original totals.
+    /// Sum of the original totals of the repriced orders.
     pub before: Money,
-    /// Sum of the totals with the new terms.
+    /// Sum of the totals of the repriced orders under the new terms.
     pub after: Money,
 }

@@ -10,9 +10,9 @@ use utoipa::ToSchema;
 /// A step in the timeline of an order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TimelineStep {
-    /// When the city recorded it.
+    /// When the city recorded the step.
     pub at: Time,
-    /// When it happened, if a phone was offline and reported it later.
+    /// When the step happened, if a phone was offline and reported it later.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub occurred_at: Option<Time>,
     /// Type of the step, such as `order.accepted` or `delivery.picked_up`.

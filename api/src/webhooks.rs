@@ -75,7 +75,7 @@ pub struct Webhook {
     /// Why and since when the webhook is off.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub off: Option<WebhookOff>,
-    /// All events up to this one are handled.
+    /// Id of the event up to which the webhook has handled all events.
     #[schema(value_type = String, example = "812.0")]
     pub cursor: Cursor,
     /// The event that failed and is retried; absent if there is none.
@@ -84,7 +84,7 @@ pub struct Webhook {
     /// Number of events that wait to be sent again.
     #[schema(example = 0)]
     pub waiting: usize,
-    /// Number of received events.
+    /// Number of events that the webhook's receiver has accepted.
     #[schema(example = 1520)]
     pub delivered: u64,
     /// Number of failed attempts.
@@ -97,10 +97,10 @@ pub struct Webhook {
     /// Number of times that events were missed because the feed no longer had them.
     #[schema(example = 0)]
     pub gaps: u64,
-    /// When an event was last received.
+    /// When the webhook's receiver last accepted an event.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_success_at: Option<Time>,
-    /// Until then requests are also signed with the previous secret.
+    /// Time until which requests are also signed with the previous secret.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub old_secret_until: Option<Time>,
     /// When the webhook was created.
@@ -130,7 +130,7 @@ pub struct WebhookOff {
     pub at: Time,
 }
 
-/// An event that was not received yet.
+/// An event that could not be delivered to the webhook's receiver yet.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
 pub struct WebhookFailing {
     /// The failed event. Later events wait for it.
@@ -168,7 +168,7 @@ pub struct WebhookAttempt {
     /// Duration in milliseconds.
     #[schema(example = 84)]
     pub took_ms: u32,
-    /// Whether the event was received.
+    /// Whether the webhook's receiver accepted the event.
     pub taken: bool,
     /// HTTP status of the answer, if there was one.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -154,7 +154,7 @@ pub struct Page<T> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[schema(as = Done)]
 pub struct Confirmation {
-    /// Log entry of the change.
+    /// Log index at which the change was stored.
     pub index: u64,
 }
 
@@ -163,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn time_is_text_and_point_outside_earth_is_rejected() {
+    fn time_is_written_as_utc_text_and_invalid_times_and_coordinates_are_rejected() {
         let time: Time = serde_json::from_str("\"2026-03-01T19:30:00+01:00\"").unwrap();
         assert_eq!(serde_json::to_string(&time).unwrap(), "\"2026-03-01T18:30:00.000Z\"");
         assert!(serde_json::from_str::<Time>("\"soon\"").is_err());
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn geojson_list_is_read_as_location() {
+    fn geojson_longitude_latitude_array_is_parsed_as_point() {
         let point = |text: &str| serde_json::from_str::<Point>(text).ok();
         let harbour = Some(Point { lat: 43.55, lng: -5.92 });
         assert_eq!(point(r#"{"lat": 43.55, "lng": -5.92}"#), harbour);

@@ -8,11 +8,13 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
 
-/// Object that names the city.
+/// Name of the backup object that records which city the backup belongs to.
 const CITY: &str = "city";
 /// Name of the backup object whose existence records that an incarnation of the city takes orders.
+/// Each restore begins a new incarnation.
 const OPEN: &str = "open";
-/// Digits of an index or a time in a name, so that names are sorted like the numbers.
+/// Number of digits to which a log index or time is padded in an object's name, so that names sort
+/// in numeric order.
 const DIGITS: usize = 20;
 /// Time for which the original city may still write after a restore, while its nodes stop.
 const STOPS_WITHIN_MS: i64 = 60_000;
@@ -57,16 +59,16 @@ impl Archive {
     /// Opens a backup location without reading or writing.
     ///
     /// # Errors
-    /// `Place` if the place is invalid, or its folder or file does not exist.
+    /// `Place` if the location is invalid, or its folder or file does not exist.
     pub fn open(at: &Destination, keys: Arc<Keys>, release: &str) -> Result<Self, Error> {
         let place = BackupStore::open(at)?;
         Ok(Self { place, keys, release: release.into(), to: at.to.as_str().into() })
     }
 
-    /// Opens a place like [`Self::open`], but creates its folder or file first.
+    /// Opens a backup location like [`Self::open`], but creates its folder or file first.
     ///
     /// # Errors
-    /// `Place` if the place is invalid or cannot be created.
+    /// `Place` if the location is invalid or cannot be created.
     pub fn make(at: &Destination, keys: Arc<Keys>, release: &str) -> Result<Self, Error> {
         BackupStore::make(at)?;
         Self::open(at, keys, release)
@@ -76,7 +78,7 @@ impl Archive {
     /// that the store refuses to overwrite an object in a create-only write.
     ///
     /// # Errors
-    /// `OtherCity`, `OtherKey` or `Overwrites`, or the place does not answer.
+    /// `OtherCity`, `OtherKey` or `Overwrites`, or the backup location does not answer.
     pub async fn claim(&self, city: &Owner) -> Result<(), Error> {
         // Read first, so that a store that replaces objects does not lose another city's.
         match self.owner().await {
@@ -104,15 +106,16 @@ impl Archive {
     ///
     /// # Errors
     /// `Missing` if there is no backup, `OtherKey` if it was encrypted with another key, or the
-    /// place does not answer.
+    /// backup location does not answer.
     pub async fn owner(&self) -> Result<Owner, Error> {
         Ok(head::read(CITY, &self.read(CITY).await?)?.0)
     }
 
-    /// Returns the incarnations that have written to this place, the oldest first.
+    /// Returns the incarnations of the city that have written to this backup, the oldest first.
+    /// Each restore begins a new incarnation.
     ///
     /// # Errors
-    /// The place does not answer.
+    /// The backup location does not answer.
     pub async fn incarnations(&self) -> Result<Vec<u64>, Error> {
         let folders = self.place.folders().await?;
         let mut found: Vec<u64> = folders.iter().filter_map(|name| name.parse().ok()).collect();
@@ -124,16 +127,17 @@ impl Archive {
     /// this record, since they may be only trial restores.
     ///
     /// # Errors
-    /// The place does not answer.
+    /// The backup location does not answer.
     pub async fn mark_open(&self, incarnation: u64) -> Result<(), Error> {
         let plain = head::write(&self.release, &EmptyObject {}, &[]);
         self.create(&open_name(incarnation), plain).await.map(drop)
     }
 
-    /// Returns the incarnations that have taken orders, the oldest first.
+    /// Returns the incarnations of the city that have taken orders, the oldest first. Each restore
+    /// begins a new incarnation.
     ///
     /// # Errors
-    /// The place does not answer.
+    /// The backup location does not answer.
     pub async fn opened(&self) -> Result<Vec<u64>, Error> {
         let mut opened = Vec::new();
         for incarnation in self.incarnations().await? {
@@ -148,7 +152,8 @@ impl Archive {
     /// time of the restore, in milliseconds since 1970.
     ///
     /// # Errors
-    /// `StillWritten` if an older incarnation has written since, or the place does not answer.
+    /// `StillWritten` if an older incarnation has written since, or the backup location does not
+    /// answer.
     pub async fn check_succession(&self, incarnation: u64, restored_ms: i64) -> Result<(), Error> {
         let after = (restored_ms + STOPS_WITHIN_MS).max(now_ms() - SILENT_FOR_MS);
         for older in self.incarnations().await?.into_iter().filter(|it| *it < incarnation) {
@@ -233,7 +238,7 @@ pub(crate) mod tests {
     }
 
     #[tokio::test]
-    async fn restored_city_does_not_write_while_the_original_one_does() {
+    async fn restored_city_does_not_write_to_backup_while_original_city_still_does() {
         let (_dir, archive) = new();
         archive.put_segment(0, segment(1, 4, None)).await.unwrap();
         archive.mark_open(0).await.unwrap();

@@ -13,7 +13,7 @@ use std::path::Path;
 use tokio::fs;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
-/// Length of a part in bytes. It limits the memory of an upload.
+/// Size of the chunks into which files are split, in bytes. It limits the memory of an upload.
 const PART_BYTES: u64 = 16 << 20;
 /// Number of file chunks that are read at once.
 const AT_ONCE: usize = 4;
@@ -72,8 +72,8 @@ impl Archive {
     /// stored, and then `base`, which lists these files. Returns the number of uploaded bytes.
     ///
     /// # Errors
-    /// The disk cannot be read, or the place does not answer. A repeated call continues with the
-    /// parts that are missing.
+    /// The disk cannot be read, or the backup location does not answer. A repeated call continues
+    /// with the chunks that are missing.
     pub async fn put_base(
         &self,
         incarnation: u64,
@@ -144,7 +144,7 @@ impl Archive {
     /// order.
     ///
     /// # Errors
-    /// The place does not answer.
+    /// The backup location does not answer.
     pub async fn bases(&self, incarnation: u64) -> Result<Vec<u64>, Error> {
         let listed = self.place.list(&folder(incarnation), None).await?;
         Ok(listed.iter().filter_map(number_of).collect())
@@ -153,7 +153,7 @@ impl Archive {
     /// Reads the manifest of the base backup at log index `index`.
     ///
     /// # Errors
-    /// There is no such base, or it is damaged.
+    /// There is no such base backup, or it is damaged.
     pub async fn base(&self, incarnation: u64, index: u64) -> Result<BaseBackup, Error> {
         let name = name(incarnation, index);
         Ok(head::read(&name, &self.read(&name).await?)?.0)
@@ -162,7 +162,7 @@ impl Archive {
     /// Downloads the files of a base backup into the empty folder `to`.
     ///
     /// # Errors
-    /// The disk is full or cannot be written, or a part is missing or damaged.
+    /// The disk is full or cannot be written, or a chunk is missing or damaged.
     pub async fn fetch_base(&self, base: &BaseBackup, to: &Path) -> Result<(), Error> {
         for File { name, parts } in &base.files {
             let is_plain = Path::new(name).file_name().is_some_and(|last| last == name.as_str());

@@ -1,4 +1,5 @@
-//! Copies the newest part of a backup to another place, to carry it away or to try it out.
+//! Copies the newest base backup and the log after it to another backup location, for transport or
+//! for a trial restore.
 
 use crate::archive::{Archive, open_name};
 use crate::base::{self, part_name};
@@ -21,7 +22,8 @@ impl Archive {
     /// Copies the newest base backup and the log after it. The objects stay encrypted as they are.
     ///
     /// # Errors
-    /// There is no base, something is missing, or one of the places does not answer.
+    /// There is no base backup, something is missing, or one of the backup locations does not
+    /// answer.
     pub async fn copy_newest(&self, to: &Self) -> Result<CopyReport, Error> {
         to.claim(&self.owner().await?).await?;
         let mut newest = None;
@@ -60,7 +62,7 @@ mod tests {
     use crate::{Depth, Owner};
 
     #[tokio::test]
-    async fn copy_in_one_file_is_a_complete_backup() {
+    async fn backup_copied_to_a_tar_file_is_complete() {
         let (dir, archive) = new();
         archive.claim(&Owner { city: "marisol".into(), number: 1 }).await.unwrap();
         let mut previous = None;

@@ -76,11 +76,11 @@ pub enum Error {
     NewerFormat {
         /// Name of the object.
         what: String,
-        /// Its format.
+        /// Format version of the backup object.
         found: u32,
         /// The newest format that this program supports.
         supported: u32,
-        /// The release that can read it.
+        /// The release that wrote the backup object, and so can read it.
         release: String,
     },
     /// The object was encrypted with a key that is not configured.

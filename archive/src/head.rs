@@ -63,7 +63,7 @@ mod tests {
     }
 
     #[test]
-    fn newer_format_is_refused_and_names_its_release() {
+    fn backup_object_in_newer_format_is_rejected_naming_the_release_it_needs() {
         let bytes = write("0.2.0", &IndexBody { index: 7 }, b"body");
         assert_eq!(bytes, b"{\"format\":1,\"release\":\"0.2.0\",\"index\":7}\nbody");
         assert_eq!(read::<IndexBody>("x", &bytes).unwrap(), (IndexBody { index: 7 }, &b"body"[..]));

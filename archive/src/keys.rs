@@ -44,10 +44,10 @@ impl KeyCopyOwner {
 }
 
 impl Archive {
-    /// Returns whether this place has any copy of encryption keys.
+    /// Returns whether this backup location has any copy of encryption keys.
     ///
     /// # Errors
-    /// The place does not answer.
+    /// The backup location does not answer.
     pub async fn has_keys(&self) -> Result<bool, Error> {
         Ok(!self.place.list(FOLDER, None).await?.is_empty())
     }
@@ -55,7 +55,7 @@ impl Archive {
     /// Returns the time of a node's newest backup copy of encryption keys. 0 if there is none.
     ///
     /// # Errors
-    /// The place does not answer.
+    /// The backup location does not answer.
     pub async fn newest_keys_of(&self, of: KeyCopyOwner) -> Result<u64, Error> {
         let copies = self.place.list(&of.folder(), None).await?;
         Ok(copies.iter().filter_map(parsed).map(|(_, at, _)| at).max().unwrap_or(0))
@@ -66,7 +66,7 @@ impl Archive {
     /// sequence if the clock is set back.
     ///
     /// # Errors
-    /// The place does not answer.
+    /// The backup location does not answer.
     pub async fn put_keys(
         &self,
         of: KeyCopyOwner,
@@ -91,7 +91,7 @@ impl Archive {
     /// copies first. Returns the number of copies.
     ///
     /// # Errors
-    /// The place does not answer, or a copy is damaged.
+    /// The backup location does not answer, or a copy is damaged.
     pub async fn newest_keys(
         &self,
         incarnations: &[u64],
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn newest_complete_copy_and_later_changes_are_read() {
+    async fn reading_key_backups_returns_newest_full_copy_and_later_changes() {
         let (_dir, archive) = new();
         let (only, partial) = (KeyCopyKind::Last { from: None }, KeyCopyKind::Partial);
         // The clock was an hour ahead at first.

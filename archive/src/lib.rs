@@ -49,7 +49,7 @@ fn now_ms() -> i64 {
     now.map_or(0, |now| i64::try_from(now.as_millis()).unwrap_or(i64::MAX))
 }
 
-/// Runs work that takes long, on a thread that may block. `what` is the object for the error.
+/// Runs slow work on a thread that may block. `what` names the backup object in an error.
 async fn blocking<T: Send + 'static>(
     what: &str,
     work: impl FnOnce() -> T + Send + 'static,

@@ -19,7 +19,7 @@ pub const KEYS_DAYS: u32 = 14;
 pub struct PruneReport {
     /// Number of deleted base backups (copies of the whole state).
     pub bases: usize,
-    /// Segments of the log.
+    /// Number of deleted log segments.
     pub segments: usize,
     /// Number of deleted file chunks.
     pub files: usize,
@@ -32,7 +32,8 @@ impl Archive {
     /// Only one program may do this at a time.
     ///
     /// # Errors
-    /// The place does not answer, or a base is damaged. Nothing that may be needed was deleted.
+    /// The backup location does not answer, or a base backup is damaged. Nothing that may be needed
+    /// was deleted.
     pub async fn prune(&self, keep_days: u32) -> Result<PruneReport, Error> {
         let oldest_ms = now_ms() - i64::from(keep_days) * DAY_MS;
         let (mut pruned, mut needed) = (PruneReport::default(), BTreeSet::new());
@@ -86,7 +87,7 @@ impl Archive {
     /// newer copy of all its keys.
     ///
     /// # Errors
-    /// The place does not answer.
+    /// The backup location does not answer.
     pub async fn prune_keys(&self) -> Result<PruneReport, Error> {
         let oldest_ms = now_ms() - i64::from(KEYS_DAYS) * DAY_MS;
         let all = self.place.list(keys::FOLDER, None).await?;
@@ -158,7 +159,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn pruning_expired_backup_keeps_only_log_of_last_opened_incarnation() {
+    async fn pruning_expired_backup_keeps_only_log_of_last_restore_that_took_orders() {
         let (dir, archive) = new();
         for of in [0, 7, 9] {
             archive.put_segment(of, segment(1, 4, None)).await.unwrap();
@@ -173,7 +174,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn old_copies_of_keys_are_deleted_when_there_is_a_newer_one() {
+    async fn old_backups_of_encryption_keys_are_pruned_if_a_newer_full_copy_exists() {
         let (dir, archive) = new();
         let all = KeyCopyKind::Last { from: None };
         let of = |node| KeyCopyOwner { incarnation: 0, node };

@@ -144,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn old_key_decrypts_and_new_key_encrypts() {
+    fn after_key_rotation_old_objects_stay_readable_and_new_ones_need_the_new_key() {
         let (old, new) = (Keys::new(&[[1; 32]]), Keys::new(&[[2; 32], [1; 32]]));
         let before = old.seal("city", b"marisol".to_vec()).unwrap();
         assert_eq!(new.open("city", &before).unwrap(), b"marisol");
@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn changed_or_moved_object_is_refused() {
+    fn modified_or_renamed_backup_object_fails_to_decrypt() {
         let keys = Keys::new(&[[1; 32]]);
         let sealed = keys.seal("0/log/7", b"entries".to_vec()).unwrap();
         assert_eq!(sealed.len() as u64, 7 + ADDED);

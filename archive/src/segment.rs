@@ -39,9 +39,9 @@ struct Head {
 /// A segment in the backup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoredSegment {
-    /// Its content.
+    /// The log entries of the segment, with its header fields.
     pub segment: Segment,
-    /// Its hash, which the next segment contains.
+    /// Hash of the segment. The next segment records it as `previous`.
     pub hash: String,
 }
 
@@ -87,11 +87,11 @@ impl Segment {
 }
 
 impl Archive {
-    /// Writes a segment and returns its hash. `None` if there is one that begins with the same
-    /// entry, since another node has written it.
+    /// Writes a log segment and returns its hash. `None` if another node has already written a
+    /// segment that begins with the same entry.
     ///
     /// # Errors
-    /// The place does not answer.
+    /// The backup location does not answer.
     pub async fn put_segment(
         &self,
         incarnation: u64,
@@ -110,7 +110,7 @@ impl Archive {
     /// order. With `after`, only higher indexes are returned.
     ///
     /// # Errors
-    /// The place does not answer.
+    /// The backup location does not answer.
     pub async fn segments(&self, incarnation: u64, after: Option<u64>) -> Result<Vec<u64>, Error> {
         let after = after.map(|index| name(incarnation, index));
         let listed = self.place.list(&folder(incarnation), after.as_deref()).await?;
@@ -137,7 +137,7 @@ impl Archive {
     /// Reads the last segment of an incarnation. `None` if there is none.
     ///
     /// # Errors
-    /// The place does not answer, or the segment is damaged.
+    /// The backup location does not answer, or the segment is damaged.
     pub async fn newest_segment(&self, incarnation: u64) -> Result<Option<StoredSegment>, Error> {
         // Most segments are older than the newest base, and need not be listed.
         let mut found = match self.bases(incarnation).await?.pop() {

@@ -1,4 +1,4 @@
-//! The places of backups: a folder, a bucket or one `.tar`. Objects are created, read, listed and
+//! Backup locations: a folder, a bucket or one `.tar`. Objects are created, read, listed and
 //! removed by name.
 
 use crate::error::Error;
@@ -23,14 +23,15 @@ use std::time::Duration;
 /// Time for which a failed request is repeated.
 const RETRY_FOR: Duration = Duration::from_secs(20);
 const RETRIES: usize = 3;
-/// Timeout for one request. A part of a file needs a minute on a slow line.
+/// Timeout for one request to the store. Uploading a file chunk takes a minute on a slow
+/// connection.
 const ANSWER_WITHIN: &str = "5 minutes";
 /// Region of a bucket if none is configured.
 const REGION: &str = "us-east-1";
 
 const BUCKET: &str = "s3://";
 
-/// Place of a backup, and how to reach it.
+/// Location of a backup, and how to reach it.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Destination {
     /// `s3://bucket/prefix`, a file that ends in `.tar`, or a folder.
@@ -39,7 +40,8 @@ pub struct Destination {
     pub endpoint: Option<String>,
     /// Region of the bucket.
     pub region: Option<String>,
-    /// Lines `name = value`, as in `~/.aws/credentials`. `None` reads the environment.
+    /// S3 credentials as lines `name = value`, as in `~/.aws/credentials`. If `None`, they are read
+    /// from environment variables.
     pub credentials: Option<String>,
 }
 

@@ -174,7 +174,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn incomplete_object_is_ignored_and_replaced_by_the_next_one() {
+    async fn half_written_tar_entry_is_ignored_and_overwritten_by_the_next_write() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("city.tar");
         TarFile::make(&path).unwrap();
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn two_programs_do_not_write_to_one_file() {
+    async fn second_writer_of_a_tar_backup_is_rejected() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("city.tar");
         TarFile::make(&path).unwrap();

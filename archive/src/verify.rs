@@ -17,7 +17,7 @@ const PARTS_AT_ONCE: usize = 4;
 pub enum Depth {
     /// Reads the log, but checks only the names and lengths of files.
     Files,
-    /// The whole backup, including the content of every file.
+    /// Reads and checks the whole backup, including the content of every file.
     Bytes,
 }
 
@@ -53,7 +53,7 @@ impl Archive {
     /// Checks every base backup and every log segment.
     ///
     /// # Errors
-    /// The place does not answer. Missing and damaged objects are part of the result.
+    /// The backup location does not answer. Missing and damaged objects are part of the result.
     pub async fn verify(&self, depth: Depth) -> Result<VerifyReport, Error> {
         let mut found = VerifyReport::default();
         let stored = self.stored_parts().await?;
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn missing_segment_is_found() {
+    async fn verification_reports_a_missing_log_segment() {
         let (dir, archive) = new();
         with_log(&archive, &[(1, 4), (5, 6), (11, 10)]).await;
         put(&archive, 2, &[("CURRENT", b"1")]).await;
@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn damaged_and_cut_off_files_are_found() {
+    async fn verification_reports_damaged_and_truncated_files() {
         let (dir, archive) = new();
         put(&archive, 2, &[("CURRENT", b"1")]).await;
         let files = dir.path().join("backup/files");
@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn interrupted_upload_leaves_a_complete_backup() {
+    async fn leftovers_of_an_interrupted_upload_do_not_affect_verification() {
         let (dir, archive) = new();
         with_log(&archive, &[(1, 4)]).await;
         put(&archive, 2, &[("CURRENT", b"1"), ("000007.sst", b"rows")]).await;
@@ -263,8 +263,8 @@ mod tests {
         assert_eq!(again.verify(Depth::Bytes).await.unwrap(), whole);
     }
 
-    /// Writes what a node writes within some hours: two base backups that share a file, and the
-    /// log.
+    /// Writes a test backup like that of a node after some hours: two base backups that share a
+    /// file, and the log.
     async fn write(archive: &Archive) -> Result<(), Error> {
         let dir = tempfile::tempdir().unwrap();
         fs::write(dir.path().join("000007.sst"), b"rows").unwrap();
@@ -283,7 +283,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn backup_is_complete_and_can_continue_after_a_crash_before_any_object() {
+    async fn backup_stays_valid_and_can_continue_after_a_crash_before_any_write() {
         use crate::store::crash::WRITES_LEFT;
         let mut crashes = 0;
         for writes in 0.. {

@@ -66,7 +66,7 @@ async fn server(bucket: &str) -> Server {
 
 #[tokio::test]
 #[ignore = "needs moto_server: cargo xtask peers"]
-async fn backup_in_a_bucket_is_complete() {
+async fn backup_written_to_an_s3_bucket_is_complete() {
     let server = server("fd-backup").await;
     let at = Destination {
         to: "s3://fd-backup/cities/marisol".into(),

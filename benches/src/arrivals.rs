@@ -15,14 +15,16 @@ use domain::order::{OrderState, travel_ms};
 use domain::time::{MINUTE_MS, Timestamp};
 use parking_lot::Mutex;
 
-/// Number of deliveries that must have finished before new orders are scored, so that the city and
-/// the constants have learnt something.
+/// Number of deliveries that must have finished before arrival estimates are scored, so that the
+/// city's estimator and the baseline of past averages have data.
 const WARM_UP: u32 = 50;
-/// Number of scored deliveries from which a restaurant's bias is shown.
+/// Minimum number of scored deliveries that a restaurant needs for the bias of its arrival
+/// estimates to be shown.
 const BIAS_FROM: u32 = 5;
-/// Number of restaurants whose bias is listed.
+/// Number of restaurants that the report lists: those whose arrival estimates have the largest
+/// bias.
 const LISTED: usize = 3;
-/// Steps after which estimates are scored.
+/// Steps of an order after which its arrival estimate is compared with the real arrival.
 const STEPS: [&str; 3] = ["placing", "acceptance", "pickup"];
 
 /// Errors of the estimates of all finished deliveries.
@@ -36,7 +38,7 @@ pub struct ArrivalReport {
 #[derive(Debug, Default)]
 struct Sums {
     scores: [Score; 3],
-    /// Real time from each step to the door.
+    /// Average time until delivery, measured from placing, from acceptance and from pickup.
     remaining: [Average; 3],
     restaurants: BTreeMap<RestaurantId, RestaurantSums>,
 }
@@ -45,15 +47,18 @@ struct Sums {
 struct RestaurantSums {
     name: String,
     remaining: [Average; 3],
-    /// Estimated less real time, at placing.
+    /// Average of the estimated minus the real arrival time, for estimates made when the order was
+    /// placed.
     bias: Average,
 }
 
 #[derive(Debug, Default)]
 struct Score {
-    /// Absolute errors of the city, the kitchen's word and the constant.
+    /// Mean absolute errors of three arrival estimates: the city's, one from the restaurant's
+    /// stated preparation time, and one from the average of past deliveries.
     errors: [Average; 3],
-    /// Shares of the orders between `early` and `late`, and in the window that was shown.
+    /// Shares of the orders that arrived between the estimates `early` and `late`, and within the
+    /// window shown to the customer.
     inside: [Average; 2],
 }
 
@@ -94,7 +99,7 @@ struct Estimates {
 }
 
 impl FollowedOrder {
-    /// Begins to follow an order from a restaurant in the customer's list.
+    /// Starts to track the arrival estimates of an order that was placed at this restaurant.
     pub fn new(restaurant: &RestaurantSummary, placed_at: Time) -> Self {
         Self {
             restaurant: (restaurant.restaurant_id, restaurant.name.clone()),
@@ -112,7 +117,8 @@ impl ArrivalReport {
         Self { speed, sums: Mutex::default() }
     }
 
-    /// Takes note of a status that a customer has read, and scores the order if it was delivered.
+    /// Records the arrival estimate in a status that a customer has read. If the order was
+    /// delivered, compares its estimates with the real arrival.
     pub fn look(&self, order: &mut FollowedOrder, status: &OrderStatus) {
         let at = |what: &str| {
             let step = status.timeline.iter().rfind(|step| step.what == what)?;
@@ -237,7 +243,8 @@ fn bias_line(restaurants: &BTreeMap<RestaurantId, RestaurantSums>) -> String {
 mod tests {
     use super::*;
 
-    /// Scores an order that was estimated for 30 s, by the kitchen for 20 s, and took `real_s`.
+    /// Adds a delivery to the report that took `real_s` seconds. The city had estimated 30 s, and
+    /// the restaurant 20 s.
     fn deliver(report: &ArrivalReport, real_s: i64) {
         let at = |seconds: i64| Time(Timestamp(seconds * 1_000));
         let mut order = FollowedOrder {
@@ -256,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn orders_after_the_warm_up_are_scored_beside_both_baselines() {
+    fn arrival_report_skips_warm_up_orders_and_compares_estimates_with_two_baselines() {
         let report = ArrivalReport::new(60.0);
         (0..WARM_UP).for_each(|_| deliver(&report, 34));
         assert!(report.text().contains("none scored"), "{}", report.text());

@@ -20,10 +20,11 @@ use crate::nodes::Nodes;
 use crate::world::courier::{self, SimulatedCourier};
 use crate::world::{World, WorldPlan, customer, operators, populate};
 
-/// Highest speed at which a cook's promise is still near the truth: a city accepts no promise of
-/// less than a minute.
+/// Highest simulation speed at which the preparation times that cooks promise are still realistic.
+/// A city accepts no promise of less than a minute.
 const FASTEST: f64 = 10.0;
-/// Share of the run in which the counted orders are placed. The rest is for delivering them.
+/// Share of the run's duration, from its start, in which placed orders count for the results. The
+/// rest of the run is for delivering them.
 const COUNTED_SHARE: f64 = 0.5;
 
 /// Runs both cities for the same time, and prints their figures.
@@ -71,7 +72,8 @@ pub async fn run(options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// Starts a city with this method, imports the restaurants and signs up the people.
+/// Starts a city with this dispatch method, imports the restaurants and signs up the simulated
+/// people.
 async fn found(
     options: &Options,
     method: DispatchMethod,
@@ -127,21 +129,22 @@ async fn trips(world: &World) -> Result<Vec<Trip>> {
     Ok(trips)
 }
 
-/// Results of one city. Times are those of the simulated people.
+/// Dispatch results of one city. Durations are in simulated time, not in that of the machine.
 #[derive(Debug, PartialEq)]
 struct DispatchFigures {
     /// Orders that were placed in the first part of the run.
     counted: usize,
-    /// Counted orders that were delivered.
+    /// Number of orders that were placed in the first part of the run and were delivered.
     delivered: usize,
     /// Mean and 90th percentile of the minutes from order to door. An order that has not arrived
     /// counts as if it arrived at the end of the run.
     to_door: [f64; 2],
-    /// Mean minutes for which the ready food of counted orders waited.
+    /// Mean minutes that ready food waited for pickup, for the orders from the first part of the
+    /// run.
     food_waits: f64,
-    /// All deliveries of the run, for each hour on shift.
+    /// Deliveries per hour that a courier is on shift, over the whole run.
     per_shift_hour: f64,
-    /// All deliveries of the run, for each hour between accepting and delivering them.
+    /// Deliveries per hour that a courier has an accepted delivery, over the whole run.
     per_busy_hour: f64,
 }
 
@@ -172,7 +175,8 @@ impl DispatchFigures {
     }
 }
 
-/// Time that all couriers together spent on finished deliveries. Two at once count once.
+/// Seconds that all couriers together spent on finished deliveries. Time in which a courier has two
+/// deliveries counts once.
 fn busy_s(trips: &[Trip]) -> f64 {
     let finished = trips.iter().filter_map(|trip| trip.assigned.zip(trip.delivered));
     let mut spans: Vec<((CourierId, f64), f64)> = finished.collect();
@@ -211,7 +215,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn busy_time_counts_two_deliveries_at_once_only_once() {
+    fn courier_busy_time_counts_overlapping_deliveries_once() {
         let trip = |courier: u8, from: f64, to: Option<f64>| Trip {
             placed: 0.0,
             ready: None,

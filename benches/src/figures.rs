@@ -64,7 +64,7 @@ pub struct Totals {
     pub ratings: u64,
     /// Number of killed leaders.
     pub kills: u64,
-    /// Number of other actions, by kind.
+    /// Counts of the simulated people's actions that have no counter of their own, by kind.
     pub happened: BTreeMap<&'static str, u64>,
 }
 
@@ -106,7 +106,7 @@ impl Figures {
         self.inner.lock().ratings += 1;
     }
 
-    /// Records another action of a customer, restaurant or courier.
+    /// Counts an action of a customer, restaurant or courier that has no counter of its own.
     pub fn happened(&self, what: &'static str) {
         *self.inner.lock().happened.entry(what).or_default() += 1;
     }
@@ -332,7 +332,7 @@ mod tests {
     }
 
     #[test]
-    fn screen_shows_nodes_and_statistics() {
+    fn demo_screen_shows_node_status_and_order_statistics() {
         expect![[r"
               01:15   4.0 orders/s   3 acknowledged   longest gap 0.81 s
               placing p50 20.0 ms, p99 30.0 ms (now 20.0, 30.0)   browsing p99 2.0 ms
@@ -352,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn log_line_shows_summary() {
+    fn demo_statistics_are_formatted_as_one_log_line() {
         expect![[r#"
             075 s    4.0 orders/s  3 acknowledged  p50 20.0 ms  p99 30.0 ms  leader 3 (term 5)  lag -/3/0  placed 1  accepted 1  completed 1  coupons 1  kills 1  gap 0.81 s  refused place: restaurant_closed 1
         "#]]

@@ -140,7 +140,7 @@ impl HttpResponse {
         serde_json::from_slice(&self.body).unwrap_or(Value::Null)
     }
 
-    /// Error code of a problem document. If there is none, the HTTP status.
+    /// Returns the error code in the body, or the HTTP status if the body has no code.
     pub fn code(&self) -> String {
         let code = self.json().get("code").and_then(Value::as_str).map(str::to_owned);
         code.unwrap_or_else(|| self.status.as_u16().to_string())

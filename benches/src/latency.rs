@@ -38,7 +38,7 @@ impl Latency {
         self.us.len()
     }
 
-    /// Latency at this quantile, in milliseconds. 0 if there is none.
+    /// Latency at this quantile, in milliseconds. 0 if no latency was recorded.
     pub fn ms_at(&self, quantile: f64) -> f64 {
         self.us.value_at_quantile(quantile) as f64 / 1_000.0
     }

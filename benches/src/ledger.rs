@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn longest_gap_is_between_two_acknowledgements() {
+    fn longest_gap_is_the_longest_time_between_consecutive_acknowledged_orders() {
         let ledger = Ledger::default();
         let start = Instant::now();
         for (at_ms, index) in [(0, Some(7)), (100, None), (1_600, Some(9)), (1_700, Some(8))] {

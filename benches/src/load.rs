@@ -94,8 +94,8 @@ impl LoadResult {
     }
 }
 
-/// Id in an acknowledgement. It is searched as text, because a JSON parser would take processor
-/// time from the nodes under test.
+/// Extracts the order id from a successful answer. It is searched as text, because a JSON parser
+/// would take processor time from the nodes under test.
 pub fn acknowledged_order(answer: &HttpResponse) -> Option<String> {
     const MEMBER: &[u8] = b"\"order_id\":\"ord_";
     const LETTERS: usize = 26;
@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn acknowledged_orders_are_counted_once_and_found_at_nodes() {
+    async fn load_run_counts_each_acknowledged_order_once_and_finds_it_at_every_node() {
         let (city, nodes) = fake::start(FakeCity { picky: true, ..FakeCity::default() }).await;
         let outcome = run(load(&nodes, OrderRate::Closed)).await;
         assert_eq!(outcome.acknowledged.len(), city.len());
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn lost_order_is_reported_for_each_node() {
+    async fn order_lost_after_acknowledgement_is_reported_missing_at_each_node() {
         let (_, nodes) = fake::start(FakeCity { forgetful: true, ..FakeCity::default() }).await;
         // An open loop places the same number of orders on any machine.
         let outcome = run(load(&nodes, OrderRate::Open { per_second: 250.0 })).await;
@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn open_loop_latency_includes_the_wait_behind_a_stalled_request() {
+    async fn latency_at_fixed_order_rate_includes_the_wait_behind_a_stalled_request() {
         let stalled = FakeCity { stall_at: Some(20), ..FakeCity::default() };
         let (_, nodes) = fake::start(stalled).await;
         let mut load = load(&nodes, OrderRate::Open { per_second: 200.0 });

@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn centre_is_median_of_restaurants() {
+    fn city_centre_is_median_of_restaurant_coordinates() {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("city.ndjson");
         let lines =

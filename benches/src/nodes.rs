@@ -19,7 +19,7 @@ const PAUSE_LONGEST: Duration = Duration::from_millis(400);
 /// Number of idle connections that are kept for each node.
 const IDLE: usize = 64;
 
-/// Nodes with their idle connections.
+/// HTTP client for all nodes of a city, with a pool of idle connections for each.
 #[derive(Debug)]
 pub struct Nodes {
     nodes: Vec<Node>,

@@ -38,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn processor_time_of_own_process_is_known() {
+    fn cpu_time_of_own_process_is_readable_and_below_that_of_the_machine() {
         let own = own_cpu_s().unwrap();
         assert!((0.0..machine_cpu_s().unwrap()).contains(&own));
     }

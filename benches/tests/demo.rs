@@ -26,7 +26,7 @@ fn demo(data: &Path, args: &[&str]) -> Child {
     command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("fdload starts")
 }
 
-/// Programs with this folder in their command line that still run.
+/// Returns the command lines of the running processes that mention the folder `data`.
 fn running(data: &Path) -> Vec<String> {
     let data = data.to_str().expect("a temporary folder has a plain name");
     let processes = std::fs::read_dir("/proc").expect("Linux shows its processes");

@@ -49,13 +49,13 @@ async fn planned(world: &World) -> Option<BTreeMap<OrderId, StopCommitment>> {
     Some(orders)
 }
 
-/// Whether an order has ended, which happens to a few without any courier.
+/// Whether an order is in a final state. A few orders reach one without ever getting a courier.
 async fn has_ended(world: &World, order: OrderId) -> bool {
     let order = get::<api::orders::Order>(world, &format!("/v1/order/{order}")).await;
     order.is_some_and(|order| order.state.is_terminal())
 }
 
-/// Open offers of all couriers, with their fences.
+/// Returns the open offers of all couriers, each as its order id and fencing token.
 async fn offers(world: &World, fleet: &[SimulatedCourier]) -> BTreeSet<(OrderId, u32)> {
     let mut offers = BTreeSet::new();
     for courier in fleet {
@@ -67,7 +67,8 @@ async fn offers(world: &World, fleet: &[SimulatedCourier]) -> BTreeSet<(OrderId,
     offers
 }
 
-/// Lets every courier accept every offer at the same time. Returns how many of them got one.
+/// Lets all couriers try to accept each offer at the same time, and asserts that at most one
+/// succeeds. Returns the number of accepted offers.
 async fn accept_all(
     world: &World,
     fleet: &[SimulatedCourier],

@@ -65,8 +65,8 @@ fn rejoined(mut parts: Vec<Vec<Coord<f64>>>) -> Result<Vec<Coord<f64>>, Vec<Vec<
     Err(parts)
 }
 
-/// Whether a ring turns left, which means that land is inside. On the flat map, y increases to the
-/// south.
+/// Whether a closed coast line runs counter-clockwise, which means that land is inside. On the flat
+/// map, y increases to the south.
 fn turns_left(ring: &[Coord<f64>]) -> bool {
     let Some(first) = ring.first().copied() else { return false };
     let turns = ring.windows(2).map(|step| {
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn coast_that_ends_is_continued_to_the_nearest_border() {
+    fn coast_line_that_ends_inside_the_map_is_extended_to_the_nearest_border() {
         assert_eq!(wet(&[&[(7.0, 9.0), (7.0, 1.0)]]), "n");
         let city = Bounds { west: 4.0, south: 4.0, east: 6.0, north: 6.0 }.frame();
         let wide = |lat, from, to| {

@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn line_is_cut_at_the_border_of_a_frame() {
+    fn line_is_clipped_to_a_rectangle() {
         let frame = Rect::new(at(0.0, 0.0), at(10.0, 10.0));
         let there = |line: &[(f64, f64)]| {
             let line: Vec<_> = line.iter().map(|(x, y)| at(*x, *y)).collect();
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn pieces_of_a_line_are_in_the_tiles_that_it_crosses() {
+    fn line_is_split_into_one_piece_for_each_tile_that_it_crosses() {
         let mut pieces = BTreeMap::new();
         let road = LineString(vec![at(100.0, 100.0), at(2.4 * SIDE, 100.0)]);
         line(&road, block(), &mut |tile, part| {
@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn hole_is_kept_in_every_piece_of_an_area() {
+    fn hole_in_a_polygon_is_kept_when_the_polygon_is_cut_into_tiles() {
         // An island in a lake that covers nine tiles, as rings of one outline.
         let lake = Polygon::new(square(0.0, 3.0 * SIDE), Vec::new());
         let island = Polygon::new(square(SIDE - 300.0, 2.0 * SIDE + 300.0), Vec::new());
@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn small_area_is_not_cut() {
+    fn small_polygon_is_put_whole_into_each_tile_that_it_touches() {
         let house = MultiPolygon(vec![Polygon::new(square(SIDE - 20.0, SIDE + 20.0), Vec::new())]);
         let mut pieces = 0;
         area(&house, block(), &mut |_, part| {

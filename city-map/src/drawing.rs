@@ -95,7 +95,7 @@ fn line(places: &[geojson::Position]) -> Result<Vec<Position>, String> {
     places.iter().map(place).collect()
 }
 
-/// Converts a position. GeoJSON has the longitude first.
+/// Converts a GeoJSON coordinate pair, which has the longitude first, to a `Position`.
 fn place(at: &geojson::Position) -> Result<Position, String> {
     let [lng, lat, ..] = at.as_slice() else {
         return Err("a position must have two numbers".to_owned());

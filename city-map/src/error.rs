@@ -1,18 +1,18 @@
 //! Errors in a map file or in the data for a map.
 
-/// Reason why there is no map. Each variant needs a different correction.
+/// Reason why a map cannot be made or read. Each variant needs a different correction.
 #[derive(Debug, thiserror::Error)]
 pub enum MapError {
     /// The file does not exist or cannot be read.
     #[error("the file cannot be read")]
     Unreadable(#[source] std::io::Error),
-    /// The file is not an extract or is incomplete.
+    /// The file is not an OpenStreetMap extract, or is incomplete.
     #[error("the file is not a complete OpenStreetMap extract (.osm.pbf): download it again")]
     NoExtract(#[source] Box<dyn std::error::Error + Send + Sync>),
     /// The drawing is not GeoJSON or contains something unknown.
     #[error("the file is not a valid drawing of a city: {0}")]
     NoDrawing(String),
-    /// There is no data in the area of the map.
+    /// The input has no data in the area that was selected for the map.
     #[error("the area contains no data: check its order, which is west, south, east, north")]
     Nothing,
     /// The file is not a map.

@@ -57,7 +57,8 @@ pub(crate) fn read(
     Ok(maker)
 }
 
-/// Calls `each` for all elements of the file. Returns the bounds from its header.
+/// Calls `each` for all elements of an OpenStreetMap extract. Returns the bounding box from the
+/// header of the file, if it has one.
 fn each_element(
     path: &Path,
     progress: &dyn Fn(u64),
@@ -84,13 +85,14 @@ struct Survey {
     part: Option<Bounds>,
     /// Bounds of all points.
     seen: Option<Bounds>,
-    /// Sorted ids of the points inside `part`. Empty if the whole extract is used.
+    /// Sorted ids of the points inside `part`, the selected area of the extract. Empty if the whole
+    /// extract is used.
     inside: Vec<i64>,
     /// Ids of the OpenStreetMap ways that touch `part`, the selected area of the extract.
     near: HashSet<i64>,
     ways: Vec<OsmWay>,
     areas: Vec<Area>,
-    /// Points of all selected lines, one line after the other.
+    /// Ids of the points of all lines that were selected for the map, one line after the other.
     nodes: Vec<i64>,
 }
 

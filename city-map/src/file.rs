@@ -28,7 +28,7 @@ use std::ops::Range;
 
 const MAGIC: &[u8; 6] = b"fd-map";
 const FORMAT: u16 = 1;
-/// Number of bytes of the hash that identify a map.
+/// Number of bytes of a map file's SHA-256 hash that are used as the id of the map.
 const NAME_BYTES: usize = 8;
 
 /// Information about a map.
@@ -121,7 +121,7 @@ pub struct Map {
 }
 
 impl Map {
-    /// Reads a file that [`BuiltMap`](crate::BuiltMap) contains.
+    /// Parses the bytes of a map file, as found in a [`BuiltMap`](crate::BuiltMap).
     ///
     /// # Errors
     /// If the file is not a map, is damaged, or has another format.
@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn damaged_or_other_file_is_rejected_with_advice() {
+    fn damaged_or_unsupported_map_file_is_rejected_with_advice_on_how_to_fix_it() {
         let file = written("a");
         assert!(refused(b"PNG".to_vec()).contains("fdctl map make"));
         assert!(refused(Vec::new()).contains("fdctl map make"));

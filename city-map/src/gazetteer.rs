@@ -33,8 +33,8 @@ pub(crate) struct Gazetteer {
 pub(crate) enum EntryKind {
     Street,
     Spot,
-    /// A town or a part of one. It is shown after the name of a street, but is not an exact
-    /// position.
+    /// A town or a part of one. Its name is shown after those of its streets. It stands for an
+    /// area, not for an exact position.
     Settled,
 }
 

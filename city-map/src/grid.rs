@@ -26,8 +26,8 @@ pub(crate) struct Grid(Vec<GridPoint>);
 struct GridPoint {
     square: (i32, i32),
     entry: u32,
-    /// Index in the street's list of houses. Indexes beyond that list stand for points of the
-    /// street or place itself.
+    /// Index of this point's house in the street's list of houses. An index beyond the end of that
+    /// list means that the point lies on the street or place itself, and is not a house.
     number: u32,
 }
 

@@ -4,9 +4,9 @@
 use domain::position::Position;
 use std::collections::{HashMap, HashSet};
 
-/// Joins lines as far as possible. If more than two meet, the first is joined with the next one.
-/// `may_turn` allows lines to be reversed. Otherwise the end of a line is joined only with the
-/// beginning of another.
+/// Joins lines that share an end point into chains that are as long as possible. Where more than
+/// two lines meet, a chain continues with the first unused one. If `may_turn` is true, lines may be
+/// reversed. Otherwise the end of a line is joined only with the beginning of another.
 pub(crate) fn joined(lines: Vec<Vec<Position>>, may_turn: bool) -> Vec<Vec<Position>> {
     let ends: HashSet<Position> = lines.iter().filter_map(|line| line.last().copied()).collect();
     let mut at: HashMap<Position, Vec<usize>> = HashMap::new();

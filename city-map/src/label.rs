@@ -6,7 +6,7 @@ use crate::plane::SIDE;
 /// Maximum change of a road's direction under its name, in radians: 12 degrees.
 const STRAIGHT: f64 = 0.21;
 
-/// Place for a name, in units of its tile.
+/// Position, angle and available length for drawing a name on the map, in units of its tile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Label {
     /// Middle of the name.

@@ -24,11 +24,11 @@ pub struct BuiltMap {
     pub bytes: Vec<u8>,
     /// Information about the map, as [`Map::facts`](crate::Map::facts) returns it.
     pub facts: MapInfo,
-    /// Size of the map.
+    /// Numbers of tiles, streets, addresses and places in the map.
     pub counts: MapCounts,
 }
 
-/// Size of a map.
+/// Numbers of tiles, streets, addresses and places in a map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MapCounts {
     pub tiles: usize,

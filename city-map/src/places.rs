@@ -84,7 +84,7 @@ pub struct Places {
     grid: Grid,
 }
 
-/// An entry that matches a query.
+/// A street or place that matches a search query.
 #[derive(Clone, Copy, Debug)]
 struct EntryHit<'a> {
     entry: &'a GazetteerEntry,
@@ -95,7 +95,7 @@ struct EntryHit<'a> {
     numbers: u8,
     /// House with the number from the query.
     house: Option<&'a HouseNumber>,
-    /// Position of the house, or the middle of the entry.
+    /// Position of the matching house, or else the middle of the street or place.
     position: Position,
 }
 
@@ -149,7 +149,7 @@ impl Places {
         Vec::new()
     }
 
-    /// Finds what is near a position, nearest first.
+    /// Finds up to `limit` addresses, streets and places near a position, nearest first.
     pub fn near(&self, at: Position, limit: usize) -> Vec<PlaceMatch> {
         let entries = &self.gazetteer.entries;
         let found = self.grid.near(entries, at, limit).into_iter();
@@ -199,8 +199,8 @@ impl Places {
         meant
     }
 
-    /// Finds the streets and places that have all words in their name or area. Numbers can also be
-    /// house numbers.
+    /// Finds the streets and places whose name, quarter or town contains all words of the query. A
+    /// number in the query may also be a house number.
     fn hits(&self, words: &[String], near: Position, slips: bool) -> Vec<EntryHit<'_>> {
         let Gazetteer { areas, entries } = &self.gazetteer;
         let mut seen = vec![MatchedWords::default(); entries.len()];
@@ -423,7 +423,7 @@ mod tests {
     }
 
     #[test]
-    fn whole_names_come_first_and_then_the_nearest() {
+    fn exact_name_matches_are_listed_first_and_ties_are_sorted_by_distance() {
         let expected = ["Rua do Sol", "Rua do Sol", "Rua do Sol Poente"];
         assert_eq!(find("rua do sol"), expected);
         let places = porto(false);

@@ -64,7 +64,7 @@ impl Bounds {
             && (self.west..=self.east).contains(&place.lng())
     }
 
-    /// Returns the area on the flat map.
+    /// Projects these bounds to a rectangle in the coordinates of the flat (Mercator) map.
     pub(crate) fn frame(&self) -> Rect<f64> {
         Rect::new(flat(self.north, self.west), flat(self.south, self.east))
     }
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn block_is_split_into_its_tiles() {
+    fn halving_a_block_of_tiles_repeatedly_yields_as_many_tiles_as_it_has() {
         fn count(block: Block) -> usize {
             match block.halves() {
                 Some(halves) => halves.into_iter().map(count).sum(),

@@ -175,7 +175,7 @@ fn shapes_at_the_border_of_a_selected_area_are_complete() {
 }
 
 #[test]
-fn other_or_incomplete_file_is_rejected() {
+fn file_that_is_not_a_complete_openstreetmap_extract_is_rejected() {
     let mut torn = extract(TOWN);
     torn.truncate(torn.len() - 5);
     let other = b"<osm version='0.6'/>".to_vec();

@@ -39,12 +39,12 @@ pub(crate) struct Tiles {
 #[derive(Default)]
 struct Sheet {
     paths: BTreeMap<&'static str, String>,
-    /// Place of each name. The key is the priority of the name and its text.
+    /// Labels to draw in this tile, keyed by their priority and text.
     names: BTreeMap<(u8, String), Label>,
 }
 
 impl Tiles {
-    /// Creates the tiles for a city in this frame.
+    /// Creates an empty set of tiles for a city. `frame` is its bounding box on the flat map.
     pub(crate) fn new(frame: Rect<f64>) -> Self {
         Self { frame, sheets: BTreeMap::new() }
     }

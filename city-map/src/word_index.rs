@@ -6,13 +6,14 @@ use std::ops::Range;
 #[derive(Debug, Default)]
 pub(crate) struct WordIndex {
     words: Vec<Box<str>>,
-    /// End of each word's numbers in `numbers`. They begin where those of the previous word end.
+    /// For each word, the index in `numbers` at which the ids of the names that contain it end.
+    /// These ids begin where those of the previous word end.
     ends: Vec<usize>,
     numbers: Vec<u32>,
 }
 
 impl WordIndex {
-    /// Creates the list from names that are already normalized.
+    /// Builds the word index from pairs of an id and a name. The names must already be normalized.
     pub(crate) fn of<'a>(names: impl IntoIterator<Item = (u32, &'a str)>) -> Self {
         let words = |(number, name): (u32, &'a str)| {
             name.split(' ').filter(|word| !word.is_empty()).map(move |word| (word, number))
@@ -157,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn word_leads_to_all_names_that_contain_it() {
+    fn looking_up_a_word_returns_all_names_that_contain_it() {
         let words = WordIndex::of([(0, "rua do sol"), (1, "rua do porto"), (2, "porto"), (3, "")]);
         let of = |word: &str| words.exactly(word).map(|word| words.numbers(word).to_vec());
         assert_eq!(of("rua"), Some(vec![0, 1]));
@@ -171,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn one_typing_error_is_corrected_in_any_place() {
+    fn word_is_found_with_one_typing_error_at_any_letter() {
         for typed in ["catrina", "caterina", "cattarina", "ctaarina", "xatarina", "catarinaa"] {
             assert_eq!(nearly("catarina caetano rua", typed), ["catarina"], "{typed}");
         }

@@ -160,7 +160,8 @@ struct Chain {
     from: u64,
     entries: u64,
     head: Digest,
-    /// Hash that the chain must contain. `None` once an entry has it.
+    /// Hash from `--through` that the audit chain must contain. `None` if none was given, or once
+    /// an entry with this hash was seen.
     awaited: Option<String>,
     broken: Option<ChainBroken>,
 }

@@ -53,7 +53,7 @@ impl GlobalOptions {
         self.json
     }
 
-    /// The log index of `--after`.
+    /// Log index given with `--after`: answers must include the change with this index.
     pub(crate) fn after(&self) -> Option<u64> {
         self.after
     }
@@ -163,7 +163,8 @@ impl CityClient {
         }
     }
 
-    /// Gets a new access token. `false` if there is none.
+    /// Gets a new access token after the current one was rejected. Returns `false` if that is not
+    /// possible.
     async fn renew(&self) -> bool {
         let refused = self.client.token();
         if !self.access.can_renew() {

@@ -124,7 +124,8 @@ fn put(file: &Path) -> anyhow::Result<(Option<CouponVersion>, CouponTerms)> {
     Ok((Some(seen), terms))
 }
 
-/// Creates a patch that sets all terms. Terms that are missing in the file are removed.
+/// Creates a JSON patch that replaces all terms of a coupon. Optional limits that `terms` lacks are
+/// set to null, which removes them.
 fn whole(terms: &CouponTerms) -> anyhow::Result<Value> {
     let mut whole = serde_json::to_value(terms)?;
     for limit in ["from", "until", "restaurants", "per_person", "total", "budget"] {

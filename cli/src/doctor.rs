@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn node_whose_state_matched_the_majority_is_reported_as_good() {
+    fn doctor_reports_a_passed_check_if_the_state_of_a_node_matched_the_majority() {
         let mut findings = Findings::default();
         check_nodes(
             &[node(1, |health| health.confirmed = Some(7)), node(2, |_| {})],

@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn error_about_an_invalid_file_names_the_position() {
+    fn error_about_an_invalid_json_file_names_the_wrong_field() {
         for (text, why) in [
             ("[]", "must be an object, not a list"),
             (r#"{"delivery": [199]}"#, "/delivery: must be an object, not a list"),

@@ -75,7 +75,7 @@ impl RowLimit {
         (left > 0).then_some(left.min(most))
     }
 
-    /// Counts shown rows.
+    /// Adds `rows` to the number of rows that were shown so far.
     pub(crate) fn take(&mut self, rows: usize) {
         self.shown += rows;
     }

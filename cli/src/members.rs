@@ -74,9 +74,9 @@ impl CityClient {
         Ok(round.said.remove(&leader).unwrap_or(seen))
     }
 
-    /// Returns the hash of each node's whole state. The hashes belong to the same log entry if the
-    /// nodes can agree on one. Otherwise they can belong to different entries while the city
-    /// accepts writes.
+    /// Returns the hash of each node's whole state. The nodes are first asked to agree on a log
+    /// entry at which all of them compute it. If that fails, each hashes its current state, and the
+    /// hashes may belong to different entries.
     pub(crate) async fn hashes(&self, members: &[Member]) -> Vec<Result<StateHash, NoReplyReason>> {
         let client = self.client().with_deadline(AGREED_WITHIN);
         let agreed = client.send::<_, Comparison>(ApiCall::post(HASH, &())).await;
@@ -111,7 +111,8 @@ struct Round<'a, T> {
     within: Duration,
     /// Answers by node id.
     said: BTreeMap<u64, T>,
-    /// Number of requests so far. Each request starts with another URL.
+    /// Number of requests sent so far. It rotates the URLs, so that each request tries a different
+    /// one first.
     asked: usize,
 }
 

@@ -187,8 +187,9 @@ async fn put<T: Serialize + DeserializeOwned>(
     Ok(Exit::Yes)
 }
 
-/// Returns the sections of a file in the order in which they are saved: a single section, or the
-/// current and the planned section in the output of `show --json`.
+/// Reads a file with one section of the city's terms, such as the fees. Returns the versions to
+/// save, in order: a single one, or the current and the planned one if the file is the output of
+/// `show --json`.
 fn parts<T: DeserializeOwned>(file: &Path) -> anyhow::Result<Vec<T>> {
     let text = files::text(file)?;
     if !files::has(&text, &["version", "now"]) {
@@ -211,7 +212,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn output_of_show_is_accepted_as_input_of_put() {
+    fn json_printed_by_the_show_command_is_accepted_by_the_put_command() {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("fees.json");
         let services = |value: serde_json::Value| {
@@ -229,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn file_without_values_is_rejected() {
+    fn empty_file_is_rejected_as_new_fees_of_the_city() {
         let file = tempfile::NamedTempFile::new().unwrap();
         for text in ["[]", "{}", " { }\r\n", "null", ""] {
             std::fs::write(file.path(), text).unwrap();

@@ -94,7 +94,7 @@ fn status_of_a_healthy_city_exits_with_0() {
 }
 
 #[test]
-fn progress_of_nodes_is_requested_from_the_leader() {
+fn city_status_asks_the_leader_for_the_replication_lag_of_the_nodes() {
     let leader = PlayedCity::start(|city, request| match request.route().as_str() {
         "GET /v1/admin/cluster" => FakeResponse::new(200, &cluster(&city.address())),
         _ => FakeResponse::new(200, &health(true)),
@@ -129,7 +129,7 @@ fn status_of_an_unhealthy_city_exits_with_1() {
 }
 
 #[test]
-fn status_of_ready_nodes_exits_with_1_after_a_warning_but_not_for_test_settings() {
+fn city_status_exits_with_1_if_a_node_has_a_warning_but_not_for_test_only_settings() {
     for (member, words, code) in [
         ("warnings", "the certificate of this node expired at 2030-01-01T00:00:00.000Z", 1),
         ("warnings", "the certificate of this node expires within a day", 1),
@@ -150,7 +150,7 @@ fn status_of_ready_nodes_exits_with_1_after_a_warning_but_not_for_test_settings(
     }
 }
 
-/// Health of a node in a city of two, if the other node is down.
+/// Health report of a node in a city of two nodes, while the other node is down.
 fn alone(address: &str) -> Value {
     let mut said = health(false);
     said["missing"] = json!(["the leader hears from no majority"]);
@@ -172,7 +172,7 @@ fn shows_both_nodes(output: &Output, alive: &str) {
 }
 
 #[test]
-fn status_without_a_majority_needs_no_login() {
+fn city_status_needs_no_login_if_a_majority_of_the_nodes_is_down() {
     let node = PlayedCity::start(|city, request| match request.route().as_str() {
         "GET /health" => FakeResponse::new(200, &alone(&city.address())),
         _ => problem(503, "no_leader"),
@@ -206,7 +206,7 @@ fn status_without_a_majority_needs_no_login() {
 }
 
 #[test]
-fn status_shows_nodes_that_belong_to_no_city_yet() {
+fn city_status_shows_the_nodes_of_a_city_that_is_not_founded_yet() {
     let why = "the city is not founded yet: node 2 does not answer";
     let node = PlayedCity::start(move |_, request| match request.route().as_str() {
         "GET /health" => {
@@ -267,7 +267,7 @@ fn node_hash_command_reports_a_node_that_returns_no_hash() {
 }
 
 #[test]
-fn rejected_request_exits_with_1_and_shows_the_code() {
+fn rejected_request_exits_with_1_and_prints_the_error_code_of_the_api() {
     let city = PlayedCity::start(|_, _| problem(409, "order_moved_on"));
     let output = run(&city, &["order", "cancel", ORDER, "--reason", "too_slow"]);
     assert_exit(&output, 1);
@@ -442,7 +442,7 @@ fn unreachable_city_exits_with_3() {
 }
 
 #[test]
-fn unknown_result_is_retried_and_exits_with_3() {
+fn request_with_an_unknown_outcome_is_retried_and_then_exits_with_3() {
     let city = PlayedCity::start(|_, _| problem(503, "verdict_unknown"));
     let output = run(&city, &["node", "remove", "3", "--timeout", "5"]);
     assert_exit(&output, 3);
@@ -450,7 +450,7 @@ fn unknown_result_is_retried_and_exits_with_3() {
 }
 
 #[test]
-fn version_is_the_same_as_that_of_the_api() {
+fn version_flag_prints_the_version_of_the_api() {
     for args in [&["--version"][..], &["city", "status", "--version"]] {
         let said = text(&fdctl("", args, &[]).stdout);
         assert!(said.ends_with(&format!(" {}\n", api::version::VERSION)), "{said}");
@@ -562,7 +562,7 @@ fn city_of(restaurants: usize) -> PlayedCity {
 }
 
 #[test]
-fn shortened_list_reports_that_there_are_more_rows() {
+fn list_cut_off_by_the_limit_option_reports_that_there_are_more_rows() {
     let city = city_of(1_150);
     let people = run(&city, &["restaurant", "list"]);
     assert_exit(&people, 0);
@@ -626,7 +626,7 @@ fn snapshot_is_created_only_on_the_chosen_node() {
 }
 
 #[test]
-fn account_find_works_and_ban_remove_accepts_its_former_command_names() {
+fn account_find_lists_matches_and_all_aliases_of_ban_remove_lift_a_ban() {
     let account = domain::ids::AccountId([6; 16]);
     let city = PlayedCity::start(move |_, request| match request.method.as_str() {
         "GET" => FakeResponse::new(
@@ -650,7 +650,7 @@ fn account_find_works_and_ban_remove_accepts_its_former_command_names() {
 }
 
 #[test]
-fn new_configurations_pass_the_check_until_they_are_damaged() {
+fn config_check_accepts_the_files_of_config_init_and_rejects_damaged_ones() {
     let dir = tempfile::tempdir().unwrap();
     let root = dir.path().join("city");
     let (root, nobody) = (root.to_str().unwrap(), "http://127.0.0.1:1");
@@ -785,7 +785,7 @@ fn menu_taken(saved: bool, problems: Value) -> FakeResponse {
 }
 
 #[test]
-fn menu_with_errors_is_not_saved_after_the_dry_run() {
+fn menu_import_saves_the_menu_only_if_its_dry_run_finds_no_errors() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("carta.csv");
     let menu = "Plato;Precio\nJamón;12,50\n";

@@ -159,7 +159,7 @@ fn restaurants_of_a_rejected_request_are_sent_one_by_one() {
 }
 
 #[test]
-fn dry_run_of_an_import_is_validated_by_the_city() {
+fn dry_run_of_an_import_reports_what_the_city_would_reject_and_changes_nothing() {
     let city = city_without("Burger Kraken");
     let output = run(&city, &["restaurant", "import", &sample_city(), "--dry-run"]);
     assert_exit(&output, 1);

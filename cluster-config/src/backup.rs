@@ -33,7 +33,7 @@ pub struct BackupLocation {
     /// `s3://bucket/folder` or a path. `None` turns the backup off.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<String>,
-    /// Address of the store. `None` for Amazon's.
+    /// Address of the S3-compatible storage service. `None` for Amazon S3.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub endpoint: Option<String>,
     /// Region of the bucket.

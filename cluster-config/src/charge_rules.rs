@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn smallest_charge_is_accepted_by_stripe() {
+    fn minimum_charge_of_stripe_is_known_for_each_currency() {
         let least = [("EUR", 50), ("GBP", 30), ("HUF", 17_500), ("JPY", 50), ("ISK", 1)];
         for (currency, amount) in least {
             assert_eq!(by_stripe(currency).smallest(), Money(amount), "{currency}");

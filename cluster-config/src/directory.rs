@@ -40,7 +40,7 @@ pub struct DirectoryConfig {
     pub connections_per_address: u32,
     /// Maximum number of requests that wait for a node.
     pub waiting: u32,
-    /// Log on stderr.
+    /// Format and level of the log messages on stderr.
     pub log: Log,
     /// All cities. At least one.
     pub cities: Vec<DirectoryCity>,

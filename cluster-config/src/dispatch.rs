@@ -3,7 +3,7 @@
 use crate::reader::TableReader;
 use serde::{Deserialize, Serialize};
 
-/// Settings for finding couriers. Those of the leader apply.
+/// Settings for assigning couriers to deliveries. Only those of the current leader node apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Dispatch {
     pub method: DispatchMethod,

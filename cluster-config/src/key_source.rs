@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn key_sources_are_parsed_and_written_back() {
+    fn key_source_is_parsed_from_text_and_formatted_as_the_same_text() {
         let read = |text: &str| text.parse::<KeySource>();
         let program = |program: &str, words: &[&str]| KeySource::Program {
             program: program.into(),

@@ -84,7 +84,8 @@ pub(crate) struct TableReader<'d, 't> {
 }
 
 impl<'d, 't> TableReader<'d, 't> {
-    /// Reads the value of a key or its default. `None` if there is neither or the value is invalid.
+    /// Reads the value of a key, or its default if the key is not set. `None` if the key has
+    /// neither, or if its value is invalid.
     pub(crate) fn optional<T: DeserializeOwned>(&mut self, key: &str) -> Option<T> {
         let default = self.defaults.remove(key);
         let value = self.given.remove(key).or(default)?;
@@ -131,7 +132,7 @@ impl<'d, 't> TableReader<'d, 't> {
         self.checked(key, |text: &String| good(text), what)
     }
 
-    /// Whether the text contains a key.
+    /// Whether the configuration file sets this key in this table. Defaults do not count.
     pub(crate) fn has(&self, key: &str) -> bool {
         self.given.contains_key(key)
     }

@@ -16,7 +16,7 @@ pub struct Secrets {
     pub vault_keys: Vec<KeySource>,
     /// Keys for access tokens. The first one signs. All of them can verify.
     pub token_keys: Vec<KeySource>,
-    /// The first one encrypts backups. All of them can decrypt.
+    /// Keys for backups. The first one encrypts. All of them can decrypt.
     #[serde(skip_serializing_if = "is_city_alone")]
     pub backup_keys: Vec<KeySource>,
     /// Login of the first operator.

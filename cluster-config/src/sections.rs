@@ -199,7 +199,7 @@ pub struct NatsSink {
     pub url: String,
     /// Name of the stream. Each city needs its own.
     pub stream: String,
-    /// Prefix of all subjects.
+    /// Prefix of the NATS subjects under which events are published.
     pub subject_prefix: String,
     /// Credentials file created by `nsc`, if the broker requires one.
     pub credentials_file: Option<PathBuf>,

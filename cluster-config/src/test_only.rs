@@ -27,8 +27,8 @@ impl Payments {
 }
 
 impl Config {
-    /// Checks the content of `payments.key_file`. It is a mistake if clients on other machines
-    /// could pay with test cards.
+    /// Checks `key`, the content of `payments.key_file`. Returns a problem if it is a key for test
+    /// cards, other machines can reach the city, and `allow_test_cards` is not set.
     pub fn wrong_gateway_key(&self, key: &str) -> Option<Problem> {
         if self.payments.allow_test_cards || !self.payments.takes_test_cards(Some(key)) {
             return None;
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn node_reachable_by_others_needs_a_real_gateway_and_real_messages() {
+    fn node_reachable_from_other_machines_must_not_use_fake_payments_or_notifications() {
         let both = Err("payments.gateway notices.adapter".to_owned());
         let told = "http_advertise = \"node-1.example.net:8080\"";
         let everywhere = format!("http_listen = \"0.0.0.0:8080\"\n{told}");
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn test_settings_are_accepted_on_loopback_or_if_allowed() {
+    fn test_only_settings_are_accepted_on_loopback_addresses_or_if_explicitly_allowed() {
         for addresses in ["", "http_listen = \"127.0.0.2:8080\"", "http_listen = \"[::1]:8080\""] {
             assert_eq!(node(addresses, "").map(drop), Ok(()), "{addresses}");
         }

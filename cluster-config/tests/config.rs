@@ -127,7 +127,7 @@ fn smallest_configuration_of_a_node_is_valid() {
 }
 
 #[test]
-fn default_rules_of_a_city_are_those_of_the_domain_crate() {
+fn default_rules_in_the_configuration_equal_the_defaults_of_the_domain_crate() {
     assert_eq!(CityConfig::sample().rules.to_domain(), domain::city::Rules::default());
 }
 
@@ -284,7 +284,7 @@ fn all_mistakes_are_reported_at_once() {
 }
 
 #[test]
-fn inconsistent_member_list_is_rejected() {
+fn cluster_member_list_with_duplicates_or_without_this_node_is_rejected() {
     check(
         &node(
             r#"
@@ -415,7 +415,7 @@ fn file_is_read_in_every_encoding_that_editors_write() {
 }
 
 #[test]
-fn country_is_that_of_the_time_zone_unless_configured() {
+fn country_is_derived_from_the_time_zone_unless_it_is_configured() {
     let country = |key: &str| {
         let text = node("").replace("\ntime_zone =", &format!("\n{key}\ntime_zone ="));
         let config = Config::parse(&text, Path::new("/etc/fd"));
@@ -560,7 +560,7 @@ fn host_name_of_the_app_for_operators_is_validated() {
 }
 
 #[test]
-fn only_the_sample_city_has_a_map_without_a_file() {
+fn only_the_sample_city_has_a_built_in_map_and_others_need_a_map_file() {
     let config = |text: &str| Config::parse(text, Path::new("/etc/fd")).unwrap();
     let plain = config(&node(""));
     assert_eq!((plain.map.file.as_deref(), plain.city.is_sample()), (None, true));

@@ -22,7 +22,7 @@ pub enum StartError {
     /// The directory cannot listen on the address.
     #[error("cannot listen at {at}")]
     Listen {
-        /// The address.
+        /// Address on which the directory tried to listen.
         at: SocketAddr,
         /// Error of the operating system.
         #[source]

@@ -51,9 +51,9 @@ pub(crate) fn city_of<'c>(
     Err(Box::new(problem))
 }
 
-/// Finds the city that serves the pages and files of the apps. Among cities with a ready node, it
-/// is that of an id in the path, otherwise the first. A browser gets all files of a page from one
-/// city, because its nodes usually have the same release.
+/// Chooses the city that serves the pages and files of the web apps. If the path contains an id
+/// whose city has a ready node, that city is used, otherwise the first city with a ready node. So a
+/// browser gets all files of a page from one city, whose nodes usually run the same release.
 fn city_with_apps<'c>(cities: &'c Cities, uri: &Uri) -> Option<&'c KnownCity> {
     let is_ready = |city: &&KnownCity| city.nodes.iter().any(|node| node.health() == Health::Ready);
     let named = uri.path().split('/').find_map(city_of_id);

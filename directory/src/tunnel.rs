@@ -1,5 +1,5 @@
-//! Forwards WebSockets. After a node has agreed, bytes are copied in both directions until one side
-//! closes.
+//! Forwards WebSockets. After a node has accepted the protocol upgrade, bytes are copied in both
+//! directions until one side closes.
 
 use axum::http::header::{self, HeaderMap, HeaderValue};
 use axum::http::request::Parts;

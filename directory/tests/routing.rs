@@ -209,7 +209,7 @@ const NEVER_MS: u64 = 600_000;
 const LONG_MS: u64 = 15_000;
 
 #[tokio::test]
-async fn directory_answers_its_own_routes() {
+async fn directory_answers_city_lookups_and_health_checks_without_forwarding_them() {
     let world = TestDirectory::start(NEVER_MS, LONG_MS).await;
     let mut told = String::new();
     for path in [
@@ -262,7 +262,7 @@ async fn boundary_of_a_city_is_served() {
 }
 
 #[tokio::test]
-async fn requests_are_forwarded_unchanged_to_both_nodes() {
+async fn requests_are_forwarded_unchanged_and_spread_evenly_over_the_nodes() {
     let world = TestDirectory::start(NEVER_MS, LONG_MS).await;
     let mut nodes: Vec<_> = Vec::new();
     for _ in 0..4 {
@@ -280,8 +280,8 @@ async fn requests_are_forwarded_unchanged_to_both_nodes() {
     world.stop().await;
 }
 
-/// A proxy in front of the directory adds its own `X-Forwarded-For` header. The node must find the
-/// same client address in the forwarded request as in the header of the proxy.
+/// A proxy in front of the directory adds its own `X-Forwarded-For` header. After the directory has
+/// forwarded the request, the node must still find the client address that the proxy reported.
 #[tokio::test]
 async fn node_behind_a_directory_gets_the_client_address() {
     let world = TestDirectory::start(NEVER_MS, LONG_MS).await;
@@ -344,7 +344,7 @@ async fn requests_are_rejected_if_all_nodes_have_failed() {
 }
 
 #[tokio::test]
-async fn write_without_an_answer_is_reported_as_unknown_result() {
+async fn write_that_a_node_does_not_answer_in_time_is_reported_as_outcome_unknown() {
     let world = TestDirectory::start(NEVER_MS, 200).await;
     let mut told = String::new();
     for (method, key) in [(Method::GET, false), (Method::POST, false), (Method::POST, true)] {

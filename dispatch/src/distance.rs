@@ -10,8 +10,9 @@ const NANOMETRES_PER_UNIT: i64 = 11_119_508;
 const ONE: i64 = 1 << 30;
 /// Pi as a fixed-point number.
 const PI: i64 = 3_373_259_426;
-/// A quarter and a full circle, in units of a position.
+/// A quarter circle (90 degrees) in units of 1e-7 degrees.
 const QUARTER: i64 = 900_000_000;
+/// A full circle (360 degrees) in units of 1e-7 degrees.
 const WHOLE: i64 = 4 * QUARTER;
 
 /// Distance between two points of a city in metres, as a straight line, rounded down. It is
@@ -112,7 +113,7 @@ mod tests {
         }
 
         #[test]
-        fn latitude_band_contains_all_points_within_distance(
+        fn metres_converted_to_latitude_units_are_never_less_than_the_real_offset(
             lat in -650_000_000..650_000_000i32, north in -2_000_000..2_000_000i32,
         ) {
             let (a, b) = (Position { lat_e7: lat, lng_e7: 0 },

@@ -88,7 +88,8 @@ pub struct Candidate {
     pub verdict: CandidateVerdict,
 }
 
-/// Reason why a candidate was chosen or not. If several apply, this is the first of them.
+/// Reason why a courier was or was not chosen for a delivery. If several reasons apply, the one
+/// that is declared first is used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CandidateVerdict {
     /// The courier was chosen.

@@ -12,7 +12,8 @@ use std::collections::BTreeSet;
 pub struct Snapshot {
     /// Time of the snapshot.
     pub now: Timestamp,
-    /// Deliveries that are open or offered. Accepted ones count in [`Courier::carrying`].
+    /// Deliveries that no courier has accepted yet. Accepted ones are only counted, in
+    /// [`Courier::carrying`].
     pub jobs: Vec<DeliveryJob>,
     /// Available couriers with a known position.
     pub couriers: Vec<Courier>,
@@ -36,7 +37,7 @@ pub struct DeliveryJob {
     pub drop: Position,
     /// Couriers who have declined the delivery.
     pub declined_by: BTreeSet<CourierId>,
-    /// Whether a courier has an open offer for it.
+    /// Whether the delivery is currently offered to a courier.
     pub state: JobState,
 }
 
@@ -60,7 +61,7 @@ pub struct Courier {
     /// Position from which the courier can leave: the current one, or the last stop of the current
     /// trip.
     pub position: Position,
-    /// Age of the courier's own position, in milliseconds.
+    /// Time since the courier last reported their position, in milliseconds.
     pub position_age_ms: i64,
     /// Earliest time to leave. It is in the past if the courier is free.
     pub free_at: Timestamp,
@@ -68,7 +69,7 @@ pub struct Courier {
     pub carrying: u32,
     /// Maximum number of accepted deliveries.
     pub capacity: u32,
-    /// Vehicle.
+    /// Vehicle of the courier, which determines their speed.
     pub vehicle: Vehicle,
 }
 

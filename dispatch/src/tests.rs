@@ -179,7 +179,7 @@ fn no_courier_is_held_back_for_a_delivery_whose_food_is_ready_much_later() {
 }
 
 #[test]
-fn each_rejected_candidate_has_a_reason() {
+fn plan_gives_a_reason_for_each_courier_who_was_not_chosen() {
     check(
         "
         now 12:00
@@ -354,7 +354,7 @@ fn can_be_asked(courier: &Courier, job: &DeliveryJob, weights: &Weights) -> bool
 
 proptest! {
     #[test]
-    fn order_of_lists_does_not_change_plan(
+    fn order_of_couriers_and_deliveries_in_the_input_does_not_change_the_plan(
         (snapshot, jobs, couriers) in any_snapshot().prop_flat_map(|s| {
             let jobs = Just(s.jobs.clone()).prop_shuffle();
             let couriers = Just(s.couriers.clone()).prop_shuffle();
@@ -367,7 +367,9 @@ proptest! {
     }
 
     #[test]
-    fn every_offer_suits_its_courier(snapshot in any_snapshot().prop_map(without_repeats)) {
+    fn every_offer_goes_to_an_eligible_courier_who_has_no_other_offer(
+        snapshot in any_snapshot().prop_map(without_repeats)
+    ) {
         let weights = Weights::default();
         let plan = plan(&snapshot, &weights);
         let mut asked: BTreeSet<CourierId> = snapshot.jobs.iter().filter_map(|job| match job.state {
@@ -394,7 +396,9 @@ proptest! {
     }
 
     #[test]
-    fn delivery_gets_offer_or_reason_to_wait(snapshot in any_snapshot().prop_map(without_repeats)) {
+    fn every_open_delivery_is_either_offered_or_listed_with_a_reason_for_waiting(
+        snapshot in any_snapshot().prop_map(without_repeats)
+    ) {
         let weights = Weights::default();
         let plan = plan(&snapshot, &weights);
         let open: BTreeSet<_> =

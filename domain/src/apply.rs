@@ -73,7 +73,7 @@ use crate::{Actor, Command, Outcome, Proposal, Rejection, Stamp, Unreadable, Vie
 /// Decides the command of one log entry, from the state of the city before that entry.
 ///
 /// # Errors
-/// If the state cannot be read. That is an error of this node, and no verdict.
+/// If the state cannot be read. That is a failure of this node, not a rejection of the command.
 pub fn apply(city: &impl View, stamp: &Stamp, proposal: Proposal) -> Result<Outcome, Unreadable> {
     match check_and_decide(city, stamp, proposal) {
         Ok(outcome) => Ok(outcome),
@@ -97,8 +97,8 @@ fn check_and_decide(city: &impl View, stamp: &Stamp, proposal: Proposal) -> Resu
     counted(city, stamp, &actor, bytes, outcome)
 }
 
-/// Generates the function `decide`. Written out, it would exceed the project's limit on function
-/// length.
+/// Generates the function `decide`, which passes each command to its handler. Written out, it would
+/// exceed the project's limit on function length.
 macro_rules! decide {
     (($city:ident, $stamp:ident, $actor:ident) $($command:pat => $decision:expr,)+) => {
         fn decide(

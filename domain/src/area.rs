@@ -59,7 +59,7 @@ mod tests {
     }
 
     #[test]
-    fn adjacent_polygons_share_no_position() {
+    fn point_on_the_edge_between_two_polygons_lies_in_exactly_one() {
         let left = Polygon(vec![at(0, 0), at(0, 10), at(10, 10), at(10, 0)]);
         let right = Polygon(vec![at(0, 10), at(0, 20), at(10, 20), at(10, 10)]);
         for lat in 0..10 {

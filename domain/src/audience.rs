@@ -139,7 +139,7 @@ mod tests {
     use crate::time::Timestamp;
 
     #[test]
-    fn each_event_has_an_id_for_each_of_its_recipients() {
+    fn every_event_kind_contains_the_ids_needed_to_find_its_recipients() {
         for kind in Event::KINDS {
             let names = |concern| kind.concerns.contains(&concern);
             for party in kind.told {
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn pending_order_is_hidden_from_its_restaurant() {
+    fn events_of_an_order_awaiting_payment_are_hidden_from_its_restaurant() {
         let (order_id, restaurant_id) = (OrderId([1; 16]), RestaurantId([2; 16]));
         let stamp = Stamp::newest(7, Timestamp(0));
         let mut order = Order::new(order_id, AccountId([3; 16]), restaurant_id, &stamp);

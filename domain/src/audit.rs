@@ -58,7 +58,7 @@ pub struct ChainBroken {
 }
 
 impl AuditEntry {
-    /// Computes the hash of the entry.
+    /// Returns the audit entry with its `hash` field computed.
     pub fn sealed(self) -> Self {
         Self { hash: self.computed_hash(), ..self }
     }
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn missing_and_empty_texts_have_different_audit_hashes() {
+    fn audit_hash_distinguishes_an_absent_text_field_from_an_empty_one() {
         let with = |subject: Option<&str>, reason: Option<&str>| {
             let [subject, reason] = [subject, reason].map(|it| it.map(str::to_owned));
             AuditEntry { subject, reason, ..sample() }.sealed().hash

@@ -224,7 +224,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn uploads_stop_counting_after_24_hours() {
+    fn uploads_stop_counting_towards_the_daily_limit_after_24_hours() {
         let mut load = UploadHistory::default();
         let at = |hour: i64| Timestamp(hour * HOUR_MS + 7);
         for hour in 100..130 {

@@ -106,7 +106,7 @@ mod tests {
     use crate::time::Timestamp;
 
     #[test]
-    fn commands_of_the_first_release_have_level_one() {
+    fn commands_of_the_first_release_need_only_feature_level_one() {
         let due = Due::QuoteGone(QuoteId([1; 16]));
         let known = [
             Command::TrimFeed(TrimFeed { upto: 1 }),

@@ -109,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cursor_text_parses_to_the_same_cursor() {
+    fn feed_cursor_survives_formatting_and_parsing() {
         let places = [Cursor::START, Cursor { index: 7, number: 2 }, Cursor::after_entry(7)];
         assert_eq!(places.map(|place| place.to_string()), ["0.0", "7.2", "7"]);
         for place in places {

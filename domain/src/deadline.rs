@@ -30,7 +30,7 @@ pub enum Due {
     /// Ends an order that the kitchen did not answer.
     AcceptBy(OrderId),
     /// Ends an offer that the courier did not answer, so that the next courier is asked. The number
-    /// is the offer's fencing number.
+    /// identifies the offer among those of the delivery (fencing number).
     OfferExpires(DeliveryId, u32),
     /// Cancels an order for which no courier was found. The platform bears the cost.
     NoCourier(OrderId),

@@ -82,7 +82,7 @@ events! {
         courier_id: CourierId, step: Option<MeasureLevel>, until: Option<Timestamp>,
         by_hand: bool
     }
-    /// The order waits for an operator, or was rejected.
+    /// The fraud rules rejected an order, or held it for review by an operator.
     FraudCaseOpened = "fraud.case_opened" of case_id to [] { case_id: CaseId }
     FraudCaseDecided = "fraud.case_decided" of case_id to [] { case_id: CaseId }
     FraudRulesChanged = "fraud.rules_changed" of version to [] { version: u64 }
@@ -124,11 +124,11 @@ events! {
         courier_id: CourierId
     }
     QuoteMade = "quote.made" of quote_id to [] { quote_id: QuoteId, restaurant_id: RestaurantId }
-    /// The kitchen does not see the order yet.
+    /// An order was created, but the kitchen does not see it yet.
     OrderPending = "order.pending" of order_id by order_id to [customer] {
         order_id: OrderId, restaurant_id: RestaurantId, total: Money
     }
-    /// The kitchen sees the order from here on.
+    /// An order became visible to the kitchen.
     OrderPlaced = "order.placed" of order_id by order_id to [customer, restaurant] {
         order_id: OrderId, restaurant_id: RestaurantId, accept_by: Timestamp
     }
@@ -165,7 +165,7 @@ events! {
     OrderNoShow = "order.no_show" of order_id by order_id to [customer, restaurant] {
         order_id: OrderId, restaurant_id: RestaurantId
     }
-    /// Another payment attempt for an order, or a tip.
+    /// A payment was started: another attempt to pay for an order, or a tip.
     PaymentOpened = "payment.opened" of payment_id by order_id to [customer] {
         payment_id: PaymentId, order_id: OrderId
     }
@@ -327,7 +327,8 @@ events! {
     WebhookGaveUp = "webhook.gave_up" of webhook_id at restaurant_id to [restaurant] {
         webhook_id: WebhookId, restaurant_id: Option<RestaurantId>, event: Cursor
     }
-    /// Events between these two positions were deleted from the feed before they could be sent.
+    /// A webhook missed the events between these two feed positions, because they were deleted
+    /// before they could be sent.
     WebhookGap = "webhook.gap" of webhook_id at restaurant_id to [restaurant] {
         webhook_id: WebhookId, restaurant_id: Option<RestaurantId>, after: Cursor, oldest: Cursor
     }

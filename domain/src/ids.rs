@@ -168,57 +168,57 @@ impl de::Visitor<'_> for SixteenBytes {
 }
 
 ids! {
-    /// Account of a person.
+    /// Id of a person's account.
     AccountId "acc_";
-    /// Restaurant.
+    /// Id of a restaurant.
     RestaurantId "res_";
-    /// Dish on a menu.
+    /// Id of a dish on a menu.
     DishId "dsh_";
-    /// Group of options for a dish.
+    /// Id of a group of options for a dish.
     OptionGroupId "ogr_";
-    /// Option within a group.
+    /// Id of an option within a group.
     OptionId "opt_";
-    /// Category of a menu.
+    /// Id of a category of a menu.
     CategoryId "cat_";
-    /// Price quote for a basket.
+    /// Id of a price quote for a basket.
     QuoteId "quo_";
-    /// Order.
+    /// Id of an order.
     OrderId "ord_";
-    /// Payment attempt or tip.
+    /// Id of a payment attempt or tip.
     PaymentId "pay_";
-    /// Refund.
+    /// Id of a refund.
     RefundId "ref_";
-    /// Payout of earnings.
+    /// Id of a payout of earnings.
     PayoutId "pot_";
-    /// Delivery of an order.
+    /// Id of an order's delivery.
     DeliveryId "dlv_";
-    /// Offer of a delivery to a courier.
+    /// Id of an offer of a delivery to a courier.
     OfferId "off_";
-    /// Courier.
+    /// Id of a courier.
     CourierId "cou_";
-    /// Login session on a device.
+    /// Id of a login session on a device.
     SessionId "ses_";
-    /// Rating of an order.
+    /// Id of a rating of an order.
     RatingId "rat_";
-    /// Closing days or special opening hours.
+    /// Id of a restaurant's closing days or special opening hours.
     ClosingId "cls_";
-    /// Coupon.
+    /// Id of a coupon.
     CouponId "cpn_";
-    /// Delivery zone.
+    /// Id of a delivery zone.
     ZoneId "zon_";
-    /// Claim about an order.
+    /// Id of a claim about an order.
     ClaimId "clm_";
-    /// App registered for notifications.
+    /// Id of an app registered for notifications.
     DeviceId "dev_";
-    /// Saved address.
+    /// Id of a saved address.
     AddressId "adr_";
-    /// Saved payment method.
+    /// Id of a saved payment method.
     PaymentMethodId "pme_";
     /// Id of a notification to a person.
     NoticeId "ntc_";
-    /// Webhook.
+    /// Id of a webhook.
     WebhookId "whk_";
-    /// API key.
+    /// Id of an API key.
     ApiKeyId "key_";
     /// Keyed hash that identifies a customer's device.
     DeviceMark "dmk_";
@@ -226,12 +226,12 @@ ids! {
     CardMark "cmk_";
     /// Keyed hash that identifies an address, rounded to some metres.
     AddressMark "amk_";
-    /// Fraud case.
+    /// Id of a fraud case.
     CaseId "fcs_";
 }
 
 impl CouponId {
-    /// Derives the id of a coupon from its code. Ignores case and surrounding characters.
+    /// Derives the id of a coupon from its code. Ignores case and surrounding whitespace.
     pub fn of(city: CityNumber, code: &str) -> Self {
         Self::derive(city, &[code.trim().to_uppercase().as_bytes()])
     }
@@ -316,7 +316,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn id_text_parses_to_the_same_id() {
+    fn id_survives_formatting_and_parsing() {
         let id = OrderId::derive(CityNumber(7), &[b"acc", b"key-1"]);
         let text = id.to_string();
         assert_eq!(text.len(), 4 + 26);
@@ -329,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn order_number_is_the_end_of_the_id() {
+    fn short_order_number_is_the_last_characters_of_the_order_id() {
         let id: OrderId = "ord_0004hnq5w1k60vy4q8d3j2m7zc".parse().unwrap();
         assert_eq!(id.number(), "M7ZC");
         for typed in ["M7ZC", " #m7zc "] {
@@ -342,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn derived_id_depends_on_its_kind_and_on_how_the_input_is_split() {
+    fn derived_ids_differ_by_id_type_and_by_the_boundaries_between_input_parts() {
         let city = CityNumber(1);
         assert_ne!(OrderId::derive(city, &[b"ab", b"c"]), OrderId::derive(city, &[b"a", b"bc"]));
         assert_ne!(

@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn level_rises_by_one_and_never_falls() {
+    fn feature_level_rises_by_one_at_a_time_and_never_falls() {
         let mut city = MemoryCity::default();
         assert_eq!(Level::of(&city).unwrap(), Level::ONE, "a city that was never raised");
         assert_eq!(raise(&mut city, Actor::Anyone, 2), Verdict::No(Rejection::Forbidden));
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn command_above_the_level_is_rejected() {
+    fn command_that_needs_a_higher_feature_level_than_the_city_has_is_rejected() {
         let mut city = MemoryCity::default();
         let command = Command::RaiseLevel(RaiseLevel { to: Level(7) });
         let outcome = city.propose(Timestamp(0), Actor::System, command);

@@ -40,7 +40,7 @@ pub const FEED_TRIM_ENTRIES: u64 = 100_000;
 pub const TIMELINE_STEPS: usize = 100;
 /// Number of times that a kitchen can delay an order.
 pub const DELAYS: u32 = 3;
-/// The longest delay at a time.
+/// Longest time by which a kitchen can delay an order at once.
 pub const DELAY_MS: i64 = 30 * MINUTE_MS;
 /// Earliest time from now that a kitchen can promise.
 pub const READY_SOONEST_MS: i64 = MINUTE_MS;
@@ -86,7 +86,8 @@ pub const QUOTE_TOMBSTONE_MS: i64 = DAY_MS;
 pub const OFFER_MS: std::ops::RangeInclusive<i64> = 15 * SECOND_MS..=120 * SECOND_MS;
 /// Maximum number of open sessions of one account. One more ends the oldest.
 pub const SESSIONS: usize = 50;
-/// Sessions of one account that are checked when another one opens, including ended ones.
+/// Maximum number of an account's sessions, including ended ones, that are read to find those to
+/// delete when a new one opens.
 pub const SESSIONS_LOOKED_AT: usize = 200;
 /// The longest duration of a session.
 pub const SESSION_MS: i64 = 180 * DAY_MS;
@@ -189,7 +190,7 @@ pub const SCHEDULED_MS: std::ops::RangeInclusive<i64> = 30 * MINUTE_MS..=6 * DAY
 pub const START_EARLY_MS: i64 = 30 * MINUTE_MS;
 /// Time in which a kitchen must answer a scheduled order. Counts only while the kitchen is open.
 pub const SCHEDULED_ACCEPT_MS: i64 = 30 * MINUTE_MS;
-/// Latest end of a promised period that a node forecasts, counted from the placing of the order.
+/// Upper limit of a forecast delivery or pickup time, in milliseconds after the order is placed.
 pub const FORECAST_MS: i64 = 8 * 60 * MINUTE_MS;
 /// Time for which food is kept for pickup after the promised time.
 pub const NO_SHOW_MS: i64 = 30 * MINUTE_MS;
@@ -227,7 +228,7 @@ pub const ORDER_REFUNDS: usize = 50;
 pub const LATE_MS: i64 = 20 * MINUTE_MS;
 /// Maximum time from now at which a planned change of the city's terms can take effect.
 pub const TERMS_AHEAD_MS: i64 = 366 * DAY_MS;
-/// Characters of a coupon code.
+/// Allowed number of characters of a coupon code.
 pub const CODE_LETTERS: std::ops::RangeInclusive<usize> = 3..=40;
 /// Maximum number of webhooks of the city.
 pub const WEBHOOKS_OF_CITY: usize = 50;
@@ -251,9 +252,9 @@ pub const KEY_OVERLAP_MS: i64 = DAY_MS;
 pub const OPERATORS: usize = 200;
 /// Maximum number of people shown to an operator in one search.
 pub const PEOPLE_FOUND: usize = 100;
-/// Time for which a requested operator role waits for a second operator.
+/// Time within which a second operator must confirm the request to give somebody an operator role.
 pub const ROLE_WISH_MS: i64 = DAY_MS;
-/// Time for which a webhook's replaced secret still signs.
+/// Time for which webhook calls are still signed with the old secret after it was replaced.
 pub const WEBHOOK_ROTATION_MS: i64 = DAY_MS;
 /// Time for which a webhook can fail before it is disabled.
 pub const WEBHOOK_SUCCESS_WITHIN_MS: i64 = 5 * DAY_MS;
@@ -315,10 +316,11 @@ pub const QUALITY_PAUSE: u32 = 300;
 pub const QUALITY_PAUSE_MS: i64 = 7 * DAY_MS;
 /// Time after an operator has lifted a quality measure in which a low score causes no new one.
 pub const QUALITY_TRUST_MS: i64 = 7 * DAY_MS;
-/// Time beyond the promised one that a courier must wait for the food before the kitchen is blamed.
+/// Time that a courier must wait at the restaurant, after the food was promised, before the delay
+/// counts against the restaurant's quality score.
 pub const QUALITY_WAIT_MS: i64 = 5 * MINUTE_MS;
-/// Delay of an order, beyond the promised time and the usual ride, from which the courier is
-/// blamed.
+/// A late delivery counts against the courier's quality score if it exceeds both the promised time
+/// and the usual travel time by more than this.
 pub const QUALITY_LATE_MS: i64 = 10 * MINUTE_MS;
 /// Maximum number of orders per time slot for a restaurant under the quality measure `limit`, if it
 /// has set no capacity itself.

@@ -102,7 +102,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn shares_of_amounts_round_half_up() {
+    fn fraction_of_an_amount_is_rounded_half_up() {
         assert_eq!(Money(1250).part(60_000), Some(Money(75)));
         assert_eq!(Money(25).part(100_000), Some(Money(3)), "2.5 is 3");
         assert_eq!(Money(24).part(100_000), Some(Money(2)));

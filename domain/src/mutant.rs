@@ -137,7 +137,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn mutant_names_are_unique_and_parse() {
+    fn names_of_deliberate_bugs_are_unique_and_can_be_parsed() {
         for mutant in Mutant::ALL {
             assert_eq!(mutant.name().parse(), Ok(mutant));
         }

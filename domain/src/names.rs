@@ -107,7 +107,8 @@ names! {
 }
 
 impl ChangeBelongings {
-    /// Name of the command, which is that of the change that it contains.
+    /// Name of the command for logs, metrics and the audit chain. It is taken from the contained
+    /// change, such as adding an address.
     pub fn name(&self) -> &'static str {
         self.change.name()
     }

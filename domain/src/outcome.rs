@@ -18,7 +18,7 @@ pub enum Verdict {
     Yes {
         /// Whether the state changed. False for a repeat.
         changed: bool,
-        /// Log index of the entry that carried it out.
+        /// Index of the log entry that carried out the command.
         index: u64,
     },
     /// The command was rejected and nothing was written. The exception is an order denied by the
@@ -123,14 +123,15 @@ pub enum Write {
 pub(crate) enum Stop {
     /// The command is rejected and nothing is written.
     Rejected(Rejection),
-    /// The command is a repeat of the one in this log entry.
+    /// The command is a repeat. The number is the index of the log entry that first carried it out.
     Repeated(u64),
     /// The state cannot be read. This is an error of the node, and no answer.
     Unreadable(Unreadable),
 }
 
 impl Stop {
-    /// The rejection, for callers that continue after one. `None` if the command is a repeat.
+    /// Converts the reason to stop into a rejection, for callers that continue after one. `None` if
+    /// the command is a repeat.
     pub(crate) fn rejection(self) -> Result<Option<Rejection>, Unreadable> {
         match self {
             Self::Rejected(why) => Ok(Some(why)),

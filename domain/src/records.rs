@@ -72,7 +72,7 @@ macro_rules! records {
             deliveries: delivery(id: DeliveryId) -> Delivery = id, [Delivery(it) = it.id];
             /// Rating of an order.
             ratings: rating(id: RatingId) -> Rating = id, [Rating(it) = it.id];
-            /// A request to the payment gateway without an answer.
+            /// A request to the payment gateway that has not been answered yet.
             works: work(id: WorkId) -> Work = id, [];
             /// Terms that operators have set for the whole city. `None` if they have set none.
             terms: terms() -> CityTerms = (), [Terms(it) = ()];
@@ -93,7 +93,7 @@ macro_rules! records {
             claims: claim(id: ClaimId) -> Claim = id, [Claim(it) = it.id];
             /// A refund to a customer.
             refunds: refund(id: RefundId) -> Refund = id, [Refund(it) = it.id];
-            /// Recent attempts at a login.
+            /// Recent wrong passwords and one-time codes of a login, for rate limits.
             attempts: attempts(login: Digest) -> Attempts = login,
                 [Attempts(it) = it.login, DropAttempts(login)];
             /// A recorded webhook call, by the key that `payment::gateway_event_key` makes.
@@ -102,7 +102,8 @@ macro_rules! records {
             /// A difference between the city's records and the gateway's, by the key that
             /// `payment::difference_key` makes.
             differences: difference(key: Digest) -> Difference = key, [Difference(it) = it.key];
-            /// Balance of a holder. `None` if they have no ledger entries.
+            /// Ledger balance of one party, such as a restaurant or courier. `None` if it has no
+            /// ledger entries.
             balances: balance(holder: Holder) -> Balance = holder, [Balance(it) = it.holder];
             /// A payout that was made.
             payouts: payout(id: PayoutId) -> Payout = id, [Payout(it) = it.id];
@@ -132,7 +133,8 @@ macro_rules! records {
             api_keys: api_keys(owner: KeyOwner) -> ApiKeys = owner, [ApiKeys(it) = it.owner];
             /// All operator roles. `None` while only the founder has one.
             roster: roster() -> Roster = (), [Roster(it) = ()];
-            /// Recent history of a person, device, card or address. `None` if there is none.
+            /// History that the fraud rules keep about a person, device, card or address. `None` if
+            /// there is none.
             traces: trace(key: TraceKey) -> Trace = key, [Trace(it) = it.key, DropTrace(key)];
             /// A suspicious order for review.
             fraud_cases: fraud_case(id: CaseId) -> FraudCase = id, [FraudCase(it) = it.id];

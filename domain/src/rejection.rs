@@ -39,7 +39,7 @@ pub enum Rejection {
     /// The code is wrong, used or expired, or was sent for another purpose.
     #[error("the code is wrong, used or too old: ask for a new one")]
     CodeWrong,
-    /// Too many attempts at one login.
+    /// There were too many attempts to log in with one e-mail address or phone number.
     #[error("too often: wait a while before the next try")]
     TooOften {
         /// When the next attempt is possible.
@@ -197,7 +197,7 @@ pub enum Rejection {
     /// The order's status does not allow this.
     #[error("the order does not allow this any more: it is {}", spelled(state))]
     OrderMovedOn { state: OrderState },
-    /// The deadline has passed.
+    /// The time limit for this action has passed.
     #[error("the time for this is over")]
     TooLate,
     /// The delivery's status does not allow this.
@@ -236,7 +236,7 @@ pub enum Rejection {
     /// The delivery lacks proof.
     #[error("a proof is missing: {}", all_spelled(needed))]
     ProofMissing {
-        /// Missing proof.
+        /// Kinds of proof of delivery that are missing, such as a photo.
         needed: Vec<ProofNeeded>,
     },
     /// The customer has not answered a substitution proposal yet.
@@ -245,7 +245,7 @@ pub enum Rejection {
     /// There is no open substitution proposal.
     #[error("no proposal waits for an answer")]
     ProposalClosed,
-    /// The claim was decided already, or is too late.
+    /// The claim was decided already, or the time for making a claim has passed.
     #[error("this claim is decided, or it is too late for one")]
     ClaimClosed,
     #[error("there is no such claim")]
@@ -265,13 +265,13 @@ pub enum Rejection {
     /// The maximum number of API keys, or of a person's saved items such as addresses, is reached.
     #[error("there are {at_most}, and no more can be kept: delete one first")]
     LimitReached { at_most: u32 },
-    /// The maximum number of events already waits to be sent again.
+    /// The webhook's queue of events to send again is full.
     #[error("{at_most} events wait to be sent again, and no more can: try again later")]
     ReplaysTooMany { at_most: u32 },
     /// A quality measure keeps the courier off shift.
     #[error("this courier is paused")]
     CourierPaused {
-        /// `None` if the measure has no end.
+        /// End of the courier's pause. `None` if it has no end.
         until: Option<Timestamp>,
     },
     #[error("there is no such case")]
@@ -335,7 +335,7 @@ fn all_spelled(things: &[impl fmt::Debug]) -> String {
     things.iter().map(spelled).collect::<Vec<_>>().join(", ")
 }
 
-/// Name of a payment status in messages.
+/// Explains a payment status in plain words, for error messages.
 fn told(status: PaymentStatus) -> &'static str {
     match status {
         PaymentStatus::None => "there is nothing to pay",

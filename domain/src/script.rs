@@ -60,11 +60,12 @@ pub struct Script {
     midnight: Timestamp,
     names: BTreeMap<String, String>,
     last: Vec<(Actor, Command)>,
-    /// Owners and creators of the API keys that have acted.
+    /// Owner and creator of each API key that has sent a command in the script.
     programs: BTreeMap<ApiKeyId, (KeyOwner, AccountId)>,
 }
 
-/// Runs a script in a new city, and compares the answers: see [`Script::check`].
+/// Runs a test script in a new city, and compares the result of each line with the expected one
+/// written after `=>`.
 pub fn check(expected: expect_test::Expect) {
     Script::new().check(expected);
 }
@@ -109,8 +110,9 @@ impl Script {
         script
     }
 
-    /// Runs a script, and compares the answers with those behind its lines, after `=>`. Further
-    /// events follow on lines without a time. `UPDATE_EXPECT=1` writes the answers.
+    /// Runs a test script, and compares the result of each line with the expected one written after
+    /// `=>`. Further expected events follow on lines without a time. `UPDATE_EXPECT=1` rewrites the
+    /// expected results.
     pub fn check(&mut self, expected: expect_test::Expect) {
         let lines = expected.data().lines().map(|line| line.split(" =>").next().unwrap_or(line));
         let lines: Vec<&str> = lines
@@ -136,14 +138,16 @@ impl Script {
         expected.assert_eq(&actual);
     }
 
-    /// Runs every line. Returns the answers, each behind the time, command and subject of its line.
+    /// Runs every line of a test script. Returns the results as text, each prefixed with the time,
+    /// command and subject of its line.
     pub fn run(&mut self, script: &str) -> String {
         let lines = script.lines().map(str::trim).filter(|line| !line.is_empty());
         let told: Vec<String> = lines.map(|line| self.line(line)).collect();
         told.concat()
     }
 
-    /// Runs one line. Returns its answers like [`Self::run`].
+    /// Runs one script line. Returns its results as text, each prefixed with the line's time,
+    /// command and subject.
     pub fn line(&mut self, line: &str) -> String {
         let answers = self.answers(line);
         let words = ScriptLine::read(line);
@@ -233,7 +237,7 @@ impl Script {
         order.map_or("nothing".to_owned(), |order| self.tell_order(&order))
     }
 
-    /// Name of the thing with this id in the script.
+    /// Returns the name that the script uses for this id, such as `o1` or `alice`.
     pub fn named(&self, id: &str) -> Option<&str> {
         self.names.get(id).map(String::as_str)
     }

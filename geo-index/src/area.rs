@@ -83,8 +83,8 @@ impl Area {
         (ax - bx).hypot(ay - by)
     }
 
-    /// Metres east and north of the centre, in single precision. In the largest area this is
-    /// accurate to 8 millimetres, and a tree needs half the memory.
+    /// Converts a position to metres east and north of the centre, in single precision. That halves
+    /// the memory of the R-tree, and is accurate to 8 millimetres in the largest area.
     pub fn metres(&self, place: Position) -> [f32; 2] {
         let [x, y] = self.metres_f64(place);
         [x as f32, y as f32]

@@ -36,7 +36,7 @@ pub const MAX_NEAREST: usize = 1_000;
 /// precision.
 const ROUNDING_M: f32 = 0.1;
 
-/// Result of a rebuild.
+/// Result of rebuilding the R-tree of courier positions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RebuildReport {
     /// Number of couriers in the new tree.
@@ -52,8 +52,8 @@ pub struct Couriers {
     slots: Slots,
     /// Snapshot that searches read.
     current: ArcSwap<Snapshot>,
-    /// Snapshots in which new positions are recorded: the current one and, during a rebuild, the
-    /// next one.
+    /// R-tree snapshots that must be told when a courier moves: the current one and, during a
+    /// rebuild, the next one.
     told: ArcSwap<Vec<Arc<Snapshot>>>,
     /// Allows one rebuild at a time.
     building: Mutex<()>,
@@ -105,7 +105,8 @@ impl Couriers {
         }
     }
 
-    /// Position of a courier, with a distance of zero. `None` if there is none.
+    /// Returns the newest position of a courier, with `distance_m` set to zero. `None` if no
+    /// position is known.
     pub fn get(&self, courier: CourierId, now: Timestamp) -> Option<NearbyCourier> {
         let (_, slot) = self.slots.find(courier)?;
         let slot = slot.lock();

@@ -235,7 +235,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn search_finds_the_same_zones_as_a_check_of_every_triangle(
+        fn zone_index_matches_brute_force_for_random_triangular_zones(
             corners in prop::collection::vec(prop::array::uniform3((0i32..30, 0i32..30)), 1..20),
             place in (-2i32..32, -2i32..32),
         ) {

@@ -73,7 +73,8 @@ pub struct ClusterSetup {
     /// Whether disks report a sync without performing it. This is not a fault to survive, but
     /// proves that a run detects lost writes. Needs `preload`.
     pub lying_disks: bool,
-    /// Whether elections wait long enough that a short stall of the machine causes none.
+    /// Whether the election timeout is so long that a short stall of the machine causes no
+    /// election.
     pub steady: bool,
     /// Seed for random choices of the transport.
     pub seed: u64,

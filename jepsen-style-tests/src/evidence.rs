@@ -20,9 +20,9 @@ pub const WHOLE: &str = "the operator";
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "f", content = "value", rename_all = "snake_case")]
 pub enum Evidence {
-    /// Progress of a node.
+    /// Last applied log index of a node, with hashes of its state.
     Sight(NodeProgress),
-    /// One order.
+    /// An order as one node returned it.
     Order(OrderEvidence),
     /// Ids of all orders that a node lists.
     Orders(OrderIds),
@@ -122,7 +122,7 @@ pub struct Charge {
     pub state: String,
     pub captured: i64,
     pub refunds: Vec<RefundEvidence>,
-    /// Cursor of the list of charges.
+    /// Position of this charge in the gateway's journal. Passed as `?after=` to read the next page.
     #[serde(default)]
     pub changed: u64,
 }
@@ -262,7 +262,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn evidence_survives_conversion_to_a_line() {
+    fn evidence_written_as_a_history_line_is_parsed_back_unchanged() {
         let sight = NodeProgress { applied: 9, leader: Some(2), ..NodeProgress::default() };
         let feed = FeedRead {
             who: "operator".to_owned(),
@@ -281,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn other_lines_contain_no_evidence() {
+    fn malformed_evidence_is_not_parsed_and_client_lines_are_not_evidence() {
         let mut line = Evidence::Orders(OrderIds::default()).line(Some(1));
         line.value = json!({"ids": 7});
         assert!(is_evidence(&line) && Evidence::of(&line).is_none());

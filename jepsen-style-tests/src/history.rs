@@ -342,7 +342,7 @@ pub const PHASE: &str = "phase";
 /// Counts of a history.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Summary {
-    /// Keys of acknowledged requests.
+    /// Number of distinct idempotency keys among the acknowledged requests.
     pub acknowledged: usize,
     /// Results that are unknown.
     pub unknown: usize,
@@ -433,7 +433,7 @@ mod tests {
     }
 
     #[test]
-    fn phase_begins_at_its_line() {
+    fn start_of_a_phase_is_found_at_the_history_line_that_announces_it() {
         let mut lines = vec![HistoryLine::beginning(Phase::Calm), line(1, 1, "ok", "a")];
         lines.push(HistoryLine::beginning(Phase::Healed));
         let history = History { header: Header::default(), lines };

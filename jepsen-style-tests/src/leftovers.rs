@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_names_of_ended_runs_are_removed() {
+    fn only_names_with_the_id_of_an_ended_run_count_as_leftovers() {
         assert!(!is_dead(&name("n1")), "this run lives");
         assert!(is_dead("fdchaos4294967290n1"));
         assert!(!is_dead("fdchaosn1"));

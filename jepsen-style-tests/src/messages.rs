@@ -21,7 +21,7 @@ use tokio::time::{Instant, sleep, timeout};
 
 /// Number of concurrent orders.
 const PEOPLE: u64 = 8;
-/// Every third order is rejected by the kitchen, counted by its number.
+/// The kitchen rejects one in this many orders.
 const REFUSED: u64 = 3;
 /// Time within which all notifications must be sent after the faults. A node waits two minutes
 /// before it repeats a message that has failed three times.

@@ -66,7 +66,7 @@ pub(crate) struct DiskCounts {
 }
 
 impl DiskCounts {
-    /// Difference to earlier counters.
+    /// Returns the increase of each disk counter since an earlier reading.
     pub(crate) fn since(&self, before: &Self) -> Self {
         Self {
             lied: self.lied - before.lied,
@@ -122,7 +122,8 @@ impl Libraries {
         Ok(Self { clock: made.pop().context("two were made")?, disk })
     }
 
-    /// Environment variables that make a process use the libraries with this control.
+    /// Environment variables that preload the clock and disk libraries into a process and name
+    /// their control files.
     pub(crate) fn env(&self, control: &Control) -> Vec<(String, OsString)> {
         let both = format!("{}:{}", self.clock.display(), self.disk.display());
         vec![
@@ -155,7 +156,7 @@ impl Control {
         self.clock.set(clock::SPEED, i64::from(thousandths))
     }
 
-    /// Corrects the wall clock.
+    /// Resets the node's wall clock to the real time.
     pub(crate) fn right_clock(&self) -> Result<()> {
         self.clock.set(clock::SPEED, RIGHT_SPEED)?;
         self.clock.set(clock::ADD_NS, 0)
@@ -226,8 +227,8 @@ mod tests {
     use std::os::unix::process::ExitStatusExt;
     use std::process::{Command, Output, Stdio};
 
-    /// Creates a folder with the libraries and a control. Prints a message and returns `None` if
-    /// there is no compiler.
+    /// Compiles the preloaded libraries into a temporary folder and creates their control files.
+    /// Prints a message and returns `None` if there is no compiler.
     async fn ready() -> Option<(tempfile::TempDir, Libraries, Control)> {
         if let Err(why) = possible() {
             eprintln!("skipped: {why}");
@@ -250,7 +251,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn clock_can_be_changed_and_corrected_and_counts_wrong_reads() {
+    async fn preloaded_library_shifts_and_restores_the_clock_and_counts_reads_of_the_wrong_time() {
         let Some((_dir, libraries, control)) = ready().await else { return };
         let off = |control: &Control| -> i64 {
             let now = SystemTime::now().duration_since(UNIX_EPOCH).expect("after 1970").as_secs();

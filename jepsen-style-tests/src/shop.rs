@@ -25,7 +25,7 @@ const PIECE: usize = 8;
 const DISHES: usize = 6;
 /// Password of all test accounts.
 const PASSWORD: &str = "a city of paper people";
-/// Distance of a far address: 50 kilometres to the north, in degrees.
+/// Offset of an address outside every delivery area: 50 kilometres to the north, in degrees.
 const FAR_DEGREES: f64 = 0.45;
 /// Position of all restaurants: latitude and longitude.
 const CENTRE: (f64, f64) = (43.55, -5.92);
@@ -33,11 +33,11 @@ const CENTRE: (f64, f64) = (43.55, -5.92);
 /// Number of restaurants and accounts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ShopSize {
-    /// Restaurants. Orders are distributed over them.
+    /// Number of restaurants. Orders are distributed over them.
     pub kitchens: u64,
-    /// Customers. Each sends requests to several nodes concurrently.
+    /// Number of customers. Each sends requests to several nodes concurrently.
     pub customers: usize,
-    /// Couriers. They are approved, but not on shift yet.
+    /// Number of couriers. They are approved, but not on shift yet.
     pub couriers: usize,
 }
 
@@ -61,7 +61,7 @@ pub struct Courier {
 pub struct Shop {
     /// Access tokens of the customers.
     pub customers: Vec<String>,
-    /// Couriers.
+    /// Ids and access tokens of the couriers.
     pub couriers: Vec<Courier>,
     /// Access token of the operator.
     pub operator: String,
@@ -141,8 +141,8 @@ impl Shop {
         Ok(())
     }
 
-    /// Creates a random order that is paid in cash. The note contains the key, so that no two
-    /// orders are equal. If `far` is true, the address is outside every delivery area.
+    /// Creates a random order that is paid in cash. Its note contains `key`, so that no two orders
+    /// are equal. If `far` is true, the address is outside every delivery area.
     pub fn meal(&self, key: &str, far: bool, random: &mut Random) -> Value {
         let menu = &self.menus[random.below(self.menus.len())];
         let dish = &menu.dishes[random.below(menu.dishes.len())];

@@ -112,7 +112,8 @@ pub(crate) struct Currency {
     pub(crate) code: String,
     /// Number of decimals of the city's currency.
     pub(crate) decimals: usize,
-    /// Another currency that the file may name.
+    /// Code of a second currency whose prices are accepted unchanged, as if they were in the city's
+    /// currency.
     also: Option<String>,
 }
 
@@ -208,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn amounts_have_the_decimals_of_their_currency() {
+    fn number_of_decimals_follows_from_the_currency_code_and_unknown_codes_are_rejected() {
         assert_eq!(
             ["EUR", "JPY", "KWD"].map(|code| Currency::new(code, None).unwrap().decimals),
             [2, 0, 3]

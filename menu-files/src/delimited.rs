@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn delimiter_with_the_most_known_columns_is_used() {
+    fn delimiter_that_yields_the_most_known_column_headings_is_chosen() {
         let cases = [
             ("Name,Price\nSoup,5\n", "commas\n1: \"Name|Price\"\n2: \"Soup|5\"\n"),
             (
@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn rows_are_counted_as_in_a_spreadsheet() {
+    fn row_numbers_count_empty_lines_but_not_line_breaks_inside_a_cell() {
         let text = "Carta;\n\n;\nPlato;Precio\n\"Sopa\ndel día\";5\n\n\nPan;1\n";
         let expected = "semicolons\n1: \"Carta|-\"\n4: \"Plato|Precio\"\n5: \"Sopa\\ndel día|5\"\n\
             8: \"Pan|1\"\n";
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn cells_beyond_the_column_limit_are_dropped_or_rejected() {
+    fn cells_beyond_the_column_limit_are_dropped_if_empty_and_an_error_otherwise() {
         let wide =
             |cells: usize, end: &str| format!("Name,Price\nSoup,5{}{end}\n", ",".repeat(cells));
         assert!(read(&wide(5, "hot")).is_ok());

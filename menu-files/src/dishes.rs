@@ -25,7 +25,7 @@ const YES: &str = "y yes true 1 x ja oui si sim evet tak ano igen da wahr vrai v
 const NO: &str = "n no false 0 nein non nao hayir nie ne nem nu nee falsch faux falso onwaar \
     falsz nepravda hamis yanlis falskt falsk usann fals ложь";
 
-/// Adds the dishes of the sheets to a file.
+/// Reads the dishes of all sheets and adds them to the result `file`.
 ///
 /// # Errors
 /// If no sheet has headings, or there are more dishes than a menu can have.

@@ -139,7 +139,7 @@ mod tests {
     use encoding_rs::{UTF_8, WINDOWS_1250, WINDOWS_1252, WINDOWS_1254};
 
     #[test]
-    fn encoding_is_detected_by_the_letters() {
+    fn legacy_encoding_is_detected_from_the_accented_letters_of_a_text() {
         let spanish =
             "Categoría;Plato;Precio\r\nEntrantes;Jamón ibérico;12,50 €\r\n;Piña;3,00 €\r\n";
         let polish = "Kategoria;Danie;Cena\r\nZupy;Żurek z białą kiełbasą;18,50 zł\r\n\
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn incomplete_character_does_not_change_the_encoding() {
+    fn text_with_one_truncated_character_is_still_detected_as_utf_8() {
         let mut bytes = "Crème brûlée à la façon de mémé,7.50\nCaf".as_bytes().to_vec();
         bytes.extend_from_slice(b"\xc3,3.00\n");
         let decoded = decode(&bytes, "fr");
@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn type_of_a_file_without_a_table_is_reported() {
+    fn file_that_is_neither_text_nor_workbook_is_recognized_by_its_type() {
         let cases: [(&[u8], Option<&str>); 5] = [
             (b"%PDF-1.7", Some("a PDF")),
             (b"\r\n<html><table>", Some("a web page")),

@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn headings_of_tills_include_option_groups() {
+    fn option_group_columns_are_recognized_in_a_point_of_sale_export() {
         let cells = row(&[
             "Token",
             "Item Name",
@@ -306,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn every_heading_word_has_one_meaning() {
+    fn no_heading_word_is_listed_for_two_kinds_of_column() {
         let mut seen = BTreeMap::new();
         for (kind, words) in WORDS.iter() {
             for word in words {

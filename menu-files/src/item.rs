@@ -15,9 +15,10 @@ const DAYS: RangeInclusive<i64> = 36_526..=54_789;
 /// A price may really be a date that was converted to a number. This is assumed if it is more than
 /// this many times the usual price.
 const FAR_ABOVE: i64 = 50;
-/// Minimum number of prices from which the usual price is determined.
+/// Minimum number of prices that a file needs for its typical price to be determined, against which
+/// outliers are detected.
 const USUAL: usize = 3;
-/// Explains how a dish without a price is imported.
+/// Text for users that explains how a dish without a price is imported.
 const WITHOUT: &str = "what is new to the menu stays hidden until you give it a price and show it, \
     and other dishes keep theirs";
 
@@ -56,7 +57,8 @@ impl Size {
 }
 
 impl DishDraft {
-    /// Whether a row can add this size to the dish.
+    /// Whether a row with this size continues the dish, instead of beginning another dish with the
+    /// same name.
     pub(crate) fn goes_on(&self, size: &str) -> bool {
         let is_new = |known: &Size| !known.name.is_empty() && !same_name(&known.name, size);
         self.sizes.len() > GROUP_OPTIONS || self.sizes.iter().all(is_new)

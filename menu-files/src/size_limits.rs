@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn repeated_empty_cells_count_only_if_content_follows() {
+    fn repeated_empty_cells_count_towards_the_size_limit_only_if_content_follows() {
         let few = concat!(
             r#"<table:table-row><table:table-cell office:value-type="string"><text:p>a</text:p>"#,
             r#"</table:table-cell><table:table-cell table:number-columns-repeated="16383"/>"#,
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn repeated_spaces_and_cells_count_in_full() {
+    fn every_repetition_of_a_space_or_cell_counts_towards_the_size_limit() {
         let row = |cells: &str| format!("<table:table-row>{cells}</table:table-row>");
         let spaces = |many: &str| {
             let text = format!(r#"<text:p>a<text:s text:c="{many}"/>b</text:p>"#);
@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn package_that_is_too_large_uncompressed_is_rejected() {
+    fn zip_file_that_is_too_large_uncompressed_is_rejected() {
         let spaces = " ".repeat(600 << 10);
         let parts = package(&[("a.xml", spaces.as_str()), ("b.xml", spaces.as_str())]);
         assert!(parts.len() < 10 << 10, "it looks small");

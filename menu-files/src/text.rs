@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn entities_and_extra_spaces_are_removed_from_a_line() {
+    fn cleaning_a_line_decodes_html_entities_and_removes_extra_spaces() {
         let cases = [
             ("Soups &amp; Stews", "Soups & Stews"),
             ("Mac &amp;amp; Joe&amp;#39;s", "Mac & Joe's"),
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn description_keeps_its_lines() {
+    fn cleaning_a_text_with_several_lines_keeps_its_line_breaks() {
         assert_eq!(lines(" With bread \nand&nbsp;butter\n"), "With bread\nand butter");
     }
 
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn remarks_contain_no_control_characters() {
+    fn control_characters_are_removed_from_text_quoted_in_messages() {
         assert_eq!(printable("Carta\u{1b}[2J\n \u{7}de hoy"), "Carta[2J de hoy");
     }
 
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn headings_are_normalized() {
+    fn headings_are_lower_cased_and_lose_accents_and_punctuation() {
         let cases = [
             ("PREÇO (€)", "preco"),
             ("Ürün_Adı", "urun adi"),

@@ -12,7 +12,7 @@ use tracing_subscriber::layer::{Context, SubscriberExt};
 use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{EnvFilter, Layer, fmt, registry};
 
-/// Time without the same warning after which it is written again.
+/// Time for which a warning must not occur before it is logged again.
 const QUIET: Duration = Duration::from_secs(600);
 
 /// Writes log messages to standard error from now on, with the configured level and format.
@@ -40,7 +40,7 @@ struct RepeatFilter {
     heard: Mutex<HashMap<CallSite, Instant>>,
 }
 
-/// Name of a module and number of a line in it.
+/// Place in the source code that logs a message: module name and line number.
 type CallSite = (&'static str, Option<u32>);
 
 impl RepeatFilter {

@@ -21,7 +21,7 @@ use tokio::sync::{Semaphore, mpsc, oneshot};
 /// Memory for hashing one password, in KiB. With 2 passes and 1 thread, this is OWASP's first
 /// recommendation for Argon2id.
 const MEMORY_KIB: u32 = 19_456;
-/// Number of times that the hash function goes through this memory.
+/// Number of passes that Argon2id makes over its memory for one password.
 const PASSES: u32 = 2;
 /// Number of threads that hash one password together.
 const LANES: u32 = 1;
@@ -67,8 +67,8 @@ pub(crate) fn weakness(password: &str) -> Option<&'static str> {
     common.then_some("is a common password: choose another one")
 }
 
-/// A password to hash, or other work. If a thread is stuck, another one runs the same job again,
-/// and the first result counts.
+/// Work for a password thread, usually hashing one password. If the thread is stuck, another one
+/// runs the job again, and the first result counts.
 type HashJob = Arc<dyn Fn(&mut Hasher) + Send + Sync>;
 
 /// Hashes and checks passwords. Cheap to clone.

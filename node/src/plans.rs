@@ -1,5 +1,6 @@
-//! Plans of couriers, as far as this node knows them. On the leader these are the plans themselves.
-//! Other nodes keep only a copy of the suggested waiting places, and ask the leader for the rest.
+//! Delivery plans of couriers, as far as this node knows them. The leader has the full plans. Other
+//! nodes keep only a copy of the places where idle couriers are advised to wait, and ask the leader
+//! for the rest.
 
 use crate::clock::Clock;
 use crate::eta::Eta;
@@ -27,10 +28,10 @@ use storage::{CityView, Error};
 use tokio::sync::OwnedMutexGuard;
 use tokio_util::sync::CancellationToken;
 
-/// Interval at which a node fetches the waiting places from the leader, and at which the sockets of
-/// couriers look for a new one.
+/// Interval at which a node fetches from the leader the places where couriers are advised to wait,
+/// and at which couriers' WebSockets check for a new place.
 pub(crate) const SUGGESTIONS_EVERY: Duration = Duration::from_secs(3);
-/// Maximum number of waiting places in a message to another node.
+/// Maximum number of suggested waiting places for couriers in a message to another node.
 const SUGGESTIONS: usize = 4_000;
 /// Time by which food may be ready before the kitchen's own estimate, as long as nothing was learnt
 /// about kitchens. A courier who waits costs less than food that waits.
@@ -38,19 +39,22 @@ const MAY_BE_EARLY_MS: i64 = 6 * MINUTE_MS;
 /// Time from order to door that is assumed for old orders, which have no promised time.
 const UNPROMISED_MS: i64 = 60 * MINUTE_MS;
 
-/// Waiting place in a message between nodes: the courier, then the fields of [`Suggestion`].
+/// A courier's suggested waiting place in a message between nodes: the courier's id, then the
+/// fields of [`Suggestion`].
 pub(crate) type WireSuggestion = (CourierId, u64, RestaurantId, Position, Timestamp);
 
 /// Plans of couriers, and the sources from which they are made. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct PlanBoard {
-    /// Method of dispatch.
+    /// Configuration of how couriers are assigned to deliveries.
     pub settings: Dispatch,
     sources: PlanSources,
-    /// `None` unless this node leads and plans.
+    /// The planner's state with the plans of all couriers. `None` unless this node is the leader
+    /// and plans deliveries.
     fleet: Arc<tokio::sync::Mutex<Option<Fleet>>>,
     suggestions: Arc<Mutex<BTreeMap<CourierId, Suggestion>>>,
-    /// Whether a courier has asked for a waiting place since they were last fetched.
+    /// Whether a courier has asked where to wait since the suggested places were last fetched from
+    /// the leader.
     wanted: Arc<AtomicBool>,
 }
 
@@ -81,7 +85,7 @@ impl PlanBoard {
         Self { settings, sources, fleet, suggestions, wanted }
     }
 
-    /// Waits for the end of the current round, and returns the plans.
+    /// Locks and returns the couriers' plans, after any running round of planning has ended.
     pub(crate) async fn fleet(&self) -> OwnedMutexGuard<Option<Fleet>> {
         Arc::clone(&self.fleet).lock_owned().await
     }
@@ -98,7 +102,8 @@ impl PlanBoard {
         Timing::new(self.settings.simulated_speed, move |from, to, by| times.seconds(from, to, by))
     }
 
-    /// Adds the times of its order to a delivery. `None` if the order does not exist.
+    /// Builds the planner's input for a delivery by adding its order's times, such as when the food
+    /// is ready. `None` if the order does not exist.
     pub(crate) fn job(
         &self,
         view: &CityView,

@@ -30,7 +30,7 @@ const OBSERVED_COURIERS: usize = 1_000;
 const FRESH_MS: i64 = 15_000;
 /// Distance from the city's centre within which couriers are observed, in metres.
 const OBSERVED_WITHIN_M: f64 = 200_000.0;
-/// Folder in the data folder with the roads that the node has prepared from an extract.
+/// Subfolder of the data folder that caches the road map prepared from an OpenStreetMap extract.
 const PREPARED: &str = "roads";
 
 /// The current travel times of the city. Cheap to clone. The default has no roads.
@@ -57,7 +57,8 @@ pub(crate) struct RoadKeeper {
 }
 
 impl RoadKeeper {
-    /// Creates the task. `None` if no roads are configured.
+    /// Creates the task that loads the road map and learns its speeds. `None` if no roads are
+    /// configured.
     pub(crate) fn of(config: &Config, parts: &crate::node::AppState) -> Option<Self> {
         Some(Self {
             file: config.map.roads.clone()?,
@@ -152,8 +153,9 @@ fn sightings(
     fresh.into_iter().filter_map(sighting).take(OBSERVED_COURIERS).collect()
 }
 
-/// Reads prepared roads, or an extract. The roads of an extract are kept in the folder `prepared`,
-/// and prepared again if that copy is damaged, has another format or is from another extract.
+/// Reads a prepared road map, or an OpenStreetMap extract. The map made from an extract is cached
+/// in the folder `prepared`, and made again if that copy is damaged, has another format or is from
+/// another extract.
 fn read(file: &Path, prepared: &Path) -> anyhow::Result<RoadMap> {
     if !file.extension().is_some_and(|it| it.eq_ignore_ascii_case("pbf")) {
         return Ok(RoadMap::read(file)?);
@@ -173,7 +175,7 @@ fn read(file: &Path, prepared: &Path) -> anyhow::Result<RoadMap> {
     Ok(map)
 }
 
-/// Replaces older copies in the folder with this one.
+/// Writes the prepared road map to the cache folder and deletes older copies there.
 fn keep(map: &RoadMap, folder: &Path, copy: &Path) -> anyhow::Result<()> {
     std::fs::create_dir_all(folder)?;
     for entry in std::fs::read_dir(folder)? {
@@ -193,11 +195,11 @@ mod tests {
     use super::*;
     use geo_index::{Area, Ping, Stamp};
 
-    /// Extract with two streets that lead north from 43.55, -5.92.
+    /// OpenStreetMap extract with two streets that lead north from 43.55, -5.92.
     const EXTRACT: &[u8] = include_bytes!("../../roads/samples/two-streets.osm.pbf");
 
     #[test]
-    fn extract_is_prepared_once_and_again_if_the_copy_is_unusable() {
+    fn road_map_from_an_osm_extract_is_cached_and_rebuilt_if_the_cache_is_unusable() {
         let dir = tempfile::tempdir().unwrap();
         let (file, prepared) = (dir.path().join("town.osm.pbf"), dir.path().join(PREPARED));
         let copy = || {
@@ -229,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn only_recent_positions_of_couriers_on_shift_are_observed() {
+    fn road_speeds_use_only_recent_positions_of_couriers_on_shift() {
         let centre = Position::from_degrees(43.55, -5.92).unwrap();
         let (couriers, now) =
             (Couriers::new(Area::around(centre, 1e5).unwrap()), Timestamp(99_000));

@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn key_program_is_stopped_if_it_or_its_output_does_not_end() {
+    fn program_that_prints_a_secret_key_is_stopped_if_it_or_its_output_does_not_end() {
         let mut child = Command::new("sleep").arg("60").spawn().unwrap();
         let late = within(&mut child, Duration::from_millis(1)).unwrap_err();
         assert_eq!(late.to_string(), "it did not end within 0 s");

@@ -36,7 +36,7 @@ pub(crate) fn vault_keys(config: &Config, keys: &CityKeys) -> anyhow::Result<Vec
     config.secrets.vault_keys.iter().map(|source| secrets::key(source, keys.wrapping())).collect()
 }
 
-/// Keys that sign tokens and the heads of the audit chain.
+/// Loads the keys that sign access tokens and the newest hash of the audit chain.
 pub(crate) fn tokens(config: &Config, keys: &CityKeys) -> anyhow::Result<Tokens> {
     let sources = config.secrets.token_keys.iter();
     let seeds = sources.map(|source| secrets::key(source, keys.signing_seed()));
@@ -248,12 +248,13 @@ pub(crate) fn storage(config: &Config) -> storage::Settings {
     }
 }
 
-/// The first members, if this node founds the group.
+/// Returns the initial nodes of the cluster if this node is configured to create it. `None`
+/// otherwise.
 pub(crate) fn founders(config: &Config) -> Option<Vec<Member>> {
     config.cluster.bootstrap.then(|| members(config))
 }
 
-/// The members in the configuration.
+/// Returns the cluster's nodes as listed in `cluster.members` of the configuration.
 pub(crate) fn members(config: &Config) -> Vec<Member> {
     let member = |member: &cluster_config::Member| Member {
         id: member.id,
@@ -313,7 +314,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn settings_for_tests_are_reported() {
+    fn settings_that_are_unfit_for_production_are_reported() {
         let found = |webhooks: &str| {
             let city = cluster_config::SAMPLE_CITY;
             let node = "[node]\nid = 1\n[tls]\nplain_on_loopback = true";

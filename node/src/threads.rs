@@ -121,7 +121,8 @@ impl LongReads {
         Self { threads: threads.handle().clone(), places }
     }
 
-    /// Reserves a place for a long read. `None` if too many are running or waiting.
+    /// Counts one more long read, such as a search or an export, against their limit. `None` if too
+    /// many are running or waiting.
     pub(crate) fn place(&self) -> Option<OwnedSemaphorePermit> {
         Arc::clone(&self.places).try_acquire_owned().ok()
     }
@@ -135,7 +136,8 @@ impl LongReads {
         finished(AbortOnDropHandle::new(self.threads.spawn(work))).await
     }
 
-    /// Runs a long read that occupies a whole thread, otherwise like [`run`](Self::run).
+    /// Runs blocking code, such as an export of all data, on a thread for long reads and returns
+    /// its result. If the code panics, the caller panics too. `None` if the node is stopping.
     pub(crate) async fn block<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,

@@ -343,7 +343,7 @@ mod tests {
     }
 
     #[test]
-    fn new_and_old_token_keys_are_valid_during_a_replacement() {
+    fn tokens_of_the_old_and_the_new_signing_key_are_valid_during_a_key_rotation() {
         let (old, both, new) = (
             Tokens::new(&[[1; 32]], &HEADS, CityNumber(1)),
             Tokens::new(&[[2; 32], [1; 32]], &HEADS, CityNumber(1)),

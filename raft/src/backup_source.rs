@@ -30,13 +30,15 @@ pub struct CommittedEntries {
 }
 
 impl CityHandle {
-    /// Returns the incarnation of the city. 0 if it was never restored.
+    /// Returns the number that identifies the city's last restore from a backup (its incarnation).
+    /// 0 if the city was never restored.
     pub fn incarnation(&self) -> u64 {
         self.node.folder.incarnation()
     }
 
-    /// Returns applied entries from `from` on, up to the one that reaches `max_bytes`. They begin
-    /// after `from` if the log no longer has that entry. `None` if there are no such entries.
+    /// Returns applied log entries from the index `from` on, until their size reaches `max_bytes`.
+    /// They begin later if that entry was already removed from the log. `None` if there are no such
+    /// entries.
     ///
     /// # Errors
     /// The disk cannot be read.
@@ -71,8 +73,8 @@ impl CityHandle {
         .await?
     }
 
-    /// Keeps the log from this entry on, because the backup lacks it. The log is cut nevertheless
-    /// when it becomes too long, or when the disk fills up.
+    /// Keeps the log entries from this one on, because they are not backed up yet. They are removed
+    /// nevertheless when the log becomes too long, or when the disk fills up.
     pub fn keep_log_from(&self, index: u64) {
         self.node.progress.wanted_log.store(index, Ordering::Relaxed);
     }
@@ -130,7 +132,8 @@ fn logged(entries: Vec<Vec<u8>>) -> io::Result<Option<CommittedEntries>> {
     Ok(first.map(|first| CommittedEntries { first, times_ms, entries }))
 }
 
-/// Returns the time of a command. `None` if the entry belongs to the consensus itself.
+/// Returns the time of the command in a log entry. `None` for Raft's own entries, such as a change
+/// of members.
 pub(crate) fn time_of(entry: &Entry) -> Option<i64> {
     match &entry.payload {
         EntryPayload::Normal(Command { at_ms, .. }) => Some(*at_ms),

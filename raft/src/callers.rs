@@ -32,7 +32,8 @@ enum CallerCheck {
     Unknown,
 }
 
-/// Processes that have called, by node.
+/// Results of the identity checks of processes that have called this node, by the node id that they
+/// claimed.
 #[derive(Debug, Default)]
 pub(crate) struct Callers(Mutex<BTreeMap<u64, KnownCaller>>);
 
@@ -40,8 +41,8 @@ pub(crate) struct Callers(Mutex<BTreeMap<u64, KnownCaller>>);
 struct KnownCaller {
     /// The process that was last found at the node's address.
     process: Option<u64>,
-    /// Another process that has since called as this node, with the result and the time of its
-    /// check.
+    /// The last process that claimed this node id and was not found at the node's address, with the
+    /// result and the time of that check.
     doubted: Option<(u64, CallerCheck, Instant)>,
 }
 

@@ -24,7 +24,7 @@ const FAR_S: u64 = 253_402_300_800;
 /// The certificate that a node presents to the other nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CertificateStatus {
-    /// Time at which the other nodes stop accepting it, in milliseconds since 1970.
+    /// Time at which the other nodes stop accepting the certificate, in milliseconds since 1970.
     pub ends_at_ms: i64,
     /// Remaining validity in milliseconds. Negative if it has expired.
     pub left_ms: i64,

@@ -115,7 +115,8 @@ impl StateMachine {
 /// Finishes a snapshot while further entries are applied.
 #[derive(Debug)]
 pub(crate) enum SnapshotBuilder {
-    /// The checkpoint exists and needs a manifest.
+    /// The copy of the state (checkpoint) exists. Its list of files (manifest) must still be
+    /// written.
     Taken { machine: StateMachine, part: PathBuf, meta: SnapshotMeta, _turn: Option<BuildGuard> },
     /// The checkpoint was required and could not be made.
     Failed(String),
@@ -235,14 +236,14 @@ mod tests {
     }
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn log_shorter_than_the_state_is_replaced() {
+    async fn start_replaces_a_log_that_ends_before_the_last_applied_entry() {
         assert_eq!(starts(&run(1, 0..8), &run(1, 0..11)).await, (Some(10), Some(10)));
     }
 
     /// The log on disk still has entries 8 to 12 of a former leader. The entries that replaced them
     /// were applied to the state, but neither they nor the removal was synced.
     #[tokio::test(flavor = "multi_thread")]
-    async fn log_with_entries_of_a_replaced_leader_is_replaced() {
+    async fn start_replaces_a_log_that_still_has_outdated_entries_of_a_former_leader() {
         let old = run(1, 0..13);
         let applied = then(run(1, 0..8), run(2, 8..11));
         assert_eq!(starts(&old, &applied).await, (Some(10), Some(10)));

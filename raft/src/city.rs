@@ -36,7 +36,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::task::AbortHandle;
 use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
-/// Reads that can wait for the next request to the leader.
+/// Maximum number of reads that wait for the next request for the leader's log position.
 const READS_QUEUED: usize = 65_536;
 /// Interval of openraft's check for a lost quorum. Without it, a one-way partition can leave a
 /// majority without a leader. At least two elections long.
@@ -46,8 +46,8 @@ const PURGE_BATCH: u64 = 1024;
 /// Time without progress after which the transfer of a snapshot is aborted.
 const SNAPSHOT_SILENCE_MS: u64 = 60_000;
 
-/// Handle to this node's part in the city. Cheap to clone. All clones refer to the same node, which
-/// runs until [`CityHandle::shutdown`].
+/// Handle to this node's Raft instance, for proposals, reads and changes of the city's members.
+/// Cheap to clone. All clones refer to the same node, which runs until [`CityHandle::shutdown`].
 #[derive(Clone, Debug)]
 pub struct CityHandle {
     pub(crate) node: Arc<Node>,
@@ -77,8 +77,8 @@ pub(crate) struct Node {
     pub(crate) part: watch::Sender<Participation>,
     /// Whether this node has a vote, a log or a state, or is about to have one.
     pub(crate) has_data: AtomicBool,
-    /// Start of the latest read barrier that succeeded. This replica contains all writes that were
-    /// acknowledged before it.
+    /// Start time of the last successful check with the leader that this replica is up to date
+    /// (read barrier). The replica contains all writes that were acknowledged before that time.
     pub(crate) current: Mutex<Option<Instant>>,
     pub(crate) forward: mpsc::Sender<QueuedProposal>,
     pub(crate) reads: mpsc::Sender<PendingRead>,
@@ -261,8 +261,8 @@ impl CityHandle {
         self.node.progress.applied()
     }
 
-    /// Watches [`CityHandle::applied`]. To wait for one index, use [`CityHandle::wait_applied`],
-    /// which is cheaper if there are many callers.
+    /// Watches the index up to which this replica has applied the log. To wait for one index, use
+    /// [`CityHandle::wait_applied`], which is cheaper if there are many callers.
     pub fn applied_watch(&self) -> watch::Receiver<u64> {
         self.node.progress.watch()
     }
@@ -364,7 +364,7 @@ impl Node {
         self.leadership.borrow().leader.clone()
     }
 
-    /// Flushes the state. Returns false after an error, which is logged. The next flush may
+    /// Writes the state to disk. Returns false after an error, which is logged. The next flush may
     /// succeed.
     pub(crate) async fn flush(&self) -> bool {
         let writer = self.writer.clone();

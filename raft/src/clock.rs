@@ -11,11 +11,11 @@ use std::time::Duration;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
-/// Largest lag of the clock behind the city's time, in milliseconds, for which the city's time just
-/// stands still until the clock has caught up.
+/// The city's time never goes back. If this machine's clock is behind it by at most this many
+/// milliseconds, the city's time stands still until the clock has caught up.
 const BEHIND_MS: i64 = 2_000;
-/// Speed of the city's time, in tenths of real time, while the clock is too far behind it for the
-/// time to just stand still.
+/// Speed of the city's time, in tenths of real time, while this machine's clock is far behind it.
+/// The reduced speed lets the clock catch up.
 const CREEP_TENTHS: i64 = 9;
 /// Smallest unexpected jump of a clock, in milliseconds, that counts as a change of its time.
 const TURN_MS: i64 = 500;
@@ -74,7 +74,8 @@ struct OwnClock {
     /// Milliseconds by which a majority's clocks were ahead of this node's when they last agreed.
     /// Jumps of this node's clock since its start are not counted.
     agreed_ms: Option<i64>,
-    /// Difference between the clocks at the last comparison. `None` if a majority agreed.
+    /// Difference between the nodes' clocks at the last comparison, in milliseconds. `None` if a
+    /// majority agreed.
     apart_ms: Option<i64>,
     is_off: bool,
     /// Report about the clock that was last written to the program's log.
@@ -147,10 +148,11 @@ impl OwnClock {
 /// Comparison of this machine's clock with those of the other nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ClockStatus {
-    /// Lead over the time of a majority of the nodes, in milliseconds. Negative if the clock is
-    /// behind. `None` if no majority has agreed about the time yet.
+    /// Milliseconds by which this machine's clock is ahead of a majority of the nodes. Negative if
+    /// it is behind. `None` if no majority has agreed about the time yet.
     pub ahead_ms: Option<i64>,
-    /// Whether the difference is above the tolerance. Such a node does not lead.
+    /// Whether this clock differs from a majority's by more than the tolerance. The node then does
+    /// not lead.
     pub is_off: bool,
     /// Difference between the clocks of the nodes, in milliseconds, if no majority of them agrees.
     /// It is unknown then which clocks are right.
@@ -196,7 +198,7 @@ impl Clock {
         Self { wall, times: Mutex::new(times), turned: Notify::new() }
     }
 
-    /// Records the time of an entry.
+    /// Records the time of a log entry, so that the city's time is never earlier than it.
     pub(crate) fn observe(&self, at_ms: i64) {
         let latest = &mut self.times.lock().latest;
         if at_ms > latest.reached_ms {
@@ -360,7 +362,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn changed_clock_is_used_after_others_confirm_it() {
+    async fn jump_of_the_own_clock_is_ignored_until_a_majority_of_clocks_confirms_it() {
         let (clock, turn) = turnable();
         let start = clock.now();
         clock.compare(vec![0, 0], true, 3);
@@ -406,7 +408,7 @@ mod tests {
     }
 
     #[test]
-    fn durations_are_readable() {
+    fn durations_are_formatted_as_hours_minutes_and_seconds() {
         let said = [-2_340, 62_000, 3_599_999, 7_200_000, 400 * HOUR_MS].map(in_words);
         assert_eq!(said, ["2.3 s", "1 min 2 s", "59 min 59 s", "2 h 0 min", "400 h 0 min"]);
     }

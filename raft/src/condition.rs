@@ -1,6 +1,6 @@
 //! Checks whether this node should lead, and whether its machine has enough disk space, a correct
-//! clock and a valid certificate. Each change is one line in the log.
-//! `/ready` and `fdctl city status` report the same.
+//! clock and a valid certificate. Each change is logged once. `/ready` and `fdctl city status`
+//! report these problems too.
 
 use crate::certificate::{self, CertificateStatus};
 use crate::city::Node;
@@ -28,7 +28,7 @@ const LOOKS: u32 = 16;
 #[derive(Debug)]
 pub(crate) struct Condition {
     pub(crate) company: PeerMonitor,
-    /// Times at which leaders were last heard.
+    /// Time of the last message from each leader.
     pub(crate) heard: LeaderContacts,
     disk: Mutex<Option<DiskStatus>>,
     certificate_ends_ms: Option<i64>,

@@ -12,7 +12,7 @@ use std::time::Duration;
 use storage::Scrub;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep, sleep_until};
 
-/// Bytes that are read in one [`STEP`].
+/// Bytes of stored data that are checked for damage at a time, with one such read in each [`STEP`].
 const STEP_BYTES: u64 = 4 << 20;
 /// Interval between two reads. The rate of about 40 MB/s leaves most of the disk's bandwidth to
 /// other work.
@@ -21,7 +21,7 @@ const STEP: Duration = Duration::from_millis(100);
 const LOOK: Duration = Duration::from_secs(1);
 /// Pause after an error that may be temporary.
 const TRY_AGAIN_AFTER: Duration = Duration::from_secs(60);
-/// Pause between two complete reads.
+/// Pause between two checks of all stored data for damage.
 const AGAIN_AFTER: Duration = Duration::from_secs(24 * 3_600);
 
 /// Reads all data repeatedly. Damage is recorded where it is read, and [`notice`] reacts to it.

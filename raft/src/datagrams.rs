@@ -15,7 +15,7 @@ use tokio::sync::broadcast;
 
 /// The largest datagram, in bytes.
 pub const DATAGRAM_BYTES: usize = 1 << 20;
-/// Received datagrams that are kept for a slow receiver.
+/// Maximum number of received datagrams that are kept for a slow receiver.
 const HEARD: usize = 256;
 /// Timeout for sending one datagram to a peer. After it the datagram is dropped, so that the next
 /// one can be sent.

@@ -13,14 +13,14 @@ pub enum ProposeError {
     NotProposed {
         /// The leader, as known to this node.
         leader: Option<Member>,
-        /// The cause.
+        /// Reason for which the proposal was not appended to the log.
         why: Refusal,
     },
     /// The proposal may be in the log and may still be applied. Send it again only with the same
     /// ids, which make a repeat harmless.
     #[error("it is not known whether the change was made: {why}")]
     Unknown {
-        /// The cause.
+        /// Reason for which the outcome of the proposal is unknown.
         why: UnknownCause,
     },
 }
@@ -115,7 +115,7 @@ pub enum MembershipError {
     NotProposed {
         /// The leader, as known to this node.
         leader: Option<Member>,
-        /// The cause.
+        /// Reason for which the change of members was not proposed.
         why: Refusal,
     },
     /// Nothing was changed, and a retry is useless.
@@ -201,7 +201,7 @@ pub enum StartError {
     /// The node cannot listen on the address.
     #[error("cannot listen on {addr}")]
     Listen {
-        /// The address.
+        /// Address on which the node tried to listen.
         addr: std::net::SocketAddr,
         /// The error of the operating system.
         #[source]

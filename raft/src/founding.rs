@@ -30,7 +30,7 @@ const WITHIN: Duration = Duration::from_secs(2);
 /// Whether this node votes and accepts entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Participation {
-    /// The start is not finished. Callers wait.
+    /// The node is still starting. Requests of other nodes wait until it has finished.
     Starting,
     /// The node votes and accepts entries.
     Takes,

@@ -19,7 +19,7 @@ pub struct Hello {
     /// Version of the program, for display. Empty if the node is too old to support the gRPC call
     /// `Hello`.
     pub release: String,
-    /// The newest level whose entries the node can apply.
+    /// The newest feature level whose entries the node can apply.
     pub level: u32,
     /// Whether the node has no log, no state and no vote. `None` if it is too old to support the
     /// gRPC call `Hello`.
@@ -42,7 +42,7 @@ pub struct Hello {
     pub at_ms: Option<i64>,
     /// Whether the node should not lead, because its disk is almost full or its clock is wrong.
     pub declines: bool,
-    /// Name of the city, with the number of times that it was restored from a backup (its
+    /// Name of the city, with the number that identifies its last restore from a backup (its
     /// incarnation). Empty if the node is too old to support the gRPC call `Hello`.
     pub city: String,
 }

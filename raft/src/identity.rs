@@ -37,7 +37,8 @@ pub(crate) struct Folder {
     slug: String,
     number: u64,
     founders: RwLock<Vec<Founder>>,
-    /// Name of the city in messages between nodes: slug and incarnation.
+    /// Name of the city in messages between nodes: its slug, and the number of its last restore
+    /// from a backup (incarnation).
     city: RwLock<String>,
 }
 
@@ -97,7 +98,8 @@ impl Folder {
         *self.city.read() == name
     }
 
-    /// Incarnation of the city that this folder knows. 0 if it was never restored.
+    /// Number of the city's last restore from a backup (its incarnation), as stored in this folder.
+    /// 0 if the city was never restored.
     pub(crate) fn incarnation(&self) -> u64 {
         incarnation_of(&self.city.read(), &self.slug).unwrap_or(0)
     }
@@ -140,7 +142,8 @@ fn node_text(city: &str, node: u64) -> String {
     format!("{FORMAT}\ncity {city}\nnode {node}\n")
 }
 
-/// Gives the city the incarnation of a new restore, and returns it. Durable on return.
+/// Stores and returns a new number that identifies this restore of the city (its incarnation).
+/// Durable on return.
 pub(crate) fn next_incarnation(root: &Path) -> io::Result<u64> {
     let next = incarnation_after(read_incarnation(root)?);
     write_incarnation(root, next)?;
@@ -172,8 +175,8 @@ fn check(root: &Path, settings: &Settings, is_new: bool) -> Result<(), StartErro
     }
 }
 
-/// Returns the name of the city in messages between nodes: the slug, and how often the city was
-/// restored. Certificates contain the plain slug.
+/// Returns the name of the city in messages between nodes: the slug, and the number that identifies
+/// its last restore, if any. Certificates contain the plain slug.
 fn name(slug: &str, incarnation: u64) -> String {
     match incarnation {
         0 => slug.to_owned(),
@@ -181,8 +184,8 @@ fn name(slug: &str, incarnation: u64) -> String {
     }
 }
 
-/// Returns the incarnation in a city's name, 0 if never restored. `None` if the name belongs to
-/// another city.
+/// Returns the number of the last restore (incarnation) that a city's name contains, 0 if never
+/// restored. `None` if the name belongs to another city.
 fn incarnation_of(name: &str, slug: &str) -> Option<u64> {
     match name.strip_prefix(slug)? {
         "" => Some(0),
@@ -280,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn damaged_file_is_an_error_and_missing_file_is_none() {
+    fn damaged_identity_file_is_an_error_and_a_missing_one_gives_the_default() {
         let dir = tempfile::tempdir().unwrap();
         let root = dir.path();
         assert_eq!((read_incarnation(root).unwrap(), read_founders(root).unwrap()), (0, vec![]));
@@ -291,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn city_name_contains_slug_and_incarnation() {
+    fn city_name_contains_its_slug_and_the_number_of_its_last_restore() {
         assert_eq!(
             (name("marisol", 0), name("marisol", 7)),
             ("marisol".into(), "marisol+7".into())

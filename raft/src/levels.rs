@@ -1,5 +1,6 @@
-//! Level of the city: the level that all members support, the conditions for raising it, and the
-//! check that keeps commands out of the log that some member cannot read.
+//! Feature level of the city, which selects the rules that all nodes use: the level that all
+//! members support, the conditions for raising it, and the check that keeps commands out of the log
+//! that some member cannot read.
 //!
 //! Every node asks all members every few seconds, not only the leader. So the next leader knows for
 //! how long a level has been supported, and any node can report what the city waits for. The
@@ -19,7 +20,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep};
 
-/// Interval at which the members are asked.
+/// Interval at which the members are asked for the feature level that they support.
 const EVERY: Duration = Duration::from_secs(5);
 /// Timeout for the answer of a member.
 const ANSWER_WITHIN: Duration = Duration::from_secs(1);
@@ -34,7 +35,7 @@ const CATCH_UP: Duration = Duration::from_secs(5);
 pub struct Levels {
     /// Feature level of the city, as applied by this node.
     pub city: Level,
-    /// The newest level that this node supports.
+    /// The newest feature level that this node supports.
     pub supported: Level,
     /// The last answer of each member, by id.
     pub members: Vec<MemberLevel>,
@@ -220,7 +221,7 @@ impl Node {
         self.peers.programs.seen.lock().take(answers, Instant::now());
     }
 
-    /// Checks that the city has the level that a command requires.
+    /// Checks that the city has the feature level that a command requires.
     pub(crate) fn check_level(&self, command: &Command) -> Result<(), Refusal> {
         let needed = command.since();
         if needed == Level::ONE {
@@ -237,7 +238,7 @@ impl Node {
     }
 
     /// Checks whether the level may be raised by this proposal. Every member must support it,
-    /// including learners. An automatic raise must not be stopped.
+    /// including learners. An automatic raise is rejected while such raises are stopped.
     pub(crate) async fn check_raise(&self, proposal: &Proposal) -> Result<(), Refusal> {
         let Command::RaiseLevel(raise) = &proposal.command else { return Ok(()) };
         self.ask_members().await;
@@ -364,7 +365,7 @@ mod tests {
     }
 
     #[test]
-    fn level_is_raised_after_all_members_supported_it_for_a_while() {
+    fn feature_level_is_raised_after_all_members_supported_it_for_a_while() {
         let (old, new, silent) = (Some(1), Some(2), None);
         let left = |seconds| NextLevel::In(Duration::from_secs(seconds));
         assert_eq!(next(&[(0, [old, old, old])], 500), NextLevel::None);
@@ -396,7 +397,7 @@ mod tests {
     }
 
     #[test]
-    fn latest_stop_or_resume_of_level_raises_reaches_all_members() {
+    fn members_adopt_the_latest_request_to_stop_or_resume_automatic_feature_level_raises() {
         let start = Instant::now();
         let mut seen = seen(&[(0, [Some(2); 3])], start);
         let mut hear = |holds| {

@@ -374,7 +374,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn peer_behind_the_start_of_the_log_gets_no_entries() {
+    async fn no_entries_are_sent_to_a_peer_that_needs_ones_already_removed_from_the_log() {
         let dir = tempfile::tempdir().expect("a directory");
         let (writer, _reader) =
             storage::open(dir.path(), &storage::Settings::default()).expect("a store");

@@ -147,8 +147,8 @@ pub(crate) struct Peer {
     peers: Arc<Peers>,
     target: u64,
     links: Option<Links>,
-    /// Whether this client sends heartbeats. They are appends too, but use their own connection and
-    /// timeout.
+    /// Whether this client sends heartbeats. Heartbeats are Raft `AppendEntries` requests too, but
+    /// use their own connection and timeout.
     heartbeat: bool,
 }
 
@@ -285,7 +285,8 @@ impl NetStreamAppend<TypeConfig> for Peer {
 }
 
 impl Peer {
-    /// Returns the next answer of an append stream. `None` at its end.
+    /// Returns the peer's next answer on a stream of `AppendEntries` requests. `None` at the end of
+    /// the stream.
     async fn next_answer(
         &self,
         answers: &mut Streaming<proto::AppendResponse>,

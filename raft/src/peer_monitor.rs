@@ -111,7 +111,8 @@ impl PeerMonitor {
 }
 
 impl Hello {
-    /// Returns the lead of the answering node's clock. `before` and `after` are the times of this
+    /// Returns the milliseconds by which the answering node's clock is ahead of this node's. `None`
+    /// if the answer has no time or took too long. `before` and `after` are the times of this
     /// node's clock when the question was sent and the answer arrived.
     fn ahead_of(&self, before: i64, after: i64) -> Option<i64> {
         let at = self.at_ms?;
@@ -233,7 +234,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn member_that_declines_or_is_silent_cannot_lead() {
+    async fn member_that_reports_itself_unfit_or_does_not_answer_cannot_lead() {
         let company = PeerMonitor::default();
         let well = Hello::of_first_level();
         let full = Hello { declines: true, ..Hello::of_first_level() };

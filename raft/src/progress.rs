@@ -8,7 +8,8 @@ use std::collections::BinaryHeap;
 use std::sync::atomic::AtomicU64;
 use tokio::sync::{oneshot, watch};
 
-/// If more tasks than this wait, entries of abandoned ones are removed.
+/// Length of the list of tasks that wait for a log index, above which those that stopped waiting
+/// are removed from it.
 const WAITERS_BEFORE_SWEEP: usize = 1024;
 
 /// The applied index, the tasks that wait for an index, and the amount of data since the last
@@ -121,7 +122,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn progress_wakes_only_tasks_whose_index_is_reached() {
+    async fn applying_entries_wakes_only_tasks_whose_awaited_log_index_is_reached() {
         let progress = Progress::new(5);
         assert_eq!(progress.reaches(5).await, Ok(5));
         let (seven, mut nine) = (progress.reaches(7), progress.reaches(9));
@@ -135,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn abandoned_waits_are_removed() {
+    fn tasks_that_stopped_waiting_for_a_log_index_do_not_accumulate() {
         let progress = Progress::new(0);
         for _ in 0..10 * WAITERS_BEFORE_SWEEP {
             drop(progress.reaches(1));

@@ -12,7 +12,8 @@ use tokio::sync::{mpsc, oneshot};
 
 /// The largest question or answer, in bytes.
 pub const QUESTION_BYTES: usize = 1 << 20;
-/// Questions that can wait for an answer. Further ones are dropped.
+/// Maximum number of requests from other nodes that wait for the application's answer. Further ones
+/// are dropped.
 const WAITING: usize = 256;
 
 /// Request from another node that the application answers directly, without the log.

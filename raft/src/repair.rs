@@ -110,7 +110,8 @@ pub(crate) fn unfit_for_restore() -> io::Error {
 }
 
 impl Node {
-    /// Writes the marker, transfers leadership, keeps the state as evidence, and stops this node.
+    /// Writes the file that marks this node's state as wrong, transfers leadership, keeps the state
+    /// as evidence, and stops this node.
     pub(crate) async fn stop_for_repair(&self, marker: Marker) {
         let Marker { nodes, what, .. } = &marker;
         let next = match marker.is_repeated(self.writer.data_dir()) {
@@ -252,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn golden_bytes_of_the_marker_do_not_change() {
+    fn golden_bytes_of_the_file_that_marks_a_wrong_state_do_not_change() {
         let dir = tempfile::tempdir().unwrap();
         let dir = dir.path();
         assert_eq!(Marker::read(dir, DIFFERS).unwrap(), None);
@@ -270,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn difference_counts_as_repeated_only_within_a_week_after_the_last_repaired_one() {
+    fn wrong_state_counts_as_recurring_only_within_a_week_after_the_last_repaired_one() {
         let dir = tempfile::tempdir().unwrap();
         let dir = dir.path();
         marker(100).write(dir).unwrap();

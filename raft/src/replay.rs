@@ -1,5 +1,5 @@
-//! Restores a state from a backup: opens a base and applies the log after it, with the code that
-//! every node uses. No node is running.
+//! Restores a state from a backup: opens its snapshot (base) and applies the log after it, with the
+//! code that every node uses. No node is running.
 
 use crate::backup_source::time_of;
 use crate::log_store::LogStore;
@@ -22,7 +22,7 @@ use storage::{Reader, Writer};
 /// remembers an index from a lost part of the log cannot take it for a new one.
 const GAP: u64 = 1 << 32;
 
-/// The last entry that is applied.
+/// The log entry up to which a backup is restored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplayLimit {
     /// The last entry of the backup.
@@ -40,9 +40,9 @@ pub struct RestoredCity {
     pub city_id: String,
     /// The node that gets the state.
     pub node_id: u64,
-    /// The new incarnation of the city.
+    /// Number that identifies this restore of the city (its incarnation).
     pub incarnation: u64,
-    /// Highest index that the city is known to have had in any incarnation.
+    /// Highest index that the city is known to have had, before or after any earlier restore.
     pub newest_index: u64,
     /// All nodes of the city. The others start empty.
     pub members: Vec<Member>,

@@ -491,7 +491,7 @@ mod tests {
     }
 
     #[test]
-    fn append_with_a_gap_is_rejected() {
+    fn append_request_with_a_gap_in_its_log_indexes_is_rejected() {
         for (prev, sound) in [(None, &[0, 1][..]), (Some(4), &[5, 6, 7]), (Some(4), &[])] {
             assert!(append_request(message(prev, sound)).is_ok(), "{prev:?} {sound:?}");
         }

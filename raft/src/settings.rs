@@ -8,17 +8,17 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 /// The largest proposal, in bytes. A menu of 5,000 dishes fits. Larger ones are rejected before
 /// they are proposed.
 pub const PROPOSAL_BYTES: usize = 4 << 20;
-/// Proposals that are sent to the leader in one message.
+/// Maximum number of proposals that are sent to the leader in one message.
 pub const FORWARD_PROPOSALS: usize = 256;
-/// Bytes of proposals that are sent to the leader in one message.
+/// Maximum size in bytes of the proposals that are sent to the leader in one message.
 pub const FORWARD_BYTES: usize = 1 << 20;
-/// Messages with proposals that are sent to the leader at once. Further proposals wait and share
-/// the next message.
+/// Maximum number of messages with proposals that are sent to the leader at once. Further proposals
+/// wait and share the next message.
 pub const FORWARDS_IN_FLIGHT: usize = 4;
 /// The largest message between nodes, in bytes. tonic's default of 4 MiB would block a follower
 /// forever after a large append. Appends are limited to 1 MiB, so this limit is never reached.
 pub const MESSAGE_BYTES: usize = 32 << 20;
-/// Bytes of entries in one append.
+/// Maximum size in bytes of the log entries that the leader sends to a follower in one message.
 pub const APPEND_BYTES: usize = 1 << 20;
 /// Bytes of the newest entries that are kept decoded in memory.
 pub const TAIL_BYTES: usize = 64 << 20;
@@ -28,7 +28,7 @@ pub const APPLY_CHUNK: usize = 256;
 pub const SNAPSHOT_CHUNK_BYTES: usize = 256 << 10;
 /// Upper limit for the required free disk space, in bytes, whatever the size of the disk.
 pub const FREE_DISK_BYTES: u64 = 4 << 30;
-/// Files in one snapshot.
+/// Maximum number of files in one snapshot.
 pub const SNAPSHOT_FILES: usize = 100_000;
 /// Allowed difference between a node's clock and those of a majority, in milliseconds. A node with
 /// a larger difference does not lead.
@@ -63,9 +63,11 @@ pub struct Settings {
     pub wall_clock: WallClock,
     /// Version of this program, which is sent to the other nodes.
     pub release: String,
-    /// The newest level whose entries this program can apply. It is sent to the other nodes.
+    /// The newest feature level whose entries this program can apply. It is sent to the other
+    /// nodes.
     pub level: u32,
-    /// Time for which every member must have supported a level before it is raised automatically.
+    /// Time for which every member must have supported a feature level before it is raised
+    /// automatically.
     pub level_soak: Duration,
     /// Random number, new at each start. Distinguishes two processes that claim to be the same
     /// node.
@@ -208,9 +210,9 @@ impl Timings {
 /// Limits for simultaneous work of a node. Proposals above a limit are rejected and can be retried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Proposals that have no answer yet.
+    /// Maximum number of proposals that have no answer yet.
     pub proposals_in_flight: usize,
-    /// Total size of proposals that have no answer yet, in bytes.
+    /// Maximum total size of proposals that have no answer yet, in bytes.
     pub bytes_in_flight: usize,
     /// Free share of the disk, in percent, below which new proposals are rejected. Below half of
     /// it, no snapshot is made.
@@ -234,11 +236,11 @@ impl Default for Limits {
 /// `entries`, `bytes` and `seconds` is reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Snapshots {
-    /// Entries applied since the last snapshot.
+    /// Number of log entries applied since the last snapshot at which a new one is made.
     pub entries: u64,
-    /// Bytes of commands applied since the last snapshot.
+    /// Bytes of commands applied since the last snapshot at which a new one is made.
     pub bytes: u64,
-    /// Seconds since the last snapshot.
+    /// Seconds since the last snapshot after which a new one is made, if the state has changed.
     pub seconds: u64,
     /// Entries before the snapshot that stay in the log. With them, a node that lags a little or is
     /// receiving a snapshot does not need the next one.

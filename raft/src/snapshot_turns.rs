@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn abandoned_waits_block_neither_transfers_nor_new_snapshots() {
+    async fn task_that_stops_waiting_for_its_turn_blocks_neither_sending_nor_making_snapshots() {
         let turns = SnapshotTurns::default();
         let (first, second) = (turns.want(), turns.want());
         assert!(turns.send().now_or_never().is_none());

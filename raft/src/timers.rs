@@ -58,7 +58,8 @@ pub(crate) async fn follow_leadership(node: Arc<Node>) {
     node.stopped.send_replace(Some(why));
 }
 
-/// Flushes the state regularly. A restart replays the log from the last flush on.
+/// Writes the state to disk (flushes it) regularly. A restart replays the log from the last flush
+/// on.
 pub(crate) async fn flush_state(node: Arc<Node>) {
     let mut ticks = interval(Duration::from_millis(node.settings.timings.flush_ms.max(1)));
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);

@@ -20,7 +20,7 @@ use tokio::time::{Instant, sleep_until};
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Status, Streaming};
 
-/// Parts that are read ahead of the connection.
+/// Maximum number of a snapshot's parts that are read from disk and wait to be sent.
 const QUEUE: usize = 4;
 /// Disk space that must stay free when a snapshot is received, in bytes.
 const DISK_RESERVE: u64 = 64 << 20;

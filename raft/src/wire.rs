@@ -35,7 +35,7 @@ impl From<MalformedMessage> for tonic::Status {
     }
 }
 
-/// Encodes a message for `put_meta`, `set_position` and similar functions.
+/// Encodes a protobuf message as bytes, for storing it in the database.
 pub(crate) fn to_bytes(message: &impl Message) -> Vec<u8> {
     message.encode_to_vec()
 }

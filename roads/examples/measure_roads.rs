@@ -1,4 +1,5 @@
-//! Measures the import of an extract and the searches on it, and compares them with Dijkstra's.
+//! Measures the import of an OpenStreetMap extract and the route searches on it, and compares their
+//! results with Dijkstra's algorithm.
 //!
 //!     cargo run --release -p roads --example measure_roads -- FILE.osm.pbf
 
@@ -14,7 +15,8 @@ use std::time::Instant;
 
 /// Number of places between which trips are measured.
 const PLACES: usize = 1_000;
-/// Number of starts from which the trips to all roads are compared.
+/// Number of starting roads from which the travel times to all roads are compared with Dijkstra's
+/// algorithm.
 const STARTS: usize = 10;
 
 fn main() -> Result<(), Box<dyn Error>> {

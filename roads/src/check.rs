@@ -14,9 +14,10 @@ use std::collections::{BTreeSet, BinaryHeap};
 /// Result of a comparison with Dijkstra's search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Comparison {
-    /// Number of trips.
+    /// Number of trips that were compared.
     pub compared: usize,
-    /// Number of trips with different times. Any is a defect.
+    /// Number of trips for which the fast search and Dijkstra's give different times. More than 0
+    /// means a defect.
     pub different: usize,
 }
 
@@ -59,7 +60,8 @@ impl TravelTimes {
     }
 }
 
-/// Weights from the end of an arc to the end of each arc, with `turn` added for each turn.
+/// Computes by Dijkstra's algorithm the lowest cost (weight) from the end of one directed road
+/// piece (arc) to the end of every other. `turn` gives the extra cost of each turn.
 pub(crate) fn dijkstra(
     network: &Network,
     by: &Weights,

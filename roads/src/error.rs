@@ -1,6 +1,7 @@
-//! Errors in an extract or in a file of prepared roads.
+//! Errors in an OpenStreetMap extract or in a file of prepared roads.
 
-/// Reason why there are no roads. Each variant needs a different correction.
+/// Reason why a road map could not be imported, read or written. Each variant needs a different
+/// correction.
 #[derive(Debug, thiserror::Error)]
 pub enum RoadsError {
     /// The file does not exist or cannot be read.
@@ -9,7 +10,7 @@ pub enum RoadsError {
     /// The file cannot be written.
     #[error("the file cannot be written")]
     Unwritable(#[source] std::io::Error),
-    /// The file is not an extract or is incomplete.
+    /// The file is not an OpenStreetMap extract or is incomplete.
     #[error("the file is not a complete OpenStreetMap extract (.osm.pbf): download it again")]
     NoExtract(#[source] Box<dyn std::error::Error + Send + Sync>),
     /// The extract, or the selected part of it, has no road that any vehicle may use.

@@ -11,7 +11,7 @@ use domain::position::Position;
 use osmpbf::{BlobDecode, BlobReader, Element, RelMemberType, Relation};
 use std::path::Path;
 
-/// Part of an extract, in degrees.
+/// Rectangular part of an OpenStreetMap extract, in degrees.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct BoundingBox {
     /// Lowest longitude.
@@ -65,7 +65,8 @@ pub struct Extract {
     pub(crate) restrictions: Vec<OsmRestriction>,
     pub(crate) skipped_restrictions: usize,
     pub(crate) unreadable_limits: usize,
-    /// Number of speed limits in miles per hour, less the number of the others.
+    /// Number of speed limits in miles per hour, minus the number of those in other units. Shows
+    /// whether the region uses miles.
     pub(crate) votes_for_miles: i64,
 }
 

@@ -15,7 +15,7 @@ use std::path::Path;
 const MAGIC: &[u8; 8] = b"fd-roads";
 /// Format that this release writes and reads.
 const FORMAT: u16 = 1;
-/// Most memory that the content of a file may claim, in bytes.
+/// Maximum memory that decoding a file of prepared roads may allocate, in bytes.
 const MOST_BYTES: usize = 1 << 31;
 
 fn encoding() -> impl Config {
@@ -27,7 +27,7 @@ impl RoadMap {
         bincode::serde::encode_to_vec(self, encoding()).expect("plain data can be encoded")
     }
 
-    /// Content of the file.
+    /// Encodes the road map as the bytes of a file of prepared roads.
     pub fn to_bytes(&self) -> Vec<u8> {
         let body = self.body();
         let checksum = crc32c::crc32c(&body).to_le_bytes();
@@ -86,7 +86,7 @@ impl RoadMap {
         written.map(|()| bytes.len()).map_err(RoadsError::Unwritable)
     }
 
-    /// Whether every index refers to something, so that no later step has to check it.
+    /// Whether every array index in the road map is in range, so that later code need not check it.
     fn is_consistent(&self) -> bool {
         let links_fit = self.links.iter().all(|link| {
             let [first, last] = link.points;

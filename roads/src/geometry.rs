@@ -4,9 +4,9 @@ use domain::position::Position;
 
 /// Mean radius of the Earth in metres.
 const EARTH_M: f64 = 6_371_008.8;
-/// Metres in one unit of latitude.
+/// Metres in one unit of latitude, which is 10^-7 degrees.
 pub(crate) const UNIT_M: f64 = EARTH_M * std::f64::consts::PI / 180e7;
-/// Units of longitude in half a circle.
+/// 180 degrees of longitude, in units of 10^-7 degrees.
 const HALF_CIRCLE: i64 = 1_800_000_000;
 
 /// Brings a longitude, or a difference of two, into the range from -180 to 180 degrees.
@@ -14,16 +14,17 @@ fn wrapped(units: i64) -> i64 {
     (units + HALF_CIRCLE).rem_euclid(2 * HALF_CIRCLE) - HALF_CIRCLE
 }
 
-/// Units of longitude from one position to another, the shorter way around.
+/// Difference in longitude from one position to another, the shorter way around the Earth, in units
+/// of 10^-7 degrees.
 pub(crate) fn units_east(from: Position, to: Position) -> i64 {
     wrapped(i64::from(to.lng_e7) - i64::from(from.lng_e7))
 }
 
-/// Flat view of the ground around a position.
+/// Flat projection of the ground around a position, for computing with metres instead of degrees.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Plane {
     origin: Position,
-    /// Metres in one unit of longitude.
+    /// Metres in one unit of longitude (10^-7 degrees) at the origin's latitude.
     pub east_m: f64,
 }
 
@@ -64,7 +65,7 @@ pub(crate) fn angle(before: u16, after: u16) -> i32 {
     (i32::from(after) - i32::from(before) + 180).rem_euclid(360) - 180
 }
 
-/// Position at this share of the straight line.
+/// Position on the straight line between two positions. `share` is 0 at `from` and 1 at `to`.
 pub(crate) fn between(from: Position, to: Position, share: f64) -> Position {
     let north = (f64::from(to.lat_e7) - f64::from(from.lat_e7)) * share;
     let east = units_east(from, to) as f64 * share;

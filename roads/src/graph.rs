@@ -1,7 +1,8 @@
-//! The graph that tables are computed on. It is the same for all vehicles.
+//! The road graph on which tables of travel times are computed. It is the same for all vehicles.
 //!
-//! Each junction is a node. An arc after which some turn is banned ends in a node of its own, so
-//! that each of its turns can have a different weight for each vehicle.
+//! Each junction is a node. An arc (a piece of road in one direction) after which some turn is
+//! banned ends in a node of its own, so that each of its turns can have a different weight for each
+//! vehicle.
 
 use crate::map::RoadMap;
 use domain::courier::Vehicle;
@@ -15,7 +16,8 @@ pub(crate) struct Groups {
 }
 
 impl Groups {
-    /// Makes `count` lists of pairs of an index and a member.
+    /// Builds `count` lists. Each pair names the index of a list and a number to put into that
+    /// list.
     pub(crate) fn new(count: usize, pairs: impl Iterator<Item = (u32, u32)> + Clone) -> Self {
         let mut starts = vec![0_u32; count + 1];
         pairs.clone().for_each(|(index, _)| starts[index as usize + 1] += 1);
@@ -40,7 +42,8 @@ pub(crate) struct Graph {
     pub exits: Groups,
     /// Node in which each arc ends.
     pub arrival: Vec<u32>,
-    /// Arcs with a node of their own. These nodes are numbered after the junctions.
+    /// Directed road pieces (arcs) that end in a graph node of their own, because a turn after them
+    /// is banned. These nodes are numbered after the junctions.
     split: Vec<u32>,
     /// Arcs that leave each node.
     pub edges: Groups,
@@ -77,7 +80,8 @@ impl Graph {
         nodes.flat_map(|node| self.edges.of(node).iter().map(move |arc| (node, *arc)))
     }
 
-    /// Arc that ends in a node of its own. `None` if the node is a junction.
+    /// Returns the directed road piece (arc) for which this graph node was added because of a
+    /// banned turn. `None` if the node is an ordinary junction.
     fn split_arc(&self, node: u32) -> Option<u32> {
         let junctions = self.node_count() - self.split.len();
         (node as usize).checked_sub(junctions).map(|index| self.split[index])

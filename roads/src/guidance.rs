@@ -1,4 +1,4 @@
-//! Puts steps into words, to show and to speak.
+//! Turns the steps of a route into navigation instructions, to show and to speak.
 
 use crate::steps::{Maneuver, Mode, Modifier, RoadName, Step};
 use crate::texts::{LANGUAGES, Texts};
@@ -8,12 +8,13 @@ use crate::times::TravelTimes;
 const LAST_CALL_S: f64 = 7.0;
 /// Least and greatest distance of the last announcement in metres.
 const LAST_CALL_M: (f64, f64) = (15.0, 200.0);
-/// Distance of the early announcement, relative to that of the last one.
+/// Distance before a maneuver at which it is announced early, as a multiple of the distance of its
+/// last announcement.
 const EARLY: f64 = 5.0;
 const FEET_IN_A_METRE: f64 = 3.280_84;
 const METRES_IN_A_MILE: f64 = 1_609.344;
 
-/// Sentence to speak during a step.
+/// Navigation instruction to speak during one step of a route.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Announcement {
     /// Distance to the end of the step at which to speak, in metres.
@@ -22,7 +23,7 @@ pub struct Announcement {
     pub text: String,
 }
 
-/// Puts steps into the words of one language.
+/// Turns the steps of a route into navigation instructions in one language.
 #[derive(Clone, Copy, Debug)]
 pub struct Narrator {
     texts: &'static Texts,
@@ -127,7 +128,8 @@ impl Narrator {
         text.to_owned()
     }
 
-    /// Sentences to speak during a step, in their order. They lead to the next step.
+    /// Sentences to speak during a step, in their order. They announce the maneuver of the next
+    /// step.
     pub fn announcements(&self, step: &Step, next: &Step) -> Vec<Announcement> {
         let (length_m, now) = (step.distance_m, self.instruction(next));
         let speed = length_m / step.duration_s.max(0.1);
@@ -156,7 +158,7 @@ impl Narrator {
         all
     }
 
-    /// Distance as people say it.
+    /// Formats a distance as rounded text for a navigation instruction.
     fn distance(&self, metres: f64) -> String {
         let (small, large, small_below) = match self.uses_miles {
             true => (metres * FEET_IN_A_METRE, metres / METRES_IN_A_MILE, 1_000.0),

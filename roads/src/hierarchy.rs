@@ -13,17 +13,20 @@ use crate::map::RoadMap;
 use std::cell::RefCell;
 use std::cmp::Ordering;
 
-/// Weight of a closed arc, and of a trip that is not possible.
+/// Cost (weight) that marks a road as closed in one direction, or a trip as impossible.
 pub(crate) const CLOSED: u32 = cch::INF_WEIGHT;
-/// Parent of a root, and weight of a node that a search has not touched.
+/// Marker for a missing value: the parent of a graph node that has none, or the weight of one that
+/// a search has not reached.
 const NONE: u32 = u32::MAX;
 
 thread_local! {
-    /// A weight for each node. All are [`NONE`] between two uses.
+    /// Reusable buffer of the searches, with a weight for each graph node. All weights are [`NONE`]
+    /// between two uses.
     static SCRATCH: RefCell<Vec<u32>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Ranks the nodes. This takes most of the time of an import.
+/// Orders the graph's nodes by importance for the contraction hierarchy. This takes most of the
+/// time of an import.
 pub(crate) fn order(map: &RoadMap, graph: &Graph) -> Vec<u32> {
     let plane = Plane::around(map.points[0]);
     let place = |node| {
@@ -41,15 +44,16 @@ pub(crate) fn order(map: &RoadMap, graph: &Graph) -> Vec<u32> {
 #[derive(Debug)]
 pub(crate) struct Hierarchy(cch::Cch);
 
-/// Weights of the shortcuts for one vehicle.
+/// Costs (weights) of the contraction hierarchy's shortcut edges for one kind of vehicle.
 #[derive(Debug)]
 pub(crate) struct Shortcuts(cch::Metric);
 
-/// Ranks of the nodes above a place, rising, each with its weight from or to the place.
+/// The graph nodes that a search from a place reaches by going up the contraction hierarchy: their
+/// ranks in rising order, each with the cost (weight) from or to the place.
 #[derive(Clone, Debug)]
 pub(crate) struct Label(Vec<(u32, u32)>);
 
-/// End of a trip.
+/// Says whether a place is the start or the goal of a trip.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Side {
     Start,
@@ -69,7 +73,8 @@ impl Hierarchy {
         Shortcuts(self.0.customize(weights))
     }
 
-    /// Nodes directly above a node, each with the weight of its shortcut.
+    /// Neighbours of a graph node that have a higher rank in the hierarchy, each with the weight of
+    /// its shortcut.
     fn above<'a>(&'a self, rank: u32, weights: &'a [u32]) -> impl Iterator<Item = (usize, u32)> {
         let starts = &self.0.up_first_out;
         let range = starts[rank as usize] as usize..starts[rank as usize + 1] as usize;
@@ -86,7 +91,8 @@ impl Hierarchy {
         result
     }
 
-    /// Computes the label of a place from its nearest nodes, each with its weight.
+    /// Searches up the hierarchy from the graph nodes nearest to a place, each given with its
+    /// weight. Returns all reached nodes with their weights (the place's label).
     pub(crate) fn label(&self, shortcuts: &Shortcuts, side: Side, nodes: &[(u32, u32)]) -> Label {
         let weights = match side {
             Side::Start => &shortcuts.0.forward,
@@ -119,7 +125,8 @@ impl Hierarchy {
         })
     }
 
-    /// Weights from one place to many. Faster than [`Label::weight_to`] for each.
+    /// Costs (weights) of the best trips from one place to many. Faster than [`Label::weight_to`]
+    /// for each.
     pub(crate) fn row<'a>(&self, from: &Label, to: impl Iterator<Item = &'a Label>) -> Vec<u32> {
         self.with_scratch(|best| {
             from.0.iter().for_each(|(rank, weight)| best[*rank as usize] = *weight);

@@ -19,34 +19,38 @@ const MOVED_M: f64 = 40.0;
 const MOVED_WITHIN_MS: i64 = MINUTE_MS;
 /// Greatest distance between a position and its road, in metres.
 const ON_ROAD_M: f64 = 25.0;
-/// Longest way between two positions, relative to the straight line. A longer one is a guess.
+/// Longest route between two positions of a courier, as a multiple of the straight line. A longer
+/// one is ignored, since the courier may not have taken it.
 const LONGEST_WAY: f64 = 1.6;
 /// Greatest distance between two positions that are compared, in metres.
 const FARTHEST_M: f64 = 2_000.0;
-/// Least and greatest time of an arc, relative to its usual time.
+/// Lower and upper limit for the measured travel time of a piece of road, as multiples of its usual
+/// time.
 const FACTORS: (f64, f64) = (0.33, 3.3);
 /// Weight of a new measurement in the average.
 const NEWEST: f64 = 0.3;
-/// Number of different couriers whose measurements change the time of an arc.
+/// Number of different couriers who must have measured a piece of road before its measured travel
+/// time is used.
 const WITNESSES: usize = 3;
 /// Length of the parts of the day that have their own averages.
 const BAND_MS: i64 = 120 * MINUTE_MS;
 const DAY_MS: i64 = 24 * 60 * MINUTE_MS;
-/// Age from which an average counts half, so that couriers try a jammed road again.
+/// Age from which a road's measured deviation from its usual travel time counts only half, so that
+/// couriers try a jammed road again.
 const RECENT_MS: i64 = 15 * MINUTE_MS;
-/// Age at which an average is forgotten.
+/// Age at which the measured average travel time of a road is forgotten.
 const KEPT_MS: i64 = 8 * DAY_MS;
-/// Most averages. Each takes about 100 bytes.
+/// Maximum number of measured average travel times that are kept. Each takes about 100 bytes.
 const MOST_AVERAGES: usize = 400_000;
 
 /// Position of a courier at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sighting {
-    /// Courier.
+    /// Courier who reported the position.
     pub courier: CourierId,
     /// Vehicle of the courier.
     pub vehicle: Vehicle,
-    /// Position.
+    /// Coordinates that the courier reported.
     pub position: Position,
     /// Time of the position.
     pub at: Timestamp,
@@ -55,17 +59,19 @@ pub struct Sighting {
 /// Speeds that were measured on the roads of one map.
 #[derive(Debug, Default)]
 pub struct LiveSpeeds {
-    /// Position with which the next ones are compared, and whether the courier was moving there.
+    /// For each courier, the earlier position with which new ones are compared to measure the
+    /// speed, and whether the courier was moving there.
     anchors: BTreeMap<CourierId, (Sighting, bool)>,
-    /// Averages by part of the day, slot of the vehicle and arc.
+    /// Measured average travel times, by part of the day, kind of vehicle and directed road piece
+    /// (arc).
     averages: HashMap<(u8, u8, u32), Average>,
 }
 
 #[derive(Debug)]
 struct Average {
-    /// Time of the arc relative to its usual time.
+    /// Measured travel time of the piece of road, as a multiple of its usual time.
     factor: f64,
-    /// Last different couriers, up to [`WITNESSES`].
+    /// The last different couriers who measured this piece of road, up to [`WITNESSES`].
     couriers: Vec<CourierId>,
     at: Timestamp,
 }
@@ -138,8 +144,8 @@ impl LiveSpeeds {
     }
 }
 
-/// Arcs between two positions, and their time relative to the usual one. `None` if it is not clear
-/// which roads the courier took.
+/// Returns the directed road pieces (arcs) between two positions of a courier, and the time taken
+/// as a multiple of their usual time. `None` if it is not clear which roads the courier took.
 fn measure(roads: &OnRoads, from: Sighting, to: Sighting) -> Option<(Vec<u32>, f64)> {
     let (network, vehicle) = (&roads.network, to.vehicle);
     let straight_m = Some(distance_m(from.position, to.position)).filter(|m| *m <= FARTHEST_M)?;

@@ -142,9 +142,9 @@ pub struct RoadMap {
     pub(crate) roads: Vec<Road>,
     pub(crate) junctions: Vec<Junction>,
     pub(crate) links: Vec<Link>,
-    /// Lines of all links, one after the other.
+    /// Points that give the shape of all road pieces (links), one link after the other.
     pub(crate) points: Vec<Position>,
-    /// Sorted.
+    /// Turns that some vehicles must not make, sorted by the arcs that they lead from and to.
     pub(crate) bans: Vec<BannedTurn>,
     /// Nodes of the [`crate::graph::Graph`], from the least to the most important.
     pub(crate) order: Vec<u32>,
@@ -159,7 +159,7 @@ impl RoadMap {
         self.counts
     }
 
-    /// Name of this version of the roads. Equal roads have equal names.
+    /// Identifier of this version of the road map: its checksum in hexadecimal.
     pub fn name(&self) -> String {
         format!("{:08x}", self.checksum)
     }
@@ -205,7 +205,7 @@ impl RoadMap {
         self.km_per_h(arc, vehicle) > 0.0
     }
 
-    /// Points of an arc, in its direction.
+    /// Points along a directed road piece (arc), in the direction of travel.
     pub(crate) fn line(&self, arc: u32) -> impl Iterator<Item = Position> + '_ {
         let [first, last] = self.link(arc).points;
         let index = move |step| if arc.is_multiple_of(2) { first + step } else { last - step };

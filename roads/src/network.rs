@@ -17,9 +17,9 @@ pub(crate) struct Network {
     pub graph: Graph,
     pub hierarchy: Hierarchy,
     pub grid: Grid,
-    /// Vehicles that can begin and end a trip on each arc.
+    /// For each arc, the vehicles that can begin and end a trip on it.
     pub connected: Vec<Vehicles>,
-    /// Direction in which each arc begins.
+    /// For each arc, the direction in which it begins, in degrees clockwise from north.
     pub bearings: Vec<u16>,
     pub keeps_left: bool,
 }

@@ -1,5 +1,5 @@
-//! Makes a [`RoadMap`] of an extract: finds the junctions, cuts the roads into links between them,
-//! and turns restrictions and barriers into banned turns.
+//! Converts an OpenStreetMap extract to a [`RoadMap`]: finds the junctions, cuts the roads into
+//! links between them, and turns restrictions and barriers into banned turns.
 
 use crate::error::RoadsError;
 use crate::extract::{Extract, OsmPoint, OsmRestriction, OsmWay};
@@ -12,7 +12,8 @@ use domain::position::Position;
 
 /// Usual wait for a ferry in seconds.
 const FERRY_WAIT_S: u16 = 300;
-/// Degrees of turning in roundabouts, all to one side, that show on which side traffic keeps.
+/// Least total turning to one side in a map's roundabouts, in degrees, from which the side of
+/// traffic is inferred.
 const CLEAR_TURNING: i64 = 180;
 
 impl Extract {
@@ -54,7 +55,7 @@ struct MapBuilder<'a> {
     extract: &'a Extract,
     /// Number of times that roads touch each point.
     uses: Vec<u8>,
-    /// Junction at each point. `None` if there is none.
+    /// For each point, the number of its junction. `None` if the point is no junction.
     junctions: Vec<Option<u32>>,
     map: RoadMap,
 }
@@ -69,7 +70,7 @@ impl<'a> MapBuilder<'a> {
         Self { extract, junctions: vec![None; uses.len()], uses, map: RoadMap::default() }
     }
 
-    /// Adds the links of a way. Where a point is missing, the road has a gap.
+    /// Adds the links of an OpenStreetMap way. Where a point is missing, the road has a gap.
     fn add(&mut self, way: &OsmWay) {
         let points: Vec<_> = way.points.iter().map(|id| self.extract.index_of(*id)).collect();
         let is_cut = points.contains(&None);
@@ -191,7 +192,8 @@ impl<'a> MapBuilder<'a> {
     }
 }
 
-/// Whether traffic keeps left, which makes roundabouts run clockwise.
+/// Whether traffic keeps left, which makes roundabouts run clockwise. `None` if the map's
+/// roundabouts do not show it.
 fn keeps_left(map: &RoadMap) -> Option<bool> {
     let turn = |line: &[Position]| angle(bearing(line[0], line[1]), bearing(line[1], line[2]));
     let mut turning = 0;

@@ -15,9 +15,9 @@ use domain::position::Position;
 /// Basis of a time or a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// The roads of the map.
+    /// The route follows the roads of the map.
     Roads,
-    /// The straight line, since there is no map or no road nearby.
+    /// The route is a straight line, since there is no map or no road nearby.
     Estimate,
 }
 
@@ -30,14 +30,14 @@ pub struct Stop {
     pub heading_deg: Option<u16>,
 }
 
-/// Point on a road that stands for a position.
+/// Point on a road at which trips to and from a requested position end.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Waypoint {
-    /// Point on the road, or the position itself if it has no road.
+    /// Point on the road, or the requested position itself if no road is near.
     pub position: Position,
     /// Distance between the position and the road in metres.
     pub gap_m: f64,
-    /// `None` if the position has no road.
+    /// Name of the road that the point lies on. `None` if no road is near.
     pub road: Option<RoadName>,
 }
 
@@ -46,9 +46,9 @@ pub struct Waypoint {
 pub struct Route {
     /// [`Source::Estimate`] if any leg is estimated.
     pub source: Source,
-    /// One for each stop.
+    /// Point on the road for each stop of the route.
     pub waypoints: Vec<Waypoint>,
-    /// One between each two stops.
+    /// Parts of the route, one from each stop to the next.
     pub legs: Vec<Leg>,
 }
 
@@ -59,11 +59,11 @@ pub struct Leg {
     pub distance_m: f64,
     /// Time in seconds.
     pub duration_s: f64,
-    /// At least two points.
+    /// Points along the leg, at least two.
     pub line: Vec<Position>,
-    /// One between each two points of the line.
+    /// Length and time from each point of the leg's line to the next.
     pub segments: Vec<Segment>,
-    /// Steps from the departure to the arrival.
+    /// Turn-by-turn directions from the departure to the arrival.
     pub steps: Vec<Step>,
 }
 
@@ -95,7 +95,7 @@ impl Route {
 }
 
 impl Leg {
-    /// Makes a leg without steps.
+    /// Creates a leg from its points and segments, without turn-by-turn directions.
     fn of(line: Vec<Position>, segments: Vec<Segment>) -> Self {
         let Segment { distance_m, duration_s } = Segment::sum(&segments);
         Self { distance_m, duration_s, line, segments, steps: Vec::new() }
@@ -203,9 +203,9 @@ fn seconds_of(by: &Weights, Piece { arc, from, to }: Piece) -> f64 {
     f64::from(to - from) / 10.0
 }
 
-/// Points of a piece without its two ends.
+/// Points along the travelled part of an arc, without its two ends.
 fn inner_points(network: &Network, piece: Piece) -> Vec<Position> {
-    /// Distance in metres within which a point is the same as an end.
+    /// Distance in metres within which a point counts as an end of the travelled part.
     const SAME_M: f64 = 0.05;
     let whole_m = f64::from(network.map.link(piece.arc).length_m);
     let inside = piece.from * whole_m + SAME_M..piece.to * whole_m - SAME_M;
@@ -218,7 +218,7 @@ fn inner_points(network: &Network, piece: Piece) -> Vec<Position> {
     points.map(|(_, to)| to).collect()
 }
 
-/// Spreads a time over the segments of a line.
+/// Splits a line into segments, and divides `seconds` among them by their length.
 fn timed(line: &[Position], seconds: f64) -> Vec<Segment> {
     let lengths: Vec<f64> = line.windows(2).map(|pair| distance_m(pair[0], pair[1])).collect();
     let (whole_m, count) = (lengths.iter().sum::<f64>(), lengths.len() as f64);

@@ -1,8 +1,9 @@
 //! Finds the arcs of a route.
 //!
-//! Unlike a table, a route avoids needless turns, and turns around only if there is no sensible
-//! other way. That needs a search from arc to arc (A*). The hierarchy tells it the exact remaining
-//! weight without turns, so it looks at little more than the route itself.
+//! Unlike a table of travel times, a route avoids needless turns, and turns around only if there is
+//! no sensible other way. That needs a search from arc to arc (A*). The contraction hierarchy gives
+//! the exact remaining weight without turns, so the search visits little more than the route
+//! itself.
 
 use crate::hierarchy::{CLOSED, WeightsToGoal};
 use crate::network::Network;
@@ -15,14 +16,14 @@ use std::collections::{BinaryHeap, HashMap};
 const TURN_DEGREES: i32 = 30;
 /// Weight of a turn across oncoming traffic, in tenths of a second.
 const ACROSS: u32 = 40;
-/// Weight of another turn.
+/// Weight of a turn that does not cross oncoming traffic, in tenths of a second.
 const ASIDE: u32 = 20;
 /// Weight of turning around in a dead end, or with a bicycle.
 const EASY_U_TURN: u32 = 100;
 /// Weight of turning a motor vehicle around where the road goes on.
 const U_TURN: u32 = 1_800;
 
-/// Part of an arc, between two shares of its length.
+/// Part of an arc, between two fractions of its length.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Piece {
     pub arc: u32,
@@ -34,9 +35,9 @@ pub(crate) struct Piece {
 #[derive(Clone, Copy)]
 struct Reached {
     weight: u64,
-    /// `None` on the first arc.
+    /// Arc before this one on the best known path. `None` on the first arc.
     previous: Option<u32>,
-    /// Share of the arc at which the way enters it.
+    /// Fraction of the arc's length at which the path enters the arc.
     from: f64,
 }
 

@@ -13,9 +13,11 @@ pub const FARTHEST_M: f64 = 500.0;
 const NEAR_M: f64 = 60.0;
 /// Side of a cell of the grid in metres.
 const CELL_M: f64 = 100.0;
-/// Metres that are added to the distance of a motorway, because no door opens onto it.
+/// Metres that are added to the distance of a motorway when the nearest road is chosen, because no
+/// building has its entrance there.
 const MOTORWAY_M: f64 = 30.0;
-/// Metres that are added to the distance of a road for each degree between it and the heading.
+/// Metres that are added to the distance of a road for each degree between the road and the
+/// direction of travel, when the nearest road is chosen.
 const DEGREE_M: f64 = 0.25;
 /// Distance in metres within which a point counts as lying on a junction.
 const AT_JUNCTION_M: f64 = 0.5;
@@ -28,20 +30,20 @@ pub(crate) struct ArcPoint {
     pub share: f64,
 }
 
-/// Position on a road.
+/// Point on a road that was found for a requested position.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Snap {
     pub position: Position,
-    /// Distance from the position that was asked for.
+    /// Distance in metres from the requested position to the point on the road.
     pub gap_m: f64,
-    /// An arc of the road.
+    /// One of the arcs of the road that the point lies on.
     pub arc: u32,
     starts: Vec<ArcPoint>,
     goals: Vec<ArcPoint>,
 }
 
 impl Snap {
-    /// Points at which a trip can begin or end here.
+    /// Points on arcs at which a trip from this place can begin, or a trip to it can end.
     pub(crate) fn points(&self, side: Side) -> &[ArcPoint] {
         match side {
             Side::Start => &self.starts,
@@ -50,13 +52,14 @@ impl Snap {
     }
 }
 
-/// Segments of the links by square cells. Only cells with a road take memory.
+/// Spatial index that finds road segments by square cells. Only cells with a road take memory.
 #[derive(Debug)]
 pub(crate) struct Grid {
     origin: Position,
-    /// Units of longitude across a cell.
+    /// Width of a grid cell, in units of longitude.
     width: f64,
-    /// Row, column, link and first point of each segment in each of its cells, sorted.
+    /// Sorted list with one entry for each road segment in each grid cell that it touches: row,
+    /// column, link, and first point of the segment.
     entries: Vec<(i32, i32, u32, u32)>,
 }
 
@@ -90,12 +93,13 @@ impl Grid {
         grid
     }
 
-    /// Row and column of a position, with fractions.
+    /// Row and column of a position in the grid, with fractions.
     fn cell(&self, at: Position) -> (f64, f64) {
         (f64::from(at.lat_e7) * UNIT_M / CELL_M, units_east(self.origin, at) as f64 / self.width)
     }
 
-    /// Link and first point of at least all segments within a distance.
+    /// Returns all road segments within a distance, and possibly some more, each as its link and
+    /// its first point.
     fn near(&self, at: Position, within_m: f64) -> impl Iterator<Item = (u32, u32)> + '_ {
         let (row, column) = self.cell(at);
         let (rows, columns) = (within_m / CELL_M, within_m / Plane::around(at).east_m / self.width);
@@ -108,12 +112,12 @@ impl Grid {
     }
 }
 
-/// Nearest point of a segment.
+/// Point of one road segment that is nearest to the requested position.
 #[derive(Clone, Copy, Debug)]
 struct Candidate {
     link: u32,
     point: u32,
-    /// Share of the segment before the nearest point.
+    /// Fraction of the segment's length that lies before the nearest point.
     share: f64,
     gap_m: f64,
 }
@@ -169,7 +173,8 @@ impl Network {
         Some(self.snap_to(at, candidate, vehicle, only))
     }
 
-    /// Nearest point of each of the nearest links, the nearest first.
+    /// Finds up to `count` road links near a position, and returns the nearest point of each, the
+    /// nearest first.
     pub(crate) fn nearest(&self, at: Position, vehicle: Vehicle, count: usize) -> Vec<Snap> {
         let mut all = self.candidates(at, vehicle, FARTHEST_M);
         all.sort_by(|a, b| a.link.cmp(&b.link).then(a.gap_m.total_cmp(&b.gap_m)));

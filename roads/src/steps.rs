@@ -73,21 +73,21 @@ impl Maneuver {
 /// Direction of a maneuver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Modifier {
-    /// Less than 20 degrees.
+    /// Change of direction of less than 20 degrees.
     Straight,
-    /// 20 to 59 degrees.
+    /// Turn of 20 to 59 degrees to the right.
     SlightRight,
-    /// 60 to 119 degrees.
+    /// Turn of 60 to 119 degrees to the right.
     Right,
-    /// 120 to 169 degrees.
+    /// Turn of 120 to 169 degrees to the right.
     SharpRight,
-    /// 170 degrees or more.
+    /// Turn of 170 degrees or more.
     UTurn,
-    /// 120 to 169 degrees.
+    /// Turn of 120 to 169 degrees to the left.
     SharpLeft,
-    /// 60 to 119 degrees.
+    /// Turn of 60 to 119 degrees to the left.
     Left,
-    /// 20 to 59 degrees.
+    /// Turn of 20 to 59 degrees to the left.
     SlightLeft,
 }
 
@@ -166,10 +166,10 @@ impl Mode {
     }
 }
 
-/// Things by which people recognise a road.
+/// Name, number and kind of a road, as used in directions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoadName {
-    /// Empty if the road has no name.
+    /// Name of the road. Empty if it has none.
     pub name: String,
     /// Number on signs, such as `A 28`. Empty if there is none.
     pub reference: String,
@@ -185,7 +185,7 @@ impl RoadName {
         Self { name: name.clone(), reference: reference.clone(), class: *class, is_ramp: *is_ramp }
     }
 
-    /// Name, or else number. Empty if the road has neither.
+    /// Name of the road, or else its number on signs. Empty if it has neither.
     pub fn label(&self) -> &str {
         if self.name.is_empty() { &self.reference } else { &self.name }
     }
@@ -194,7 +194,7 @@ impl RoadName {
 /// Junction that a step passes, or an end of its leg.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Intersection {
-    /// Position.
+    /// Coordinates of the junction, or of the end of the leg.
     pub position: Position,
     /// Roads that meet, clockwise from north: the direction in which each leaves, and whether the
     /// vehicle may take it.
@@ -208,17 +208,17 @@ pub struct Intersection {
 /// A maneuver and the way to the next one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
-    /// Action at the beginning.
+    /// Action that the courier takes at the beginning of the step.
     pub maneuver: Maneuver,
-    /// `None` at the departure and the arrival.
+    /// Direction of the maneuver, such as left. `None` at the departure and the arrival.
     pub modifier: Option<Modifier>,
     /// Direction before the maneuver in degrees, clockwise from north. Zero at the departure.
     pub bearing_before: u16,
     /// Direction after the maneuver. Zero at the arrival.
     pub bearing_after: u16,
-    /// Road after the maneuver. `None` in an estimate.
+    /// Road after the maneuver. `None` if the leg is estimated as a straight line.
     pub road: Option<RoadName>,
-    /// Way of moving.
+    /// Way of moving during the step, such as walking or cycling.
     pub mode: Mode,
     /// Indices of the step's points in [`Leg::line`]. The arrival has one point.
     pub points: RangeInclusive<usize>,
@@ -226,7 +226,7 @@ pub struct Step {
     pub distance_m: f64,
     /// Time in seconds.
     pub duration_s: f64,
-    /// Junctions, beginning with that of the maneuver.
+    /// Junctions that the step passes, beginning with the one at which its maneuver happens.
     pub intersections: Vec<Intersection>,
 }
 
@@ -247,7 +247,7 @@ fn departure(leg: &Leg, road: Option<RoadName>, mode: Mode) -> Step {
     }
 }
 
-/// Adds the arrival, and lets each step reach to the next.
+/// Appends the arrival to a leg's steps, and extends each step to the beginning of the next.
 fn finished(leg: &Leg, mut steps: Vec<Step>, road: Option<RoadName>, mode: Mode) -> Vec<Step> {
     let mut end = leg.line.len() - 1;
     let back = first_bearing(leg.line.iter().rev().copied());
@@ -351,8 +351,8 @@ impl Turn<'_> {
         self.network.graph.onward(&self.network.map, self.from, self.vehicle)
     }
 
-    /// Other arcs that the courier could take by mistake. Nobody takes a driveway or a footpath for
-    /// the street.
+    /// Other arcs at the junction that the courier could take by mistake. Driveways and footpaths
+    /// count only if the route itself continues on such a minor road.
     fn rivals(&self) -> impl Iterator<Item = u32> {
         let is_minor = |arc| self.road(arc).class >= RoadClass::Service;
         let others = self.allowed().filter(|arc| ![self.to, self.from ^ 1].contains(arc));

@@ -7,11 +7,11 @@ use domain::courier::Vehicle;
 const SIGNAL_S: u8 = 8;
 /// Share of the speed limit that traffic in a city reaches on average.
 const OF_LIMIT: f32 = 0.8;
-/// Most that a high speed limit raises the usual speed of a road.
+/// Greatest factor by which a high speed limit raises the usual speed of a road.
 const ABOVE_USUAL: f32 = 1.3;
 const WALKING_KM_PER_H: f32 = 5.0;
 const KM_IN_A_MILE: f32 = 1.609_344;
-/// Most letters of a name that are kept.
+/// Maximum length of a road's name, in characters. Longer names are cut.
 const NAME_LETTERS: usize = 120;
 
 /// Keys and values of an OpenStreetMap element.
@@ -56,7 +56,8 @@ enum Access {
 }
 
 impl Access {
-    /// Reads a value, or the most generous of several. `None` if it is unknown.
+    /// Reads the value of an access tag, or the most permissive of several. `None` if it is
+    /// unknown.
     fn read(value: &str) -> Option<Self> {
         let one = |word: &str| match word.trim() {
             "yes" | "designated" | "permissive" | "official" | "delivery" | "dismount" => {
@@ -185,7 +186,8 @@ fn surface(tags: Tags<'_>) -> f32 {
     }
 }
 
-/// Reads the road that a way is. `None` if it is none, or if no vehicle may use it.
+/// Reads the properties of a road from the tags of an OpenStreetMap way. `None` if the way is no
+/// road, or if no vehicle may use it.
 pub(crate) fn road(tags: Tags<'_>) -> Option<Road> {
     let (class, usual) = class(tags)?;
     // Only people on foot go along the outline of a square.
@@ -251,7 +253,7 @@ pub(crate) fn crossing_s(tags: Tags<'_>) -> Option<f32> {
     (seconds > 0.0).then_some(seconds)
 }
 
-/// Effects of a point of a road on traffic.
+/// Effects on traffic of a point on a road, such as a barrier.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Obstacle {
     /// Vehicles that cannot pass.
@@ -298,7 +300,8 @@ impl Obstacle {
     }
 }
 
-/// Vehicles for which a turn restriction begins with `prefix`, which is `no_` or `only_`.
+/// Vehicles to which a turn restriction of the kind `prefix` applies: `no_` bans a turn, and
+/// `only_` prescribes one.
 pub(crate) fn restricted(tags: Tags<'_>, prefix: &str) -> Vehicles {
     Vehicles::matching(|vehicle| {
         let mut excepted = tags.get("except").unwrap_or_default().split(';');

@@ -12,7 +12,7 @@ use domain::courier::Vehicle;
 use domain::position::Position;
 use std::collections::BTreeMap;
 
-/// Metres to the east and to the north.
+/// Point of a test map, in metres east and north of its origin.
 type Spot = (i32, i32);
 
 /// Map that a test draws. Lines that share a spot meet there.
@@ -20,7 +20,7 @@ struct Town {
     origin: Position,
     points: BTreeMap<Spot, (i64, String)>,
     ways: Vec<(Vec<i64>, String)>,
-    /// Way, point and way of each turn restriction, with its tags.
+    /// Turn restrictions: the way before the turn, the junction, the way after it, and the tags.
     restrictions: Vec<(i64, i64, i64, String)>,
 }
 
@@ -92,7 +92,7 @@ impl Town {
         crate::map::VEHICLES.map(|it| times.route(&stops, it).distance_m().round() as i32)
     }
 
-    /// Steps of a route, one on each line.
+    /// Formats the directions of a route, one step on each line.
     fn steps(&self, from: Spot, to: Spot, vehicle: Vehicle) -> String {
         let narrator = Narrator::new(&self.times(), ["en"]);
         let route = self.route(from, to, vehicle);

@@ -8,14 +8,14 @@ pub(crate) struct Texts {
     pub tag: &'static str,
     pub decimal_mark: &'static str,
     pub depart: &'static str,
-    /// Departure in an estimate, which knows no road.
+    /// Instruction for the departure without a road name, for routes estimated as a straight line.
     pub head: &'static str,
-    /// Eight directions, clockwise from north.
+    /// Names of the eight compass directions, clockwise from north.
     pub compass: [&'static str; 8],
     pub turn: &'static str,
     pub stay: &'static str,
     pub end_of_road: &'static str,
-    /// Slight, plain and sharp turns, each to the right and to the left.
+    /// Instructions for slight, plain and sharp turns, each to the right and to the left.
     pub turns: [[&'static str; 2]; 3],
     pub straight: &'static str,
     pub u_turn: &'static str,
@@ -26,7 +26,7 @@ pub(crate) struct Texts {
     pub roundabout: &'static str,
     pub enter_roundabout: &'static str,
     pub exit_roundabout: &'static str,
-    /// The first exits. Later ones are `{number}` in `later_exit`.
+    /// Ordinal words for the first five exits of a roundabout. Later exits use `later_exit`.
     pub exits: [&'static str; 5],
     pub later_exit: &'static str,
     pub ferry: &'static str,
@@ -35,15 +35,15 @@ pub(crate) struct Texts {
     pub arrive_soon: &'static str,
     pub destination: &'static str,
     pub ahead: &'static str,
-    /// Metres, kilometres, feet and miles.
+    /// Texts for distances in metres, kilometres, feet and miles.
     pub units: [&'static str; 4],
-    /// One kilometre and one mile.
+    /// Texts for distances of exactly one kilometre and one mile.
     pub single_units: [&'static str; 2],
-    /// Kinds of road in the order of `RoadClass`, then the ramp.
+    /// Words for a road without a name: one for each `RoadClass` in its order, then one for a ramp.
     pub classes: [&'static str; 11],
 }
 
-/// The first language is used if the wanted one is missing.
+/// Texts of directions in all languages. The first is used if the requested language is missing.
 pub(crate) const LANGUAGES: [&Texts; 5] = [&EN, &DE, &ES, &PT, &FR];
 
 const EN: Texts = Texts {

@@ -1,4 +1,4 @@
-//! Travel times between places, on roads or by the estimate.
+//! Travel times between places, on roads or estimated from the straight line.
 
 use crate::estimate;
 use crate::hierarchy::{CLOSED, Side};
@@ -26,7 +26,8 @@ pub(crate) struct OnRoads {
 
 struct VehicleTimes {
     weights: Weights,
-    /// `None` for a position without a road.
+    /// Cache of positions that were prepared as the start or goal of trips. The value is `None` for
+    /// a position without a road nearby.
     ends: Cache<(Position, Side), Option<Arc<TripEnd>>>,
 }
 
@@ -36,7 +37,7 @@ pub struct Place {
     position: Position,
     vehicle: Vehicle,
     version: u64,
-    /// The place as a start and as a goal. `None` if it has no road.
+    /// Search data of the place as a start and as a goal of trips. `None` if no road is near.
     ends: Option<Arc<[TripEnd; 2]>>,
 }
 
@@ -89,7 +90,8 @@ impl OnRoads {
     }
 }
 
-/// Seconds in a weight, rounded up. `None` if the trip is not possible.
+/// Converts the weight of a trip to its time in seconds, rounded up. `None` if the trip is not
+/// possible.
 fn seconds_in(weight: u32) -> Option<u32> {
     (weight < CLOSED).then(|| tenths(weight).div_ceil(10))
 }
@@ -112,7 +114,7 @@ impl TravelTimes {
         self.0.is_some()
     }
 
-    /// The map. `None` if there is none.
+    /// Returns the road map. `None` if travel times are only estimated.
     pub fn map(&self) -> Option<&RoadMap> {
         self.0.as_ref().map(|roads| &roads.network.map)
     }
@@ -152,7 +154,7 @@ impl TravelTimes {
         Place { position: at, vehicle, version: self.version(), ends }
     }
 
-    /// Seconds from each of some positions to each of others, with one row for each start.
+    /// Travel times in seconds from each start to each goal, with one row for each start.
     pub fn table(&self, from: &[Position], to: &[Position], vehicle: Vehicle) -> Vec<u32> {
         let end = |at, side| self.0.as_ref()?.end(at, vehicle, side);
         let goals: Vec<_> = to.iter().map(|at| end(*at, Side::Goal)).collect();
@@ -175,8 +177,9 @@ impl TravelTimes {
 }
 
 impl Place {
-    /// Time of the trip to another place in seconds, rounded up. It is the estimate if one of them
-    /// has no road, or if they were prepared for different vehicles or speeds.
+    /// Time of the trip to another place in seconds, rounded up. It is estimated from the straight
+    /// line if either place has no road, or if the two were prepared for different vehicles or
+    /// speeds.
     pub fn seconds_to(&self, to: &Self) -> u32 {
         let is_alike = (self.vehicle, self.version) == (to.vehicle, to.version);
         let ends = self.ends.as_deref().zip(to.ends.as_deref()).filter(|_| is_alike);

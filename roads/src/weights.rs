@@ -16,7 +16,7 @@ const ENTERING: u32 = 1 << 24;
 /// Longest time of one arc in tenths of a second, which is more than a day.
 const LONGEST: f64 = 1e6;
 
-/// Time in a weight, in tenths of a second.
+/// Extracts the travel time from a routing weight, in tenths of a second.
 pub(crate) fn tenths(weight: u32) -> u32 {
     weight % ENTERING
 }
@@ -84,7 +84,8 @@ impl Weights {
         entering + (f64::from(tenths(whole)) * share).round() as u32
     }
 
-    /// Nodes next to a place, each with its weight from or to the place.
+    /// Nodes of the road graph next to a place, each with the weight of the trip from or to the
+    /// place.
     pub(crate) fn nodes(&self, network: &Network, snap: &Snap, side: Side) -> Vec<(u32, u32)> {
         let Network { map, graph, .. } = network;
         let mut nodes = Vec::new();
@@ -113,8 +114,8 @@ impl Weights {
 }
 
 impl TripEnd {
-    /// Best trip to a goal that stays on one arc: its weight, start and end. `None` if there is
-    /// none.
+    /// Best trip to a goal without leaving one arc: the trip's weight, start and end. `None` if
+    /// there is no such trip.
     pub(crate) fn along_one_arc(&self, goal: &Self) -> Option<(u32, ArcPoint, ArcPoint)> {
         let pairs =
             self.points.iter().flat_map(|from| goal.points.iter().map(move |to| (from, to)));
@@ -124,7 +125,8 @@ impl TripEnd {
         trips.min_by_key(|(weight, ..)| *weight)
     }
 
-    /// Weight of the best trip to a goal, given that of the best one through a junction.
+    /// Weight of the best trip to a goal: either directly along one arc, or `through_junctions`,
+    /// the weight of the best trip that passes a junction.
     pub(crate) fn weight_to(&self, goal: &Self, through_junctions: u32) -> u32 {
         if self.position == goal.position {
             return 0;

@@ -24,7 +24,7 @@ pub(crate) struct Location {
 /// Restaurants and dishes of one index that match the words of a query.
 #[derive(Debug, Default)]
 pub(crate) struct Matches {
-    /// Matching restaurants, by their places and scores.
+    /// Matching restaurants, in a tree that finds them by location and score.
     pub(crate) restaurants: PlaceTree<Matched>,
     /// Matching dishes, grouped by restaurant. The best of each group comes first.
     dishes: Vec<MatchedDish>,

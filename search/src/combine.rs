@@ -36,14 +36,15 @@ pub(crate) fn scored(query: Box<dyn Query>, score: f32) -> Box<dyn Query> {
     Box::new(ConstScoreQuery::new(query, score))
 }
 
-/// Query for a concept with at least this grade.
+/// Query for documents to which a concept, such as pizza, applies at least as strongly as the given
+/// grade.
 pub(crate) fn concept_query(field: Field, concept: Concept, least: Grade) -> Box<dyn Query> {
     let grades = least.and_better().map(|(grade, _)| text_query(field, &grade.word(concept)));
     Box::new(BooleanQuery::union(grades.collect()))
 }
 
-/// Creates the query of a lookup. `expansions` has one entry for each term. `None` if no document
-/// can match.
+/// Creates the Tantivy query for the search terms. `expansions` has, for each term, the words of
+/// the index that the term may mean. `None` if no document can match.
 pub(crate) fn combine(
     section: Section,
     fields: &SearchedFields,

@@ -85,7 +85,7 @@ pub(crate) static SPECIAL: LazyLock<Special> = LazyLock::new(|| {
     }
 });
 
-/// Returns the words that stand for these concepts, separated by spaces.
+/// Returns the artificial index words that stand for these concepts, separated by spaces.
 pub(crate) fn concept_words(concepts: &Concepts) -> String {
     let grade = |concept: &Concept| Grade::of(concepts.worth(*concept));
     let mut text = ANYTHING.to_owned();
@@ -106,7 +106,7 @@ pub(crate) fn concept_words(concepts: &Concepts) -> String {
     text
 }
 
-/// Returns the word that stands for a whole title.
+/// Returns the single index word that stands for the whole title of a dish.
 pub(crate) fn title_word(title: &str) -> String {
     format!("={}", indexed(title, MAX_NAME_LETTERS).replace(' ', "_"))
 }

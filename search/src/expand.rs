@@ -272,8 +272,8 @@ impl<'a> Expander<'a> {
         Ok(())
     }
 
-    /// Adds the words of one field that a term may mean. With `is_fixed` they score below the
-    /// term's concepts, however rare they are.
+    /// Adds the words of one field that a search term may mean. With `is_fixed`, these words score
+    /// below the term's concepts even if they are rare.
     fn add_spellings(
         &mut self,
         field: Searched,
@@ -437,8 +437,8 @@ fn count(words: &mut BTreeMap<String, u64>, word: &[u8], documents: u32) {
     }
 }
 
-/// Returns the word of a term with other spaces: joined with a neighbour in the text, or split in
-/// two if it is rare.
+/// Returns spellings of a search term that differ only in spaces: joined with a neighbouring word
+/// of the query, or split in two if the term is rare.
 fn other_spaces(words: &[String], term: &reading::Term, is_rare: bool) -> Vec<String> {
     let (word, place) = (&term.word, term.place);
     let around = words.get(place.saturating_sub(1)..words.len().min(place + 2));

@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn one_dish_must_match_all_filters() {
+    fn dish_passes_only_if_it_matches_every_filter() {
         let ramen = dish(1_200, &[Diet::Vegan], [Allergen::Gluten].into_iter().collect());
         let rice = dish(600, &[Diet::GlutenFree], Allergens::default());
         let soup = dish(500, &[Diet::Vegan, Diet::GlutenFree], Allergens::UNKNOWN);

@@ -17,9 +17,9 @@ pub(crate) const RARE_DOCUMENTS: u64 = 20;
 /// Number of results that is enough: if the words as typed have as many, no other spelling is
 /// tried.
 const ENOUGH_AS_TYPED: usize = 20;
-/// A similar spelling is used if it has at least this many times as many results.
+/// Factor by which a similar spelling must have more results than the typed one to be used.
 const BETTER_BY: usize = 5;
-/// Number of dishes up to which a shorter list is filled with related ones.
+/// Minimum number of dishes in the results. A shorter list is filled up with related dishes.
 const SHORT_LIST: usize = 3;
 /// Maximum number of restaurants in each list of [`Elsewhere`].
 const ELSEWHERE: usize = 200;
@@ -47,7 +47,7 @@ pub(crate) struct Ladder<'a, 'q> {
     query: &'a Query<'q>,
     /// Number of best results that each section must have, if there are so many.
     needed: usize,
-    /// Returns whether an earlier page had a restaurant.
+    /// Returns whether a restaurant was already shown on an earlier page of results.
     seen: &'a dyn Fn(Section, u32) -> bool,
     outcome: Outcome,
 }
@@ -112,8 +112,8 @@ impl<'a, 'q> Ladder<'a, 'q> {
         self.similar(&rest)
     }
 
-    /// Looks for all terms: close matches first, and loose ones only if there are none. Returns the
-    /// close matches, visible or not.
+    /// Searches with all terms of the query: close matches first, and loose ones only if there are
+    /// none. Returns the close matches, including those hidden from this user.
     fn all_words(&mut self, terms: &[Term]) -> Result<Both, SearchError> {
         let close = self.take(terms, Step::Close)?;
         let is_rare = |(place, term): (usize, &Term)| {
@@ -161,8 +161,8 @@ impl<'a, 'q> Ladder<'a, 'q> {
     }
 
     /// Fills a short list of dishes with related ones: other salads after the only Caesar salad.
-    /// They must come last, so nothing is added if a result can be ordered only later, or if the
-    /// user has chosen the order.
+    /// Related dishes must come last, so none is added if a result can be ordered only later, or if
+    /// the user has chosen a sort order.
     fn fill(&mut self, terms: &[Term]) -> Result<(), SearchError> {
         let (query, dishes) = (self.query, &self.outcome.dishes);
         let is_short = (1..SHORT_LIST).contains(&dishes.best.len()) && dishes.are_all_available();
@@ -213,7 +213,8 @@ impl<'a, 'q> Ladder<'a, 'q> {
         Ok(())
     }
 
-    /// Adds the visible matches of one step to the results. Returns all matches.
+    /// Searches at one level of strictness, and adds the matches that the user may see to the
+    /// results. Returns all matches, including hidden ones.
     fn take(&mut self, terms: &[Term], step: Step) -> Result<Both, SearchError> {
         let (query, outcome) = (self.query, &mut self.outcome);
         let lookup = Lookup { reading: query.reading, terms, step };

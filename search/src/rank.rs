@@ -15,7 +15,8 @@ pub(crate) struct Best {
     pub(crate) id: RestaurantId,
     /// Whether it can be ordered only later. It then comes after all that can be ordered now.
     later: bool,
-    /// 0 for a match of the text, and higher the less a dish that fills a short list is related.
+    /// 0 if the result matches the search text. Above 0 for a related dish that only fills a short
+    /// list: the higher, the less related.
     pub(crate) related: u8,
     /// Whether it was found by a corrected typo. Such results come after exact ones.
     by_typo: bool,
@@ -69,11 +70,12 @@ pub(crate) struct Pass<'a, 'q> {
     pub(crate) filters: &'a Filters,
     /// Ids and places of the restaurants by their numbers.
     pub(crate) locations: &'a [Location],
-    /// Whether the words are corrected typos.
+    /// Whether these matches were found by correcting typos in the query.
     pub(crate) by_typo: bool,
     /// Number of best results that the pass must find. `None` if it must find all.
     pub(crate) needed: Option<usize>,
-    /// Returns whether an earlier page had a restaurant. It does not count as needed then.
+    /// Returns whether a restaurant was shown on an earlier page. Such a restaurant does not count
+    /// towards the number of results to find.
     pub(crate) seen: &'a dyn Fn(Section, u32) -> bool,
 }
 
@@ -128,8 +130,8 @@ impl Ranking {
         self.best.iter().all(|best| !best.later)
     }
 
-    /// Keeps the best of the results that were added last, as many as fit into `places`, and ranks
-    /// them after the earlier ones. Returns them.
+    /// Marks the results from index `places.start` on as related dishes, which rank after earlier
+    /// results. Keeps only the best that fit into the range `places`, and returns them.
     pub(crate) fn keep_as_related(&mut self, places: std::ops::Range<usize>, stage: u8) -> &[Best] {
         self.best[places.start..].sort_unstable_by(Best::compare);
         self.best.truncate(places.end);
@@ -167,7 +169,8 @@ fn factor(worth: Worth) -> Option<(f32, bool)> {
     (factor.is_finite() && factor > 0.0).then_some((factor, later))
 }
 
-/// Combines strength and score of a match in one number, in the order of [`Best::compare`].
+/// Converts the score of a match to a number that is lower for weak matches than for all others, as
+/// in [`Best::compare`].
 fn merit(weak: bool, score: f32) -> f32 {
     if weak { -1.0 / score } else { score }
 }

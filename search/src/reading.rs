@@ -15,8 +15,8 @@ const SENSES: usize = 6;
 pub struct Reading {
     /// Text in lower case. Equal texts have equal matches, so it is part of the cache key.
     pub(crate) text: String,
-    /// Words that results must match, at most [`MAX_WORDS`]. Filters and small words are not among
-    /// them.
+    /// Words that results must match, at most [`MAX_WORDS`]. Words for filters and words such as
+    /// "the" or "with" are not among them.
     pub(crate) terms: Vec<Term>,
     meaning: Meaning,
 }

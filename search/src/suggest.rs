@@ -17,8 +17,8 @@ const MAX_STARTS: usize = 4;
 /// Number of phrases that are checked for each requested suggestion, because some belong only to
 /// hidden restaurants.
 const LOOKED_AT: usize = 32;
-/// Number of a phrase's restaurants that are checked to find one that is open now. Beyond it, the
-/// check goes on only until one is found that is open or opens later.
+/// Number of restaurants with a suggested phrase that are checked to find one that is open now.
+/// After that many, one that opens later is enough.
 const ASKED: usize = 64;
 /// Factor for the rank of phrases that begin with the typed text, compared with phrases in which a
 /// later word begins with it.

@@ -109,7 +109,8 @@ impl City {
         self.index.search(&Query { limit: 4, ..question(text, &all_open) }).unwrap()
     }
 
-    /// Formats an answer as one line: step, omitted words, restaurants, dishes and suggested query.
+    /// Searches for a text and formats the answer as one line: how far the query was relaxed,
+    /// omitted words, restaurants, dishes and suggested query.
     fn row(&self, text: &str) -> String {
         let answer = self.ask(text);
         let mut row = format!("{text:<22} {}", answer.rung as u8);
@@ -456,7 +457,7 @@ fn next_page_has_only_unseen_results_after_the_ranking_changed() {
 }
 
 #[test]
-fn words_match_with_and_without_space() {
+fn query_matches_a_dish_whether_words_are_written_together_or_apart() {
     let city = City::new(vec![
         restaurant("Frank | american | x | Hot Dog: with mustard; Cheeseburger"),
         restaurant("Sweet | cafe | x | Ice Cream; Hot Chocolate"),
@@ -482,7 +483,7 @@ fn words_match_with_and_without_space() {
 }
 
 #[test]
-fn known_words_find_what_they_name_in_any_language() {
+fn food_word_in_any_language_finds_the_dishes_that_it_names() {
     check(
         &[
             "hamburguesa",
@@ -516,7 +517,7 @@ fn known_words_find_what_they_name_in_any_language() {
 /// A mere mention, as in "with salad", must be omitted if anybody sells the dish. Open restaurants
 /// come first, so at night it could rank first.
 #[test]
-fn mention_of_a_dish_is_found_only_if_nobody_sells_it() {
+fn description_that_mentions_a_dish_matches_only_if_nobody_sells_that_dish() {
     let diner = || restaurant("Diner | x | x | Omelette: with salad");
     let both = City::new(vec![diner(), restaurant("Garden | x | x | Greek salad")]);
     assert_eq!(both.row("salad"), "salad                  1 |  | Greek salad @ Garden\n");
@@ -525,7 +526,7 @@ fn mention_of_a_dish_is_found_only_if_nobody_sells_it() {
 }
 
 #[test]
-fn filter_word_in_a_restaurant_name_finds_it_and_still_filters_dishes() {
+fn filter_word_like_vegan_matches_a_restaurant_name_and_still_filters_dishes() {
     let city = City::new(vec![restaurant("Vegan Planet | x | x | Steak; Vegan; Planet fries")]);
     let found = |text| {
         let query = question(text, &all_open);
@@ -540,7 +541,7 @@ fn filter_word_in_a_restaurant_name_finds_it_and_still_filters_dishes() {
 }
 
 #[test]
-fn short_list_is_filled_with_related_dishes_unless_the_match_is_closed() {
+fn few_results_are_filled_up_with_related_dishes_unless_their_restaurant_is_closed() {
     let city = City::new(vec![
         restaurant("Emperor | x | x | Caesar salad"),
         restaurant("Island | x | x | Greek salad"),
@@ -635,7 +636,7 @@ fn rebuild_replaces_all_restaurants() {
 }
 
 #[test]
-fn pages_do_not_overlap_and_depth_is_limited() {
+fn result_pages_do_not_overlap_and_the_offset_is_limited() {
     let many = (0..250).map(|n| {
         restaurant(&format!("Place {n} | grill | x | Chicken number {n}; Chicken and chips"))
     });
@@ -750,7 +751,7 @@ proptest! {
     }
 
     #[test]
-    fn search_that_stops_early_has_the_pages_of_one_that_visits_all_matches(
+    fn search_that_stops_early_returns_the_same_pages_as_a_full_search(
         all in prop::collection::vec(([-900_i32..900, -900_i32..900], 0_usize..4, 0_u8..5), 0..150),
         text in prop::sample::select(vec!["ramen", "spicy ramen", "ramne", "casa", "ramen zzz"]),
         (limit, offset, within_m) in (1_usize..6, 0_usize..3, 100_f32..1_500.0),

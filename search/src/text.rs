@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn query_is_cut_to_limits() {
+    fn query_is_cut_to_the_maximum_number_and_length_of_words() {
         assert_eq!(question("a b c d e f g h i j").len(), MAX_WORDS);
         assert_eq!(question(&"x".repeat(10_000)), ["x".repeat(MAX_WORD_LETTERS)]);
         assert_eq!(question(&"é ".repeat(10_000)).len(), MAX_WORDS);
@@ -204,7 +204,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn normalised_text_does_not_change_again(text in "\\PC{0,60}") {
+        fn normalising_a_text_twice_gives_the_same_result_as_once(text in "\\PC{0,60}") {
             let once = normalise(&text);
             prop_assert_eq!(normalise(&once), once);
         }

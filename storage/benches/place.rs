@@ -114,7 +114,7 @@ fn account_id(number: u64) -> AccountId {
     AccountId(bytes(5, number))
 }
 
-/// Creates a restaurant that is always open. Every second one has slots.
+/// Creates a restaurant that is always open. Every second one limits its orders per time slot.
 fn restaurant(number: u64) -> Restaurant {
     let mut restaurant = samples::restaurant();
     restaurant.id = restaurant_id(number);

@@ -65,8 +65,8 @@ impl CityView {
         Ok(bytes.and_then(|bytes| bytes.try_into().ok()).map(Digest))
     }
 
-    /// Verifies the chain of `from..=to`. The hash of the entry before `from` is taken from the
-    /// first entry. If `from` is 0, it must be the start of the chain.
+    /// Verifies the audit chain for the log indexes `from..=to`. The first entry's hash of its
+    /// predecessor is trusted, unless `from` is 0: then that entry must begin the chain.
     ///
     /// # Errors
     /// The outer error if the database could not be read. The inner one names the first invalid

@@ -87,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn newer_schema_is_rejected_only_for_kinds_that_do_not_support_it() {
+    fn value_is_rejected_only_if_its_schema_is_newer_than_the_decoder_supports() {
         let mut bytes = Vec::new();
         encode_into(&7_u32, 2, &mut bytes).unwrap();
         assert_eq!(bytes, [FORMAT, 2, 7]);

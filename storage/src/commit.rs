@@ -34,7 +34,7 @@ pub struct Batch {
     trimmed: Option<u64>,
     /// Version of the state on which the batch is based.
     version: u64,
-    /// Encoded effects of all entries.
+    /// Encoded records, events and verdicts that the log entries of this batch have produced.
     decided: Decided,
 }
 

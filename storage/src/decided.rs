@@ -16,13 +16,13 @@ use std::ops::Range;
 #[derive(Debug, Default)]
 pub(crate) struct Decided {
     bytes: Vec<u8>,
-    /// Start of the newest entry in `bytes`.
+    /// Offset in `bytes` at which the effects of the newest log entry begin.
     entry: usize,
 }
 
 impl Decided {
-    /// Starts the bytes of the next log entry with its encoded verdict. They need the whole
-    /// verdict, since the audit entry has only its name.
+    /// Starts the checksummed bytes of the next log entry with its whole encoded verdict, since the
+    /// audit entry has only the verdict's name.
     pub(crate) fn begin(&mut self, verdict: &Verdict) -> Result<(), Error> {
         self.entry = self.bytes.len();
         codec::append(verdict, codec::FIRST_SCHEMA, &mut self.bytes)
@@ -34,7 +34,7 @@ impl Decided {
         self.bytes.push(u8::from(is_written));
     }
 
-    /// Adds a record, or its deletion. Returns the place of the encoded record.
+    /// Adds a record, or its deletion. Returns the byte range of the encoded record in the buffer.
     pub(crate) fn record<T: Record>(
         &mut self,
         key: T::Key,
@@ -55,7 +55,7 @@ impl Decided {
         Ok(&self.bytes[start..])
     }
 
-    /// Returns the bytes at a place that [`Self::record`] has returned.
+    /// Returns an encoded record by the byte range that [`Self::record`] has returned.
     pub(crate) fn at(&self, place: Range<usize>) -> &[u8] {
         &self.bytes[place]
     }

@@ -20,7 +20,7 @@ pub struct FeedEvent {
     pub cursor: Cursor,
     /// Time of the event, set by the leader.
     pub at: Timestamp,
-    /// The event.
+    /// Change in the city that this item of the feed reports.
     pub event: Event,
 }
 

@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn hash_in_steps_equals_the_whole_and_notices_each_changed_or_lost_row() {
+    fn stepwise_fingerprint_equals_the_one_shot_hash_and_changes_with_each_row() {
         let dir = tempfile::tempdir().unwrap();
         let (_writer, reader) = open(dir.path(), &Settings::default()).unwrap();
         let mut seen = BTreeSet::new();

@@ -238,7 +238,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn handles_can_be_sent_between_threads() {
+    fn writer_reader_and_views_can_be_sent_between_threads() {
         fn shared<T: Send + Sync>() {}
         fn moved<T: Send>() {}
         shared::<Writer>();

@@ -34,7 +34,7 @@ pub struct ClaimCursor {
 /// A page of claims, newest first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClaimPage {
-    /// The claims.
+    /// Claims on this page, newest first.
     pub claims: Vec<Arc<Claim>>,
     /// Cursor for the next page. `None` at the end.
     pub next: Option<ClaimCursor>,
@@ -70,7 +70,7 @@ pub struct CaseCursor {
 /// A page of fraud cases, newest first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CasePage {
-    /// The cases.
+    /// Fraud cases on this page, newest first.
     pub cases: Vec<Arc<FraudCase>>,
     /// Cursor for the next page. `None` at the end.
     pub next: Option<CaseCursor>,
@@ -89,7 +89,7 @@ pub struct QualityCursor {
 /// A page of quality records, those with the most lost points first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QualityPage {
-    /// The quality records.
+    /// Quality records on this page, those with the most lost points first.
     pub qualities: Vec<Arc<Quality>>,
     /// Cursor for the next page. `None` at the end.
     pub next: Option<QualityCursor>,

@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn golden_bytes_of_the_mark_do_not_change() {
+    fn golden_bytes_of_the_file_with_the_confirmed_log_end_do_not_change() {
         let bytes = encode(LogExtent { end: 0x0102, votes: 3 });
         let lines = bytes
             .chunks(32)
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn log_with_a_damaged_or_missing_mark_is_quarantined() {
+    fn log_is_quarantined_if_the_file_with_its_confirmed_end_is_damaged_or_missing() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("mark");
         MarkFile::open(&path, LogExtent::default())

@@ -21,7 +21,7 @@ pub type LedgerPlace = (u64, u32);
 pub struct UnsettledWork {
     /// Id of the request.
     pub work_id: WorkId,
-    /// The request.
+    /// Operation that the payment gateway is asked to perform.
     pub work: Work,
     /// The payment that the request belongs to.
     pub payment: Arc<Payment>,

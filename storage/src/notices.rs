@@ -25,7 +25,7 @@ pub struct NoticeCursor {
 /// A page of notifications, newest first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoticePage {
-    /// The notifications.
+    /// Notifications on this page, newest first.
     pub notices: Vec<Arc<Notice>>,
     /// Cursor for the next page. `None` at the end.
     pub next: Option<NoticeCursor>,

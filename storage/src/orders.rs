@@ -46,9 +46,9 @@ const NAMES_LOOKED_THROUGH: usize = 10_000;
 /// Filter for orders. Empty fields match all orders.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OrderFilter {
-    /// The customer.
+    /// Only orders of this customer. `None` for all customers.
     pub customer: Option<AccountId>,
-    /// The restaurant.
+    /// Only orders of this restaurant. `None` for all restaurants.
     pub restaurant: Option<RestaurantId>,
     /// The allowed states. All if empty.
     pub states: Vec<OrderState>,
@@ -69,7 +69,8 @@ impl OrderFilter {
             && (self.states.is_empty() || self.states.contains(&order.status.state()))
     }
 
-    /// Returns the shortest lists that contain all matching orders.
+    /// Returns the key prefixes of the narrowest indexes that contain all orders that match the
+    /// filter.
     fn lists(&self) -> Vec<RowKey> {
         let states = or_all(&self.states).iter();
         match (self.customer, self.restaurant) {

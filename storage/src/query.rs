@@ -61,7 +61,7 @@ pub(crate) struct ListPosition {
 /// A page of orders, newest first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OrderPage {
-    /// The orders.
+    /// Orders on this page, newest first.
     pub orders: Vec<Arc<Order>>,
     /// Cursor for the next page. `None` at the end.
     pub next: Option<OrderCursor>,

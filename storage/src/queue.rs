@@ -41,8 +41,8 @@ struct Bound {
 pub(crate) struct Scan<'a> {
     head: &'a Head,
     pub(crate) from: RowKey,
-    /// Whether this scan may raise the lower bound of the queue. Only one of several simultaneous
-    /// scans may.
+    /// Whether this scan may advance the key at which later scans of the queue start. Only one of
+    /// several simultaneous scans may.
     moves: bool,
 }
 

@@ -140,7 +140,7 @@ mod tests {
         }
 
         #[test]
-        fn end_of_a_prefix_is_after_every_longer_key(owner: [u8; 16], rest: [u8; 8]) {
+        fn prefix_upper_bound_sorts_after_all_its_keys(owner: [u8; 16], rest: [u8; 8]) {
             let row = RowKey::new(KeyKind::OrderOfRestaurant).bytes(&owner);
             let behind = row.behind().unwrap();
             prop_assert!(row.bytes(&rest).as_ref() < behind.as_slice());

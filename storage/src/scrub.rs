@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn changed_bit_in_unread_data_is_found() {
+    fn scrub_finds_a_flipped_bit_in_data_that_nobody_has_read() {
         let dir = tempfile::tempdir().unwrap();
         let rows = fill(dir.path());
         {
@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn damage_found_by_a_reader_is_recorded() {
+    fn corruption_found_by_a_reader_is_reported_by_the_writer() {
         let dir = tempfile::tempdir().unwrap();
         fill(dir.path());
         let table = largest_table(dir.path());

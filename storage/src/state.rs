@@ -27,7 +27,8 @@ pub(crate) struct State {
     pub(crate) queues: Queues,
     /// Hash of the last entry in the audit chain.
     audit_head: Mutex<Digest>,
-    /// Even between commits, and odd during one. See `at_version`.
+    /// Counter that rises before and after each commit, so it is odd while a commit is running.
+    /// Readers use it to decide which cached records match their view.
     version: AtomicU64,
     // Must be the last field, so that the database is closed before the directory is removed.
     dir: StateDir,

@@ -77,7 +77,7 @@ impl<T: Record> BatchRecords<T> {
         Ok(before)
     }
 
-    /// Returns the current version of all records that this batch has changed and that match.
+    /// Returns the current version of each record that this batch has changed and `wanted` accepts.
     pub(crate) fn newest(&self, wanted: impl Fn(&T) -> bool) -> Vec<Arc<T>> {
         let all = self.seen.borrow();
         let changed = all.values().filter(|seen| seen.changed);

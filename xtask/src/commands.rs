@@ -12,7 +12,7 @@ use crate::{compat, doctests, peers, run, simulate, started, tidy, web};
 /// Packages whose tests start the real programs, so that these must be built first.
 const STARTS_PROGRAMS: &[&str] = &["jepsen-style-tests", "benches", "node", "directory", "cli"];
 
-/// Option to run clippy on the build of the tests.
+/// Command-line option that runs clippy while the tests are built.
 const LINTS: &str = "--lints";
 
 /// `cargo xtask test`: runs all tests. CI runs the same command with `--lints`.
@@ -170,7 +170,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_arguments_that_name_a_package_select_packages() {
+    fn package_selection_is_detected_only_in_the_options_p_and_package() {
         for args in [["-p", "domain"], ["--package", "domain"], ["--package=domain", "x"]] {
             assert!(names_a_package(&args));
         }

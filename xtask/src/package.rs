@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn control_file_has_no_empty_field() {
+    fn debian_control_file_has_no_empty_field() {
         let text = control("0.2.0", "amd64", "libc6 (>= 2.34)");
         let fields = text.lines().filter(|line| !line.starts_with(' '));
         assert!(fields.clone().count() > 7);

@@ -39,17 +39,18 @@ const DEBIAN: &[(&str, &str, &str)] = &[
 /// package in the conda-forge channel.
 const MEILISEARCH: (&str, &str) = ("meilisearch", "meilisearch=1.5.1");
 
-/// Programs that install packages of this channel. They have the same options.
+/// Programs that can install conda-forge packages. All accept the same options.
 const CONDA: &[&str] = &["micromamba", "mamba", "conda"];
 
-/// Debian packages of PostgreSQL and PostGIS, for the same benchmark.
+/// Debian packages of PostgreSQL and PostGIS, which `bench search` compares fd with.
 const POSTGRES: &[&str] = &["postgresql", "postgresql-postgis"];
 
 /// Folder in which Debian installs each version of PostgreSQL, and the file inside a version that
 /// shows that PostGIS is installed.
 const POSTGIS: (&str, &str) = ("/usr/lib/postgresql", "lib/postgis-3.so");
 
-/// File that lists the packages of an environment. It is written last.
+/// File that lists the packages of an installed environment. It is written last, so it shows that
+/// the installation is complete.
 const STAMP: &str = "installed";
 
 /// Installs all programs. If one cannot be installed, this is reported, and tests that need it are
@@ -150,7 +151,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn environment_is_built_once_for_each_set_of_versions() {
+    fn tool_environment_is_installed_again_only_if_package_versions_change() {
         let root = std::env::temp_dir().join(format!("xtask-peers-{}", std::process::id()));
         let built = |packages: &[&str]| {
             let mut built = false;

@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cargo_gets_no_variables_of_xtask() {
+    fn nested_cargo_does_not_inherit_the_variables_that_cargo_set_for_xtask() {
         let command = cargo(&["build"]);
         // Cargo has set this variable for the test as well.
         assert!(command.get_envs().any(|it| it == ("CARGO_PKG_NAME".as_ref(), None)));

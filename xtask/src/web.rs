@@ -20,7 +20,8 @@ const BUNDLE: &str = "web/dist";
 const NODE: u32 = 20;
 /// Scripts of `web/package.json` that are run, in this order.
 const SCRIPTS: [&str; 4] = ["lint", "types", "test", "build"];
-/// Scripts that need a browser: budgets and use by keyboard, and axe-core on the gallery.
+/// Npm scripts that need a browser. They check performance budgets, keyboard use, and the
+/// accessibility of the component gallery (axe-core).
 const IN_BROWSER: [&str; 2] = ["essentials", "gallery"];
 /// Copy of the lock file for which the packages were installed. It is written last, so it shows
 /// that the installation is complete.
@@ -188,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn check_finds_differences_and_restores_the_folder() {
+    fn bundle_check_lists_changed_files_and_restores_the_previous_content() {
         let folder = std::env::temp_dir().join(format!("xtask-web-{}", std::process::id()));
         let write = |name: &str, text: &str| {
             let path = folder.join(name);

@@ -70,7 +70,8 @@ async fn retry_sends_same_key_to_next_node() {
     assert_eq!(key(&asked[0]), key(&asked_first[0]));
 }
 
-/// An invalid address must fail here. As a failed request it would have an unknown result.
+/// An invalid address must fail when the client is created. If it failed only in a request, the
+/// caller could not know whether that request took effect.
 #[test]
 fn invalid_url_is_rejected_when_client_is_created() {
     for wrong in ["127.0.0.1:8080", "http://", "localhost:8080", "ftp://a.example", "/v1"] {
@@ -115,7 +116,7 @@ async fn lost_answer_gives_unknown_error_for_write_and_not_done_error_for_read()
 }
 
 #[tokio::test]
-async fn read_after_write_asks_for_index_of_write() {
+async fn read_after_write_asks_node_for_at_least_the_log_index_of_the_write() {
     let (url, asked) = node(vec![Some(YES), Some(YES), Some(YES)]).await;
     let client = Client::new(vec![url]).unwrap();
     post(&client).await.unwrap();

@@ -32,7 +32,7 @@ pub struct ConnectionLimiter {
     taken: CountsByAddress,
 }
 
-/// Place of one connection. It becomes free when this value is dropped.
+/// Permit for one open connection. Dropping it frees the connection's slot in the limits.
 #[derive(Debug)]
 pub(super) struct ConnectionPermit {
     of: Option<([u8; 16], CountsByAddress)>,
@@ -46,7 +46,7 @@ impl ConnectionLimiter {
         Self { limits, all: Arc::new(Semaphore::new(all)), taken: Arc::default() }
     }
 
-    /// Waits until the total allows one more connection. `None` if the semaphore is closed.
+    /// Waits until the limit of all connections allows one more. `None` if the semaphore is closed.
     pub(super) async fn one_more(&self) -> Option<OwnedSemaphorePermit> {
         Arc::clone(&self.all).acquire_owned().await.ok()
     }
@@ -107,7 +107,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn address_at_its_limit_is_refused_and_proxies_are_exempt() {
+    async fn client_address_at_its_connection_limit_is_refused_but_proxies_are_exempt() {
         let proxies = vec!["10.0.0.1".parse().unwrap()];
         let room = ConnectionLimiter::new(Limits {
             connections: 8,

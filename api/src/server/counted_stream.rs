@@ -10,7 +10,7 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpStream;
 use tokio_io_timeout::TimeoutStream;
 
-/// An open connection.
+/// TCP connection that counts against the server's connection limits until it is dropped.
 pub(super) struct CountedStream {
     stream: Pin<Box<TimeoutStream<TcpStream>>>,
     _place: ConnectionPermit,

@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn open_file_limit_is_raised_to_maximum_and_stays() {
+    fn open_file_limit_is_raised_to_maximum_and_second_call_changes_nothing() {
         let most = getrlimit(Resource::Nofile).maximum.unwrap_or(MOST).min(MOST);
         let raised = raise_open_files();
         assert!(raised >= most);

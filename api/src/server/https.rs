@@ -37,16 +37,16 @@ const PLAIN_HTTP: &[u8] = b"HTTP/1.1 400 Bad Request\r\ncontent-type: text/plain
 /// Reason why a certificate cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum CertificateError {
-    /// The first file has no certificate.
+    /// The certificate file contains no certificate.
     #[error("the certificate file has no certificate in PEM form (BEGIN CERTIFICATE)")]
     NoCertificate,
-    /// The second file has no private key.
+    /// The key file contains no private key.
     #[error("the key file has no private key in PEM form (BEGIN PRIVATE KEY)")]
     NoKey,
     /// The certificate and the key do not match, or their type is not supported.
     #[error("the certificate and the key cannot be used together")]
     Unusable(#[source] rustls::Error),
-    /// One of the files cannot be read.
+    /// The certificate file or the key file cannot be read.
     #[error("reading {}", .path.display())]
     Unreadable {
         /// Path of the file.
@@ -66,7 +66,7 @@ pub struct CertificateFiles {
     pub key: PathBuf,
 }
 
-/// Contents of both files.
+/// Contents of the certificate file and the key file.
 #[derive(PartialEq, Eq)]
 struct Pem {
     certificate: Vec<u8>,
@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn https_serves_both_http_versions_and_explains_error_to_plain_http() {
+    async fn https_port_serves_http1_and_http2_and_sends_an_error_to_plain_http_clients() {
         let (dir, stop) = (TempDir::new().unwrap(), CancellationToken::new());
         let files = files(&dir);
         let own = renew(&files);
@@ -331,7 +331,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn valid_new_certificate_is_used_and_invalid_one_is_ignored() {
+    async fn reload_uses_valid_new_certificate_and_keeps_old_one_if_files_are_invalid() {
         let (dir, stop) = (TempDir::new().unwrap(), CancellationToken::new());
         let files = files(&dir);
         let first = renew(&files);

@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn connection_above_limit_waits_and_upgraded_one_still_counts() {
+    async fn connection_above_limit_waits_and_websocket_counts_against_the_limit() {
         let stop = CancellationToken::new();
         let at = two_at_once(stop.clone()).await;
         let come = async || TcpStream::connect(at).await.unwrap();
@@ -335,7 +335,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn connection_without_complete_headers_is_closed_and_frees_its_place() {
+    async fn connection_without_complete_headers_is_closed_and_frees_its_slot() {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let (at, stop) = (listener.local_addr().unwrap(), CancellationToken::new());
         // There is one place, so each client is served only after the one before was closed.

@@ -274,7 +274,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn find_returns_position_of_text() {
+    fn find_returns_offset_of_byte_sequence_or_none() {
         assert_eq!(find(b"aab", b"ab"), Some(1));
         assert_eq!(find(b"aab", b"b"), Some(2));
         assert_eq!(find(b"", b"b"), None);

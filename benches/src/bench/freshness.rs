@@ -47,7 +47,7 @@ pub struct Options {
     pub json: bool,
 }
 
-/// Kind of change.
+/// Kind of change to a restaurant whose delay in search results is measured.
 #[derive(Clone, Copy, Debug)]
 enum Kind {
     Pause,
@@ -74,7 +74,7 @@ struct Check {
     expected: Value,
 }
 
-/// Restaurant that is changed. It stands in the centre, where the customer searches.
+/// Restaurant that the benchmark changes. It is in the city's centre, where the customer searches.
 struct Subject {
     id: RestaurantId,
     centre: Point,

@@ -11,11 +11,11 @@ use crate::random::Random;
 use crate::world::person::SimulatedPerson;
 use crate::world::{RequestFailure, World, send};
 
-/// Number of portions of a counted dish at the start of the day.
+/// Number of portions that a dish with limited stock has at the start of the day.
 const PORTIONS: u32 = 60;
 /// Number of dishes with counted stock in each restaurant.
 const COUNTED: usize = 3;
-/// Interval between checks whether a proposal was answered.
+/// Interval between checks whether the customer has answered a proposed substitution.
 const ASKS_EVERY: Duration = Duration::from_millis(1_200);
 /// Share of claims that a restaurant accepts, in percent.
 const CONCEDES_PERCENT: u32 = 60;

@@ -25,12 +25,13 @@ use crate::world::{RequestFailure, World, parse, send, travel};
 
 /// Interval between two positions, and between checks for offers.
 const TICK: Duration = Duration::from_millis(1_000);
-/// Speed of a bicycle in metres per second, in real time.
+/// Speed of a bicycle in metres per second, before the simulation's speed factor is applied.
 const SPEED_MPS: f64 = 5.0;
-/// Speed of a lifelike courier along the straight line: 15 km/h on streets that are 1.4 times as
-/// long.
+/// Straight-line speed of a courier, in metres per second, if the simulation includes detours: 15
+/// km/h on streets that are 1.4 times as long.
 const LIFELIKE_MPS: f64 = 3.0;
-/// Time that a lifelike courier takes from the street to a counter or door, and again back.
+/// Time that a courier needs to walk from the street to a restaurant's counter or a customer's
+/// door, and again to walk back. Applies only if `lifelike` is set.
 const WALK: Duration = Duration::from_secs(120);
 /// Distance at which a courier has arrived, in metres.
 const THERE_M: f64 = 20.0;
@@ -48,7 +49,7 @@ pub struct SimulatedCourier {
     pub id: CourierId,
     /// Current position.
     pub at: Point,
-    /// Stop at which the courier has arrived. `None` on the street.
+    /// Pickup or drop-off stop at which the courier has arrived. `None` while travelling.
     stands_at: Option<(StopKind, Point)>,
     busy_until: Instant,
     random: Random,
@@ -134,7 +135,8 @@ pub async fn ride(world: Arc<World>, mut courier: SimulatedCourier) {
 }
 
 impl SimulatedCourier {
-    /// Handles one interval. Errors are counted and retried in the next one.
+    /// Simulates one time step of the courier. Errors are counted, and the action is retried in the
+    /// next step.
     async fn tick(&mut self, world: &World) {
         let _ = report(world, &self.person, self.id, self.at).await;
         let ask = HttpRequest::get("/delivery/assignments");
@@ -178,7 +180,8 @@ impl SimulatedCourier {
         }
     }
 
-    /// Reports the next step of every delivery that has this stop.
+    /// Reports the next status, such as picked up, of each of the courier's deliveries whose next
+    /// stop is `stop`.
     async fn serve(&mut self, world: &World, work: &Assignments, stop: (StopKind, Point)) {
         if self.stands_at.replace(stop).is_none() {
             self.spend_time_at_stop(world);
@@ -196,7 +199,8 @@ impl SimulatedCourier {
         }
     }
 
-    /// Lets a lifelike courier walk between the street and a counter or door.
+    /// Keeps the courier busy for the walk between the street and a counter or door, if the
+    /// simulation's `lifelike` setting is on.
     fn spend_time_at_stop(&mut self, world: &World) {
         if world.plan.lifelike {
             self.busy_until = Instant::now() + world.plan.compressed(WALK);
@@ -292,7 +296,7 @@ fn stop_of(delivery: &AssignedDelivery) -> Option<(StopKind, Point)> {
     delivery.stops.first().map(|stop| (stop.kind, stop.point))
 }
 
-/// Photo that all deliveries use.
+/// JPEG photo of a door, which simulated couriers upload as proof of delivery.
 const DOOR: &[u8] = include_bytes!("door.jpg");
 /// Error code of a handover without the required proof.
 const PROOF_MISSING: &str = "proof_missing";

@@ -66,8 +66,8 @@ pub async fn order_until_closing(world: &Arc<World>) {
     while begun.join_next().await.is_some() {}
 }
 
-/// Simulates one order, from the choice of a restaurant to the rating. A rejected request ends it
-/// and has been counted.
+/// Simulates one order, from the choice of a restaurant to the rating. Stops at the first rejected
+/// request, which is already counted in the statistics.
 async fn meal(world: &Arc<World>, customer: usize, number: u64) {
     // Generators 0 to 999 belong to people. Orders use the numbers after them.
     let mut random = Random::actor(world.plan.seed, 1_000 + number);

@@ -137,7 +137,8 @@ impl DemoAccounts {
         text
     }
 
-    /// Moves the courier and tells PINs until the simulation ends. Errors are counted and retried.
+    /// Until the simulation ends, moves the demo user's courier on the map and passes the PINs of
+    /// the user's orders to simulated couriers and cooks. Errors are counted and retried.
     pub async fn attend(self, world: Arc<World>) {
         let mut at = self.kitchen.place.point;
         let mut clock = tokio::time::interval(TICK);
@@ -149,9 +150,9 @@ impl DemoAccounts {
         }
     }
 
-    /// Moves the courier. Couriers without a known position get no offers. So this one sends its
-    /// position only while the user's restaurant has food to deliver, and gets no offers from the
-    /// rest of the city.
+    /// Moves the demo user's courier. Couriers without a known position get no offers. So this one
+    /// sends its position only while the user's restaurant has food to deliver, and gets no offers
+    /// from the rest of the city.
     async fn ride(&self, world: &World, at: Point) -> Result<Point, RequestFailure> {
         let ask = HttpRequest::get("/delivery/assignments");
         let work: Assignments = world.read("assignments", &self.courier, ask).await?;
@@ -200,7 +201,7 @@ mod tests {
     use domain::ids::{CityNumber, RestaurantId};
 
     #[test]
-    fn restaurant_furthest_from_neighbours_is_chosen() {
+    fn demo_user_gets_the_restaurant_furthest_from_its_nearest_neighbour() {
         let place = |name: &str, lat: f64| RestaurantLocation {
             id: RestaurantId::derive(CityNumber(1), &[name.as_bytes()]),
             point: Point { lat, lng: -5.92 },

@@ -28,11 +28,12 @@ const LOOKS_EVERY: Duration = Duration::from_millis(1_200);
 const REFUSES_PERCENT: u32 = 4;
 /// Share of orders with a missing dish, in percent.
 const MISSES_PERCENT: u32 = 3;
-/// Time between a ready order and the customer's arrival at pickup, in real time.
+/// Time from when a pickup order is ready until the customer arrives, before the simulation's speed
+/// factor is applied.
 const COMES_AFTER: Duration = Duration::from_secs(240);
 /// Number of checks for new orders between two checks for claims.
 const COMPLAINTS_EVERY: u64 = 8;
-/// Preparation time of an order in seconds, in real time.
+/// Range of preparation times in seconds, before the simulation's speed factor is applied.
 const COOKS_FOR: std::ops::Range<u64> = 240..900;
 /// Preparation time that a simulated cook promises. The city requires at least a minute from when
 /// it processes the request, and the rest is a margin for a busy machine.

@@ -47,12 +47,13 @@ pub struct WorldPlan {
     pub speed: f64,
     /// Seed of all random choices.
     pub seed: u64,
-    /// Whether couriers lose time to detours, counters and doors, as dispatch assumes.
+    /// Whether simulated couriers need extra time for detours and for walking to counters and
+    /// doors, as the dispatch planner assumes.
     pub lifelike: bool,
 }
 
 impl WorldPlan {
-    /// Converts a real duration to the simulation's speed.
+    /// Shortens a real-life duration by the simulation's speed factor.
     pub fn compressed(&self, life: Duration) -> Duration {
         life.div_f64(self.speed)
     }
@@ -81,7 +82,7 @@ pub struct World {
     pub cooks: Vec<Cook>,
     /// Locations of the restaurants.
     pub restaurants: Vec<RestaurantLocation>,
-    /// Restaurant for the user of the demo. Simulated people do not use it.
+    /// Restaurant that the user of the demo runs by hand. Simulated people do not use it.
     pub by_hand: RestaurantId,
     /// Number of restaurants that are open around the clock only for the demo.
     pub woken: usize,

@@ -15,8 +15,8 @@ use crate::world::{RequestFailure, parse, send};
 
 /// Remaining validity at which a token is renewed.
 const RENEW_BEFORE: Duration = Duration::from_secs(90);
-/// Number of attempts for a new account. A replica may learn of it a moment later than the node
-/// that created it.
+/// Number of retries while a node answers `behind`. A replica may learn of a new account a moment
+/// later than the node that created it.
 const UNKNOWN_YET: usize = 20;
 
 /// Person with a login.
@@ -96,7 +96,8 @@ impl SimulatedPerson {
         Ok((Self::holding(login, password, door, &tokens)?, answer))
     }
 
-    /// Logs in at another login path, for a customer who has become a courier or a cook.
+    /// Logs the person in again at the login path `door`, for a customer who has become a courier
+    /// or a cook.
     ///
     /// # Errors
     /// The city rejects the login.

@@ -22,7 +22,7 @@ const PASSWORD: &str = "a city of paper people";
 /// Number of concurrent signups. More would only wait for a processor.
 const AT_ONCE: usize = 4;
 
-/// First operator, and the location of the city.
+/// Login of the city's first operator, and the city's centre.
 #[derive(Clone, Debug)]
 pub struct Founding {
     /// Login of the first operator.

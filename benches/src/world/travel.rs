@@ -51,7 +51,7 @@ mod tests {
     const HERE: Point = Point { lat: 43.55, lng: -5.92 };
 
     #[test]
-    fn ride_is_straight_and_stops_at_destination() {
+    fn simulated_courier_moves_in_a_straight_line_and_stops_at_the_destination() {
         let mut random = Random::new(3);
         for _ in 0..100 {
             let goal = near(HERE, 2_000.0, &mut random);

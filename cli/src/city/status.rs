@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The cluster as its leader sees it, and the health of each node.
 #[derive(Serialize)]
 struct Status {
-    /// `None` if no node is ready.
+    /// Status of the cluster. `None` if no node is ready.
     #[serde(flatten)]
     cluster: Option<ClusterStatus>,
     health: Vec<NodeHealth>,
@@ -26,7 +26,7 @@ struct Status {
 pub(crate) struct NodeHealth {
     pub(crate) id: u64,
     pub(crate) http_addr: String,
-    /// `None` if the node does not answer.
+    /// Health report of the node. `None` if the node does not answer.
     pub(crate) health: Option<Health>,
 }
 
@@ -58,7 +58,7 @@ pub(super) async fn status(global: &GlobalOptions) -> anyhow::Result<Exit> {
 /// Answer of a URL to a health request. The request carries no token, so any URL may be asked.
 enum HealthReply {
     Node(Box<Health>),
-    /// A directory, a proxy or another server.
+    /// The answer is not from a node, but from a directory, a proxy or another server.
     Another,
     Nobody,
 }

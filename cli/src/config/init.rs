@@ -449,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn failed_write_leaves_no_new_files() {
+    fn config_join_that_fails_to_write_a_file_leaves_no_new_files() {
         let dir = tempfile::tempdir().unwrap();
         args(dir.path(), &["--nodes", "2"]).write().unwrap();
         let key = dir.path().join("tls/node3-key.pem");
@@ -486,7 +486,7 @@ mod tests {
     }
 
     #[test]
-    fn new_node_copies_the_newest_configuration() {
+    fn config_join_copies_the_settings_of_the_most_recently_changed_node() {
         let dir = tempfile::tempdir().unwrap();
         args(dir.path(), &["--nodes", "2"]).write().unwrap();
         let file = |id: u64| dir.path().join(format!("node{id}.toml"));

@@ -27,7 +27,7 @@ pub(crate) struct Access {
     /// URLs that the operator gave.
     urls: Vec<String>,
     who: Credential,
-    /// Maximum time to wait for the file of the login if another command locks it.
+    /// Maximum time to wait for the file with the stored login while another command has locked it.
     within: Duration,
     passing: TemporaryLogin,
 }
@@ -114,7 +114,8 @@ impl Access {
         !matches!(self.who, Credential::Token(_))
     }
 
-    /// Whether this command may use a stored login. With a wrong password it may not.
+    /// Whether this command may use a stored login. If the command was given a login name or a
+    /// password, they must match the stored ones.
     fn fits(&self, kept: &StoredLogin) -> bool {
         match &self.who {
             Credential::Token(_) => false,

@@ -72,7 +72,7 @@ impl StoredLogin {
         now_s() + TOO_SHORT_S < self.ends_s && Some(&*self.tokens.access_token) != refused
     }
 
-    /// The same login with new tokens.
+    /// Returns this login with its tokens and their expiry time replaced.
     #[must_use]
     pub(super) fn with(self, tokens: Tokens) -> Self {
         Self { ends_s: end_of(&tokens), tokens, ..self }

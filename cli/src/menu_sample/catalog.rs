@@ -41,7 +41,7 @@ pub(crate) struct CatalogSection {
     pub(crate) dishes: Vec<BookDish>,
 }
 
-/// One dish.
+/// A dish in `dishes.txt`, from which sample menus are made.
 #[derive(Debug)]
 pub(crate) struct BookDish {
     pub(crate) title: String,
@@ -81,7 +81,8 @@ impl DishCatalog {
     }
 }
 
-/// Element of the file that the following lines belong to.
+/// Block of `dishes.txt` that the parser is in: none, a choice or a cuisine. The following lines
+/// are added to it.
 enum ParserPosition {
     Nowhere,
     Choice(String),

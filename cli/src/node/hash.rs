@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn differing_node_is_found_in_any_place_even_if_others_have_moved_on() {
+    fn any_node_with_a_different_hash_is_detected_even_if_another_is_at_a_later_index() {
         for odd in 1..=5 {
             let of = |id| hash(id, 7, if id == odd { "b" } else { "a" });
             let mut hashes = Vec::from([1, 2, 3, 4, 5].map(of));

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 /// Maximum distance in metres between two places with the same name that are one restaurant.
 const NEAR_M: f64 = 100.0;
-/// Words that are ignored when names are compared.
+/// Generic words, such as "café", that are ignored when the names of places are compared.
 const KINDS: &str = "restaurant restaurante ristorante restaurang cafe caffe the";
 
 /// Two places on the map that were merged.
@@ -51,7 +51,8 @@ pub(crate) fn merged(places: Vec<FoodPlace>) -> (Vec<FoodPlace>, Vec<MergedDupli
     (kept, twice)
 }
 
-/// Normalizes a name for comparison. "Café Ana" and "Ana" are equal, but "Café" alone is kept.
+/// Normalizes the name of a place for comparison. Generic words are dropped, so that "Café Ana"
+/// equals "Ana", unless the name has no other words.
 fn name(tags: &Tags) -> Option<String> {
     let name = plain(tags.get("name")?);
     let words = name.split(|letter: char| !letter.is_alphanumeric());

@@ -47,7 +47,7 @@ impl Amenity {
     }
 }
 
-/// Kind of map element. With the number it identifies the element.
+/// Kind of OpenStreetMap element. Ids are unique only within one kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ElementKind {
     Node,
@@ -69,7 +69,7 @@ pub(crate) struct FoodPlace {
     pub(crate) kind: ElementKind,
     pub(crate) osm_id: i64,
     pub(crate) amenity: Amenity,
-    /// `None` if the extract does not contain the nodes of the building.
+    /// Position of the place. `None` if the extract does not contain the nodes of its building.
     pub(crate) position: Option<Position>,
     pub(crate) tags: Tags,
 }
@@ -84,7 +84,7 @@ impl FoodPlace {
 /// Places found in an extract.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Places {
-    /// Sorted by kind and number, without duplicates.
+    /// Places that sell food, sorted by element kind and OpenStreetMap id, without duplicates.
     pub(crate) places: Vec<FoodPlace>,
     /// Number of places that are drawn as relations. They are skipped, because a country has only a
     /// few.

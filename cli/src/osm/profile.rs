@@ -28,7 +28,7 @@ const HOURS: [&str; 4] =
 pub(crate) struct ConvertedPlace {
     pub(crate) id: RestaurantId,
     pub(crate) profile: Profile,
-    /// Dates with other hours.
+    /// Dates on which the restaurant is closed or has other hours than usual.
     pub(crate) closings: Vec<ClosingRequest>,
     pub(crate) hours: HoursFrom,
     /// Text of the hours on the map. `None` if the map has none.

@@ -32,7 +32,8 @@ pub(super) fn tag<'a>(tags: &'a Tags, key: &str) -> Option<&'a str> {
 }
 
 impl FoodPlace {
-    /// Returns the reason why nobody can order there. `None` if people can.
+    /// Returns the reason why nobody can order from this place, for example because it is disused
+    /// or private. `None` if people can order.
     pub(crate) fn serves_nobody(&self) -> Option<Skip> {
         let says = |key: &str, values: &[&str]| {
             tag(&self.tags, key).is_some_and(|value| values.contains(&&*value.to_lowercase()))
@@ -89,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn place_is_closed_after_its_end_and_before_its_opening() {
+    fn place_counts_as_closed_after_its_end_date_and_before_its_opening_date() {
         let today = "2026-03-02".parse().unwrap();
         for tags in [
             "end_date=2019",

@@ -112,7 +112,8 @@ pub(super) struct ImportEntry {
     pub(super) id: RestaurantId,
     pub(super) profile: Profile,
     pub(super) menu: MenuInput,
-    /// Dates with other hours. If `None`, the restaurant keeps its closings.
+    /// Dates on which the restaurant is closed or has other hours than usual. If `None`, the dates
+    /// that are already stored stay unchanged.
     pub(super) closings: Option<Vec<ClosingRequest>>,
     /// Whether the import skips a restaurant that people have taken over, for example by adding
     /// staff or dishes.
@@ -137,15 +138,15 @@ struct Summary {
     /// Restaurants that are on the map twice.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     twice: Vec<MergedDuplicate>,
-    /// Names of restaurants of an earlier import where nobody can order any more, by the map.
+    /// Names of previously imported restaurants that, according to the map, no longer take orders.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     closed: Vec<String>,
     /// Number of restaurants that the import leaves unchanged, because people have taken them over,
     /// for example by adding staff.
     kept: usize,
-    /// Number of restaurants that are sent.
+    /// Number of restaurants that are sent to the city.
     restaurants: usize,
-    /// Number of dishes on their menus.
+    /// Total number of dishes on the menus of the restaurants that are sent to the city.
     dishes: usize,
     /// Number of restaurants that the city accepted with their menus.
     imported: usize,
@@ -321,7 +322,7 @@ fn shown(summary: &Summary) -> String {
     out
 }
 
-/// Lists the first lines, and the number of the others.
+/// Appends at most `SHOWN` lines to `out`, followed by the number of lines that were left out.
 fn list(out: &mut String, lines: Vec<String>) {
     for line in lines.iter().take(SHOWN) {
         out.push_str(&format!("{}\n", escape_for_terminal(line)));

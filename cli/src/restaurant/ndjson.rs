@@ -41,7 +41,7 @@ pub(super) struct RestaurantLine {
 /// An error in the file.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct LineError {
-    /// Location of the restaurant: `line 3`, or `item 3` of a list. Both count from 1.
+    /// Location of the error in the file: `line 3`, or `item 3` of a JSON list. Both count from 1.
     place: String,
     what: String,
 }
@@ -278,7 +278,8 @@ mod tests {
         expected.assert_eq(&entries.chain(wrong).collect::<String>());
     }
 
-    /// Creates a line, with `more` after the closing brace of the profile.
+    /// Creates one line of an import file with a valid restaurant. `more` is JSON text with further
+    /// fields, inserted after the `restaurant` object.
     fn line(own_ref: &str, more: &str) -> String {
         let profile = concat!(
             r#"{"name":"A","position":{"lat":1,"lng":2},"address":"","#,
@@ -288,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_convert_to_restaurants() {
+    fn restaurants_are_read_from_json_lines_or_a_json_list() {
         let menu = r#","menu":{
             "categories":[{"ref":"c","title":{"en":"All"},"dishes":["d"]}],
             "dishes":[{"ref":"d","title":{"en":"D"},"price":100,"option_groups":["g"]}],
@@ -307,7 +308,7 @@ mod tests {
     }
 
     #[test]
-    fn json_of_other_programs_is_accepted() {
+    fn import_accepts_indented_json_nulls_whole_floats_and_geojson_positions() {
         let one: Value = serde_json::from_str(&line("a", "")).unwrap();
         let alone = || expect!["A: 27 dishes, sample true\n"];
         check(&serde_json::to_string_pretty(&one).unwrap(), alone());
@@ -322,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn invalid_restaurant_does_not_stop_the_others() {
+    fn invalid_restaurant_in_a_file_is_reported_and_the_valid_ones_are_still_read() {
         let (good, week) = (line("a", ""), r#"{"monday":["10:00-22:00"]}"#);
         let lines = [
             line("b", "").replace(week, r#"[[],["12:00-23:00"]]"#),

@@ -127,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stock_change_is_parsed() {
+    fn stock_argument_is_parsed_into_a_dish_or_option_and_its_new_state() {
         let change = read_change("ramen=12").unwrap();
         assert_eq!((change.own_ref.as_deref(), change.quantity), (Some("ramen"), Some(12)));
         let dish = DishId([1; 16]).to_string();

@@ -112,7 +112,8 @@ impl Receiver {
         Ok(outcomes)
     }
 
-    /// Sends one request and returns the result for each restaurant.
+    /// Sends a batch of restaurants to the city and returns the result for each. Sends it again
+    /// while the result for some of them is unknown.
     async fn judge(&self, batch: &[QueuedRestaurant]) -> anyhow::Result<Vec<ImportResult>> {
         let request = Request { items: batch.iter().map(|item| &item.item).collect() };
         let query = [("dry_run", "true".to_owned())];

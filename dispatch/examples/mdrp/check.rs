@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-/// Order, with its delivery according to the solution.
+/// Order of a benchmark instance, with its delivery as the checked solution states it.
 #[derive(Clone, Debug)]
 pub struct Order {
     pub placed: i64,
@@ -45,7 +45,8 @@ struct InstanceFacts {
     metres_per_minute: f64,
 }
 
-/// Checks the three texts of a solution against the four texts of its instance.
+/// Checks that a solution follows the rules of the benchmark. `instance` is the content of the four
+/// input files, and `texts` that of the three solution files.
 pub fn check(instance: &[String; 4], texts: [&str; 3]) -> Result<ValidSolution, String> {
     let [kitchens, orders, couriers, parameters] =
         instance.each_ref().map(|text| table(text, Some('\t')));

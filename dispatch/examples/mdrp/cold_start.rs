@@ -13,11 +13,12 @@ use std::collections::BTreeSet;
 
 /// Number of times that a new planner starts.
 const ROUNDS: u64 = 7;
-/// Number of routes that the search may evaluate in a tick.
+/// Number of routes that the planner may evaluate in one planning round.
 const EFFORT: u64 = 20_000;
-/// Side of the city, and twice the farthest step north or east to a customer, in units of a
-/// position: 22 km and 5.5 km.
+/// Side length of the generated city: 22 km, in units of 1e-7 degrees.
 const CITY: u64 = 2_000_000;
+/// Twice the largest offset north or east from a restaurant to its customer: 5.5 km, in units of
+/// 1e-7 degrees.
 const NEIGHBOURHOOD: u64 = 500_000;
 
 /// Parses a size such as `2000x5000`.
@@ -27,7 +28,8 @@ pub fn size(text: &str) -> Result<[usize; 2], String> {
     size.ok_or("write deliveries x couriers, each from 1 to 100000, such as 2000x5000".to_owned())
 }
 
-/// Plans a city from nothing, with the weights of a node, and again a second later.
+/// Measures how long a new planner with default weights needs for its first plan of a generated
+/// city, and for the next plan one second later. Returns the times as text.
 pub fn measure([jobs, couriers]: [usize; 2]) -> String {
     let (mut cold, mut warm, mut unplanned) = (Vec::new(), Vec::new(), 0);
     for seed in 1..=ROUNDS {

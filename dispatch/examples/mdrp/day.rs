@@ -41,7 +41,7 @@ pub struct DayConditions {
     pub seed: u64,
 }
 
-/// Delivered order.
+/// Minute of pickup, minute of delivery and courier of a delivered order.
 #[derive(Clone, Copy, Debug)]
 pub struct Delivered {
     pub pickup: i32,
@@ -74,7 +74,7 @@ struct SimulatedCourier {
     arrives: i32,
     free: i32,
     version: u64,
-    /// Number of orders so far.
+    /// Number of orders that this courier has delivered so far.
     delivered: u32,
     /// Waiting place that an idle courier is going to.
     heading: Option<PlaceId>,
@@ -180,7 +180,8 @@ impl<'a> Day<'a> {
         Snapshot { now: moment(self.now), jobs, couriers }
     }
 
-    /// Couriers on duty whose next order is still covered by their guaranteed pay.
+    /// Couriers on duty who would not exceed their guaranteed pay with one more order, so that the
+    /// order costs no extra pay.
     fn below_guarantee(&self) -> BTreeSet<CourierId> {
         let below = self.instance.shifts.iter().zip(&self.fleet).enumerate();
         let below = below.filter(|(_, (shift, state))| {
@@ -349,8 +350,8 @@ impl<'a> Day<'a> {
         self.diary.bundles.push(Bundle { pickup, courier, orders });
     }
 
-    /// Moves idle couriers to their waiting places. They stop at restaurants if the way does not
-    /// get longer, because they can be redirected only there.
+    /// Moves idle couriers towards their waiting places. They stop at each restaurant that is no
+    /// detour, because a simulated courier can be redirected only at a stop.
     fn go_on(&mut self, planner: &Planner) {
         for courier in 0..self.fleet.len() {
             let state = self.fleet[courier];

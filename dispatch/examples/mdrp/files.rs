@@ -46,7 +46,8 @@ impl InstanceFiles {
         Ok(Self { texts: [restaurants?, orders?, couriers?, parameters?] })
     }
 
-    /// Returns the rows of all four files. Each has at least one, and no id occurs twice.
+    /// Returns the rows of all four files. Checks that each file has at least one row, and that no
+    /// id occurs twice.
     pub fn tables(&self) -> Result<[Vec<Row<'_>>; 4], String> {
         let tables = [self.rows(0)?, self.rows(1)?, self.rows(2)?, self.rows(3)?];
         let mut ids = BTreeSet::new();
@@ -113,7 +114,7 @@ impl InstanceFiles {
 }
 
 impl Row<'_> {
-    /// Message about a cell.
+    /// Formats an error about a cell of this row, with its file, line, column and value.
     pub fn mistake(&self, column: usize, problem: &str) -> String {
         let (file, name) = (FILES[self.file], COLUMNS[self.file][column]);
         format!("{file}, line {}: {name} {:?} {problem}", self.line, self.cells[column])

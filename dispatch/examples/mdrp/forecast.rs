@@ -15,8 +15,8 @@ const OWN_AFTER: f64 = 2.0;
 /// Number of orders that is added to the count of each restaurant, so that orders are also expected
 /// from restaurants without any.
 const UNSEEN: f64 = 0.7;
-/// Factor on expected preparation times. Eight values leave out the quickest orders, for which a
-/// near courier matters most.
+/// Factor that shortens the forecast preparation times. The forecast has only eight quantiles,
+/// which miss the quickest orders, and for those a nearby courier matters most.
 const CAUTION: f64 = 0.85;
 /// Period over which the city's order rate is measured, in minutes.
 const RATE_OVER: i32 = 45;

@@ -12,7 +12,7 @@ pub const HALF_SERVICE: i32 = 2;
 /// Length of the equator in metres.
 const EQUATOR_M: f64 = 40_030_229.0;
 
-/// Order. All times are minutes of the day.
+/// Order of a benchmark instance. All times are minutes of the day.
 #[derive(Clone, Debug)]
 pub struct Order {
     pub id: String,
@@ -42,7 +42,8 @@ pub struct Instance {
     pub target: i32,
     pub pay_per_order: f64,
     pub pay_per_hour: f64,
-    /// Minutes from each place to each restaurant, place after place.
+    /// Travel time in minutes from each place to each restaurant, as a flat table with one row for
+    /// each place.
     to_restaurants: Vec<u16>,
 }
 
@@ -137,7 +138,7 @@ impl Travel for Instance {
         self.minutes(from, to) * 60
     }
 
-    /// Puts the instance's plane on the equator.
+    /// Converts the x and y of a place, in metres, to a latitude and longitude near the equator.
     fn position(&self, place: PlaceId) -> Option<Position> {
         let (point, origin) = (self.points[place.0 as usize], self.points[0]);
         let units = |axis: usize| ((point[axis] - origin[axis]) / EQUATOR_M * 3.6e9) as i32;

@@ -1,7 +1,7 @@
 //! Results of other methods. They are only printed beside ours; no decision depends on them.
 
-/// Headings, each with the names and results of methods. A result has the columns of the table,
-/// and `-` where its source gives no value.
+/// Published results of other dispatch methods, grouped under headings. Each is the name of a
+/// method and its values for the columns of the report, with `-` where the source gives none.
 pub const OTHERS: [(&str, &[(&str, &str)]); 3] = [
     (
         "means over all 240 instances",
@@ -42,7 +42,7 @@ pub const OTHERS: [(&str, &[(&str, &str)]); 3] = [
     ),
 ];
 
-/// Sources of [`OTHERS`].
+/// Citations of the papers from which the published results in [`OTHERS`] are taken.
 pub const CREDIT: &str = "\
 Reyes: Reyes, Erera, Savelsbergh, Sahasrabudhe and O'Neil, The Meal Delivery Routing Problem (2018),
   with the number of the table. FoodMatch: our runs of the public code idea-iitd/FoodMatch, which

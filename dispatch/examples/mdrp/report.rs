@@ -18,7 +18,8 @@ const KEYS: [&str; 8] = [
     "cost_per_order",
     "orders_per_bundle",
 ];
-/// Parts of the name of a public instance after its day: size, speed, shifts and preparation.
+/// Codes that make up the name of a public instance after its day number, as in `0r50t75s1p100`:
+/// the possible values for size, travel speed, shifts and preparation time.
 const CLASSES: [&[&str]; 4] =
     [&["o100", "o50", "r50"], &["t100", "t75"], &["s1", "s2"], &["p100", "p125"]];
 
@@ -29,13 +30,13 @@ pub struct InstanceResult {
     pub ticks: Vec<Tick>,
 }
 
-/// Statistics of one day, or the mean of several. All values are in minutes, except for the first
-/// and the last two.
+/// Statistics of one simulated day, or the mean of several days. The first column is the percentage
+/// of undelivered orders. The others are in minutes, except for the last two.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Figures {
     pub columns: [f64; 8],
-    /// Statistics if each order left when it is ready, and only those were lost that are ready
-    /// after the last shift.
+    /// Ideal values for comparison: the statistics if each order were picked up as soon as it is
+    /// ready, and only orders that are ready after the last shift stayed undelivered.
     pub floor: [f64; 8],
     /// Number of orders that took longer than the benchmark's maximum.
     pub too_long: usize,
@@ -188,7 +189,8 @@ fn ticks(days: &[InstanceResult]) -> Vec<Tick> {
     days.iter().flat_map(|day| day.ticks.iter().copied()).collect()
 }
 
-/// Means of each class of instances. Instances that are not named like the public ones are in none.
+/// Mean statistics for each class of instances, such as `r50`, which is read from their names.
+/// Instances that are not named like the public ones are left out.
 fn classes(days: &[InstanceResult]) -> Vec<(&'static str, Figures)> {
     let parts = |name: &str| -> Option<Vec<&'static str>> {
         let mut rest = name.trim_start_matches(|letter: char| letter.is_ascii_digit());
@@ -209,8 +211,9 @@ fn classes(days: &[InstanceResult]) -> Vec<(&'static str, Figures)> {
     classes.filter_map(|class| Some((*class, Figures::mean(members.remove(class)?)))).collect()
 }
 
-/// Number of instances with a published optimum, with our mean time to the door and theirs. `None`
-/// if there are none.
+/// Compares our results with published optima. Returns the number of instances that have one, our
+/// mean minutes from order to delivery on them, and the optimal mean. `None` if no instance has
+/// one.
 fn against_optima(days: &[InstanceResult]) -> Option<(usize, f64, f64)> {
     let both = OPTIMA.iter().filter_map(|(name, optimum)| {
         Some((days.iter().find(|day| day.name == *name)?.figures.columns[1], *optimum))

@@ -5,7 +5,7 @@ use crate::instance::Instance;
 use std::fmt::Write;
 use std::path::Path;
 
-/// Contents of the files.
+/// Contents of the three solution files of the benchmark.
 #[derive(Clone, Debug)]
 pub struct Solution {
     pub assignments: String,

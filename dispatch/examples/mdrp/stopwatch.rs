@@ -1,13 +1,14 @@
-//! Measures ticks of the planner, also on a machine that has other work.
+//! Measures how long planning rounds take, even on a machine that is busy with other work.
 
 use crate::report::quantile;
 use std::time::Instant;
 
-/// Duration of one tick, in milliseconds.
+/// Duration of one planning round, in milliseconds.
 #[derive(Clone, Copy, Debug)]
 pub struct Tick {
     pub wall_ms: f64,
-    /// Time without waiting for a processor. It equals `wall_ms` if the system does not tell.
+    /// Duration minus the time spent waiting for a free processor. It equals `wall_ms` if the
+    /// operating system does not report that waiting time.
     pub processor_ms: f64,
 }
 
@@ -35,7 +36,7 @@ pub fn spread(ticks: &[Tick]) -> [[f64; 3]; 2] {
     [wall, processor].map(|times| [0.5, 0.99, 1.0].map(|share| quantile(&times, share)))
 }
 
-/// Describes the durations of ticks in one line.
+/// Summarizes the durations of planning rounds in one line of text.
 pub fn summary(ticks: &[Tick]) -> String {
     let [wall, processor] = spread(ticks)
         .map(|[p50, p99, worst]| format!("p50 {p50:.2}, p99 {p99:.2}, worst {worst:.2} ms"));

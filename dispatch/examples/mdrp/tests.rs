@@ -59,7 +59,7 @@ fn worlds() -> Vec<DayConditions> {
 }
 
 #[test]
-fn generated_days_have_valid_solutions_in_all_conditions() {
+fn simulation_of_generated_days_gives_valid_solutions_under_all_conditions() {
     for seed in 1..=3 {
         let files = instance(seed);
         for world in worlds() {
@@ -126,7 +126,7 @@ fn mistake_in_a_file_is_named_with_its_line_and_column() {
 }
 
 #[test]
-fn program_plays_folders_and_names_incomplete_ones() {
+fn benchmark_runs_each_instance_folder_and_reports_incomplete_folders() {
     let root = std::env::temp_dir().join(format!("mdrp-{}", std::process::id()));
     for (seed, name) in [(1, "0r50t75s1p100"), (2, "my day")] {
         instance(seed).write(&root.join(name)).expect("a folder for the test");
@@ -151,7 +151,7 @@ fn program_plays_folders_and_names_incomplete_ones() {
 }
 
 #[test]
-fn cold_start_plans_every_delivery() {
+fn first_plan_of_a_new_planner_leaves_no_delivery_unplanned() {
     let text = cold_start::measure(cold_start::size("8x60").expect("a size"));
     assert!(text.contains("at most 0 unplanned"), "{text}");
     cold_start::size("2000").expect_err("only one number");

@@ -1,5 +1,5 @@
-//! Turns the due actions of a plan into commands that the city's level and the couriers' rules
-//! allow.
+//! Turns the due actions of a plan into commands, as far as the city's feature level and the
+//! couriers' settings allow them.
 
 use super::{Fleet, Job, Suggestion};
 use crate::planner::{self, FencedDelivery, Intent, PlannerVerdict, StopKind};
@@ -36,8 +36,8 @@ impl Fleet {
         considered.collect()
     }
 
-    /// Returns the commands that are due. Each changes the version of its couriers, so a second
-    /// one for the same courier would be rejected.
+    /// Returns the commands that are due, at most one for each courier. A command changes the
+    /// version of its couriers, so a second one for the same courier would be rejected.
     pub(super) fn commands(&mut self, now: Timestamp, level: Level) -> Vec<Command> {
         let (mut commands, mut used) = (Vec::new(), BTreeSet::new());
         let mut keep = |couriers: &[CourierId], command: Option<Command>| {
@@ -89,8 +89,9 @@ impl Fleet {
         added.collect()
     }
 
-    /// Creates the command that gives a delivery to a courier. It is an offer, unless the delivery
-    /// is an addition that the courier's rules accept. `None` if the courier cannot be asked now.
+    /// Creates the command that gives a delivery to a courier. Normally that is an offer. A
+    /// delivery that is added to an accepted trip is assigned directly if the courier has
+    /// `auto_accept` on. `None` if the courier has an open offer or no room.
     fn give(
         &mut self,
         courier_id: CourierId,
@@ -124,7 +125,8 @@ impl Fleet {
         Some(command(DispatchCommand::Swap([one?, other?])))
     }
 
-    /// Withdraws only fresh offers of the dispatcher. An operator's offer has no stored choice.
+    /// Creates the command that withdraws an offer. `None` if the offer is older than `UNSEEN_MS`,
+    /// or was made by an operator and not by the planner.
     fn withdraw(&self, withdraw: &planner::Withdraw, now: Timestamp) -> Option<Command> {
         let delivery = &self.jobs.get(&withdraw.delivery.0)?.delivery;
         let choice = delivery.choice.as_ref().filter(|choice| choice.fence == delivery.fence)?;

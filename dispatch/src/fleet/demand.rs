@@ -9,7 +9,7 @@ use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// Time for which an order counts.
+/// Time for which a past order counts towards the expected demand: one hour.
 pub(super) const HOUR_MS: i64 = 60 * MINUTE_MS;
 /// Number of recent orders that are kept for each restaurant.
 const ORDERS: usize = 8;
@@ -25,7 +25,8 @@ pub(super) struct Demand {
 #[derive(Debug)]
 struct RecentOrders {
     position: Position,
-    /// Preparation times in seconds, by the time of the order.
+    /// Preparation times of a restaurant's recent orders in seconds, keyed by the time of the order
+    /// and its delivery.
     cooking_s: BTreeMap<(Timestamp, DeliveryId), i32>,
 }
 

@@ -54,7 +54,7 @@ pub fn itinerary(
     StopOrders { vehicle, now, timing }.best(begun, &left)
 }
 
-/// Facts that all orders of one courier's stops have in common.
+/// Search for the best sequence of one courier's stops, with the inputs that all sequences share.
 struct StopOrders<'a> {
     vehicle: Vehicle,
     now: Timestamp,
@@ -62,7 +62,8 @@ struct StopOrders<'a> {
 }
 
 impl StopOrders<'_> {
-    /// Completes an itinerary. `left` has the remaining deliveries, and whether each is in the bag.
+    /// Completes the itinerary `begun` so that customers wait least. `left` lists the remaining
+    /// deliveries, each with whether it has been picked up.
     fn best(&self, begun: Itinerary, left: &[(&Job, bool)]) -> Itinerary {
         // A courier who stands at a customer's door finishes there first.
         let at_door = left.iter().position(|(job, _)| job.state() == DeliveryState::AtDoor);

@@ -27,7 +27,7 @@ use std::ops::Bound;
 use std::sync::Arc;
 use timing::Places;
 
-/// Number of routes that the search evaluates before the caller is asked for more time.
+/// Number of routes that the planner evaluates between two checks of whether time is left.
 const SLICE: u64 = 500;
 /// Time between two searches for waiting places.
 const FORESEE_EVERY_MS: i64 = 60 * SECOND_MS;
@@ -78,8 +78,9 @@ pub struct CourierWork {
 }
 
 impl CourierWork {
-    /// Last position, or without one the place of the courier's last reported step. `None` if there
-    /// is neither a position nor a delivery.
+    /// Last reported position of the courier. Without one, the restaurant of the courier's first
+    /// delivery, or its customer if the courier is at the door. `None` if there is no delivery
+    /// either.
     pub fn position(&self) -> Option<Position> {
         let by_step = |job: &Job| match job.state() == DeliveryState::AtDoor {
             true => job.delivery.drop,
@@ -129,13 +130,13 @@ pub struct Suggestion {
 /// Next stops of one courier.
 #[derive(Clone, Debug)]
 pub struct PlannedCourier<'a> {
-    /// The courier in the last snapshot.
+    /// Record, position and deliveries of the courier, as of the last planning round.
     pub courier: &'a CourierWork,
     /// Accepted, offered and planned stops, in driving order.
     pub stops: Vec<TimedStop>,
 }
 
-/// Courier of the last snapshot.
+/// A courier as of the last planning round, with the stops that can no longer change.
 #[derive(Debug)]
 struct FleetMember {
     work: CourierWork,

@@ -58,8 +58,8 @@ impl Town {
         Job { delivery, placed_at: order.placed_at, ready, promised_by: order.promised.to }
     }
 
-    /// Plans a round and applies its commands, which must all be accepted. Returns each as its name
-    /// and the orders and couriers that it has left together.
+    /// Runs a planning round and applies its commands, which must all be accepted. Returns each as
+    /// its name followed by `order-courier` for every delivery that it changed.
     fn round(&mut self, clock: &str) -> Vec<String> {
         let now: Timestamp = format!("2026-03-02T{clock}Z").parse().unwrap();
         let city = &self.script.city;
@@ -99,7 +99,7 @@ impl Town {
 const NOTHING: [&str; 0] = [];
 
 #[test]
-fn offer_comes_when_the_courier_must_leave_and_stores_its_reasons() {
+fn offer_is_made_when_the_courier_must_leave_and_records_the_compared_couriers() {
     let mut town = Town::new(Level::TWO, &[("carl", 500), ("cora", 4_000)]);
     town.order("12:00:00", "o1", 0);
     assert_eq!(town.round("12:00:01"), NOTHING);
@@ -114,7 +114,7 @@ fn offer_comes_when_the_courier_must_leave_and_stores_its_reasons() {
 }
 
 #[test]
-fn second_order_of_a_trip_is_offered_unless_the_courier_accepts_it_by_rule() {
+fn second_order_of_a_trip_is_offered_or_with_auto_accept_assigned_directly() {
     for (level, by_rule, [first, second]) in [
         (Level::ONE, false, ["offer_delivery", "offer_delivery"]),
         (Level::TWO, false, ["offer_planned_delivery", "offer_planned_delivery"]),
@@ -137,7 +137,7 @@ fn second_order_of_a_trip_is_offered_unless_the_courier_accepts_it_by_rule() {
 }
 
 #[test]
-fn only_a_fresh_offer_of_the_planner_is_withdrawn_for_a_much_nearer_courier() {
+fn offer_is_withdrawn_for_a_much_nearer_courier_only_if_recent_and_not_by_an_operator() {
     for (by_operator, clock, withdrawn) in
         [(false, "12:10:01", true), (false, "12:10:20", false), (true, "12:10:01", false)]
     {
@@ -156,7 +156,7 @@ fn only_a_fresh_offer_of_the_planner_is_withdrawn_for_a_much_nearer_courier() {
 }
 
 #[test]
-fn courier_at_the_counter_takes_the_ready_order_of_another_if_both_allow_it() {
+fn waiting_courier_swaps_orders_with_another_to_get_ready_food_if_both_auto_accept() {
     let mut town = Town::new(Level::TWO, &[("carl", 0), ("cora", 340)]);
     town.order("12:00:00", "o1", 0);
     town.order("12:00:00", "o2", 0);
@@ -176,7 +176,7 @@ fn courier_at_the_counter_takes_the_ready_order_of_another_if_both_allow_it() {
 }
 
 #[test]
-fn courier_who_is_stuck_at_a_door_loses_the_next_order_to_a_farther_one() {
+fn next_order_goes_to_a_farther_courier_if_the_nearest_is_stuck_at_a_customer() {
     let mut town = Town::new(Level::TWO, &[("carl", 0), ("cora", 2_000)]);
     town.order("12:00:00", "o1", 0);
     town.order("12:00:00", "o2", 0);
@@ -193,7 +193,7 @@ fn courier_who_is_stuck_at_a_door_loses_the_next_order_to_a_farther_one() {
 }
 
 #[test]
-fn courier_who_does_not_get_the_food_loses_the_next_order_to_a_farther_one() {
+fn next_order_goes_to_a_farther_courier_if_the_nearest_is_overdue_with_a_pickup() {
     for step in ["", "12:01:00 at_store o1 by carl"] {
         let mut town = Town::new(Level::TWO, &[("carl", 0), ("cora", 3_000)]);
         town.run("11:00:00 open r2 auto");
@@ -216,7 +216,7 @@ fn idle_courier_is_asked_to_wait_at_the_restaurant_of_the_next_trip() {
 }
 
 #[test]
-fn itinerary_picks_up_both_orders_and_then_serves_the_nearer_door() {
+fn itinerary_picks_up_both_orders_and_then_delivers_to_the_nearer_customer_first() {
     let mut town = Town::new(Level::TWO, &[("carl", 0)]);
     town.order("12:00:00", "far", -60);
     town.order("12:00:00", "near", 0);

@@ -11,7 +11,8 @@ use std::sync::Arc;
 
 /// Longest travel time in seconds. It prevents overflows in sums.
 const DAY_S: u32 = 86_400;
-/// Number of travel times that one round remembers. The planner asks for few pairs very often.
+/// Size of the cache of travel times in one planning round. The planner asks for the same few pairs
+/// of places very often.
 const REMEMBERED: usize = 1 << 14;
 
 /// Travel times of a city, and the durations of stops.
@@ -87,7 +88,7 @@ type KnownRide = (PlaceId, PlaceId, Vehicle, i32);
 pub(super) struct Places {
     pub(super) timing: Timing,
     positions: Vec<Position>,
-    /// Two restaurants in one building are different counters.
+    /// Pickup place of each restaurant. Two restaurants at the same position get different places.
     counters: BTreeMap<RestaurantId, PlaceId>,
     known: Vec<Cell<Option<KnownRide>>>,
 }
@@ -126,7 +127,8 @@ impl Travel for Places {
         self.positions.get(place.0 as usize).copied()
     }
 
-    /// Speeds along the straight line that no ride in a city reaches on average.
+    /// Upper bound of a vehicle's average speed in a city, in metres of straight-line distance per
+    /// hour.
     fn top_speed_m_per_h(&self, vehicle: Vehicle) -> i64 {
         let real = match vehicle {
             Vehicle::Foot => 7_000,

@@ -12,13 +12,14 @@ use super::input::{PlaceId, Weights};
 /// Number of nearest couriers that count for each restaurant. The later ones matter if the nearer
 /// ones are taken by other orders.
 const DEEP: usize = 5;
-/// Longest travel time that is told apart from longer ones, in minutes.
+/// Longest travel time in the table of waiting times, in minutes. Longer ones count as this long.
 const MINUTES: usize = 63;
 /// Unit of waiting times, in milliseconds.
 const UNIT_MS: i64 = 250;
 /// Waiting time if a restaurant has too few couriers. It is one hour.
 const LONGEST: i16 = 14_400;
-/// Sum of the shares of all restaurants in the expected orders.
+/// Fixed-point value of 100 % for the restaurants' shares of the expected orders: all shares add up
+/// to it.
 const ALL_ORDERS: i64 = 30_000;
 
 /// Expected orders of a restaurant.
@@ -32,11 +33,13 @@ pub struct KitchenDemand {
     pub cooking_s: [i32; 8],
 }
 
-/// Expected waiting time of food at each restaurant, if one certain courier has to fetch it.
+/// For one courier, the expected time that ready food would wait at each restaurant if this courier
+/// had to fetch it.
 pub(super) type Waits = Vec<i16>;
 
-/// Shortest waiting times at each restaurant over a set of couriers: first the shortest of each,
-/// then the second shortest, and so on. One spare level allows to leave a courier out.
+/// The shortest waiting times of food that a set of couriers achieves at each restaurant. List 0
+/// has each restaurant's shortest time, list 1 the second shortest, and so on. One extra list is
+/// kept, so that a courier can be removed.
 #[derive(Clone)]
 pub(super) struct Coverage([Waits; DEEP + 1]);
 
@@ -56,7 +59,7 @@ impl Coverage {
         Self(levels)
     }
 
-    /// Becomes a copy of `all` without one of its couriers.
+    /// Sets `self` to the coverage `all` without one courier, whose waiting times are `courier`.
     pub(super) fn leave_out(&mut self, all: &Self, courier: &[i16]) {
         let count = courier.len();
         for (depth, level) in self.0[..DEEP].iter_mut().enumerate() {
@@ -76,8 +79,8 @@ pub(super) struct Demand {
     /// minutes.
     waits: Vec<[i16; MINUTES + 1]>,
     shares: Vec<i16>,
-    /// Probability that the courier of a level gets the order, minus that of the next level. In
-    /// thousandths.
+    /// For each n, the probability that the n-th nearest courier gets an order, minus the
+    /// probability that the next nearest gets it. In thousandths.
     steps: [i64; DEEP],
     /// Number of orders expected in the next hour, in thousandths.
     pub(super) orders_permille: i64,

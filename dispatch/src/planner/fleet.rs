@@ -40,7 +40,8 @@ impl Area {
         }
     }
 
-    /// Lower bound of the distance in metres. For two points it is at most 8 % too short.
+    /// Lower bound of the distance to another area, in metres. Between two points it is at most 8 %
+    /// too short.
     #[inline]
     pub(super) fn metres_to(&self, other: &Self) -> i64 {
         let gap = |axis: usize| {
@@ -52,7 +53,7 @@ impl Area {
         east.max(north).max((east + north) * 181 / 256)
     }
 
-    /// Index on a Z-shaped curve, on which most neighbours follow each other.
+    /// Index of the area on a Z-order (Morton) curve. Sorting by it keeps most neighbours together.
     fn curve_index(&self) -> u64 {
         let spread = |metres: i32| {
             let mut bits = u64::from((metres + (1 << 29)).unsigned_abs());
@@ -94,13 +95,14 @@ impl Plane {
     }
 }
 
-/// Courier, or group of neighbours with the same vehicle.
+/// Area, earliest departure and top speed of one courier, or of a group of nearby couriers with the
+/// same vehicle. They give a lower bound of the arrival at a restaurant.
 #[derive(Clone, Copy, Debug)]
 struct Source {
     area: Area,
     /// Earliest time to leave.
     free: i32,
-    /// Seconds for 65,536 metres at top speed.
+    /// Seconds that the vehicle needs for 65,536 metres at top speed.
     pace: i64,
 }
 
@@ -115,7 +117,8 @@ impl Source {
     }
 }
 
-/// Entry in the queue of a ranking. Only the time of `Timed` is exact.
+/// Kind of entry in the queue that ranks couriers by their arrival at a restaurant. `Timed` is a
+/// courier with an exact time. `Member`, one courier, and `Group` have only a lower bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Queued {
     Timed,
@@ -199,8 +202,9 @@ impl Fleet {
         (area.low != Area::ANYWHERE.low).then_some(area)
     }
 
-    /// Returns the courier of this rank for the counter of a delivery, after the time at which the
-    /// courier could be there without other work. `None` if there are no more couriers.
+    /// Returns the courier who could be `rank`-th earliest at the restaurant of a delivery,
+    /// ignoring other work, as a pair of arrival time and courier. `None` if there are not that
+    /// many couriers.
     pub(super) fn ranked(
         &mut self,
         job: u32,

@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PlaceId(pub u32);
 
-/// Travel times between places. They should never be longer than a detour over a third place.
-/// Otherwise the planner may miss the cheapest courier.
+/// Source of travel times between places. A direct trip should never take longer than one through a
+/// third place. Otherwise the planner may miss the cheapest courier.
 pub trait Travel {
     /// Travel time in seconds.
     fn seconds(&self, from: PlaceId, to: PlaceId, vehicle: Vehicle) -> i32;
@@ -134,7 +134,7 @@ pub struct Courier {
     /// Maximum total size of the deliveries that the courier carries at the same time. See
     /// [`PlannerJob::size`].
     pub capacity: u32,
-    /// Vehicle.
+    /// Vehicle that the courier uses, which determines the travel times.
     pub vehicle: Vehicle,
     /// Longest ride from a restaurant to a customer that the vehicle allows, in seconds.
     pub longest_ride_s: i32,
@@ -163,8 +163,9 @@ pub struct Weights {
     pub impatience_s: i32,
     /// Cost of a delivery that no courier is planned for, in addition to its waiting time.
     pub unplanned_s: i64,
-    /// Cost of a second by which a courier could be at the counter only after the early estimate
-    /// of when the food is ready, up to the likely one.
+    /// Cost of the risk that food is ready early and has to wait. It is charged for each second
+    /// between the early and the likely ready time in which the courier cannot be at the
+    /// restaurant.
     pub early_food_permille: i64,
     /// Cost of a delivery by a courier who has already earned the guaranteed pay. See
     /// [`Planner::prefer`](super::Planner::prefer).

@@ -4,19 +4,21 @@ use super::input::Travel;
 use super::route::{Leg, Route};
 use super::{NOBODY, Planner};
 
-/// Number of nearest couriers who are compared exactly. The search goes on to others only if they
-/// could save a customer's time, not for preferences.
+/// Number of nearest couriers for whom the full cost of taking a delivery is compared. Farther
+/// couriers are checked only if they could shorten a customer's wait, not because of other costs.
 const COMPARED: usize = 32;
-/// Saving that each further courier must be able to bring, on top of the one before, in
-/// milliseconds. It keeps a large city from being searched for a slightly faster vehicle.
+/// Saving in milliseconds that a courier beyond the `COMPARED` nearest must be able to bring to be
+/// checked. It grows by this amount with each further courier, so that a large city is not searched
+/// for a slightly faster vehicle.
 const WORTH_A_LOOK: i64 = 1_000;
 
-/// Cheapest position found for a delivery, in the route of one courier.
+/// Cheapest way found to insert a delivery into a route: the courier, and the added cost.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Insertion {
     /// Cost that the delivery adds to the plan in this position.
     pub(super) delta: i64,
-    /// Lowest additional cost with any other courier, if it was requested.
+    /// Lowest cost of inserting the delivery into the route of any other courier, if the search was
+    /// asked for it.
     pub(super) second: i64,
     second_courier: u32,
     pub(super) courier: u32,
@@ -24,8 +26,7 @@ pub(super) struct Insertion {
 }
 
 impl Insertion {
-    /// Cost of not using this position now: the difference to the best position with another
-    /// courier.
+    /// Extra cost if the delivery went to the second best courier instead of the best one.
     pub(super) fn regret(&self) -> i64 {
         self.second - self.delta
     }
@@ -96,7 +97,8 @@ impl Planner {
         best
     }
 
-    /// Updates the two best positions of a delivery after the route of courier `changed` has grown.
+    /// Updates the best and second best insertion of a delivery, after another delivery was added
+    /// to the route of courier `changed`.
     pub(super) fn look_again(
         &mut self,
         job: u32,
@@ -117,7 +119,8 @@ impl Planner {
         }
     }
 
-    /// Returns the ride of a delivery in seconds for each vehicle in use, and the shortest of them.
+    /// Returns the travel time from a delivery's restaurant to its customer for each vehicle in
+    /// use, and the shortest of these times. In seconds.
     pub(super) fn rides(&self, job: u32, travel: &impl Travel) -> ([i32; 4], i32) {
         let load = &self.field.loads[job as usize];
         let mut rides = [86_400; 4];

@@ -17,8 +17,8 @@ const LOOKED_AT: usize = 100;
 const SHIFT_LEFT_S: i32 = 480;
 /// Typical time until the next order, in seconds. A courier who is free by then is as good as idle.
 const NEXT_ORDER_S: i32 = 180;
-/// Length of the way to a waiting place that halves its gain, in seconds. The courier is of less
-/// use meanwhile.
+/// Travel time to a waiting place, in seconds, at which the benefit of going there counts only
+/// half. A courier is of less use while on the way.
 const FADES_IN_S: i64 = 600;
 
 /// Courier who could be at a restaurant soon.
@@ -28,7 +28,7 @@ struct AvailableCourier {
     waits: Waits,
 }
 
-/// Restaurants as sources of orders and as waiting places.
+/// Restaurants that are considered as waiting places for idle couriers, with their expected orders.
 struct Kitchens {
     places: Vec<PlaceId>,
     demand: Demand,
@@ -52,7 +52,8 @@ impl Planner {
         self.suggest_places(&kitchens, available, travel);
     }
 
-    /// Waiting times of food for a courier who can leave a place after `delay` seconds.
+    /// Expected time that food would wait at each restaurant for a courier who can leave `place`
+    /// after `delay` seconds.
     fn waits_from(
         &self,
         (place, delay, vehicle): (PlaceId, i32, Vehicle),

@@ -4,7 +4,8 @@ use super::input::{PlaceId, Travel, Weights};
 use super::route::{Leg, Route};
 use domain::courier::Vehicle;
 
-/// Rest of a shift from which a courier is of full use to future orders, in seconds.
+/// Remaining shift time, in seconds, from which a courier counts as fully available for future
+/// orders. With less time left, keeping the courier free is worth proportionally less.
 const USEFUL_S: i32 = 2_400;
 
 /// Data of a delivery for the cost of a route. Times are in seconds since the planner's first
@@ -20,10 +21,11 @@ pub(super) struct RouteLoad {
     pub(super) size: u32,
     /// Whether the delivery is offered or accepted. It then stays with its courier.
     pub(super) held: bool,
-    /// Latest time at the door for an offered or accepted delivery. Other deliveries on the route
-    /// must not delay it further.
+    /// Latest arrival at the customer for an offered or accepted delivery. Other deliveries on the
+    /// route must not delay it further.
     pub(super) latest_door: i32,
-    /// Rough travel time from the door back to the restaurants. 0 while work has no price.
+    /// Rough travel time from the customer back to the restaurants, in seconds. 0 unless couriers
+    /// are so scarce that the planner adds a cost for their working time.
     pub(super) back: i32,
 }
 
@@ -38,11 +40,14 @@ pub(super) struct RouteStart {
     pub(super) capacity: u32,
     pub(super) vehicle: Vehicle,
     pub(super) longest_ride: i32,
-    /// Cost of each delivery because the courier has earned the guaranteed pay.
+    /// Extra cost of giving a delivery to a courier who has already earned the guaranteed pay, so
+    /// that couriers who have not are preferred.
     pub(super) paid: i64,
-    /// Rough travel time to the restaurants. 0 while work has no price.
+    /// Rough travel time from the courier's starting place to the restaurants, in seconds. 0 unless
+    /// couriers are so scarce that the planner adds a cost for their working time.
     pub(super) back: i32,
-    /// Cost of each delivery because future orders need the courier.
+    /// Extra cost of giving a delivery to this courier, for taking them away from expected future
+    /// orders.
     pub(super) needed: i64,
 }
 
@@ -52,7 +57,7 @@ pub(super) struct Field {
     pub(super) loads: Vec<RouteLoad>,
     pub(super) starts: Vec<RouteStart>,
     pub(super) weights: Weights,
-    /// Cost of a second that a courier works during the shift.
+    /// Cost of each second that a courier works during the shift. 0 unless couriers are scarce.
     pub(super) work_permille: i64,
 }
 
@@ -82,7 +87,7 @@ impl RouteStart {
         self.paid + self.needed * i64::from(left) / i64::from(USEFUL_S)
     }
 
-    /// Part of the time between two moments that is in the shift.
+    /// Seconds from `from` to `to` that lie before the end of the courier's shift.
     fn in_shift(&self, from: i32, to: i32) -> i32 {
         (to.min(self.shift_end) - from).max(0)
     }
@@ -174,15 +179,16 @@ impl Field {
             + impatience
     }
 
-    /// Cost of the chance that food is ready before a courier can be at the counter, although that
-    /// is not likely.
+    /// Cost of the risk that the food is ready earlier than expected and waits for a courier who
+    /// reaches the restaurant at the time `there`.
     fn risk(&self, load: &RouteLoad, there: i32) -> i64 {
         i64::from(there.clamp(load.early, load.ready) - load.early)
             * self.weights.early_food_permille
     }
 
-    /// Cost of a delivery on a trip of its own, if the courier is at the counter at the time
-    /// `there` and the ride takes `ride` seconds. It never falls if either of them rises.
+    /// Cost of a delivery on a trip of its own, if the courier is at the restaurant at the time
+    /// `there` and the ride takes `ride` seconds. A later arrival or a longer ride never lowers the
+    /// cost.
     #[inline]
     pub(super) fn direct(&self, load: &RouteLoad, there: i32, ride: i32) -> i64 {
         let pickup = there.max(load.ready);
@@ -190,7 +196,8 @@ impl Field {
         self.cost(load, pickup, door) + self.risk(load, there)
     }
 
-    /// Typical cost of the work for a delivery on a trip of its own.
+    /// Typical cost of the courier's working time for a delivery on a trip of its own: the stops,
+    /// the ride and the way back to the restaurants.
     pub(super) fn work_of_trip(&self, load: &RouteLoad, ride: i32) -> i64 {
         let weights = &self.weights;
         let stops =
@@ -198,7 +205,7 @@ impl Field {
         i64::from(stops + ride + load.back) * self.work_permille
     }
 
-    /// Earliest time at which a courier without other work is at a counter.
+    /// Earliest time at which a courier without other work can be at a restaurant's counter.
     pub(super) fn at_counter(&self, courier: u32, counter: PlaceId, travel: &impl Travel) -> i32 {
         let start = &self.starts[courier as usize];
         let way = self.way(start.place, counter, start.vehicle, travel);
@@ -208,14 +215,16 @@ impl Field {
 
     /// Returns the lowest cost that a delivery can add to any route of a courier. It is the cost if
     /// the courier has nothing else to do, because additional stops never make a courier faster.
-    /// The price of work is left out. `None` if the courier cannot take the delivery.
+    /// The cost of the courier's working time is left out. `None` if the courier cannot take the
+    /// delivery.
     pub(super) fn bound(&self, courier: u32, job: u32, travel: &impl Travel) -> Option<i64> {
         let (start, load) = (&self.starts[courier as usize], &self.loads[job as usize]);
         let there = self.at_counter(courier, load.pickup, travel);
         self.bound_from(start, load, there, self.way(load.pickup, load.drop, start.vehicle, travel))
     }
 
-    /// Calculates [`bound`](Self::bound) from known travel times.
+    /// Lowest cost that a delivery can add to a courier's route, like [`bound`](Self::bound), but
+    /// from travel times that are already known.
     #[inline]
     pub(super) fn bound_from(
         &self,

@@ -1,4 +1,4 @@
-//! Route of a courier: trips in order, each from one counter to one or more doors.
+//! Route of a courier: trips in order, each from one restaurant to one or more customers.
 
 /// Maximum number of deliveries in one route.
 pub(super) const MAX_LEGS: usize = 16;
@@ -7,7 +7,7 @@ pub(super) const MAX_LEGS: usize = 16;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Leg {
     pub(super) job: u32,
-    /// Whether it is the first delivery of a trip. The courier goes to the counter before it.
+    /// Whether this delivery is the first of a trip, so the courier first goes to its restaurant.
     pub(super) opens: bool,
 }
 
@@ -36,15 +36,15 @@ impl Route {
         self.legs().chunk_by(|_, next| !next.opens)
     }
 
-    /// Inserts a delivery before position `at`. The caller must check that there is room.
+    /// Inserts a delivery into the route at index `at`. The caller must check that there is room.
     pub(super) fn insert(&mut self, at: usize, leg: Leg) {
         self.legs.copy_within(at..self.len, at + 1);
         self.legs[at] = leg;
         self.len += 1;
     }
 
-    /// Adds a delivery to the trip at the positions `first..end`. It is inserted at position `at`,
-    /// so `at - first` customers come before it.
+    /// Adds a delivery to the trip that occupies the indexes `first..end` of the route. It is
+    /// inserted at index `at`, so `at - first` customers come before it.
     pub(super) fn join(&mut self, first: usize, at: usize, job: u32) {
         self.insert(at, Leg { job, opens: at == first });
         if at == first {
@@ -61,15 +61,15 @@ impl Route {
         }
     }
 
-    /// Returns the positions where trips begin, and the end of the route. The route can be cut
-    /// there.
+    /// Returns the indexes at which the route can be split without splitting a trip: the start of
+    /// each trip, and the end of the route.
     pub(super) fn cuts(&self) -> impl Iterator<Item = usize> {
         let legs = self.legs();
         (0..=legs.len()).filter(|at| legs.get(*at).is_none_or(|leg| leg.opens))
     }
 
-    /// Joins the trips before `cut` with those of another route after `other_cut`. `None` if the
-    /// result is too long.
+    /// Returns a route of this route's trips before index `cut`, followed by the trips of `other`
+    /// from index `other_cut` on. `None` if the result is too long.
     pub(super) fn spliced(&self, cut: usize, other: &Self, other_cut: usize) -> Option<Self> {
         let (head, tail) = (&self.legs()[..cut], &other.legs()[other_cut..]);
         let mut route = Self { len: head.len() + tail.len(), ..Self::default() };
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn two_routes_can_exchange_their_ends() {
+    fn two_routes_can_swap_their_last_trips() {
         let (mut one, mut other) = (Route::default(), Route::default());
         one.push_trip([1, 2].into_iter());
         one.push_trip([3].into_iter());

@@ -9,24 +9,28 @@ use super::Planner;
 use super::fleet::{Area, METRES_PER_SECOND};
 use super::input::{PlaceId, Travel};
 
-/// Time from now at which the couriers on duty are counted, in seconds. Most known deliveries are
-/// picked up by then.
+/// Seconds from now at which couriers on duty are counted, to decide whether they are scarce. Most
+/// known deliveries are picked up by then.
 const AHEAD_S: i32 = 1_200;
-/// Couriers count if they are free at most this many seconds after [`AHEAD_S`].
+/// A busy courier still counts as available if they become free at most this many seconds after the
+/// moment at which couriers are counted ([`AHEAD_S`]).
 const BUSY_S: i32 = 600;
-/// Number of deliveries for 100 couriers from which their time has a price. With 100 more, it has
-/// its full price.
+/// Number of deliveries per 100 couriers above which couriers are scarce, and the planner adds a
+/// cost for their working time. The cost reaches its maximum at 100 deliveries more.
 const SCARCE_FROM: i64 = 65;
-/// Time before the end of the last shift from which work costs [`CLOSING_FACTOR`] times as much, in
-/// seconds. An order that finds no courier then is not late but lost.
+/// In this many seconds before the last shift ends, the working time of couriers costs
+/// [`CLOSING_FACTOR`] times as much, because an order that finds no courier then is never
+/// delivered.
 const CLOSING_S: i32 = 5_400;
 const CLOSING_FACTOR: i64 = 3;
-/// Number of counters that stand for all restaurants.
+/// Maximum number of restaurants that are sampled to estimate a courier's way back to the next
+/// pick-up.
 const SAMPLE: usize = 12;
 
 impl Planner {
-    /// Sets the price of a courier's second, and the way back to the restaurants from each place
-    /// at which a route can end. The last shift ends at `closes`.
+    /// Sets the cost of a second of a courier's work from how scarce couriers are. Also estimates
+    /// the travel time back to the restaurants from each place at which a route can end. The last
+    /// shift ends at `closes`.
     pub(super) fn price_work(&mut self, closes: i32, travel: &impl Travel) {
         let then = self.now + AHEAD_S;
         let starts = self.field.starts.iter().zip(&self.open);

@@ -23,7 +23,8 @@ const TRIES: usize = 4;
 const PARTNERS: usize = 12;
 /// Minimum gain of a change, in thousandths of a second. Smaller gains would make plans unstable.
 const GAIN: i64 = 100;
-/// Number of comparisons of two deliveries that count as much work as the cost of one route.
+/// The search measures its effort in evaluated routes. This many comparisons of two deliveries
+/// count as one route.
 const COMPARISONS_PER_ROUTE: u64 = 8;
 
 /// Progress of the search for a cheaper plan since the last snapshot.
@@ -44,8 +45,8 @@ struct Undo {
     owners: Vec<(u32, u32)>,
 }
 
-/// Possible exchange of route ends: the cost that it saves, the other courier, and both new routes
-/// with their costs.
+/// Possible swap of the last trips of two routes: the cost that it saves, the other courier, and
+/// both new routes with their costs.
 type Exchange = (i64, u32, [(Route, i64); 2]);
 
 impl Planner {
@@ -53,8 +54,8 @@ impl Planner {
         self.search = Progress { rounds_left: ROUNDS, changed: true, ..Progress::default() };
     }
 
-    /// Inserts each delivery without a courier at its cheapest position. Those whose food is ready
-    /// first come first. Deliveries that no courier can take stay without one.
+    /// Inserts each delivery without a courier into the route where it costs least, in the order in
+    /// which the food is ready. Deliveries that no courier can take stay unassigned.
     pub fn insert_open(&mut self, travel: &impl Travel) {
         let mut waiting = std::mem::take(&mut self.loose);
         waiting.sort_by_key(|job| {
@@ -103,7 +104,7 @@ impl Planner {
         search.queue.pop()
     }
 
-    /// Moves one delivery to a cheaper position, if there is one.
+    /// Moves one delivery to a cheaper place in any courier's route, if there is one.
     fn relocate(&mut self, job: u32, travel: &impl Travel) -> bool {
         let courier = self.owner[job as usize];
         if courier == NOBODY {
@@ -211,7 +212,8 @@ impl Planner {
         false
     }
 
-    /// Cost that the plan has lost since its state was saved.
+    /// Amount by which the plan has become cheaper since `undo` was recorded. Negative if it costs
+    /// more.
     fn saved_since(&self, undo: &Undo) -> i64 {
         let routes = undo.routes.iter().map(|(who, _, cost)| cost - self.costs[*who as usize]);
         let unplanned = |job, owner| if owner == NOBODY { self.unplanned_cost(job) } else { 0 };
@@ -222,8 +224,8 @@ impl Planner {
         routes.chain(jobs).sum()
     }
 
-    /// Whether a delivery could arrive sooner if there were no others. Most cannot, and a search
-    /// around them rarely finds anything.
+    /// Whether a delivery could arrive sooner if there were no other deliveries. Most cannot, and
+    /// trying to improve the plan for those rarely succeeds.
     fn is_delayed(&mut self, job: u32, travel: &impl Travel) -> bool {
         self.evaluations += 1;
         let courier = self.owner[job as usize];
@@ -296,8 +298,8 @@ impl Planner {
         }
     }
 
-    /// Cost of a delivery without a courier. It is higher than that of a late one, however long the
-    /// delivery has waited.
+    /// Cost of leaving a delivery without a courier. It is always higher than the cost of
+    /// delivering it late, however long the delivery has waited.
     pub(super) fn unplanned_cost(&self, job: u32) -> i64 {
         let late = self.now.saturating_add(LATEST_S);
         self.field.weights.unplanned_s * 1_000

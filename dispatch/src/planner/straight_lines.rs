@@ -24,7 +24,8 @@ impl StraightLines {
         Self { speeds, ..Self::default() }
     }
 
-    /// Number of a position. The same position always has the same number.
+    /// Returns the number that identifies a geographic position. The same position always has the
+    /// same number.
     pub fn place(&mut self, position: Position) -> PlaceId {
         let next = PlaceId(u32::try_from(self.positions.len()).unwrap_or(u32::MAX));
         let number = self.numbers.entry([position.lat_e7, position.lng_e7]).or_insert(next);
@@ -59,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn same_position_gets_same_place_and_unknown_place_is_a_day_away() {
+    fn equal_coordinates_get_one_place_id_and_travel_to_an_unknown_id_takes_a_day() {
         let mut lines = StraightLines::new(Weights::default());
         let station = Position { lat_e7: 411_456_000, lng_e7: -86_109_000 };
         let airport = Position { lat_e7: 412_421_000, lng_e7: -86_786_000 };

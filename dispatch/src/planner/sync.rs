@@ -12,13 +12,15 @@ use domain::time::{SECOND_MS, Timestamp};
 /// rough to let a real customer wait longer for them.
 const MOST_NEEDED: i64 = 120_000;
 
-/// Delivery in an old plan, with its fence. `None` if it was offered: a withdrawn offer has the
-/// same fence, but must not stay with its courier.
+/// Delivery in the previous plan, with its fencing number, which rises when its courier changes.
+/// The number is `None` for an offered delivery: withdrawing the offer leaves the number unchanged,
+/// but the delivery must not stay with that courier.
 type PlannedDelivery = (DeliveryId, Option<u32>);
 
 impl Planner {
     /// Reads a new snapshot. Offered and accepted deliveries go to their courier. Planned ones keep
-    /// their position if they can. The others wait for [`insert_open`](Self::insert_open).
+    /// their place in a route if they can. The rest stay unassigned until
+    /// [`insert_open`](Self::insert_open) runs.
     pub fn sync(&mut self, snapshot: &Snapshot, travel: &impl Travel) {
         let old = self.plans_by_name();
         if self.origin.is_none() {
@@ -126,8 +128,8 @@ impl Planner {
         self.costs[courier as usize] = cost;
     }
 
-    /// Returns the planned trips of each courier by ids, because the positions in the lists change
-    /// with each snapshot.
+    /// Returns the planned trips of each courier, with ids instead of list indexes, because the
+    /// indexes change with each snapshot.
     fn plans_by_name(&self) -> Vec<(CourierId, Vec<Vec<PlannedDelivery>>)> {
         let named = |leg: &super::route::Leg| {
             let job = &self.jobs[leg.job as usize];
@@ -143,8 +145,9 @@ impl Planner {
             .collect()
     }
 
-    /// Converts a delivery. If its food may be ready only after the last shift ends at `closes`, a
-    /// courier still waits for it until then, because the estimate may be wrong.
+    /// Converts a delivery to the data from which route costs are computed. An uncertain time at
+    /// which the food is ready is limited to `closes`, the end of the last shift, so that a courier
+    /// still waits in case the food is early.
     fn load(&self, job: &PlannerJob, closes: i32) -> RouteLoad {
         let (early, ready) = (self.seconds(job.ready.early), self.seconds(job.ready.likely));
         let ready = if early < ready { ready.min(closes) } else { ready };
@@ -190,7 +193,8 @@ impl Planner {
             && self.seconds(courier.shift_end) >= self.now
     }
 
-    /// Seconds since the first snapshot. Values that are decades away are limited.
+    /// Converts a timestamp to seconds since the planner's first snapshot, clamped to about 16
+    /// years in either direction.
     pub(super) fn seconds(&self, moment: Timestamp) -> i32 {
         let ms = moment.ms_since(self.origin.unwrap_or(moment));
         ms.div_euclid(SECOND_MS).clamp(-500_000_000, 500_000_000) as i32

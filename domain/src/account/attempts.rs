@@ -32,7 +32,8 @@ pub struct Attempts {
     /// Times at which one-time codes were requested within the last hour, oldest first. Replaced by
     /// `asked_for` from feature level 2 on.
     pub asked: Vec<Timestamp>,
-    /// Codes requested within the last hour with their purpose. Each purpose has its own limit.
+    /// One-time codes requested within the last hour, with their purposes. Each purpose has its own
+    /// limit.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub asked_for: Vec<(CodePurpose, Timestamp)>,
     /// The one-time code that was requested last. `None` if it is no longer valid.
@@ -72,7 +73,7 @@ impl Attempts {
         lately.nth(most.checked_sub(1)?).map(|_| first.plus_ms(ATTEMPTS_KEPT_MS))
     }
 
-    /// The code that is valid for this purpose now.
+    /// The one-time code that is currently valid for this purpose, if any.
     pub fn awaited(&self, purpose: CodePurpose, now: Timestamp) -> Option<&OneTimeCode> {
         let mut all = self.code.iter().chain(&self.others);
         all.find(|it| it.purpose == purpose && now < it.expires_at)
@@ -103,7 +104,7 @@ pub enum AttemptCommand {
 }
 
 impl AttemptCommand {
-    /// Keyed hash of the login.
+    /// Keyed hash of the phone number or e-mail address that the command is about.
     pub fn login(&self) -> Digest {
         match self {
             Self::CountWrongPassword(c) => c.login,
@@ -229,7 +230,8 @@ pub(crate) fn load_attempts(
     Ok(attempts)
 }
 
-/// Deletes attempts that no longer count, or schedules another check if some still do.
+/// Deletes login attempts that are too old to count towards a limit, or schedules another check if
+/// some still count.
 pub(crate) fn forget_attempts(
     city: &impl View,
     stamp: &Stamp,

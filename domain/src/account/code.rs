@@ -23,7 +23,7 @@ use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Purpose of a code. It is valid for nothing else.
+/// Purpose of a one-time code. The code is valid for no other purpose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CodePurpose {
@@ -35,7 +35,7 @@ pub enum CodePurpose {
     Reset,
 }
 
-/// A code that was sent.
+/// One-time code that was sent to a phone number or e-mail address.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OneTimeCode {
     pub purpose: CodePurpose,

@@ -50,7 +50,7 @@ pub(crate) const NO_REQUEST: Digest = Digest([0; 32]);
 /// A person who can log in. Everybody can order; other roles are granted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Account {
-    /// Derived from the login.
+    /// Id of the account, derived from the keyed hash of its phone number or e-mail address.
     pub id: AccountId,
     /// Keyed hash of the normalised phone number or e-mail address.
     pub login: Digest,
@@ -65,8 +65,8 @@ pub struct Account {
     pub created_at: Timestamp,
     /// Log index of the sign-up.
     pub created_index: u64,
-    /// SHA-256 of the sign-up request: tells a repeat from another person's attempt. Zero after the
-    /// password has changed.
+    /// SHA-256 of the sign-up request. Distinguishes a retry from another person's sign-up with the
+    /// same contact. Zero after the password has changed.
     pub request: Digest,
     /// Number that a ban, or logging out everywhere, increases. Tokens with a lower one are
     /// invalid.

@@ -1,5 +1,5 @@
-//! Creates accounts. The id comes from the contact, so a contact has one account even if several
-//! nodes are asked at once.
+//! Creates accounts. The id is derived from the phone number or e-mail address, so each has only
+//! one account, even if sign-ups reach several nodes at once.
 
 use super::{Account, Attempts};
 use crate::entry::Stamp;
@@ -16,7 +16,8 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Creates an account. A taken contact is rejected with `ContactTaken`.
+/// Creates an account. Rejected with `ContactTaken` if the phone number or e-mail address already
+/// has one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignUp {
     pub account_id: AccountId,

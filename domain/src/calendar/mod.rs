@@ -173,7 +173,7 @@ impl WeeklyHours {
     }
 
     /// Whether these hours are open at a moment, in an IANA time zone. An unknown zone counts as
-    /// UTC. Ignores closings and holidays, as times for dishes and peak fees do.
+    /// UTC. Ignores closings and holidays, which do not apply to the hours of dishes and peak fees.
     pub fn state_at(&self, at: Timestamp, time_zone: &str) -> OpenState {
         let no_holidays = BTreeSet::new();
         let state = Calendar::of_week(self, &no_holidays, time_zone).state_at(at);

@@ -218,8 +218,8 @@ struct Spans<'a> {
     now: i32,
     day: i32,
     ranges: &'a [Range],
-    /// The opening range of the current day that the iterator read last. It continues with the next
-    /// one in sort order.
+    /// The opening range of the current day that the iterator returned last. Iteration continues
+    /// with the next range in sort order.
     told: (i32, i32),
     /// An opening range that the iterator has read ahead. It belongs to the next continuous opening
     /// period.

@@ -29,7 +29,7 @@ fn changes(hours: &WeeklyHours, from: &str, zone: &str, count: usize) -> Vec<Str
 }
 
 #[test]
-fn range_past_midnight_belongs_to_its_first_day() {
+fn opening_hours_past_midnight_belong_to_the_day_on_which_they_start() {
     let mut hours = WeeklyHours::default();
     hours.0[4] = vec![Range { from: 18 * 60, to: 2 * 60 }];
     assert_eq!(
@@ -45,7 +45,7 @@ fn range_past_midnight_belongs_to_its_first_day() {
 }
 
 #[test]
-fn adjoining_opening_hours_are_joined_and_open_all_day_has_no_end() {
+fn adjoining_opening_hours_are_merged_and_24_hour_opening_has_no_closing_time() {
     let hours = every_day(&[(600, 840), (840, 1320)]);
     assert_eq!(
         changes(&hours, "2026-03-02T11:00:00Z", "UTC", 1),
@@ -306,7 +306,7 @@ fn night_and_wish() -> impl Strategy<Value = (usize, ReferenceHours)> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(200))]
     #[test]
-    fn calendar_equals_a_second_simple_implementation(
+    fn opening_hours_match_a_minute_by_minute_reference_implementation(
         (night, wish) in night_and_wish(),
         minutes in proptest::collection::vec(
             prop_oneof![-3_000_i64..3_000, -200_i64..200, 0_i64..20_000],
@@ -368,7 +368,7 @@ fn dated(number: u8, from: &str, to: &str, ranges: &[(u16, u16)]) -> DatedHours 
 }
 
 #[test]
-fn closing_overrides_special_day_and_special_day_overrides_holiday() {
+fn closed_dates_override_special_hours_which_override_holiday_hours() {
     let wish = ReferenceHours {
         hours: every_day(&[(600, 1320)]),
         pickup_hours: None,
@@ -401,7 +401,7 @@ fn closing_overrides_special_day_and_special_day_overrides_holiday() {
 }
 
 #[test]
-fn month_long_closing_still_has_a_next_opening() {
+fn restaurant_closed_for_a_month_still_reports_its_next_opening() {
     let mut wish = ReferenceHours {
         hours: every_day(&[(600, 1320)]),
         pickup_hours: None,
@@ -421,7 +421,7 @@ fn month_long_closing_still_has_a_next_opening() {
 }
 
 #[test]
-fn last_order_time_counts_from_the_end_of_adjoining_opening_hours() {
+fn order_cutoff_before_closing_ignores_the_boundary_between_adjoining_opening_hours() {
     let wish = ReferenceHours {
         hours: every_day(&[(600, 840), (840, 1320)]),
         pickup_hours: Some(every_day(&[(600, 615)])),

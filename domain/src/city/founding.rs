@@ -83,7 +83,8 @@ fn check(wish: &FoundCity) -> Result<(), Rejection> {
     crate::account::sign_up::check(&wish.founder)
 }
 
-/// Checks the numbers that a city sets at its founding and later.
+/// Checks that the city's waiting times, fees and limits are in their allowed ranges, at its
+/// founding and when operators change them.
 pub(super) fn check_rules(pointer: &str, rules: &Rules) -> Result<(), Rejection> {
     let Rules {
         quote_ms,

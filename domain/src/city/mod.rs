@@ -39,7 +39,7 @@ pub struct City {
     pub time_zone: String,
     /// BCP 47 tag of the language used where a translation is missing.
     pub language: String,
-    /// Centre of the courier map.
+    /// Centre of the city, and of the map that tracks courier positions.
     pub centre: Position,
     /// Waiting times, fees and limits.
     pub rules: Rules,
@@ -57,7 +57,7 @@ impl City {
     }
 }
 
-/// Terms set by operators, or the defaults of the founding.
+/// Loads the city's zones, fees, taxes and holidays, or the defaults if operators have set none.
 ///
 /// # Errors
 /// If the state cannot be read.
@@ -65,7 +65,7 @@ pub fn terms_of(city: &impl View, founded: &City) -> Result<Arc<CityTerms>, Unre
     Ok(city.terms()?.unwrap_or_else(|| Arc::new(CityTerms::founding(founded))))
 }
 
-/// Rules that apply at a moment.
+/// The city's waiting times, fees and limits that apply at a moment.
 ///
 /// # Errors
 /// If the state cannot be read.

@@ -1,7 +1,7 @@
 //! Records operations on nodes and payments that no other command records.
 //!
-//! The entry changes no state. It stands in the audit chain before the operation runs, with the
-//! operator who requested it, and rejects whoever lacks the role.
+//! The command changes no state. Before the operation runs, it checks the operator's role and adds
+//! their request to the audit chain.
 
 use crate::account::OperatorRole;
 use crate::authority::require_operator;
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn audit_subject_of_an_operation_names_node_and_addresses() {
+    fn audit_entry_of_a_node_operation_names_the_node_and_its_addresses() {
         let subjects = every().map(|wish| wish.subject().unwrap_or_default());
         assert_eq!(subjects[0], "node 4 at 10.0.0.4:9084 and 10.0.0.4:8084");
         assert_eq!(subjects[1..5], ["node 2", "", "node 1", ""]);

@@ -37,9 +37,10 @@ pub enum RestoreCommand {
         /// Index of the last log entry that was restored from the backup.
         kept: u64,
     },
-    /// Erases a person again who was erased after the restored moment, even if orders are open.
+    /// Repeats the erasure of a person who was erased after the backup's point in time, even if
+    /// they have open orders.
     EraseAgain {
-        /// The person.
+        /// Account of the person to erase.
         account_id: AccountId,
     },
     /// Opens the city. Requires the full operator role.
@@ -197,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn person_is_erased_again_even_with_open_orders() {
+    fn erasure_repeated_after_a_restore_succeeds_even_with_open_orders() {
         let mut script = Script::new();
         script.run("10:00 open r1\n12:00 place o1 at r1 by alice: 2 ramen");
         let account_id = script.account_id("alice");

@@ -38,8 +38,8 @@ pub struct SearchWeights {
     pub half_score_m: u32,
 }
 
-/// The defaults are not stored in the replicated state, so changing them requires a new feature
-/// level.
+/// Default search weights. They are not stored in the replicated state, so changing them requires a
+/// new feature level.
 impl Default for SearchWeights {
     fn default() -> Self {
         Self {

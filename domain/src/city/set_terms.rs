@@ -25,8 +25,8 @@ use std::sync::Arc;
 /// The factor 1.0, expressed in millionths.
 const ONE: i64 = 1_000_000;
 
-/// Replaces one section of the terms, and the planned successor of that section. Allowed for
-/// operators only.
+/// Replaces one section of the city's terms, such as its fees or zones, and any scheduled change of
+/// that section. Allowed for operators only.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetTerms {
     /// The version that the caller last read. The command is rejected with `VersionChanged` if the
@@ -38,7 +38,7 @@ pub struct SetTerms {
     pub section: TermsSection,
 }
 
-/// One section of the terms.
+/// One section of the city's terms that operators can replace, such as its fees, zones or taxes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TermsSection {
     Zones(Vec<Zone>),

@@ -52,7 +52,7 @@ mod tests {
     use crate::{Command, Verdict};
 
     #[test]
-    fn only_the_leader_deletes_old_events_and_only_a_limited_number() {
+    fn only_the_leader_can_delete_old_feed_events_and_only_in_limited_batches() {
         let mut city = MemoryCity::default();
         let mut trim = |actor: Actor, index: u64, upto: u64| {
             city.index = index - 1;

@@ -39,7 +39,7 @@ pub struct Claim {
     pub decision: Option<String>,
     pub made_at: Timestamp,
     pub made_index: u64,
-    /// SHA-256 of the request that created it.
+    /// SHA-256 of the request that created the claim.
     pub request: Digest,
     pub revision: u64,
 }
@@ -64,7 +64,7 @@ pub enum ClaimKind {
     Allergy,
 }
 
-/// Status of a claim.
+/// Status of a customer's claim for a refund.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ClaimStatus {

@@ -73,7 +73,7 @@ impl CouponDiscount {
     }
 }
 
-/// Bears the cost of a coupon.
+/// Party that bears the cost of a coupon's discount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Payer {

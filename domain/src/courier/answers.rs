@@ -1,9 +1,10 @@
 //! Counts how a courier answers offers. The dispatcher asks a courier who often declines a little
-//! earlier. No score and no measure depends on it.
+//! earlier. The counts affect no quality score and cause no penalty.
 
 use serde::{Deserialize, Serialize};
 
-/// Number of answers at which both counts are halved, so that recent answers weigh more.
+/// Number of answers at which the counts of accepted and missed offers are halved, so that recent
+/// answers weigh more.
 const REMEMBERED: u32 = 64;
 /// Accepted and missed offers that are assumed before the first answer.
 const PRIOR: [u32; 2] = [8, 2];
@@ -42,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn acceptance_starts_at_the_prior_and_follows_recent_answers() {
+    fn estimated_offer_acceptance_starts_at_80_percent_and_follows_recent_answers() {
         let mut answers = OfferAnswers::default();
         assert_eq!(answers.accepts_permille(), 800);
         (0..1_000).for_each(|_| answers.count(false));

@@ -20,7 +20,7 @@ use crate::rating::Tally;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// A courier.
+/// Person who delivers orders, with their approval, shift, current deliveries and ratings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Courier {
     /// Derived from the account.
@@ -45,14 +45,14 @@ pub struct Courier {
     /// `None` if the courier is not banned. A ban of the person is stored in the account.
     #[serde(default)]
     pub ban: Option<Ban>,
-    /// Quality measure in force, such as a pause.
+    /// Restriction for low quality that currently applies to the courier, such as a pause.
     #[serde(default)]
     pub measure: Option<Measure>,
     /// Whether deliveries of a restaurant that the courier is going to may be added or exchanged
-    /// without asking. Set from level 2 on.
+    /// without asking. Set from feature level 2 on.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub auto_accept: bool,
-    /// Recent answers to offers. Counted from level 2 on.
+    /// Recent answers to offers. Counted from feature level 2 on.
     #[serde(default, skip_serializing_if = "OfferAnswers::is_empty")]
     pub answers: OfferAnswers,
     /// Log index of the last change.
@@ -70,7 +70,7 @@ impl Courier {
         if self.is_held_to(MeasureLevel::Limit) { LIMITED_CARRIES } else { COURIER_CAPACITY }
     }
 
-    /// Whether a quality measure at least this strict applies.
+    /// Whether the courier is under a restriction for low quality that is at least this strict.
     fn is_held_to(&self, step: MeasureLevel) -> bool {
         self.measure.as_ref().is_some_and(|measure| measure.step >= step)
     }

@@ -11,11 +11,13 @@ pub const CONSIDERED_COURIERS: usize = 5;
 /// The dispatcher's last choice of a courier for a delivery.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CourierChoice {
-    /// Fence that the delivery got with this choice. Once it has another one, the choice is over.
+    /// Fencing number that the delivery got when this courier was chosen. The choice is outdated
+    /// once the delivery has another number.
     pub fence: u32,
     pub at: Timestamp,
     pub kind: ChoiceKind,
-    /// The chosen courier first. Empty for an exchange.
+    /// Couriers who were compared for the delivery, the chosen one first. Empty if two couriers
+    /// exchanged deliveries.
     pub candidates: Vec<ConsideredCourier>,
 }
 
@@ -23,9 +25,10 @@ pub struct CourierChoice {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChoiceKind {
-    /// The courier was asked.
+    /// The delivery was offered to the courier.
     Offer,
-    /// It was added to a delivery from the same restaurant.
+    /// The delivery was assigned without an offer, because the courier already had one from the
+    /// same restaurant.
     Join,
     /// Two couriers exchanged deliveries at the counter.
     Swap,
@@ -38,7 +41,8 @@ pub struct ConsideredCourier {
     /// Estimated arrival at the customer if the courier had no other planned work.
     pub door_at: Timestamp,
     pub verdict: ChoiceVerdict,
-    /// Seconds that all customers together would wait longer. 0 unless the verdict is `Dearer`.
+    /// Seconds that all customers together would wait longer if this courier got the delivery. 0
+    /// unless the courier was passed over for that reason (`Dearer`).
     pub dearer_by_s: i64,
 }
 

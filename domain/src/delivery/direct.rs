@@ -35,7 +35,7 @@ pub enum Direction {
     Returned,
     /// The food was thrown away.
     Disposed,
-    /// Try the door again.
+    /// The courier tries again to hand the food to the customer.
     Resumed,
     /// Courier and food are missing.
     Lost,

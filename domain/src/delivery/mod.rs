@@ -33,7 +33,7 @@ use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// Transport of one order from the kitchen to the door.
+/// Transport of one order from the restaurant to the customer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Delivery {
     /// Derived from the order.
@@ -87,7 +87,7 @@ pub struct Delivery {
     /// `NoProgress` is set for this time.
     #[serde(default)]
     pub no_progress_at: Option<Timestamp>,
-    /// The dispatcher's last choice of a courier, with its reasons. Set from level 2 on.
+    /// The dispatcher's last choice of a courier, with its reasons. Set from feature level 2 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub choice: Option<Box<CourierChoice>>,
     /// Log index of the last change.

@@ -75,7 +75,8 @@ pub(crate) fn offer_delivery(
 }
 
 impl OrderCase {
-    /// Opens an offer of the unassigned delivery, with the next fence.
+    /// Offers the unassigned delivery to a courier, increases its fencing number, and schedules the
+    /// offer's expiry.
     pub(super) fn offer_to(&mut self, courier: Courier) {
         let Some(delivery) = self.delivery() else { return };
         let (delivery_id, order_id, fence) = (delivery.id, delivery.order_id, delivery.fence + 1);

@@ -1,7 +1,8 @@
 //! Commands that carry out the leader's plan: offers, additions, withdrawals and exchanges.
 //!
 //! A plan may be outdated, or come from a node that no longer leads. So each command names the
-//! fence of its delivery and the revision of its courier, and is rejected if either has changed.
+//! fencing number of its delivery and the revision of its courier's record, and is rejected if
+//! either has changed.
 
 use super::choice::{CONSIDERED_COURIERS, ChoiceKind, ConsideredCourier, CourierChoice};
 use super::offer::{is_offered_so, may_be_asked};
@@ -21,7 +22,8 @@ use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Commands of planned dispatch. Only the leader may send them, except `Rules`.
+/// Commands that carry out the dispatcher's plan. Only the leader may send them, except `Rules`,
+/// which changes a courier's own settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DispatchCommand {
     /// Offers a delivery to a courier, and stores the reasons.
@@ -38,7 +40,7 @@ pub enum DispatchCommand {
     Rules(SetCourierRules),
 }
 
-/// A delivery and a courier, as the plan saw them.
+/// A delivery and a courier, with the versions that their records had when the plan was made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeliveryPairing {
     pub delivery_id: DeliveryId,
@@ -52,7 +54,7 @@ pub struct DeliveryPairing {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedDelivery {
     pub pairing: DeliveryPairing,
-    /// The chosen courier first.
+    /// Couriers who were compared for the delivery, the chosen one first.
     pub candidates: Vec<ConsideredCourier>,
 }
 
@@ -92,13 +94,13 @@ impl DeliveryPairing {
         Ok((delivery, courier))
     }
 
-    /// Whether neither record has changed since the plan was made.
+    /// Whether both the delivery and the courier are unchanged since the plan was made.
     fn is_current(&self, delivery: &Delivery, courier: &Courier) -> bool {
         delivery.fence == self.fence && courier.revision == self.version
     }
 
-    /// Whether this courier got the delivery with the fence after the planned one, so that the
-    /// command is a repeat.
+    /// Whether this command was already carried out: the courier has the delivery, and its fencing
+    /// number is one higher than in the plan.
     fn went_to(&self, delivery: &Delivery, courier_id: CourierId) -> bool {
         delivery.status.holder() == Some(courier_id)
             && self.fence.checked_add(1) == Some(delivery.fence)
@@ -227,8 +229,8 @@ fn swap(city: &impl View, stamp: &Stamp, sides: [DeliveryPairing; 2]) -> Result<
 }
 
 impl OrderCase {
-    /// Assigns the delivery to the courier of these records. The events are those of an offer that
-    /// is accepted at once, so readers of the feed see no new kind of step.
+    /// Assigns the order's delivery to a courier without asking them. Emits the events of an offer
+    /// that is accepted at once, so readers of the feed see no new kind of event.
     fn assign_unasked(&mut self, courier_id: CourierId) {
         let Some(delivery) = self.delivery() else { return };
         let (delivery_id, order_id, fence) = (delivery.id, delivery.order_id, delivery.fence + 1);
@@ -243,8 +245,9 @@ impl OrderCase {
         self.event(Event::DeliveryAssigned { delivery_id, order_id, courier_id, fence });
     }
 
-    /// Moves an accepted delivery to the courier of these records. `at_store_at` is the time since
-    /// which that courier has been at the restaurant, or `None` if they have not arrived.
+    /// Moves an accepted delivery to the courier who is loaded with this order. `at_store_at` is
+    /// the time since which that courier has been at the restaurant, or `None` if they have not
+    /// arrived.
     fn take_over(&mut self, courier_id: CourierId, at_store_at: Option<Timestamp>) {
         // Must come first: the deadlines are named by the old fence.
         self.move_delivery(DeliveryStatus::Unassigned);

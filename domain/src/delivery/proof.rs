@@ -17,7 +17,8 @@ use crate::sealed::Digest;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 
-/// Proof that a courier sends with a step.
+/// Proof, such as a PIN or photo, that a courier sends when reporting a pick-up, delivery or
+/// return.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proof {
     /// Keyed hash of the PIN that the customer said at the door.

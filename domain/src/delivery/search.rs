@@ -32,7 +32,9 @@ pub(crate) fn report_missing_courier(
 }
 
 impl OrderCase {
-    /// Starts a search that ends some time after `ready_at`. `None` ends the search.
+    /// Starts or reschedules the search for a courier. The search times out after the city's
+    /// waiting time, counted from `ready_at` or from now, whichever is later. `None` ends the
+    /// search.
     pub(crate) fn search_until(&mut self, ready_at: Option<Timestamp>) {
         let patience_ms = self.rules().no_courier_ms;
         let now = self.at();

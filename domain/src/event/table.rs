@@ -54,14 +54,14 @@ macro_rules! events {
                 }
             }
 
-            /// `None` if the event is not about an order.
+            /// Id of the order that the event is about, if any.
             pub fn order_id(&self) -> Option<OrderId> {
                 match self {
                     $(Self::$name { $($order,)? .. } => given!($($order)?),)*
                 }
             }
 
-            /// `None` if the event names no courier.
+            /// Id of the courier that the event names, if any.
             pub fn courier_id(&self) -> Option<CourierId> {
                 match self {
                     $(Self::$name { $($courier,)? .. } => given!($($courier)?),)*
@@ -75,7 +75,7 @@ macro_rules! events {
                 }
             }
 
-            /// `None` if the event names no account.
+            /// Id of the account that the event names, if any.
             pub fn account_id(&self) -> Option<AccountId> {
                 match self {
                     $(Self::$name { $($account,)? .. } => given!($($account)?),)*

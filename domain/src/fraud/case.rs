@@ -32,7 +32,7 @@ pub struct FraudCase {
     /// Derived from the order.
     pub id: CaseId,
     pub about: CaseAbout,
-    /// Device and card of the order.
+    /// Keyed hashes that identify the device and the payment card of the order.
     pub marks: Marks,
     /// Total of the order.
     pub total: Money,
@@ -195,8 +195,8 @@ fn end_review(
     Ok(case.yes())
 }
 
-/// Accepts an appeal. The customer can order again, and the fraud rules do not apply to them for a
-/// day.
+/// Accepts a customer's appeal against a denied order. The customer can order again, and the fraud
+/// rules do not apply to them for a day.
 fn believe(
     city: &impl View,
     stamp: &Stamp,

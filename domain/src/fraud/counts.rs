@@ -88,7 +88,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn counts_grouped_by_period_equal_counting_the_events_one_by_one(
+        fn event_counts_from_time_buckets_equal_counting_each_event(
             gaps in prop::collection::vec(0..3 * DAY_MS, 0..120),
             wait in 0..10 * DAY_MS,
         ) {

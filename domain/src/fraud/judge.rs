@@ -30,7 +30,8 @@ const TOTALS_OF_A_MEDIAN: usize = 5;
 /// Result of the fraud rules for an order, with the values they used.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assessment {
-    /// Value of every signal. New rules can be tested on them.
+    /// Value of every fraud signal for the order. Stored so that new fraud rules can be tried on
+    /// past orders.
     pub values: Values,
     /// Sum of the points of all matching rules.
     pub points: u32,
@@ -217,8 +218,8 @@ fn values(
     values
 }
 
-/// Share of a person's orders with this result, in thousandths. `None` if there were too few
-/// orders.
+/// Share of the orders in a fraud history of the last 90 days that had the result `what`, in
+/// thousandths. `None` if there were too few orders.
 fn permille(trace: &Trace, what: CounterKind, at: Timestamp) -> Option<i64> {
     let count = |what| trace.counts.count(what, CountWindow::Quarter, at);
     let orders = count(CounterKind::Orders) - 1;

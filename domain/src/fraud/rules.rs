@@ -64,7 +64,7 @@ pub enum ReviewTimeoutAction {
 /// All fraud rules of a city.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RuleSet {
-    /// The points of all matching rules are added.
+    /// Fraud rules. The points of all that match an order are added.
     pub rules: Vec<Rule>,
     /// Points from which an operator reviews the order.
     pub review_from: u32,

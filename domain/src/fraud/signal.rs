@@ -93,7 +93,7 @@ mod tests {
     use serde::de::value::StrDeserializer;
 
     #[test]
-    fn signal_names_match_their_stored_names() {
+    fn fraud_signal_names_equal_their_serialized_names() {
         for signal in Signal::ALL {
             let name = StrDeserializer::<serde::de::value::Error>::new(signal.name());
             assert_eq!(Signal::deserialize(name), Ok(*signal));

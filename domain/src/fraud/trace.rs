@@ -33,8 +33,8 @@ pub enum TraceKey {
 }
 
 impl TraceKey {
-    /// Key of the fraud history that stores the ban of a device or card. `None` for others, whose
-    /// own records store it.
+    /// Key of the fraud history that stores the ban of a device or card. `None` for accounts,
+    /// restaurants and couriers, whose own records store the ban.
     pub fn of_banned(subject: BanSubject) -> Option<Self> {
         match subject {
             BanSubject::Device(mark) => Some(Self::Device(mark)),

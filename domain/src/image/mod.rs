@@ -71,7 +71,7 @@ pub struct Image {
     pub closed_for: Option<AccountId>,
     /// Sizes of the image, smallest first.
     pub variants: Vec<Variant>,
-    /// Log index of the entry that stored it.
+    /// Index of the log entry that stored the image.
     pub revision: u64,
 }
 

@@ -24,7 +24,7 @@ use std::sync::Arc;
 pub struct PutImage {
     pub hash: ImageHash,
     pub private: bool,
-    /// Person whose key encrypts the image: see [`Image::closed_for`].
+    /// Person whose key encrypts the image, if that is not the uploader. See [`Image::closed_for`].
     #[serde(default)]
     pub closed_for: Option<AccountId>,
     pub variants: Vec<Variant>,

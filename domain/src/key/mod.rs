@@ -82,11 +82,11 @@ pub struct ApiKey {
     /// Scopes that the key allows.
     pub scopes: BTreeSet<Scope>,
     pub made_at: Timestamp,
-    /// Log index of the entry that created it.
+    /// Index of the log entry that created the API key.
     pub made_index: u64,
     /// End of the key's validity. `None` if it does not expire.
     pub expires_at: Option<Timestamp>,
-    /// SHA-256 of the request, to tell a repeat from another request.
+    /// SHA-256 of the request that created the API key, to recognise a retry.
     pub request: Digest,
 }
 

@@ -24,7 +24,8 @@ use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
 
-/// Somebody or something with a balance in the ledger.
+/// Account in the ledger: a person, a restaurant, or a pool of money such as the bank account or
+/// taxes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Holder {
@@ -74,9 +75,9 @@ pub enum PostingKind {
     CallOut,
     /// Cost of an order that somebody other than its customer bears.
     Loss,
-    /// Captured from a card.
+    /// Money captured from a customer's card.
     Capture,
-    /// Collected at the door or at the counter.
+    /// Cash collected at the customer's door or at the restaurant's counter.
     Cash,
     Refund,
     Dispute,
@@ -112,7 +113,7 @@ pub enum LedgerKind {
 pub struct LedgerEntry {
     /// Log index of the ledger entry.
     pub index: u64,
-    /// Number within the log entry.
+    /// Number of this ledger entry among those that the same Raft log entry wrote.
     pub number: u32,
     pub at: Timestamp,
     pub what: LedgerKind,
@@ -323,7 +324,7 @@ mod tests {
     use crate::ids::CityNumber;
 
     #[test]
-    fn ledger_holder_text_parses_to_the_same_holder() {
+    fn ledger_account_id_survives_formatting_and_parsing() {
         let courier = CourierId::derive(CityNumber(1), &[b"carl"]);
         let mut all: Vec<Holder> = Holder::NAMED.iter().map(|(holder, _)| *holder).collect();
         all.push(Holder::Customer(AccountId::derive(CityNumber(1), &[b"alice"])));

@@ -21,7 +21,8 @@ use std::sync::Arc;
 /// cash is more, they pay the difference to the platform. Allowed for operators only.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MakePayout {
-    /// Derived from the operator and the request key, so that a repeat pays nothing.
+    /// Id of the payout, derived from the operator and the request's idempotency key, so that a
+    /// retry does not pay twice.
     pub payout_id: PayoutId,
     pub payee: Payee,
     /// The amount that the caller last read. The command is rejected with `VersionChanged` if the
@@ -57,7 +58,7 @@ pub struct Payout {
 }
 
 impl Payee {
-    /// Ledger holder of the earnings.
+    /// Ledger account that holds the payee's earnings.
     pub fn holder(self) -> Holder {
         match self {
             Self::Restaurant(id) => Holder::Restaurant(id),
@@ -82,7 +83,8 @@ impl Payee {
     }
 }
 
-/// Earnings, collected cash, and the log index of the last change of either.
+/// Returns the payee's earnings, the cash that they have collected, and the log index of the last
+/// change of either.
 fn standing(city: &impl View, payee: Payee) -> Result<(Money, Money, u64), Unreadable> {
     let earned = balance_of(city, payee.holder())?;
     let cash = payee.cash().map(|cash| balance_of(city, cash)).transpose()?;

@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn option_is_sold_out_when_its_dish_is() {
+    fn menu_option_is_sold_out_when_the_dish_that_it_stands_for_is_sold_out() {
         let tea = DishId::derive(CityNumber(1), &[b"tea"]);
         let drink = group(1, vec![DishOption { dish_id: Some(tea), ..option(1, 1) }]);
         assert!(drink.can_be_answered(|_| 5));

@@ -40,7 +40,7 @@ pub enum BanSubject {
     Card(CardMark),
 }
 
-/// Kind of subject, used to filter lists.
+/// Kind of thing that is banned, used to filter lists of bans.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum BanKind {
@@ -83,7 +83,8 @@ impl fmt::Display for BanSubject {
 impl FromStr for BanSubject {
     type Err = IdError;
 
-    /// The prefix of the id selects the kind.
+    /// Parses the id of something that can be banned. The id's prefix says whether it is an
+    /// account, restaurant, courier, device or card.
     fn from_str(text: &str) -> Result<Self, IdError> {
         match text.get(..4) {
             Some(RestaurantId::PREFIX) => text.parse().map(Self::Restaurant),
@@ -95,10 +96,10 @@ impl FromStr for BanSubject {
     }
 }
 
-/// A ban.
+/// Ban of an account, restaurant, courier, device or card, with its reason and duration.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ban {
-    /// Reason for operators.
+    /// Reason for the ban, shown to operators.
     pub reason: String,
     /// When the ban began.
     pub at: Timestamp,
@@ -166,7 +167,8 @@ pub enum ModerationCommand {
 }
 
 impl ModerationCommand {
-    /// Id of the subject, for the audit chain.
+    /// Id of the account, restaurant, courier, device or card that the command is about, for the
+    /// audit chain.
     pub fn subject(&self) -> String {
         match self {
             Self::Impose(wish) => wish.subject.to_string(),

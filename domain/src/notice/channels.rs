@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn notification_uses_one_channel_per_person() {
+    fn notification_channel_follows_its_kind_and_the_contacts_and_settings_of_the_person() {
         let ears = [
             ("app+phone", Reachability { app: true, phone: true, mail: false }),
             ("phone", Reachability { app: false, phone: true, mail: false }),

@@ -101,11 +101,11 @@ kinds! {
     KitchenCancelled = "kitchen_cancelled": Work Apps true 120;
     KitchenAnswered = "kitchen_answered": Work Apps true 30;
     KitchenClaim = "kitchen_claim": Work Person false 1440;
-    /// The restaurant's quality is low, or an operator has taken a measure.
+    /// The restaurant's quality score is low, or an operator has restricted the restaurant.
     KitchenWarned = "kitchen_warned": Work Person false 10080;
     KitchenLimited = "kitchen_limited": Work Person false 10080;
     KitchenPaused = "kitchen_paused": Work Person true 10080;
-    /// The measures against the restaurant have ended.
+    /// The restrictions on a restaurant for low quality have ended.
     KitchenFreed = "kitchen_freed": Work Person false 10080;
     CourierOffer = "courier_offer": Work Apps true 2;
     CourierReady = "courier_ready": Work Apps true 30;
@@ -114,7 +114,7 @@ kinds! {
     OperatorsAlert = "operators_alert": Work Person true 60;
     OperatorsNoCourier = "operators_no_courier": Work Person true 60;
     OperatorsFailed = "operators_failed": Work Person true 240;
-    /// A banned courier still has food.
+    /// Tells operators that a banned courier still has the food of an order.
     OperatorsStranded = "operators_stranded": Work Person true 240;
     /// An order waits for a fraud review.
     OperatorsReview = "operators_review": Work Person true 30;
@@ -135,7 +135,7 @@ mod tests {
     use serde::de::value::Error;
 
     #[test]
-    fn notification_names_match_their_stored_names() {
+    fn notification_kind_names_equal_their_serialized_names() {
         for kind in NoticeKind::ALL {
             let stored: Result<NoticeKind, Error> =
                 NoticeKind::deserialize(kind.name().into_deserializer());

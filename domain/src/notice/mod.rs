@@ -177,7 +177,8 @@ pub struct Notice {
     pub tries: u32,
     /// When the notification is tried again. `None` if it has failed for good.
     pub next_at: Option<Timestamp>,
-    /// Last error, without contact details.
+    /// Error of the last attempt to send the notification, without phone numbers or e-mail
+    /// addresses.
     pub error: Option<String>,
     /// Log index of the last change.
     pub revision: u64,

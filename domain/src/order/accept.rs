@@ -76,7 +76,8 @@ pub(crate) fn accept_order(
     })
 }
 
-/// Checks the promised time, counted from now or from the planned start of a scheduled order.
+/// Checks that the time at which the kitchen promises the food is neither too soon nor too late.
+/// For a scheduled order, the upper limit counts from its planned start.
 fn check_promise(order: &Order, now: Timestamp, ready_at: Timestamp) -> Result<(), Rejection> {
     let soonest = now.plus_ms(READY_SOONEST_MS);
     let latest = order.kitchen_at.max(now).plus_ms(READY_LATEST_MS);
@@ -86,7 +87,8 @@ fn check_promise(order: &Order, now: Timestamp, ready_at: Timestamp) -> Result<(
     Err(field::invalid("/ready_at", "a moment from 1 to 180 minutes ahead"))
 }
 
-/// Resets the count of unanswered orders. `None` if it is zero already.
+/// Returns the restaurant with its count of unanswered orders reset. `None` if the count is zero
+/// already.
 pub(crate) fn answered(stamp: &Stamp, restaurant: Arc<Restaurant>) -> Option<Restaurant> {
     if restaurant.unanswered == 0 {
         return None;

@@ -1,8 +1,8 @@
 //! Alerts kitchens that ignore an order, in several steps, and finally the operators.
 //!
-//! Only the next step has a deadline, so an order that is answered at once costs one. When somebody
-//! sees the alert, the kitchen is not alerted again. Operators are still alerted if the order stays
-//! unanswered.
+//! Only the next step has a deadline, so an order that is answered at once needs only one deadline
+//! record. When somebody sees the alert, the kitchen is not alerted again. Operators are still
+//! alerted if the order stays unanswered.
 
 use super::OrderState;
 use super::case::OrderCase;
@@ -82,12 +82,12 @@ pub struct Alert {
     /// Time from which the steps are counted: the first notification, or the opening of the
     /// kitchen.
     pub since: Timestamp,
-    /// The next step.
+    /// The next escalation step, such as a text message or a call.
     pub step: AlertStep,
     pub due_at: Timestamp,
 }
 
-/// Carries out the next step and schedules the one after it.
+/// Sends the next alert for an order that the kitchen ignores, and schedules the alert after it.
 pub(crate) fn escalate_order_alert(
     city: &impl View,
     stamp: &Stamp,

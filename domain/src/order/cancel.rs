@@ -129,7 +129,7 @@ pub fn cancellation(
     Ok(Bill::of(order, situation, rules.callout_fee))
 }
 
-/// Determines the situation for the bill from the progress of the order.
+/// Classifies a cancellation by the progress of the order, which decides who pays what.
 pub(crate) fn situation(
     order: &Order,
     delivery: Option<&Delivery>,

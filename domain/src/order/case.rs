@@ -32,7 +32,7 @@ pub(crate) struct OrderCase {
     rules: Rules,
     order: Order,
     payment: Payment,
-    /// `None` for pickup.
+    /// Delivery of the order. `None` if the customer picks the order up.
     delivery: Option<Delivery>,
     /// The courier who has the delivery or is being asked.
     courier: Option<Courier>,
@@ -209,7 +209,7 @@ impl OrderCase {
         &self.payment
     }
 
-    /// `None` for pickup.
+    /// Delivery of the order. `None` if the customer picks the order up.
     pub(crate) fn delivery(&self) -> Option<&Delivery> {
         self.delivery.as_ref()
     }
@@ -258,7 +258,7 @@ impl OrderCase {
         }
     }
 
-    /// Log index of the current entry.
+    /// Index of the log entry that is being applied.
     pub(crate) fn revision(&self) -> u64 {
         self.changes.stamp().index
     }

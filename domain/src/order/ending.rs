@@ -131,8 +131,9 @@ impl OrderCase {
         }
     }
 
-    /// Cancels the delivery if the courier has not picked up the food. A later delivery has ended
-    /// already, or goes on until an operator decides about the food.
+    /// Cancels the delivery if the courier has not picked up the food. After pick-up it does
+    /// nothing: the delivery has ended already, or goes on until an operator decides about the
+    /// food.
     fn end_delivery(&mut self) {
         let Some(delivery) = self.delivery() else { return };
         let delivery_id = delivery.id;

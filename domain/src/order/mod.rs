@@ -58,10 +58,10 @@ use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// An order.
+/// A customer's order at one restaurant, with its receipt, status and timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Order {
-    /// Derived from the customer and the request key.
+    /// Id of the order, derived from the customer and the request's idempotency key.
     pub id: OrderId,
     pub customer_id: AccountId,
     pub restaurant_id: RestaurantId,
@@ -75,7 +75,7 @@ pub struct Order {
     /// The original receipt, if a substitution has changed it.
     #[serde(default)]
     pub first_receipt: Option<Box<Receipt>>,
-    /// `None` for pickup.
+    /// Position and address to deliver to. `None` if the customer picks the order up.
     pub destination: Option<Destination>,
     /// Metres from the kitchen to the door, measured by the node that received the request. 0 for
     /// pickup.
@@ -96,12 +96,12 @@ pub struct Order {
     /// Tips, each a payment of its own.
     #[serde(default)]
     pub tips: Vec<PaymentId>,
-    /// `None` for pickup.
+    /// Id of the order's delivery. `None` if the customer picks the order up.
     pub delivery_id: Option<DeliveryId>,
     pub placed_at: Timestamp,
-    /// Log index of the entry that placed it.
+    /// Index of the log entry that placed the order.
     pub placed_index: u64,
-    /// Whether the kitchen saw the order only after the payment.
+    /// Whether the order had to wait for its payment or a fraud review before the kitchen saw it.
     pub placed_as_pending: bool,
     /// Keyed hashes of the device and card that the order was placed with.
     #[serde(default)]
@@ -112,7 +112,7 @@ pub struct Order {
     /// Until when the order waits for a fraud review. The deadline `ReviewBy` is set for this time.
     #[serde(default)]
     pub held_until: Option<Timestamp>,
-    /// SHA-256 of the request that placed it.
+    /// SHA-256 of the request that placed the order.
     pub request: Digest,
     pub status: OrderStatus,
     /// When the food is expected to be ready, or was.
@@ -123,7 +123,8 @@ pub struct Order {
     /// Delivery or pickup time promised to the customer. It never changes.
     #[serde(default)]
     pub promised: Window,
-    /// Load of the kitchen when the order was placed. `None` if there was none, and at level 1.
+    /// Queue and busy mode of the kitchen when the order was placed. `None` if the kitchen had
+    /// neither, or the order had no forecast, as at feature level 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kitchen_load: Option<KitchenLoad>,
     /// When the kitchen should start. A scheduled order has a deadline for it, which notifies the
@@ -143,7 +144,7 @@ pub struct Order {
     /// Open proposal of the kitchen to change an item.
     #[serde(default)]
     pub substitution: Option<Box<Substitution>>,
-    /// Answer to the last proposal, from the customer or by default.
+    /// Answer to the kitchen's last substitution proposal, from the customer or by default.
     #[serde(default)]
     pub last_answer: Option<ProposalAnswer>,
     /// When somebody at the restaurant saw the alert.

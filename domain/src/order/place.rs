@@ -34,7 +34,8 @@ use std::sync::Arc;
 /// Places an order for the customer who sends it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlaceOrder {
-    /// Derived from the customer and the request key, so that a repeat has the same id.
+    /// Id of the order, derived from the customer and the request's idempotency key, so that a
+    /// retry has the same id.
     pub order_id: OrderId,
     pub goods: OrderContent,
     pub method: Method,
@@ -81,7 +82,8 @@ pub struct OrderRequest {
     pub distance_m: u32,
     /// Code of a coupon, as the customer typed it. `None` for no coupon.
     pub coupon_code: Option<String>,
-    /// Time to promise, learnt from finished orders. `None` at level 1 and for a time slot.
+    /// Forecast of the delivery or pickup time, learnt from finished orders. `None` at feature
+    /// level 1 and for an order with a time slot.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub forecast: Option<Forecast>,
 }
@@ -102,7 +104,8 @@ impl OrderRequest {
         if self.forecast.is_some() { Level::TWO } else { Level::ONE }
     }
 
-    /// Load of the kitchen for the order's record. `None` without a forecast or without any load.
+    /// Queue and busy mode of the kitchen, to store in the order. `None` without a forecast, or if
+    /// the kitchen has no queue and is not in busy mode.
     fn kitchen_load(&self, restaurant: &Restaurant, at: Timestamp) -> Option<KitchenLoad> {
         let load = KitchenLoad { queue: self.forecast?.queue, busy_ms: restaurant.busy_ms_at(at) };
         (load != KitchenLoad::default()).then_some(load)

@@ -32,7 +32,8 @@ pub(crate) fn kitchen_at(
 }
 
 impl OrderCase {
-    /// Deletes the deadline for starting the order.
+    /// Records that the kitchen should now start a scheduled order, and emits the event that
+    /// notifies it.
     pub(crate) fn kitchen_is_due(&mut self) {
         let (order_id, restaurant_id) = (self.order().id, self.order().restaurant_id);
         self.order_mut().kitchen_awaited = false;

@@ -51,7 +51,7 @@ pub struct KitchenLoad {
 }
 
 impl RelativeWindow {
-    /// Checks the period and places it after `start`.
+    /// Checks the period's range, and converts it to timestamps counted from `start`.
     pub(crate) fn after(self, start: Timestamp) -> Result<Window, Rejection> {
         field::number("/forecast/window/from_ms", self.from_ms, 0..=FORECAST_MS)?;
         field::number("/forecast/window/to_ms", self.to_ms, self.from_ms..=FORECAST_MS)?;

@@ -66,7 +66,8 @@ fn awaits_confirmation(payment: &Payment, work: &Work, fact: &GatewayFact) -> bo
         && payment.status == PaymentStatus::ActionRequired
 }
 
-/// Converts an answer to a report about the payment, depending on what was requested.
+/// Converts the gateway's answer to a request into a report about the payment, such as "authorized"
+/// or "captured", depending on what was requested.
 fn fact_of(
     payment: &Payment,
     work: &Work,

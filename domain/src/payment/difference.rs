@@ -72,7 +72,8 @@ impl RecordDifference {
 /// A difference between the payment records and the gateway's, as it was last found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Difference {
-    /// Key of the difference: see [`difference_key`].
+    /// Storage key, computed by [`difference_key`] from the gateway's payment and the kind of
+    /// difference.
     pub key: Digest,
     pub gateway_ref: String,
     pub payment_id: Option<PaymentId>,

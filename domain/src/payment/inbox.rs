@@ -32,7 +32,7 @@ pub struct RecordGatewayEvent {
 /// A recorded webhook call.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GatewayEvent {
-    /// Key of the call: see [`gateway_event_key`].
+    /// Storage key: a hash of the gateway's name and its event id. See [`gateway_event_key`].
     pub key: Digest,
     /// Name of the gateway.
     pub gateway: String,
@@ -49,7 +49,8 @@ pub struct GatewayEvent {
     pub gone_at: Timestamp,
 }
 
-/// Key of an event among those of all gateways.
+/// Storage key of a gateway's webhook call: a hash of the gateway's name and its event id, so it is
+/// unique across gateways.
 pub fn gateway_event_key(gateway: &str, event_id: &str) -> Digest {
     let mut hash = sha2::Sha256::new();
     for part in ["fd gateway event 1", gateway, event_id] {

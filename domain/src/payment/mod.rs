@@ -69,11 +69,12 @@ pub struct Payment {
     /// The latest dispute. `None` if there was none.
     #[serde(default)]
     pub dispute: Option<Dispute>,
-    /// SHA-256 of the request that created it. `None` if it was created with the order.
+    /// SHA-256 of the request that created the payment. `None` if the payment was created with the
+    /// order.
     #[serde(default)]
     pub request: Option<Digest>,
     pub created_at: Timestamp,
-    /// Log index of the entry that created it.
+    /// Index of the log entry that created the payment.
     #[serde(default)]
     pub created_index: u64,
     /// Log index of the last change.
@@ -84,7 +85,7 @@ pub struct Payment {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Purpose {
-    /// An order.
+    /// The payment is for an order.
     #[default]
     Order,
     /// A tip after the order.

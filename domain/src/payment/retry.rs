@@ -23,7 +23,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RetryPayment {
     pub order_id: OrderId,
-    /// Derived from the customer and the request key, so that a repeat has the same id.
+    /// Id of the new payment, derived from the customer and the request's idempotency key, so that
+    /// a retry of the request has the same id.
     pub payment_id: PaymentId,
     pub method: Method,
     /// Keyed hashes of the device and card of the new attempt.

@@ -21,7 +21,8 @@ use serde::{Deserialize, Serialize};
 /// the customer of the order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TipOrder {
-    /// Derived from the customer and the request key, so that a repeat has the same id.
+    /// Id of the tip's payment, derived from the customer and the request's idempotency key, so
+    /// that a retry has the same id.
     pub payment_id: PaymentId,
     pub order_id: OrderId,
     pub amount: Money,

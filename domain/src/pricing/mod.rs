@@ -162,7 +162,8 @@ pub struct ReceiptOption {
     /// Part of `quantity` that is free of charge.
     #[serde(default)]
     pub free: u32,
-    /// The dish that the option consists of. `None` if it is not a dish.
+    /// The dish of the menu that this option stands for, such as a side dish. `None` if the option
+    /// is not a dish.
     #[serde(default)]
     pub dish_id: Option<DishId>,
 }

@@ -48,8 +48,8 @@ impl Receipt {
         Some(self)
     }
 
-    /// Price paid for some of the lines, after the coupon and with added tax. `None` if the receipt
-    /// does not contain them.
+    /// Price paid for some lines of the receipt, after the coupon and with added tax. `None` if the
+    /// receipt does not contain these lines.
     ///
     /// A whole line has its exact price. A part of a line is rounded down, so that parts never
     /// exceed the whole. For several partial refunds use [`Receipt::part_after`].
@@ -57,8 +57,9 @@ impl Receipt {
         self.part_after(&[], lines)
     }
 
-    /// Price of further lines after those in `before` were refunded. All partial refunds together
-    /// are exactly the whole price, in any order. `None` if they exceed what was bought.
+    /// Price to refund for the receipt lines in `lines`, given that those in `before` were already
+    /// refunded. All partial refunds add up to exactly the whole price, in any order. `None` if
+    /// they exceed what was bought.
     pub fn part_after(&self, before: &[ClaimLine], lines: &[ClaimLine]) -> Option<Money> {
         let mut taken = BTreeMap::new();
         self.take(&mut taken, before)?;
@@ -114,8 +115,8 @@ impl Receipt {
         Some(next)
     }
 
-    /// The line with a lower quantity, for [`Receipt::replaced`]. `None` if the quantity is not
-    /// lower.
+    /// Returns a receipt line with a lower quantity, to pass to [`Receipt::replaced`]. `None` if
+    /// the quantity is zero or not lower.
     pub fn fewer(&self, line: usize, quantity: u32) -> Option<ReceiptLine> {
         let mut fewer = self.lines.get(line)?.clone();
         if quantity == 0 || quantity >= fewer.quantity {

@@ -99,7 +99,7 @@ pub fn price_line_alone(
     Ok(line)
 }
 
-/// Lines without discount and tax, and their sum.
+/// Prices the lines of a basket before discount and tax. Returns the receipt lines and their sum.
 fn price_lines(
     basket: &[BasketLine],
     on_sale: &OnSale,

@@ -3,7 +3,7 @@
 use crate::limits::AMOUNT;
 use crate::money::Money;
 
-/// The number one in millionths.
+/// The factor 1.0 (100 %) as a fixed-point number in millionths.
 pub(super) const ONE: i64 = 1_000_000;
 
 /// Tax on an amount, either included in it or added. Neither the amount nor the rate is negative.

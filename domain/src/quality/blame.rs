@@ -58,7 +58,7 @@ pub(crate) struct Qualities(BTreeMap<QualitySubject, ChangedQuality>);
 struct ChangedQuality {
     quality: Quality,
     stars: Tally,
-    /// Whether a problem was counted.
+    /// Whether this log entry counted a problem against a restaurant or courier.
     flawed: bool,
 }
 
@@ -112,8 +112,8 @@ enum EndRole {
     Undone,
 }
 
-/// Results of the restaurant's and the courier's parts of an order that ended like this. `Nothing`
-/// for work that was not needed or that others prevented.
+/// Decides from the way an order ended whether the restaurant and the courier each did their work.
+/// Returns `Nothing` for work that was not needed or that others prevented.
 fn doings(situation: Situation) -> (EndRole, EndRole) {
     match situation {
         Situation::Completed | Situation::Undelivered => (EndRole::Done, EndRole::Done),
@@ -290,7 +290,7 @@ impl OrderCase {
             && came.ms_since(left) > travel_ms(order.distance_m) + QUALITY_LATE_MS
     }
 
-    /// When the delivery last reached a state.
+    /// Time at which the delivery last entered this state. `None` if it never did.
     fn moment_of(&self, state: DeliveryState) -> Option<Timestamp> {
         let wanted = StepKind::Delivery(state);
         let step = self.order().timeline.iter().rfind(|step| step.what == wanted);

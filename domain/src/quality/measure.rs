@@ -65,7 +65,8 @@ impl Measure {
         Self { step, at, until, by: None, reason: String::new() }
     }
 
-    /// Whether both measures have the same content.
+    /// Whether two measures have the same strictness, end and reason, and are either both automatic
+    /// or both decided by an operator.
     fn says(&self, other: &Self) -> bool {
         (self.step, self.until, self.by.is_some()) == (other.step, other.until, other.by.is_some())
             && self.reason == other.reason
@@ -180,8 +181,8 @@ pub(crate) fn score_moved(
     Ok(subject.put(city, changes, wanted)?.yes())
 }
 
-/// Ends a quality measure. The score decides the measures again, but causes another pause only
-/// after the next problem with an order.
+/// Ends a quality measure, such as a pause. Afterwards the quality score decides which measure
+/// applies, but causes another pause only after the next problem with an order.
 pub(crate) fn end_measure(
     city: &impl View,
     stamp: &Stamp,
@@ -207,7 +208,7 @@ pub(crate) fn end_measure(
     Ok(subject.put(city, changes, wanted)?.yes())
 }
 
-/// The restaurant or courier of a measure.
+/// The restaurant or courier that a quality measure applies to.
 enum MeasuredParty {
     Restaurant(Arc<Restaurant>),
     Courier(Arc<Courier>),
@@ -242,7 +243,8 @@ impl MeasuredParty {
         }
     }
 
-    /// Writes a measure, or removes it.
+    /// Stores or removes the quality measure of a restaurant or courier, and updates the deadline
+    /// for its end.
     fn put(
         self,
         city: &impl View,

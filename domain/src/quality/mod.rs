@@ -25,15 +25,15 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-/// Restaurant or courier that a record is about. The order is part of the stored keys: add new ones
-/// at the end.
+/// Restaurant or courier that a quality record is about. The order of the variants is part of the
+/// stored keys: add new variants at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum QualitySubject {
     Restaurant(RestaurantId),
     Courier(CourierId),
 }
 
-/// Kind of party, used to filter lists.
+/// Whether a quality record is about a restaurant or a courier. Used to filter lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum QualityKind {
@@ -66,7 +66,7 @@ impl fmt::Display for QualitySubject {
 impl FromStr for QualitySubject {
     type Err = IdError;
 
-    /// The prefix of the id selects the kind.
+    /// Parses a courier id or a restaurant id, depending on the prefix of the text.
     fn from_str(text: &str) -> Result<Self, IdError> {
         match text.get(..4) {
             Some(CourierId::PREFIX) => text.parse().map(Self::Courier),
@@ -75,10 +75,11 @@ impl FromStr for QualitySubject {
     }
 }
 
-/// Events counted for each day. The order is part of the stored form: add new ones at the end.
+/// Kind of event that a quality record counts for each day. The order of the variants is part of
+/// the stored form: add new variants at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QualityCounter {
-    /// Orders that the party was responsible for, successful or not.
+    /// Orders that the restaurant or courier was responsible for, successful or not.
     Orders,
     /// Restaurants: rejected, cancelled or unanswered orders. Couriers: accepted deliveries that
     /// they gave back.
@@ -96,14 +97,15 @@ pub struct Quality {
     pub of: QualitySubject,
     /// Events of the last 84 days.
     days: PeriodCounts,
-    /// Points that the quality score lacked when the record last changed. Lists for operators are
-    /// sorted by it.
+    /// Points by which the quality score was below its maximum when the record last changed. Lists
+    /// for operators are sorted by this number.
     pub lost: u32,
     /// The measure, such as a warning or a pause, that the quality score required when it was last
     /// checked.
     #[serde(default)]
     pub step: Option<MeasureLevel>,
-    /// Until when the score causes no measures, after an operator has lifted one.
+    /// End of the grace period that begins when an operator lifts a measure. Until then a low score
+    /// causes no automatic warning or sanction.
     #[serde(default)]
     pub trusted_until: Option<Timestamp>,
     /// Log index of the last change.
@@ -133,7 +135,8 @@ impl Quality {
         self.days.sum(counted as usize, day(at), QUALITY_DAYS)
     }
 
-    /// Whether the score causes no measures, because an operator has lifted one.
+    /// Whether automatic warnings and sanctions are suspended at this moment, because an operator
+    /// recently lifted one.
     fn is_trusted_at(&self, at: Timestamp) -> bool {
         self.trusted_until.is_some_and(|until| at < until)
     }

@@ -54,7 +54,7 @@ pub struct PartScore {
 pub struct Score {
     /// Orders of the last 84 days that count.
     pub orders: i64,
-    /// Quality score from 0 to 1,000. `None` below 20 orders.
+    /// Quality score from 0 to 1,000. `None` if fewer than 20 orders were counted.
     pub points: Option<u32>,
     pub parts: Vec<PartScore>,
 }

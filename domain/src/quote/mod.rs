@@ -30,11 +30,11 @@ pub struct Quote {
     /// Code of a coupon, as the customer typed it. `None` for no coupon.
     #[serde(default)]
     pub coupon_code: Option<String>,
-    /// Delivery or pickup time if the order is placed at once.
+    /// Period in which the order will be delivered or ready for pickup if it is placed at once.
     #[serde(default)]
     pub promised: Window,
-    /// Forecast from which the order of this quote gets its promised time. `None` at level 1 and
-    /// for a time slot.
+    /// Predicted delivery or pickup time, which is promised to the order placed from this quote.
+    /// `None` at feature level 1 and for scheduled orders.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub forecast: Option<Forecast>,
     /// Receipt without a tip.

@@ -5,7 +5,8 @@
 
 /// Minimum number of consecutive digits that count as a phone number.
 const PLAIN_DIGITS: usize = 7;
-/// Digits with separators that count as a phone number. A date has fewer.
+/// Minimum number of digits that count as a phone number if separators stand between them. A date
+/// has fewer digits.
 const SPACED_DIGITS: usize = 9;
 /// Domain endings that people write without `www`.
 const ENDINGS: [&str; 24] = [

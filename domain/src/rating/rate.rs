@@ -174,7 +174,8 @@ fn in_time(order: &Order, before: Option<&Rating>, now: Timestamp) -> bool {
     ended_at(order).is_some_and(|ended| now.ms_since(ended) <= RATE_WITHIN_MS)
 }
 
-/// End of the order. Old orders have it only in their timeline.
+/// Time at which the order ended. Old orders lack the field, so the time is read from their
+/// timeline.
 fn ended_at(order: &Order) -> Option<Timestamp> {
     order.ended_at.or_else(|| {
         order.timeline.iter().rev().find_map(|step| match step.what {

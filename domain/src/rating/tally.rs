@@ -9,7 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 impl Tally {
-    /// Replaces one rating in the sum and the count. `None` stands for no rating.
+    /// Replaces an old star rating by a new one in the sum and the count. `None` means that there
+    /// is no old or no new rating.
     fn changed(self, before: Option<u8>, now: Option<u8>) -> Self {
         let (out, gone) = before.map_or((0, 0), |stars| (u64::from(stars), 1));
         let (new, come) = now.map_or((0, 0), |stars| (u64::from(stars), 1));

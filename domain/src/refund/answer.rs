@@ -54,7 +54,7 @@ impl OrderCase {
         Ok(())
     }
 
-    /// Starts the refunds that waited for the capture.
+    /// Sends the gateway the refunds that had to wait until the payment was captured.
     pub(crate) fn ask_for_refunds(&mut self, city: &impl View) -> Result<(), Unreadable> {
         for refund in self.pending_refunds(city)? {
             self.ask_for_refund(Arc::unwrap_or_clone(refund));
@@ -62,7 +62,7 @@ impl OrderCase {
         Ok(())
     }
 
-    /// Asks the gateway for the refund, and writes its record.
+    /// Queues a request to the payment gateway for this refund, and stores the refund.
     pub(super) fn ask_for_refund(&mut self, mut refund: Refund) {
         let (payment_id, refund_id) = (refund.payment_id, refund.id);
         refund.work = Some(self.work(Work::Refund { payment_id, refund_id }));

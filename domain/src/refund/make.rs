@@ -78,7 +78,7 @@ pub(crate) fn refund_order(
     Ok(case.yes())
 }
 
-/// Amount of the refund according to the receipt.
+/// Amount to refund: either the given amount, or the price of the given lines on the receipt.
 fn amount(
     what: &RefundContent,
     receipt: &Receipt,

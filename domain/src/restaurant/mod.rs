@@ -37,10 +37,10 @@ pub struct Restaurant {
     /// Open, busy or paused, as set by the restaurant in addition to its opening hours.
     #[serde(default)]
     pub availability: Availability,
-    /// Capacity in 15 minutes. `None` if it is unlimited.
+    /// Limits on orders, dishes and money for each 15-minute time slot. `None` if unlimited.
     #[serde(default)]
     pub capacity: Option<Capacity>,
-    /// Closings and special days.
+    /// Exceptions to the weekly hours: dates on which the restaurant is closed or has other hours.
     #[serde(default)]
     pub dated_hours: Vec<DatedHours>,
     /// Version of the menu. 0 if there is none.
@@ -51,7 +51,7 @@ pub struct Restaurant {
     pub rating_sum: u64,
     /// Number of star ratings.
     pub rating_count: u64,
-    /// Star ratings of single aspects.
+    /// Star ratings for food, packaging and accuracy.
     #[serde(default)]
     pub tallies: RestaurantTallies,
     /// Orders in a row that the restaurant did not answer. The third one pauses the restaurant.

@@ -39,8 +39,8 @@ impl PutRestaurant {
         check(&self.profile).err()
     }
 
-    /// Lowest feature level that the command needs. Removing a description or picture needs only
-    /// level 1, where no restaurant has them and it does nothing.
+    /// Lowest feature level that the command needs. Removing a description or picture is allowed at
+    /// level 1: restaurants have neither at that level, so nothing changes.
     pub(crate) fn since(&self) -> Level {
         let Profile { description, picture, sample_hours, .. } = &self.profile;
         let says_more = description.as_deref().is_some_and(|text| !text.is_empty());

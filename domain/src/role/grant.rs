@@ -15,8 +15,8 @@ use crate::view::View;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Grants a role, or changes it. Allowed for operators only. The role `Operator` is granted only
-/// when two operators request the same.
+/// Grants or changes a role. Allowed for operators only. The role `Operator` is granted only after
+/// two operators have made the same request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GrantRole {
     pub account_id: AccountId,

@@ -38,22 +38,23 @@ pub struct Roster {
     pub revision: u64,
 }
 
-/// A role, or a request for one.
+/// An operator role that a person has, or a pending request to grant one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Grant {
     pub role: OperatorRole,
     /// End of the role. `None` if it has no end.
     pub until: Option<Timestamp>,
-    /// The operator who granted or requested it. If two did, the second one.
+    /// The operator who granted or requested the role. If two operators were needed, the second
+    /// one.
     pub by: AccountId,
     pub at: Timestamp,
     pub reason: String,
-    /// Log index of the entry that granted or requested it.
+    /// Log index of the entry that granted or requested the role.
     pub index: u64,
 }
 
 impl Roster {
-    /// Loads the roles. A new city has only its founder.
+    /// Loads the operator roles of the city. In a new city only the founder has one.
     pub(crate) fn of(city: &impl View) -> Result<Self, Unreadable> {
         if let Some(roster) = city.roster()? {
             return Ok(Arc::unwrap_or_clone(roster));
@@ -76,7 +77,7 @@ impl Roster {
         Self { grants: [(founder.id, grant)].into(), ..Self::default() }
     }
 
-    /// Whether another permanent operator exists.
+    /// Whether somebody other than this account has the role `Operator` without an end date.
     fn has_other_permanent_operator(&self, id: AccountId) -> bool {
         let for_good =
             |grant: &Grant| grant.role == OperatorRole::Operator && grant.until.is_none();
@@ -102,8 +103,8 @@ impl Roster {
     }
 }
 
-/// Removes a person who is being erased from the roster. Returns the writes, without that of the
-/// account.
+/// Removes a person who is being erased from the list of operator roles. Returns the writes for
+/// that list; the account itself is not written here.
 pub(crate) fn leave_roster(
     city: &impl View,
     stamp: &Stamp,

@@ -7,7 +7,8 @@ use crate::time::Timestamp;
 use crate::{Actor, Command};
 
 impl Script {
-    /// The account with this name, with a current token.
+    /// Returns the sender of a command by its name in the script: the system, an anonymous caller,
+    /// an API key or a logged-in account.
     pub(super) fn actor(&mut self, name: &str, at: Timestamp) -> Actor {
         match name {
             "system" => return Actor::System,

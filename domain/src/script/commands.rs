@@ -411,7 +411,8 @@ impl Script {
         basket
     }
 
-    /// The default address, or another one along the street by its number.
+    /// Returns the delivery address of a script line: the default one, or with `door N` another one
+    /// in the same street.
     fn destination(words: &ScriptLine<'_>) -> Destination {
         let along = words.number("door").and_then(|number| i32::try_from(number).ok());
         let lng_e7 = -86_120_000 + along.unwrap_or(0).saturating_mul(2_000);

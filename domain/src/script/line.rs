@@ -57,7 +57,8 @@ impl<'a> ScriptLine<'a> {
         self.get(key).map(|word| clock_ms(word).unwrap_or_else(|| self.wrong(key)))
     }
 
-    /// The value of the first choice whose word the line contains.
+    /// Takes pairs of a word and a value, and returns the value of the first word that the script
+    /// line contains.
     pub(super) fn choose<T: Copy>(&self, choices: &[(&str, T)]) -> Option<T> {
         choices.iter().find(|(word, _)| self.has(word)).map(|(_, choice)| *choice)
     }

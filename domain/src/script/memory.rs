@@ -86,7 +86,7 @@ impl MemoryCity {
         outcome
     }
 
-    /// Stamp of the next entry.
+    /// Returns the log index, time and feature level that the next entry gets.
     pub fn next_stamp(&self, at: Timestamp) -> Stamp {
         let level = self.level.as_ref().map_or(Level::ONE, |raised| raised.level);
         Stamp { index: self.index + 1, at: at.max(self.at), level }

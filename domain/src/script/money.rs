@@ -67,7 +67,7 @@ impl Script {
         }
     }
 
-    /// Answers the oldest task for this order's payment in the gateway's name.
+    /// Builds the payment gateway's answer to the oldest open request about this order's payment.
     fn gateway_answers(&mut self, words: &ScriptLine<'_>, order_id: OrderId) -> Command {
         let payment_id = self.payment_of(words, order_id);
         let open = self.city.works.iter().find(|(_, work)| work.payment_id() == payment_id);

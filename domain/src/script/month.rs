@@ -32,7 +32,7 @@ pub struct Month {
 pub struct MonthReport {
     /// Verdicts about orders of honest customers.
     pub honest: Verdicts,
-    /// Detected attacks by kind.
+    /// Numbers of simulated and detected attacks for each kind of attack.
     pub kinds: Vec<(AttackKind, DetectionCounts)>,
     /// Number of matches of each fraud rule.
     pub rules: Vec<(Rule, RuleMatches)>,
@@ -63,7 +63,7 @@ pub struct DetectionCounts {
 pub struct RuleMatches {
     /// Number of simulated attacks of the kinds that the rule should detect.
     pub planted: u32,
-    /// Number of the `planted` attacks in which the rule matched an order.
+    /// Number of simulated attacks that the rule should detect and in which it matched an order.
     pub detected: u32,
     /// Orders of honest customers that the rule matched.
     pub honest: u32,
@@ -102,7 +102,7 @@ impl Random {
         u32::try_from(self.next() % u64::from(end.max(1))).unwrap_or(0)
     }
 
-    /// True in `share` of 1,000 cases.
+    /// Returns true with a probability of `share` / 1,000.
     fn permille(&mut self, share: u32) -> bool {
         self.below(1_000) < share
     }
@@ -113,13 +113,13 @@ impl Random {
 struct SimulatedOrder {
     who: String,
     device: Option<String>,
-    /// `None` for cash.
+    /// Name of the card that pays for the order. `None` for cash.
     card: Option<String>,
     door: u32,
     basket: String,
     coupon: bool,
     throwaway: bool,
-    /// `None` for any free courier.
+    /// Name of the courier who delivers the order. `None` for any free courier.
     courier: Option<String>,
     end: SimulatedEnd,
 }
@@ -322,7 +322,9 @@ impl MonthPlan {
         }
     }
 
-    /// A courier who is free at this time. Orders are not planned in chronological order.
+    /// Picks and books a random courier who has no delivery within 30 minutes before or after this
+    /// time, if one is found. Both sides are checked because orders are not planned
+    /// chronologically.
     fn free(&mut self, at: i64) -> String {
         let around = at - 30 * MINUTE_MS..at + 30 * MINUTE_MS;
         let mut place = 0;

@@ -195,5 +195,6 @@ impl Script {
     }
 }
 
-/// A command about prices, and the name of its default actor.
+/// A parsed command about prices, with the name of the person who sends it unless the script line
+/// names another.
 pub(super) type PriceCommand = (&'static str, Command);

@@ -18,7 +18,7 @@ use crate::time::{DAY_MS, Timestamp};
 use crate::view::View;
 use std::sync::Arc;
 
-/// Capacity that an order reserves in a time slot, and the slot's record before this.
+/// Capacity that an order reserves in a time slot, with the slot's record before the reservation.
 #[derive(Debug)]
 pub(crate) struct SlotReservation {
     pub(crate) held: SlotHold,

@@ -22,7 +22,7 @@ pub struct SlotQuery {
     pub now: Timestamp,
     /// Earliest start of a time slot.
     pub from: Timestamp,
-    /// End of the search.
+    /// Time at which the searched period ends.
     pub to: Timestamp,
     /// Number of slots to find.
     pub at_most: usize,

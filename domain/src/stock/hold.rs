@@ -63,7 +63,7 @@ impl From<MissingStock> for Stop {
     }
 }
 
-/// Changed stock records of a reservation, and the reserved portions.
+/// Result of reserving stock for an order: the updated stock records and the reserved portions.
 #[derive(Debug, Default)]
 pub(crate) struct StockReservation {
     pub(crate) stocks: Vec<Stock>,

@@ -111,7 +111,7 @@ impl InvalidStockField {
 }
 
 impl StockChange {
-    /// The stock record with this change.
+    /// Returns a copy of the stock record with this change applied.
     fn applied(
         &self,
         before: &Stock,

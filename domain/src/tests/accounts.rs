@@ -56,7 +56,7 @@ fn reusing_an_old_refresh_token_ends_the_session() {
 }
 
 #[test]
-fn session_above_the_limit_ends_the_oldest_one() {
+fn login_above_the_session_limit_ends_the_oldest_session() {
     let mut script = Script::new();
     let most = crate::limits::SESSIONS;
     for number in 0..most {

@@ -74,7 +74,7 @@ struct AfterOrderStep {
     later: i64,
     order: u32,
     number: u32,
-    /// Line of the script. `None` for the next regular step of the order.
+    /// Script line to run. `None` to advance the order by its next normal step instead.
     line: Option<&'static str>,
 }
 
@@ -88,7 +88,7 @@ fn life() -> impl Strategy<Value = Vec<AfterOrderStep>> {
     proptest::collection::vec(moment, 1..120)
 }
 
-/// The next regular step of an order.
+/// Returns the script line that advances an order by its next normal step.
 fn push(script: &mut Script, name: &str, number: u32) -> String {
     let order_id = script.order_id(name);
     let Some(order) = script.city.orders.get(&order_id) else {
@@ -314,9 +314,10 @@ proptest! {
     }
 }
 
-/// The random scripts are only useful if they reach claims, refunds and answers.
+/// The random scripts are only useful if they reach claims, refunds and answers to substitution
+/// proposals.
 #[test]
-fn random_scripts_include_claims_refunds_and_answers() {
+fn random_scripts_reach_claims_refunds_and_answered_substitution_proposals() {
     use proptest::strategy::ValueTree;
     let mut runner = proptest::test_runner::TestRunner::deterministic();
     let (mut answered, mut replaced, mut settled, mut done) = (0, 0, 0, 0);

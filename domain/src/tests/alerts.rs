@@ -49,7 +49,7 @@ fn answered_or_cancelled_order_triggers_no_more_alerts() {
 }
 
 #[test]
-fn seen_but_unanswered_order_alerts_only_operators() {
+fn order_that_the_kitchen_saw_but_did_not_answer_alerts_only_operators() {
     check(expect![[r#"
         11:00:00  open    r1                              => yes
         12:00:00  place   o1 at r1 by alice cash: 1 ramen => yes OrderPending o1 total=1598

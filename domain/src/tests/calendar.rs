@@ -41,7 +41,8 @@ fn restaurant(script: &mut Script, name: &str) -> Arc<Restaurant> {
     script.city.restaurants[&id].clone()
 }
 
-/// Compares the restaurant list, a quote and an order at a moment. All three must agree.
+/// Checks that the restaurant list, a quote and an order agree on whether the restaurant is open at
+/// this moment. If it is closed, returns when it opens next.
 fn told_at(script: &Script, at: Timestamp, how: &str) -> Result<(), Option<Timestamp>> {
     let mut script = script.clone();
     let founded = script.city.city.clone().unwrap();
@@ -66,7 +67,8 @@ fn told_at(script: &Script, at: Timestamp, how: &str) -> Result<(), Option<Times
     shown
 }
 
-/// Finds the periods in which orders are taken, minute by minute and at each last second.
+/// Lists the times at which the restaurant starts and stops taking orders. Checks every minute, and
+/// the second before each change.
 fn stretches(script: &Script, from: &str, to: &str, how: &str) -> String {
     let (mut at, end) = (moment(from), moment(to));
     let mut told = String::new();
@@ -88,7 +90,7 @@ fn stretches(script: &Script, from: &str, to: &str, how: &str) -> String {
 }
 
 #[test]
-fn restaurant_list_quote_and_order_agree_when_clocks_change() {
+fn restaurant_list_quote_and_order_agree_on_opening_hours_across_daylight_saving_changes() {
     let nights = [
         ("Europe/Lisbon", "2026-03-28T12:00:00Z", "2026-03-30T12:00:00Z"),
         ("Europe/Lisbon", "2026-10-24T12:00:00Z", "2026-10-26T12:00:00Z"),
@@ -124,7 +126,7 @@ fn restaurant_list_quote_and_order_agree_when_clocks_change() {
 }
 
 #[test]
-fn closing_covers_exactly_its_local_date() {
+fn closed_date_cancels_only_the_opening_hours_that_begin_on_that_date() {
     let mut script = Script::new();
     script.run(
         "
@@ -160,7 +162,7 @@ fn order_after_closing_is_rejected_with_and_without_a_quote() {
 }
 
 #[test]
-fn closing_of_one_day_covers_the_whole_day_when_clocks_change() {
+fn closed_date_covers_the_whole_day_on_a_daylight_saving_change() {
     let mut script = Script::new();
     script.run(
         "
@@ -210,7 +212,7 @@ fn free(script: &mut Script, at: &str) -> Vec<String> {
 }
 
 #[test]
-fn free_slots_add_the_preparation_time_to_now_but_not_to_opening_times() {
+fn first_free_slot_is_the_opening_time_or_if_already_open_follows_the_preparation_time() {
     let mut script = Script::new();
     script.run("09:00 open r1 auto\n 09:00 hours r1: 11:00-12:00, 18:00-19:00");
     let both = ["11:00", "11:15", "11:30", "11:45", "18:00", "18:15", "18:30", "18:45"];
@@ -242,7 +244,7 @@ fn free_slots_add_the_preparation_time_to_now_but_not_to_opening_times() {
 }
 
 #[test]
-fn holiday_hours_pickup_hours_and_last_order_time_apply() {
+fn orders_are_taken_only_within_holiday_and_pickup_hours_and_until_last_order_time() {
     let mut script = Script::new();
     set_holidays(&mut script, &["2026-03-03"]);
     script.run(
@@ -281,7 +283,7 @@ fn holiday_hours_pickup_hours_and_last_order_time_apply() {
 }
 
 #[test]
-fn opening_hours_require_a_manager() {
+fn changing_opening_hours_requires_a_manager() {
     check(expect![[r#"
         09:00:00  put      r1 by bob                                 => yes RestaurantPut r1
                                                                         StaffGranted r1 bob
@@ -319,7 +321,7 @@ fn opening_hours_require_a_manager() {
 }
 
 #[test]
-fn profile_without_special_hours_keeps_the_existing_ones() {
+fn profile_update_that_omits_pickup_and_holiday_hours_keeps_them() {
     let mut script = Script::new();
     script.run(
         "
@@ -336,7 +338,7 @@ fn profile_without_special_hours_keeps_the_existing_ones() {
 }
 
 #[test]
-fn closings_are_limited_and_old_ones_are_deleted() {
+fn restaurant_has_at_most_200_closed_periods_and_old_ones_are_deleted() {
     let mut script = Script::new();
     script.run("09:00 open r1");
     for day in 0..200 {
@@ -359,7 +361,7 @@ fn closings_are_limited_and_old_ones_are_deleted() {
 }
 
 #[test]
-fn kitchen_is_notified_when_a_scheduled_order_is_placed_and_must_start() {
+fn kitchen_is_notified_when_a_scheduled_order_is_placed_and_when_cooking_must_start() {
     let mut script = Script::new();
     script.check(expect![[r#"
         09:00:00  open    r1 from 10:00 to 22:00                     => yes

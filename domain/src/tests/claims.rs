@@ -122,8 +122,8 @@ fn unanswered_large_claim_waits_for_an_operator() {
     "#]]);
 }
 
-/// The kitchen has handed the food over, so it cannot know whether it arrived. Operators decide
-/// whatever the amount.
+/// The kitchen has handed the food over, so it cannot know whether the food arrived. Operators
+/// decide such a claim, however small its amount.
 #[test]
 fn claim_about_a_missing_delivery_goes_to_operators() {
     check(expect![[r#"
@@ -153,7 +153,7 @@ fn claim_about_a_missing_delivery_goes_to_operators() {
 
 /// The promised time ends at 12:33, so the order is late after 12:53.
 #[test]
-fn late_claim_is_charged_to_whoever_caused_the_delay() {
+fn claim_about_a_late_order_is_charged_to_whoever_caused_the_delay() {
     let late = |ready: &str, delivered: &str, claim: &str| {
         let mut city = Script::new();
         city.run(
@@ -205,7 +205,7 @@ fn late_claim_is_charged_to_whoever_caused_the_delay() {
 }
 
 #[test]
-fn order_without_a_charge_cannot_be_claimed() {
+fn claim_is_rejected_for_an_order_that_the_customer_was_not_charged_for() {
     check(expect![[r#"
         11:00:00  open    r1                              => yes
         11:00:00  courier carl                            => yes

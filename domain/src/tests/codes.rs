@@ -14,7 +14,8 @@ use crate::{Actor, Command, Level, Rejection, Verdict};
 struct CodeLogin {
     script: Script,
     login: Digest,
-    /// Network of the person. `None` if networks are not counted separately.
+    /// Hash of the IP network that the person's requests come from. `None` if limits are not
+    /// counted per network.
     from: Option<Digest>,
     /// Hourly limit for one-time codes sent to unverified contacts.
     to_strangers: Option<UnverifiedLimit>,
@@ -255,7 +256,7 @@ fn login_attempts_are_deleted_after_an_hour() {
 }
 
 #[test]
-fn verifying_a_contact_ends_sessions_opened_before() {
+fn first_login_by_code_ends_the_sessions_opened_before_the_contact_was_verified() {
     let (mut door, alice) = CodeLogin::of("alice", true);
     door.script.run("11:00:01 login alice session squatter token t1");
     door.send(0, CodePurpose::LogIn, "1");
@@ -306,7 +307,7 @@ fn code_for_another_purpose_leaves_earlier_codes_valid() {
 
 /// The limit is five codes an hour for each purpose and each network.
 #[test]
-fn codes_requested_from_another_network_do_not_block_the_owner() {
+fn codes_requested_from_another_ip_network_do_not_block_the_account_owner() {
     let (home, stranger) = (Some(digest("home")), Some(digest("stranger")));
     let purposes = [CodePurpose::SignUp, CodePurpose::Reset, CodePurpose::LogIn];
     for (networks, refused_after) in [((None, None), 2), ((home, stranger), 3)] {
@@ -366,7 +367,7 @@ fn wrong_codes_from_another_network_do_not_block_the_owner() {
 }
 
 #[test]
-fn code_works_after_changing_networks() {
+fn one_time_code_requested_from_one_ip_network_works_from_another() {
     let (mut door, _) = CodeLogin::of("alice", true);
     door.from = Some(digest("home"));
     door.send(0, CodePurpose::LogIn, "mine");

@@ -95,7 +95,7 @@ fn coupon_codes_ignore_case() {
 }
 
 #[test]
-fn coupon_is_returned_if_nothing_is_charged() {
+fn coupon_can_be_used_again_if_its_order_ends_without_a_charge() {
     check(expect![[r#"
         09:00  open    r1                                           => yes
         09:00  coupon  HELLO fixed 200 each 1 total 1 budget 200    => yes CouponPut HELLO version=1
@@ -134,7 +134,7 @@ fn coupon_is_returned_if_nothing_is_charged() {
 }
 
 #[test]
-fn coupon_is_used_up_if_something_is_charged() {
+fn coupon_is_used_up_if_its_order_ends_with_any_charge() {
     check(expect![[r#"
         09:00  open    r1                                           => yes
         09:00  coupon  HELLO fixed 200 each 1                       => yes CouponPut HELLO version=1

@@ -22,7 +22,7 @@ fn city(level: Level) -> Script {
 }
 
 #[test]
-fn planned_offer_needs_the_current_fence_and_version() {
+fn dispatcher_offer_with_an_outdated_fencing_token_or_courier_version_is_rejected() {
     city(Level::TWO).check(expect![[r#"
         12:00:00  plan    o1 to carl by op   => no  Forbidden
         12:00:00  plan    o1 to carl stale   => no  NotOfferable
@@ -46,7 +46,7 @@ fn planned_offer_needs_the_current_fence_and_version() {
 }
 
 #[test]
-fn delivery_joins_only_with_consent_room_and_a_pickup_at_its_restaurant() {
+fn delivery_is_added_without_offer_only_if_courier_opted_in_has_room_and_same_restaurant() {
     city(Level::TWO).check(expect![[r#"
         12:00:00  plan    o1 to carl       => yes DeliveryOffered o1 carl expires_at=12:00:30 fence=1
         12:00:01  take    o1 by carl       => yes DeliveryAssigned o1 carl fence=1
@@ -72,7 +72,7 @@ fn delivery_joins_only_with_consent_room_and_a_pickup_at_its_restaurant() {
 }
 
 #[test]
-fn swap_exchanges_deliveries_and_rejects_reports_with_the_old_fence() {
+fn swap_exchanges_deliveries_of_two_couriers_and_rejects_their_old_fencing_tokens() {
     let mut script = city(Level::TWO);
     script.run(
         "12:00:00 plan o1 to carl
@@ -116,7 +116,7 @@ fn swap_exchanges_deliveries_and_rejects_reports_with_the_old_fence() {
 }
 
 #[test]
-fn answers_are_counted_and_plans_accepted_only_from_level_two() {
+fn counting_of_offer_answers_and_planned_dispatch_require_feature_level_two() {
     for (level, counted) in [(Level::ONE, (0, 0)), (Level::TWO, (1, 2))] {
         let mut script = city(level);
         script.run(

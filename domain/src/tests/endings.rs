@@ -99,7 +99,7 @@ fn answered_order_resets_the_count_of_unanswered_ones() {
 }
 
 #[test]
-fn repeated_accept_changes_nothing_and_late_accept_is_rejected() {
+fn accepting_an_order_twice_changes_nothing_and_accepting_too_late_is_rejected() {
     check(expect![[r#"
         11:00:00  open    r1                              => yes
         11:00:00  open    r9                              => yes
@@ -146,7 +146,7 @@ fn unpaid_order_is_cancelled_at_its_deadline() {
 }
 
 #[test]
-fn cancellation_cost_depends_on_progress() {
+fn cancellation_cost_depends_on_how_far_the_order_has_progressed() {
     check(expect![[r#"
         11:00:00  open    r1                                 => yes
         11:00:00  courier carl                               => yes

@@ -50,7 +50,7 @@ fn second_payment_attempt_with_a_suspicious_card_is_denied() {
 }
 
 #[test]
-fn device_of_a_denied_order_is_remembered_but_the_order_is_not_counted() {
+fn order_denied_as_fraud_links_its_device_to_the_account_but_adds_to_no_order_count() {
     check(expect![[r#"
         11:00:00  open   r1                                          => yes
         11:00:00  rules  enforce if 0: new_account_total 2000 80     => yes FraudRulesChanged version=1

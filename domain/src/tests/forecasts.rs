@@ -1,4 +1,5 @@
-//! Promised times that the node has learnt and sends with a quote or an order.
+//! Tests of predicted delivery times (forecasts) that the node attaches to a quote or an order, and
+//! that become the time promised to the customer.
 
 use crate::Level;
 use crate::order::{KitchenLoad, Order};
@@ -17,7 +18,7 @@ fn promised(script: &mut Script, name: &str) -> [i64; 2] {
 }
 
 #[test]
-fn forecast_is_promised_and_a_repeat_with_another_one_changes_nothing() {
+fn order_promises_its_forecast_time_and_a_retry_with_another_forecast_changes_nothing() {
     let mut script = Script::new();
     script.run("11:00 open r1\n12:00 place o1 at r1 by alice cash after 31 within 45: 1 ramen");
     assert_eq!(promised(&mut script, "o1"), [31, 45]);
@@ -37,7 +38,7 @@ fn forecast_is_promised_and_a_repeat_with_another_one_changes_nothing() {
 }
 
 #[test]
-fn order_gets_the_forecast_of_its_quote_and_the_present_busy_time() {
+fn order_promises_the_forecast_of_its_quote_plus_the_current_busy_mode_delay() {
     let mut script = Script::new();
     script.run(
         "11:00 open r1
@@ -51,7 +52,7 @@ fn order_gets_the_forecast_of_its_quote_and_the_present_busy_time() {
 }
 
 #[test]
-fn impossible_forecast_is_rejected_and_a_slot_ignores_a_forecast() {
+fn invalid_time_forecast_is_rejected_and_scheduled_orders_ignore_the_forecast() {
     let mut script = Script::new();
     script.run("11:00 open r1");
     for window in ["after -1 within 9", "after 30 within 20", "after 5 within 481"] {
@@ -63,7 +64,7 @@ fn impossible_forecast_is_rejected_and_a_slot_ignores_a_forecast() {
 }
 
 #[test]
-fn city_at_level_one_rejects_forecasts_and_promises_the_stated_time() {
+fn feature_level_one_rejects_forecasts_and_promises_times_without_them() {
     let mut script = Script::of_level(Level::ONE);
     script.run("11:00 open r1");
     for command in ["place o1", "quote q1"] {

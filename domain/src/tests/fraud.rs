@@ -134,7 +134,7 @@ fn switching_to_cash_sends_no_order_to_a_banned_restaurant() {
 }
 
 #[test]
-fn unreviewed_order_is_accepted_if_the_fraud_rules_say_so() {
+fn order_whose_fraud_review_times_out_is_released_if_the_rules_are_set_to_release() {
     check(expect![[r#"
         11:00:00  open   r1                                          => yes
         11:00:00  rules  enforce release if 0: account_orders_hour 1 40 => yes FraudRulesChanged version=1
@@ -147,7 +147,7 @@ fn unreviewed_order_is_accepted_if_the_fraud_rules_say_so() {
 }
 
 #[test]
-fn denied_orders_create_one_case_an_hour_and_an_appeal_allows_orders_for_a_day() {
+fn denied_orders_open_one_fraud_case_an_hour_and_allowing_it_permits_orders_for_a_day() {
     check(expect![[r#"
         11:00:00  open   r1                                    => yes
         11:00:00  rules  enforce if 0: account_orders_day 1 80 => yes FraudRulesChanged version=1

@@ -94,7 +94,7 @@ fn menu_changes_require_a_manager_or_operator() {
 }
 
 #[test]
-fn order_can_be_delayed_three_times_within_limits() {
+fn kitchen_can_delay_an_order_three_times_by_up_to_30_minutes_each() {
     check(expect![[r#"
         11:00:00  open    r1                              => yes
         12:00:00  place   o1 at r1 by alice cash: 1 ramen => yes OrderPending o1 total=1598
@@ -171,7 +171,8 @@ fn picture(name: &str) -> ImageHash {
     ImageHash(std::array::from_fn(|place| digest(name).0[place]))
 }
 
-/// An operator replaces the profile of `r1` with these fields and those of the first release.
+/// Updates the description and picture in the profile of restaurant `r1` as an operator, and
+/// returns whether the command was accepted.
 fn put(
     script: &mut Script,
     description: Option<&str>,
@@ -189,7 +190,7 @@ fn put(
 
 /// Simple forms and imports do not contain these fields and must not remove them.
 #[test]
-fn profile_without_description_and_picture_keeps_the_existing_ones() {
+fn profile_update_that_omits_description_and_picture_keeps_them() {
     let mut script = Script::new();
     script.run("09:00 open r1\n09:00 photo p1 by r1 open\n09:00 photo p2 by r1");
     let id = script.restaurant_id("r1");

@@ -84,7 +84,7 @@ fn cash_pickup_order_is_paid_to_the_restaurant() {
 }
 
 #[test]
-fn coupon_discount_is_posted_to_its_payer() {
+fn coupon_discount_is_booked_to_the_platform_or_restaurant_that_funds_it() {
     let order = "place {o} at r1 by alice coupon {c}: 1 ramen";
     for (coupon, expected) in [
         (

@@ -33,7 +33,7 @@ fn order_is_placed_prepared_delivered_and_rated() {
 }
 
 #[test]
-fn every_command_can_be_repeated() {
+fn repeating_each_command_of_an_order_has_no_second_effect() {
     check(expect![[r#"
         11:00:00  put     r1                            => yes RestaurantPut r1
                                                            RestaurantApproved r1

@@ -181,7 +181,7 @@ fn dish_with_all_fields_is_accepted() {
 }
 
 #[test]
-fn dishes_get_the_hours_of_their_category() {
+fn dishes_inherit_the_sale_hours_of_their_menu_category() {
     let (mut script, operator, mut wish) = kitchen();
     wish.categories[0].windows = Some(lunch());
     let put = |script: &mut Script, wish: &PutMenu| {
@@ -216,7 +216,7 @@ fn replacing_the_menu_keeps_the_stock() {
 }
 
 #[test]
-fn menu_edit_with_an_old_version_is_rejected_unless_repeated() {
+fn menu_edit_with_an_old_version_is_rejected_unless_it_repeats_the_last_edit() {
     crate::script::check(expect![[r#"
         11:00:00  open    r1                  => yes
         11:01:00  edit    r1 if 1: ramen 1300 => yes MenuChanged r1 version=2

@@ -19,7 +19,7 @@ fn ban_requires_a_reason_and_a_repeated_ban_keeps_the_appeal() {
     "#]]);
 }
 
-/// Otherwise one operator could lock everybody out.
+/// If operators could be banned, one of them could lock out all the others.
 #[test]
 fn operators_cannot_be_banned() {
     check(expect![[r#"

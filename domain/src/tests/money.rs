@@ -107,7 +107,7 @@ fn only_one_of_several_payment_attempts_is_captured() {
 }
 
 #[test]
-fn early_gateway_reports_wait_and_repeated_ones_change_nothing() {
+fn gateway_reports_that_arrive_too_early_are_applied_later_and_duplicates_are_ignored() {
     let mut script = Script::new();
     script.run(START);
     script.check(expect![[r#"
@@ -323,8 +323,8 @@ fn records_of_old_gateway_webhook_calls_are_deleted() {
     "#]]);
 }
 
-/// Technical failures say nothing about a card. At feature level 1 they were counted, and they must
-/// still be counted there.
+/// Technical payment failures say nothing about a card, so they are not counted as declines.
+/// Feature level 1 counted them, and must keep doing so.
 #[test]
 fn only_declines_by_the_bank_count_in_the_fraud_history() {
     let cases = [

@@ -66,7 +66,7 @@ struct MoneyStep {
     order: u32,
     payment: u32,
     event: u32,
-    /// Line of the script. `None` for the next regular step of the order.
+    /// Script line to run. `None` to advance the order by its next normal step instead.
     line: Option<&'static str>,
 }
 
@@ -81,7 +81,7 @@ fn life() -> impl Strategy<Value = Vec<MoneyStep>> {
     proptest::collection::vec(moment, 1..140)
 }
 
-/// The next regular step of an order.
+/// Returns the script line that advances an order by its next normal step.
 fn push(script: &mut Script, name: &str, pick: u32) -> String {
     let order_id = script.order_id(name);
     let Some(order) = script.city.orders.get(&order_id) else {

@@ -323,7 +323,7 @@ fn notification_recorded_by_two_leaders_counts_once() {
 }
 
 #[test]
-fn failed_notification_is_retried_or_deleted() {
+fn failed_notification_can_be_retried_by_an_operator_and_is_deleted_after_30_days() {
     let mut script = Script::new();
     let (_, op) = person(&mut script, "op");
     let failed = notice(cursor(3), None);

@@ -58,7 +58,7 @@ struct PriceCase {
     /// Tax rates of `standard`, `low` and `none`.
     rates: [i64; 3],
     included: bool,
-    /// Index of the tax class. 3 is an unknown one.
+    /// Index of the tax class that applies to fees. 3 stands for a class that does not exist.
     fees_class: usize,
     pickup: bool,
     /// Whether the sale is at Monday noon, instead of an hour later when the lunch hours are over.
@@ -67,7 +67,7 @@ struct PriceCase {
     restaurant_fee: i64,
     city_fee: PlainFee,
     zone_fee: Option<PlainFee>,
-    /// Peak times: whether each applies only at lunch time, and its factor.
+    /// Peak surcharges on the delivery fee, each as (only at lunch time, factor).
     peaks: Vec<(bool, i64)>,
     service: (i64, i64, Option<i64>),
     small: (i64, i64),
@@ -79,10 +79,9 @@ struct PriceCase {
 #[derive(Clone, Debug)]
 struct PlainDish {
     price: i64,
-    /// Index of the tax class. 3 is an unknown one, 4 is none.
+    /// Index of the dish's tax class. 3 stands for a class that does not exist, 4 for no class.
     class: usize,
-    /// Other prices: whether each applies only at lunch time, whether only to deliveries, and the
-    /// price.
+    /// Alternative prices of the dish, each as (only at lunch time, only for deliveries, price).
     other: Vec<(bool, bool, i64)>,
 }
 
@@ -633,7 +632,7 @@ proptest! {
     }
 
     #[test]
-    fn repricing_with_other_terms_keeps_the_dishes(case in case(), other in case()) {
+    fn repricing_with_other_terms_changes_only_fees_and_taxes(case in case(), other in case()) {
         let Ok(receipt) = case.priced() else { return Ok(()) };
         let told = case.told();
         prop_assert_eq!(reprice(&receipt, &case.terms(&told)), Some(receipt.clone()));

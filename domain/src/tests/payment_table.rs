@@ -21,7 +21,7 @@ const DELIVERED: &str = "
     12:00 deliver o1 by carl
 ";
 
-/// A script with a payment in this status.
+/// Returns a test city whose order has a payment in this status.
 fn payment_in(status: PaymentStatus) -> Script {
     let card = "12:00 place o1 at r1 by alice: 1 ramen";
     let paid = format!("{card}\n12:00 pay o1");

@@ -185,7 +185,7 @@ fn option_groups_enforce_their_minimum_and_maximum() {
 }
 
 #[test]
-fn cheapest_options_are_free() {
+fn free_allowance_of_an_option_group_covers_the_cheapest_chosen_options() {
     let mut shop = shop(&[1_000], &[80, 50, 50]);
     shop.group.free = 2;
     let receipt = shop.sells(&[(0, 3, &[(0, 1), (1, 1), (2, 1)])]).unwrap();
@@ -291,7 +291,7 @@ fn coupon_does_not_remove_free_delivery() {
 }
 
 #[test]
-fn list_and_receipt_show_the_same_delivery_fee() {
+fn restaurant_list_and_receipt_show_the_same_delivery_fee() {
     let mut shop = shop(&[1_000], &[]);
     shop.fees.delivery = DeliveryFee {
         base: None,
@@ -316,7 +316,7 @@ fn list_and_receipt_show_the_same_delivery_fee() {
 }
 
 #[test]
-fn discount_is_spread_over_lines_and_limited_to_the_dishes() {
+fn discount_is_spread_over_receipt_lines_and_never_exceeds_the_price_of_the_dishes() {
     let mut shop = shop(&[100, 100, 100], &[]);
     let lines: &[TestLine<'_>] = &[(0, 1, &[]), (1, 1, &[]), (2, 1, &[])];
     let off = |shop: &PriceSetup| {

@@ -286,7 +286,7 @@ fn operator_decides_about_undelivered_food() {
 }
 
 #[test]
-fn operators_are_alerted_once_about_a_missing_courier() {
+fn operators_are_alerted_once_each_time_an_order_waits_too_long_for_a_courier() {
     check(expect![[r#"
         11:00:00  open    r1 auto                         => yes
         11:00:00  courier carl                            => yes

@@ -83,7 +83,7 @@ fn problems_count_only_for_whoever_caused_them() {
 }
 
 #[test]
-fn problems_caused_by_others_do_not_count() {
+fn quality_score_ignores_problems_that_another_party_caused() {
     check(expect![[r#"
         11:00:00  open    r1                              => yes
         11:00:00  courier carl                            => yes
@@ -114,7 +114,8 @@ fn problems_caused_by_others_do_not_count() {
     "#]]);
 }
 
-/// Runs one successful or rejected order. Returns the measure and the score.
+/// Places one order that the restaurant completes or rejects. If that triggers a quality measure,
+/// returns the measure and the score as text.
 fn order(script: &mut Script, number: u32, at: &str, is_good: bool) -> String {
     script.line(&format!("{at} place o{number} at r1 by ann cash pickup: 1 ramen"));
     if is_good {
@@ -132,7 +133,8 @@ fn order(script: &mut Script, number: u32, at: &str, is_good: bool) -> String {
     format!("{}\n{}", measured.join("\n"), script.line(&format!("{at} quality r1")))
 }
 
-/// Runs the orders of a day. The first ones succeed, the others do not.
+/// Places orders five minutes apart. The restaurant completes the first `good` of them and rejects
+/// the rest.
 fn day(script: &mut Script, hour: u32, numbers: std::ops::Range<u32>, good: u32) -> String {
     let first = numbers.start;
     let each = numbers.map(|number| {

@@ -100,7 +100,7 @@ const BLOWS: [&str; 6] = [
     "menu r1 by op: ramen 1300, tea 300, gyoza 600",
 ];
 
-/// A random line, and the seconds since the previous one.
+/// A random action in a test script, and the seconds that pass before it.
 #[derive(Clone, Debug)]
 struct RandomStep {
     later: i64,

@@ -15,7 +15,7 @@ const OPEN: &str = "
     11:00 courier cora
 ";
 
-/// Delivers an order by this courier.
+/// Runs an order from placement to delivery by this courier.
 fn eaten(script: &mut Script, name: &str, at: &str, by: &str, courier: &str) {
     script.run(&format!(
         "
@@ -33,7 +33,7 @@ fn eaten(script: &mut Script, name: &str, at: &str, by: &str, courier: &str) {
 }
 
 #[test]
-fn ratings_are_limited_to_finished_orders_and_their_dishes() {
+fn only_finished_orders_and_the_dishes_in_them_can_be_rated() {
     let mut script = Script::new();
     script.run(OPEN);
     eaten(&mut script, "o1", "r1", "alice", "carl");
@@ -137,7 +137,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(100))]
 
     #[test]
-    fn averages_match_random_ratings(lives in proptest::collection::vec(said(), 1..40)) {
+    fn random_ratings_keep_star_averages_exact(lives in proptest::collection::vec(said(), 1..40)) {
         let mut script = Script::new();
         script.run(OPEN);
         eaten(&mut script, "o1", "r1", "bob", "carl");

@@ -211,7 +211,8 @@ fn picture(script: &mut Script, name: &str, number: i64) -> Verdict {
     script.propose(script.city.at, by, Command::PutImage(Box::new(wish))).verdict
 }
 
-/// A change of 500 new dishes with long descriptions, more than a megabyte.
+/// Builds a command that replaces the menu by 500 new dishes with long descriptions, more than a
+/// megabyte in all.
 fn large_menu(script: &mut Script, round: u32) -> (Actor, Command) {
     let (_, mut wishes) = script.commands("12:00 menu r1 by mia: ramen 1200");
     let (actor, Command::PutMenu(mut wish)) = wishes.remove(0) else { panic!("a menu") };

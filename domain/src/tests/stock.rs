@@ -211,7 +211,7 @@ fn stock_changes_require_staff_and_valid_values() {
 }
 
 #[test]
-fn item_that_returns_before_the_kitchen_starts_can_be_ordered() {
+fn sold_out_item_can_be_ordered_if_it_is_back_in_stock_before_cooking_starts() {
     check(expect![[r#"
         09:00:00  open    r1                                    => yes
         09:00:00  stock   r1 until 14:00: ramen out             => yes StockChanged ramen

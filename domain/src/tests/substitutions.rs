@@ -4,7 +4,7 @@ use crate::script::{Script, check};
 use expect_test::expect;
 
 #[test]
-fn unanswered_proposal_follows_the_customers_preference() {
+fn unanswered_substitution_proposal_is_decided_by_the_customers_preference() {
     check(expect![[r#"
         11:00:00  open    r1                                         => yes
         11:00:00  allergens r1: gyoza Milk                           => yes MenuChanged r1 version=2
@@ -140,7 +140,7 @@ fn removing_the_last_item_cancels_the_order() {
 /// A proposed substitute reserves only the portions that the original order line has not reserved
 /// already.
 #[test]
-fn proposal_reserves_portions_until_it_is_answered() {
+fn proposed_substitute_reserves_stock_until_the_customer_answers() {
     check(expect![[r#"
         11:00:00  open    r1                                   => yes
         11:00:00  stock   r1: ramen 2, gyoza 3, tea 2, large 1 => yes StockChanged ramen gyoza tea large
@@ -208,7 +208,7 @@ fn proposal_reserves_portions_until_it_is_answered() {
 }
 
 #[test]
-fn order_reported_as_seen_twice_changes_only_once() {
+fn marking_an_order_as_seen_a_second_time_changes_nothing() {
     let mut script = Script::new();
     script.check(expect![[r#"
         11:00:00  open    r1                         => yes

@@ -32,7 +32,7 @@ const CARRIED: &str = "
 ";
 const FAILED: &str = "12:00 fail o1 by carl refused";
 
-/// A script with an order in this status. `None` for a pickup order that would need a courier.
+/// Returns a test city with an order in this status. `None` if pickup orders never have the status.
 fn order_in(state: OrderState, fulfilment: Fulfilment) -> Option<Script> {
     let way = match fulfilment {
         Fulfilment::Delivery => delivered_in(state),
@@ -131,7 +131,7 @@ fn of_order(script: &mut Script, _before: OrderState) -> String {
     format!("{:?}", order_state(script))
 }
 
-/// Formats the status of the delivery, followed by that of the order if it differs from `before`.
+/// Formats the status of the delivery. Appends the order's status if it is no longer `before`.
 fn of_delivery(script: &mut Script, before: OrderState) -> String {
     let (delivery, order) = (delivery_state(script), order_state(script));
     if order == before { format!("{delivery:?}") } else { format!("{delivery:?}+{order:?}") }
@@ -322,7 +322,7 @@ fn every_delivery_command_in_every_delivery_state_has_the_expected_effect() {
 }
 
 #[test]
-fn ending_a_shift_withdraws_only_the_open_offer() {
+fn ending_a_shift_withdraws_an_open_offer_but_keeps_accepted_deliveries() {
     for state in DeliveryState::ALL {
         let mut script = delivery_in(state);
         script.line("12:00 offline carl by carl");

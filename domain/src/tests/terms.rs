@@ -4,7 +4,7 @@ use crate::script::check;
 use expect_test::expect;
 
 #[test]
-fn terms_change_at_once_or_at_the_planned_time() {
+fn changed_fees_and_taxes_take_effect_at_once_or_at_their_scheduled_time() {
     check(expect![[r#"
         09:00  open    r1                                     => yes
         09:00  terms   fees base 200 by alice                 => no  Forbidden
@@ -32,7 +32,7 @@ fn terms_change_at_once_or_at_the_planned_time() {
 }
 
 #[test]
-fn planned_fee_that_has_taken_effect_stays_when_the_next_one_is_planned() {
+fn scheduling_a_fee_change_keeps_an_earlier_scheduled_fee_that_is_already_in_effect() {
     check(expect![[r#"
         09:00  open    r1                              => yes
         09:00  terms   fees base 300 effective 10:00   => yes TermsChanged version=1
@@ -67,7 +67,7 @@ fn delivery_zones_set_area_and_fee() {
 }
 
 #[test]
-fn taxes_are_included_or_added() {
+fn taxes_are_added_on_top_of_prices_if_configured_and_invalid_tax_classes_are_rejected() {
     check(expect![[r#"
         09:00  open    r1                                            => yes
         09:00  terms   taxes: food 130000                            => no  FieldInvalid /classes: must contain standard

@@ -62,7 +62,7 @@ fn webhook_deliveries_recorded_from_an_outdated_feed_position_are_rejected() {
 }
 
 #[test]
-fn failed_delivery_is_retried_on_schedule() {
+fn failed_webhook_call_is_retried_after_growing_delays() {
     check(expect![[r#"
         10:00  webhook  w1                                     => yes WebhookPut w1 None version=1
         10:01  tell     w1 to 3.0 count 1 fails 3.1 answer 500 => yes
@@ -90,7 +90,7 @@ fn failed_delivery_is_retried_on_schedule() {
 }
 
 #[test]
-fn failing_event_is_given_up_after_3_days_and_webhook_disabled_after_5() {
+fn failing_event_is_given_up_after_3_days_and_its_webhook_is_disabled_after_5_days() {
     let mut script = Script::new();
     script.run("10:00  webhook  w1");
     let id = script.webhook_id("w1");
@@ -132,7 +132,7 @@ fn failing_event_is_given_up_after_3_days_and_webhook_disabled_after_5() {
 }
 
 #[test]
-fn replaced_webhook_secret_signs_for_a_day() {
+fn old_webhook_secret_still_signs_requests_for_a_day_after_rotation() {
     check(expect![[r#"
         10:00  webhook  w1                => yes WebhookPut w1 None version=1
         10:01  resecret w1 key a by alice => no  WebhookUnknown
@@ -161,7 +161,7 @@ fn webhooks_above_the_limit_are_rejected() {
 }
 
 #[test]
-fn event_patterns_match_types() {
+fn webhook_event_patterns_match_exact_types_and_wildcards() {
     assert!(covers("*", "order.placed") && covers("order.*", "order.placed"));
     assert!(covers("order.placed", "order.placed") && !covers("order.place", "order.placed"));
     assert!(!covers("order.*", "orders.placed") && !covers("payment.*", "order.placed"));

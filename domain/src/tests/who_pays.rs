@@ -1,4 +1,4 @@
-//! Table of who pays what for each kind of ending.
+//! Tests, as a table, who pays what for each way in which an order can end.
 
 use crate::order::{CancelOrder, CancelReason, Fault};
 use crate::script::Script;
@@ -17,21 +17,24 @@ const ASSIGNED: &str = "12:00 offer o1 to carl\n12:00 take o1 by carl";
 const AT_STORE: &str = "12:00 at_store o1 by carl";
 const CARRIED: &str = "12:00 pick_up o1 by carl";
 
-/// Runs the steps, and returns the bill for card and cash payment.
+/// Runs these script lines for a delivery order, once paid by card and once in cash. Returns a
+/// table row that shows who pays what.
 fn row(title: &str, steps: &[&str]) -> String {
     let card = ended("", steps, None);
     let cash = ended("cash", steps, None);
     tell(title, &card, &cash)
 }
 
-/// Like [`row`], for a pickup order.
+/// Runs these script lines for a pickup order, once paid by card and once in cash. Returns a table
+/// row that shows who pays what.
 fn pickup(title: &str, steps: &[&str]) -> String {
     let card = placed("", "pickup", steps, None);
     let cash = placed("cash", "pickup", steps, None);
     tell(title, &card, &cash)
 }
 
-/// Like [`row`], for an order that an operator cancels.
+/// Runs these script lines and lets an operator cancel the order, once paid by card and once in
+/// cash. Returns a table row that shows who pays what.
 fn called_off(title: &str, steps: &[&str], reason: CancelReason, fault: Option<Fault>) -> String {
     let card = ended("", steps, Some((reason, fault)));
     let cash = ended("cash", steps, Some((reason, fault)));

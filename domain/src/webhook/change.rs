@@ -23,7 +23,8 @@ pub struct ChangeWebhook {
     pub url: Option<Sealed>,
     pub types: Option<Vec<String>>,
     pub on: Option<bool>,
-    /// The version that the caller saw.
+    /// Version of the webhook that the caller last read. The change is rejected if the webhook has
+    /// another version now.
     pub if_version: Option<u64>,
 }
 

@@ -98,7 +98,8 @@ pub struct Webhook {
     pub made_at: Timestamp,
     /// SHA-256 of the request that created it.
     pub request: Digest,
-    /// Request that created the current secret.
+    /// Id of the request that last replaced the secret, so that a repeat of that request is
+    /// recognised.
     pub rotation: Option<Digest>,
     /// Increases with changes by people, not with deliveries.
     pub version: u64,
@@ -121,7 +122,7 @@ pub enum WebhookOwner {
 }
 
 impl WebhookOwner {
-    /// `None` for the city.
+    /// Id of the restaurant that owns the webhook. `None` if the city owns it.
     pub fn restaurant_id(self) -> Option<RestaurantId> {
         match self {
             Self::City => None,
@@ -175,7 +176,7 @@ pub enum OffReason {
     RightEnded,
 }
 
-/// An event that was not accepted yet.
+/// An event that the webhook's receiver has not accepted yet, and the state of its retries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FailingEvent {
     pub event: Cursor,
@@ -190,7 +191,7 @@ pub struct FailingEvent {
 /// Delivery statistics of a webhook.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WebhookCounts {
-    /// Number of accepted events.
+    /// Number of events that the receiver accepted.
     pub delivered: u64,
     /// Number of failed attempts.
     pub failed: u64,

@@ -39,7 +39,7 @@ pub struct RecordDeliveries {
     pub end: DeliveryEnd,
 }
 
-/// Result of the last delivery.
+/// Result of the last attempt to send events to a webhook's receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DeliveryEnd {

@@ -71,7 +71,7 @@ pub(super) fn replay_webhook(
     Ok(changes.yes())
 }
 
-/// Rejects a position after the end of the feed.
+/// Rejects a start position for a webhook that lies after the end of the event feed.
 pub(super) fn check_after(cursor: Cursor, stamp: &Stamp) -> Result<(), Rejection> {
     if cursor <= Cursor::after_entry(stamp.index) {
         return Ok(());

@@ -41,8 +41,8 @@ impl Stamp {
         Self { conn, seq: taken_at.0.div_euclid(20) as u16 }
     }
 
-    /// Whether a number was counted after another one, although counting starts again at 0. Half of
-    /// all numbers count as later than a given one.
+    /// Whether this sequence number is later than `other`. The counters wrap around, so a number is
+    /// later if it is ahead by less than half of their range.
     fn is_after(self, other: Self) -> bool {
         let ahead = |a: u16, b: u16| a != b && a.wrapping_sub(b) < 1 << 15;
         ahead(self.conn, other.conn) || (self.conn == other.conn && ahead(self.seq, other.seq))
@@ -54,7 +54,7 @@ impl Stamp {
 pub struct Ping {
     /// The courier.
     pub courier: CourierId,
-    /// Shows which of two positions is newer.
+    /// Sequence number that tells which of two positions of a courier is newer.
     pub stamp: Stamp,
     /// Time at which the city received the position. Its age is counted from then.
     pub at: Timestamp,
@@ -143,8 +143,9 @@ impl PositionSlot {
     }
 }
 
-/// All slots by number, and the number of each courier. Reading a slot takes only the lock of that
-/// slot, because slots are in chunks that are allocated once and never move.
+/// Table with one slot for each courier's position, and a map from courier id to slot number.
+/// Reading a slot takes only the lock of that slot, because slots are in chunks that are allocated
+/// once and never move.
 #[derive(Debug)]
 pub(super) struct Slots {
     numbers: RwLock<HashMap<CourierId, u32>>,

@@ -18,7 +18,8 @@ pub(super) struct Snapshot {
     /// Couriers who moved too far from their position stored in the R-tree. They stay in this list
     /// until the next tree is built, even if they return.
     strays: Mutex<BTreeSet<u32>>,
-    /// Length of `strays`, to read without its lock.
+    /// Number of couriers who moved too far from their position in the R-tree. Readable without
+    /// locking their list.
     strays_len: AtomicUsize,
 }
 

@@ -113,7 +113,7 @@ fn searches_return_only_couriers_that_the_filter_accepts() {
 }
 
 #[test]
-fn rebuild_counts_couriers_that_have_moved_away() {
+fn rebuild_reports_how_many_couriers_had_moved_far_from_their_position_in_the_tree() {
     let couriers = Couriers::new(porto());
     for n in 0..300 {
         couriers.moved(&ping(n, 1, 0, near(n as i32, 0))).unwrap();

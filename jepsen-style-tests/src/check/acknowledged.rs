@@ -164,7 +164,7 @@ fn readings(case: &ParsedHistory<'_>) -> Vec<NodeOrders> {
     readings.into_values().collect()
 }
 
-/// Whether a line belongs to the placement of an order.
+/// Whether a history line is a request to place an order, or the result of one.
 fn places(line: &HistoryLine) -> bool {
     line.f == PLACE || line.f == PLACE_FAR
 }
@@ -384,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn valid_run_has_no_violation() {
+    fn history_whose_acknowledged_orders_are_at_every_node_has_no_violation() {
         found(|_, _| {}, &expect![[""]]);
     }
 
@@ -404,7 +404,7 @@ mod tests {
     }
 
     #[test]
-    fn order_of_a_rejected_request_is_reported() {
+    fn order_that_exists_although_its_request_was_rejected_is_reported() {
         found(
             |_, readings| {
                 readings[0].listed.insert("o3".to_owned());
@@ -414,7 +414,7 @@ mod tests {
     }
 
     #[test]
-    fn different_content_is_reported() {
+    fn order_whose_content_differs_between_nodes_is_reported() {
         found(
             |_, readings| {
                 readings[1].own.get_mut("o2").unwrap()["receipt"]["total"] = json!(6);
@@ -430,7 +430,7 @@ mod tests {
     }
 
     #[test]
-    fn offer_that_expires_between_two_reads_is_no_difference() {
+    fn courier_offer_that_expires_between_two_reads_of_an_order_is_not_reported() {
         let show = |readings: &mut Vec<NodeOrders>, state| {
             readings[0].own.get_mut("o1").unwrap()["delivery_state"] = json!("unassigned");
             for orders in readings.iter_mut().flat_map(|one| [&mut one.current, &mut one.own]) {
@@ -447,7 +447,7 @@ mod tests {
     }
 
     #[test]
-    fn key_with_two_effects_is_reported() {
+    fn idempotency_key_answered_with_two_different_orders_is_reported() {
         found(
             |history, _| {
                 history.push(line("ok", "a", answer("o2")));
@@ -462,7 +462,7 @@ mod tests {
     }
 
     #[test]
-    fn acknowledgement_that_should_be_a_rejection_is_reported() {
+    fn accepted_order_to_an_address_too_far_away_is_reported() {
         found(
             |history, _| {
                 let f = PLACE_FAR.to_owned();
@@ -474,7 +474,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_result_leaves_its_key_undecided() {
+    fn request_whose_result_stays_unknown_is_reported_as_undecided() {
         found(
             |history, _| {
                 history.push(line("invoke", "d", meal("d")));
@@ -502,7 +502,7 @@ mod tests {
     }
 
     #[test]
-    fn unacknowledged_order_is_accepted_only_if_its_own_request_was_unfinished() {
+    fn unacknowledged_order_is_valid_only_if_its_request_has_an_unknown_result() {
         let open = [("d", meal("d")), ("e", meal("e"))];
         assert!(nowhere(&[("o3", Some("d")), ("o4", Some("e"))], &open).is_empty());
         // Two unfinished requests, and an order of a third one that was rejected.

@@ -12,8 +12,8 @@ use std::time::Duration;
 
 /// Operations that must always be rejected, so they need no success.
 const REFUSED: [&str; 1] = ["place_far"];
-/// Time within which a majority recovers. A longer fault that leaves a majority must see a
-/// successful write.
+/// Time within which a majority of nodes must recover. If a fault lasts longer and leaves a
+/// majority working, a write must succeed during it.
 const RESUMES_WITHIN: Duration = Duration::from_secs(10);
 /// Values of the nemesis setting that mean a run without faults.
 const CALM: [&str; 3] = ["", "none", "control"];

@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn disk_fault_without_requests_proves_nothing() {
+    fn disk_fault_is_not_checked_if_the_faulty_node_received_no_write() {
         let unasked = r#"
             0ms    begin eio {"fault": 1, "nodes": [2]}
             2500ms 1@1 invoke write x 1

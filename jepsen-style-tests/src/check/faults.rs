@@ -11,7 +11,7 @@ use std::time::Duration;
 /// A fault from begin to end.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultSpan<'a> {
-    /// Name, such as `cut`.
+    /// Name of the fault, such as `cut`.
     pub name: &'a str,
     /// Details recorded by the nemesis.
     pub note: Note,
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn operation_without_changes_is_a_read() {
+    fn operations_that_change_no_state_are_classified_as_reads() {
         let reads = |row: &str| is_read(&lines(row)[0]);
         for row in ["read x", "stock_read d", "search", "look c", "use u {\"write\": false}"] {
             assert!(reads(&format!("1 invoke {row}")), "{row}");

@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn order_of_no_or_two_customers_is_reported() {
+    fn order_event_received_by_no_customer_or_by_two_is_reported() {
         let whole = told(&["1.0", "2.0", "3.0"]);
         let good = [told(&["1.0", "3.0"]), told(&["2.0"]), told(&[])];
         assert_eq!(shared_out("order.placed", &whole, &good), []);

@@ -229,7 +229,8 @@ fn owned(feeds: &Feeds<'_>, wrong: &mut Vec<Example>) {
     }
 }
 
-/// Checks that an order acknowledged at a log index has its event in that entry.
+/// Checks that the feed has an event for each acknowledged order, at the log index that the
+/// acknowledgement named.
 fn acknowledged(case: &ParsedHistory<'_>, feeds: &Feeds<'_>, wrong: &mut Vec<Example>) {
     for ((who, node), feed) in feeds {
         if *who != WHOLE {

@@ -9,7 +9,8 @@ use expect_test::expect_file;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-/// Violated invariants by history. All other histories are valid.
+/// Names of the stored histories that contain a deliberate violation, each with the invariants that
+/// it violates. All other stored histories are valid.
 const PLANTED: [(&str, &[Invariant]); 22] = [
     ("aborted-read", &[Invariant::I3]),
     ("acknowledged-on-a-broken-disk", &[Invariant::I15]),
@@ -56,7 +57,7 @@ fn findings(path: &Path) -> Result<Vec<Finding>> {
 }
 
 #[test]
-fn stored_verdicts_are_unchanged() -> Result<()> {
+fn checking_the_stored_histories_gives_their_stored_verdicts() -> Result<()> {
     for path in goldens()?.into_values() {
         let findings = findings(&path)?;
         // Leave out invariants that the history does not cover.
@@ -68,7 +69,7 @@ fn stored_verdicts_are_unchanged() -> Result<()> {
 }
 
 #[test]
-fn only_planted_violations_are_found() -> Result<()> {
+fn stored_histories_violate_exactly_the_invariants_broken_on_purpose() -> Result<()> {
     let planted: BTreeMap<&str, &[Invariant]> = PLANTED.into();
     let goldens = goldens()?;
     for name in planted.keys() {

@@ -64,6 +64,8 @@ struct EvidenceLine<'a> {
 }
 
 impl<'a> ParsedHistory<'a> {
+    /// Parses a history into operations, faults and evidence.
+    ///
     /// # Errors
     /// The line that cannot be parsed. This is a bug in the test harness.
     fn open(history: &'a History) -> Result<Self, Example> {

@@ -7,7 +7,7 @@ use std::fmt;
 /// Keys of the messages that must be sent, and of those that may be.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ExpectedMessages {
-    /// Messages that must be sent: the subject of each by its key.
+    /// Messages that must be sent, as a map from the key of a message to its description.
     pub must: BTreeMap<String, String>,
     /// Optional messages: outdated by a later event, or sent only after a delay.
     pub may: BTreeSet<String>,

@@ -15,7 +15,7 @@ pub enum Violation {
     Apart { node: u64, applied: u64, first: u64 },
     /// Replicas at the same index have different audit chains.
     Forked { node: u64, applied: u64 },
-    /// A replica returned no head of the audit chain.
+    /// A replica did not return the newest hash of its audit chain.
     Headless { node: u64 },
 }
 

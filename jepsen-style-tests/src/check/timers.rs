@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn deadlines_in_sample_events_are_numbers() {
+    fn sample_events_of_these_tests_store_deadlines_as_milliseconds() {
         assert_eq!(placed(10, NOON)["data"]["accept_by"], json!(NOON + WAIT_MS));
     }
 

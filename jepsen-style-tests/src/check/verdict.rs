@@ -122,7 +122,8 @@ impl Example {
 }
 
 impl Verdict {
-    /// Valid if there are no counter-examples, not checked if there were no items.
+    /// Creates the verdict of a check: invalid if there are counter-examples, not checked if no
+    /// item was checked, otherwise valid.
     pub fn of(checked: usize, examples: Vec<Example>, nothing: &str) -> Self {
         if !examples.is_empty() {
             return Self::invalid(examples);
@@ -140,7 +141,7 @@ impl Verdict {
         Self::Invalid { total, examples }
     }
 
-    /// Not checked for this reason.
+    /// Creates the verdict `NotChecked` with this reason.
     pub fn not_checked(why: &str) -> Self {
         Self::NotChecked { why: why.to_owned() }
     }

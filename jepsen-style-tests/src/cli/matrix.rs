@@ -176,7 +176,7 @@ mod tests {
     use crate::transport::TransportKind;
 
     #[test]
-    fn every_workload_has_a_control_run_and_every_nemesis_a_workload() {
+    fn every_workload_runs_without_faults_and_every_fault_kind_has_a_workload() {
         assert_eq!(useful(FaultKind::None), Workload::ALL);
         assert!(FaultKind::ALL.iter().all(|kind| !useful(*kind).is_empty()));
     }
@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_passed_run_with_the_same_plan_is_skipped() {
+    fn resumed_matrix_skips_only_runs_that_passed_with_the_same_settings() {
         let good = cell(Some(RunVerdict::Valid));
         assert!(is_done(&plan(), &good));
         for word in [Some(RunVerdict::Invalid), Some(RunVerdict::Unproven), None] {
@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn exit_code_reports_a_failed_harness() {
+    fn matrix_exit_code_distinguishes_violations_harness_failures_and_unproven_runs() {
         let code = |cells: &[MatrixCell]| Matrix { cells: cells.to_vec() }.exit_code();
         let [good, bad, open, failed] =
             [Some(RunVerdict::Valid), Some(RunVerdict::Invalid), Some(RunVerdict::Unproven), None]

@@ -169,7 +169,7 @@ async fn dispatch(command: Command, fdnode: Option<&Path>) -> Result<u8> {
     }
 }
 
-/// Writes to stdout. Nothing else does.
+/// Writes a result to stdout. All output to stdout goes through this function.
 fn print(text: &str) -> Result<()> {
     let mut out = std::io::stdout().lock();
     match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {

@@ -15,7 +15,7 @@ use std::time::Duration;
 const UMOUNT: tools::Tool = ("umount", MOUNT.1);
 /// Maximum number of attempts to unmount. A killed process needs some time to release its files.
 const ATTEMPTS: u32 = 100;
-/// Interval between two attempts.
+/// Interval between two attempts to unmount a volume.
 const ATTEMPT: Duration = Duration::from_millis(20);
 /// Name of a file that is written just before a power loss and never synced. Its content must be
 /// lost, which proves that the fault worked.

@@ -139,12 +139,13 @@ impl DrillRun {
         Ok(())
     }
 
-    /// Records another fault in the history.
+    /// Adds to the history a fault that the test itself injected into a node.
     pub fn note(&self, what: &str, node: u64) {
         self.recorder.nemesis(what, json!({"node": node}));
     }
 
-    /// Creates snapshots on each of these nodes until its log begins after this index.
+    /// Creates a snapshot on each of these nodes, and waits until its Raft log is truncated beyond
+    /// this index.
     ///
     /// # Errors
     /// If a log is not truncated.

@@ -71,7 +71,7 @@ mod tests {
     use expect_test::expect;
 
     #[test]
-    fn transactions_are_written_as_maps() {
+    fn transactions_are_exported_as_one_edn_map_per_line() {
         let history = history(
             r#"
             1 invoke   txn - [["append", "queue \"3\"", 17], ["r", "x", null]]

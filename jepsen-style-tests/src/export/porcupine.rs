@@ -73,7 +73,7 @@ mod tests {
     use expect_test::expect;
 
     #[test]
-    fn register_operations_are_written_as_lines() {
+    fn register_operations_are_exported_as_json_lines() {
         let history = history(
             r#"
             1   invoke   write x 1

@@ -12,7 +12,8 @@ use crate::transport::TransportKind;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-/// Means of a run to inject faults.
+/// Facilities that a run has for injecting faults: transport, volumes, preloaded libraries and an
+/// external gateway.
 #[derive(Clone, Copy, Debug)]
 pub struct Abilities {
     transport: TransportKind,

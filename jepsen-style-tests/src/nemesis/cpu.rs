@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Root folder of the CPU control groups in cgroup version 1. The next constant is for version 2.
+/// Root folder of the CPU control groups in cgroup version 1.
 const VERSION_1: &str = "/sys/fs/cgroup/cpu";
 const VERSION_2: &str = "/sys/fs/cgroup";
 /// Period of the quota in microseconds.

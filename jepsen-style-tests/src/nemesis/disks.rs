@@ -17,7 +17,7 @@ use std::time::Duration;
 /// Time within which an injected torn write must kill a node. A node always writes something in
 /// this time.
 const TEARS_WITHIN: Duration = Duration::from_secs(20);
-/// Time that a fault is kept for a node that has not met it yet.
+/// Longest time that a disk fault is kept active while waiting for a call of the node to hit it.
 const MEETS_WITHIN: Duration = Duration::from_secs(20);
 /// Time within which a node with a failed disk stops.
 const STOPS_WITHIN: Duration = Duration::from_secs(3);
@@ -86,9 +86,9 @@ impl Testbed {
         Ok((object(details), FaultState::Disks(before)))
     }
 
-    /// Ends a disk fault. Evidence: failed or slow calls, counted by the preloaded library. For a
-    /// volume that is really full: it still has no free space. Nodes that stopped because of the
-    /// fault are recorded and restarted.
+    /// Ends a disk fault and returns proof of its effect: the number of failed or slow calls that
+    /// the preloaded library counted, or that a filled volume still has no free space. Nodes that
+    /// stopped because of the fault are recorded and restarted.
     pub(super) async fn end_disk(
         &mut self,
         before: &BTreeMap<u64, DiskCounts>,

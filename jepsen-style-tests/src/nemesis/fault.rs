@@ -11,7 +11,7 @@ pub enum FaultTarget {
     Leader,
     /// One follower, by its position in the order of ids.
     Follower(usize),
-    /// The leader and this follower.
+    /// The leader and one follower, chosen by its position in the order of ids.
     Two(usize),
     /// All followers.
     Followers,
@@ -157,7 +157,7 @@ pub enum GatewayFault {
 /// A fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// Links are cut. Their ends are numbered by role, where 0 is the leader.
+    /// Network links between nodes are cut. The nodes are numbered by role, where 0 is the leader.
     Cut(CutLinks, CutMode),
     /// Nodes are killed with SIGKILL and restarted at the end.
     Kill(FaultTarget),
@@ -319,7 +319,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn affected_nodes_depend_on_the_leader() {
+    fn fault_targets_such_as_leader_or_follower_resolve_to_node_ids() {
         let places = [7, 2, 9];
         assert_eq!(FaultTarget::Leader.among(&places), [7]);
         assert_eq!(FaultTarget::Follower(0).among(&places), [2]);

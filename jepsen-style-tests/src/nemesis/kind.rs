@@ -125,7 +125,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_name_is_parsed_back() {
+    fn name_of_every_fault_kind_parses_back_to_that_kind() {
         for kind in FaultKind::ALL {
             assert_eq!(kind.name().parse(), Ok(*kind));
         }

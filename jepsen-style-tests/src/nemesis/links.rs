@@ -18,7 +18,8 @@ const LINKS: [(usize, usize); 6] = [(0, 1), (0, 2), (1, 0), (1, 2), (2, 0), (2, 
 const RENAMINGS: [[usize; PLACES]; 6] =
     [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
 
-/// Name and example of each symmetry class of cut links. The example lists the links that work.
+/// Name and example of each class of network partitions that differ only by renaming the nodes. The
+/// example lists the links that work.
 const CLASSES: [(&str, &[(usize, usize)]); 16] = [
     ("all links work", &LINKS),
     ("one link cut", &[(0, 2), (1, 0), (1, 2), (2, 0), (2, 1)]),
@@ -94,7 +95,7 @@ impl CutLinks {
         LINKS.iter().any(|(a, b)| works((*a, *b)) && works((*b, *a)))
     }
 
-    /// The same state with the two followers exchanged.
+    /// Returns this pattern of cut links with the two followers swapped.
     pub fn with_followers_swapped(self) -> Self {
         self.renamed(&RENAMINGS[1])
     }
@@ -114,8 +115,8 @@ mod tests {
     use super::*;
     use std::collections::BTreeMap;
 
-    /// Number of patterns of cut links in each symmetry class: in all, and if swapping the
-    /// followers makes no difference.
+    /// Expected number of patterns of cut links in each symmetry class: first the total, then
+    /// counting patterns as one if they differ only by swapping the two followers.
     const TABLE: [(usize, usize); 16] = [
         (1, 1),
         (6, 3),
@@ -143,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn three_nodes_have_64_cut_patterns_16_up_to_symmetry_and_36_with_a_fixed_leader() {
+    fn three_nodes_have_64_ways_to_cut_links_16_up_to_symmetry_and_36_with_a_fixed_leader() {
         assert_eq!(CutLinks::all().count(), 64);
         assert_eq!(CutLinks::positions().len(), 36);
         let table = |column: fn(&(usize, usize)) -> usize| {
@@ -154,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn only_link_cut_classes_up_to_nine_leave_a_connected_majority() {
+    fn majority_stays_connected_only_in_the_first_9_of_the_16_kinds_of_partition() {
         for cuts in CutLinks::all() {
             assert_eq!(cuts.quorum(), cuts.class() <= 9, "class {}: {cuts:?}", cuts.class());
         }

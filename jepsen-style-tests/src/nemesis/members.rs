@@ -12,7 +12,7 @@ use tokio::time::interval;
 
 /// Time within which a leadership transfer must succeed.
 const LEADS_WITHIN: Duration = Duration::from_secs(20);
-/// Interval between two reads of a log.
+/// Interval between two reads of a node's log file while waiting for a message.
 const LOOK: Duration = Duration::from_millis(100);
 /// Log message of a node that rejects a snapshot because its content differs from the sender's
 /// description.
@@ -59,8 +59,8 @@ impl Testbed {
         Ok((1, json!({"left": id})))
     }
 
-    /// Replaces these nodes by new ones with unused ids. Evidence: each new node is a voter and has
-    /// the whole state.
+    /// Replaces these nodes by new ones with unused ids. Returns as evidence that each new node is
+    /// a voter and has the whole state.
     pub(super) async fn replace(&mut self, nodes: &[u64]) -> Result<FaultEffect> {
         let mut joined = Map::new();
         for old in nodes {
@@ -120,7 +120,7 @@ impl Testbed {
     }
 }
 
-/// Waits until a log contains this text.
+/// Waits until a node's log file contains this text.
 async fn told(log: PathBuf, words: &str) {
     let mut looks = interval(LOOK);
     loop {

@@ -138,7 +138,8 @@ impl Testbed {
         Ok((1, json!({"signal": 9})))
     }
 
-    /// Stops the errors of the gateway. Evidence: the number of errors that it counted.
+    /// Stops injecting errors into the payment gateway. Returns their number as evidence that the
+    /// fault had an effect.
     pub(super) async fn end_gateway(
         &mut self,
         before: &BTreeMap<String, u64>,
@@ -155,7 +156,7 @@ impl Testbed {
     }
 }
 
-/// Format of a link in the history.
+/// Formats a directed link as `from>to` for the test's history.
 fn arrow((from, to): Link) -> String {
     format!("{from}>{to}")
 }

@@ -64,7 +64,8 @@ impl Testbed {
         Ok((Map::new(), FaultState::Paused(pulses)))
     }
 
-    /// Continues the nodes. Evidence: each process was still paused and got no processor time.
+    /// Resumes the paused nodes. Returns as evidence that each process was still paused and got no
+    /// processor time.
     pub(super) fn end_pause(&mut self, pulses: &BTreeMap<u64, Pulse>) -> Result<FaultEffect> {
         let mut seen = Map::new();
         for (id, before) in pulses {
@@ -146,7 +147,7 @@ impl Testbed {
     }
 }
 
-/// Fields of a JSON object.
+/// Returns the fields of a JSON object as a map.
 pub(super) fn object(value: Value) -> Map<String, Value> {
     match value {
         Value::Object(members) => members,

@@ -21,9 +21,9 @@ pub struct FaultStep {
     pub rest: Duration,
 }
 
-/// Duration of a cut, and of the recovery after it.
+/// Duration of a network partition, and of the recovery after it.
 const CUT: Duration = Duration::from_secs(5);
-/// Duration of a pause in milliseconds. It is much longer than a leader's lease.
+/// Time in milliseconds for which a process is paused. It is much longer than a leader's lease.
 const PAUSE_MS: (usize, usize) = (1_500, 5_000);
 /// Downtime of a killed process in milliseconds.
 const DEAD_MS: (usize, usize) = (500, 4_000);
@@ -93,9 +93,9 @@ pub fn script(
     fill(length, random, step)
 }
 
-/// Creates steps that go through all patterns of cut links in random order, for five seconds each.
-/// All 36 that differ for the leader come before any is repeated. `class` limits them to one
-/// symmetry class.
+/// Creates steps that go through the 35 patterns of cut links in random order, for five seconds
+/// each, before any is repeated. Patterns that differ only by swapping the followers count as one.
+/// `class` limits the patterns to one symmetry class.
 pub fn partitions(class: Option<u8>, random: &mut Random, length: Duration) -> Vec<FaultStep> {
     let wanted = |cuts: &CutLinks| {
         *cuts != CutLinks::NONE && class.is_none_or(|class| cuts.class() == class)
@@ -139,8 +139,8 @@ fn between(bounds: (usize, usize), random: &mut Random) -> Duration {
     Duration::from_millis(ms as u64)
 }
 
-/// A step with one kind of fault. The faults of the kind take turns, so that a run covers as many
-/// as possible.
+/// Creates a step of the fault script with one kind of fault. `turn` selects the variant in
+/// rotation, so that a run covers as many variants as possible.
 fn single(kind: FaultKind, turn: usize, random: &mut Random) -> FaultStep {
     let rest = between(REST_MS, random);
     let (faults, hold) = match kind {
@@ -178,7 +178,8 @@ fn one(random: &mut Random) -> FaultTarget {
     }
 }
 
-/// Selects the leader, a follower, two nodes and all nodes in turn.
+/// Selects the target of a fault in rotation, by `turn`: the leader, a follower, two nodes or all
+/// nodes.
 fn victim(turn: usize, random: &mut Random) -> FaultTarget {
     match turn % 4 {
         1 => FaultTarget::Leader,
@@ -317,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn only_faults_with_the_given_word_are_selected() {
+    fn filter_word_limits_a_script_to_faults_whose_description_contains_it() {
         let abilities =
             Abilities::of(&ClusterSetup { gateway_port: Some(1), ..ClusterSetup::default() });
         let wanted = |kind, word| {
@@ -350,7 +351,7 @@ mod tests {
     }
 
     #[test]
-    fn script_fits_its_length_and_has_at_least_one_step() {
+    fn fault_script_fits_into_the_duration_of_the_run_and_has_at_least_one_step() {
         for kind in FaultKind::ALL {
             let long = steps(*kind, 3, HOUR);
             let taken: Duration = long.iter().map(|step| step.hold + step.rest).sum();

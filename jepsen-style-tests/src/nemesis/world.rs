@@ -334,7 +334,8 @@ impl Testbed {
         Ok(())
     }
 
-    /// Records nodes that stopped because of a disk fault, which is correct.
+    /// Collects the exit status of nodes that stopped during an injected disk fault. Such a stop is
+    /// expected and not a failure.
     fn reap(&mut self) -> Result<()> {
         for active in
             self.active.iter().filter(|active| matches!(active.held, FaultState::Disks(_)))

@@ -9,18 +9,18 @@ use std::collections::{BTreeMap, HashMap};
 const WIDTH: f64 = 1_080.0;
 const LEFT: f64 = 64.0;
 const RIGHT: f64 = 12.0;
-/// Maximum number of points of one colour.
+/// Maximum number of points of one colour in the latency chart.
 const DOTS: usize = 3_000;
 /// Maximum number of bars in the rate chart, and minimum time span of a bar.
 const BARS: f64 = 240.0;
 const BAR_NS: f64 = 250_000_000.0;
-/// Height of a lane in the timeline.
+/// Height of one node's row in the timeline of faults.
 const LANE: f64 = 22.0;
 /// Approximate width of a letter on a bar.
 const LETTER: f64 = 7.0;
 /// Grid lines of the latency chart in milliseconds.
 const DECADES: [f64; 6] = [0.1, 1.0, 10.0, 100.0, 1_000.0, 10_000.0];
-/// Colours by result, in drawing order.
+/// Colour for each kind of request result, in drawing order.
 const OUTCOMES: [(LineKind, &str); 3] =
     [(LineKind::Ok, "ok"), (LineKind::Rejected, "rejected"), (LineKind::Unknown, "unknown")];
 
@@ -43,7 +43,7 @@ pub(super) struct Attempt<'a> {
     pub(super) heard: u64,
 }
 
-/// Data of a history that is drawn.
+/// Data for the charts of a run: its faults, phases, leaders and requests.
 #[derive(Debug)]
 pub(super) struct Chart<'a> {
     end: u64,

@@ -1,4 +1,5 @@
-//! Table of all runs in a matrix, as text, as Markdown and as a page with links to each run.
+//! Table of the results of a test matrix (runs that combine workloads and faults), as text, as
+//! Markdown and as a page with links to each run.
 
 use super::REPORT;
 use super::page::{chip, escaped, page, table};
@@ -15,7 +16,7 @@ use std::path::Path;
 pub struct MatrixCell {
     /// Name of the workload.
     pub workload: String,
-    /// Name of the nemesis.
+    /// Name of the kind of injected faults.
     pub nemesis: String,
     /// Transport between the nodes.
     pub transport: String,
@@ -262,7 +263,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cell_is_a_row_of_the_markdown_table() {
+    fn result_of_a_run_becomes_one_row_of_the_markdown_table() {
         let silence =
             Silence { times: 3, with_majority_ms: Some(1_250), without_majority_ms: None };
         let cell = MatrixCell {

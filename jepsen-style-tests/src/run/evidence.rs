@@ -27,13 +27,15 @@ const DERIVED_WITHIN: Duration = Duration::from_secs(5);
 const TYPING_ERRORS: usize = 2;
 /// Error code for an expired token.
 const EXPIRED: &str = "token_expired";
-/// Maximum number of reads if the nodes return different orders.
+/// Maximum number of times that all nodes are read again if their states differ, since delivery
+/// offers may still change between reads.
 const LOOKS: usize = 3;
-/// Maximum number of earlier names of a dish that are searched. None of them must find the dish.
+/// Maximum number of a renamed dish's earlier names that are searched for, to check that they no
+/// longer find it.
 const GONE: usize = 2;
 
 impl Run {
-    /// Reads the evidence from all nodes.
+    /// Reads the final state from all nodes and records it in the test's history.
     ///
     /// # Errors
     /// If a node does not answer.
@@ -76,7 +78,7 @@ impl Run {
         self.sights().await
     }
 
-    /// Reader of the whole feed, from the first entry to the newest acknowledged one.
+    /// Describes an operator's subscription to all events of the feed, up to the log index `until`.
     fn whole(&self, until: u64) -> Follower {
         Follower {
             who: WHOLE.to_owned(),
@@ -103,7 +105,7 @@ impl Run {
         Ok(())
     }
 
-    /// Progress of each node with a hash of its whole state.
+    /// Reads from each node how far it has applied the log, and a hash of its whole state.
     async fn look(&self) -> Result<Vec<(u64, NodeProgress)>> {
         let mut sights = quiet_sights(&self.world.cluster).await?;
         for (node, sight) in &mut sights {
@@ -194,7 +196,7 @@ fn differing(one: &str, other: &str) -> usize {
     one.bytes().zip(other.bytes()).filter(|(a, b)| a != b).count()
 }
 
-/// Reads from one node, which must have applied the newest acknowledged entry.
+/// Reads the final state from one node, which must have applied the newest acknowledged log entry.
 struct EvidenceReader<'a> {
     run: &'a Run,
     node: u64,

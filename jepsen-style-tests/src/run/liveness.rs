@@ -15,7 +15,8 @@ use std::time::Duration;
 /// Time limit for each part of the recovery.
 const WITHIN: Duration = Duration::from_secs(30);
 
-/// Time within which an offer must expire. It lasts for 15 seconds.
+/// Time limit for waiting until a delivery offer to a courier expires. An offer lasts for 15
+/// seconds.
 const RUNS_OUT_WITHIN: Duration = Duration::from_secs(20);
 
 impl Run {

@@ -38,8 +38,8 @@ pub const HISTORY: &str = "history.jsonl";
 /// limit.
 const CALM_YES: u64 = 60;
 const CALM_WITHIN: Duration = Duration::from_secs(60);
-/// Divisor for the length of the calm phase before the faults: it is the fault phase divided by
-/// this, within the limits in `CALM`.
+/// The phase before the first fault lasts as long as the fault phase divided by this, within the
+/// limits in `CALM`.
 const CALM_PART: u32 = 6;
 const CALM: (Duration, Duration) = (Duration::from_secs(3), Duration::from_secs(10));
 /// Maximum duration of the faults. Logins are valid for ten minutes and are not renewed during a
@@ -68,7 +68,8 @@ pub struct RunPlan {
     pub class: Option<u8>,
     /// Only faults whose description contains this word, such as `wal` or `leader`. `None` for all.
     pub only: Option<String>,
-    /// Steps of a test that chooses its own faults. Empty if they follow from the seed.
+    /// Fixed script of faults, for a test that chooses its own. Empty if the script is generated
+    /// from the seed.
     pub steps: Vec<FaultStep>,
     /// Folder for history, logs and report. It is emptied first.
     pub dir: PathBuf,

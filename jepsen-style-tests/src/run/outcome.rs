@@ -82,7 +82,7 @@ pub struct RunOutcome {
     pub coverage: Finding,
     /// Longest time without an acknowledged write, for each fault.
     pub gaps: Vec<Gap>,
-    /// Failures recorded by the run itself.
+    /// Failures that the test harness recorded during the run, such as a node that did not recover.
     pub trouble: Vec<String>,
     /// Number of requests by operation.
     pub counts: BTreeMap<String, RequestCounts>,
@@ -183,7 +183,7 @@ pub struct Silence {
     pub without_majority_ms: Option<u64>,
 }
 
-/// A verdict in one word.
+/// Formats the result of an invariant's check as one word.
 pub fn word(finding: &Finding) -> &'static str {
     match finding.verdict {
         Verdict::Valid { .. } => "valid",
@@ -205,7 +205,7 @@ mod tests {
 "#;
 
     #[test]
-    fn failure_recorded_by_the_run_makes_it_invalid() {
+    fn run_is_invalid_if_the_harness_recorded_a_failure_in_its_history() {
         let outcome = RunOutcome::judge(History::parse(HISTORY).unwrap());
         assert_eq!(outcome.total(), RequestCounts { ok: 1, rejected: 0, unknown: 1 });
         assert_eq!(outcome.word(), RunVerdict::Valid, "{:?}", outcome.findings);
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn run_without_a_check_of_its_main_invariant_is_unproven() {
+    fn run_proves_nothing_if_an_invariant_of_its_workload_was_not_checked() {
         let history =
             HISTORY.replace(r#""nemesis":"none""#, r#""workload":"register","nemesis":"none""#);
         let outcome = RunOutcome::judge(History::parse(&history).unwrap());

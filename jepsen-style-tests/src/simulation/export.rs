@@ -90,8 +90,8 @@ fn value(op: &Op, bytes: Option<&Vec<u8>>) -> Value {
     stock.map_or(Value::Null, |stock| json!(stock.free))
 }
 
-/// Version of a menu as the value of a register. The first version exists from the start, so it is
-/// null.
+/// Converts a menu's version to a register value for the linearizability check. Version 1 exists
+/// from the start, so it becomes null, the value before any write.
 pub(super) fn version(version: u64) -> Value {
     if version <= 1 { Value::Null } else { json!(version) }
 }

@@ -18,7 +18,7 @@ use turmoil::Sim;
 const LINKS: [(u64, u64); 6] = [(1, 2), (1, 3), (2, 1), (2, 3), (3, 1), (3, 2)];
 /// Number of link states. A state is a bit set of the links that work.
 const STATES: usize = 1 << LINKS.len();
-/// State in which all links work.
+/// Bit set of working links in which all six links work.
 const WHOLE: usize = STATES - 1;
 
 /// An active fault.
@@ -315,8 +315,9 @@ impl Faults {
         }
     }
 
-    /// A node that has voted for another one since the last step. Its vote is still being sent.
-    /// `None` if there is none.
+    /// Selects a node that has voted for another one since the last step, so that its vote is still
+    /// being sent. Each such node is skipped with a probability of 50 %. `None` if none is
+    /// selected.
     fn somebody_votes(&mut self, random: &mut Random) -> Option<u64> {
         let mut voted = None;
         for id in &self.born {

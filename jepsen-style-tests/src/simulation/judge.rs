@@ -24,7 +24,7 @@ struct ReplayedLog {
     city: MemoryCity,
     /// All events, including those that were deleted from the feed.
     told: Vec<(Cursor, Event)>,
-    /// Key and verdict of each entry by index.
+    /// Idempotency key of each log entry and whether its command was accepted, by log index.
     verdicts: BTreeMap<u64, (String, Verdict)>,
     /// Index of the last entry.
     last: u64,
@@ -43,7 +43,8 @@ pub(super) fn judge(stage: &Stage, watch: &Watch, over_ms: i64) {
     other_judges(stage, &ops);
 }
 
-/// Applies the log and compares all reads with the state at their index.
+/// Replays the committed log, and compares the answer of each read with the state at the log index
+/// that it reported.
 fn decide(stage: &Stage, watch: &Watch, ops: &[Op]) -> Option<ReplayedLog> {
     let mut reads: BTreeMap<u64, Vec<&Op>> = BTreeMap::new();
     for op in ops {
@@ -192,7 +193,8 @@ fn order_in_time(stage: &Stage, ops: &[Op]) {
     }
 }
 
-/// Checks that each page of the feed contains exactly the events between its two ends.
+/// Checks that each page read from the event feed contains exactly the events between its start and
+/// end cursors.
 fn feed(stage: &Stage, truth: &ReplayedLog, ops: &[Op]) {
     for op in ops {
         let (NodeRequest::Feed(after), Some((_, answer))) = (&op.question, &op.heard) else {

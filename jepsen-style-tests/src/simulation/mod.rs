@@ -53,11 +53,11 @@ use watch::Watch;
 
 /// Maximum number of nodes: three permanent ones and one that joins and leaves.
 const MOST_NODES: u64 = 4;
-/// Noon of the day on which every script begins, in milliseconds since 1970.
+/// Simulated wall-clock time at which every run begins, in milliseconds since 1970. It is noon.
 const BEGIN_MS: i64 = 1_772_409_600_000 + 12 * 3_600_000;
 /// Time within which everything must work after the faults.
 const RECOVERY: Duration = Duration::from_secs(30);
-/// Time after which an expired timer must have fired.
+/// Maximum delay between the expiry of a timer and its firing.
 const LATE: Duration = Duration::from_secs(6);
 /// Maximum duration of a run in simulated time.
 const LONGEST: Duration = Duration::from_secs(300);
@@ -83,7 +83,7 @@ pub struct Report {
     pub answered: usize,
     /// Number of committed log entries.
     pub entries: usize,
-    /// Newest term.
+    /// Highest Raft term that the run reached.
     pub terms: u64,
     /// Number of created and installed snapshots.
     pub snapshots: u64,

@@ -77,7 +77,7 @@ impl SimulatedClient {
         1 + self.random.below(3) as u64
     }
 
-    /// Sends the command of a script line once to one node.
+    /// Sends a command, written as a line of the test script language, once to a random node.
     pub(super) async fn say_once(&mut self, title: &Title, line: &str) -> NodeResponse {
         let node = self.some_node();
         let name = format!("w{}", self.number());
@@ -85,8 +85,8 @@ impl SimulatedClient {
         self.ask(node, title, Some(name), NodeRequest::Propose(Box::new(wish))).await
     }
 
-    /// Sends the command of a script line, and repeats it at other nodes while the result is
-    /// unknown.
+    /// Sends a command, written as a line of the test script language, and repeats it at other
+    /// nodes while the result is unknown.
     pub(super) async fn say(&mut self, title: &Title, line: &str) -> NodeResponse {
         let wish = self.stage.wish(line);
         self.insist(title, wish).await
@@ -157,7 +157,7 @@ pub(super) fn is_yes(answer: &NodeResponse) -> bool {
     matches!(answer, NodeResponse::Applied(_, Verdict::Yes { .. }))
 }
 
-/// Null, for requests without content.
+/// Returns JSON `null`, which the history records for requests without content.
 pub(super) fn nothing() -> Value {
     json!(null)
 }

@@ -70,7 +70,7 @@ pub(super) struct Stage {
     /// Folder with the files of the nodes.
     pub(super) root: PathBuf,
     pub(super) phase: watch::Sender<Phase>,
-    /// Converts script lines to commands.
+    /// Parser that converts lines of the test script language to commands.
     script: Mutex<Script>,
     living: Mutex<BTreeMap<u64, RunningNode>>,
     clocks: BTreeMap<u64, Arc<AtomicI64>>,
@@ -97,7 +97,7 @@ impl Stage {
         lock(&self.script)
     }
 
-    /// Converts a script line to its single command.
+    /// Parses a line of the test script language into one command and its sender.
     pub(super) fn wish(&self, line: &str) -> (Actor, Command) {
         let (_, mut wishes) = self.script().commands(&format!("12:00:00 {line}"));
         wishes.pop().expect("a line asks for something")
@@ -139,7 +139,7 @@ impl Stage {
     }
 }
 
-/// Creates a proposal with its actor.
+/// Wraps a command, its sender and a request id into a proposal for the Raft log.
 pub(super) fn proposal((actor, command): (Actor, Command), request_id: &str) -> Proposal {
     Proposal { actor, request_id: request_id.to_owned(), command }
 }

@@ -17,18 +17,18 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Maximum size of the entries that are read at once, in bytes.
 const READ_BYTES: usize = 8 << 20;
 
-/// Observations of all steps so far.
+/// Leaders, committed entries and snapshots seen in all steps of the simulation so far.
 #[derive(Debug, Default)]
 pub(super) struct Watch {
     /// Leaders by term and node id.
     leaders: BTreeSet<(u64, u64)>,
     /// Committed entries by log index.
     committed: BTreeMap<u64, CommittedEntry>,
-    /// Head of the audit chain after each log index.
+    /// Newest hash of the audit chain after each log index, which must be equal on all nodes.
     heads: BTreeMap<u64, (Option<Digest>, u64)>,
-    /// Progress of the comparison for each running node.
+    /// Log indices up to which each running node has been checked against the committed entries.
     compared: BTreeMap<u64, ComparedIndexes>,
-    /// Newest term. Shows how many terms were used.
+    /// Highest Raft term seen on any node so far.
     pub(super) newest_term: u64,
     /// Number of created and installed snapshots.
     pub(super) snapshots: u64,
@@ -61,13 +61,13 @@ impl Watch {
         self.installed.len()
     }
 
-    /// Resets the comparison for a stopped node. After its restart it is compared from the
-    /// beginning.
+    /// Forgets how far a stopped node's log was checked, so that it is checked from the beginning
+    /// after a restart.
     pub(super) fn forget(&mut self, id: u64) {
         self.compared.remove(&id);
     }
 
-    /// Checks all running nodes.
+    /// Checks the Raft invariants on all running nodes.
     pub(super) fn look(&mut self, stage: &Stage) {
         let living = stage.living().clone();
         let statuses: BTreeMap<u64, Status> =

@@ -291,14 +291,16 @@ impl NodePair {
         }
     }
 
-    /// Connects to the accepting node, which needs both links. `None` if the node does not listen.
+    /// Waits until the links in both directions work, then connects to the target node. `None` if
+    /// the node does not listen.
     async fn dial(&self) -> Option<TcpStream> {
         self.forward.opened().await;
         self.backward.opened().await;
         timeout(CONNECT_WITHIN, TcpStream::connect(self.target)).await.ok()?.ok()
     }
 
-    /// Forwards data in both directions. An error ends both of them, a regular end only its own.
+    /// Forwards data in both directions. An error ends both directions, an end of stream only the
+    /// one in which it occurs.
     async fn carry(&self, client: &mut TcpStream, server: &mut TcpStream) -> io::Result<()> {
         client.set_nodelay(true)?;
         server.set_nodelay(true)?;
@@ -347,7 +349,8 @@ impl NodePair {
         tokio::try_join!(read, write).map(drop)
     }
 
-    /// Time at which bytes that are read now must arrive. It is never before that of earlier bytes.
+    /// Computes when bytes that are read now are delivered, given the link's delay and bandwidth.
+    /// They never overtake earlier bytes.
     fn due(&self, link: &Link, bytes: usize, last: Instant) -> Instant {
         let now = Instant::now();
         let LinkMode::Open(shape) = link.mode() else { return now.max(last) };
@@ -414,7 +417,7 @@ mod tests {
         TcpStream::connect(mesh.dials(from)[&to]).await.expect("a proxy listens")
     }
 
-    /// Number of bytes that are received in time.
+    /// Reads once from the stream and returns the number of bytes. 0 after a timeout or an error.
     async fn heard(stream: &mut TcpStream) -> usize {
         let mut buffer = [0; 64];
         timeout(SOON, stream.read(&mut buffer)).await.map_or(0, |read| read.unwrap_or(0))
@@ -451,7 +454,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn loud_cut_resets_and_refuses_connections_until_it_ends() {
+    async fn link_cut_in_reset_mode_resets_open_connections_and_refuses_new_ones_until_restored() {
         let (mesh, _servers) = mesh().await;
         let mut stream = dial(&mesh, 1, 2).await;
         stream.write_all(HELLO).await.expect("it is open");

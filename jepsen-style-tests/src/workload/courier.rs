@@ -1,5 +1,5 @@
-//! Couriers of workload C. They are on shift, report their position, poll their deliveries, and
-//! accept or decline offers.
+//! Couriers of the orders workload. They are on shift, report their position, poll their
+//! deliveries, and accept or decline offers.
 //!
 //! Each courier uses one node. Some offers are ignored until they expire. Sometimes a courier
 //! accepts an expired offer with its old fence or delivers an order that was not picked up, and
@@ -59,7 +59,7 @@ struct Phone {
     old: Option<(String, u64)>,
     /// The offer that is being ignored until it expires: its order id and fencing token.
     ignored: Option<(String, u64)>,
-    /// Whether no courier has seen an offer yet.
+    /// Whether no courier has seen a delivery offer in this run yet.
     is_first_offer: Arc<AtomicBool>,
 }
 

@@ -18,17 +18,17 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
 
-/// Number of clients that edit, and of those that search.
+/// Number of clients that edit menus. The same number of clients search.
 const EDITORS: usize = 3;
 const SEARCHERS: usize = 3;
-/// Interval between two edits. The next two constants are for searches and attempts to connect.
+/// Interval between two menu edits of a client.
 const EDIT_PACE: Duration = Duration::from_millis(250);
 const SEARCH_PACE: Duration = Duration::from_millis(150);
 const CONNECT_PACE: Duration = Duration::from_millis(50);
 /// Maximum duration of a stream in milliseconds, after which the reader disconnects.
 const HELD_MS: usize = 1_500;
-/// Duration of the last stream. It is longer than the interval at which a stream reports its
-/// position.
+/// Duration of a subscriber's last connection to the event feed. It is longer than the interval at
+/// which the server reports its cursor.
 const HELD_AT_THE_END: Duration = Duration::from_secs(8);
 /// Time after the faults within which every subscriber of the feed must have received all events.
 const HEARD_WITHIN: Duration = Duration::from_secs(60);
@@ -48,9 +48,9 @@ pub struct Follower {
     pub token: String,
     /// Filter in the query: `types=..`, `restaurant_id=..` or empty.
     pub query: String,
-    /// Position after which the subscription began.
+    /// Cursor in the event feed after which the subscription began.
     pub after: Cursor,
-    /// Position at which the subscription ended.
+    /// Cursor in the event feed at which the subscription ended.
     pub until: Cursor,
 }
 
@@ -256,8 +256,8 @@ impl FeedSubscriber {
         Ok(())
     }
 
-    /// Keeps one connection to a random node for this time or until all events up to a position are
-    /// received. A broken connection is no error, since this is what is tested.
+    /// Reads the event feed from a random node, for this time or until all events up to a cursor
+    /// are received. A broken connection is no error, since this is what is tested.
     async fn hold(
         &mut self,
         http: &reqwest::Client,
@@ -311,7 +311,8 @@ impl FeedSubscriber {
     }
 }
 
-/// Position after the last entry of the feed. `None` if the workload ends before a node answers.
+/// Returns the cursor at the end of the event feed, retrying until a node answers. `None` if the
+/// workload ends first.
 async fn head(worker: &mut Worker) -> Option<Cursor> {
     while worker.goes_on().await {
         let (scene, token) = (Arc::clone(&worker.scene), worker.scene.shop.operator.clone());
@@ -322,7 +323,8 @@ async fn head(worker: &mut Worker) -> Option<Cursor> {
     None
 }
 
-/// Position after the last entry of any node that answers.
+/// Asks all nodes for the cursor at the end of their event feed, and returns the newest. `None` if
+/// none answers.
 async fn newest(scene: &Scene, token: &str) -> Option<Cursor> {
     let request = Request::get(format!("/v1/events?after={}", u64::MAX), token);
     let mut head = None;

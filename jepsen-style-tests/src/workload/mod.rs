@@ -51,7 +51,7 @@ pub enum Workload {
     Feed,
     /// Login, token refresh and logout.
     Sessions,
-    /// All other activities at once, as on a busy evening.
+    /// The activities of all other workloads at once, as on a busy evening.
     Dinner,
 }
 
@@ -80,7 +80,7 @@ impl Workload {
         }
     }
 
-    /// Letter in the test matrix.
+    /// Letter that abbreviates the workload in the test matrix.
     pub fn letter(self) -> char {
         match self {
             Self::Register => 'A',
@@ -257,7 +257,7 @@ impl Scene {
         self.followers.lock().expect("nobody panics with the followers in hand").clone()
     }
 
-    /// Newest access token of each token family, by its key in the history.
+    /// Newest access token of each login session, by the session's key in the history.
     pub fn families(&self) -> BTreeMap<String, String> {
         self.families.lock().expect("nobody panics with the families in hand").clone()
     }
@@ -344,7 +344,7 @@ impl RunningWorkload {
     }
 }
 
-/// Clients that are being started.
+/// Starts the clients of a workload as tasks with a shared context.
 struct ClientSpawner<'r> {
     scene: Arc<Scene>,
     random: &'r mut Random,

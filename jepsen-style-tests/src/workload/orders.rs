@@ -17,13 +17,11 @@ use std::time::Duration;
 
 /// Number of couriers.
 pub(super) const COURIERS: usize = 6;
-/// Number of customers. The next two constants count the clients that act as kitchens and those
-/// that check the stock.
+/// Number of clients that act as customers.
 const CUSTOMERS: usize = 4;
 const COOKS: usize = 4;
 const COUNTERS: usize = 2;
-/// Interval between two orders of a customer. The next two constants are for kitchen updates and
-/// stock checks.
+/// Interval between two orders of a customer.
 const ORDER_PACE: Duration = Duration::from_millis(350);
 const COOK_PACE: Duration = Duration::from_millis(80);
 const COUNT_PACE: Duration = Duration::from_millis(250);
@@ -39,7 +37,7 @@ const BARRED: &str = "cash_barred";
 const COUNTED_KITCHEN: usize = 0;
 const COUNTED: usize = 2;
 
-/// An order that needs further steps.
+/// An order that a kitchen or courier still has to act on.
 #[derive(Clone, Debug)]
 struct OpenOrder {
     order_id: String,
@@ -47,7 +45,7 @@ struct OpenOrder {
     customer: String,
 }
 
-/// Orders that need further steps.
+/// Orders that kitchens or couriers still have to act on.
 #[derive(Debug, Default)]
 pub(super) struct OrderBoard {
     placed: VecDeque<OpenOrder>,
@@ -286,7 +284,8 @@ async fn count(mut worker: Worker) -> Result<()> {
     Ok(())
 }
 
-/// Stock lines of the dishes with limited stock. Dishes whose stock was never set are left out.
+/// Extracts the free, reserved and sold portions of each dish with limited stock from a stock list.
+/// Dishes whose stock was never set are left out.
 pub fn counted(list: &Value) -> Vec<StockLine> {
     let lines = list["lines"].as_array().into_iter().flatten();
     let counted = lines.filter(|line| line["state"] == "quantity");

@@ -19,12 +19,11 @@ pub(super) const PEOPLE: usize = 12;
 const PACE: Duration = Duration::from_millis(40);
 /// Number of registers that the clients use at a time.
 const KEYS: usize = 4;
-/// Maximum number of operations on one register. The next constant limits those with an unknown
-/// result.
+/// Maximum number of operations on one register, so that the linearizability check can handle them.
 const OPERATIONS: u64 = 1_900;
 const UNKNOWN: u64 = 25;
 
-/// A register.
+/// A single value that clients read and write. It is stored in a coupon.
 #[derive(Clone, Debug)]
 struct Register {
     key: String,

@@ -26,8 +26,8 @@ const PASSWORD: &str = "a town of paper people";
 const GRACE: Duration = Duration::from_millis(domain::limits::REFRESH_GRACE_MS as u64 + 1_000);
 /// Time after which no node accepts reads of a revoked session.
 const READS_END: Duration = Duration::from_millis(1_200);
-/// One client in this many waits for `READS_END` after each session, to test that reads are then
-/// rejected.
+/// One client in this many waits after each revoked session until nodes must reject its reads, and
+/// tests that they do.
 const PATIENT: usize = 3;
 
 pub(super) fn let_in(crowd: &mut ClientSpawner<'_>, people: usize) {
@@ -63,7 +63,7 @@ struct Family {
 }
 
 impl Family {
-    /// Number of the newest pair of access and refresh token.
+    /// Number, counted from 1, of the login's newest pair of access and refresh token.
     fn newest(&self) -> usize {
         self.pairs.len()
     }

@@ -185,8 +185,8 @@ fn queue(kitchen: usize) -> String {
     format!("queue-{kitchen}")
 }
 
-/// Returns the test numbers of the orders on a page, oldest first. `None` if their sequence cannot
-/// be determined.
+/// Returns the numbers that the test wrote into the notes of the orders on a page, oldest order
+/// first. `None` if their sequence cannot be determined.
 fn in_order(page: &Value, index: &BTreeMap<u64, u64>) -> Option<Vec<u64>> {
     let mut rows = Vec::new();
     for row in page["data"].as_array()? {

@@ -13,22 +13,23 @@ use jepsen_style_tests::transport::TransportKind;
 use jepsen_style_tests::workload::Workload;
 use std::time::Duration;
 
-/// Environment variable for another seed of the next runs.
+/// Environment variable that overrides the default seed.
 const SEED: &str = "FD_SEED";
-/// Seed of all other runs, so that each has the same faults.
+/// Default seed, so that every run has the same faults.
 const USUAL_SEED: u64 = 31_362;
 /// Duration of the faults.
 const LENGTH: Duration = Duration::from_secs(12);
 
-/// Runs two steps of faults. Each lasts long enough that a remaining majority acknowledges writes,
-/// which a short random fault does not guarantee.
+/// Runs a workload with two sets of faults, one after the other. Each lasts long enough that a
+/// remaining majority acknowledges writes, which a short random fault does not guarantee.
 async fn cell(workload: Workload, nemesis: FaultKind, faults: [Vec<Fault>; 2]) -> Result<()> {
     let (hold, rest) = (Duration::from_secs(5), Duration::from_secs(1));
     let steps = faults.map(|faults| FaultStep { faults, hold, rest });
     live(RunPlan { steps: steps.into(), ..plan(workload, nemesis)? }).await
 }
 
-/// Drops all data on these links. Place 0 is the leader.
+/// Creates a fault that drops all data on these directed links between nodes. Node 0 stands for the
+/// leader.
 fn cut<const N: usize>(links: [(usize, usize); N]) -> Fault {
     Fault::Cut(CutLinks::of(links), CutMode::Silent)
 }

@@ -68,7 +68,7 @@ async fn cluster_is_restored_from_one_data_folder() -> Result<()> {
 }
 
 #[tokio::test]
-async fn copied_node_on_other_ports_refuses_to_start() -> Result<()> {
+async fn node_refuses_to_start_from_a_copied_data_folder_at_another_address() -> Result<()> {
     let mut run = DrillRun::begin("copied", root(), ClusterSetup::default()).await?;
     let nodes = run.cluster.ids();
     let folder = tempfile::tempdir_in(root())?;

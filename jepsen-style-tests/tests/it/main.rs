@@ -60,7 +60,7 @@ async fn wiped_node_is_replaced_under_a_new_id() -> Result<()> {
 }
 
 #[tokio::test]
-async fn follower_behind_a_truncated_log_catches_up() -> Result<()> {
+async fn follower_catches_up_after_the_leader_deleted_log_entries_it_missed() -> Result<()> {
     let mut run = DrillRun::begin("purged", root(), short_log()).await?;
     let leader = run.cluster.leader().await?;
     let mut followers = run.cluster.ids();

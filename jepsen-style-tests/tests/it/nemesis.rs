@@ -169,7 +169,7 @@ async fn overlapping_faults_all_end_and_the_cluster_recovers() -> Result<()> {
 }
 
 #[tokio::test]
-async fn packets_are_dropped_between_namespaces() -> Result<()> {
+async fn link_cuts_and_packet_faults_take_effect_between_network_namespaces() -> Result<()> {
     let setup =
         ClusterSetup { transport: TransportKind::Namespaces, seed: 9, ..ClusterSetup::default() };
     if skipped(setup.transport.possible()) {
@@ -259,8 +259,8 @@ async fn clock_and_disk_faults_have_an_observed_effect() -> Result<()> {
     world.cluster.check_healthy()
 }
 
-/// Proves that a run detects a database without syncs: the same power loss, on disks that only
-/// pretend to sync.
+/// Proves that the tests would detect missing syncs: a power loss on disks that only pretend to
+/// sync must lose acknowledged data.
 #[tokio::test]
 async fn disks_that_lie_about_syncs_lose_acknowledged_data() -> Result<()> {
     let setup = ClusterSetup { lying_disks: true, seed: 13, ..ClusterSetup::default() };
@@ -291,7 +291,7 @@ async fn disks_that_lie_about_syncs_lose_acknowledged_data() -> Result<()> {
 }
 
 #[tokio::test]
-async fn damaged_node_is_replaced() -> Result<()> {
+async fn node_with_corrupted_files_is_replaced_and_the_cluster_stays_healthy() -> Result<()> {
     let setup =
         ClusterSetup { transport: TransportKind::Proxy, seed: 12, ..ClusterSetup::default() };
     let mut world = city("corrupt", setup).await?;

@@ -5,7 +5,7 @@ use crate::{FileError, read};
 use domain::money::Money;
 
 #[test]
-fn delivery_platform_file_with_repeats_and_entities_is_read() {
+fn delivery_platform_file_with_repeated_dishes_and_html_entities_is_read() {
     let text = "restaurant_id,category,name,description,price\r\n\
         7,Picked for you,Crema de puerro,,9.4 USD\r\n\
         7,Creams &amp; Broths,Crema de puerro ,\"With croutons\nand oil\",9.4 USD\r\n\
@@ -22,7 +22,7 @@ fn delivery_platform_file_with_repeats_and_entities_is_read() {
 }
 
 #[test]
-fn prices_in_another_currency_are_ignored_unless_it_is_expected() {
+fn prices_in_a_foreign_currency_are_ignored_unless_the_caller_names_that_currency() {
     let text = "category,name,price\nSoups,Soup,12.6 USD\nMains,Stew,$15\nMains,Pie,9.00\n";
     let here = expected("EUR", "en");
     let file = read(text.as_bytes(), &here).unwrap();
@@ -35,7 +35,7 @@ fn prices_in_another_currency_are_ignored_unless_it_is_expected() {
 }
 
 #[test]
-fn till_file_with_a_row_for_each_variation_is_read() {
+fn point_of_sale_export_with_a_row_for_each_variation_of_a_dish_is_read() {
     let text = "\u{feff}Token,Item Name,Variation Name,SKU,Description,Categories,Price,Archived,\
         Option Name 1,Option Value 1,Modifier Set - Sauces\n\
         AAAA,Crema,Small,,Warm,\"CREAMS > TODAY, CREAMS\",4.90,N,Size,Small,Y\n\
@@ -126,7 +126,7 @@ fn category_can_be_in_a_row_of_its_own() {
 }
 
 #[test]
-fn dish_without_a_price_is_not_read_as_a_title() {
+fn dish_without_a_price_is_not_mistaken_for_a_category_title() {
     // A table that begins without a title has no titles.
     let file = of("Gericht;Preis\nSuppe;5,00\nSalat;\nBrot;1,00\n");
     assert_problems(&file, &[("B3", "the price is missing")]);
@@ -145,7 +145,7 @@ fn each_part_of_a_menu_can_have_its_own_headings() {
 }
 
 #[test]
-fn dishes_with_the_same_name_differ_by_category() {
+fn dishes_with_the_same_name_in_different_categories_stay_separate() {
     let text = "Category,Name,Size,Price\nKorma,Chicken,,9.95\nMadras,Chicken,,9.95\n\
         Korma,Lamb,Small,8.00\nMadras,Lamb,Large,12.00\nMost popular,Chicken,,9.95\n";
     let file = of(text);
@@ -168,7 +168,7 @@ fn sizes_of_a_dish_can_be_in_rows_that_do_not_follow_each_other() {
 }
 
 #[test]
-fn price_split_by_a_comma_is_reported() {
+fn price_split_into_two_cells_by_its_decimal_comma_is_reported() {
     let file = of("Name,Price,Notes\nStew,12,50,hot\nPie,9,50,\nTea,2,,\n");
     assert_problems(&file, &[("B2", "needs quotation marks"), ("B3", "needs quotation marks")]);
     assert_eq!(shown(&file.dishes), ["-: Tea 200"]);
@@ -256,7 +256,7 @@ fn row_with_an_open_quotation_mark_is_reported() {
 }
 
 #[test]
-fn till_file_with_prices_by_shop_and_two_options_is_read() {
+fn point_of_sale_export_with_prices_per_shop_and_two_option_columns_is_read() {
     let file = of("Handle,Name,Category,Option 1 name,Option 1 value,Option 2 name,\
         Option 2 value,Cost,Available for sale [Port],Price [Port]\n\
         pizza,Pizza,Mains,Size,Small,Crust,Thin,2.00,Y,8.50\n\

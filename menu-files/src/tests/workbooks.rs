@@ -10,7 +10,7 @@ const ROOT: &str = r#"<?xml version="1.0"?><Relationships xmlns="http://schemas.
 /// Styles of a workbook. Cells with the second style contain dates.
 const STYLES: &str = r#"<?xml version="1.0"?><styleSheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><cellXfs count="2"><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>"#;
 
-/// Creates a workbook. Each sheet has a name, a state, rows and merged cells.
+/// Creates an `.xlsx` file. Each sheet is given as its name, visibility, rows and merged cells.
 pub(super) fn xlsx(sheets: &[(&str, &str, &str, &str)]) -> Vec<u8> {
     let (mut book, mut relations) = (String::new(), String::new());
     let mut parts = Vec::new();
@@ -145,7 +145,7 @@ fn merged_cell_applies_to_all_its_rows() {
 }
 
 #[test]
-fn sheet_with_two_cells_far_apart_is_too_large() {
+fn sheet_with_two_cells_far_apart_exceeds_the_size_limit() {
     let near = rows(1, &[&["Name", "Price"], &["Soup", "5.00"]]);
     let far = r#"<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>"#;
     let book = xlsx(&[("Menu", "visible", &format!("{near}{far}"), "")]);

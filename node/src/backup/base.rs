@@ -13,8 +13,8 @@ use tokio::time::Instant;
 
 /// Interval at which a node checks whether the next full backup is due.
 const LOOK: Duration = Duration::from_secs(60);
-/// Time that a node leaves to the node before it in the queue to make a due full backup, before it
-/// makes the backup itself.
+/// Delay between the turns of two nodes to make a due full backup. A node makes it only if the
+/// nodes before it have not.
 const PATIENCE: Duration = Duration::from_secs(5 * 60);
 /// Timeout for a snapshot.
 const SNAPSHOT_WITHIN: Duration = Duration::from_secs(120);
@@ -106,7 +106,8 @@ async fn make(backup: &Backup, archive: &Archive) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Opens a copy of the snapshot to read its position and to compute its hash.
+/// Builds the metadata of a full backup. Opens a copy of the snapshot to read its log index and to
+/// compute its hash.
 async fn describe(backup: &Backup, folders: &Folders) -> anyhow::Result<BaseBackup> {
     let replay = super::replay::begin(&folders.opened, &folders.files).await?;
     let (index, at_ms, level) = (replay.applied(), replay.at_ms()?, replay.level()?.0);

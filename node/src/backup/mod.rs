@@ -33,10 +33,11 @@ use storage::Reader;
 use tokio::time::{Interval, MissedTickBehavior, interval};
 use tokio_util::sync::CancellationToken;
 
-/// Time that a founding node waits for the store of the backup, before it asks again.
+/// Timeout for checking that the backup holds no city, before a new city is created. The node then
+/// tries again.
 const LOOK_WITHIN: Duration = Duration::from_secs(10);
 
-/// Everything that the tasks need.
+/// Settings, keys and locations that the backup tasks share.
 #[derive(Clone)]
 pub(crate) struct Backup {
     of: BackupContext,
@@ -51,7 +52,7 @@ pub(crate) struct Backup {
     data_dir: PathBuf,
 }
 
-/// Parts of the node that the tasks use.
+/// Parts of the node that the backup tasks use.
 #[derive(Clone)]
 pub(crate) struct BackupContext {
     pub(crate) city: CityHandle,
@@ -125,7 +126,8 @@ impl Backup {
         Some(why.to_owned())
     }
 
-    /// Returns whether a city has written to one of the two places.
+    /// Returns whether the backup location or the location for people's encryption keys already
+    /// contains data of a city.
     async fn holds_a_city(&self) -> Result<bool, archive::Error> {
         let open = |at| Archive::open(at, Arc::clone(&self.keys), VERSION);
         if !open(&self.to)?.opened().await?.is_empty() {
@@ -190,7 +192,7 @@ impl Backup {
         Ok(())
     }
 
-    /// Records a failure. Logs it if it is new.
+    /// Records that a part of the backup has failed. Writes a log message if the error is new.
     fn failed(&self, part: BackupPart, error: &(dyn std::error::Error + 'static)) {
         self.of.metrics.backup_failed();
         let why = in_words(error);

@@ -182,7 +182,7 @@ pub(super) async fn fill<T>(
     restored
 }
 
-/// Shows the progress, which may take long.
+/// Prints a progress message to stderr, since a restore may take long.
 fn tell(words: &str) {
     eprintln!("{words}");
 }
@@ -209,7 +209,7 @@ fn begin_in(dir: &Path) -> anyhow::Result<()> {
     marked.and_then(|()| File::open(dir)?.sync_all()).with_context(shown)
 }
 
-/// Marks the folder as complete.
+/// Removes the file that marks a restore into this folder as unfinished.
 fn end_in(dir: &Path) -> io::Result<()> {
     fs::remove_file(dir.join(UNFINISHED))?;
     File::open(dir)?.sync_all()

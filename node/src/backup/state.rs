@@ -127,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn failing_part_is_a_warning_without_its_cause_until_it_works_again() {
+    fn failing_backup_task_gives_a_warning_that_omits_the_cause_and_ends_on_success() {
         let state = BackupState::default();
         state.fails(BackupPart::Keys, "cannot write /srv/vault");
         let warning = "the keys of people are not backed up: `fdctl backup status` at this node \
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn data_without_a_configured_backup_is_named() {
+    fn backup_state_reports_which_data_has_no_backup_location_configured() {
         let state = BackupState::default();
         assert_eq!(state.uncovered(), Some("the whole city"));
         state.note(|known| known.configured = true);

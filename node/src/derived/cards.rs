@@ -25,7 +25,8 @@ pub(crate) struct Cards {
     cards: Vec<Option<Card>>,
     /// Price, diets and allergens of each dish for search filters, by the dish's number.
     facts: Vec<DishFacts>,
-    /// Whether price or availability of any dish varies.
+    /// Whether the price or availability of any dish depends on the time, the stock or the kind of
+    /// order.
     pub(super) varies: bool,
 }
 
@@ -348,7 +349,7 @@ mod tests {
     }
 
     #[test]
-    fn only_constant_prices_are_stored_for_search_results() {
+    fn only_prices_that_never_vary_are_precomputed_for_search_results() {
         let mut kitchen = Kitchen::new();
         assert_eq!(kitchen.prices(), "combo 900, gyoza 600, ramen 1200, tea 300");
         kitchen.script.run("09:01 stock r1: side_tea out");
@@ -390,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn dish_keeps_its_number_after_a_menu_change() {
+    fn dish_keeps_its_number_in_the_search_index_after_a_menu_change() {
         let kitchen = Kitchen::new();
         let before = kitchen.cards();
         let city = &kitchen.script.city;

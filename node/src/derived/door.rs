@@ -58,7 +58,7 @@ pub(crate) struct Door<'a> {
     table: Arc<Table>,
     question: Occasion,
     filters: &'a Filters,
-    /// The cuisines in the filter, encoded like [`Spot::cuisines`].
+    /// Cuisines that the customer filters by, as a bit set with the encoding of [`Spot::cuisines`].
     cuisine_bits: u64,
     /// The customer's address, in metres east and north of the map's centre.
     here: [f32; 2],
@@ -643,7 +643,8 @@ mod tests {
         assert_eq!(minutes(&street, 2, Fulfilment::Pickup), Some(35));
     }
 
-    /// Learnt times of a kitchen that needs about these minutes, and 5 more for a delivery.
+    /// Creates time estimates for a kitchen that needs about this many minutes, and 5 more for a
+    /// delivery.
     fn pace(minutes: f32) -> Pace {
         let around = |likely: f32| [0.5 * likely, likely, 1.5 * likely];
         Pace {
@@ -654,7 +655,7 @@ mod tests {
     }
 
     #[test]
-    fn learnt_times_replace_stated_ones_and_busy_mode_adds_to_them() {
+    fn listed_minutes_come_from_past_orders_once_known_and_grow_while_a_kitchen_is_busy() {
         let mut street = Street::with(1);
         let shown = |street: &Street, fulfilment| {
             let to = street.door(fulfilment).see(street.number(1)).unwrap().to;
@@ -670,7 +671,7 @@ mod tests {
     }
 
     #[test]
-    fn list_by_minutes_keeps_its_order_when_times_are_learnt_between_pages() {
+    fn list_sorted_by_delivery_time_keeps_its_order_when_estimates_change_between_pages() {
         let street = Street::with(4);
         let mut reader = street.reader();
         assert_eq!(street.page(Sorting::Minutes, &mut reader), [(1, true), (2, true)]);
@@ -697,7 +698,7 @@ mod tests {
     }
 
     #[test]
-    fn changed_holidays_apply_at_once_to_lists() {
+    fn change_of_city_holidays_affects_restaurant_lists_at_once() {
         let mut street = Street::with(3);
         street.put(2, |kitchen| kitchen.profile.holiday_hours = Some(Vec::new()));
         let mut script = Script::new();
@@ -758,7 +759,8 @@ mod tests {
         })
     }
 
-    /// Learnt times for two of three restaurants, unrelated to the times that they state.
+    /// Creates time estimates for two of every three restaurants, unrelated to the preparation
+    /// times that they state.
     fn learnt(restaurant: &Restaurant) -> Option<Pace> {
         let number = restaurant.id.0[0];
         (!number.is_multiple_of(3)).then(|| pace(f32::from(number % 37) + 1.0))

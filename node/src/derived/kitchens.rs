@@ -29,11 +29,13 @@ use tokio::sync::{Notify, watch};
 const REMEMBERED: Duration = Duration::from_secs(15 * 60);
 /// Maximum number of earlier states of restaurants in memory.
 const CHANGES: usize = 10_000;
-/// Maximum number of earlier learnt times in memory. All restaurants may get new ones at once.
+/// Maximum number of replaced time estimates of restaurants that stay in memory. The estimates of
+/// all restaurants may change at once.
 const PACE_CHANGES: usize = 100_000;
-/// Maximum time that one call of [`Kitchens::renew`] may take.
+/// Time limit for one round of recomputing the opening times of restaurants.
 const RENEWED_FOR: Duration = Duration::from_millis(20);
-/// Maximum number of restaurants that get new times while other writers wait.
+/// Maximum number of restaurants whose time estimates are updated while the write lock is held
+/// once.
 const PACES_AT_ONCE: usize = 128;
 
 /// All restaurants of the city, in memory. Updated from the event feed. Readers never wait.
@@ -48,7 +50,8 @@ pub(crate) struct Kitchens {
     /// Number of each restaurant. A number is never reused while the process runs.
     numbers: RwLock<HashMap<RestaurantId, u32>>,
     changes: RwLock<VecDeque<Change>>,
-    /// Earlier learnt times, oldest first. Only lists that are sorted by minutes read them.
+    /// Replaced time estimates of restaurants, oldest first. They keep the order of a list sorted
+    /// by delivery time stable between pages.
     pace_changes: RwLock<VecDeque<PaceChange>>,
     /// Lock for writers. Held while one replaces the table of restaurants.
     writing: Mutex<WriterState>,
@@ -79,7 +82,8 @@ pub(crate) struct Kitchen {
     pub card: Arc<str>,
     /// Public rating in stars. `None` if the restaurant has too few ratings.
     pub stars: Option<f64>,
-    /// Times learnt from finished orders. `None` while the city has too few.
+    /// Pickup and delivery time estimates, learnt from finished orders. `None` while the city has
+    /// too few such orders.
     pub pace: Option<Pace>,
     /// Median price of the restaurant's dishes. `None` if no dish has a price.
     pub(super) usual_price: Option<Money>,
@@ -100,11 +104,11 @@ struct Change {
     before: Arc<Kitchen>,
 }
 
-/// Learnt times of a restaurant before they were replaced.
+/// Pickup and delivery time estimates of a restaurant before they were replaced.
 #[derive(Debug)]
 struct PaceChange {
     seen: Instant,
-    /// Index of the last log entry at that time.
+    /// Index of the last log entry at the time when the estimates were replaced.
     index: u64,
     number: u32,
     before: Option<Pace>,
@@ -246,8 +250,8 @@ impl Kitchens {
         });
     }
 
-    /// Stores the learnt times that `new_pace` returns; for `None` a restaurant keeps its own.
-    /// Somebody who began to read a list before the log entry `index` keeps its order.
+    /// Stores the time estimates that `new_pace` returns for each restaurant; `None` changes
+    /// nothing. Paged lists that were begun before the log entry `index` keep their sort order.
     pub(crate) fn put_paces(&self, index: u64, new_pace: impl Fn(&Kitchen) -> Option<Pace>) {
         let old = self.table.load_full();
         let paces: Vec<_> =
@@ -389,8 +393,8 @@ impl Kitchens {
         later.map(|change| (change.before.number, Arc::clone(&change.before))).collect()
     }
 
-    /// Returns, by restaurant number, the learnt times at the log entry `index` of each restaurant
-    /// that got others after a later entry.
+    /// Returns, by restaurant number, the time estimates as of the log entry `index`, for each
+    /// restaurant whose estimates have changed since then.
     pub(super) fn paces_as_of(&self, index: u64) -> HashMap<u32, Option<Pace>> {
         let changes = self.pace_changes.read();
         let later = changes.iter().rev().take_while(|change| change.index > index);

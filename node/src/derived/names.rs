@@ -217,7 +217,7 @@ mod tests {
     const EVA: AccountId = AccountId([2; 16]);
 
     #[test]
-    fn names_are_compared_by_whole_words() {
+    fn search_for_a_person_matches_only_whole_words_of_the_name() {
         for (name, text, expected) in [
             ("Ana García Pérez", "garcia", true),
             ("Ana García Pérez", "perez ana", true),

@@ -78,7 +78,7 @@ pub(crate) struct Opening {
     breaks: [Option<Break>; 2],
     /// Start and end of each time in which the restaurant is open. Sorted and without overlaps.
     spans: Box<[(Timestamp, Timestamp)]>,
-    /// Next opening after the last of `spans`, if it is known.
+    /// First opening time after the precomputed open periods, if it is known.
     beyond: Option<Timestamp>,
 }
 
@@ -97,7 +97,7 @@ pub(crate) struct OpenPeriod {
     pub state: OpenState,
     /// Start of the period in which the restaurant stays open or closed.
     pub from: Timestamp,
-    /// End of that period, exclusive.
+    /// End of the period in which the restaurant stays open or closed, exclusive.
     pub until: Timestamp,
 }
 
@@ -255,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn pause_ends_at_the_exact_millisecond() {
+    fn paused_restaurant_reopens_at_the_exact_millisecond_when_its_pause_ends() {
         let (mut kitchen, noon) = kitchen();
         let break_ends = noon.plus_ms(20_000);
         kitchen.availability = Availability {

@@ -31,8 +31,8 @@ pub(super) struct Spot {
     pub(super) north_m: f32,
     /// Delivery radius in metres. Negative for a restaurant that searches must not find.
     pub(super) reach_m: f32,
-    /// Start and end of the time for which the flags for open restaurants are valid, in seconds
-    /// since 1970. The end is exclusive.
+    /// Period in which this summary's flags "open for delivery" and "open for pickup" are valid, in
+    /// seconds since 1970. The end is exclusive.
     holds: [u32; 2],
     flags: u16,
     /// Rating in hundredths of a star. 0 if the restaurant has too few ratings.
@@ -112,7 +112,7 @@ impl Spot {
         Self { east_m, north_m, reach_m, holds, flags, stars, cuisines }
     }
 
-    /// Whether the restaurant takes orders at a moment. `None` if the flags are not valid for that
+    /// Whether the restaurant takes orders at a moment. `None` if this was not precomputed for that
     /// moment.
     pub(super) fn is_open(&self, by: Fulfilment, at: Timestamp) -> Option<bool> {
         let flag = match by {

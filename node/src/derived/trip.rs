@@ -22,8 +22,8 @@ pub(crate) struct Trip {
     pub free_from: Option<Money>,
     /// Minutes until an order is delivered or ready for pickup. `None` if nobody delivers there.
     pub minutes: Option<i64>,
-    /// Window around `minutes`. Only computed for restaurants that are shown, by
-    /// [`Self::with_window`].
+    /// Range of minutes that customers see as the estimated time. [`Self::with_window`] computes
+    /// it, only for restaurants that are shown.
     pub window_minutes: Option<[i64; 2]>,
 }
 
@@ -61,8 +61,8 @@ pub(crate) fn delivers(restaurant: &Restaurant, place: Position) -> bool {
 
 impl Trip {
     /// Computes distance, delivery fee and time from a restaurant to an address. Pickup has no fee.
-    /// Without `way`, the city's terms for the address, the restaurant's own fee applies.
-    /// Without `pace`, the times follow from the stated preparation time.
+    /// Without `way`, the city's terms for the address, the restaurant's own fee applies. Without
+    /// `pace`, the estimates from past orders, the restaurant's stated preparation time is used.
     pub(crate) fn of(
         restaurant: &Restaurant,
         pace: Option<&Pace>,
@@ -91,7 +91,8 @@ impl Trip {
         Self { distance_m, fee, free_from, minutes, window_minutes: None }
     }
 
-    /// Adds the window around the minutes. Takes the same arguments as [`Self::of`] did.
+    /// Adds the range of minutes that customers see as the estimated time. The arguments must be
+    /// those that were passed to [`Self::of`].
     pub(crate) fn with_window(
         self,
         restaurant: &Restaurant,

@@ -11,7 +11,8 @@ use domain::time::Timestamp;
 const BAND_HOURS: [u16; BANDS] = [5, 11, 15, 18, 22];
 /// Number of parts of the day.
 pub(super) const BANDS: usize = 5;
-/// Side of a district in units of 1e-7 degrees: about 2 km from north to south.
+/// Side length of a district (a square of the map grid) in 1e-7 degrees: about 2 km from north to
+/// south.
 const DISTRICT_E7: i32 = 200_000;
 
 /// Part of the day in which a moment lies, as an index below [`BANDS`].
@@ -20,7 +21,7 @@ pub(super) fn band(at: Timestamp, time_zone: &str) -> usize {
     BAND_HOURS.iter().rposition(|first| *first <= hour).unwrap_or(BANDS - 1)
 }
 
-/// Facts that are known when an order is placed.
+/// Inputs for estimating an order's times that are known when the order is placed.
 #[derive(Clone, Debug)]
 pub(super) struct OrderFacts {
     pub restaurant_id: RestaurantId,
@@ -28,26 +29,26 @@ pub(super) struct OrderFacts {
     pub district: [i32; 2],
     /// Preparation time in the restaurant's profile.
     pub stated_ms: i64,
-    /// Part of the day, see [`band`].
+    /// Part of the day in which the order is placed, from 0 (morning) to 4 (night).
     pub band: usize,
     pub load: KitchenLoad,
-    /// Dishes with their quantities. Empty for the restaurant's usual order.
+    /// Ordered dishes with their quantities. Empty to estimate an average order of the restaurant.
     pub basket: Vec<(DishId, u32)>,
-    /// `None` for pickup.
+    /// Courier's trip from the restaurant to the customer. `None` for pickup.
     pub ride: Option<PlannedRide>,
 }
 
-/// Ride from the restaurant to the door.
+/// A courier's trip from the restaurant to the customer's address.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PlannedRide {
-    /// Straight distance.
+    /// Straight-line distance from the restaurant to the customer, in metres.
     pub distance_m: u32,
-    /// Time by the map, or by the estimate that replaces it.
+    /// Travel time by the road map, or estimated from the distance if there is no map.
     pub planned_ms: i64,
 }
 
 impl OrderFacts {
-    /// Creates the facts of a usual pickup order in a kitchen without other orders.
+    /// Creates the inputs for estimating an average pickup order in a kitchen without other orders.
     pub(super) fn usual(restaurant: &Restaurant, band: usize) -> Self {
         let position = restaurant.profile.position;
         Self {
@@ -67,11 +68,12 @@ impl OrderFacts {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct StepTimes {
     pub accepted: Option<f64>,
-    /// Time for which the food was planned at acceptance.
+    /// Time at which the food was due to be ready, as planned when the kitchen accepted the order.
     pub planned: Option<f64>,
-    /// Whether the kitchen named that time itself, instead of accepting with its usual one.
+    /// Whether the kitchen entered its own ready time when it accepted the order, instead of using
+    /// its default preparation time.
     pub is_named: bool,
-    /// New time that the kitchen has named when it reported a delay.
+    /// New ready time that the kitchen gave when it reported a delay.
     pub delayed_to: Option<f64>,
     /// When the kitchen reported that the food is ready.
     pub ready: Option<f64>,
@@ -111,7 +113,8 @@ impl StepTimes {
         }
     }
 
-    /// Time by which the food was certainly ready.
+    /// Time by which the food was certainly ready: the kitchen's report, or else the courier's
+    /// pickup.
     pub(super) fn food(&self) -> Option<f64> {
         self.ready.or(self.picked_up)
     }

@@ -1,4 +1,5 @@
-//! The task that updates the statistics. Requests never wait for it.
+//! Background task that updates the statistics for estimating arrival times. Requests never wait
+//! for it.
 
 use super::Eta;
 use super::facts::{OrderFacts, StepTimes, band};
@@ -19,23 +20,26 @@ use tokio::sync::watch;
 use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
-/// Interval at which new events are learnt from.
+/// Interval at which new order events are added to the statistics.
 const LEARN_EVERY: Duration = Duration::from_secs(1);
 /// Pause after the database could not be read.
 const RETRY_AFTER: Duration = Duration::from_secs(30);
-/// Interval at which lists and searches get new times.
+/// Interval at which the time estimates in restaurant lists and search results are updated.
 const PACE_EVERY: Duration = Duration::from_secs(5);
 /// Maximum number of finished orders, and of open ones, that are read at a start.
 const HISTORY: usize = 10_000;
-/// Maximum number of finished orders that are learnt from in one round. The newest count.
+/// Maximum number of finished orders that are added to the statistics at once. If more are waiting,
+/// the older ones are skipped.
 const ORDERS_AT_ONCE: usize = 200;
-/// Maximum number of events that wait for the task. With more, it starts from the database again.
+/// Maximum number of order events queued for the statistics. If more arrive, the statistics are
+/// rebuilt from the database.
 const WAITING_EVENTS: usize = 50_000;
 
-/// Events that wait to be learnt from.
+/// Queue of order events that are not in the statistics yet.
 #[derive(Debug, Default)]
 pub(super) struct Inbox {
-    /// Orders with the time for which their food is planned. `None` if it no longer is.
+    /// Changed orders, each with the time at which its food is due. The time is `None` if the food
+    /// is ready or the order is cancelled.
     plans: Vec<(RestaurantId, OrderId, Option<Timestamp>)>,
     completed: Vec<OrderId>,
     /// Whether events are missing, so that the statistics must be built from the database.
@@ -43,7 +47,8 @@ pub(super) struct Inbox {
 }
 
 impl Eta {
-    /// Notes an event of the feed for the task that learns.
+    /// Queues an event for the background task that updates the statistics. Ignores events that do
+    /// not affect time estimates.
     #[expect(clippy::wildcard_enum_match_arm, reason = "few events concern a kitchen's times")]
     pub(crate) fn note(&self, event: &Event) {
         let (plan, completed) = match *event {
@@ -77,16 +82,20 @@ pub(crate) struct Learner {
     reached: watch::Receiver<u64>,
     stop: CancellationToken,
     model: Model,
-    /// Orders that were read from the database. Their events may still arrive.
+    /// Finished orders that were read from the database when the statistics were built. Their
+    /// events may still arrive and must not count twice.
     loaded: HashSet<OrderId>,
-    /// Whether the rides of those orders were planned on a map.
+    /// Whether a road map was loaded when the statistics were built. They are rebuilt if this
+    /// changes.
     had_map: bool,
-    /// When lists last got new times. `None` if they need them at once.
+    /// Time of the last update of the estimates in restaurant lists. `None` if an update is due at
+    /// once.
     paced_at: Option<Instant>,
 }
 
 impl Learner {
-    /// Creates the task. It begins to learn after [`Eta::missed_events`].
+    /// Creates the task that updates the statistics. It reads past orders from the database after
+    /// [`Eta::missed_events`] is called.
     pub(crate) fn of(parts: &AppState, stop: CancellationToken) -> Self {
         Self {
             eta: Arc::clone(&parts.eta),
@@ -100,7 +109,8 @@ impl Learner {
         }
     }
 
-    /// Learns on the threads for long reads until the node stops.
+    /// Updates the statistics every second until the node stops. The work runs on the thread pool
+    /// for slow reads.
     pub(crate) async fn run(self, aside: LongReads) {
         let mut ticks = tokio::time::interval(LEARN_EVERY);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -189,12 +199,14 @@ impl Learner {
         Ok(())
     }
 
-    /// Returns the lesson of a finished order. `None` for a scheduled one, whose times were chosen.
+    /// Extracts the data for the statistics from a finished order. `None` for a scheduled order,
+    /// whose times follow its time slot, and if the restaurant is not in memory.
     fn read(&self, order: &Order) -> Option<(OrderFacts, StepTimes)> {
         self.eta.facts_of(order).filter(|_| order.when == OrderTiming::Asap)
     }
 
-    /// Gives lists and searches the times of the restaurants for which they have changed.
+    /// Updates the time estimates in restaurant lists and search results where they have changed
+    /// noticeably.
     fn pace(&mut self, now: Timestamp) {
         let (kitchens, index) = (&self.eta.kitchens, *self.reached.borrow());
         let band = band(now, &kitchens.time_zone);

@@ -40,14 +40,14 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use steady::ShownArrivals;
 
-/// Estimate of a moment.
+/// Estimated time of an event, such as an order's arrival, as three percentiles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Estimate {
-    /// The moment is before this time with a probability of 20 %.
+    /// Early estimate: the event happens before this time with a probability of 20 %.
     pub early: Timestamp,
-    /// The moment is before this time with a probability of 50 %.
+    /// Median estimate: the event happens before this time with a probability of 50 %.
     pub likely: Timestamp,
-    /// The moment is before this time with a probability of 80 %.
+    /// Late estimate: the event happens before this time with a probability of 80 %.
     pub late: Timestamp,
 }
 
@@ -62,13 +62,14 @@ impl Estimate {
     }
 }
 
-/// Estimates the times of orders. Readers wait neither for learning nor for the database.
+/// Estimates when orders are ready and when they arrive. Callers never wait for an update of the
+/// statistics or for the database.
 #[derive(Debug)]
 pub(crate) struct Eta {
     model: ArcSwap<Model>,
     kitchens: Arc<Kitchens>,
     roads: CityRoads,
-    /// Whether the city's feature level allows forecasts in the log.
+    /// Whether the city's feature level allows a time forecast in the command that places an order.
     may_forecast: AtomicBool,
     inbox: Mutex<Inbox>,
     shown: ShownArrivals,
@@ -87,13 +88,13 @@ impl Eta {
         }
     }
 
-    /// Has the statistics built from the database, in the background.
+    /// Requests that the statistics are rebuilt from the database, in the background.
     pub(crate) fn missed_events(&self) {
         self.inbox.lock().is_incomplete = true;
     }
 
-    /// Adds the forecast from which the log computes the promised time. A request for a time slot,
-    /// or in a city at level 1, stays as it is.
+    /// Adds a time forecast to an order request, from which the time promised to the customer is
+    /// computed. Changes nothing for a scheduled order, or while the city is at feature level 1.
     pub(crate) fn with_forecast(&self, wanted: OrderRequest, now: Timestamp) -> OrderRequest {
         if wanted.when != OrderTiming::Asap || !self.may_forecast.load(Ordering::Relaxed) {
             return wanted;
@@ -164,14 +165,16 @@ impl Eta {
         self.shown.choose((order.id, order.revision), arrival, now)
     }
 
-    /// Facts and steps of an order. `None` if its restaurant is not in memory yet.
+    /// Returns the inputs for estimating an order, and the times of its steps so far. `None` if its
+    /// restaurant is not in memory yet.
     fn facts_of(&self, order: &Order) -> Option<(OrderFacts, StepTimes)> {
         let restaurant = self.kitchens.get(order.restaurant_id)?;
         let door = order.destination.as_ref();
         Some(with_order(self.facts(&restaurant, order.placed_at, door, order.distance_m), order))
     }
 
-    /// Facts of a usual order that is placed at a moment.
+    /// Returns the inputs for estimating an average order of this restaurant that is placed at
+    /// `at`.
     fn facts(
         &self,
         restaurant: &Restaurant,
@@ -186,13 +189,15 @@ impl Eta {
         OrderFacts { ride, ..OrderFacts::usual(restaurant, band(at, &self.kitchens.time_zone)) }
     }
 
-    /// Planned time of a ride. Learnt factors make up for other vehicles than a bicycle.
+    /// Travel time between two positions by bicycle. The statistics correct it for couriers with
+    /// other vehicles.
     fn planned_ms(&self, from: Position, to: Position) -> i64 {
         i64::from(self.roads.times().seconds(from, to, Vehicle::Bicycle)) * SECOND_MS
     }
 }
 
-/// Completes the facts of a usual order with those of this one, and reads its steps.
+/// Adds an order's dishes and kitchen load to the estimation inputs in `usual`. Also returns the
+/// times of the order's steps.
 fn with_order(usual: OrderFacts, order: &Order) -> (OrderFacts, StepTimes) {
     let load = order.kitchen_load.unwrap_or_default();
     let lines = order.placed_receipt().lines.iter();
@@ -206,12 +211,13 @@ fn progress(model: &Model, order: &Order, steps: StepTimes, now: Timestamp) -> P
     Progress { steps, now: now.ms_since(order.placed_at) as f64, backlog_ms, courier_ms: None }
 }
 
-/// Time from the kitchen to the customer by the fixed rule. 0 for pickup.
+/// Travel time from the kitchen to the customer, computed from the distance alone. 0 for pickup.
 fn stated_way_ms(order: &Order) -> i64 {
     order.destination.as_ref().map_or(0, |_| travel_ms(order.distance_m))
 }
 
-/// When the food is ready by the kitchen's word, or was.
+/// Time at which the food was ready, or else will be according to the restaurant. Uses no
+/// statistics.
 fn stated_ready(order: &Order, now: Timestamp) -> Timestamp {
     if let Some(ms) = StepTimes::of(order, 0).food() {
         return order.placed_at.plus_ms(ms as i64);
@@ -219,7 +225,8 @@ fn stated_ready(order: &Order, now: Timestamp) -> Timestamp {
     order.ready_at.unwrap_or_else(|| order.promised.from.plus_ms(-stated_way_ms(order))).max(now)
 }
 
-/// When the customer gets the food by the kitchen's word and the fixed rule for rides.
+/// Estimates the arrival without statistics: the ready time that the restaurant states, plus the
+/// travel time.
 fn stated_arrival(
     order: &Order,
     steps: &StepTimes,

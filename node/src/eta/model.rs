@@ -15,19 +15,23 @@ use queue::OpenOrders;
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
 
-/// Number of finished orders from which a city's statistics are used.
+/// Minimum number of finished orders before the city's statistics are used for estimates.
 pub(super) const LEARNT_FROM: u64 = 20;
-/// Shortest duration that is distinguished. Logarithms need a positive one.
+/// Lower limit for durations, since their logarithm needs a positive value.
 const SHORTEST_MS: f64 = 100.0;
-/// Time for the hand-over at the counter, and for that at the door, until one was measured.
+/// Assumed duration of a courier's stop at the restaurant or at the customer, until one was
+/// measured.
 const STOP_MS: f64 = 90.0 * SECOND_MS as f64;
-/// Time for setting off and parking, which a planned ride lacks.
+/// Time that a courier needs to set off and to park, which is added to the travel time from the
+/// map.
 const SET_OFF_MS: f64 = 30.0 * SECOND_MS as f64;
-/// Planned time for each metre of straight distance without a map: a detour of 1.4 at 15 km/h.
+/// Travel time per metre of straight-line distance without a road map: a route 1.4 times as long,
+/// at 15 km/h.
 const PLANNED_MS_PER_M: f64 = 336.0;
-/// Range of the correction of a time that a kitchen names.
+/// Lower and upper limit of the correction that is added to a ready time entered by a kitchen.
 const WORD_BIAS_MS: [f64; 2] = [-5.0 * MINUTE_MS as f64, 15.0 * MINUTE_MS as f64];
-/// Number of values at which a mean that forgets fast counts as much as that of the city.
+/// Number of samples at which a fast-adapting mean, such as a district's wait for couriers, weighs
+/// as much as its default, usually the city's mean.
 const FEW: f64 = 3.0;
 
 /// Statistics of a restaurant without orders.
@@ -36,68 +40,76 @@ static NEW_KITCHEN: LazyLock<KitchenStatistics> = LazyLock::new(KitchenStatistic
 /// Early, likely and late time: the 20th, 50th and 80th percentile.
 pub(super) type Quantiles = [f64; 3];
 
-/// Statistics of a city. A clone shares the restaurants until one of them changes.
+/// Statistics of a city's finished orders, for estimating times. Clones share the data of each
+/// restaurant until it changes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Model {
     /// Number of orders that were learnt from.
     orders: u64,
     city: Means,
-    /// Logarithm of real by stated preparation time.
+    /// Mean logarithm of the ratio of actual preparation time to the time in the restaurant's
+    /// profile.
     understated: Mean,
     /// Effect of the basket's size, the queue and the slowest dish on the logarithm of the
     /// preparation time.
     effects: Regression,
-    /// Logarithm of the time at the door.
+    /// Mean logarithm of the time that a courier spends at the customer's door.
     door: Mean,
-    /// Logarithm of real by planned ride in each part of the day, relative to the whole day.
+    /// Effect of traffic in each part of the day: the logarithm of the ratio of actual to planned
+    /// travel time, minus its mean over the whole day.
     traffic: [Mean; BANDS],
-    /// Couriers of the whole city.
+    /// Waiting and travel statistics of couriers over the whole city.
     couriers: CourierMeans,
     districts: HashMap<[i32; 2], CourierMeans>,
     kitchens: HashMap<RestaurantId, Arc<KitchenStatistics>>,
 }
 
-/// Statistics that the city and each restaurant have.
+/// Statistics that are kept both for the whole city and for each restaurant.
 #[derive(Clone, Debug, Default)]
 struct Means {
-    /// Inputs of the regression.
+    /// Mean of each input of the regression for preparation time: basket size, queue length and
+    /// slowest dish.
     inputs: [Mean; INPUTS],
-    /// Time from the moment that the kitchen named until the food was ready, by part of the day.
+    /// Mean time by which food was ready later than the kitchen had announced, by part of the day.
     word_bias: [Mean; BANDS],
-    /// Means of `x * y` and `x * x`, where `x` and `y` are the kitchen's word and the real time,
-    /// both less the model's estimate. Their ratio says how much the word adds.
+    /// Means of `x * y` and `x * x`, where `x` is the ready time that the kitchen announced and `y`
+    /// the actual one, both minus the model's estimate. Their ratio is the weight that announced
+    /// times get.
     word_fit: [Mean; 2],
-    /// Time from the moment planned at acceptance until the food was ready.
+    /// Mean time by which food was ready later than planned when the order was accepted.
     late_by: Mean,
-    /// Logarithm of the time from when food and courier are there until the courier leaves.
+    /// Mean logarithm of the hand-over time at the restaurant: from when both food and courier are
+    /// there until the courier leaves.
     hand_over: Mean,
-    /// Planned ride by the one that the straight distance would give.
+    /// Mean ratio of the travel time by the road map to that estimated from the straight-line
+    /// distance.
     detour: Mean,
-    /// Errors for each [`Stage`].
+    /// Histogram of past estimation errors for each kind of estimate in [`Stage`].
     spreads: [Spread; 6],
 }
 
 #[derive(Clone, Debug, Default)]
 struct KitchenStatistics {
     means: Means,
-    /// Logarithm of the preparation time of the usual order.
+    /// Mean logarithm of the preparation time of the restaurant's average order.
     level: Mean,
-    /// Difference from `level` in each part of the day.
+    /// Effect of each part of the day on the logarithm of the restaurant's preparation time.
     bands: [Mean; BANDS],
-    /// Difference from `level` for orders with a dish.
+    /// Effect of each dish on the logarithm of the preparation time of orders that contain it.
     dishes: HashMap<DishId, Mean>,
     open: OpenOrders,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
 struct CourierMeans {
-    /// Time for which ready food waited for its courier.
+    /// Mean time that ready food waited for its courier.
     lag: Mean,
-    /// Logarithm of real by planned ride.
+    /// Mean logarithm of the ratio of actual to planned travel time.
     ride: Mean,
 }
 
-/// Estimated time, and the step after which it is estimated.
+/// Kind of estimate: what is estimated (food ready, or arrival at the door), and after which step
+/// of the order.
 #[derive(Clone, Copy, Debug)]
 enum Stage {
     FoodAfterPlacing,
@@ -112,11 +124,11 @@ enum Stage {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Progress {
     pub steps: StepTimes,
-    /// The present time.
+    /// Current time, in milliseconds after the order was placed.
     pub now: f64,
     /// Time by which overdue orders of the kitchen delay its other ones.
     pub backlog_ms: f64,
-    /// Planned ride from the courier's position to the order's next stop. `None` without a courier
+    /// Travel time from the courier's position to the order's next stop. `None` without a courier
     /// or a recent position.
     pub courier_ms: Option<i64>,
 }
@@ -194,7 +206,8 @@ impl Model {
         self.quantiles(facts, Stage::DoorAfterPickup, ms, now - start).map(|ms| start + ms)
     }
 
-    /// Condenses the estimates for a restaurant's usual order into the numbers that lists need.
+    /// Precomputes the pickup and delivery times of a restaurant's average order, for restaurant
+    /// lists and search results.
     pub(super) fn pace(&self, usual: &OrderFacts, backlog_ms: f64) -> Pace {
         let food = self.preparation_ms(usual);
         let detour = self.own(usual).means.detour.shrunk(self.city.detour.or(1.0), FEW);
@@ -216,13 +229,15 @@ impl Model {
         self.kitchens.get(&facts.restaurant_id).map_or(&NEW_KITCHEN, |kitchen| kitchen)
     }
 
-    /// Spreads an estimate by the errors of earlier ones that took longer than `passed_ms`.
+    /// Turns the estimated duration `ms` into an early, likely and late one, using the errors of
+    /// past estimates. Assumes that the duration exceeds `passed_ms`, which has already elapsed.
     fn quantiles(&self, facts: &OrderFacts, stage: Stage, ms: f64, passed_ms: f64) -> Quantiles {
         let own = &self.own(facts).means.spreads[stage as usize];
         own.factors(&self.city.spreads[stage as usize], passed_ms / ms).map(|factor| factor * ms)
     }
 
-    /// Inputs of the regression. `None` for the usual order, whose inputs are the means.
+    /// Inputs of the regression for preparation time: basket size, queue length and slowest dish.
+    /// The first and last are `None` for an empty basket, which stands for an average order.
     fn inputs(&self, facts: &OrderFacts) -> [Option<f64>; INPUTS] {
         let items: f64 = facts.basket.iter().map(|(_, quantity)| f64::from(*quantity)).sum();
         let dishes = &self.own(facts).dishes;
@@ -231,7 +246,7 @@ impl Model {
         [slowest.map(|_| items.ln_1p()), Some(f64::from(facts.load.queue).ln_1p()), slowest]
     }
 
-    /// Inputs of the regression, less their means in this restaurant.
+    /// Inputs of the regression for preparation time, each minus its mean in this restaurant.
     fn centred(&self, facts: &OrderFacts) -> [f64; INPUTS] {
         let (inputs, own) = (self.inputs(facts), &self.own(facts).means.inputs);
         std::array::from_fn(|it| {
@@ -240,20 +255,22 @@ impl Model {
         })
     }
 
-    /// Logarithm of the preparation time of the restaurant's usual order.
+    /// Estimates the logarithm of the preparation time of the restaurant's average order.
     fn level(&self, facts: &OrderFacts) -> f64 {
         let stated = ln_ms(facts.stated_ms as f64) + self.understated.or(0.0);
         self.own(facts).level.shrunk(stated, HALF_TRUSTED)
     }
 
-    /// Time from placing until the food is ready, without the kitchen's word.
+    /// Estimates the time from placing an order until its food is ready, ignoring any ready time
+    /// that the kitchen announced.
     fn preparation_ms(&self, facts: &OrderFacts) -> f64 {
         let band = self.own(facts).bands[facts.band].shrunk(0.0, HALF_TRUSTED);
         let log = self.level(facts) + band + self.effects.at(&self.centred(facts));
         log.exp() + facts.load.busy_ms as f64
     }
 
-    /// Time that the kitchen has named, corrected by its usual error.
+    /// Ready time that the kitchen announced, corrected by the kitchen's usual error. `None` if it
+    /// announced none.
     fn word_ms(&self, facts: &OrderFacts, steps: &StepTimes) -> Option<f64> {
         let named = steps.planned.filter(|_| steps.is_named)?;
         let in_city = self.city.word_bias[facts.band].or(0.0);
@@ -261,7 +278,8 @@ impl Model {
         Some(named + bias.clamp(WORD_BIAS_MS[0], WORD_BIAS_MS[1]))
     }
 
-    /// Time at which the food is ready, by all that was known at the order's last step.
+    /// Estimates when the food is ready, as a weighted mean of the model's estimate and the time
+    /// that the kitchen announced, if any.
     fn food_ms(&self, facts: &OrderFacts, steps: &StepTimes) -> (Stage, f64) {
         let ms = self.preparation_ms(facts);
         let Some(word) = self.word_ms(facts, steps) else { return (Stage::FoodAfterPlacing, ms) };
@@ -272,7 +290,7 @@ impl Model {
         (Stage::FoodAfterAcceptance, (ms + trust * (word - ms)).max(SHORTEST_MS))
     }
 
-    /// Time for which ready food waits for its courier.
+    /// Expected time that ready food waits for its courier in the restaurant's district.
     fn lag_ms(&self, facts: &OrderFacts) -> f64 {
         let in_city = self.couriers.lag.or(0.0);
         self.districts.get(&facts.district).map_or(in_city, |it| it.lag.shrunk(in_city, FEW))
@@ -285,7 +303,8 @@ impl Model {
         hand_over + self.ride_ms(facts, ride.planned_ms) + self.door_ms()
     }
 
-    /// Real by planned ride.
+    /// Expected ratio of actual to planned travel time, for the order's district and part of the
+    /// day.
     fn ride_factor(&self, facts: &OrderFacts) -> f64 {
         let in_city = self.couriers.ride.or(0.0);
         let district = self.districts.get(&facts.district);

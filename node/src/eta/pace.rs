@@ -1,20 +1,22 @@
-//! Learnt times of a restaurant in a few numbers, which lists and searches read with its record.
+//! Precomputed pickup and delivery time estimates of a restaurant, for lists and search results.
 
 use domain::order::ASAP_WINDOW_MS;
 
-/// Change of a time from which lists get new numbers. They show whole minutes.
+/// A restaurant's time estimates in lists are updated only if one changes by more than this, since
+/// lists show whole minutes.
 const NOTICED_MS: f32 = 30_000.0;
-/// Distance at which the times of deliveries are compared.
+/// Sample distance at which old and new delivery time estimates are compared to detect a change.
 const COMPARED_AT_M: u32 = 3_000;
 
-/// Early, likely and late time of a restaurant's usual order, without the extra time of busy mode.
+/// Time estimates for a restaurant's average order, each as an early, likely and late value. They
+/// exclude the extra time that a busy restaurant adds.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Pace {
     /// Time until the food is ready.
     pub pickup_ms: [f32; 3],
-    /// Time until a delivery next door.
+    /// Time until an order is delivered over a distance of 0 metres.
     pub delivery_ms: [f32; 3],
-    /// Time for each further metre of straight distance.
+    /// Additional delivery time per metre of straight-line distance.
     pub ms_per_m: [f32; 3],
 }
 
@@ -24,12 +26,13 @@ impl Pace {
         self.ms(1, distance_m) as i64
     }
 
-    /// Window to show around [`Self::likely_ms`].
+    /// Time range that customers see for a delivery over this distance, or for pickup if it is
+    /// `None`.
     pub(crate) fn window_ms(&self, distance_m: Option<u32>) -> [i64; 2] {
         widened(self.ms(0, distance_m) as i64, self.ms(2, distance_m) as i64, 0)
     }
 
-    /// Whether customers would notice a change from these numbers to the others.
+    /// Whether customers would notice the difference between these time estimates and `other`.
     pub(super) fn differs_from(&self, other: &Self) -> bool {
         [None, Some(0), Some(COMPARED_AT_M)].into_iter().any(|distance_m| {
             (0..3).any(|it| (self.ms(it, distance_m) - other.ms(it, distance_m)).abs() > NOTICED_MS)
@@ -44,7 +47,8 @@ impl Pace {
     }
 }
 
-/// Widens a window on both sides to the shortest one that is shown, but not to before `now`.
+/// Widens a time range on both sides to the minimum length that customers see. Does not move its
+/// start to before `now`.
 pub(super) fn widened(early: i64, late: i64, now: i64) -> [i64; 2] {
     let missing = ASAP_WINDOW_MS.saturating_sub(late.saturating_sub(early)).max(0);
     let from = early.saturating_sub(missing / 2).max(now).min(early);

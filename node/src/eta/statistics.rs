@@ -6,22 +6,26 @@ use std::sync::LazyLock;
 const FORGETTING: f64 = 0.995;
 /// Number of values at which a restaurant's own statistics count as much as those of the city.
 pub(super) const HALF_TRUSTED: f64 = 20.0;
-/// Number of bins of a [`Spread`].
+/// Number of bins in a histogram of estimation errors.
 const BINS: usize = 32;
-/// Largest error that a [`Spread`] distinguishes, as a natural logarithm: a factor of 12.
+/// Largest estimation error that the histogram distinguishes, as a natural logarithm: a factor of
+/// 12.
 const WIDEST: f64 = 2.5;
-/// Number of values that the assumed spread of a city without orders counts for.
+/// Weight, in samples, of the prior distribution of estimation errors, which applies until a city
+/// has data of its own.
 const ASSUMED_VALUES: f64 = 5.0;
-/// Scale of that assumed spread, a logistic distribution: 60 % of the times are within 23 %.
+/// Scale of the logistic prior distribution of estimation errors: 60 % of the actual times are
+/// within 23 % of their estimate.
 const ASSUMED_SCALE: f64 = 0.15;
 /// Shares of the orders that are done before the early, the likely and the late estimate.
 const SHARES: [f64; 3] = [0.2, 0.5, 0.8];
 /// Number of inputs of a [`Regression`].
 pub(super) const INPUTS: usize = 3;
-/// Variance of a slope of a [`Regression`] before any value, and its upper limit.
+/// Initial and maximum variance of each slope of a [`Regression`].
 const SLOPE_VARIANCE: f64 = 1.0;
 
-/// Edges of the bins. They are narrow near 0, so that punctual kitchens get narrow windows.
+/// Bin edges of the histogram of estimation errors. Bins are narrow near 0, so that punctual
+/// kitchens get narrow time ranges.
 static EDGES: LazyLock<[f64; BINS + 1]> = LazyLock::new(|| {
     let steepness = 4.0_f64;
     std::array::from_fn(|edge| {
@@ -30,7 +34,7 @@ static EDGES: LazyLock<[f64; BINS + 1]> = LazyLock::new(|| {
     })
 });
 
-/// Share of each bin in the assumed spread.
+/// Probability of each histogram bin in the prior distribution of estimation errors.
 static ASSUMED: LazyLock<[f64; BINS]> = LazyLock::new(|| {
     let below = |edge: usize| 1.0 / (1.0 + (-EDGES[edge] / ASSUMED_SCALE).exp());
     std::array::from_fn(|bin| below(bin + 1) - below(bin))
@@ -44,7 +48,7 @@ pub(super) struct Mean {
 }
 
 impl Mean {
-    /// Adds a value to a mean of about the last 200.
+    /// Adds a value. Older values lose weight, so that the mean reflects about the last 200.
     pub(super) fn add(&mut self, value: f64) {
         self.add_forgetting(value, FORGETTING);
     }
@@ -60,18 +64,20 @@ impl Mean {
         if self.weight > 0.0 { self.value } else { default }
     }
 
-    /// The mean after adding `prior` as often as `count` says.
+    /// The mean as if `count` further samples had the value `prior`. With few real samples it stays
+    /// close to `prior`.
     pub(super) fn shrunk(&self, prior: f64, count: f64) -> f64 {
         prior + (self.value - prior) * self.weight / (self.weight + count)
     }
 }
 
-/// Histogram of the errors of an estimate, each the logarithm of real time by estimated time.
+/// Histogram of estimation errors. Each error is the logarithm of the ratio of actual to estimated
+/// time.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Spread([f32; BINS]);
 
 impl Spread {
-    /// Adds an error.
+    /// Adds an estimation error to the histogram, and lowers the weight of all earlier ones.
     pub(super) fn add(&mut self, error: f64) {
         self.0.iter_mut().for_each(|weight| *weight *= FORGETTING as f32);
         let bin = EDGES[1..BINS].partition_point(|edge| *edge <= error);
@@ -79,8 +85,8 @@ impl Spread {
     }
 
     /// Returns the factors that turn an estimate into the early, the likely and the late time, from
-    /// a restaurant's errors and those of its city. `passed` is the factor that time has reached
-    /// already: only orders that took longer count.
+    /// the past errors of a restaurant and of its city. `passed` is the elapsed time divided by the
+    /// estimate: only past orders with a greater ratio count.
     pub(super) fn factors(&self, city: &Self, passed: f64) -> [f64; 3] {
         let least = passed.max(f64::MIN_POSITIVE).ln();
         let in_city = f64::from(city.0.iter().sum::<f32>()) + ASSUMED_VALUES;
@@ -156,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn mean_of_twenty_values_lies_halfway_to_the_prior() {
+    fn twenty_samples_weigh_as_much_as_the_prior_in_a_mean() {
         let mut mean = Mean::default();
         assert_eq!((mean.or(7.0), mean.shrunk(7.0, HALF_TRUSTED)), (7.0, 7.0));
         (0..20).for_each(|_| mean.add(1.0));
@@ -164,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn spread_gives_the_quantiles_of_its_errors() {
+    fn histogram_of_estimation_errors_returns_their_percentiles() {
         let mut spread = Spread::default();
         // Evenly from -0.5 to 0.5, in a mixed order.
         (0..2_000).for_each(|step| spread.add(f64::from(step * 37 % 100) / 100.0 - 0.495));
@@ -176,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn estimates_lie_after_the_time_that_has_passed() {
+    fn estimated_duration_is_always_longer_than_the_elapsed_time() {
         let mut spread = Spread::default();
         (0..500).for_each(|_| spread.add(0.0));
         for passed in [0.0, 0.5, 1.0, 1.5, 12.0, 13.0, 1e9] {
@@ -186,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn regression_finds_slopes_and_survives_a_constant_input() {
+    fn regression_finds_the_slopes_even_if_one_input_never_changes() {
         let mut line = Regression::default();
         for step in 0..200_000 {
             let inputs = [f64::from(step % 7) - 3.0, f64::from(step % 5) - 2.0, 0.0];

@@ -7,24 +7,26 @@ use quick_cache::sync::Cache;
 
 /// Maximum number of orders whose last estimate is remembered.
 const ORDERS: usize = 20_000;
-/// Smallest change of the likely time that is shown.
+/// The arrival time that a customer sees is updated only if the estimate changes by more than this.
 const SMALLEST_CHANGE_MS: i64 = MINUTE_MS;
-/// Smallest change that is shown, as a divisor of the remaining time.
+/// The arrival time that a customer sees is updated only if the estimate changes by more than the
+/// remaining time divided by this.
 const SMALLEST_PART: i64 = 10;
-/// Time after a change in which none in the other direction is shown.
+/// After the shown arrival time has moved, it does not move in the opposite direction for this
+/// long.
 const NO_RETURN_MS: i64 = 2 * MINUTE_MS;
 
-/// Estimates that this node has shown last.
+/// Cache of the arrival estimate that this node last showed for each order.
 #[derive(Debug)]
 pub(super) struct ShownArrivals(Cache<OrderId, ShownArrival>);
 
 #[derive(Clone, Copy, Debug)]
 struct ShownArrival {
     arrival: Arrival,
-    /// Revision of the order for which it was estimated.
+    /// Revision that the order had when the estimate was made.
     revision: u64,
     since: Timestamp,
-    /// Change of the likely time with which it replaced the estimate before.
+    /// Difference between this estimate's likely arrival time and that of the one shown before.
     moved_ms: i64,
 }
 
@@ -33,8 +35,8 @@ impl ShownArrivals {
         Self(Cache::new(ORDERS))
     }
 
-    /// Returns the estimate to show: the last one, unless the order has changed, its likely time
-    /// has passed, or the new one differs enough.
+    /// Returns the arrival estimate to show. Keeps the one shown last, unless the order has
+    /// changed, the shown time has passed, or the new estimate differs enough.
     pub(super) fn choose(
         &self,
         (order_id, revision): (OrderId, u64),
@@ -63,7 +65,7 @@ mod tests {
     use api::wire::Time;
 
     #[test]
-    fn estimate_changes_only_for_a_large_move_a_new_step_or_when_it_has_passed() {
+    fn shown_arrival_time_is_kept_unless_it_is_far_off_or_past_or_the_order_changed() {
         let shown = ShownArrivals::new();
         for (now_s, revision, likely_s, expected_s, why) in [
             (0, 1, 1_800, 1_800, "the first estimate"),

@@ -1,4 +1,4 @@
-//! Tests the model on seeded cities, and the estimates for orders of a scripted one.
+//! Tests time estimates with randomly generated orders, and with orders placed by a test script.
 
 use super::*;
 use domain::ids::{DishId, OrderId, RestaurantId};
@@ -46,13 +46,13 @@ fn usual(restaurant: u8) -> OrderFacts {
     }
 }
 
-/// Steps of a pickup order that is ready after these minutes.
+/// Creates the step times of a pickup order that is ready after this many minutes.
 fn ready_after(minutes: f64) -> StepTimes {
     StepTimes { accepted: Some(0.0), ready: Some(minutes * MINUTE), ..StepTimes::default() }
 }
 
-/// A delivery in a city whose kitchens all state 15 minutes. They really need 9 to 25, more for
-/// large baskets, long queues, their first dish and at dinner, and each is wrong in its own way.
+/// Generates a random delivery. All kitchens state 15 minutes but need 9 to 25, and more for large
+/// baskets, long queues, one slow dish and at dinner. Each announces ready times with its own bias.
 fn delivery(dice: &mut Dice) -> (OrderFacts, StepTimes) {
     let restaurant = dice.below(RESTAURANTS);
     let (dish, items, queue) = (dice.below(6), 1 + dice.below(5), dice.below(8));
@@ -91,7 +91,8 @@ fn delivery(dice: &mut Dice) -> (OrderFacts, StepTimes) {
     (facts, steps)
 }
 
-/// Errors of the estimates at one step, in minutes.
+/// Summed errors, in minutes, of the arrival estimates made at one step of an order, such as
+/// acceptance.
 #[derive(Debug, Default)]
 struct Errors {
     orders: f64,
@@ -159,7 +160,7 @@ impl Errors {
 }
 
 #[test]
-fn estimates_beat_both_baselines_and_three_in_five_orders_arrive_in_the_window() {
+fn estimates_beat_stated_and_average_times_and_60_percent_of_orders_arrive_in_their_range() {
     for seed in 1..=3 {
         let all = play(seed, delivery);
         for errors in &all {
@@ -171,12 +172,12 @@ fn estimates_beat_both_baselines_and_three_in_five_orders_arrive_in_the_window()
     }
 }
 
-/// Real kitchens are much less regular than the seeded ones. `FD_ORDER_SHAPES` names a folder with
-/// `preparation_minutes.csv` and `direct_travel_minutes.csv`: a header, then rows of minutes and
-/// one or more counts of orders.
+/// Real kitchens are much less regular than the generated ones. `FD_ORDER_SHAPES` names a folder
+/// with `preparation_minutes.csv` and `direct_travel_minutes.csv`: a header, then rows of minutes
+/// and one or more counts of orders.
 #[test]
 #[ignore = "needs the tables in FD_ORDER_SHAPES"]
-fn window_holds_for_times_drawn_from_real_orders() {
+fn with_real_world_durations_60_percent_of_orders_arrive_in_the_estimated_range() {
     let folder = std::path::PathBuf::from(std::env::var_os("FD_ORDER_SHAPES").unwrap());
     let [preparations, rides] = ["preparation", "direct_travel"].map(|name| {
         let text = std::fs::read_to_string(folder.join(format!("{name}_minutes.csv"))).unwrap();
@@ -210,7 +211,7 @@ fn window_holds_for_times_drawn_from_real_orders() {
     }
 }
 
-/// A city whose restaurant 1 needs about 20 minutes.
+/// Creates statistics from 300 orders of restaurant 1, each ready after about 20 minutes.
 fn steady_kitchen() -> Model {
     let (mut dice, mut model) = (Dice(7), Model::default());
     (0..300).for_each(|_| model.learn(&usual(1), &ready_after(20.0 * dice.factor(0.15))));
@@ -222,14 +223,14 @@ fn likely_minutes(model: &Model, facts: &OrderFacts, progress: &Progress) -> f64
 }
 
 #[test]
-fn new_restaurant_gets_its_stated_time_corrected_like_those_of_the_city() {
+fn stated_preparation_time_of_a_new_restaurant_is_corrected_by_the_average_error_in_the_city() {
     let facts = OrderFacts { stated_ms: 30 * MINUTE_MS, ..usual(2) };
     let likely = likely_minutes(&steady_kitchen(), &facts, &Progress::default());
     assert!((38.0..42.0).contains(&likely), "a third more than stated: {likely}");
 }
 
 #[test]
-fn overdue_food_is_expected_minutes_from_now_and_a_reported_delay_is_believed() {
+fn estimate_for_late_food_stays_in_the_future_and_follows_a_delay_reported_by_the_kitchen() {
     let model = steady_kitchen();
     for now in [25.0, 40.0, 400.0] {
         let progress = Progress { now: now * MINUTE, ..Progress::default() };
@@ -242,7 +243,7 @@ fn overdue_food_is_expected_minutes_from_now_and_a_reported_delay_is_believed() 
 }
 
 #[test]
-fn three_overdue_orders_delay_the_kitchen_until_one_is_ready() {
+fn kitchen_with_three_overdue_orders_gets_later_estimates_until_one_is_ready() {
     let (mut model, id) = (steady_kitchen(), usual(1).restaurant_id);
     let (planned, now) = (Timestamp(0), Timestamp(12 * MINUTE_MS));
     for (number, backlog) in [(1, 0.0), (2, 0.0), (2, 0.0), (3, 12.0)] {
@@ -258,7 +259,7 @@ fn three_overdue_orders_delay_the_kitchen_until_one_is_ready() {
 }
 
 #[test]
-fn ready_reported_only_when_a_late_courier_asks_does_not_slow_the_kitchen() {
+fn preparation_estimate_does_not_rise_if_food_is_reported_ready_only_when_a_late_courier_comes() {
     let ride = Some(PlannedRide { distance_m: 1_000, planned_ms: 336_000 });
     let learnt = |at_store: f64| {
         let mut model = steady_kitchen();
@@ -276,7 +277,7 @@ fn ready_reported_only_when_a_late_courier_asks_does_not_slow_the_kitchen() {
 }
 
 #[test]
-fn lists_show_the_times_of_a_quote_for_the_usual_order() {
+fn time_in_restaurant_lists_matches_the_full_estimate_for_an_average_order() {
     let (mut dice, mut model) = (Dice(5), Model::default());
     for _ in 0..500 {
         let (facts, steps) = delivery(&mut dice);
@@ -294,7 +295,7 @@ fn lists_show_the_times_of_a_quote_for_the_usual_order() {
 }
 
 #[test]
-fn absurd_timelines_leave_estimates_finite_and_ordered() {
+fn absurd_order_timestamps_still_give_finite_early_likely_and_late_estimates_in_order() {
     let (mut dice, mut model) = (Dice(9), Model::default());
     for _ in 0..2_000 {
         let (facts, _) = delivery(&mut dice);
@@ -318,7 +319,8 @@ fn absurd_timelines_leave_estimates_finite_and_ordered() {
     }
 }
 
-/// A scripted city with the delivery order `o1`, placed at 12:00, and an estimator for it.
+/// Creates a test city with the delivery order `o1`, placed at 12:00, and a time estimator for the
+/// city.
 fn scripted() -> (Script, Eta) {
     let mut script = Script::new();
     script.run("11:00 open r1\n12:00 place o1 at r1 by alice cash: 1 ramen");
@@ -336,7 +338,7 @@ fn first_order(script: &mut Script) -> Arc<Order> {
 }
 
 #[test]
-fn city_without_history_goes_by_what_the_kitchen_states() {
+fn estimates_use_the_times_stated_by_the_kitchen_while_no_order_has_finished() {
     let (mut script, eta) = scripted();
     let order = first_order(&mut script);
     let delivery = Arc::clone(&script.city.deliveries[&order.delivery_id.unwrap()]);
@@ -356,7 +358,7 @@ fn city_without_history_goes_by_what_the_kitchen_states() {
 }
 
 #[test]
-fn forecast_needs_level_two_and_its_window_needs_finished_orders() {
+fn order_gets_a_forecast_from_feature_level_two_and_a_time_range_after_20_finished_orders() {
     let (mut script, eta) = scripted();
     let (now, restaurant_id) = (script.city.at, script.restaurant_id("r1"));
     let forecast = |when| {
@@ -390,7 +392,7 @@ fn forecast_needs_level_two_and_its_window_needs_finished_orders() {
 }
 
 #[test]
-fn steps_are_read_from_the_timeline() {
+fn acceptance_planned_and_delayed_times_are_read_from_the_timeline_of_an_order() {
     let (mut script, _) = scripted();
     script.run("12:01 accept o1 by r1\n12:10 delay o1 by r1 ready 12:30");
     let steps = StepTimes::of(&first_order(&mut script), 15 * MINUTE_MS);

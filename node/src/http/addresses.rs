@@ -134,7 +134,7 @@ pub(super) async fn remove(
     Ok((StatusCode::NO_CONTENT, done, ()))
 }
 
-/// Proposes a change to a person's saved data, such as their addresses.
+/// Proposes a change to a person's saved data, such as their addresses, to the city's log.
 pub(super) async fn decide(
     log: &Log,
     person: &Person,
@@ -145,7 +145,8 @@ pub(super) async fn decide(
     log.propose(person.caller.actor(), command).await
 }
 
-/// Returns a saved address after it was written.
+/// Reads a saved address back for the response, once this replica has applied the write that saved
+/// it.
 async fn written(
     vault: &Vault,
     reads: &Reads,
@@ -196,7 +197,7 @@ pub(super) fn opened_text(vault: &Vault, owner: AccountId, closed: &Sealed) -> A
     })
 }
 
-/// Lists all saved addresses of a person for themselves.
+/// Lists all saved addresses of a person, decrypted for showing them to that person.
 pub(super) fn all_shown(vault: &Vault, all: &Belongings) -> ApiResult<Vec<shape::SavedAddress>> {
     all.addresses.iter().map(|address| shown(vault, all.account_id, address)).collect()
 }
@@ -232,7 +233,7 @@ pub(super) fn chosen(
     Ok(Some(Address { point, lines, door_note }))
 }
 
-/// Destination of an order. The address is encrypted, the position is not.
+/// Builds the destination of an order. The address is encrypted, the coordinates are not.
 pub(super) fn destination(
     vault: &Vault,
     customer: AccountId,

@@ -447,7 +447,8 @@ impl Bulk {
     }
 }
 
-/// Turns a rejection into an error whose pointers begin with `at`, the item's place in the body.
+/// Converts a rejected item of a bulk import to an API error. Its JSON pointers begin with `at`,
+/// the item's place in the body.
 fn refused(problem: Option<Rejection>, at: &str) -> ApiResult<()> {
     problem.map_or(Ok(()), |why| Err(ApiError::from(why).under(at)))
 }

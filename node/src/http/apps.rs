@@ -147,7 +147,7 @@ async fn asset(Path((bundle, name)): Path<(String, String)>, headers: HeaderMap)
 }
 
 impl File {
-    /// Answers with the whole file, in the encoding that the client prefers.
+    /// Builds the response with the whole static file, in the compression that the client prefers.
     fn answer(&self, asked: &HeaderMap) -> Response {
         let taken = text(asked, header::ACCEPT_ENCODING);
         let weight = |name: &str| preference(taken, name);

@@ -48,7 +48,7 @@ pub(super) async fn batch(
     Ok((StatusCode::MULTI_STATUS, axum::Json(shape::BatchAnswer { results })))
 }
 
-/// Processes the events of one order by the time they occurred.
+/// Processes the delivery steps that a courier recorded offline for one order, oldest first.
 async fn in_turn(
     steps: &Steps,
     mut events: Vec<(usize, shape::BatchEvent)>,

@@ -140,8 +140,8 @@ pub(super) fn parse_value<T: DeserializeOwned>(value: serde_json::Value) -> Resu
     read_value(value).map_err(|misread| refusal(misread.pointer, &misread.why))
 }
 
-/// Turns an error of serde into an answer. It depends on two stable message texts of serde: for an
-/// unknown field and for a missing one.
+/// Converts a JSON parsing error to an API error. It depends on two stable message texts of serde:
+/// for an unknown field and for a missing one.
 fn refusal(pointer: String, error: &serde_json::Error) -> ApiError {
     use serde_json::error::Category;
     match error.classify() {
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn parse_error_contains_reason_and_pointer() {
+    fn body_parse_error_contains_the_reason_and_a_json_pointer_to_the_field() {
         let bodies = [
             "",
             "{",

@@ -13,7 +13,7 @@ const DIGITS: std::ops::RangeInclusive<usize> = 13..=19;
 /// Lengths at which digits in free text can count as a card number. The range is narrower than for
 /// real cards, since numbers in text have many other meanings.
 const DIGITS_IN_TEXT: std::ops::RangeInclusive<usize> = 14..=19;
-/// Most separators between two groups of digits of one number.
+/// Maximum number of separators, such as spaces, between two digit groups of one card number.
 const GAP: usize = 3;
 /// JSON fields that hold a restaurant's own ids, which may look like card numbers: as a text, in a
 /// list, or as field names.
@@ -119,7 +119,8 @@ impl<'a> DigitRun<'a> {
         all.map(|digit| u8::try_from(digit.to_digit(10).unwrap_or(0)).unwrap_or(0)).collect()
     }
 
-    /// Character before this position.
+    /// Returns the character of the text before the index `at`, or a space at the start of the
+    /// text.
     fn before(&self, at: usize) -> char {
         at.checked_sub(1).map_or(' ', |before| self.text[before])
     }
@@ -129,8 +130,8 @@ impl<'a> DigitRun<'a> {
         !after.is_alphanumeric() && after != '_'
     }
 
-    /// Whether all digits up to a larger gap are one card number. At most one space or dash
-    /// separates two groups. Numbers after a plus sign are phone numbers.
+    /// Whether consecutive digit groups, joined by single spaces or dashes, together form a card
+    /// number. Digits after a plus sign count as a phone number instead.
     fn is_card(&self) -> bool {
         // A dot ends the number, since it may end a sentence.
         let plain = |gap: &[char]| matches!(gap, [' ' | '-']);
@@ -234,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn card_number_is_reported_with_its_pointer() {
+    fn card_number_in_a_body_is_reported_with_its_json_pointer() {
         let body = br#"{"a":[1,{"b/c":"4242 4242 4242 4242"}]}"#;
         assert_eq!(place(body).as_deref(), Some("/a/1/b~1c"));
         assert_eq!(place(b"4242 4242 4242 4242 {").as_deref(), Some(""));
@@ -285,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn till_article_numbers_are_not_rejected_as_cards() {
+    fn article_numbers_of_a_restaurant_are_not_mistaken_for_card_numbers() {
         // Some have a valid checksum, but no card with this prefix has this length.
         for number in 43_729_076_789_400_u64..43_729_076_789_460 {
             let dish = format!(r#"{{"ref":"{number}","title":{{"es":"Sopa {number}"}}}}"#);

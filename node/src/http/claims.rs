@@ -30,7 +30,7 @@ use serde::Deserialize;
 use std::sync::Arc;
 use storage::{ClaimCursor, ClaimPage};
 
-/// Query parameter `?state=`.
+/// Query parameter `?state=`, which filters a list of claims by their state.
 #[derive(Debug, Default, Deserialize)]
 pub(super) struct ByClaimState {
     state: Option<String>,

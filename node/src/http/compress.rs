@@ -32,7 +32,7 @@ pub(super) async fn satisfiable(mut request: Request) -> Request {
     request
 }
 
-/// Whether the client rejects an encoding and does not accept gzip.
+/// Whether `Accept-Encoding` forbids some encoding with `q=0` and does not list gzip as accepted.
 fn refuses_all(headers: &HeaderMap) -> bool {
     let lines = headers.get_all(header::ACCEPT_ENCODING).iter().filter_map(|it| it.to_str().ok());
     let (mut refuses, mut takes_gzip) = (false, false);

@@ -31,7 +31,8 @@ use storage::CityView;
 /// Most positions in one request.
 const POSITIONS: usize = 100;
 
-/// Adds the courier's first name and vehicle, for people who wait for them.
+/// Adds the courier's first name and vehicle to their position on the map, for the people who wait
+/// for the delivery.
 pub(super) fn introduce(view: &CityView, vault: &Vault, seen: &mut CourierOnMap) -> ApiResult<()> {
     let Some(courier) = view.courier(seen.courier_id)? else { return Ok(()) };
     let account = view.account(courier.account_id)?;

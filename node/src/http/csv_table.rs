@@ -102,7 +102,8 @@ fn csv(body: impl IntoResponse) -> Response {
 #[derive(Debug)]
 pub(super) struct Entries {
     pub(super) reads: Reads,
-    /// Holder whose entries are read. `None` for all entries.
+    /// Party, such as a restaurant or courier, whose ledger entries are read. `None` for all
+    /// entries.
     pub(super) holder: Option<Holder>,
     pub(super) since: Timestamp,
     /// Last entry that was read, after which the next page begins.
@@ -129,7 +130,8 @@ mod tests {
     use super::*;
     use http_body_util::BodyExt;
 
-    /// Reads a table with this many pages, of which one may fail.
+    /// Streams a test CSV table of `pages` pages and returns its text. Reading the page `broken`
+    /// fails.
     async fn pages(pages: u32, broken: Option<u32>) -> Result<String, axum::Error> {
         let mut page = 0;
         let table = CsvChunk::new(&["page"]).followed_by(move |table| {

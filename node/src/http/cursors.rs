@@ -19,16 +19,18 @@ pub(super) fn wrong() -> ApiError {
     ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list")
 }
 
-/// Query parameter `?cursor=` of a list of restaurants.
+/// Query parameter `?cursor=`: the place in a list of restaurants at which the next page begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ListCursor {
     /// Number of rows to skip, as older clients send it.
     Rows(usize),
-    /// Continues after this restaurant.
+    /// The next page begins after the restaurant at this place in the list.
     At(ListPosition),
 }
 
 impl ListCursor {
+    /// Parses the cursor of a list of restaurants.
+    ///
     /// # Errors
     /// `param_invalid` if the text is no cursor.
     pub(super) fn parse(text: &str) -> ApiResult<Self> {
@@ -78,6 +80,8 @@ pub(super) struct ShownResults {
 }
 
 impl ShownResults {
+    /// Parses the cursor of a search into the results that earlier pages have shown.
+    ///
     /// # Errors
     /// `param_invalid` if the text is no cursor.
     pub(super) fn parse(text: &str) -> ApiResult<Self> {

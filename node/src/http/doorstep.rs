@@ -24,7 +24,8 @@ use domain::ids::{DeliveryId, OrderId};
 use domain::image::ImageHash;
 use serde::Deserialize;
 
-/// Query parameters of an upload.
+/// Query of an upload of a proof of delivery: its kind, such as photo or signature, and the number
+/// that identifies the courier's current assignment (`fence`).
 #[derive(Debug, Deserialize)]
 pub(super) struct ProofQuery {
     kind: shape::ProofKind,

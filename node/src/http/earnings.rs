@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use storage::{CityView, PAGE};
 
-/// Query parameters `?from=`, `?to=`, `?cursor=`, `?format=`.
+/// Query of a list of earnings: the period, the cursor of the page, and the format (JSON or CSV).
 #[derive(Debug, Default, Deserialize)]
 pub(super) struct Period {
     from: Option<Time>,
@@ -177,7 +177,8 @@ fn gather(
     }
 }
 
-/// Converts a ledger entry to the holder's view. Amounts that the city owes them become positive.
+/// Converts a ledger entry to a row of a restaurant's or courier's earnings. Amounts that the city
+/// owes them are positive.
 fn row(facts: &CityFacts, entry: &LedgerEntry, holder: Holder) -> shape::EarningsRow {
     let own = entry.postings.iter().filter(|posting| posting.holder == holder);
     let parts: Vec<shape::AmountPart> =

@@ -1,4 +1,5 @@
-//! Cancels orders, calculates the cost of a cancellation, and orders the same again.
+//! Cancels orders, calculates the cost of a cancellation, and quotes the dishes of an earlier order
+//! for reordering.
 
 use super::auth::{Caller, Person};
 use super::body::Json;
@@ -34,7 +35,7 @@ use serde::Deserialize;
 use std::sync::Arc;
 use storage::CityView;
 
-/// Query parameter `?dry_run=`.
+/// Query of a cancellation. With `?dry_run=true` the cost is calculated and nothing is cancelled.
 #[derive(Debug, Default, Deserialize)]
 pub(super) struct DryRun {
     /// Only calculate the cost, without cancelling.
@@ -188,7 +189,7 @@ pub(super) async fn reorder(
     Ok((StatusCode::CREATED, [(KEY, key.text)], done, axum::Json(answer)))
 }
 
-/// Whether the menu still offers the dish and all options of a line.
+/// Whether the menu still offers the dish and all options of one line of an earlier order.
 fn is_there(view: &CityView, order: &Order, line: &ReceiptLine) -> ApiResult<bool> {
     let dish = view.dish(order.restaurant_id, line.dish_id)?;
     let Some(dish) = dish.filter(|dish| !dish.archived && !dish.hidden) else {
@@ -203,7 +204,8 @@ fn is_there(view: &CityView, order: &Order, line: &ReceiptLine) -> ApiResult<boo
     Ok(line.options.iter().all(|option| offered.contains(&option.option_id)))
 }
 
-/// Builds a quote request for the same order without the missing lines, for as soon as possible.
+/// Builds a quote request that repeats an earlier order as soon as possible, without the dishes
+/// that are no longer available.
 fn again(order: &Order, lacking: &[(ReceiptLine, DishChangeKind)]) -> OrderRequest {
     let there = |line: &&ReceiptLine| !lacking.iter().any(|(gone, _)| gone == *line);
     let option = |it: &domain::pricing::ReceiptOption| BasketOption {

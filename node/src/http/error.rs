@@ -30,7 +30,7 @@ impl ApiError {
         Self { code, detail: None, errors: Vec::new(), retry_after_ms: None, extra: Map::new() }
     }
 
-    /// Creates an error with a message for this case.
+    /// Creates an error with a custom message instead of the standard message of its code.
     pub(crate) fn because(code: Code, detail: impl Into<String>) -> Self {
         Self { detail: Some(detail.into()), ..Self::new(code) }
     }
@@ -57,7 +57,7 @@ impl ApiError {
         Self { detail, errors: wrong.into_iter().map(field).collect(), ..Self::new(code) }
     }
 
-    /// Adds a field that only this error code has.
+    /// Adds an extra JSON field, specific to this error code, to the error response.
     #[must_use]
     pub(crate) fn with(mut self, name: &str, value: Value) -> Self {
         self.extra.insert(name.to_owned(), value);
@@ -77,7 +77,7 @@ impl ApiError {
         Self::new(Code::Internal)
     }
 
-    /// Puts a path in front of all pointers, for a value nested in the body.
+    /// Prefixes the JSON pointers of all field errors with a path, for a value nested in the body.
     #[must_use]
     pub(crate) fn under(mut self, place: &str) -> Self {
         for error in &mut self.errors {
@@ -120,7 +120,7 @@ impl ApiError {
         StatusCode::from_u16(self.code.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
     }
 
-    /// Builds the problem document for this request.
+    /// Builds the JSON body of the error response (problem details) for this request.
     pub(super) fn problem(self, instance: &str, request_id: &str) -> Problem {
         let mut problem = Problem::new(self.code);
         problem.detail = self.detail.or(problem.detail);

@@ -28,7 +28,8 @@ const PAGES: usize = 10;
 /// Most event types in one request.
 const TYPES: usize = 50;
 
-/// Query parameters of the feed.
+/// Query of the event feed: start cursor, event types, page size, and seconds to wait for new
+/// events.
 #[derive(Debug, Deserialize)]
 pub(super) struct FeedQuery {
     after: Option<String>,

@@ -166,7 +166,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn example_of_a_body_is_built_from_its_fields() {
+    fn openapi_example_of_a_body_is_built_from_the_examples_of_its_fields() {
         let mut document = json!({
             "paths": {"/a": {"post": {
                 "requestBody": {"content": {"application/json": {

@@ -26,7 +26,7 @@ const SORTINGS: [(&str, Sorting); 5] = [
 /// Most values of one query parameter. Further ones are ignored.
 const VALUES: usize = 20;
 
-/// Parameters of the query.
+/// Query parameters that filter and sort lists of restaurants and search results.
 #[derive(Debug, Default, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub(super) struct FilterQuery {
@@ -62,7 +62,8 @@ pub(super) struct FilterQuery {
 }
 
 impl FilterQuery {
-    /// Position, time and kind of order of a request.
+    /// Returns the customer's coordinates, the requested time, and the choice of delivery or
+    /// pickup, for which restaurants are listed.
     pub(super) fn question(&self, lat: f64, lng: f64) -> ApiResult<Occasion> {
         let (place, now) = (params::place(lat, lng)?, clock::now());
         let at = self.at.map_or(now, |at| at.0);

@@ -18,7 +18,7 @@ use std::time::{Duration, Instant};
 
 /// Header with the log index that an answer reflects, or that a write got.
 pub(super) const FD_INDEX: HeaderName = HeaderName::from_static("fd-index");
-/// Header that marks the answer of an earlier, equal request.
+/// Header which says that the response repeats the stored result of an earlier, identical request.
 pub(super) const REPLAYED: HeaderName = HeaderName::from_static("idempotency-replayed");
 /// Header with the idempotency key that the node created because the client sent none.
 pub(super) const KEY: HeaderName = HeaderName::from_static("idempotency-key");

@@ -32,7 +32,8 @@ const DRY_RUN_MS: i64 = 7 * DAY_MS;
 /// Most orders that a dry run evaluates, since it must finish within the request.
 const DRY_RUN_ORDERS: usize = 20_000;
 
-/// Query parameter `?state=`.
+/// Query parameter `?state=`, which filters the list of suspicious orders by the state of their
+/// review.
 #[derive(Debug, Deserialize)]
 pub(super) struct CaseStateQuery {
     state: Option<CaseState>,
@@ -104,7 +105,8 @@ pub(super) async fn rules(_: Operator, reads: Reads) -> ApiResult<impl IntoRespo
     Ok((tag, FdIndex(index), axum::Json(told(&rules))))
 }
 
-/// Query parameters `?dry_run=`, `?reason=`.
+/// Query of a request that replaces the fraud rules: whether it is a dry run, and the reason for
+/// the change.
 #[derive(Debug, Deserialize)]
 pub(super) struct PutRulesQuery {
     #[serde(default)]

@@ -38,11 +38,13 @@ const SHOWN_WITHIN: Duration = Duration::from_secs(60);
 /// time for which another node waits for the answer.
 const HASHED_WITHIN: Duration = Duration::from_secs(4);
 
-/// The last hash that this node was asked to keep. Empty until it is calculated.
+/// The hash of this node's data for the latest comparison between nodes. Empty until it is
+/// calculated.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SavedStateHash(Arc<Mutex<Option<watch::Receiver<Option<shape::StateHash>>>>>);
 
-/// Query parameter `?at=`.
+/// Query parameter `?at=`: index of the log entry at which the requested hash of a node's data was
+/// taken.
 #[derive(Debug, Deserialize)]
 pub(super) struct EntryQuery {
     at: Option<u64>,

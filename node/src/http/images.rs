@@ -25,7 +25,7 @@ use std::sync::Arc;
 /// Amount of upload quota that is reserved for one picture whose size is not known yet.
 pub(super) const ONE: UploadSize = UploadSize { pictures: 1, bytes: 0 };
 
-/// Query parameters of an upload.
+/// Query of a picture upload. With `?private=true` the picture is not public.
 #[derive(Debug, Deserialize)]
 pub(super) struct Upload {
     #[serde(default)]

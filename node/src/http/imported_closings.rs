@@ -79,7 +79,8 @@ mod tests {
         ClosingRequest { from: day(from), to: to.map(day), ranges: Vec::new(), reason: None }
     }
 
-    /// Imports closings. Returns the number of changes and the resulting closings.
+    /// Imports a restaurant's closed days and special hours on top of `before`. Returns the number
+    /// of changes and the resulting list.
     fn import(before: &[DatedHours], closings: Vec<ClosingRequest>) -> (usize, Vec<DatedHours>) {
         let today = Some(day("2026-03-01"));
         let commands = commands(CITY, KITCHEN, closings, before, today, "").unwrap();
@@ -97,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn import_replaces_only_closings_of_earlier_imports() {
+    fn import_of_closed_days_replaces_only_those_of_earlier_imports() {
         let own = DatedHours {
             id: ClosingId([9; 16]),
             from: day("2026-08-01"),
@@ -114,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn invalid_closing_is_rejected_with_its_pointer() {
+    fn invalid_imported_closed_days_are_rejected_with_their_json_pointer() {
         let refused = |closing: ClosingRequest| {
             let fail = commands(CITY, KITCHEN, vec![closing], &[], None, "/closings").err()?;
             fail.problem("/", "").errors.first().map(|error| error.pointer.clone())

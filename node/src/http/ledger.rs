@@ -28,7 +28,8 @@ use serde::Deserialize;
 use std::sync::Arc;
 use storage::{CityView, LedgerPlace, PAGE};
 
-/// Query parameters `?holder=`, `?order_id=`, `?cursor=`, `?limit=`, `?format=`.
+/// Query of the ledger's lists: filters by party (`holder`) and order, the page, and the format
+/// (JSON or CSV).
 #[derive(Debug, Default, Deserialize)]
 pub(super) struct LedgerQuery {
     holder: Option<String>,
@@ -304,12 +305,12 @@ fn shown(facts: &CityFacts, entry: &LedgerEntry) -> shape::LedgerRow {
     }
 }
 
-/// Cursor of a ledger entry.
+/// Returns the pagination cursor that points to a ledger entry.
 pub(super) fn place_of(entry: &LedgerEntry) -> String {
     format!("{}.{}", entry.index, entry.number)
 }
 
-/// Parses a cursor.
+/// Parses a pagination cursor of the ledger.
 pub(super) fn parse_place(text: &str) -> ApiResult<LedgerPlace> {
     let wrong = || ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list");
     let (index, number) = text.split_once('.').ok_or_else(wrong)?;

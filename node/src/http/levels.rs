@@ -104,7 +104,7 @@ fn ms(wait: Duration) -> i64 {
     i64::try_from(wait.as_millis()).unwrap_or(i64::MAX)
 }
 
-/// Describes what the next level waits for.
+/// Describes in words what must happen before the city's feature level can rise.
 fn waits_for(levels: &Levels) -> String {
     match &levels.next {
         NextLevel::None => "a release with a higher feature level".to_owned(),
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn message_names_the_nodes_that_block_the_next_level() {
+    fn message_names_the_nodes_that_block_the_next_feature_level() {
         let said = waits_for(&levels(NextLevel::Members(vec![2, 3])));
         assert_eq!(said, "node 2, which only supports level 1; node 3, which does not answer");
         let soaking = levels(NextLevel::In(Duration::from_secs(60)));

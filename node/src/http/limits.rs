@@ -100,7 +100,7 @@ struct Bucket {
     scope: Scope,
     quota: u32,
     left: u32,
-    /// Time until the next request is allowed. Zero if some are left.
+    /// Time until the next request is allowed. Zero if the quota is not used up.
     next_in: Duration,
     /// Time until the next request is allowed, if this one was rejected.
     wait: Option<Duration>,
@@ -309,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn bucket_reports_when_the_next_request_is_allowed() {
+    fn rate_limit_reports_when_the_next_request_is_allowed() {
         let (limits, who) = (limits(&[]), [1; 16]);
         let next_in = |s| limits.take_at(Duration::from_secs(s), Scope::Address, who).next_in;
         let first: Vec<_> = (0..5).map(|_| next_in(100)).collect();
@@ -369,7 +369,7 @@ mod tests {
         assert!((0..100).all(|_| limits.login(Origin(None), &login).is_ok()));
     }
 
-    /// The full table of cases is tested in `api::caller`.
+    /// Covers a few cases. `api::caller` has the full table of proxies and forwarded addresses.
     #[test]
     fn request_through_a_local_proxy_is_counted_by_client_address() {
         let limits = limits(&["10.0.0.1"]);
@@ -390,7 +390,7 @@ mod tests {
     }
 
     #[test]
-    fn request_is_allowed_exactly_after_the_reported_wait() {
+    fn rate_limited_request_is_allowed_again_exactly_after_the_reported_wait() {
         for refused_at_ms in [0, 1, 4_500, 9_999] {
             let (limits, start) = (limits(&[]), Duration::from_secs(100));
             let take = |at| limits.take_at(at, Scope::Address, [1; 16]).wait;

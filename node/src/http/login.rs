@@ -33,7 +33,7 @@ use storage::CityView;
 /// Longest device name that is stored, in letters. Longer ones are shortened.
 const DEVICE_LETTERS: usize = 200;
 
-/// Shared services of all ways to log in.
+/// Services that the handlers for logins by password and by one-time code share.
 #[derive(axum::extract::FromRequestParts)]
 #[from_request(state(crate::node::AppState))]
 pub(super) struct LoginContext {
@@ -161,7 +161,8 @@ impl LoginContext {
         Err(ApiError::new(Code::CredentialsWrong))
     }
 
-    /// Checks that a password may be tried at this login now. Attempts at all nodes count.
+    /// Fails if password attempts for this login are locked after too many wrong ones. Attempts at
+    /// all nodes count.
     fn may_try(&self, view: &CityView, login: Digest) -> ApiResult<()> {
         let locked = password_locked_until(view, login, self.network_at(login)?, clock::now());
         match locked.map_err(|error| ApiError::internal("reading what was tried", &error))? {

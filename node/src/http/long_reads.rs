@@ -105,7 +105,7 @@ mod tests {
     use tower::ServiceExt;
 
     #[test]
-    fn reads_that_grow_with_the_city_are_long() {
+    fn reads_that_grow_with_the_city_are_classified_as_long_running() {
         let long = |method, route, query| is_long(&method, route, query);
         for route in ["/v1/search", "/restaurants", "/v1/restaurants/{id}/menu", "/v1/admin/ledger"]
         {
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn list_is_answered_on_the_threads_for_long_reads() {
+    async fn list_is_answered_on_the_separate_threads_for_long_running_reads() {
         let own = Threads::of_long_reads().unwrap();
         let router = Router::new()
             .route("/v1/search", get(|| async { threads() }))

@@ -23,7 +23,7 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Digits from which a text without letters counts as a phone number.
+/// Minimum number of digits for a search text without letters to count as a phone number.
 const PHONE_DIGITS: usize = 7;
 /// Time after which the client may retry while the names are still loading, in milliseconds.
 const NAMES_SOON_MS: u64 = 1_000;
@@ -138,7 +138,7 @@ pub(super) async fn find(
     Ok((done, axum::Json(shape::PeopleFound { accounts, next_cursor, has_more })))
 }
 
-/// Services that the search needs.
+/// Services that the operators' search for people needs.
 #[derive(axum::extract::FromRequestParts)]
 #[from_request(state(crate::node::AppState))]
 pub(super) struct LookupContext {
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn incomplete_contact_is_rejected_with_a_reason() {
+    fn search_for_an_incomplete_phone_number_or_email_is_rejected_with_a_reason() {
         // The first text is what a `+` that was not escaped in the URL becomes.
         for (text, said) in [
             (" 34600000001", "%2B"),

@@ -56,7 +56,7 @@ pub(super) async fn tile(
     Ok(response)
 }
 
-/// Parses level, column and row of a tile.
+/// Parses the zoom level, column and row of a map tile.
 fn place(level: &str, x: &str, tile: &str) -> Option<(u8, u32, u32)> {
     let y = tile.strip_suffix(".json")?;
     let place: (u8, u32, u32) = (level.parse().ok()?, x.parse().ok()?, y.parse().ok()?);

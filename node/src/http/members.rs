@@ -1,4 +1,4 @@
-//! Forwards a question about one node to that node (`?node=`).
+//! Forwards an operator's request about one node (`?node=`) to that node.
 //!
 //! The address of a member is chosen by whoever adds it. So an operator's tool does not send its
 //! token to addresses from the city. The nodes forward the question among themselves instead.
@@ -17,7 +17,7 @@ use std::time::Duration;
 /// Longest wait for another node's answer. It is shorter than the timeout of API clients.
 const WITHIN: Duration = Duration::from_secs(5);
 
-/// Query parameter `?node=`.
+/// Query parameter `?node=`: id of the node that the request is about.
 #[derive(Debug, Deserialize)]
 pub(super) struct NodeQuery {
     node: Option<u64>,
@@ -37,7 +37,7 @@ impl NodeQuery {
     }
 }
 
-/// Sends a question to another member.
+/// Requests information from another node of the city and parses its JSON answer.
 ///
 /// # Errors
 /// `no_node` if the member does not answer.
@@ -51,7 +51,8 @@ pub(super) async fn ask<T: DeserializeOwned>(
     answer.ok_or_else(|| ApiError::because(Code::NoNode, format!("node {id} does not answer")))
 }
 
-/// Answers a question from another node. `None` if this node cannot answer now.
+/// Answers another node's request for information about this node. `None` if this node cannot
+/// answer now.
 pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Vec<u8>> {
     fn written(told: ApiResult<impl Serialize>) -> Option<Vec<u8>> {
         serde_json::to_vec(&told.ok()?).ok()

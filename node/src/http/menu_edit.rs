@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn body_with_one_dish_and_body_with_a_list_are_parsed() {
+    fn menu_edit_accepts_a_single_dish_or_a_list_of_dishes() {
         let one = MenuEditBody::read(br#"{"ref": "soup", "price": 1}"#).unwrap();
         assert!(one.alone && one.dishes.len() == 1);
         let many = MenuEditBody::read(br#"{"dishes": [{"ref": "soup"}, {}]}"#).unwrap();

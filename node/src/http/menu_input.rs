@@ -1,4 +1,5 @@
-//! Converts menus from the API to the types of the domain, and back when a patch is merged.
+//! Converts menus from the API's types to those of the domain, and back to the API's types so that
+//! a JSON patch can be merged into them.
 
 use super::error::{ApiError, ApiResult};
 use api::codes::Code;

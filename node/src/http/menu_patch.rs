@@ -27,7 +27,8 @@ pub(super) struct PatchCommand {
     categories: Vec<String>,
 }
 
-/// Parts that a patch changes, after the change. Removed parts are `None`.
+/// Dishes, option groups and categories that a menu patch changes, with their new values. Removed
+/// ones are `None`.
 struct PatchedParts {
     dishes: Vec<(String, DishId, Option<Dish>)>,
     groups: Vec<(String, domain::ids::OptionGroupId, Option<OptionGroup>)>,
@@ -191,7 +192,7 @@ impl PatchCommand {
     }
 }
 
-/// Applies the change to one part. `None` if the part is removed.
+/// Applies a merge patch to one dish, option group or category. `None` if the patch removes it.
 fn merge_one<T: Serialize + DeserializeOwned>(
     at: &str,
     before: &T,

@@ -18,12 +18,12 @@ use storage::MenuGraph;
 /// Most languages of an `Accept-Language` header that are considered.
 const LANGUAGES_ASKED: usize = 10;
 
-/// Audience of a menu.
+/// Kind of reader of a menu, which decides whether hidden dishes are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum MenuAudience {
-    /// Sees what is for sale.
+    /// A customer, who sees only dishes that are not hidden.
     Customer,
-    /// Sees hidden dishes too.
+    /// Restaurant staff, who also see hidden dishes.
     Staff,
 }
 
@@ -90,7 +90,8 @@ impl Languages {
     }
 }
 
-/// Parses a weight: `0.8` becomes 800. An invalid one gets the lowest weight.
+/// Parses a `q` weight of `Accept-Language` to thousandths: `0.8` becomes 800. An invalid one gets
+/// the lowest weight.
 fn thousandths(weight: &str) -> u16 {
     let (whole, part) = weight.trim().split_once('.').unwrap_or((weight.trim(), ""));
     let part: String = part.chars().chain("000".chars()).take(3).collect();
@@ -106,7 +107,7 @@ fn in_language<'a>(words: &'a LocalizedText, tag: &str) -> Option<(&'a String, &
 }
 
 impl MenuView<'_> {
-    /// Converts the whole menu.
+    /// Converts the whole menu to its form in the API.
     pub(super) fn menu(&self, graph: &MenuGraph) -> shape::Menu {
         let dishes = graph.dishes.iter().filter(|dish| !dish.archived && self.shows(dish));
         let left = |target: StockTarget| {
@@ -157,7 +158,8 @@ impl MenuView<'_> {
         stock
     }
 
-    /// Converts a dish. `sold_out` are required option groups without an available option.
+    /// Converts a dish to its form in the API. `sold_out` are required option groups without an
+    /// available option.
     fn dish(&self, dish: &Dish, sold_out: &BTreeSet<OptionGroupId>) -> shape::Dish {
         let money = |amount| self.facts.money(amount);
         let price = |price: &ContextPrice| shape::PriceBy {

@@ -126,7 +126,8 @@ const MENU_BYTES: usize = 4 << 20;
 /// Largest uploaded menu file in bytes. Workbooks can contain pictures.
 const FILE_BYTES: usize = 8 << 20;
 
-/// Routes from the original specification, with exactly these paths, at the root and under `/v1`.
+/// Routes that the product's original specification requires, with exactly its paths. Served at the
+/// root and under `/v1`.
 fn core_routes() -> OpenApiRouter<AppState> {
     OpenApiRouter::new()
         .routes(routes!(accounts::signup))

@@ -16,11 +16,12 @@ use std::sync::Arc;
 
 /// Header with the query parameters that were ignored.
 pub(super) const IGNORED: HeaderName = HeaderName::from_static("fd-ignored");
-/// Parameters that every route accepts: required freshness, and the node to ask.
+/// Query parameters that every route accepts: the required freshness of the data (`read`, `after`),
+/// and the node to ask (`node`).
 const EVERYWHERE: [&str; 3] = ["read", "after", "node"];
 /// Minimum length of an unknown name for it to be matched as a prefix of a known one.
 const BEGINNING: usize = 4;
-/// Most letters of an unknown name that an error repeats.
+/// Maximum number of characters of an unknown name that an error message quotes.
 const SAID: usize = 50;
 
 /// Returns the name that a misspelled text most likely means. `None` if no name is similar.

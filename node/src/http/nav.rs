@@ -1,5 +1,5 @@
-//! Routes, tables of travel times and nearest roads, for apps. Requests and answers follow OSRM, so
-//! that its clients and navigation libraries can use them.
+//! Navigation for apps: directions, tables of travel times, and nearest roads. Requests and answers
+//! follow the routing engine OSRM, so that its clients and navigation libraries can use them.
 
 mod shapes;
 
@@ -19,14 +19,15 @@ use serde::Deserialize;
 use shapes::{LineForm, RouteWriter};
 use std::ops::RangeInclusive;
 
-/// Number of stops of a route.
+/// Allowed number of stops in a request for directions.
 const STOPS: RangeInclusive<usize> = 2..=25;
-/// Number of points of a table.
+/// Allowed number of points in a request for a table of travel times.
 const TABLE_POINTS: RangeInclusive<usize> = 1..=100;
-/// Number of nearest roads in one answer.
+/// Allowed number of results in a request for the nearest roads.
 const NEAREST: RangeInclusive<usize> = 1..=10;
 
-/// Names of the vehicles in a path: ours, then those that clients of OSRM use.
+/// Vehicle names that the URL path may contain: fd's own, then those that clients of the routing
+/// engine OSRM use.
 const VEHICLES: [(&str, Vehicle); 9] = [
     ("foot", Vehicle::Foot),
     ("bicycle", Vehicle::Bicycle),
@@ -39,8 +40,8 @@ const VEHICLES: [(&str, Vehicle); 9] = [
     ("driving", Vehicle::Car),
 ];
 
-/// Finds the route through stops, with steps and with lines as GeoJSON. A stop without a road is
-/// reached by the estimate.
+/// Finds the route through the stops, with turn-by-turn steps and GeoJSON geometry. The way to a
+/// stop without a nearby road is estimated.
 pub(crate) fn directions(
     times: &TravelTimes,
     stops: &[Position],
@@ -58,7 +59,7 @@ pub(crate) fn directions(
     writer.write(&times.route(stops, vehicle))
 }
 
-/// Parts of a request that all three routes share.
+/// Data that requests for directions, travel times and nearest roads have in common.
 struct NavRequest {
     times: TravelTimes,
     vehicle: Vehicle,
@@ -106,7 +107,8 @@ impl NavRequest {
         shapes::facts(&self.times, source)
     }
 
-    /// Checks that each point has a road, if there is a map.
+    /// Rejects a point that is too far from any road for the vehicle. Without a road map, every
+    /// point is accepted.
     fn check(&self, waypoints: &[Waypoint]) -> ApiResult<()> {
         let far = waypoints.iter().position(|it| it.road.is_none() && self.times.has_map());
         let Some(number) = far else { return Ok(()) };
@@ -119,7 +121,7 @@ fn invalid(parameter: &str, rule: impl Into<String>) -> ApiError {
     ApiError::field(Code::ParamInvalid, parameter, rule)
 }
 
-/// Options of a route.
+/// Query of a request for directions: the details to return, such as steps and geometry.
 #[derive(Debug, Deserialize)]
 pub(super) struct RouteQuery {
     #[serde(default)]
@@ -194,7 +196,8 @@ fn wants_annotations(text: Option<&str>) -> ApiResult<bool> {
     }
 }
 
-/// Reads a heading for each stop. OSRM's clients add a tolerance after a comma, which is ignored.
+/// Parses the direction of travel at each stop, in degrees. OSRM's clients add a tolerance after a
+/// comma, which is ignored.
 fn headings(text: Option<&str>, stops: usize) -> ApiResult<Vec<Option<u16>>> {
     let Some(text) = text else { return Ok(vec![None; stops]) };
     let one = |item: &str| match item.split(',').next().unwrap_or_default() {
@@ -206,7 +209,8 @@ fn headings(text: Option<&str>, stops: usize) -> ApiResult<Vec<Option<u16>>> {
     all.filter(|all| all.len() == stops).ok_or_else(|| invalid("bearings", rule))
 }
 
-/// Rows and columns of a table.
+/// Query of a table of travel times: which points are origins (rows) and which are destinations
+/// (columns).
 #[derive(Debug, Deserialize)]
 pub(super) struct TableQuery {
     sources: Option<String>,
@@ -254,7 +258,8 @@ pub(super) async fn table(
     }))
 }
 
-/// Reads at least one index of a point.
+/// Parses a list such as `0;2` that selects points of the request by index. `all` or no list
+/// selects every point.
 fn indices(parameter: &str, text: Option<&str>, points: usize) -> ApiResult<Vec<usize>> {
     let Some(text) = text.filter(|text| *text != "all") else { return Ok((0..points).collect()) };
     let one = |item: &str| item.parse::<usize>().ok().filter(|index| *index < points);
@@ -265,7 +270,7 @@ fn indices(parameter: &str, text: Option<&str>, points: usize) -> ApiResult<Vec<
     })
 }
 
-/// Size of a list of nearest roads.
+/// Query parameter `?number=`: how many of the nearest roads to return.
 #[derive(Debug, Deserialize)]
 pub(super) struct NearestQuery {
     number: Option<usize>,

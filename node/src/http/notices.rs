@@ -33,7 +33,7 @@ use storage::NoticeCursor;
 
 /// Longest push token, in bytes.
 const TOKEN_LETTERS: usize = 4_096;
-/// Last digits of a phone number that are shown.
+/// Number of trailing digits of a phone number that are shown.
 const SHOWN_DIGITS: usize = 4;
 
 /// Get my notification settings
@@ -197,7 +197,7 @@ pub(super) async fn put_phone(
     Ok((done, axum::Json(shown)))
 }
 
-/// Query parameter `?state=`.
+/// Query parameter `?state=`, which filters the list of unsent messages by their state.
 #[derive(Debug, Deserialize)]
 pub(super) struct ByNoticeState {
     state: Option<NoticeState>,

@@ -65,8 +65,8 @@ fn name_operations(json: &mut Value) {
     }
 }
 
-/// Copies the fields of a closed schema into each larger schema that includes it. A closed schema
-/// allows no other fields, so it would reject those of the larger one.
+/// Copies the fields of each schema with `additionalProperties: false` into the larger schemas that
+/// include it. A plain reference to it would reject the larger schema's own fields.
 fn open_what_is_part_of_more(json: &mut Value) {
     const SCHEMAS: &str = "#/components/schemas/";
     let Some(schemas) = json.pointer_mut("/components/schemas").and_then(Value::as_object_mut)
@@ -133,7 +133,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn references_in_the_document_resolve() {
+    fn schema_references_in_the_openapi_document_resolve() {
         let document: Value = serde_json::from_str(&crate::http::document()).unwrap();
         let mut open = vec![&document];
         let mut references = 0;
@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn closed_schema_inside_a_larger_one_allows_its_fields() {
+    fn schema_that_forbids_extra_fields_is_inlined_where_another_schema_extends_it() {
         let terms =
             json!({"type": "object", "properties": {"a": {}}, "additionalProperties": false});
         let part = json!({"$ref": "#/components/schemas/Terms"});

@@ -173,8 +173,8 @@ fn said(body: shape::PlaceOrderRequest) -> ApiResult<RequestedGoods> {
     }
 }
 
-/// Answer to a placed order. It only contains facts from the moment of placing, so that every
-/// repeat gets the same answer.
+/// Builds the response to placing an order. It only contains facts from the moment of placing, so
+/// that a repeated request gets the same response.
 fn placed(facts: &CityFacts, order: &Order) -> shape::OrderPlaced {
     let state = if order.placed_as_pending { OrderState::Pending } else { OrderState::Placed };
     shape::OrderPlaced {
@@ -226,8 +226,8 @@ pub(super) async fn status(
     Ok((FdIndex(index), axum::Json(answer)))
 }
 
-/// Returns an order like [`visible`]. If the order is unknown and this replica may be behind, the
-/// error is `behind` and not `order_unknown`.
+/// Returns an order for tracking, and the caller's relation to it. If the order is unknown and this
+/// replica may be outdated, the error is `behind` and not `order_unknown`.
 pub(super) fn tracked(
     read: &ReadSnapshot,
     account: &Account,
@@ -240,7 +240,7 @@ pub(super) fn tracked(
     visible(&read.view, account, order_id)
 }
 
-/// Status of an order for people who wait for it.
+/// Builds the status of an order, with its expected time, for the people who track it.
 pub(super) fn follow(
     view: &CityView,
     couriers: &Couriers,

@@ -25,7 +25,7 @@ use serde::Deserialize;
 use std::sync::Arc;
 use storage::{CityView, Error, PAGE};
 
-/// Most problems in one answer.
+/// Maximum number of problems that the operators' overview lists.
 const NEEDS: usize = 100;
 
 /// Count open orders and deliveries, and list problems that need an operator

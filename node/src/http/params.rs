@@ -28,7 +28,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequestParts<S> for Params<T> {
     }
 }
 
-/// Parses the query parameters of this type. Others in the same query are left to other extractors.
+/// Parses the query string into `T`. Parameters that `T` lacks are left to other extractors.
 pub(super) fn query<T: DeserializeOwned>(uri: &Uri) -> Result<T, ApiError> {
     match Query::<T>::try_from_uri(uri) {
         Ok(Query(params)) => Ok(params),

@@ -30,10 +30,11 @@ use serde::{Deserialize, Serialize};
 
 /// Longest payment token of a gateway, in bytes.
 const TOKEN_BYTES: usize = 255;
-/// Last digits of a card number that are stored and shown.
+/// Number of trailing digits of a card number that are stored and shown.
 const SHOWN_DIGITS: usize = 4;
 
-/// The encrypted part of a saved payment method: all of it.
+/// Details of a saved card or wallet, such as the gateway's token. All of them are stored
+/// encrypted.
 #[derive(Debug, Serialize, Deserialize)]
 struct MethodContents {
     method: PaymentMethod,
@@ -202,7 +203,7 @@ fn opened(
         .map_err(|error| ApiError::internal("opening a payment method", &error))
 }
 
-/// Lists all saved payment methods of a person for themselves.
+/// Lists all saved payment methods of a person, decrypted for showing them to that person.
 pub(super) fn all_shown(
     vault: &Vault,
     all: &Belongings,

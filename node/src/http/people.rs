@@ -125,7 +125,7 @@ pub(super) async fn export(
     desk.export(operator.caller.actor(), wish).await
 }
 
-/// Services needed for an erasure.
+/// Services needed to erase a person's data.
 #[derive(axum::extract::FromRequestParts)]
 #[from_request(state(crate::node::AppState))]
 pub(super) struct ErasureContext {
@@ -177,7 +177,7 @@ impl ErasureContext {
     }
 }
 
-/// Services needed for an export.
+/// Services needed to export a person's data.
 #[derive(axum::extract::FromRequestParts)]
 #[from_request(state(crate::node::AppState))]
 pub(super) struct ExportContext {

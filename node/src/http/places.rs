@@ -14,9 +14,10 @@ use geo_index::Area;
 /// Area in which restaurants and saved addresses may be.
 #[derive(Clone, Copy)]
 pub(super) struct CityArea<'a> {
-    /// Square around the centre. Lists and searches cover nothing outside of it.
+    /// Square around the city's centre. Lists and searches cover nothing outside of it.
     pub(super) square: Area,
-    /// `None` if the whole square counts.
+    /// Outline of the area that the city serves. `None` if it serves the whole square around its
+    /// centre.
     pub(super) boundary: Option<&'a Boundary>,
 }
 

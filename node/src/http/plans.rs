@@ -34,10 +34,10 @@ use serde::de::DeserializeOwned;
 /// Most deliveries without a courier in one answer.
 const UNPLANNED: usize = 100;
 
-/// Time of the leader's last round, and the couriers that it compared for a delivery.
+/// Time of the leader's last round of planning, and the couriers that it compared for a delivery.
 type PlannedChoice = (Option<Timestamp>, Vec<ConsideredCourier>);
 
-/// Query parameter `?language=`.
+/// Query parameter `?language=`: language of the driving instructions of a courier's route.
 #[derive(Debug, Deserialize)]
 pub(super) struct RouteQuery {
     language: Option<String>,
@@ -176,7 +176,8 @@ pub(super) async fn why(
     Ok((FdIndex(index), axum::Json(reasons)))
 }
 
-/// Reasons with their origin, or a sentence that says why there are none.
+/// The couriers compared for a delivery and the source of this data, or a sentence that says why no
+/// explanation is available.
 type FoundReasons = Result<(shape::ReasonSource, PlannedChoice), &'static str>;
 
 fn stored_reasons(delivery: &Delivery) -> FoundReasons {
@@ -205,7 +206,8 @@ async fn planned_reasons(parts: &AppState, delivery: DeliveryId) -> FoundReasons
     Ok((shape::ReasonSource::Plan, choice))
 }
 
-/// Returns `own` if this node leads, and asks the leader otherwise.
+/// Gets planning data from the leader: by awaiting `own` if this node is the leader, and by a
+/// request to the leader otherwise.
 ///
 /// # Errors
 /// A sentence for the reader that says why there are no plans.
@@ -226,7 +228,8 @@ async fn of_leader<T: DeserializeOwned>(
     })
 }
 
-/// Reads this node's plans on a thread outside of the async runtime. `None` if it does not plan.
+/// Reads the couriers' plans on a thread outside of the async runtime. `None` if this node is not
+/// the one that plans deliveries.
 async fn with_fleet<T: Send + 'static>(
     parts: &AppState,
     read: impl FnOnce(&mut Fleet) -> Option<T> + Send + 'static,
@@ -235,12 +238,14 @@ async fn with_fleet<T: Send + 'static>(
     tokio::task::spawn_blocking(move || fleet.as_mut().and_then(read)).await.ok()?
 }
 
-/// Compares the couriers for a delivery in this node's plan. `None` if it does not plan.
+/// Compares the couriers for a delivery by this node's plans. `None` if this node is not the one
+/// that plans deliveries.
 pub(super) async fn own_choice(parts: &AppState, delivery: DeliveryId) -> Option<PlannedChoice> {
     with_fleet(parts, move |fleet| Some((fleet.planned_at(), fleet.explain(delivery)))).await
 }
 
-/// Returns one page of this node's plans. `None` if it does not plan.
+/// Returns one page of the couriers' plans. `None` if this node is not the one that plans
+/// deliveries.
 pub(super) async fn own_page(
     parts: &AppState,
     after: Option<CourierId>,

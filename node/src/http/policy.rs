@@ -77,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn stripe_is_allowed_only_in_the_customer_app() {
+    fn content_security_policy_allows_stripe_only_in_the_customer_app() {
         let policy = content(App::Customer, &[], true);
         assert!(rule(&policy, "script-src").contains("https://js.stripe.com"));
         assert!(rule(&policy, "frame-src").contains("https://hooks.stripe.com"));

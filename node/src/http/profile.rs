@@ -84,7 +84,7 @@ fn account_of(view: &CityView, id: AccountId) -> ApiResult<Arc<Account>> {
     view.account(id)?.ok_or_else(|| ApiError::new(Code::AccountUnknown))
 }
 
-/// Profile of a person for themselves.
+/// Converts a person's profile to its form in the API, for showing it to that person.
 pub(super) fn render_profile(
     vault: &Vault,
     view: &CityView,

@@ -50,7 +50,7 @@ pub(super) async fn of_courier(courier: CourierSelf, reads: Reads) -> ApiResult<
     Ok((FdIndex(index), axum::Json(shown)))
 }
 
-/// Query parameter `?kind=`.
+/// Query parameter `?kind=`: whether the quality scores of restaurants or of couriers are listed.
 #[derive(Debug, Deserialize)]
 pub(super) struct QualityKindQuery {
     kind: Option<QualityKind>,

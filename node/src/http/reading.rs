@@ -1,4 +1,5 @@
-//! Freshness of answers: `?read=` and `?after=`, and the default of each kind of route.
+//! Decides how up to date the data of a response must be: from the query parameters `?read=` and
+//! `?after=`, or by the default for the kind of route.
 
 use super::error::ApiError;
 use super::frame::FD_INDEX;
@@ -28,13 +29,13 @@ pub(crate) struct Freshness {
     pub after: Option<u64>,
 }
 
-/// Query parameter `?read=`.
+/// Read consistency that a client asks for with `?read=`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Level {
     /// Includes every write that was confirmed before the request.
     Linearizable,
-    /// Currently the same as `Linearizable`.
+    /// Currently behaves like `Linearizable`: includes every write confirmed before the request.
     Lease,
     /// Data of this replica, which may be old.
     Stale,

@@ -38,7 +38,7 @@ const LOOK_WITHIN: Duration = Duration::from_secs(7);
 const SINCE_S: u32 = 3_600;
 /// Longest period of payments to compare, in seconds: 30 days.
 const SINCE_MOST_S: u32 = 2_592_000;
-/// Longest wait until the log has accepted one answer of the gateway.
+/// Longest wait for the city's log to record one answer of the payment gateway.
 const VERDICT_WITHIN: Duration = Duration::from_secs(5);
 
 impl<S> FromRequestParts<S> for Reconciler

@@ -37,7 +37,7 @@ pub(super) struct DoorDetails {
     pub(super) note: Option<String>,
 }
 
-/// Audience of an order.
+/// Role of the reader of an order, which decides which of its details are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum OrderAudience {
     /// The customer: sees everything, including their PINs.
@@ -298,7 +298,8 @@ fn payments(
     Ok(shown)
 }
 
-/// Details that belong to the state of an order.
+/// Fields that an order has only in certain states, such as the deadline to accept it or the reason
+/// for its cancellation.
 #[derive(Default)]
 struct StateDetails {
     accept_by: Option<Time>,

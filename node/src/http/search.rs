@@ -31,7 +31,7 @@ use std::sync::Arc;
 use storage::CityView;
 use tokio::sync::watch;
 
-/// Query parameters of a search.
+/// Query of a search: the text, the customer's coordinates and the page.
 #[derive(Debug, Deserialize)]
 pub(super) struct SearchParams {
     q: String,
@@ -136,7 +136,7 @@ impl SearchRequest {
     }
 }
 
-/// Data of one search, which runs without an `.await`.
+/// Indexes and request data that one search uses. The search runs synchronously.
 pub(super) struct SearchContext<'a> {
     index: &'a MenuIndex,
     kitchens: &'a Kitchens,
@@ -153,7 +153,7 @@ struct ResultPage {
     stale: bool,
 }
 
-/// Snapshot of the city, created only if it is needed.
+/// Snapshot of the city's database, created only when a search first needs it.
 type Records<'a> = LazyCell<CityView, &'a dyn Fn() -> CityView>;
 
 impl<'a> SearchContext<'a> {
@@ -330,8 +330,8 @@ impl<'a> SearchContext<'a> {
         Ok((!is_hidden).then(|| (text(&dish, &self.facts.language), now)))
     }
 
-    /// Finds restaurants of the same cuisine as those that have the dish elsewhere. Returns the
-    /// name of the cuisine and the results.
+    /// Suggests alternatives if only restaurants that do not deliver here have the searched dish:
+    /// finds restaurants of their most common cuisine. Returns that cuisine and the results.
     fn same_cuisine(
         &self,
         elsewhere: &search::Elsewhere,

@@ -27,12 +27,14 @@ use geo_index::haversine_m;
 use serde::Deserialize;
 use std::sync::Arc;
 
-/// Days ahead that can be listed, today included. Orders are not accepted for later days.
+/// Number of days, today included, for which time slots can be listed. Orders are not accepted for
+/// later days.
 const DAYS: i64 = 7;
-/// Most slots in one answer, enough for all of those days.
+/// Maximum number of time slots in one response, enough for all days that can be booked.
 const SLOTS: usize = 700;
 
-/// Query parameters of the list of slots.
+/// Query of the list of free time slots: delivery or pickup, the customer's coordinates, and the
+/// number of days.
 #[derive(Debug, Deserialize)]
 pub(super) struct SlotsQuery {
     fulfilment: Option<Fulfilment>,

@@ -146,9 +146,10 @@ pub(super) async fn of_courier(
 enum SocketInput {
     /// No messages are accepted.
     None,
-    /// Accepts confirmations that somebody has seen an alert.
+    /// A kitchen's tablet, which may report that staff have seen a new order.
     Kitchen { log: Log, actor: Actor, restaurant_id: RestaurantId },
-    /// Accepts positions. The courier receives their current work instead of events.
+    /// A courier's phone, which may send positions. It receives current offers and deliveries
+    /// instead of events.
     Courier { vault: Vault, pings: Pings, plans: Box<PlanBoard>, id: CourierId },
 }
 
@@ -159,7 +160,7 @@ struct Socket {
     standing: StreamAccess,
     map: Option<CourierTracker>,
     ears: SocketInput,
-    /// Waiting place that a courier was last told.
+    /// Place at which the courier was last advised to wait for orders.
     wait_at: Option<WaitingPlace>,
     _seat: Seat,
 }
@@ -295,7 +296,8 @@ impl Socket {
         send(ws, Message::Text(text.into())).await
     }
 
-    /// Sends a courier their work again if their waiting place has changed. No event reports that.
+    /// Sends a courier their offers and deliveries again if the place where they are advised to
+    /// wait has changed. No event reports that.
     async fn send_new_waiting_place(&mut self, ws: &mut WebSocket) -> Result<(), CloseReason> {
         let SocketInput::Courier { plans, id, .. } = &self.ears else { return Ok(()) };
         let place = plans.waiting_place(&self.source.reader.view(), *id);
@@ -360,7 +362,7 @@ impl Socket {
     }
 }
 
-/// Records that somebody has seen an alert.
+/// Records that kitchen staff have seen a new order, which stops its alert on the tablets.
 async fn seen(
     log: &Log,
     actor: &Actor,

@@ -144,7 +144,7 @@ pub(super) async fn patch(
     Ok((StatusCode::MULTI_STATUS, index, [(KEY, key.text)], answer).into_response())
 }
 
-/// Records the error of the rejected line and removes the line from the command.
+/// Records the error of a rejected line of a stock update, and removes that line from the command.
 fn leave_out(
     why: Rejection,
     wishes: &mut Vec<(usize, StockChange)>,
@@ -163,13 +163,13 @@ fn leave_out(
     Ok(())
 }
 
-/// Number of the line that a rejection refers to.
+/// Index of the line of a stock update that a rejection refers to.
 fn line_of(why: &Rejection) -> Option<usize> {
     let Rejection::FieldInvalid { field, .. } = why else { return None };
     field.strip_prefix("/lines/")?.split('/').next()?.parse().ok()
 }
 
-/// Dishes and options that a line may refer to.
+/// Dishes and options of the menu whose stock an update may set.
 struct StockTargets {
     parts: MenuIds,
     targets: BTreeSet<StockTarget>,

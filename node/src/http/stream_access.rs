@@ -18,7 +18,7 @@ use tokio::sync::broadcast::error::RecvError;
 /// something happens to the account.
 pub(super) const LOOK_EVERY: Duration = Duration::from_secs(5);
 
-/// Access of a caller to a stream.
+/// Checks repeatedly whether the caller may still read an open event stream.
 #[derive(Debug)]
 pub(super) struct StreamAccess {
     live: LiveHub,
@@ -43,7 +43,8 @@ impl StreamAccess {
         Self { live: live.clone(), reader: reader.clone(), caller, viewer, order, events }
     }
 
-    /// Waits until an event concerns the account.
+    /// Waits for an event about the caller's account, after which their access must be checked
+    /// again.
     pub(super) async fn stirs(&mut self) {
         let account = Some(self.caller.account_id());
         loop {

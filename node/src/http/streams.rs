@@ -198,8 +198,8 @@ impl StreamQuery {
     }
 }
 
-/// Returns an order, the events that this person may see, and the source of the courier's position
-/// if they may see it.
+/// Prepares the live tracking of an order. Returns the order, a filter for the events that this
+/// person may see, and the source of the courier's position if they may see it.
 pub(super) async fn followed(
     source: &StreamContext,
     reads: &Reads,

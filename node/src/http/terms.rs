@@ -41,7 +41,7 @@ const DRY_RUN_ORDERS: u64 = 1_000;
 /// Number of orders that a dry run reads at a time.
 const DRY_RUN_PAGE: usize = 100;
 
-/// Data that every request about terms needs.
+/// Services and request data needed to change the city's terms, such as zones and fees.
 struct TermsContext {
     facts: Arc<CityFacts>,
     area: Area,
@@ -52,7 +52,7 @@ struct TermsContext {
     dry_run: bool,
 }
 
-/// Query parameter `?dry_run=`.
+/// Query parameter `?dry_run=`: shows the effect of a change of the city's terms without saving it.
 #[derive(Debug, Default, Deserialize)]
 pub(super) struct DryRun {
     #[serde(default)]
@@ -218,7 +218,8 @@ fn try_out(
     Ok(shape::TermsPut { version: terms.version, dry_run })
 }
 
-/// Totals of a dry run.
+/// Effect of proposed fees or taxes on recent orders: how many would cost more, cost less or be
+/// undeliverable, and their total before and after.
 #[derive(Default)]
 struct DryRunTotals {
     orders: u64,
@@ -282,7 +283,8 @@ fn again(
     Ok(reprice(order.placed_receipt(), &with).map(|receipt| receipt.total))
 }
 
-/// Terms that operators have set, or those from the founding of the city.
+/// Returns the city's zones, fees, taxes and time limits: as operators have set them, or else as at
+/// the city's founding.
 fn terms(view: &CityView) -> ApiResult<Arc<CityTerms>> {
     let founded = view.city()?.ok_or_else(|| ApiError::from(domain::Rejection::CityUnknown))?;
     let decided = view.terms()?;

@@ -338,7 +338,7 @@ fn may(view: &CityView, person: &Bearer<WebhookKeys>, owner: WebhookOwner) -> Ap
     }
 }
 
-/// Finds a webhook that the caller may manage. Others are reported as unknown.
+/// Finds a webhook by id. One that the caller may not manage is reported as unknown.
 fn found(view: &CityView, person: &Bearer<WebhookKeys>, id: &str) -> ApiResult<Arc<Webhook>> {
     let unknown = || ApiError::new(Code::WebhookUnknown);
     let webhook = view.webhook(params::id(id, Code::WebhookUnknown)?)?.ok_or_else(unknown)?;
@@ -359,7 +359,8 @@ fn place(pointer: &str, text: &str) -> ApiResult<Cursor> {
     cursor(pointer, text).map_err(|_| ApiError::field(Code::FieldInvalid, pointer, rule))
 }
 
-/// Returns the cursor if the feed still contains all later events.
+/// Checks that no event after this cursor was deleted from the feed, and returns the cursor. Fails
+/// with `cursor_expired` otherwise.
 fn kept(view: &CityView, after: Cursor) -> ApiResult<Cursor> {
     match view.feed(after, 1) {
         Ok(_) => Ok(after),

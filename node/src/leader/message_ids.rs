@@ -3,8 +3,8 @@
 use domain::ids::CityNumber;
 use domain::{Cursor, Level};
 
-/// Whether the id of an event contains the city's number, in a city that has had this feature level
-/// since the log entry `since`.
+/// Whether the id of an event contains the city's number: true for events after the upgrade to
+/// feature level 2. The city has had `level` since the log entry `since`.
 pub(super) fn names_city(level: Level, since: u64, event: Cursor) -> bool {
     level > Level::TWO || (level == Level::TWO && event.index > since)
 }
@@ -34,7 +34,7 @@ mod tests {
     }
 
     #[test]
-    fn event_from_before_the_upgrade_keeps_its_id_when_it_is_sent_again() {
+    fn event_from_before_feature_level_2_keeps_its_id_without_the_city_number() {
         let is_named = |level, index| names_city(level, 100, Cursor { index, number: 0 });
         assert_eq!([99, 100, 101].map(|index| is_named(Level::TWO, index)), [false, false, true]);
         assert!(!is_named(Level::ONE, 101), "an older leader would send it without the city");

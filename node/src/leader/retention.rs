@@ -11,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 
 /// Interval for checking the age of the oldest event.
 const LOOK_EVERY: Duration = Duration::from_secs(5);
-/// Maximum number of events that one step reads and deletes.
+/// Maximum number of old events that are read and deleted in one batch.
 const STEP_EVENTS: usize = 10_000;
 
 /// Deletes events that are older than `keep_days`, until `stop`.

@@ -33,8 +33,8 @@ const NEAR_ENTRIES: u64 = 100_000;
 /// Interval for saving the event feed position of webhooks that have had no events to send, in
 /// milliseconds.
 const NOTE_EVERY_MS: i64 = HOUR_MS;
-/// Delay before a run is repeated that could not read the database or record its progress, in
-/// milliseconds.
+/// Delay in milliseconds before sending to a webhook is retried after the database could not be
+/// read or the progress could not be recorded.
 const AGAIN_AFTER_MS: i64 = 1_000;
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
@@ -67,7 +67,8 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     while desks.running.join_next().await.is_some() {}
 }
 
-/// All webhooks and what is happening with each.
+/// Tracks the state of every webhook, such as idle or waiting for a retry, and starts the tasks
+/// that send its events.
 struct WebhookScheduler {
     desk: LeaderContext,
     stop: CancellationToken,
@@ -87,7 +88,7 @@ struct WebhookScheduler {
 struct ScheduledWebhook {
     webhook: Arc<Webhook>,
     doing: WebhookActivity,
-    /// Position in the event feed at which the webhook's last run ended.
+    /// Position in the event feed at which the last task that sent events to this webhook ended.
     from: Option<ResumePoint>,
 }
 
@@ -155,8 +156,8 @@ impl WebhookScheduler {
         Ok(())
     }
 
-    /// Adds a webhook. `from` is its position in the event feed, or `None` if a run must find it
-    /// out.
+    /// Starts tracking a webhook. `from` is its position in the event feed, or `None` if the task
+    /// that sends its events must find that out.
     fn add(&mut self, webhook: Arc<Webhook>, from: Option<ResumePoint>) {
         let id = webhook.id;
         match webhook.owner {

@@ -228,7 +228,7 @@ impl From<storage::Error> for FollowEnd {
     }
 }
 
-/// Position directly before this one in the event feed.
+/// Returns the position in the event feed that directly precedes `cursor`.
 fn before(cursor: Cursor) -> Cursor {
     match cursor.number.checked_sub(1) {
         Some(number) => Cursor { index: cursor.index, number },

@@ -7,8 +7,8 @@ use parking_lot::Mutex;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::registry::Registry;
 
-/// Metrics of the backup. Unknown times are left out: all of them if the city has no backup, and
-/// that of the log on nodes that do not lead.
+/// Metrics of the backup. Unknown timestamps are left out: all of them if the city has no backup,
+/// and that of the log's backup on nodes other than the leader.
 pub(super) struct Backup {
     failures: Counter,
     gaps: Counter,

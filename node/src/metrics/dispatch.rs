@@ -68,14 +68,15 @@ impl Metrics {
         }
     }
 
-    /// Sets the sizes of the last round to zero, because this node no longer plans.
+    /// Resets the gauges of deliveries and couriers in planning to zero, because this node no
+    /// longer plans.
     pub(crate) fn planning_ended(&self) {
         for gauge in &self.parts.planning.sizes {
             gauge.set(0);
         }
     }
 
-    /// Counts a command of the planner.
+    /// Counts a command that the delivery planner proposed, by its kind and result.
     pub(crate) fn dispatched(&self, command: &'static str, result: &'static str) {
         self.parts.planning.commands.get_or_create(&CommandLabels { command, result }).inc();
     }

@@ -34,7 +34,7 @@ mod tests {
     }
 
     #[test]
-    fn metrics_of_comparisons_appear_after_their_first_result() {
+    fn metrics_about_agreement_between_replicas_appear_only_once_they_have_a_value() {
         assert_eq!(told(&ReplicaStatus::default()), "fd_replica_undecided 0");
         let replica = ReplicaStatus {
             decisions_confirmed: Some(70),

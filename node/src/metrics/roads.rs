@@ -5,8 +5,8 @@ use api::metrics::Lines;
 use parking_lot::Mutex;
 use roads::TravelTimes;
 
-/// Whether the roads are loaded, and the number of measured arcs. `None` if no roads are
-/// configured.
+/// Whether the road map is loaded, and the number of road segments with a measured speed. `None` if
+/// no roads are configured.
 #[derive(Default)]
 pub(super) struct RoadMetrics(Mutex<Option<(bool, usize)>>);
 
@@ -21,7 +21,7 @@ impl RoadMetrics {
 }
 
 impl Metrics {
-    /// Records the travel times that the node uses.
+    /// Updates the metrics of the road map from the travel times that the node now uses.
     pub(crate) fn roads_in_use(&self, times: &TravelTimes) {
         *self.parts.roads.0.lock() = Some((times.has_map(), times.measured_arcs()));
     }

@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn message_begins_with_the_one_time_code_or_contains_no_digits() {
+    fn message_begins_with_the_one_time_code_and_has_no_digits_if_there_is_no_code() {
         for language in [Language::En, Language::De, Language::Es, Language::Pt, Language::Fr] {
             let (_, text) = code_text(language, Some("012345"));
             assert!(text.starts_with("012345 ") && text.contains('5') && !text.contains('{'));

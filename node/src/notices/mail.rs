@@ -265,7 +265,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn number_of_mails_to_a_server_that_does_not_answer_is_limited() {
+    async fn parallel_mails_to_a_server_that_does_not_answer_are_limited() {
         let server = SlowMailServer::start().await;
         let mailer =
             Mailer::new(&server.url, "no-reply@city.example", None, Duration::from_secs(120));

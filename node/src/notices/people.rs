@@ -249,8 +249,8 @@ impl People<'_> {
         Ok(Some(Addressee { account, preferences }))
     }
 
-    /// Returns the devices on which the person is still logged in. The others may belong to
-    /// somebody else now.
+    /// Returns the devices on which the person is still logged in. Devices on which they logged out
+    /// may belong to somebody else now.
     fn open_devices(
         &self,
         account: &Account,

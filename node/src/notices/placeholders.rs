@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn placeholder_in_a_restaurant_name_is_not_filled() {
+    fn placeholder_syntax_inside_a_restaurant_name_is_left_as_literal_text() {
         let restaurant = "{amount} & Sons".to_owned();
         let said =
             filled(NoticeKind::OrderReady, Language::En, &Placeholders { restaurant, ..blanks() });
@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn day_of_a_message_is_that_of_the_city() {
+    fn message_omits_the_date_only_if_it_is_today_in_the_time_zone_of_the_city() {
         for (zone, now, at, said) in [
             // Lunch tomorrow, at the same hour as now.
             ("Europe/Madrid", "2026-03-02T12:00:00Z", "2026-03-03T12:00:00Z", "2026-03-03 13:00"),

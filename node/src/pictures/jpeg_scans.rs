@@ -4,9 +4,10 @@
 //! with grey. The format stores no length of the data. So this module follows the Huffman codes of
 //! every block, without computing any pixel.
 
-/// Number of the last of the 64 coefficients of a block.
+/// Index of the last of the 64 coefficients in a JPEG block of 8 by 8 pixels.
 const LAST: u32 = 63;
-/// Maximum number of scans. Common programs write ten, and each one visits the whole picture.
+/// Maximum number of scans (passes over the whole picture) in a JPEG file. Common programs write
+/// ten.
 const SCANS: usize = 100;
 
 /// Whether a file reaches its end marker, with data for every block before it. Files that use
@@ -16,14 +17,16 @@ pub(super) fn is_whole(file: &[u8]) -> bool {
     Picture::default().read(file).unwrap_or(false)
 }
 
-/// State of a file up to the present segment.
+/// Parser state of a JPEG file: the headers and tables that were read so far.
 #[derive(Default)]
 struct Picture {
-    /// `None` before the frame's header, and if the blocks cannot be followed.
+    /// Size and colour channels of the picture. `None` before the JPEG frame header is read, and if
+    /// this parser does not support the file's coding.
     frame: Option<Frame>,
     /// Four tables for the first coefficient of a block (DC), then four for the others (AC).
     tables: [Option<HuffmanTable>; 8],
-    /// Number of units between two restart markers. 0 if there are none.
+    /// Number of minimum coded units (groups of blocks) between two JPEG restart markers. 0 if
+    /// there are no such markers.
     restart_every: usize,
     scans: usize,
 }
@@ -38,9 +41,11 @@ struct Frame {
 /// One colour channel.
 struct Component {
     id: u8,
-    /// Blocks side by side in one unit.
+    /// Horizontal sampling factor: this colour channel's blocks side by side in one minimum coded
+    /// unit.
     across: usize,
-    /// Blocks on top of each other in one unit.
+    /// Vertical sampling factor: this colour channel's blocks on top of each other in one minimum
+    /// coded unit.
     down: usize,
     /// One bit for each coefficient that was sent with its full precision.
     complete: u64,
@@ -49,19 +54,19 @@ struct Component {
 }
 
 struct HuffmanTable {
-    /// Number of codes with 1 to 16 bits.
+    /// Number of Huffman codes of each length from 1 to 16 bits.
     counts: [u8; 16],
     symbols: Vec<u8>,
 }
 
-/// Coefficients that a scan contains.
+/// Range of each block's coefficients that one scan of a progressive JPEG contains.
 #[derive(Clone, Copy)]
 struct Band {
     first: u32,
     last: u32,
     /// Whether the scan adds one more bit to values of an earlier scan.
     refines: bool,
-    /// Whether the scan contains the lowest bit.
+    /// Whether the scan contains the lowest bit of its coefficients, which completes them.
     is_final: bool,
 }
 
@@ -73,8 +78,8 @@ struct ScanPart<'a> {
 }
 
 impl Picture {
-    /// Reads from marker to marker. An embedded preview has markers of its own and is skipped by
-    /// its length. `None` if something is missing.
+    /// Parses a JPEG file segment by segment. An embedded preview has markers of its own and is
+    /// skipped by its length. `None` if data is missing.
     fn read(&mut self, file: &[u8]) -> Option<bool> {
         let mut rest = file.get(2..)?;
         loop {
@@ -183,7 +188,8 @@ impl Frame {
         Some(Self { width, height, is_progressive, components })
     }
 
-    /// Finds a component that is not in the scan yet. Some programs give all the same id.
+    /// Returns the index of the first colour channel with this id that the scan does not use yet.
+    /// Some programs give all channels the same id.
     fn place_of(&self, id: u8, taken: &[ScanPart<'_>]) -> Option<usize> {
         let is_free = |place: usize| taken.iter().all(|part| part.component != place);
         (0..self.components.len()).find(|place| self.components[*place].id == id && is_free(*place))
@@ -279,7 +285,8 @@ impl ScanReader<'_> {
         None
     }
 
-    /// Reads a number of zeros, and the size in bits of the coefficient after them.
+    /// Decodes one Huffman symbol: the number of zero coefficients to skip, and the size in bits of
+    /// the next coefficient.
     fn zeros_and_size(&mut self, table: &HuffmanTable) -> Option<(u32, u32)> {
         self.symbol(table).map(|symbol| (symbol >> 4, symbol & 15))
     }
@@ -293,7 +300,8 @@ impl ScanReader<'_> {
         Some(())
     }
 
-    /// Reads all coefficients but the first of a block that is not progressive.
+    /// Reads the 63 AC coefficients (all but the first) of a block in a JPEG that is not
+    /// progressive.
     fn rest_of_block(&mut self, table: &HuffmanTable) -> Option<()> {
         let mut at = 1;
         while at <= LAST {
@@ -307,8 +315,9 @@ impl ScanReader<'_> {
         Some(())
     }
 
-    /// Reads a band of a progressive block. In a refining scan, each coefficient that is not zero
-    /// already gets one more bit, and does not count as one of the zeros.
+    /// Reads one scan's range of coefficients for a block of a progressive JPEG. In a refining
+    /// scan, each coefficient that is already nonzero gets one more bit, and does not count in a
+    /// run of zeros.
     fn band(&mut self, table: &HuffmanTable, band: Band, nonzero: &mut u64) -> Option<()> {
         let known = if band.refines { *nonzero } else { 0 };
         let mut at = band.first;

@@ -157,7 +157,7 @@ fn money(ours: &LocalPayment, theirs: &RemotePayment) -> Vec<ReconcileAction> {
 }
 
 /// Compares a dispute at the gateway with the payment in the city's database. The city records a
-/// dispute only when money is transferred.
+/// dispute only once the bank has taken the money back. A mere inquiry is reported as a difference.
 pub(super) fn disputed(payment: &Payment, theirs: &RemoteDispute) -> Vec<ReconcileAction> {
     let RemoteDispute { dispute_id, amount, stage } = theirs;
     let won = match stage {

@@ -226,7 +226,7 @@ fn captured_refunded_and_disputed_amounts_are_compared() {
 }
 
 #[test]
-fn dispute_is_recorded_when_money_is_transferred() {
+fn dispute_is_recorded_only_once_the_bank_has_taken_the_money() {
     let mut known = ours(PaymentStatus::Captured);
     let found = |known: &LocalPayment, stage| {
         let dispute = RemoteDispute { dispute_id: "dp_1".to_owned(), amount: Money(700), stage };

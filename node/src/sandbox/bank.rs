@@ -265,7 +265,7 @@ impl Bank {
         Charges { data, has_more: wanted.next().is_some() }
     }
 
-    /// Messages after the first `from` ones.
+    /// Returns a page of the stored messages, skipping the first `from`.
     pub(super) fn messages_from(&self, from: usize) -> Messages {
         let rest = self.messages.get(from..).unwrap_or_default();
         let data: Vec<_> = rest.iter().take(PAGE).cloned().collect();

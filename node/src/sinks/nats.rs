@@ -20,7 +20,8 @@ use std::time::Duration;
 
 /// Timeout of each request to the broker.
 const ANSWER_WITHIN: Duration = Duration::from_secs(5);
-/// Type of the message that is published instead of events that were deleted too early.
+/// Type of the message that replaces events which were deleted from the feed before they could be
+/// published.
 const GAP: &str = "gap";
 /// Header with the id of a message. The broker ignores a message whose id it already knows.
 const MESSAGE_ID: &str = "Nats-Msg-Id";
@@ -85,7 +86,8 @@ struct PublishedMessage {
     city: u16,
 }
 
-/// Content of the message that is published instead of events that were deleted too early.
+/// Content of the message that replaces events which were deleted from the feed before they could
+/// be published.
 #[derive(Debug, Serialize)]
 struct Gap {
     #[serde(rename = "type")]
@@ -290,7 +292,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stream_that_deletes_messages_after_reading_is_rejected() {
+    fn broker_stream_that_deletes_messages_once_read_is_rejected() {
         let said = |retention| {
             let stream = Config { retention, ..Config::default() };
             remembers(&stream).map_err(|error| error.to_string())
@@ -324,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn stream_that_deletes_messages_earlier_than_the_feed_is_noticed() {
+    fn broker_stream_with_shorter_retention_than_the_event_feed_is_detected() {
         let days = |days: u64| Duration::from_secs(days * 86_400);
         let is_early =
             |age| expires_before(&Config { max_age: days(age), ..Config::default() }, days(7));

@@ -6,7 +6,7 @@ use domain::sealed::KeyName;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
-/// Number of slots that are copied at once.
+/// Number of records (slots) of the key file that are copied at once for a backup.
 const COPIED: u64 = 32_768;
 
 impl People {
@@ -47,7 +47,8 @@ impl People {
         }
     }
 
-    /// Records that these keys are missing in the backup.
+    /// Marks these encryption keys as changed again after their backup failed, so that the next
+    /// backup includes them.
     pub(crate) fn slots_changed(&self, names: impl IntoIterator<Item = KeyName>) {
         if let Some(changed) = &mut *self.changed() {
             changed.extend(names);
@@ -55,7 +56,8 @@ impl People {
     }
 }
 
-/// Combines copies from several nodes. A key that is deleted in one of them stays deleted.
+/// Combines the copies of the key file from several nodes. A key that is deleted in one of them
+/// stays deleted.
 #[derive(Debug, Default)]
 pub(crate) struct MergedKeys {
     slots: BTreeMap<KeyName, (u8, [u8; SLOT])>,
@@ -74,7 +76,7 @@ impl MergedKeys {
         }
     }
 
-    /// Returns the slots of the combined file.
+    /// Returns the records (slots) of the key file that results from merging all copies.
     pub(crate) fn slots(&self) -> impl Iterator<Item = &[u8; SLOT]> {
         self.slots.values().map(|(_, slot)| slot)
     }

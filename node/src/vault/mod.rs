@@ -96,7 +96,8 @@ impl Vault {
         String::from_utf8(self.open_bytes(owner, sealed)?).ok()
     }
 
-    /// Decrypts binary data with a person's key, like [`open`](Self::open).
+    /// Decrypts binary data with a person's key. `None` if the data belongs to somebody else, if
+    /// the person was erased, or if their key has not reached this node yet.
     pub(crate) fn open_bytes(&self, owner: AccountId, sealed: &Sealed) -> Option<Vec<u8>> {
         match sealed.0.first() {
             Some(&BY_THE_CITY) => self.city.open_bytes_of_city(owner, sealed),

@@ -22,7 +22,7 @@ use tokio_util::sync::CancellationToken;
 
 /// Maximum time to wait for the answers of a majority of the nodes.
 const WITHIN: Duration = Duration::from_secs(3);
-/// Maximum time for the other nodes to answer too, once a majority has answered.
+/// Maximum time to wait for the answers of the remaining nodes, once a majority has answered.
 const LINGER: Duration = Duration::from_millis(300);
 /// Maximum number of encryption keys in one request.
 const BATCH: usize = 512;
@@ -79,12 +79,12 @@ pub(crate) enum PeerTopic {
         /// Number of couriers on the page.
         limit: usize,
     },
-    /// Couriers that the leader's plan compares for a delivery.
+    /// Couriers that the leader's dispatch planning considers for a delivery.
     Choice {
         /// Id of the delivery.
         delivery: DeliveryId,
     },
-    /// Waiting places that the leader suggests to idle couriers.
+    /// Places where the leader suggests that idle couriers wait for their next order.
     WaitingPlaces,
 }
 
@@ -266,7 +266,7 @@ async fn on_disk<T: Send + 'static>(
 /// Answers the requests of other nodes, fetches missing encryption keys from them, and compares
 /// this node's secrets with theirs.
 pub(crate) struct KeyReplicator {
-    /// Everything that this node's tasks can use.
+    /// Shared components of this node, which its background tasks use.
     pub parts: AppState,
 }
 

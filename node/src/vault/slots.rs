@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn golden_bytes() {
+    fn golden_bytes_of_the_key_file_do_not_change() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("keys");
         let mut slots = Slots::open(&path).unwrap();

@@ -101,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn new_key_in_vault_keys_replaces_the_old_one() {
+    fn personal_keys_are_encrypted_again_after_a_new_vault_key_is_configured() {
         let (old, new) = (WrappingKeys::new(&[[1; 32]]), WrappingKeys::new(&[[2; 32], [1; 32]]));
         let (ana, bea) = (KeyName([1; 16]), KeyName([2; 16]));
         let wrapped = old.wrap(ana, &[9; 32]).unwrap();

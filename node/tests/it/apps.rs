@@ -14,7 +14,7 @@ use tokio::process::Command;
 
 /// Maximum time for all tests in the browser, on a busy machine.
 const STORIES_WITHIN: Duration = Duration::from_secs(420);
-/// Part of every name in the browser tests. Pages must show it as text.
+/// HTML that is added to names in the browser tests. Pages must show it as text, not render it.
 const MARKUP: &str = "<q>&amp;</q>";
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,4 +1,5 @@
-//! Tests arrival times: stated ones in a new city, and learnt ones after orders have finished.
+//! Tests the arrival times of orders. A new city uses the preparation times that restaurants state,
+//! and later those that it has learnt from finished orders.
 
 use crate::city::{CitySetup, TestCity, until};
 use crate::people::{DOOR, TestKitchen, TestPerson};
@@ -6,7 +7,8 @@ use crate::walks::kitchen_says;
 use domain::time::{MINUTE_MS, Timestamp};
 use serde_json::{Value, json};
 
-/// Number of finished orders from which nodes use what they have learnt.
+/// Number of finished orders from which nodes use learnt preparation times instead of the one that
+/// the restaurant states.
 const LEARNT_FROM: usize = 20;
 /// Preparation time that the kitchen states. No test order takes nearly as long.
 const STATED_MINUTES: i64 = 120;
@@ -27,13 +29,15 @@ fn minutes_between(from: &Value, to: &Value) -> i64 {
     to.ms_since(from) / MINUTE_MS
 }
 
-/// Start of a new order's promised window in minutes from its placing, and the window's length.
+/// Returns the time window in which a new order is promised to arrive: its start in minutes after
+/// the order was placed, and its length in minutes.
 fn promised(placed: &Value) -> (i64, i64) {
     let (from, to) = (&placed["promised"]["from"], &placed["promised"]["to"]);
     (minutes_between(&placed["placed_at"], from), minutes_between(from, to))
 }
 
-/// Start of the window, likely time and end of the window in the list, once it has the restaurant.
+/// Returns the earliest, likely and latest minutes until pickup that a node's list of restaurants
+/// shows for its first row. `None` while the list has no such row.
 async fn listed(city: &TestCity, node: usize) -> Option<[i64; 3]> {
     let path = format!("/restaurants?lat={}&lng={}&fulfilment=pickup", DOOR.0, DOOR.1);
     let row = city.at(node).get(&path).await.json()["data"][0].clone();
@@ -49,7 +53,7 @@ async fn list_is_learnt(city: &TestCity, node: usize) {
     assert!(from <= likely && likely <= to && to - from >= 10, "{from} {likely} {to}");
 }
 
-/// Starts a city with a kitchen that states two hours, and a customer.
+/// Starts a city with a customer, and a restaurant that states a preparation time of two hours.
 async fn slow_on_paper(setup: &CitySetup) -> (TestCity, TestKitchen, TestPerson) {
     let city = TestCity::start_as(setup).await;
     let founder = city.founder().await;
@@ -81,7 +85,7 @@ async fn finish_orders(city: &TestCity, kitchen: &TestKitchen) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn times_are_learnt_from_finished_orders_and_a_promise_never_moves() {
+async fn new_orders_get_learnt_arrival_times_and_earlier_ones_keep_their_promised_time() {
     let (mut city, kitchen, ana) = slow_on_paper(&CitySetup::default()).await;
     let order = for_cash(&kitchen);
     let first = city.by(1, &ana).post_keyed("/order", "first", &order).await.ok(201);
@@ -114,7 +118,7 @@ async fn times_are_learnt_from_finished_orders_and_a_promise_never_moves() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn city_at_level_one_learns_but_promises_the_stated_time() {
+async fn order_at_feature_level_one_is_promised_the_restaurants_stated_time_not_a_learnt_one() {
     let tables = "[upgrade]\nnewest_level = 1\n".to_owned();
     let (city, kitchen, ana) = slow_on_paper(&CitySetup { tables, ..CitySetup::default() }).await;
     finish_orders(&city, &kitchen).await;

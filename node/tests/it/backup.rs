@@ -15,7 +15,7 @@ pub(crate) const BACKUP: &str = "/v1/admin/cluster/backup";
 /// A restored city continues its log at an index that is a multiple of this number.
 const GAP: u64 = 1 << 32;
 
-/// Creates a place for a backup, and the settings of a city that uses it.
+/// Creates a temporary folder for backups, and the settings of a city that uses it.
 pub(crate) fn place() -> (TempDir, CitySetup) {
     let dir = tempfile::tempdir().unwrap();
     let folder = |name: &str| {
@@ -178,7 +178,7 @@ async fn erased_person_stays_erased_when_an_earlier_moment_is_restored() {
     assert!(restored >= third.index() && third.index() > GAP, "{told}");
 }
 
-/// Cuts off the last byte of the newest segment in this backup.
+/// Damages a backup by cutting off the last byte of its newest file of log entries.
 fn cut_off(backup: &Path) {
     let log = fs::read_dir(backup.join("0/log")).unwrap().map(|entry| entry.unwrap().path());
     let newest: PathBuf = log.max().unwrap();
@@ -187,7 +187,7 @@ fn cut_off(backup: &Path) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn damaged_and_foreign_backups_are_refused_with_a_clear_message() {
+async fn backup_that_is_damaged_or_from_another_city_is_refused_with_a_clear_message() {
     let (place, setup) = place();
     let mut city = TestCity::start_as(&setup).await;
     let founder = city.founder().await;

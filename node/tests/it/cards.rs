@@ -201,7 +201,7 @@ async fn customers_see_public_decline_reasons_and_operators_those_of_the_bank() 
 
 /// Stripe sends no webhooks in this test, so the node must find the disputes in Stripe's list.
 #[tokio::test(flavor = "multi_thread")]
-async fn dispute_is_recorded_when_money_is_transferred() {
+async fn payment_counts_as_disputed_only_after_stripe_has_withdrawn_the_money() {
     let (stripe, paying) = open().await;
     let card = stripe.card(Bank::Pays);
     let mut ids = Vec::new();
@@ -262,7 +262,7 @@ async fn secret_for_confirming_a_payment_is_shown_only_to_its_customer() {
 /// Stripe's search does not find the customer yet, and this node has never made a payment for her,
 /// so it does not know her id at Stripe.
 #[tokio::test(flavor = "multi_thread")]
-async fn customer_deleted_right_after_paying_is_deleted_at_stripe() {
+async fn account_deleted_right_after_paying_is_also_deleted_at_stripe() {
     let (stripe, paying) = open().await;
     let id = paying.place(1, "k", &stripe.card(Bank::Pays)).await;
     paying.hand_over(&id).await;

@@ -14,7 +14,8 @@ use std::time::{Duration, Instant};
 const ASK_WITHIN: Duration = Duration::from_secs(2);
 /// Longest wait for the encryption keys of people. A restored city may have lost some for ever.
 const KEYS_WITHIN: Duration = Duration::from_secs(15);
-/// Ends of the paths that read the search index. Others do not wait for it, because it is slow.
+/// Suffixes of the URL paths that read the search index. Only requests to these wait until that
+/// index is up to date, because this is slow.
 const SEARCHES: [&str; 4] = ["/search", "/autocomplete", "/cuisines", "/restaurants"];
 
 /// The nodes that run in this process, by their HTTP port.
@@ -23,17 +24,18 @@ static NODES: Mutex<BTreeMap<u16, RunningNode>> = Mutex::new(BTreeMap::new());
 struct RunningNode {
     city: CityHandle,
     progress: DerivedProgress,
-    /// HTTP ports of all nodes of its city.
+    /// HTTP ports of all nodes of this node's city.
     members: Vec<u16>,
     has_lost_keys: bool,
 }
 
-/// Makes requests wait for a node as long as this value exists. It keeps the node's files open, so
-/// it must be dropped before the node stops.
+/// While this value exists, a test's requests to a node wait until the node has all earlier writes.
+/// The value keeps the node's files open, so it must be dropped before the node stops.
 pub(crate) struct Registration(u16);
 
 impl Registration {
-    /// `members` are the HTTP ports of all nodes of the city.
+    /// Registers a running node, so that a test's requests to it wait until it has all earlier
+    /// writes. `members` are the HTTP ports of all nodes of the city.
     pub(crate) fn of(node: &Node, members: Vec<u16>) -> Self {
         let (city, progress) = (node.city().clone(), node.progress().clone());
         let port = node.http().port();
@@ -48,7 +50,8 @@ impl Drop for Registration {
     }
 }
 
-/// Looks at the node with this HTTP port. `None` unless it and a majority of its city run.
+/// Calls `at` with the node that has this HTTP port. `None` unless this node and a majority of its
+/// city's nodes are running.
 fn look<T>(port: u16, at: impl FnOnce(&mut RunningNode) -> T) -> Option<T> {
     let mut nodes = NODES.lock();
     let members = &nodes.get(&port)?.members;
@@ -59,13 +62,14 @@ fn look<T>(port: u16, at: impl FnOnce(&mut RunningNode) -> T) -> Option<T> {
     nodes.get_mut(&port).map(at)
 }
 
-/// Whether this HTTP port belongs to a node whose city can have a leader.
+/// Whether the node with this HTTP port and a majority of its city's nodes are running.
 pub(crate) fn has_majority(port: u16) -> bool {
     look(port, |_| ()).is_some()
 }
 
-/// Waits until the node of this URL has applied all confirmed writes, and has derived from them
-/// what the URL reads. Returns at once for other servers, and for nodes without a majority.
+/// Waits until the node of this URL has applied all confirmed writes, and has updated the derived
+/// data that the URL reads, such as the search index. Returns at once for other servers, and for
+/// nodes without a majority.
 ///
 /// # Panics
 /// If it takes longer than [`PATIENCE`].

@@ -284,8 +284,8 @@ pub(crate) async fn until<T>(what: &str, mut probe: impl AsyncFnMut() -> Option<
     tokio::time::timeout(PATIENCE, polling).await.unwrap_or_else(|_| panic!("not in time: {what}"))
 }
 
-/// Lets a minute of the city's day pass if it is about to begin, so that it does not begin during
-/// the test. Midnight is minute 0.
+/// Sleeps until just after a local time of day if that time is less than 90 seconds away, so that
+/// it does not occur during the test. `minute` counts from midnight.
 pub(crate) async fn keep_clear_of(minute: u16) {
     const NEAR_MS: u64 = 90_000;
     let now = Timestamp(WallClock::default().now_ms());

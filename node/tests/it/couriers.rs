@@ -123,7 +123,7 @@ async fn report_of_a_delivery_without_pickup_is_rejected() {
 /// the wrong order, and twice at two nodes. They must be applied once, in the right order and with
 /// the right times.
 #[tokio::test(flavor = "multi_thread")]
-async fn steps_recorded_offline_count_once_if_they_are_uploaded_twice() {
+async fn delivery_steps_recorded_offline_count_once_if_they_are_uploaded_twice() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;

@@ -25,7 +25,7 @@ const SECRET: &str = "whsec_fake";
 pub(crate) enum Bank {
     Pays,
     Declines(&'static str),
-    /// Pays only after the customer has confirmed the payment.
+    /// The bank pays only after the customer has confirmed the payment.
     Asks,
 }
 
@@ -56,7 +56,7 @@ struct FakeState {
     books: StripeObjects,
     /// First request with each idempotency key, and its answer.
     kept: BTreeMap<String, (StripeRequest, StripeResponse)>,
-    /// Errors for the next requests, by the end of their path.
+    /// Errors that the fake returns for the next requests, by the suffix of their URL path.
     troubles: BTreeMap<&'static str, VecDeque<StripeFault>>,
 }
 
@@ -76,7 +76,7 @@ impl FakeStripe {
         Self { url, desk, task }
     }
 
-    /// Tables for the configuration of nodes that use this fake instead of Stripe.
+    /// TOML sections for the configuration of nodes that use this fake instead of Stripe.
     pub(crate) fn tables(&self) -> String {
         format!(
             "[payments]\ngateway = \"stripe\"\nurl = \"{}\"\nkey_file = \"stripe-key\"\n\
@@ -85,7 +85,7 @@ impl FakeStripe {
         )
     }
 
-    /// Files that this configuration refers to, with the keys.
+    /// Files with the secret keys for Stripe, which the configuration of the nodes refers to.
     pub(crate) fn files(&self) -> Vec<(&'static str, String)> {
         vec![("stripe-key", KEY.to_owned()), ("stripe-secret", SECRET.to_owned())]
     }

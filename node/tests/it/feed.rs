@@ -191,7 +191,7 @@ async fn event_stream_ends_after_a_ban_a_logout_or_the_stop_of_its_node() {
 /// Two tablets of a restaurant ring for a new order, until somebody has seen the order on one of
 /// them.
 #[tokio::test(flavor = "multi_thread")]
-async fn both_tablets_stop_ringing_when_the_order_was_seen_on_one() {
+async fn both_tablets_of_a_restaurant_stop_ringing_when_a_new_order_is_seen_on_one() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
@@ -279,7 +279,7 @@ async fn waiting_request_for_events_is_answered_as_soon_as_there_are_some() {
 /// that was stopped meanwhile. The answer contains the oldest position that is left and how to
 /// continue.
 #[tokio::test(flavor = "multi_thread")]
-async fn position_before_the_beginning_of_the_event_feed_is_rejected() {
+async fn feed_cursor_whose_events_were_already_deleted_is_rejected() {
     let setup = CitySetup { tables: "[feed]\nkeep_days = 1\n".to_owned(), ..CitySetup::default() };
     let mut city = TestCity::start_as(&setup).await;
     let founder = city.founder().await;
@@ -353,7 +353,7 @@ async fn position_before_the_beginning_of_the_event_feed_is_rejected() {
 
 /// `docs/events.md` must list the same events as the source code.
 #[test]
-fn events_page_lists_the_events_of_the_source_code() {
+fn documentation_of_events_lists_the_same_events_as_the_source_code() {
     let mut page = "# Events
 
 What the change feed, the streams and the webhooks tell, and whom; operators are told everything.

@@ -1,4 +1,5 @@
-//! Compares lists, searches and counts that nodes answer over HTTP with a scan of a random city.
+//! Compares lists, searches and counts that nodes answer over HTTP with the results of a simple
+//! scan over randomly generated restaurants.
 
 use crate::city::TestCity;
 use crate::people::{DOOR, TestPerson, point, profile};
@@ -96,8 +97,8 @@ prop_compose! {
 }
 
 impl Restaurant {
-    /// Adds the restaurant to the city, farther north for each number. Returns its id and the index
-    /// of the last log entry.
+    /// Adds this generated restaurant to the city. The higher `number` is, the farther north it
+    /// lies. Returns its id and the index of the last log entry.
     async fn put(&self, city: &TestCity, founder: &TestPerson, number: usize) -> (String, u64) {
         let mut profile = profile(&format!("Place {number}"));
         profile["position"] = point((DOOR.0 + 0.01 + number as f64 * 0.000_5, DOOR.1));
@@ -139,7 +140,8 @@ impl Restaurant {
     }
 }
 
-/// Restaurant with its row in an unfiltered list, which has its minutes and its price level.
+/// A generated restaurant with its row in the API's unfiltered list, from which the test takes its
+/// estimated minutes and its price level.
 struct Row<'a> {
     restaurant: &'a Restaurant,
     card: &'a Value,
@@ -221,7 +223,8 @@ impl Request {
     }
 }
 
-/// Reads all pages of a list, each at another node. A search that was relaxed has no rows.
+/// Reads all pages of a list, each at another node. Returns no rows if the search had to loosen the
+/// query to find something.
 async fn pages(city: &TestCity, path: &str, list: &str) -> Vec<Value> {
     let (mut rows, mut more) = (Vec::new(), String::new());
     for node in (1..=3).cycle() {
@@ -284,7 +287,7 @@ async fn compare(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn filters_counts_and_pages_equal_a_scan_of_a_random_city() {
+async fn filtered_lists_and_counts_of_the_api_equal_a_simple_scan_of_random_restaurants() {
     let mut random = TestRunner::default();
     let city = TestCity::start().await;
     let founder = city.founder().await;

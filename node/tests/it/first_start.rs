@@ -25,7 +25,7 @@ fn says_when_to_retry(answer: &HttpResponse) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_password_is_called_wrong_before_the_city_is_founded() {
+async fn login_before_the_city_is_founded_says_when_to_retry_instead_of_wrong_password() {
     let mut city = TestCity::prepare(&CitySetup::default());
     city.try_start_node(1).await.unwrap();
     let node = city.at(1).at_once();

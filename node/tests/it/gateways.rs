@@ -246,7 +246,7 @@ async fn payment_is_retried_until_the_gateway_is_available() {
 /// The gateway has authorized a payment, but the city does not know of it, because an app or a node
 /// failed.
 #[tokio::test(flavor = "multi_thread")]
-async fn authorization_without_a_payment_is_released_after_15_minutes() {
+async fn card_authorization_unknown_to_the_city_is_released_after_15_minutes() {
     let clock = TestClock::default();
     let (sandbox, paying, _dir) = sandboxed(&clock, 1).await;
     let kept = paying.place(1, "kept", "tok_visa").await;

@@ -7,11 +7,12 @@ use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
 use std::time::{Duration, Instant};
 
-/// Header that marks a request of [`Api::at_once`].
+/// Header that marks a request which is sent without waiting until the node has all earlier writes.
 const AT_ONCE: &str = "test-at-once";
-/// Ends of the paths that describe a node as it is now. Requests for them never wait.
+/// Suffixes of the URL paths that report a node's current condition. Requests to them do not wait
+/// until the node has all earlier writes.
 const PROBES: [&str; 3] = ["/health", "/ready", "/metrics"];
-/// Ends of the paths whose `POST` can be repeated without an idempotency key.
+/// Suffixes of the URL paths whose `POST` can be repeated without an idempotency key.
 const REPEATABLE: [&str; 3] = ["/login", "/signup", "/bulk"];
 
 /// HTTP client for one node, with or without a login.
@@ -135,7 +136,8 @@ pub(crate) async fn respond(request: RequestBuilder) -> reqwest::Result<reqwest:
     }
 }
 
-/// Whether the error in this body passes by itself, and a repeat cannot do anything twice.
+/// Whether the error in this response body is temporary, and repeating the request cannot execute
+/// it twice.
 fn is_worth_repeating(request: &reqwest::Request, body: &[u8]) -> bool {
     let problem: Value = serde_json::from_slice(body).unwrap_or_default();
     let code = problem["code"].as_str().and_then(Code::from_text);

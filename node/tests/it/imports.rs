@@ -6,7 +6,7 @@ use domain::ids::{CityNumber, RestaurantId};
 use serde_json::{Value, json};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn import_replaces_only_closed_days_that_were_imported() {
+async fn import_replaces_imported_closed_days_and_keeps_those_added_by_hand() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let operator = city.by(1, &founder);

@@ -91,7 +91,7 @@ async fn phone_or_mail_address_has_one_account_however_it_is_written() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn position_may_be_object_or_array_and_must_be_in_the_city() {
+async fn coordinates_may_be_an_object_or_an_array_and_must_lie_in_the_city() {
     let files = vec![("boundary.geojson", cluster_config::SAMPLE_BOUNDARY.to_owned())];
     let mut city = TestCity::prepare(&CitySetup { files, ..CitySetup::default() });
     city.set_boundary("boundary.geojson");

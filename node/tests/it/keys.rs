@@ -98,7 +98,7 @@ async fn api_key_is_shown_once_and_has_its_own_rate_limit() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn operator_role_needs_two_operators_and_is_valid_on_every_node() {
+async fn granting_the_operator_role_needs_two_operators_and_takes_effect_on_every_node() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let (sam, tom) = (city.somebody().await, city.somebody().await);

@@ -25,7 +25,7 @@ fn labels(answer: &Value) -> Vec<&str> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn map_tile_address_is_valid_only_for_the_map_with_its_hash() {
+async fn map_tile_url_works_only_with_the_hash_of_the_current_map() {
     let made = from_drawing(TOWN).unwrap();
     let hash = &made.facts.hash;
     let dir = tempfile::tempdir().unwrap();

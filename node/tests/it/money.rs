@@ -39,7 +39,7 @@ async fn paid(city: &TestCity, ana: &TestPerson, id: &str, state: &str) -> Value
 /// An order whose card was declined is not shown to the restaurant. The customer then tries other
 /// cards, and only one of them is charged.
 #[tokio::test(flavor = "multi_thread")]
-async fn order_is_paid_with_one_card_before_the_restaurant_sees_it() {
+async fn order_with_a_declined_card_is_hidden_from_the_restaurant_until_another_card_pays() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;

@@ -1,4 +1,5 @@
-//! Tests routes, tables and nearest roads over HTTP, with roads and without.
+//! Tests the navigation API (routes, tables of travel times, nearest roads), with and without a
+//! road map.
 
 use crate::city::{CitySetup, TestCity, until};
 use crate::http::Api;
@@ -9,11 +10,12 @@ use roads::Extract;
 use serde::de::DeserializeOwned;
 use serde_json::json;
 
-/// A point beside Calle Mayor, and one on Calle del Mar.
+/// Start and goal of the test trip: a point beside the street Calle Mayor, and one on Calle del
+/// Mar.
 const TRIP: &str = "-5.919,43.5501;-5.91,43.554";
 
-/// Calle Mayor leads 800 m to the east. From its end Calle del Mar leads north. A footpath cuts the
-/// corner.
+/// Builds the file of a small road map. Calle Mayor leads 800 m to the east. From its end Calle del
+/// Mar leads north. A footpath cuts the corner.
 fn roads_file() -> Vec<u8> {
     let mut extract = Extract::default();
     let points = [(43.55, -5.92), (43.55, -5.915), (43.55, -5.91), (43.553, -5.91), (43.56, -5.91)];
@@ -41,7 +43,7 @@ fn instructions(directions: &Directions) -> Vec<&str> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn node_with_roads_gives_routes_and_one_with_a_damaged_file_estimates() {
+async fn node_returns_routes_from_its_road_map_and_estimates_if_the_map_file_is_damaged() {
     let dir = tempfile::tempdir().unwrap();
     let (file, bytes) = (dir.path().join("town.roads"), roads_file());
     std::fs::write(&file, &bytes).unwrap();

@@ -252,7 +252,7 @@ fn local_minute() -> u16 {
 /// During a customer's quiet hours, a message about a refund waits until the morning. A message
 /// that the food is ready is sent at once.
 #[tokio::test(flavor = "multi_thread")]
-async fn quiet_hours_delay_messages_that_can_wait() {
+async fn quiet_hours_delay_only_messages_that_are_not_urgent() {
     let relay = Relay::start().await;
     let (city, setup) = city(&relay).await;
     let founder = city.founder().await;

@@ -130,7 +130,7 @@ async fn operator_hands_over_a_pickup_order_after_five_wrong_pins() {
 /// The restaurant gets an order for a later time at once, and a reminder when it must begin to
 /// cook.
 #[tokio::test(flavor = "multi_thread")]
-async fn restaurant_learns_of_an_order_for_later_when_it_is_placed() {
+async fn restaurant_gets_a_scheduled_order_as_soon_as_it_is_placed() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;

@@ -1,4 +1,5 @@
-//! Tests planned dispatch: plans, routes and reasons at every node, and the rules of couriers.
+//! Tests dispatch that plans ahead. Every node must show the couriers' plans and routes, and why a
+//! courier was chosen. Also tests a courier's setting to accept deliveries automatically.
 
 use crate::city::{CitySetup, PATIENCE, TestCity, until};
 use crate::live::Phone;
@@ -44,7 +45,7 @@ fn field<'a>(stops: &'a Value, name: &str) -> Vec<&'a str> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn two_orders_share_a_route_that_every_node_shows_with_its_reasons() {
+async fn every_node_shows_a_couriers_route_with_two_orders_and_why_the_courier_was_chosen() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
@@ -81,7 +82,7 @@ async fn two_orders_share_a_route_that_every_node_shows_with_its_reasons() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn order_that_is_not_due_is_planned_and_its_courier_is_told_where_to_wait() {
+async fn order_that_is_ready_much_later_is_planned_and_its_courier_is_told_where_to_wait() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;
@@ -118,7 +119,7 @@ async fn order_that_is_not_due_is_planned_and_its_courier_is_told_where_to_wait(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn deliveries_are_offered_at_level_one_and_by_the_first_method() {
+async fn deliveries_are_still_offered_at_feature_level_one_and_with_one_at_a_time_dispatch() {
     let one_at_a_time = "[dispatch]\nmethod = \"one_at_a_time\"";
     for tables in ["[upgrade]\nnewest_level = 1", one_at_a_time] {
         let setup = CitySetup { tables: tables.to_owned(), ..CitySetup::default() };

@@ -38,7 +38,7 @@ fn with(mut body: Value, name: &str, value: Value) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn prices_follow_from_the_menu_and_the_terms_of_the_city() {
+async fn order_prices_are_computed_from_the_menu_and_the_citys_price_settings() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;

@@ -25,7 +25,7 @@ fn part<'a>(quality: &'a Value, name: &str) -> &'a Value {
 /// A restaurant that rejects all orders gets a low score. It is then paused automatically and gets
 /// a message. Only an operator can end the pause.
 #[tokio::test(flavor = "multi_thread")]
-async fn restaurant_with_a_low_score_is_paused_until_an_operator_ends_it() {
+async fn restaurant_with_a_low_quality_score_is_paused_until_an_operator_ends_the_pause() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Casa Marisol").await;

@@ -41,7 +41,7 @@ pub(crate) enum ReceiverReply {
     Never,
     /// Status 200 after a delay.
     Slowly(Duration),
-    /// Status 200 as soon as this value is true.
+    /// Answers with status 200, but only after the test has set this flag to true.
     When(tokio::sync::watch::Receiver<bool>),
 }
 

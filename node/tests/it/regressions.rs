@@ -10,7 +10,7 @@ use std::time::Duration;
 /// A courier's app was not used for two days, or it lost the answer when it refreshed its token.
 /// The courier must still be logged in.
 #[tokio::test(flavor = "multi_thread")]
-async fn courier_stays_logged_in_after_two_days_or_a_lost_answer() {
+async fn courier_stays_logged_in_after_two_idle_days_or_a_lost_answer_to_a_token_refresh() {
     let setup = CitySetup::default();
     let city = TestCity::start_as(&setup).await;
     let founder = city.founder().await;

@@ -13,7 +13,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn state_restored_to_ten_random_entries_has_the_hash_that_a_node_had_there() {
+async fn restore_to_a_random_log_entry_gives_the_state_hash_that_a_node_had_at_that_entry() {
     let (place, setup) = place();
     let mut city = TestCity::start_as(&setup).await;
     let founder = city.founder().await;
@@ -97,7 +97,7 @@ async fn restore_to_a_time_before_an_erasure_does_not_bring_the_person_back() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn city_is_restored_from_the_newest_intact_snapshot_of_a_folder_without_log_and_state() {
+async fn city_is_restored_from_the_newest_intact_snapshot_if_log_and_state_are_lost() {
     let mut city = TestCity::start().await;
     let founder = city.founder().await;
     let (kitchen, ana) = (city.kitchen(&founder, "Ramen Bar").await, city.somebody().await);
@@ -191,7 +191,7 @@ async fn node_with_wrong_data_is_repaired_once_and_exits_with_code_78_if_it_recu
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn emptied_nodes_found_no_new_city_while_the_backup_or_its_keys_have_one() {
+async fn wiped_nodes_do_not_create_a_new_city_while_a_backup_of_data_or_keys_exists() {
     let (place, setup) = place();
     let mut city = TestCity::start_as(&setup).await;
     let founder = city.founder().await;

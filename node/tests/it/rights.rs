@@ -279,7 +279,7 @@ async fn picture_above_the_daily_limit_is_rejected_before_it_is_read() {
 /// The stranger knows the guest's phone number. They request all one-time codes that are allowed,
 /// guess codes, and try passwords.
 #[tokio::test(flavor = "multi_thread")]
-async fn guest_can_log_in_while_a_stranger_uses_up_attempts() {
+async fn guest_can_log_in_while_a_stranger_exhausts_login_attempts_for_their_phone_number() {
     let tables = "[limits]\nproxies = [\"127.0.0.1\"]\nlogins_per_address = 1000
         logins_per_account = 1000";
     let city =

@@ -19,7 +19,8 @@ use std::time::{Duration, Instant};
 const SECONDS: u64 = 20;
 /// Number of parallel requests.
 const AT_ONCE: usize = 16;
-/// Statuses that must occur, so that not all requests are rejected by the first check.
+/// HTTP statuses that must occur during a run. They show that the random requests get past the
+/// first validation.
 const STATUSES: [u16; 11] = [200, 201, 400, 401, 403, 404, 405, 409, 413, 415, 422];
 /// Number of requests after which all [`STATUSES`] must have occurred. On a slow machine they take
 /// longer than [`SECONDS`].

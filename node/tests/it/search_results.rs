@@ -252,7 +252,8 @@ pub(crate) async fn opens(
     (id, answer["results"][1]["index"].as_u64().unwrap_or_else(|| panic!("{answer}")))
 }
 
-/// Reads a search or list at a node, as soon as it includes the change in its `after`.
+/// Repeats a search or list request at a node until the answer includes the log entry that the URL
+/// names in `?after=`.
 pub(crate) async fn current(city: &TestCity, node: usize, path: &str) -> Value {
     until("the node has the change", async || {
         let answer = city.at(node).at_once().get(path).await;
@@ -262,7 +263,7 @@ pub(crate) async fn current(city: &TestCity, node: usize, path: &str) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn changed_weights_reorder_searches_at_all_nodes_and_after_a_restart() {
+async fn changed_ranking_weights_reorder_search_results_at_all_nodes_and_after_a_restart() {
     let mut city = TestCity::start().await;
     let founder = city.founder().await;
     let mut index = 0;
@@ -290,7 +291,7 @@ async fn changed_weights_reorder_searches_at_all_nodes_and_after_a_restart() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn search_answer_is_compressed_and_not_sent_twice() {
+async fn search_answer_is_compressed_and_a_matching_etag_gets_status_304() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let mut index = 0;

@@ -97,7 +97,7 @@ async fn new_password_ends_all_other_sessions() {
 /// A refresh token is used although it was replaced three times since. So it or a newer one was
 /// stolen, and the session ends. A forged token does not end the session.
 #[tokio::test(flavor = "multi_thread")]
-async fn old_refresh_token_ends_its_session_on_every_node() {
+async fn reuse_of_a_replaced_refresh_token_ends_its_session_on_every_node() {
     let city = TestCity::start().await;
     let ana = city.somebody().await;
     let first = log_in(&city, 1, &ana.login, PASSWORD, "phone").await;

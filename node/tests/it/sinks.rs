@@ -132,7 +132,7 @@ async fn events_deleted_before_publishing_are_reported_to_the_broker() {
 /// From a NATS stream that deletes events once they are read, the node could not find out which
 /// events were published already, and would publish all of them again.
 #[tokio::test(flavor = "multi_thread")]
-async fn stream_that_deletes_events_after_reading_is_rejected() {
+async fn nats_stream_that_deletes_events_after_reading_is_rejected() {
     let dir = tempfile::tempdir().unwrap();
     let Some(broker) = Broker::start(dir.path().to_owned()).await else { return };
     let forgetful = jetstream::stream::Config {
@@ -156,7 +156,7 @@ async fn stream_that_deletes_events_after_reading_is_rejected() {
     city.end().await;
 }
 
-/// Tables for the configuration of nodes that use this broker.
+/// TOML sections for the configuration of nodes that use this broker.
 fn tables(broker: &Broker) -> String {
     let url = broker.url();
     format!(
@@ -166,7 +166,7 @@ fn tables(broker: &Broker) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn stream_contains_the_same_events_as_the_feed_after_failures() {
+async fn nats_stream_contains_the_same_events_as_the_feed_after_failures() {
     let dir = tempfile::tempdir().unwrap();
     let Some(mut broker) = Broker::start(dir.path().to_owned()).await else { return };
     let tables = tables(&broker);

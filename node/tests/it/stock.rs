@@ -139,7 +139,7 @@ async fn stock_of_a_rejected_order_is_released_after_a_change_of_leader() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn each_line_of_a_stock_change_has_its_own_result() {
+async fn stock_change_for_several_dishes_returns_a_separate_result_for_each() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Noodle Bar").await;

@@ -340,7 +340,7 @@ async fn failed_webhook_request_is_retried_on_schedule() {
     city.end().await;
 }
 
-/// Checks the delay after this failed attempt, and moves the clock to the next one.
+/// Checks the delay before a failed webhook request is retried, and moves the clock to that retry.
 async fn retried_on_time(
     time: &TestClock,
     founder: &Api,

@@ -110,7 +110,7 @@ fn hex(bytes: [u8; 32]) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_released_state_and_its_log_give_the_same_states() {
+async fn replaying_the_log_of_a_released_version_gives_the_states_that_it_recorded() {
     for folder in folders() {
         let upto = |point: &str| folder.expected[point]["index"].as_u64().unwrap();
         let mut old = Replica::open(&folder.dir.path().join("data"));

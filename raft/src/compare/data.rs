@@ -19,7 +19,7 @@ use std::time::Duration;
 use storage::{CityView, Fingerprinting};
 use tokio::time::{Instant, MissedTickBehavior, interval};
 
-/// Bytes that are read in one [`STEP`].
+/// Bytes of the state that are hashed at a time, with one such read in each [`STEP`].
 const STEP_BYTES: u64 = 1 << 20;
 /// Interval between two reads. The rate of about 40 MB/s leaves most of the disk's bandwidth to
 /// other work.

@@ -1,7 +1,8 @@
-//! Checksums of the newest entries that this process has decided.
+//! Checksums of the results (verdict, records and events) of the newest log entries that this
+//! process has applied.
 //!
-//! They are added up and not chained, so any two nodes can compare the entries that both have,
-//! whenever they were started.
+//! The checksums are added up and not chained, so any two nodes can compare the entries that both
+//! have, whenever they were started.
 
 use super::majority::is_majority;
 use crate::city::Node;
@@ -150,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_that_began_at_different_entries_compare_those_that_both_have() {
+    fn nodes_with_checksums_of_different_log_ranges_compare_only_the_shared_entries() {
         let (early, late) = (decided(0..=20), decided(15..=30));
         let answer = late.checksum(early.newest().unwrap()).unwrap();
         assert_eq!(answer.span, Some(Span { first: 15, last: 20 }));
@@ -165,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_before_a_gap_and_the_oldest_ones_are_forgotten() {
+    fn checksums_are_dropped_before_a_gap_in_the_log_indexes_and_above_the_size_limit() {
         let decisions = decided(1..=5);
         decisions.add(entries(7..=8));
         assert_eq!(decisions.checksum(ALL), decided(7..=8).checksum(ALL));

@@ -1,4 +1,4 @@
-//! Decides from the checksums of the voters whether this node is right.
+//! Decides whether this node's data is correct, by comparing its checksum with those of the voters.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) enum Judgement {
     /// A majority has the checksum of this node.
     Confirmed,
-    /// These voters are a majority, and all have the same other checksum.
+    /// These voters are a majority and agree on a checksum that differs from this node's.
     Outvoted(Vec<u64>),
-    /// These voters have other checksums, and no checksum has a majority.
+    /// These voters have checksums that differ from this node's, and no checksum has a majority.
     Undecided(Vec<u64>),
-    /// No voter has another checksum, and too few have answered.
+    /// No voter's checksum differs from this node's, but too few have answered for a majority.
     Unknown,
 }
 
@@ -23,7 +23,8 @@ pub(super) fn is_majority(voters: &[BTreeSet<u64>], is_among: impl Fn(u64) -> bo
     !voters.is_empty() && voters.iter().all(is_most)
 }
 
-/// Judges the checksum `own`. `answers` has the checksums by node, including this one.
+/// Decides whether a majority of the voters confirms or contradicts this node's checksum `own`.
+/// `answers` has the checksums by node, including this one.
 pub(super) fn judge<T: PartialEq>(
     own: &T,
     answers: &BTreeMap<u64, T>,
@@ -46,7 +47,8 @@ mod tests {
     use super::Judgement::{Confirmed, Outvoted, Undecided, Unknown};
     use super::*;
 
-    /// Judges node 1. Each letter is the checksum of a node, and `-` is a missing answer.
+    /// Compares the checksum of node 1 with those of the voters. Each letter is the checksum of a
+    /// node, and `-` is a missing answer.
     fn judged(sums: &str, voters: &[&[u64]]) -> Judgement {
         let answers: BTreeMap<_, _> =
             (1..).zip(sums.chars()).filter(|(_, sum)| *sum != '-').collect();
@@ -55,7 +57,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_majority_of_all_voters_with_one_checksum_outvotes_a_node() {
+    fn node_counts_as_wrong_only_if_a_majority_of_all_voters_agrees_on_another_checksum() {
         let (three, five): (&[u64], &[u64]) = (&[1, 2, 3], &[1, 2, 3, 4, 5]);
         for (sums, voters, expected) in [
             ("aaa", three, Confirmed),
@@ -76,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn learner_has_no_vote_and_can_be_outvoted() {
+    fn checksum_of_a_learner_does_not_count_but_a_majority_of_voters_can_prove_it_wrong() {
         assert_eq!(judged("aab-", &[&[2, 3, 4]]), Undecided(vec![3]));
         assert_eq!(judged("aabb", &[&[2, 3, 4]]), Outvoted(vec![3, 4]));
     }

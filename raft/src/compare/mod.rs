@@ -72,7 +72,8 @@ pub(crate) async fn watch(node: Arc<Node>) {
 }
 
 impl Node {
-    /// Compares once. Returns a difference only if a majority of the voters contradicts this node.
+    /// Compares this node's checksums with those of the voters once. Returns a difference only if a
+    /// majority of the voters contradicts this node.
     async fn compare(&self) -> Option<Difference> {
         let checksums = &self.progress.checksums;
         let open = checksums.status().undecided.map(|difference| difference.subject);

@@ -5,12 +5,14 @@ use std::fmt;
 /// Results of comparing this replica with those of the voters.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReplicaStatus {
-    /// The newest entry that a majority has decided like this node. `None` until one is compared.
+    /// Index of the newest log entry for which a majority computed the same result as this node.
+    /// `None` until one is compared.
     pub decisions_confirmed: Option<u64>,
     /// Time at which a majority last had the same data as this node, in milliseconds since 1970.
     /// `None` until the first comparison after the start.
     pub data_confirmed_ms: Option<i64>,
-    /// A difference in which no majority agrees with either side.
+    /// A difference between this replica and others in which neither side has a majority. `None` if
+    /// there is none.
     pub undecided: Option<Difference>,
     /// Time of the last difference after which this node's state was replaced, in milliseconds
     /// since 1970. `None` if there was none.
@@ -87,7 +89,7 @@ mod tests {
     use super::Subject::{Data, Decision};
 
     #[test]
-    fn difference_ends_by_agreement_about_the_same_decision_or_about_later_data() {
+    fn replica_difference_is_cleared_by_equal_checksums_of_the_same_entry_or_of_later_data() {
         assert!(Decision(5).settles(Decision(5)));
         assert!(Data(5).settles(Data(5)) && Data(6).settles(Decision(5)));
         assert!(!Decision(6).settles(Decision(5)) && !Decision(6).settles(Data(5)));

@@ -1,4 +1,5 @@
-//! Replicas that differ from the others, and replicas that only seem to.
+//! Tests that a replica whose data differs from the others is detected, and that correct ones cause
+//! no false alarm.
 
 use crate::group::{Group, PATIENCE, TIMINGS, found_city, wish, within};
 use crate::restoring::restore;
@@ -48,7 +49,7 @@ async fn reason_to_stop(group: &Group, id: u64) -> String {
     within(stopped.wait_for(Option::is_some)).await.unwrap().clone().unwrap()
 }
 
-/// Waits until a node reports this.
+/// Waits until a node's result of comparing its replica with the others fulfils a condition.
 async fn reports(group: &Group, id: u64, is_wanted: impl Fn(&ReplicaStatus) -> bool) {
     let mut looks = tokio::time::interval(Duration::from_millis(10));
     within(async {
@@ -60,7 +61,8 @@ async fn reports(group: &Group, id: u64, is_wanted: impl Fn(&ReplicaStatus) -> b
     .await;
 }
 
-/// Checks that all running nodes store the same after a new entry, and that each has noticed it.
+/// Checks that all running nodes have the same data after a new log entry, and that each reports
+/// its agreement with the majority.
 async fn all_agree(group: &Group) {
     let entry = wish(u64::MAX);
     let views: Vec<_> = group.nodes.values().map(|node| node.city.view_after(&entry)).collect();
@@ -76,7 +78,7 @@ async fn all_agree(group: &Group) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn leader_that_diverges_stops_and_is_repaired_once_but_not_a_second_time() {
+async fn leader_whose_state_differs_stops_and_is_repaired_once_but_not_a_second_time() {
     let mut group = Group::new();
     group.kept_entries = 1;
     group.found().await;
@@ -123,7 +125,7 @@ async fn leader_that_diverges_stops_and_is_repaired_once_but_not_a_second_time()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn node_with_a_changed_row_stops_and_does_not_serve_until_it_has_the_state_of_another() {
+async fn node_with_a_tampered_row_stops_and_serves_again_only_with_another_nodes_state() {
     let mut group = Group::founded().await;
     group.propose(1, &found_city()).await.unwrap();
     let wrong = group.follower().await;
@@ -153,7 +155,7 @@ async fn node_with_a_changed_row_stops_and_does_not_serve_until_it_has_the_state
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_a_majority_both_sides_report_the_difference_and_nobody_stops() {
+async fn differing_replicas_report_it_but_keep_running_if_neither_has_a_majority() {
     let mut group = Group::founded().await;
     let (right, wrong) = (group.leader().await, group.follower().await);
     let away = 6 - right - wrong;
@@ -180,7 +182,7 @@ async fn without_a_majority_both_sides_report_the_difference_and_nobody_stops() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn decisions_are_not_compared_with_another_release_but_data_is() {
+async fn nodes_of_different_releases_compare_their_data_but_not_the_results_of_entries() {
     let mut group = Group::founded().await;
     let (right, wrong) = (group.leader().await, group.follower().await);
     tamper(&mut group, wrong, decide_alone(found_city())).await;
@@ -209,7 +211,7 @@ fn is_calm(group: &Group) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn restarts_snapshots_new_members_and_a_restore_under_writes_cause_no_alarm() {
+async fn replica_comparison_has_no_false_alarm_from_restarts_snapshots_joins_or_a_restore() {
     let mut group = Group::new();
     group.kept_entries = 1;
     for id in 1..=3 {

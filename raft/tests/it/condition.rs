@@ -115,7 +115,7 @@ async fn leader_with_a_full_disk_transfers_leadership_and_reports_it() {
 
 /// The node knows its leader from before the restart and cannot reach any node.
 #[tokio::test(flavor = "multi_thread")]
-async fn time_without_the_leader_counts_from_the_restart() {
+async fn restarted_node_that_reaches_nobody_counts_its_time_without_a_leader_from_its_start() {
     let authority = Authority::new();
     let ended = authority.ended("node-3.testville.fd");
     let mut group = encrypted(authority);

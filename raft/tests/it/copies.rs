@@ -32,7 +32,7 @@ fn elsewhere(group: &Group, id: u64) -> Settings {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn copy_with_other_configured_addresses_does_not_start() {
+async fn copy_of_a_node_with_other_configured_addresses_does_not_start() {
     let mut group = copied().await;
     for id in 1..=3 {
         let moved =
@@ -48,7 +48,7 @@ async fn copy_with_other_configured_addresses_does_not_start() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn copy_on_another_port_does_not_start_while_the_node_runs() {
+async fn copy_of_a_node_on_another_port_does_not_start_while_the_original_runs() {
     let mut group = copied().await;
     for id in 1..=3 {
         let settings = elsewhere(&group, id);
@@ -60,7 +60,7 @@ async fn copy_on_another_port_does_not_start_while_the_node_runs() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn copy_of_a_stopped_node_is_ignored() {
+async fn other_nodes_ignore_a_copy_of_a_stopped_node() {
     let mut group = copied().await;
     let id = group.follower().await;
     group.kill(id).await;
@@ -88,7 +88,7 @@ async fn copy_of_a_stopped_node_is_ignored() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn node_starts_with_another_name_of_the_same_address() {
+async fn node_starts_if_its_configured_host_name_resolves_to_its_stored_address() {
     let mut group = Group::new();
     let named = |group: &Group| {
         let port = group.settings(1).listen.port();

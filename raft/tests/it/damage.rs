@@ -17,7 +17,7 @@ fn tables(dir: &Path, found: &mut Vec<PathBuf>) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn node_stops_after_finding_damage_in_unread_data() {
+async fn node_stops_after_finding_disk_damage_in_data_that_no_request_reads() {
     let mut group = Group::founded().await;
     for n in 0..40 {
         group.propose(1, &wish(n)).await.unwrap();
@@ -62,7 +62,7 @@ async fn node_with_an_unreadable_sector_stops_and_reports_the_place() {
 
 /// The state may be on disk before the log, since a majority has the entries.
 #[tokio::test(flavor = "multi_thread")]
-async fn state_ahead_of_its_log_is_not_damage() {
+async fn stored_state_that_is_newer_than_the_stored_log_does_not_count_as_disk_damage() {
     let mut group = Group::founded().await;
     for n in 0..20 {
         group.propose(1, &wish(n)).await.unwrap();

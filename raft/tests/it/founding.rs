@@ -163,22 +163,22 @@ async fn two_disks_are_lost(order: [u64; 3]) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn emptied_nodes_do_not_found_a_city_if_they_start_first() {
+async fn two_wiped_nodes_do_not_create_a_new_city_if_they_start_before_the_intact_one() {
     two_disks_are_lost([2, 3, 1]).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn emptied_nodes_do_not_found_a_city_if_they_start_last() {
+async fn two_wiped_nodes_do_not_create_a_new_city_if_they_start_after_the_intact_one() {
     two_disks_are_lost([1, 3, 2]).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn emptied_nodes_do_not_found_a_city_if_the_intact_one_starts_between() {
+async fn two_wiped_nodes_do_not_create_a_new_city_if_the_intact_one_starts_between_them() {
     two_disks_are_lost([3, 1, 2]).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn emptied_founder_does_not_vote() {
+async fn founding_node_whose_disk_was_wiped_does_not_vote() {
     let mut group = founded_by_all().await;
     group.propose(1, &wish(1)).await.unwrap();
     let leader = group.leader().await;

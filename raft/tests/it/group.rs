@@ -93,7 +93,8 @@ impl Group {
         Self { timings: STEADY, ..Self::new() }
     }
 
-    /// Like [`Self::founded`], with the timeouts of [`Self::steady`].
+    /// Starts nodes 1, 2 and 3, founds the city, and waits for a leader. Timeouts are so long that
+    /// a stall of several seconds causes no election.
     pub(crate) async fn founded_steady() -> Self {
         let mut group = Self::steady();
         group.found().await;
@@ -130,7 +131,8 @@ impl Group {
         .await;
     }
 
-    /// Raises the level, and waits until all nodes have it. Asks again if a member answers late.
+    /// Raises the city's feature level, and waits until all nodes have it. Asks again if a member
+    /// answers late.
     pub(crate) async fn raise_level(&self, at: u64, to: u32) {
         until(async || match self.propose(at, &raise(to)).await {
             Err(ProposeError::NotProposed { why: Refusal::Upgrading, .. }) => false,
@@ -409,8 +411,8 @@ pub(crate) async fn until(mut is_so: impl AsyncFnMut() -> bool) {
     .await;
 }
 
-/// Checks that a node certainly does not propose this. An attempt that the deadline interrupts
-/// gives no answer, and is repeated.
+/// Checks that a node rejects this proposal without appending it to the log. An attempt that the
+/// deadline interrupts gives no answer, and is repeated.
 pub(crate) async fn is_not_proposed(city: &CityHandle, wish: &Proposal, deadline: Duration) {
     until(async || {
         let answer = city.propose(wish, deadline).await;
@@ -428,7 +430,7 @@ pub(crate) fn wish(n: u64) -> Proposal {
     Proposal { actor: Actor::Anyone, request_id: format!("r{n}"), command }
 }
 
-/// Returns the proposal with which the leader raises the level.
+/// Returns the proposal with which the leader raises the city's feature level.
 pub(crate) fn raise(to: u32) -> Proposal {
     let command = Command::RaiseLevel(RaiseLevel { to: Level(to) });
     Proposal { actor: Actor::System, request_id: "levels".into(), command }

@@ -68,7 +68,7 @@ async fn orders_are_accepted_until_the_second_of_closing() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn closing_time_is_correct_in_nights_of_time_changes() {
+async fn closing_time_is_correct_in_nights_when_daylight_saving_time_begins_or_ends() {
     // The time zone is Lisbon. Hours are counted from midnight of 2 March 2026.
     let mut night = ScriptedGroup::steady("12:00:00 open r1 from 18:00 to 02:00").await;
     // Night to 29 March: the clock jumps from one to two o'clock, which is the closing time.

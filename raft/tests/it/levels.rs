@@ -1,4 +1,4 @@
-//! Level of the city, and nodes that support another one.
+//! Tests raising the city's feature level, and nodes that do not support that level.
 
 use crate::group::{Group, PATIENCE, raise, until};
 use domain::{Actor, Level};
@@ -13,7 +13,7 @@ fn upgrading(refused: &ProposeError) -> bool {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn level_is_raised_only_if_every_member_supports_it() {
+async fn feature_level_is_raised_only_if_every_member_supports_it() {
     let mut group = Group::founded().await;
     group.shut_down(3).await;
     let refused = group.propose(1, &raise(2)).await.unwrap_err();
@@ -51,7 +51,7 @@ async fn level_is_raised_only_if_every_member_supports_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn node_below_the_level_of_the_city_is_not_added() {
+async fn node_that_does_not_support_the_citys_feature_level_is_not_added() {
     let mut group = Group::founded_steady().await;
     group.raise_level(2, 2).await;
     group.start_with(4, of_level(&group, 4, Level::ONE)).await.unwrap();

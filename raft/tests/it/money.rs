@@ -21,7 +21,7 @@ const DELIVERED: &str = "
 /// The report of a capture arrives at a node that does not know the order yet, and at the same time
 /// at another node. It is applied once, and no node ever contradicts it.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn capture_reported_twice_and_before_its_order_is_applied_once() {
+async fn payment_capture_is_applied_once_if_reported_twice_and_to_a_node_without_the_order() {
     let mut story = ScriptedGroup::steady("11:00:00 open r0").await;
     let behind = story.group.follower().await;
     let asleep = story.group.freeze(behind).await;

@@ -22,7 +22,7 @@ async fn directory_of_another_node_or_city_is_rejected() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn directory_can_be_used_again_after_a_stop() {
+async fn stopped_node_releases_its_data_directory_for_the_next_start() {
     let mut group = Group::founded().await;
     group.propose(3, &wish(1)).await.unwrap();
     // The runtime and the connections of the peers to it remain.

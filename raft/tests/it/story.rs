@@ -24,7 +24,8 @@ impl ScriptedGroup {
         Self::begins_in(Group::new(), setup).await
     }
 
-    /// Begins a scenario that needs no election.
+    /// Begins a test scenario with long timeouts, so that a stall of the machine causes no
+    /// election.
     pub(crate) async fn steady(setup: &str) -> Self {
         Self::begins_in(Group::steady(), setup).await
     }

@@ -22,7 +22,7 @@ fn changed(verdict: &Verdict) -> bool {
 /// nodes report at once that the deadline has passed. The line is removed once, and the order costs
 /// less. The customer's later answer is rejected.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn unanswered_request_to_remove_an_order_line_removes_it_once_at_its_deadline() {
+async fn order_line_is_removed_once_if_the_customer_does_not_answer_the_proposal_in_time() {
     let mut story = ScriptedGroup::steady(
         "
         11:00:00 open    r1
@@ -55,7 +55,7 @@ async fn unanswered_request_to_remove_an_order_line_removes_it_once_at_its_deadl
 /// Busy mode ends at the moment at which the leader is cut off. Both other nodes report it, and the
 /// old leader does too after it returns. Busy mode ends once.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn busy_mode_ends_once_during_a_change_of_leader() {
+async fn busy_mode_of_a_restaurant_ends_only_once_during_a_change_of_leader() {
     let setup = "
         11:00:00 open r1
         12:00:00 busy r1 minutes 20 until 13:00

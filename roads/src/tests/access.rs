@@ -7,11 +7,11 @@ use domain::courier::Vehicle;
 
 const WEST: (i32, i32) = (-100, 0);
 const EAST: (i32, i32) = (300, 0);
-/// Metres from west to east over the short road, and around it.
+/// Length in metres of the trip across the test map if it takes the short road, not the detour.
 const SHORT: i32 = 400;
 const AROUND: i32 = 1_400;
 
-/// A short road with these tags, and a long way around it.
+/// Creates a map with a short road that has these tags, and a long detour around that road.
 fn bypassed(tags: &str) -> Town {
     let mut town = Town::new();
     town.way(&[WEST, (0, 0)], "");
@@ -21,7 +21,8 @@ fn bypassed(tags: &str) -> Town {
     town
 }
 
-/// First letters of the vehicles that take the short road.
+/// Returns the first letters of the vehicles (foot, bicycle, scooter, car) whose route takes the
+/// short road and not the detour.
 fn through(metres: [i32; 4]) -> String {
     assert!(metres.iter().all(|it| [SHORT, AROUND].contains(it)), "{metres:?}");
     "fbsc".chars().zip(metres).filter(|(_, it)| *it == SHORT).map(|(letter, _)| letter).collect()
@@ -75,7 +76,7 @@ fn barrier_stops_only_some_vehicles() {
 }
 
 #[test]
-fn private_road_leads_to_its_own_doors_in_its_real_time() {
+fn private_road_is_used_only_to_reach_places_on_it_and_takes_no_extra_time() {
     let (private, public) = (bypassed("access=private"), bypassed(""));
     assert_eq!(private.metres(WEST, (150, 0)), [250; 4]);
     assert_eq!(private.metres((150, 0), WEST), [250; 4]);
@@ -86,7 +87,7 @@ fn private_road_leads_to_its_own_doors_in_its_real_time() {
 }
 
 #[test]
-fn turn_restriction_holds_in_routes_and_tables() {
+fn routes_and_travel_time_tables_obey_turn_restrictions() {
     for (tags, to_the_left, metres) in [
         ("restriction=no_left_turn", true, [200, 600, 600, 600]),
         ("restriction=only_straight_on", false, [200, 600, 600, 600]),
@@ -120,7 +121,7 @@ fn car_goes_around_the_block_instead_of_turning_around() {
 }
 
 #[test]
-fn goal_behind_the_start_on_a_one_way_street_needs_a_round() {
+fn vehicle_goes_around_the_block_to_a_goal_behind_it_on_a_one_way_street() {
     let mut town = Town::new();
     town.way(&[(0, 0), (200, 0), (200, 100), (0, 100), (0, 0)], "oneway=yes");
     assert_eq!(town.metres((50, 0), (150, 0)), [100; 4]);
@@ -187,7 +188,7 @@ fn position_is_moved_to_a_road_that_the_vehicle_can_reach_and_leave() {
 }
 
 #[test]
-fn roads_work_in_every_part_of_the_world() {
+fn route_has_the_same_length_at_any_latitude_and_longitude() {
     for (lat, lng) in [(-33.9, 151.2), (0.0, 0.0), (-16.8, 179.999), (69.6, 18.9), (-54.8, -68.3)] {
         let mut town = Town::around(lat, lng);
         town.way(&[(-300, -100), (300, -100), (300, 200)], "");

@@ -71,7 +71,7 @@ fn roundabout(is_clockwise: bool) -> Town {
 }
 
 #[test]
-fn roundabout_is_one_step_and_shows_the_side_of_traffic() {
+fn roundabout_is_one_step_and_its_direction_tells_whether_traffic_keeps_left() {
     let (right, left) = (roundabout(false), roundabout(true));
     let steps = [&right, &left].map(|town| town.steps((0, -100), (-100, 0), Vehicle::Car));
     expect![[r#"
@@ -131,7 +131,7 @@ fn maneuvers_are_announced_early_and_at_the_junction() {
 }
 
 #[test]
-fn distances_are_spoken_in_miles_where_the_signs_are() {
+fn distances_are_spoken_in_miles_if_the_map_has_speed_limits_in_mph() {
     let mut town = quarter();
     town.way(&[(0, 0), (0, 100)], "maxspeed=20 mph");
     expect![[r#"
@@ -143,7 +143,7 @@ fn distances_are_spoken_in_miles_where_the_signs_are() {
 }
 
 #[test]
-fn every_language_has_the_placeholders_of_english() {
+fn translated_directions_have_the_same_placeholders_as_the_english_ones() {
     let placeholders = |text: String| {
         let mut all: Vec<_> = text.split('{').skip(2).map(|it| it.split('}').next()).collect();
         all.sort_unstable();
@@ -170,7 +170,7 @@ fn route_without_a_map_is_a_straight_line() {
 }
 
 #[test]
-fn polyline_is_the_example_of_its_specification() {
+fn polyline_encoding_matches_the_example_in_its_specification() {
     let line = [(38.5, -120.2), (40.7, -120.95), (43.252, -126.453)];
     let line = line.map(|(lat, lng)| Position::from_degrees(lat, lng).unwrap());
     assert_eq!(polyline(&line, 5), "_p~iF~ps|U_ulLnnqC_mqNvxq`@");

@@ -107,7 +107,8 @@ fn check_leg(leg: &Leg) {
     );
 }
 
-/// Checks all ways to ask for the trips between some positions.
+/// Checks that the travel time table, single lookups and routes agree on the trips between these
+/// positions.
 fn check_trips(times: &TravelTimes, places: &[Position], vehicle: Vehicle) {
     let network = &times.0.as_ref().unwrap().network;
     let mut table = times.table(places, places, vehicle).into_iter();

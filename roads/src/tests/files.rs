@@ -136,7 +136,7 @@ fn file_without_roads_is_rejected_with_the_reason() {
 }
 
 #[test]
-fn smallest_maps_answer_every_trip() {
+fn map_with_a_single_road_has_a_route_for_every_vehicle() {
     for (line, tags) in [
         (&[(0, 0), (100, 0)][..], "oneway=yes"),
         (&[(0, 0), (100, 0)], "highway=steps"),
@@ -170,7 +170,7 @@ fn prepared_file_is_read_back_and_any_damage_is_noticed() {
 }
 
 #[test]
-fn changed_file_with_a_matching_checksum_is_rejected_or_usable() {
+fn altered_map_file_with_a_valid_checksum_is_rejected_or_still_gives_routes() {
     let town = village();
     let (good, stops) = (town.extract().prepare().unwrap().to_bytes(), [(50, 0), (400, 150)]);
     let mut rejected = 0;
@@ -203,7 +203,7 @@ fn sample_extract_has_two_streets() {
 
 /// If this fails, raise `FORMAT` in `file.rs`, so that nodes do not misread older files.
 #[test]
-fn content_of_the_file_changes_only_with_its_format() {
+fn bytes_of_the_map_file_change_only_with_its_format_version() {
     let mut map = village().extract().prepare().unwrap();
     // Lengths may differ in their last bit between machines.
     map.links.iter_mut().for_each(|link| link.length_m = link.length_m.round());

@@ -6,7 +6,7 @@ use domain::courier::Vehicle;
 use domain::ids::CourierId;
 use domain::time::{MINUTE_MS, Timestamp};
 
-/// A moment at the beginning of a part of the day.
+/// Noon of an arbitrary day. Speeds are measured per period of the day, and one begins then.
 const NOON_MS: i64 = 20_000 * 24 * 60 * MINUTE_MS + 12 * 60 * MINUTE_MS;
 
 struct Traffic {
@@ -35,7 +35,8 @@ impl Traffic {
         }
     }
 
-    /// Applies the speeds some minutes after noon. Returns the seconds to the east and back.
+    /// Applies the measured speeds some minutes after noon. Returns the travel times along the test
+    /// road in seconds, eastwards and westwards.
     fn seconds_after(&mut self, minutes: i64, vehicle: Vehicle) -> [u32; 2] {
         let changed = self.speeds.apply(&self.times, Timestamp(NOON_MS + minutes * MINUTE_MS));
         self.times = changed.unwrap_or_else(|| self.times.clone());
@@ -50,7 +51,7 @@ fn crawling() -> impl Iterator<Item = (i32, i32)> {
 }
 
 #[test]
-fn jam_needs_three_couriers_and_then_leads_routes_around_it() {
+fn routes_avoid_a_jam_only_after_three_couriers_were_slow_in_it() {
     let mut traffic = Traffic::new();
     traffic.ride(1, crawling());
     traffic.ride(2, crawling());
@@ -67,7 +68,7 @@ fn jam_needs_three_couriers_and_then_leads_routes_around_it() {
 }
 
 #[test]
-fn measurement_fades_and_holds_only_for_its_time_of_day() {
+fn measured_speed_fades_with_age_and_applies_only_at_its_time_of_day() {
     let mut traffic = Traffic::new();
     // 10.8 km/h instead of 15 take 1.4 times as long.
     (1..=3).for_each(|courier| traffic.ride(courier, (10..40).map(|step| (step * 15, 0))));
@@ -78,7 +79,7 @@ fn measurement_fades_and_holds_only_for_its_time_of_day() {
 }
 
 #[test]
-fn recent_jam_outlasts_its_part_of_the_day() {
+fn recent_jam_still_counts_briefly_after_the_next_period_of_the_day_begins() {
     let mut traffic = Traffic { start_ms: NOON_MS - 4 * MINUTE_MS, ..Traffic::new() };
     (1..=3).for_each(|courier| traffic.ride(courier, crawling()));
     let seconds = [1, 20].map(|minutes| traffic.seconds_after(minutes, Vehicle::Bicycle)[0]);
@@ -86,7 +87,7 @@ fn recent_jam_outlasts_its_part_of_the_day() {
 }
 
 #[test]
-fn waiting_jumping_and_leaving_the_road_are_not_measured() {
+fn waiting_gps_jumps_and_positions_off_the_road_do_not_change_travel_times() {
     let mut traffic = Traffic::new();
     for courier in 1..=3 {
         let waiting = (0..34).map(|tick| (100 + tick % 3, 0));

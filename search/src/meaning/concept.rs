@@ -48,7 +48,8 @@ impl Concept {
         titles.get(language).or_else(|| titles.get("en")).map_or(self.name(), String::as_str)
     }
 
-    /// Whether normalised words are its title in any language, and not one of its other names.
+    /// Whether normalised words equal the concept's display title in any language. Its other names
+    /// do not count.
     pub(crate) fn has_title(self, words: &str) -> bool {
         self.record().titles.values().any(|title| crate::normalise(title) == words)
     }

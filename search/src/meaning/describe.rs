@@ -383,7 +383,7 @@ impl MenuText {
     }
 }
 
-/// Whether a dish follows in the same name, as "Schnitzel" follows "Wiener".
+/// Whether the name of a dish follows without punctuation, as "Schnitzel" follows "Wiener".
 fn is_before_dish(names: &Names<'_>, tokens: &[Token], at: usize) -> bool {
     (at..tokens.len())
         .take_while(|place| tokens[*place].before == Before::Nothing)

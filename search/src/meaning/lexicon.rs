@@ -25,7 +25,7 @@ pub(super) struct Record {
     pub(super) kind: Kind,
     /// All names, normalised.
     pub(super) words: Vec<String>,
-    /// Title in each language, for users.
+    /// Title of the concept in each language, as shown to users.
     pub(super) titles: BTreeMap<&'static str, String>,
     /// The concept itself, and all its families, cuisines, meals and ingredients. Each has a value
     /// from 0 to 1.

@@ -118,7 +118,7 @@ fn mistyped_filter_is_not_guessed() {
 }
 
 #[test]
-fn words_of_query_stay_available_for_search_by_name() {
+fn query_keeps_its_filter_words_so_that_restaurant_names_can_match() {
     let meaning = understand("Vegan Planet", &["en"], "EUR");
     assert_eq!(meaning.words, ["vegan", "planet"]);
     assert_eq!(meaning.plain, [1]);
@@ -138,7 +138,7 @@ fn query_for_several_dishes_is_split_but_side_dish_is_not() {
 }
 
 #[test]
-fn description_of_query_is_translated_and_marks_guesses() {
+fn description_of_query_is_translated_and_marks_guessed_concepts() {
     let said = |text, language| understand(text, &[], "EUR").said(language, "EUR");
     assert_eq!(said("vegan pizza under 10 euros", "en"), "pizza, vegan, up to 10.00 EUR");
     assert_eq!(said("vegan pizza under 10 euros", "de"), "pizza, vegan, bis 10.00 EUR");
@@ -174,7 +174,7 @@ fn ingredients_named_on_menu_add_their_allergens() {
 }
 
 #[test]
-fn unusual_text_results_in_no_filters_and_few_words() {
+fn empty_huge_or_symbol_only_query_has_no_filters_and_a_limited_word_count() {
     let long = ["a".repeat(10_000), "pizza ".repeat(900)];
     let long = long.iter().map(String::as_str);
     for text in ["", " ", "!!!", "🍕", "-", "ラーメン"].into_iter().chain(long) {

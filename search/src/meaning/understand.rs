@@ -385,7 +385,8 @@ impl QueryReader<'_> {
         }
     }
 
-    /// Handles a word without a known meaning.
+    /// Handles a word that names no concept: "with", "and" and "or" connect dishes, and an unknown
+    /// word is kept to be searched as plain text.
     fn pass(&mut self, at: usize) {
         let token = &self.tokens[at];
         if self.is(at, Small::With) {

@@ -22,7 +22,8 @@ pub(crate) struct Answer {
     pub(crate) is_relaxed: bool,
 }
 
-/// Search index of a city. The numbers in it are positions in the city.
+/// Search index of the test city. It numbers restaurants and dishes by their order in that city's
+/// lists.
 pub(crate) struct Engine {
     index: MenuIndex,
     /// Data of all dishes for filters, by restaurant.

@@ -26,7 +26,8 @@ pub(crate) struct Dish {
     pub(crate) price: i64,
     pub(crate) diets: BTreeSet<Diet>,
     pub(crate) allergens: BTreeSet<Allergen>,
-    /// Labels of the dish from the author of the city. They include its diets.
+    /// Labels of the dish in `city.txt`, by which search results are judged. They include its
+    /// diets.
     pub(crate) labels: BTreeSet<String>,
 }
 

@@ -95,7 +95,7 @@ fn typical_queries_reach_minimum_share_of_right_answers() {
 }
 
 #[test]
-fn every_name_is_suggested_after_few_letters_and_then_found() {
+fn every_name_is_autocompleted_after_few_letters_and_found_by_a_search() {
     let city = City::read(include_str!("city.txt"));
     let engine = Engine::of(&city);
     let mut letters = Vec::new();

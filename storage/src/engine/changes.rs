@@ -11,7 +11,7 @@ pub(crate) struct RowChanges {
     bytes: Vec<u8>,
 }
 
-/// One change.
+/// Change of the database: a written row, a deleted row, or a deleted range of keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RowChange<'a> {
     Put {
@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn changes_are_returned_in_order() {
+    fn row_changes_are_iterated_in_the_order_they_were_added() {
         let mut changes = RowChanges::default();
         changes.put(Column::Orders, b"key", b"value");
         changes.delete(Column::Index, b"gone");

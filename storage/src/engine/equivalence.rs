@@ -157,7 +157,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 12, ..ProptestConfig::default() })]
 
     #[test]
-    fn both_engines_return_the_same_data(rounds in rounds(), numbers: [u8; 6]) {
+    fn both_engines_return_the_same_data_after_equal_writes(rounds in rounds(), numbers: [u8; 6]) {
         let mut rocks = TestDatabase::new(Disk::Rocks(BlockCache::new(1 << 20)));
         let mut memory = TestDatabase::new(Disk::Memory(MemoryDisk::new(1)));
         for (steps, between) in rounds {

@@ -47,7 +47,7 @@ pub(crate) struct RocksEngine {
     columns: &'static [Column],
     /// Options of writes that may wait for the engine.
     patient: WriteOptions,
-    /// The first damage that a read has found.
+    /// Description of the first data corruption that a read has found.
     damage: OnceLock<String>,
 }
 
@@ -92,7 +92,8 @@ impl RocksEngine {
         self.damage.get().map(String::as_str)
     }
 
-    /// Converts an error like [`refused`]. Also records damage, since a separate task reacts to it.
+    /// Converts the error of a failed read like [`refused`]. Also records data corruption, since a
+    /// separate task reacts to it.
     fn unread(&self, doing: &'static str) -> impl FnOnce(rocksdb::Error) -> Error {
         move |e| {
             let damage = is_of_the_disk(&e.kind(), e.as_ref()).then(|| e.to_string());
@@ -360,7 +361,7 @@ mod tests {
     }
 
     #[test]
-    fn folder_in_use_is_reported_clearly() {
+    fn opening_a_folder_in_use_reports_that_another_process_uses_it() {
         let dir = tempfile::tempdir().unwrap();
         let cache = BlockCache::new(1 << 20);
         let _first = RocksEngine::open_state(dir.path(), true, &cache).unwrap();

@@ -152,7 +152,7 @@ mod tests {
     use std::path::{Path, PathBuf};
 
     #[test]
-    fn files_of_the_raft_log_are_not_recycled_and_gaps_are_errors() {
+    fn raft_log_options_disable_wal_recycling_and_detect_missing_wal_files() {
         let dir = tempfile::tempdir().unwrap();
         drop(DB::open(&log(), dir.path()).unwrap());
         // RocksDB writes the options that it uses to a file.
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn raft_log_is_recovered_without_a_gap() {
+    fn recovery_of_the_raft_log_stops_at_the_first_damaged_record() {
         let recovered = |damage: fn(&mut Vec<u8>)| {
             let dir = tempfile::tempdir().unwrap();
             let db = DB::open(&log(), dir.path()).unwrap();

@@ -1,5 +1,5 @@
-//! Makes written data of the log durable: first by a sync, then by recording the confirmed extent
-//! in a file (the mark). Only after both may callers be informed.
+//! Makes written data of the raft log durable: syncs it, then records the log's confirmed end in
+//! the file `raft-log.mark`. Waiting callers may be informed only after both steps.
 
 use super::told;
 use crate::engine::Engine;
@@ -63,7 +63,7 @@ impl DurableLog {
     }
 }
 
-/// Copies a result for another waiting caller.
+/// Copies the result of a sync for each waiting caller, since `io::Error` cannot be cloned.
 pub(super) fn again(result: &io::Result<()>) -> io::Result<()> {
     result.as_ref().copied().map_err(|e| io::Error::new(e.kind(), e.to_string()))
 }

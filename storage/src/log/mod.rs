@@ -56,7 +56,7 @@ struct SharedLog {
     durable: Arc<DurableLog>,
 }
 
-/// Makes waiting writes durable and informs the callers.
+/// Background thread or task that syncs the raft log and informs the waiting callers.
 #[derive(Debug)]
 enum Syncs {
     #[cfg(feature = "rocks")]

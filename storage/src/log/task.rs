@@ -10,7 +10,7 @@ use parking_lot::Mutex;
 use std::io;
 use std::sync::{Arc, Weak};
 
-/// Waiting callers, and whether a task is running for them.
+/// Queue of callers that wait for a sync of the log in memory, served by a tokio task.
 pub(super) struct SyncTask {
     disk: MemoryDisk,
     durable: Arc<DurableLog>,

@@ -1,4 +1,4 @@
-//! Balance of a holder. Key: kind, holder.
+//! Ledger balance of an account holder, such as a restaurant or courier. Key: kind, holder.
 
 use super::{Record, ledger};
 use crate::column::{Column, KeyKind};

@@ -36,7 +36,7 @@ mod tests {
     }
 
     #[test]
-    fn golden_bytes_of_a_restored_city() {
+    fn golden_bytes_of_a_city_restored_from_a_backup_do_not_change() {
         let restored = Some(LastRestore { kept: 812, from: 1 << 32, closed: true });
         expect_test::expect![[r#"
             \01\01\89\a6number\07\a4name\a5Porto\a8currency\a3EUR\a9time_zone\adEurope/Lisbon

@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn flag_for_made_up_opening_hours_is_stored() {
+    fn flag_for_sample_opening_hours_is_stored_with_the_restaurant() {
         let mut restaurant = samples::restaurant();
         restaurant.profile.sample_hours = true;
         let bytes = round_trip(&restaurant).replace('\n', "");

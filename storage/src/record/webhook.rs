@@ -44,7 +44,7 @@ mod tests {
     }
 
     #[test]
-    fn webhook_record_names_the_responsible_person_or_program() {
+    fn stored_webhook_includes_the_account_and_api_key_responsible_for_it() {
         let key = Some((KeyOwner::City, ApiKeyId([b'k'; 16])));
         let kept_by = Some(WebhookKeeper { account_id: AccountId([b'a'; 16]), key });
         let bytes = round_trip(&Webhook { kept_by, ..samples::webhook() });

@@ -54,7 +54,7 @@ async fn killed_process_loses_writes_that_the_kernel_has_not_accepted() {
 }
 
 #[tokio::test]
-async fn dropped_handle_loses_unsynced_writes() {
+async fn dropping_the_store_loses_unsynced_log_entries() {
     let node = Node::new();
     let (writer, reader) = node.start();
     writer.log().append(entries(0..10)).await.unwrap();
@@ -81,7 +81,7 @@ async fn cut_while_syncing(random: u64) -> Option<u64> {
 }
 
 #[tokio::test]
-async fn power_failure_during_a_sync_keeps_only_the_first_writes() {
+async fn power_failure_during_a_sync_keeps_a_prefix_of_the_pending_writes() {
     // The disk uses the first random number for the log. The first write there comes from opening
     // it.
     let mut found = Vec::new();
@@ -107,7 +107,7 @@ async fn data_that_survives_a_killed_process_survives_a_later_power_failure() {
 }
 
 #[test]
-fn unflushed_entry_is_lost_together_with_its_position() {
+fn power_failure_loses_an_unflushed_change_and_its_applied_log_index_together() {
     let node = Node::new();
     let (writer, _reader) = node.start();
     let mut placed = writer.begin();
@@ -250,7 +250,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 64, ..ProptestConfig::default() })]
 
     #[test]
-    fn log_after_a_crash_has_an_earlier_state_with_all_synced_data(
+    fn log_after_a_crash_equals_an_earlier_version_that_has_all_synced_writes(
         steps in steps(),
         power in any::<bool>(),
         random in any::<u64>(),

@@ -108,7 +108,7 @@ fn feed_can_be_trimmed_twice_in_one_batch() {
 }
 
 #[test]
-fn events_older_than_a_given_time_are_found_by_log_entry() {
+fn feed_finds_the_last_log_entry_with_events_older_than_a_given_time() {
     let mut city = city();
     let older = |city: &TestStore, seconds: i64, most| {
         city.reader.view().feed_older_than(Timestamp(seconds * 1_000), most).unwrap()

@@ -13,7 +13,7 @@ use storage::Error;
 use tempfile::TempDir;
 
 #[test]
-fn unflushed_entry_is_lost_together_with_its_position() {
+fn power_failure_loses_an_unflushed_change_and_its_applied_log_index_together() {
     let mut city = TestStore::new();
     city.apply([Write::Order(samples::order().into())]);
     city.writer.flush().unwrap();
@@ -83,7 +83,7 @@ async fn quarantined(lose: impl AsyncFnOnce(&Path)) -> bool {
 }
 
 #[tokio::test]
-async fn log_without_confirmed_entries_is_quarantined() {
+async fn log_that_lost_confirmed_entries_is_quarantined() {
     assert!(quarantined(async |_: &Path| ()).await, "ten entries and a vote are missing");
     let empty = async |dir: &Path| fs::remove_dir_all(dir.join("raft-log")).unwrap();
     assert!(quarantined(empty).await, "all of it is missing");
@@ -95,7 +95,7 @@ async fn log_without_confirmed_entries_is_quarantined() {
 }
 
 #[tokio::test]
-async fn log_without_a_confirmed_vote_is_quarantined() {
+async fn log_that_lost_a_confirmed_vote_is_quarantined() {
     let dir = TempDir::new().unwrap();
     let opened = log(dir.path());
     opened.log.append(entries(0..10)).await.unwrap();

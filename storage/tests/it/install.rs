@@ -33,7 +33,7 @@ fn status(view: &impl View) -> Option<OrderStatus> {
 }
 
 #[test]
-fn open_views_keep_the_old_state_and_new_ones_use_the_snapshot() {
+fn after_a_snapshot_is_installed_only_new_read_views_see_its_data() {
     let (_leader, snapshot) = leader();
     let mut follower = TestStore::new();
     follower.apply([Write::Order(samples::order().into())]);
@@ -94,14 +94,14 @@ fn invalid_snapshot_does_not_change_the_state() {
 }
 
 #[test]
-fn empty_directory_cannot_be_installed() {
+fn empty_directory_cannot_be_installed_as_a_snapshot() {
     let city = TestStore::new();
     let empty = tempfile::tempdir().unwrap();
     assert!(city.writer.install(empty.path()).is_err());
 }
 
 #[test]
-fn reads_are_consistent_while_states_are_replaced() {
+fn reads_are_consistent_while_snapshots_replace_the_state() {
     let (_leader, snapshot) = leader();
     let mut follower = TestStore::new();
     follower.apply([Write::Order(samples::order().into())]);

@@ -57,7 +57,7 @@ async fn entries_can_be_appended_read_truncated_and_purged() {
 }
 
 #[tokio::test]
-async fn waiting_callers_are_informed_once_and_in_order() {
+async fn callers_waiting_for_a_log_sync_are_informed_once_and_in_order() {
     let dir = TempDir::new().unwrap();
     let opened = log(dir.path());
     let (tell, mut told) = tokio::sync::mpsc::unbounded_channel();
@@ -80,7 +80,7 @@ async fn waiting_callers_are_informed_once_and_in_order() {
 }
 
 #[tokio::test]
-async fn truncated_log_is_not_quarantined() {
+async fn log_truncated_on_purpose_does_not_count_as_data_loss_at_the_next_start() {
     let dir = TempDir::new().unwrap();
     let opened = log(dir.path());
     opened.log.put_meta("vote", b"vote 1".to_vec()).await.unwrap();

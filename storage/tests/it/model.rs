@@ -11,7 +11,8 @@ use proptest::prelude::*;
 use std::collections::BTreeSet;
 use storage::{Cursor, OrderFilter, PAGE, TASKS};
 
-/// Commands about an order. Most are rejected, depending on the earlier ones.
+/// Script commands that the test applies to an order in random sequence. Most are rejected,
+/// depending on the commands before them.
 const WORDS: [&str; 26] = [
     "place o at r1 by alice: 2 ramen",
     "place o at r1 by bob tip 100: 1 ramen, 1 tea+large",
@@ -210,7 +211,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 8, ..ProptestConfig::default() })]
 
     #[test]
-    fn storage_has_the_same_data_as_the_city_in_memory(lines in lines(), chunks in chunks()) {
+    fn storage_matches_the_model_after_random_commands(lines in lines(), chunks in chunks()) {
         let script = happened(&lines);
         let mut rest = script.outcomes.as_slice();
         let mut city = TestStore::new();

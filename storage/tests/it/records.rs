@@ -123,7 +123,7 @@ fn one_of_each() -> Vec<Write> {
 }
 
 #[test]
-fn writes_are_visible_in_the_batch_and_to_readers_after_the_commit() {
+fn batch_sees_its_writes_at_once_and_readers_only_after_the_commit() {
     let mut city = TestStore::new();
     let mut batch = city.writer.begin();
     assert_eq!(found(&batch), NONE);

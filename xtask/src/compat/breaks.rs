@@ -132,7 +132,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn line_allows_only_the_breaking_change_that_it_names() {
+    fn exception_in_breaks_toml_allows_only_the_breaking_change_that_it_names() {
         let text = "# why\n\"GET /a: is gone\" = \"it told everybody's phone number\"\n\
                     \"request *: takes only date\" = \"others were refused before\"\n\
                     \"GET /old: is gone\" = \"nobody has asked it since\"\n";

@@ -15,8 +15,8 @@ pub(crate) fn breaks(released: &Value, today: &Value, accepted: &AcceptedValues)
     found
 }
 
-/// Compares a command with the released one. `today` contains the command, followed by those above
-/// it, because it also accepts their global flags.
+/// Compares a subcommand with its released version. `today` has the current subcommand followed by
+/// its parent commands, whose global flags it also accepts.
 fn command(
     path: &[&str],
     released: &Value,
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn narrower_argument_is_a_breaking_change() {
+    fn argument_that_accepts_less_than_before_is_a_breaking_change() {
         let changed = [
             (json!({ "required": true }), "--id: is required"),
             (json!({ "takes": [2, 2] }), "--id: takes [2,2] values, was [1,1]"),
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn changed_default_or_variable_is_a_breaking_change() {
+    fn changed_default_or_environment_variable_of_a_flag_is_a_breaking_change() {
         let released = json!({ "names": ["--id"], "takes": [1, 1], "default": ["5"], "env": "ID" });
         let mut today = released.clone();
         today["default"] = json!(["6"]);
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn newly_required_choice_of_flags_is_a_breaking_change() {
+    fn newly_requiring_one_of_several_flags_is_a_breaking_change() {
         let command = |one_of: Value| {
             let mut tree = tree(json!([flag("--amount"), flag("--line")]));
             tree["commands"]["node"]["commands"]["add"]["one_of"] = one_of;

@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn filled_reference_sets_every_key() {
+    fn filling_the_reference_configuration_uncomments_every_key() {
         let filled = filled(REFERENCE);
         assert!(filled.contains("\nid = 1\n") && filled.contains("\nmost = 5\n"));
         assert!(filled.contains("# Required. As in a = b.\n"));

@@ -20,16 +20,17 @@ pub(crate) struct Contract {
     pub(crate) metrics: Value,
     pub(crate) codes: Value,
     pub(crate) events: Value,
-    /// Reference configuration of a node, unchanged.
+    /// Full text of the reference configuration file of a node.
     pub(crate) node: String,
-    /// Reference configuration of the directory service, which lists the cities, unchanged.
+    /// Full text of the reference configuration file of the directory service, which lists the
+    /// cities.
     pub(crate) directory: String,
-    /// Commands of the introductory tour, unchanged.
+    /// Full text of `docs/tour.md`, the introductory tour with its commands.
     tour: String,
 }
 
 impl Contract {
-    /// Reads the description of the newest release.
+    /// Reads the API, command line and other interfaces of the newest release.
     pub(crate) fn released() -> Result<Self> {
         let text = |name: &str| text(&format!("{FOLDER}/{name}"));
         let json = |name: &str| {
@@ -48,7 +49,8 @@ impl Contract {
         })
     }
 
-    /// Creates today's description from the sources and the built programs.
+    /// Collects the current API, command line and other interfaces from the sources and the built
+    /// programs.
     pub(crate) fn today(programs: &Programs) -> Result<Self> {
         let node = programs.json("fdnode", &["--contract"])?;
         let directory = programs.json("fddirectory", &["--contract"])?;
@@ -68,7 +70,7 @@ impl Contract {
         })
     }
 
-    /// Writes the description to the folder of the released one.
+    /// Stores these interfaces in `released/contract`, as the released ones.
     pub(crate) fn write(&self) -> Result<()> {
         let files = [
             ("openapi.json", json::text(&self.openapi)),

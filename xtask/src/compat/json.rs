@@ -131,7 +131,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn descriptions_are_removed_but_fields_with_such_names_stay() {
+    fn openapi_descriptions_and_examples_are_removed_but_fields_named_so_stay() {
         let schema = json!({ "description": "Words.", "type": "object", "required": ["example"],
             "properties": { "example": { "type": "string", "example": "x" } } });
         let kept = json!({ "type": "object", "required": ["example"],
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn written_json_has_short_lines_and_the_same_value() {
+    fn formatted_json_has_short_lines_and_parses_to_the_same_value() {
         let long: Vec<String> = (0..20).map(|at| format!("value {at}")).collect();
         let value = json!({ "long": long, "a": { "b": [1, null] }, "empty": {} });
         let text = text(&value);

@@ -202,7 +202,7 @@ fn removed_or_newly_optional_answer_field_is_a_breaking_change() {
 }
 
 #[test]
-fn new_answer_value_is_a_breaking_change_unless_announced() {
+fn new_enum_value_in_a_response_is_a_breaking_change_unless_marked_as_growing() {
     let states = |values: &[&str], grows: bool| json!({ "enum": values, "x-grows": grows });
     let text = json!({ "type": "string" });
     assert!(answering(states(&["a"], true), states(&["a", "b"], true)).is_empty());
@@ -229,7 +229,7 @@ fn new_success_status_is_a_breaking_change_but_a_new_error_is_not() {
 }
 
 #[test]
-fn stricter_login_is_a_breaking_change() {
+fn stricter_authentication_is_a_breaking_change() {
     let operation = |ways: Value| [json!({ "security": ways, "responses": {} }), json!({})];
     let (open, token) = (operation(json!([])), operation(json!([{ "bearer": [] }])));
     let both = operation(json!([{ "bearer": [] }, { "key": [] }]));

@@ -39,7 +39,8 @@ impl JsonKind {
         named.map_or("anything", |(name, _)| name)
     }
 
-    /// Whether all values of the other type also have this one, as integers are also numbers.
+    /// Whether every value of the JSON type `other` also has this type, as every integer is a
+    /// number.
     pub(crate) fn holds(self, other: JsonKind) -> bool {
         self == JsonKind::Any
             || self == other
@@ -315,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn both_notations_of_nullable_types_are_equal() {
+    fn nullable_type_as_a_type_list_or_as_one_of_gives_the_same_shapes() {
         let document = Document(json!({}));
         let listed = document.shapes(&json!({ "type": ["string", "null"] }));
         let either =

@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn library_is_built_once_and_then_found() {
+    fn library_is_built_once_and_then_taken_from_the_cache() {
         let root = scratch("once");
         let build = |folder: &Path| Ok(fs::write(folder.join(LIBRARY), "!<arch>\n")?);
         let built = folder_in(&root, "k", build).expect("the build succeeds");
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn key_depends_on_version_compiler_and_flags() {
+    fn cache_key_depends_on_library_version_compiler_and_flags() {
         let flags = ["-O2".to_owned()];
         let base = key("0.19.0+11.8.1", "g++ 12.2.0\nCopyright", &flags);
         assert!(base.starts_with("0.19.0-"));

@@ -152,7 +152,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn local_cargo_configuration_names_the_library_if_there_is_one() {
+    fn local_cargo_configuration_points_to_rocksdb_only_if_it_is_prebuilt() {
         let text = local_config(Some(Path::new("/c/rocksdb-1")));
         assert!(
             text.ends_with("[env]\nROCKSDB_LIB_DIR = '/c/rocksdb-1'\nROCKSDB_STATIC = \"1\"\n")

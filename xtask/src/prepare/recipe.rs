@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn translation_units_have_thirty_sources() {
+    fn rocksdb_sources_are_compiled_in_groups_of_thirty() {
         let list: String = (0..70).map(|n| format!("db/{n}.cc\n")).collect();
         let sizes: Vec<usize> = group(Path::new("/c"), &list).iter().map(Vec::len).collect();
         assert_eq!(sizes, [30, 30, 11]);

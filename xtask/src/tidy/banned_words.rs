@@ -18,7 +18,8 @@ const BANNED: &[(&str, &str)] = &[
     ("the brief", SAY_THE_RULE),
 ];
 
-/// Files of releases never change, and this file has to name the words.
+/// Paths that are not checked for banned words: released files never change, and this file has to
+/// name the words.
 const EXEMPT: &[&str] = &["released/", "xtask/src/tidy/banned_words.rs"];
 
 pub(crate) fn check(tree: &Tree) -> Vec<String> {

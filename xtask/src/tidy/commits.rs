@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn imperative_subjects_and_those_of_git_are_allowed() {
+    fn imperative_commit_subjects_and_those_generated_by_git_are_allowed() {
         let longest = format!("raft: add {}", "é".repeat(62));
         for subject in [
             "raft: release the data folder at a stop",
@@ -109,13 +109,13 @@ mod tests {
     }
 
     #[test]
-    fn violation_names_its_commit() {
+    fn report_of_a_bad_subject_includes_the_commit_hash() {
         let found = violations("1111111 node: add a route\n2222222 node: add a test.\n");
         assert_eq!(found, ["2222222 \"node: add a test.\": leave out the full stop"]);
     }
 
     #[test]
-    fn history_without_the_fixed_commit_is_not_checked() {
+    fn no_commits_are_checked_if_the_history_lacks_the_starting_commit() {
         assert_eq!(log_after(&"1".repeat(40)), "");
     }
 }

@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn key_without_a_comment_is_found() {
+    fn configuration_key_without_a_comment_is_reported() {
         let text = "# The node.\n[node]\n# Where.\nlisten = \"a\"\nid = 1 # which\nbare = 2\n";
         let tree = Tree::of(&[("cluster-config/reference.toml", text)]);
         let expected = "cluster-config/reference.toml: config key `bare` is not documented";

@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn declarations_types_and_tests_are_not_checked() {
+    fn length_limit_skips_trait_declarations_fn_types_and_test_functions() {
         let test = format!("#[cfg(test)]\nmod t {{\n{}}}\n", function("long", 90));
         let text = format!("trait A {{ fn a(&self) -> u8; }}\ntype F = fn(u8) -> u8;\n{test}");
         assert!(functions(&Source::new("a/src/lib.rs", &text)).is_empty());

@@ -99,12 +99,12 @@ mod tests {
     }
 
     #[test]
-    fn new_crate_must_be_declared() {
+    fn crate_missing_from_the_list_of_layers_is_reported() {
         assert_eq!(check(&[member("billing", &[], &[])]).len(), 1);
     }
 
     #[test]
-    fn declared_dependencies_lead_to_lower_layers() {
+    fn list_of_layers_allows_dependencies_only_on_lower_layers() {
         for (row, (name, allowed)) in LAYERS.iter().enumerate() {
             for to in allowed.iter().filter(|to| **to != "*") {
                 let below = LAYERS.iter().position(|(name, _)| name == to);

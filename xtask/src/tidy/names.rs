@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_without_a_meaning_are_found() {
+    fn vague_names_such_as_utils_or_manager_are_reported() {
         let tree = Tree::of(&[
             ("node/src/utils.rs", ""),
             ("node/src/common/x.rs", ""),
@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn imports_comments_and_other_names_are_allowed() {
+    fn vague_name_check_ignores_imports_comments_and_similar_words() {
         let text =
             "use tower::Service; // struct FooImpl\nstruct Serviced;\nimpl Service for A {}\n";
         assert!(check(&Tree::of(&[("node/src/a.rs", text)])).is_empty());

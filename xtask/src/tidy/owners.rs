@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_owner_uses_a_crate_even_in_tests() {
+    fn external_crate_is_allowed_only_in_the_crates_listed_for_it_even_in_tests() {
         assert!(uses("storage", "rocksdb", false).is_empty());
         assert_eq!(uses("node", "rocksdb", false).len(), 1);
         assert_eq!(uses("node", "rocksdb", true).len(), 1);
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn domain_uses_only_listed_crates() {
+    fn domain_may_depend_only_on_the_allowed_external_crates() {
         assert!(uses("domain", "serde", false).is_empty());
         assert_eq!(uses("domain", "tokio", false).len(), 1);
         assert!(uses("domain", "proptest", true).is_empty());

@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn file_declared_under_cfg_test_is_a_test() {
+    fn file_of_a_module_declared_under_cfg_test_counts_as_test_code() {
         let tree = Tree::of(&[
             ("x/src/lib.rs", "#[cfg(test)]\nmod golden;\nmod log;\n"),
             ("x/src/golden.rs", ""),

@@ -19,7 +19,7 @@ use crate::latency::Latency;
 /// Duration of the warm-up before each measurement, which fills caches.
 pub(super) const WARM_UP: Duration = Duration::from_secs(2);
 
-/// Server with the requests that it gets.
+/// Search engine under test, with the requests to send to it.
 #[derive(Clone, Debug)]
 pub(super) enum Target {
     /// A node of fd, or Meilisearch.
@@ -34,7 +34,8 @@ pub(super) enum Target {
 pub(super) enum Reply {
     /// Answer of an HTTP server.
     Http(HttpResponse),
-    /// Numbers of restaurants, the best first.
+    /// Restaurants that PostgreSQL found, as indexes in the list of test restaurants, the best
+    /// first.
     Numbers(Vec<usize>),
 }
 
@@ -64,7 +65,7 @@ impl Line {
         }
     }
 
-    /// Sends the request at this position. After the last request the first one follows.
+    /// Sends the prepared request with index `place`. Indexes past the end wrap around.
     async fn send(&mut self, place: usize) -> Result<Reply> {
         let place = place % self.len();
         match self {
@@ -81,7 +82,7 @@ impl Line {
     }
 }
 
-/// Sends the first requests one after the other, and returns their answers.
+/// Sends the first `count` prepared requests one after the other, and returns their answers.
 pub(super) async fn first_replies(target: &Target, count: usize) -> Result<Vec<Reply>> {
     let mut line = Line::open(target).await?;
     let mut replies = Vec::with_capacity(count);
@@ -98,7 +99,7 @@ pub(super) struct Measured {
     pub(super) per_second: f64,
     /// Latency when all connections send without a pause.
     pub(super) full: Latency,
-    /// Latency at a fixed rate: half of the full one. It is measured from the time at which each
+    /// Latency at half of the maximum request rate. It is measured from the time at which each
     /// request was due.
     pub(super) steady: Latency,
 }

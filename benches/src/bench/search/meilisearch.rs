@@ -29,7 +29,7 @@ const PROGRAM: &str = "fd/peers/meilisearch/bin/meilisearch";
 const UP_WITHIN: Duration = Duration::from_secs(30);
 /// Time limit until all restaurants are indexed.
 const INDEXED_WITHIN: Duration = Duration::from_secs(600);
-/// Interval between checks.
+/// Interval between checks whether Meilisearch has started or finished indexing.
 const ASK_EVERY: Duration = Duration::from_millis(100);
 /// Largest delivery radius of a restaurant, in metres.
 const RADIUS_M: usize = 5_000;
@@ -161,7 +161,7 @@ fn ask(search: &Search) -> HttpRequest {
     HttpRequest::new(Method::POST, "/indexes/restaurants/search").with_json(&body)
 }
 
-/// Numbers of the restaurants that deliver to this place.
+/// Returns the numbers of the restaurants in a Meilisearch answer that deliver to `home`.
 fn delivering(answer: &Value, home: Point) -> Result<Vec<usize>> {
     let hits: Vec<Hit> = Deserialize::deserialize(&answer["hits"])?;
     let near = |hit: &&Hit| travel::distance_m(hit.position, home) <= hit.radius_m;

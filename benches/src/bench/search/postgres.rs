@@ -60,7 +60,8 @@ impl Session {
         Ok(Self { client, find })
     }
 
-    /// Numbers of the first restaurants, the best first.
+    /// Runs a search. Returns the top results as indexes in the list of test restaurants, the best
+    /// first.
     pub(super) async fn search(&self, search: &Search, centre: Point) -> Result<Vec<usize>> {
         let (east_m, north_m) = travel::offset_m(centre, search.home);
         let rows = self.client.query(&self.find, &[&search.typed, &east_m, &north_m]).await?;

@@ -15,9 +15,10 @@ pub(super) struct Row {
     /// Number of restaurants in the city.
     pub(super) restaurants: usize,
     pub(super) measured: Measured,
-    /// Rate compared with that of `/health` at the same node.
+    /// Requests per second, divided by the requests per second of `/health` at the same node.
     pub(super) of_health: Option<f64>,
-    /// Latency at the steady rate while searches and orders are sent at the same time.
+    /// Latency at half of the maximum request rate, while searches and orders are sent at the same
+    /// time.
     pub(super) busy: Option<Latency>,
     /// Share of the relevant restaurants among the first results.
     pub(super) recall: Option<f64>,
@@ -29,7 +30,7 @@ pub(super) struct Row {
 #[derive(Debug, Default)]
 pub(super) struct Report {
     pub(super) rows: Vec<Row>,
-    /// Reasons why other search engines are missing.
+    /// Reasons why other search engines could not be measured.
     pub(super) missing: Vec<String>,
 }
 

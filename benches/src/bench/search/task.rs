@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn search_matches_only_if_all_words_occur_in_the_same_dish() {
+    fn restaurant_is_relevant_only_if_all_search_words_occur_in_the_same_dish() {
         let texts = ["casa roma", "spicy ramen with egg", "fresh gyoza with pork"];
         let fits = |words: &[&str]| texts.iter().any(|text| has_all(text, words));
         assert!(fits(&["ramen", "egg"]));

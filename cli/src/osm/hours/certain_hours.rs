@@ -58,7 +58,8 @@ impl HoursDoubt {
     }
 }
 
-/// Parts of words that mark a remark as a restriction of the hours, without accents.
+/// Word stems without accents, such as "appoint" or "except". A remark that contains one of them is
+/// taken to restrict the opening hours.
 const DECIDING: &str = "appoint reserv request demand anfrage vereinbar anmeld bestell cita \
     encargo encomenda rendez marcac commande prenota afspraak except ausser ausgenommen sauf \
     salvo exceto eccetto behalve privat group grupp event veranstalt season saison temporada \
@@ -169,7 +170,8 @@ fn certain_rule(
     rule
 }
 
-/// Earliest and latest minute of a time. `None` if it depends on the sun and that is unknown.
+/// Earliest and latest value over the year of a time in opening hours, in minutes after midnight.
+/// They differ only for times such as `sunset`. `None` for such a time if `sun` is `None`.
 fn bounds(time: Time, sun: Option<&Sun>) -> Option<(i32, i32)> {
     match time {
         Time::Fixed(time) => {
@@ -190,7 +192,8 @@ fn fixed(from: i32, to: i32) -> Option<TimeSpan> {
     Some(TimeSpan::fixed_range(time(from).filter(|_| from < DAY)?, time(to)?))
 }
 
-/// Returns the part of a time span that is open on every day of the rule.
+/// Returns the part of a time span in which the place is certainly open all year, even if the span
+/// depends on sunrise or sunset. Adds the reasons for any uncertainty to `doubts`.
 fn open(
     span: &TimeSpan,
     said: TextDetails,
@@ -217,8 +220,9 @@ fn open(
     fixed(from, to)
 }
 
-/// Returns the widest possible reading of the time spans of a closed or uncertain rule, whose times
-/// can depend on the sun.
+/// Converts time spans to fixed times that cover them all year: `sunrise-sunset` runs from the
+/// earliest sunrise to the latest sunset. Used for rules that count as closed. A span that cannot
+/// be converted covers the whole day.
 fn widest(hours: &TimeSelector, sun: Option<&Sun>) -> Vec<TimeSpan> {
     let whole_day = || TimeSpan::fixed_range(ExtendedTime::MIDNIGHT_00, ExtendedTime::MIDNIGHT_24);
     let span = |span: &TimeSpan| {

@@ -50,7 +50,7 @@ struct OpenSpan {
     to: u16,
 }
 
-/// Ranges that begin on one day. They can end on the next day.
+/// Opening time ranges that begin on one day. They can end on the next day.
 type DayRanges = Vec<Range>;
 
 /// Returns the public holidays of a whole country (ISO 3166) in the evaluated days. Empty if they
@@ -111,8 +111,8 @@ pub(super) fn year(expressions: &[OpeningHoursExpression], there: &HoursContext)
     Some(Year { hours, holiday_hours, closings: Vec::new(), is_cut: true })
 }
 
-/// Returns the kinds of holidays that an `opening_hours` expression names. The flag is `false` if
-/// it names a day before or after the holiday.
+/// Returns each kind of holiday (public or school) that an `opening_hours` expression names, with
+/// `true` if it means the holiday itself and `false` if it means a day before or after.
 fn conditions(expression: &OpeningHoursExpression) -> Vec<(HolidayKind, bool)> {
     let ranges = expression.rules.iter().flat_map(|rule| &rule.day_selector.weekday);
     let holiday = |range: &WeekDayRange| match range {

@@ -35,7 +35,7 @@ pub(crate) struct ParsedHours {
     pub(crate) hours: WeeklyHours,
     /// Hours on public holidays, empty if closed. `None` if the text does not mention them.
     pub(crate) holiday_hours: Option<Vec<Range>>,
-    /// Dates with other hours.
+    /// Dates on which the place is closed or has other hours than usual.
     pub(crate) closings: Vec<Closing>,
     /// Parts that are uncertain or were not understood.
     pub(crate) doubts: BTreeSet<HoursDoubt>,

@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sunset_bounds_cover_the_whole_year() {
+    fn earliest_and_latest_sunset_are_those_of_winter_and_summer() {
         let today = "2026-03-02".parse().unwrap();
         let at = |lat, lng| Position::from_degrees(lat, lng).unwrap();
         let porto = Sun::at(at(41.15, -8.61), "Europe/Lisbon", today).unwrap();

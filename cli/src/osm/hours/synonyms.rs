@@ -23,7 +23,7 @@ pub(super) enum Token {
     And,
     Plus,
     Dot,
-    /// A semicolon or vertical bar.
+    /// A semicolon or vertical bar, which ends a rule of the opening hours.
     End,
     Closed,
     Open,

@@ -131,7 +131,7 @@ fn hours_in_openstreetmap_syntax_are_understood() {
 }
 
 #[test]
-fn seasons_and_closed_days_become_closings() {
+fn seasonal_hours_and_closed_dates_become_exceptions_to_the_weekly_hours() {
     check(
         None,
         &[
@@ -558,7 +558,7 @@ fn possible_holiday_only_shortens_opening_hours_and_never_extends_them() {
 }
 
 #[test]
-fn day_has_at_most_six_ranges() {
+fn opening_hours_are_limited_to_six_time_ranges_per_day() {
     let ranges: Vec<String> = (0..8).map(|n| format!("{n:02}:00-{n:02}:30")).collect();
     let ParsedHours { hours, .. } = read(&format!("Mo {}", ranges.join(",")), &there(None));
     assert_eq!(hours.0[0].len(), domain::limits::RANGES_PER_DAY);
@@ -600,8 +600,8 @@ fn text() -> impl Strategy<Value = String> {
     })
 }
 
-/// Tells for each quarter of an hour whether it is open, from the ranges of the day and of the day
-/// before.
+/// Returns for each of the 96 quarter hours of a day whether the place is open. Ranges of the day
+/// before count if they run past midnight.
 fn quarters(today: &[Range], yesterday: &[Range]) -> [bool; 96] {
     std::array::from_fn(|quarter| {
         let minute = quarter as u16 * 15;

@@ -171,7 +171,8 @@ impl Import {
         Ok(self.entries(inside, city, known, &there, summary))
     }
 
-    /// Converts the places inside of the city.
+    /// Converts the map's food places inside the city to restaurants with sample menus. Records
+    /// skipped and duplicate places in `summary`.
     fn entries(
         &self,
         places: Vec<FoodPlace>,
@@ -263,7 +264,7 @@ mod tests {
         }
     }
 
-    /// Creates a restaurant that is always open, unless the tag says otherwise.
+    /// Creates a test restaurant that is open 24/7. `tag` adds or overrides one `key=value` tag.
     fn place(kind: ElementKind, tag: &str) -> FoodPlace {
         let tags = ["name=Casa Ana", "opening_hours=24/7", tag].into_iter();
         let tags = tags.filter_map(|tag| tag.split_once('='));
@@ -282,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn place_is_skipped_if_its_point_or_its_building_is_closed() {
+    fn place_mapped_as_point_and_building_is_skipped_if_either_is_tagged_as_closed() {
         for tag in ["disused=yes", "delivery=no", "access=private", "end_date=2020"] {
             for (point, building) in [(tag, ""), ("", tag)] {
                 let both = vec![place(ElementKind::Node, point), place(ElementKind::Way, building)];
@@ -310,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn national_holidays_count_only_if_the_city_has_none() {
+    fn national_holidays_are_assumed_only_if_the_city_has_entered_no_holidays() {
         let about = || CityLocale { time_zone: Some("Europe/Lisbon".to_owned()), country: None };
         let without =
             CitySettings { about: about(), ..CitySettings::default() }.there(&Places::default());

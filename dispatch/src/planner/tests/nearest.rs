@@ -1,4 +1,5 @@
-//! Compares the search for nearby couriers with a look at all of them, in cities with positions.
+//! Compares the planner's search for nearby couriers with checking every courier, in cities with
+//! real coordinates.
 
 use super::cities::{courier, job, minute, snapshot, who};
 use super::optimum::cheapest_of_all;
@@ -35,7 +36,7 @@ fn city(centre: [i64; 2]) -> (Snapshot, StraightLines) {
 }
 
 #[test]
-fn couriers_are_ranked_by_their_time_at_the_counter() {
+fn couriers_are_ranked_by_their_arrival_time_at_the_restaurant() {
     for centre in CENTRES {
         let (city, lines) = city(centre);
         let mut planner = Planner::new(1, Weights::default());
@@ -64,7 +65,7 @@ fn cheapest_of_many_couriers_with_different_vehicles_is_found() {
     }
 }
 
-/// Travel times that count how often they are asked for.
+/// Travel time estimator that counts its calls.
 struct Counted(StraightLines, Cell<usize>);
 
 impl Travel for Counted {
@@ -83,7 +84,7 @@ impl Travel for Counted {
 }
 
 #[test]
-fn distant_couriers_cost_no_travel_times() {
+fn planner_computes_no_travel_times_for_distant_couriers() {
     let (city, lines) = city(CENTRES[0]);
     let counted = Counted(lines, Cell::new(0));
     let mut planner = Planner::new(1, Weights::default());

@@ -52,7 +52,7 @@ pub(super) fn cheapest_of_all(planner: &Planner, job: u32, travel: &impl Travel)
 
 proptest! {
     #[test]
-    fn search_finds_same_cheapest_position_as_trying_all(city in any_city(7, 5)) {
+    fn search_finds_the_same_cheapest_insertion_as_brute_force(city in any_city(7, 5)) {
         let mut planner = planner();
         planner.sync(&city, &Grid);
         planner.insert_open(&Grid);

@@ -1,4 +1,5 @@
-//! Tests of what decides between couriers who are equally fast: pay, and the orders to come.
+//! Tests of how the planner chooses between equally fast couriers: by their guaranteed pay, and by
+//! expected future orders.
 
 use super::cities::{Grid, at, courier, job, minute, plan, snapshot, who};
 use crate::planner::{Courier, KitchenDemand, PlaceId, Planner, PlannerJob, Weights};
@@ -23,7 +24,7 @@ fn expecting(place: PlaceId, couriers: &[Courier]) -> Planner {
 }
 
 #[test]
-fn courier_below_guaranteed_pay_wins_only_a_tie() {
+fn courier_below_guaranteed_pay_is_preferred_only_if_the_delivery_is_no_later() {
     let couriers = [courier(0, at(0, 60)), courier(1, at(0, 600))];
     for (ready, preferred, expected) in [(20, 0, [2, 0]), (20, 1, [0, 2]), (5, 1, [2, 0])] {
         let mut planner = Planner::new(1, Weights::default());
@@ -36,7 +37,7 @@ fn courier_below_guaranteed_pay_wins_only_a_tie() {
 }
 
 #[test]
-fn only_courier_near_a_quick_kitchen_stays_free_if_another_is_in_time() {
+fn sole_courier_near_expected_orders_is_kept_free_if_another_can_deliver_in_time() {
     let mut couriers = vec![courier(0, at(0, 0))];
     couriers.extend((1..7).map(|number| courier(number, at(0, 1_200))));
     let jobs = [job(0, at(0, 500), at(300, 500), 20)];
@@ -46,7 +47,7 @@ fn only_courier_near_a_quick_kitchen_stays_free_if_another_is_in_time() {
 }
 
 #[test]
-fn long_ride_goes_to_courier_whose_shift_ends_in_a_rush() {
+fn when_couriers_are_scarce_the_long_ride_goes_to_the_one_whose_shift_ends_soon() {
     let jobs = [job(0, at(0, 0), at(0, 120), 5), job(1, at(0, 0), at(1_500, 0), 5)];
     for leaves in 0..2 {
         let mut couriers = [courier(0, at(0, 0)), courier(1, at(0, 0))];

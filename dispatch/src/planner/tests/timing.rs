@@ -1,5 +1,5 @@
-//! Tests of the time at which actions are due: offers, additions, exchanges, withdrawals and
-//! waiting places. Also tests the reasons for a choice.
+//! Tests of when the planner offers, adds, exchanges and withdraws deliveries, and where it sends
+//! idle couriers to wait. Also tests the reasons that it gives for choosing a courier.
 
 use super::cities::{Grid, at, courier, delivery, job, minute, plan, planner, snapshot, who};
 use crate::planner::{
@@ -12,7 +12,7 @@ fn due(city: &Snapshot) -> Vec<Intent> {
 }
 
 #[test]
-fn offer_is_sent_when_courier_must_leave() {
+fn offer_is_sent_when_it_is_time_for_the_courier_to_leave_for_the_restaurant() {
     // The way takes five minutes, and two more to the counter. The food is ready at minute 20.
     let jobs = [job(0, at(0, 300), at(0, 600), 20)];
     let couriers = [courier(0, at(0, 0))];
@@ -90,7 +90,7 @@ fn offer_is_withdrawn_only_for_much_better_courier() {
 }
 
 #[test]
-fn withdrawn_offer_goes_to_the_better_courier_without_a_search() {
+fn withdrawn_offer_is_replanned_for_the_better_courier_before_any_optimisation() {
     let mut jobs = [job(0, at(0, 0), at(0, 60), 0)];
     jobs[0].state = JobState::Offered { courier: who(0) };
     let couriers = [courier(0, at(0, 600)), courier(1, at(0, 60))];
@@ -125,7 +125,7 @@ fn idle_courier_waits_near_food_that_is_ready_soon() {
 }
 
 #[test]
-fn explanation_gives_reason_for_each_candidate() {
+fn explanation_of_an_assignment_says_why_each_courier_was_chosen_or_not() {
     let mut jobs = [job(0, at(0, 300), at(0, 600), 20)];
     jobs[0].declined_by.insert(who(2));
     let couriers = [courier(0, at(0, 0)), courier(1, at(0, 2_400)), courier(2, at(0, 300))];

@@ -9,17 +9,17 @@ use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
 use serde::{Deserialize, Serialize};
 
-/// A saved address.
+/// Delivery address that a customer has saved for later orders.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SavedAddress {
-    /// Derived from the account and the request key.
+    /// Id of the address, derived from the account and the request's idempotency key.
     pub id: AddressId,
-    /// Label, position, lines and note, encrypted together.
+    /// Label, coordinates, address lines and note, encrypted together.
     pub contents: Sealed,
-    /// SHA-256 of the request that added it. The same request is a repeat even if the address has
-    /// changed since.
+    /// SHA-256 of the request that added the address. Used to recognise a retry of that request,
+    /// even if the address has changed since.
     pub request: Digest,
-    /// SHA-256 of the request that changed it last.
+    /// SHA-256 of the request that last changed the address.
     pub said: Digest,
     /// Log index of the last change.
     pub revision: u64,

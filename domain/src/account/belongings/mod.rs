@@ -83,7 +83,8 @@ pub enum BelongingsChange {
     DropPaymentMethod(DropPaymentMethod),
 }
 
-/// Result of a change.
+/// Whether a command changed a person's saved addresses, favourites or payment methods, or was a
+/// repeat.
 enum ChangeResult {
     /// The record has changed.
     Changed,

@@ -9,16 +9,17 @@ use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
 use serde::{Deserialize, Serialize};
 
-/// A card or wallet that the gateway has stored, with what the customer recognises it by.
+/// A card or wallet that the payment gateway has stored, with the brand and last digits to show to
+/// the customer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SavedPaymentMethod {
-    /// Derived from the account and the request key.
+    /// Id of the payment method, derived from the account and the request's idempotency key.
     pub id: PaymentMethodId,
     /// Token, brand and last digits, encrypted together.
     pub contents: Sealed,
-    /// SHA-256 of the request that added it.
+    /// SHA-256 of the request that added the payment method.
     pub request: Digest,
-    /// Log index of the entry that added it.
+    /// Index of the log entry that added the payment method.
     pub revision: u64,
 }
 

@@ -5,7 +5,7 @@ use crate::time::MINUTE_MS;
 
 /// Probability in thousandths that a customer orders on a given day.
 const ORDERS_A_DAY: u32 = 230;
-/// Number of offices, and people in each.
+/// Number of simulated offices whose employees order to one address.
 const OFFICES: u32 = 3;
 const COLLEAGUES: u32 = 25;
 /// Number of households in which four people share a tablet.

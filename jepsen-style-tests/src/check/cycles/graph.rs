@@ -47,11 +47,12 @@ impl Reasons {
 pub(super) struct Edge {
     pub(super) to: usize,
     pub(super) why: EdgeKind,
-    /// Key and element that prove a data edge. `None` for edges by process or real time.
+    /// List and element whose append or read caused this edge. `None` for edges from process order
+    /// or real time.
     pub(super) shown: Option<(u32, u32)>,
 }
 
-/// Edges by their first node.
+/// Dependency graph of transactions, stored as the outgoing edges of each transaction.
 pub(super) struct Graph {
     edges: Vec<Vec<Edge>>,
 }
@@ -209,7 +210,8 @@ impl Graph {
         component
     }
 
-    /// Shortest path by edges with these reasons, within one component.
+    /// Finds the shortest path between two transactions of one strongly connected component, using
+    /// only edges of the given kinds.
     pub(super) fn way(
         &self,
         from: usize,

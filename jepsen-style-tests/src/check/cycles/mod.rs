@@ -44,7 +44,7 @@ struct Circle {
     way: Vec<(usize, Edge)>,
 }
 
-/// The most severe cycle of each component.
+/// Finds the cycle with the most severe anomaly in each strongly connected component.
 fn circles(graph: &Graph) -> Vec<Circle> {
     let all = [EdgeKind::Ww, EdgeKind::Wr, EdgeKind::Rw, EdgeKind::Process, EdgeKind::RealTime];
     let components = graph.components(Reasons::of(&all));

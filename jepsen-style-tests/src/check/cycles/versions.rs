@@ -76,6 +76,8 @@ pub(super) struct Versions<'a> {
 }
 
 impl<'a> Versions<'a> {
+    /// Parses the transactions of a history and derives the order of each list's elements.
+    ///
     /// # Errors
     /// If a transaction cannot be parsed.
     pub(super) fn of(operations: &'a [Operation<'a>]) -> Result<Self, Example> {
@@ -245,7 +247,8 @@ impl Transaction<'_> {
         })
     }
 
-    /// First read of each list that this transaction had not changed before.
+    /// Reads with which this transaction first touched a list, each as key and elements. Empty
+    /// unless the transaction succeeded.
     pub(super) fn reads(&self) -> impl Iterator<Item = (u32, &[u32])> + '_ {
         let ok = self.operation.is_ok();
         self.steps.iter().enumerate().filter_map(move |(place, step)| match step {

@@ -15,7 +15,8 @@ use std::fmt::Write as _;
 /// Maximum number of operations on one key for which a verdict is found in time. Workloads then use
 /// another key.
 pub const OPERATIONS_PER_KEY: usize = 2_000;
-/// Maximum number of operations with unknown result on one key. See [`OPERATIONS_PER_KEY`].
+/// Maximum number of operations with an unknown result on one key for which the linearizability
+/// search still ends in time.
 pub const UNKNOWN_PER_KEY: usize = 30;
 /// Search steps for shortening a counter-example.
 const SHRINK_STEPS: u64 = 20 * STEPS;
@@ -151,7 +152,8 @@ fn same(
     one.iter().map(key).eq(other.iter().map(key))
 }
 
-/// Index of the first answer with which the history is no longer linearizable.
+/// Finds the earliest answer that makes the history non-linearizable, and returns its position in
+/// the history.
 fn first_bad(calls: &[TimedCall<RegisterStep>]) -> usize {
     let mut answers: Vec<usize> = calls.iter().filter_map(|call| call.answered).collect();
     answers.sort_unstable();

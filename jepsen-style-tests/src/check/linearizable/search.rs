@@ -164,7 +164,7 @@ impl Ring {
         (node != perhaps && self.moments[node] < self.deadline()).then_some(node / 2)
     }
 
-    /// Time of the first answer that is not linearized.
+    /// Time of the earliest answer among the calls that are not linearized yet.
     fn deadline(&self) -> usize {
         let (certain, _) = self.heads();
         let mut node = self.next[certain];

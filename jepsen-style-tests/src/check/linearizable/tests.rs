@@ -227,7 +227,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(3_000))]
 
     #[test]
-    fn search_equals_brute_force(calls in calls()) {
+    fn linearizability_search_agrees_with_brute_force(calls in calls()) {
         let expected = if brute(&calls) { SearchResult::Order } else { SearchResult::Nothing };
         prop_assert_eq!(search(&Register, &calls, STEPS), expected);
         prop_assert_eq!(judge(&calls, STEPS), expected);

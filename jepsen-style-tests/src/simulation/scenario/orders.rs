@@ -109,8 +109,8 @@ async fn say(person: &mut SimulatedClient, f: &'static str, case: &ManagedOrder,
     person.say(&Title::new(f, case.name.clone(), nothing()), line).await;
 }
 
-/// Moves the delivery one step further, as its current courier and with the fencing token that was
-/// read.
+/// Moves the delivery to its next state, acting as its current courier and with the fencing token
+/// that was just read.
 async fn carry(person: &mut SimulatedClient, case: &ManagedOrder, way: &Delivery) {
     let (name, fence) = (&case.name, way.fence);
     let holder = |stage: &crate::simulation::stage::Stage, id: domain::ids::CourierId| {

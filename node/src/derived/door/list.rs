@@ -63,8 +63,8 @@ impl Door<'_> {
         (ranks.into_iter().filter_map(seen).collect(), more)
     }
 
-    /// Computes the sort key of a restaurant. `kitchen` and `pace` are its present state or, for
-    /// later pages, an earlier one.
+    /// Computes the sort key of a restaurant. For pages after the first, `kitchen` and `pace` are
+    /// the restaurant and its time estimates as they were at the first page.
     fn rank(
         &self,
         sorting: Sorting,

@@ -1,4 +1,4 @@
-//! Learns from a finished order.
+//! Updates the statistics for time estimates with the times of a finished order.
 
 use super::{KitchenStatistics, Model, PLANNED_MS_PER_M, SET_OFF_MS, Stage, ln_ms};
 use crate::eta::facts::{OrderFacts, PlannedRide, StepTimes};
@@ -6,23 +6,28 @@ use domain::ids::RestaurantId;
 use domain::time::{HOUR_MS, MINUTE_MS, SECOND_MS};
 use std::sync::Arc;
 
-/// Number of orders after which errors are recorded. Before, the estimates are mostly guesses.
+/// Number of finished orders after which estimation errors are recorded. Earlier estimates are
+/// mostly guesses.
 const SETTLED_FROM: u64 = 10;
-/// Longest order that is learnt from. Somebody has forgotten to report a step of a longer one.
+/// Maximum duration of an order that is added to the statistics. In a longer one, somebody probably
+/// forgot to report a step.
 const LONGEST_MS: f64 = 4.0 * HOUR_MS as f64;
-/// Largest effect of one order on a mean of times, such as the wait for a courier.
+/// Limit for a time difference that one order adds to a mean, such as the wait for a courier. Caps
+/// outliers.
 const OUTLIER_MS: f64 = 30.0 * MINUTE_MS as f64;
-/// Time before the pickup within which "ready" may have been reported only because of the courier.
+/// If a kitchen reports "ready" at most this long before the pickup, the food may have been ready
+/// earlier and only reported because the courier came.
 const WITH_PICKUP_MS: f64 = 20.0 * SECOND_MS as f64;
-/// Wait at the counter that shows that the food was not ready when the courier came.
+/// If a courier waits longer than this at the restaurant, the food was really not ready when they
+/// came.
 const WAITED_MS: f64 = 2.0 * MINUTE_MS as f64;
-/// Forgetting of means that must follow the last ten or twenty orders.
+/// Decay factor per sample for moving averages that must follow the last ten or twenty orders.
 const FAST: f64 = 0.9;
-/// Maximum number of dishes of a restaurant whose effect is learnt.
+/// Maximum number of dishes per restaurant whose effect on the preparation time is tracked.
 const DISHES: usize = 128;
 
-/// Whether the timeline shows when the food was ready, and not only that it was by then. Many
-/// kitchens report "ready" only when a courier asks.
+/// Whether the reported ready time `food` is exact and not just an upper bound. Many kitchens
+/// report "ready" only when a courier asks.
 fn is_exact(steps: &StepTimes, food: f64) -> bool {
     let Some(picked_up) = steps.picked_up else { return true };
     let at_store = steps.at_store.unwrap_or(picked_up);
@@ -32,7 +37,7 @@ fn is_exact(steps: &StepTimes, food: f64) -> bool {
 }
 
 impl Model {
-    /// Learns from a completed order without a time slot.
+    /// Adds the times of a completed order to the statistics. Not for scheduled orders.
     pub(in crate::eta) fn learn(&mut self, facts: &OrderFacts, steps: &StepTimes) {
         let Some(reported) = steps.food() else { return };
         if !(0.0..=LONGEST_MS).contains(&steps.delivered.unwrap_or(reported)) {

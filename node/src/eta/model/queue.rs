@@ -6,22 +6,23 @@ use domain::time::{HOUR_MS, MINUTE_MS, Timestamp};
 
 /// Maximum number of open orders that are tracked for one kitchen.
 const OPEN_ORDERS: usize = 256;
-/// Time before and after its planned time in which an order occupies the kitchen. Earlier it is a
-/// scheduled order that waits, and later somebody has forgotten to report it.
+/// An order counts as being prepared only within this time before and after its food is due.
+/// Earlier it is a scheduled order that waits, and later somebody has forgotten to report it.
 const OCCUPIES_MS: i64 = HOUR_MS;
-/// Time beyond the kitchen's usual lateness from which an order is overdue.
+/// An order is overdue once its food is this much later than is usual for the kitchen.
 const OVERDUE_MS: f64 = 10.0 * MINUTE_MS as f64;
-/// Number of overdue orders from which the other orders of the kitchen are expected later.
+/// Minimum number of overdue orders at which the estimates for a kitchen's other orders are
+/// delayed.
 const OVERDUE_ORDERS: usize = 3;
-/// Maximum time by which they are expected later.
+/// Maximum delay that a kitchen's overdue orders add to the estimates for its other orders.
 const BACKLOG_MS: f64 = 15.0 * MINUTE_MS as f64;
 
-/// Accepted orders whose food is not ready, with the times for which it is planned, earliest first.
+/// Accepted orders whose food is not ready, each with the time at which it is due, earliest first.
 #[derive(Clone, Debug, Default)]
 pub(super) struct OpenOrders(Vec<(Timestamp, OrderId)>);
 
 impl OpenOrders {
-    /// Planned times of the orders that occupy the kitchen, earliest first.
+    /// Returns the orders whose food is due within an hour before or after `now`, earliest first.
     fn around(&self, now: Timestamp) -> &[(Timestamp, OrderId)] {
         let before = |ms| self.0.partition_point(|(at, _)| *at < now.plus_ms(ms));
         &self.0[before(-OCCUPIES_MS)..before(OCCUPIES_MS)]
@@ -29,7 +30,7 @@ impl OpenOrders {
 }
 
 impl Model {
-    /// Records for when an order's food is planned. `None` if the kitchen is done with it.
+    /// Records when an order's food is due. `None` removes the order from the kitchen's queue.
     pub(in crate::eta) fn plan(
         &mut self,
         restaurant_id: RestaurantId,

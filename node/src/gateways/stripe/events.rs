@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn dispute_events_count_only_if_money_was_transferred() {
+    fn dispute_webhooks_are_ignored_unless_the_dispute_moved_money() {
         let dispute = |status: &str| {
             json!({"object": "dispute", "id": "dp_1", "amount": 5, "status": status,
                 "payment_intent": "pi_1"})

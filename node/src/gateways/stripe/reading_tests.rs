@@ -29,7 +29,7 @@ fn status_of_a_payment_intent_decides_the_authorization_result() {
 }
 
 #[test]
-fn stored_address_for_confirming_a_payment_contains_no_secret() {
+fn stored_url_for_confirming_a_payment_contains_no_secret() {
     let mut asked = intent("requires_action");
     let kept = |asked: &Value, names_only| reading("EUR", names_only).action_url(asked).unwrap();
     assert_eq!(kept(&asked, true), "stripe:pi_1");
@@ -59,7 +59,7 @@ fn stripe_amounts_are_converted_to_the_unit_of_the_city() {
 }
 
 #[test]
-fn stage_of_a_dispute_follows_the_transferred_money() {
+fn stage_of_a_dispute_depends_on_whether_the_bank_took_or_returned_the_money() {
     let stage = |status: &str, moved: &[i64]| {
         let moved: Vec<_> = moved.iter().map(|amount| json!({"amount": amount})).collect();
         let dispute = json!({"id": "dp_1", "amount": 700, "status": status,

@@ -241,7 +241,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn idempotency_key_is_replaced_only_after_stored_errors() {
+    fn idempotency_key_is_replaced_only_after_an_error_that_stripe_would_repeat_for_it() {
         let used_up = |status, headers: &[(&'static str, &'static str)], kind: &str| {
             let pairs = headers.iter().map(|&(name, value)| {
                 (HeaderName::from_static(name), HeaderValue::from_static(value))

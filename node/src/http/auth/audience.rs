@@ -20,11 +20,13 @@ use storage::Reader;
 pub(crate) struct Audience {
     /// Token or API key.
     pub caller: Principal,
-    /// The audience whose events they read.
+    /// Role in which the caller reads, such as customer, kitchen or operator. It decides which
+    /// events they see.
     pub viewer: Viewer,
 }
 
-/// Query parameter `?restaurant_id=`.
+/// Query parameter `?restaurant_id=`, with which staff read a restaurant's events instead of their
+/// own.
 #[derive(Debug, Deserialize)]
 struct StaffQuery {
     restaurant_id: Option<String>,

@@ -65,7 +65,7 @@ const KNOWN_WITHIN: Duration = Duration::from_millis(500);
 pub(crate) struct Person {
     /// Valid token.
     pub caller: Caller,
-    /// The account on this replica.
+    /// The caller's account, as stored on this replica.
     pub account: Arc<Account>,
 }
 
@@ -80,7 +80,7 @@ const OTHER_RESTAURANT: &str = "this API key is for another restaurant";
 #[derive(Clone, Debug)]
 pub(crate) struct AsKnown<T>(pub T);
 
-/// Staff of the restaurant in the path, or an API key with the scope `A`.
+/// Extractor that admits staff of the restaurant in the URL path, or an API key with the scope `A`.
 #[derive(Clone, Debug)]
 pub(crate) struct Staff<A = People> {
     /// Token or API key.
@@ -93,7 +93,7 @@ pub(crate) struct Staff<A = People> {
     admits: PhantomData<A>,
 }
 
-/// The courier in the path, or the caller's own courier if the path names none.
+/// Extractor that admits only couriers. A courier id in the URL path must be the caller's own.
 #[derive(Clone, Debug)]
 pub(crate) struct CourierSelf {
     /// Valid token.
@@ -283,7 +283,7 @@ fn known(reader: &Reader, caller: &Caller) -> Result<Option<Arc<Account>>, ApiEr
     Ok(found)
 }
 
-/// Returns the account if its login is still valid.
+/// Returns the caller's account unless they are banned or their login has ended.
 fn in_good_standing(caller: &Caller, login: Option<Arc<Account>>) -> ApiResult<Arc<Account>> {
     let ended = || ApiError::because(Code::TokenExpired, "this login has ended");
     let account = login.ok_or_else(ended)?;

@@ -192,7 +192,7 @@ pub(crate) fn good_key(reader: &Reader, token: &str) -> Option<ApiKeyId> {
     Some(program.key_id)
 }
 
-/// Content of an API key: its owner, its id and its secret.
+/// Parts of an API key that a request presents: the key's owner, id and secret.
 struct PresentedKey {
     owner: KeyOwner,
     key_id: ApiKeyId,
@@ -246,7 +246,7 @@ pub(crate) struct NewSecret {
 }
 
 impl NewSecret {
-    /// Draws a random secret for this key.
+    /// Draws a random secret for a new API key.
     ///
     /// # Errors
     /// The operating system provides no random bytes.

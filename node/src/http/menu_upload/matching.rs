@@ -34,10 +34,11 @@ pub(super) fn matched(graph: Option<&MenuGraph>, file: &[FileDish]) -> Vec<Optio
     found
 }
 
-/// Criterion for a match. Returns the positions of possible dishes.
+/// Rule for matching a dish of an uploaded file. Returns the indexes of the candidates among the
+/// menu's dishes.
 type MatchRule = fn(&DishIndex, &FileDish) -> Vec<usize>;
 
-/// Dishes of a menu, indexed for the search.
+/// The dishes of a menu, indexed by id and name for matching them with an uploaded file.
 struct DishIndex {
     /// Position of each dish in the menu, by its id and by the restaurant's own id for it.
     keys: BTreeMap<String, usize>,
@@ -159,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn name_shared_by_two_dishes_matches_neither() {
+    fn uploaded_dish_matches_nothing_if_two_menu_dishes_share_its_name() {
         let [mut one, mut other] = [dish("17", 500), dish("18", 700)];
         one.title = dish("Soup", 0).title;
         other.title = one.title.clone();

@@ -26,7 +26,7 @@ pub(super) struct MergePlan {
     pub(super) places: Places,
 }
 
-/// Place in the file of each dish in the command.
+/// Cell of the uploaded file from which each dish of the menu command comes.
 #[derive(Debug)]
 pub(super) struct Places(Vec<Option<CellPosition>>);
 
@@ -41,7 +41,7 @@ impl Places {
         Some((self.0.get(number.parse::<usize>().ok()?)?.as_ref()?, member))
     }
 
-    /// Replaces the pointers of an error by cells of the file.
+    /// Replaces the JSON pointers in an error with the addresses of cells in the uploaded file.
     pub(super) fn named(&self, fail: ApiError) -> ApiError {
         fail.repoint(|pointer| self.of(pointer).map(|(place, _)| place.address()))
     }
@@ -129,19 +129,19 @@ fn told(facts: &CityFacts, dish: &FileDish, change: shape::FileChange) -> shape:
     }
 }
 
-/// A menu while a file is merged into it.
+/// Working copy of a menu into which an uploaded file is being merged.
 struct MenuMerger {
     parts: MenuIds,
     language: String,
     categories: Vec<Category>,
-    /// Position of the category of each dish.
+    /// For each dish, the index of its category in the menu.
     category_of: BTreeMap<DishId, usize>,
     /// Positions of categories by their titles in any language, and by their ids.
     titles: BTreeMap<String, usize>,
     ids: BTreeMap<CategoryId, usize>,
     /// New and changed dishes, with their places in the file.
     dishes: BTreeMap<DishId, (Dish, CellPosition)>,
-    /// Ids of dishes that are already used.
+    /// Dish ids that are taken, so that a new dish gets a different one.
     known: BTreeSet<DishId>,
     questions: GroupMerger,
     /// Titles of option groups that are in the file but not on the menu.
@@ -353,7 +353,7 @@ impl MenuMerger {
     }
 }
 
-/// Sets the text of a language, unless another language already has the same text.
+/// Sets the translation for a language, unless some language already has exactly this text.
 fn set(words: &mut LocalizedText, language: &str, text: &str) {
     if !words.values().any(|known| known == text) {
         words.insert(language.to_owned(), text.to_owned());

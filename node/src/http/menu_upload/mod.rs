@@ -44,7 +44,8 @@ static TURNS: Semaphore = Semaphore::const_new(1);
 /// Longest time that a file waits to be parsed.
 const TURN_WITHIN: Duration = Duration::from_secs(4);
 
-/// Query parameters `?dry_run=`, `?leave_out=`, `?language=`, `?currency=`, `?sheet=`.
+/// Query of a menu import: dry run, whether to skip dishes with errors (`leave_out`), and the
+/// file's language, currency and sheet.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub(super) struct UploadQuery {
     #[serde(default)]
@@ -169,7 +170,8 @@ fn language(facts: &CityFacts, asked: &UploadQuery) -> ApiResult<String> {
     Ok(language.to_owned())
 }
 
-/// An edit without changes. It is rejected for people who may not edit the menu.
+/// Builds a menu edit that changes nothing, to check permission: it is rejected for people who may
+/// not edit the menu.
 fn no_change(facts: &CityFacts, id: RestaurantId) -> Command {
     let parts = MenuIds { city: facts.city_number, id };
     Command::EditMenu(Box::new(EditMenu {

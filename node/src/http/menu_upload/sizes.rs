@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn sizes_become_an_option_group_and_change_with_the_next_file() {
+    fn dish_sizes_in_an_upload_become_an_option_group_that_later_uploads_update() {
         let mut questions = GroupMerger::new(parts(), "en", None);
         let mut soup = dish("soup", 0);
         let first = file_dish("Soup", &[("Small", 595), ("Large", 795)]);
@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn file_with_one_size_changes_only_that_size() {
+    fn upload_that_lists_one_size_of_a_dish_changes_only_that_size() {
         let mut questions = GroupMerger::new(parts(), "en", None);
         let mut soup = dish("soup", 0);
         questions.price(&mut soup, &file_dish("Soup", &[("Small", 500), ("Large", 700)]));
@@ -255,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn sizes_do_not_overwrite_an_option_group_that_shares_only_one_option_name() {
+    fn uploaded_sizes_do_not_overwrite_an_option_group_with_only_one_matching_option() {
         let mut questions = GroupMerger::new(parts(), "en", None);
         let (mut stew, mut soup) = (dish("stew", 0), dish("soup", 500));
         questions.price(&mut stew, &file_dish("Stew", &[("Regular", 500), ("Hot", 500)]));
@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn option_groups_are_attached_by_title() {
+    fn option_groups_named_in_an_upload_are_attached_to_the_dish_by_title() {
         let mut soup = dish("soup", 500);
         let no_menu = GroupMerger::new(parts(), "en", None);
         let sauces = OptionGroup {

@@ -5,7 +5,7 @@ use domain::position::Position;
 use roads::{Leg, Maneuver, Narrator, Route, Segment, Source, Step, TravelTimes, Waypoint};
 use serde::Deserialize;
 
-/// Form of the lines in an answer.
+/// Encoding of a route's geometry in a response, such as polyline or GeoJSON.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(super) enum LineForm {
@@ -161,7 +161,8 @@ fn intersection(junction: &roads::Intersection) -> shape::NavIntersection {
     }
 }
 
-/// Names of the two roads with the longest steps, in the order of the leg.
+/// Summarizes a leg of a route by the names of the two roads with its longest stretches, in driving
+/// order.
 fn summary(leg: &Leg) -> String {
     let steps = leg.steps.iter().enumerate();
     let named =

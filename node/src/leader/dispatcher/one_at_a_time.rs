@@ -85,8 +85,8 @@ fn snapshot(desk: &LeaderContext, weights: &Weights) -> Result<Option<Snapshot>,
     Ok(Some(Snapshot { now, jobs, couriers }))
 }
 
-/// Converts a courier who can receive an offer, with the place and time at which their last
-/// delivery ends. `None` if they cannot receive one now.
+/// Builds the dispatcher's input for a courier, with the place and time at which their last
+/// delivery ends. `None` if they cannot receive an offer now.
 fn courier(
     view: &CityView,
     seen: &geo_index::NearbyCourier,

@@ -11,19 +11,21 @@ use std::time::{Duration, Instant};
 use tokio::task::JoinError;
 use tokio_util::sync::CancellationToken;
 
-/// Time between two rounds while the log does not change. Couriers still move, and offers get due.
+/// Time between two rounds of planning while no new log entries arrive. Planning must go on, since
+/// couriers move and planned offers become due.
 const QUIET_TICK: Duration = Duration::from_secs(1);
 /// Longest search for a better plan in one round.
 const SEARCH_FOR: Duration = Duration::from_millis(50);
 /// The pause after a round is at least this many times as long as the round, so that planning takes
 /// at most a quarter of one core.
 const REST_FACTOR: u32 = 3;
-/// Longest wait of a new leader for the entries of earlier ones. Then it plans with what it has.
+/// Longest time that a new leader waits to apply the log entries of earlier leaders. Then it plans
+/// deliveries with the data that it has.
 const CAUGHT_UP_WITHIN: Duration = Duration::from_secs(5);
 /// Longest pause after a round, even if that exceeds the share of a core: couriers wait for offers.
 const LONGEST_REST: Duration = Duration::from_secs(1);
 
-/// Plans until `stop`.
+/// Plans deliveries in repeated rounds until `stop` is cancelled.
 ///
 /// # Errors
 /// If a round has panicked.
@@ -61,7 +63,8 @@ pub(super) async fn run(desk: &LeaderContext, stop: &CancellationToken) -> Resul
     }
 }
 
-/// Reads the city and plans once. Returns the commands that are due.
+/// Reads open deliveries and couriers, and runs the planner once. Returns the commands that are
+/// due.
 fn round(desk: &LeaderContext, roster: &mut Roster, fleet: &mut Fleet) -> Vec<Command> {
     let began = Instant::now();
     let snapshot = match roster.snapshot(desk, fleet) {

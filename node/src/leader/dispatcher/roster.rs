@@ -1,5 +1,5 @@
-//! Chooses the deliveries and couriers of a round of planning, and reads them. The work of a round
-//! follows what is open, not the size of the city.
+//! Chooses the deliveries and couriers for a round of planning, and reads them. The cost of a round
+//! grows with the number of open deliveries, not with the size of the city.
 
 use super::REACH_M;
 use crate::leader::LeaderContext;
@@ -14,23 +14,25 @@ use storage::{CityView, Error, PAGE};
 
 /// Maximum number of open deliveries in one round. Those whose food is ready first are preferred.
 const JOBS: usize = 1_000;
-/// Number of couriers that are considered for a restaurant, beside one for each open delivery and
-/// for each decline.
+/// Base number of nearby couriers that are considered for a restaurant. One more is added for each
+/// of its open deliveries and each declined offer.
 const NEAR: usize = 16;
 /// Maximum age of the position of a courier who is considered.
 const FRESH_MS: i64 = 15 * SECOND_MS;
 
-/// Memory from one round to the next: the database has no list of the couriers who have work.
+/// Remembers busy couriers from one round of planning to the next, because the database has no list
+/// of them.
 #[derive(Debug, Default)]
 pub(super) struct Roster {
     /// Couriers who had an offer or a delivery in the last round. `None` before the first one.
     working: Option<BTreeSet<CourierId>>,
-    /// Open deliveries of the last round. Whoever has got one since then is working.
+    /// Deliveries that had no courier in the last round of planning. Couriers who have got one of
+    /// them since then count as busy.
     open: Vec<DeliveryId>,
 }
 
 impl Roster {
-    /// Whether a round would have nothing to do.
+    /// Whether a round of planning would have nothing to do.
     pub(super) fn is_idle(&self, desk: &LeaderContext, fleet: &Fleet) -> bool {
         self.working.as_ref().is_some_and(BTreeSet::is_empty)
             && self.open.is_empty()
@@ -76,7 +78,8 @@ impl Roster {
     }
 }
 
-/// Finds the nearest couriers who could get a delivery. `wanted` has their number for each place.
+/// Finds the nearest couriers who could take a delivery. `wanted` maps the coordinates of each
+/// restaurant to the number of couriers to find.
 fn near(
     desk: &LeaderContext,
     view: &CityView,

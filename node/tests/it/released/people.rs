@@ -25,7 +25,8 @@ impl RecordedRequests for HttpResponse {
     }
 }
 
-/// Data that later versions need to repeat the requests.
+/// Logins and requests that are saved with a release's data, so that tests of later versions can
+/// send the same requests again.
 pub(super) struct ReplayData {
     /// Login and password of each person, by name.
     pub(super) people: Value,

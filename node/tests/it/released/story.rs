@@ -30,7 +30,8 @@ pub(super) struct CommandHistory {
 }
 
 impl CommandHistory {
-    /// Creates the commands for a new city whose last log entry is `index`.
+    /// Creates the list of test commands of every kind, for a new city whose last log entry is
+    /// `index`.
     pub(super) fn of(reader: &Reader, index: u64) -> Self {
         let view = reader.view();
         let city = view.city().unwrap().unwrap();

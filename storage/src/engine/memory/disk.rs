@@ -15,7 +15,7 @@ use std::time::Duration;
 /// File that marks the directory of a database in memory. If the directory is removed, the
 /// database's rows are dropped too.
 const MARKER: &str = "IN_MEMORY";
-/// Default duration of a sync: shortest and longest.
+/// Shortest and longest duration of a simulated sync, by default.
 const USUAL_SYNC: (Duration, Duration) = (Duration::from_micros(200), Duration::from_millis(2));
 
 /// Disk of one simulated node. Cheap to clone. All clones are the same disk, which outlives the
@@ -51,8 +51,8 @@ struct Inner {
 struct DatabaseImage {
     kind: DatabaseKind,
     durable: Tables,
-    /// Writes that the kernel has accepted. After a power failure, the first ones of them remain,
-    /// in order.
+    /// Writes that the kernel has accepted but not synced. After a power failure, only an initial
+    /// part of this list remains.
     written: Vec<RowChanges>,
     /// Number of writes at the start of `written` that the running sync makes durable.
     syncing: usize,

@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn changed_or_missing_byte_is_detected() {
+    fn checkpoint_file_with_a_changed_or_missing_byte_is_rejected() {
         let root = tempfile::tempdir().unwrap();
         let dir = root.path().join("checkpoint");
         write(&dir, &some()).unwrap();

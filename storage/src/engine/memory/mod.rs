@@ -113,7 +113,7 @@ pub(crate) struct MemoryEngine {
     handle: Handle,
     /// Rows as this process sees them. Those on the simulated disk can be older.
     tables: Mutex<Tables>,
-    /// The first damage that a read has found.
+    /// Description of the first data corruption that a read has found.
     damage: OnceLock<String>,
 }
 

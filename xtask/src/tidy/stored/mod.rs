@@ -138,7 +138,7 @@ Thing
     }
 
     #[test]
-    fn changes_that_break_stored_types_are_found_and_others_allowed() {
+    fn only_incompatible_changes_of_stored_types_are_reported() {
         let (thing, choice) = ("pub id: u8, #[serde(default)] pub how: u8,", "One, Two,");
         let more = "#[serde(default, skip_serializing_if = \"Option::is_none\")] more: Option<u8>,";
         assert_eq!(found(thing, choice), [""; 0]);
@@ -169,7 +169,7 @@ Thing
     }
 
     #[test]
-    fn type_can_be_renamed_in_the_source() {
+    fn renaming_a_stored_type_is_allowed_because_its_name_is_not_stored() {
         let source = "#[derive(Serialize)]\nstruct Object { id: u8, #[serde(default)] how: u8 }\n\
              #[derive(PartialOrd, Ord, Serialize)]\n#[serde(rename_all = \"snake_case\")]\n\
              enum Choice { One, Two }\n";
