@@ -15,8 +15,8 @@ mod zones;
 
 pub use area::{Area, MAX_HALF_SIDE_M, haversine_m};
 pub use couriers::{
-    Couriers, MAX_COURIERS, MAX_NEAREST, NearbyCourier, OFFLINE_MS, Ping, PingOutcome,
-    RebuildReport, SNAPSHOT_DRIFT_M, Stamp,
+    CourierSlot, Couriers, MAX_COURIERS, MAX_NEAREST, NearbyCourier, OFFLINE_MS, Ping, PingOrigin,
+    PingOutcome, RebuildReport, SNAPSHOT_DRIFT_M, Stamp,
 };
 pub use error::GeoError;
 pub use zones::{MAX_RING_POINTS, MAX_RINGS, Polygon, Zones};

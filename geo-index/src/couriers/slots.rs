@@ -66,6 +66,37 @@ pub struct Ping {
     pub heading_deg: Option<u16>,
 }
 
+/// Way by which a position reached this process.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum PingOrigin {
+    /// An app or a fleet sent it here, so the other nodes do not know it yet.
+    App,
+    /// Another node passed it on.
+    #[default]
+    Peer,
+}
+
+/// Address of a courier's position in the index. Whoever keeps it stores further positions without
+/// a search for the courier's id.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CourierSlot {
+    pub(super) number: u32,
+    pub(super) courier: CourierId,
+}
+
+impl CourierSlot {
+    /// Number of the slot, below [`MAX_COURIERS`]. It belongs to this courier as long as the
+    /// process runs. Other processes have other numbers.
+    pub fn number(&self) -> u32 {
+        self.number
+    }
+
+    /// Courier whose position the slot holds.
+    pub fn courier(&self) -> CourierId {
+        self.courier
+    }
+}
+
 /// Result of storing a new position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PingOutcome {
@@ -101,6 +132,7 @@ pub(super) struct PositionSlot {
     /// Whether the position was deleted, for example at the end of a shift. The stamp is kept, to
     /// recognise late positions from before.
     cleared: bool,
+    origin: PingOrigin,
 }
 
 impl PositionSlot {
@@ -110,11 +142,19 @@ impl PositionSlot {
         if later_ms.saturating_abs() > OFFLINE_MS {
             return later_ms > 0;
         }
+        if ping.stamp == known.stamp {
+            // Positions that waited in the network arrive together, and may get the same stamp.
+            return !self.cleared && later_ms >= 0 && ping.position != known.position;
+        }
         ping.stamp.is_after(known.stamp)
     }
 
-    pub(super) fn take(&mut self, ping: &Ping) {
-        *self = Self { ping: Some(*ping), cleared: false };
+    pub(super) fn take(&mut self, ping: &Ping, origin: PingOrigin) {
+        *self = Self { ping: Some(*ping), cleared: false, origin };
+    }
+
+    pub(super) fn newest(&self) -> Option<(Ping, PingOrigin)> {
+        self.ping.filter(|_| !self.cleared).map(|ping| (ping, self.origin))
     }
 
     pub(super) fn clear(&mut self) {
@@ -168,13 +208,10 @@ impl Slots {
         Some((cid, self.get(cid)?))
     }
 
-    /// Slot of a courier. Creates one if there is none.
-    pub(super) fn slot_for(
-        &self,
-        courier: CourierId,
-    ) -> Result<(u32, &Mutex<PositionSlot>), GeoError> {
-        if let Some(found) = self.find(courier) {
-            return Ok(found);
+    /// Number of a courier's slot. Creates the slot if there is none.
+    pub(super) fn number_for(&self, courier: CourierId) -> Result<u32, GeoError> {
+        if let Some((cid, _)) = self.find(courier) {
+            return Ok(cid);
         }
         let mut numbers = self.numbers.write();
         let next = numbers.len();
@@ -182,10 +219,10 @@ impl Slots {
             return Err(GeoError::Full { limit: MAX_COURIERS });
         }
         let cid = *numbers.entry(courier).or_insert(next as u32);
-        let chunk = self.chunks[cid as usize / CHUNK]
+        self.chunks[cid as usize / CHUNK]
             .get_or_init(|| (0..CHUNK).map(|_| Mutex::default()).collect());
         self.len.store(numbers.len(), Ordering::Release);
-        Ok((cid, &chunk[cid as usize % CHUNK]))
+        Ok(cid)
     }
 
     pub(super) fn get(&self, cid: u32) -> Option<&Mutex<PositionSlot>> {

@@ -1,9 +1,8 @@
 //! A tree of all positions at one moment, and the couriers who have moved away since.
 
+use super::slot_set::SlotSet;
 use crate::area::plane_distance;
-use parking_lot::Mutex;
 use rstar::{RTree, primitives::GeomWithData};
-use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// Maximum distance in metres between a courier's current position and the position stored in the
@@ -15,11 +14,10 @@ pub(super) struct Snapshot {
     tree: RTree<GeomWithData<[f32; 2], u32>>,
     /// Position that the R-tree stores for each courier, by slot number.
     places: Vec<Option<[f32; 2]>>,
-    /// Couriers who moved too far from their position stored in the R-tree. They stay in this list
+    /// Couriers who moved too far from their position stored in the R-tree. They stay in this set
     /// until the next tree is built, even if they return.
-    strays: Mutex<BTreeSet<u32>>,
-    /// Number of couriers who moved too far from their position in the R-tree. Readable without
-    /// locking their list.
+    strays: SlotSet,
+    /// Number of couriers who moved too far from their position in the R-tree.
     strays_len: AtomicUsize,
 }
 
@@ -30,7 +28,7 @@ impl Snapshot {
         Self {
             tree: RTree::bulk_load(points.collect()),
             places,
-            strays: Mutex::default(),
+            strays: SlotSet::new(),
             strays_len: AtomicUsize::new(0),
         }
     }
@@ -40,20 +38,22 @@ impl Snapshot {
         self.tree.size()
     }
 
-    /// Adds a courier to the list of those who moved away, if this position is too far from the one
-    /// stored in the R-tree.
+    /// Adds a courier to the set of those who moved away, if this position is too far from the one
+    /// stored in the R-tree. The caller holds the lock of the courier's slot.
     pub(super) fn note(&self, cid: u32, metres: [f32; 2]) {
         let believed = self.places.get(cid as usize).copied().flatten();
         if believed.is_some_and(|place| plane_distance(place, metres) <= SNAPSHOT_DRIFT_M) {
             return;
         }
-        let mut strays = self.strays.lock();
-        strays.insert(cid);
-        self.strays_len.store(strays.len(), Ordering::Relaxed);
+        if self.strays.insert(cid) {
+            self.strays_len.fetch_add(1, Ordering::Relaxed);
+        }
     }
 
-    pub(super) fn strays(&self) -> BTreeSet<u32> {
-        self.strays.lock().clone()
+    /// Lists the couriers who moved away, by ascending slot number. `slots` is the number of slots
+    /// in use.
+    pub(super) fn strays(&self, slots: usize) -> impl Iterator<Item = u32> {
+        self.strays.iter(if self.strays_len() == 0 { 0 } else { slots })
     }
 
     pub(super) fn strays_len(&self) -> usize {

@@ -125,6 +125,56 @@ fn rebuild_reports_how_many_couriers_had_moved_far_from_their_position_in_the_tr
     assert_eq!(couriers.rebuild(), RebuildReport { couriers: 300, strays_before: 4 });
 }
 
+#[test]
+fn position_with_the_same_stamp_counts_if_the_courier_has_moved() {
+    let couriers = Couriers::new(porto());
+    let moved = |at_ms, east_m| couriers.moved(&ping(1, 1, at_ms, near(east_m, 0))).unwrap();
+    assert_eq!([moved(5, 0), moved(5, 10)], [PingOutcome::Newest; 2]);
+    assert_eq!([moved(6, 10), moved(4, 20)], [PingOutcome::Stale; 2]);
+    couriers.forget(courier(1));
+    assert_eq!(moved(5, 10), PingOutcome::Stale, "a repeat does not bring the courier back");
+}
+
+#[test]
+fn only_the_newest_position_from_an_app_is_passed_on_and_only_once() {
+    let couriers = Couriers::new(porto());
+    let store = |ping: Ping, origin| {
+        couriers.store(couriers.slot(ping.courier).unwrap(), &ping, origin).unwrap();
+        ping
+    };
+    let mut expected = Vec::new();
+    for n in 0..200 {
+        if n % 3 == 0 {
+            store(ping(n, 1, 0, near(0, 0)), PingOrigin::Peer);
+        } else {
+            store(ping(n, 1, 0, near(0, 0)), PingOrigin::App);
+            expected.push(store(ping(n, 2, 0, near(5, 0)), PingOrigin::App));
+        }
+    }
+    couriers.forget(expected.remove(0).courier);
+    assert_eq!(couriers.take_unsent().collect::<Vec<_>>(), expected);
+    store(ping(2, 1, 0, near(9, 0)), PingOrigin::App);
+    assert_eq!(couriers.take_unsent().count(), 0, "a stale position is no news");
+    let origins: Vec<_> = couriers.positions(0..4).map(|(_, origin)| origin).collect();
+    assert_eq!(origins, [PingOrigin::Peer, PingOrigin::App, PingOrigin::Peer]);
+    assert_eq!(couriers.positions(190..usize::MAX).count(), 10);
+}
+
+#[test]
+fn rebuild_is_due_early_if_many_couriers_have_left_their_place_in_the_tree() {
+    let couriers = Couriers::new(porto());
+    let due = |since_ms| {
+        couriers.is_rebuild_due(Duration::from_millis(since_ms), Duration::from_millis(50))
+    };
+    assert_eq!([due(200), due(2_000)], [false, true]);
+    for n in 0..MANY_STRAYS as u32 {
+        couriers.moved(&ping(n, 1, 0, near(0, 0))).unwrap();
+    }
+    assert_eq!([due(199), due(200)], [false, true]);
+    couriers.rebuild();
+    assert_eq!((couriers.strays(), due(200)), (0, false));
+}
+
 /// One random action in a test.
 #[derive(Clone, Debug)]
 enum IndexAction {
@@ -148,7 +198,7 @@ fn step() -> impl Strategy<Value = IndexAction> {
     ]
 }
 
-/// Compares both kinds of search with a check of all couriers.
+/// Compares each kind of search with a check of all couriers.
 fn compare(
     couriers: &Couriers,
     truth: &BTreeMap<u32, (i32, i32)>,
@@ -167,6 +217,8 @@ fn compare(
     prop_assert_eq!(who(&couriers.nearest(at, count, NOW, counts)), nearest);
     let inside: Vec<u32> =
         all.iter().filter(|(m, n)| *m <= radius && third(*n)).map(|(_, n)| *n).collect();
+    let limited = couriers.nearest_within(at, count, radius, NOW, counts);
+    prop_assert_eq!(who(&limited), &inside[..count.min(inside.len())]);
     prop_assert_eq!(who(&couriers.within(at, radius, NOW, counts)), inside);
     Ok(())
 }
