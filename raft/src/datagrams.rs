@@ -8,7 +8,8 @@ use crate::city::{CityHandle, Node};
 use crate::wire::proto;
 use bytes::Bytes;
 use parking_lot::Mutex;
-use std::collections::BTreeSet;
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::broadcast;
@@ -17,22 +18,55 @@ use tokio::sync::broadcast;
 pub const DATAGRAM_BYTES: usize = 1 << 20;
 /// Maximum number of received datagrams that are kept for a slow receiver.
 const HEARD: usize = 256;
-/// Timeout for sending one datagram to a peer. After it the datagram is dropped, so that the next
-/// one can be sent.
+/// Maximum number of datagrams that wait for one peer. Beyond that, the oldest one is dropped.
+const WAITING: usize = 64;
+/// Timeout for sending one datagram to a peer. After it, all datagrams for that peer are dropped.
 const WITHIN: Duration = Duration::from_secs(1);
 
-/// Received datagrams, and peers to which one is being sent.
+/// Received datagrams, and those that wait to be sent.
 #[derive(Clone, Debug)]
 pub(crate) struct Datagrams {
     heard: broadcast::Sender<Bytes>,
-    /// Peers to which a datagram is being sent. There is one at a time for each, and further ones
-    /// are dropped.
-    busy: Arc<Mutex<BTreeSet<u64>>>,
+    outbox: Arc<Outbox>,
+}
+
+/// Datagrams that wait to be sent. A peer has an entry exactly while one task sends to it.
+#[derive(Debug, Default)]
+struct Outbox(Mutex<BTreeMap<u64, VecDeque<Bytes>>>);
+
+impl Outbox {
+    /// Adds a datagram for a peer, and returns whether the caller must start a task to send it.
+    fn put(&self, peer: u64, datagram: Bytes) -> bool {
+        let mut peers = self.0.lock();
+        let entry = peers.entry(peer);
+        let was_idle = matches!(entry, Entry::Vacant(_));
+        let waiting = entry.or_default();
+        if waiting.len() == WAITING {
+            waiting.pop_front();
+        }
+        waiting.push_back(datagram);
+        was_idle
+    }
+
+    /// Takes the oldest datagram for a peer. After `None` the sending task must end.
+    fn take(&self, peer: u64) -> Option<Bytes> {
+        let mut peers = self.0.lock();
+        let datagram = peers.get_mut(&peer)?.pop_front();
+        if datagram.is_none() {
+            peers.remove(&peer);
+        }
+        datagram
+    }
+
+    /// Drops all datagrams for a peer. The sending task must end.
+    fn give_up(&self, peer: u64) {
+        self.0.lock().remove(&peer);
+    }
 }
 
 impl Default for Datagrams {
     fn default() -> Self {
-        Self { heard: broadcast::channel(HEARD).0, busy: Arc::default() }
+        Self { heard: broadcast::channel(HEARD).0, outbox: Arc::default() }
     }
 }
 
@@ -49,18 +83,20 @@ impl CityHandle {
         let stored = node.membership();
         for (id, member) in stored.membership().nodes().filter(|(id, _)| **id != own) {
             let Some(links) = node.peers.links(*id, &member.raft_addr) else { continue };
-            if !node.datagrams.busy.lock().insert(*id) {
+            if !node.datagrams.outbox.put(*id, datagram.clone()) {
                 continue;
             }
-            let message = proto::TellRequest {
-                route: Some(node.peers.route(*id)),
-                datagram: datagram.clone(),
-            };
-            let (id, busy, mut client) = (*id, Arc::clone(&node.datagrams.busy), links.soft);
+            let (id, route, mut client) = (*id, node.peers.route(*id), links.soft);
+            let outbox = Arc::clone(&node.datagrams.outbox);
             tokio::spawn(async move {
-                // Datagrams may be lost, so the result does not matter.
-                let _ = tokio::time::timeout(WITHIN, client.tell(message)).await;
-                busy.lock().remove(&id);
+                while let Some(datagram) = outbox.take(id) {
+                    let message = proto::TellRequest { route: Some(route.clone()), datagram };
+                    let sent = tokio::time::timeout(WITHIN, client.tell(message)).await;
+                    if !matches!(sent, Ok(Ok(_))) {
+                        // They would be out of date when the peer answers again.
+                        return outbox.give_up(id);
+                    }
+                }
             });
         }
     }
@@ -75,5 +111,23 @@ impl Node {
     /// Passes a received datagram to the receivers. It is not an error if there are none.
     pub(crate) fn hear(&self, datagram: Bytes) {
         let _ = self.datagrams.heard.send(datagram);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn slow_peer_gets_the_newest_datagrams_in_order_from_one_task() {
+        let (outbox, numbers) = (Outbox::default(), 0..WAITING as u8 + 2);
+        let starts = numbers.clone().filter(|n| outbox.put(7, vec![*n].into()));
+        assert_eq!(starts.collect::<Vec<_>>(), [0]);
+        assert!(outbox.put(8, Bytes::new()), "another peer has its own task");
+        let sent = std::iter::from_fn(|| outbox.take(7)).map(|datagram| datagram[0]);
+        assert!(sent.eq(numbers.skip(2)));
+        assert!(outbox.put(7, Bytes::new()), "the task has ended");
+        outbox.give_up(7);
+        assert_eq!(outbox.take(7), None);
     }
 }
