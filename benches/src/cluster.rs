@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, bail, ensure};
 use api::admin::ClusterStatus;
 use api::wire::Point;
-use cluster_config::{Config, DirectoryConfig};
+use cluster_config::{Config, DirectoryConfig, NoticeAdapter};
 use hyper::StatusCode;
 use hyper::header::HeaderValue;
 use jepsen_style_tests::process::{Launch, Process};
@@ -55,8 +55,18 @@ pub struct CitySetup {
     pub accept_s: Option<u32>,
     /// Whether the nodes write a backup, into a folder beside their own.
     pub backup: bool,
+    /// Whether the city has one node instead of [`NODES`].
+    pub single_node: bool,
     /// Settings for finding couriers. If `None`, the defaults apply.
     pub dispatch: Option<cluster_config::Dispatch>,
+    /// Address of an HTTP relay that takes the city's e-mails. If `None`, no messages are sent.
+    pub mail_relay: Option<SocketAddr>,
+}
+
+impl CitySetup {
+    fn nodes(&self) -> usize {
+        if self.single_node { 1 } else { NODES }
+    }
 }
 
 /// Running city.
@@ -96,15 +106,15 @@ impl Cluster {
         if !dir.join("node1.toml").is_file() {
             configure(&dir, setup).await?;
         }
-        let mut cluster = Self::launch(&dir, temporary)?;
+        let mut cluster = Self::launch(&dir, setup.nodes(), temporary)?;
         cluster.wait_until_ready().await?;
         Ok(cluster)
     }
 
-    fn launch(dir: &Path, temporary: Option<TempDir>) -> Result<Self> {
+    fn launch(dir: &Path, nodes: usize, temporary: Option<TempDir>) -> Result<Self> {
         let mut processes = Vec::new();
         let mut configs = Vec::new();
-        for number in 1..=NODES {
+        for number in 1..=nodes {
             let name = format!("node{number}");
             configs.push(Config::load(&dir.join(format!("{name}.toml")))?);
             processes.push((name.clone(), started(dir, "fdnode", &name)?));
@@ -189,6 +199,25 @@ impl Cluster {
         (place < self.addresses.len()).then_some(place)
     }
 
+    /// Waits until a running node reports that it leads, and returns its position in
+    /// [`Self::addresses`].
+    ///
+    /// # Errors
+    /// [`UP_WITHIN`] passed.
+    pub async fn wait_for_leader(&self, operator: &HeaderValue) -> Result<usize> {
+        let give_up = Instant::now() + UP_WITHIN;
+        loop {
+            let nodes = self.look(operator).await;
+            let leader = leader_of(&nodes).map(|(leader, _)| leader);
+            let leads = |node: &NodeFigures| Some(node.id) == leader && node.leader == leader;
+            if let Some(place) = nodes.iter().position(leads) {
+                return Ok(place);
+            }
+            ensure!(Instant::now() < give_up, "no leader after {} s", UP_WITHIN.as_secs());
+            tokio::time::sleep(ASK_EVERY).await;
+        }
+    }
+
     /// Kills a node with SIGKILL and waits for its end.
     ///
     /// # Errors
@@ -212,6 +241,11 @@ impl Cluster {
         let all = self.processes.iter();
         all.filter_map(|(name, process)| Some((name.clone(), cpu_s(process.pid().ok()?)?)))
             .collect()
+    }
+
+    /// Processor seconds that a node has used since its start. `None` if it has ended.
+    pub fn node_cpu_s(&self, place: usize) -> Option<f64> {
+        cpu_s(self.processes[place].1.pid().ok()?)
     }
 
     /// Memory of a node, in bytes. `None` if it has ended.
@@ -263,7 +297,7 @@ async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
     };
     let mut args = vec!["config".to_owned(), "init".to_owned(), dir.display().to_string()];
     let mut say = |name: &str, value: String| args.extend([format!("--{name}"), value]);
-    say("nodes", NODES.to_string());
+    say("nodes", setup.nodes().to_string());
     say("base-port", base_port.to_string());
     // Must exist until the boundary has been read.
     let scratch = tempfile::tempdir()?;
@@ -286,7 +320,8 @@ async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
         Some(extract) => prepare_roads(extract, dir).await?,
         None => None,
     };
-    if setup.accept_s.is_none() && !setup.backup && setup.dispatch.is_none() && roads.is_none() {
+    let is_usual = setup.accept_s.is_none() && !setup.backup && setup.dispatch.is_none();
+    if is_usual && roads.is_none() && setup.mail_relay.is_none() {
         return Ok(());
     }
     let place = |name: &str| -> Result<Option<String>> {
@@ -294,12 +329,16 @@ async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
         std::fs::create_dir_all(&folder)?;
         Ok(Some(folder.display().to_string()))
     };
-    for number in 1..=NODES {
+    for number in 1..=setup.nodes() {
         let file = dir.join(format!("node{number}.toml"));
         let mut config = Config::load(&file)?;
         config.city.rules.accept_s = setup.accept_s.unwrap_or(config.city.rules.accept_s);
         config.dispatch = setup.dispatch.unwrap_or(config.dispatch);
         config.map.roads.clone_from(&roads);
+        if let Some(relay) = setup.mail_relay {
+            config.notices.adapter = NoticeAdapter::Http;
+            config.notices.email_url = Some(format!("http://{relay}/"));
+        }
         if setup.backup {
             config.backup.place.to = place("backup")?;
             config.backup.vault.to = place("backup-of-keys")?;

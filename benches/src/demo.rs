@@ -121,7 +121,9 @@ pub async fn run(options: &Options) -> Result<()> {
         base_port: options.base_port,
         accept_s: None,
         backup: false,
+        single_node: false,
         dispatch: None,
+        mail_relay: None,
     };
     let mut cluster = tokio::select! {
         cluster = Cluster::start(&setup) => cluster?,

@@ -5,7 +5,9 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::Result;
-use benches::bench::{backup, browse, events, failover, flood, freshness, menu, orders, search};
+use benches::bench::{
+    backup, browse, events, failover, flood, freshness, menu, orders, pings, search, soak,
+};
 use benches::cluster::CitySetup;
 use benches::demo;
 use benches::stop::StopSignals;
@@ -29,6 +31,9 @@ enum Command {
         /// Keep the nodes' data in this folder, to measure its disk.
         #[arg(long, global = true, value_name = "DIR")]
         data: Option<PathBuf>,
+        /// First port of the city [default: free ports].
+        #[arg(long, global = true, value_name = "PORT")]
+        base_port: Option<u16>,
         #[command(subcommand)]
         bench: Bench,
     },
@@ -38,6 +43,10 @@ enum Command {
 enum Bench {
     /// Measure acknowledged orders per second and their latency.
     Orders(orders::Options),
+    /// Measure stored positions of couriers per second, and the time until customers see them.
+    Pings(pings::Options),
+    /// Measure orders and positions together for minutes, while the leader is killed repeatedly.
+    Soak(soak::Options),
     /// Measure the time from an order to the subscribers of events at other nodes.
     Events(events::Options),
     /// Measure the time without acknowledged orders after the leader was killed.
@@ -74,15 +83,17 @@ fn main() -> ExitCode {
 }
 
 async fn run(command: Command) -> Result<()> {
-    let (data, bench) = match command {
+    let (data, base_port, bench) = match command {
         Command::Demo(options) => return demo::run(&options).await,
-        Command::Bench { data, bench } => (data, bench),
+        Command::Bench { data, base_port, bench } => (data, base_port, bench),
     };
-    let setup = CitySetup { data, accept_s: Some(PATIENT_S), ..CitySetup::default() };
+    let setup = CitySetup { data, base_port, accept_s: Some(PATIENT_S), ..CitySetup::default() };
     let mut stop = StopSignals::listen()?;
     let measured = async {
         match &bench {
             Bench::Orders(options) => orders::run(options, &setup).await,
+            Bench::Pings(options) => Box::pin(pings::run(options, &setup)).await,
+            Bench::Soak(options) => Box::pin(soak::run(options, &setup)).await,
             Bench::Events(options) => events::run(options, &setup).await,
             Bench::Failover(options) => failover::run(options, &setup).await,
             Bench::Browse(options) => browse::run(options, &setup).await,

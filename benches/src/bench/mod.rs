@@ -2,14 +2,18 @@
 
 pub mod backup;
 pub mod browse;
+mod etcd;
 pub mod events;
 pub mod failover;
 pub mod flood;
 pub mod freshness;
 pub mod menu;
 pub mod orders;
+mod peer;
+pub mod pings;
 pub mod search;
 pub mod shop;
+pub mod soak;
 pub mod town;
 
 use anyhow::Result;
@@ -58,6 +62,16 @@ pub fn cpu_text(used: &[(String, f64)]) -> String {
 /// Formats the processor seconds of each program as JSON for scripts.
 pub fn cpu_json(used: &[(String, f64)]) -> Value {
     used.iter().map(|(name, seconds)| (name.clone(), Value::from(*seconds))).collect()
+}
+
+/// Number of cores that the measured programs and the generator share.
+fn cores() -> usize {
+    std::thread::available_parallelism().map_or(1, usize::from)
+}
+
+/// Divides two figures. The result is 0 if nothing was measured for the divisor.
+fn ratio(figure: f64, divisor: f64) -> f64 {
+    if divisor > 0.0 { figure / divisor } else { 0.0 }
 }
 
 /// Writes results to stdout. Benches write there only with this function.

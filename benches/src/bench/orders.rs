@@ -6,10 +6,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
+use clap::builder::ArgPredicate;
 use serde_json::{Value, json};
 
 use crate::bench::shop::BenchCity;
-use crate::bench::{CpuClock, cpu_json, cpu_text, print_data};
+use crate::bench::{CpuClock, cores, cpu_json, cpu_text, etcd, print_data};
 use crate::cluster::{CitySetup, Cluster};
 use crate::load::{self, LoadPlan, LoadResult, OrderRate};
 use crate::verify::{self, ReadConsistency};
@@ -20,15 +21,30 @@ pub(super) const WARM_UP: Duration = Duration::from_secs(3);
 /// generator.
 pub(super) const OPEN_CONNECTIONS: usize = 256;
 
+/// Replicated store that orders are compared with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub enum ReplicatedStore {
+    /// Three members of etcd with puts of 1 KB.
+    Etcd,
+}
+
 /// Options of `fdload bench orders`.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
     /// Number of keep-alive connections; each number is measured separately.
     #[arg(long, value_delimiter = ',', default_values_t = [16, 64, 256])]
     pub connections: Vec<usize>,
-    /// Duration of each measurement in seconds.
+    /// Duration of each measurement in seconds; 5 with --against.
     #[arg(long, default_value_t = 15)]
+    #[arg(default_value_if("against", ArgPredicate::IsPresent, "5"))]
     pub seconds: u64,
+    /// Also measure this store, in turns with fd. Orders are then paid in cash.
+    #[arg(long, conflicts_with = "open")]
+    pub against: Option<ReplicatedStore>,
+    /// Number of measurements of each server with --against.
+    #[arg(long, default_value_t = 3, requires = "against")]
+    #[arg(value_parser = clap::value_parser!(u8).range(1..))]
+    pub rounds: u8,
     /// Place this fixed number of orders per second instead, and measure latency from the time when
     /// each order was due (open loop).
     #[arg(long, value_name = "RATE")]
@@ -56,6 +72,9 @@ struct ResultRow {
 /// # Errors
 /// A program does not start, or an acknowledged order is missing.
 pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
+    if let Some(ReplicatedStore::Etcd) = options.against {
+        return etcd::run(options, setup).await;
+    }
     let mut cluster = Cluster::start(setup).await?;
     let measured = measure(options, &mut cluster).await;
     cluster.stop().await;
@@ -158,8 +177,7 @@ fn table(
             latency.max_ms(),
         );
     }
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    let _ = writeln!(text, "\nprocessor seconds; {cores} cores");
+    let _ = writeln!(text, "\nprocessor seconds; {} cores", cores());
     for ResultRow { connections, outcome, cpu } in rows {
         let took = outcome.took.as_secs_f64();
         let nodes = cpu.iter().filter(|(name, _)| name.starts_with("node"));

@@ -15,9 +15,11 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::http::HttpRequest;
+use crate::ledger::AcknowledgedOrder;
 use crate::load::PreparedOrder;
 use crate::nodes::Nodes;
 use crate::random::Random;
+use crate::verify::{self, MissingOrder, ReadConsistency};
 use crate::world::person::SimulatedPerson;
 use crate::world::{basket, customer, parse, populate, send, travel};
 
@@ -31,6 +33,8 @@ const SHOTS: usize = 1_024;
 const DISHES: usize = 12;
 /// Number of restaurants that one request creates.
 const AT_ONCE: usize = 100;
+/// Number of orders that are looked for before the customers' tokens are renewed.
+const CHECKED_AT_ONCE: usize = 5_000;
 
 /// City with its test data.
 #[derive(Debug)]
@@ -89,6 +93,25 @@ impl BenchCity {
             ask: shot.ask.clone().as_bearer(&bearers[shot.customer]),
         };
         Ok(self.shots.iter().map(renewed).collect())
+    }
+
+    /// Looks for each of these orders at each node, and returns those that a node does not have.
+    ///
+    /// # Errors
+    /// The city issues no token.
+    pub async fn missing_orders(
+        &self,
+        cluster: &Cluster,
+        orders: &[AcknowledgedOrder],
+    ) -> Result<Vec<MissingOrder>> {
+        eprintln!("looking for {} orders at each node", orders.len());
+        let after = orders.iter().filter_map(|order| order.index).max().unwrap_or(0);
+        let mut missing = Vec::new();
+        for part in orders.chunks(CHECKED_AT_ONCE) {
+            let (bearers, look) = (self.bearers().await?, ReadConsistency::Own { after });
+            missing.extend(verify::missing(&cluster.addresses, part.to_vec(), bearers, look).await);
+        }
+        Ok(missing)
     }
 
     /// Creates more restaurants, which get no orders but make searches slower. Returns the log

@@ -109,6 +109,15 @@ impl SimulatedPerson {
         Self::log_in(nodes, door, &self.login, &self.password).await
     }
 
+    /// Creates a person who has signed up with a one-time code. Only the refresh token keeps this
+    /// person logged in.
+    ///
+    /// # Errors
+    /// The access token does not fit into a header.
+    pub fn without_password(login: &str, tokens: &Tokens) -> Result<Self, RequestFailure> {
+        Self::holding(login, "", "/login", tokens)
+    }
+
     fn holding(
         login: &str,
         password: &str,

@@ -1,0 +1,40 @@
+//! Runs the benchmarks of positions in tiny cities with real programs. The tests check what is
+//! counted, and never how fast it is. `cargo xtask test` builds the programs first.
+
+use std::process::Command;
+
+use serde_json::Value;
+
+/// Runs a benchmark and returns its JSON document. Each test needs its own `first_port`, outside
+/// the ranges of other tests.
+fn bench(first_port: u32, args: &str) -> Value {
+    let port = first_port + std::process::id() % 25 * 4;
+    let mut command = Command::new(env!("CARGO_BIN_EXE_fdload"));
+    command.arg("bench").args(args.split(' ')).args(["--json", "--base-port", &port.to_string()]);
+    let output = command.output().expect("fdload starts");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    serde_json::from_slice(&output.stdout).expect("fdload prints one JSON document")
+}
+
+#[test]
+fn pings_benchmark_counts_stored_positions_and_each_customer_sees_a_position() {
+    let args = "pings --connections 4 --fleets 1 --customers 2 --seconds 1 --rounds 1";
+    let report = bench(17_800, args);
+    let rows = report["rows"].as_array().unwrap();
+    let names: Vec<_> = rows.iter().filter_map(|row| row["name"].as_str()).collect();
+    assert_eq!(names, ["fd, one by one", "fd, batches"]);
+    let to_customer = &report["to_customer"];
+    // A busy machine can stop the node for one whole measurement, so all three are added up.
+    let totals = rows.iter().map(|row| &row["total"]).chain([&to_customer["background"]]);
+    assert!(totals.map(|total| total["stored"].as_u64().unwrap()).sum::<u64>() > 0, "{report}");
+    assert_eq!(to_customer["latency"]["count"], 2, "{report}");
+}
+
+#[test]
+fn soak_benchmark_finds_every_acknowledged_order_after_a_killed_leader() {
+    let args = "soak --minutes 0.05 --kill-every 4 --orders 5 --couriers 3 --quiet-seconds 1";
+    let report = bench(17_900, args);
+    assert_eq!(report["periods"].as_array().unwrap().len(), 1, "{report}");
+    assert!(report["acknowledged"].as_u64().unwrap() > 0, "{report}");
+    assert_eq!(report["missing"], 0, "{report}");
+}
