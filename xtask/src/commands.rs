@@ -144,6 +144,7 @@ pub(crate) fn bench(args: &[&str]) -> Result<()> {
     if args.contains(&"search") && !args.contains(&"--alone") {
         peers::install_search_engines();
     }
+    peers::install_compared(args);
     load_generator("bench", Profile::Release, args)
 }
 

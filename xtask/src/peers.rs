@@ -1,6 +1,7 @@
 //! External programs that tests and benchmarks use: a fake of Stripe, the reference for webhook
 //! signatures, an API fuzzer, a mail server, a message broker, a packet filter, a file system tool,
-//! a browser and two search engines. They are not part of fd, and all other tests run without them.
+//! a browser, two search engines, etcd and Redis. They are not part of fd, and all other tests run
+//! without them.
 //!
 //! Each Python program has its own environment in `peers` in the user's cache, with pinned
 //! versions. Tests look for it there (`peers/NAME/bin`), and report that they are skipped if it is
@@ -48,6 +49,11 @@ const POSTGRES: &[&str] = &["postgresql", "postgresql-postgis"];
 /// Folder in which Debian installs each version of PostgreSQL, and the file inside a version that
 /// shows that PostGIS is installed.
 const POSTGIS: (&str, &str) = ("/usr/lib/postgresql", "lib/postgis-3.so");
+
+/// Servers that benchmarks compare fd with: the value of `--against`, the program, and its Debian
+/// package.
+const COMPARED: &[(&str, &str, &str)] =
+    &[("etcd", "etcd", "etcd-server"), ("redis", "redis-server", "redis-server")];
 
 /// File that lists the packages of an installed environment. It is written last, so it shows that
 /// the installation is complete.
@@ -108,6 +114,32 @@ pub(crate) fn install_search_engines() {
     }
 }
 
+/// Installs the server that the option `--against` in a benchmark's arguments names. The benchmark
+/// reports it if it is missing.
+pub(crate) fn install_compared(args: &[&str]) {
+    let Some((program, package)) = compared(args) else { return };
+    if run::works(program, &["--version"]) {
+        return;
+    }
+    let installed = match machine::may_install() {
+        true => machine::install(&[package]),
+        false => Err(anyhow::anyhow!("only root on a Debian installs it by itself")),
+    };
+    if let Err(why) = installed {
+        eprintln!("xtask: no {package}: {why:#}");
+    }
+}
+
+/// Returns the program and the package of the server that `--against` names. `None` without that
+/// option.
+fn compared(args: &[&str]) -> Option<(&'static str, &'static str)> {
+    let mut words = args.iter().flat_map(|arg| arg.splitn(2, '='));
+    words.find(|word| *word == "--against")?;
+    let wanted = words.next()?;
+    let server = COMPARED.iter().find(|(name, _, _)| *name == wanted);
+    server.map(|(_, program, package)| (*program, *package))
+}
+
 fn python(name: &str, packages: &[&str]) -> Result<()> {
     in_peers(name, packages, |folder, packages| {
         let mut venv = Command::new("python3");
@@ -149,6 +181,13 @@ fn environment(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn compared_server_is_found_only_as_the_value_of_the_option_against() {
+        assert_eq!(compared(&["orders", "--against", "etcd"]), Some(("etcd", "etcd-server")));
+        assert_eq!(compared(&["pings", "--against=redis"]), Some(("redis-server", "redis-server")));
+        assert_eq!(compared(&["orders", "--data", "etcd"]), None);
+    }
 
     #[test]
     fn tool_environment_is_installed_again_only_if_package_versions_change() {
