@@ -24,6 +24,9 @@ const FILES_BEING_WRITTEN: u64 = 64;
 /// Length of the key prefix: kind and owner. Most scans of `menus` and `index` stay inside one
 /// prefix.
 pub(super) const PREFIX: usize = 1 + 16;
+/// Length of the key prefix that the tasks of one queue share if they are due in the same 65
+/// seconds: the kind, and the time in milliseconds without its last two bytes.
+const QUEUE_MINUTE: usize = 1 + 6;
 
 /// Returns how many files may stay open: `most`, or less if the process may open few files.
 fn files(most: u64, part: u64) -> i32 {
@@ -68,6 +71,25 @@ pub(crate) fn state(create: bool) -> Options {
     o
 }
 
+/// Returns default options with which a memtable remembers, for each key prefix, where it inserted
+/// last. New keys of a list are neighbours, and so are the versions of a record that changes often.
+/// So the search for their place is short.
+fn with_insert_hints(column: Column) -> Options {
+    let prefix = match column {
+        Column::Index | Column::Accounts => PREFIX,
+        Column::Queues => QUEUE_MINUTE,
+        Column::Orders | Column::Menus | Column::Quotes => 0,
+        Column::Images | Column::Feed | Column::Audit | Column::Meta => 0,
+        Column::Log | Column::LogMeta => 0,
+    };
+    if prefix == 0 {
+        return Options::default();
+    }
+    // The Rust interface has no setter for this option. Without it, inserts are only slower.
+    let option = format!("memtable_insert_with_hint_prefix_extractor=rocksdb.FixedPrefix.{prefix}");
+    Options::default().get_options_from_string(option).unwrap_or_default()
+}
+
 /// Returns the options for a column of the state.
 pub(crate) fn state_column(column: Column, cache: &Cache) -> Options {
     let mut table = BlockBasedOptions::default();
@@ -76,7 +98,7 @@ pub(crate) fn state_column(column: Column, cache: &Cache) -> Options {
     table.set_cache_index_and_filter_blocks(true);
     table.set_pin_l0_filter_and_index_blocks_in_cache(true);
     table.set_optimize_filters_for_memory(true);
-    let mut o = Options::default();
+    let mut o = with_insert_hints(column);
     o.set_write_buffer_size(MEMTABLE);
     o.set_max_write_buffer_number(4);
     o.set_compression_type(DBCompressionType::Lz4);
@@ -166,6 +188,21 @@ mod tests {
             "paranoid_checks=true",
         ] {
             assert!(used.lines().any(|line| line.trim() == option), "{option}: {used}");
+        }
+    }
+
+    #[test]
+    fn memtables_of_lists_and_queues_use_insert_hints() {
+        for (column, prefix) in [(Column::Index, PREFIX), (Column::Queues, QUEUE_MINUTE)] {
+            let dir = tempfile::tempdir().unwrap();
+            let mut options = state_column(column, &Cache::new_lru_cache(1 << 20));
+            options.create_if_missing(true);
+            drop(DB::open(&options, dir.path()).unwrap());
+            let files = std::fs::read_dir(dir.path()).unwrap().map(|file| file.unwrap());
+            let used = files.filter(|it| it.file_name().to_string_lossy().starts_with("OPTIONS-"));
+            let used: String = used.map(|it| std::fs::read_to_string(it.path()).unwrap()).collect();
+            let mut hints = used.lines().filter(|line| line.contains("insert_with_hint_prefix"));
+            assert!(hints.any(|it| it.contains(&format!("FixedPrefix.{prefix}"))), "{used}");
         }
     }
 
