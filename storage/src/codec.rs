@@ -6,6 +6,7 @@
 
 use crate::error::Error;
 use serde::{Serialize, de::DeserializeOwned};
+use std::io;
 
 /// Version of the encoding: two leading bytes and the body.
 pub const FORMAT: u8 = 1;
@@ -50,8 +51,31 @@ pub(crate) fn append<T: Serialize>(
     bytes: &mut Vec<u8>,
 ) -> Result<(), Error> {
     bytes.extend_from_slice(&[FORMAT, schema]);
-    rmp_serde::encode::write_named(bytes, value)
+    rmp_serde::encode::write_named(&mut Appender(bytes), value)
         .map_err(|e| Error::Unencodable { what: std::any::type_name::<T>(), detail: e.to_string() })
+}
+
+/// Writer that appends to a buffer. The encoder writes each marker and small number as a single
+/// byte, for which a plain `Vec` would call `memcpy`.
+struct Appender<'a>(&'a mut Vec<u8>);
+
+impl io::Write for Appender<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.write_all(bytes).map(|()| bytes.len())
+    }
+
+    #[inline(always)]
+    fn write_all(&mut self, bytes: &[u8]) -> io::Result<()> {
+        match bytes {
+            [byte] => self.0.push(*byte),
+            _ => self.0.extend_from_slice(bytes),
+        }
+        Ok(())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
 }
 
 /// Decodes a value that has the first version of the encoding.
