@@ -5,6 +5,7 @@
 //! rejected. Fields with a restaurant's own keys are skipped, since tills number dishes freely.
 
 use api::strict_json::escaped;
+use serde::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use serde_json::Value;
 use std::ops::Range;
 
@@ -34,9 +35,64 @@ pub(super) fn place(body: &[u8]) -> Option<String> {
     if body.iter().filter(|byte| byte.is_ascii_digit()).count() < *DIGITS.start() {
         return None;
     }
+    // Only a body that may have a card number is parsed into a tree, which has the place.
+    if matches!(serde_json::from_slice(body), Ok(WithoutCard)) {
+        return None;
+    }
     match serde_json::from_slice(body) {
         Ok(value) => within(&value, false),
         Err(_) => stand_in(&String::from_utf8_lossy(body)).then(String::new),
+    }
+}
+
+/// Any JSON value without a card number in a name, text or integer. Parsing fails at the first one.
+struct WithoutCard;
+
+impl<'de> Deserialize<'de> for WithoutCard {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        from.deserialize_any(Self)
+    }
+}
+
+impl<'de> Visitor<'de> for WithoutCard {
+    type Value = Self;
+
+    fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("a value without a card number")
+    }
+
+    fn visit_str<E: Error>(self, text: &str) -> Result<Self, E> {
+        if stand_in(text) { Err(E::custom("a card number")) } else { Ok(self) }
+    }
+
+    fn visit_u64<E: Error>(self, number: u64) -> Result<Self, E> {
+        self.visit_str(itoa::Buffer::new().format(number))
+    }
+
+    fn visit_i64<E: Error>(self, number: i64) -> Result<Self, E> {
+        self.visit_str(itoa::Buffer::new().format(number))
+    }
+
+    fn visit_f64<E: Error>(self, _: f64) -> Result<Self, E> {
+        Ok(self)
+    }
+
+    fn visit_bool<E: Error>(self, _: bool) -> Result<Self, E> {
+        Ok(self)
+    }
+
+    fn visit_unit<E: Error>(self) -> Result<Self, E> {
+        Ok(self)
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Self, A::Error> {
+        while items.next_element::<Self>()?.is_some() {}
+        Ok(self)
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<Self, A::Error> {
+        while members.next_entry::<Self, Self>()?.is_some() {}
+        Ok(self)
     }
 }
 
@@ -69,6 +125,11 @@ fn within(value: &Value, keys: bool) -> Option<String> {
 /// counts however it is grouped. A part of a run counts only if it is grouped as printed on cards,
 /// since the rest can be the expiry date or security code.
 fn stand_in(text: &str) -> bool {
+    // Letters end a run of digits, so ids and most other texts need no closer look.
+    let digits = |part: &[u8]| part.iter().filter(|byte| byte.is_ascii_digit()).count();
+    if text.as_bytes().split(u8::is_ascii_alphabetic).all(|part| digits(part) < *DIGITS.start()) {
+        return false;
+    }
     let text: Vec<char> = text.chars().collect();
     let mut at = 0;
     while at < text.len() {
