@@ -26,7 +26,7 @@ use domain::stock::{Stock, StockTarget, Supply};
 use domain::time::Timestamp;
 use domain::{Actor, Command, Outcome, Proposal, Stamp, Verdict, Write};
 use std::time::Duration;
-use storage::{Settings, Writer};
+use storage::{AuditedProposal, Settings, Writer};
 
 #[allow(dead_code, unused_imports)]
 #[path = "../src/record/samples/mod.rs"]
@@ -205,6 +205,7 @@ fn coupon() -> Coupon {
         budget: None,
         payer: Payer::Platform,
         disabled: false,
+        public: false,
     };
     Coupon { id: CouponId::of(CITY, CODE), terms, used: 0, spent: Money(0), ..samples::coupon() }
 }
@@ -335,18 +336,19 @@ impl PlaceBench {
     /// Applies orders as raft does: in one batch, in which each entry sees the earlier ones.
     /// Returns the time of the measured part.
     fn place(&mut self, orders: &[(Vec<u8>, Proposal)], part: MeasuredPart) -> Duration {
+        let orders = orders.to_vec(); // the domain consumes each proposal
         let begun = on_cpu();
         let mut batch = self.writer.begin();
         let (mut decided, mut recorded) = (Duration::ZERO, Duration::ZERO);
         for (bytes, proposal) in orders {
             let stamp = self.stamp();
-            // The domain consumes the proposal, and the audit chain needs it too. So it is cloned,
-            // as in the node.
             let start = on_cpu();
-            let outcome = domain::apply(&batch, &stamp, proposal.clone()).unwrap();
-            decided += on_cpu() - start;
+            let audited = AuditedProposal::of(&bytes, &proposal);
+            let copied = on_cpu();
+            let outcome = domain::apply(&batch, &stamp, proposal).unwrap();
+            decided += on_cpu() - copied;
             assert!(matches!(outcome.verdict, Verdict::Yes { .. }), "{:?}", outcome.verdict);
-            batch.record(&stamp, bytes, proposal, outcome).unwrap();
+            batch.record_audited(&stamp, audited, outcome).unwrap();
             recorded += on_cpu() - start;
         }
         batch.set_position(self.index.to_be_bytes().to_vec());

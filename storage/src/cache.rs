@@ -2,15 +2,19 @@
 //!
 //! Only the writer fills it, after a read or a commit, so it always equals the database. Each entry
 //! contains the version of the state since which it is valid. A reader sees the state at one
-//! version, and uses an entry only if that is not newer (`State::version`).
+//! version, and uses an entry only if that is not newer (`State::version`). For some kinds, an
+//! entry can also say that there is no record (`Record::USUALLY_ABSENT`).
 
 use crate::record::Record;
 use domain::records::*;
 use std::sync::Arc;
 
+/// A cached record. `None` if it is known that there is none.
+type CachedRecord<T> = Option<Arc<T>>;
+
 /// Cached records of one kind. Those that were not used for long are removed first.
 pub(crate) struct KindCache<T: Record> {
-    records: quick_cache::sync::Cache<T::Key, (u64, Arc<T>)>,
+    records: quick_cache::sync::Cache<T::Key, (u64, CachedRecord<T>)>,
 }
 
 impl<T: Record> KindCache<T> {
@@ -19,17 +23,17 @@ impl<T: Record> KindCache<T> {
     }
 
     /// Returns the current record. Only for the task that writes the state.
-    pub(crate) fn now(&self, key: T::Key) -> Option<Arc<T>> {
+    pub(crate) fn now(&self, key: T::Key) -> Option<CachedRecord<T>> {
         self.records.get(&key).map(|(_, record)| record)
     }
 
     /// Returns the record as of `version`, for a reader of that version.
-    pub(crate) fn as_of(&self, key: T::Key, version: u64) -> Option<Arc<T>> {
+    pub(crate) fn as_of(&self, key: T::Key, version: u64) -> Option<CachedRecord<T>> {
         self.records.get(&key).filter(|(since, _)| *since <= version).map(|(_, record)| record)
     }
 
     /// Stores a record that is valid since `version`. Only the writer may call this.
-    pub(crate) fn keep(&self, key: T::Key, version: u64, record: Arc<T>) {
+    pub(crate) fn keep(&self, key: T::Key, version: u64, record: CachedRecord<T>) {
         self.records.insert(key, (version, record));
     }
 
@@ -124,6 +128,7 @@ hot! {
     webhooks_of: WebhooksOf, 1;
     api_keys: ApiKeys, 2;
     roster: Roster, 1;
+    trails: Trail, 0;
     level: CityLevel, 1;
 }
 

@@ -2,10 +2,14 @@
 //! entries, and the new position in the log.
 
 use crate::column::{Column, meta};
+use crate::committed::CommittedState;
 use crate::decided::Decided;
 use crate::engine::RowChanges;
 use crate::error::Error;
-use crate::feed;
+use crate::feed::{self, FeedEvent};
+use crate::live_state::LiveState;
+use crate::recent_events::RecentEvents;
+use crate::record::audit::AuditedProposal;
 use crate::record::event::EventToStore;
 use crate::record::{IndexRow, Record, audit, deadline, event};
 use crate::row::RowKey;
@@ -17,6 +21,9 @@ use domain::sealed::Digest;
 use domain::{Cursor, Outcome, Proposal, Stamp, Write};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+
+/// Maximum memory that each buffer of a batch keeps for the next one, in bytes.
+const SPARE_BYTES: usize = 1 << 20;
 
 /// Effects of several log entries. Later entries see them, but readers do not until `commit`.
 /// Entries are applied to this type as the [`domain::View`]. Only one batch may exist at a time,
@@ -32,23 +39,31 @@ pub struct Batch {
     audit_head: Digest,
     /// The last entry whose events this batch deletes from the feed. `None` if it deletes none.
     trimmed: Option<u64>,
-    /// Version of the state on which the batch is based.
-    version: u64,
+    /// New events, in the order of the feed.
+    events: Vec<FeedEvent>,
+    live: Arc<LiveState>,
+    /// The state on which the batch is based.
+    base: Arc<CommittedState>,
     /// Encoded records, events and verdicts that the log entries of this batch have produced.
     decided: Decided,
 }
 
 impl Batch {
-    pub(crate) fn begin(state: Arc<State>) -> Self {
+    pub(crate) fn begin(live: Arc<LiveState>) -> Self {
+        let base = live.committed();
+        let state = base.state().clone();
+        let (decided, rows) = std::mem::take(&mut *state.spare.lock());
         Self {
-            version: state.version(),
             audit_head: state.audit_head(),
             state,
             overlay: Overlay::default(),
             deadlines: BTreeMap::new(),
-            rows: RowChanges::default(),
+            rows,
             trimmed: None,
-            decided: Decided::default(),
+            events: Vec::new(),
+            live,
+            base,
+            decided,
         }
     }
 
@@ -64,17 +79,32 @@ impl Batch {
         proposal: &Proposal,
         outcome: Outcome,
     ) -> Result<(), Error> {
+        self.record_audited(stamp, AuditedProposal::of(proposal_bytes, proposal), outcome)
+    }
+
+    /// Adds a decision like [`Self::record`], for a caller that no longer has the whole proposal.
+    ///
+    /// # Errors
+    /// As [`Self::record`].
+    pub fn record_audited(
+        &mut self,
+        stamp: &Stamp,
+        proposal: AuditedProposal,
+        outcome: Outcome,
+    ) -> Result<(), Error> {
         let Outcome { verdict, writes, events } = outcome;
         self.decided.begin(&verdict)?;
         for write in writes {
             self.write(write)?;
         }
-        for (number, event) in (0u32..).zip(&events) {
-            let row = event::row(Cursor { index: stamp.index, number });
-            let event = EventToStore { at: stamp.at, event };
-            self.rows.put(Column::Feed, row, self.decided.value(&event, event::SCHEMA)?);
+        for (number, event) in (0u32..).zip(events) {
+            let cursor = Cursor { index: stamp.index, number };
+            let stored = EventToStore { at: stamp.at, event: &event };
+            let bytes = self.decided.value(&stored, event::SCHEMA)?;
+            self.rows.put(Column::Feed, event::row(cursor), bytes);
+            self.events.push(FeedEvent { cursor, at: stamp.at, event });
         }
-        let entry = audit::entry(self.audit_head, stamp, proposal_bytes, proposal, &verdict);
+        let entry = audit::entry(self.audit_head, stamp, proposal, &verdict);
         self.audit_head = entry.hash;
         let row = audit::row(stamp.index);
         self.rows.put(Column::Audit, row, self.decided.value(&entry, audit::SCHEMA)?);
@@ -144,9 +174,11 @@ impl Batch {
     /// # Errors
     /// The engine returned an error, or a record could not be encoded. Nothing was written, and the
     /// node stops.
-    pub fn commit(self) -> Result<(), Error> {
-        let Self { state, mut overlay, deadlines, rows, audit_head, version, decided, .. } = self;
-        debug_assert_eq!(state.version(), version, "two batches at once do not see each other");
+    pub fn commit(mut self) -> Result<(), Error> {
+        let is_only = || Arc::ptr_eq(&self.live.committed(), &self.base);
+        debug_assert!(is_only(), "two batches at once do not see each other");
+        let recent = self.recent_events()?;
+        let Self { state, mut overlay, deadlines, rows, audit_head, live, decided, .. } = self;
         let mut store = Store {
             rows,
             queued: Vec::new(),
@@ -159,17 +191,37 @@ impl Batch {
         store.deadlines(&deadlines);
         overlay.visit(&mut store)?;
         store.put_leads();
-        let Store { rows, queued, .. } = store;
+        let Store { mut rows, queued, mut decided, .. } = store;
 
-        let version = state.begin_version();
-        let written = state.write(&rows);
-        if written.is_ok() {
-            state.set_audit_head(audit_head);
-            overlay.visit(&mut CacheUpdate { state: &state, version })?;
-        }
-        state.end_version(version);
+        state.write(&rows)?;
+        state.set_audit_head(audit_head);
+        // The cache is updated first: a reader of the new version must find no older record there.
+        overlay.visit(&mut CacheUpdate { state: &state, version: state.next_version() })?;
+        live.publish(state.clone(), recent);
         queued.iter().for_each(|row| state.queues.note(row));
-        written
+        decided.reset(SPARE_BYTES);
+        rows.reset(SPARE_BYTES);
+        *state.spare.lock() = (decided, rows);
+        Ok(())
+    }
+
+    /// Takes the events of this batch, and returns the end of the feed after its commit. `None` if
+    /// readers must use the database until a later commit has events.
+    fn recent_events(&mut self) -> Result<Option<RecentEvents>, Error> {
+        let events = std::mem::take(&mut self.events);
+        if self.trimmed.is_some() {
+            return Ok(None);
+        }
+        let before_first = events.first().and_then(|first| first.cursor.predecessor());
+        let mut recent = match (&self.base.recent, before_first) {
+            (Some(recent), _) => recent.clone(),
+            (None, Some(end)) => {
+                RecentEvents::new(feed::oldest(self.state.meta(meta::FEED_TRIMMED)?)?, end)
+            }
+            (None, None) => return Ok(None),
+        };
+        recent.push(events);
+        Ok(Some(recent))
     }
 }
 
@@ -295,7 +347,7 @@ impl Visit for CacheUpdate<'_> {
         let shelf = T::shelf(&self.state.hot);
         for (key, seen) in kept.changed() {
             match &seen.now {
-                Some(record) => shelf.keep(key, self.version, record.clone()),
+                Some(record) => shelf.keep(key, self.version, Some(record.clone())),
                 None => shelf.forget(key),
             }
         }

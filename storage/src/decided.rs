@@ -21,6 +21,13 @@ pub(crate) struct Decided {
 }
 
 impl Decided {
+    /// Removes all content, and keeps at most `bytes` of memory for the next batch.
+    pub(crate) fn reset(&mut self, bytes: usize) {
+        self.bytes.clear();
+        self.bytes.shrink_to(bytes);
+        self.entry = 0;
+    }
+
     /// Starts the checksummed bytes of the next log entry with its whole encoded verdict, since the
     /// audit entry has only the verdict's name.
     pub(crate) fn begin(&mut self, verdict: &Verdict) -> Result<(), Error> {

@@ -47,14 +47,14 @@ impl CityView {
             return Err(Error::BehindRetention { oldest });
         }
         let limit = limit.clamp(1, FEED_PAGE);
-        let from = event::row(after.successor());
-        let mut events = Vec::new();
-        for row in self.rows(Column::Feed, from, None) {
-            events.push(told(row?)?);
-            if events.len() == limit {
-                break;
+        let recent = self.committed.recent.as_ref();
+        let events = match recent.and_then(|recent| recent.after(after, limit)) {
+            Some(events) => events,
+            None => {
+                let rows = self.rows(Column::Feed, event::row(after.successor()), None);
+                rows.take(limit).map(|row| told(row?)).collect::<Result<Vec<_>, Error>>()?
             }
-        }
+        };
         let next = events.last().map_or(after, |event| event.cursor);
         Ok(FeedPage { events, next, oldest })
     }
@@ -97,7 +97,10 @@ impl CityView {
     /// # Errors
     /// The database could not be read.
     pub fn feed_oldest(&self) -> Result<Cursor, Error> {
-        oldest(self.get(Column::Meta, meta::FEED_TRIMMED.as_bytes())?)
+        match &self.committed.recent {
+            Some(recent) => Ok(recent.oldest),
+            None => oldest(self.get(Column::Meta, meta::FEED_TRIMMED.as_bytes())?),
+        }
     }
 }
 

@@ -174,6 +174,7 @@ mod tests {
                     None => changes.delete(column, [key; 40]),
                 }
                 reader.live.state().write(&changes).unwrap();
+                reader.live.publish(reader.live.state(), None);
                 let (view, mut progress) = (reader.view(), Fingerprinting::default());
                 let step = || view.fingerprint_step(&mut progress, 1).unwrap();
                 let hash = std::iter::repeat_with(step).flatten().next().unwrap();

@@ -1,16 +1,15 @@
 //! Reads for the leader's tasks: due deadlines, requests to the payment gateway, and deliveries
-//! without a courier. They use the newest state and no consistent view, since a task only proposes
-//! a command, and `apply` checks it again.
+//! without a courier. Each uses the state after the last commit, so a later view has the records
+//! that a task refers to.
 
 use crate::Reader;
 use crate::column::{Column, KeyKind};
 use crate::engine::KeyValue;
 use crate::error::Error;
 use crate::query::{PAGE, corrupt_row};
-use crate::queue::Scan;
+use crate::queue::{Queues, Scan};
 use crate::record::{Record, deadline, delivery, work};
 use crate::row::RowKey;
-use crate::state::State;
 use domain::deadline::Deadline;
 use domain::delivery::{Delivery, DeliveryState};
 use domain::payment::{Work, WorkId};
@@ -26,8 +25,7 @@ impl Reader {
     /// # Errors
     /// The database could not be read.
     pub fn deadlines_due(&self, until: Timestamp, limit: usize) -> Result<Vec<Deadline>, Error> {
-        let state = self.live.state();
-        let rows = rows(&state, state.queues.deadlines(), None, deadline::behind(until), limit)?;
+        let rows = self.queue_rows(Queues::deadlines, None, deadline::behind(until), limit)?;
         let deadline =
             |(key, _): &KeyValue| deadline::deadline_of(key).ok_or_else(|| corrupt_row(key));
         rows.iter().map(deadline).collect()
@@ -43,14 +41,13 @@ impl Reader {
         after: Option<WorkId>,
         limit: usize,
     ) -> Result<Vec<(WorkId, Work)>, Error> {
-        let state = self.live.state();
         let after = after.map(|id| Work::row(id).byte(0));
         let end = RowKey::new(KeyKind::Work).behind();
         let work = |(key, value): &KeyValue| {
             let id = work::id_of(key).ok_or_else(|| corrupt_row(key))?;
             Ok((id, Work::of_bytes(value)?))
         };
-        rows(&state, state.queues.works(), after, end, limit)?.iter().map(work).collect()
+        self.queue_rows(Queues::works, after, end, limit)?.iter().map(work).collect()
     }
 
     /// Returns up to `limit` deliveries (at most [`TASKS`]) that need a courier. Those whose food
@@ -59,9 +56,8 @@ impl Reader {
     /// # Errors
     /// The database could not be read.
     pub fn open_deliveries(&self, limit: usize) -> Result<Vec<Arc<Delivery>>, Error> {
-        let state = self.live.state();
         let end = RowKey::new(KeyKind::UnassignedDelivery).behind();
-        let rows = rows(&state, state.queues.unassigned(), None, end, limit)?;
+        let rows = self.queue_rows(Queues::unassigned, None, end, limit)?;
         let view = self.view();
         let mut found = Vec::with_capacity(rows.len());
         for (key, _) in &rows {
@@ -72,27 +68,36 @@ impl Reader {
         }
         Ok(found)
     }
-}
 
-/// Returns the rows of one queue. `scan` must have begun before this call. A read from the queue's
-/// start also raises its lower bound, so that later reads skip deleted rows.
-pub(crate) fn rows(
-    state: &State,
-    scan: Scan<'_>,
-    after: Option<RowKey>,
-    end: Option<Vec<u8>>,
-    limit: usize,
-) -> Result<Vec<KeyValue>, Error> {
-    let from = after.map_or(scan.from, |after| after.max(scan.from));
-    let end = end.expect("no kind is 255");
-    if from.as_ref() >= end.as_slice() {
-        return Ok(Vec::new());
+    /// Returns the rows of one queue. A read from the queue's start also raises its lower bound, so
+    /// that later reads skip deleted rows.
+    pub(crate) fn queue_rows(
+        &self,
+        queue: impl Fn(&Queues) -> Scan<'_>,
+        after: Option<RowKey>,
+        end: Option<Vec<u8>>,
+        limit: usize,
+    ) -> Result<Vec<KeyValue>, Error> {
+        let end = end.expect("no kind is 255");
+        loop {
+            let state = self.live.state();
+            // The scan begins before the view is taken, so that no new row is missed.
+            let scan = queue(&state.queues);
+            let view = self.view();
+            if !Arc::ptr_eq(view.committed.state(), &state) {
+                continue; // a snapshot has just replaced the state
+            }
+            let from = after.map_or(scan.from, |after| after.max(scan.from));
+            if from.as_ref() >= end.as_slice() {
+                return Ok(Vec::new());
+            }
+            let rows = view.rows(Column::Queues, from, Some(end.clone()));
+            let found: Vec<KeyValue> =
+                rows.take(limit.clamp(1, TASKS)).collect::<Result<_, _>>()?;
+            if from == scan.from {
+                scan.raise_lower_bound(found.first().map_or(&end, |(key, _)| key));
+            }
+            return Ok(found);
+        }
     }
-    let moment = state.engine().moment();
-    let rows = moment.rows(Column::Queues, from.as_ref(), Some(end.clone()));
-    let found: Vec<KeyValue> = rows.take(limit.clamp(1, TASKS)).collect::<Result<_, _>>()?;
-    if from == scan.from {
-        scan.raise_lower_bound(found.first().map_or(&end, |(key, _)| key));
-    }
-    Ok(found)
 }

@@ -23,6 +23,7 @@ mod checkpoint;
 pub mod codec;
 mod column;
 mod commit;
+mod committed;
 mod decided;
 mod engine;
 mod error;
@@ -39,6 +40,7 @@ mod notices;
 mod orders;
 mod query;
 mod queue;
+mod recent_events;
 mod record;
 mod row;
 mod scrub;
@@ -64,6 +66,7 @@ pub use money::{LedgerPlace, UnsettledWork};
 pub use notices::{NoticeCursor, NoticePage};
 pub use orders::OrderFilter;
 pub use query::{Assignments, CityView, MenuGraph, OrderCursor, OrderPage, PAGE};
+pub use record::audit::AuditedProposal;
 pub use scrub::Scrub;
 
 use column::meta;
@@ -174,7 +177,7 @@ impl Writer {
 
     /// Begins to apply a chunk of log entries. Only one batch may exist at a time.
     pub fn begin(&self) -> Batch {
-        Batch::begin(self.reader.live.state())
+        Batch::begin(self.reader.live.clone())
     }
 
     /// Makes all committed data durable. Blocks until the disk has finished, so do not call it in
@@ -221,7 +224,7 @@ impl Reader {
     /// Returns a consistent view of the current state. Take one for each request, after any read
     /// barrier.
     pub fn view(&self) -> CityView {
-        CityView::new(&self.live)
+        CityView::new(self.live.committed())
     }
 
     /// Returns the last applied position in the log, in raft's own encoding.
@@ -229,7 +232,7 @@ impl Reader {
     /// # Errors
     /// The database could not be read.
     pub fn applied_bytes(&self) -> Result<Option<Vec<u8>>, Error> {
-        self.live.state().meta(meta::POSITION)
+        self.view().applied_bytes()
     }
 }
 

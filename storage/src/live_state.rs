@@ -2,8 +2,10 @@
 //! can replace it while readers are running.
 
 use crate::column::Column;
+use crate::committed::CommittedState;
 use crate::engine::{Disk, RowChanges};
 use crate::error::Error;
+use crate::recent_events::RecentEvents;
 use crate::state::State;
 use arc_swap::ArcSwap;
 use domain::mutant::{Mutant, is_planted};
@@ -18,7 +20,7 @@ const STATE_PREFIX: &str = "state-";
 
 /// The state that is in use, and the directory for states that replace it.
 pub(crate) struct LiveState {
-    state: ArcSwap<State>,
+    committed: ArcSwap<CommittedState>,
     root: PathBuf,
     disk: Disk,
     cached_records: usize,
@@ -53,13 +55,23 @@ impl LiveState {
         // written the data.
         let state = State::open(&dir, false, &disk, cached_records)?;
         remove_others(root, &name).map_err(Error::io("remove old states"))?;
-        let state = ArcSwap::from_pointee(state);
-        Ok(Self { state, root: root.to_owned(), disk, cached_records })
+        let committed = ArcSwap::from_pointee(CommittedState::capture(Arc::new(state), None));
+        Ok(Self { committed, root: root.to_owned(), disk, cached_records })
     }
 
     /// Returns the state that is in use. Load it once for each request, since it can be replaced.
     pub(crate) fn state(&self) -> Arc<State> {
-        self.state.load_full()
+        self.committed.load().state().clone()
+    }
+
+    /// Returns the state after the last finished commit.
+    pub(crate) fn committed(&self) -> Arc<CommittedState> {
+        self.committed.load_full()
+    }
+
+    /// Shows the current rows of `state` to all later readers. Only the writer may call this.
+    pub(crate) fn publish(&self, state: Arc<State>, recent: Option<RecentEvents>) {
+        self.committed.store(Arc::new(CommittedState::capture(state, recent)));
     }
 
     pub(crate) fn root(&self) -> &Path {
@@ -85,7 +97,8 @@ impl LiveState {
             }
         };
         point_to(&self.root, &name).map_err(Error::io(DOING))?;
-        self.state.swap(Arc::new(state)).supersede();
+        self.state().supersede();
+        self.publish(Arc::new(state), None);
         Ok(())
     }
 

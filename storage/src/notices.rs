@@ -4,7 +4,6 @@ use crate::Reader;
 use crate::column::{Column, KeyKind};
 use crate::engine::KeyValue;
 use crate::error::Error;
-use crate::leader_reads::rows;
 use crate::query::{CityView, ListPosition, PAGE, corrupt_row};
 use crate::record::{account, notice};
 use crate::row::RowKey;
@@ -43,14 +42,8 @@ impl Reader {
         until: Timestamp,
         limit: usize,
     ) -> Result<Vec<Arc<Notice>>, Error> {
-        let state = self.live.state();
-        let rows = rows(
-            &state,
-            state.queues.notices(channel),
-            None,
-            notice::behind(channel, until),
-            limit,
-        )?;
+        let end = notice::behind(channel, until);
+        let rows = self.queue_rows(|queues| queues.notices(channel), None, end, limit)?;
         let view = self.view();
         let mut found = Vec::with_capacity(rows.len());
         for (key, _) in &rows {

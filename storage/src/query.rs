@@ -1,13 +1,12 @@
 //! Reads for request handlers and for the leader's tasks. Each request uses one consistent view.
 
 use crate::column::Column;
+use crate::committed::CommittedState;
 use crate::engine::{EngineSnapshot, Rows};
 use crate::error::Error;
-use crate::live_state::LiveState;
 use crate::orders;
 use crate::record::{self, ACCOUNTS, COURIERS, RESTAURANTS, Record};
 use crate::row::RowKey;
-use crate::state::State;
 use crate::view::account_id;
 use domain::order::OrderState;
 use domain::records::*;
@@ -17,29 +16,12 @@ use std::sync::Arc;
 /// The largest number of records in a page.
 pub const PAGE: usize = 200;
 
-self_cell::self_cell!(
-    /// All rows at one moment, and the database that they belong to.
-    struct OwnedSnapshot {
-        owner: Arc<State>,
-        #[covariant]
-        dependent: EngineSnapshot,
-    }
-);
-
 /// Consistent view of the city at one moment. Cheap to create. Take one for each request, after any
 /// read barrier, and drop it with the request: it keeps old files on disk, and after a snapshot
 /// from the leader a whole directory.
+#[derive(Debug)]
 pub struct CityView {
-    held: OwnedSnapshot,
-    /// Version of the state that this view shows. Cached records are used only if they are not
-    /// newer. `None` if a commit was running when the view was created.
-    version: Option<u64>,
-}
-
-impl std::fmt::Debug for CityView {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "the city at {:?}", self.held.borrow_dependent())
-    }
+    pub(crate) committed: Arc<CommittedState>,
 }
 
 /// Position after a page of orders. They are ordered by time, newest first, then by id.
@@ -88,24 +70,17 @@ pub struct Assignments {
 }
 
 impl CityView {
-    pub(crate) fn new(live: &LiveState) -> Self {
-        let state = live.state();
-        let look = || OwnedSnapshot::new(state.clone(), |state| state.engine().moment());
-        let (held, version) = state.at_version(look);
-        Self { held, version }
-    }
-
-    fn state(&self) -> &State {
-        self.held.borrow_owner()
+    pub(crate) fn new(committed: Arc<CommittedState>) -> Self {
+        Self { committed }
     }
 
     pub(crate) fn moment(&self) -> &EngineSnapshot<'_> {
-        self.held.borrow_dependent()
+        self.committed.moment()
     }
 
     pub(crate) fn record<T: Record>(&self, key: T::Key) -> Result<Option<Arc<T>>, Error> {
-        let cached = self.version.and_then(|v| T::shelf(&self.state().hot).as_of(key, v));
-        if cached.is_some() {
+        let cache = T::shelf(&self.committed.state().hot);
+        if let Some(cached) = cache.as_of(key, self.committed.version) {
             return Ok(cached);
         }
         let found = self.moment().read(T::COLUMN, T::row(key).as_ref(), T::of_bytes)?;

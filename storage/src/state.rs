@@ -3,6 +3,7 @@
 
 use crate::cache::RecordCache;
 use crate::column::{Column, meta};
+use crate::decided::Decided;
 use crate::engine::{Disk, Engine, RowChanges};
 use crate::error::Error;
 use crate::queue::Queues;
@@ -27,9 +28,11 @@ pub(crate) struct State {
     pub(crate) queues: Queues,
     /// Hash of the last entry in the audit chain.
     audit_head: Mutex<Digest>,
-    /// Counter that rises before and after each commit, so it is odd while a commit is running.
-    /// Readers use it to decide which cached records match their view.
+    /// Number of commits since the database was opened. Readers use it to decide which cached
+    /// records match their view.
     version: AtomicU64,
+    /// Emptied buffers of the last batch, for the next one.
+    pub(crate) spare: Mutex<(Decided, RowChanges)>,
     // Must be the last field, so that the database is closed before the directory is removed.
     dir: StateDir,
 }
@@ -57,6 +60,7 @@ impl State {
             queues: Queues::new(),
             audit_head: Mutex::new(GENESIS),
             version: AtomicU64::new(0),
+            spare: Mutex::default(),
             dir: StateDir { path: dir.to_owned(), superseded: AtomicBool::new(false) },
         };
         state.check_layout()?;
@@ -98,13 +102,15 @@ impl State {
     /// Returns the current record. Only the writer may call this, since it fills the cache.
     pub(crate) fn load<T: Record>(&self, key: T::Key) -> Result<Option<Arc<T>>, Error> {
         let shelf = T::shelf(&self.hot);
-        if let Some(record) = shelf.now(key) {
-            return Ok(Some(record));
+        if let Some(cached) = shelf.now(key) {
+            return Ok(cached);
         }
         let found = self.engine.read(T::COLUMN, T::row(key).as_ref(), T::of_bytes)?;
-        let Some(record) = found.transpose()?.map(Arc::new) else { return Ok(None) };
-        shelf.keep(key, self.version.load(Ordering::Relaxed), record.clone());
-        Ok(Some(record))
+        let found = found.transpose()?.map(Arc::new);
+        if found.is_some() || T::USUALLY_ABSENT {
+            shelf.keep(key, self.version(), found.clone());
+        }
+        Ok(found)
     }
 
     pub(crate) fn get(
@@ -131,29 +137,13 @@ impl State {
         self.engine.write(changes)
     }
 
-    /// Marks the start of a commit. Returns the version after its end.
-    pub(crate) fn begin_version(&self) -> u64 {
-        let before = self.version.fetch_add(1, Ordering::SeqCst);
-        debug_assert!(before.is_multiple_of(2), "one commit at a time");
-        before + 2
-    }
-
-    pub(crate) fn end_version(&self, version: u64) {
-        self.version.store(version, Ordering::SeqCst);
+    /// Counts a commit, and returns the new version.
+    pub(crate) fn next_version(&self) -> u64 {
+        self.version.fetch_add(1, Ordering::SeqCst) + 1
     }
 
     pub(crate) fn version(&self) -> u64 {
         self.version.load(Ordering::SeqCst)
-    }
-
-    /// Calls `look`, and returns its result with the version of the state that it has read. The
-    /// version is `None` if a commit was running. The result is still valid then, but it is unknown
-    /// which cached records match it.
-    pub(crate) fn at_version<R>(&self, look: impl FnOnce() -> R) -> (R, Option<u64>) {
-        let before = self.version.load(Ordering::SeqCst);
-        let seen = look();
-        let after = self.version.load(Ordering::SeqCst);
-        (seen, (before == after && before.is_multiple_of(2)).then_some(before))
     }
 
     /// Flushes all columns atomically, so that a restart continues from the applied index.

@@ -12,6 +12,7 @@ use crate::row::RowKey;
 use crate::state::State;
 use domain::records::*;
 use domain::{OrderOwner, RecordResult, Unreadable, View};
+use quick_cache::DefaultHashBuilder;
 use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::collections::HashMap;
@@ -21,7 +22,7 @@ use std::sync::Arc;
 /// Records of one kind that this batch has read or changed.
 #[derive(Debug)]
 pub(crate) struct BatchRecords<T: Record> {
-    seen: RefCell<HashMap<T::Key, BatchRecord<T>>>,
+    seen: RefCell<HashMap<T::Key, BatchRecord<T>, DefaultHashBuilder>>,
 }
 
 #[derive(Debug)]

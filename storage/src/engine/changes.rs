@@ -49,6 +49,19 @@ enum ChangeKind {
 }
 
 impl RowChanges {
+    /// Creates an empty set with room for this number of changes and their keys and values.
+    pub(crate) fn with_capacity(changes: usize, bytes: usize) -> Self {
+        Self { steps: Vec::with_capacity(changes), bytes: Vec::with_capacity(bytes) }
+    }
+
+    /// Removes all changes, and keeps at most `bytes` of memory in each of the two buffers.
+    pub(crate) fn reset(&mut self, bytes: usize) {
+        self.steps.clear();
+        self.steps.shrink_to(bytes / size_of::<PackedChange>());
+        self.bytes.clear();
+        self.bytes.shrink_to(bytes);
+    }
+
     pub(crate) fn put(&mut self, column: Column, key: impl AsRef<[u8]>, value: impl AsRef<[u8]>) {
         self.step(ChangeKind::Put, column, key.as_ref(), value.as_ref());
     }

@@ -106,7 +106,8 @@ impl LogDb {
             let what = format!("entries {first}..{end} leave a hole behind {reach}");
             return Err(io::Error::new(io::ErrorKind::InvalidData, what));
         }
-        let mut changes = RowChanges::default();
+        let bytes = entries.iter().map(|(_, value)| size_of::<u64>() + value.len()).sum();
+        let mut changes = RowChanges::with_capacity(entries.len(), bytes);
         for (index, value) in &entries {
             changes.put(Column::Log, index.to_be_bytes(), value);
         }

@@ -6,35 +6,60 @@ use crate::codec;
 use crate::row::{KeyReader, RowKey};
 use domain::audit::{AuditEntry, AuditVerdict};
 use domain::sealed::Digest;
-use domain::{Proposal, Stamp, Verdict};
+use domain::{Actor, Proposal, Stamp, Verdict};
 use sha2::{Digest as _, Sha256};
 
 /// Version of the stored form. Increased with a new level of the city when the meaning of a field
 /// changes.
 pub(crate) const SCHEMA: u8 = codec::FIRST_SCHEMA;
 
+/// The parts of a proposal that its audit entry contains. They are copied before `domain::apply`
+/// consumes the proposal.
+#[derive(Debug)]
+pub struct AuditedProposal {
+    actor: Actor,
+    command: &'static str,
+    subject: Option<String>,
+    reason: Option<String>,
+    request_id: String,
+    digest: Digest,
+}
+
+impl AuditedProposal {
+    /// Copies these parts of a proposal. `bytes` is the encoded proposal in the log.
+    pub fn of(bytes: &[u8], proposal: &Proposal) -> Self {
+        Self {
+            actor: proposal.actor.clone(),
+            command: proposal.command.name(),
+            subject: proposal.command.subject(),
+            reason: proposal.command.reason().map(str::to_owned),
+            request_id: proposal.request_id.clone(),
+            digest: Digest(Sha256::digest(bytes).into()),
+        }
+    }
+}
+
 /// Creates the audit entry of a proposal, with its hash.
 pub(crate) fn entry(
     prev: Digest,
     stamp: &Stamp,
-    proposal_bytes: &[u8],
-    proposal: &Proposal,
+    proposal: AuditedProposal,
     verdict: &Verdict,
 ) -> AuditEntry {
     AuditEntry {
         index: stamp.index,
         at: stamp.at,
-        actor: proposal.actor.clone(),
-        command: proposal.command.name().to_owned(),
-        subject: proposal.command.subject(),
-        reason: proposal.command.reason().map(str::to_owned),
-        request_id: proposal.request_id.clone(),
+        actor: proposal.actor,
+        command: proposal.command.to_owned(),
+        subject: proposal.subject,
+        reason: proposal.reason,
+        request_id: proposal.request_id,
         verdict: match verdict {
             Verdict::Yes { changed: true, .. } => AuditVerdict::Yes,
             Verdict::Yes { changed: false, .. } => AuditVerdict::Repeat,
             Verdict::No(rejection) => AuditVerdict::No(variant_name(rejection).to_owned()),
         },
-        proposal: Digest(Sha256::digest(proposal_bytes).into()),
+        proposal: proposal.digest,
         prev,
         hash: Digest([0; 32]),
     }
@@ -53,9 +78,9 @@ pub(crate) fn index_of(row: &[u8]) -> Option<u64> {
 mod tests {
     use super::*;
     use crate::record::{round_trip, samples};
+    use domain::Command;
     use domain::ids::{AccountId, SessionId};
     use domain::time::Timestamp;
-    use domain::{Actor, Command};
 
     fn sample() -> AuditEntry {
         let proposal = Proposal {
@@ -74,7 +99,8 @@ mod tests {
         };
         let stamp = Stamp::newest(11, Timestamp(70));
         let verdict = Verdict::Yes { changed: true, index: 11 };
-        entry(samples::digest(b'h'), &stamp, b"the log's bytes", &proposal, &verdict)
+        let proposal = AuditedProposal::of(b"the log's bytes", &proposal);
+        entry(samples::digest(b'h'), &stamp, proposal, &verdict)
     }
 
     #[test]

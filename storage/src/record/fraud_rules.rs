@@ -8,6 +8,7 @@ use domain::fraud::FraudRules;
 impl Record for FraudRules {
     type Key = ();
     const COLUMN: Column = Column::Accounts;
+    const USUALLY_ABSENT: bool = true;
 
     fn row((): ()) -> RowKey {
         RowKey::new(KeyKind::FraudRules)

@@ -8,6 +8,7 @@ use domain::level::CityLevel;
 impl Record for CityLevel {
     type Key = ();
     const COLUMN: Column = Column::Accounts;
+    const USUALLY_ABSENT: bool = true;
 
     fn row((): ()) -> RowKey {
         RowKey::new(KeyKind::Level)

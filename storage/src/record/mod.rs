@@ -47,6 +47,7 @@ pub(crate) mod stock;
 mod tab;
 mod terms;
 mod trace;
+mod trail;
 mod variant;
 pub(crate) mod webhook;
 mod webhooks_of;
@@ -81,6 +82,9 @@ pub(crate) trait Record:
     const SCHEMA: u8 = codec::FIRST_SCHEMA;
     /// Whether the kind has index keys. If not, a change does not need the old record.
     const INDEXED: bool = false;
+    /// Whether the same missing records are asked for again and again, so that their absence is
+    /// cached too.
+    const USUALLY_ABSENT: bool = false;
 
     /// Returns the key in the column.
     fn row(key: Self::Key) -> RowKey;

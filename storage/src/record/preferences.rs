@@ -9,6 +9,7 @@ use domain::notice::Preferences;
 impl Record for Preferences {
     type Key = AccountId;
     const COLUMN: Column = Column::Accounts;
+    const USUALLY_ABSENT: bool = true;
 
     fn row(key: AccountId) -> RowKey {
         RowKey::new(KeyKind::Preferences).bytes(&key.0)

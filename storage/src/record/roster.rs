@@ -8,6 +8,7 @@ use domain::role::Roster;
 impl Record for Roster {
     type Key = ();
     const COLUMN: Column = Column::Accounts;
+    const USUALLY_ABSENT: bool = true;
 
     fn row((): ()) -> RowKey {
         RowKey::new(KeyKind::Roster)

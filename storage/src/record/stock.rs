@@ -35,6 +35,7 @@ pub(crate) fn target(parts: &mut KeyReader<'_>) -> Option<StockTarget> {
 impl Record for Stock {
     type Key = (RestaurantId, StockTarget);
     const COLUMN: Column = Column::Menus;
+    const USUALLY_ABSENT: bool = true;
 
     fn row((restaurant, target): Self::Key) -> RowKey {
         with_target(of_restaurant(restaurant), target)

@@ -9,6 +9,7 @@ use domain::ids::AccountId;
 impl Record for Tab {
     type Key = AccountId;
     const COLUMN: Column = Column::Accounts;
+    const USUALLY_ABSENT: bool = true;
 
     fn row(key: AccountId) -> RowKey {
         RowKey::new(KeyKind::Tab).bytes(&key.0)

@@ -8,6 +8,7 @@ use domain::city::CityTerms;
 impl Record for CityTerms {
     type Key = ();
     const COLUMN: Column = Column::Accounts;
+    const USUALLY_ABSENT: bool = true;
 
     fn row((): ()) -> RowKey {
         RowKey::new(KeyKind::Terms)

@@ -119,3 +119,27 @@ fn feed_finds_the_last_log_entry_with_events_older_than_a_given_time() {
     city.apply([Write::TrimFeed(5)]);
     assert_eq!([older(&city, 6, 100), older(&city, 7, 100)], [None, Some(6)]);
 }
+
+/// A reopened store has no events in memory, so it shows what the database contains.
+#[test]
+fn pages_from_memory_equal_those_from_the_database() {
+    let mut city = city();
+    let old = city.reader.view();
+    for index in 7..=90u8 {
+        city.apply_with([], (0..index % 3).map(|number| event(index + number)));
+        if index == 20 {
+            city.apply([Write::TrimFeed(4)]);
+        }
+    }
+    assert_eq!(old.feed(Cursor::after_entry(5), 100).unwrap().events.len(), 2, "no later events");
+    drop(old);
+    let pages = |city: &TestStore| {
+        let view = city.reader.view();
+        let places = (0..95).flat_map(|at| [cursor(at, 0), cursor(at, 1), Cursor::after_entry(at)]);
+        let page = |after, limit| view.feed(after, limit).map_err(|error| error.to_string());
+        places.flat_map(|after| [page(after, 3), page(after, 1_000)]).collect::<Vec<_>>()
+    };
+    let from_memory = pages(&city);
+    city.writer.flush().unwrap();
+    assert_eq!(from_memory, pages(&city.reopen()));
+}

@@ -58,3 +58,23 @@ fn dropped_batch_changes_nothing() {
     let found = city.writer.begin().order(samples::order().id).unwrap();
     assert_eq!(found, Some(samples::order().into()));
 }
+
+#[test]
+fn record_that_was_cached_as_absent_is_found_after_its_commit_and_after_a_snapshot() {
+    let (mut city, other) = (TestStore::new(), TestStore::new());
+    let stock = samples::stock();
+    let (restaurant, target) = stock.key();
+    let of_writer = |city: &TestStore| city.writer.begin().stock(restaurant, target).unwrap();
+    let of_reader = |city: &TestStore| city.reader.view().stock(restaurant, target).unwrap();
+    assert_eq!([of_writer(&city), of_writer(&other), of_reader(&city)], [None, None, None]);
+
+    let before = city.reader.view();
+    city.apply([Write::Stock(stock.clone().into())]);
+    assert_eq!(before.stock(restaurant, target).unwrap(), None, "an older view");
+    let snapshot = city.dir.path().join("snapshot");
+    city.writer.checkpoint(&snapshot).unwrap();
+    other.writer.install(&snapshot).unwrap();
+    for found in [of_writer(&city), of_reader(&city), of_writer(&other), of_reader(&other)] {
+        assert_eq!(found.as_deref(), Some(&stock));
+    }
+}
