@@ -4,7 +4,7 @@ use crate::error::Refusal;
 use crate::settings::Limits;
 use parking_lot::Mutex;
 use std::sync::Arc;
-use tokio::sync::watch;
+use tokio::sync::Notify;
 
 /// Counts running proposals. Rejects those above the limit, and all after it is closed.
 #[derive(Debug)]
@@ -12,8 +12,8 @@ pub(crate) struct Gate {
     most_proposals: usize,
     most_bytes: usize,
     inside: Mutex<GateState>,
-    /// Number of running proposals, watched by those who wait until there are none.
-    count: watch::Sender<usize>,
+    /// Signals that the last running proposal has ended.
+    emptied: Notify,
 }
 
 #[derive(Debug, Default)]
@@ -38,7 +38,7 @@ impl Gate {
             most_proposals: limits.proposals_in_flight,
             most_bytes: limits.bytes_in_flight,
             inside: Mutex::default(),
-            count: watch::Sender::new(0),
+            emptied: Notify::new(),
         }
     }
 
@@ -61,7 +61,6 @@ impl Gate {
         }
         inside.proposals += proposals;
         inside.bytes += bytes;
-        self.count.send_replace(inside.proposals);
         Ok(GatePermit { gate: self.clone(), proposals, bytes })
     }
 
@@ -75,14 +74,18 @@ impl Gate {
     }
 
     pub(crate) fn count(&self) -> usize {
-        *self.count.borrow()
+        self.inside.lock().proposals
     }
 
     /// Returns when no proposal is running.
     pub(crate) async fn empty(&self) {
-        let mut count = self.count.subscribe();
-        // The sender lives as long as `self`, so this cannot fail.
-        let _ = count.wait_for(|count| *count == 0).await;
+        loop {
+            let emptied = self.emptied.notified(); // created first, to miss no signal
+            if self.count() == 0 {
+                return;
+            }
+            emptied.await;
+        }
     }
 }
 
@@ -91,7 +94,9 @@ impl Drop for GatePermit {
         let mut inside = self.gate.inside.lock();
         inside.proposals -= self.proposals;
         inside.bytes -= self.bytes;
-        self.gate.count.send_replace(inside.proposals);
+        if inside.proposals == 0 {
+            self.gate.emptied.notify_waiters();
+        }
     }
 }
 

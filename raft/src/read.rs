@@ -69,6 +69,10 @@ impl Node {
     }
 
     pub(crate) async fn wait_applied(&self, index: u64, until: Instant) -> Result<u64, ReadError> {
+        let applied = self.progress.applied();
+        if applied >= index {
+            return Ok(applied);
+        }
         match timeout_at(until, self.progress.reaches(index)).await {
             Ok(Ok(applied)) => Ok(applied),
             Ok(Err(_)) => Err(ReadError::Stopped),

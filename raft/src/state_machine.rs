@@ -22,12 +22,15 @@ use domain::{Level, Proposal, Stamp, Verdict};
 use futures_util::{Stream, StreamExt};
 use openraft::alias::{SnapshotOf, StoredMembershipOf};
 use openraft::entry::RaftEntry;
-use openraft::storage::{EntryResponder, RaftStateMachine};
+use openraft::storage::{ApplyResponder, EntryResponder, RaftStateMachine};
 use openraft::{EntryPayload, OptionalSend};
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use storage::{Batch, Writer};
+use storage::{AuditedProposal, Batch, Writer};
+
+/// Answers to applied entries, each with the caller that waits for it.
+type Answers = Vec<(ApplyResponder<TypeConfig>, EntryAnswer)>;
 
 /// The replicated state of this node. openraft owns it and calls it from one task.
 #[derive(Clone, Debug)]
@@ -42,9 +45,12 @@ pub(crate) struct StateMachine {
 }
 
 impl StateMachine {
-    /// Applies consecutive entries in one batch. Then it updates the readers, and then it answers
-    /// the callers.
-    pub(crate) fn apply_chunk(&self, chunk: Vec<EntryResponder<TypeConfig>>) -> io::Result<()> {
+    /// Applies consecutive entries in one batch, and updates the readers. Returns the answers that
+    /// the callers must get now.
+    pub(crate) fn apply_chunk(
+        &self,
+        chunk: Vec<EntryResponder<TypeConfig>>,
+    ) -> io::Result<Answers> {
         let mut batch = self.writer.begin();
         let mut position = self.position()?;
         let (mut answers, mut bytes) = (Vec::with_capacity(chunk.len()), 0);
@@ -85,10 +91,7 @@ impl StateMachine {
         self.progress.entries_since_snapshot.fetch_add(entries, Ordering::Relaxed);
         self.progress.bytes_since_snapshot.fetch_add(bytes, Ordering::Relaxed);
         self.progress.advance(position.log_id.map_or(0, |id| id.index));
-        for (responder, answer) in answers {
-            responder.send(answer); // each caller needs exactly one answer, or it waits forever
-        }
-        Ok(())
+        Ok(answers)
     }
 
     /// Returns the members of the city after a membership entry, as stored in the state. `before`
@@ -123,9 +126,10 @@ impl StateMachine {
         // Read for each entry, since the previous one may have raised the level.
         let level = Level::of(batch).map_err(io::Error::other)?;
         let stamp = Stamp { index, at, level };
-        let outcome = domain::apply(batch, &stamp, proposal.clone()).map_err(io::Error::other)?;
+        let audited = AuditedProposal::of(bytes, &proposal);
+        let outcome = domain::apply(batch, &stamp, proposal).map_err(io::Error::other)?;
         let verdict = outcome.verdict.clone();
-        batch.record(&stamp, bytes, &proposal, outcome).map_err(io::Error::other)?;
+        batch.record_audited(&stamp, audited, outcome).map_err(io::Error::other)?;
         Ok(verdict)
     }
 }
@@ -150,7 +154,7 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
                 let this = self.clone();
                 let applied = blocking(move || {
                     let is_hashed = part.last().is_some_and(data::is_request);
-                    this.apply_chunk(part)?;
+                    let answers = this.apply_chunk(part)?;
                     if is_hashed {
                         let (index, view) = (this.progress.applied(), this.writer.reader().view());
                         this.progress.checksums.data.begin(index, view);
@@ -158,9 +162,12 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
                     if let Some(show) = show {
                         let _ = show.send(this.writer.reader().view()); // may be dropped
                     }
-                    io::Result::Ok(())
+                    io::Result::Ok(answers)
                 });
-                applied.await??;
+                // Sent from here, since on the other thread each answer would wake this one.
+                for (responder, answer) in applied.await?? {
+                    responder.send(answer); // each caller needs exactly one answer
+                }
             }
         }
         Ok(())
