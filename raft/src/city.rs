@@ -23,7 +23,7 @@ use crate::state_machine::StateMachine;
 use crate::status::Status;
 use crate::transport::{self, Links};
 use crate::types::TypeConfig;
-use crate::{compare, damage, levels, own_address, propose, read, repair, timers, world};
+use crate::{append, compare, damage, levels, own_address, propose, read, repair, timers, world};
 use openraft::{Config, Raft, SnapshotPolicy, StepDownPolicy};
 use parking_lot::Mutex;
 use std::future::Future;
@@ -80,7 +80,10 @@ pub(crate) struct Node {
     /// Start time of the last successful check with the leader that this replica is up to date
     /// (read barrier). The replica contains all writes that were acknowledged before that time.
     pub(crate) current: Mutex<Option<Instant>>,
+    /// Proposals that this node sends to the leader.
     pub(crate) forward: mpsc::Sender<QueuedProposal>,
+    /// Proposals that this node appends as the leader.
+    pub(crate) appends: mpsc::Sender<QueuedProposal>,
     pub(crate) reads: mpsc::Sender<PendingRead>,
     /// Allows one membership change at a time.
     pub(crate) changing: tokio::sync::Mutex<()>,
@@ -116,14 +119,14 @@ impl CityHandle {
         let has_data = !is_new || machine.progress.applied() > 0;
         let is_member = own_address::check(&settings, &folder, links, &log, &machine).await?;
         let machine = Box::pin(repair::if_needed(&settings, &folder, &log, machine)).await?;
-        let addr = settings.listen;
+        let (addr, had_vote) = (settings.listen, log.has_vote());
         let incoming = world::listen(addr).await;
         let incoming = incoming.map_err(|source| StartError::Listen { addr, source })?;
-        let had_vote = log.has_vote();
         let peers = Arc::new(Peers::new(settings.clone(), folder.clone(), &log, &machine));
         let raft = Raft::build(id, config, Network(peers.clone()), log, machine.clone());
         let raft = world::seeded(raft).await.map_err(|e| StartError::Stored(e.to_string()))?;
         let (forward, proposals) = mpsc::channel(settings.limits.proposals_in_flight.max(1));
+        let (appends, waiting) = mpsc::channel(forward.max_capacity());
         let (reads, asked) = mpsc::channel(READS_QUEUED);
         let node = Arc::new(Node {
             raft,
@@ -145,17 +148,17 @@ impl CityHandle {
             has_data: AtomicBool::new(has_data),
             current: Mutex::default(),
             forward,
+            appends,
             reads,
             changing: tokio::sync::Mutex::default(),
             receiving: tokio::sync::Mutex::default(),
             tasks: Mutex::default(),
             settings,
         });
-        let serving = server
-            .add_service(Server::service(&node))
-            .serve_with_incoming_shutdown(incoming, stopping(node.stopped.subscribe()));
-        node.run(until_its_end(serving));
+        let (server, ends) = (server.add_service(Server::service(&node)), node.stopped.subscribe());
+        node.run(until_its_end(server.serve_with_incoming_shutdown(incoming, stopping(ends))));
         node.run(propose::forward(node.clone(), proposals));
+        node.run(append::groups(node.clone(), waiting));
         node.run(read::rounds(node.clone(), asked));
         // A restart forgets the lease that this node granted. Until that lease has expired, a vote
         // for another node could elect a second leader.

@@ -8,6 +8,7 @@
 //! `log_store.rs` and `snapshot.rs` (data on disk), `network.rs` and `server.rs` (client and server
 //! of a connection).
 
+mod append;
 mod backup_source;
 mod callers;
 mod certificate;

@@ -1,24 +1,25 @@
 //! Appends proposals to the log and returns their verdicts. The leader adds the time and passes
-//! them to openraft. Other nodes send them to the leader, together with other proposals of the same
-//! moment.
+//! them to openraft (append.rs). Other nodes send them to the leader, together with other proposals
+//! of the same moment.
 //!
 //! Rule of this file: never repeat an attempt that may have left a trace in the log.
 
 use crate::city::Node;
 use crate::error::{ProposeError, Refusal, UnknownCause};
 use crate::member::{Leadership, Member};
-use crate::settings::{FORWARD_BYTES, FORWARD_PROPOSALS, FORWARDS_IN_FLIGHT, PROPOSAL_BYTES};
+use crate::settings::{
+    FORWARD_BYTES, FORWARD_PROPOSALS, FORWARD_WAIT, FORWARDS_IN_FLIGHT, PROPOSAL_BYTES,
+};
 use crate::transport::was_not_sent;
 use crate::types::{Command, EntryAnswer, TypeConfig};
 use crate::wire::proto;
 use bytes::Bytes;
 use domain::{Proposal, Verdict};
-use futures_util::StreamExt;
 use openraft::errors::{ClientWriteError, ForwardReason, ForwardToLeader, RaftError};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
-use tokio::time::{Instant, sleep_until, timeout_at};
+use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
 /// The first pause after an attempt that found no leader. It doubles up to [`LONGEST_PAUSE`].
 const PAUSE: Duration = Duration::from_millis(4);
@@ -38,12 +39,12 @@ pub struct AppliedProposal {
 
 pub(crate) type ProposeResult = Result<AppliedProposal, ProposeError>;
 
-/// A proposal that waits to be sent to the leader.
+/// A proposal that waits to be sent to the leader, or to be appended there.
 #[derive(Debug)]
 pub(crate) struct QueuedProposal {
-    proposal: Bytes,
-    until: Instant,
-    reply: oneshot::Sender<ProposeResult>,
+    pub(crate) proposal: Bytes,
+    pub(crate) until: Instant,
+    pub(crate) reply: oneshot::Sender<ProposeResult>,
 }
 
 impl Node {
@@ -79,33 +80,26 @@ impl Node {
 
     async fn attempt(&self, wish: &Proposal, proposal: Bytes, until: Instant) -> ProposeResult {
         let leader = self.leader();
-        match &leader {
-            None => Err(refused(None, Refusal::NoLeader)),
-            Some(leader) if leader.id == self.settings.node_id => {
-                self.propose_here(wish, proposal, until).await
+        let is_here = leader.as_ref().map(|leader| leader.id == self.settings.node_id);
+        let queue = match is_here {
+            None => return Err(refused(None, Refusal::NoLeader)),
+            Some(true) if raises_level(wish) => {
+                return Box::pin(self.raise_level(wish, proposal, until)).await;
             }
-            Some(_) => {
-                let (reply, verdict) = oneshot::channel();
-                if self.forward.send(QueuedProposal { proposal, until, reply }).await.is_err() {
-                    return Err(refused(leader, Refusal::Stopped));
-                }
-                match timeout_at(until, verdict).await {
-                    Ok(Ok(outcome)) => outcome,
-                    Ok(Err(_)) => Err(unknown(UnknownCause::Stopped)),
-                    Err(_) => Err(unknown(UnknownCause::Deadline)),
-                }
-            }
+            Some(true) => &self.appends,
+            Some(false) => &self.forward,
+        };
+        let (reply, outcome) = oneshot::channel();
+        if queue.send(QueuedProposal { proposal, until, reply }).await.is_err() {
+            return Err(refused(leader, Refusal::Stopped));
         }
+        outcome_of(outcome, until).await
     }
 
-    async fn propose_here(
-        &self,
-        wish: &Proposal,
-        proposal: Bytes,
-        until: Instant,
-    ) -> ProposeResult {
+    /// Appends a proposal that raises the feature level, if all members support that level.
+    async fn raise_level(&self, wish: &Proposal, proposal: Bytes, until: Instant) -> ProposeResult {
         // Prevents a new member between the check that all members support the level and its raise.
-        let _alone = if raises_level(wish) { Some(self.changing.lock().await) } else { None };
+        let _alone = self.changing.lock().await;
         self.check_raise(wish).await.map_err(|why| refused(self.leader(), why))?;
         let command = Command { at_ms: self.clock.stamp(), proposal };
         match timeout_at(until, self.raft.client_write(command)).await {
@@ -131,44 +125,33 @@ impl Node {
             Ok(place) => place,
             Err(why) => return vec![Err(refused(self.leader(), why)); proposals.len()],
         };
-        let mut outcomes = Vec::with_capacity(proposals.len());
-        let mut commands = Vec::with_capacity(proposals.len());
-        let mut raises = Vec::new();
-        for proposal in proposals {
+        let mut outcomes = vec![Err(unknown(UnknownCause::Stopped)); proposals.len()];
+        let (mut queued, mut raises) = (Vec::with_capacity(proposals.len()), Vec::new());
+        for (place, proposal) in proposals.into_iter().enumerate() {
             match self.read_forwarded(&proposal) {
-                Ok(wish) if raises_level(&wish) => {
-                    raises.push((outcomes.len(), wish, proposal));
-                    outcomes.push(Some(Err(unknown(UnknownCause::Stopped))));
-                }
-                Ok(_) => {
-                    commands.push(Command { at_ms: self.clock.stamp(), proposal });
-                    outcomes.push(None);
-                }
-                Err(why) => outcomes.push(Some(Err(refused(None, why)))),
+                Ok(wish) if raises_level(&wish) => raises.push((place, wish, proposal)),
+                Ok(_) => queued.push((place, proposal)),
+                Err(why) => outcomes[place] = Err(refused(None, why)),
             }
         }
-        let mut written = match self.raft.client_write_many(commands).await {
-            Ok(written) => written,
-            Err(_) => Box::pin(futures_util::stream::empty()),
-        };
-        let mut missing = UnknownCause::Stopped;
-        for outcome in outcomes.iter_mut().filter(|o| o.is_none()) {
-            *outcome = match timeout_at(until, written.next()).await {
-                Ok(Some(Ok(Ok(done)))) => Some(applied(done.log_id.index(), done.response)),
-                Ok(Some(Ok(Err(error)))) => Some(Err(not_written(error))),
-                Ok(Some(Err(_)) | None) => break,
-                Err(_) => {
-                    missing = UnknownCause::Deadline;
-                    break;
-                }
-            };
+        // Queued only after all are checked, so that they are appended together.
+        let mut replies = Vec::with_capacity(queued.len());
+        for (place, proposal) in queued {
+            let (reply, outcome) = oneshot::channel();
+            match self.appends.send(QueuedProposal { proposal, until, reply }).await {
+                Ok(()) => replies.push((place, outcome)),
+                Err(_) => outcomes[place] = Err(refused(None, Refusal::Stopped)),
+            }
+        }
+        for (place, outcome) in replies {
+            outcomes[place] = outcome_of(outcome, until).await;
         }
         // Raises of the level come last, because they ask every member first. The other proposals
         // need not wait for that.
         for (place, wish, proposal) in raises {
-            outcomes[place] = Some(self.propose_here(&wish, proposal, until).await);
+            outcomes[place] = self.raise_level(&wish, proposal, until).await;
         }
-        outcomes.into_iter().map(|o| o.unwrap_or(Err(unknown(missing)))).collect()
+        outcomes
     }
 
     /// Reads a forwarded proposal and checks that it may be appended. One that some node cannot
@@ -184,13 +167,17 @@ impl Node {
     }
 }
 
-/// Sends waiting proposals to the leader, in a few messages at a time. It never waits for more
-/// proposals: they collect while earlier messages are running.
+/// Sends waiting proposals to the leader, in a few messages at a time. Proposals collect while
+/// earlier messages are running. Without one, a proposal is sent at once.
 pub(crate) async fn forward(node: Arc<Node>, mut queue: mpsc::Receiver<QueuedProposal>) {
     let permits = Arc::new(Semaphore::new(FORWARDS_IN_FLIGHT));
     loop {
         let permit = permits.clone().acquire_owned().await.expect("never closed");
         let Some(first) = queue.recv().await else { return };
+        if queue.len() < FORWARD_PROPOSALS {
+            let others = u32::try_from(FORWARDS_IN_FLIGHT - 1).expect("a small number");
+            drop(timeout(FORWARD_WAIT, permits.acquire_many(others)).await);
+        }
         let mut bytes = first.proposal.len();
         let mut batch = vec![first];
         while batch.len() < FORWARD_PROPOSALS && bytes < FORWARD_BYTES {
@@ -251,6 +238,15 @@ async fn send(node: Arc<Node>, batch: Vec<QueuedProposal>, permit: OwnedSemaphor
     }
 }
 
+/// Waits for the outcome of a queued proposal.
+async fn outcome_of(reply: oneshot::Receiver<ProposeResult>, until: Instant) -> ProposeResult {
+    match timeout_at(until, reply).await {
+        Ok(Ok(outcome)) => outcome,
+        Ok(Err(_)) => Err(unknown(UnknownCause::Stopped)),
+        Err(_) => Err(unknown(UnknownCause::Deadline)),
+    }
+}
+
 fn reply_all(batch: Vec<QueuedProposal>, outcome: &ProposeResult) {
     for waiting in batch {
         let _ = waiting.reply.send(outcome.clone()); // the caller may have given up
@@ -280,18 +276,18 @@ pub(crate) fn refused(leader: Option<Member>, why: Refusal) -> ProposeError {
     ProposeError::NotProposed { leader, why }
 }
 
-fn unknown(why: UnknownCause) -> ProposeError {
+pub(crate) fn unknown(why: UnknownCause) -> ProposeError {
     ProposeError::Unknown { why }
 }
 
-fn applied(index: u64, answer: EntryAnswer) -> ProposeResult {
+pub(crate) fn applied(index: u64, answer: EntryAnswer) -> ProposeResult {
     match answer {
         EntryAnswer::Verdict(verdict) => Ok(AppliedProposal { index, verdict }),
         EntryAnswer::Internal => unreachable!("a command is answered with a verdict"),
     }
 }
 
-fn not_written(error: ClientWriteError<TypeConfig>) -> ProposeError {
+pub(crate) fn not_written(error: ClientWriteError<TypeConfig>) -> ProposeError {
     match error {
         ClientWriteError::ForwardToLeader(forward) => {
             let (leader, why) = why_forward(forward);

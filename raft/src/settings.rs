@@ -15,6 +15,12 @@ pub const FORWARD_BYTES: usize = 1 << 20;
 /// Maximum number of messages with proposals that are sent to the leader at once. Further proposals
 /// wait and share the next message.
 pub const FORWARDS_IN_FLIGHT: usize = 4;
+/// Longest time for which a follower collects proposals for its next message to the leader, while
+/// an earlier message has no answer.
+pub(crate) const FORWARD_WAIT: Duration = Duration::from_millis(2);
+/// Longest time for which the leader collects proposals for its next append, while earlier ones are
+/// not decided. After it, a slow disk or a large entry delays them no further.
+pub(crate) const GROUP_WAIT: Duration = Duration::from_millis(20);
 /// The largest message between nodes, in bytes. tonic's default of 4 MiB would block a follower
 /// forever after a large append. Appends are limited to 1 MiB, so this limit is never reached.
 pub const MESSAGE_BYTES: usize = 32 << 20;

@@ -25,6 +25,21 @@ async fn proposals_on_every_node_have_the_same_result_everywhere() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn each_of_many_simultaneous_proposals_gets_the_index_of_its_own_entry() {
+    let group = Group::founded_steady().await;
+    let wishes: Vec<_> = (0..150).map(wish).collect();
+    let proposed = (0..).zip(&wishes).map(|(n, wish)| group.propose(n % 3 + 1, wish));
+    let answers = join_all(proposed).await;
+    let history = group.same_history().await;
+    for (wish, answer) in wishes.iter().zip(answers) {
+        let index = answer.unwrap().index;
+        let entry = history.iter().find(|entry| entry.index == index).unwrap();
+        assert_eq!(entry.request_id, wish.request_id);
+    }
+    group.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn read_barrier_includes_writes_acknowledged_by_other_nodes() {
     let group = Group::founded_steady().await;
     for n in 0..30 {

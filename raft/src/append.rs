@@ -1,0 +1,58 @@
+//! Appends proposals to the leader's log in groups.
+//!
+//! Messages, syncs, commits and changes of thread cost about the same for one entry as for fifty.
+//! So proposals that arrive while a group is being decided wait for it, and form the next group. An
+//! idle leader appends a proposal at once.
+
+use crate::city::Node;
+use crate::error::UnknownCause;
+use crate::propose::{ProposeResult, QueuedProposal, applied, not_written, unknown};
+use crate::settings::GROUP_WAIT;
+use crate::types::{Command, TypeConfig};
+use futures_util::StreamExt;
+use futures_util::stream::BoxStream;
+use openraft::errors::Fatal;
+use openraft::raft::WriteResult;
+use std::sync::Arc;
+use tokio::sync::{mpsc, oneshot};
+use tokio::time::{Instant, timeout, timeout_at};
+
+/// Results of a group of proposals, in their order.
+type GroupResults = BoxStream<'static, Result<WriteResult<TypeConfig>, Fatal<TypeConfig>>>;
+
+/// Passes waiting proposals to openraft, one group after another. The gate limits their number.
+pub(crate) async fn groups(node: Arc<Node>, mut queue: mpsc::Receiver<QueuedProposal>) {
+    let mut group = Vec::new();
+    while queue.recv_many(&mut group, node.appends.max_capacity()).await > 0 {
+        group.retain(|waiting| !waiting.reply.is_closed()); // abandoned: not appended
+        let Some(until) = group.iter().map(|waiting| waiting.until).max() else { continue };
+        let at_ms = node.clock.stamp();
+        let (commands, replies): (Vec<_>, Vec<_>) = group
+            .drain(..)
+            .map(|QueuedProposal { proposal, reply, .. }| (Command { at_ms, proposal }, reply))
+            .unzip();
+        // After an error, the dropped replies tell the callers that this node has stopped.
+        let Ok(results) = node.raft.client_write_many(commands).await else { continue };
+        let mut answered = Box::pin(answer(results, replies, until));
+        if timeout(GROUP_WAIT, &mut answered).await.is_err() {
+            tokio::spawn(answered);
+        }
+    }
+}
+
+/// Sends each result to its caller. `until` is the latest deadline of the callers.
+async fn answer(
+    mut results: GroupResults,
+    replies: Vec<oneshot::Sender<ProposeResult>>,
+    until: Instant,
+) {
+    for reply in replies {
+        let outcome = match timeout_at(until, results.next()).await {
+            Ok(Some(Ok(Ok(done)))) => applied(done.log_id.index(), done.response),
+            Ok(Some(Ok(Err(error)))) => Err(not_written(error)),
+            Ok(Some(Err(_)) | None) => return, // this node has stopped
+            Err(_) => Err(unknown(UnknownCause::Deadline)),
+        };
+        let _ = reply.send(outcome); // the caller may have given up
+    }
+}
