@@ -31,6 +31,9 @@ pub struct Courier {
     /// Whether orders of a restaurant that the courier is going to are added without asking.
     #[serde(default)]
     pub auto_accept: bool,
+    /// Whether the courier gets no new offers because their positions seem faked.
+    #[serde(default)]
+    pub quarantined: bool,
     /// Ids of the deliveries that the courier has accepted.
     #[schema(value_type = Vec<String>, example = json!(["dlv_0004hnq5w1k60vy4q8d3j2m7zc"]))]
     pub carrying: Vec<DeliveryId>,
@@ -79,6 +82,12 @@ pub struct PositionReport {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 359)]
     pub heading_deg: Option<u16>,
+    /// Accuracy of the position in metres, as the device reports it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub accuracy_m: Option<f32>,
+    /// Whether the device says that an app simulates the position.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mock_location: Option<bool>,
 }
 
 /// Result of a position report.

@@ -20,6 +20,8 @@ pub enum KeyScope {
     Webhooks,
     /// Read events.
     Events,
+    /// Report the positions of couriers at `/v1/fleet/live`. Only for keys of the whole city.
+    Fleet,
 }
 
 /// Request body of `POST /v1/keys`.

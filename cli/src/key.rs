@@ -26,7 +26,8 @@ pub(crate) enum Command {
     Add {
         /// Name by which you recognise the key in lists, such as till
         label: String,
-        /// Permissions of the key, separated by commas: orders, menu, stock, webhooks, events
+        /// Permissions of the key, separated by commas: orders, menu, stock, webhooks, events,
+        /// fleet
         #[arg(long, required = true, value_delimiter = ',', value_parser = word::<KeyScope>)]
         scopes: Vec<KeyScope>,
         /// Restaurant id, starting with res_, if the key is for one restaurant; the whole city if

@@ -1,159 +1,167 @@
-//! Receives the positions of couriers from their apps, and exchanges them with the other nodes ten
-//! times a second. Only the newest position of each courier counts.
+//! Receives the positions of couriers from apps and fleets. Only the newest position of each
+//! courier counts. `gossip.rs` exchanges them with the other nodes.
 //!
 //! Positions are not stored in the city's log. If one is lost, the next follows within a second.
 
-use crate::clock;
+mod gossip;
+mod message;
+
 use crate::metrics::Metrics;
+use crate::threads::LongReads;
+use crate::tracking::Tracking;
+use api::pings::{Ack, Motion};
 use domain::ids::CourierId;
 use domain::position::Position;
 use domain::time::Timestamp;
-use geo_index::{Couriers, GeoError, Ping, PingOutcome, Stamp};
+use geo_index::{CourierSlot, Couriers, GeoError, Ping, PingOrigin, PingOutcome, Stamp};
+use gossip::Gossip;
 use parking_lot::Mutex;
-use prost::Message;
 use raft::CityHandle;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
+use storage::Reader;
 use tokio_util::sync::CancellationToken;
 
-/// Interval for sending new positions to the other nodes.
-const TELL_EVERY: Duration = Duration::from_millis(100);
-/// Maximum number of courier positions in a message to another node. The largest city needs a few
-/// such messages a second.
-const POSITIONS_A_MESSAGE: usize = 4_096;
-/// Interval for rebuilding the index by which couriers near a restaurant are found.
-const REBUILD_EVERY: Duration = Duration::from_secs(1);
+/// Interval for checking whether the index of positions should be built again.
+const CHECK_INDEX_EVERY: Duration = Duration::from_millis(100);
 
 /// Receives courier positions and sends them to the other nodes. Cheap to clone.
 #[derive(Clone, Debug)]
 pub(crate) struct Pings {
     couriers: Arc<Couriers>,
-    /// Newest position of each courier that was not sent to the other nodes yet.
-    news: Arc<Mutex<BTreeMap<CourierId, Ping>>>,
+    tracking: Tracking,
+    /// Newest state of each courier's device that was not sent to the other nodes yet.
+    devices: Arc<Mutex<BTreeMap<CourierId, DeviceState>>>,
     metrics: Metrics,
 }
 
-/// Message with courier positions from one node to another.
-#[derive(Clone, PartialEq, Message)]
-struct PositionsMessage {
-    #[prost(message, repeated, tag = "1")]
-    positions: Vec<WirePosition>,
+/// Statement of a courier's device about the quality of its positions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct DeviceState {
+    /// Whether an app on the device simulates the positions.
+    pub mock_location: bool,
+    /// Accuracy of the positions in metres. `None` if it is unknown.
+    pub accuracy_m: Option<u8>,
 }
 
-#[derive(Clone, PartialEq, Message)]
-struct WirePosition {
-    #[prost(bytes = "vec", tag = "1")]
-    courier: Vec<u8>,
-    #[prost(uint32, tag = "2")]
-    conn: u32,
-    #[prost(uint32, tag = "3")]
-    seq: u32,
-    #[prost(sint64, tag = "4")]
-    at_ms: i64,
-    #[prost(sfixed32, tag = "5")]
-    lat_e7: i32,
-    #[prost(sfixed32, tag = "6")]
-    lng_e7: i32,
-    #[prost(float, optional, tag = "7")]
-    speed_mps: Option<f32>,
-    #[prost(uint32, optional, tag = "8")]
-    heading_deg: Option<u32>,
+/// Numbers of positions in one frame or request, by result.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct PingCounts {
+    /// Positions that became the newest of their courier.
+    pub taken: u32,
+    /// Positions that were no newer than the known one.
+    pub stale: u32,
+    /// Positions that were invalid or not allowed.
+    pub refused: u32,
+}
+
+impl PingCounts {
+    /// Counts of a frame whose positions were all refused.
+    pub(crate) fn all_refused(positions: usize) -> Self {
+        Self { refused: positions as u32, ..Self::default() }
+    }
+
+    /// Counts one position. `None` stands for a refused one.
+    pub(crate) fn add(&mut self, outcome: Option<PingOutcome>) {
+        match outcome {
+            Some(PingOutcome::Newest) => self.taken += 1,
+            Some(PingOutcome::Stale) => self.stale += 1,
+            None => self.refused += 1,
+        }
+    }
+
+    /// Adds these numbers to the totals of a connection.
+    pub(crate) fn add_to(self, totals: &mut Ack) {
+        totals.taken = totals.taken.wrapping_add(self.taken);
+        totals.stale = totals.stale.wrapping_add(self.stale);
+        totals.refused = totals.refused.wrapping_add(self.refused);
+    }
 }
 
 impl Pings {
-    /// Creates a receiver that stores the positions in `couriers`.
-    pub(crate) fn new(couriers: Arc<Couriers>, metrics: Metrics) -> Self {
-        Self { couriers, news: Arc::default(), metrics }
+    /// Creates a receiver that stores the positions in `couriers`, and shows them to `tracking`.
+    pub(crate) fn new(couriers: Arc<Couriers>, metrics: Metrics, tracking: Tracking) -> Self {
+        Self { couriers, tracking, devices: Arc::default(), metrics }
     }
 
-    /// Stores a position from a courier's app, and sends it to the other nodes soon.
+    /// Returns the slot for a courier's positions. Connections keep it.
     ///
     /// # Errors
-    /// If the position is outside the city or the index is full.
-    pub(crate) fn take(&self, ping: Ping) -> Result<PingOutcome, GeoError> {
-        let taken = self.couriers.moved(&ping)?;
-        self.metrics.pings_taken(1);
-        if taken == PingOutcome::Newest {
-            self.news.lock().insert(ping.courier, ping);
-        }
-        Ok(taken)
+    /// If the courier is new and the index is full.
+    pub(crate) fn slot(&self, courier: CourierId) -> Result<CourierSlot, GeoError> {
+        self.couriers.slot(courier)
     }
 
-    /// Exchanges courier positions with the other nodes until `stop`.
-    pub(crate) async fn run(self, city: CityHandle, stop: CancellationToken) {
-        let mut heard = city.datagrams();
-        let mut ticks = tokio::time::interval(TELL_EVERY);
-        let mut rebuilds = tokio::time::interval(REBUILD_EVERY);
-        loop {
-            tokio::select! {
-                () = stop.cancelled() => return,
-                _ = ticks.tick() => self.tell(&city),
-                _ = rebuilds.tick() => {
-                    let couriers = Arc::clone(&self.couriers);
-                    // Takes tens of milliseconds for a large city, so it runs on a separate thread.
-                    let _ = tokio::task::spawn_blocking(move || couriers.rebuild()).await;
-                }
-                message = heard.recv() => match message {
-                    Ok(bytes) => self.hear(&bytes),
-                    // The next message contains newer positions.
-                    Err(tokio::sync::broadcast::error::RecvError::Lagged(_)) => {}
-                    Err(tokio::sync::broadcast::error::RecvError::Closed) => return,
-                },
-            }
+    /// Stores a position from an app or a fleet, and sends it to the other nodes soon. The caller
+    /// reports the result with [`Self::count`].
+    ///
+    /// # Errors
+    /// If the position is outside the city.
+    pub(crate) fn take(&self, slot: CourierSlot, ping: &Ping) -> Result<PingOutcome, GeoError> {
+        let outcome = self.couriers.store(slot, ping, PingOrigin::App)?;
+        if outcome == PingOutcome::Newest {
+            self.tracking.moved(slot.number(), ping, PingOrigin::App);
         }
+        Ok(outcome)
     }
 
-    fn tell(&self, city: &CityHandle) {
-        let news = std::mem::take(&mut *self.news.lock());
-        let news: Vec<Ping> = news.into_values().collect();
-        for part in news.chunks(POSITIONS_A_MESSAGE) {
-            let positions = part.iter().map(WirePosition::of).collect();
-            city.tell_all(PositionsMessage { positions }.encode_to_vec().into());
-        }
-    }
-
-    /// Stores the courier positions in a message from another node. Invalid ones are ignored,
-    /// although only nodes of this city can send such messages.
-    fn hear(&self, bytes: &[u8]) {
-        let Ok(told) = PositionsMessage::decode(bytes) else {
-            tracing::warn!("courier positions from another node cannot be read");
-            return;
+    /// Stores a position of a binary frame, which was measured at `at`. `None` if it is outside the
+    /// city.
+    pub(crate) fn take_binary(
+        &self,
+        slot: CourierSlot,
+        at: Timestamp,
+        position: Position,
+        motion: Motion,
+    ) -> Option<PingOutcome> {
+        let ping = Ping {
+            courier: slot.courier(),
+            // Time orders the positions, so that an app can change between sockets and requests.
+            stamp: Stamp::of_time(0, at),
+            at,
+            position,
+            speed_mps: motion.speed_mps(),
+            heading_deg: motion.heading_deg(),
         };
-        let now = clock::now();
-        let pings = told.positions.iter().filter_map(|one| one.ping(now));
-        let taken =
-            pings.filter(|ping| self.couriers.moved(ping) == Ok(PingOutcome::Newest)).count();
-        self.metrics.pings_taken(taken);
+        self.take(slot, &ping).ok()
     }
-}
 
-impl WirePosition {
-    fn of(ping: &Ping) -> Self {
-        Self {
-            courier: ping.courier.0.to_vec(),
-            conn: u32::from(ping.stamp.conn),
-            seq: u32::from(ping.stamp.seq),
-            at_ms: ping.at.0,
-            lat_e7: ping.position.lat_e7,
-            lng_e7: ping.position.lng_e7,
-            speed_mps: ping.speed_mps,
-            heading_deg: ping.heading_deg.map(u32::from),
+    /// Records the state of a courier's device, and sends it to the other nodes soon.
+    pub(crate) fn take_device(&self, slot: CourierSlot, device: DeviceState) {
+        self.tracking.device(slot.number(), device.mock_location, device.accuracy_m);
+        self.devices.lock().insert(slot.courier(), device);
+    }
+
+    /// Adds the positions of one frame or request to the metrics.
+    pub(crate) fn count(&self, counts: PingCounts) {
+        self.metrics.positions_received(counts);
+    }
+
+    /// Exchanges positions with the other nodes, and keeps the index fast, until `stop`.
+    pub(crate) async fn run(
+        self,
+        city: CityHandle,
+        reader: Reader,
+        long_reads: LongReads,
+        stop: CancellationToken,
+    ) {
+        let gossip = Gossip::new(self.clone(), city, reader).run();
+        stop.run_until_cancelled(async { tokio::join!(gossip, self.keep_index(long_reads)) }).await;
+    }
+
+    async fn keep_index(&self, long_reads: LongReads) {
+        let (mut built, mut took) = (Instant::now(), Duration::ZERO);
+        loop {
+            tokio::time::sleep(CHECK_INDEX_EVERY).await;
+            if !self.couriers.is_rebuild_due(built.elapsed(), took) {
+                continue;
+            }
+            let (couriers, began) = (Arc::clone(&self.couriers), Instant::now());
+            // Takes tens of milliseconds for a large city.
+            let Some(report) = long_reads.block(move || couriers.rebuild()).await else { return };
+            (built, took) = (Instant::now(), began.elapsed());
+            self.metrics.position_index_built(took, report.strays_before);
         }
-    }
-
-    fn ping(&self, now: Timestamp) -> Option<Ping> {
-        Some(Ping {
-            courier: CourierId(self.courier.as_slice().try_into().ok()?),
-            stamp: Stamp {
-                conn: u16::try_from(self.conn).ok()?,
-                seq: u16::try_from(self.seq).ok()?,
-            },
-            // If another node's clock is ahead, the position must not seem recent for too long.
-            at: Timestamp(self.at_ms.min(now.0)),
-            position: Position { lat_e7: self.lat_e7, lng_e7: self.lng_e7 },
-            speed_mps: self.speed_mps,
-            heading_deg: self.heading_deg.and_then(|deg| u16::try_from(deg).ok()),
-        })
     }
 }

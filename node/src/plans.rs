@@ -20,16 +20,16 @@ use domain::position::Position;
 use domain::time::{MINUTE_MS, Timestamp};
 use geo_index::Couriers;
 use parking_lot::Mutex;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use storage::{CityView, Error};
-use tokio::sync::OwnedMutexGuard;
+use tokio::sync::{OwnedMutexGuard, watch};
 use tokio_util::sync::CancellationToken;
 
 /// Interval at which a node fetches from the leader the places where couriers are advised to wait,
-/// and at which couriers' WebSockets check for a new place.
+/// and at which the WebSocket of a courier with such a place checks it.
 pub(crate) const SUGGESTIONS_EVERY: Duration = Duration::from_secs(3);
 /// Maximum number of suggested waiting places for couriers in a message to another node.
 const SUGGESTIONS: usize = 4_000;
@@ -56,6 +56,8 @@ pub(crate) struct PlanBoard {
     /// Whether a courier has asked where to wait since the suggested places were last fetched from
     /// the leader.
     wanted: Arc<AtomicBool>,
+    /// Wakes the WebSockets of a courier who gets a suggestion and had none.
+    watchers: Arc<Mutex<HashMap<CourierId, watch::Sender<()>>>>,
 }
 
 /// Parts of the node that plans are made from, beside the database.
@@ -81,8 +83,8 @@ impl PlanBoard {
         let (couriers, eta) = (Arc::clone(couriers), Arc::clone(eta));
         let sources =
             PlanSources { couriers, roads: CityRoads::clone(roads), eta, clock: clock.clone() };
-        let (fleet, suggestions, wanted) = Default::default();
-        Self { settings, sources, fleet, suggestions, wanted }
+        let (fleet, suggestions, wanted, watchers) = Default::default();
+        Self { settings, sources, fleet, suggestions, wanted, watchers }
     }
 
     /// Locks and returns the couriers' plans, after any running round of planning has ended.
@@ -139,13 +141,36 @@ impl PlanBoard {
             jobs.extend(self.job(view, delivery, now)?);
         }
         let seen = self.sources.couriers.get(id, self.sources.clock.outside());
+        let seen = seen.filter(|_| record.is_working());
         let seen = seen.map(|seen| (seen.position, now.plus_ms(-seen.age_ms)));
         Ok(Some(CourierWork { record, seen, jobs }))
     }
 
     /// Replaces the suggested waiting places.
     pub(crate) fn suggest(&self, suggestions: BTreeMap<CourierId, Suggestion>) {
-        *self.suggestions.lock() = suggestions;
+        let mut known = self.suggestions.lock();
+        let watchers = self.watchers.lock();
+        let new = suggestions.keys().filter(|id| !known.contains_key(id));
+        new.filter_map(|id| watchers.get(id)).for_each(|watcher| watcher.send_replace(()));
+        *known = suggestions;
+    }
+
+    /// Whether a place to wait is suggested for this courier, even one that is no longer valid.
+    pub(crate) fn has_suggestion(&self, id: CourierId) -> bool {
+        self.suggestions.lock().contains_key(&id)
+    }
+
+    /// Returns a receiver that changes whenever [`Self::has_suggestion`] becomes true. Suggestions
+    /// are fetched from the leader as long as it exists.
+    pub(crate) fn watch_suggestions(&self, id: CourierId) -> watch::Receiver<()> {
+        self.watchers.lock().entry(id).or_insert_with(|| watch::Sender::new(())).subscribe()
+    }
+
+    /// Forgets closed WebSockets, and returns whether any courier still uses this node.
+    fn is_wanted(&self) -> bool {
+        let mut watchers = self.watchers.lock();
+        watchers.retain(|_, watcher| !watcher.is_closed());
+        self.wanted.swap(false, Ordering::Relaxed) || !watchers.is_empty()
     }
 
     /// Suggested waiting place of a courier. `None` if there is none, if it has ended, or if the
@@ -185,7 +210,7 @@ pub(crate) async fn fetch_suggestions(parts: AppState, stop: CancellationToken) 
     let fetching = async {
         loop {
             tokio::time::sleep(SUGGESTIONS_EVERY).await;
-            if parts.plans.wanted.swap(false, Ordering::Relaxed)
+            if parts.plans.is_wanted()
                 && let Some(fetched) = fetch(&parts).await
             {
                 parts.plans.suggest(fetched);

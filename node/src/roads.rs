@@ -12,7 +12,7 @@ use domain::courier::Vehicle;
 use domain::ids::CourierId;
 use domain::position::Position;
 use domain::time::Timestamp;
-use geo_index::{Couriers, NearbyCourier};
+use geo_index::{Couriers, Ping};
 use roads::{Extract, LiveSpeeds, RoadMap, Sighting, TravelTimes};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -28,8 +28,6 @@ const APPLY_EVERY: Duration = Duration::from_secs(60);
 const OBSERVED_COURIERS: usize = 1_000;
 /// Greatest age of a position that is used, in milliseconds.
 const FRESH_MS: i64 = 15_000;
-/// Distance from the city's centre within which couriers are observed, in metres.
-const OBSERVED_WITHIN_M: f64 = 200_000.0;
 /// Subfolder of the data folder that caches the road map prepared from an OpenStreetMap extract.
 const PREPARED: &str = "roads";
 
@@ -128,7 +126,7 @@ impl RoadKeeper {
             let courier = view.courier(id).ok().flatten();
             courier.filter(|courier| courier.online).map(|courier| courier.vehicle)
         };
-        for seen in sightings(&self.couriers, self.centre, now, on_shift) {
+        for seen in sightings(&self.couriers, now, on_shift) {
             speeds.observe(&times, seen);
         }
         if applies && let Some(times) = speeds.apply(&times, now) {
@@ -140,17 +138,17 @@ impl RoadKeeper {
 /// Recent positions of the couriers for which `vehicle_of` returns a vehicle.
 fn sightings(
     couriers: &Couriers,
-    centre: Position,
     now: Timestamp,
     vehicle_of: impl Fn(CourierId) -> Option<Vehicle>,
 ) -> Vec<Sighting> {
-    let mut fresh = couriers.within(centre, OBSERVED_WITHIN_M, now, |it| it.age_ms <= FRESH_MS);
-    // A speed needs several positions of the same courier, so the choice must not change.
-    fresh.sort_unstable_by_key(|seen| seen.courier);
-    let sighting = |NearbyCourier { courier, position, at, .. }| {
+    // A speed needs several positions of the same courier. The order of slots never changes, so the
+    // same couriers are chosen each time.
+    let all = couriers.positions(0..couriers.len()).map(|(ping, _)| ping);
+    let fresh = all.filter(|ping| now.ms_since(ping.at) <= FRESH_MS);
+    let sighting = |Ping { courier, position, at, .. }| {
         Some(Sighting { courier, vehicle: vehicle_of(courier)?, position, at })
     };
-    fresh.into_iter().filter_map(sighting).take(OBSERVED_COURIERS).collect()
+    fresh.filter_map(sighting).take(OBSERVED_COURIERS).collect()
 }
 
 /// Reads a prepared road map, or an OpenStreetMap extract. The map made from an extract is cached
@@ -193,7 +191,7 @@ fn keep(map: &RoadMap, folder: &Path, copy: &Path) -> anyhow::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use geo_index::{Area, Ping, Stamp};
+    use geo_index::{Area, Stamp};
 
     /// OpenStreetMap extract with two streets that lead north from 43.55, -5.92.
     const EXTRACT: &[u8] = include_bytes!("../../roads/samples/two-streets.osm.pbf");
@@ -242,8 +240,8 @@ mod tests {
             couriers.moved(&ping).unwrap();
         }
         let on_shift = |id: CourierId| (id.0[0] != 4).then_some(Vehicle::Scooter);
-        let seen = sightings(&couriers, centre, now, on_shift);
+        let seen = sightings(&couriers, now, on_shift);
         let seen: Vec<_> = seen.iter().map(|it| (it.courier.0[0], it.at.0)).collect();
-        assert_eq!(seen, [(1, 97_000), (3, 99_000)]);
+        assert_eq!(seen, [(3, 99_000), (1, 97_000)]);
     }
 }

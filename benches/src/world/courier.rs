@@ -114,7 +114,14 @@ pub async fn report(
     id: CourierId,
     point: Point,
 ) -> Result<(), RequestFailure> {
-    let report = PositionReport { point, occurred_at: None, speed_mps: None, heading_deg: None };
+    let report = PositionReport {
+        point,
+        occurred_at: None,
+        speed_mps: None,
+        heading_deg: None,
+        accuracy_m: None,
+        mock_location: None,
+    };
     let request = PositionsRequest { positions: vec![report] };
     let ask = send(Method::POST, &format!("/v1/delivery/{id}/positions"), &request);
     world.ask("position", person, ask).await?;

@@ -6,6 +6,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::ApiKeyId;
+use crate::level::Level;
 use crate::limits::{KEY_LABEL_LETTERS, KEY_OVERLAP_MS, KEYS_OF_OWNER};
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
 use crate::rejection::Rejection;
@@ -30,6 +31,13 @@ pub struct MakeKey {
     /// switch one by one.
     pub replaces: Option<ApiKeyId>,
     pub request: Digest,
+}
+
+impl MakeKey {
+    /// Feature level that the command needs. The first release lacks the scope `fleet`.
+    pub(crate) fn since(&self) -> Level {
+        if self.scopes.contains(&Scope::Fleet) { Level::TWO } else { Level::ONE }
+    }
 }
 
 pub(super) fn make_key(
@@ -94,6 +102,9 @@ fn check(wish: &MakeKey, stamp: &Stamp) -> Result<(), Rejection> {
     }
     if wish.scopes.is_empty() {
         return Err(field::invalid("/scopes", "at least one scope"));
+    }
+    if wish.scopes.contains(&Scope::Fleet) && wish.owner != KeyOwner::City {
+        return Err(field::invalid("/scopes", "fleet only in a key of the whole city"));
     }
     if wish.expires_at.is_some_and(|end| end <= stamp.at) {
         return Err(field::invalid("/expires_at", "a time in the future"));

@@ -19,6 +19,9 @@ pub enum Scope {
     Webhooks,
     /// Read the event feed. No command needs this scope.
     Events,
+    /// Report the positions of the city's couriers. No command needs this scope. Exists from
+    /// feature level 2 on.
+    Fleet,
 }
 
 impl Scope {
@@ -30,6 +33,7 @@ impl Scope {
             Self::Stock => "stock",
             Self::Webhooks => "webhooks",
             Self::Events => "events",
+            Self::Fleet => "fleet",
         }
     }
 
@@ -100,7 +104,7 @@ impl Scope {
             | Command::DirectDelivery(_)
             | Command::Moderation(_)
             | Command::Fraud(_) => None,
-            Command::FireDeadline(_) | Command::RaiseLevel(_) => None,
+            Command::FireDeadline(_) | Command::RaiseLevel(_) | Command::Tracking(_) => None,
             Command::Operate(_) | Command::Restore(_) | Command::Dispatch(_) => None,
         }
     }

@@ -9,7 +9,7 @@ use super::reading::{FdIndex, Reads};
 use super::render;
 use super::writing::Log;
 use crate::clock;
-use crate::pings::Pings;
+use crate::pings::{DeviceState, PingCounts, Pings};
 use crate::vault::Vault;
 use api::codes::Code;
 use api::couriers as shape;
@@ -24,7 +24,7 @@ use domain::courier::{SetCourierOnline, SignUpCourier};
 use domain::ids::{CityNumber, CourierId};
 use domain::limits::{CLOCK_AHEAD_MS, CLOCK_BEHIND_MS};
 use domain::time::Timestamp;
-use geo_index::{Couriers, GeoError, Ping, PingOutcome, Stamp};
+use geo_index::{CourierSlot, Couriers, Ping, PingOutcome, Stamp};
 use std::sync::Arc;
 use storage::CityView;
 
@@ -128,44 +128,54 @@ pub(super) async fn positions(
             "must have 1 to 100 positions",
         ));
     }
-    let now = clock::now();
-    let mut answer = shape::PositionsTaken { taken: 0, stale: 0 };
-    for (place, report) in body.positions.iter().enumerate() {
-        let ping = ping(courier.courier_id, report, now, &format!("/positions/{place}"))?;
-        match store_ping(&pings, ping, &format!("/positions/{place}/point"))? {
-            PingOutcome::Newest => answer.taken += 1,
-            PingOutcome::Stale => answer.stale += 1,
-        }
-    }
-    Ok(axum::Json(answer))
+    let (now, slot) = (clock::now(), slot_of(&pings, courier.courier_id)?);
+    let mut counts = PingCounts::default();
+    let stored = body.positions.iter().enumerate().try_for_each(|(place, report)| {
+        let stored = store_report(&pings, slot, report, now, &format!("/positions/{place}"));
+        counts.add(stored.as_ref().ok().copied());
+        stored.map(|_| ())
+    });
+    pings.count(counts);
+    stored?;
+    let (taken, stale) = (counts.taken as usize, counts.stale as usize);
+    Ok(axum::Json(shape::PositionsTaken { taken, stale }))
 }
 
-/// Converts a position report to the type that the live map takes.
-pub(super) fn ping(
-    courier: CourierId,
+/// Returns the slot for a courier's positions.
+pub(super) fn slot_of(pings: &Pings, courier: CourierId) -> ApiResult<CourierSlot> {
+    let full = |error| ApiError::because(Code::Shedding, format!("{error}")).retry_after_ms(1_000);
+    pings.slot(courier).map_err(full)
+}
+
+/// Checks a position that was sent as JSON, and stores it. `pointer` is its place in the body.
+pub(super) fn store_report(
+    pings: &Pings,
+    slot: CourierSlot,
     report: &shape::PositionReport,
     now: Timestamp,
-    at: &str,
-) -> ApiResult<Ping> {
-    let position = params::point(&format!("{at}/point"), report.point)?;
+    pointer: &str,
+) -> ApiResult<PingOutcome> {
+    let invalid =
+        |member, rule| ApiError::field(Code::FieldInvalid, [pointer, member].concat(), rule);
+    let position = params::point(&format!("{pointer}/point"), report.point)?;
     let taken_at = report.occurred_at.map_or(now, |time| time.0);
-    let ahead = taken_at.ms_since(now);
-    if !(-CLOCK_BEHIND_MS..=CLOCK_AHEAD_MS).contains(&ahead) {
+    if !(-CLOCK_BEHIND_MS..=CLOCK_AHEAD_MS).contains(&taken_at.ms_since(now)) {
         let rule = "must be at most 12 hours ago and at most 5 minutes ahead of the city's clock";
-        return Err(ApiError::field(Code::FieldInvalid, format!("{at}/occurred_at"), rule));
+        return Err(invalid("/occurred_at", rule));
     }
-    let heading_deg = report.heading_deg.filter(|heading| *heading < 360);
-    let speed_mps = report.speed_mps.filter(|speed| speed.is_finite() && *speed >= 0.0);
-    // A report from an offline phone keeps its original time.
-    let at = taken_at.min(now);
-    Ok(Ping { courier, stamp: Stamp::of_time(0, taken_at), at, position, speed_mps, heading_deg })
-}
-
-pub(super) fn store_ping(pings: &Pings, ping: Ping, pointer: &str) -> ApiResult<PingOutcome> {
-    pings.take(ping).map_err(|error| {
-        if error == GeoError::OutsideCity {
-            return ApiError::field(Code::FieldInvalid, pointer, "is outside of the city");
-        }
-        ApiError::because(Code::Shedding, error.to_string()).retry_after_ms(1_000)
-    })
+    if report.mock_location.is_some() || report.accuracy_m.is_some() {
+        let mock_location = report.mock_location.unwrap_or(false);
+        let accuracy_m = report.accuracy_m.map(|metres| metres as u8);
+        pings.take_device(slot, DeviceState { mock_location, accuracy_m });
+    }
+    let ping = Ping {
+        courier: slot.courier(),
+        stamp: Stamp::of_time(0, taken_at),
+        // A report from an offline phone keeps its original time.
+        at: taken_at.min(now),
+        position,
+        speed_mps: report.speed_mps.filter(|speed| speed.is_finite() && *speed >= 0.0),
+        heading_deg: report.heading_deg.filter(|heading| *heading < 360),
+    };
+    pings.take(slot, &ping).map_err(|_| invalid("/point", "is outside of the city"))
 }

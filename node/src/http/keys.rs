@@ -164,6 +164,7 @@ fn scope(scope: shape::KeyScope) -> Scope {
         shape::KeyScope::Stock => Scope::Stock,
         shape::KeyScope::Webhooks => Scope::Webhooks,
         shape::KeyScope::Events => Scope::Events,
+        shape::KeyScope::Fleet => Scope::Fleet,
     }
 }
 
@@ -174,5 +175,6 @@ fn scope_shown(scope: Scope) -> shape::KeyScope {
         Scope::Stock => shape::KeyScope::Stock,
         Scope::Webhooks => shape::KeyScope::Webhooks,
         Scope::Events => shape::KeyScope::Events,
+        Scope::Fleet => shape::KeyScope::Fleet,
     }
 }

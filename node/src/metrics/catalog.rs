@@ -26,7 +26,6 @@ impl Metrics {
             registry: _,
             program: _,
             requests,
-            seconds,
             money: Money { calls, retries: _, events, reconciled, open: _, oldest: _ },
             notices,
             outside: OutboundMetrics { webhooks, published: _, failures: _, gaps: _, lag: _ },
@@ -50,10 +49,10 @@ impl Metrics {
             backup,
             roads: _,
             planning: _,
+            positions: _,
+            tracking: _,
         } = &*metrics.parts;
-        let (method, route) = (String::new(), String::new());
-        drop(seconds.get_or_create(&RouteLabels { method: method.clone(), route: route.clone() }));
-        drop(requests.get_or_create(&RequestLabels { method, route, status: 200 }));
+        requests.answered("GET", "", 200, Duration::ZERO);
         drop(calls.get_or_create(&CallLabels { work: "", result: "" }));
         drop(events.get_or_create(&EventLabels { result: "" }));
         drop(reconciled.get_or_create(&EventLabels { result: "" }));
@@ -61,6 +60,7 @@ impl Metrics {
         drop(webhooks.get_or_create(&WebhookLabels { taken: 1 }));
         drop(lag.get_or_create(&NodeLabels { node: 1 }));
         metrics.dispatched("", "");
+        metrics.tracking_proposed("", "");
         metrics.roads_in_use(&::roads::TravelTimes::default());
         backup.follow(&every_backup_time());
         metrics.with_machine(&Machine {

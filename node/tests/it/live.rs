@@ -4,6 +4,7 @@ use crate::catch_up::caught_up;
 use crate::city::{PATIENCE, TestCity};
 use crate::http::{Api, respond, send};
 use crate::people::{TestCourier, TestPerson};
+use api::pings::{Ack, PROTOCOL};
 use futures_util::{SinkExt, StreamExt};
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -118,11 +119,34 @@ pub(crate) struct Socket {
 
 impl Socket {
     pub(crate) async fn open(city: &TestCity, node: usize, by: &TestPerson, path: &str) -> Self {
+        Self::connect(city, node, &by.token, path, None).await
+    }
+
+    /// Opens a socket with the subprotocol for binary positions.
+    pub(crate) async fn open_for_pings(
+        city: &TestCity,
+        node: usize,
+        token: &str,
+        path: &str,
+    ) -> Self {
+        Self::connect(city, node, token, path, Some(PROTOCOL)).await
+    }
+
+    async fn connect(
+        city: &TestCity,
+        node: usize,
+        token: &str,
+        path: &str,
+        protocol: Option<&str>,
+    ) -> Self {
         let url = format!("{}{path}", city.url(node).replace("http", "ws"));
         caught_up(&url.parse().unwrap()).await;
         let mut request = url.into_client_request().unwrap();
-        let bearer = format!("Bearer {}", by.token);
+        let bearer = format!("Bearer {token}");
         request.headers_mut().insert("authorization", bearer.parse().unwrap());
+        if let Some(protocol) = protocol {
+            request.headers_mut().insert("sec-websocket-protocol", protocol.parse().unwrap());
+        }
         let (ws, _) = tokio_tungstenite::connect_async(request).await.unwrap();
         Self { ws, last: Value::Null }
     }
@@ -153,6 +177,26 @@ impl Socket {
 
     pub(crate) async fn say(&mut self, text: Value) {
         self.ws.send(Message::text(text.to_string())).await.unwrap();
+    }
+
+    pub(crate) async fn send_bytes(&mut self, frame: Vec<u8>) {
+        assert!(self.try_send_bytes(frame).await, "an open socket");
+    }
+
+    /// Sends a binary message. Returns `false` if the node has closed the connection.
+    pub(crate) async fn try_send_bytes(&mut self, frame: Vec<u8>) -> bool {
+        self.ws.send(Message::binary(frame)).await.is_ok()
+    }
+
+    /// Skips all messages before the next ack of positions.
+    pub(crate) async fn ack(&mut self) -> Ack {
+        loop {
+            let frame = tokio::time::timeout(PATIENCE, self.ws.next()).await;
+            let frame = frame.expect("a frame in time").expect("an open socket").unwrap();
+            if let Message::Binary(bytes) = frame {
+                return Ack::decode(&bytes).unwrap();
+            }
+        }
     }
 }
 

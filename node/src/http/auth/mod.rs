@@ -11,8 +11,8 @@ mod program;
 pub(crate) use audience::Audience;
 pub(super) use audience::{may_view, viewer_at};
 pub(crate) use program::{
-    Bearer, EventKeys, KeyPolicy, MenuKeys, NewSecret, OrderKeys, PREFIX, People, Principal,
-    StockKeys, WebhookKeys, good_key,
+    Bearer, EventKeys, FleetKeys, KeyPolicy, MenuKeys, NewSecret, OrderKeys, PREFIX, People,
+    Principal, StockKeys, WebhookKeys, good_key,
 };
 
 use super::error::{ApiError, ApiResult};

@@ -59,6 +59,8 @@ admits! {
     WebhookKeys = Some(Scope::Webhooks);
     /// Accepts keys that can read the event feed.
     EventKeys = Some(Scope::Events);
+    /// Accepts keys that can report the positions of couriers.
+    FleetKeys = Some(Scope::Fleet);
 }
 
 /// A program with a valid API key.

@@ -69,10 +69,9 @@ fn snapshot(desk: &LeaderContext, weights: &Weights) -> Result<Option<Snapshot>,
     let view = desk.reader.view();
     let mut couriers: BTreeMap<CourierId, Option<Courier>> = BTreeMap::new();
     for delivery in &open {
-        let near = desk.couriers.nearest(delivery.pickup, NEAR, outside, |seen| {
-            seen.distance_m <= REACH_M
-                // Skips couriers who were found unavailable for another restaurant of this plan.
-                && !matches!(couriers.get(&seen.courier), Some(None))
+        let near = desk.couriers.nearest_within(delivery.pickup, NEAR, REACH_M, outside, |seen| {
+            // Skips couriers who were found unavailable for another restaurant of this plan.
+            !matches!(couriers.get(&seen.courier), Some(None))
         });
         for seen in near {
             if let Entry::Vacant(unknown) = couriers.entry(seen.courier) {

@@ -96,8 +96,9 @@ fn near(
     };
     let mut found = BTreeSet::new();
     for (&[lat_e7, lng_e7], count) in wanted {
-        let nearest = desk.couriers.nearest(Position { lat_e7, lng_e7 }, *count, outside, |seen| {
-            seen.distance_m <= REACH_M && seen.age_ms <= FRESH_MS && is_usable(seen.courier)
+        let place = Position { lat_e7, lng_e7 };
+        let nearest = desk.couriers.nearest_within(place, *count, REACH_M, outside, |seen| {
+            seen.age_ms <= FRESH_MS && is_usable(seen.courier)
         });
         found.extend(nearest.into_iter().map(|seen| seen.courier));
     }
