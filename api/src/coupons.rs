@@ -49,6 +49,27 @@ pub struct CouponTerms {
     /// Whether the coupon is disabled.
     #[serde(default)]
     pub disabled: bool,
+    /// Whether lists and searches show the coupon with its code to everybody, as an offer.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub public: bool,
+}
+
+/// A public coupon that a restaurant accepts. Amounts are in minor units of the city's currency.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = CouponOffer)]
+pub struct Offer {
+    /// Coupon code to send with the order.
+    #[schema(example = "WELCOME10")]
+    pub code: String,
+    pub gives: CouponDiscount,
+    /// Minimum price of the dishes, before the coupon, in minor units (cents).
+    #[schema(example = 1500, minimum = 0)]
+    pub minimum: i64,
+    /// Whether the coupon is only for customers who were never charged for an order.
+    pub first_order: bool,
+    /// Time until which the coupon is valid; without end if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<Time>,
 }
 
 /// Discount of a coupon: a percentage, a fixed amount or free delivery.
@@ -67,6 +88,19 @@ pub enum CouponDiscount {
     Fixed { amount: i64 },
     /// Free delivery.
     FreeDelivery,
+}
+
+impl From<domain::coupon::CouponDiscount> for CouponDiscount {
+    fn from(discount: domain::coupon::CouponDiscount) -> Self {
+        use domain::coupon::CouponDiscount as Stored;
+        match discount {
+            Stored::Percent { millionths, up_to } => {
+                Self::Percent { millionths, up_to: up_to.map(|money| money.0) }
+            }
+            Stored::Fixed { amount } => Self::Fixed { amount: amount.0 },
+            Stored::FreeDelivery => Self::FreeDelivery,
+        }
+    }
 }
 
 /// Party that pays for the discount of a coupon.

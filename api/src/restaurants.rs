@@ -75,6 +75,10 @@ pub struct RestaurantSummary {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 4, example = 2)]
     pub price_level: Option<u8>,
+    /// Public coupon that the restaurant accepts at the time of the request. Only in lists and
+    /// searches.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub offer: Option<crate::coupons::Offer>,
 }
 
 /// A restaurant with all details.

@@ -14,6 +14,10 @@ pub struct SearchAnswer {
     pub restaurants: Vec<RestaurantSummary>,
     /// Matching dishes: the best one of each restaurant.
     pub dishes: Vec<DishFound>,
+    /// Dishes that do not match but are related, such as other salads after the only Caesar salad.
+    /// Empty unless just one or two dishes match.
+    #[serde(default)]
+    pub similar_dishes: Vec<DishFound>,
     /// Match level: 1 all words match, 2 all words match after typos were corrected, 3 some words
     /// were ignored, 4 only the cuisine matches.
     pub rung: u8,
@@ -75,7 +79,8 @@ pub struct DishFound {
     pub picture: Option<Picture>,
 }
 
-/// Answer to `GET /v1/cuisines`: the number of restaurants for each cuisine and price level.
+/// Answer to `GET /v1/cuisines`: the number of restaurants for each cuisine and price level, and
+/// with an offer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Cuisines {
     /// Cuisines, most common first.
@@ -84,6 +89,10 @@ pub struct Cuisines {
     /// city has too few restaurants to compare.
     #[schema(example = json!([12, 31, 20, 4]))]
     pub price_levels: Vec<u32>,
+    /// Number of restaurants with an offer.
+    #[serde(default)]
+    #[schema(example = 7)]
+    pub offers: u32,
 }
 
 /// A cuisine, and the number of restaurants that offer it.

@@ -128,7 +128,7 @@ fn put(file: &Path) -> anyhow::Result<(Option<CouponVersion>, CouponTerms)> {
 /// set to null, which removes them.
 fn whole(terms: &CouponTerms) -> anyhow::Result<Value> {
     let mut whole = serde_json::to_value(terms)?;
-    for limit in ["from", "until", "restaurants", "per_person", "total", "budget"] {
+    for limit in ["from", "until", "restaurants", "per_person", "total", "budget", "public"] {
         if whole.get(limit).is_none() {
             whole[limit] = Value::Null;
         }

@@ -57,17 +57,17 @@ since! {
             ReadyOrder CancelOrder RecordGatewayAnswer RecordGatewayEvent RetryPayment
             TipOrder MakePayout OfferDelivery TakeOffer DeclineOffer DropDelivery
             UnassignDelivery AdvanceDelivery FailDelivery RateOrder TrimFeed ClearDebt
-            SetAvailability SetCapacity SetStock PutCoupon PutImage SeenOrder HandOverOrder
+            SetAvailability SetCapacity SetStock PutImage SeenOrder HandOverOrder
             NoShowOrder ProposeSubstitution AnswerSubstitution RefundOrder MakeClaim AnswerClaim
             SettleClaim ReplyRating LogContact AttachProof DirectDelivery;
-        TWO: Operate Restore Dispatch;
+        TWO: Operate Restore Dispatch Tracking;
         [Own Attempt Access Hours Webhook Notice Moderation Fraud FireDeadline RaiseLevel
-            OpenSession RecordDifference PutRestaurant SetTerms MakeQuote PlaceOrder]
+            OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder]
     }
     OwnCommand { ONE: CloseAllSessions Export Profile Belongings; [SetPassword Erase] }
     AttemptCommand { [CountWrongPassword SendCode UseCode] }
     AccessCommand { ONE: Staff; TWO: Find; [Key Role] }
-    KeyCommand { ONE: Make Revoke; }
+    KeyCommand { ONE: Revoke; [Make] }
     RoleCommand { ONE: Grant Take; }
     HoursCommand { ONE: Set PutDated DropDated; }
     WebhookCommand { ONE: Put Change Rotate Drop Replay Record; TWO: End; }
@@ -79,6 +79,7 @@ since! {
             StockReturns SlotGone KitchenAt NoShowAt SubstitutionBy ClaimAnswerBy CourierMissing
             NoProgress MoneyStuck InboxGone Alert AttemptsGone BanEnds BanAftermath ReviewBy
             ScoreMoved MeasureEnds RoleEnds ErasureGoesOn TraceEnds;
+        TWO: TrailEnds;
     }
 }
 

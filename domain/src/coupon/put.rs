@@ -7,6 +7,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::CouponId;
+use crate::level::Level;
 use crate::limits::{AMOUNT, CODE_LETTERS, COUPON_RESTAURANTS};
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write};
@@ -23,6 +24,13 @@ pub struct PutCoupon {
     pub terms: CouponTerms,
     /// The version of the coupon that the caller last read. 0 for a new coupon.
     pub if_version: Option<u64>,
+}
+
+impl PutCoupon {
+    /// Lowest feature level that the command needs.
+    pub(crate) fn since(&self) -> Level {
+        if self.terms.public { Level::TWO } else { Level::ONE }
+    }
 }
 
 pub(crate) fn put_coupon(

@@ -69,6 +69,7 @@ impl Script {
             budget: words.number("budget").map(Money),
             payer: words.choose(&[("by_restaurant", Payer::Restaurant)]).unwrap_or(Payer::Platform),
             disabled: words.has("disabled"),
+            public: words.has("public"),
         };
         let if_version = words.number("if").and_then(|seen| seen.try_into().ok());
         Command::PutCoupon(Box::new(PutCoupon { coupon_id, terms, if_version }))

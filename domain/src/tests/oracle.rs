@@ -470,6 +470,7 @@ pub(super) fn coupon(gives: CouponDiscount) -> Coupon {
             budget: None,
             payer: Payer::Platform,
             disabled: false,
+            public: false,
         },
         used: 0,
         spent: Money::ZERO,

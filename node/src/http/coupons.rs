@@ -167,6 +167,7 @@ fn told(terms: shape::CouponTerms) -> CouponTerms {
             shape::Payer::Restaurant => Payer::Restaurant,
         },
         disabled: terms.disabled,
+        public: terms.public,
     }
 }
 
@@ -176,15 +177,7 @@ fn shown(facts: &CityFacts, coupon: &Coupon) -> shape::Coupon {
         coupon_id: coupon.id,
         terms: shape::CouponTerms {
             code: terms.code.clone(),
-            gives: match terms.gives {
-                CouponDiscount::Percent { millionths, up_to } => {
-                    shape::CouponDiscount::Percent { millionths, up_to: up_to.map(|money| money.0) }
-                }
-                CouponDiscount::Fixed { amount } => {
-                    shape::CouponDiscount::Fixed { amount: amount.0 }
-                }
-                CouponDiscount::FreeDelivery => shape::CouponDiscount::FreeDelivery,
-            },
+            gives: terms.gives.into(),
             from: terms.from.map(Time),
             until: terms.until.map(Time),
             restaurants: terms.restaurants.clone(),
@@ -198,6 +191,7 @@ fn shown(facts: &CityFacts, coupon: &Coupon) -> shape::Coupon {
                 Payer::Restaurant => shape::Payer::Restaurant,
             },
             disabled: terms.disabled,
+            public: terms.public,
         },
         used: coupon.used,
         spent: facts.money(coupon.spent),

@@ -1,12 +1,13 @@
 //! Counts the restaurants near a place for each cuisine and price level, so that apps can show the
 //! numbers next to these filters.
 
-use super::cached_json::{sent, with_rows};
+use super::cached_json::{RowWriter, sent};
 use super::error::ApiResult;
 use super::filters::FilterQuery;
 use super::params::Params;
 use super::reading::Reads;
 use super::search::{DerivedIndex, SearchContext, SearchRequest, searchable, warm};
+use crate::derived::door::Effort;
 use crate::derived::kitchens::Kitchens;
 use crate::node::CityFacts;
 use api::problem::Problem;
@@ -26,11 +27,12 @@ pub(super) struct CuisinesQuery {
     q: Option<String>,
 }
 
-/// Count restaurants by cuisine and by price level
+/// Count restaurants by cuisine, by price level and with offers
 ///
 /// Takes the filters of `GET /v1/restaurants` and counts the restaurants that match. The counts by
-/// cuisine ignore the filter `cuisine`, and those by price level ignore `price_level`, so that an
-/// app can show all choices beside the list. With `q` only results of that search are counted.
+/// cuisine ignore the filter `cuisine`, those by price level ignore `price_level`, and the count of
+/// offers ignores `offers`, so that an app can show all choices beside the list. With `q` only
+/// results of that search are counted.
 #[utoipa::path(get, path = "/cuisines", tag = "browse",
     params(("lat" = f64, Query, description = "Latitude in degrees", minimum = -90, maximum = 90),
         ("lng" = f64, Query, description = "Longitude in degrees", minimum = -180, maximum = 180),
@@ -54,13 +56,15 @@ pub(super) async fn count(
     let (Params(asked), Params(wishes)) = query;
     let (question, filters) = (wishes.question(asked.lat, asked.lng)?, wishes.filters()?);
     let text = asked.q.as_deref().filter(|text| !text.trim().is_empty());
-    let request = text.map(|text| SearchRequest::of(text, &wishes, (asked.lat, asked.lng), &facts));
+    let reading = text.map(|text| index.reading(text, &facts.currency));
+    let request =
+        reading.map(|it| SearchRequest::of(it, &wishes, (asked.lat, asked.lng), &kitchens));
     let request = request.transpose()?;
     warm(&reached)?;
     let wanted = reads.derived().await?;
     let head = searchable(&kitchens, wanted).await;
     let (counted, door) = if let Some(request) = &request {
-        let finding = SearchContext::of(&index, &kitchens, &facts, request);
+        let finding = SearchContext::of(&index, &kitchens, &facts, request, Effort::Unlimited);
         (finding.found(&request.reading, (0, 1), None, true)?.counted, finding.door)
     } else {
         let door = kitchens.door(question, &filters);
@@ -71,6 +75,7 @@ pub(super) async fn count(
         restaurants,
     });
     let price_levels = door.price_levels(&counted).to_vec();
-    let answer = Cuisines { cuisines: cuisines.collect(), price_levels };
-    Ok(sent(&headers, head, wanted <= head, with_rows(&answer, &[])?))
+    let offers = door.offers(&counted);
+    let answer = Cuisines { cuisines: cuisines.collect(), price_levels, offers };
+    Ok(sent(&headers, head, wanted <= head, RowWriter::of(&answer, 0)?.finish()))
 }

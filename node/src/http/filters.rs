@@ -56,6 +56,8 @@ pub(super) struct FilterQuery {
     /// Minimum average rating, in stars
     #[param(minimum = 1, maximum = 5)]
     min_rating: Option<f64>,
+    /// Only restaurants with an offer: a public coupon that is valid at that time
+    offers: Option<bool>,
     /// Sort order: distance, rating, delivery_fee, minutes or minimum. If absent, lists are sorted
     /// by distance, and searches by relevance
     sort: Option<String>,
@@ -101,6 +103,7 @@ impl FilterQuery {
             longest_minutes: self.max_minutes,
             price_levels: self.price_levels()?,
             least_stars: self.min_rating,
+            offers: self.offers == Some(true),
         })
     }
 
@@ -140,10 +143,11 @@ mod tests {
     #[test]
     fn filters_and_sort_order_are_parsed_from_the_query() {
         let all = "cuisine=Thai,%20pizza,&diet=vegan,halal&without=nuts&price_level=1,%202&\
-            open_now=true&max_price=900&min_rating=4.5";
+            open_now=true&max_price=900&min_rating=4.5&offers=true";
         let filters = wishes(all).filters().unwrap();
         assert_eq!(filters.cuisines, ["thai", "pizza"]);
         assert_eq!(filters.price_levels, [1, 2]);
+        assert!(filters.offers);
         assert!(filters.open && !filters.diets.is_empty() && !filters.without.is_empty());
         assert_eq!((filters.highest_price, filters.least_stars), (Some(Money(900)), Some(4.5)));
         let none = wishes("lat=1").filters().unwrap();

@@ -3,7 +3,7 @@
 
 use crate::city::TestCity;
 use crate::people::{DOOR, TestPerson, point, profile};
-use crate::search_results::{current, opens};
+use crate::search_results::{add_coupon, current, opens};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::strategy::ValueTree;
@@ -34,6 +34,8 @@ struct Restaurant {
     preparation_minutes: i64,
     delivers: bool,
     open: bool,
+    /// Whether the restaurant accepts the public coupon of the city.
+    offer: bool,
     dishes: Vec<Dish>,
 }
 
@@ -49,6 +51,7 @@ struct Request {
     price_level: Option<i64>,
     open_now: bool,
     pickup: bool,
+    offers: bool,
     sort: &'static str,
     limit: usize,
 }
@@ -69,9 +72,10 @@ prop_compose! {
         cuisines in subsequence(CUISINES.to_vec(), 1..=2), fee in 0i64..4, minimum in 0i64..3,
         preparation_minutes in 5i64..40, delivers in prop::bool::weighted(0.8),
         open in prop::bool::weighted(0.7), dishes in prop::collection::vec(any_dish(), 1..7),
+        offer in prop::bool::weighted(0.5),
     ) -> Restaurant {
         let (fee, minimum) = (fee * 100, minimum * 500);
-        Restaurant { cuisines, fee, minimum, preparation_minutes, delivers, open, dishes }
+        Restaurant { cuisines, fee, minimum, preparation_minutes, delivers, open, offer, dishes }
     }
 }
 
@@ -88,10 +92,11 @@ prop_compose! {
         (max_minutes, price_level) in (seldom(20i64..50), seldom(1i64..5)),
         (open_now, pickup) in (prop::bool::weighted(0.3), prop::bool::weighted(0.3)),
         sort in select(&["distance", "delivery_fee", "minutes", "minimum"][..]), limit in 2usize..9,
+        offers in prop::bool::weighted(0.3),
     ) -> Request {
         Request {
             title, cuisines, diet, without, max_price, max_fee, max_minutes, price_level, open_now,
-            pickup, sort, limit,
+            pickup, offers, sort, limit,
         }
     }
 }
@@ -159,6 +164,7 @@ impl Request {
             ("max_minutes", number(self.max_minutes)),
             ("price_level", number(self.price_level)),
             ("open_now", Some(self.open_now.to_string())),
+            ("offers", Some(self.offers.to_string())),
             ("sort", Some(self.sort.to_owned())),
         ];
         let all = all.into_iter().filter_map(|(name, value)| Some(format!("{name}={}", value?)));
@@ -169,7 +175,7 @@ impl Request {
         if self.pickup { 0 } else { row.restaurant.fee }
     }
 
-    /// Whether a restaurant passes all filters but those for cuisine and price level.
+    /// Whether a restaurant passes all filters but those for cuisine, price level and offers.
     fn allows(&self, row: &Row<'_>) -> bool {
         let asks = self.diet.is_some() || self.without.is_some() || self.max_price.is_some();
         (row.restaurant.open || !self.open_now)
@@ -187,6 +193,10 @@ impl Request {
         self.price_level.is_none_or(|level| row.card["price_level"] == level)
     }
 
+    fn has_offer(&self, row: &Row<'_>) -> bool {
+        row.restaurant.offer || !self.offers
+    }
+
     fn matches<'a>(&'a self, row: &'a Row<'_>) -> impl Iterator<Item = &'a Dish> {
         row.restaurant.dishes(self).filter(|dish| dish.title == self.title)
     }
@@ -194,8 +204,8 @@ impl Request {
     /// Ids of the expected results in their sort order. Restaurants that accept orders now come
     /// first.
     fn sorted(&self, rows: &[&Row<'_>], can_order: impl Fn(&Row<'_>) -> bool) -> Vec<Value> {
-        let mut rows: Vec<_> =
-            rows.iter().filter(|row| self.has_cuisine(row) && self.has_level(row)).collect();
+        let fits = |row: &&&Row<'_>| self.has_cuisine(row) && self.has_level(row);
+        let mut rows: Vec<_> = rows.iter().filter(fits).filter(|row| self.has_offer(row)).collect();
         rows.sort_by_key(|row| {
             let by = match self.sort {
                 "delivery_fee" => self.fee(row),
@@ -209,7 +219,10 @@ impl Request {
     }
 
     /// Expected answer of `/v1/cuisines`, with the cuisines by name.
-    fn counts(&self, rows: &[&Row<'_>]) -> (BTreeMap<String, u64>, Value) {
+    fn counts(&self, rows: &[&Row<'_>]) -> (BTreeMap<String, u64>, Value, Value) {
+        let fits = |row: &&&Row<'_>| self.has_cuisine(row) && self.has_level(row);
+        let offers = rows.iter().filter(fits).filter(|row| row.restaurant.offer).count();
+        let rows: Vec<_> = rows.iter().copied().filter(|row| self.has_offer(row)).collect();
         let mut cuisines = BTreeMap::new();
         let of_level = rows.iter().filter(|row| self.has_level(row));
         for cuisine in of_level.flat_map(|row| &row.restaurant.cuisines) {
@@ -219,7 +232,7 @@ impl Request {
             let is = |row: &&&Row<'_>| self.has_cuisine(row) && row.card["price_level"] == level;
             rows.iter().filter(is).count()
         };
-        (cuisines, json!([1, 2, 3, 4].map(count)))
+        (cuisines, json!([1, 2, 3, 4].map(count)), json!(offers))
     }
 }
 
@@ -253,6 +266,9 @@ async fn compare(
     let reach: BTreeSet<_> = reach.map(|(id, _)| id.clone()).collect();
     assert_eq!(cards.iter().map(id).collect::<BTreeSet<_>>(), reach);
     let rows: Vec<_> = cards.iter().map(|card| Row { restaurant: &all[&id(card)], card }).collect();
+    for row in &rows {
+        assert_eq!(row.card["offer"]["code"].as_str(), row.restaurant.offer.then_some("SHOWN"));
+    }
     let listed: Vec<_> = rows.iter().filter(|row| request.allows(row)).collect();
     let has_dish = |row: &&Row<'_>| request.matches(row).next().is_some();
     let found: Vec<_> = listed.iter().copied().filter(has_dish).collect();
@@ -282,7 +298,8 @@ async fn compare(
             (it["cuisine"].as_str().unwrap().to_owned(), it["restaurants"].as_u64().unwrap())
         };
         let cuisines = counts["cuisines"].as_array().unwrap().iter().map(count).collect();
-        assert_eq!((cuisines, counts["price_levels"].clone()), request.counts(&rows), "{query}");
+        let counts = (cuisines, counts["price_levels"].clone(), counts["offers"].clone());
+        assert_eq!(counts, request.counts(&rows), "{query}");
     }
 }
 
@@ -298,6 +315,14 @@ async fn filtered_lists_and_counts_of_the_api_equal_a_simple_scan_of_random_rest
         let (id, last) = restaurant.put(&city, &founder, number).await;
         index = index.max(last);
         all.insert(id, restaurant);
+    }
+    let with_offer: Vec<_> = all.iter().filter(|(_, it)| it.offer).map(|(id, _)| id).collect();
+    let gives = json!({"fixed": {"amount": 200}});
+    for coupon in [
+        json!({"code": "SECRET", "gives": gives}),
+        json!({"code": "SHOWN", "gives": gives, "public": true, "restaurants": with_offer}),
+    ] {
+        index = index.max(add_coupon(&city, &founder, coupon).await.1);
     }
     let place = format!("lat={}&lng={}&after={index}", DOOR.0, DOOR.1);
     for node in 1..=3 {

@@ -262,6 +262,48 @@ pub(crate) async fn current(city: &TestCity, node: usize, path: &str) -> Value {
     .await
 }
 
+/// Creates a coupon. Returns its id and the index of the log entry.
+pub(crate) async fn add_coupon(
+    city: &TestCity,
+    founder: &TestPerson,
+    terms: Value,
+) -> (String, u64) {
+    let made = city.by(1, founder).post("/v1/admin/coupons", terms).await;
+    (made.ok(201)["coupon_id"].as_str().unwrap().to_owned(), made.index())
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn search_for_deals_filters_by_offers_only_while_the_city_has_one() {
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let mut restaurants = Vec::new();
+    for name in ["Uno", "Dos"] {
+        let dish = json!({"ref": "a", "title": {"en": "Ramen"}, "price": 900});
+        restaurants.push(opens(&city, &founder, profile(name), vec![dish]).await.0);
+    }
+    let deals = async |index: u64| {
+        current(&city, 2, &format!("/v1/search?q=ramen%20deals&{}&after={index}", door())).await
+    };
+    let gives = json!({"fixed": {"amount": 200}});
+    let terms =
+        json!({"code": "UNO2", "gives": gives, "public": true, "restaurants": [restaurants[0]]});
+    let (coupon, index) = add_coupon(&city, &founder, terms).await;
+    let found = deals(index).await;
+    assert_eq!(found["dishes"].as_array().unwrap().len(), 1, "{found}");
+    let offer = json!({"code": "UNO2", "gives": gives, "minimum": 0, "first_order": false});
+    assert_eq!(found["dishes"][0]["restaurant"]["offer"], offer);
+    assert!(found["understood"].is_string() && found["left_out"] == json!([]), "{found}");
+
+    let path = format!("/v1/admin/coupons/{coupon}");
+    let hidden = city.by(1, &founder).patch(&path, json!({"public": false})).await;
+    hidden.ok(200);
+    let found = deals(hidden.index()).await;
+    assert_eq!(found["dishes"].as_array().unwrap().len(), 2, "{found}");
+    assert_eq!(found["left_out"], json!(["deals"]));
+    assert!(!found.to_string().contains("UNO2"), "{found}");
+    city.end().await;
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn changed_ranking_weights_reorder_search_results_at_all_nodes_and_after_a_restart() {
     let mut city = TestCity::start().await;

@@ -113,6 +113,7 @@ pub(crate) fn coupon() -> Coupon {
         budget: Some(Money(50_000)),
         payer: Payer::Restaurant,
         disabled: false,
+        public: false,
     };
     let spent = holds().coupon.unwrap().amount;
     Coupon { id: CouponId(id(b'c')), terms, used: 1, spent, version: 3, revision: 33 }

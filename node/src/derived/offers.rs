@@ -1,0 +1,207 @@
+//! Keeps the public coupons in memory, which lists and searches show as offers of restaurants.
+
+use api::coupons as shape;
+use api::wire::Time;
+use domain::Event;
+use domain::coupon::{Coupon, CouponDiscount};
+use domain::ids::{CouponId, RestaurantId};
+use domain::order::Fulfilment;
+use domain::time::Timestamp;
+use std::collections::HashMap;
+use std::sync::Arc;
+use storage::CityView;
+
+/// Number of coupons that are read from the database at once.
+const PAGE: usize = 100;
+
+/// Public coupons that are neither disabled nor used up. Their periods are checked by each request.
+#[derive(Debug, Default)]
+pub(crate) struct Offers {
+    /// Offers that all restaurants accept.
+    everywhere: Vec<Arc<Offer>>,
+    by_restaurant: HashMap<RestaurantId, Vec<Arc<Offer>>>,
+    /// All offers, each once.
+    all: Vec<Arc<Offer>>,
+    /// Whether each public coupon is among the offers.
+    listed: HashMap<CouponId, bool>,
+}
+
+/// A public coupon as customers see it.
+#[derive(Debug)]
+pub(crate) struct Offer {
+    pub shape: shape::Offer,
+    /// The field `shape` as a JSON object.
+    pub json: Box<str>,
+    from: Option<Timestamp>,
+}
+
+impl Offers {
+    /// Reads all public coupons of the city.
+    pub(crate) fn read(view: &CityView) -> Result<Self, storage::Error> {
+        let (mut public, mut after) = (Vec::new(), None);
+        loop {
+            let page = view.coupons(after, PAGE)?;
+            let Some(last) = page.last() else { return Ok(Self::from_coupons(public)) };
+            after = Some(last.id);
+            public.extend(page.into_iter().filter(|coupon| coupon.terms.public));
+        }
+    }
+
+    fn from_coupons(mut public: Vec<Arc<Coupon>>) -> Self {
+        // A restaurant shows its first valid offer, so those for every customer come first.
+        public.sort_by_key(|coupon| (coupon.terms.first_order, coupon.terms.minimum, coupon.id));
+        let mut offers = Self::default();
+        for coupon in &public {
+            offers.listed.insert(coupon.id, is_available(coupon));
+            if !is_available(coupon) {
+                continue;
+            }
+            let offer = Arc::new(Offer::of(coupon));
+            if coupon.terms.restaurants.is_empty() {
+                offers.everywhere.push(Arc::clone(&offer));
+            }
+            for id in &coupon.terms.restaurants {
+                offers.by_restaurant.entry(*id).or_default().push(Arc::clone(&offer));
+            }
+            offers.all.push(offer);
+        }
+        offers
+    }
+
+    /// Whether the offers must be read again after an event.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "only events of coupons concern offers")]
+    pub(crate) fn is_changed_by(
+        &self,
+        event: &Event,
+        view: &CityView,
+    ) -> Result<bool, storage::Error> {
+        Ok(match event {
+            Event::CouponPut { coupon_id, .. } => {
+                self.listed.contains_key(coupon_id)
+                    || view.coupon(*coupon_id)?.is_some_and(|coupon| coupon.terms.public)
+            }
+            Event::CouponRedeemed { coupon_id, .. } | Event::CouponReturned { coupon_id, .. } => {
+                let Some(listed) = self.listed.get(coupon_id) else { return Ok(false) };
+                view.coupon(*coupon_id)?.is_some_and(|coupon| is_available(&coupon) != *listed)
+            }
+            _ => false,
+        })
+    }
+
+    /// The offer that a restaurant shows at a moment: its own one, or else one for the whole city.
+    pub(crate) fn of(
+        &self,
+        restaurant: RestaurantId,
+        by: Fulfilment,
+        at: Timestamp,
+    ) -> Option<&Arc<Offer>> {
+        if self.all.is_empty() {
+            return None;
+        }
+        let own = self.by_restaurant.get(&restaurant).into_iter().flatten();
+        own.chain(&self.everywhere).find(|offer| offer.is_valid(by, at))
+    }
+
+    /// Whether any offer of the city is valid at a moment.
+    pub(crate) fn any(&self, by: Fulfilment, at: Timestamp) -> bool {
+        self.all.iter().any(|offer| offer.is_valid(by, at))
+    }
+}
+
+/// Whether a coupon is enabled, and has uses and budget left.
+fn is_available(coupon: &Coupon) -> bool {
+    let terms = &coupon.terms;
+    let least = match terms.gives {
+        CouponDiscount::Fixed { amount } => amount.0,
+        CouponDiscount::Percent { .. } | CouponDiscount::FreeDelivery => 1,
+    };
+    !terms.disabled
+        && terms.total.is_none_or(|total| coupon.used < total)
+        && terms.budget.is_none_or(|budget| budget.0.saturating_sub(coupon.spent.0) >= least)
+}
+
+impl Offer {
+    fn of(coupon: &Coupon) -> Self {
+        let terms = &coupon.terms;
+        let shape = shape::Offer {
+            code: terms.code.clone(),
+            gives: terms.gives.into(),
+            minimum: terms.minimum.0,
+            first_order: terms.first_order,
+            until: terms.until.map(Time),
+        };
+        Self { json: serde_json::json!(shape).to_string().into(), shape, from: terms.from }
+    }
+
+    fn is_valid(&self, by: Fulfilment, at: Timestamp) -> bool {
+        self.from.is_none_or(|from| from <= at)
+            && self.shape.until.is_none_or(|until| at < until.0)
+            && (by == Fulfilment::Delivery
+                || self.shape.gives != shape::CouponDiscount::FreeDelivery)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use domain::coupon::{CouponTerms, Payer};
+    use domain::money::Money;
+
+    const PIZZERIA: RestaurantId = RestaurantId([1; 16]);
+    const DINER: RestaurantId = RestaurantId([2; 16]);
+
+    /// Public coupon over 5.00 that was redeemed twice. Its id is made of the code's first letter.
+    fn coupon(code: &str, change: impl FnOnce(&mut CouponTerms)) -> Arc<Coupon> {
+        let mut terms = CouponTerms {
+            code: code.to_owned(),
+            gives: CouponDiscount::Fixed { amount: Money(500) },
+            from: None,
+            until: None,
+            restaurants: [PIZZERIA].into(),
+            minimum: Money::ZERO,
+            first_order: false,
+            per_person: None,
+            total: None,
+            budget: None,
+            payer: Payer::Platform,
+            disabled: false,
+            public: true,
+        };
+        change(&mut terms);
+        let id = CouponId([code.as_bytes()[0]; 16]);
+        Arc::new(Coupon { id, terms, used: 2, spent: Money(1_000), version: 1, revision: 1 })
+    }
+
+    fn code(offers: &Offers, restaurant: RestaurantId, by: Fulfilment, at: i64) -> Option<&str> {
+        offers.of(restaurant, by, Timestamp(at)).map(|offer| offer.shape.code.as_str())
+    }
+
+    #[test]
+    fn restaurant_shows_its_own_offer_in_its_period_and_else_that_of_the_city() {
+        let offers = Offers::from_coupons(vec![
+            coupon("CITY", |it| {
+                (it.restaurants, it.gives) = ([].into(), CouponDiscount::FreeDelivery)
+            }),
+            coupon("OWN", |it| (it.from, it.until) = (Some(Timestamp(10)), Some(Timestamp(20)))),
+        ]);
+        let shown = [9, 10, 19, 20].map(|at| code(&offers, PIZZERIA, Fulfilment::Delivery, at));
+        assert_eq!(shown, ["CITY", "OWN", "OWN", "CITY"].map(Some));
+        assert_eq!(code(&offers, DINER, Fulfilment::Delivery, 10), Some("CITY"));
+        assert_eq!(code(&offers, DINER, Fulfilment::Pickup, 10), None, "pickup has no fee");
+        assert!(!offers.any(Fulfilment::Pickup, Timestamp(20)));
+    }
+
+    #[test]
+    fn coupon_that_is_disabled_or_used_up_is_no_offer() {
+        for (coupon, is_offer) in [
+            (coupon("A", |it| it.disabled = true), false),
+            (coupon("B", |it| it.total = Some(2)), false),
+            (coupon("C", |it| it.total = Some(3)), true),
+            (coupon("D", |it| it.budget = Some(Money(1_499))), false),
+            (coupon("E", |it| it.budget = Some(Money(1_500))), true),
+        ] {
+            let offers = Offers::from_coupons(vec![Arc::clone(&coupon)]);
+            assert_eq!(offers.any(Fulfilment::Delivery, Timestamp(0)), is_offer, "{coupon:?}");
+        }
+    }
+}
