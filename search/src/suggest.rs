@@ -9,6 +9,7 @@ use crate::query::Worth;
 use crate::text::indexed;
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, BinaryHeap, HashMap};
+use std::ops::Range;
 
 /// Maximum number of suggestions.
 pub const MAX_SUGGESTIONS: usize = 20;
@@ -23,6 +24,11 @@ const ASKED: usize = 64;
 /// Factor for the rank of phrases that begin with the typed text, compared with phrases in which a
 /// later word begins with it.
 const FIRST_WORD_FACTOR: u32 = 4;
+/// Minimum length of a text in which one typo is corrected, if nothing begins with it as typed. In
+/// a text of this length the first letter must be right.
+const MIN_TYPO_LETTERS: usize = 3;
+/// Maximum number of letters that are tried at one position of a mistyped text.
+const MAX_OTHER_LETTERS: usize = 64;
 
 /// Kind of a phrase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -170,11 +176,62 @@ impl Phrases {
         if limit == 0 || typed.is_empty() {
             return Vec::new();
         }
-        let from = self.starts.partition_point(|start| start.text(&self.entries) < typed.as_str());
-        let many = self.starts[from..]
-            .partition_point(|start| start.text(&self.entries).starts_with(&typed));
+        let as_typed = self.beginning(0..self.starts.len(), &typed);
+        let found = self.best(std::iter::once(as_typed), limit, worth);
+        if found.is_empty() && typed.chars().count() >= MIN_TYPO_LETTERS {
+            return self.best(self.with_one_typo(&typed).into_iter(), limit, worth);
+        }
+        found
+    }
+
+    /// Returns the part of a range of the list that begins with a text.
+    fn beginning(&self, within: Range<usize>, text: &str) -> Range<usize> {
+        let starts = &self.starts[within.clone()];
+        let from = starts.partition_point(|start| start.text(&self.entries) < text);
+        let many =
+            starts[from..].partition_point(|start| start.text(&self.entries).starts_with(text));
+        within.start + from..within.start + from + many
+    }
+
+    /// Returns the ranges of the list that begin with the typed text if one letter is added,
+    /// removed or replaced, or two are swapped.
+    fn with_one_typo(&self, typed: &str) -> Vec<Range<usize>> {
+        let (mut ranges, mut same) = (Vec::new(), 0..self.starts.len());
+        let keeps_first = typed.chars().count() == MIN_TYPO_LETTERS;
+        for (at, letter) in typed.char_indices().skip(usize::from(keeps_first)) {
+            let (head, tail) = (&typed[..at], &typed[at + letter.len_utf8()..]);
+            same = self.beginning(same, head);
+            ranges.push(self.beginning(same.clone(), &format!("{head}{tail}")));
+            if let Some(next) = tail.chars().next() {
+                let swapped = format!("{head}{next}{letter}{}", &tail[next.len_utf8()..]);
+                ranges.push(self.beginning(same.clone(), &swapped));
+            }
+            // Visits each letter that follows the head in some phrase.
+            let mut from = same.start;
+            for _ in 0..MAX_OTHER_LETTERS {
+                let others = &self.starts[from..same.end];
+                let ended = others.partition_point(|start| start.text(&self.entries).len() == at);
+                let text = others.get(ended).map(|start| start.text(&self.entries));
+                let Some(other) = text.and_then(|text| text[at..].chars().next()) else { break };
+                let group = self.beginning(from..same.end, &format!("{head}{other}"));
+                ranges.push(self.beginning(group.clone(), &format!("{head}{other}{tail}")));
+                ranges.push(self.beginning(group.clone(), &format!("{head}{other}{letter}{tail}")));
+                from = group.end;
+            }
+        }
+        ranges.retain(|range| !range.is_empty());
+        ranges
+    }
+
+    /// Returns the most common phrases in some ranges of the list, those of open restaurants first.
+    fn best(
+        &self,
+        ranges: impl Iterator<Item = Range<usize>>,
+        limit: usize,
+        worth: &dyn Fn(u32) -> Worth,
+    ) -> Vec<Suggestion> {
         let mut seen = BTreeSet::new();
-        let best = self.ranks.best(from..from + many).filter_map(|place| {
+        let best = self.ranks.best(ranges).filter_map(|place| {
             let phrase = self.starts[place].phrase;
             // A phrase appears once for each of its matching words.
             seen.insert(phrase).then_some(&self.entries[phrase as usize])
@@ -243,7 +300,7 @@ impl Maxima {
     }
 
     /// Highest rank in a range. The range must not be empty.
-    fn highest(&self, range: std::ops::Range<usize>) -> Option<(u32, Reverse<usize>)> {
+    fn highest(&self, range: Range<usize>) -> Option<(u32, Reverse<usize>)> {
         let (mut low, mut high) = (range.start + self.len, range.end + self.len);
         let mut best = None;
         while low < high {
@@ -260,15 +317,17 @@ impl Maxima {
         best
     }
 
-    /// Returns the positions of a range of the sorted phrases, the most common phrase first.
-    fn best(&self, range: std::ops::Range<usize>) -> impl Iterator<Item = usize> {
+    /// Returns the positions in some ranges of the sorted phrases, the most common phrase first.
+    fn best(&self, within: impl Iterator<Item = Range<usize>>) -> impl Iterator<Item = usize> {
         let mut ranges = BinaryHeap::new();
-        let push = |ranges: &mut BinaryHeap<_>, range: std::ops::Range<usize>| {
+        let push = |ranges: &mut BinaryHeap<_>, range: Range<usize>| {
             if let Some(highest) = self.highest(range.clone()) {
                 ranges.push((highest, range.start, range.end));
             }
         };
-        push(&mut ranges, range);
+        for range in within {
+            push(&mut ranges, range);
+        }
         std::iter::from_fn(move || {
             let ((_, Reverse(place)), start, end) = ranges.pop()?;
             push(&mut ranges, start..place);
@@ -293,7 +352,7 @@ mod tests {
             let mut expected: Vec<usize> = range.clone().collect();
             expected.sort_by_key(|place| (Reverse(ranks[*place]), *place));
             let maxima = Maxima::new(ranks);
-            prop_assert_eq!(maxima.best(range).collect::<Vec<_>>(), expected);
+            prop_assert_eq!(maxima.best(std::iter::once(range)).collect::<Vec<_>>(), expected);
         }
     }
 }
