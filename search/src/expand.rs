@@ -83,15 +83,21 @@ impl Lookup<'_> {
         term.is_known() || is_mistyped && self.step == Step::RareTypos
     }
 
-    fn is_loose(&self) -> bool {
-        matches!(self.step, Step::Loose | Step::AllTypos)
+    /// Whether a term matches wherever a menu mentions it. A drink never does, since a stew "in red
+    /// wine" is none. Neither does a dish with further terms or filters: a chicken wrap with salad
+    /// is no "chicken salad".
+    fn is_loose(&self, term: &reading::Term) -> bool {
+        let is_drink = term.senses.first().is_some_and(|it| it.concept.kind() == Kind::Drink);
+        let has_more = self.terms.len() > 1 || self.reading.filters_dishes();
+        let is_strict = is_drink || term.role >= Role::Dish && has_more;
+        matches!(self.step, Step::Loose | Step::AllTypos) && !(term.is_known() && is_strict)
     }
 
     /// Returns the meanings of a search term that are allowed at the current strictness of the
     /// lookup.
     fn senses<'t>(&self, term: &'t reading::Term) -> impl Iterator<Item = &'t Sense> {
         let (step, best) = (self.step, term.senses.first().map_or(0.0, |sense| sense.weight));
-        let only_best = term.is_known() && !self.is_loose();
+        let only_best = term.is_known() && !self.is_loose(term);
         term.senses.iter().filter(move |sense| match sense.how {
             _ if only_best => sense.weight >= best,
             How::Written | How::Begun => true,
@@ -197,11 +203,16 @@ impl<'a> Expander<'a> {
         let mut expansion = Expansion::default();
         expansion.facts.documents = self.documents(&term.word)?;
         self.add_concepts(lookup, term, &mut expansion)?;
-        let is_narrow = lookup.is_by_concept(term) && !lookup.is_loose();
+        let is_narrow = lookup.is_by_concept(term) && !lookup.is_loose(term);
+        // A "Coffee sundae" is no result for "coffee" while anybody sells coffee.
+        let is_sold = lookup.terms.len() == 1
+            && term.is_known()
+            && term.role >= Role::Cuisine
+            && !expansion.words.is_empty();
         let has_plain = lookup.terms.iter().any(|term| term.role == Role::Plain);
         for field in self.fields.texts().collect::<Vec<_>>() {
             let counts = match self.section {
-                Section::Dishes => field.field == self.fields.name.field,
+                Section::Dishes => field.field == self.fields.name.field && !is_sold,
                 // "Agua" alone is water, but "Agua Clara" may be a street.
                 Section::Restaurants => field.name != "area" || has_plain,
             };
@@ -231,13 +242,13 @@ impl<'a> Expander<'a> {
             let weight =
                 field.weight * if lookup.is_by_concept(term) { weight / best } else { weight };
             let least = match concept.kind() {
-                _ if lookup.is_loose() => Grade::Mentioned,
+                _ if lookup.is_loose(term) => Grade::Mentioned,
                 _ if self.section == Section::Restaurants => Grade::Likely,
                 // Most ingredients and side dishes are only named in descriptions.
                 Kind::Ingredient => Grade::Mentioned,
                 _ if term.role == Role::Extra => Grade::Mentioned,
                 Kind::Wish => Grade::Implied,
-                Kind::Cuisine | Kind::Dish | Kind::Drink => Grade::Likely,
+                Kind::Cuisine | Kind::Dish | Kind::Drink | Kind::Brand => Grade::Likely,
             };
             let mut add = |text: String, documents, weight: f32, query| {
                 let query = scored(query, weight * CONCEPT_SCORE);
@@ -322,7 +333,7 @@ impl<'a> Expander<'a> {
         let (letters, is_rare) = (typed.chars().count(), facts.documents < RARE_DOCUMENTS);
         let may_be_prefix = term.place + 1 == lookup.reading.words().len()
             && (term.place > 0 || letters >= MIN_PREFIX_LETTERS)
-            && (!term.is_known() || lookup.is_loose());
+            && (!term.is_known() || lookup.is_loose(term));
         let mut all = BTreeMap::new();
         let mut add = |words: Vec<(String, u64)>, way: Way, weight: f32, limit: usize| {
             // The first match of a word has the highest weight, so later ones are ignored.

@@ -118,6 +118,8 @@ pub struct Filters {
     pub price_levels: Vec<u8>,
     /// Lowest average rating.
     pub least_stars: Option<f64>,
+    /// Whether the restaurant must have an offer.
+    pub offers: bool,
 }
 
 impl Filters {

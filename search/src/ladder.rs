@@ -4,8 +4,8 @@
 use crate::collect::Matches;
 use crate::error::SearchError;
 use crate::expand::{Lookup, Step};
-use crate::index::{VersionedWeights, View};
-use crate::meaning::Concept;
+use crate::index::{Access, VersionedWeights};
+use crate::meaning::{Concept, How};
 use crate::query::{Elsewhere, Order, Query, Rung, Section};
 use crate::rank::{Counted, Pass, Ranking};
 use crate::reading::{Role, Term};
@@ -21,6 +21,9 @@ const ENOUGH_AS_TYPED: usize = 20;
 const BETTER_BY: usize = 5;
 /// Minimum number of dishes in the results. A shorter list is filled up with related dishes.
 const SHORT_LIST: usize = 3;
+/// Minimum length of a word with a typo for which similar dishes are searched. A shorter one may
+/// mean something else.
+const CLEAR_TYPO: usize = 6;
 /// Maximum number of restaurants in each list of [`Elsewhere`].
 const ELSEWHERE: usize = 200;
 
@@ -42,7 +45,7 @@ type Both = [Arc<Matches>; 2];
 
 /// Query whose conditions are relaxed until it has results.
 pub(crate) struct Ladder<'a, 'q> {
-    view: &'a View,
+    view: &'a Access<'a>,
     weights: &'a VersionedWeights,
     query: &'a Query<'q>,
     /// Number of best results that each section must have, if there are so many.
@@ -56,7 +59,7 @@ impl<'a, 'q> Ladder<'a, 'q> {
     /// Searches for a query, and relaxes it step by step if necessary. Finds at least the best
     /// `depth` results that no earlier page had (`seen`).
     pub(crate) fn run(
-        view: &'a View,
+        view: &'a Access<'a>,
         weights: &'a VersionedWeights,
         query: &'a Query<'q>,
         depth: usize,
@@ -85,8 +88,12 @@ impl<'a, 'q> Ladder<'a, 'q> {
             return Ok(());
         }
         let close = self.all_words(terms)?;
+        self.each_dish(terms)?;
         if self.found() > 0 || terms.is_empty() {
             return self.fill(terms);
+        }
+        if let Some(brand) = reading.brand.filter(|_| !terms.iter().any(Term::is_known)) {
+            return self.stand_in(brand);
         }
         self.outcome.rung = Rung::Typos;
         let widest = self.take_typos(terms, Step::AllTypos)?;
@@ -96,6 +103,9 @@ impl<'a, 'q> Ladder<'a, 'q> {
         let rest = self.leave_out(&widest)?;
         if self.found() > 0 {
             return self.fill(&rest);
+        }
+        if self.only_filters(&rest)? {
+            return Ok(());
         }
         // No step had results, so the answer describes the original query.
         self.outcome.left_out.clear();
@@ -128,14 +138,40 @@ impl<'a, 'q> Ladder<'a, 'q> {
         Ok(close)
     }
 
+    /// Searches for each dish of a text such as "sushi or ramen" by itself, if no dish matches the
+    /// whole text.
+    fn each_dish(&mut self, terms: &[Term]) -> Result<(), SearchError> {
+        let has_several = terms.iter().any(|term| term.dish > 0);
+        let are_concepts = terms.iter().all(|term| term.role != Role::Plain);
+        if !has_several || !are_concepts || !self.outcome.dishes.best.is_empty() {
+            return Ok(());
+        }
+        let mut missing = Vec::new();
+        for dish in terms.chunk_by(|one, next| one.dish == next.dish) {
+            let matches = self.take(dish, Step::Close)?;
+            if matches.iter().all(|it| it.restaurants.items().is_empty()) {
+                missing.extend(dish.iter().map(|term| term.word.clone()));
+            }
+        }
+        if self.found() > 0 && !missing.is_empty() {
+            (self.outcome.rung, self.outcome.left_out) = (Rung::FewerWords, missing);
+        }
+        Ok(())
+    }
+
     /// Removes terms one by one until the query has results, and returns the remaining ones. Words
-    /// that match nothing go first, then those with the least important role, then those that add
-    /// least to the score. Of equal words, the later one is removed first.
+    /// that match nothing go first, then guessed ones, then those with the least important role,
+    /// then those that add least to the score. Of equal words, the later one is removed first.
     fn leave_out(&mut self, widest: &Both) -> Result<Vec<Term>, SearchError> {
         let importance = |(place, term): (usize, &Term)| {
             let telling = widest.iter().map(|it| it.words[place].telling).fold(0.0, f32::max);
             let by_score = if term.role == Role::Plain { telling } else { 0.0 };
-            (telling > 0.0, term.role, by_score.to_bits(), std::cmp::Reverse(place))
+            // A guess may be a usual word that only resembles a dish.
+            let is_guess = term.role > Role::Plain && !term.is_known();
+            let role = if is_guess { Role::Ingredient } else { term.role };
+            // A dish that nobody sells stays to the end, so that a similar one is found.
+            let counts = telling > 0.0 || term.is_known() && term.role >= Role::Dish;
+            (counts, role, !is_guess, telling > 0.0, by_score.to_bits(), std::cmp::Reverse(place))
         };
         let mut terms = self.query.reading.terms.clone();
         let mut order: Vec<_> = terms.iter().enumerate().map(importance).collect();
@@ -158,6 +194,22 @@ impl<'a, 'q> Ladder<'a, 'q> {
             }
         }
         Ok(terms)
+    }
+
+    /// Leaves out the last terms too if they name no food and the text has filters, as in "vegan
+    /// goodies". Returns whether that has results.
+    fn only_filters(&mut self, rest: &[Term]) -> Result<bool, SearchError> {
+        let reading = self.query.reading;
+        let has_filters = reading.filters().next().is_some() || reading.sort().is_some();
+        if !has_filters || rest.iter().any(|term| term.is_known() && term.role > Role::Plain) {
+            return Ok(false);
+        }
+        self.take(&[], Step::Close)?;
+        if self.found() > 0 {
+            self.outcome.rung = Rung::FewerWords;
+            self.outcome.left_out.extend(rest.iter().map(|term| term.word.clone()));
+        }
+        Ok(self.found() > 0)
     }
 
     /// Fills a short list of dishes with related ones: other salads after the only Caesar salad.
@@ -187,28 +239,34 @@ impl<'a, 'q> Ladder<'a, 'q> {
                 section: Section::Dishes,
                 query,
                 filters: query.filters,
-                locations: &self.view.locations,
+                locations: self.view.locations,
                 by_typo: false,
                 needed: Some(SHORT_LIST),
                 seen: &|_, _| false,
             };
             self.outcome.dishes.add(&matches, &pass, &mut Vec::new());
-            let added = self.outcome.dishes.keep_as_related(before..SHORT_LIST, stage);
-            if query.count {
-                let counted = added.iter().map(|best| Counted { number: best.number, fails: 0 });
-                self.outcome.counted.extend(counted);
-            }
+            self.outcome.dishes.keep_as_related(before..SHORT_LIST, stage);
         }
         Ok(())
     }
 
     /// Looks for the family or the cuisine of a dish that nobody offers here.
     fn similar(&mut self, terms: &[Term]) -> Result<(), SearchError> {
-        let sense = terms.first().filter(|term| term.is_known()).and_then(|it| it.senses.first());
-        let Some(similar) = sense.and_then(|sense| sense.concept.wider()) else { return Ok(()) };
-        self.take(&[Term::of_concept(similar)], Step::Close)?;
-        if self.found() > 0 {
-            (self.outcome.rung, self.outcome.similar) = (Rung::Similar, Some(similar));
+        let is_clear = |term: &&Term| {
+            term.is_known() || term.how() == Some(How::Mistyped(1)) && term.word.len() >= CLEAR_TYPO
+        };
+        let sense = terms.first().filter(is_clear).and_then(|term| term.senses.first());
+        sense.map_or(Ok(()), |sense| self.stand_in(sense.concept))
+    }
+
+    /// Looks for the closest concept that can stand in for one without results.
+    fn stand_in(&mut self, concept: Concept) -> Result<(), SearchError> {
+        for similar in concept.stand_ins() {
+            self.take(&[Term::of_concept(similar)], Step::Close)?;
+            if self.found() > 0 {
+                (self.outcome.rung, self.outcome.similar) = (Rung::Similar, Some(similar));
+                break;
+            }
         }
         Ok(())
     }
@@ -224,7 +282,7 @@ impl<'a, 'q> Ladder<'a, 'q> {
         let filters = if step == Step::WholeName { query.name_filters } else { query.filters };
         // All names count, because the next step would give the other ones a different score.
         let needed = (step != Step::WholeName && !query.count).then_some(self.needed);
-        let (locations, seen) = (&**self.view.locations, self.seen);
+        let (locations, seen) = (self.view.locations, self.seen);
         let pass = |section| Pass { section, query, filters, locations, by_typo, needed, seen };
         // A pizzeria that sells vegan water is no result for "vegan pizza", so only dishes are.
         let only_dishes =

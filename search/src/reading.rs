@@ -18,6 +18,8 @@ pub struct Reading {
     /// Words that results must match, at most [`MAX_WORDS`]. Words for filters and words such as
     /// "the" or "with" are not among them.
     pub(crate) terms: Vec<Term>,
+    /// Chain of restaurants that the text names. Its words are plain terms.
+    pub(crate) brand: Option<Concept>,
     meaning: Meaning,
 }
 
@@ -35,6 +37,8 @@ pub(crate) struct Term {
     /// belongs to. When a query is relaxed, terms with the same position and role are left out
     /// together.
     pub(crate) name: usize,
+    /// Number of the dish that the word describes: "sushi or ramen" has two.
+    pub(crate) dish: usize,
     pub(crate) role: Role,
 }
 
@@ -48,6 +52,8 @@ pub(crate) enum Role {
     Ingredient,
     Cuisine,
     Dish,
+    /// Dish that decides the kind of the whole: the pizza of "barbecue chicken pizza".
+    Base,
 }
 
 impl Term {
@@ -64,20 +70,38 @@ impl Term {
     /// Creates a search term for a concept that is searched instead of a dish that had no results.
     pub(crate) fn of_concept(concept: Concept) -> Self {
         let senses = vec![Sense { concept, weight: 1.0, how: How::Written }];
-        Self { word: concept.name().to_owned(), place: 0, senses, name: 0, role: Role::Dish }
+        Self {
+            word: concept.name().to_owned(),
+            place: 0,
+            senses,
+            name: 0,
+            dish: 0,
+            role: Role::Dish,
+        }
     }
 
-    fn of_part(part: &Part, place: usize, word: String) -> Self {
-        let senses: Vec<Sense> = part.senses.iter().take(SENSES).copied().collect();
-        let role = match senses.first().map(|sense| sense.concept.kind()) {
+    /// Creates the term for one word of a name. Beside other names, one with several meanings gets
+    /// the least important role: "asado" alone is a barbecue, but a way of cooking in "salmón
+    /// asado".
+    fn of_part(part: &Part, place: usize, word: String, is_alone: bool) -> Self {
+        let role = |sense: &Sense| match sense.concept.kind() {
             _ if part.beside => Role::Extra,
-            Some(Kind::Wish) => Role::Extra,
-            Some(Kind::Ingredient) => Role::Ingredient,
-            Some(Kind::Cuisine) => Role::Cuisine,
-            Some(Kind::Dish | Kind::Drink) => Role::Dish,
-            None => Role::Plain,
+            Kind::Wish => Role::Extra,
+            Kind::Brand => Role::Plain,
+            Kind::Ingredient => Role::Ingredient,
+            Kind::Cuisine => Role::Cuisine,
+            Kind::Dish if sense.concept.is_base() => Role::Base,
+            Kind::Dish | Kind::Drink => Role::Dish,
         };
-        Self { word, place, senses, name: part.words.start, role }
+        let mut senses: Vec<Sense> = part.senses.iter().take(SENSES).copied().collect();
+        let best = senses.first().map_or(0.0, |sense| sense.weight);
+        let equal = senses.iter().filter(|sense| sense.how == How::Written && sense.weight >= best);
+        let least = equal.map(role).min().filter(|_| !is_alone);
+        let role = least.or_else(|| senses.first().map(role)).unwrap_or(Role::Plain);
+        if role == Role::Plain {
+            senses.clear();
+        }
+        Self { word, place, senses, name: part.words.start, dish: part.dish, role }
     }
 }
 
@@ -91,16 +115,25 @@ impl Reading {
         for (place, word) in meaning.words.iter().enumerate() {
             let parts = meaning.parts.iter().filter(|part| part.words.contains(&place));
             let before = terms.len();
-            terms.extend(parts.map(|part| Term::of_part(part, place, word.clone())));
+            let is_alone = meaning.parts.len() == 1;
+            terms.extend(parts.map(|part| Term::of_part(part, place, word.clone(), is_alone)));
             if terms.len() == before && meaning.plain.contains(&place) {
                 // Currency signs are no words of the index, and long words are shortened there.
-                let plain =
-                    |word| Term { word, place, senses: Vec::new(), name: place, role: Role::Plain };
+                let plain = |word| Term {
+                    word,
+                    place,
+                    senses: Vec::new(),
+                    name: place,
+                    dish: 0,
+                    role: Role::Plain,
+                };
                 terms.extend(question(word).into_iter().map(plain));
             }
         }
         terms.truncate(MAX_WORDS);
-        Self { text: text.to_lowercase(), terms, meaning }
+        let mut senses = meaning.parts.iter().filter_map(|part| part.senses.first());
+        let brand = senses.find(|it| it.concept.kind() == Kind::Brand && it.how != How::Begun);
+        Self { text: text.to_lowercase(), terms, brand: brand.map(|it| it.concept), meaning }
     }
 
     /// All words of the text, normalised.
@@ -140,10 +173,16 @@ impl Reading {
         })
     }
 
+    /// Whether the text asks for offers, as in "pizza deals". The caller sets [`Filters::offers`]
+    /// for it if the city has any.
+    pub fn asks_for_offers(&self) -> bool {
+        self.filters().any(|filter| filter == Filter::Offers)
+    }
+
     /// Words of the query that have no effect, apart from stop words: an unknown ingredient after
-    /// "without", and the wish for special offers, which restaurants do not publish.
-    pub(crate) fn ignored(&self) -> Vec<String> {
-        let offers = self.meaning.filters.iter().filter(|(filter, _)| *filter == Filter::Offers);
+    /// "without", and the wish for offers if the search does not filter by them.
+    pub(crate) fn ignored(&self, applied: &Filters) -> Vec<String> {
+        let offers = self.meaning.filters.iter().filter(|(filter, _)| !applies(*filter, applied));
         let offers = offers.flat_map(|(_, words)| words.clone());
         let places = self.meaning.unclear.iter().copied().chain(offers);
         places.filter_map(|place| self.words().get(place).cloned()).collect()
@@ -180,7 +219,7 @@ impl Reading {
                 Filter::OpenNow => filters.open = true,
                 Filter::FreeDelivery => lower(&mut filters.highest_fee, Money::ZERO),
                 // The index excludes ingredients itself. For the others see `fulfilment` and
-                // `ignored`.
+                // `asks_for_offers`.
                 Filter::Without(_)
                 | Filter::NoAlcohol
                 | Filter::Delivery
@@ -190,12 +229,18 @@ impl Reading {
         }
     }
 
-    /// Describes the text for the user, in a language. `None` if it has neither filters nor a sort
-    /// order.
-    pub fn understood(&self, language: &str, currency: &str) -> Option<String> {
-        let applies = self.sort().is_some() || self.filters().any(|it| it != Filter::Offers);
-        applies.then(|| self.meaning.said(language, currency))
+    /// Describes the text for the user, in a language. `applied` has the filters of the search.
+    /// `None` if the text has neither filters nor a sort order.
+    pub fn understood(&self, applied: &Filters, language: &str, currency: &str) -> Option<String> {
+        let applies = |filter| applies(filter, applied);
+        let has_effect = self.sort().is_some() || self.filters().any(applies);
+        has_effect.then(|| self.meaning.said_with(language, currency, applies))
     }
+}
+
+/// Whether a filter of the text has an effect on a search with the filters `applied`.
+fn applies(filter: Filter, applied: &Filters) -> bool {
+    filter != Filter::Offers || applied.offers
 }
 
 #[cfg(test)]
@@ -218,7 +263,8 @@ mod tests {
             assert_eq!(filters.diets, Diets::from_iter([Diet::Vegan]));
             assert_eq!(filters.highest_price, Some(Money(applies)));
         }
-        assert!(reading.understood("en", "EUR").is_some_and(|said| said.contains("vegan")));
+        let said = reading.understood(&Filters::default(), "en", "EUR");
+        assert!(said.is_some_and(|said| said.contains("vegan")));
     }
 
     #[test]
@@ -229,10 +275,14 @@ mod tests {
     }
 
     #[test]
-    fn unknown_exclusion_and_offers_are_reported_and_not_searched() {
+    fn unknown_exclusion_and_unapplied_offers_are_reported_and_not_searched() {
         let reading = Reading::of("pizza deals without xyzzy", "EUR");
         assert_eq!(words(&reading), ["pizza"]);
-        assert_eq!(reading.ignored(), ["without", "xyzzy", "deals"]);
-        assert_eq!(reading.understood("en", "EUR"), None);
+        let none = Filters::default();
+        assert_eq!(reading.ignored(&none), ["without", "xyzzy", "deals"]);
+        assert_eq!(reading.understood(&none, "en", "EUR"), None);
+        let offers = Filters { offers: reading.asks_for_offers(), ..none };
+        assert_eq!(reading.ignored(&offers), ["without", "xyzzy"]);
+        assert_eq!(reading.understood(&offers, "en", "EUR").as_deref(), Some("pizza, offers"));
     }
 }

@@ -294,6 +294,29 @@ fn suggestions_prefer_open_restaurants_and_skip_hidden_ones() {
 }
 
 #[test]
+fn suggestions_correct_one_typo_from_the_third_letter() {
+    let city = City::new(city());
+    let first = |typed| city.index.suggest(typed, 1, &|_| OPEN).pop().map(|it| it.text);
+    // A wrong, a missing, an additional and two swapped letters, and a wrong first letter.
+    for typed in ["tyr", "tram", "tiiram", "tiarm", "riramis"] {
+        assert_eq!(first(typed).as_deref(), Some("Tiramisù"), "{typed}");
+    }
+    assert_eq!(first("chiken w").as_deref(), Some("Chicken Wings"));
+    for typed in ["ty", "xir", "tyrem"] {
+        assert_eq!(first(typed), None, "{typed}");
+    }
+    assert_eq!(city.index.suggest("tyr", 5, &|_| Worth::Nothing), []);
+}
+
+#[test]
+fn chain_is_found_by_its_name_and_else_replaced_by_its_food() {
+    let city = City::new(city());
+    assert_eq!(city.row("dominos").trim_end(), "dominos                1 | Domino's Burger |");
+    let answer = city.ask("mcdonalds");
+    assert_eq!((answer.rung, answer.similar), (Rung::Similar, meaning::Concept::named("burger")));
+}
+
+#[test]
 fn ranking_factor_of_a_restaurant_hides_or_reorders_results() {
     let city = City::new(city());
     let [napoli, palace] = ["Bella Napoli", "Pizza Palace"].map(number);

@@ -47,6 +47,9 @@ pub(crate) fn indexed_for_search(text: &str, max_letters: usize) -> String {
 }
 
 fn words(text: &str, max_letters: usize) -> impl Iterator<Item = String> {
+    if text.is_ascii() {
+        return split(&text[..text.len().min(max_letters)].to_ascii_lowercase()).into_iter();
+    }
     let cut: String = text.chars().take(max_letters).collect();
     // Lower case must come before the removal of accents, because "İ" becomes an i with a dot
     // above.

@@ -15,6 +15,8 @@ pub(super) enum Amount {
 
 /// Maximum number of words such as "the" or "than" between "under" and the amount.
 const MAX_BETWEEN: usize = 2;
+/// Lowest price that is read without a currency, in hundredths. "Pizza for 2" counts people.
+const MIN_BARE_PRICE: u32 = 500;
 
 /// Finds a price or time limit in a text. `None` if there is none, or if the price is in another
 /// currency.
@@ -53,6 +55,9 @@ fn amount_at(
         let from = before(words, tokens, at).unwrap_or(at);
         return Some((Amount::Minutes(number / 100), from..to + 1));
     }
+    if tokens.get(to).is_some_and(|token| words.is(token, Small::Counted)) {
+        return None;
+    }
     let mut from = at;
     let mut is_price = false;
     let sign_before = at.checked_sub(1).and_then(|sign| words.currency(&tokens[sign], currency));
@@ -74,7 +79,7 @@ fn amount_at(
         return None;
     }
     if let Some(under) = before(words, tokens, from) {
-        is_price = true;
+        is_price |= number >= MIN_BARE_PRICE || !words.is(&tokens[from - 1], Small::Link);
         from = under;
     }
     to += or_less(words, &tokens[to..]);

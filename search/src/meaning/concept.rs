@@ -4,6 +4,7 @@ use super::data::Kind;
 use super::lexicon::{LEXICON, Record};
 use domain::menu::Allergen;
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 /// Dish, cuisine, ingredient or wish from the data files in `search/meaning`. Its number is valid
 /// only in this process. Its name never changes.
@@ -17,7 +18,8 @@ impl std::fmt::Debug for Concept {
 }
 
 /// Families whose dishes have too little in common to stand in for each other.
-const TOO_WIDE: [&str; 5] = ["fast_food", "street_food", "meat_dish", "starter", "side"];
+const TOO_WIDE: [&str; 7] =
+    ["fast_food", "street_food", "meat_dish", "starter", "side", "drink", "alcoholic_drink"];
 
 impl Concept {
     /// Returns the concept with this name, such as "hot_dog". `None` if there is none.
@@ -87,11 +89,26 @@ impl Concept {
         family.filter(|_| self.kind() == Kind::Dish && self.ingredients().next().is_some())
     }
 
-    /// Concept whose dishes can stand in for this one: its family, or else its narrowest cuisine.
-    /// `None` if it has neither.
-    pub fn wider(self) -> Option<Self> {
-        let family = self.families().find(|family| !TOO_WIDE.contains(&family.name()));
-        family.or_else(|| self.cuisines().max_by_key(|cuisine| cuisine.cuisines().count()))
+    /// Concepts whose dishes can stand in for this one, the closest first: those that its entry
+    /// names, its family and the family of that one, its meat, and without a family its
+    /// narrowest cuisine.
+    pub fn stand_ins(self) -> impl Iterator<Item = Self> {
+        let family_of = |it: Self| it.families().find(|family| !TOO_WIDE.contains(&family.name()));
+        let family = family_of(self);
+        let wider = family.filter(|_| self.kind() == Kind::Dish).and_then(family_of);
+        let cuisines = self.cuisines().filter(|_| family.is_none());
+        let cuisine = cuisines.max_by_key(|cuisine| cuisine.cuisines().count());
+        let named = self.record().like.iter().map(|like| Self(*like));
+        named.chain(family).chain(wider).chain(self.meat()).chain(cuisine)
+    }
+
+    /// Whether the concept is usually served with another dish: a side dish, a sauce or a drink.
+    pub(crate) fn comes_along(self) -> bool {
+        static FAMILIES: LazyLock<[Concept; 4]> = LazyLock::new(|| {
+            let named = |name| Concept::named(name).expect("the data files have these families");
+            ["side", "sauce", "extra", "drink"].map(named)
+        });
+        FAMILIES.iter().any(|family| self.is(*family))
     }
 
     /// Concepts whose dishes are related to a dish, drink or cuisine, the closest first: its
@@ -99,8 +116,13 @@ impl Concept {
     pub(crate) fn kin(self) -> impl Iterator<Item = Self> {
         let has_family = matches!(self.kind(), Kind::Dish | Kind::Drink | Kind::Cuisine);
         let family = self.families().find(|it| has_family && !TOO_WIDE.contains(&it.name()));
+        family.into_iter().chain(self.meat())
+    }
+
+    /// Main ingredient of a meat dish. `None` for other concepts.
+    fn meat(self) -> Option<Self> {
         let is_meat = Self::named("meat_dish").is_some_and(|meat| self.is(meat));
-        family.into_iter().chain(self.ingredients().next().filter(|_| is_meat))
+        self.ingredients().next().filter(|_| is_meat)
     }
 
     /// Whether it is the same concept as `family` or belongs to it.

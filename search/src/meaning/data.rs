@@ -18,10 +18,13 @@ pub enum Kind {
     Ingredient,
     /// Diet, meal of the day, quality, or a wish about the delivery and its time.
     Wish,
+    /// Chain of restaurants. Its name is searched as text, and its food stands in where it has no
+    /// branch.
+    Brand,
 }
 
 /// Name, kind of entries and text of each data file.
-pub(super) fn files() -> [(&'static str, Kind, &'static str); 9] {
+pub(super) fn files() -> [(&'static str, Kind, &'static str); 11] {
     [
         ("cuisines.toml", Kind::Cuisine, include_str!("../../meaning/cuisines.toml")),
         ("dishes.toml", Kind::Dish, include_str!("../../meaning/dishes.toml")),
@@ -36,6 +39,8 @@ pub(super) fn files() -> [(&'static str, Kind, &'static str); 9] {
         ("drinks.toml", Kind::Drink, include_str!("../../meaning/drinks.toml")),
         ("ingredients.toml", Kind::Ingredient, include_str!("../../meaning/ingredients.toml")),
         ("wishes.toml", Kind::Wish, include_str!("../../meaning/wishes.toml")),
+        ("cravings.toml", Kind::Wish, include_str!("../../meaning/cravings.toml")),
+        ("brands.toml", Kind::Brand, include_str!("../../meaning/brands.toml")),
     ]
 }
 
@@ -52,6 +57,8 @@ pub(super) struct Entry {
     pub(super) at: String,
     /// Names of the ingredients that the dish always has.
     pub(super) with: String,
+    /// Names of the concepts that stand in for this one if nobody sells it, the closest first.
+    pub(super) like: String,
     /// Other values of OpenStreetMap's `cuisine=` tag with this meaning.
     pub(super) also: String,
     /// Names of the concept that are the same in all languages.
@@ -66,7 +73,8 @@ pub(super) struct Entry {
     pub(super) allergen: Option<Allergen>,
     /// Allergens in this ingredient or dish.
     pub(super) contains: String,
-    /// Diet that a query requires by "without" and this concept: vegetarian for "without meat".
+    /// Wish that a query states by "without" and this concept: vegetarian for "without meat", and
+    /// cheap for "not expensive".
     pub(super) without: String,
     /// Filter or sort order that a query requests by this wish.
     pub(super) filter: Option<Condition>,
@@ -115,6 +123,10 @@ pub(super) struct Grammar {
     pub(super) than: String,
     pub(super) or_less: String,
     pub(super) minutes: String,
+    pub(super) counted: String,
+    pub(super) undecided: String,
+    pub(super) anything: String,
+    pub(super) but: String,
     pub(super) numbers: BTreeMap<String, String>,
     pub(super) currencies: BTreeMap<String, String>,
     pub(super) said: Phrases,

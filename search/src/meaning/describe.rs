@@ -28,8 +28,10 @@ mod worth {
     /// Weight of the menu category's concept if the title names no dish: pizza for a "Margherita"
     /// in "Pizzas".
     pub(super) const CATEGORY: f32 = 0.95;
-    /// Weight of a concept from the dish's menu category, if the title names another dish or the
-    /// category has several names.
+    /// Weight of the menu category's concept if the title names a dish of another family: pasta for
+    /// a "Risotto" in "Pasta".
+    pub(super) const OTHER_CATEGORY: f32 = 0.7;
+    /// Weight of a concept from the dish's menu category, if the category has several names.
     pub(super) const UNSURE_CATEGORY: f32 = 0.5;
     /// Weight of a dish that is named in the description, if neither title nor category names one.
     pub(super) const DESCRIBED: f32 = 0.7;
@@ -44,6 +46,9 @@ mod worth {
     pub(super) const FOREIGN_CUISINE: f32 = 0.5;
     /// Weight with which all other dishes of a restaurant get its speciality as a concept.
     pub(super) const KNOWN_FOR: f32 = 0.1;
+    /// Weight of an ingredient that a dish usually has although its texts do not name it. It only
+    /// counts for exclusions.
+    pub(super) const USUAL: f32 = 0.15;
     /// Weight of the concepts lunch and dinner, which every main dish gets.
     pub(super) const MAIN_MEAL: f32 = 0.5;
 }
@@ -69,6 +74,10 @@ struct Families {
     anywhere: Vec<Concept>,
     /// Ingredients that no vegetarian dish has.
     animals: Vec<Concept>,
+    pizza: Concept,
+    cheese: Concept,
+    /// Concepts that tell that a pizza has no cheese.
+    without_cheese: Vec<Concept>,
 }
 
 static FAMILIES: LazyLock<Families> = LazyLock::new(|| {
@@ -87,6 +96,9 @@ static FAMILIES: LazyLock<Families> = LazyLock::new(|| {
         anywhere: all("regional fine_dining"),
         starter: all("starter")[0],
         animals: all("meat fish crustaceans molluscs"),
+        pizza: all("pizza")[0],
+        cheese: all("cheese")[0],
+        without_cheese: all("vegan marinara pizza_marinara"),
         main_meals: Concept::all().filter(|concept| concept.record().main_dishes).collect(),
     }
 });
@@ -95,6 +107,13 @@ fn class(concept: Concept) -> Class {
     let classes = FAMILIES.classes.iter();
     let mut found = classes.filter(|(_, families)| families.iter().any(|f| concept.is(*f)));
     found.next().map_or(Class::Main, |(class, _)| *class)
+}
+
+impl Concept {
+    /// Whether the dish decides the kind of one with several names, as pizza does in "Pizza Kebab".
+    pub(crate) fn is_base(self) -> bool {
+        FAMILIES.hosts.iter().any(|host| self.is(*host))
+    }
 }
 
 fn is_dish(concept: Concept) -> bool {
@@ -131,7 +150,8 @@ pub fn concepts_of<S: AsRef<str>>(
         let is_meal = |it: Concept| it.kind() == Kind::Wish && it.record().asked.is_none();
         concepts.limit(worth::BESIDE, |it| it.kind() == Kind::Cuisine || is_meal(it));
     }
-    class = category.say_as_category(&mut concepts, class).or(class);
+    let names_dish = !is_drink && title.dishes().next().is_some();
+    class = category.say_as_category(&mut concepts, class, names_dish).or(class);
     if class.is_none() {
         let is_food = |dish: &Concept| !matches!(self::class(*dish), Class::Drink | Class::Sauce);
         if let Some(dish) = description.dishes().find(is_food) {
@@ -146,21 +166,10 @@ pub fn concepts_of<S: AsRef<str>>(
             concepts.add_alone(found.concept, worth::IN_DESCRIPTION);
         }
     }
-    for concept in cuisines.iter().filter_map(|value| Concept::of_cuisine(value.as_ref())) {
-        say_cuisine(&mut concepts, concept, class);
-    }
-    let of_restaurant = concepts_of_restaurant(cuisines);
-    let is_nation = |it: Concept| it.kind() == Kind::Cuisine && !FAMILIES.anywhere.contains(&it);
-    if of_restaurant.iter().any(|(it, _)| is_nation(it)) {
-        // The spring rolls of a Thai restaurant are no Chinese food.
-        let is_foreign = |it| is_nation(it) && of_restaurant.worth(it) <= 0.0;
-        concepts.limit(worth::FOREIGN_CUISINE, is_foreign);
-        // A pizza is more Italian in a pizzeria than at a snack bar.
-        for (nation, _) in of_restaurant.iter().filter(|(it, _)| is_nation(*it)) {
-            if class == Some(Class::Main) && concepts.worth(nation) >= worth::GUEST {
-                concepts.add_alone(nation, 1.0);
-            }
-        }
+    say_cuisines(&mut concepts, cuisines, class);
+    let has = |concept: &Concept| concepts.worth(*concept) > 0.0;
+    if concepts.worth(FAMILIES.pizza) >= worth::GUEST && !FAMILIES.without_cheese.iter().any(has) {
+        concepts.add_alone(FAMILIES.cheese, worth::USUAL);
     }
     let is_starter = concepts.worth(FAMILIES.starter) >= worth::GUEST;
     if class.unwrap_or(Class::Main) == Class::Main && !is_starter {
@@ -218,6 +227,28 @@ pub fn concepts_of_restaurant<S: AsRef<str>>(cuisines: &[S]) -> Concepts {
         concepts.add(concept, 1.0);
     }
     concepts
+}
+
+/// Adds the cuisines of its restaurant to a dish, and lowers those that the restaurant lacks.
+fn say_cuisines<S: AsRef<str>>(concepts: &mut Concepts, cuisines: &[S], class: Option<Class>) {
+    let of_restaurant = concepts_of_restaurant(cuisines);
+    let is_nation = |it: Concept| it.kind() == Kind::Cuisine && !FAMILIES.anywhere.contains(&it);
+    let is_foreign = |it| is_nation(it) && of_restaurant.worth(it) <= 0.0;
+    let is_from_abroad = concepts.iter().any(|(it, its)| its >= worth::GUEST && is_foreign(it));
+    for concept in cuisines.iter().filter_map(|value| Concept::of_cuisine(value.as_ref())) {
+        say_cuisine(concepts, concept, class);
+    }
+    if of_restaurant.iter().any(|(it, _)| is_nation(it)) {
+        // The spring rolls of a Thai restaurant are no Chinese food.
+        concepts.limit(worth::FOREIGN_CUISINE, is_foreign);
+        // A pizza is more Italian in a pizzeria than at a snack bar.
+        for (nation, _) in of_restaurant.iter().filter(|(it, _)| is_nation(*it)) {
+            let is_typical = !is_from_abroad && concepts.worth(nation) >= worth::GUEST;
+            if class == Some(Class::Main) && is_typical {
+                concepts.add_alone(nation, 1.0);
+            }
+        }
+    }
 }
 
 fn say_cuisine(concepts: &mut Concepts, cuisine: Concept, class: Option<Class>) {
@@ -325,15 +356,13 @@ impl MenuText {
     }
 
     fn say(&self, concepts: &mut Concepts, about: Option<Class>) {
-        let hosts = &FAMILIES.hosts;
-        let is_host = |concept: Concept| hosts.iter().any(|host| concept.is(*host));
-        let has_host = self.dishes().any(is_host);
+        let has_host = self.dishes().any(Concept::is_base);
         for Mention { concept, beside, .. } in &self.found {
             let worth = if !is_dish(*concept) {
                 if *beside { worth::IN_TITLE - 0.1 } else { worth::IN_TITLE }
             } else if *beside || Some(class(*concept)) != about {
                 worth::BESIDE
-            } else if has_host && !is_host(*concept) {
+            } else if has_host && !concept.is_base() {
                 worth::GUEST
             } else {
                 1.0
@@ -351,8 +380,14 @@ impl MenuText {
     }
 
     /// Adds the concepts of a menu category to a dish. `title` is its class by its own title, such
-    /// as main dish or drink. Returns its final class.
-    fn say_as_category(&self, concepts: &mut Concepts, title: Option<Class>) -> Option<Class> {
+    /// as main dish or drink. `names_dish` is whether that title names a dish. Returns its final
+    /// class.
+    fn say_as_category(
+        &self,
+        concepts: &mut Concepts,
+        title: Option<Class>,
+        names_dish: bool,
+    ) -> Option<Class> {
         // The translations of a title name the same concept.
         let dishes: BTreeSet<_> = self.found.iter().map(|found| found.concept).collect();
         let mut of = None;
@@ -373,9 +408,12 @@ impl MenuText {
                 Some(title) => title == class,
             };
             if may_be {
-                let is_sure = families == 1 && !self.is_list;
-                concepts
-                    .add(concept, if is_sure { worth::CATEGORY } else { worth::UNSURE_CATEGORY });
+                let worth = match (families == 1 && !self.is_list, names_dish) {
+                    (false, _) => worth::UNSURE_CATEGORY,
+                    (true, true) => worth::OTHER_CATEGORY,
+                    (true, false) => worth::CATEGORY,
+                };
+                concepts.add(concept, worth);
                 of = of.or(Some(class));
             }
         }

@@ -20,6 +20,10 @@ pub(super) enum Small {
     OrLess = 512,
     Minutes = 1024,
     Over = 2048,
+    Counted = 4096,
+    Undecided = 8192,
+    Anything = 16_384,
+    But = 32_768,
 }
 
 #[derive(Debug)]
@@ -51,6 +55,10 @@ impl Words {
             (&grammar.than, Small::Than),
             (&grammar.or_less, Small::OrLess),
             (&grammar.minutes, Small::Minutes),
+            (&grammar.counted, Small::Counted),
+            (&grammar.undecided, Small::Undecided),
+            (&grammar.anything, Small::Anything),
+            (&grammar.but, Small::But),
         ] {
             for word in list.split_whitespace() {
                 *words.small.entry(word.to_owned()).or_default() |= role as u16;

@@ -60,6 +60,34 @@ const ENDINGS: &[(&str, &str, u8)] = &[
     ("ern", "er", DE),
 ];
 
+/// Endings of diminutives in the singular: "sopita", "cafecito", "franguinho", "Süppchen". The
+/// columns are the same as in [`ENDINGS`].
+const DIMINUTIVES: &[(&str, &str, u8)] = &[
+    ("ito", "o", ES),
+    ("ito", "e", ES),
+    ("ito", "", ES),
+    ("ita", "a", ES),
+    ("ita", "e", ES),
+    ("cito", "", ES),
+    ("cito", "z", ES),
+    ("cita", "", ES),
+    ("cita", "za", ES),
+    ("quito", "co", ES),
+    ("guito", "go", ES),
+    ("guita", "ga", ES),
+    ("inho", "o", PT),
+    ("inho", "e", PT),
+    ("inho", "", PT),
+    ("inha", "a", PT),
+    ("inha", "e", PT),
+    ("zinho", "", PT),
+    ("zinha", "", PT),
+    ("quinho", "co", PT),
+    ("guinho", "go", PT),
+    ("chen", "", DE),
+    ("chen", "e", DE),
+];
+
 /// Endings of plurals. The columns are the same as in [`ENDINGS`].
 const PLURALS: &[(&str, &str, u8)] = &[
     ("s", "", EN | DE | ES | PT | FR),
@@ -90,11 +118,16 @@ const PLURALS: &[(&str, &str, u8)] = &[
 
 /// Minimum length of a word whose ending is removed. "Tes" is not a plural of "te".
 const MIN_LETTERS: usize = 3;
+/// Minimum length of a diminutive. "Frito" is none.
+const MIN_DIMINUTIVE: usize = 6;
 
 /// Calls `found` with each possible base form of a word, and the languages in which it is possible.
 pub(super) fn first_forms(word: &str, mut found: impl FnMut(&str, Languages)) {
     bend(word, PLURALS, &mut found);
     bend(word, ENDINGS, &mut found);
+    if word.len() >= MIN_DIMINUTIVE {
+        bend(word.strip_suffix('s').unwrap_or(word), DIMINUTIVES, &mut found);
+    }
 }
 
 /// Calls `found` with each possible singular of a word. This is for words that the data files
@@ -104,8 +137,11 @@ pub(super) fn singulars(word: &str, mut found: impl FnMut(&str, Languages)) {
 }
 
 fn bend(word: &str, endings: &[(&str, &str, u8)], found: &mut impl FnMut(&str, Languages)) {
-    let mut form = String::with_capacity(word.len() + 1);
+    let (mut form, last) = (String::new(), word.bytes().next_back());
     for (ending, instead, languages) in endings {
+        if ending.bytes().next_back() != last {
+            continue;
+        }
         let Some(stem) = word.strip_suffix(*ending) else { continue };
         if stem.len() + instead.len() >= MIN_LETTERS {
             form.clear();
@@ -143,6 +179,10 @@ mod tests {
             ("limoes", "limao", Languages::PT),
             ("italienne", "italien", Languages::FR),
             ("funghi", "fungo", Languages::IT),
+            ("hamburguesitas", "hamburguesa", Languages::ES),
+            ("cervecita", "cerveza", Languages::ES),
+            ("franguinho", "frango", Languages::PT),
+            ("suppchen", "suppe", Languages::DE),
         ] {
             let mut forms = Vec::new();
             first_forms(word, |form, of| forms.push((form.to_owned(), of)));

@@ -4,7 +4,7 @@
 use super::data::{self, Condition, Entry, Kind};
 use super::grammar::{Small, Words};
 use super::language::{Languages, singulars};
-use super::nearest::mask;
+use super::nearest::Outlines;
 use super::tokens::tokens;
 use domain::menu::Allergen;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -33,6 +33,8 @@ pub(super) struct Record {
     /// Families to which the concept belongs directly.
     pub(super) parents: Vec<u16>,
     pub(super) ingredients: Vec<u16>,
+    /// Concepts that stand in for this one if nobody sells it, the closest first.
+    pub(super) like: Vec<u16>,
     /// Cuisines in `reach`, without the concept itself.
     pub(super) cuisines: Vec<u16>,
     /// Families, cuisines, meals and ingredients that the concept's entry in the data files lists
@@ -73,9 +75,8 @@ pub(super) struct Lexicon {
     pub(super) spelled: Vec<String>,
     /// Numbers of all words in alphabetical order.
     pub(super) sorted: Vec<u32>,
-    /// Set of letters and length of each word. They show quickly that most words are not similar to
-    /// a typed one.
-    pub(super) letters: Vec<(u32, usize)>,
+    /// Letters of all words, for finding those that are similar to a typed one.
+    pub(super) outlines: Outlines,
     /// Languages of each word.
     pub(super) languages: Vec<Languages>,
     /// Whether a word exists only because this module has joined two others, as in "hotdogbun".
@@ -104,7 +105,7 @@ impl Lexicon {
             singulars: HashMap::new(),
             spelled: Vec::new(),
             sorted: Vec::new(),
-            letters: Vec::new(),
+            outlines: Outlines::default(),
             languages: Vec::new(),
             joined: Vec::new(),
             is_thing: Vec::new(),
@@ -171,9 +172,10 @@ impl Lexicon {
     fn record(&self, kind: Kind, name: &str, entry: &Entry) -> Result<Record, String> {
         let mut titles = BTreeMap::new();
         for (tag, _, words) in spoken(entry) {
-            let first = [entry.any.as_str(), words].map(|words| words.split(',').next());
-            let mut first = first.into_iter().flatten().map(str::trim);
-            let title = first.find(|title| !title.is_empty());
+            let [shared, own] = [entry.any.as_str(), words].map(first_word);
+            // The first shared word of "beer" may be a brand, but that of "pizza" is its name.
+            let is_name = |word: &&str| name.contains(&crate::normalise(word).replace(' ', "_"));
+            let title = shared.filter(is_name).or(own).or_else(|| first_word(&entry.en)).or(shared);
             titles.extend(title.map(|title| (tag, title.to_owned())));
         }
         let mut own = Vec::new();
@@ -195,6 +197,7 @@ impl Lexicon {
             reach: Vec::new(),
             parents: self.list(&entry.is)?,
             ingredients: self.list(&entry.with)?,
+            like: self.list(&entry.like)?,
             cuisines: Vec::new(),
             own,
             asked: entry.filter,
@@ -286,7 +289,7 @@ impl Lexicon {
         }
         let number = self.spelled.len() as u32;
         self.spelled.push(text.to_owned());
-        self.letters.push((mask(text.as_bytes()), text.len()));
+        self.outlines.add(text, number);
         self.languages.push(languages);
         self.joined.push(joined);
         self.is_thing.push(false);
@@ -314,6 +317,11 @@ impl Lexicon {
             None => ends.push(end),
         }
     }
+}
+
+/// First of the words in a list. `None` if the list is empty or begins with an emoji.
+fn first_word(words: &str) -> Option<&str> {
+    words.split(',').next().map(str::trim).filter(|word| word.contains(char::is_alphanumeric))
 }
 
 fn spoken(entry: &Entry) -> [(&'static str, Languages, &str); 6] {

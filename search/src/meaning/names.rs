@@ -111,7 +111,7 @@ impl<'a> Names<'a> {
             let ends = &self.lexicon.nodes[node].ends;
             self.end(ends, so_far, found);
             let is_last = to == self.tokens.len();
-            let may_go_on = self.guess == Guess::Yes && so_far.how <= How::Begun;
+            let may_go_on = self.guess == Guess::Yes && (so_far.exact || so_far.how == How::Begun);
             if is_last && ends.is_empty() && may_go_on {
                 // The text ends within a name: "spring" matches "spring rolls".
                 let (how, worth) = (so_far.how.max(How::Begun), so_far.worth * BEGUN);
@@ -161,6 +161,10 @@ impl<'a> Names<'a> {
         {
             self.forms(&plain, 1, &mut steps);
         }
+        let goes_on = self.tokens.get(at + 1).is_some_and(|next| next.word == self.tokens[at].word);
+        if steps.is_empty() && goes_on {
+            self.forms(&with_final_e(text), 1, &mut steps);
+        }
         let may_join = |next: &&Token| {
             next.before != Before::Break
                 && next.word != self.tokens[at].word
@@ -168,6 +172,8 @@ impl<'a> Names<'a> {
         };
         if let Some(next) = self.tokens.get(at + 1).filter(may_join) {
             self.forms(&format!("{text}{}", next.text), 2, &mut steps);
+            // The "e" of "glúten e lactose" is no ending.
+            steps.retain(|step| step.tokens == 1 || step.exact || next.text.len() >= MIN_FIRST);
         }
         let is_known = !steps.is_empty() || self.lexicon.small.knows(&self.tokens[at]);
         let is_number = self.tokens[at].number.is_some();
@@ -239,24 +245,26 @@ impl<'a> Names<'a> {
 /// Splits compound words: "Thunfischpizza" is a pizza, and "nussfrei" means free of nuts.
 pub(super) fn take_apart(lexicon: &Lexicon, tokens: Vec<Token>, guess: Guess) -> Vec<Token> {
     let mut parts = Vec::with_capacity(tokens.len() + 2);
-    for token in tokens {
-        match cut(lexicon, &token, guess) {
-            Some(at) => {
-                let (first, second) = token.text.split_at(at);
-                parts.push(Token { text: first.to_owned(), ..token.clone() });
-                let before = Before::Nothing;
-                parts.push(Token { text: second.to_owned(), before, ..token.clone() });
-            }
-            None => parts.push(token),
+    for mut token in tokens {
+        let start = parts.len();
+        // The first part may be a compound word too: "Tomatencremesuppe".
+        while let Some(at) = cut(lexicon, &token, guess) {
+            let text = token.text.split_off(at);
+            parts.insert(start, Token { text, before: Before::Nothing, ..token.clone() });
         }
+        parts.insert(start, token);
     }
     parts
 }
 
 /// Minimum length of a word that is split.
-const MIN_CUT: usize = 7;
+const MIN_CUT: usize = 6;
 const MIN_FIRST: usize = 3;
+/// Minimum length of an excluded thing in a compound word: "Ei" in "eifrei".
+const MIN_EXCLUDED: usize = 2;
 const MIN_SECOND: usize = 4;
+/// Words that end compound words although they are shorter than [`MIN_SECOND`]: "Vanilleeis".
+const SHORT_NOUNS: [&str; 2] = ["eis", "tee"];
 /// Minimum length of the second part of a compound word whose first part is unknown: "pizza" in
 /// "Riesenpizza".
 const MIN_SECOND_ALONE: usize = 5;
@@ -271,11 +279,16 @@ fn cut(lexicon: &Lexicon, token: &Token, guess: Guess) -> Option<usize> {
         return None;
     }
     let places = MIN_FIRST..=text.len() - MIN_SECOND;
-    let whole = places.clone().find(|at| {
+    let whole = (MIN_EXCLUDED..=text.len() - MIN_FIRST).find(|at| {
         let (first, second) = text.split_at(*at);
-        let first = [first, first.trim_end_matches('n'), first.trim_end_matches('s')];
-        let is_end = is_alone(lexicon, second) || lexicon.small.has(second, Small::Free);
-        is_end && first.iter().any(|first| is_alone(lexicon, first))
+        let is_free = second.len() >= MIN_SECOND && lexicon.small.has(second, Small::Free);
+        let is_short_noun = || SHORT_NOUNS.contains(&second);
+        let is_noun = (second.len() >= MIN_SECOND || is_short_noun()) && is_alone(lexicon, second);
+        let is_start = |first: &str| is_alone(lexicon, first);
+        (is_noun && *at >= MIN_FIRST || is_free)
+            && (is_start(first)
+                || is_start(first.trim_end_matches(['n', 's']))
+                || is_start(&with_final_e(first)))
     });
     // "Cheesburger" is a typo, not a burger with "chees".
     let is_mistyped = || guess == Guess::Yes && !nearest(lexicon, text).is_empty();
@@ -289,8 +302,13 @@ fn cut(lexicon: &Lexicon, token: &Token, guess: Guess) -> Option<usize> {
     second.or_else(|| firsts.find(|at| is_alone(lexicon, &text[..*at])))
 }
 
+/// Restores the "e" that German words lose within a compound word: "Erdbeer" in "Erdbeerkuchen".
+fn with_final_e(first: &str) -> String {
+    format!("{first}e")
+}
+
 fn is_known(lexicon: &Lexicon, text: &str) -> bool {
-    let mut known = lexicon.words.contains_key(text);
+    let mut known = lexicon.words.contains_key(text) || lexicon.singulars.contains_key(text);
     first_forms(text, |form, _| known |= lexicon.words.contains_key(form));
     known || without_umlauts(text).is_some_and(|plain| is_known(lexicon, &plain))
 }
@@ -300,11 +318,13 @@ fn is_known(lexicon: &Lexicon, text: &str) -> bool {
 fn is_alone(lexicon: &Lexicon, text: &str) -> bool {
     let joins = Languages(Languages::EN.0 | Languages::DE.0);
     let is = |form: &str| {
-        let node = lexicon.words.get(form).and_then(|word| lexicon.after(0, *word));
+        let singular = || lexicon.singulars.get(form).map(|(word, _)| word);
+        let word = lexicon.words.get(form).or_else(singular);
+        let node = word.and_then(|word| lexicon.after(0, *word));
         let ends = node.map(|node| &lexicon.nodes[node].ends);
         ends.is_some_and(|ends| ends.iter().any(|end| end.languages.shares(joins)))
     };
     let mut alone = is(text);
     first_forms(text, |form, of| alone |= of.shares(joins) && text.len() > 4 && is(form));
-    alone
+    alone || without_umlauts(text).is_some_and(|plain| is_alone(lexicon, &plain))
 }

@@ -1,6 +1,7 @@
 //! Corrects typos: finds the known words that are most similar to a typed one.
 
 use super::lexicon::{LEXICON, Lexicon};
+use std::collections::HashMap;
 
 /// Minimum length of a word in which one typo is corrected. Too many words differ from "tea" by one
 /// letter.
@@ -11,6 +12,8 @@ const MIN_TWO_TYPOS: usize = 7;
 const LETTER: u32 = 10;
 /// Cost of a common mistake: "piza", "chiken", "hamburgueza", "spageti".
 const LIKELY: u32 = 6;
+/// Cost of a word that is written as it sounds: "kapuzino", "elado".
+const BY_EAR: u32 = 5;
 /// Maximum amount by which a word's edit distance may exceed that of the most similar word. Less
 /// similar words are ignored.
 const BESIDE: u32 = 3;
@@ -20,6 +23,35 @@ const KEPT: usize = 4;
 const ENDING: usize = 2;
 /// Maximum length of words that are compared.
 const LONGEST: usize = 24;
+
+/// Letters of the known words, by length. They show quickly that most words are not similar to a
+/// typed one.
+#[derive(Debug, Default)]
+pub(super) struct Outlines {
+    by_length: [Vec<Outline>; LONGEST + 1],
+    /// Number of the first word with each [`sound`].
+    by_sound: HashMap<Vec<u8>, u32>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Outline {
+    /// Number of the word in the lexicon.
+    word: u32,
+    letters: u32,
+    first: u8,
+}
+
+impl Outlines {
+    /// Adds a word with its number in the lexicon, unless its length rules out corrections.
+    pub(super) fn add(&mut self, text: &str, word: u32) {
+        let letters = text.as_bytes();
+        if (MIN_ONE_TYPO..=LONGEST).contains(&letters.len()) {
+            let outline = Outline { word, letters: mask(letters), first: letters[0] };
+            self.by_length[letters.len()].push(outline);
+            self.by_sound.entry(sound(letters)).or_insert(word);
+        }
+    }
+}
 
 /// Known words that a mistyped one may mean, the most likely first. Empty for a known word.
 pub(crate) fn corrections(typed: &str) -> Vec<&'static str> {
@@ -52,23 +84,24 @@ fn nearest_to(lexicon: &Lexicon, typed: &str) -> Vec<(u32, u32)> {
         return Vec::new();
     }
     let typos = if letters.len() < MIN_TWO_TYPOS { 1 } else { 2 };
-    let mask = mask(letters);
+    let (mask, limit) = (mask(letters), typos * LETTER);
     let mut found: Vec<(u32, u32)> = Vec::new();
-    for (number, (its_mask, length)) in lexicon.letters.iter().enumerate() {
-        let may_be = length.abs_diff(letters.len()) <= typos as usize
-            && (MIN_ONE_TYPO..=LONGEST).contains(length)
-            && (its_mask ^ mask).count_ones() <= 2 * typos;
+    let lengths = letters.len() - typos as usize..=(letters.len() + typos as usize).min(LONGEST);
+    for outline in lexicon.outlines.by_length[lengths].iter().flatten() {
+        // The first letter is rarely wrong, so a difference there costs as much as another typo.
+        let (start, others) = if outline.first == letters[0] { (0, typos) } else { (LIKELY, 1) };
+        let may_be = (start == 0 || typos > 1)
+            && has_at_most(outline.letters & !mask, others)
+            && has_at_most(mask & !outline.letters, others);
         if may_be {
-            let word = lexicon.spelled[number].as_bytes();
-            let mut cost = distance(letters, word);
-            // The first letter is rarely wrong, so a difference there costs more.
-            if letters[0] != word[0] {
-                cost += LIKELY;
-            }
-            if cost <= typos * LETTER {
-                found.push((cost, number as u32));
-            }
+            let word = lexicon.spelled[outline.word as usize].as_bytes();
+            let cost = distance(letters, word, limit - start);
+            found.extend(cost.map(|cost| (start + cost, outline.word)));
         }
+    }
+    if let Some(word) = lexicon.outlines.by_sound.get(&sound(letters)) {
+        found.retain(|(_, other)| other != word);
+        found.push((BY_EAR, *word));
     }
     found.sort_unstable();
     let best = found.first().map_or(0, |(cost, _)| *cost);
@@ -77,13 +110,53 @@ fn nearest_to(lexicon: &Lexicon, typed: &str) -> Vec<(u32, u32)> {
     found.into_iter().map(|(cost, word)| (word, cost.div_ceil(LETTER).max(1))).collect()
 }
 
+/// Reduces a word to its sounds, so that spellings which sound alike in Spanish, Portuguese or
+/// German are equal: "ceviche" and "sebiche", "pollo" and "poyo".
+fn sound(mut letters: &[u8]) -> Vec<u8> {
+    let mut sounds = Vec::with_capacity(letters.len());
+    loop {
+        let (heard, length) = match letters {
+            [] => return sounds,
+            [b's', b'c', b'h', ..] => (Some(b'x'), 3),
+            [b'c' | b's', b'h', ..] => (Some(b'x'), 2),
+            [b'p', b'h', ..] => (Some(b'f'), 2),
+            [b'l', b'l', b'a' | b'o', ..] => (Some(b'i'), 2),
+            [b'q', b'u', ..] => (Some(b'k'), 2),
+            [b'c', b'c', ..] | [b'h', ..] => (None, 1),
+            [b'c', b'e' | b'i', ..] | [b'z', ..] => (Some(b's'), 1),
+            [b'c' | b'q', ..] => (Some(b'k'), 1),
+            [b'g', b'e' | b'i', ..] => (Some(b'j'), 1),
+            [b'n', b'b' | b'p', ..] => (Some(b'm'), 1),
+            [b'v', ..] => (Some(b'b'), 1),
+            [b'y', ..] => (Some(b'i'), 1),
+            [letter, ..] => (Some(*letter), 1),
+        };
+        if let Some(heard) = heard.filter(|heard| sounds.last() != Some(heard)) {
+            sounds.push(heard);
+        }
+        letters = &letters[length..];
+    }
+}
+
 /// Set of letters in a word, as bits. It excludes most words before the slow comparison.
-pub(super) fn mask(letters: &[u8]) -> u32 {
-    letters.iter().fold(0, |mask, letter| mask | (1_u32 << (letter & 31)))
+const fn mask(mut letters: &[u8]) -> u32 {
+    let mut bits = 0;
+    while let [letter, rest @ ..] = letters {
+        bits |= 1_u32 << (*letter & 31);
+        letters = rest;
+    }
+    bits
+}
+
+/// Whether a set has at most one bit or, if `count` is higher, at most two.
+fn has_at_most(bits: u32, count: u32) -> bool {
+    let rest = bits & bits.wrapping_sub(1);
+    rest == 0 || count > 1 && rest.is_power_of_two()
 }
 
 /// Cost of turning one word into the other by wrong, missing, additional and swapped letters.
-fn distance(from: &[u8], to: &[u8]) -> u32 {
+/// `None` if it exceeds the limit.
+fn distance(from: &[u8], to: &[u8], limit: u32) -> Option<u32> {
     let mut rows = [[0_u32; LONGEST + 1]; 3];
     for column in 1..=to.len() {
         rows[0][column] = rows[0][column - 1] + extra(to, column - 1);
@@ -101,8 +174,12 @@ fn distance(from: &[u8], to: &[u8]) -> u32 {
             }
             rows[now][column] = cost;
         }
+        // A swap skips one row, so two rows in a row must be above the limit.
+        if [last, now].iter().all(|row| rows[*row][..=to.len()].iter().all(|cost| *cost > limit)) {
+            return None;
+        }
     }
-    rows[from.len() % 3][to.len()]
+    Some(rows[from.len() % 3][to.len()]).filter(|cost| *cost <= limit)
 }
 
 /// Cost of a letter that only one of the words has. It is lower for doubled and silent letters.
@@ -112,10 +189,21 @@ fn extra(word: &[u8], at: usize) -> u32 {
 }
 
 fn wrong(a: u8, b: u8) -> u32 {
-    const ALIKE: [&[u8]; 8] = [b"aeiou", b"bvw", b"ckq", b"sz", b"iy", b"gj", b"mn", b"dt"];
+    /// Groups of letters that sound alike, each as a set of [`mask`].
+    const ALIKE: [u32; 8] = [
+        mask(b"aeiou"),
+        mask(b"bvw"),
+        mask(b"ckq"),
+        mask(b"sz"),
+        mask(b"iy"),
+        mask(b"gj"),
+        mask(b"mn"),
+        mask(b"dt"),
+    ];
+    let both = mask(&[a, b]);
     if a == b {
         0
-    } else if ALIKE.iter().any(|group| group.contains(&a) && group.contains(&b)) {
+    } else if ALIKE.iter().any(|group| group & both == both) {
         LIKELY + 1
     } else {
         LETTER
@@ -138,6 +226,9 @@ mod tests {
             ("feijoda", "feijoada"),
             ("tirmaisu", "tiramisu"),
             ("lasanga", "lasagna"),
+            ("kapuzino", "cappuccino"),
+            ("elado", "helado"),
+            ("poyo", "pollo"),
         ] {
             let found = nearest(&LEXICON, typed);
             let words: Vec<_> =

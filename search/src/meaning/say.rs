@@ -1,7 +1,7 @@
 //! Describes to users how a query was understood.
 
 use super::concept::Concept;
-use super::data::Condition;
+use super::data::{Condition, Kind};
 use super::lexicon::LEXICON;
 use super::names::How;
 use super::understand::{Filter, Meaning, Sort};
@@ -12,16 +12,26 @@ impl Meaning {
     /// EUR". Guessed concepts have a question mark. Empty if the query names no concept and no
     /// filter.
     pub fn said(&self, language: &str, currency: &str) -> String {
+        self.said_with(language, currency, |_| true)
+    }
+
+    /// Description as in [`Self::said`], with only those filters that apply to the answer.
+    pub(crate) fn said_with(
+        &self,
+        language: &str,
+        currency: &str,
+        applies: impl Fn(Filter) -> bool,
+    ) -> String {
         let language = language.get(..2).unwrap_or("en");
         let written = self.parts.iter().filter_map(|part| part.senses.first());
+        let written = written.filter(|sense| sense.concept.kind() != Kind::Brand);
         let mut said: Vec<_> = written
             .map(|sense| {
                 let mark = if sense.how == How::Written { "" } else { "?" };
                 format!("{}{mark}", sense.concept.title(language))
             })
             .collect();
-        // Restaurants publish no offers, so that wish has no effect.
-        let filters = self.filters.iter().filter(|(filter, _)| *filter != Filter::Offers);
+        let filters = self.filters.iter().filter(|(filter, _)| applies(*filter));
         said.extend(filters.map(|(filter, _)| filter.said(language, currency)));
         said.extend(self.sort.map(|sort| sort.said(language).to_owned()));
         said.join(", ")

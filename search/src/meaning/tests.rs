@@ -53,6 +53,10 @@ fn different_names_and_typos_lead_to_same_dish() {
         ("piza", "pizza"),
         ("hamburgesa", "burger"),
         ("spagh", "spaghetti"),
+        ("hamburguesitas", "burger"),
+        ("Erdbeereis", "strawberry ice_cream"),
+        ("Haehnchenspiesse", "chicken skewers"),
+        ("se me antoja una 🍕", "pizza"),
     ] {
         assert_eq!(looked_for(text), concept, "{text}");
     }
@@ -105,6 +109,37 @@ fn diet_allergen_price_and_time_become_filters() {
     }
     let onion = Concept::named("onion").unwrap();
     assert_eq!(asked("no onions"), [Filter::Without(onion)], "it is no allergen");
+}
+
+#[test]
+fn negations_in_sentences_and_lists_become_filters() {
+    let [gluten_free, lactose_free, vegetarian] =
+        [Diet::GlutenFree, Diet::LactoseFree, Diet::Vegetarian].map(Filter::Diet);
+    let without = |name| Filter::Without(Concept::named(name).unwrap());
+    for (text, filters) in [
+        ("I can't eat gluten", vec![gluten_free]),
+        ("não como carne", vec![vegetarian]),
+        ("soy alérgico a los frutos secos", vec![Filter::FreeOf(Allergen::Nuts)]),
+        ("soy free", vec![Filter::FreeOf(Allergen::Soybeans)]),
+        ("gluten and dairy free", vec![gluten_free, Filter::FreeOf(Allergen::Milk)]),
+        ("gluten- und laktosefrei", vec![gluten_free, lactose_free]),
+        ("sem glúten e lactose", vec![gluten_free, lactose_free]),
+        ("eifrei", vec![Filter::FreeOf(Allergen::Eggs)]),
+        ("Fisch mag ich nicht", vec![Filter::FreeOf(Allergen::Fish)]),
+        ("anything but pizza", vec![without("pizza")]),
+        ("nicht scharf", vec![without("spicy")]),
+    ] {
+        assert_eq!((asked(text), looked_for(text)), (filters, String::new()), "{text}");
+    }
+}
+
+#[test]
+fn words_that_only_resemble_a_filter_exclude_nothing() {
+    for text in ["I don't know, maybe pizza", "queijo no pão", "pizza for 2", "sushi for 6 people"]
+    {
+        assert_eq!(asked(text), [], "{text}");
+    }
+    assert_eq!(looked_for("nutt free"), "", "dishes with nuts must not be found");
 }
 
 #[test]

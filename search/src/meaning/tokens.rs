@@ -3,6 +3,9 @@
 
 use crate::text::normalise;
 
+/// Invisible character that keyboards add after some emoji.
+const EMOJI_STYLE: char = '\u{fe0f}';
+
 /// Separator before a word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Before {
@@ -37,6 +40,11 @@ pub(super) fn tokens(text: &str, max: usize) -> Vec<Token> {
         let next = letters.peek().copied();
         if letter.is_ascii_digit() && reader.word.is_empty() {
             reader.number(letter, &mut letters);
+        } else if is_food_emoji(letter) {
+            reader.end_word();
+            reader.push(letter.to_string(), None);
+        } else if letter == EMOJI_STYLE {
+            reader.end_word();
         } else if letter.is_alphanumeric() || is_mark(letter) || matches!(letter, '\'' | '’') {
             reader.word.push(letter);
         } else if is_currency(letter) {
@@ -109,7 +117,16 @@ impl Reader {
         if self.word.is_empty() {
             return;
         }
-        let word = std::mem::take(&mut self.word);
+        let mut word = std::mem::take(&mut self.word);
+        // English contractions: "don't" counts as "not", and "I'm" as "I".
+        if let Some((stem, ending)) = word.split_once(['\'', '’']) {
+            let is = |known: &&str| ending.eq_ignore_ascii_case(known);
+            if is(&"t") && stem.ends_with(['n', 'N']) {
+                word = "not".to_owned();
+            } else if !stem.is_empty() && ["m", "d", "ve", "ll", "re"].iter().any(is) {
+                word = stem.to_owned();
+            }
+        }
         if word.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
             self.push(word.to_ascii_lowercase(), None);
         } else {
@@ -142,6 +159,13 @@ fn hundredths(digits: &str, decimals: usize) -> Option<u32> {
 fn is_unit(letters: &str) -> bool {
     let units = ["eur", "euro", "euros", "usd", "gbp", "chf", "brl", "min", "mins", "dollars"];
     units.iter().any(|unit| letters.eq_ignore_ascii_case(unit))
+}
+
+/// Whether the character is in one of the ranges in which Unicode has its pictures of food.
+fn is_food_emoji(letter: char) -> bool {
+    matches!(letter,
+        '\u{2615}' | '\u{1f32d}'..='\u{1f37f}' | '\u{1f950}'..='\u{1f96f}'
+        | '\u{1f9c0}'..='\u{1f9cb}')
 }
 
 fn is_currency(letter: char) -> bool {
@@ -177,6 +201,7 @@ mod tests {
         assert_eq!(cut("Hot-Dog, Käse & Brot (groß)"), "hot dog |kase &brot |gross");
         assert_eq!(cut("Crème brûlée - l'Étoile"), "creme brulee |l etoile");
         assert_eq!(cut("McDonald's"), "mcdonalds");
+        assert_eq!(cut("I'm sure I can’t🌶️"), "i sure i not 🌶");
     }
 
     #[test]

@@ -1,5 +1,7 @@
 //! Interprets a search text: concepts, filters and sort order.
 
+mod exclude;
+
 use super::amount::{Amount, amount};
 use super::concept::Concept;
 use super::data::{Condition, Kind};
@@ -18,9 +20,6 @@ pub const MAX_WORDS: usize = 16;
 const MAX_LETTERS: usize = 200;
 /// Maximum number of meanings for one part of a text.
 const MAX_SENSES: usize = 8;
-
-/// Maximum number of unknown words between "without" and an allergen.
-const MAX_STRANGE: usize = 2;
 
 /// Weight of a meaning in a language that the user does not read, if the word was typed exactly.
 const FOREIGN: f32 = 0.6;
@@ -146,6 +145,12 @@ pub fn understand(text: &str, languages: &[&str], currency: &str) -> Meaning {
         at = reader.read(at);
     }
     let mut meaning = reader.meaning;
+    if !meaning.parts.is_empty() || !meaning.filters.is_empty() {
+        // The number of "2 pizzas" is an amount. That of "Saigon 9" is part of a name.
+        let is_number =
+            |word: usize| tokens.iter().any(|it| it.word == word && it.number.is_some());
+        meaning.plain.retain(|word| !is_number(*word));
+    }
     meaning.filters.sort_by_key(|(_, words)| words.start);
     meaning
 }
@@ -190,27 +195,13 @@ impl QueryReader<'_> {
             self.join = Join::And;
         }
         let found = self.best(at);
-        let is_phrase = found.first().is_some_and(|name| name.to > at + 1 && is_written(name));
-        let free_of = self.is(at, Small::Free) && self.is(at + 1, Small::Link);
-        if !is_phrase
-            && (self.is(at, Small::Without) || free_of)
-            && let Some(next) = self.denied(at)
-        {
+        if let Some(next) = self.exclusion(at, &found) {
             return next;
         }
-        let Some(first) = found.first().copied() else {
+        let Some(first) = found.first().copied().filter(|name| !self.is_verb(name)) else {
             self.pass(at);
             return at + 1;
         };
-        let thing = found.iter().find(|name| is_thing(name) && is_written(name));
-        if let Some(thing) = thing.filter(|name| self.is(name.to, Small::Free)) {
-            let (thing, end) = (*thing, thing.to + 1);
-            // "Free delivery" does not exclude the word before it.
-            if self.best(thing.to).is_empty() {
-                self.deny(thing.concept, at..end);
-                return end;
-            }
-        }
         if !self.ask(&first) {
             self.look_for(&found);
         }
@@ -237,10 +228,15 @@ impl QueryReader<'_> {
         }
         // A small word alone is never treated as a typo.
         if self.lexicon.small.knows(&self.tokens[at]) {
-            names.retain(|name| name.exact);
+            names.retain(|name| name.exact || name.to > at + 1 && name.how != How::Begun);
         }
-        // Exact matches are preferred to guesses, and longer names to shorter ones.
-        let Some(to) = names.iter().max_by_key(|name| (is_written(name), name.to)).map(|n| n.to)
+        // Exact matches are preferred to guesses, and longer names to shorter ones. A dish with one
+        // mistyped word is still preferred to its first word: "hot chocolat".
+        let is_sure = |name: &Name| {
+            let is_dish = matches!(Concept(name.concept).kind(), Kind::Dish | Kind::Drink);
+            is_written(name) || is_dish && name.to > at + 1 && name.how == How::Mistyped(1)
+        };
+        let Some(to) = names.iter().max_by_key(|name| (is_sure(name), name.to)).map(|n| n.to)
         else {
             return names;
         };
@@ -255,74 +251,6 @@ impl QueryReader<'_> {
         name.worth * if is_own { 1.0 } else { foreign }
     }
 
-    /// Reads an exclusion such as "without nuts and milk". Returns the position after it. `None` if
-    /// no concept follows.
-    fn denied(&mut self, at: usize) -> Option<usize> {
-        let mut end = None;
-        let mut place = at + 1;
-        loop {
-            while self.is(place, Small::Link) || self.is(place, Small::Filler) {
-                place += 1;
-            }
-            let found = self.best(place);
-            let thing = found.iter().find(|name| is_thing(name) && is_written(name));
-            let thing = thing.or_else(|| found.first().filter(|name| is_written(name)));
-            match thing.copied() {
-                Some(thing) if end.is_none() || is_thing(&thing) => {
-                    self.deny(thing.concept, at..thing.to);
-                    end = Some(thing.to);
-                    place = thing.to;
-                }
-                Some(_) => return end,
-                None if end.is_none() && place < self.tokens.len() => {
-                    // Unknown words before the allergen: "Ohne diese verflixten Nüsse".
-                    if let Some(allergen) = self.allergen_after(place) {
-                        place = allergen;
-                        continue;
-                    }
-                    // The excluded word may be an allergen, so it is not guessed.
-                    let words = self.written(at..place + 1);
-                    self.meaning.unclear.extend(words);
-                    return Some(place + 1);
-                }
-                None => return end,
-            }
-            let goes_on = [Small::And, Small::Or, Small::Without];
-            let before = place;
-            while goes_on.iter().any(|role| self.is(place, *role)) {
-                place += 1;
-            }
-            let sign = self.tokens.get(place).map(|token| token.before);
-            if place == before && sign.is_none_or(|sign| sign == Before::Nothing) {
-                return end;
-            }
-        }
-    }
-
-    /// Returns the position of an allergen that follows closely. `None` if there is none.
-    fn allergen_after(&self, place: usize) -> Option<usize> {
-        let is_allergen = |name: &Name| {
-            is_written(name) && self.lexicon.records[name.concept as usize].allergen.is_some()
-        };
-        (place + 1..=place + MAX_STRANGE).find(|at| self.best(*at).iter().any(is_allergen))
-    }
-
-    fn deny(&mut self, concept: u16, tokens: Range<usize>) {
-        let record = &self.lexicon.records[concept as usize];
-        let diet = record.without.and_then(|diet| self.lexicon.records[diet as usize].asked);
-        let words = self.written(tokens);
-        if let Some(Wish::Filter(diet)) = diet.map(wish) {
-            self.add_filter(diet, words);
-        } else if record.allergen.is_none() {
-            self.add_filter(Filter::Without(Concept(concept)), words);
-        } else {
-            // Some names stand for several allergens: "shellfish" for two.
-            for allergen in &record.brings {
-                self.add_filter(Filter::FreeOf(*allergen), words.clone());
-            }
-        }
-    }
-
     fn add_filter(&mut self, filter: Filter, words: Range<usize>) {
         if !self.meaning.filters.iter().any(|(known, _)| *known == filter) {
             self.meaning.filters.push((filter, words));
@@ -334,12 +262,15 @@ impl QueryReader<'_> {
     fn ask(&mut self, name: &Name) -> bool {
         let asked = self.lexicon.records[name.concept as usize].asked;
         let Some(asked) = asked.filter(|_| is_written(name)) else { return false };
-        let words = self.written(name.from..name.to);
+        self.add_wish(asked, self.written(name.from..name.to));
+        true
+    }
+
+    fn add_wish(&mut self, asked: Condition, words: Range<usize>) {
         match wish(asked) {
             Wish::Filter(filter) => self.add_filter(filter, words),
             Wish::Sort(sort) => self.meaning.sort = self.meaning.sort.or(Some(sort)),
         }
-        true
     }
 
     fn look_for(&mut self, found: &[Name]) {
@@ -372,11 +303,16 @@ impl QueryReader<'_> {
         let is_dish = |concept: Concept| matches!(concept.kind(), Kind::Dish | Kind::Drink);
         let before = self.meaning.parts.iter().filter(|part| part.dish == last && !part.beside);
         let mut before = before.map(|part| part.senses[0].concept).filter(|c| is_dish(*c));
-        let Some(main) = before.next().filter(|_| is_dish(concept)) else { return (last, false) };
-        let comes_along = ["side", "sauce", "drink"].iter().any(|family| {
-            let family = Concept::named(family).expect("the data files have it");
-            concept.is(family) && !main.is(family)
-        });
+        if !is_dish(concept) {
+            return (last, false);
+        }
+        let Some(main) = before.next() else {
+            // An ingredient may be the main dish: "chicken and chips".
+            let first = self.meaning.parts.last().map(|part| part.senses[0].concept.kind());
+            let is_side = self.join != Join::Same && concept.comes_along();
+            return (last, first == Some(Kind::Ingredient) && is_side);
+        };
+        let comes_along = concept.comes_along() && !main.comes_along();
         match self.join {
             Join::With => (last, true),
             Join::And | Join::Same if comes_along => (last, true),
