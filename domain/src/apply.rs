@@ -67,6 +67,7 @@ use crate::restaurant::hours::apply_hours;
 use crate::restaurant::put::put_restaurant;
 use crate::slot::capacity::set_capacity;
 use crate::stock::set::set_stock;
+use crate::tracking::apply_tracking;
 use crate::webhook::command::apply_webhook;
 use crate::{Actor, Command, Outcome, Proposal, Rejection, Stamp, Unreadable, View};
 
@@ -180,6 +181,7 @@ decide! {
     Command::AttachProof(wish) => attach_proof(city, stamp, actor, wish),
     Command::DirectDelivery(wish) => direct_delivery(city, stamp, actor, wish),
     Command::Dispatch(wish) => apply_dispatch(city, stamp, actor, *wish),
+    Command::Tracking(wish) => apply_tracking(city, stamp, actor, *wish),
     Command::Moderation(wish) => apply_moderation(city, stamp, actor, *wish),
     Command::Fraud(wish) => apply_fraud(city, stamp, actor, *wish),
     Command::FireDeadline(deadline) => fire_deadline(city, stamp, actor, deadline),

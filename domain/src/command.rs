@@ -23,6 +23,7 @@ use crate::refund::RefundOrder;
 use crate::restaurant::*;
 use crate::slot::SetCapacity;
 use crate::stock::SetStock;
+use crate::tracking::TrackingCommand;
 use crate::webhook::WebhookCommand;
 use serde::{Deserialize, Serialize};
 
@@ -100,6 +101,7 @@ pub enum Command {
     Operate(Operate),
     Restore(RestoreCommand),
     Dispatch(Box<DispatchCommand>),
+    Tracking(Box<TrackingCommand>),
 }
 
 /// Generates the code that returns the name of each command, from one row per command. A plain
@@ -182,12 +184,17 @@ names! {
     DirectDelivery "direct_delivery";
     FireDeadline "fire_deadline";
     RaiseLevel "raise_level";
-    [Own Attempt Access Hours Webhook Notice Moderation Fraud Operate Restore Dispatch]
+    [Own Attempt Access Hours Webhook Notice Moderation Fraud Operate Restore Dispatch Tracking]
 }
 
 /// Generates a pattern that matches any of these commands, whatever their data.
 macro_rules! any_of {
     ($($command:ident)+) => { $(Self::$command(_))|+ };
+}
+
+/// Generates a pattern that matches any of these commands, and binds their field `order_id`.
+macro_rules! with_order {
+    ($id:ident in $($command:ident)+) => { $(Self::$command($command { order_id: $id, .. }))|+ };
 }
 
 impl Command {
@@ -224,9 +231,7 @@ impl Command {
             Self::TipOrder(c) => c.order_id.to_string(),
             Self::MakePayout(c) => c.payee.holder().to_string(),
             Self::OfferDelivery(c) => c.delivery_id.to_string(),
-            Self::TakeOffer(c) => c.order_id.to_string(),
-            Self::DeclineOffer(c) => c.order_id.to_string(),
-            Self::DropDelivery(c) => c.order_id.to_string(),
+            with_order!(id in TakeOffer DeclineOffer DropDelivery) => id.to_string(),
             Self::UnassignDelivery(c) => c.delivery_id.to_string(),
             Self::AdvanceDelivery(c) => c.order_id.to_string(),
             Self::FailDelivery(c) => c.order_id.to_string(),
@@ -260,6 +265,7 @@ impl Command {
             Self::Operate(c) => return c.subject(),
             Self::Restore(c) => return c.subject(),
             Self::Dispatch(c) => c.subject(),
+            Self::Tracking(c) => c.subject(),
         })
     }
 
@@ -291,7 +297,7 @@ impl Command {
                 SetTerms TrimFeed SetAvailability Hours SetCapacity SetStock PutCoupon PutImage
                 Webhook Notice SeenOrder HandOverOrder NoShowOrder ProposeSubstitution
                 AnswerSubstitution MakeClaim AnswerClaim ReplyRating LogContact AttachProof
-                FireDeadline RaiseLevel Operate Restore Dispatch
+                FireDeadline RaiseLevel Operate Restore Dispatch Tracking
             } => None,
         }
     }

@@ -83,6 +83,8 @@ pub enum Due {
     ErasureGoesOn(AccountId, u32),
     /// Deletes a fraud history that is no longer needed.
     TraceEnds(TraceKey),
+    /// Deletes the trail of an order. Exists since feature level 2.
+    TrailEnds(OrderId),
 }
 
 impl Due {
@@ -98,6 +100,7 @@ impl Due {
             | Self::CourierMissing(order_id)
             | Self::BanAftermath(order_id)
             | Self::ReviewBy(order_id)
+            | Self::TrailEnds(order_id)
             | Self::Alert(order_id, _) => order_id.to_string(),
             Self::AvailabilityEnds(restaurant_id)
             | Self::StockReturns(restaurant_id, _)

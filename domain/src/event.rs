@@ -123,6 +123,20 @@ events! {
     CourierWentOffline = "courier.went_offline" of courier_id with courier_id to [courier] {
         courier_id: CourierId
     }
+    /// The courier's positions seem faked, so the courier gets no new offers. This event exists
+    /// since feature level 2.
+    CourierQuarantined = "courier.quarantined" of courier_id with courier_id to [] {
+        courier_id: CourierId, score: u32
+    }
+    QuarantineEnded = "courier.quarantine_ended" of courier_id with courier_id to [] {
+        courier_id: CourierId
+    }
+    /// The arrival in the event before this one was detected from a position of this age and
+    /// accuracy. This event exists since feature level 2.
+    ArrivalDetected = "delivery.arrival_detected" of delivery_id by order_id with courier_id to [] {
+        delivery_id: DeliveryId, order_id: OrderId, courier_id: CourierId, age_ms: i64,
+        accuracy_m: Option<u32>
+    }
     QuoteMade = "quote.made" of quote_id to [] { quote_id: QuoteId, restaurant_id: RestaurantId }
     /// An order was created, but the kitchen does not see it yet.
     OrderPending = "order.pending" of order_id by order_id to [customer] {

@@ -29,6 +29,7 @@ use crate::restaurant::availability::end_availability;
 use crate::role::end_role;
 use crate::slot::hold::forget_slot;
 use crate::stock::returns::restock;
+use crate::tracking::end_trail;
 use crate::view::View;
 
 /// Runs the rule of a deadline if its moment has come. A command that makes a deadline unnecessary
@@ -82,6 +83,7 @@ pub(crate) fn fire_deadline(
             continue_erasure(city, stamp, deadline, account_id, done)
         }
         Due::TraceEnds(key) => forget_trace(city, stamp, deadline, key),
+        Due::TrailEnds(order_id) => end_trail(city, stamp, deadline, order_id),
         Due::BanAftermath(order_id) => apply_ban_to_order(city, stamp, deadline, order_id),
     }
 }

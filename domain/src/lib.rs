@@ -49,6 +49,7 @@
 //!                           ├── drop, unassign, ban: fence + 1 ── assigned, at_store
 //!                           └── 25 minutes and not at the kitchen: fence + 1 ── assigned
 //!   assigned ─▶ at_store
+//!   assigned ─▶ at_store, picked_up ─▶ at_door: also detected from the courier's positions
 //!   assigned, at_store ── food ready, or the kitchen's code ─▶ picked_up ─▶ at_door
 //!   picked_up, at_door ── proof ─▶ delivered
 //!   picked_up, at_door ── fail ─▶ failed ─▶ returning ── the kitchen's code ─▶ returned
@@ -128,6 +129,7 @@ pub mod stock;
 #[cfg(test)]
 mod tests;
 pub mod time;
+pub mod tracking;
 mod view;
 pub mod webhook;
 

@@ -329,3 +329,7 @@ pub const LIMITED_ORDERS: u32 = 2;
 pub const LIMITED_CARRIES: u32 = 1;
 /// Maximum number of dishes in one rating.
 pub const RATED_DISHES: usize = 100;
+/// Maximum size of the encrypted trail of an order.
+pub const TRAIL_BYTES: usize = 1_024;
+/// Time after the end of an order at which its trail is deleted.
+pub const TRAIL_KEPT_MS: i64 = 30 * DAY_MS;

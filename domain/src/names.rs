@@ -12,6 +12,7 @@ use crate::moderation::ModerationCommand;
 use crate::notice::NoticeCommand;
 use crate::restaurant::HoursCommand;
 use crate::role::RoleCommand;
+use crate::tracking::TrackingCommand;
 use crate::webhook::WebhookCommand;
 
 macro_rules! names {
@@ -102,6 +103,12 @@ names! {
         Withdraw "withdraw_offer";
         Swap "swap_deliveries";
         Rules "set_courier_rules";
+    }
+    TrackingCommand {
+        Arrive "record_arrival";
+        StoreTrail "store_trail";
+        ReadTrail "read_trail";
+        Quarantine "set_quarantine";
     }
     RestoreCommand { Begin "restore_city"; EraseAgain "erase_again"; Open "open_city"; }
 }

@@ -106,6 +106,9 @@ pub enum Write {
     FraudRules(Arc<FraudRules>),
     /// Quality record of a restaurant or courier.
     Quality(Arc<Quality>),
+    /// Way that a courier took for an order.
+    Trail(Arc<Trail>),
+    DropTrail(OrderId),
     Deadline(Deadline),
     DropDeadline(Deadline),
     /// A task that the leader must do after this log entry, such as a request to the payment

@@ -27,6 +27,7 @@ pub use crate::sealed::Digest;
 pub use crate::slot::Slot;
 pub use crate::stock::{Stock, StockTarget};
 pub use crate::time::Timestamp;
+pub use crate::tracking::Trail;
 pub use crate::webhook::{Webhook, WebhookOwner, WebhooksOf};
 
 /// Calls the macro `$then` with all kinds of records. The caller imports the types with
@@ -142,6 +143,8 @@ macro_rules! records {
             fraud_rules: fraud_rules() -> FraudRules = (), [FraudRules(it) = ()];
             /// Quality record of a restaurant or courier. `None` if nothing was recorded.
             qualities: quality(of: QualitySubject) -> Quality = of, [Quality(it) = it.of];
+            /// Way that a courier took for an ended order. `None` if none is stored.
+            trails: trail(id: OrderId) -> Trail = id, [Trail(it) = it.order_id, DropTrail(id)];
             /// Feature level of the city. `None` until it is raised for the first time.
             level: level() -> CityLevel = (), [Level(it) = ()];
         }

@@ -2,7 +2,7 @@
 //!
 //! | column | key | value |
 //! |---|---|---|
-//! | `orders` | kind, id | order, payment, delivery, rating, claim, refund, notice |
+//! | `orders` | kind, id | order, payment, delivery, rating, claim, refund, notice, trail |
 //! | | | webhook call of the gateway, difference from its records, payout |
 //! | | kind, log index, number; kind, holder | ledger entry; balance |
 //! | `accounts` | kind, id, (id) | account, session, courier, coupon and its uses, tab |
@@ -97,6 +97,7 @@ pub(crate) enum KeyKind {
     Payout = 10,
     Balance = 11,
     Notice = 12,
+    Trail = 106,
     // accounts
     Account = 16,
     Session = 17,

@@ -23,6 +23,7 @@ use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::position::Position;
 use crate::rejection::Rejection;
 use crate::sealed::{Digest, Sealed};
+use crate::tracking::delete_trail;
 use crate::view::{OrderOwner, Unreadable, View};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -147,9 +148,9 @@ pub(crate) fn continue_erasure(
     Ok(changes.yes())
 }
 
-/// Deletes rating texts and delivery photos, and rounds the address to a square kilometre. The
-/// newest orders are changed at once, older ones in later log entries. An erased person places no
-/// orders, so the list does not change between the batches.
+/// Deletes rating texts, delivery photos and trails, and rounds the address to a square kilometre.
+/// The newest orders are changed at once, older ones in later log entries. An erased person places
+/// no orders, so the list does not change between the batches.
 fn remove_personal_texts(
     city: &impl View,
     changes: &mut Changes,
@@ -180,6 +181,8 @@ fn remove_personal_texts(
             None => None,
         };
         if let Some(delivery) = delivery {
+            // A trail ends at the customer's door.
+            delete_trail(city, changes, id)?;
             let mut delivery = Arc::unwrap_or_clone(delivery);
             delivery.drop = square(delivery.drop);
             let proven = &mut delivery.proven;

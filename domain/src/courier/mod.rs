@@ -55,14 +55,24 @@ pub struct Courier {
     /// Recent answers to offers. Counted from feature level 2 on.
     #[serde(default, skip_serializing_if = "OfferAnswers::is_empty")]
     pub answers: OfferAnswers,
+    /// Whether the courier's positions seem faked. Set from feature level 2 on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub quarantined: bool,
     /// Log index of the last change.
     pub revision: u64,
 }
 
 impl Courier {
-    /// Whether the courier is approved, not banned and not paused.
+    /// Whether the courier is approved, and not banned, paused or in quarantine.
     pub fn may_carry(&self) -> bool {
-        self.approved && self.ban.is_none() && !self.is_held_to(MeasureLevel::Pause)
+        let is_paused = self.is_held_to(MeasureLevel::Pause);
+        self.approved && self.ban.is_none() && !is_paused && !self.quarantined
+    }
+
+    /// Whether the courier is on shift, or still has deliveries from the last shift. Positions of
+    /// other couriers are neither shown nor kept.
+    pub fn is_working(&self) -> bool {
+        self.online || !self.carrying.is_empty()
     }
 
     /// Number of deliveries that the courier can have at once.

@@ -9,6 +9,7 @@ use crate::fraud::{Trace, TraceKey};
 use crate::ids::{CourierId, DeviceMark};
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop, Write};
+use crate::quality::MeasureLevel;
 use crate::rejection::Rejection;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
@@ -56,7 +57,8 @@ pub(crate) fn set_courier_online(
         if !courier.approved {
             return Err(Rejection::CourierNotReady.into());
         }
-        if !courier.may_carry() {
+        // A courier in quarantine may start a shift, since only new positions end the quarantine.
+        if courier.is_held_to(MeasureLevel::Pause) {
             let until = courier.measure.as_ref().and_then(|measure| measure.until);
             return Err(Rejection::CourierPaused { until }.into());
         }

@@ -60,6 +60,7 @@ pub(crate) fn sign_up_courier(
         measure: None,
         auto_accept: false,
         answers: super::OfferAnswers::default(),
+        quarantined: false,
         revision: stamp.index,
     };
     let mut changes = Changes::new(stamp);

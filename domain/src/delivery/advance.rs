@@ -58,13 +58,22 @@ pub(crate) fn advance_delivery(
     let mut case = order_of_courier(city, stamp, actor, courier_id, order_id, fence, event_id)?;
     let delivery = case.delivery().ok_or(Rejection::OrderUnknown)?;
     let state = delivery.status.state();
-    if state == to.state() {
+    let by_phone = occurred_at.is_some();
+    if let Some(detected_at) = delivery.detected_at.filter(|_| state == to.state()) {
+        let at = moment(delivery, stamp.at, occurred_at)?;
+        case.confirm_arrival(city, to, ReportedTime { at, by_phone }, detected_at)?;
+        case.hear(event_id);
+        return Ok(case.yes());
+    }
+    // After a detected arrival at the door, the pick-up is still the courier's last report.
+    let is_last_report = delivery.detected_at.is_some()
+        && (state, to) == (DeliveryState::AtDoor, Progress::PickedUp);
+    if state == to.state() || is_last_report {
         return Ok(case.accept_repeated_step(event_id));
     }
     if !follows(state, to) {
         return Err(Rejection::OutOfOrder { state }.into());
     }
-    let by_phone = occurred_at.is_some();
     let occurred_at = moment(delivery, stamp.at, occurred_at)?;
     match case.shows(city, actor, to, &proof)? {
         PinCheck::Right => {}
@@ -212,6 +221,23 @@ impl OrderCase {
         self.say(PinKind::HandOver, code)
     }
 
+    /// Stores the courier's report of an arrival that was detected from positions before. The
+    /// earlier of both times counts, but none before the courier's previous step.
+    fn confirm_arrival(
+        &mut self,
+        city: &impl View,
+        to: Progress,
+        told: ReportedTime,
+        detected_at: Timestamp,
+    ) -> Result<(), Unreadable> {
+        self.rides(city, to, told)?;
+        self.change_delivery(|delivery| {
+            delivery.last_step_at = delivery.last_step_at.max(Some(told.at.min(detected_at)));
+            delivery.detected_at = None;
+        });
+        Ok(())
+    }
+
     /// Stores the id of a phone's report. Drops the oldest id if there are too many.
     pub(super) fn hear(&mut self, event_id: Option<Digest>) {
         let Some(event_id) = event_id else { return };
@@ -248,7 +274,8 @@ impl OrderCase {
         Ok(())
     }
 
-    fn carry(
+    /// Moves the delivery and its order to the state after a step, and adds the events.
+    pub(crate) fn carry(
         &mut self,
         city: &impl View,
         to: Progress,

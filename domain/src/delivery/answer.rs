@@ -54,6 +54,12 @@ pub(crate) fn take_offer(
         DeliveryStatus::Assigned { courier_id: holder } if holder == courier_id && current => {
             return Ok(Outcome::unchanged(delivery.revision));
         }
+        // The courier has accepted it near the restaurant, and has reported nothing since.
+        DeliveryStatus::AtStore { courier_id: holder }
+            if holder == courier_id && current && delivery.detected_at.is_some() =>
+        {
+            return Ok(Outcome::unchanged(delivery.revision));
+        }
         DeliveryStatus::Waiting
         | DeliveryStatus::Unassigned
         | DeliveryStatus::Offering { .. }

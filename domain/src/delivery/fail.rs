@@ -104,11 +104,12 @@ pub(crate) fn fail_delivery(
 }
 
 /// Whether the courier waited long enough at the door and tried often enough to reach the customer.
-/// Both times are from the courier's clock.
+/// Both times are from the courier's clock, unless the arrival was only detected.
 fn has_waited(delivery: &Delivery, now: Timestamp, occurred_at: Timestamp) -> bool {
     // A clock that runs ahead must not lengthen the wait.
     let until = occurred_at.min(now);
+    let arrived_at = delivery.detected_at.or(delivery.last_step_at);
     matches!(delivery.status, DeliveryStatus::AtDoor { .. })
-        && delivery.last_step_at.is_some_and(|since| until.ms_since(since) >= ABSENT_WAIT_MS)
+        && arrived_at.is_some_and(|since| until.ms_since(since) >= ABSENT_WAIT_MS)
         && delivery.contacts.len() >= CONTACTS_BEFORE_ABSENT
 }

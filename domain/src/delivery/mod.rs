@@ -90,6 +90,10 @@ pub struct Delivery {
     /// The dispatcher's last choice of a courier, with its reasons. Set from feature level 2 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub choice: Option<Box<CourierChoice>>,
+    /// When the arrival in the current status was detected from positions, by the log's time.
+    /// `None` once the courier has reported the arrival. Set from feature level 2 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub detected_at: Option<Timestamp>,
     /// Log index of the last change.
     pub revision: u64,
 }

@@ -402,7 +402,10 @@ impl OrderCase {
         let Some(before) = self.delivery.as_ref().map(|delivery| delivery.status.state()) else {
             return;
         };
-        self.change_delivery(|delivery| delivery.status = status);
+        self.change_delivery(|delivery| {
+            delivery.status = status;
+            delivery.detected_at = None;
+        });
         let state = status.state();
         self.expect_progress(state);
         if state.is_told_after(before) {

@@ -351,6 +351,7 @@ fn new_delivery(
         no_courier_at: None,
         missing_at: None,
         no_progress_at: None,
+        detected_at: None,
         choice: None,
         revision: stamp.index,
     }

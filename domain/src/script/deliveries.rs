@@ -11,6 +11,8 @@ use crate::delivery::*;
 use crate::ids::*;
 use crate::image::{ImageHash, PutImage, Variant};
 use crate::order::{HandOverOrder, NoShowOrder};
+use crate::sealed::Sealed;
+use crate::tracking::*;
 
 impl Script {
     pub(super) fn deliveries(&mut self, words: &ScriptLine<'_>) -> Option<(&'static str, Command)> {
@@ -91,9 +93,49 @@ impl Script {
                 let rules = DispatchCommand::Rules(SetCourierRules { courier_id, auto_accept });
                 return Some(("carl", Command::Dispatch(Box::new(rules))));
             }
-            _ => return None,
+            _ => return self.tracking(words),
         };
         Some(("system", Command::Dispatch(Box::new(command))))
+    }
+
+    /// Parses the commands about positions: `arrive o1 of carl`, with `door` for the door,
+    /// `trail o1 of carl`, `see_trail o1`, and `quarantine carl`, with `off` for its end.
+    fn tracking(&mut self, words: &ScriptLine<'_>) -> Option<(&'static str, Command)> {
+        let (who, command) = match words.verb {
+            "arrive" => {
+                let order_id = self.order_id(words.subject);
+                let courier_id = self.courier_id(words.need("of"));
+                let seen = self.city.deliveries.get(&DeliveryId::of(order_id)).map(|it| it.fence);
+                let fence = words.number("fence").and_then(|it| it.try_into().ok()).or(seen);
+                let at_door = words.has("door");
+                let wish = RecordArrival {
+                    order_id,
+                    courier_id,
+                    fence: fence.unwrap_or(0),
+                    place: if at_door { ArrivalPlace::Door } else { ArrivalPlace::Store },
+                    age_ms: 40,
+                    accuracy_m: Some(8),
+                };
+                ("system", TrackingCommand::Arrive(wish))
+            }
+            "trail" => {
+                let order_id = self.order_id(words.subject);
+                let courier_id = self.courier_id(words.need("of"));
+                let wish = StoreTrail { order_id, courier_id, points: Sealed(b"way".to_vec()) };
+                ("system", TrackingCommand::StoreTrail(wish))
+            }
+            "see_trail" => {
+                let order_id = self.order_id(words.subject);
+                ("op", TrackingCommand::ReadTrail(ReadTrail { order_id }))
+            }
+            "quarantine" => {
+                let (courier_id, quarantined) = (self.courier_id(words.subject), !words.has("off"));
+                let wish = SetQuarantine { courier_id, quarantined, score: 100 };
+                ("system", TrackingCommand::Quarantine(wish))
+            }
+            _ => return None,
+        };
+        Some((who, Command::Tracking(Box::new(command))))
     }
 
     /// Parses commands about pickup, proof of delivery, and operators' decisions.

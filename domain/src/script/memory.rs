@@ -60,6 +60,7 @@ pub struct MemoryCity {
     pub fraud_cases: BTreeMap<CaseId, Arc<FraudCase>>,
     pub fraud_rules: Option<Arc<FraudRules>>,
     pub qualities: BTreeMap<QualitySubject, Arc<Quality>>,
+    pub trails: BTreeMap<OrderId, Arc<Trail>>,
     pub level: Option<Arc<CityLevel>>,
     pub deadlines: BTreeSet<Deadline>,
     pub works: BTreeMap<WorkId, Arc<Work>>,

@@ -40,5 +40,6 @@ mod stock_random;
 mod substitutions;
 mod tables;
 mod terms;
+mod tracking;
 mod webhooks;
 mod who_pays;

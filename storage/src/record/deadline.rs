@@ -40,6 +40,7 @@ const MEASURE_ENDS: u8 = 44;
 const ROLE_ENDS: u8 = 45;
 const ERASURE_GOES_ON: u8 = 46;
 const TRACE_ENDS: u8 = 47;
+const TRAIL_ENDS: u8 = 48;
 
 /// Returns the key of a deadline in the queue.
 pub(crate) fn row(deadline: &Deadline) -> RowKey {
@@ -73,6 +74,7 @@ pub(crate) fn row(deadline: &Deadline) -> RowKey {
         Due::RoleEnds(id) => row.byte(ROLE_ENDS).bytes(&id.0),
         Due::ErasureGoesOn(id, done) => row.byte(ERASURE_GOES_ON).bytes(&id.0).short(done),
         Due::TraceEnds(key) => trace::with_key(row.byte(TRACE_ENDS), key),
+        Due::TrailEnds(id) => row.byte(TRAIL_ENDS).bytes(&id.0),
         Due::Alert(id, step) => row.byte(ALERT).bytes(&id.0).byte(step_byte(step)),
     }
 }
@@ -129,6 +131,7 @@ pub(crate) fn deadline_of(row: &[u8]) -> Option<Deadline> {
         ROLE_ENDS => Due::RoleEnds(AccountId(parts.array()?)),
         ERASURE_GOES_ON => Due::ErasureGoesOn(AccountId(parts.array()?), parts.short()?),
         TRACE_ENDS => Due::TraceEnds(trace::key(&mut parts)?),
+        TRAIL_ENDS => Due::TrailEnds(OrderId(parts.array()?)),
         ALERT => Due::Alert(OrderId(parts.array()?), step_of(parts.byte()?)?),
         _ => return None,
     };
@@ -184,6 +187,7 @@ mod tests {
             Due::TraceEnds(TraceKey::Device(DeviceMark(id))),
             Due::TraceEnds(TraceKey::Card(CardMark(id))),
             Due::TraceEnds(TraceKey::Address(AddressMark(id))),
+            Due::TrailEnds(OrderId(id)),
         ];
         let mut text = String::new();
         for due in all {
@@ -228,6 +232,7 @@ mod tests {
             5080000000010203042f0207070707070707070707070707070707
             5080000000010203042f0307070707070707070707070707070707
             5080000000010203042f0407070707070707070707070707070707
+            5080000000010203043007070707070707070707070707070707
         "#]]
         .assert_eq(&text);
     }

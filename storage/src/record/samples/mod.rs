@@ -172,6 +172,7 @@ pub(crate) fn courier() -> Courier {
         measure: Some(measure()),
         auto_accept: false,
         answers: domain::courier::OfferAnswers::default(),
+        quarantined: false,
         revision: 40,
     }
 }
@@ -580,6 +581,7 @@ pub(crate) fn delivery() -> Delivery {
         no_courier_at: Some(Timestamp(99)),
         missing_at: Some(Timestamp(98)),
         no_progress_at: Some(Timestamp(97)),
+        detected_at: None,
         choice: None,
         revision: 10,
     }
