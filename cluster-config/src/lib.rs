@@ -24,6 +24,7 @@ mod secrets;
 mod sections;
 mod test_only;
 mod text_file;
+mod tracking;
 mod upgrade;
 
 pub use backup::{Backup, BackupLocation};
@@ -46,6 +47,7 @@ pub use sections::{
     Rules, Sinks, Storage, Tls, Webhooks,
 };
 pub use text_file::{decoded, read_text};
+pub use tracking::Tracking;
 pub use upgrade::Upgrade;
 
 /// All keys of a node's configuration, with defaults and explanations.

@@ -12,6 +12,7 @@ use crate::problem::{Problem, Problems};
 use crate::reader::{Document, TableReader, opened};
 use crate::secrets::Secrets;
 use crate::sections::{CityConfig, Cluster, Feed, Log, Node, Raft, Sinks, Storage, Tls, Webhooks};
+use crate::tracking::Tracking;
 use crate::upgrade::Upgrade;
 use crate::{REFERENCE, SAMPLE_CITY, test_only};
 use serde::Serialize;
@@ -38,6 +39,9 @@ pub struct Config {
     // Left out if it has the defaults, for the same reason.
     #[serde(skip_serializing_if = "Dispatch::is_default")]
     pub dispatch: Dispatch,
+    // Left out if it has the defaults, for the same reason.
+    #[serde(skip_serializing_if = "Tracking::is_default")]
+    pub tracking: Tracking,
     pub payments: Payments,
     pub notices: Notices,
     pub webhooks: Webhooks,
@@ -121,6 +125,7 @@ impl Config {
         let upgrade = s.section("upgrade", Upgrade::read);
         let backup = s.section("backup", Backup::read);
         let dispatch = s.section("dispatch", Dispatch::read);
+        let tracking = s.section("tracking", Tracking::read);
         let payments = s.section("payments", Payments::read);
         let notices = s.section("notices", Notices::read);
         let webhooks = s.section("webhooks", Webhooks::read);
@@ -157,6 +162,7 @@ impl Config {
             upgrade: upgrade?,
             backup: backup?,
             dispatch: dispatch?,
+            tracking: tracking?,
             payments: payments?,
             notices: notices?,
             webhooks: webhooks?,
@@ -226,6 +232,7 @@ defaults! {
     Upgrade "upgrade"
     Backup "backup"
     Dispatch "dispatch"
+    Tracking "tracking"
     Payments "payments"
     Notices "notices"
     Webhooks "webhooks"

@@ -39,6 +39,7 @@ pub mod signature;
 mod sinks;
 mod threads;
 mod tokens;
+mod tracking;
 mod vault;
 mod webhooks;
 

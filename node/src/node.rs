@@ -9,7 +9,7 @@ use crate::derived::menu_indexer::MenuIndexer;
 use crate::derived::names::Names;
 use crate::eta::{Eta, Learner};
 use crate::gateways::Gateway;
-use crate::http::{CityDescription, Hosting, Limits, SavedStateHash, UploadQuota};
+use crate::http::{BriefReads, CityDescription, Hosting, Limits, SavedStateHash, UploadQuota};
 use crate::leader::{LeaderContext, run_while_leading};
 use crate::live::{Announcer, LiveHub};
 use crate::maps::CityMap;
@@ -22,6 +22,7 @@ use crate::plans::{PlanBoard, fetch_suggestions};
 use crate::roads::{CityRoads, RoadKeeper};
 use crate::threads::{LongReads, Threads};
 use crate::tokens::Tokens;
+use crate::tracking::{Tracking, TrackingKeeper};
 use crate::vault::{CityKeys, KeyReplicator, People, Vault};
 use crate::webhooks::Sender;
 use crate::{backup, founding, http, key_check, secrets, settings};
@@ -35,6 +36,7 @@ use geo_index::Couriers;
 use raft::{CityHandle, WallClock};
 use search::MenuIndex;
 use std::net::SocketAddr;
+use std::ops::Deref;
 use std::sync::Arc;
 use std::time::Duration;
 use storage::Reader;
@@ -52,10 +54,36 @@ const FOUNDING_PAUSE: Duration = Duration::from_millis(25);
 /// Longest delay between two attempts to create the group of nodes that share one log.
 const FOUNDING_PAUSE_MOST: Duration = Duration::from_millis(400);
 
-/// Everything that request handlers can use. A handler lists the fields that it needs as its
-/// parameters.
-#[derive(Clone, FromRef)]
-pub(crate) struct AppState {
+/// Everything that request handlers can use. A handler lists the fields of [`NodeParts`] that it
+/// needs as its parameters. Each request clones the state several times, so it is one pointer.
+#[derive(Clone)]
+pub(crate) struct AppState(Arc<NodeParts>);
+
+impl Deref for AppState {
+    type Target = NodeParts;
+
+    fn deref(&self) -> &NodeParts {
+        &self.0
+    }
+}
+
+/// Defines [`NodeParts`], and lets handlers extract each of its fields from an [`AppState`].
+macro_rules! node_parts {
+    ($(pub $name:ident: $part:ty,)*) => {
+        /// The parts of a running node. Each is cheap to clone.
+        pub(crate) struct NodeParts {
+            $(pub $name: $part,)*
+        }
+
+        $(impl FromRef<AppState> for $part {
+            fn from_ref(state: &AppState) -> Self {
+                Clone::clone(&state.$name)
+            }
+        })*
+    };
+}
+
+node_parts! {
     pub city: CityHandle,
     pub reader: Reader,
     pub number: CityNumber,
@@ -76,6 +104,7 @@ pub(crate) struct AppState {
     pub names: Names,
     pub reached: watch::Receiver<u64>,
     pub pings: Pings,
+    pub tracking: Tracking,
     pub plans: PlanBoard,
     pub pictures: Pictures,
     pub webhooks: Sender,
@@ -86,6 +115,7 @@ pub(crate) struct AppState {
     pub metrics: Metrics,
     pub kept_hash: SavedStateHash,
     pub long_reads: LongReads,
+    pub brief_reads: BriefReads,
     pub hosting: Arc<Hosting>,
     pub backup: BackupState,
 }
@@ -193,13 +223,14 @@ impl Node {
         // The only writer moves into raft. From here on only log entries change the database.
         let city = CityHandle::start_on(threads[0].handle(), raft, writer).await?;
         let (metrics, stop) = (Metrics::new(), CancellationToken::new());
-        let (couriers, kitchens) = maps(&config)?;
+        let (couriers, kitchens, tracking) = maps(&config)?;
         let (menus, indexer) = MenuIndexer::new(reader.clone(), &kitchens, &config.city.language)?;
         let (reached, reached_so_far) = watch::channel(0);
         let vault = Vault::new(keys.clone(), people);
         let (eta, clock) = (Arc::new(Eta::new(&kitchens, &roads)), Clock::of(&city, clock));
-        let parts = AppState {
-            pings: Pings::new(Arc::clone(&couriers), metrics.clone()),
+        let parts = AppState(Arc::new(NodeParts {
+            pings: Pings::new(Arc::clone(&couriers), metrics.clone(), tracking.clone()),
+            tracking,
             plans: PlanBoard::new(config.dispatch, (&couriers, &roads, &eta, &clock)),
             city: city.clone(),
             reader: reader.clone(),
@@ -229,19 +260,18 @@ impl Node {
             metrics,
             kept_hash: SavedStateHash::default(),
             long_reads: LongReads::on(&threads[1]),
+            brief_reads: BriefReads::new(),
             hosting: Arc::new(settings::hosting(&config)),
             backup: BackupState::default(),
-        };
+        }));
         let (desk, backup) = (desk(&parts, &config), back_up(&parts, &config, &city_key)?);
-        let cors = http::cors(&settings::callers(&config), parts.about.nodes.clone())?;
-        let router = http::router(parts.clone(), cors);
+        let (router, http) = (router(&parts, &config)?, listener.local_addr()?);
         let (tasks, progress) = (TaskTracker::new(), DerivedProgress::of(&parts));
         spawn_if_some(&tasks, RoadKeeper::of(&config, &parts).map(|it| it.run(stop.clone())));
         follow(parts, indexer, reached, &tasks, &stop);
         tasks.spawn(founding::run(found, city.clone(), stop.clone()));
         tasks.spawn(run_while_leading(desk, stop.clone()));
         spawn_if_some(&tasks, backup.clone().map(|backup| backup.run(stop.clone())));
-        let http = listener.local_addr()?;
         spawn_if_some(&tasks, https.clone().map(|https| https.follow_files(stop.clone())));
         tasks.spawn(serve(listener, https, router, room, stop.clone()));
         tasks.spawn(bootstrap(city.clone(), settings::founders(&config), backup, stop.clone()));
@@ -310,7 +340,9 @@ fn follow(
     tasks.spawn(announcer.run(stop.clone()));
     tasks.spawn(follower.run(parts.long_reads.clone(), stop.clone()));
     tasks.spawn(Learner::of(&parts, stop.clone()).run(parts.long_reads.clone()));
-    tasks.spawn(parts.pings.clone().run(parts.city.clone(), stop.clone()));
+    let (city, reader) = (parts.city.clone(), parts.reader.clone());
+    tasks.spawn(parts.pings.clone().run(city, reader, parts.long_reads.clone(), stop.clone()));
+    tasks.spawn(TrackingKeeper::of(&parts).run(stop.clone()));
     tasks.spawn(fetch_suggestions(parts.clone(), stop.clone()));
     tasks.spawn(KeyReplicator { parts }.run(stop.clone()));
 }
@@ -376,16 +408,23 @@ fn desk(parts: &AppState, config: &Config) -> LeaderContext {
     }
 }
 
+fn router(parts: &AppState, config: &Config) -> anyhow::Result<axum::Router> {
+    let cors = http::cors(&settings::callers(config), parts.about.nodes.clone())?;
+    Ok(http::router(parts.clone(), cors))
+}
+
 fn listen(at: SocketAddr) -> anyhow::Result<TcpListener> {
     api::server::listen(at).with_context(|| format!("listening on {at}"))
 }
 
 /// Creates the collections of couriers and restaurants in memory, without any entries yet.
-fn maps(config: &Config) -> anyhow::Result<(Arc<Couriers>, Arc<Kitchens>)> {
+fn maps(config: &Config) -> anyhow::Result<(Arc<Couriers>, Arc<Kitchens>, Tracking)> {
     let area = settings::area(config)?;
     let currency = config.city.currency.as_str().to_owned();
     let kitchens = Kitchens::new(area, config.city.time_zone.clone(), currency);
-    Ok((Arc::new(Couriers::new(area)), Arc::new(kitchens)))
+    let couriers = Arc::new(Couriers::new(area));
+    let tracking = Tracking::new(config.tracking, config.dispatch.simulated_speed, area, &couriers);
+    Ok((couriers, Arc::new(kitchens), tracking))
 }
 
 /// Creates the group of nodes that share one log, together with the other nodes. Ends at once if

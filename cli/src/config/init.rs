@@ -220,6 +220,7 @@ fn new_config(city: CityConfig, founder_login: String) -> Config {
         feed: Feed::default(),
         upgrade: Upgrade::default(),
         dispatch: cluster_config::Dispatch::default(),
+        tracking: cluster_config::Tracking::default(),
         backup: Backup::default(),
         payments: Payments::default(),
         notices: Notices::default(),

@@ -13,13 +13,14 @@ use super::names;
 use super::params::{self, Paging, Params, order_page};
 use super::payment_methods;
 use super::reading::{FdIndex, ReadSnapshot, Reads};
-use super::render::{self, OrderAudience, STALE_POSITION_MS};
+use super::render::{self, OrderAudience};
 use super::writing::{Log, WriteResult};
 use crate::clock;
 use crate::derived::kitchens::{Kitchens, metres};
 use crate::eta::Eta;
 use crate::gateways::Gateway;
 use crate::node::CityFacts;
+use crate::tracking::Tracking;
 use crate::vault::Vault;
 use api::codes::Code;
 use api::orders as shape;
@@ -29,7 +30,7 @@ use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::account::Account;
-use domain::delivery::{Delivery, DeliveryStatus};
+use domain::delivery::Delivery;
 use domain::ids::{CityNumber, OrderId, QuoteId, RestaurantId};
 use domain::money::Money;
 use domain::order::OrderState;
@@ -37,7 +38,7 @@ use domain::order::{Order, OrderContent, PlaceOrder};
 use domain::position::Position;
 use domain::time::Timestamp;
 use domain::{Command, Rejection};
-use geo_index::{Couriers, haversine_m};
+use geo_index::haversine_m;
 use serde::Deserialize;
 use std::sync::Arc;
 use storage::CityView;
@@ -201,7 +202,7 @@ fn placed(facts: &CityFacts, order: &Order) -> shape::OrderPlaced {
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn status(
     State(eta): State<Arc<Eta>>,
-    State(couriers): State<Arc<Couriers>>,
+    State(tracking): State<Tracking>,
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
     State(gateway): State<Gateway>,
@@ -212,7 +213,7 @@ pub(super) async fn status(
     let read = reads.tracking().await?;
     let (order, eyes) = tracked(&read, &person.account, &order_id)?;
     let (index, stale) = (read.index, read.stale);
-    let mut answer = follow(&read.view, &couriers, &eta, &order, stale, clock::now())?;
+    let mut answer = follow(&read.view, &tracking, &eta, &order, eyes, stale, clock::now())?;
     if let Some(courier) = &mut answer.courier {
         introduce(&read.view, &vault, courier)?;
     }
@@ -243,9 +244,10 @@ pub(super) fn tracked(
 /// Builds the status of an order, with its expected time, for the people who track it.
 pub(super) fn follow(
     view: &CityView,
-    couriers: &Couriers,
+    tracking: &Tracking,
     eta: &Eta,
     order: &Order,
+    eyes: OrderAudience,
     stale: bool,
     now: Timestamp,
 ) -> ApiResult<shape::OrderStatus> {
@@ -253,9 +255,8 @@ pub(super) fn follow(
     let delivery = delivery_of(view, order)?;
     let delivery = delivery.as_deref();
     let arrival = (!order.status.state().is_terminal()).then(|| {
-        let seen = delivery.and_then(|delivery| couriers.get(delivery.status.holder()?, now));
-        let seen = seen.filter(|seen| seen.age_ms <= STALE_POSITION_MS);
-        eta.arrival(order, delivery, seen.map(|seen| seen.position), now)
+        let seen = delivery.and_then(|it| tracking.recent_position(it.status.holder()?, now));
+        eta.arrival(order, delivery, seen, now)
     });
     Ok(shape::OrderStatus {
         order_id: order.id,
@@ -269,7 +270,7 @@ pub(super) fn follow(
         ready_at: order.ready_at.map(Time),
         eta: delivery.and(arrival).map(|it| shape::EtaWindow { from: it.from, to: it.to }),
         arrival,
-        courier: delivery.and_then(|delivery| on_map(couriers, delivery, now)),
+        courier: delivery.and_then(|delivery| tracking.on_map(delivery, eyes.into(), now)),
         timeline: render::timeline(order),
         revision: order.revision,
         stale,
@@ -286,39 +287,6 @@ pub(super) fn delivery_of(view: &CityView, order: &Order) -> ApiResult<Option<Ar
             Err(ApiError::new(Code::Internal))
         }
     }
-}
-
-/// The courier's position for the customer: from the accepted offer to the end of the delivery.
-pub(super) fn on_map(
-    couriers: &Couriers,
-    delivery: &Delivery,
-    now: Timestamp,
-) -> Option<shape::CourierOnMap> {
-    let courier_id = match delivery.status {
-        DeliveryStatus::Assigned { courier_id }
-        | DeliveryStatus::AtStore { courier_id }
-        | DeliveryStatus::PickedUp { courier_id }
-        | DeliveryStatus::AtDoor { courier_id } => courier_id,
-        DeliveryStatus::Waiting
-        | DeliveryStatus::Unassigned
-        | DeliveryStatus::Offering { .. }
-        | DeliveryStatus::Delivered { .. }
-        | DeliveryStatus::Failed { .. }
-        | DeliveryStatus::Returning { .. }
-        | DeliveryStatus::Returned { .. }
-        | DeliveryStatus::Disposed { .. }
-        | DeliveryStatus::Cancelled
-        | DeliveryStatus::Lost { .. } => return None,
-    };
-    let seen = couriers.get(courier_id, now);
-    Some(shape::CourierOnMap {
-        courier_id,
-        first_name: None,
-        vehicle: None,
-        position: seen.map(|seen| seen.position.into()),
-        age_ms: seen.map(|seen| seen.age_ms),
-        stale: seen.is_none_or(|seen| seen.age_ms > STALE_POSITION_MS),
-    })
 }
 
 /// Get an order with its receipt, payments and timeline

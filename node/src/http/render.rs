@@ -8,6 +8,7 @@ use super::{endings, refunds};
 use crate::derived::pieces;
 use crate::derived::trip::Trip;
 use crate::node::CityFacts;
+use crate::tracking::Onlooker;
 use crate::vault::Vault;
 use api::accounts::Workplace;
 use api::codes::Code;
@@ -25,9 +26,6 @@ use domain::time::{MINUTE_MS, Timestamp};
 use geo_index::Couriers;
 use serde::{Deserialize, Serialize};
 use storage::CityView;
-
-/// Age in milliseconds from which a courier's position is outdated.
-pub(super) const STALE_POSITION_MS: i64 = 15_000;
 
 /// Encrypted part of an order's destination: the address without its position.
 #[derive(Debug, Serialize, Deserialize)]
@@ -48,6 +46,16 @@ pub(super) enum OrderAudience {
     Kitchen,
     /// The courier: sees the address while they hold the delivery.
     Courier,
+}
+
+impl From<OrderAudience> for Onlooker {
+    fn from(eyes: OrderAudience) -> Self {
+        match eyes {
+            OrderAudience::Customer => Self::Customer,
+            OrderAudience::Kitchen => Self::Restaurant,
+            OrderAudience::Operator | OrderAudience::Courier => Self::Insider,
+        }
+    }
 }
 
 pub(super) fn workplaces(view: &CityView, account: &Account) -> ApiResult<Vec<Workplace>> {
@@ -379,7 +387,7 @@ pub(super) fn courier(
     at: Timestamp,
     courier: &domain::courier::Courier,
 ) -> couriers::Courier {
-    let seen = couriers.get(courier.id, at);
+    let seen = couriers.get(courier.id, at).filter(|_| courier.is_working());
     couriers::Courier {
         courier_id: courier.id,
         account_id: courier.account_id,
@@ -387,6 +395,7 @@ pub(super) fn courier(
         approved: courier.approved,
         online: courier.online,
         auto_accept: courier.auto_accept,
+        quarantined: courier.quarantined,
         carrying: courier.carrying.iter().copied().collect(),
         offered: courier.offered,
         position: seen.map(|seen| seen.position.into()),

@@ -8,14 +8,14 @@
 use super::auth::{AsKnown, Audience, CourierSelf, Person, Principal, Staff, viewer_at};
 use super::error::{ApiError, ApiResult};
 use super::events::{cursor, expired, types};
-use super::orders::{delivery_of, on_map, tracked};
+use super::orders::tracked;
 use super::params::Params;
 use super::reading::Reads;
 use super::render::OrderAudience;
 use super::stream_access::{LOOK_EVERY, StreamAccess};
-use crate::clock;
 use crate::live::{EventFilter, FeedFollower, FollowEnd, LiveHub, Seat, frame};
 use crate::node::CityFacts;
+use crate::tracking::{CourierTracker, Tracking, next_position};
 use api::codes::Code;
 use api::problem::Problem;
 use axum::body::Body;
@@ -26,7 +26,6 @@ use axum::response::{IntoResponse, Response};
 use bytes::{Bytes, BytesMut};
 use domain::order::Order;
 use domain::{Cursor, Viewer};
-use geo_index::Couriers;
 use serde::Deserialize;
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -34,8 +33,6 @@ use std::time::Duration;
 use storage::Reader;
 use tokio::time::{Interval, MissedTickBehavior};
 
-/// Interval at which the position of a courier is sent.
-pub(super) const POSITION_EVERY: Duration = Duration::from_secs(1);
 /// Time after which browsers reconnect, in milliseconds.
 const AGAIN_MS: u64 = 1_000;
 /// Events that are already available are sent together, up to this many bytes.
@@ -116,14 +113,14 @@ pub(super) async fn all(
 pub(super) async fn of_order(
     source: StreamContext,
     State(city): State<raft::CityHandle>,
-    State(couriers): State<Arc<Couriers>>,
+    State(tracking): State<Tracking>,
     AsKnown(person): AsKnown<Person>,
     headers: HeaderMap,
     Params(start): Params<StreamQuery>,
     Path(order_id): Path<String>,
 ) -> ApiResult<Response> {
     let reads = Reads::plain(city, source.reader.clone());
-    let (order, which, map) = followed(&source, &reads, couriers, &person, &order_id).await?;
+    let (order, which, map) = followed(&source, &reads, &tracking, &person, &order_id).await?;
     let after = match start.place(&headers)? {
         Some(after) => after,
         None => beginning(&source.reader, &order)?,
@@ -203,7 +200,7 @@ impl StreamQuery {
 pub(super) async fn followed(
     source: &StreamContext,
     reads: &Reads,
-    couriers: Arc<Couriers>,
+    tracking: &Tracking,
     person: &Person,
     order_id: &str,
 ) -> ApiResult<(Arc<Order>, EventFilter, Option<CourierTracker>)> {
@@ -215,10 +212,10 @@ pub(super) async fn followed(
         OrderAudience::Kitchen => viewer_at(&person.account, order.restaurant_id),
         OrderAudience::Courier => Viewer::Person(person.account.id, person.account.courier),
     };
-    let on_map =
-        CourierTracker { reader: source.reader.clone(), couriers, order: Arc::clone(&order) };
     // A courier does not get the position, since the delivery may pass to another courier.
-    let on_map = Some(on_map).filter(|_| eyes != OrderAudience::Courier);
+    let has_map = order.delivery_id.is_some() && eyes != OrderAudience::Courier;
+    let on_map =
+        has_map.then(|| CourierTracker::new(tracking, &source.reader, order.id, eyes.into()));
     let which = EventFilter::of_order(viewer, order.id);
     Ok((order, which, on_map))
 }
@@ -230,24 +227,6 @@ pub(super) fn beginning(reader: &Reader, order: &Order) -> ApiResult<Cursor> {
     Ok(placed.max(reader.view().feed_oldest()?))
 }
 
-/// Position of the courier who delivers an order.
-pub(super) struct CourierTracker {
-    reader: Reader,
-    couriers: Arc<Couriers>,
-    order: Arc<Order>,
-}
-
-impl CourierTracker {
-    /// Returns the position of the order's courier as JSON. `None` while the order has no courier
-    /// with a known position.
-    pub(super) fn look(&self) -> Option<String> {
-        let delivery = delivery_of(&self.reader.view(), &self.order).ok()??;
-        let seen = on_map(&self.couriers, &delivery, clock::now())?;
-        seen.position.as_ref()?;
-        serde_json::to_string(&seen).ok()
-    }
-}
-
 /// One connected client. Events are only read when the client is ready for them, so a slow client
 /// uses no extra memory.
 struct Stream {
@@ -257,7 +236,6 @@ struct Stream {
     standing: StreamAccess,
     map: Option<CourierTracker>,
     beats: Interval,
-    positions: Interval,
     state: Phase,
     _seat: Seat,
 }
@@ -287,7 +265,6 @@ impl Stream {
             standing,
             map: None,
             beats: every(LOOK_EVERY),
-            positions: every(POSITION_EVERY),
             state: Phase::Opened,
             _seat: seat,
         })
@@ -324,12 +301,7 @@ impl Stream {
                 told = self.follow.next() => return self.tell(told),
                 () = self.standing.stirs() => false,
                 _ = self.beats.tick() => true,
-                _ = self.positions.tick(), if self.map.is_some() => {
-                    match self.map.as_ref().and_then(CourierTracker::look) {
-                        Some(seen) => return Some(frame(None, "position", &seen)),
-                        None => continue,
-                    }
-                }
+                seen = next_position(&mut self.map) => return Some(seen.frame()),
             };
             if let Err(why) = self.standing.look() {
                 return Some(self.end("end", None, why));

@@ -11,7 +11,12 @@ use serde_json::{Value, json};
 use std::time::Duration;
 
 /// Places an order and prepares it, so that the food waits for a courier.
-async fn ready(city: &TestCity, kitchen: &TestKitchen, ana: &TestPerson, body: Value) -> String {
+pub(crate) async fn ready(
+    city: &TestCity,
+    kitchen: &TestKitchen,
+    ana: &TestPerson,
+    body: Value,
+) -> String {
     let placed = city.by(1, ana).post("/order", body).await.ok(201);
     let id = placed["order_id"].as_str().unwrap().to_owned();
     state_is(&city.by(2, ana), &id, "placed").await;
@@ -21,7 +26,7 @@ async fn ready(city: &TestCity, kitchen: &TestKitchen, ana: &TestPerson, body: V
     id
 }
 
-async fn says(
+pub(crate) async fn says(
     city: &TestCity,
     node: usize,
     courier: &TestCourier,
@@ -33,7 +38,7 @@ async fn says(
 }
 
 /// Waits until the courier gets an offer for this order, and accepts it.
-async fn takes(city: &TestCity, courier: &TestCourier, id: &str) -> Value {
+pub(crate) async fn takes(city: &TestCity, courier: &TestCourier, id: &str) -> Value {
     let offered = until("the courier is asked", async || {
         let work = city.by(1, &courier.person).get("/delivery/assignments").await.ok(200);
         let offers = work["offers"].as_array().unwrap().clone();
