@@ -1,4 +1,4 @@
-//! `fdctl courier`: lists and approves couriers, and shows their routes and plans.
+//! `fdctl courier`: lists and approves couriers, and shows their routes, plans and trails.
 
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
@@ -7,8 +7,9 @@ use crate::output::{Columns, Printer, name, or_dash, table};
 use anyhow::ensure;
 use api::couriers::Courier;
 use api::plans::{CourierPlan, CourierRoute, PlanStop, Plans};
+use api::trails::Trail;
 use api::wire::{Confirmation, PAGE_MOST, Point};
-use domain::ids::CourierId;
+use domain::ids::{CourierId, OrderId};
 use serde_json::json;
 
 /// List and approve couriers
@@ -31,6 +32,11 @@ pub(crate) enum Command {
     },
     /// List the next stops of all couriers, including those that are only planned
     Plans,
+    /// Show the way that the courier of an order took; the audit chain records who looked
+    Trace {
+        /// Order id, starting with ord_
+        order: OrderId,
+    },
 }
 
 /// Runs a command of `fdctl courier`.
@@ -56,6 +62,17 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             Ok(Exit::Yes)
         }
         Command::Plans => plans(&city, global).await,
+        Command::Trace { order } => {
+            let trail: Trail = city.get(&format!("/v1/admin/order/{order}/trail"), &[]).await?;
+            let courier = or_dash(trail.courier_id);
+            let lines = trail.points.iter();
+            let lines = lines.map(|it| [courier.clone(), it.at.0.to_string(), place(it.point)]);
+            global.output().value(&trail, || table(["courier", "at", "place"], lines))?;
+            if trail.points.is_empty() {
+                eprintln!("{order} has no trail");
+            }
+            Ok(Exit::Yes)
+        }
     }
 }
 
@@ -118,7 +135,7 @@ fn line(courier: &Courier) -> [String; 7] {
         courier.courier_id.to_string(),
         name(&courier.vehicle),
         yes(courier.approved),
-        yes(courier.online),
+        if courier.quarantined { "quarantined".to_owned() } else { yes(courier.online) },
         courier.carrying.len().to_string(),
         or_dash(courier.position.map(place)),
         or_dash(courier.age_ms.map(|age| format!("{} s", age / 1_000))),
