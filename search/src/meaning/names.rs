@@ -318,7 +318,10 @@ fn is_known(lexicon: &Lexicon, text: &str) -> bool {
 fn is_alone(lexicon: &Lexicon, text: &str) -> bool {
     let joins = Languages(Languages::EN.0 | Languages::DE.0);
     let is = |form: &str| {
-        let singular = || lexicon.singulars.get(form).map(|(word, _)| word);
+        let singular = || {
+            let long = lexicon.singulars.get(form).filter(|_| form.len() >= MIN_SECOND_ALONE);
+            long.map(|(word, _)| word)
+        };
         let word = lexicon.words.get(form).or_else(singular);
         let node = word.and_then(|word| lexicon.after(0, *word));
         let ends = node.map(|node| &lexicon.nodes[node].ends);

@@ -139,7 +139,9 @@ fn words_that_only_resemble_a_filter_exclude_nothing() {
     {
         assert_eq!(asked(text), [], "{text}");
     }
-    assert_eq!(looked_for("nutt free"), "", "dishes with nuts must not be found");
+    for text in ["nutt free", "gluten fre", "nut frie"] {
+        assert_eq!(looked_for(text), "", "dishes with the allergen must not be found: {text}");
+    }
 }
 
 #[test]

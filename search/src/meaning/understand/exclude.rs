@@ -13,6 +13,12 @@ const MAX_STRANGE: usize = 2;
 /// Languages in which "no" is a negation. In Portuguese it means "in the".
 const NO_NEGATES: Languages = Languages(Languages::EN.0 | Languages::ES.0 | Languages::IT.0);
 
+/// Whether a name is that of an allergen, or of something that a diet avoids.
+fn is_avoided(name: &Name) -> bool {
+    let record = Concept(name.concept).record();
+    record.allergen.is_some() || record.without.is_some()
+}
+
 impl QueryReader<'_> {
     /// Reads the exclusion that starts at a token, and returns the position after it. `None` if
     /// none starts there. `found` has the names that start at the token.
@@ -37,6 +43,11 @@ impl QueryReader<'_> {
             self.meaning.unclear.extend(words.into_iter().flatten());
             return is_unclear.then_some(end + 1);
         };
+        if !is_free && self.is_mistyped_free(&thing) {
+            let words = self.written(at..end + 1);
+            self.meaning.unclear.extend(words);
+            return Some(end + 1);
+        }
         let end = if is_free {
             end + 1
         } else if self.is_in_list_before_free(&thing) {
@@ -56,6 +67,18 @@ impl QueryReader<'_> {
             && is_thing(name)
             && (self.negates(name.to) && name.to + 1 < self.tokens.len()
                 || self.best(name.to).iter().any(is_diet))
+    }
+
+    /// Whether a mistyped or incomplete "free" follows an allergen. "Gluten fre" must not find
+    /// dishes with gluten.
+    fn is_mistyped_free(&self, thing: &Name) -> bool {
+        let resembles = |word: &str| word.starts_with("fr") && word.len() <= "freee".len();
+        is_avoided(thing)
+            && self.tokens.get(thing.to).is_some_and(|next| {
+                resembles(&next.text)
+                    && !self.is_small(thing.to)
+                    && !self.best(thing.to).iter().any(|name| name.exact)
+            })
     }
 
     fn is_small(&self, at: usize) -> bool {
@@ -86,11 +109,9 @@ impl QueryReader<'_> {
     fn is_in_list_before_free(&self, thing: &Name) -> bool {
         let (mut last, mut has_and) = (*thing, false);
         loop {
-            let record = Concept(last.concept).record();
             let sign = self.tokens.get(last.to).map_or(Before::Nothing, |token| token.before);
             let is_and = self.is(last.to, Small::And);
-            let is_avoided = record.allergen.is_some() || record.without.is_some();
-            if !is_avoided || !is_and && sign == Before::Nothing {
+            if !is_avoided(&last) || !is_and && sign == Before::Nothing {
                 return false;
             }
             has_and |= is_and || sign == Before::And;
