@@ -9,6 +9,10 @@ pub enum SearchError {
         /// Maximum sum of offset and limit.
         limit: usize,
     },
+    /// The matches of the query are not in the cache. Only
+    /// [`MenuIndex::search_briefly`](crate::MenuIndex::search_briefly) returns this error.
+    #[error("the search needs the text index")]
+    NotBrief,
     /// The index is broken. No data is lost, because
     /// [`MenuWriter::rebuild`](crate::MenuWriter::rebuild) creates a new one.
     #[error("the text index failed")]

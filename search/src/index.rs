@@ -1,10 +1,11 @@
 //! Search index for readers, with a cache for the matches of queries.
 
+use crate::cache::{CachedMatches, Commit, MatchCache};
 use crate::collect::{Location, Matches, collect};
 use crate::combine::combine;
 use crate::error::SearchError;
 use crate::expand::{Expander, Expansion, Lookup, Step};
-use crate::ladder::{Ladder, Outcome};
+use crate::ladder::{Ladder, Outcome, RARE_DOCUMENTS};
 use crate::query::{
     Answer, DishHit, Hit, MAX_DEPTH, MAX_PAGE, Query, Section, Weights, WordMeaning, Worth,
 };
@@ -12,11 +13,9 @@ use crate::rank::Best;
 use crate::reading::Reading;
 use crate::schema::{DishFields, RestaurantFields};
 use crate::suggest::{Phrases, Suggestion};
-use crate::text::question;
+use crate::text::{MAX_LETTERS, question};
 use arc_swap::ArcSwap;
-use quick_cache::Weighter;
 use quick_cache::sync::Cache;
-use std::fmt::Write as _;
 use std::sync::Arc;
 use tantivy::Searcher;
 use tantivy::query::EnableScoring;
@@ -24,35 +23,37 @@ use tantivy::query::EnableScoring;
 /// Share of the best score below which a dish is a weak match for a query with concepts.
 const WEAK_BELOW: f32 = 0.72;
 
-/// Cache of the matches of earlier queries. The key contains the text of the query.
-pub(crate) type MatchCache = Cache<String, Arc<Matches>, Bytes>;
+/// Maximum number of search texts whose meaning is kept in memory.
+pub(crate) const READINGS: usize = 16_384;
+/// Number of words from which the expansion of a term may have been cut off.
+const MANY_WORDS: usize = 20;
 
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Bytes;
-
-impl Weighter<String, Arc<Matches>> for Bytes {
-    fn weight(&self, words: &String, matches: &Arc<Matches>) -> u64 {
-        (words.len() + matches.bytes()) as u64
-    }
-}
-
-/// Creates an empty cache of this size in bytes. Each version of the index has its own cache.
-pub(crate) fn empty_cache(bytes: u64) -> Arc<MatchCache> {
-    // A typical query has several hundred matches.
-    let questions = (bytes / 8_192).clamp(1, 4_096) as usize;
-    Arc::new(Cache::with_weighter(questions, bytes, Bytes))
-}
-
-/// Version of the index that queries read. It never changes: a commit replaces it with a new one.
-pub(crate) struct View {
+/// Text indexes of restaurants and of their dishes.
+pub(crate) struct Texts {
     pub(crate) restaurants: Searcher,
     pub(crate) restaurant_fields: RestaurantFields,
     pub(crate) dishes: Searcher,
     pub(crate) dish_fields: DishFields,
+}
+
+/// Version of the index that queries read. It never changes: a commit replaces it with a new one.
+pub(crate) struct View {
+    pub(crate) texts: Texts,
     /// Ids and places of the restaurants by their numbers.
     pub(crate) locations: Arc<Vec<Location>>,
     pub(crate) covers: u64,
     pub(crate) cache: Arc<MatchCache>,
+    /// Commits since the cache was created, the oldest first.
+    pub(crate) commits: Vec<Arc<Commit>>,
+}
+
+/// One query's access to a version of the index.
+pub(crate) struct Access<'a> {
+    view: &'a View,
+    /// Ids and places of the restaurants by their numbers.
+    pub(crate) locations: &'a [Location],
+    /// Whether the query may only use the cache.
+    is_brief: bool,
 }
 
 /// Weights of fields and matches, with their version number.
@@ -67,6 +68,8 @@ pub(crate) struct Shared {
     pub(crate) view: ArcSwap<View>,
     pub(crate) phrases: ArcSwap<Phrases>,
     pub(crate) weighed: ArcSwap<VersionedWeights>,
+    /// Meanings of earlier search texts, by currency and text.
+    pub(crate) readings: Cache<String, Arc<Reading>>,
 }
 
 /// Search index for readers. Clones are cheap, and searches never wait for the writer.
@@ -109,10 +112,11 @@ impl MenuIndex {
     /// Returns the number of documents, and the size of the cache.
     pub fn stats(&self) -> Stats {
         let view = self.shared.view.load();
-        let segments = [&view.restaurants, &view.dishes].map(|it| it.segment_readers().len());
+        let Texts { restaurants, dishes, .. } = &view.texts;
+        let segments = [restaurants, dishes].map(|it| it.segment_readers().len());
         Stats {
-            restaurants: view.restaurants.num_docs(),
-            dishes: view.dishes.num_docs(),
+            restaurants: restaurants.num_docs(),
+            dishes: dishes.num_docs(),
             segments: segments.iter().sum(),
             cached: view.cache.len(),
             cache_bytes: view.cache.weight(),
@@ -128,6 +132,20 @@ impl MenuIndex {
             let version = before.version + u64::from(!is_same);
             Arc::new(VersionedWeights { version, weights: weights.clone() })
         });
+    }
+
+    /// Interprets a text like [`Reading::of`], and remembers the result.
+    pub fn reading(&self, text: &str, currency: &str) -> Arc<Reading> {
+        self.known_reading(text, currency).unwrap_or_else(|| {
+            let reading = Arc::new(Reading::of(text, currency));
+            self.shared.readings.insert(reading_key(text, currency), Arc::clone(&reading));
+            reading
+        })
+    }
+
+    /// Returns an earlier result of [`Self::reading`]. `None` if there is none in memory.
+    pub fn known_reading(&self, text: &str, currency: &str) -> Option<Arc<Reading>> {
+        self.shared.readings.get(&reading_key(text, currency))
     }
 
     /// Finds restaurants and dishes. A text without words has no results, because lists of nearby
@@ -150,12 +168,34 @@ impl MenuIndex {
         query: &Query<'_>,
         seen: &dyn Fn(Section, u32) -> bool,
     ) -> Result<Answer, SearchError> {
+        self.answer(query, seen, false)
+    }
+
+    /// Searches like [`Self::search_on`], but only ranks matches that are in the cache.
+    ///
+    /// # Errors
+    /// [`SearchError::NotBrief`] if they are not; [`SearchError::TooDeep`].
+    pub fn search_briefly(
+        &self,
+        query: &Query<'_>,
+        seen: &dyn Fn(Section, u32) -> bool,
+    ) -> Result<Answer, SearchError> {
+        self.answer(query, seen, true)
+    }
+
+    fn answer(
+        &self,
+        query: &Query<'_>,
+        seen: &dyn Fn(Section, u32) -> bool,
+        is_brief: bool,
+    ) -> Result<Answer, SearchError> {
         let limit = query.limit.min(MAX_PAGE);
         let depth = query.offset.saturating_add(limit);
         if depth > MAX_DEPTH {
             return Err(SearchError::TooDeep { limit: MAX_DEPTH });
         }
-        let (view, weighed) = (self.shared.view.load_full(), self.shared.weighed.load_full());
+        let (view, weighed) = (self.shared.view.load(), self.shared.weighed.load());
+        let access = Access { view: &view, locations: &view.locations, is_brief };
         let Outcome {
             mut restaurants,
             mut dishes,
@@ -165,9 +205,9 @@ impl MenuIndex {
             did_you_mean,
             elsewhere,
             mut counted,
-        } = Ladder::run(&view, &weighed, query, depth, seen)?;
+        } = Ladder::run(&access, &weighed, query, depth, seen)?;
         left_out.dedup();
-        left_out.extend(query.reading.ignored());
+        left_out.extend(query.reading.ignored(query.filters));
         counted.sort_unstable();
         counted.dedup_by_key(|counted| counted.number);
         for (section, found) in
@@ -202,7 +242,7 @@ impl MenuIndex {
         let lookup = Lookup { reading, terms: &reading.terms, step: Step::AllTypos };
         let mut all = Vec::new();
         for section in [Section::Restaurants, Section::Dishes] {
-            let (_, expansions) = view.expand(section, &lookup, &weighed.weights)?;
+            let (_, expansions) = view.texts.expand(section, &lookup, &weighed.weights)?;
             for (term, expansion) in reading.terms.iter().zip(expansions) {
                 all.extend(expansion.words.into_iter().map(|word| WordMeaning {
                     typed: term.word.clone(),
@@ -243,19 +283,70 @@ fn dish_hit(best: Best) -> Option<DishHit> {
     Some(DishHit { number, restaurant, dish: dish?, score, text, more: matches - 1, is_related })
 }
 
-impl View {
-    /// Returns the matches of a lookup, from the cache if the index has not changed.
+impl Access<'_> {
+    /// Returns the matches of a lookup, from the cache if no commit since has changed them.
     pub(crate) fn matches(
         &self,
         section: Section,
         lookup: &Lookup<'_>,
         weighed: &VersionedWeights,
     ) -> Result<Arc<Matches>, SearchError> {
+        let (View { texts, cache, commits, .. }, weights) = (self.view, &weighed.weights);
         let key = key(section, lookup, weighed.version);
-        if let Some(known) = self.cache.get(&key) {
-            return Ok(known);
+        // Queries on a newer version of the index use the same cache.
+        let known = cache.get(&key).filter(|known| known.commits <= commits.len());
+        let matches = match known {
+            Some(known) if known.commits == commits.len() => return Ok(known.matches),
+            _ if self.is_brief => return Err(SearchError::NotBrief),
+            Some(known) if self.is_current(&known, section, lookup, weights)? => known.matches,
+            Some(_) | None => Arc::new(texts.matches(section, lookup, weights, self.locations)?),
+        };
+        cache.insert(key, CachedMatches { commits: commits.len(), matches: Arc::clone(&matches) });
+        Ok(matches)
+    }
+
+    /// Whether no restaurant that changed since the matches were found was among them, or would be
+    /// among them now.
+    fn is_current(
+        &self,
+        known: &CachedMatches,
+        section: Section,
+        lookup: &Lookup<'_>,
+        weights: &Weights,
+    ) -> Result<bool, SearchError> {
+        let (matches, later) = (&known.matches, &self.view.commits[known.commits..]);
+        let items = matches.restaurants.items();
+        if matches.truncated || later.iter().any(|it| items.iter().any(|was| it.has(was.number))) {
+            return Ok(false);
         }
-        let (expander, expansions) = self.expand(section, lookup, &weighed.weights)?;
+        for commit in later {
+            let texts = commit.texts()?;
+            let (expander, expansions) = texts.expand(section, lookup, weights)?;
+            // A rare word with more documents changes which typos are tried and suggested.
+            let changes_word = expansions.iter().zip(&matches.words).any(|(new, old)| {
+                let is_rare = old.documents < RARE_DOCUMENTS;
+                new.words.len() >= if is_rare { 1 } else { MANY_WORDS }
+            });
+            let query = combine(section, &expander.fields, lookup, &expansions);
+            let found = query.map(|query| query.count(texts.searcher(section))).transpose()?;
+            if changes_word || found.is_some_and(|found| found > 0) {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+}
+
+impl Texts {
+    /// Finds all matches of a lookup.
+    fn matches(
+        &self,
+        section: Section,
+        lookup: &Lookup<'_>,
+        weights: &Weights,
+        locations: &[Location],
+    ) -> Result<Matches, SearchError> {
+        let (expander, expansions) = self.expand(section, lookup, weights)?;
         let searcher = self.searcher(section);
         let mut matches = match combine(section, &expander.fields, lookup, &expansions) {
             Some(query) => {
@@ -264,7 +355,7 @@ impl View {
                     searcher,
                 );
                 let weight = query.weight(scoring)?;
-                collect(searcher, weight.as_ref(), section == Section::Dishes, &self.locations)?
+                collect(searcher, weight.as_ref(), section == Section::Dishes, locations)?
             }
             None => Matches::default(),
         };
@@ -273,8 +364,6 @@ impl View {
             matches.weak_below = best * WEAK_BELOW;
         }
         matches.words = expansions.into_iter().map(|expansion| expansion.facts).collect();
-        let matches = Arc::new(matches);
-        self.cache.insert(key, Arc::clone(&matches));
         Ok(matches)
     }
 
@@ -305,13 +394,21 @@ impl View {
 
 /// Creates the cache key of a lookup. Lookups with the same key have the same matches. The
 /// separators are safe, because words contain no punctuation and the text comes last.
-fn key(section: Section, lookup: &Lookup<'_>, version: u64) -> String {
-    let mut key = String::with_capacity(32 + 2 * lookup.reading.text.len());
-    let _ = write!(key, "{version} {} {}", section as u8, lookup.step as u8);
+fn key(section: Section, lookup: &Lookup<'_>, version: u64) -> Vec<u8> {
+    let mut key = Vec::with_capacity(64 + 2 * lookup.reading.text.len());
+    key.extend(version.to_le_bytes());
+    key.extend([section as u8, lookup.step as u8]);
+    let mut add = |part: &str| key.extend_from_slice(part.as_bytes());
     for term in lookup.terms {
         let concept = term.senses.first().map_or("", |sense| sense.concept.name());
-        key.extend([" ", &term.word, "=", concept]);
+        [" ", &term.word, "=", concept].into_iter().for_each(&mut add);
     }
-    key.extend(["|", &lookup.reading.text]);
+    ["|", &lookup.reading.text].into_iter().for_each(add);
     key
+}
+
+/// Creates the cache key of a search text, from the part of the text that is read.
+fn reading_key(text: &str, currency: &str) -> String {
+    let read = text.char_indices().nth(MAX_LETTERS).map_or(text, |(end, _)| &text[..end]);
+    [currency, " ", read].concat()
 }

@@ -20,6 +20,7 @@
 //!
 //! The index uses [Tantivy](https://docs.rs/tantivy) in memory. No public type depends on it.
 
+mod cache;
 mod collect;
 mod combine;
 mod concept_words;

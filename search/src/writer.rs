@@ -1,14 +1,18 @@
 //! Writer of the search index. It replaces and removes restaurants, commits changes, and rebuilds
 //! the whole index.
 
+use crate::cache::{Commit, MAX_CHANGES, MatchCache, empty_cache, outlives};
 use crate::collect::Location;
 use crate::doc::RestaurantDoc;
 use crate::error::SearchError;
-use crate::index::{MatchCache, MenuIndex, Shared, VersionedWeights, View, empty_cache};
+use crate::index::{MenuIndex, READINGS, Shared, Texts, VersionedWeights, View};
 use crate::query::Weights;
 use crate::schema::{DishFields, RestaurantFields};
 use crate::suggest::{PhraseBook, Phrases};
 use arc_swap::ArcSwap;
+use quick_cache::sync::Cache;
+use std::collections::{BTreeMap, HashMap};
+use std::hash::BuildHasher;
 use std::sync::Arc;
 use tantivy::indexer::{IndexWriterOptions, LogMergePolicy};
 use tantivy::schema::{Field, Schema};
@@ -19,6 +23,8 @@ const MERGE_SEGMENTS: usize = 4;
 /// Share of removed documents from which a segment is rewritten. Until then their words still
 /// affect the scores.
 const MERGE_REMOVED_SHARE: f32 = 0.2;
+/// Number of dishes up to which the cache has the size of [`Settings::cache_bytes`].
+const DISHES_A_CACHE: u64 = 250_000;
 
 /// Settings of the index.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,7 +34,8 @@ pub struct Settings {
     pub writer_bytes: usize,
     /// Weights of matches, until [`MenuIndex::weigh`] changes them.
     pub weights: Weights,
-    /// Size of the cache for the matches of queries, in bytes. 0 turns it off.
+    /// Size of the cache for the matches of queries, in bytes, for every 250,000 dishes. 0 turns it
+    /// off.
     pub cache_bytes: u64,
 }
 
@@ -64,7 +71,7 @@ impl MenuIndex {
         let phrases = ArcSwap::from_pointee(Phrases::default());
         let weighed = VersionedWeights { version: 0, weights: settings.weights.clone() };
         let weighed = ArcSwap::from_pointee(weighed);
-        let shared = Arc::new(Shared { view, phrases, weighed });
+        let shared = Arc::new(Shared { view, phrases, weighed, readings: Cache::new(READINGS) });
         let writer = MenuWriter { settings, shared: Arc::clone(&shared), generation };
         Ok((Self { shared }, writer))
     }
@@ -134,9 +141,17 @@ struct Generation {
     dishes: SectionIndex,
     dish_fields: DishFields,
     locations: Arc<Vec<Location>>,
+    /// Hash of the texts in the index of restaurants, by number. A change of only the menu does not
+    /// write that index.
+    profiles: HashMap<u32, u64>,
     phrases: PhraseBook,
     cache: Arc<MatchCache>,
     cache_bytes: u64,
+    /// Commits since the cache was created, the oldest first.
+    commits: Vec<Arc<Commit>>,
+    /// New versions of the restaurants that changed since the last commit, by number. It takes no
+    /// more once it has more than [`MAX_CHANGES`].
+    changed: BTreeMap<u32, Option<RestaurantDoc>>,
 }
 
 impl Generation {
@@ -149,14 +164,18 @@ impl Generation {
             dishes: SectionIndex::in_memory(dish_schema, settings)?,
             dish_fields,
             locations: Arc::default(),
+            profiles: HashMap::new(),
             phrases: PhraseBook::default(),
             cache: empty_cache(settings.cache_bytes),
             cache_bytes: settings.cache_bytes,
+            commits: Vec::new(),
+            changed: BTreeMap::new(),
         })
     }
 
     fn replace(&mut self, restaurant: &RestaurantDoc) -> Result<(), SearchError> {
         let number = restaurant.number;
+        self.note(number, Some(restaurant));
         let location = Location { id: restaurant.id, place_m: restaurant.place_m };
         if self.locations.get(number as usize) != Some(&location) {
             // The list is copied only if a query still reads the old one.
@@ -165,8 +184,13 @@ impl Generation {
             locations.resize(count, location);
             locations[number as usize] = location;
         }
-        self.restaurants.remove(self.restaurant_fields.restaurant, number);
-        self.restaurants.add(self.restaurant_fields.document(restaurant))?;
+        let RestaurantDoc { name, cuisines, area, .. } = restaurant;
+        let profile = self.profiles.hasher().hash_one((name, cuisines, area));
+        if self.profiles.get(&number) != Some(&profile) {
+            self.restaurants.remove(self.restaurant_fields.restaurant, number);
+            self.restaurants.add(self.restaurant_fields.document(restaurant))?;
+            self.profiles.insert(number, profile);
+        }
         self.dishes.remove(self.dish_fields.restaurant, number);
         for document in self.dish_fields.documents(restaurant) {
             self.dishes.add(document)?;
@@ -175,7 +199,15 @@ impl Generation {
         Ok(())
     }
 
+    fn note(&mut self, number: u32, restaurant: Option<&RestaurantDoc>) {
+        if self.changed.len() <= MAX_CHANGES {
+            self.changed.insert(number, restaurant.cloned());
+        }
+    }
+
     fn remove(&mut self, number: u32) {
+        self.note(number, None);
+        self.profiles.remove(&number);
         self.restaurants.remove(self.restaurant_fields.restaurant, number);
         self.dishes.remove(self.dish_fields.restaurant, number);
         self.phrases.remove(number);
@@ -183,19 +215,25 @@ impl Generation {
 
     /// Commits both indexes and returns the new state for readers.
     fn view(&mut self, covers: u64) -> Result<View, SearchError> {
-        let changed = [self.restaurants.commit()?, self.dishes.commit()?];
-        if changed.contains(&true) {
-            self.cache = empty_cache(self.cache_bytes);
-        }
-        Ok(View {
+        self.restaurants.commit()?;
+        self.dishes.commit()?;
+        let texts = Texts {
             restaurants: self.restaurants.reader.searcher(),
             restaurant_fields: self.restaurant_fields,
             dishes: self.dishes.reader.searcher(),
             dish_fields: self.dish_fields,
-            locations: Arc::clone(&self.locations),
-            covers,
-            cache: Arc::clone(&self.cache),
-        })
+        };
+        if !self.changed.is_empty() {
+            self.commits.push(Arc::new(Commit::of(std::mem::take(&mut self.changed))));
+        }
+        let changes = self.commits.iter().map(|commit| commit.changed.len()).sum();
+        if !outlives(changes, texts.restaurants.num_docs()) {
+            let times = texts.dishes.num_docs().div_ceil(DISHES_A_CACHE).max(1);
+            self.cache = empty_cache(self.cache_bytes.saturating_mul(times));
+            self.commits.clear();
+        }
+        let (locations, cache) = (Arc::clone(&self.locations), Arc::clone(&self.cache));
+        Ok(View { texts, locations, covers, cache, commits: self.commits.clone() })
     }
 }
 
@@ -237,12 +275,12 @@ impl SectionIndex {
         self.writer.delete_term(Term::from_field_u64(field, number.into()));
     }
 
-    /// Commits the changes. Returns whether there were any.
-    fn commit(&mut self) -> Result<bool, SearchError> {
+    fn commit(&mut self) -> Result<(), SearchError> {
         if self.dirty {
             self.writer.commit()?;
             self.reader.reload()?;
         }
-        Ok(std::mem::take(&mut self.dirty))
+        self.dirty = false;
+        Ok(())
     }
 }
