@@ -25,7 +25,6 @@ use hyper::body::Incoming;
 use hyper::server::conn::{http1, http2};
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::server::conn::auto;
-use hyper_util::service::TowerToHyperService;
 use std::net::SocketAddr;
 use std::pin::pin;
 use std::sync::Arc;
@@ -116,7 +115,9 @@ async fn serve_with(
             tracing::debug!(%peer, "an IP address has reached its limit of connections");
             continue;
         };
-        let (protocols, router, stop) = (Arc::clone(&protocols), router.clone(), stop.clone());
+        // A connection locks its token whenever it wakes up, so connections do not share one.
+        let stop = stop.child_token();
+        let (protocols, router) = (Arc::clone(&protocols), router.clone());
         open.spawn(async move {
             connection(&protocols, stream, place, peer, router, stop).await;
         });
@@ -204,12 +205,11 @@ async fn connection(
 ) {
     // Sends small packets immediately. An answer is often a single one.
     let _ = stream.set_nodelay(true);
-    let service = tower::service_fn(move |request: Request<Incoming>| {
+    let service = hyper::service::service_fn(move |request: Request<Incoming>| {
         let mut request = request.map(Body::new);
         request.extensions_mut().insert(ConnectInfo(peer));
         router.clone().call(request)
     });
-    let service = TowerToHyperService::new(service);
     let counted = |stream| CountedStream::new(stream, place, WRITE_WITHIN);
     let served = match &protocols.https {
         None => {
