@@ -4,8 +4,11 @@ mod backup;
 mod catalog;
 mod dispatch;
 mod machine;
+mod positions;
 mod replica;
+mod requests;
 mod roads;
+mod tracking;
 
 pub(crate) use self::dispatch::PlanningRound;
 
@@ -18,8 +21,7 @@ use prometheus_client::encoding::text::{encode_eof, encode_registry};
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
-use prometheus_client::metrics::histogram::{Histogram, exponential_buckets};
-use prometheus_client::registry::{Registry, Unit};
+use prometheus_client::registry::Registry;
 use raft::Status;
 use std::fmt;
 use std::sync::Arc;
@@ -34,8 +36,7 @@ pub(crate) struct Metrics {
 struct MetricFamilies {
     registry: Registry,
     program: Program,
-    requests: Family<RequestLabels, Counter>,
-    seconds: Family<RouteLabels, Histogram>,
+    requests: requests::RequestMetrics,
     deadlines: Counter,
     money: Money,
     offers: Counter,
@@ -58,6 +59,8 @@ struct MetricFamilies {
     backup: Backup,
     roads: self::roads::RoadMetrics,
     planning: self::dispatch::Planning,
+    tracking: self::tracking::TrackingMetrics,
+    positions: positions::PositionMetrics,
 }
 
 /// Metrics of payments and the payment gateway.
@@ -125,19 +128,6 @@ impl OutboundMetrics {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct RequestLabels {
-    method: String,
-    route: String,
-    status: u16,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct RouteLabels {
-    method: String,
-    route: String,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
 struct CallLabels {
     work: &'static str,
     result: &'static str,
@@ -180,13 +170,7 @@ impl Metrics {
     /// Creates all metrics with the value zero.
     pub(crate) fn new() -> Self {
         let mut registry = Registry::with_prefix("fd");
-        let requests = Family::<RequestLabels, Counter>::default();
-        registry.register("http_requests", "Answered HTTP requests", requests.clone());
-        let seconds = Family::<RouteLabels, Histogram>::new_with_constructor(|| {
-            Histogram::new(exponential_buckets(0.000_5, 2.0, 15))
-        });
-        let help = "Time from the start of an HTTP request to the start of its answer";
-        registry.register_with_unit("http_request", help, Unit::Seconds, seconds.clone());
+        let requests = requests::RequestMetrics::new(&mut registry);
         let notices = Family::<NoticeLabels, Counter>::default();
         registry.register("notices", "Attempts to send messages, by result", notices.clone());
         let mut counter = |name: &str, help: &str| {
@@ -222,10 +206,11 @@ impl Metrics {
             backup: Backup::new(&mut registry),
             roads: Default::default(),
             planning: self::dispatch::Planning::new(&mut registry),
+            tracking: self::tracking::TrackingMetrics::new(&mut registry),
+            positions: positions::PositionMetrics::new(&mut registry),
             registry,
             program: Program::begins("fd", env!("CARGO_PKG_VERSION")),
             requests,
-            seconds,
             deadlines,
             offers,
             notices,
@@ -250,10 +235,7 @@ impl Metrics {
     /// Counts an answered HTTP request and its duration. `route` must be a pattern such as
     /// `/v1/orders/{id}` and not the path, since each id would create a new label.
     pub(crate) fn answered(&self, method: &str, route: &str, status: u16, took: Duration) {
-        let (method, route) = (method.to_owned(), route.to_owned());
-        let labels = RouteLabels { method: method.clone(), route: route.clone() };
-        self.parts.seconds.get_or_create(&labels).observe(took.as_secs_f64());
-        self.parts.requests.get_or_create(&RequestLabels { method, route, status }).inc();
+        self.parts.requests.answered(method, route, status, took);
     }
 
     /// Counts deadlines that were due and whose commands were proposed.

@@ -2,9 +2,11 @@
 //!
 //! Distances, delivery areas and fees are the same as in a price quote for an order.
 
+mod counts;
 mod list;
 
 use super::kitchens::{Kitchen, Kitchens};
+use super::offers::Offer;
 use super::stars::MEAN_MILLI;
 use super::table::{Spot, Table, cuisine_bits};
 use super::trip::{Trip, distance_m, way_to};
@@ -15,7 +17,9 @@ use domain::order::Fulfilment;
 use domain::position::Position;
 use domain::pricing::TripFee;
 use domain::time::Timestamp;
-use search::{Counted, DishState, Filters, Standing, Worth};
+use search::{DishState, Filters, Standing, Worth};
+use std::cell::Cell;
+use std::hint::black_box;
 use std::sync::Arc;
 
 /// Maximum distance to a restaurant for pickup orders, in metres.
@@ -26,6 +30,26 @@ const PLANE_IS_TRUE: f32 = 0.05;
 /// distinguishes. Larger ones count as equal, since the score is an `f32`. The smaller the value,
 /// the more precision is left for breaking ties by distance.
 const LARGEST: i64 = 1 << 20;
+/// Steps of work after which a brief read gives up. Looking at one restaurant is one step.
+const BRIEF_STEPS: usize = 2_000;
+/// Steps of work for the exact distance, the fee and the time of a restaurant, or for the test of
+/// its delivery area, or for the state of a dish.
+const DETAIL_STEPS: usize = 4;
+/// Steps of work for a moment whose opening state was not computed in advance. The calendar may
+/// have to be read.
+const CALENDAR_STEPS: usize = 20;
+/// Number of dishes that are compared with filters in one step of work.
+const DISHES_A_STEP: usize = 16;
+/// Size of a line of the processor's cache, in bytes.
+const CACHE_LINE: usize = 64;
+
+/// Amount of work that a search or a list may take.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Effort {
+    /// A fraction of a millisecond, without the text index and the database.
+    Brief,
+    Unlimited,
+}
 
 /// Bit flags for the filters that a restaurant does not match. Only filters for which the apps show
 /// a count of restaurants next to each choice have a flag.
@@ -36,6 +60,8 @@ pub(crate) mod fails {
     pub(crate) const PRICE_LEVEL: u8 = 2;
     /// The restaurant's rating is too low.
     pub(crate) const STARS: u8 = 4;
+    /// The restaurant has no offer.
+    pub(crate) const OFFER: u8 = 8;
 }
 
 /// Request for restaurants: the customer's address, the time, and delivery or pickup.
@@ -71,13 +97,15 @@ pub(crate) struct Door<'a> {
     half_score_m: f32,
     /// Share of a search score that depends on the rating.
     rating_share: f32,
+    /// Steps of work that are still allowed. At 0 no more restaurants are found.
+    steps_left: Cell<usize>,
 }
 
 /// A restaurant as one customer sees it, with distance and fee for their address.
 #[derive(Clone, Debug)]
-pub(crate) struct Listing {
+pub(crate) struct Listing<'a> {
     /// The restaurant, with its data for lists and searches.
-    pub kitchen: Arc<Kitchen>,
+    pub kitchen: &'a Kitchen,
     /// Whether the restaurant takes orders, and until when.
     pub state: OpenState,
     /// Distance, delivery fee and time to the customer's address.
@@ -85,6 +113,8 @@ pub(crate) struct Listing {
     /// Price level of the restaurant compared with the others, from 1 to 4. `None` if it is
     /// unknown.
     pub price_level: Option<u8>,
+    /// Public coupon that the restaurant accepts. `None` if there is none.
+    pub offer: Option<&'a Offer>,
 }
 
 /// Sort order of a list of restaurants. Open restaurants always come before closed ones.
@@ -160,7 +190,46 @@ impl<'a> Door<'a> {
             needs_dishes,
             half_score_m,
             rating_share,
+            steps_left: Cell::new(usize::MAX),
         }
+    }
+
+    /// Limits the work of lists and searches. Their results count only unless [`Self::gave_up`].
+    pub(crate) fn with_effort(self, effort: Effort) -> Self {
+        if effort == Effort::Brief {
+            self.steps_left.set(BRIEF_STEPS);
+        }
+        self
+    }
+
+    /// Whether a list or search needed more work than it may take, so that its results are
+    /// incomplete.
+    pub(crate) fn gave_up(&self) -> bool {
+        self.steps_left.get() == 0
+    }
+
+    /// Announces work that only a read without a limit may do. Returns whether it is allowed.
+    pub(crate) fn may_take_long(&self) -> bool {
+        self.spend(BRIEF_STEPS);
+        !self.gave_up()
+    }
+
+    fn spend(&self, steps: usize) {
+        self.steps_left.set(self.steps_left.get().saturating_sub(steps));
+    }
+
+    /// Loads the texts of some restaurants, each perhaps with one dish, into the processor's cache.
+    /// In this short loop the processor fetches many at once. While it writes rows, it would wait
+    /// for them one by one.
+    pub(crate) fn prefetch(&self, rows: impl Iterator<Item = (u32, Option<u32>)>) {
+        let load = |text: &str| text.bytes().step_by(CACHE_LINE).fold(0, |all, byte| all ^ byte);
+        let mut loaded = 0;
+        for (number, dish) in rows {
+            let Some(kitchen) = self.table.kitchen(number) else { continue };
+            let dish = dish.and_then(|dish| kitchen.cards()?.get(dish));
+            loaded ^= load(&kitchen.card) ^ dish.map_or(0, |dish| load(&dish.text));
+        }
+        black_box(loaded);
     }
 
     /// Makes [`Self::standing`] return the prices of dishes even if no filter needs them.
@@ -171,6 +240,7 @@ impl<'a> Door<'a> {
     /// Price and availability of a dish, looked up by the restaurant's number and the dish's
     /// number.
     pub(crate) fn dish_state(&self, restaurant: u32, dish: u32) -> DishState {
+        self.spend(DETAIL_STEPS);
         let Occasion { fulfilment, at, .. } = self.question;
         let card = self.kitchen(restaurant).and_then(|kitchen| kitchen.cards_so_far()?.get(dish));
         let now = card.map(|card| card.at(fulfilment, at, &self.kitchens.time_zone));
@@ -200,6 +270,7 @@ impl<'a> Door<'a> {
             || self.filters.longest_minutes.is_some()
             || sorting.is_some();
         let worth = if needs_way {
+            self.spend(DETAIL_STEPS);
             let to = self.to(kitchen);
             if !self.is_way_wanted(&to) {
                 return nothing;
@@ -212,6 +283,7 @@ impl<'a> Door<'a> {
         let needs_dishes = self.needs_dishes || spot.dishes_vary();
         let cards = if needs_dishes { kitchen.cards_so_far() } else { None };
         let dishes = cards.map_or(&[][..], |cards| cards.facts());
+        self.spend(dishes.len() / DISHES_A_STEP);
         Standing { worth, dishes, fails: self.fails(spot, kitchen) }
     }
 
@@ -224,7 +296,7 @@ impl<'a> Door<'a> {
     /// this far away. `None` if none of them serves the address.
     pub(crate) fn highest_factor(&self, about_m: f32, sorting: Option<Sorting>) -> Option<f32> {
         let near = self.nearness(about_m);
-        (about_m <= self.farthest_m()).then(|| match sorting {
+        (about_m <= self.farthest_m() && !self.gave_up()).then(|| match sorting {
             None => near * self.rating_factor(self.table.most_stars).max(self.rating_factor(0)),
             Some(Sorting::Distance) => near,
             Some(Sorting::Rating) => worth_of(500 - i64::from(self.table.most_stars), near),
@@ -260,35 +332,34 @@ impl<'a> Door<'a> {
 
     /// The restaurant with this number, as the customer sees it. `None` if it does not serve the
     /// customer's address.
-    pub(crate) fn see(&self, number: u32) -> Option<Listing> {
+    pub(crate) fn see(&self, number: u32) -> Option<Listing<'_>> {
         let (spot, kitchen) = (self.table.spot(number)?, self.table.kitchen(number)?);
         self.reaches(spot, kitchen)?;
         Some(self.seen(kitchen))
     }
 
-    fn seen(&self, kitchen: &Arc<Kitchen>) -> Listing {
-        let state = self.state(kitchen, self.question.at);
-        let price_level = self.table.price_level(kitchen);
+    fn seen<'k>(&'k self, kitchen: &'k Kitchen) -> Listing<'k> {
+        let Occasion { place, fulfilment, at, .. } = self.question;
+        let (from, pace) = (kitchen.departure(at), kitchen.pace.as_ref());
+        let to = Trip::of(&from, pace, place, fulfilment, self.way.as_ref());
+        Listing {
+            kitchen,
+            state: self.state(kitchen, at),
+            to: to.with_window(&from, pace, fulfilment),
+            price_level: self.table.price_level(kitchen),
+            offer: self.offer(kitchen),
+        }
+    }
+
+    fn offer(&self, kitchen: &Kitchen) -> Option<&Offer> {
         let Occasion { fulfilment, at, .. } = self.question;
-        let to = self.to(kitchen).with_window(
-            &kitchen.restaurant,
-            kitchen.pace.as_ref(),
-            fulfilment,
-            at,
-        );
-        Listing { state, to, price_level, kitchen: Arc::clone(kitchen) }
+        self.table.offers.of(kitchen.id, fulfilment, at).map(Arc::as_ref)
     }
 
     fn to(&self, kitchen: &Kitchen) -> Trip {
         let Occasion { place, fulfilment, at, .. } = self.question;
-        Trip::of(
-            &kitchen.restaurant,
-            kitchen.pace.as_ref(),
-            place,
-            fulfilment,
-            self.way.as_ref(),
-            at,
-        )
+        let (from, pace) = (kitchen.departure(at), kitchen.pace.as_ref());
+        Trip::of(&from, pace, place, fulfilment, self.way.as_ref())
     }
 
     fn state(&self, kitchen: &Kitchen, at: Timestamp) -> OpenState {
@@ -298,12 +369,16 @@ impl<'a> Door<'a> {
 
     fn is_open(&self, spot: &Spot, kitchen: &Kitchen, at: Timestamp) -> bool {
         let known = spot.is_open(self.question.fulfilment, at);
-        known.unwrap_or_else(|| self.state(kitchen, at).open)
+        known.unwrap_or_else(|| {
+            self.spend(CALENDAR_STEPS);
+            self.state(kitchen, at).open
+        })
     }
 
     /// Approximate distance from the customer to a restaurant, in metres. `None` if the restaurant
     /// does not serve the address, whether it is open or not.
     fn reaches(&self, spot: &Spot, kitchen: &Kitchen) -> Option<f32> {
+        self.spend(1);
         if spot.reach_m < 0.0 {
             return None;
         }
@@ -318,12 +393,13 @@ impl<'a> Door<'a> {
         if about_m * (1.0 - PLANE_IS_TRUE) > most_m {
             return None;
         }
-        let place = self.question.place;
+        let Occasion { place, at, .. } = self.question;
         let is_near = about_m * (1.0 + PLANE_IS_TRUE) < most_m;
-        if !is_near && distance_m(&kitchen.restaurant, place) > most_m as u32 {
+        if !is_near && distance_m(kitchen.departure(at).position, place) > most_m as u32 {
             return None;
         }
         if has_area {
+            self.spend(DETAIL_STEPS);
             let area = kitchen.restaurant.profile.delivery_area.as_ref();
             return area.is_none_or(|area| area.contains(place)).then_some(about_m);
         }
@@ -350,6 +426,9 @@ impl<'a> Door<'a> {
             let is_wanted = f64::from(spot.stars) >= (least * 100.0).round();
             all |= if is_wanted { 0 } else { fails::STARS };
         }
+        if self.filters.offers && self.offer(kitchen).is_none() {
+            all |= fails::OFFER;
+        }
         all
     }
 
@@ -361,8 +440,12 @@ impl<'a> Door<'a> {
     }
 
     fn are_dishes_wanted(&self, kitchen: &Kitchen) -> bool {
-        !self.filters.ask_for_dishes()
-            || kitchen.cards_so_far().is_some_and(|cards| self.filters.fit_one_of(cards.facts()))
+        if !self.filters.ask_for_dishes() {
+            return true;
+        }
+        let dishes = kitchen.cards_so_far().map_or(&[][..], |cards| cards.facts());
+        self.spend(DETAIL_STEPS + dishes.len() / DISHES_A_STEP);
+        self.filters.fit_one_of(dishes)
     }
 
     /// Whether a restaurant matches all filters that have no flag in [`fails`].
@@ -372,51 +455,6 @@ impl<'a> Door<'a> {
         (!self.filters.open || self.is_open(spot, kitchen, self.question.at))
             && (!needs_way || self.is_way_wanted(&self.to(kitchen)))
             && self.are_dishes_wanted(kitchen)
-    }
-
-    /// Collects all restaurants that serve the address, with the filters in [`fails`] that each one
-    /// does not match.
-    pub(crate) fn count(&self) -> Vec<Counted> {
-        let all = self.table.all();
-        let here = all.filter(|(spot, kitchen)| {
-            self.reaches(spot, kitchen).is_some() && self.is_wanted(spot, kitchen)
-        });
-        here.map(|(spot, kitchen)| Counted {
-            number: kitchen.number,
-            fails: self.fails(spot, kitchen),
-        })
-        .collect()
-    }
-
-    /// Number of restaurants for each cuisine, highest first. Ignores the cuisine filter, so that
-    /// customers see how many restaurants another choice would give.
-    pub(crate) fn cuisines(&self, counted: &[Counted]) -> Vec<(Arc<str>, u32)> {
-        let names = self.table.cuisines();
-        let mut counts = vec![0; names.len()];
-        for restaurant in counted.iter().filter(|it| it.fails & !fails::CUISINE == 0) {
-            let cuisines = self.table.kitchen(restaurant.number).map(|it| &*it.cuisines);
-            for cuisine in cuisines.unwrap_or_default() {
-                counts[usize::from(*cuisine)] += 1;
-            }
-        }
-        let mut all: Vec<(Arc<str>, u32)> =
-            names.iter().cloned().zip(counts).filter(|(_, count)| *count > 0).collect();
-        all.sort_unstable_by(|one, other| other.1.cmp(&one.1).then_with(|| one.0.cmp(&other.0)));
-        all
-    }
-
-    /// Number of restaurants for each of the four price levels. Ignores the price level filter, so
-    /// that customers see how many restaurants another choice would give.
-    pub(crate) fn price_levels(&self, counted: &[Counted]) -> [u32; 4] {
-        let mut counts = [0; 4];
-        for restaurant in counted.iter().filter(|it| it.fails & !fails::PRICE_LEVEL == 0) {
-            let kitchen = self.table.kitchen(restaurant.number);
-            let level = kitchen.and_then(|kitchen| self.table.price_level(kitchen));
-            if let Some(count) = level.and_then(|level| counts.get_mut(usize::from(level) - 1)) {
-                *count += 1;
-            }
-        }
-        counts
     }
 }
 
@@ -442,9 +480,10 @@ fn worth_of(by: i64, near: f32) -> f32 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::derived::cards::Cards;
     use crate::derived::opening::state;
     use crate::derived::stars::rating;
-    use crate::derived::trip::delivers;
+    use crate::derived::trip::{Departure, delivers};
     use crate::eta::Pace;
     use domain::area::Polygon;
     use domain::calendar::{Range, WeeklyHours};
@@ -723,6 +762,38 @@ mod tests {
         assert_eq!(open(&street), [true; 3]);
     }
 
+    #[test]
+    fn brief_list_is_complete_or_gives_up() {
+        let street = Street::with(200);
+        let list = |effort, sorting, at| {
+            let question = Occasion { at, ..street.door(Fulfilment::Pickup).question() };
+            let door = street.kitchens.door(question, &ANYTHING).with_effort(effort);
+            let (found, _) = door.list(sorting, &ListPosition { at, ..street.reader() }, 3);
+            let ranks: Vec<Rank> = found.iter().map(|(rank, _)| *rank).collect();
+            (!door.gave_up()).then_some(ranks)
+        };
+        let (now, far_ahead) = (street.now, street.now.plus_ms(30 * DAY_MS));
+        assert_eq!(list(Effort::Brief, Sorting::Distance, now), None, "no spatial index yet");
+        let whole = list(Effort::Unlimited, Sorting::Distance, now);
+        assert_eq!(whole.as_ref().map(Vec::len), Some(3));
+        assert_eq!(list(Effort::Brief, Sorting::Distance, now), whole);
+        assert_eq!(list(Effort::Brief, Sorting::Minutes, far_ahead), None, "200 calendars");
+        assert!(list(Effort::Unlimited, Sorting::Minutes, far_ahead).is_some());
+    }
+
+    #[test]
+    fn dishes_stay_outdated_if_the_menu_changes_while_they_are_prepared() {
+        let (street, id) = (Street::with(1), RestaurantId([1; 16]));
+        let kitchen = || street.kitchens.kitchen(id).unwrap();
+        street.kitchens.dishes_changed(id);
+        let read_at = kitchen().menu_changes;
+        street.kitchens.dishes_changed(id);
+        street.kitchens.put_cards(id, Cards::default(), read_at);
+        assert!(kitchen().cards().is_none());
+        street.kitchens.put_cards(id, Cards::default(), kitchen().menu_changes);
+        assert!(kitchen().cards().is_some());
+    }
+
     /// A random restaurant near the address.
     #[derive(Clone, Debug)]
     struct RandomKitchen {
@@ -841,8 +912,9 @@ mod tests {
                 let restaurant = street.kitchens.get(RestaurantId([number; 16])).unwrap();
                 let profile = &restaurant.profile;
                 let pace = learnt(&restaurant);
-                let to = Trip::of(&restaurant, pace.as_ref(), door, fulfilment, way.as_ref(), at)
-                    .with_window(&restaurant, pace.as_ref(), fulfilment, at);
+                let from = Departure::of(&restaurant, at);
+                let to = Trip::of(&from, pace.as_ref(), door, fulfilment, way.as_ref())
+                    .with_window(&from, pace.as_ref(), fulfilment);
                 let reaches =
                     if by { delivers(&restaurant, door) } else { to.distance_m <= 20_000 };
                 let state = state(&restaurant, fulfilment, at, "Europe/Lisbon", &none);

@@ -2,10 +2,12 @@
 
 use super::cards::Cards;
 use super::door::{Door, Occasion};
-use super::opening::{Opening, state};
+use super::offers::Offers;
+use super::opening::{OpenPeriod, Opening, state};
 use super::pieces;
 use super::stars::rating;
 use super::table::Table;
+use super::trip::Departure;
 use crate::clock;
 use crate::eta::Pace;
 use api::hours::OpenState;
@@ -14,7 +16,7 @@ use domain::city::{CityTerms, ScheduledValue, SearchWeights};
 use domain::ids::RestaurantId;
 use domain::money::Money;
 use domain::order::Fulfilment;
-use domain::restaurant::Restaurant;
+use domain::restaurant::{AvailabilityMode, Restaurant};
 use domain::time::Timestamp;
 use geo_index::Area;
 use parking_lot::{Mutex, RwLock};
@@ -70,9 +72,12 @@ struct WriterState {
     other_prices: bool,
 }
 
-/// A restaurant in memory, with data that is computed in advance for lists and searches.
+/// A restaurant in memory, with data that is computed in advance for lists and searches. It
+/// repeats the values that a row of results needs, since following a pointer misses the processor's
+/// cache.
 #[derive(Clone, Debug)]
 pub(crate) struct Kitchen {
+    pub id: RestaurantId,
     /// Number of the restaurant in lists and in the search index.
     pub number: u32,
     /// The restaurant as the database contains it.
@@ -91,9 +96,15 @@ pub(crate) struct Kitchen {
     pub(super) cuisines: Box<[u16]>,
     /// Opening times for delivery and for pickup.
     openings: Arc<[Opening; 2]>,
+    /// Present state for delivery and for pickup, taken from `openings`.
+    present: [Option<OpenPeriod>; 2],
+    /// `None` for a busy kitchen, whose times depend on the moment.
+    departure: Option<Departure>,
     cards: Option<Arc<Cards>>,
-    /// Whether menu or stock changed since `cards` was built.
-    outdated: bool,
+    /// Number of changes of menu or stock that this node has seen.
+    pub(super) menu_changes: u64,
+    /// Number of these changes that `cards` includes.
+    changes_in_cards: u64,
 }
 
 /// State of a restaurant before a log entry changed it.
@@ -117,12 +128,21 @@ struct PaceChange {
 impl Kitchen {
     /// Search result entries of the restaurant's dishes. `None` if they are missing or outdated.
     pub(crate) fn cards(&self) -> Option<&Cards> {
-        self.cards.as_deref().filter(|_| !self.outdated)
+        self.cards.as_deref().filter(|_| self.changes_in_cards == self.menu_changes)
     }
 
     /// Search result entries of the restaurant's dishes, even if they are outdated.
     pub(crate) fn cards_so_far(&self) -> Option<&Arc<Cards>> {
         self.cards.as_ref()
+    }
+
+    pub(super) fn departure(&self, at: Timestamp) -> Departure {
+        self.departure.unwrap_or_else(|| Departure::of(&self.restaurant, at))
+    }
+
+    /// Computes whether the restaurant is open from a moment on.
+    pub(super) fn settle(&mut self, now: Timestamp) {
+        self.present = self.openings.each_ref().map(|opening| opening.lasting(now));
     }
 
     pub(super) fn opening(&self, by: Fulfilment) -> &Opening {
@@ -141,7 +161,9 @@ impl Kitchen {
         at: Timestamp,
         (time_zone, terms): (&str, Option<&CityTerms>),
     ) -> OpenState {
-        if let Some(holding) = self.opening(by).at(at) {
+        let present = self.present[usize::from(by == Fulfilment::Pickup)];
+        let present = present.filter(|it| (it.from..it.until).contains(&at));
+        if let Some(holding) = present.or_else(|| self.opening(by).at(at)) {
             return holding.state;
         }
         let none = BTreeSet::new();
@@ -204,7 +226,9 @@ impl Kitchens {
             || openings(&restaurant, now, (&*self.time_zone, table.terms.as_deref())),
             |same| Arc::clone(&same.openings),
         );
+        let is_busy = matches!(restaurant.availability.mode, AvailabilityMode::Busy { .. });
         let kitchen = Kitchen {
+            id,
             number: known.unwrap_or(table.len() as u32),
             card: pieces::card(&self.currency, &restaurant),
             stars: rating(restaurant.rating_sum, restaurant.rating_count),
@@ -212,8 +236,11 @@ impl Kitchens {
             usual_price: before.as_ref().and_then(|before| before.usual_price),
             cuisines: table.number_cuisines(&restaurant.profile.cuisines),
             openings,
+            present: [None; 2],
+            departure: (!is_busy).then(|| Departure::of(&restaurant, now)),
             cards: before.as_ref().and_then(|before| before.cards.clone()),
-            outdated: before.as_ref().is_some_and(|before| before.outdated),
+            menu_changes: before.as_ref().map_or(0, |before| before.menu_changes),
+            changes_in_cards: before.as_ref().map_or(0, |before| before.changes_in_cards),
             restaurant,
         };
         if let Some(before) = before.filter(|it| !stand_alike(&it.restaurant, &kitchen.restaurant))
@@ -240,13 +267,14 @@ impl Kitchens {
         self.table.store(Arc::new(table));
     }
 
-    /// Stores the search result entries of a restaurant's dishes.
-    pub(crate) fn put_cards(&self, id: RestaurantId, cards: Cards) {
+    /// Stores the search result entries of a restaurant's dishes. `menu_changes` is
+    /// [`Kitchen::menu_changes`] from before the menu was read.
+    pub(crate) fn put_cards(&self, id: RestaurantId, cards: Cards, menu_changes: u64) {
         self.change(id, |kitchen, writing| {
             let price = cards.usual_price();
             writing.other_prices |= price != kitchen.usual_price;
             kitchen.usual_price = price;
-            (kitchen.cards, kitchen.outdated) = (Some(Arc::new(cards)), false);
+            (kitchen.cards, kitchen.changes_in_cards) = (Some(Arc::new(cards)), menu_changes);
         });
     }
 
@@ -278,7 +306,7 @@ impl Kitchens {
     /// Marks the search result entries of a restaurant's dishes as outdated, after a change of menu
     /// or stock. Until new ones are stored, searches read the dishes from the database.
     pub(crate) fn dishes_changed(&self, id: RestaurantId) {
-        self.change(id, |kitchen, _| kitchen.outdated = true);
+        self.change(id, |kitchen, _| kitchen.menu_changes += 1);
     }
 
     /// The restaurant's number in lists and in the search index.
@@ -313,6 +341,19 @@ impl Kitchens {
                 table.put(kitchen, &self.area, clock::now());
             }
         }
+        self.table.store(Arc::new(table));
+    }
+
+    /// The public coupons of the city.
+    pub(crate) fn offers(&self) -> Arc<Offers> {
+        Arc::clone(&self.table.load().offers)
+    }
+
+    /// Replaces the public coupons of the city.
+    pub(crate) fn put_offers(&self, offers: Offers) {
+        let _writing = self.writing.lock();
+        let mut table = Table::clone(&self.table.load());
+        table.offers = Arc::new(offers);
         self.table.store(Arc::new(table));
     }
 

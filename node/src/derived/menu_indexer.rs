@@ -9,23 +9,29 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
-use storage::{CityView, Reader};
+use std::time::{Duration, Instant};
+use storage::Reader;
 
 /// Maximum number of restaurants in one update of the search index. So the first ones of a large
 /// import can be found early.
 const RESTAURANTS_A_COMMIT: usize = 500;
+/// Number of restaurants from which suggestions are not updated with each change. An update sorts
+/// all phrases of the city.
+const SUGGESTED_AT_ONCE_BELOW: usize = 500;
+/// Shortest time between two updates of the suggestions in a larger city.
+const SUGGEST_EVERY: Duration = Duration::from_secs(5);
 
 /// Writes the search index of this node. There is no other writer.
 pub(crate) struct MenuIndexer {
     reader: Reader,
     writer: MenuWriter,
-    index: MenuIndex,
     /// Restaurants in memory, which also get the search result entries of their dishes.
     kitchens: Arc<Kitchens>,
     language: String,
-    /// Restaurants that changed since the last update of the search index. Repeated changes are
-    /// indexed once.
-    dirty: BTreeSet<RestaurantId>,
+    /// Whether texts changed since the last update of the suggestions.
+    has_new_words: bool,
+    /// Time of the last update of the suggestions. `None` before the first one.
+    suggested: Option<Instant>,
     /// Hash of the document that the index contains for each restaurant. A restaurant whose
     /// document is unchanged, for example after a new price, is not indexed again.
     indexed: BTreeMap<RestaurantId, u64>,
@@ -33,7 +39,7 @@ pub(crate) struct MenuIndexer {
 
 impl fmt::Debug for MenuIndexer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "MenuIndexer({} dirty)", self.dirty.len())
+        write!(f, "MenuIndexer({} restaurants)", self.indexed.len())
     }
 }
 
@@ -50,18 +56,8 @@ impl MenuIndexer {
     ) -> Result<(MenuIndex, Self), SearchError> {
         let (index, writer) = MenuIndex::in_memory(Settings::default())?;
         let (kitchens, language) = (Arc::clone(kitchens), language.to_owned());
-        let (dirty, indexed) = (BTreeSet::new(), BTreeMap::new());
-        Ok((index.clone(), Self { reader, writer, index, kitchens, language, dirty, indexed }))
-    }
-
-    /// Makes searches use the weights that the city's terms have now.
-    pub(crate) fn weigh(&self) {
-        self.index.weigh((&self.kitchens.search_weights(crate::clock::now())).into());
-    }
-
-    /// Marks a restaurant to be indexed again.
-    pub(crate) fn changed(&mut self, id: RestaurantId) {
-        self.dirty.insert(id);
+        let (indexed, has_new_words, suggested) = (BTreeMap::new(), false, None);
+        Ok((index, Self { reader, writer, kitchens, language, has_new_words, suggested, indexed }))
     }
 
     /// Makes the indexer write each restaurant again at its next change, as if none had been
@@ -70,36 +66,38 @@ impl MenuIndexer {
         self.indexed.clear();
     }
 
-    /// Whether restaurants changed since the last update of the search index.
-    pub(crate) fn has_news(&self) -> bool {
-        !self.dirty.is_empty()
+    /// Indexes these restaurants. Afterwards searches include all changes up to the log entry
+    /// `covers`.
+    pub(crate) fn commit(&mut self, changed: BTreeSet<RestaurantId>, covers: u64) {
+        let changed = changed.into_iter().filter_map(|id| Some((self.kitchens.number(id)?, id)));
+        let mut changed: Vec<_> = changed.collect();
+        // Searches read restaurants in the order of their numbers.
+        changed.sort_unstable();
+        for some in changed.chunks(RESTAURANTS_A_COMMIT) {
+            for (number, id) in some.iter().copied() {
+                match self.index(number, id) {
+                    Ok(changed) => self.has_new_words |= changed,
+                    Err(error) => tracing::error!(%id, %error, "a restaurant cannot be indexed"),
+                }
+            }
+            self.write(covers);
+        }
+        self.kitchens.set_levels();
+        if self.indexed.len() < SUGGESTED_AT_ONCE_BELOW || self.suggested.is_none() {
+            self.suggest();
+        }
     }
 
-    /// Indexes all changed restaurants. Afterwards searches include all changes up to the log entry
-    /// `covers`.
-    pub(crate) fn commit(&mut self, covers: u64) {
-        if self.dirty.is_empty() {
-            return;
-        }
-        let dirty = std::mem::take(&mut self.dirty).into_iter();
-        let mut dirty: Vec<_> =
-            dirty.filter_map(|id| Some((self.kitchens.number(id)?, id))).collect();
-        // Searches read restaurants in the order of their numbers.
-        dirty.sort_unstable();
-        let (view, mut new_words) = (self.reader.view(), false);
-        for (count, (number, id)) in dirty.into_iter().enumerate() {
-            match self.index(&view, number, id) {
-                Ok(changed) => new_words |= changed,
-                Err(error) => tracing::error!(%id, %error, "a restaurant cannot be indexed"),
-            }
-            if count % RESTAURANTS_A_COMMIT == RESTAURANTS_A_COMMIT - 1 {
-                self.write(covers);
-            }
-        }
-        self.write(covers);
-        self.kitchens.set_levels();
-        if new_words {
+    /// Whether [`Self::suggest`] should be called now.
+    pub(crate) fn are_suggestions_due(&self) -> bool {
+        self.has_new_words && self.suggested.is_none_or(|last| last.elapsed() >= SUGGEST_EVERY)
+    }
+
+    /// Updates the suggestions, if texts have changed.
+    pub(crate) fn suggest(&mut self) {
+        if std::mem::take(&mut self.has_new_words) {
             self.writer.refresh_suggestions();
+            self.suggested = Some(Instant::now());
         }
     }
 
@@ -110,20 +108,17 @@ impl MenuIndexer {
     }
 
     /// Indexes one restaurant. Returns whether the index changed.
-    fn index(
-        &mut self,
-        view: &CityView,
-        number: u32,
-        id: RestaurantId,
-    ) -> Result<bool, IndexError> {
+    fn index(&mut self, number: u32, id: RestaurantId) -> Result<bool, IndexError> {
+        // Read before the database, so that the menu includes at least the changes that it counts.
+        let Some(kitchen) = self.kitchens.kitchen(id) else { return Ok(false) };
+        let view = self.reader.view();
         let sells = view.restaurant(id)?.filter(|restaurant| restaurant.may_sell());
         let Some(restaurant) = sells else {
             self.writer.remove_restaurant(number);
             return Ok(self.indexed.remove(&id).is_some());
         };
         let menu = view.menu_graph(id)?;
-        let before = self.kitchens.kitchen(id);
-        let before = before.as_ref().and_then(|kitchen| kitchen.cards_so_far());
+        let before = kitchen.cards_so_far();
         let stocks = view.stock_of_restaurant(id)?;
         let cards =
             Cards::new(menu.as_ref(), &stocks, &self.language, before.map(|cards| &**cards));
@@ -149,7 +144,7 @@ impl MenuIndexer {
                 .map(|m| m.round() as i32),
             dishes: dishes.collect(),
         };
-        self.kitchens.put_cards(id, cards);
+        self.kitchens.put_cards(id, cards, kitchen.menu_changes);
         let mut words = DefaultHasher::new();
         document.hash(&mut words);
         let words = words.finish();

@@ -6,9 +6,11 @@
 
 pub(crate) mod cards;
 pub(crate) mod door;
+mod indexing;
 pub(crate) mod kitchens;
 pub(crate) mod menu_indexer;
 pub(crate) mod names;
+pub(crate) mod offers;
 pub(crate) mod opening;
 pub(crate) mod pieces;
 pub(crate) mod stars;
@@ -19,24 +21,26 @@ use crate::eta::Eta;
 use crate::metrics::Metrics;
 use crate::node::AppState;
 use crate::threads::LongReads;
+use crate::tracking::Tracking;
 use crate::vault::{People, Vault};
 use domain::Event;
 use domain::account::Account;
 use domain::ids::{AccountId, RestaurantId};
 use geo_index::Couriers;
+use indexing::Indexing;
 use kitchens::Kitchens;
 use menu_indexer::MenuIndexer;
 use names::Names;
+use offers::Offers;
 use raft::CityHandle;
+use search::MenuIndex;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 use storage::{Cursor, FEED_PAGE, Reader};
 use tokio::sync::watch;
 use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
-
-/// Time for which menu changes are collected before the search index is updated.
-const INDEX_EVERY: Duration = Duration::from_millis(100);
 
 /// Interval for updating opening times that were computed in advance.
 const RENEW_EVERY: Duration = Duration::from_secs(1);
@@ -52,11 +56,17 @@ pub(crate) struct Follower {
     /// Learns arrival times from the events of orders.
     eta: Arc<Eta>,
     /// Search index of restaurants and dishes.
-    indexer: MenuIndexer,
+    menus: MenuIndex,
+    /// Writer of that index.
+    indexing: Arc<Indexing>,
+    /// Restaurants that changed, and were not yet handed over to be indexed.
+    changed: BTreeSet<RestaurantId>,
     /// Search index of people's names.
     names: Names,
     /// Positions of couriers. They are deleted when a courier goes offline.
     couriers: Arc<Couriers>,
+    /// Follows the shifts and deliveries of couriers.
+    tracking: Tracking,
     /// Encryption keys of people. Those of new accounts are fetched, those of erased accounts
     /// deleted.
     vault: Vault,
@@ -76,9 +86,12 @@ impl Follower {
             city: parts.city.clone(),
             kitchens: Arc::clone(&parts.kitchens),
             eta: Arc::clone(&parts.eta),
-            indexer,
+            menus: parts.menus.clone(),
+            indexing: Arc::new(Indexing::new(indexer, Arc::clone(&parts.kitchens))),
+            changed: BTreeSet::new(),
             names: parts.names.clone(),
             couriers: Arc::clone(&parts.couriers),
+            tracking: parts.tracking.clone(),
             vault: parts.vault.clone(),
             reached,
             metrics: parts.metrics.clone(),
@@ -87,7 +100,15 @@ impl Follower {
 
     /// Updates the derived data until `stop`, or until the database cannot be read. Slow work runs
     /// on the threads of `long_reads`.
-    pub(crate) async fn run(mut self, aside: LongReads, stop: CancellationToken) {
+    pub(crate) async fn run(self, aside: LongReads, stop: CancellationToken) {
+        let indexing = Arc::clone(&self.indexing).run(aside.clone());
+        tokio::select! {
+            () = indexing => {}
+            () = self.follow(aside, stop) => {}
+        }
+    }
+
+    async fn follow(mut self, aside: LongReads, stop: CancellationToken) {
         let mut applied = self.city.applied_watch();
         let Some((built, this)) = self.apart(&aside, Self::rebuild).await else { return };
         self = this;
@@ -97,8 +118,6 @@ impl Follower {
                 return tracing::error!(%error, "the search index and the maps cannot be built");
             }
         };
-        let mut index_ticks = tokio::time::interval(INDEX_EVERY);
-        index_ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut renew_ticks = tokio::time::interval(RENEW_EVERY);
         renew_ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let kitchens = Arc::clone(&self.kitchens);
@@ -106,14 +125,7 @@ impl Follower {
             tokio::select! {
                 () = stop.cancelled() => return,
                 changed = applied.changed() => if changed.is_err() { return },
-                _ = index_ticks.tick(), if self.indexer.has_news() => {
-                    let index = move |this: &mut Self| this.write_index(cursor.index);
-                    let Some(((), this)) = self.apart(&aside, index).await else { return };
-                    self = this;
-                    continue;
-                }
                 () = kitchens.rebuild.notified() => {
-                    self.indexer.forget();
                     let rebuilt = self.apart(&aside, Self::rebuild).await;
                     let Some((built, this)) = rebuilt else { return };
                     self = this;
@@ -157,16 +169,15 @@ impl Follower {
         }
     }
 
-    /// Indexes the restaurants that have changed up to a log entry.
-    fn write_index(&mut self, covers: u64) {
-        self.indexer.commit(covers);
-        raise(&self.kitchens.searchable, *self.reached.borrow());
+    /// Makes searches use the weights that the city's terms have now.
+    fn weigh(&self) {
+        self.menus.weigh((&self.kitchens.search_weights(crate::clock::now())).into());
     }
 
     /// Updates derived data that changes with time and without an event: opening times and
     /// scheduled search weights. Returns whether work is left.
     fn renew(&self) -> bool {
-        self.indexer.weigh();
+        self.weigh();
         self.kitchens.renew(crate::clock::now())
     }
 
@@ -187,15 +198,17 @@ impl Follower {
         let from = self.city.applied();
         let view = self.reader.view();
         self.kitchens.put_terms(view.terms()?);
-        self.indexer.weigh();
+        self.weigh();
         for restaurant in view.restaurants() {
             let restaurant = restaurant?;
-            self.indexer.changed(restaurant.id);
+            self.changed.insert(restaurant.id);
             self.kitchens.put(restaurant);
         }
-        self.indexer.commit(from);
+        self.kitchens.put_offers(Offers::read(&view)?);
+        self.indexing.index_all(std::mem::take(&mut self.changed), from);
         self.names.missed(&view)?;
         self.eta.missed_events();
+        self.tracking.missed_events();
         // Must be complete before this node reports that it is ready.
         self.vault.people().settle(&view)?;
         self.reached(from);
@@ -216,6 +229,7 @@ impl Follower {
             for event in page.events {
                 self.take(&event.event)?;
                 self.eta.note(&event.event);
+                self.tracking.note(&event.event);
             }
             if !full {
                 self.reached(applied.max(cursor.index));
@@ -230,7 +244,7 @@ impl Follower {
             Event::MenuChanged { restaurant_id, .. }
             | Event::StockChanged { restaurant_id, .. } => {
                 self.kitchens.dishes_changed(*restaurant_id);
-                self.indexer.changed(*restaurant_id);
+                self.changed.insert(*restaurant_id);
                 self.refresh(*restaurant_id)
             }
             Event::RestaurantPut { restaurant_id }
@@ -238,7 +252,7 @@ impl Follower {
             | Event::RestaurantUnbanned { restaurant_id }
             | Event::RestaurantMeasured { restaurant_id, .. }
             | Event::RestaurantApproved { restaurant_id } => {
-                self.indexer.changed(*restaurant_id);
+                self.changed.insert(*restaurant_id);
                 self.refresh(*restaurant_id)
             }
             Event::AvailabilityChanged { restaurant_id, .. }
@@ -249,7 +263,16 @@ impl Follower {
             | Event::OrderRated { restaurant_id, .. } => self.refresh(*restaurant_id),
             Event::TermsChanged { .. } => {
                 self.kitchens.put_terms(self.reader.view().terms()?);
-                self.indexer.weigh();
+                self.weigh();
+                Ok(())
+            }
+            Event::CouponPut { .. }
+            | Event::CouponRedeemed { .. }
+            | Event::CouponReturned { .. } => {
+                let view = self.reader.view();
+                if self.kitchens.offers().is_changed_by(event, &view)? {
+                    self.kitchens.put_offers(Offers::read(&view)?);
+                }
                 Ok(())
             }
             Event::AccountSignedUp { account_id } => {
@@ -290,11 +313,9 @@ impl Follower {
         Ok(())
     }
 
-    fn reached(&self, index: u64) {
+    fn reached(&mut self, index: u64) {
         self.metrics.derived_at(index);
-        if !self.indexer.has_news() {
-            raise(&self.kitchens.searchable, index);
-        }
+        self.indexing.hand_over(std::mem::take(&mut self.changed), index);
         raise(&self.reached, index);
     }
 }

@@ -145,6 +145,18 @@ impl Opening {
         self.to.min(self.from.plus_ms(RENEWED_MS))
     }
 
+    /// The state at a moment, with a period from then on in which [`Self::at`] returns exactly the
+    /// same state. `None` if no such period is known.
+    pub(crate) fn lasting(&self, from: Timestamp) -> Option<OpenPeriod> {
+        let OpenPeriod { state, until, .. } = self.at(from)?;
+        let until = until.min(self.old_from());
+        // A change that is many days away is left out of the state at first.
+        let last = self.at(until.plus_ms(-1))?.state;
+        let is_same =
+            (last.open, last.until, last.next_open) == (state.open, state.until, state.next_open);
+        is_same.then_some(OpenPeriod { state, from, until })
+    }
+
     /// Whether the restaurant is open at a moment. `None` if these opening times do not cover the
     /// moment.
     pub(crate) fn at(&self, at: Timestamp) -> Option<OpenPeriod> {

@@ -66,6 +66,7 @@ pub(crate) fn summary(
         minutes_to: to.and_then(|to| to.window_minutes).map(|[_, to]| to),
         sample_hours: profile.sample_hours,
         price_level: None,
+        offer: None,
     }
 }
 
@@ -83,7 +84,7 @@ pub(crate) fn card(currency: &str, restaurant: &Restaurant) -> Arc<str> {
 }
 
 /// Writes a complete search result entry of a restaurant. `fixed` is the constant part from
-/// [`card`].
+/// [`card`], and `offer` is JSON.
 pub(crate) fn write_card(
     out: &mut String,
     fixed: &str,
@@ -91,6 +92,7 @@ pub(crate) fn write_card(
     state: &OpenState,
     to: &Trip,
     price_level: Option<u8>,
+    offer: Option<&str>,
 ) {
     out.push_str(fixed);
     write_number(out, "distance_m", to.distance_m);
@@ -109,21 +111,31 @@ pub(crate) fn write_card(
     if let Some(level) = price_level {
         write_number(out, "price_level", level);
     }
+    if let Some(offer) = offer {
+        write_name(out, "offer");
+        out.push_str(offer);
+    }
     out.push('}');
 }
 
-/// Begins a further field of a JSON object. `write!` would take several times as long.
+/// Begins a further field of a JSON object. `write!` would take several times as long. It is
+/// inlined, so that copying the name needs no call.
+#[inline(always)]
 pub(crate) fn write_name(out: &mut String, name: &str) {
-    out.extend([",\"", name, "\":"]);
+    out.push_str(",\"");
+    out.push_str(name);
+    out.push_str("\":");
 }
 
 /// Writes a number as a further field of a JSON object.
+#[inline(always)]
 pub(crate) fn write_number(out: &mut String, name: &str, number: impl itoa::Integer) {
     write_name(out, name);
     out.push_str(itoa::Buffer::new().format(number));
 }
 
 /// Writes `true` or `false` as a further field of a JSON object.
+#[inline(always)]
 pub(crate) fn write_flag(out: &mut String, name: &str, flag: bool) {
     write_name(out, name);
     out.push_str(if flag { "true" } else { "false" });
@@ -138,6 +150,7 @@ fn write_time(out: &mut String, name: &str, time: Option<Time>) {
 }
 
 /// Writes an amount of money as a field of a JSON object. Writes nothing for `None`.
+#[inline(always)]
 pub(crate) fn write_money(
     out: &mut String,
     name: &str,
@@ -146,8 +159,11 @@ pub(crate) fn write_money(
 ) {
     if let Some(amount) = amount {
         write_name(out, name);
-        let mut digits = itoa::Buffer::new();
-        out.extend(["{\"amount\":", digits.format(amount.0), ",\"currency\":\"", currency, "\"}"]);
+        out.push_str("{\"amount\":");
+        out.push_str(itoa::Buffer::new().format(amount.0));
+        out.push_str(",\"currency\":\"");
+        out.push_str(currency);
+        out.push_str("\"}");
     }
 }
 
@@ -191,7 +207,7 @@ mod tests {
             ),
         ] {
             let mut text = String::new();
-            write_card(&mut text, &card("EUR", &kitchen), "EUR", &state, &to, level);
+            write_card(&mut text, &card("EUR", &kitchen), "EUR", &state, &to, level, None);
             let mut whole = summary("EUR", state, &kitchen, Some(to));
             whole.price_level = level;
             let read = |text: &str| -> Value { serde_json::from_str(text).unwrap() };

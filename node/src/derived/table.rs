@@ -4,6 +4,7 @@
 //! the changed restaurant. So readers never wait and never see half a change.
 
 use super::kitchens::Kitchen;
+use super::offers::Offers;
 use domain::city::{CityTerms, SearchWeights};
 use domain::money::Money;
 use domain::order::Fulfilment;
@@ -62,6 +63,7 @@ pub(super) struct Table {
     blocks: Vec<Arc<Block>>,
     /// Delivery terms that operators set for the whole city. `None` if there are none.
     pub(super) terms: Option<Arc<CityTerms>>,
+    pub(super) offers: Arc<Offers>,
     /// Upper limits of the price levels 1, 2 and 3, as median prices of a restaurant's dishes.
     levels: Option<[Money; 3]>,
     cuisines: Arc<Cuisines>,
@@ -189,8 +191,14 @@ impl Table {
         })
     }
 
+    /// Whether [`Self::by_place`] returns at once.
+    pub(super) fn knows_places(&self) -> bool {
+        self.by_place.get().is_some()
+    }
+
     /// Adds or replaces a restaurant. A new one must have the next free number.
-    pub(super) fn put(&mut self, kitchen: Kitchen, area: &Area, now: Timestamp) {
+    pub(super) fn put(&mut self, mut kitchen: Kitchen, area: &Area, now: Timestamp) {
+        kitchen.settle(now);
         let (number, spot) = (kitchen.number as usize, Spot::of(&kitchen, area, now));
         if self.spot(kitchen.number).is_none_or(|old| old.place() != spot.place()) {
             self.by_place = Arc::default();

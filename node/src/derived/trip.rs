@@ -7,7 +7,7 @@ use domain::money::Money;
 use domain::order::{ASAP_WINDOW_MS, Fulfilment, travel_ms};
 use domain::position::Position;
 use domain::pricing::TripFee;
-use domain::restaurant::Restaurant;
+use domain::restaurant::{Profile, Restaurant};
 use domain::time::{MINUTE_MS, Timestamp};
 use geo_index::haversine_m;
 
@@ -27,9 +27,28 @@ pub(crate) struct Trip {
     pub window_minutes: Option<[i64; 2]>,
 }
 
+/// Everything that a [`Trip`] needs to know about a restaurant at one moment.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Departure {
+    pub(super) position: Position,
+    delivery_fee: Money,
+    /// Minimum amount of an order.
+    pub(super) minimum: Money,
+    preparation_ms: i64,
+    /// Additional time while the kitchen is busy.
+    busy_ms: i64,
+}
+
+impl Departure {
+    pub(crate) fn of(restaurant: &Restaurant, at: Timestamp) -> Self {
+        let Profile { position, delivery_fee, minimum, preparation_ms, .. } = restaurant.profile;
+        Self { position, delivery_fee, minimum, preparation_ms, busy_ms: restaurant.busy_ms_at(at) }
+    }
+}
+
 /// Distance in metres between a restaurant and an address, as in a price quote.
-pub(super) fn distance_m(restaurant: &Restaurant, place: Position) -> u32 {
-    metres(haversine_m(restaurant.profile.position, place))
+pub(super) fn distance_m(restaurant: Position, place: Position) -> u32 {
+    metres(haversine_m(restaurant, place))
 }
 
 /// Delivery terms of the city for an address. `None` if the address lies outside all delivery
@@ -55,7 +74,7 @@ pub(crate) fn way_to(
 /// Whether the address lies in the restaurant's own delivery radius and area.
 pub(crate) fn delivers(restaurant: &Restaurant, place: Position) -> bool {
     let profile = &restaurant.profile;
-    distance_m(restaurant, place) <= profile.delivery_radius_m
+    distance_m(profile.position, place) <= profile.delivery_radius_m
         && profile.delivery_area.as_ref().is_none_or(|area| area.contains(place))
 }
 
@@ -64,28 +83,27 @@ impl Trip {
     /// Without `way`, the city's terms for the address, the restaurant's own fee applies. Without
     /// `pace`, the estimates from past orders, the restaurant's stated preparation time is used.
     pub(crate) fn of(
-        restaurant: &Restaurant,
+        from: &Departure,
         pace: Option<&Pace>,
         place: Position,
         fulfilment: Fulfilment,
         way: Option<&TripFee>,
-        at: Timestamp,
     ) -> Self {
-        let (distance_m, profile) = (distance_m(restaurant, place), &restaurant.profile);
+        let distance_m = distance_m(from.position, place);
         let fee = match fulfilment {
             Fulfilment::Pickup => Money::ZERO,
             // If the fee cannot be computed, every quote is rejected. The list shows the
             // restaurant's own fee.
             Fulfilment::Delivery => way
-                .and_then(|way| way.fee(profile.minimum, distance_m, profile.delivery_fee))
-                .unwrap_or(profile.delivery_fee),
+                .and_then(|way| way.fee(from.minimum, distance_m, from.delivery_fee))
+                .unwrap_or(from.delivery_fee),
         };
         // Estimated as for an order.
         let ride_m = (fulfilment == Fulfilment::Delivery).then_some(distance_m);
         let minutes = (ride_m.is_none() || way.is_some()).then(|| {
-            let stated = || profile.preparation_ms.saturating_add(ride_m.map_or(0, travel_ms));
+            let stated = || from.preparation_ms.saturating_add(ride_m.map_or(0, travel_ms));
             let ms = pace.map_or_else(stated, |pace| pace.likely_ms(ride_m));
-            whole_minutes(ms.saturating_add(restaurant.busy_ms_at(at)))
+            whole_minutes(ms.saturating_add(from.busy_ms))
         });
         let free_from = way.and_then(TripFee::free_from);
         Self { distance_m, fee, free_from, minutes, window_minutes: None }
@@ -95,13 +113,12 @@ impl Trip {
     /// those that were passed to [`Self::of`].
     pub(crate) fn with_window(
         self,
-        restaurant: &Restaurant,
+        from: &Departure,
         pace: Option<&Pace>,
         fulfilment: Fulfilment,
-        at: Timestamp,
     ) -> Self {
         let ride_m = (fulfilment == Fulfilment::Delivery).then_some(self.distance_m);
-        let with_busy = |ms: i64| whole_minutes(ms.saturating_add(restaurant.busy_ms_at(at)));
+        let with_busy = |ms: i64| whole_minutes(ms.saturating_add(from.busy_ms));
         let window_minutes = self.minutes.map(|minutes| match pace {
             Some(pace) => pace.window_ms(ride_m).map(with_busy),
             None => [minutes, minutes + ASAP_WINDOW_MS / MINUTE_MS],

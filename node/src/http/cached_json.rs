@@ -3,6 +3,7 @@
 use super::error::{ApiError, ApiResult};
 use super::menus::is_known;
 use super::reading::FdIndex;
+use crate::derived::pieces::ROW_BYTES;
 use api::codes::Code;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -14,29 +15,54 @@ const KEPT: &str = "public, max-age=5";
 /// Cache header of an incomplete answer, which must not be reused.
 const NOT_KEPT: &str = "no-store";
 
-/// Serializes `answer` and inserts already serialized rows into its JSON arrays. These arrays must
-/// be empty, and be its first fields.
-///
-/// # Errors
-/// `internal` if a list is missing.
-pub(super) fn with_rows<T: Serialize>(answer: &T, lists: &[(&str, String)]) -> ApiResult<String> {
-    let text = serde_json::to_string(answer)
-        .map_err(|error| ApiError::internal("writing a list", &error))?;
-    let rows: usize = lists.iter().map(|(_, rows)| rows.len()).sum();
-    let mut written = String::with_capacity(text.len() + rows);
-    let mut rest = text.as_str();
-    for (name, rows) in lists {
-        let begins = format!("\"{name}\":[");
-        let Some(at) = rest.find(&begins) else {
+/// JSON text of an answer, into whose arrays the caller writes rows that are already serialized.
+/// These arrays must be empty, and be the first fields of the answer.
+pub(super) struct RowWriter {
+    /// The answer without rows.
+    empty: String,
+    /// Number of bytes of `empty` that were copied to `written`.
+    copied: usize,
+    written: String,
+}
+
+impl RowWriter {
+    /// Serializes an answer, and reserves memory for this many rows.
+    pub(super) fn of<T: Serialize>(answer: &T, rows: usize) -> ApiResult<Self> {
+        let empty = serde_json::to_string(answer)
+            .map_err(|error| ApiError::internal("writing a list", &error))?;
+        Ok(Self {
+            written: String::with_capacity(empty.len() + rows * ROW_BYTES),
+            empty,
+            copied: 0,
+        })
+    }
+
+    /// Moves to the next array.
+    ///
+    /// # Errors
+    /// `internal` if there is none.
+    pub(super) fn next_array(&mut self) -> ApiResult<()> {
+        let rest = &self.empty[self.copied..];
+        let Some(at) = rest.find('[').filter(|at| rest[*at..].starts_with("[]")) else {
             return Err(ApiError::because(Code::Internal, "a list has no place in its answer"));
         };
-        let (before, after) = rest.split_at(at + begins.len());
-        written.push_str(before);
-        written.push_str(rows);
-        rest = after;
+        self.written.push_str(&rest[..=at]);
+        self.copied += at + 1;
+        Ok(())
     }
-    written.push_str(rest);
-    Ok(written)
+
+    /// Begins a row of the present array, and returns the text to which it must be appended.
+    pub(super) fn row(&mut self) -> &mut String {
+        if !self.written.ends_with('[') {
+            self.written.push(',');
+        }
+        &mut self.written
+    }
+
+    /// Returns the whole answer.
+    pub(super) fn finish(self) -> String {
+        self.written + &self.empty[self.copied..]
+    }
 }
 
 /// Sends an answer with an ETag of its content, or 304 if the client already has it.
@@ -69,8 +95,12 @@ mod tests {
     #[test]
     fn prepared_json_rows_fill_the_empty_list_of_a_page() {
         let page = Page::<Value> { data: vec![], next_cursor: Some("x".into()), has_more: true };
-        let written = with_rows(&page, &[("data", "{\"data\":[]},7".to_owned())]).unwrap();
-        let written: Value = serde_json::from_str(&written).unwrap();
+        let mut rows = RowWriter::of(&page, 2).unwrap();
+        rows.next_array().unwrap();
+        rows.row().push_str("{\"data\":[]}");
+        rows.row().push('7');
+        assert!(rows.next_array().is_err(), "a page has one list");
+        let written: Value = serde_json::from_str(&rows.finish()).unwrap();
         let expected = json!({"data": [{"data": []}, 7], "next_cursor": "x", "has_more": true});
         assert_eq!(written, expected);
     }

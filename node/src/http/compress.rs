@@ -1,8 +1,12 @@
 //! Compresses JSON answers for clients that accept it. A list of restaurants shrinks to a seventh.
 //! Streams, pictures and files are sent unchanged.
 
-use axum::extract::Request;
-use axum::http::{Extensions, HeaderMap, StatusCode, Version, header};
+use axum::body::Body;
+use axum::http::{Extensions, HeaderMap, HeaderValue, Request, StatusCode, Version, header};
+use axum::response::Response;
+use std::convert::Infallible;
+use std::future::ready;
+use tower::{Layer, ServiceExt, service_fn};
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
 use tower_http::compression::predicate::{Predicate, SizeAbove};
@@ -10,26 +14,44 @@ use tower_http::compression::predicate::{Predicate, SizeAbove};
 /// Smallest answer that is compressed, in bytes. A smaller one fits into one packet either way.
 const FROM_BYTES: u64 = 1 << 10;
 
-/// Compresses at the fastest level. Better levels take several times as long and save only a tenth.
-pub(super) fn layer() -> CompressionLayer<impl Predicate> {
-    let worth_it = SizeAbove::new(FROM_BYTES).and(is_json);
-    CompressionLayer::new().quality(CompressionLevel::Fastest).compress_when(worth_it)
+/// The `Accept-Encoding` headers of a request.
+#[derive(Debug)]
+pub(super) struct AcceptedEncodings(Vec<HeaderValue>);
+
+impl AcceptedEncodings {
+    /// Reads the encodings from a request's headers. A header that allows neither plain text nor
+    /// gzip is removed: the client gets plain text, and not a 406 for a request that was processed.
+    pub(super) fn of(headers: &mut HeaderMap) -> Self {
+        if refuses_all(headers) {
+            headers.remove(header::ACCEPT_ENCODING);
+        }
+        Self(headers.get_all(header::ACCEPT_ENCODING).iter().cloned().collect())
+    }
+
+    /// Compresses an answer at the fastest level. Better levels take several times as long and save
+    /// only a tenth.
+    pub(super) async fn encode(self, response: Response) -> Response {
+        let worth_it = SizeAbove::new(FROM_BYTES).and(is_json);
+        if !worth_it.should_compress(&response) {
+            return response;
+        }
+        let (mut request, mut response) = (Request::new(()), Some(response));
+        for line in self.0 {
+            request.headers_mut().append(header::ACCEPT_ENCODING, line);
+        }
+        let finished = service_fn(move |_: Request<()>| {
+            ready(Ok::<Response, Infallible>(response.take().unwrap_or_default()))
+        });
+        let layer = CompressionLayer::new().quality(CompressionLevel::Fastest);
+        let Ok(response) = layer.layer(finished).oneshot(request).await;
+        response.map(Body::new)
+    }
 }
 
 fn is_json(_: StatusCode, _: Version, headers: &HeaderMap, _: &Extensions) -> bool {
     let kind = headers.get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
     let kind = kind.and_then(|kind| kind.split(';').next()).unwrap_or_default();
     ["application/json", "application/problem+json"].contains(&kind.trim())
-}
-
-/// Removes an `Accept-Encoding` header that allows neither plain text nor gzip. Otherwise the
-/// compression layer answers 406, although the request was already processed. The client gets plain
-/// text, as if it had sent no such header.
-pub(super) async fn satisfiable(mut request: Request) -> Request {
-    if refuses_all(request.headers()) {
-        request.headers_mut().remove(header::ACCEPT_ENCODING);
-    }
-    request
 }
 
 /// Whether `Accept-Encoding` forbids some encoding with `q=0` and does not list gzip as accepted.
@@ -50,21 +72,16 @@ fn refuses_all(headers: &HeaderMap) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use axum::Router;
-    use axum::body::Body;
-    use axum::middleware::map_request;
-    use axum::routing::get;
+    use axum::response::IntoResponse;
     use http_body_util::BodyExt;
-    use tower::ServiceExt;
 
     /// Requests a test response with a body of `letters` characters. Returns its content encoding
     /// and its first bytes.
     async fn answer(kind: &'static str, letters: usize, accept: &str) -> (Option<String>, Vec<u8>) {
-        let answer = move || async move { ([(header::CONTENT_TYPE, kind)], "a".repeat(letters)) };
-        let router = Router::new().route("/", get(answer));
-        let router = router.layer(layer()).layer(map_request(satisfiable));
-        let request = axum::http::Request::get("/").header(header::ACCEPT_ENCODING, accept);
-        let response = router.oneshot(request.body(Body::empty()).unwrap()).await.unwrap();
+        let answer = ([(header::CONTENT_TYPE, kind)], "a".repeat(letters)).into_response();
+        let mut headers =
+            HeaderMap::from_iter([(header::ACCEPT_ENCODING, accept.parse().unwrap())]);
+        let response = AcceptedEncodings::of(&mut headers).encode(answer).await;
         assert_eq!(response.status(), StatusCode::OK, "{accept}");
         let encoding = response.headers().get(header::CONTENT_ENCODING);
         let encoding = encoding.map(|it| it.to_str().unwrap().to_owned());

@@ -1,19 +1,29 @@
-//! Outermost middleware of every request: it sets a request id and a time limit, records metrics
-//! and writes error responses as problem details.
+//! The middleware of every request. From the outside in: CORS, compression, request id, metrics,
+//! errors as problem details, time limit, rate limits, names of parameters, and the choice of
+//! threads.
+//!
+//! It is one layer, because each layer of a router clones all layers inside it for each request.
 
-use super::drain_body;
+use super::compress::AcceptedEncodings;
 use super::error::ApiError;
-use crate::metrics::Metrics;
+use super::names::{self, Parameters};
+use super::origins::Cors;
+use super::{BODY_BYTES, drain_body, long_reads};
+use crate::node::AppState;
 use api::codes::Code;
 use axum::body::Body;
-use axum::extract::{FromRequestParts, MatchedPath, Request, State};
+use axum::extract::{DefaultBodyLimit, FromRequestParts, MatchedPath, Request, State};
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use domain::mutant::{Mutant, is_planted};
+use futures_util::FutureExt;
+use std::any::Any;
 use std::convert::Infallible;
-use std::sync::Arc;
+use std::fmt::Write as _;
+use std::panic::AssertUnwindSafe;
+use std::sync::{Arc, LazyLock};
 use std::time::{Duration, Instant};
 
 /// Header with the log index that an answer reflects, or that a write got.
@@ -44,29 +54,44 @@ impl<S: Send + Sync> FromRequestParts<S> for RequestId {
     }
 }
 
+/// Data that the middleware needs.
+pub(super) struct Frame {
+    pub(super) parts: AppState,
+    pub(super) parameters: Parameters,
+    pub(super) cors: Cors,
+}
+
 /// Handles every request. Each answer of the node passes through here.
 pub(super) async fn frame(
-    State(metrics): State<Metrics>,
+    State(frame): State<Arc<Frame>>,
     mut request: Request,
     next: Next,
 ) -> Response {
-    let started = Instant::now();
+    let cors = frame.cors.headers(&request);
+    if request.method() == Method::OPTIONS {
+        return cors.into_owned().into_response();
+    }
+    let (started, encodings) = (Instant::now(), AcceptedEncodings::of(request.headers_mut()));
     let id = request_id(request.headers());
     request.extensions_mut().insert(RequestId(Arc::clone(&id)));
-    let route = request.extensions().get::<MatchedPath>().cloned();
-    let (method, path) = (request.method().clone(), request.uri().path().to_owned());
+    let matched = request.extensions().get::<MatchedPath>().cloned();
+    let route = matched.as_ref().map(MatchedPath::as_str);
+    let (method, uri) = (request.method().clone(), request.uri().clone());
+    if !method.is_safe() {
+        frame.parts.brief_reads.note_write(started);
+    }
 
     let (request, rest) = drain_body::lend(request);
-    let polls = route.as_ref().is_some_and(|route| route.as_str() == POLL_ROUTE);
-    let deadline = if polls { POLL_DEADLINE } else { DEADLINE };
-    let mut response = match tokio::time::timeout(deadline, next.run(request)).await {
+    let deadline = if route == Some(POLL_ROUTE) { POLL_DEADLINE } else { DEADLINE };
+    let answering = frame.answer(route, request, next);
+    let mut response = match tokio::time::timeout(deadline, answering).await {
         Ok(response) => response,
         // The request may have reached the log, so its result is unknown.
         Err(_) => ApiError::because(Code::VerdictUnknown, "the node took too long to answer")
             .into_response(),
     };
     if let Some(fail) = refusal(&mut response) {
-        response = document(fail, &path, &id, response);
+        response = document(fail, uri.path(), &id, response);
     }
     if let Some(rest) = rest.filter(|_| response.status().as_u16() >= 400)
         && !rest.throw_away().await
@@ -76,9 +101,8 @@ pub(super) async fn frame(
     if let Ok(value) = HeaderValue::from_str(&id) {
         response.headers_mut().insert(REQUEST_ID, value);
     }
-    let route = route.as_ref().map_or("(none)", |route| route.as_str());
-    let status = response.status();
-    metrics.answered(method.as_str(), route, status.as_u16(), started.elapsed());
+    let (route, status) = (route.unwrap_or("(none)"), response.status());
+    frame.parts.metrics.answered(method.as_str(), route, status.as_u16(), started.elapsed());
     // A probe that is answered with an error is not a failed request. The cause is logged
     // separately.
     if status.is_server_error() && route != "/ready" {
@@ -86,7 +110,40 @@ pub(super) async fn frame(
     } else {
         tracing::debug!(%method, route, %status, request_id = %id, "answered");
     }
+    let mut response = encodings.encode(response).await;
+    Cors::add(&cors, response.headers_mut());
     response
+}
+
+impl Frame {
+    /// Applies the rate limits, checks the names of parameters, and runs the handler.
+    async fn answer(&self, route: Option<&str>, mut request: Request, next: Next) -> Response {
+        let parts = &self.parts;
+        let counted = parts.limits.count(&mut request, &parts.tokens, &parts.reader);
+        let ignored = counted.check().and_then(|()| self.parameters.check(route, &request));
+        let mut response = match ignored {
+            Err(fail) => fail.into_response(),
+            Ok(ignored) => {
+                // Routes with larger bodies replace this limit.
+                DefaultBodyLimit::max(BODY_BYTES).apply(&mut request);
+                let handling = long_reads::run(&parts.long_reads, route, request, next);
+                let handled = AssertUnwindSafe(handling).catch_unwind().await;
+                let mut response = handled.unwrap_or_else(|panic| panicked(&*panic));
+                names::report(&ignored, response.headers_mut());
+                response
+            }
+        };
+        counted.report(response.headers_mut());
+        response
+    }
+}
+
+/// Logs the panic of a handler, and creates the answer.
+fn panicked(panic: &(dyn Any + Send)) -> Response {
+    let text = panic.downcast_ref::<String>().map(String::as_str);
+    let text = text.or_else(|| panic.downcast_ref::<&str>().copied());
+    tracing::error!(panic = text, "the handler of a request panicked");
+    ApiError::new(Code::Internal).into_response()
 }
 
 /// Returns the error of a handler, or converts one that the router produced.
@@ -148,8 +205,12 @@ fn request_id(headers: &HeaderMap) -> Arc<str> {
 fn fresh() -> String {
     use std::sync::atomic::{AtomicU64, Ordering};
     static NEXT: AtomicU64 = AtomicU64::new(0);
-    let number = NEXT.fetch_add(1, Ordering::Relaxed);
-    format!("req-{:x}-{:x}-{number:x}", std::process::id(), crate::clock::now().0)
+    // Reading the process id is a system call.
+    static PROCESS: LazyLock<u32> = LazyLock::new(std::process::id);
+    let (number, mut id) = (NEXT.fetch_add(1, Ordering::Relaxed), String::with_capacity(48));
+    // Writing to a string cannot fail.
+    let _ = write!(id, "req-{:x}-{:x}-{number:x}", *PROCESS, crate::clock::now().0);
+    id
 }
 
 /// Idempotency key of a request that creates something: the client's, or one created by the node

@@ -9,7 +9,7 @@ use super::params::Params;
 use super::search::DerivedIndex;
 use super::writing::Log;
 use crate::backup::BackupState;
-use crate::node::{AppState, CityFacts};
+use crate::node::{AppState, CityFacts, NodeParts};
 use crate::vault::{PeerTopic, Vault};
 use api::admin as shape;
 use api::codes::Code;
@@ -98,13 +98,13 @@ pub(super) async fn metrics(
     State(parts): State<AppState>,
     headers: HeaderMap,
 ) -> impl IntoResponse {
-    let AppState { metrics, city, couriers, reached, vault, facts, backup, .. } = parts;
+    let NodeParts { metrics, city, couriers, reached, vault, facts, backup, .. } = &*parts;
     if let Ok(levels) = city.levels() {
         metrics.levels(levels.city.0, levels.supported.0);
     }
     let accept = headers.get(header::ACCEPT).and_then(|accept| accept.to_str().ok());
     let (format, status) = (Format::from_accept(accept), city.status());
-    let is_ready = health(&status, &reached, &vault, &facts, &backup).ready;
+    let is_ready = health(&status, reached, vault, facts, backup).ready;
     let text = format.write(metrics.text(&status, is_ready, couriers.len()));
     ([(header::CONTENT_TYPE, format.content_type())], text)
 }
@@ -128,7 +128,7 @@ pub(super) async fn cluster(
 
 /// State of the cluster as this node sees it.
 pub(super) fn cluster_seen(parts: &AppState) -> ApiResult<shape::ClusterStatus> {
-    let AppState { city, reader, couriers, facts, reached, .. } = parts;
+    let NodeParts { city, reader, couriers, facts, reached, .. } = &**parts;
     let status = city.status();
     let member = |member: &raft::MemberStatus| shape::Member {
         id: member.member.id,

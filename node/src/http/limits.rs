@@ -11,11 +11,9 @@ use crate::tokens::Tokens;
 use api::caller;
 use api::codes::Code;
 use api::server::name_of;
-use axum::extract::{ConnectInfo, FromRequestParts, Request, State};
+use axum::extract::{ConnectInfo, FromRequestParts, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, header};
-use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
 use domain::sealed::Digest;
 use parking_lot::Mutex;
 use std::collections::HashMap;
@@ -133,6 +131,24 @@ impl Limits {
         Self { inner: Arc::new(Inner { config, began: Instant::now(), parts }) }
     }
 
+    /// Counts a request against its rate limits, and gives its handler the caller's [`Origin`].
+    pub(super) fn count(
+        &self,
+        request: &mut Request,
+        tokens: &Tokens,
+        reader: &Reader,
+    ) -> CountedRequest {
+        let peer = request.extensions().get::<ConnectInfo<SocketAddr>>().map(|peer| peer.0);
+        let origin = self.origin(peer, request.headers());
+        request.extensions_mut().insert(origin);
+        let path = request.uri().path();
+        let Some(address) = origin.0.filter(|_| !PROBES.contains(&path)) else {
+            return CountedRequest::default();
+        };
+        let known = || known(request.headers(), tokens, reader);
+        CountedRequest(self.taken(request.method(), path, address, known))
+    }
+
     /// Counts an attempt to log in to an account from this IP address. Each address has its own
     /// quota, so that a stranger cannot lock out the owner. The state machine limits the attempts
     /// of all addresses together.
@@ -225,41 +241,32 @@ impl Limits {
     }
 }
 
-/// Applies the rate limits before any other work is done for a request.
-pub(super) async fn limit(
-    State((limits, tokens, reader)): State<(Limits, Tokens, Reader)>,
-    mut request: Request,
-    next: Next,
-) -> Response {
-    let peer = request.extensions().get().map(|ConnectInfo(peer): &ConnectInfo<SocketAddr>| *peer);
-    let origin = limits.origin(peer, request.headers());
-    request.extensions_mut().insert(origin);
-    let path = request.uri().path();
-    let Some(address) = origin.0.filter(|_| !PROBES.contains(&path)) else {
-        return next.run(request).await;
-    };
-    let buckets = limits
-        .taken(request.method(), path, address, || known(request.headers(), &tokens, &reader));
-    // If two buckets reject the request, the longer wait is reported.
-    let longest = buckets.iter().max_by_key(|bucket| bucket.wait);
-    let refusal = longest.and_then(|bucket| refused(*bucket).err());
-    let mut response = match refusal {
-        Some(fail) => fail.into_response(),
-        None => next.run(request).await,
-    };
-    let told = |tell: fn(&Bucket) -> String| {
-        let all: Vec<_> = buckets.iter().map(tell).collect();
-        HeaderValue::from_str(&all.join(", ")).ok()
-    };
-    let policy =
-        told(|it| format!(r#""{}";q={};w={}"#, it.scope.name(), it.quota, WINDOW.as_secs()));
-    let left = told(|it| {
-        let seconds = it.next_in.as_micros().div_ceil(1_000_000);
-        format!(r#""{}";r={};t={seconds}"#, it.scope.name(), it.left)
-    });
-    let headers = response.headers_mut();
-    headers.extend([(POLICY, policy), (LEFT, left)].into_iter().filter_map(|(k, v)| Some((k, v?))));
-    response
+/// State of the rate limits that apply to one request, after it was counted.
+#[derive(Debug, Default)]
+pub(super) struct CountedRequest(Vec<Bucket>);
+
+impl CountedRequest {
+    /// # Errors
+    /// `rate_limited` if a quota is used up. Of two waiting times, the longer one is reported.
+    pub(super) fn check(&self) -> Result<(), ApiError> {
+        let longest = self.0.iter().max_by_key(|bucket| bucket.wait);
+        longest.map_or(Ok(()), |bucket| refused(*bucket))
+    }
+
+    /// Adds the quotas, and what is left of them, to the headers of the answer.
+    pub(super) fn report(&self, headers: &mut HeaderMap) {
+        let mut add = |name, tell: fn(&Bucket) -> String| {
+            let all = self.0.iter().map(tell).reduce(|all, next| all + ", " + &next);
+            if let Some(all) = all.and_then(|all| HeaderValue::try_from(all).ok()) {
+                headers.insert(name, all);
+            }
+        };
+        add(POLICY, |it| format!(r#""{}";q={};w={}"#, it.scope.name(), it.quota, WINDOW.as_secs()));
+        add(LEFT, |it| {
+            let seconds = it.next_in.as_micros().div_ceil(1_000_000);
+            format!(r#""{}";r={};t={seconds}"#, it.scope.name(), it.left)
+        });
+    }
 }
 
 fn refused(bucket: Bucket) -> Result<(), ApiError> {

@@ -1,14 +1,15 @@
 //! Answers long reads on separate threads, so that many searches do not delay orders.
 //!
 //! A read is long if it grows with the city or with a menu. All `GET` requests count as long,
-//! except the few that clients repeat while they wait for food or for work.
+//! except the few that clients repeat while they wait for food or for work. The handlers of the
+//! search and of the list of restaurants choose their threads: see [`super::brief_reads`].
 
-use super::error::ApiError;
+use super::error::{ApiError, ApiResult};
 use crate::threads::LongReads;
 use api::apps;
 use api::codes::Code;
 use axum::body::{Body, HttpBody};
-use axum::extract::{MatchedPath, Request, State};
+use axum::extract::Request;
 use axum::http::Method;
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
@@ -34,31 +35,41 @@ const SHORT: [&str; 15] = [
     "/me",
     "/map/{hash}/{level}/{x}/{tile}",
 ];
+/// Routes whose handlers move to the threads for long reads only if a request needs it.
+const MOSTLY_BRIEF: [&str; 2] = ["/search", "/restaurants"];
 /// Path suffixes of the routes whose responses stay open until the client disconnects.
 const FOLLOWED: [&str; 3] = ["/stream", "/live", "/events"];
 
-/// Answers a request on the threads for long reads if it may take long.
-pub(super) async fn run_long_read(
-    State(reads): State<LongReads>,
+/// Runs the handler of a request, on the threads for long reads if it may take long.
+pub(super) async fn run(
+    reads: &LongReads,
+    route: Option<&str>,
     request: Request,
     next: Next,
 ) -> Response {
-    let route = request.extensions().get::<MatchedPath>();
-    let query = request.uri().query();
-    if !route.is_some_and(|route| is_long(request.method(), route.as_str(), query)) {
+    if !route.is_some_and(|route| is_long(request.method(), route, request.uri().query())) {
         return next.run(request).await;
     }
+    match aside(reads, next.run(request)).await {
+        Ok(response) => made_aside(reads, response),
+        Err(fail) => fail.into_response(),
+    }
+}
+
+/// Runs work on the threads for long reads.
+///
+/// # Errors
+/// `shedding` if too many long reads wait, `no_leader` if the node is stopping.
+pub(super) async fn aside<T: Send + 'static>(
+    reads: &LongReads,
+    work: impl Future<Output = T> + Send + 'static,
+) -> ApiResult<T> {
     let Some(_place) = reads.place() else {
         let fail = ApiError::because(Code::Shedding, "too many searches and lists are waiting");
-        return fail.retry_after_ms(1_000).into_response();
+        return Err(fail.retry_after_ms(1_000));
     };
-    match reads.run(next.run(request)).await {
-        Some(response) => made_aside(&reads, response),
-        None => {
-            let fail = ApiError::because(Code::NoLeader, "this node is stopping");
-            fail.retry_after_ms(500).into_response()
-        }
-    }
+    let stopping = || ApiError::because(Code::NoLeader, "this node is stopping");
+    reads.run(work).await.ok_or_else(|| stopping().retry_after_ms(500))
 }
 
 fn is_long(method: &Method, route: &str, query: Option<&str>) -> bool {
@@ -68,8 +79,10 @@ fn is_long(method: &Method, route: &str, query: Option<&str>) -> bool {
     let tries = query.is_some_and(|query| query.contains("dry_run=true"));
     match reads {
         true => {
-            let follows = FOLLOWED.iter().any(|end| route.ends_with(end));
-            !SHORT.contains(&route) && !follows && !apps::are_at(route)
+            !MOSTLY_BRIEF.contains(&route)
+                && !SHORT.contains(&route)
+                && !FOLLOWED.iter().any(|end| route.ends_with(end))
+                && !apps::are_at(route)
         }
         false => tries && route.starts_with("/admin/"),
     }
@@ -99,7 +112,7 @@ mod tests {
     use super::*;
     use crate::threads::Threads;
     use axum::Router;
-    use axum::middleware::from_fn_with_state;
+    use axum::middleware::from_fn;
     use axum::routing::get;
     use http_body_util::BodyExt;
     use tower::ServiceExt;
@@ -107,8 +120,7 @@ mod tests {
     #[test]
     fn reads_that_grow_with_the_city_are_classified_as_long_running() {
         let long = |method, route, query| is_long(&method, route, query);
-        for route in ["/v1/search", "/restaurants", "/v1/restaurants/{id}/menu", "/v1/admin/ledger"]
-        {
+        for route in ["/v1/cuisines", "/v1/restaurants/{id}/menu", "/v1/admin/restaurants"] {
             assert!(long(Method::GET, route, None), "{route}");
         }
         let status = "/v1/order/{order_id}/status";
@@ -136,17 +148,22 @@ mod tests {
     #[tokio::test]
     async fn list_is_answered_on_the_separate_threads_for_long_running_reads() {
         let own = Threads::of_long_reads().unwrap();
+        let reads = LongReads::on(&own);
+        let choose = move |request: Request, next: Next| {
+            let (reads, path) = (reads.clone(), request.uri().path().to_owned());
+            async move { run(&reads, Some(&path), request, next).await }
+        };
         let router = Router::new()
-            .route("/v1/search", get(|| async { threads() }))
+            .route("/v1/orders", get(|| async { threads() }))
             .route("/v1/me", get(|| async { threads() }))
-            .layer(from_fn_with_state(LongReads::on(&own), run_long_read));
+            .layer(from_fn(choose));
         let asked = async |path: &str| {
             let request = axum::http::Request::get(path).body(Body::empty()).unwrap();
             let response = router.clone().oneshot(request).await.unwrap();
             String::from_utf8(response.into_body().collect().await.unwrap().to_bytes().to_vec())
                 .unwrap()
         };
-        assert_eq!(asked("/v1/search").await, "long-reads\nlong-reads\n");
+        assert_eq!(asked("/v1/orders").await, "long-reads\nlong-reads\n");
         assert!(!asked("/v1/me").await.contains("long-reads"));
     }
 }

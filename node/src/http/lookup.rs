@@ -92,7 +92,7 @@ pub(super) async fn find(
     Params(asked): Params<PeopleQuery>,
     Params(paging): Params<Paging>,
 ) -> ApiResult<impl IntoResponse> {
-    let LookupContext { log, reads, vault, contacts, names, mut reached } = desk;
+    let LookupContext { log, reads, vault, contacts, names, reached } = desk;
     let (after, limit) = (paging.id_cursor::<AccountId>()?, paging.limit()?);
     let hash = vault.digest(asked.q.trim().as_bytes());
     let wanted = asked.wanted(&contacts)?;
@@ -114,7 +114,7 @@ pub(super) async fn find(
             Vec::new()
         }
         LookupKind::Name(name) => {
-            reach(&mut reached, read.index).await;
+            reach(&reached, read.index).await;
             if !names.are_read().await {
                 let soon = "the node is still loading the names: try again in a moment";
                 return Err(ApiError::because(Code::Warming, soon).retry_after_ms(NAMES_SOON_MS));

@@ -11,6 +11,7 @@ mod bans;
 mod basket_input;
 mod batch;
 mod body;
+mod brief_reads;
 mod cached_json;
 mod cards;
 mod city;
@@ -19,6 +20,7 @@ mod codes;
 mod compress;
 mod control_chars;
 mod coupons;
+mod courier_socket;
 mod couriers;
 mod csv_table;
 mod cuisines;
@@ -34,6 +36,7 @@ mod events;
 mod examples;
 mod favourites;
 mod filters;
+mod fleet;
 mod frame;
 mod fraud;
 mod hashes;
@@ -95,13 +98,16 @@ mod stock;
 mod stream_access;
 mod streams;
 mod substitutions;
+mod suggestions;
 mod terms;
 mod titles;
+mod trails;
 mod upload_quota;
 mod webhooks;
 mod writing;
 
 pub(crate) use apps::Hosting;
+pub(crate) use brief_reads::BriefReads;
 pub(crate) use city::CityDescription;
 pub(crate) use error::ApiError;
 pub(crate) use hashes::SavedStateHash;
@@ -113,7 +119,8 @@ pub(crate) use upload_quota::UploadQuota;
 use crate::node::AppState;
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
-use axum::middleware::{from_fn_with_state, map_request};
+use axum::middleware::from_fn_with_state;
+use std::sync::Arc;
 use tower_http::cors::CorsLayer;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -173,7 +180,7 @@ fn account_routes() -> OpenApiRouter<AppState> {
         .routes(routes!(notices::drop_device))
 }
 
-/// Routes for webhooks and API keys of other programs, under `/v1` only.
+/// Routes for webhooks, API keys and fleets, under `/v1` only.
 fn integration_routes() -> OpenApiRouter<AppState> {
     OpenApiRouter::new()
         .routes(routes!(webhooks::make, webhooks::list))
@@ -184,6 +191,7 @@ fn integration_routes() -> OpenApiRouter<AppState> {
         .routes(routes!(webhooks::attempts))
         .routes(routes!(keys::make, keys::list))
         .routes(routes!(keys::revoke))
+        .routes(routes!(fleet::live))
 }
 
 /// Routes where restaurants and couriers see their earnings and quality, under `/v1` only.
@@ -211,7 +219,7 @@ fn public_routes() -> OpenApiRouter<AppState> {
         .routes(routes!(slots::free))
         .routes(routes!(menus::show))
         .routes(routes!(search::search))
-        .routes(routes!(search::autocomplete))
+        .routes(routes!(suggestions::autocomplete))
         .routes(routes!(cuisines::count))
         .routes(routes!(map::find))
         .routes(routes!(map::near))
@@ -260,7 +268,7 @@ fn marketplace_routes() -> OpenApiRouter<AppState> {
         .routes(routes!(plans::route))
         .routes(routes!(plans::rules))
         .routes(routes!(streams::of_courier))
-        .routes(routes!(sockets::of_courier))
+        .routes(routes!(courier_socket::of_courier))
         .routes(routes!(doorstep::contact))
         .routes(routes!(doorstep::shown))
         .routes(routes!(batch::batch))
@@ -311,6 +319,7 @@ fn admin_routes() -> OpenApiRouter<AppState> {
         .routes(routes!(plans::why))
         .routes(routes!(plans::list))
         .routes(routes!(admin::orders))
+        .routes(routes!(trails::show))
         .routes(routes!(refunds::make))
         .routes(routes!(refunds::cancel))
         .routes(routes!(claims::all))
@@ -387,22 +396,14 @@ pub(crate) fn document() -> String {
 
 /// All routes of this node, with their middleware.
 pub(crate) fn router(parts: AppState, cors: CorsLayer) -> Router {
-    let counted = (parts.limits.clone(), parts.tokens.clone(), parts.reader.clone());
     let (router, document) = documented_routes().split_for_parts();
     let parameters = names::Parameters::of(&document);
+    let frame = frame::Frame { parts: parts.clone(), parameters, cors: origins::Cors::of(cors) };
     router
         .merge(openapi::routes(&document))
         .merge(apps::routes())
         .route("/.well-known/jwks.json", axum::routing::get(sessions::jwks))
-        .layer(DefaultBodyLimit::max(BODY_BYTES))
-        .layer(from_fn_with_state(parts.long_reads.clone(), long_reads::run_long_read))
-        .layer(from_fn_with_state(parameters, names::check))
-        .layer(tower_http::catch_panic::CatchPanicLayer::new())
-        .layer(from_fn_with_state(counted, limits::limit))
-        .layer(from_fn_with_state(parts.metrics.clone(), frame::frame))
-        .layer(compress::layer())
-        .layer(map_request(compress::satisfiable))
-        .layer(cors)
+        .layer(from_fn_with_state(Arc::new(frame), frame::frame))
         .with_state(parts)
 }
 

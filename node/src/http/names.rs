@@ -6,13 +6,10 @@
 
 use super::error::{ApiError, ApiResult};
 use api::codes::Code;
-use axum::extract::{MatchedPath, Request, State};
-use axum::http::{HeaderName, HeaderValue, Method};
-use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
+use axum::extract::Request;
+use axum::http::{HeaderMap, HeaderName, HeaderValue, Method};
 use serde_json::Value;
 use std::collections::HashMap;
-use std::sync::Arc;
 
 /// Header with the query parameters that were ignored.
 pub(super) const IGNORED: HeaderName = HeaderName::from_static("fd-ignored");
@@ -72,9 +69,9 @@ fn snake(text: &str) -> String {
 }
 
 /// Query parameters of each route.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub(super) struct Parameters {
-    by_route: Arc<HashMap<String, HashMap<Method, Vec<String>>>>,
+    by_route: HashMap<String, HashMap<Method, Vec<String>>>,
 }
 
 impl Parameters {
@@ -84,13 +81,18 @@ impl Parameters {
         let paths = document.get("paths").and_then(Value::as_object);
         let paths = paths.into_iter().flatten();
         let by_route = paths.map(|(path, item)| (path.clone(), methods(item))).collect();
-        Self { by_route: Arc::new(by_route) }
+        Self { by_route }
     }
 
-    /// Returns the parameters of a query that the route does not know.
+    /// Returns the query parameters of a request that its route does not know.
     ///
     /// # Errors
     /// `param_invalid` if an unknown parameter resembles one that is missing.
+    pub(super) fn check(&self, route: Option<&str>, request: &Request) -> ApiResult<Vec<String>> {
+        let Some((route, query)) = route.zip(request.uri().query()) else { return Ok(Vec::new()) };
+        self.unknown(route, request.method(), query)
+    }
+
     fn unknown(&self, route: &str, method: &Method, query: &str) -> ApiResult<Vec<String>> {
         // `HEAD` has the same parameters as `GET`.
         let method = if method == Method::HEAD { &Method::GET } else { method };
@@ -124,30 +126,13 @@ fn methods(item: &Value) -> HashMap<Method, Vec<String>> {
     methods.collect()
 }
 
-/// Checks the query parameters before the handler runs.
-pub(super) async fn check(
-    State(parameters): State<Parameters>,
-    request: Request,
-    next: Next,
-) -> Response {
-    let query = request.uri().query().filter(|query| !query.is_empty());
-    let route = request.extensions().get::<MatchedPath>();
-    let ignored = match (query, route) {
-        (Some(query), Some(route)) => {
-            match parameters.unknown(route.as_str(), request.method(), query) {
-                Ok(ignored) => ignored,
-                Err(fail) => return fail.into_response(),
-            }
-        }
-        (Some(_) | None, _) => Vec::new(),
-    };
-    let mut response = next.run(request).await;
+/// Lists the ignored query parameters in the headers of an answer.
+pub(super) fn report(ignored: &[String], headers: &mut HeaderMap) {
     if !ignored.is_empty()
         && let Ok(names) = HeaderValue::from_str(&ignored.join(", "))
     {
-        response.headers_mut().append(IGNORED, names);
+        headers.append(IGNORED, names);
     }
-    response
 }
 
 #[cfg(test)]

@@ -1,12 +1,17 @@
 //! Public URLs of the nodes, and the web pages that may call the API (CORS).
 
 use anyhow::Context;
-use axum::http::{HeaderName, HeaderValue, request};
+use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, Request, Response, header, request};
 use cluster_config::Http;
+use futures_util::FutureExt;
 use raft::CityHandle;
+use std::borrow::Cow;
+use std::convert::Infallible;
+use std::future::ready;
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
+use tower::{Layer, ServiceExt, service_fn};
 use tower_http::cors::{AllowHeaders, AllowMethods, AllowOrigin, CorsLayer};
 
 /// Time for which browsers may cache that a page is allowed to call the API. Most browsers shorten
@@ -102,6 +107,49 @@ pub(crate) fn cors(allowed: &[String], nodes: NodeUrls) -> anyhow::Result<CorsLa
         .allow_headers(AllowHeaders::mirror_request())
         .expose_headers(READABLE.map(HeaderName::from_static))
         .max_age(PREFLIGHT))
+}
+
+/// Computes the CORS headers of answers.
+#[derive(Debug)]
+pub(super) struct Cors {
+    rules: CorsLayer,
+    /// Headers for requests without an `Origin`, such as those of native apps.
+    without_origin: HeaderMap,
+}
+
+impl Cors {
+    pub(super) fn of(rules: CorsLayer) -> Self {
+        Self { without_origin: cors_headers(&rules, Request::new(())), rules }
+    }
+
+    /// CORS headers of the answer to a request. For `OPTIONS` they are the whole answer.
+    pub(super) fn headers<B>(&self, request: &Request<B>) -> Cow<'_, HeaderMap> {
+        if request.method() != Method::OPTIONS && !request.headers().contains_key(header::ORIGIN) {
+            return Cow::Borrowed(&self.without_origin);
+        }
+        let mut head = Request::new(());
+        (*head.method_mut(), *head.headers_mut()) =
+            (request.method().clone(), request.headers().clone());
+        Cow::Owned(cors_headers(&self.rules, head))
+    }
+
+    /// Adds the result of [`Self::headers`] to the headers of an answer.
+    pub(super) fn add(cors: &HeaderMap, answer: &mut HeaderMap) {
+        for (name, value) in cors {
+            if name == header::VARY {
+                answer.append(name, value.clone());
+            } else {
+                answer.insert(name, value.clone());
+            }
+        }
+    }
+}
+
+/// Applies the rules to an empty answer, and returns its headers. No rule waits for anything.
+fn cors_headers(rules: &CorsLayer, request: Request<()>) -> HeaderMap {
+    let empty = service_fn(|_: Request<()>| ready(Ok::<_, Infallible>(Response::new(()))));
+    let answer = rules.layer(empty).oneshot(request).now_or_never();
+    answer.and_then(Result::ok).map(|answer| answer.into_parts().0.headers).unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use super::auth::{Caller, Staff};
 use super::body::{Json, KeyedJson};
-use super::cached_json::{sent, with_rows};
+use super::cached_json::{RowWriter, sent};
 use super::cursors::{ListCursor, behind};
 use super::error::{ApiError, ApiResult};
 use super::filters::FilterQuery;
@@ -14,15 +14,14 @@ use super::params::{self, Params};
 use super::places;
 use super::reading::{FdIndex, ReadSnapshot, Reads};
 use super::render;
-use super::search::{DerivedIndex, comma, reach, warm, write_listing};
+use super::search::{reach, warm, write_listing};
 use super::titles::name;
 use super::writing::Log;
 use crate::clock;
 use crate::derived::door::ListPosition;
 use crate::derived::kitchens::Kitchens;
-use crate::derived::pieces::ROW_BYTES;
-use crate::derived::trip::{Trip, delivers, way_to};
-use crate::node::CityFacts;
+use crate::derived::trip::{Departure, Trip, delivers, way_to};
+use crate::node::{AppState, CityFacts};
 use crate::vault::Vault;
 use api::accounts::{StaffList, StaffMember, StaffRequest};
 use api::codes::Code;
@@ -75,9 +74,7 @@ pub(super) struct Browse {
         (status = 304, description = "Your copy is current"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn browse(
-    State(kitchens): State<Arc<Kitchens>>,
-    State(facts): State<Arc<CityFacts>>,
-    State(mut reached): State<DerivedIndex>,
+    State(parts): State<AppState>,
     reads: Reads,
     headers: HeaderMap,
     Params(asked): Params<Browse>,
@@ -88,32 +85,39 @@ pub(super) async fn browse(
     let (sorting, ignored) = wishes.sorting()?;
     let cursor = asked.cursor.as_deref().filter(|cursor| !cursor.is_empty());
     let cursor = cursor.map(ListCursor::parse).transpose()?;
-    warm(&reached)?;
+    warm(&parts.reached)?;
     // The in-memory map may be a moment behind the store.
     let mut wanted = reads.derived().await?;
     if let Some(ListCursor::At(reader)) = &cursor {
         wanted = wanted.max(reader.index);
     }
-    reach(&mut reached, wanted).await;
-    let index = *reached.borrow();
+    reach(&parts.reached, wanted).await;
+    let index = *parts.reached.borrow();
     let beginning = ListPosition { index, at: question.at, after: None };
     let (reader, skipped) = match cursor {
         Some(ListCursor::At(reader)) => (reader, 0),
         Some(ListCursor::Rows(rows)) => (beginning, rows),
         None => (beginning, asked.offset.unwrap_or(0)),
     };
-    let door = kitchens.door(question, &filters);
-    let rows = limit.saturating_add(skipped);
-    let (found, has_more) = door.list(sorting.unwrap_or_default(), &reader, rows);
-    let next = found.last().filter(|_| has_more);
-    let next_cursor = next.map(|(rank, _)| behind(&reader, rank));
-    let mut written = String::with_capacity(limit * ROW_BYTES);
-    for (_, seen) in found.iter().skip(skipped) {
-        comma(&mut written);
-        write_listing(&mut written, &facts, seen);
-    }
-    let page = Page::<shape::RestaurantSummary> { data: Vec::new(), next_cursor, has_more };
-    let json = with_rows(&page, &[("data", written)])?;
+    let state = parts.clone();
+    let read = move |effort| -> ApiResult<Option<String>> {
+        let door = state.kitchens.door(question, &filters).with_effort(effort);
+        let rows = limit.saturating_add(skipped);
+        let (found, has_more) = door.list(sorting.unwrap_or_default(), &reader, rows);
+        if door.gave_up() {
+            return Ok(None);
+        }
+        let next = found.last().filter(|_| has_more);
+        let next_cursor = next.map(|(rank, _)| behind(&reader, rank));
+        let page = Page::<shape::RestaurantSummary> { data: Vec::new(), next_cursor, has_more };
+        let mut rows = RowWriter::of(&page, found.len().min(limit))?;
+        rows.next_array()?;
+        for (_, seen) in found.iter().skip(skipped) {
+            write_listing(rows.row(), &state.facts, seen);
+        }
+        Ok(Some(rows.finish()))
+    };
+    let json = parts.brief_reads.run(&parts.long_reads, read).await?;
     let ignored = ignored.then_some([(IGNORED, "sort")]);
     Ok((ignored, sent(&headers, index, wanted <= index, json)))
 }
@@ -159,8 +163,9 @@ pub(super) async fn show(
         // Where the restaurant does not deliver, its own fee is shown.
         let way = way.as_ref().filter(|_| delivers(&restaurant, place));
         let (pace, by) = (kitchens.kitchen(id).and_then(|it| it.pace), Fulfilment::Delivery);
-        let trip = Trip::of(&restaurant, pace.as_ref(), place, by, way, now);
-        (trip.with_window(&restaurant, pace.as_ref(), by, now), way.is_some())
+        let departure = Departure::of(&restaurant, now);
+        let trip = Trip::of(&departure, pace.as_ref(), place, by, way);
+        (trip.with_window(&departure, pace.as_ref(), by), way.is_some())
     });
     let answer = render::restaurant(&facts, &Holidays::of(terms), now, &restaurant, to);
     Ok((FdIndex(read.index), axum::Json(answer)))

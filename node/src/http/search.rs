@@ -1,22 +1,20 @@
 //! Full-text search for restaurants and dishes.
 
-use super::cached_json::{sent, with_rows};
+use super::cached_json::{RowWriter, sent};
 use super::cursors::ShownResults;
 use super::error::{ApiError, ApiResult};
 use super::filters::FilterQuery;
 use super::params::{self, Params};
 use super::reading::Reads;
 use crate::derived::cards::{DishNow, VaryingDish, obligatory, targets, text};
-use crate::derived::door::{Door, Listing, Occasion, Sorting};
+use crate::derived::door::{Door, Effort, Listing, Occasion, Sorting};
 use crate::derived::kitchens::Kitchens;
-use crate::derived::pieces::{
-    ROW_BYTES, write_card, write_flag, write_money, write_name, write_number,
-};
-use crate::node::CityFacts;
-use api::choices;
+use crate::derived::pieces::{write_card, write_flag, write_money, write_name, write_number};
+use crate::node::{AppState, CityFacts};
 use api::codes::Code;
 use api::problem::Problem;
 use api::search as shape;
+use api::stock::Stock;
 use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::IntoResponse;
@@ -25,19 +23,20 @@ use domain::stock::Supply;
 use search::meaning::Sort;
 use search::{DishHit, Filters, Horizon, MenuIndex, Order, Query, Reading, Rung, Section, Worth};
 use serde::Deserialize;
+use serde_json::json;
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashMap};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 use storage::CityView;
 use tokio::sync::watch;
 
 /// Query of a search: the text, the customer's coordinates and the page.
 #[derive(Debug, Deserialize)]
 pub(super) struct SearchParams {
-    q: String,
-    lat: f64,
-    lng: f64,
-    limit: Option<usize>,
+    pub(super) q: String,
+    pub(super) lat: f64,
+    pub(super) lng: f64,
+    pub(super) limit: Option<usize>,
     cursor: Option<String>,
     offset: Option<usize>,
 }
@@ -68,33 +67,50 @@ pub(crate) type DerivedIndex = watch::Receiver<u64>;
         (status = 304, description = "Your copy is current"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn search(
-    State(index): State<MenuIndex>,
-    State(kitchens): State<Arc<Kitchens>>,
-    State(facts): State<Arc<CityFacts>>,
-    State(reached): State<DerivedIndex>,
+    State(parts): State<AppState>,
     reads: Reads,
     headers: HeaderMap,
     query: (Params<SearchParams>, Params<FilterQuery>),
 ) -> ApiResult<impl IntoResponse> {
     let (Params(asked), Params(wishes)) = query;
     let limit = params::limit(asked.limit)?;
-    let request = SearchRequest::of(&asked.q, &wishes, (asked.lat, asked.lng), &facts)?;
     let cursor = asked.cursor.as_deref().filter(|cursor| !cursor.is_empty());
     let shown = cursor.map(ShownResults::parse).transpose()?;
-    warm(&reached)?;
+    let ignored = wishes.sorting()?.1.then_some([(super::names::IGNORED, "sort")]);
+    warm(&parts.reached)?;
     let wanted = reads.derived().await?;
-    let head = searchable(&kitchens, wanted).await;
+    let head = searchable(&parts.kitchens, wanted).await;
     let page = ResultPage { limit, offset: asked.offset.unwrap_or(0), shown, stale: wanted > head };
-    let json =
-        SearchContext::of(&index, &kitchens, &facts, &request).answer(page, &|| reads.here())?;
-    let ignored = request.ignores_sort.then_some([(super::names::IGNORED, "sort")]);
+    let state = parts.clone();
+    let read = move |effort| {
+        let (index, facts) = (&state.menus, &*state.facts);
+        let Some(reading) = reading_of(index, &asked.q, facts, effort) else { return Ok(None) };
+        let request = SearchRequest::of(reading, &wishes, (asked.lat, asked.lng), &state.kitchens)?;
+        let context = SearchContext::of(index, &state.kitchens, facts, &request, effort);
+        let json = context.answer(&page, &|| reads.here());
+        if context.door.gave_up() { Ok(None) } else { json.map(Some) }
+    };
+    let json = parts.brief_reads.run(&parts.long_reads, read).await?;
     Ok((ignored, sent(&headers, head, wanted <= head, json)))
+}
+
+/// Interprets a search text. `None` if that may take more than the given effort.
+fn reading_of(
+    index: &MenuIndex,
+    text: &str,
+    facts: &CityFacts,
+    effort: Effort,
+) -> Option<Arc<Reading>> {
+    match effort {
+        Effort::Brief => index.known_reading(text, &facts.currency),
+        Effort::Unlimited => Some(index.reading(text, &facts.currency)),
+    }
 }
 
 /// A search, combined from its text and its query parameters. If both give a sort order or choose
 /// between delivery and pickup, the parameter wins.
 pub(super) struct SearchRequest {
-    pub(super) reading: Reading,
+    pub(super) reading: Arc<Reading>,
     /// Filters from the query parameters, plus those recognised in the search text.
     filters: Filters,
     /// Dish filters from the query parameters only, without those recognised in the search text.
@@ -102,28 +118,27 @@ pub(super) struct SearchRequest {
     question: Occasion,
     sorting: Option<Sorting>,
     order: Order,
-    /// Whether the parameter `sort` has an unknown value.
-    ignores_sort: bool,
 }
 
 impl SearchRequest {
     /// # Errors
     /// `param_invalid` if a parameter is wrong.
     pub(super) fn of(
-        text: &str,
+        reading: Arc<Reading>,
         wishes: &FilterQuery,
         (lat, lng): (f64, f64),
-        facts: &CityFacts,
+        kitchens: &Kitchens,
     ) -> ApiResult<Self> {
         let (mut filters, mut question) = (wishes.filters()?, wishes.question(lat, lng)?);
-        let (sorting, ignores_sort) = wishes.sorting()?;
+        let (sorting, _) = wishes.sorting()?;
         let Filters { diets, without, highest_price, .. } = filters;
         let name_filters = Filters { diets, without, highest_price, ..Filters::default() };
-        let reading = Reading::of(text, &facts.currency);
         reading.narrow(&mut filters);
         if let Some(fulfilment) = reading.fulfilment().filter(|_| !wishes.has_fulfilment()) {
             question.fulfilment = fulfilment;
         }
+        filters.offers |=
+            reading.asks_for_offers() && kitchens.offers().any(question.fulfilment, question.at);
         let (sorting, order) = match (sorting, reading.sort()) {
             (Some(_), _) => (sorting, Order::Worth),
             (None, None) => (None, Order::Fit),
@@ -132,7 +147,7 @@ impl SearchRequest {
             (None, Some(Sort::Fastest)) => (Some(Sorting::Minutes), Order::FitThenWorth),
             (None, Some(Sort::Best)) => (Some(Sorting::Rating), Order::FitThenWorth),
         };
-        Ok(Self { reading, filters, name_filters, question, sorting, order, ignores_sort })
+        Ok(Self { reading, filters, name_filters, question, sorting, order })
     }
 }
 
@@ -142,6 +157,7 @@ pub(super) struct SearchContext<'a> {
     kitchens: &'a Kitchens,
     facts: &'a CityFacts,
     request: &'a SearchRequest,
+    effort: Effort,
     pub(super) door: Door<'a>,
 }
 
@@ -162,10 +178,11 @@ impl<'a> SearchContext<'a> {
         kitchens: &'a Kitchens,
         facts: &'a CityFacts,
         request: &'a SearchRequest,
+        effort: Effort,
     ) -> Self {
-        let door = kitchens.door(request.question, &request.filters);
+        let door = kitchens.door(request.question, &request.filters).with_effort(effort);
         let door = if request.order == Order::Cheapest { door.with_prices() } else { door };
-        Self { index, kitchens, facts, request, door }
+        Self { index, kitchens, facts, request, effort, door }
     }
 
     /// Searches the text index and returns a part of the matches.
@@ -193,25 +210,37 @@ impl<'a> SearchContext<'a> {
                 },
             }),
         };
-        let found = match shown {
-            None => self.index.search(&query),
-            Some(shown) => self.index.search_on(&query, &|section, number| {
-                let kitchen = self.door.kitchen(number);
-                kitchen.is_some_and(|kitchen| shown.has(section, kitchen.restaurant.id))
-            }),
+        let seen = |section, number| {
+            shown.is_some_and(|shown| {
+                self.door.kitchen(number).is_some_and(|kitchen| shown.has(section, kitchen.id))
+            })
+        };
+        let found = match self.effort {
+            Effort::Brief => self.index.search_briefly(&query, &seen),
+            Effort::Unlimited => self.index.search_on(&query, &seen),
         };
         found.map_err(|error| match error {
             search::SearchError::TooDeep { .. } => {
                 ApiError::field(Code::ParamInvalid, "offset", "is at most 1000, with limit")
             }
+            search::SearchError::NotBrief => self.give_up(),
             search::SearchError::Broken(_) => ApiError::internal("searching", &error),
         })
     }
 
-    fn answer(&self, page: ResultPage, view: &dyn Fn() -> CityView) -> ApiResult<String> {
-        let ResultPage { limit, offset, shown, stale } = page;
+    /// Ends a brief search. Nobody sees the error, because the search is repeated without a limit.
+    fn give_up(&self) -> ApiError {
+        self.door.may_take_long();
+        ApiError::new(Code::Shedding)
+    }
+
+    fn answer(&self, page: &ResultPage, view: &dyn Fn() -> CityView) -> ApiResult<String> {
+        let ResultPage { limit, offset, ref shown, stale } = *page;
         let (reading, CityFacts { language, currency, .. }) = (&self.request.reading, self.facts);
         let mut found = self.found(reading, (offset, limit), shown.as_ref(), false)?;
+        if self.door.gave_up() {
+            return Err(self.give_up());
+        }
         let mut cuisine = found.similar.map(|concept| concept.name().to_owned());
         let is_first = shown.is_none();
         let elsewhere = if is_first { self.elsewhere(&found.elsewhere, limit) } else { Vec::new() };
@@ -221,21 +250,11 @@ impl<'a> SearchContext<'a> {
         {
             (cuisine, found) = (Some(name), search::Answer { rung: Rung::Similar, ..instead });
         }
-        // A result needs the stored record only in the moment after its menu changed.
-        let view = LazyCell::new(view);
-        let mut restaurants = String::with_capacity(found.restaurants.len() * ROW_BYTES);
-        let mut dishes = String::with_capacity(found.dishes.len() * ROW_BYTES);
-        for hit in &found.restaurants {
-            self.restaurant(&mut restaurants, hit.number);
-        }
-        for hit in &found.dishes {
-            self.dish(&mut dishes, hit, &view)?;
-        }
         let more = [found.restaurants_found, found.dishes_found];
         let more = more.into_iter().any(|found| found > offset.saturating_add(limit));
         // Clients that use `offset` get no cursor.
         let next_cursor = if more && offset == 0 {
-            let mut shown = shown.unwrap_or_default();
+            let mut shown = shown.clone().unwrap_or_default();
             let ids = found.restaurants.iter().map(|hit| hit.restaurant);
             ids.for_each(|id| shown.add(Section::Restaurants, id));
             found.dishes.iter().for_each(|hit| shown.add(Section::Dishes, hit.restaurant));
@@ -246,6 +265,7 @@ impl<'a> SearchContext<'a> {
         let answer = shape::SearchAnswer {
             restaurants: Vec::new(),
             dishes: Vec::new(),
+            similar_dishes: Vec::new(),
             rung: found.rung as u8,
             left_out: found.left_out,
             truncated: found.truncated,
@@ -253,28 +273,37 @@ impl<'a> SearchContext<'a> {
             next_cursor,
             has_more: more,
             did_you_mean: found.did_you_mean,
-            understood: reading.understood(language, currency),
+            understood: reading.understood(&self.request.filters, language, currency),
             cuisine,
             elsewhere,
         };
-        with_rows(&answer, &[("restaurants", restaurants), ("dishes", dishes)])
-    }
-
-    fn restaurant(&self, out: &mut String, number: u32) {
-        if let Some(seen) = self.door.see(number) {
-            comma(out);
-            write_listing(out, self.facts, &seen);
+        let mut rows = RowWriter::of(&answer, found.restaurants.len() + found.dishes.len())?;
+        let dishes = found.dishes.iter().map(|hit| (hit.number, Some(hit.dish)));
+        self.door.prefetch(found.restaurants.iter().map(|hit| (hit.number, None)).chain(dishes));
+        rows.next_array()?;
+        for seen in found.restaurants.iter().filter_map(|hit| self.door.see(hit.number)) {
+            write_listing(rows.row(), self.facts, &seen);
         }
+        // A result needs the stored record only in the moment after its menu changed.
+        let view = LazyCell::new(view);
+        for is_related in [false, true] {
+            rows.next_array()?;
+            for hit in found.dishes.iter().filter(|hit| hit.is_related == is_related) {
+                self.dish(&mut rows, hit, &view)?;
+            }
+        }
+        Ok(rows.finish())
     }
 
     /// Writes a dish with its present price and stock, since the index only contains texts.
-    fn dish(&self, out: &mut String, hit: &DishHit, view: &Records<'_>) -> ApiResult<()> {
+    fn dish(&self, rows: &mut RowWriter, hit: &DishHit, view: &Records<'_>) -> ApiResult<()> {
         let Some(seen) = self.door.see(hit.number) else { return Ok(()) };
         let Occasion { fulfilment, at, .. } = self.door.question();
         let prepared = seen.kitchen.cards().and_then(|cards| cards.get(hit.dish));
         let read;
         let (text, now) = match prepared {
             Some(card) => (&*card.text, card.at(fulfilment, at, &self.facts.time_zone)),
+            None if self.effort == Effort::Brief => return Err(self.give_up()),
             None => match self.read(&seen, hit.dish, view)? {
                 Some(found) => {
                     read = found;
@@ -288,14 +317,12 @@ impl<'a> SearchContext<'a> {
             // The price was raised a moment ago.
             return Ok(());
         }
-        comma(out);
-        out.extend(["{", text]);
+        let out = rows.row();
+        out.push('{');
+        out.push_str(text);
         write_money(out, "price", Some(now.price), &self.facts.currency);
         write_flag(out, "available_now", now.sold && seen.state.open);
-        let stock = serde_json::to_string(&now.stock)
-            .map_err(|error| ApiError::internal("writing a dish", &error))?;
-        write_name(out, "stock");
-        out.push_str(&stock);
+        write_stock(out, &now.stock);
         write_number(out, "more", hit.more);
         write_name(out, "restaurant");
         write_listing(out, self.facts, &seen);
@@ -306,12 +333,12 @@ impl<'a> SearchContext<'a> {
     /// Reads a dish from the store. `None` if it is hidden or archived by now.
     fn read(
         &self,
-        seen: &Listing,
+        seen: &Listing<'_>,
         dish: u32,
         view: &CityView,
     ) -> ApiResult<Option<(Box<str>, DishNow)>> {
         let Occasion { fulfilment, at, .. } = self.door.question();
-        let id = seen.kitchen.restaurant.id;
+        let id = seen.kitchen.id;
         let dish_id = seen.kitchen.cards_so_far().and_then(|cards| cards.id(dish));
         let Some(dish_id) = dish_id else { return Ok(None) };
         let dish = view.dish(id, dish_id)?.filter(|dish| !dish.hidden && !dish.archived);
@@ -345,7 +372,8 @@ impl<'a> SearchContext<'a> {
         }
         let most = counts.into_iter().max_by_key(|(name, count)| (*count, *name));
         let Some((cuisine, _)) = most else { return Ok(None) };
-        let reading = Reading::of(cuisine, &self.facts.currency);
+        let reading = reading_of(self.index, cuisine, self.facts, self.effort);
+        let reading = reading.ok_or_else(|| self.give_up())?;
         let found = self.found(&reading, (offset, limit), None, false)?;
         let is_there = found.restaurants_found > 0 && found.rung == Rung::AllWords;
         Ok(is_there.then(|| (cuisine.to_owned(), found)))
@@ -361,6 +389,9 @@ impl<'a> SearchContext<'a> {
         if elsewhere.restaurants.is_empty() && elsewhere.with_dish.is_empty() {
             return Vec::new();
         }
+        if !self.door.may_take_long() {
+            return Vec::new();
+        }
         let question = Occasion { fulfilment: Fulfilment::Pickup, ..self.door.question() };
         let anything = Filters::default();
         let door = self.kitchens.door(question, &anything);
@@ -370,7 +401,7 @@ impl<'a> SearchContext<'a> {
             let standing = self.door.standing(**number, None);
             standing.worth == Worth::Nothing || standing.fails != 0
         });
-        let mut near: Vec<Listing> = numbers.filter_map(|number| door.see(*number)).collect();
+        let mut near: Vec<Listing<'_>> = numbers.filter_map(|number| door.see(*number)).collect();
         near.sort_by_key(|seen| (!seen.state.open, seen.to.distance_m, seen.kitchen.number));
         near.dedup_by_key(|seen| seen.kitchen.number);
         near.truncate(limit);
@@ -379,64 +410,40 @@ impl<'a> SearchContext<'a> {
 }
 
 /// Summary of a restaurant for this customer.
-fn summary(facts: &CityFacts, seen: &Listing) -> api::restaurants::RestaurantSummary {
+fn summary(facts: &CityFacts, seen: &Listing<'_>) -> api::restaurants::RestaurantSummary {
     let restaurant = &seen.kitchen.restaurant;
     let mut summary = super::render::summary(facts, seen.state, restaurant, Some(seen.to));
     summary.price_level = seen.price_level;
+    summary.offer = seen.offer.map(|offer| offer.shape.clone());
     summary
 }
 
 /// Writes the summary of a restaurant as JSON.
-pub(super) fn write_listing(out: &mut String, facts: &CityFacts, seen: &Listing) {
-    let Listing { kitchen, state, to, price_level } = seen;
-    write_card(out, &kitchen.card, &facts.currency, state, to, *price_level);
+pub(super) fn write_listing(out: &mut String, facts: &CityFacts, seen: &Listing<'_>) {
+    let Listing { kitchen, state, to, price_level, offer } = seen;
+    let offer = offer.map(|offer| &*offer.json);
+    write_card(out, &kitchen.card, &facts.currency, state, to, *price_level, offer);
 }
 
-/// Adds a comma between two rows.
-pub(super) fn comma(out: &mut String) {
-    if !out.is_empty() {
-        out.push(',');
+/// Writes the stock of a dish as a further field of a JSON object.
+fn write_stock(out: &mut String, stock: &Stock) {
+    /// The stock of most dishes, whose portions nobody counts.
+    static USUAL: LazyLock<String> = LazyLock::new(|| json!(Stock::default()).to_string());
+    write_name(out, "stock");
+    if *stock == Stock::default() {
+        out.push_str(&USUAL);
+    } else {
+        out.push_str(&json!(stock).to_string());
     }
-}
-
-/// Suggest search texts while the customer types
-///
-/// Only texts with results at this place are suggested, those of open restaurants first.
-#[utoipa::path(get, path = "/autocomplete", tag = "browse",
-    params(("q" = String, Query, description = "Text typed so far"),
-        ("lat" = f64, Query, description = "Latitude in degrees", minimum = -90, maximum = 90),
-        ("lng" = f64, Query, description = "Longitude in degrees", minimum = -180, maximum = 180),
-        ("fulfilment" = Option<choices::Fulfilment>, Query,
-            description = "Delivery or pickup; delivery if absent"),
-        ("open_now" = Option<bool>, Query,
-            description = "Only texts with results that can be ordered now"),
-        ("limit" = Option<u32>, Query,
-            description = "Number of results, 1 to 20; 20 if absent", minimum = 1, maximum = 20)),
-    responses((status = 200, body = shape::Suggestions, description = "Suggested search texts"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
-pub(super) async fn autocomplete(
-    State(index): State<MenuIndex>,
-    State(kitchens): State<Arc<Kitchens>>,
-    State(reached): State<DerivedIndex>,
-    Params(asked): Params<SearchParams>,
-    Params(wishes): Params<FilterQuery>,
-) -> ApiResult<impl IntoResponse> {
-    let limit = params::limit(asked.limit)?.min(search::MAX_SUGGESTIONS);
-    let (question, filters) = (wishes.question(asked.lat, asked.lng)?, wishes.filters()?);
-    warm(&reached)?;
-    let door = kitchens.door(question, &filters);
-    let worth = |number| match door.standing(number, None) {
-        standing if standing.fails == 0 && filters.fit_one_of(standing.dishes) => standing.worth,
-        _ => Worth::Nothing,
-    };
-    let suggestions = index.suggest(&asked.q, limit, &worth);
-    let suggestions = suggestions.into_iter().map(|suggestion| suggestion.text).collect();
-    Ok(axum::Json(shape::Suggestions { suggestions }))
 }
 
 /// Waits briefly until derived data includes this log index. After the timeout the request is
 /// answered with older data, and the answer states its log index.
-pub(super) async fn reach(reached: &mut DerivedIndex, index: u64) {
+pub(super) async fn reach(reached: &DerivedIndex, index: u64) {
+    if *reached.borrow() >= index {
+        return;
+    }
+    let mut reached = reached.clone();
     let there = reached.wait_for(|reached| *reached >= index);
     let _ = tokio::time::timeout(super::reading::BROWSE_WITHIN, there).await;
 }
@@ -445,7 +452,7 @@ pub(super) async fn reach(reached: &mut DerivedIndex, index: u64) {
 /// `index`. Returns the log index that it has reached.
 pub(super) async fn searchable(kitchens: &Kitchens, index: u64) -> u64 {
     if *kitchens.searchable.borrow() < index {
-        reach(&mut kitchens.searchable.subscribe(), index).await;
+        reach(&kitchens.searchable.subscribe(), index).await;
     }
     *kitchens.searchable.borrow()
 }

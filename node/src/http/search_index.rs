@@ -6,6 +6,7 @@ use super::filters::FilterQuery;
 use super::params::Params;
 use super::search::{SearchContext, SearchRequest, warm};
 use super::writing::Log;
+use crate::derived::door::Effort;
 use crate::node::AppState;
 use api::problem::Problem;
 use api::search as shape;
@@ -89,9 +90,11 @@ pub(super) async fn explain(
     query: (Params<ExplainQuery>, Params<FilterQuery>),
 ) -> ApiResult<axum::Json<shape::SearchExplanation>> {
     let (Params(asked), Params(wishes)) = query;
-    let request = SearchRequest::of(&asked.q, &wishes, (asked.lat, asked.lng), &parts.facts)?;
+    let reading = parts.menus.reading(&asked.q, &parts.facts.currency);
+    let request = SearchRequest::of(reading, &wishes, (asked.lat, asked.lng), &parts.kitchens)?;
     warm(&parts.reached)?;
-    let finding = SearchContext::of(&parts.menus, &parts.kitchens, &parts.facts, &request);
+    let finding =
+        SearchContext::of(&parts.menus, &parts.kitchens, &parts.facts, &request, Effort::Unlimited);
     let found = finding.found(&request.reading, (0, EXPLAINED), None, false)?;
     let words = parts
         .menus

@@ -273,7 +273,7 @@ pub(crate) struct KeyReplicator {
 impl KeyReplicator {
     /// Answers other nodes, fetches missing keys and compares secrets until `stop`.
     pub(crate) async fn run(self, stop: CancellationToken) {
-        let AppState { city, vault, .. } = &self.parts;
+        let (city, vault) = (&self.parts.city, &self.parts.vault);
         let Some(mut questions) = city.questions() else {
             return tracing::error!("questions of other nodes are already answered elsewhere");
         };

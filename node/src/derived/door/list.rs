@@ -1,7 +1,7 @@
 //! Lists the restaurants that serve an address. It visits the nearest ones first, and stops when no
 //! farther one can rank high enough to be on the requested page.
 
-use super::{Door, ListPosition, Listing, Occasion, PLANE_IS_TRUE, Rank, Sorting};
+use super::{DETAIL_STEPS, Door, ListPosition, Listing, Occasion, PLANE_IS_TRUE, Rank, Sorting};
 use crate::derived::kitchens::Kitchen;
 use crate::derived::trip::Trip;
 use crate::eta::Pace;
@@ -15,7 +15,12 @@ impl Door<'_> {
         sorting: Sorting,
         reader: &ListPosition,
         limit: usize,
-    ) -> (Vec<(Rank, Listing)>, bool) {
+    ) -> (Vec<(Rank, Listing<'_>)>, bool) {
+        // A later page in this order looks up the earlier time estimates of the whole city.
+        let needs_history = sorting == Sorting::Minutes && reader.after.is_some();
+        if (needs_history || !self.table.knows_places()) && !self.may_take_long() {
+            return (Vec::new(), false);
+        }
         let then = self.kitchens.as_of(reader.index);
         let paces = (sorting == Sorting::Minutes).then(|| self.kitchens.paces_as_of(reader.index));
         let mut best: BinaryHeap<(Rank, u32)> = BinaryHeap::new();
@@ -45,11 +50,11 @@ impl Door<'_> {
             (best.len() > limit.saturating_add(1)).then(|| best.pop())
         };
         // These may have had another place when the first page was read.
-        for (number, before) in &then {
+        for (number, before) in then.iter().take_while(|_| !self.gave_up()) {
             visit(&mut best, *number, Some(before));
         }
         for (about_m, group) in self.table.by_place().nearest_first(self.here, self.farthest_m()) {
-            if is_behind(&best, false, self.table.most_stars, about_m) {
+            if self.gave_up() || is_behind(&best, false, self.table.most_stars, about_m) {
                 break;
             }
             for number in group.iter().filter(|number| !then.contains_key(number)) {
@@ -59,6 +64,7 @@ impl Door<'_> {
         let mut ranks = best.into_sorted_vec();
         let more = ranks.len() > limit;
         ranks.truncate(limit);
+        self.prefetch(ranks.iter().map(|(_, number)| (*number, None)));
         let seen = |(rank, number)| Some((rank, self.seen(self.table.kitchen(number)?)));
         (ranks.into_iter().filter_map(seen).collect(), more)
     }
@@ -73,17 +79,18 @@ impl Door<'_> {
         pace: Option<&Pace>,
     ) -> Rank {
         let Occasion { place, fulfilment, at: wanted_at, .. } = self.question;
-        let to =
-            Trip::of(&kitchen.restaurant, pace, place, fulfilment, self.way.as_ref(), wanted_at);
+        self.spend(DETAIL_STEPS);
+        let from = kitchen.departure(wanted_at);
+        let to = Trip::of(&from, pace, place, fulfilment, self.way.as_ref());
         let by = match sorting {
             Sorting::Distance => 0,
             // Restaurants without a public rating come last.
             Sorting::Rating => kitchen.stars.map_or(0, |stars| -(stars * 100.0).round() as i64),
             Sorting::DeliveryFee => to.fee.0,
             Sorting::Minutes => to.minutes.unwrap_or(i64::MAX),
-            Sorting::Minimum => kitchen.restaurant.profile.minimum.0,
+            Sorting::Minimum => from.minimum.0,
         };
         let closed = !self.state(kitchen, at).open;
-        Rank { closed, by, distance_m: to.distance_m, id: kitchen.restaurant.id }
+        Rank { closed, by, distance_m: to.distance_m, id: kitchen.id }
     }
 }
