@@ -1,7 +1,7 @@
 //! `fdload bench search`: measures how many searches and restaurant lists one node answers per
 //! second, compared with the simplest request, and their latency at half of that rate, alone and
 //! beside orders. PostgreSQL and Meilisearch get the same restaurants and searches. At the end the
-//! city has ten times the restaurants.
+//! city has ten times the restaurants, and only one node, which is filled three times as fast.
 
 mod compare;
 mod crowd;
@@ -12,7 +12,7 @@ mod task;
 
 use std::collections::HashMap;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Result, ensure};
 use api::wire::Point;
@@ -51,6 +51,9 @@ pub struct Options {
     /// Measure again in a city with this many times as many restaurants. 1 skips that measurement.
     #[arg(long, default_value_t = 10)]
     pub times: usize,
+    /// Give the first city one node, as the larger one has. It is filled three times as fast.
+    #[arg(long)]
+    pub single_node: bool,
     /// Measure only fd, and no other search engine.
     #[arg(long)]
     pub alone: bool,
@@ -64,7 +67,8 @@ pub struct Options {
 /// # Errors
 /// A program of fd does not start, or a request fails. Other search engines may be missing.
 pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
-    let mut cluster = Cluster::start(setup).await?;
+    let first = CitySetup { single_node: options.single_node, ..setup.clone() };
+    let mut cluster = Cluster::start(&first).await?;
     let task = Task::new(cluster.founding.centre, options.restaurants);
     let measured = measure(options, &task, &mut cluster).await;
     cluster.stop().await;
@@ -82,7 +86,8 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     }
     if options.times > 1 {
         let data = setup.data.as_ref().map(|data| data.join("larger"));
-        let mut cluster = Cluster::start(&CitySetup { data, ..setup.clone() }).await?;
+        let mut cluster =
+            Cluster::start(&CitySetup { data, single_node: true, ..setup.clone() }).await?;
         let task = Task::new(cluster.founding.centre, options.restaurants * options.times);
         let measured = measure_larger(options, &task, &mut cluster).await;
         cluster.stop().await;
@@ -133,10 +138,12 @@ async fn measure_larger(options: &Options, task: &Task, cluster: &mut Cluster) -
 async fn fill(task: &Task, cluster: &Cluster) -> Result<BenchCity> {
     let shop = BenchCity::open(cluster, true).await?;
     eprintln!("opening {} restaurants", task.houses.len());
+    let began = Instant::now();
     let index = town::open(&shop, cluster, &task.houses).await?;
     let Point { lat, lng } = task.centre;
     let newest = format!("/v1/search?q=pizza&lat={lat}&lng={lng}&after={index}");
     searchable(&cluster.addresses, &newest).await?;
+    eprintln!("they can be found after {:.0} s", began.elapsed().as_secs_f64());
     Ok(shop)
 }
 

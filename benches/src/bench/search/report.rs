@@ -115,9 +115,11 @@ impl Report {
 
     pub(super) fn to_table(&self, options: &Options) -> String {
         let Options { connections, orders, .. } = options;
+        let nodes = if options.single_node { "one" } else { "three" };
         let mut text = format!(
-            "{connections} connections to one node of three; all of them and the generator share \
-             this machine.\nOther search engines were measured without the nodes.\n\n"
+            "{connections} connections to one node of {nodes}; all of them and the generator share \
+             this machine.\nThe larger city has one node. Other search engines were measured \
+             without the nodes.\n\n"
         );
         let _ = writeln!(
             text,
