@@ -6,6 +6,7 @@ use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
+use api::orders::OrderPlaced;
 use api::pings::{Motion, TrackPoint, encode_track};
 use domain::ids::{DeliveryId, OrderId};
 use domain::position::Position;
@@ -82,7 +83,7 @@ impl CarriedOrder {
         let shot = &shop.shots[courier % shop.shots.len()];
         let order = shot.ask.clone().with_key(&format!("carried-{courier}"));
         let order = shop.customers[shot.customer].ask(nodes, "order", order).await?;
-        let api::orders::Order { order_id, restaurant_id, .. } = parse("order", &order)?;
+        let OrderPlaced { order_id, restaurant_id, .. } = parse("order", &order)?;
         let set = |path: &str, status| send(Method::PATCH, path, &json!({"status": status}));
         let path = format!("/restaurant/{restaurant_id}/order/{order_id}/status");
         for status in ["accepted", "ready"] {
