@@ -144,10 +144,13 @@ impl CarriedOrder {
 /// # Errors
 /// A socket or a stream ends.
 pub(super) async fn measure(couriers: Vec<FollowedCourier>, lasts: Duration) -> Result<Delays> {
-    let (now, count) = (Instant::now(), couriers.len() as f64);
+    let now = Instant::now();
     let mut rides = tokio::task::JoinSet::new();
     for (number, courier) in couriers.into_iter().enumerate() {
-        rides.spawn(courier.ride(now + PING_EVERY.mul_f64(number as f64 / count), lasts));
+        // Steps of an irrational size, because equal parts of a second would all meet the same
+        // moment between two exchanges of the nodes.
+        let share = (number as f64 * std::f64::consts::SQRT_2).fract();
+        rides.spawn(courier.ride(now + PING_EVERY.mul_f64(share), lasts));
     }
     let mut all = Delays::default();
     while let Some(part) = rides.join_next().await {
