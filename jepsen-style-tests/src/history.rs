@@ -61,7 +61,7 @@ pub struct HistoryLine {
     pub i: u64,
     /// Nanoseconds since the start of the run, on one monotonic clock.
     pub t: u64,
-    /// Process.
+    /// Client or part of the harness that wrote this line.
     pub p: Process,
     /// Kind of the line.
     #[serde(rename = "type")]

@@ -183,7 +183,7 @@ pub enum StartError {
          ({why}). Start one of them, then start this node again"
     )]
     NotRepaired {
-        /// The nodes of the majority.
+        /// Ids of the nodes whose data agrees, and differs from that of this node.
         nodes: Vec<u64>,
         /// The reason for which the last attempt failed.
         why: String,

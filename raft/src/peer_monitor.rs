@@ -19,7 +19,7 @@ const LOOK: Duration = Duration::from_millis(20);
 /// Longest response time, in milliseconds, with which an answer is used to compare clocks.
 const COMPARED_WITHIN_MS: i64 = 1_000;
 
-/// The other members, by id.
+/// Tracks for each other node, by id, whether it answers.
 #[derive(Debug, Default)]
 pub(crate) struct PeerMonitor {
     members: Mutex<BTreeMap<u64, PeerState>>,

@@ -66,7 +66,7 @@ pub struct World {
     pub nodes: Nodes,
     /// Acknowledged orders.
     pub ledger: Ledger,
-    /// Statistics.
+    /// Counters and latencies that the demo shows.
     pub figures: Figures,
     /// Errors of the arrival times that customers were shown.
     pub arrivals: ArrivalReport,
@@ -76,7 +76,7 @@ pub struct World {
     pub told: OrderPins,
     /// Operator with all rights.
     pub operator: SimulatedPerson,
-    /// Customers.
+    /// Simulated customers who place orders.
     pub customers: Vec<Customer>,
     /// Cooks. Each works for many restaurants.
     pub cooks: Vec<Cook>,
@@ -97,7 +97,7 @@ pub struct World {
 pub struct RestaurantLocation {
     /// Id of the restaurant.
     pub id: RestaurantId,
-    /// Coordinates.
+    /// Latitude and longitude of the restaurant.
     pub point: Point,
 }
 

@@ -57,7 +57,7 @@ struct EvidenceLine<'a> {
     place: usize,
     /// Node that returned it. `None` if it belongs to no node.
     node: Option<u64>,
-    /// Content.
+    /// Data that was read for the checks, such as orders or events.
     evidence: Evidence,
     /// Whether it was collected after all faults had ended.
     at_rest: bool,

@@ -68,7 +68,7 @@ impl<'a> Operation<'a> {
 pub struct MalformedHistory {
     /// Number of the line.
     pub line: u64,
-    /// Reason.
+    /// Rule of the history format that the line breaks.
     pub why: &'static str,
 }
 

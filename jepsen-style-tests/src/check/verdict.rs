@@ -66,7 +66,7 @@ pub struct Finding {
     pub invariant: Invariant,
     /// Short description of the invariant.
     pub title: &'static str,
-    /// Result.
+    /// Whether the invariant held, was broken, or could not be decided.
     pub verdict: Verdict,
 }
 
@@ -89,7 +89,7 @@ pub enum Verdict {
     /// No result: the check ran out of time, or the history is too ambiguous to decide. This fails
     /// a run.
     Undecided {
-        /// Reason.
+        /// Explanation of why the check has no result.
         why: String,
     },
     /// The history contains nothing that this invariant concerns.
