@@ -11,6 +11,9 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 
+/// URL that is used without `--url` and `FD_URL`: the directory of `fdctl config init`.
+pub(crate) const DEFAULT_URL: &str = "http://127.0.0.1:8080";
+
 /// Global options, for every command that talks to a city.
 ///
 /// clap finds an argument by its id, and a command's own argument hides a global one with the same
@@ -26,7 +29,7 @@ pub(crate) struct GlobalOptions {
         global = true,
         env = "FD_URL",
         value_delimiter = ',',
-        default_value = "http://127.0.0.1:8080"
+        default_value = DEFAULT_URL
     )]
     url: Vec<String>,
     /// Wait until the answer includes the change with this log index (position in the city's log)

@@ -2,7 +2,7 @@
 
 use crate::city::{NodeHealth, node_health};
 use crate::config::problems_of;
-use crate::connection::GlobalOptions;
+use crate::connection::{DEFAULT_URL, GlobalOptions};
 use crate::exit::Exit;
 use anyhow::Context;
 use cluster_config::Config;
@@ -24,7 +24,8 @@ const BEHIND: u64 = 10_000;
 /// Check the nodes of a city, and configuration files on this machine
 ///
 /// Each line shows a passed check, or a problem and how to solve it. No login is needed. For the
-/// configuration of a node, the files that it names and the speed of its disk are checked too.
+/// configuration of a node, the files that it names and the speed of its disk are checked too,
+/// and without --url the city is reached through that node.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Doctor {
     /// Configuration files of nodes and directories on this machine
@@ -64,7 +65,7 @@ pub(crate) async fn run(command: Doctor, global: &GlobalOptions) -> anyhow::Resu
     for file in &command.files {
         check_file(file, &mut findings)?;
     }
-    match node_health(global.urls()).await {
+    match node_health(urls_to_ask(global.urls(), &command.files)).await {
         Ok(nodes) => check_nodes(&nodes, &mut findings),
         Err(error) => findings.wrong(
             "city",
@@ -80,6 +81,16 @@ pub(crate) async fn run(command: Doctor, global: &GlobalOptions) -> anyhow::Resu
         findings.iter().map(line).collect()
     })?;
     Ok(if findings.iter().all(|finding| finding.good) { Exit::Yes } else { Exit::No })
+}
+
+/// Returns the URLs that the operator gave. Without any, returns those of the configured nodes.
+fn urls_to_ask(given: Vec<String>, files: &[PathBuf]) -> Vec<String> {
+    let url = |config: Config| {
+        let scheme = if config.http.certificate.is_some() { "https" } else { "http" };
+        format!("{scheme}://{}", config.node.http_advertise)
+    };
+    let nodes: Vec<_> = files.iter().filter_map(|file| Config::load(file).ok()).map(url).collect();
+    if given == [DEFAULT_URL] && !nodes.is_empty() { nodes } else { given }
 }
 
 fn check_file(file: &Path, findings: &mut Findings) -> anyhow::Result<()> {
@@ -259,6 +270,19 @@ mod tests {
     fn even_number_of_nodes_is_reported() {
         let wrong = wrong_in(&[node(1, |_| {}), node(2, |_| {})]);
         assert_eq!(wrong, ["city: 2 nodes survive no more failures than 1: add or remove one"]);
+    }
+
+    #[test]
+    fn without_a_given_url_the_node_of_the_configuration_is_asked() {
+        let dir = tempfile::tempdir().unwrap();
+        let files = [dir.path().join("node.toml")];
+        let text = "[node]\nid = 1\nhttp_listen = \"127.0.0.1:8181\"\n\
+            [tls]\nplain_on_loopback = true";
+        fs::write(&files[0], format!("{}\n{text}", cluster_config::SAMPLE_CITY)).unwrap();
+        let asked = |given: &str, files: &[PathBuf]| urls_to_ask(vec![given.to_owned()], files);
+        assert_eq!(asked(DEFAULT_URL, &files), ["http://127.0.0.1:8181"]);
+        assert_eq!(asked("http://a:1", &files), ["http://a:1"]);
+        assert_eq!(asked(DEFAULT_URL, &[]), [DEFAULT_URL]);
     }
 
     #[test]
