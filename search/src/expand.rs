@@ -45,6 +45,8 @@ const ONLY_THE_WORD: f32 = 0.15;
 /// Weight of a match with a dish that only has the family and the ingredients of the searched one:
 /// a pizza with tuna for the query "Pizza Tonno".
 const COMPOSED: f32 = 0.8;
+/// Share of the best correction's weight that others need in order to be tried together with it.
+const LIKELY_CORRECTION: f32 = 0.9;
 
 /// Strictness of a lookup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,11 +87,12 @@ impl Lookup<'_> {
 
     /// Whether a term matches wherever a menu mentions it. A drink never does, since a stew "in red
     /// wine" is none. Neither does a dish with further terms or filters: a chicken wrap with salad
-    /// is no "chicken salad".
+    /// is no "chicken salad". Neither does a dish for which the data files name a substitute.
     fn is_loose(&self, term: &reading::Term) -> bool {
         let is_drink = term.senses.first().is_some_and(|it| it.concept.kind() == Kind::Drink);
         let has_more = self.terms.len() > 1 || self.reading.filters_dishes();
-        let is_strict = is_drink || term.role >= Role::Dish && has_more;
+        let has_substitute = term.senses.first().is_some_and(|it| it.concept.has_substitute());
+        let is_strict = is_drink || term.role >= Role::Dish && (has_more || has_substitute);
         matches!(self.step, Step::Loose | Step::AllTypos) && !(term.is_known() && is_strict)
     }
 
@@ -98,10 +101,13 @@ impl Lookup<'_> {
     fn senses<'t>(&self, term: &'t reading::Term) -> impl Iterator<Item = &'t Sense> {
         let (step, best) = (self.step, term.senses.first().map_or(0.0, |sense| sense.weight));
         let only_best = term.is_known() && !self.is_loose(term);
+        let corrected = term.senses.iter().find(|sense| matches!(sense.how, How::Mistyped(_)));
+        let likely = corrected.map_or(0.0, |sense| sense.weight * LIKELY_CORRECTION);
         term.senses.iter().filter(move |sense| match sense.how {
             _ if only_best => sense.weight >= best,
             How::Written | How::Begun => true,
-            How::Mistyped(_) => matches!(step, Step::RareTypos | Step::AllTypos),
+            How::Mistyped(_) if step == Step::RareTypos => sense.weight >= likely,
+            How::Mistyped(_) => step == Step::AllTypos,
         })
     }
 }

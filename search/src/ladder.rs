@@ -5,7 +5,7 @@ use crate::collect::Matches;
 use crate::error::SearchError;
 use crate::expand::{Lookup, Step};
 use crate::index::{Access, VersionedWeights};
-use crate::meaning::{Concept, How};
+use crate::meaning::{Concept, How, Kind};
 use crate::query::{Elsewhere, Order, Query, Rung, Section};
 use crate::rank::{Counted, Pass, Ranking};
 use crate::reading::{Role, Term};
@@ -21,9 +21,9 @@ const ENOUGH_AS_TYPED: usize = 20;
 const BETTER_BY: usize = 5;
 /// Minimum number of dishes in the results. A shorter list is filled up with related dishes.
 const SHORT_LIST: usize = 3;
-/// Minimum length of a word with a typo for which similar dishes are searched. A shorter one may
-/// mean something else.
-const CLEAR_TYPO: usize = 6;
+/// Letters that a mistyped word needs for each typo, and once more, so that similar dishes are
+/// searched for it. A shorter word may mean something else.
+const CLEAR_TYPO: usize = 3;
 /// Maximum number of restaurants in each list of [`Elsewhere`].
 const ELSEWHERE: usize = 200;
 
@@ -168,9 +168,14 @@ impl<'a, 'q> Ladder<'a, 'q> {
             let by_score = if term.role == Role::Plain { telling } else { 0.0 };
             // A guess may be a usual word that only resembles a dish.
             let is_guess = term.role > Role::Plain && !term.is_known();
-            let role = if is_guess { Role::Ingredient } else { term.role };
+            // A drink that nobody sells may be an ingredient: "hake in cider".
+            let is_drink = term.senses.first().is_some_and(|it| it.concept.kind() == Kind::Drink);
+            let is_doubtful = is_guess || is_drink && telling <= 0.0;
+            let role = if is_doubtful { term.role.min(Role::Ingredient) } else { term.role };
+            let is_on_no_menu = widest.iter().all(|it| it.words[place].documents == 0);
             // A dish that nobody sells stays to the end, so that a similar one is found.
-            let counts = telling > 0.0 || term.is_known() && term.role >= Role::Dish;
+            let counts = telling > 0.0 && !(term.role == Role::Plain && is_on_no_menu)
+                || term.is_known() && term.role >= Role::Dish;
             (counts, role, !is_guess, telling > 0.0, by_score.to_bits(), std::cmp::Reverse(place))
         };
         let mut terms = self.query.reading.terms.clone();
@@ -252,8 +257,10 @@ impl<'a, 'q> Ladder<'a, 'q> {
 
     /// Looks for the family or the cuisine of a dish that nobody offers here.
     fn similar(&mut self, terms: &[Term]) -> Result<(), SearchError> {
-        let is_clear = |term: &&Term| {
-            term.is_known() || term.how() == Some(How::Mistyped(1)) && term.word.len() >= CLEAR_TYPO
+        let is_clear = |term: &&Term| match term.how() {
+            Some(How::Written) => true,
+            Some(How::Mistyped(typos)) => term.word.len() >= CLEAR_TYPO * usize::from(typos + 1),
+            Some(How::Begun) | None => false,
         };
         let sense = terms.first().filter(is_clear).and_then(|term| term.senses.first());
         sense.map_or(Ok(()), |sense| self.stand_in(sense.concept))

@@ -9,6 +9,8 @@ use domain::order::Fulfilment;
 
 /// Maximum number of meanings that are searched for one part of a text.
 const SENSES: usize = 6;
+/// Minimum length of a text that counts as the name of a chain although it is incomplete.
+const MIN_BEGUN_BRAND: usize = 6;
 
 /// Search text with its meaning.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -132,7 +134,8 @@ impl Reading {
         }
         terms.truncate(MAX_WORDS);
         let mut senses = meaning.parts.iter().filter_map(|part| part.senses.first());
-        let brand = senses.find(|it| it.concept.kind() == Kind::Brand && it.how != How::Begun);
+        let is_clear = |it: &Sense| it.how != How::Begun || text.len() >= MIN_BEGUN_BRAND;
+        let brand = senses.find(|it| it.concept.kind() == Kind::Brand && is_clear(it));
         Self { text: text.to_lowercase(), terms, brand: brand.map(|it| it.concept), meaning }
     }
 

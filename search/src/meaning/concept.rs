@@ -86,7 +86,12 @@ impl Concept {
     /// soup. `None` for all other concepts.
     pub fn composed_of(self) -> Option<Self> {
         let family = self.families().find(|family| self.name().contains(family.name()));
-        family.filter(|_| self.kind() == Kind::Dish && self.ingredients().next().is_some())
+        // Pizzas have Italian names. A Greek salad is more than a salad with feta.
+        let is_named = |it: Self| {
+            self.name().starts_with("pizza")
+                || self.name().contains(it.name().trim_end_matches('s'))
+        };
+        family.filter(|_| self.kind() == Kind::Dish && self.ingredients().any(is_named))
     }
 
     /// Concepts whose dishes can stand in for this one, the closest first: those that its entry
@@ -100,6 +105,11 @@ impl Concept {
         let cuisine = cuisines.max_by_key(|cuisine| cuisine.cuisines().count());
         let named = self.record().like.iter().map(|like| Self(*like));
         named.chain(family).chain(wider).chain(self.meat()).chain(cuisine)
+    }
+
+    /// Whether the concept's entry in the data files names others that stand in for it.
+    pub(crate) fn has_substitute(self) -> bool {
+        !self.record().like.is_empty()
     }
 
     /// Whether the concept is usually served with another dish: a side dish, a sauce or a drink.

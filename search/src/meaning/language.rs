@@ -125,6 +125,11 @@ const MIN_DIMINUTIVE: usize = 6;
 pub(super) fn first_forms(word: &str, mut found: impl FnMut(&str, Languages)) {
     bend(word, PLURALS, &mut found);
     bend(word, ENDINGS, &mut found);
+    diminutives(word, found);
+}
+
+/// Calls `found` with each word of which this one may be a diminutive.
+pub(super) fn diminutives(word: &str, mut found: impl FnMut(&str, Languages)) {
     if word.len() >= MIN_DIMINUTIVE {
         bend(word.strip_suffix('s').unwrap_or(word), DIMINUTIVES, &mut found);
     }

@@ -255,12 +255,12 @@ impl Lexicon {
     fn add_name(&mut self, end: End, kind: Kind, phrase: &str) {
         let mut tokens = tokens(phrase, NAME_WORDS);
         // Small words may be left out or differ. But names such as "to go" and "para llevar"
-        // consist of them.
+        // consist of them, and "pão de ló" is more than "pão".
         let is_small = |token: &_| {
             let roles = [Small::Link, Small::With, Small::And];
             roles.iter().any(|role| self.small.is(token, *role))
         };
-        if kind != Kind::Wish && !tokens.iter().all(is_small) {
+        if kind != Kind::Wish && tokens.iter().filter(|token| !is_small(token)).count() > 1 {
             tokens.retain(|token| !is_small(token));
         }
         let name: Vec<&str> = tokens.iter().map(|token| token.text.as_str()).collect();

@@ -1,9 +1,9 @@
 //! Finds names of concepts in a text: exact, inflected, joined, incomplete or with typos.
 
 use super::grammar::Small;
-use super::language::{Languages, first_forms, without_umlauts};
+use super::language::{Languages, diminutives, first_forms, without_umlauts};
 use super::lexicon::{End, Lexicon};
-use super::nearest::nearest;
+use super::nearest::{nearest, typos};
 use super::tokens::{Before, Token};
 
 /// Kind of match between a typed word and a known one.
@@ -25,6 +25,8 @@ const BEGUN: f32 = 0.7;
 const ONE_TYPO: f32 = 0.5;
 /// Weight of a word that was typed with two typos.
 const TWO_TYPOS: f32 = 0.3;
+/// Factor for the weight of a correction that is not the most likely one: "dinner" for "dönner".
+const LESS_LIKELY: f32 = 0.6;
 
 /// Concept that a text names, and the position of the name.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -162,8 +164,11 @@ impl<'a> Names<'a> {
             self.forms(&plain, 1, &mut steps);
         }
         let goes_on = self.tokens.get(at + 1).is_some_and(|next| next.word == self.tokens[at].word);
-        if steps.is_empty() && goes_on {
-            self.forms(&with_final_e(text), 1, &mut steps);
+        if steps.is_empty()
+            && goes_on
+            && let Some(word) = with_final_e(self.lexicon, text)
+        {
+            self.forms(&word, 1, &mut steps);
         }
         let may_join = |next: &&Token| {
             next.before != Before::Break
@@ -177,13 +182,14 @@ impl<'a> Names<'a> {
         }
         let is_known = !steps.is_empty() || self.lexicon.small.knows(&self.tokens[at]);
         let is_number = self.tokens[at].number.is_some();
-        // The token is the rest of a compound word.
+        // A short rest of a compound word resembles too many words.
         let is_rest = at > 0 && self.tokens[at - 1].word == self.tokens[at].word;
-        if self.guess == Guess::No || is_number || is_rest {
+        if self.guess == Guess::No || is_number || is_rest && text.len() < MIN_SECOND_ALONE {
             return steps;
         }
         let is_last = at + 1 == self.tokens.len();
-        if is_last && text.len() >= MIN_BEGUN && (!is_known || text.len() <= MAX_KNOWN_BEGUN) {
+        let may_be_begun = is_last && !is_rest && text.len() >= MIN_BEGUN;
+        if may_be_begun && (!is_known || text.len() <= MAX_KNOWN_BEGUN) {
             let plain = without_umlauts(text).filter(|_| !is_known);
             self.begun(text, &mut steps);
             plain.iter().for_each(|plain| self.begun(plain, &mut steps));
@@ -193,10 +199,17 @@ impl<'a> Names<'a> {
             if let Some(plain) = without_umlauts(text).filter(|_| near.is_empty()) {
                 near = nearest(self.lexicon, &plain);
             }
-            for (word, typos) in near {
+            if near.is_empty() {
+                diminutives(text, |form, _| near.extend(nearest(self.lexicon, form)));
+                near.sort_unstable_by_key(|(word, cost)| (*cost, *word));
+            }
+            let least = near.first().map_or(0, |(_, cost)| *cost);
+            for (word, cost) in near {
+                let typos = typos(cost);
                 let worth = if typos == 1 { ONE_TYPO } else { TWO_TYPOS };
+                let worth = if cost > least { worth * LESS_LIKELY } else { worth };
                 // The corrected word may be an inflected one, such as "tailandesa".
-                let (how, mut forms) = (How::Mistyped(typos as u8), Vec::new());
+                let (how, mut forms) = (How::Mistyped(typos), Vec::new());
                 self.forms(&self.lexicon.spelled[word as usize], 1, &mut forms);
                 steps
                     .extend(forms.iter().map(|form| self.step(form.word, how, worth * form.worth)));
@@ -288,7 +301,7 @@ fn cut(lexicon: &Lexicon, token: &Token, guess: Guess) -> Option<usize> {
         (is_noun && *at >= MIN_FIRST || is_free)
             && (is_start(first)
                 || is_start(first.trim_end_matches(['n', 's']))
-                || is_start(&with_final_e(first)))
+                || with_final_e(lexicon, first).is_some_and(|word| is_start(&word)))
     });
     // "Cheesburger" is a typo, not a burger with "chees".
     let is_mistyped = || guess == Guess::Yes && !nearest(lexicon, text).is_empty();
@@ -296,15 +309,38 @@ fn cut(lexicon: &Lexicon, token: &Token, guess: Guess) -> Option<usize> {
         return whole;
     }
     let mut seconds = places.clone().filter(|at| text.len() - at >= MIN_SECOND_ALONE);
-    let second = seconds.find(|at| is_alone(lexicon, &text[*at..]));
+    let is_noun = |at: usize| {
+        let second = &text[at..];
+        is_alone(lexicon, second)
+            || at >= MIN_FIRST_ALONE && lexicon.small.has(second, Small::Filler)
+    };
+    let second = seconds.find(|at| is_noun(*at));
     // If only the first part is known, it counts: "Lachsfilet" is salmon.
     let mut firsts = places.rev().filter(|at| *at >= MIN_FIRST_ALONE);
-    second.or_else(|| firsts.find(|at| is_alone(lexicon, &text[..*at])))
+    let first = second.or_else(|| firsts.find(|at| is_alone(lexicon, &text[..*at])));
+    first.or_else(|| cut_incomplete(lexicon, text).filter(|_| guess == Guess::Yes))
+}
+
+/// Finds the end of the first part of a German compound word that is still being typed: "Lammcu".
+fn cut_incomplete(lexicon: &Lexicon, text: &str) -> Option<usize> {
+    let mut places = (MIN_FIRST_ALONE..text.len()).rev().take(MIN_SECOND - 1);
+    let at =
+        places.find(|at| is_german(lexicon, &text[..*at]) && is_alone(lexicon, &text[..*at]))?;
+    let spelled = |word: &u32| lexicon.spelled[*word as usize].as_str();
+    let next = lexicon.sorted.get(lexicon.sorted.partition_point(|word| spelled(word) < text));
+    next.is_none_or(|word| !spelled(word).starts_with(text)).then_some(at)
+}
+
+/// Whether a word is in the lexicon as a German one, and not as an English one.
+fn is_german(lexicon: &Lexicon, word: &str) -> bool {
+    let languages = lexicon.words.get(word).map(|word| lexicon.languages[*word as usize]);
+    languages.is_some_and(|of| of.shares(Languages::DE) && !of.shares(Languages::EN))
 }
 
 /// Restores the "e" that German words lose within a compound word: "Erdbeer" in "Erdbeerkuchen".
-fn with_final_e(first: &str) -> String {
-    format!("{first}e")
+/// `None` unless that gives a German word, since the "chees" of "cheesburger" is a typo.
+fn with_final_e(lexicon: &Lexicon, first: &str) -> Option<String> {
+    Some(format!("{first}e")).filter(|word| is_german(lexicon, word))
 }
 
 fn is_known(lexicon: &Lexicon, text: &str) -> bool {

@@ -64,8 +64,13 @@ pub(crate) fn is_known_word(word: &str) -> bool {
     LEXICON.words.contains_key(word)
 }
 
-/// Most similar words, each with its number of typos. If there are none, the word is tried without
-/// its ending: "burers" becomes "burger".
+/// Number of typos that the cost of a correction stands for.
+pub(super) fn typos(cost: u32) -> u8 {
+    if cost > LETTER { 2 } else { 1 }
+}
+
+/// Most similar words, each with the cost of the correction, the lowest first. If there are none,
+/// the word is tried without its ending: "burers" becomes "burger".
 pub(super) fn nearest(lexicon: &Lexicon, typed: &str) -> Vec<(u32, u32)> {
     let mut stem = typed;
     loop {
@@ -107,7 +112,7 @@ fn nearest_to(lexicon: &Lexicon, typed: &str) -> Vec<(u32, u32)> {
     let best = found.first().map_or(0, |(cost, _)| *cost);
     found.retain(|(cost, _)| *cost <= best + BESIDE);
     found.truncate(KEPT);
-    found.into_iter().map(|(cost, word)| (word, cost.div_ceil(LETTER).max(1))).collect()
+    found.into_iter().map(|(cost, word)| (word, cost)).collect()
 }
 
 /// Reduces a word to its sounds, so that spellings which sound alike in Spanish, Portuguese or

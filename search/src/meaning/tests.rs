@@ -139,6 +139,7 @@ fn words_that_only_resemble_a_filter_exclude_nothing() {
     {
         assert_eq!(asked(text), [], "{text}");
     }
+    assert!(looked_for("fish fry").starts_with("fish"));
     for text in ["nutt free", "gluten fre", "nut frie"] {
         assert_eq!(looked_for(text), "", "dishes with the allergen must not be found: {text}");
     }

@@ -77,7 +77,7 @@ impl QueryReader<'_> {
             && self.tokens.get(thing.to).is_some_and(|next| {
                 resembles(&next.text)
                     && !self.is_small(thing.to)
-                    && !self.best(thing.to).iter().any(|name| name.exact)
+                    && !self.lexicon.words.contains_key(&next.text)
             })
     }
 
