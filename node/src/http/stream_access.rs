@@ -67,7 +67,11 @@ impl StreamAccess {
     pub(super) fn look(&self) -> Result<(), ApiError> {
         let account = still_there(&self.reader, &self.caller)?;
         if let Some(order) = self.order {
-            return visible(&self.reader.view(), &account, &order.to_string()).map(|_| ());
+            visible(&self.reader.view(), &account, &order.to_string())?;
+            // A former operator may still see the order as staff, but not with exact positions.
+            if self.viewer != Viewer::Operator {
+                return Ok(());
+            }
         }
         match may_view(&account, self.viewer) {
             true => Ok(()),

@@ -5,6 +5,7 @@
 
 use super::geofence::Geofence;
 use super::leg::{self, Leg, Stage};
+use super::spoofing::Device;
 use super::{Chore, Duty, PROPOSE_AGAIN_MS, STALE_POSITION_MS, TrackedCourier, Tracking, trail};
 use crate::clock::{self, Clock};
 use crate::metrics::Metrics;
@@ -387,13 +388,12 @@ fn update_legs(
         }
         leg.fence = delivery.fence;
         leg.stage = stage_of(delivery.status.state());
+        let has_food = leg.stage != Stage::BeforePickUp;
+        leg.target = area.metres(if has_food { delivery.drop } else { delivery.pickup });
         let expected = ArrivalPlace::expected(delivery);
         if leg.next_stop.map(|(place, _)| place) != expected {
-            let around = |place| match place {
-                ArrivalPlace::Store => (place, Geofence::around(area.metres(delivery.pickup))),
-                ArrivalPlace::Door => (place, Geofence::around(area.metres(delivery.drop))),
-            };
-            (leg.next_stop, leg.proposed_at) = (expected.map(around), None);
+            let geofence = Geofence::around(leg.target);
+            (leg.next_stop, leg.proposed_at) = (expected.map(|place| (place, geofence)), None);
         }
     }
     if let Some(fix) = &newest {
@@ -416,6 +416,7 @@ fn stage_of(state: DeliveryState) -> Stage {
 fn forget(tracking: &Tracking, id: CourierId, courier: &mut TrackedCourier) {
     tracking.shared.couriers.forget(id);
     courier.suspicion.forget_position();
+    courier.device = Device::default();
     courier.duty = Duty::Off;
 }
 

@@ -26,6 +26,8 @@ pub(super) struct Leg {
     pub order_id: OrderId,
     pub customer_id: AccountId,
     pub door: Metres,
+    /// Place where the courier must go next for this order: the restaurant, then the door.
+    pub target: Metres,
     /// When this node learned of the delivery.
     pub began_at: Timestamp,
     pub fence: u32,
@@ -58,6 +60,7 @@ impl Leg {
             order_id,
             customer_id,
             door,
+            target: door,
             began_at,
             fence: 0,
             stage: Stage::BeforePickUp,
@@ -106,21 +109,30 @@ impl Leg {
     }
 }
 
+/// Whether the courier must go to the same place next for all open legs. Otherwise slow positions
+/// near one stop may be from the way to another one.
+pub(super) fn has_one_target(legs: &[Leg]) -> bool {
+    let mut targets = legs.iter().filter(|leg| leg.ended_at().is_none()).map(|leg| leg.target);
+    targets.next().is_some_and(|first| targets.all(|target| target == first))
+}
+
 /// Makes a position the shown one of each open leg, unless it is near another customer's door, and
 /// wakes the streams of the orders.
 pub(super) fn show(legs: &mut [Leg], fix: &Fix) {
     for number in 0..legs.len() {
         let customer_id = legs[number].customer_id;
-        let reveals =
-            |other: &Leg| other.customer_id != customer_id && other.would_reveal_door(fix);
-        let is_near_other = legs.iter().any(reveals);
+        let others = legs.iter().filter(|other| other.customer_id != customer_id);
+        let hidden = others.filter(|other| other.would_reveal_door(fix));
+        let other_door_m = hidden.map(|other| distance_m(other.door, fix.metres)).reduce(f32::min);
         let leg = &mut legs[number];
         if let Some(ended_at) = leg.ended_at() {
             leg.has_left_door |= fix.at > ended_at && !leg.is_near_door(fix);
             continue;
         }
         // Neighbours still see the courier at their own door.
-        leg.at_other_stop = is_near_other && !(leg.stage == Stage::AtDoor && leg.is_near_door(fix));
+        let own_door_m = distance_m(leg.door, fix.metres);
+        leg.at_other_stop = other_door_m
+            .is_some_and(|other_door_m| leg.stage != Stage::AtDoor || own_door_m > other_door_m);
         if !leg.at_other_stop && leg.shown.is_none_or(|shown| shown.at <= fix.at) {
             leg.shown = Some(*fix);
         }
@@ -178,6 +190,17 @@ mod tests {
         assert_eq!(moved(&mut legs, 1, 1_050.0), (None, true));
         legs[0].stage = Stage::AtDoor;
         assert_eq!(moved(&mut legs, 2, 1_050.0), (Some(1_050.0), false));
+        assert_eq!(moved(&mut legs, 3, 1_020.0), (Some(1_050.0), true), "nearer to the other door");
+    }
+
+    #[test]
+    fn courier_with_two_doors_has_one_target_only_after_the_first_delivery() {
+        let mut legs = [leg(1, 2_000.0, Stage::Carrying), leg(2, 1_000.0, Stage::Carrying)];
+        assert!(!has_one_target(&legs));
+        legs[1].end(Timestamp(0));
+        assert!(has_one_target(&legs));
+        legs[0].end(Timestamp(0));
+        assert!(!has_one_target(&legs));
     }
 
     #[test]

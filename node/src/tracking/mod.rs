@@ -257,7 +257,9 @@ impl Tracking {
         source: PingOrigin,
     ) {
         let is_doubtful = courier.suspicion.is_suspected() || courier.device.is_vague();
-        if !self.shared.settings.detect_arrivals || is_doubtful {
+        let is_expected =
+            self.shared.settings.detect_arrivals && leg::has_one_target(&courier.legs);
+        if !is_expected || is_doubtful {
             return;
         }
         let accuracy_m = courier.device.accuracy_m.map(u32::from);

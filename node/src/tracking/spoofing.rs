@@ -15,6 +15,9 @@ const FASTEST_MPS: f32 = 70.0;
 /// Number of too fast positions in a row that make a courier suspected. One wrong position of an
 /// honest phone makes two: away and back.
 const FAST_POSITIONS: u8 = 3;
+/// Shortest move that is judged within a second. The positions that a phone has queued in a tunnel
+/// arrive at once, and lie closer together.
+const SUDDEN_M: f32 = 300.0;
 /// A jump is a move of more than this distance within [`JUMP_WITHIN_S`].
 const JUMP_M: f32 = 2_000.0;
 const JUMP_WITHIN_S: f32 = 10.0;
@@ -84,7 +87,7 @@ impl Suspicion {
         // Speeds over less than a second are mostly errors of the times.
         let seconds = elapsed_ms.max(SECOND_MS) as f32 / 1e3 * speed_factor;
         let is_fast = moved_m > FASTEST_MPS * seconds;
-        if elapsed_ms < SECOND_MS && !is_fast {
+        if elapsed_ms < SECOND_MS && !(is_fast && moved_m > SUDDEN_M) {
             return;
         }
         self.last = Some((fix.at, fix.metres));
@@ -153,6 +156,14 @@ mod tests {
     fn two_phones_at_different_places_are_suspected_within_one_second() {
         let fixes = [0.0, 900.0, 0.0, 900.0].map(|north_m| Fix::north(0, north_m));
         assert!(judged(Device::default(), fixes).is_suspected());
+    }
+
+    #[test]
+    fn car_whose_queued_positions_arrive_at_once_after_a_tunnel_is_not_suspected() {
+        let queued = (1..=10).map(|number| Fix::north(30, number as f32 * 30.0));
+        let after = (31..40).map(|at_s| Fix::north(at_s, at_s as f32 * 30.0));
+        let fixes = [Fix::north(0, 0.0)].into_iter().chain(queued).chain(after);
+        assert_eq!(judged(Device::default(), fixes).score(), 0);
     }
 
     #[test]
