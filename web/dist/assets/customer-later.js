@@ -101,10 +101,13 @@ var t$2 = speak$1({
 			one: "und ein weiteres Gericht",
 			other: "und {count} weitere Gerichte"
 		},
+		similar_dishes: "Ähnliche Gerichte",
 		left_out: "Kein genauer Treffer. Ergebnisse ohne: {words}",
 		nothing_found: "Keine Ergebnisse für „{words}“",
 		nothing_found_hint: "Suchen Sie nach etwas anderem, zum Beispiel einem Gericht oder einer Küche.",
 		only_open: "Jetzt geöffnet",
+		only_offers: "Mit Angebot ({count})",
+		price_limit: "Höchstpreis eines Gerichts, in {currency}",
 		sort: "Sortieren nach",
 		sort_distance: "Entfernung",
 		sort_rating: "Bewertung",
@@ -229,10 +232,13 @@ var t$2 = speak$1({
 			one: "and one more dish",
 			other: "and {count} more dishes"
 		},
+		similar_dishes: "Similar dishes",
 		left_out: "No exact match. Results without: {words}",
 		nothing_found: "No results for “{words}”",
 		nothing_found_hint: "Search for something else, for example a dish or a cuisine.",
 		only_open: "Open now",
+		only_offers: "With an offer ({count})",
+		price_limit: "Highest price of a dish, in {currency}",
 		sort: "Sort by",
 		sort_distance: "Distance",
 		sort_rating: "Rating",
@@ -357,10 +363,13 @@ var t$2 = speak$1({
 			one: "y un plato más",
 			other: "y {count} platos más"
 		},
+		similar_dishes: "Platos parecidos",
 		left_out: "Sin coincidencias exactas. Resultados sin: {words}",
 		nothing_found: "No hay resultados para «{words}»",
 		nothing_found_hint: "Busque otra cosa, por ejemplo un plato o un tipo de cocina.",
 		only_open: "Abiertos ahora",
+		only_offers: "Con oferta ({count})",
+		price_limit: "Precio máximo de un plato, en {currency}",
 		sort: "Ordenar por",
 		sort_distance: "Distancia",
 		sort_rating: "Valoración",
@@ -485,10 +494,13 @@ var t$2 = speak$1({
 			one: "et un autre plat",
 			other: "et {count} autres plats"
 		},
+		similar_dishes: "Plats similaires",
 		left_out: "Aucun résultat exact. Résultats sans : {words}",
 		nothing_found: "Aucun résultat pour « {words} »",
 		nothing_found_hint: "Cherchez autre chose, par exemple un plat ou une cuisine.",
 		only_open: "Ouverts maintenant",
+		only_offers: "Avec une offre ({count})",
+		price_limit: "Prix maximum d’un plat, en {currency}",
 		sort: "Trier par",
 		sort_distance: "Distance",
 		sort_rating: "Note",
@@ -613,10 +625,13 @@ var t$2 = speak$1({
 			one: "e mais um prato",
 			other: "e mais {count} pratos"
 		},
+		similar_dishes: "Pratos parecidos",
 		left_out: "Sem correspondência exata. Resultados sem: {words}",
 		nothing_found: "Sem resultados para «{words}»",
 		nothing_found_hint: "Procure outra coisa, por exemplo um prato ou um tipo de cozinha.",
 		only_open: "Abertos agora",
+		only_offers: "Com promoção ({count})",
+		price_limit: "Preço máximo de um prato, em {currency}",
 		sort: "Ordenar por",
 		sort_distance: "Distância",
 		sort_rating: "Avaliação",
@@ -707,6 +722,22 @@ var Limit = ({ label, field, values, textOf }) => a(OneOf, {
 	}))],
 	onChange: (value) => choose({ [field]: Number(value) || void 0 })
 });
+var PriceLimit = () => {
+	const { currency } = inCurrency(0);
+	const { max_price: limit } = chosen.value;
+	const typed = useText(limit ? `${limit / 10 ** decimalsOf(currency)}` : "");
+	const read = (text) => amountOf(text, currency)?.amount || void 0;
+	y(() => {
+		if (limit === void 0 && read(typed.peek())) typed.value = "";
+	});
+	return a(Field, {
+		label: t$2("price_limit", { currency }),
+		inputMode: "decimal",
+		autocomplete: "off",
+		value: typed,
+		onInput: (text) => choose({ max_price: read(text.replace(/[.,]$/, "")) })
+	});
+};
 var Sort = ({ isSearch }) => {
 	const usual = isSearch ? "match" : "distance";
 	const sorts = isSearch ? ["match", ...SORTS] : SORTS;
@@ -721,8 +752,9 @@ var Sort = ({ isSearch }) => {
 		onChange: (value) => choose({ sort: value === usual ? void 0 : value })
 	});
 };
-var FilterSheet = ({ isSearch, hasLevels, onClose }) => {
+var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 	const { open = false, free = false, levels = [], diets = [], without = [] } = chosen.value;
+	const { offers = false } = chosen.value;
 	return a(Sheet, {
 		title: t$3("filters"),
 		onClose,
@@ -739,15 +771,24 @@ var FilterSheet = ({ isSearch, hasLevels, onClose }) => {
 			class: "filter-sheet stack",
 			children: [
 				a(Sort, { isSearch }),
-				a("div", { children: [a(Switch, {
-					label: t$2("only_open"),
-					on: open,
-					onChange: (on) => choose({ open: on })
-				}), (free || wish().fulfilment === "delivery") && a(Switch, {
-					label: t$3("free_delivery"),
-					on: free,
-					onChange: (on) => choose({ free: on })
-				})] }),
+				a("div", { children: [
+					a(Switch, {
+						label: t$2("only_open"),
+						on: open,
+						onChange: (on) => choose({ open: on })
+					}),
+					(free || wish().fulfilment === "delivery") && a(Switch, {
+						label: t$3("free_delivery"),
+						on: free,
+						onChange: (on) => choose({ free: on })
+					}),
+					(offers || withOffers > 0) && a(Switch, {
+						label: t$2("only_offers", { count: withOffers }),
+						on: offers,
+						onChange: (on) => choose({ offers: on })
+					})
+				] }),
+				a(PriceLimit, {}),
 				a(Limit, {
 					label: t$2("within"),
 					field: "max_minutes",
@@ -840,7 +881,14 @@ var Results = ({ words, found, next }) => {
 			title: t$2("restaurants"),
 			of: restaurants
 		}),
-		dishes.length > 0 && a(Dishes$1, { of: dishes }),
+		a(Dishes$1, {
+			title: t$2("dishes"),
+			of: dishes
+		}),
+		a(Dishes$1, {
+			title: t$2("similar_dishes"),
+			of: all.flatMap((page) => page.similar_dishes ?? [])
+		}),
 		cursor && a(Button, {
 			onPress: () => load(cursor),
 			children: t$2("more_results")
@@ -911,9 +959,9 @@ var Restaurants = ({ title, of }) => a("section", {
 		children: of.map((one) => a(RestaurantRow, { restaurant: one }, one.restaurant_id))
 	})]
 });
-var Dishes$1 = ({ of }) => a("section", {
+var Dishes$1 = ({ title: heading, of }) => of.length === 0 ? null : a("section", {
 	class: "stack",
-	children: [a("h2", { children: t$2("dishes") }), a("ul", {
+	children: [a("h2", { children: heading }), a("ul", {
 		class: "restaurants",
 		children: of.map(({ dish_id, title, price, restaurant, more }) => a(RestaurantRow, {
 			restaurant,

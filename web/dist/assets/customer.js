@@ -2385,6 +2385,10 @@ var t = speak({
 		opens_on: "Öffnet {day} um {time}",
 		free_delivery: "Kostenlose Lieferung",
 		delivery_fee: "{amount} Lieferung",
+		offer: "{discount} mit Code {code}",
+		offer_up_to: "bis {amount}",
+		offer_from: "ab {amount}",
+		offer_first: "erste Bestellung",
 		nobody_here: "Kein Restaurant liefert an diese Adresse",
 		nobody_here_hint: "Versuchen Sie eine andere Adresse oder Zeit, oder wählen Sie Abholung.",
 		pick_up: "Zu Abholung wechseln",
@@ -2478,6 +2482,10 @@ var t = speak({
 		opens_on: "Opens {day} at {time}",
 		free_delivery: "Free delivery",
 		delivery_fee: "{amount} delivery",
+		offer: "{discount} with code {code}",
+		offer_up_to: "up to {amount}",
+		offer_from: "from {amount}",
+		offer_first: "first order",
 		nobody_here: "No restaurant delivers to this address",
 		nobody_here_hint: "Try another address or time, or choose pickup.",
 		pick_up: "Switch to pickup",
@@ -2571,6 +2579,10 @@ var t = speak({
 		opens_on: "Abre {day} a las {time}",
 		free_delivery: "Entrega gratis",
 		delivery_fee: "{amount} de entrega",
+		offer: "{discount} con el código {code}",
+		offer_up_to: "hasta {amount}",
+		offer_from: "desde {amount}",
+		offer_first: "primer pedido",
 		nobody_here: "Ningún restaurante entrega en esta dirección",
 		nobody_here_hint: "Pruebe con otra dirección u otra hora, o elija la recogida.",
 		pick_up: "Cambiar a recogida",
@@ -2664,6 +2676,10 @@ var t = speak({
 		opens_on: "Ouvre {day} à {time}",
 		free_delivery: "Livraison offerte",
 		delivery_fee: "{amount} de livraison",
+		offer: "{discount} avec le code {code}",
+		offer_up_to: "jusqu’à {amount}",
+		offer_from: "dès {amount}",
+		offer_first: "première commande",
 		nobody_here: "Aucun restaurant ne livre à cette adresse",
 		nobody_here_hint: "Essayez une autre adresse ou une autre heure, ou choisissez le retrait.",
 		pick_up: "Passer au retrait",
@@ -2757,6 +2773,10 @@ var t = speak({
 		opens_on: "Abre {day} às {time}",
 		free_delivery: "Entrega grátis",
 		delivery_fee: "{amount} de entrega",
+		offer: "{discount} com o código {code}",
+		offer_up_to: "até {amount}",
+		offer_from: "a partir de {amount}",
+		offer_first: "primeira encomenda",
 		nobody_here: "Nenhum restaurante entrega nesta morada",
 		nobody_here_hint: "Tente outra morada ou outra hora, ou escolha a recolha.",
 		pick_up: "Mudar para recolha",
@@ -4719,7 +4739,8 @@ var countChosen = () => {
 };
 var isFiltered = () => countChosen() > 0 || chosen.value.cuisine !== void 0;
 var queryAt = (point) => {
-	const { cuisine, sort, open, free, max_minutes, min_rating, ...lists } = chosen.value;
+	const { cuisine, sort, open, free, offers, ...others } = chosen.value;
+	const { max_price, max_minutes, min_rating, ...lists } = others;
 	const { fulfilment, at } = wish();
 	const joined = (values) => values?.join(",") || void 0;
 	return {
@@ -4730,6 +4751,8 @@ var queryAt = (point) => {
 		sort,
 		open_now: open || void 0,
 		max_fee: free ? 0 : void 0,
+		offers: offers || void 0,
+		max_price,
 		max_minutes,
 		min_rating,
 		price_level: joined(lists.levels),
@@ -4841,6 +4864,25 @@ var DeliveryFee = ({ of }) => of.delivery_fee.amount === 0 ? a(Badge, {
 	class: "soft",
 	children: t("delivery_fee", { amount: money(of.delivery_fee) })
 });
+var discountOf = ({ gives }) => {
+	if (gives === "free_delivery") return t("free_delivery");
+	if ("fixed" in gives) return `−${money(inCurrency(gives.fixed.amount))}`;
+	const { millionths, up_to: most } = gives.percent;
+	const share = `−${percent(millionths / 1e6)}`;
+	return most ? `${share} ${t("offer_up_to", { amount: money(inCurrency(most)) })}` : share;
+};
+var Offer = ({ offer }) => {
+	const parts = [t("offer", {
+		discount: discountOf(offer),
+		code: offer.code
+	})];
+	if (offer.minimum > 0) parts.push(t("offer_from", { amount: money(inCurrency(offer.minimum)) }));
+	if (offer.first_order) parts.push(t("offer_first"));
+	return a(Badge, {
+		kind: "good",
+		children: parts.join(" · ")
+	});
+};
 var Facts = ({ of }) => {
 	const { fulfilment, at } = wish();
 	if (!of.open) return a(Badge, {
@@ -4889,7 +4931,7 @@ var RestaurantRow = ({ restaurant: of, children, dish }) => {
 				}),
 				a("span", {
 					class: "facts",
-					children: a(Facts, { of })
+					children: [a(Facts, { of }), of.offer && a(Offer, { offer: of.offer })]
 				})
 			]
 		})]
@@ -5074,6 +5116,7 @@ var Filters = ({ point, words }) => {
 			isOpen.value && a(FromLater, { children: ({ FilterSheet }) => a(FilterSheet, {
 				isSearch: words !== "",
 				hasLevels: near?.price_levels.some(Boolean) ?? false,
+				withOffers: near?.offers ?? 0,
 				onClose: open(false)
 			}) })
 		]

@@ -71,6 +71,7 @@ var de$2 = {
 	no_coupons: "Noch keine Gutscheine",
 	coupon_saved: "Der Gutschein ist gespeichert.",
 	first_order: "Nur für die erste Bestellung",
+	public_coupon: "Allen als Angebot zeigen",
 	payer: "Bezahlt von",
 	switched_off: "Inaktiv",
 	rule: "Regel",
@@ -203,6 +204,7 @@ var en$2 = {
 	no_coupons: "No coupons yet",
 	coupon_saved: "The coupon is saved.",
 	first_order: "Only for the first order",
+	public_coupon: "Show to all customers as an offer",
 	payer: "Paid by",
 	switched_off: "Inactive",
 	rule: "Rule",
@@ -335,6 +337,7 @@ var es$2 = {
 	no_coupons: "Aún no hay cupones",
 	coupon_saved: "El cupón está guardado.",
 	first_order: "Solo para el primer pedido",
+	public_coupon: "Mostrar a todos como oferta",
 	payer: "Lo paga",
 	switched_off: "Inactivo",
 	rule: "Regla",
@@ -467,6 +470,7 @@ var fr$2 = {
 	no_coupons: "Pas encore de codes promo",
 	coupon_saved: "Le code est enregistré.",
 	first_order: "Seulement pour la première commande",
+	public_coupon: "Montrer à tous comme offre",
 	payer: "Payé par",
 	switched_off: "Inactif",
 	rule: "Règle",
@@ -599,6 +603,7 @@ var pt$2 = {
 	no_coupons: "Ainda não há cupões",
 	coupon_saved: "O cupão está guardado.",
 	first_order: "Só para a primeira encomenda",
+	public_coupon: "Mostrar a todos como promoção",
 	payer: "Pago por",
 	switched_off: "Inativo",
 	rule: "Regra",
@@ -1966,6 +1971,11 @@ var Bounds = ({ draft, isOld }) => {
 			label: t$1("first_order"),
 			on: isFirst ?? false,
 			onChange: (first_order) => draft.set({ first_order })
+		}),
+		a(Switch, {
+			label: t$1("public_coupon"),
+			on: draft.value.value.public ?? false,
+			onChange: (on) => draft.set({ public: on })
 		}),
 		a(OneOf, {
 			chips: true,

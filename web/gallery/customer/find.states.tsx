@@ -16,7 +16,7 @@ const states: States = {
     filters: () => (
       <>
         <Stage path="" wish={HOME} />
-        <FilterSheet isSearch hasLevels onClose={() => {}} />
+        <FilterSheet isSearch hasLevels withOffers={3} onClose={() => {}} />
       </>
     ),
     "nothing found": () => <Stage path="?q=qwertz" wish={HOME} />,

@@ -463,6 +463,7 @@ export type Coupon = {
   minimum?: number;
   payer?: Payer;
   per_person?: number | null;
+  public?: boolean;
   restaurants?: string[];
   total?: number | null;
   until?: Time | null;
@@ -482,6 +483,13 @@ export type CouponGives = {
     amount: number;
   };
 } | "free_delivery";
+export type CouponOffer = {
+  code: string;
+  first_order: boolean;
+  gives: CouponGives;
+  minimum: number;
+  until?: Time | null;
+};
 export type CouponTerms = {
   budget?: number | null;
   code: string;
@@ -492,6 +500,7 @@ export type CouponTerms = {
   minimum?: number;
   payer?: Payer;
   per_person?: number | null;
+  public?: boolean;
   restaurants?: string[];
   total?: number | null;
   until?: Time | null;
@@ -506,6 +515,7 @@ export type Courier = {
   offered?: string | null;
   online: boolean;
   position?: Point | null;
+  quarantined?: boolean;
   vehicle: Vehicle;
 };
 export type CourierCandidate = {
@@ -522,6 +532,7 @@ export type CourierLoginAnswer = Tokens & {
 };
 export type CourierOnMap = {
   age_ms?: number | null;
+  at_other_stop?: boolean;
   courier_id: string;
   first_name?: string | null;
   position?: Point | null;
@@ -577,6 +588,7 @@ export type CuisineCount = {
 };
 export type Cuisines = {
   cuisines: CuisineCount[];
+  offers?: number;
   price_levels: number[];
 };
 export type Day = {
@@ -835,6 +847,13 @@ export type EventData = {
     step: QualityStep | null;
     until: number | null;
   };
+  "courier.quarantine_ended"?: {
+    courier_id: string;
+  };
+  "courier.quarantined"?: {
+    courier_id: string;
+    score: number;
+  };
   "courier.signed_up"?: {
     courier_id: string;
   };
@@ -855,6 +874,13 @@ export type EventData = {
   "debt.cleared"?: {
     account_id: string;
     amount: number;
+  };
+  "delivery.arrival_detected"?: {
+    accuracy_m: number | null;
+    age_ms: number;
+    courier_id: string;
+    delivery_id: string;
+    order_id: string;
   };
   "delivery.assigned"?: {
     courier_id: string;
@@ -1335,7 +1361,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.went_online" | "courier.went_offline" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.replied";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.went_online" | "courier.went_offline" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.replied";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -1491,7 +1517,7 @@ export type Key = {
   restaurant_id?: string | null;
   scopes: KeyScope[];
 };
-export type KeyScope = "orders" | "menu" | "stock" | "webhooks" | "events";
+export type KeyScope = "orders" | "menu" | "stock" | "webhooks" | "events" | "fleet";
 export type Keys = {
   data: Key[];
 };
@@ -2101,7 +2127,9 @@ export type Point = {
   lng: number;
 };
 export type PositionReport = {
+  accuracy_m?: number | null;
   heading_deg?: number | null;
+  mock_location?: boolean | null;
   occurred_at?: Time | null;
   point: Point;
   speed_mps?: number | null;
@@ -2388,6 +2416,7 @@ export type RestaurantSummary = {
   name: string;
   next_change?: Time | null;
   next_open?: Time | null;
+  offer?: CouponOffer | null;
   open: boolean;
   picture?: Picture | null;
   position: Point;
@@ -2503,6 +2532,7 @@ export type SearchAnswer = {
   next_cursor?: string | null;
   restaurants: RestaurantSummary[];
   rung: number;
+  similar_dishes?: DishFound[];
   stale: boolean;
   truncated: boolean;
   understood?: string | null;
@@ -2749,6 +2779,16 @@ export type Tokens = {
   access_token: string;
   expires_in: number;
   refresh_token: string;
+};
+export type Trail = {
+  courier_id?: string | null;
+  expires_at?: Time | null;
+  order_id: string;
+  points: TrailPoint[];
+};
+export type TrailPoint = {
+  at: Time;
+  point: Point;
 };
 export type TransferRequest = {
   to?: number | null;
@@ -3272,6 +3312,13 @@ export type Routes = {
     body: RefundRequest;
     answer: Refund;
   };
+  "GET /v1/admin/order/{id}/trail": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Trail;
+  };
   "GET /v1/admin/orders": {
     path: None;
     query: { state?: OrderState[]; account_id?: string; restaurant_id?: string; number?: string; date?: string; from?: string; to?: string; unanswered?: boolean; limit?: number; cursor?: string };
@@ -3421,7 +3468,7 @@ export type Routes = {
   };
   "GET /v1/admin/search/explain": {
     path: None;
-    query: { q: string; lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; sort?: string };
+    query: { q: string; lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sort?: string };
     headers: None;
     body: undefined;
     answer: Explained;
@@ -3512,7 +3559,7 @@ export type Routes = {
   };
   "GET /v1/cuisines": {
     path: None;
-    query: { lat: number; lng: number; q?: string; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; sort?: string; after?: number };
+    query: { lat: number; lng: number; q?: string; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sort?: string; after?: number };
     headers: None;
     body: undefined;
     answer: Cuisines;
@@ -3642,6 +3689,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: EventStream;
+  };
+  "GET /v1/fleet/live": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: undefined;
   };
   "POST /v1/gateway/{name}": {
     path: { name: string };
@@ -4310,7 +4364,7 @@ export type Routes = {
   };
   "GET /v1/restaurants": {
     path: None;
-    query: { lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; sort?: string; limit?: number; cursor?: string; offset?: number; after?: number };
+    query: { lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sort?: string; limit?: number; cursor?: string; offset?: number; after?: number };
     headers: None;
     body: undefined;
     answer: Page_RestaurantSummary;
@@ -4345,7 +4399,7 @@ export type Routes = {
   };
   "GET /v1/search": {
     path: None;
-    query: { q: string; lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; sort?: string; limit?: number; cursor?: string; offset?: number; after?: number };
+    query: { q: string; lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sort?: string; limit?: number; cursor?: string; offset?: number; after?: number };
     headers: None;
     body: undefined;
     answer: SearchAnswer;

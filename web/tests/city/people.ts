@@ -88,8 +88,9 @@ export const openDesk = async (devices: Devices, node: string, who: Login): Prom
 export const findRamen = async (page: Page) => {
   await page.getByLabel("Street and number").fill(STREET);
   await press(page, new RegExp(`^${STREET}`));
-  await page.getByRole("searchbox", { name: "Dish or restaurant" }).fill("ramen");
+  await page.getByRole("searchbox", { name: "Dish or restaurant" }).fill("ramen under 25");
   await page.keyboard.press("Enter");
+  await shows(page, "Results for: ramen, up to 25.00 EUR");
   await useFilters(page);
   await page.getByRole("link", { name: DISH }).click();
   await chooseEgg(page);
@@ -104,6 +105,9 @@ const useFilters = async (page: Page) => {
   await sheet.getByRole("switch", { name: "Free delivery" }).check();
   await shows(page, "No restaurants match your filters");
   await sheet.getByRole("switch", { name: "Free delivery" }).uncheck();
+  await sheet.getByLabel("Highest price of a dish").fill("2,50");
+  await shows(page, "No restaurants match your filters");
+  await sheet.getByLabel("Highest price of a dish").fill("20");
   await sheet.getByRole("radio", { name: "Fastest" }).check();
   await press(page, "Show results");
 };

@@ -14,6 +14,10 @@ export type Chosen = {
   open?: boolean;
   /** Whether the delivery must be free. */
   free?: boolean;
+  /** Whether the restaurant must have an offer. */
+  offers?: boolean;
+  /** Highest price of a dish, in the smallest units of the currency. */
+  max_price?: number;
   max_minutes?: number;
   min_rating?: number;
   /** Price levels from "1" (cheap) to "4". */
@@ -43,7 +47,8 @@ export const isFiltered = (): boolean => countChosen() > 0 || chosen.value.cuisi
 
 /** Parameters of a list or search at this position. */
 export const queryAt = (point: Point) => {
-  const { cuisine, sort, open, free, max_minutes, min_rating, ...lists } = chosen.value;
+  const { cuisine, sort, open, free, offers, ...others } = chosen.value;
+  const { max_price, max_minutes, min_rating, ...lists } = others;
   const { fulfilment, at } = wish();
   const joined = (values?: string[]) => values?.join(",") || undefined;
   return {
@@ -54,6 +59,8 @@ export const queryAt = (point: Point) => {
     sort,
     open_now: open || undefined,
     max_fee: free ? 0 : undefined,
+    offers: offers || undefined,
+    max_price,
     max_minutes,
     min_rating,
     price_level: joined(lists.levels),

@@ -1,10 +1,12 @@
 /** Dialog with the sort order and all filters except the cuisine. */
 
-import { count, minutes } from "../../core/format.ts";
+import { useEffect } from "preact/hooks";
+import { amountOf, count, decimalsOf, inCurrency, minutes } from "../../core/format.ts";
 import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { AnyOf, OneOf, Switch } from "../../ui/choice.tsx";
+import { Field, useText } from "../../ui/field.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { ALLERGENS, DIETS } from "../menu/allergens.ts";
 import { wish } from "../wish.ts";
@@ -37,6 +39,26 @@ const Limit = ({ label, field, values, textOf }: Limit) => (
   />
 );
 
+const PriceLimit = () => {
+  const { currency } = inCurrency(0);
+  const { max_price: limit } = chosen.value;
+  const typed = useText(limit ? `${limit / 10 ** decimalsOf(currency)}` : "");
+  const read = (text: string) => amountOf(text, currency)?.amount || undefined;
+  // Empties the field when all filters are removed.
+  useEffect(() => {
+    if (limit === undefined && read(typed.peek())) typed.value = "";
+  });
+  return (
+    <Field
+      label={t("price_limit", { currency })}
+      inputMode="decimal"
+      autocomplete="off"
+      value={typed}
+      onInput={(text) => choose({ max_price: read(text.replace(/[.,]$/, "")) })}
+    />
+  );
+};
+
 const Sort = ({ isSearch }: { isSearch: boolean }) => {
   const usual = isSearch ? "match" : "distance";
   const sorts = isSearch ? (["match", ...SORTS] as const) : SORTS;
@@ -55,11 +77,14 @@ type FilterSheet = {
   isSearch: boolean;
   /** Whether the city has enough restaurants to compare their prices. */
   hasLevels: boolean;
+  /** Number of restaurants near the address that have an offer. */
+  withOffers: number;
   onClose: () => void;
 };
 
-export const FilterSheet = ({ isSearch, hasLevels, onClose }: FilterSheet) => {
+export const FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }: FilterSheet) => {
   const { open = false, free = false, levels = [], diets = [], without = [] } = chosen.value;
+  const { offers = false } = chosen.value;
   return (
     <Sheet
       title={first("filters")}
@@ -84,7 +109,15 @@ export const FilterSheet = ({ isSearch, hasLevels, onClose }: FilterSheet) => {
               onChange={(on) => choose({ free: on })}
             />
           )}
+          {(offers || withOffers > 0) && (
+            <Switch
+              label={t("only_offers", { count: withOffers })}
+              on={offers}
+              onChange={(on) => choose({ offers: on })}
+            />
+          )}
         </div>
+        <PriceLimit />
         <Limit label={t("within")} field="max_minutes" values={MINUTES} textOf={minutes} />
         <Limit
           label={t("least_stars")}

@@ -65,6 +65,7 @@ export const Filters = ({ point, words }: { point: Point; words: string }) => {
             <FilterSheet
               isSearch={words !== ""}
               hasLevels={near?.price_levels.some(Boolean) ?? false}
+              withOffers={near?.offers ?? 0}
               onClose={open(false)}
             />
           )}

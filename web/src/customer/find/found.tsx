@@ -50,7 +50,8 @@ const Results = ({ words, found, next }: Results) => {
       <Hints found={found} />
       {restaurants.length + dishes.length === 0 && <Nothing words={words} elsewhere={elsewhere} />}
       {restaurants.length > 0 && <Restaurants title={t("restaurants")} of={restaurants} />}
-      {dishes.length > 0 && <Dishes of={dishes} />}
+      <Dishes title={t("dishes")} of={dishes} />
+      <Dishes title={t("similar_dishes")} of={all.flatMap((page) => page.similar_dishes ?? [])} />
       {cursor && <Button onPress={() => load(cursor)}>{t("more_results")}</Button>}
     </>
   );
@@ -114,18 +115,19 @@ const Restaurants = ({ title, of }: { title: string; of: RestaurantSummary[] }) 
   </section>
 );
 
-const Dishes = ({ of }: { of: DishFound[] }) => (
-  <section class="stack">
-    <h2>{t("dishes")}</h2>
-    <ul class="restaurants">
-      {of.map(({ dish_id, title, price, restaurant, more }) => (
-        <RestaurantRow key={dish_id} restaurant={restaurant} dish={dish_id}>
-          <b class="found">
-            <bdi>{title}</bdi> · <span class="number">{money(price)}</span>
-          </b>
-          {more > 0 && ` ${t("more_dishes", { count: more })}`}
-        </RestaurantRow>
-      ))}
-    </ul>
-  </section>
-);
+const Dishes = ({ title: heading, of }: { title: string; of: DishFound[] }) =>
+  of.length === 0 ? null : (
+    <section class="stack">
+      <h2>{heading}</h2>
+      <ul class="restaurants">
+        {of.map(({ dish_id, title, price, restaurant, more }) => (
+          <RestaurantRow key={dish_id} restaurant={restaurant} dish={dish_id}>
+            <b class="found">
+              <bdi>{title}</bdi> · <span class="number">{money(price)}</span>
+            </b>
+            {more > 0 && ` ${t("more_dishes", { count: more })}`}
+          </RestaurantRow>
+        ))}
+      </ul>
+    </section>
+  );

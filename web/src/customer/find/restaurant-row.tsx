@@ -1,8 +1,8 @@
 /** Restaurant in a list, with delivery time, delivery fee and rating. */
 
 import type { ComponentChildren } from "preact";
-import { day, distance, money, time } from "../../core/format.ts";
-import type { RestaurantSummary } from "../../core/schema.ts";
+import { day, distance, inCurrency, money, percent, time } from "../../core/format.ts";
+import type { CouponOffer, RestaurantSummary } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Picture } from "../../ui/picture.tsx";
@@ -32,6 +32,22 @@ export const DeliveryFee = ({ of }: { of: RestaurantSummary }) =>
   ) : (
     <span class="soft">{t("delivery_fee", { amount: money(of.delivery_fee) })}</span>
   );
+
+const discountOf = ({ gives }: CouponOffer): string => {
+  if (gives === "free_delivery") return t("free_delivery");
+  if ("fixed" in gives) return `−${money(inCurrency(gives.fixed.amount))}`;
+  const { millionths, up_to: most } = gives.percent;
+  const share = `−${percent(millionths / 1_000_000)}`;
+  return most ? `${share} ${t("offer_up_to", { amount: money(inCurrency(most)) })}` : share;
+};
+
+/** Public coupon with its code and conditions: "−€5.00 with code SOUP5 · from €15.00" */
+const Offer = ({ offer }: { offer: CouponOffer }) => {
+  const parts = [t("offer", { discount: discountOf(offer), code: offer.code })];
+  if (offer.minimum > 0) parts.push(t("offer_from", { amount: money(inCurrency(offer.minimum)) }));
+  if (offer.first_order) parts.push(t("offer_first"));
+  return <Badge kind="good">{parts.join(" · ")}</Badge>;
+};
 
 const Facts = ({ of }: { of: RestaurantSummary }) => {
   const { fulfilment, at } = wish();
@@ -70,6 +86,7 @@ export const RestaurantRow = ({ restaurant: of, children, dish }: Shown) => {
           <span class="said soft">{children ?? <bdi>{said}</bdi>}</span>
           <span class="facts">
             <Facts of={of} />
+            {of.offer && <Offer offer={of.offer} />}
           </span>
         </span>
       </a>

@@ -125,6 +125,11 @@ const Bounds = ({ draft, isOld }: Edited & { isOld: boolean }) => {
         on={isFirst ?? false}
         onChange={(first_order) => draft.set({ first_order })}
       />
+      <Switch
+        label={t("public_coupon")}
+        on={draft.value.value.public ?? false}
+        onChange={(on) => draft.set({ public: on })}
+      />
       <OneOf
         chips
         label={t("payer")}

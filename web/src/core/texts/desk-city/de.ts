@@ -73,6 +73,7 @@ export const de: Translation<typeof en> = {
   no_coupons: "Noch keine Gutscheine",
   coupon_saved: "Der Gutschein ist gespeichert.",
   first_order: "Nur für die erste Bestellung",
+  public_coupon: "Allen als Angebot zeigen",
   payer: "Bezahlt von",
   switched_off: "Inaktiv",
   rule: "Regel",

@@ -75,6 +75,7 @@ export const en = {
   no_coupons: "No coupons yet",
   coupon_saved: "The coupon is saved.",
   first_order: "Only for the first order",
+  public_coupon: "Show to all customers as an offer",
   payer: "Paid by",
   switched_off: "Inactive",
   // Rules against fraud.

@@ -73,6 +73,7 @@ export const es: Translation<typeof en> = {
   no_coupons: "Aún no hay cupones",
   coupon_saved: "El cupón está guardado.",
   first_order: "Solo para el primer pedido",
+  public_coupon: "Mostrar a todos como oferta",
   payer: "Lo paga",
   switched_off: "Inactivo",
   rule: "Regla",

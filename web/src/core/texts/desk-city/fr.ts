@@ -74,6 +74,7 @@ export const fr: Translation<typeof en> = {
   no_coupons: "Pas encore de codes promo",
   coupon_saved: "Le code est enregistré.",
   first_order: "Seulement pour la première commande",
+  public_coupon: "Montrer à tous comme offre",
   payer: "Payé par",
   switched_off: "Inactif",
   rule: "Règle",

@@ -72,6 +72,7 @@ export const pt: Translation<typeof en> = {
   no_coupons: "Ainda não há cupões",
   coupon_saved: "O cupão está guardado.",
   first_order: "Só para a primeira encomenda",
+  public_coupon: "Mostrar a todos como promoção",
   payer: "Pago por",
   switched_off: "Inativo",
   rule: "Regra",
