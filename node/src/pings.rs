@@ -3,6 +3,7 @@
 //!
 //! Positions are not stored in the city's log. If one is lost, the next follows within a second.
 
+mod devices;
 mod gossip;
 mod message;
 
@@ -10,6 +11,7 @@ use crate::metrics::Metrics;
 use crate::threads::LongReads;
 use crate::tracking::Tracking;
 use api::pings::{Ack, Motion};
+use devices::Devices;
 use domain::ids::CourierId;
 use domain::position::Position;
 use domain::time::Timestamp;
@@ -17,7 +19,6 @@ use geo_index::{CourierSlot, Couriers, GeoError, Ping, PingOrigin, PingOutcome, 
 use gossip::Gossip;
 use parking_lot::Mutex;
 use raft::CityHandle;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use storage::Reader;
@@ -31,8 +32,7 @@ const CHECK_INDEX_EVERY: Duration = Duration::from_millis(100);
 pub(crate) struct Pings {
     couriers: Arc<Couriers>,
     tracking: Tracking,
-    /// Newest state of each courier's device that was not sent to the other nodes yet.
-    devices: Arc<Mutex<BTreeMap<CourierId, DeviceState>>>,
+    devices: Arc<Mutex<Devices>>,
     metrics: Metrics,
 }
 
@@ -130,7 +130,7 @@ impl Pings {
     /// Records the state of a courier's device, and sends it to the other nodes soon.
     pub(crate) fn take_device(&self, slot: CourierSlot, device: DeviceState) {
         self.tracking.device(slot.number(), device.mock_location, device.accuracy_m);
-        self.devices.lock().insert(slot.courier(), device);
+        self.devices.lock().put(slot, device);
     }
 
     /// Adds the positions of one frame or request to the metrics.

@@ -163,16 +163,16 @@ pub(super) fn store_report(
         let rule = "must be at most 12 hours ago and at most 5 minutes ahead of the city's clock";
         return Err(invalid("/occurred_at", rule));
     }
-    if report.mock_location.is_some() || report.accuracy_m.is_some() {
-        let mock_location = report.mock_location.unwrap_or(false);
-        let accuracy_m = report.accuracy_m.map(|metres| metres as u8);
-        pings.take_device(slot, DeviceState { mock_location, accuracy_m });
-    }
+    let mock_location = report.mock_location.unwrap_or(false);
+    let accuracy_m = report.accuracy_m.map(|metres| metres as u8);
+    pings.take_device(slot, DeviceState { mock_location, accuracy_m });
+    // A report from an offline phone keeps its original time. A time in the future would make the
+    // courier's next positions seem older.
+    let at = taken_at.min(now);
     let ping = Ping {
         courier: slot.courier(),
-        stamp: Stamp::of_time(0, taken_at),
-        // A report from an offline phone keeps its original time.
-        at: taken_at.min(now),
+        stamp: Stamp::of_time(0, at),
+        at,
         position,
         speed_mps: report.speed_mps.filter(|speed| speed.is_finite() && *speed >= 0.0),
         heading_deg: report.heading_deg.filter(|heading| *heading < 360),

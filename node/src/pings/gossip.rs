@@ -75,8 +75,8 @@ impl Gossip {
     async fn tell(&mut self) {
         let (now, layout, couriers) = (clock::now(), self.layout(), &*self.pings.couriers);
         let age_ms = |ping: &Ping| now.ms_since(ping.at);
-        let repeated = couriers.positions(share(couriers.len(), self.tick));
-        let repeated = repeated.filter(|(ping, origin)| {
+        let slots = share(couriers.len(), self.tick);
+        let repeated = couriers.positions(slots.clone()).filter(|(ping, origin)| {
             *origin == PingOrigin::App && (REPEAT_FROM_MS..OFFLINE_MS).contains(&age_ms(ping))
         });
         let asked_for = self.answering.map_or(0..0, |from| from..from + ANSWER_SLOTS);
@@ -84,7 +84,10 @@ impl Gossip {
         self.answering = self.answering.and(Some(asked_for.end).filter(|to| *to < couriers.len()));
         let asked_for = couriers.positions(asked_for).filter(|(ping, _)| age_ms(ping) < OFFLINE_MS);
         let mut pings = couriers.take_unsent().chain(repeated.chain(asked_for).map(|it| it.0));
-        let devices = std::mem::take(&mut *self.pings.devices.lock());
+        let devices = self.pings.devices.lock().due(slots, |slot| {
+            let mut newest = couriers.positions(slot..slot + 1);
+            newest.any(|(ping, origin)| origin == PingOrigin::App && age_ms(&ping) < OFFLINE_MS)
+        });
         let mut devices = devices.into_iter().map(WireDevice::from);
         let asks = !self.answered && self.tick < ASK_UNTIL && self.tick.is_multiple_of(ASK_TICKS);
         self.tick = self.tick.wrapping_add(1);

@@ -1,7 +1,7 @@
 //! Tests how positions of couriers reach the nodes: as binary frames of apps, as batches of fleets,
 //! and from other nodes.
 
-use crate::city::{CitySetup, TestCity, until};
+use crate::city::{CitySetup, TestCity, TestClock, until};
 use crate::live::Socket;
 use crate::people::{TestCourier, point};
 use api::codes::Code;
@@ -11,6 +11,7 @@ use api::pings::{
 };
 use domain::ids::{CityNumber, CourierId};
 use domain::position::Position;
+use domain::time::Timestamp;
 use serde_json::{Value, json};
 use std::time::Instant;
 
@@ -98,7 +99,10 @@ async fn binary_and_json_positions_reach_every_node_and_return_to_a_restarted_on
     let metrics = city.at(3).get("/metrics").await.text();
     assert!(metrics.contains("fd_positions_received_total{result=\"taken\"} 2\n"), "{metrics}");
 
-    let body = json!({"positions": [{"point": json_of(north(5)), "accuracy_m": 8.5}]});
+    // A phone's clock that is ahead must not make later positions seem older.
+    let ahead = Timestamp(TestClock::default().now_ms() + 240_000).to_string();
+    let report = json!({"point": json_of(north(5)), "accuracy_m": 8.5, "occurred_at": ahead});
+    let body = json!({"positions": [report]});
     let answer = city.by(1, &courier.person).post("/v1/delivery/me/positions", body).await;
     assert_eq!(answer.ok(200), json!({"taken": 1, "stale": 0}));
     is_shown_everywhere(&city, &courier, north(5)).await;

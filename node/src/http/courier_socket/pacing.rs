@@ -9,7 +9,7 @@ use tokio::time::Instant;
 const EACH_FRAME: Duration = Duration::from_millis(1_000 / FRAMES_A_SECOND as u64);
 /// Longest delay of a frame that is believed, in milliseconds. A longer one means that the app's
 /// clock has stood still or started again.
-const LONGEST_DELAY_MS: i64 = 10 * SECOND_MS;
+const LONGEST_DELAY_MS: i64 = 60 * SECOND_MS;
 /// Each frame forgives one of this many parts of its delay, so that a slow clock catches up.
 const FORGIVEN_PARTS: i64 = 16;
 
