@@ -200,7 +200,7 @@ async fn position_is_frozen_while_the_courier_is_at_the_door_of_another_customer
     assert_eq!(frozen["courier"]["position"], point(FINE));
 
     says(city, 3, courier, &other, json!({"status": "delivered"})).await.ok(200);
-    scene.move_unseen_to((OTHER_DOOR.0 + 0.000_5, OTHER_DOOR.1)).await;
+    scene.move_unseen_to((43.5545, OTHER_DOOR.1)).await;
     assert_eq!(next_position(&mut scene.stream().await).await["position"], point(FINE));
     scene.move_to(DOOR, DOOR).await;
     scene.city.end().await;
