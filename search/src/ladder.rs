@@ -87,6 +87,13 @@ impl<'a, 'q> Ladder<'a, 'q> {
         if terms.is_empty() && !reading.asks_for_anything() {
             return Ok(());
         }
+        // The known part of a word is a guess, which counts only if no name has the whole word.
+        if let Some(word) = reading.partly_known() {
+            self.take(&[word], Step::Close)?;
+            if self.found() > 0 {
+                return Ok(());
+            }
+        }
         let close = self.all_words(terms)?;
         self.each_dish(terms)?;
         if self.found() > 0 || terms.is_empty() {

@@ -150,6 +150,19 @@ impl Reading {
         (0..self.words().len()).any(|place| self.terms.iter().all(|term| term.place != place))
     }
 
+    /// Returns a text of one word as a plain term, if only a part of that word is known:
+    /// "Pizzarella".
+    pub(crate) fn partly_known(&self) -> Option<Term> {
+        let ([word], [term, ..]) = (self.words(), self.terms.as_slice()) else { return None };
+        let is_partly_known = !self.meaning.plain.is_empty() && !term.senses.is_empty();
+        is_partly_known.then(|| Term {
+            word: word.clone(),
+            senses: Vec::new(),
+            role: Role::Plain,
+            ..*term
+        })
+    }
+
     /// Whether the text asks for any food: it has only filters or words such as "hungry".
     pub(crate) fn asks_for_anything(&self) -> bool {
         self.terms.is_empty() && self.meaning.unclear.is_empty() && !self.words().is_empty()

@@ -309,6 +309,19 @@ fn suggestions_correct_one_typo_from_the_third_letter() {
 }
 
 #[test]
+fn title_that_begins_with_a_known_word_finds_only_its_own_dish() {
+    let city = City::new(vec![
+        restaurant("Uno | x | x | Pizzafuru; Bogofuru"),
+        restaurant("Dos | x | x | Pizza; Soup"),
+    ]);
+    for title in ["Pizzafuru", "Bogofuru"] {
+        let dishes = city.ask(title).dishes;
+        assert_eq!(dishes.iter().map(|hit| name(hit.dish)).collect::<Vec<_>>(), [title]);
+    }
+    assert_eq!(city.ask("pizzagedoens").dishes_found, 2, "no title has this word");
+}
+
+#[test]
 fn chain_is_found_by_its_name_and_else_replaced_by_its_food() {
     let city = City::new(city());
     assert_eq!(city.row("dominos").trim_end(), "dominos                1 | Domino's Burger |");

@@ -309,26 +309,39 @@ fn cut(lexicon: &Lexicon, token: &Token, guess: Guess) -> Option<usize> {
         return whole;
     }
     let mut seconds = places.clone().filter(|at| text.len() - at >= MIN_SECOND_ALONE);
+    // A filter is never guessed from one part of an unknown word.
+    let is_food = |part: &str| is_alone(lexicon, part) && !is_filter(lexicon, part);
     let is_noun = |at: usize| {
         let second = &text[at..];
-        is_alone(lexicon, second)
-            || at >= MIN_FIRST_ALONE && lexicon.small.has(second, Small::Filler)
+        is_food(second) || at >= MIN_FIRST_ALONE && lexicon.small.has(second, Small::Filler)
     };
     let second = seconds.find(|at| is_noun(*at));
     // If only the first part is known, it counts: "Lachsfilet" is salmon.
     let mut firsts = places.rev().filter(|at| *at >= MIN_FIRST_ALONE);
-    let first = second.or_else(|| firsts.find(|at| is_alone(lexicon, &text[..*at])));
+    let first = second.or_else(|| firsts.find(|at| is_food(&text[..*at])));
     first.or_else(|| cut_incomplete(lexicon, text).filter(|_| guess == Guess::Yes))
 }
 
 /// Finds the end of the first part of a German compound word that is still being typed: "Lammcu".
 fn cut_incomplete(lexicon: &Lexicon, text: &str) -> Option<usize> {
     let mut places = (MIN_FIRST_ALONE..text.len()).rev().take(MIN_SECOND - 1);
-    let at =
-        places.find(|at| is_german(lexicon, &text[..*at]) && is_alone(lexicon, &text[..*at]))?;
+    let is_food = |it| is_german(lexicon, it) && is_alone(lexicon, it) && !is_filter(lexicon, it);
+    let at = places.find(|at| is_food(&text[..*at]))?;
     let spelled = |word: &u32| lexicon.spelled[*word as usize].as_str();
     let next = lexicon.sorted.get(lexicon.sorted.partition_point(|word| spelled(word) < text));
     next.is_none_or(|word| !spelled(word).starts_with(text)).then_some(at)
+}
+
+/// Whether a word by itself, or its base form, names a filter or a sort order.
+fn is_filter(lexicon: &Lexicon, text: &str) -> bool {
+    let is = |form: &str| {
+        let node = lexicon.words.get(form).and_then(|word| lexicon.after(0, *word));
+        let mut ends = node.into_iter().flat_map(|node| &lexicon.nodes[node].ends);
+        ends.any(|end| lexicon.records[end.concept as usize].asked.is_some())
+    };
+    let mut filter = is(text);
+    first_forms(text, |form, _| filter |= is(form));
+    filter
 }
 
 /// Whether a word is in the lexicon as a German one, and not as an English one.
