@@ -298,7 +298,7 @@ fn suggestions_correct_one_typo_from_the_third_letter() {
     let city = City::new(city());
     let first = |typed| city.index.suggest(typed, 1, &|_| OPEN).pop().map(|it| it.text);
     // A wrong, a missing, an additional and two swapped letters, and a wrong first letter.
-    for typed in ["tyr", "tram", "tiiram", "tiarm", "riramis"] {
+    for typed in ["tyr", "tirmi", "tiiram", "tiarm", "riramis"] {
         assert_eq!(first(typed).as_deref(), Some("Tiramisù"), "{typed}");
     }
     assert_eq!(first("chiken w").as_deref(), Some("Chicken Wings"));
