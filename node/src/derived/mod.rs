@@ -266,12 +266,12 @@ impl Follower {
                 self.weigh();
                 Ok(())
             }
-            Event::CouponPut { .. }
-            | Event::CouponRedeemed { .. }
-            | Event::CouponReturned { .. } => {
-                let view = self.reader.view();
-                if self.kitchens.offers().is_changed_by(event, &view)? {
-                    self.kitchens.put_offers(Offers::read(&view)?);
+            Event::CouponPut { coupon_id, .. }
+            | Event::CouponRedeemed { coupon_id, .. }
+            | Event::CouponReturned { coupon_id, .. } => {
+                let coupon = self.reader.view().coupon(*coupon_id)?;
+                if let Some(offers) = coupon.and_then(|it| self.kitchens.offers().with(it)) {
+                    self.kitchens.put_offers(offers);
                 }
                 Ok(())
             }

@@ -2,7 +2,6 @@
 
 use api::coupons as shape;
 use api::wire::Time;
-use domain::Event;
 use domain::coupon::{Coupon, CouponDiscount};
 use domain::ids::{CouponId, RestaurantId};
 use domain::order::Fulfilment;
@@ -22,8 +21,8 @@ pub(crate) struct Offers {
     by_restaurant: HashMap<RestaurantId, Vec<Arc<Offer>>>,
     /// All offers, each once.
     all: Vec<Arc<Offer>>,
-    /// Whether each public coupon is among the offers.
-    listed: HashMap<CouponId, bool>,
+    /// All public coupons, also those that are no offers.
+    public: HashMap<CouponId, Arc<Coupon>>,
 }
 
 /// A public coupon as customers see it.
@@ -52,7 +51,7 @@ impl Offers {
         public.sort_by_key(|coupon| (coupon.terms.first_order, coupon.terms.minimum, coupon.id));
         let mut offers = Self::default();
         for coupon in &public {
-            offers.listed.insert(coupon.id, is_available(coupon));
+            offers.public.insert(coupon.id, Arc::clone(coupon));
             if !is_available(coupon) {
                 continue;
             }
@@ -68,24 +67,19 @@ impl Offers {
         offers
     }
 
-    /// Whether the offers must be read again after an event.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "only events of coupons concern offers")]
-    pub(crate) fn is_changed_by(
-        &self,
-        event: &Event,
-        view: &CityView,
-    ) -> Result<bool, storage::Error> {
-        Ok(match event {
-            Event::CouponPut { coupon_id, .. } => {
-                self.listed.contains_key(coupon_id)
-                    || view.coupon(*coupon_id)?.is_some_and(|coupon| coupon.terms.public)
-            }
-            Event::CouponRedeemed { coupon_id, .. } | Event::CouponReturned { coupon_id, .. } => {
-                let Some(listed) = self.listed.get(coupon_id) else { return Ok(false) };
-                view.coupon(*coupon_id)?.is_some_and(|coupon| is_available(&coupon) != *listed)
-            }
-            _ => false,
-        })
+    /// Returns the offers with the present state of one coupon. `None` if they stay the same, as
+    /// after most redemptions.
+    pub(crate) fn with(&self, coupon: Arc<Coupon>) -> Option<Self> {
+        let is_same = self.public.get(&coupon.id).map_or(!coupon.terms.public, |before| {
+            before.version == coupon.version && is_available(before) == is_available(&coupon)
+        });
+        if is_same {
+            return None;
+        }
+        let others = self.public.values().filter(|other| other.id != coupon.id);
+        let mut public: Vec<_> = others.cloned().collect();
+        public.extend(coupon.terms.public.then_some(coupon));
+        Some(Self::from_coupons(public))
     }
 
     /// The offer that a restaurant shows at a moment: its own one, or else one for the whole city.
@@ -189,6 +183,21 @@ mod tests {
         assert_eq!(code(&offers, DINER, Fulfilment::Delivery, 10), Some("CITY"));
         assert_eq!(code(&offers, DINER, Fulfilment::Pickup, 10), None, "pickup has no fee");
         assert!(!offers.any(Fulfilment::Pickup, Timestamp(20)));
+    }
+
+    #[test]
+    fn offers_change_only_when_a_coupon_runs_out_or_gets_other_terms() {
+        let first = coupon("A", |it| it.total = Some(4));
+        let used = |used| Arc::new(Coupon { used, ..Coupon::clone(&first) });
+        let is_offer = |offers: &Offers| offers.any(Fulfilment::Delivery, Timestamp(0));
+        let secret = coupon("A", |it| it.public = false);
+        assert!(Offers::default().with(Arc::clone(&secret)).is_none());
+        let offers = Offers::default().with(used(2)).unwrap();
+        assert!(is_offer(&offers) && offers.with(used(3)).is_none());
+        let used_up = offers.with(used(4)).unwrap();
+        assert!(!is_offer(&used_up) && is_offer(&used_up.with(used(3)).unwrap()));
+        let hidden = Arc::new(Coupon { version: 2, ..Coupon::clone(&secret) });
+        assert!(!is_offer(&offers.with(hidden).unwrap()));
     }
 
     #[test]
