@@ -219,7 +219,7 @@ impl MenuIndex {
         let page = |best: Vec<Best>| best.into_iter().skip(query.offset).take(limit);
         Ok(Answer {
             restaurants_found: restaurants.best.len(),
-            dishes_found: dishes.best.len(),
+            dishes_found: dishes.best.iter().filter(|best| best.related == 0).count(),
             truncated: restaurants.truncated || dishes.truncated,
             restaurants: page(restaurants.best).map(hit).collect(),
             dishes: page(dishes.best).filter_map(dish_hit).collect(),

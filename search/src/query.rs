@@ -197,7 +197,8 @@ pub struct Answer {
     pub restaurants_found: usize,
     /// Matching dishes, one for each restaurant, in the same order.
     pub dishes: Vec<DishHit>,
-    /// Number of restaurants with a matching dish, counted like `restaurants_found`.
+    /// Number of restaurants with a matching dish, counted like `restaurants_found`. Related dishes
+    /// are not counted.
     pub dishes_found: usize,
     /// Extent to which the query had to be relaxed to find results.
     pub rung: Rung,

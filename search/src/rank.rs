@@ -131,14 +131,13 @@ impl Ranking {
     }
 
     /// Marks the results from index `places.start` on as related dishes, which rank after earlier
-    /// results. Keeps only the best that fit into the range `places`, and returns them.
-    pub(crate) fn keep_as_related(&mut self, places: std::ops::Range<usize>, stage: u8) -> &[Best] {
+    /// results. Keeps only the best that fit into the range `places`.
+    pub(crate) fn keep_as_related(&mut self, places: std::ops::Range<usize>, stage: u8) {
         self.best[places.start..].sort_unstable_by(Best::compare);
         self.best.truncate(places.end);
         for best in &mut self.best[places.start..] {
             best.related = stage;
         }
-        &self.best[places.start..]
     }
 
     /// Removes the results that were found by corrected typos.
