@@ -1,7 +1,7 @@
 //! `fdload bench search`: measures how many searches and restaurant lists one node answers per
 //! second, compared with the simplest request, and their latency at half of that rate, alone and
 //! beside orders. PostgreSQL and Meilisearch get the same restaurants and searches. At the end the
-//! city has ten times the restaurants, and only one node, which is filled three times as fast.
+//! city has ten times the restaurants.
 
 mod compare;
 mod crowd;
@@ -51,7 +51,7 @@ pub struct Options {
     /// Measure again in a city with this many times as many restaurants. 1 skips that measurement.
     #[arg(long, default_value_t = 10)]
     pub times: usize,
-    /// Give the first city one node, as the larger one has. It is filled three times as fast.
+    /// Give both cities one node instead of three. They are filled faster and need less memory.
     #[arg(long)]
     pub single_node: bool,
     /// Measure only fd, and no other search engine.
@@ -67,8 +67,8 @@ pub struct Options {
 /// # Errors
 /// A program of fd does not start, or a request fails. Other search engines may be missing.
 pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
-    let first = CitySetup { single_node: options.single_node, ..setup.clone() };
-    let mut cluster = Cluster::start(&first).await?;
+    let setup = CitySetup { single_node: options.single_node, ..setup.clone() };
+    let mut cluster = Cluster::start(&setup).await?;
     let task = Task::new(cluster.founding.centre, options.restaurants);
     let measured = measure(options, &task, &mut cluster).await;
     cluster.stop().await;
@@ -86,8 +86,7 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     }
     if options.times > 1 {
         let data = setup.data.as_ref().map(|data| data.join("larger"));
-        let mut cluster =
-            Cluster::start(&CitySetup { data, single_node: true, ..setup.clone() }).await?;
+        let mut cluster = Cluster::start(&CitySetup { data, ..setup }).await?;
         let task = Task::new(cluster.founding.centre, options.restaurants * options.times);
         let measured = measure_larger(options, &task, &mut cluster).await;
         cluster.stop().await;

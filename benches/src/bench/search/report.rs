@@ -118,8 +118,7 @@ impl Report {
         let nodes = if options.single_node { "one" } else { "three" };
         let mut text = format!(
             "{connections} connections to one node of {nodes}; all of them and the generator share \
-             this machine.\nThe larger city has one node. Other search engines were measured \
-             without the nodes.\n\n"
+             this machine.\nOther search engines were measured without the nodes.\n\n"
         );
         let _ = writeln!(
             text,
