@@ -425,6 +425,11 @@ impl Kitchens {
         Door::open(self, self.table.load_full(), question, filters)
     }
 
+    /// Number of changes of restaurants that [`Self::as_of`] has to undo for the log entry `index`.
+    pub(super) fn changes_since(&self, index: u64) -> usize {
+        self.changes.read().iter().rev().take_while(|change| change.index > index).count()
+    }
+
     /// Returns, by restaurant number, the state at the log entry `index` of each restaurant that
     /// has changed since then. Empty if that entry is too old.
     pub(super) fn as_of(&self, index: u64) -> HashMap<u32, Arc<Kitchen>> {

@@ -17,7 +17,7 @@ use std::time::{Duration, Instant};
 /// Share of the time of the threads for requests that brief reads may use, in percent.
 const SHARE_PERCENT: u64 = 75;
 /// The same share while clients also send writes.
-const SHARE_BESIDE_WRITES_PERCENT: u64 = 35;
+const SHARE_BESIDE_WRITES_PERCENT: u64 = 50;
 /// Time after a write for which further writes are expected.
 const WRITES_FOR: Duration = Duration::from_millis(250);
 /// Time for which brief reads may use their share in advance.

@@ -77,6 +77,9 @@ pub(super) async fn search(
     let cursor = asked.cursor.as_deref().filter(|cursor| !cursor.is_empty());
     let shown = cursor.map(ShownResults::parse).transpose()?;
     let ignored = wishes.sorting()?.1.then_some([(super::names::IGNORED, "sort")]);
+    // Wrong parameters are reported before any wait. The time of the search is read after it.
+    wishes.filters()?;
+    wishes.question(asked.lat, asked.lng)?;
     warm(&parts.reached)?;
     let wanted = reads.derived().await?;
     let head = searchable(&parts.kitchens, wanted).await;
@@ -246,6 +249,7 @@ impl<'a> SearchContext<'a> {
         let elsewhere = if is_first { self.elsewhere(&found.elsewhere, limit) } else { Vec::new() };
         if is_first
             && found.restaurants_found + found.dishes_found == 0
+            && !self.request.filters.ask_for_dishes()
             && let Some((name, instead)) = self.same_cuisine(&found.elsewhere, offset, limit)?
         {
             (cuisine, found) = (Some(name), search::Answer { rung: Rung::Similar, ..instead });

@@ -1,7 +1,9 @@
 //! Lists the restaurants that serve an address. It visits the nearest ones first, and stops when no
 //! farther one can rank high enough to be on the requested page.
 
-use super::{DETAIL_STEPS, Door, ListPosition, Listing, Occasion, PLANE_IS_TRUE, Rank, Sorting};
+use super::{
+    BRIEF_STEPS, DETAIL_STEPS, Door, ListPosition, Listing, Occasion, PLANE_IS_TRUE, Rank, Sorting,
+};
 use crate::derived::kitchens::Kitchen;
 use crate::derived::trip::Trip;
 use crate::eta::Pace;
@@ -18,7 +20,11 @@ impl Door<'_> {
     ) -> (Vec<(Rank, Listing<'_>)>, bool) {
         // A later page in this order looks up the earlier time estimates of the whole city.
         let needs_history = sorting == Sorting::Minutes && reader.after.is_some();
-        if (needs_history || !self.table.knows_places()) && !self.may_take_long() {
+        if needs_history || !self.table.knows_places() {
+            self.spend(BRIEF_STEPS);
+        }
+        self.spend(self.kitchens.changes_since(reader.index));
+        if self.gave_up() {
             return (Vec::new(), false);
         }
         let then = self.kitchens.as_of(reader.index);
