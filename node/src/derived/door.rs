@@ -35,8 +35,8 @@ const BRIEF_STEPS: usize = 2_000;
 /// Steps of work for the exact distance, the fee and the time of a restaurant, or for the test of
 /// its delivery area, or for the state of a dish.
 const DETAIL_STEPS: usize = 4;
-/// Steps of work for a moment whose opening state was not computed in advance. The calendar may
-/// have to be read.
+/// Cost of reading a restaurant's calendar for a time that was not computed in advance, relative
+/// to looking at one restaurant. It counts towards [`BRIEF_STEPS`].
 const CALENDAR_STEPS: usize = 20;
 /// Number of dishes that are compared with filters in one step of work.
 const DISHES_A_STEP: usize = 16;
