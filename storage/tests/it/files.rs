@@ -140,7 +140,9 @@ fn copy_tree(from: &Path, to: &Path) {
         if entry.file_type().unwrap().is_dir() {
             copy_tree(&entry.path(), &target);
         } else if entry.file_name() != "LOCK" {
-            fs::copy(entry.path(), &target).unwrap();
+            // RocksDB deletes files that it no longer needs in the background.
+            let failure = fs::copy(entry.path(), &target).err().map(|error| error.kind());
+            assert!(matches!(failure, None | Some(std::io::ErrorKind::NotFound)), "{failure:?}");
         }
     }
 }
