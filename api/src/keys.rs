@@ -20,8 +20,6 @@ pub enum KeyScope {
     Webhooks,
     /// Read events.
     Events,
-    /// Report the positions of couriers at `/v1/fleet/live`. Only for keys of the whole city.
-    Fleet,
 }
 
 /// Request body of `POST /v1/keys`.
@@ -31,9 +29,13 @@ pub struct NewKey {
     /// Name of the key.
     #[schema(example = "till at the counter")]
     pub label: String,
-    /// Permissions of the key; at least one.
+    /// Permissions of the key; at least one, unless `fleet` is true.
     #[schema(example = json!(["orders", "stock"]))]
     pub scopes: BTreeSet<KeyScope>,
+    /// Allows reporting the positions of couriers at `/v1/fleet/live`. Only for keys of the city.
+    // A field of its own, because released programs know a fixed list of scopes.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub fleet: bool,
     /// Restaurant of the key. If absent it is for the whole city, which only operators can create.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]
@@ -59,6 +61,9 @@ pub struct Key {
     pub label: String,
     /// Permissions of the key.
     pub scopes: BTreeSet<KeyScope>,
+    /// Whether the key may report the positions of couriers.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub fleet: bool,
     /// Restaurant of the key; the whole city if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]

@@ -40,7 +40,7 @@ const CHECKED_A_TICK: usize = 1_000;
 
 /// Report the positions of many couriers (WebSocket)
 ///
-/// For operators, and for API keys of the city with the scope `fleet`. Name the couriers in text
+/// For operators, and for API keys of the city with `"fleet": true`. Name the couriers in text
 /// frames `{"couriers": ["cou_.."]}`, which are answered with their numbers. Then send binary
 /// batches of the subprotocol `fd.ping.v1`. Each batch is answered with an ack.
 #[utoipa::path(get, path = "/fleet/live", tag = "couriers", security(("bearer" = [])),

@@ -58,7 +58,7 @@ pub(super) async fn make(
     reads: Reads,
     KeyedJson { body, key, request }: KeyedJson<shape::NewKey>,
 ) -> ApiResult<impl IntoResponse> {
-    let shape::NewKey { label, scopes, restaurant_id, expires_at, replaces } = body;
+    let shape::NewKey { label, scopes, fleet, restaurant_id, expires_at, replaces } = body;
     name("/label", &label)?;
     let owner = owner(restaurant_id);
     let key = Key::or_drawn(key, &vault)?;
@@ -70,7 +70,7 @@ pub(super) async fn make(
         owner,
         label,
         secret: hash,
-        scopes: scopes.into_iter().map(scope).collect(),
+        scopes: scopes.into_iter().map(scope).chain(fleet.then_some(Scope::Fleet)).collect(),
         expires_at: expires_at.map(|at| at.0),
         replaces,
         request,
@@ -149,7 +149,8 @@ fn shown(owner: KeyOwner, key: &ApiKey) -> shape::Key {
     shape::Key {
         key_id: key.id,
         label: key.label.clone(),
-        scopes: key.scopes.iter().map(|scope| scope_shown(*scope)).collect(),
+        scopes: key.scopes.iter().filter_map(|scope| scope_shown(*scope)).collect(),
+        fleet: key.scopes.contains(&Scope::Fleet),
         restaurant_id: owner.restaurant_id(),
         made_by: key.made_by,
         made_at: Time(key.made_at),
@@ -164,17 +165,17 @@ fn scope(scope: shape::KeyScope) -> Scope {
         shape::KeyScope::Stock => Scope::Stock,
         shape::KeyScope::Webhooks => Scope::Webhooks,
         shape::KeyScope::Events => Scope::Events,
-        shape::KeyScope::Fleet => Scope::Fleet,
     }
 }
 
-fn scope_shown(scope: Scope) -> shape::KeyScope {
-    match scope {
+/// Returns the name of a scope in the API. `None` if the API shows it as a field of its own.
+fn scope_shown(scope: Scope) -> Option<shape::KeyScope> {
+    Some(match scope {
         Scope::Orders => shape::KeyScope::Orders,
         Scope::Menu => shape::KeyScope::Menu,
         Scope::Stock => shape::KeyScope::Stock,
         Scope::Webhooks => shape::KeyScope::Webhooks,
         Scope::Events => shape::KeyScope::Events,
-        Scope::Fleet => shape::KeyScope::Fleet,
-    }
+        Scope::Fleet => return None,
+    })
 }

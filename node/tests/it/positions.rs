@@ -152,8 +152,9 @@ async fn fleet_moves_only_named_couriers_in_good_standing_until_its_key_is_revok
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let (ana, ben) = (city.courier(&founder).await, city.courier(&founder).await);
-    let new_key = json!({"label": "fleet", "scopes": ["fleet"]});
+    let new_key = json!({"label": "fleet", "scopes": [], "fleet": true});
     let made = city.by(1, &founder).post("/v1/keys", new_key).await.ok(201);
+    assert_eq!((&made["key"]["fleet"], &made["key"]["scopes"]), (&json!(true), &json!([])));
     let key = made["bearer"].as_str().unwrap();
     let mut socket = Socket::open_for_pings(&city, 2, key, FLEET).await;
 
@@ -194,11 +195,12 @@ async fn fleet_moves_only_named_couriers_in_good_standing_until_its_key_is_revok
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn fleet_socket_needs_a_key_of_the_city_with_the_scope_fleet() {
+async fn fleet_socket_needs_a_key_of_the_city_that_is_made_for_a_fleet() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
     let (by_founder, kitchen) = (city.by(1, &founder), city.kitchen(&founder, "Casa").await);
-    let of_kitchen = json!({"label": "till", "scopes": ["fleet"], "restaurant_id": kitchen.id});
+    let of_kitchen =
+        json!({"label": "till", "scopes": [], "fleet": true, "restaurant_id": kitchen.id});
     assert_eq!(by_founder.post("/v1/keys", of_kitchen).await.code(), Code::FieldInvalid);
     let made = by_founder.post("/v1/keys", json!({"label": "feed", "scopes": ["events"]})).await;
     let other_scope = city.at(1).with(made.ok(201)["bearer"].as_str().unwrap());
@@ -215,7 +217,7 @@ async fn city_at_the_first_feature_level_exchanges_positions_but_has_no_fleet_ke
     let mut socket = app(&city, 2, &courier).await;
     socket.send_bytes(track(1, &[(0, north(4))])).await;
     is_shown_everywhere(&city, &courier, north(4)).await;
-    let new_key = json!({"label": "fleet", "scopes": ["fleet"]});
+    let new_key = json!({"label": "fleet", "scopes": [], "fleet": true});
     assert_eq!(city.by(1, &founder).post("/v1/keys", new_key).await.code(), Code::FeatureWaits);
     city.end().await;
 }
