@@ -1510,6 +1510,7 @@ export type Instead = "remove" | {
 };
 export type Key = {
   expires_at?: Time | null;
+  fleet?: boolean;
   key_id: string;
   label: string;
   made_at: Time;
@@ -1517,7 +1518,7 @@ export type Key = {
   restaurant_id?: string | null;
   scopes: KeyScope[];
 };
-export type KeyScope = "orders" | "menu" | "stock" | "webhooks" | "events" | "fleet";
+export type KeyScope = "orders" | "menu" | "stock" | "webhooks" | "events";
 export type Keys = {
   data: Key[];
 };
@@ -1742,6 +1743,7 @@ export type Need = {
 export type NeedKind = "delivery_failed" | "pin_locked" | "courier_missing" | "kitchen_silent" | "order_late" | "fraud_case" | "claim" | "failed_notice";
 export type NewKey = {
   expires_at?: Time | null;
+  fleet?: boolean;
   label: string;
   replaces?: string | null;
   restaurant_id?: string | null;
