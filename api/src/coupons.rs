@@ -49,7 +49,7 @@ pub struct CouponTerms {
     /// Whether the coupon is disabled.
     #[serde(default)]
     pub disabled: bool,
-    /// Whether lists and searches show the coupon with its code to everybody, as an offer.
+    /// True if lists and searches show the coupon with its code to everybody, as an offer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub public: bool,
 }
@@ -65,7 +65,7 @@ pub struct Offer {
     /// Minimum price of the dishes, before the coupon, in minor units (cents).
     #[schema(example = 1500, minimum = 0)]
     pub minimum: i64,
-    /// Whether the coupon is only for customers who were never charged for an order.
+    /// True if the coupon is only for customers who were never charged for an order.
     pub first_order: bool,
     /// Time until which the coupon is valid; without end if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -31,7 +31,7 @@ pub struct Courier {
     /// Whether orders of a restaurant that the courier is going to are added without asking.
     #[serde(default)]
     pub auto_accept: bool,
-    /// Whether the courier gets no new offers because their positions seem faked.
+    /// True if the courier gets no new offers because their positions seem faked.
     #[serde(default)]
     pub quarantined: bool,
     /// Ids of the deliveries that the courier has accepted.
@@ -85,7 +85,7 @@ pub struct PositionReport {
     /// Accuracy of the position in metres, as the device reports it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accuracy_m: Option<f32>,
-    /// Whether the device says that an app simulates the position.
+    /// True if the device says that an app simulates the position.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mock_location: Option<bool>,
 }

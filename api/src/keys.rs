@@ -61,7 +61,7 @@ pub struct Key {
     pub label: String,
     /// Permissions of the key.
     pub scopes: BTreeSet<KeyScope>,
-    /// Whether the key may report the positions of couriers.
+    /// True if the key may report the positions of couriers.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub fleet: bool,
     /// Restaurant of the key; the whole city if absent.

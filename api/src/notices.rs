@@ -55,7 +55,7 @@ pub struct Device {
     #[schema(value_type = String, example = "dev_00000000000000000000000000")]
     pub device_id: DeviceId,
     pub renewed_at: Time,
-    /// Whether the device was registered by the login that sent the request.
+    /// True if the device was registered by the login that sent the request.
     #[schema(example = true)]
     pub this_login: bool,
 }

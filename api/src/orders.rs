@@ -384,7 +384,7 @@ pub struct CourierOnMap {
     pub age_ms: Option<i64>,
     /// Whether the position is too old to be shown on a map.
     pub stale: bool,
-    /// Whether the courier is near another customer's door. `position` stays where it was before.
+    /// True if the courier is near another customer's door. `position` stays where it was before.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub at_other_stop: bool,
 }

@@ -268,7 +268,7 @@ pub fn encode_batch(out: &mut Vec<u8>, seq: u16, positions: &[FleetPosition]) ->
 /// Frame with the state of a courier's device. The node answers it with an [`Ack`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Status {
-    /// Whether the operating system says that an app simulates the positions.
+    /// True if the operating system says that an app simulates the positions.
     pub mock_location: bool,
     /// Charge of the battery, from 0 to 100. `None` if it is unknown.
     pub battery_percent: Option<u8>,

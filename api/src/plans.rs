@@ -30,8 +30,7 @@ pub struct PlanStop {
     pub commitment: StopCommitment,
 }
 
-/// Whether the courier has accepted the delivery of a stop, is being offered it, or is only planned
-/// for it.
+/// State of a stop's delivery for its courier: accepted, offered, or only planned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StopCommitment {

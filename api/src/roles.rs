@@ -51,7 +51,7 @@ pub struct Role {
     /// When the role ends; never if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<Time>,
-    /// Whether the role is in effect. `false` while a second operator has to approve it.
+    /// True if the role is in effect. `false` while a second operator has to approve it.
     #[schema(example = true)]
     pub holds: bool,
     /// The operator who gave or requested the role.

@@ -168,7 +168,7 @@ pub struct WebhookAttempt {
     /// Duration in milliseconds.
     #[schema(example = 84)]
     pub took_ms: u32,
-    /// Whether the webhook's receiver accepted the event.
+    /// True if the webhook's receiver accepted the event.
     pub taken: bool,
     /// HTTP status of the answer, if there was one.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -55,7 +55,7 @@ pub struct CitySetup {
     pub accept_s: Option<u32>,
     /// Whether the nodes write a backup, into a folder beside their own.
     pub backup: bool,
-    /// Whether the city has one node instead of [`NODES`].
+    /// True if the city has one node instead of [`NODES`].
     pub single_node: bool,
     /// Settings for finding couriers. If `None`, the defaults apply.
     pub dispatch: Option<cluster_config::Dispatch>,

@@ -49,7 +49,8 @@ async fn planned(world: &World) -> Option<BTreeMap<OrderId, StopCommitment>> {
     Some(orders)
 }
 
-/// Whether an order is in a final state. A few orders reach one without ever getting a courier.
+/// Returns whether an order is in a final state. A few orders reach one without ever getting a
+/// courier.
 async fn has_ended(world: &World, order: OrderId) -> bool {
     let order = get::<api::orders::Order>(world, &format!("/v1/order/{order}")).await;
     order.is_some_and(|order| order.state.is_terminal())

@@ -65,8 +65,8 @@ fn rejoined(mut parts: Vec<Vec<Coord<f64>>>) -> Result<Vec<Coord<f64>>, Vec<Vec<
     Err(parts)
 }
 
-/// Whether a closed coast line runs counter-clockwise, which means that land is inside. On the flat
-/// map, y increases to the south.
+/// Returns whether a closed coast line runs counter-clockwise, which means that land is inside. On
+/// the flat map, y increases to the south.
 fn turns_left(ring: &[Coord<f64>]) -> bool {
     let Some(first) = ring.first().copied() else { return false };
     let turns = ring.windows(2).map(|step| {

@@ -73,7 +73,8 @@ pub(crate) fn is_origin(text: &str) -> bool {
         })
 }
 
-/// Whether a text is a URL to which secrets may be sent: HTTPS, or plain HTTP to this machine.
+/// Returns whether a text is a URL to which secrets may be sent: HTTPS, or plain HTTP to this
+/// machine.
 pub(crate) fn is_address(text: &str) -> bool {
     let host = |rest: &str| rest.split(['/', '?']).next().unwrap_or_default().to_owned();
     let with_port = |host: &str| match host.rsplit_once(':') {

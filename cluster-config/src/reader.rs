@@ -132,7 +132,7 @@ impl<'d, 't> TableReader<'d, 't> {
         self.checked(key, |text: &String| good(text), what)
     }
 
-    /// Whether the configuration file sets this key in this table. Defaults do not count.
+    /// Returns whether the configuration file sets this key in this table. Defaults do not count.
     pub(crate) fn has(&self, key: &str) -> bool {
         self.given.contains_key(key)
     }

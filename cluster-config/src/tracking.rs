@@ -6,14 +6,14 @@ use serde::Serialize;
 /// Settings for the decisions that follow from the positions of couriers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Tracking {
-    /// Whether positions near the restaurant or the door advance a delivery.
+    /// True if positions near the restaurant or the door advance a delivery.
     pub detect_arrivals: bool,
-    /// Whether couriers whose positions seem faked get no new offers.
+    /// True if couriers whose positions seem faked get no new offers.
     pub quarantine: bool,
 }
 
 impl Tracking {
-    /// Whether no setting of the table differs from its default.
+    /// Returns whether no setting of the table differs from its default.
     pub(crate) fn is_default(&self) -> bool {
         *self == Self::default()
     }

@@ -37,7 +37,7 @@ pub struct DeliveryJob {
     pub drop: Position,
     /// Couriers who have declined the delivery.
     pub declined_by: BTreeSet<CourierId>,
-    /// Whether the delivery is currently offered to a courier.
+    /// Says whether the delivery is currently offered to a courier.
     pub state: JobState,
 }
 

@@ -247,8 +247,8 @@ impl Couriers {
         found
     }
 
-    /// Whether [`Self::rebuild`] should be called, if the last call ended `since` ago and lasted
-    /// `took`. Searches stay exact without it, but become slower.
+    /// Returns whether [`Self::rebuild`] should be called, if the last call ended `since` ago and
+    /// lasted `took`. Searches stay exact without it, but become slower.
     pub fn is_rebuild_due(&self, since: Duration, took: Duration) -> bool {
         since >= REBUILD_EVERY || (self.strays() >= MANY_STRAYS && since >= took * REBUILD_PAUSE)
     }

@@ -73,7 +73,7 @@ pub struct ClusterSetup {
     /// Whether disks report a sync without performing it. This is not a fault to survive, but
     /// proves that a run detects lost writes. Needs `preload`.
     pub lying_disks: bool,
-    /// Whether the election timeout is so long that a short stall of the machine causes no
+    /// True if the election timeout is so long that a short stall of the machine causes no
     /// election.
     pub steady: bool,
     /// Seed for random choices of the transport.

@@ -57,8 +57,8 @@ impl Size {
 }
 
 impl DishDraft {
-    /// Whether a row with this size continues the dish, instead of beginning another dish with the
-    /// same name.
+    /// Returns whether a row with this size continues the dish, instead of beginning another dish
+    /// with the same name.
     pub(crate) fn goes_on(&self, size: &str) -> bool {
         let is_new = |known: &Size| !known.name.is_empty() && !same_name(&known.name, size);
         self.sizes.len() > GROUP_OPTIONS || self.sizes.iter().all(is_new)

@@ -39,7 +39,7 @@ pub(crate) struct Pings {
 /// Statement of a courier's device about the quality of its positions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct DeviceState {
-    /// Whether an app on the device simulates the positions.
+    /// True if an app on the device simulates the positions.
     pub mock_location: bool,
     /// Accuracy of the positions in metres. `None` if it is unknown.
     pub accuracy_m: Option<u8>,

@@ -53,7 +53,7 @@ pub(crate) struct PlanBoard {
     /// and plans deliveries.
     fleet: Arc<tokio::sync::Mutex<Option<Fleet>>>,
     suggestions: Arc<Mutex<BTreeMap<CourierId, Suggestion>>>,
-    /// Whether a courier has asked where to wait since the suggested places were last fetched from
+    /// True if a courier has asked where to wait since the suggested places were last fetched from
     /// the leader.
     wanted: Arc<AtomicBool>,
     /// Wakes the WebSockets of a courier who gets a suggestion and had none.
@@ -155,7 +155,8 @@ impl PlanBoard {
         *known = suggestions;
     }
 
-    /// Whether a place to wait is suggested for this courier, even one that is no longer valid.
+    /// Returns whether a place to wait is suggested for this courier, even one that is no longer
+    /// valid.
     pub(crate) fn has_suggestion(&self, id: CourierId) -> bool {
         self.suggestions.lock().contains_key(&id)
     }

@@ -151,7 +151,7 @@ pub struct ClockStatus {
     /// Milliseconds by which this machine's clock is ahead of a majority of the nodes. Negative if
     /// it is behind. `None` if no majority has agreed about the time yet.
     pub ahead_ms: Option<i64>,
-    /// Whether this clock differs from a majority's by more than the tolerance. The node then does
+    /// True if this clock differs from a majority's by more than the tolerance. The node then does
     /// not lead.
     pub is_off: bool,
     /// Difference between the clocks of the nodes, in milliseconds, if no majority of them agrees.

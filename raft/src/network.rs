@@ -147,7 +147,7 @@ pub(crate) struct Peer {
     peers: Arc<Peers>,
     target: u64,
     links: Option<Links>,
-    /// Whether this client sends heartbeats. Heartbeats are Raft `AppendEntries` requests too, but
+    /// True if this client sends heartbeats. Heartbeats are Raft `AppendEntries` requests too, but
     /// use their own connection and timeout.
     heartbeat: bool,
 }

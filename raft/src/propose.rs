@@ -253,8 +253,8 @@ fn reply_all(batch: Vec<QueuedProposal>, outcome: &ProposeResult) {
     }
 }
 
-/// Whether a proposal raises the city's feature level. Before such a proposal is appended, all
-/// members are asked which level they support.
+/// Returns whether a proposal raises the city's feature level. Before such a proposal is appended,
+/// all members are asked which level they support.
 fn raises_level(wish: &Proposal) -> bool {
     matches!(wish.command, domain::Command::RaiseLevel(_))
 }

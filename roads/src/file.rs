@@ -86,7 +86,8 @@ impl RoadMap {
         written.map(|()| bytes.len()).map_err(RoadsError::Unwritable)
     }
 
-    /// Whether every array index in the road map is in range, so that later code need not check it.
+    /// Returns whether every array index in the road map is in range, so that later code need not
+    /// check it.
     fn is_consistent(&self) -> bool {
         let links_fit = self.links.iter().all(|link| {
             let [first, last] = link.points;

@@ -192,7 +192,7 @@ impl<'a> MapBuilder<'a> {
     }
 }
 
-/// Whether traffic keeps left, which makes roundabouts run clockwise. `None` if the map's
+/// Returns whether traffic keeps left, which makes roundabouts run clockwise. `None` if the map's
 /// roundabouts do not show it.
 fn keeps_left(map: &RoadMap) -> Option<bool> {
     let turn = |line: &[Position]| angle(bearing(line[0], line[1]), bearing(line[1], line[2]));

@@ -51,7 +51,8 @@ pub(crate) fn empty_cache(bytes: u64) -> Arc<MatchCache> {
     Arc::new(Cache::with_weighter(questions, bytes, Bytes))
 }
 
-/// Whether a cache may still be used after this many changes in a city of this many restaurants.
+/// Returns whether a cache may still be used after this many changes in a city of this many
+/// restaurants.
 pub(crate) fn outlives(changes: usize, restaurants: u64) -> bool {
     changes <= MAX_CHANGES && changes as u64 * RESTAURANTS_A_CHANGE <= restaurants
 }
@@ -68,7 +69,7 @@ impl Commit {
         Self { changed, texts: OnceLock::new() }
     }
 
-    /// Whether the commit has changed the restaurant with this number.
+    /// Returns whether the commit has changed the restaurant with this number.
     pub(crate) fn has(&self, number: u32) -> bool {
         self.changed.contains_key(&number)
     }

@@ -85,9 +85,10 @@ impl Lookup<'_> {
         term.is_known() || is_mistyped && self.step == Step::RareTypos
     }
 
-    /// Whether a term matches wherever a menu mentions it. A drink never does, since a stew "in red
-    /// wine" is none. Neither does a dish with further terms or filters: a chicken wrap with salad
-    /// is no "chicken salad". Neither does a dish for which the data files name a substitute.
+    /// Returns whether a term matches wherever a menu mentions it. A drink never does, since a stew
+    /// "in red wine" is none. Neither does a dish with further terms or filters: a chicken wrap
+    /// with salad is no "chicken salad". Neither does a dish for which the data files name a
+    /// substitute.
     fn is_loose(&self, term: &reading::Term) -> bool {
         let is_drink = term.senses.first().is_some_and(|it| it.concept.kind() == Kind::Drink);
         let has_more = self.terms.len() > 1 || self.reading.filters_dishes();

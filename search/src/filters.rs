@@ -118,7 +118,7 @@ pub struct Filters {
     pub price_levels: Vec<u8>,
     /// Lowest average rating.
     pub least_stars: Option<f64>,
-    /// Whether the restaurant must have an offer.
+    /// True if the restaurant must have an offer.
     pub offers: bool,
 }
 

@@ -52,7 +52,7 @@ pub(crate) struct Access<'a> {
     view: &'a View,
     /// Ids and places of the restaurants by their numbers.
     pub(crate) locations: &'a [Location],
-    /// Whether the query may only use the cache.
+    /// True if the query may only use the cache.
     is_brief: bool,
 }
 
@@ -305,8 +305,8 @@ impl Access<'_> {
         Ok(matches)
     }
 
-    /// Whether no restaurant that changed since the matches were found was among them, or would be
-    /// among them now.
+    /// Returns whether no restaurant that changed since the matches were found was among them, or
+    /// would be among them now.
     fn is_current(
         &self,
         known: &CachedMatches,

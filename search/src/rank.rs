@@ -70,7 +70,7 @@ pub(crate) struct Pass<'a, 'q> {
     pub(crate) filters: &'a Filters,
     /// Ids and places of the restaurants by their numbers.
     pub(crate) locations: &'a [Location],
-    /// Whether these matches were found by correcting typos in the query.
+    /// True if these matches were found by correcting typos in the query.
     pub(crate) by_typo: bool,
     /// Number of best results that the pass must find. `None` if it must find all.
     pub(crate) needed: Option<usize>,

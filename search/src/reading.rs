@@ -189,8 +189,8 @@ impl Reading {
         })
     }
 
-    /// Whether the text asks for offers, as in "pizza deals". The caller sets [`Filters::offers`]
-    /// for it if the city has any.
+    /// Returns whether the text asks for offers, as in "pizza deals". The caller sets
+    /// [`Filters::offers`] for it if the city has any.
     pub fn asks_for_offers(&self) -> bool {
         self.filters().any(|filter| filter == Filter::Offers)
     }
@@ -254,7 +254,7 @@ impl Reading {
     }
 }
 
-/// Whether a filter of the text has an effect on a search with the filters `applied`.
+/// Returns whether a filter of the text has an effect on a search with the filters `applied`.
 fn applies(filter: Filter, applied: &Filters) -> bool {
     filter != Filter::Offers || applied.offers
 }

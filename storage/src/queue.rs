@@ -41,7 +41,7 @@ struct Bound {
 pub(crate) struct Scan<'a> {
     head: &'a Head,
     pub(crate) from: RowKey,
-    /// Whether this scan may advance the key at which later scans of the queue start. Only one of
+    /// True if this scan may advance the key at which later scans of the queue start. Only one of
     /// several simultaneous scans may.
     moves: bool,
 }

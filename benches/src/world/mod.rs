@@ -47,7 +47,7 @@ pub struct WorldPlan {
     pub speed: f64,
     /// Seed of all random choices.
     pub seed: u64,
-    /// Whether simulated couriers need extra time for detours and for walking to counters and
+    /// True if simulated couriers need extra time for detours and for walking to counters and
     /// doors, as the dispatch planner assumes.
     pub lifelike: bool,
 }

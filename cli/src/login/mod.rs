@@ -114,8 +114,8 @@ impl Access {
         !matches!(self.who, Credential::Token(_))
     }
 
-    /// Whether this command may use a stored login. If the command was given a login name or a
-    /// password, they must match the stored ones.
+    /// Returns whether this command may use a stored login. If the command was given a login name
+    /// or a password, they must match the stored ones.
     fn fits(&self, kept: &StoredLogin) -> bool {
         match &self.who {
             Credential::Token(_) => false,

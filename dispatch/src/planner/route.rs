@@ -7,7 +7,7 @@ pub(super) const MAX_LEGS: usize = 16;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Leg {
     pub(super) job: u32,
-    /// Whether this delivery is the first of a trip, so the courier first goes to its restaurant.
+    /// True if this delivery is the first of a trip, so the courier first goes to its restaurant.
     pub(super) opens: bool,
 }
 

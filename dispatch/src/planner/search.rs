@@ -224,8 +224,8 @@ impl Planner {
         routes.chain(jobs).sum()
     }
 
-    /// Whether a delivery could arrive sooner if there were no other deliveries. Most cannot, and
-    /// trying to improve the plan for those rarely succeeds.
+    /// Returns whether a delivery could arrive sooner if there were no other deliveries. Most
+    /// cannot, and trying to improve the plan for those rarely succeeds.
     fn is_delayed(&mut self, job: u32, travel: &impl Travel) -> bool {
         self.evaluations += 1;
         let courier = self.owner[job as usize];

@@ -26,8 +26,8 @@ pub struct UnverifiedLimit {
     pub network: Digest,
 }
 
-/// Whether a one-time code would go to an unverified phone number or e-mail address. Always true
-/// for a sign-up, so that a refusal does not reveal whether an account exists.
+/// Returns whether a one-time code would go to an unverified phone number or e-mail address. Always
+/// true for a sign-up, so that a refusal does not reveal whether an account exists.
 pub(super) fn is_stranger(
     city: &impl View,
     login: Digest,

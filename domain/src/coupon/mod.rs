@@ -49,7 +49,7 @@ pub struct CouponTerms {
     pub payer: Payer,
     /// Whether an operator has disabled the coupon.
     pub disabled: bool,
-    /// Whether lists and searches show the coupon with its code to everybody, as an offer.
+    /// True if lists and searches show the coupon with its code to everybody, as an offer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub public: bool,
 }

@@ -55,7 +55,7 @@ pub struct Courier {
     /// Recent answers to offers. Counted from feature level 2 on.
     #[serde(default, skip_serializing_if = "OfferAnswers::is_empty")]
     pub answers: OfferAnswers,
-    /// Whether the courier's positions seem faked. Set from feature level 2 on.
+    /// True if the courier's positions seem faked. Set from feature level 2 on.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub quarantined: bool,
     /// Log index of the last change.
@@ -63,14 +63,14 @@ pub struct Courier {
 }
 
 impl Courier {
-    /// Whether the courier is approved, and not banned, paused or in quarantine.
+    /// Returns whether the courier is approved, and not banned, paused or in quarantine.
     pub fn may_carry(&self) -> bool {
         let is_paused = self.is_held_to(MeasureLevel::Pause);
         self.approved && self.ban.is_none() && !is_paused && !self.quarantined
     }
 
-    /// Whether the courier is on shift, or still has deliveries from the last shift. Positions of
-    /// other couriers are neither shown nor kept.
+    /// Returns whether the courier is on shift, or still has deliveries from the last shift.
+    /// Positions of other couriers are neither shown nor kept.
     pub fn is_working(&self) -> bool {
         self.online || !self.carrying.is_empty()
     }
@@ -80,7 +80,8 @@ impl Courier {
         if self.is_held_to(MeasureLevel::Limit) { LIMITED_CARRIES } else { COURIER_CAPACITY }
     }
 
-    /// Whether the courier is under a restriction for low quality that is at least this strict.
+    /// Returns whether the courier is under a restriction for low quality that is at least this
+    /// strict.
     fn is_held_to(&self, step: MeasureLevel) -> bool {
         self.measure.as_ref().is_some_and(|measure| measure.step >= step)
     }

@@ -94,13 +94,13 @@ impl DeliveryPairing {
         Ok((delivery, courier))
     }
 
-    /// Whether both the delivery and the courier are unchanged since the plan was made.
+    /// Returns whether both the delivery and the courier are unchanged since the plan was made.
     fn is_current(&self, delivery: &Delivery, courier: &Courier) -> bool {
         delivery.fence == self.fence && courier.revision == self.version
     }
 
-    /// Whether this command was already carried out: the courier has the delivery, and its fencing
-    /// number is one higher than in the plan.
+    /// Returns whether this command was already carried out: the courier has the delivery, and its
+    /// fencing number is one higher than in the plan.
     fn went_to(&self, delivery: &Delivery, courier_id: CourierId) -> bool {
         delivery.status.holder() == Some(courier_id)
             && self.fence.checked_add(1) == Some(delivery.fence)

@@ -101,7 +101,7 @@ pub struct Order {
     pub placed_at: Timestamp,
     /// Index of the log entry that placed the order.
     pub placed_index: u64,
-    /// Whether the order had to wait for its payment or a fraud review before the kitchen saw it.
+    /// True if the order had to wait for its payment or a fraud review before the kitchen saw it.
     pub placed_as_pending: bool,
     /// Keyed hashes of the device and card that the order was placed with.
     #[serde(default)]

@@ -58,7 +58,7 @@ pub(crate) struct Qualities(BTreeMap<QualitySubject, ChangedQuality>);
 struct ChangedQuality {
     quality: Quality,
     stars: Tally,
-    /// Whether this log entry counted a problem against a restaurant or courier.
+    /// True if this log entry counted a problem against a restaurant or courier.
     flawed: bool,
 }
 

@@ -65,8 +65,8 @@ impl Measure {
         Self { step, at, until, by: None, reason: String::new() }
     }
 
-    /// Whether two measures have the same strictness, end and reason, and are either both automatic
-    /// or both decided by an operator.
+    /// Returns whether two measures have the same strictness, end and reason, and are either both
+    /// automatic or both decided by an operator.
     fn says(&self, other: &Self) -> bool {
         (self.step, self.until, self.by.is_some()) == (other.step, other.until, other.by.is_some())
             && self.reason == other.reason

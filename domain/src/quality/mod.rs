@@ -33,7 +33,7 @@ pub enum QualitySubject {
     Courier(CourierId),
 }
 
-/// Whether a quality record is about a restaurant or a courier. Used to filter lists.
+/// Subject of a quality record: a restaurant or a courier. Used to filter lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum QualityKind {
@@ -135,8 +135,8 @@ impl Quality {
         self.days.sum(counted as usize, day(at), QUALITY_DAYS)
     }
 
-    /// Whether automatic warnings and sanctions are suspended at this moment, because an operator
-    /// recently lifted one.
+    /// Returns whether automatic warnings and sanctions are suspended at this moment, because an
+    /// operator recently lifted one.
     fn is_trusted_at(&self, at: Timestamp) -> bool {
         self.trusted_until.is_some_and(|until| at < until)
     }

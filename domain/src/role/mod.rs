@@ -77,7 +77,8 @@ impl Roster {
         Self { grants: [(founder.id, grant)].into(), ..Self::default() }
     }
 
-    /// Whether somebody other than this account has the role `Operator` without an end date.
+    /// Returns whether somebody other than this account has the role `Operator` without an end
+    /// date.
     fn has_other_permanent_operator(&self, id: AccountId) -> bool {
         let for_good =
             |grant: &Grant| grant.role == OperatorRole::Operator && grant.until.is_none();

@@ -41,8 +41,8 @@ impl Stamp {
         Self { conn, seq: taken_at.0.div_euclid(20) as u16 }
     }
 
-    /// Whether this sequence number is later than `other`. The counters wrap around, so a number is
-    /// later if it is ahead by less than half of their range.
+    /// Returns whether this sequence number is later than `other`. The counters wrap around, so a
+    /// number is later if it is ahead by less than half of their range.
     fn is_after(self, other: Self) -> bool {
         let ahead = |a: u16, b: u16| a != b && a.wrapping_sub(b) < 1 << 15;
         ahead(self.conn, other.conn) || (self.conn == other.conn && ahead(self.seq, other.seq))

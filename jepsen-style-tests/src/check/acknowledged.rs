@@ -164,7 +164,7 @@ fn readings(case: &ParsedHistory<'_>) -> Vec<NodeOrders> {
     readings.into_values().collect()
 }
 
-/// Whether a history line is a request to place an order, or the result of one.
+/// Returns whether a history line is a request to place an order, or the result of one.
 fn places(line: &HistoryLine) -> bool {
     line.f == PLACE || line.f == PLACE_FAR
 }

@@ -125,8 +125,8 @@ fn reused(family: &str, operations: &[&Operation<'_>], wrong: &mut Vec<Example>)
     }
 }
 
-/// Whether no client had tried to refresh the tokens of the answer `before` when the answer `again`
-/// arrived. If so, both answers must contain the same tokens.
+/// Returns whether no client had tried to refresh the tokens of the answer `before` when the answer
+/// `again` arrived. If so, both answers must contain the same tokens.
 fn newer(operations: &[&Operation<'_>], before: &Operation<'_>, again: &Operation<'_>) -> bool {
     let pair = before.answer().map(|answer| answer["token"].clone());
     !operations.iter().any(|one| {

@@ -66,7 +66,7 @@ pub struct Finding {
     pub invariant: Invariant,
     /// Short description of the invariant.
     pub title: &'static str,
-    /// Whether the invariant held, was broken, or could not be decided.
+    /// Result of the check: the invariant held, was broken, or could not be decided.
     pub verdict: Verdict,
 }
 

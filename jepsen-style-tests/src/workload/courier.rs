@@ -59,7 +59,7 @@ struct Phone {
     old: Option<(String, u64)>,
     /// The offer that is being ignored until it expires: its order id and fencing token.
     ignored: Option<(String, u64)>,
-    /// Whether no courier has seen a delivery offer in this run yet.
+    /// True until a courier has seen the first delivery offer of this run.
     is_first_offer: Arc<AtomicBool>,
 }
 

@@ -25,7 +25,7 @@ pub(crate) struct Cards {
     cards: Vec<Option<Card>>,
     /// Price, diets and allergens of each dish for search filters, by the dish's number.
     facts: Vec<DishFacts>,
-    /// Whether the price or availability of any dish depends on the time, the stock or the kind of
+    /// True if the price or availability of any dish depends on the time, the stock or the kind of
     /// order.
     pub(super) varies: bool,
 }

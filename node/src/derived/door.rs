@@ -202,7 +202,7 @@ impl<'a> Door<'a> {
         self
     }
 
-    /// Whether a list or search needed more work than it may take, so that its results are
+    /// Returns whether a list or search needed more work than it may take, so that its results are
     /// incomplete.
     pub(crate) fn gave_up(&self) -> bool {
         self.steps_left.get() == 0

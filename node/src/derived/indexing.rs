@@ -35,7 +35,7 @@ struct Backlog {
     restaurants: BTreeSet<RestaurantId>,
     /// Index of the last log entry whose changes were handed over.
     covers: u64,
-    /// Whether restaurants were taken from the backlog, and are not searchable yet.
+    /// True if restaurants were taken from the backlog, and are not searchable yet.
     is_writing: bool,
 }
 

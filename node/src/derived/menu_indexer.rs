@@ -28,7 +28,7 @@ pub(crate) struct MenuIndexer {
     /// Restaurants in memory, which also get the search result entries of their dishes.
     kitchens: Arc<Kitchens>,
     language: String,
-    /// Whether texts changed since the last update of the suggestions.
+    /// True if texts changed since the last update of the suggestions.
     has_new_words: bool,
     /// Time of the last update of the suggestions. `None` before the first one.
     suggested: Option<Instant>,
@@ -88,7 +88,7 @@ impl MenuIndexer {
         }
     }
 
-    /// Whether [`Self::suggest`] should be called now.
+    /// Returns whether [`Self::suggest`] should be called now.
     pub(crate) fn are_suggestions_due(&self) -> bool {
         self.has_new_words && self.suggested.is_none_or(|last| last.elapsed() >= SUGGEST_EVERY)
     }

@@ -96,13 +96,13 @@ impl Offers {
         own.chain(&self.everywhere).find(|offer| offer.is_valid(by, at))
     }
 
-    /// Whether any offer of the city is valid at a moment.
+    /// Returns whether any offer of the city is valid at a moment.
     pub(crate) fn any(&self, by: Fulfilment, at: Timestamp) -> bool {
         self.all.iter().any(|offer| offer.is_valid(by, at))
     }
 }
 
-/// Whether a coupon is enabled, and has uses and budget left.
+/// Returns whether a coupon is enabled, and has uses and budget left.
 fn is_available(coupon: &Coupon) -> bool {
     let terms = &coupon.terms;
     let least = match terms.gives {

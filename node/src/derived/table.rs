@@ -114,8 +114,8 @@ impl Spot {
         Self { east_m, north_m, reach_m, holds, flags, stars, cuisines }
     }
 
-    /// Whether the restaurant takes orders at a moment. `None` if this was not precomputed for that
-    /// moment.
+    /// Returns whether the restaurant takes orders at a moment. `None` if this was not precomputed
+    /// for that moment.
     pub(super) fn is_open(&self, by: Fulfilment, at: Timestamp) -> Option<bool> {
         let flag = match by {
             Fulfilment::Delivery => DELIVERS,
@@ -191,7 +191,7 @@ impl Table {
         })
     }
 
-    /// Whether [`Self::by_place`] returns at once.
+    /// Returns whether [`Self::by_place`] returns at once.
     pub(super) fn knows_places(&self) -> bool {
         self.by_place.get().is_some()
     }

@@ -70,7 +70,7 @@ pub(super) struct StepTimes {
     pub accepted: Option<f64>,
     /// Time at which the food was due to be ready, as planned when the kitchen accepted the order.
     pub planned: Option<f64>,
-    /// Whether the kitchen entered its own ready time when it accepted the order, instead of using
+    /// True if the kitchen entered its own ready time when it accepted the order, instead of using
     /// its default preparation time.
     pub is_named: bool,
     /// New ready time that the kitchen gave when it reported a delay.

@@ -85,7 +85,7 @@ pub(crate) struct Learner {
     /// Finished orders that were read from the database when the statistics were built. Their
     /// events may still arrive and must not count twice.
     loaded: HashSet<OrderId>,
-    /// Whether a road map was loaded when the statistics were built. They are rebuilt if this
+    /// True if a road map was loaded when the statistics were built. They are rebuilt if this
     /// changes.
     had_map: bool,
     /// Time of the last update of the estimates in restaurant lists. `None` if an update is due at

@@ -69,7 +69,7 @@ pub(crate) struct Eta {
     model: ArcSwap<Model>,
     kitchens: Arc<Kitchens>,
     roads: CityRoads,
-    /// Whether the city's feature level allows a time forecast in the command that places an order.
+    /// True if the city's feature level allows a time forecast in the command that places an order.
     may_forecast: AtomicBool,
     inbox: Mutex<Inbox>,
     shown: ShownArrivals,

@@ -32,7 +32,8 @@ impl Pace {
         widened(self.ms(0, distance_m) as i64, self.ms(2, distance_m) as i64, 0)
     }
 
-    /// Whether customers would notice the difference between these time estimates and `other`.
+    /// Returns whether customers would notice the difference between these time estimates and
+    /// `other`.
     pub(super) fn differs_from(&self, other: &Self) -> bool {
         [None, Some(0), Some(COMPARED_AT_M)].into_iter().any(|distance_m| {
             (0..3).any(|it| (self.ms(it, distance_m) - other.ms(it, distance_m)).abs() > NOTICED_MS)

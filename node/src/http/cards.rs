@@ -191,8 +191,8 @@ impl<'a> DigitRun<'a> {
         !after.is_alphanumeric() && after != '_'
     }
 
-    /// Whether consecutive digit groups, joined by single spaces or dashes, together form a card
-    /// number. Digits after a plus sign count as a phone number instead.
+    /// Returns whether consecutive digit groups, joined by single spaces or dashes, together form a
+    /// card number. Digits after a plus sign count as a phone number instead.
     fn is_card(&self) -> bool {
         // A dot ends the number, since it may end a sentence.
         let plain = |gap: &[char]| matches!(gap, [' ' | '-']);

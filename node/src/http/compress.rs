@@ -54,7 +54,8 @@ fn is_json(_: StatusCode, _: Version, headers: &HeaderMap, _: &Extensions) -> bo
     ["application/json", "application/problem+json"].contains(&kind.trim())
 }
 
-/// Whether `Accept-Encoding` forbids some encoding with `q=0` and does not list gzip as accepted.
+/// Returns whether `Accept-Encoding` forbids some encoding with `q=0` and does not list gzip as
+/// accepted.
 fn refuses_all(headers: &HeaderMap) -> bool {
     let lines = headers.get_all(header::ACCEPT_ENCODING).iter().filter_map(|it| it.to_str().ok());
     let (mut refuses, mut takes_gzip) = (false, false);

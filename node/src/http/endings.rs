@@ -189,7 +189,7 @@ pub(super) async fn reorder(
     Ok((StatusCode::CREATED, [(KEY, key.text)], done, axum::Json(answer)))
 }
 
-/// Whether the menu still offers the dish and all options of one line of an earlier order.
+/// Returns whether the menu still offers the dish and all options of one line of an earlier order.
 fn is_there(view: &CityView, order: &Order, line: &ReceiptLine) -> ApiResult<bool> {
     let dish = view.dish(order.restaurant_id, line.dish_id)?;
     let Some(dish) = dish.filter(|dish| !dish.archived && !dish.hidden) else {

@@ -87,7 +87,7 @@ fn may_report(caller: &Principal, account: &Account) -> ApiResult<()> {
     Err(ApiError::because(Code::Forbidden, why))
 }
 
-/// Whether the courier exists and could report a position with their own login.
+/// Returns whether the courier exists and could report a position with their own login.
 fn is_reportable(view: &CityView, id: CourierId) -> Result<bool, storage::Error> {
     let Some(courier) = view.courier(id)? else { return Ok(false) };
     let account = view.account(courier.account_id)?;

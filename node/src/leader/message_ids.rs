@@ -3,8 +3,8 @@
 use domain::ids::CityNumber;
 use domain::{Cursor, Level};
 
-/// Whether the id of an event contains the city's number: true for events after the upgrade to
-/// feature level 2. The city has had `level` since the log entry `since`.
+/// Returns whether the id of an event contains the city's number: true for events after the upgrade
+/// to feature level 2. The city has had `level` since the log entry `since`.
 pub(super) fn names_city(level: Level, since: u64, event: Cursor) -> bool {
     level > Level::TWO || (level == Level::TWO && event.index > since)
 }

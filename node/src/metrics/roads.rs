@@ -5,7 +5,7 @@ use api::metrics::Lines;
 use parking_lot::Mutex;
 use roads::TravelTimes;
 
-/// Whether the road map is loaded, and the number of road segments with a measured speed. `None` if
+/// Load state of the road map, and the number of road segments with a measured speed. `None` if
 /// no roads are configured.
 #[derive(Default)]
 pub(super) struct RoadMetrics(Mutex<Option<(bool, usize)>>);

@@ -66,7 +66,7 @@ struct Band {
     last: u32,
     /// Whether the scan adds one more bit to values of an earlier scan.
     refines: bool,
-    /// Whether the scan contains the lowest bit of its coefficients, which completes them.
+    /// True if the scan contains the lowest bit of its coefficients, which completes them.
     is_final: bool,
 }
 

@@ -41,7 +41,7 @@ pub(super) struct Gossip {
     reader: Reader,
     /// Number of ticks since the start.
     tick: usize,
-    /// Whether another node has begun to send all its positions since this one started.
+    /// True if another node has begun to send all its positions since this one started.
     answered: bool,
     /// Next slot to send to a node that asked for all positions. `None` if no node waits for them.
     answering: Option<usize>,

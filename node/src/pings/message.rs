@@ -41,10 +41,10 @@ pub(super) struct PositionsMessage {
     pub packed_at_ms: i64,
     #[prost(message, repeated, tag = "4")]
     pub devices: Vec<WireDevice>,
-    /// Whether the sender has just started, and wants all positions.
+    /// True if the sender has just started, and wants all positions.
     #[prost(bool, tag = "5")]
     pub asks: bool,
-    /// Whether the sender is sending all its positions, because a node has asked.
+    /// True if the sender is sending all its positions, because a node has asked.
     #[prost(bool, tag = "6")]
     pub answers: bool,
 }

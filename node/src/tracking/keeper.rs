@@ -79,7 +79,7 @@ pub(crate) struct TrackingKeeper {
 struct DeliveryFacts {
     delivery: Arc<Delivery>,
     ended_at: Option<Timestamp>,
-    /// Whether the trail is stored, or belongs to a person who was erased.
+    /// True if the trail is stored, or belongs to a person who was erased.
     is_trail_settled: bool,
 }
 
@@ -317,7 +317,8 @@ impl TrackingKeeper {
         self.city.leadership().borrow().leads
     }
 
-    /// Whether the city has the feature level for these commands, and is not closed by a restore.
+    /// Returns whether the city has the feature level for these commands, and is not closed by a
+    /// restore.
     fn may_propose(&self) -> Result<bool, Error> {
         let view = self.reader.view();
         let is_closed = view.city()?.and_then(|city| city.restored).is_some_and(|it| it.closed);

@@ -32,7 +32,7 @@ pub(super) struct Leg {
     pub began_at: Timestamp,
     pub fence: u32,
     pub stage: Stage,
-    /// Whether the courier was away from the door after the order had ended.
+    /// True if the courier was away from the door after the order had ended.
     pub has_left_door: bool,
     /// Stop at which an arrival is expected. `None` if there is none.
     pub next_stop: Option<(ArrivalPlace, Geofence)>,
@@ -40,11 +40,11 @@ pub(super) struct Leg {
     pub proposed_at: Option<Timestamp>,
     /// `None` once the trail is stored or given up.
     pub trail: Option<LiveTrail>,
-    /// Whether the last position of the trail came from the app to this node.
+    /// True if the last position of the trail came from the app to this node.
     pub is_direct: bool,
     /// Newest position that was not near another customer's door.
     pub shown: Option<Fix>,
-    /// Whether the courier is near another customer's door now.
+    /// True if the courier is near another customer's door now.
     pub at_other_stop: bool,
     pub mailbox: Mailbox,
 }
@@ -103,14 +103,14 @@ impl Leg {
         distance_m(self.door, fix.metres) <= DOOR_HIDDEN_M
     }
 
-    /// Whether a position could reveal the door of this leg.
+    /// Returns whether a position could reveal the door of this leg.
     fn would_reveal_door(&self, fix: &Fix) -> bool {
         self.stage != Stage::BeforePickUp && !self.has_left_door && self.is_near_door(fix)
     }
 }
 
-/// Whether the courier must go to the same place next for all open legs. Otherwise slow positions
-/// near one stop may be from the way to another one.
+/// Returns whether the courier must go to the same place next for all open legs. Otherwise slow
+/// positions near one stop may be from the way to another one.
 pub(super) fn has_one_target(legs: &[Leg]) -> bool {
     let mut targets = legs.iter().filter(|leg| leg.ended_at().is_none()).map(|leg| leg.target);
     targets.next().is_some_and(|first| targets.all(|target| target == first))

@@ -73,12 +73,12 @@ struct TrackedCourier {
     duty: Duty,
     device: Device,
     suspicion: Suspicion,
-    /// Whether the courier's record said `quarantined` when it was last read.
+    /// True if the courier's record said `quarantined` when it was last read.
     is_quarantined: bool,
     legs: Vec<Leg>,
 }
 
-/// Whether a courier works, as far as this node knows.
+/// Shift state of a courier, as far as this node knows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Duty {
     /// The courier has sent no position since this node started.

@@ -32,13 +32,13 @@ const VAGUE_SCORE_A_SECOND: u16 = 1;
 /// Facts that a courier's device has reported about its positions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Device {
-    /// Whether the positions come from an app that simulates them.
+    /// True if the positions come from an app that simulates them.
     pub is_mocked: bool,
     pub accuracy_m: Option<u8>,
 }
 
 impl Device {
-    /// Whether the positions are too inaccurate to conclude anything from.
+    /// Returns whether the positions are too inaccurate to conclude anything from.
     pub(super) fn is_vague(self) -> bool {
         self.accuracy_m.is_some_and(|metres| metres > VAGUE_M)
     }

@@ -62,7 +62,7 @@ fn look<T>(port: u16, at: impl FnOnce(&mut RunningNode) -> T) -> Option<T> {
     nodes.get_mut(&port).map(at)
 }
 
-/// Whether the node with this HTTP port and a majority of its city's nodes are running.
+/// Returns whether the node with this HTTP port and a majority of its city's nodes are running.
 pub(crate) fn has_majority(port: u16) -> bool {
     look(port, |_| ()).is_some()
 }

@@ -34,7 +34,7 @@ struct Restaurant {
     preparation_minutes: i64,
     delivers: bool,
     open: bool,
-    /// Whether the restaurant accepts the public coupon of the city.
+    /// True if the restaurant accepts the public coupon of the city.
     offer: bool,
     dishes: Vec<Dish>,
 }
@@ -175,7 +175,8 @@ impl Request {
         if self.pickup { 0 } else { row.restaurant.fee }
     }
 
-    /// Whether a restaurant passes all filters but those for cuisine, price level and offers.
+    /// Returns whether a restaurant passes all filters but those for cuisine, price level and
+    /// offers.
     fn allows(&self, row: &Row<'_>) -> bool {
         let asks = self.diet.is_some() || self.without.is_some() || self.max_price.is_some();
         (row.restaurant.open || !self.open_now)

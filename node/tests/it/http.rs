@@ -136,8 +136,8 @@ pub(crate) async fn respond(request: RequestBuilder) -> reqwest::Result<reqwest:
     }
 }
 
-/// Whether the error in this response body is temporary, and repeating the request cannot execute
-/// it twice.
+/// Returns whether the error in this response body is temporary, and repeating the request cannot
+/// execute it twice.
 fn is_worth_repeating(request: &reqwest::Request, body: &[u8]) -> bool {
     let problem: Value = serde_json::from_slice(body).unwrap_or_default();
     let code = problem["code"].as_str().and_then(Code::from_text);

@@ -50,8 +50,8 @@ impl Concept {
         titles.get(language).or_else(|| titles.get("en")).map_or(self.name(), String::as_str)
     }
 
-    /// Whether normalised words equal the concept's display title in any language. Its other names
-    /// do not count.
+    /// Returns whether normalised words equal the concept's display title in any language. Its
+    /// other names do not count.
     pub(crate) fn has_title(self, words: &str) -> bool {
         self.record().titles.values().any(|title| crate::normalise(title) == words)
     }
@@ -107,12 +107,13 @@ impl Concept {
         named.chain(family).chain(wider).chain(self.meat()).chain(cuisine)
     }
 
-    /// Whether the concept's entry in the data files names others that stand in for it.
+    /// Returns whether the concept's entry in the data files names others that stand in for it.
     pub(crate) fn has_substitute(self) -> bool {
         !self.record().like.is_empty()
     }
 
-    /// Whether the concept is usually served with another dish: a side dish, a sauce or a drink.
+    /// Returns whether the concept is usually served with another dish: a side dish, a sauce or a
+    /// drink.
     pub(crate) fn comes_along(self) -> bool {
         static FAMILIES: LazyLock<[Concept; 4]> = LazyLock::new(|| {
             let named = |name| Concept::named(name).expect("the data files have these families");

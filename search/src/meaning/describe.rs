@@ -110,7 +110,8 @@ fn class(concept: Concept) -> Class {
 }
 
 impl Concept {
-    /// Whether the dish decides the kind of one with several names, as pizza does in "Pizza Kebab".
+    /// Returns whether the dish decides the kind of one with several names, as pizza does in "Pizza
+    /// Kebab".
     pub(crate) fn is_base(self) -> bool {
         FAMILIES.hosts.iter().any(|host| self.is(*host))
     }
@@ -421,7 +422,7 @@ impl MenuText {
     }
 }
 
-/// Whether the name of a dish follows without punctuation, as "Schnitzel" follows "Wiener".
+/// Returns whether the name of a dish follows without punctuation, as "Schnitzel" follows "Wiener".
 fn is_before_dish(names: &Names<'_>, tokens: &[Token], at: usize) -> bool {
     (at..tokens.len())
         .take_while(|place| tokens[*place].before == Before::Nothing)

@@ -332,7 +332,7 @@ fn cut_incomplete(lexicon: &Lexicon, text: &str) -> Option<usize> {
     next.is_none_or(|word| !spelled(word).starts_with(text)).then_some(at)
 }
 
-/// Whether a word by itself, or its base form, names a filter or a sort order.
+/// Returns whether a word by itself, or its base form, names a filter or a sort order.
 fn is_filter(lexicon: &Lexicon, text: &str) -> bool {
     let is = |form: &str| {
         let node = lexicon.words.get(form).and_then(|word| lexicon.after(0, *word));
@@ -344,7 +344,7 @@ fn is_filter(lexicon: &Lexicon, text: &str) -> bool {
     filter
 }
 
-/// Whether a word is in the lexicon as a German one, and not as an English one.
+/// Returns whether a word is in the lexicon as a German one, and not as an English one.
 fn is_german(lexicon: &Lexicon, word: &str) -> bool {
     let languages = lexicon.words.get(word).map(|word| lexicon.languages[*word as usize]);
     languages.is_some_and(|of| of.shares(Languages::DE) && !of.shares(Languages::EN))

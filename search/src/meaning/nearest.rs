@@ -153,7 +153,7 @@ const fn mask(mut letters: &[u8]) -> u32 {
     bits
 }
 
-/// Whether a set has at most one bit or, if `count` is higher, at most two.
+/// Returns whether a set has at most one bit or, if `count` is higher, at most two.
 fn has_at_most(bits: u32, count: u32) -> bool {
     let rest = bits & bits.wrapping_sub(1);
     rest == 0 || count > 1 && rest.is_power_of_two()

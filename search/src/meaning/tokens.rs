@@ -161,7 +161,7 @@ fn is_unit(letters: &str) -> bool {
     units.iter().any(|unit| letters.eq_ignore_ascii_case(unit))
 }
 
-/// Whether the character is in one of the ranges in which Unicode has its pictures of food.
+/// Returns whether the character is in one of the ranges in which Unicode has its pictures of food.
 fn is_food_emoji(letter: char) -> bool {
     matches!(letter,
         '\u{2615}' | '\u{1f32d}'..='\u{1f37f}' | '\u{1f950}'..='\u{1f96f}'

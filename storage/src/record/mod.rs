@@ -82,7 +82,7 @@ pub(crate) trait Record:
     const SCHEMA: u8 = codec::FIRST_SCHEMA;
     /// Whether the kind has index keys. If not, a change does not need the old record.
     const INDEXED: bool = false;
-    /// Whether the same missing records are asked for again and again, so that their absence is
+    /// True if the same missing records are asked for again and again, so that their absence is
     /// cached too.
     const USUALLY_ABSENT: bool = false;
 

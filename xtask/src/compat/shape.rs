@@ -39,8 +39,8 @@ impl JsonKind {
         named.map_or("anything", |(name, _)| name)
     }
 
-    /// Whether every value of the JSON type `other` also has this type, as every integer is a
-    /// number.
+    /// Returns whether every value of the JSON type `other` also has this type, as every integer is
+    /// a number.
     pub(crate) fn holds(self, other: JsonKind) -> bool {
         self == JsonKind::Any
             || self == other

@@ -75,7 +75,7 @@ impl Period {
 }
 
 impl Report {
-    /// Whether an order with this time neither began, waited nor ended during a failover.
+    /// Returns whether an order with this time neither began, waited nor ended during a failover.
     fn is_outside_failovers(&self, order: &Range<Instant>) -> bool {
         let mut failovers = self.periods.iter().map(|period| &period.failover);
         failovers.all(|failover| order.end < failover.start || order.start >= failover.end)

@@ -141,7 +141,7 @@ struct Rule {
     closed: bool,
     /// Whether the days follow the word "closed", as in "closed on Mondays and Tuesdays".
     days_last: bool,
-    /// Whether a semicolon precedes the rule, so that it overrides earlier rules for its days.
+    /// True if a semicolon precedes the rule, so that it overrides earlier rules for its days.
     replaces: bool,
 }
 

@@ -83,8 +83,8 @@ pub enum BelongingsChange {
     DropPaymentMethod(DropPaymentMethod),
 }
 
-/// Whether a command changed a person's saved addresses, favourites or payment methods, or was a
-/// repeat.
+/// Effect of a command on a person's saved addresses, favourites or payment methods: a change, or
+/// none because it was a repeat.
 enum ChangeResult {
     /// The record has changed.
     Changed,

@@ -80,7 +80,7 @@ impl AttackKind {
         }
     }
 
-    /// Whether fraud rules on this signal are expected to detect this kind of attack.
+    /// Returns whether fraud rules on this signal are expected to detect this kind of attack.
     pub fn shows_in(self, signal: Signal) -> bool {
         use Signal as S;
         match self {

@@ -26,8 +26,8 @@ const FAST: f64 = 0.9;
 /// Maximum number of dishes per restaurant whose effect on the preparation time is tracked.
 const DISHES: usize = 128;
 
-/// Whether the reported ready time `food` is exact and not just an upper bound. Many kitchens
-/// report "ready" only when a courier asks.
+/// Returns whether the reported ready time `food` is exact and not just an upper bound. Many
+/// kitchens report "ready" only when a courier asks.
 fn is_exact(steps: &StepTimes, food: f64) -> bool {
     let Some(picked_up) = steps.picked_up else { return true };
     let at_store = steps.at_store.unwrap_or(picked_up);

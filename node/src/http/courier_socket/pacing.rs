@@ -25,7 +25,7 @@ impl FrameLimit {
         Self { used_until: now }
     }
 
-    /// Whether one more frame is within the limit. If so, it is counted.
+    /// Returns whether one more frame is within the limit. If so, it is counted.
     pub(super) fn allows(&mut self, now: Instant) -> bool {
         let used_until = self.used_until.max(now) + EACH_FRAME;
         let allowed = used_until <= now + EACH_FRAME * FRAME_BURST;

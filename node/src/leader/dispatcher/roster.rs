@@ -32,7 +32,7 @@ pub(super) struct Roster {
 }
 
 impl Roster {
-    /// Whether a round of planning would have nothing to do.
+    /// Returns whether a round of planning would have nothing to do.
     pub(super) fn is_idle(&self, desk: &LeaderContext, fleet: &Fleet) -> bool {
         self.working.as_ref().is_some_and(BTreeSet::is_empty)
             && self.open.is_empty()

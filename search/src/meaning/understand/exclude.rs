@@ -13,7 +13,7 @@ const MAX_STRANGE: usize = 2;
 /// Languages in which "no" is a negation. In Portuguese it means "in the".
 const NO_NEGATES: Languages = Languages(Languages::EN.0 | Languages::ES.0 | Languages::IT.0);
 
-/// Whether a name is that of an allergen, or of something that a diet avoids.
+/// Returns whether a name is that of an allergen, or of something that a diet avoids.
 fn is_avoided(name: &Name) -> bool {
     let record = Concept(name.concept).record();
     record.allergen.is_some() || record.without.is_some()
@@ -59,7 +59,7 @@ impl QueryReader<'_> {
         Some(end)
     }
 
-    /// Whether a name of food is a verb here, as the Spanish "soy" in "soy vegano".
+    /// Returns whether a name of food is a verb here, as the Spanish "soy" in "soy vegano".
     pub(super) fn is_verb(&self, name: &Name) -> bool {
         let is_diet = |next: &Name| is_written(next) && Concept(next.concept).diet().is_some();
         name.to == name.from + 1
@@ -69,8 +69,8 @@ impl QueryReader<'_> {
                 || self.best(name.to).iter().any(is_diet))
     }
 
-    /// Whether a mistyped or incomplete "free" follows an allergen. "Gluten fre" must not find
-    /// dishes with gluten.
+    /// Returns whether a mistyped or incomplete "free" follows an allergen. "Gluten fre" must not
+    /// find dishes with gluten.
     fn is_mistyped_free(&self, thing: &Name) -> bool {
         let resembles = |word: &str| word.starts_with("fr") && word.len() <= "freee".len();
         is_avoided(thing)
@@ -85,7 +85,8 @@ impl QueryReader<'_> {
         self.lexicon.small.knows(&self.tokens[at])
     }
 
-    /// Whether a token excludes what follows, as "without", "free from" and "anything but" do.
+    /// Returns whether a token excludes what follows, as "without", "free from" and "anything but"
+    /// do.
     fn negates(&self, at: usize) -> bool {
         let is_exception = at > 0 && self.is(at - 1, Small::Anything) && self.is(at, Small::But);
         is_exception
@@ -93,8 +94,8 @@ impl QueryReader<'_> {
             || self.is(at, Small::Free) && self.is(at + 1, Small::Link)
     }
 
-    /// Whether a negation is part of a name, as in "no delivery fee". "Sin gluten" does not count,
-    /// since a list may follow.
+    /// Returns whether a negation is part of a name, as in "no delivery fee". "Sin gluten" does not
+    /// count, since a list may follow.
     fn is_phrase(&self, at: usize, found: &[Name]) -> bool {
         let Some(phrase) = found.first().filter(|name| name.to > at + 1 && is_written(name)) else {
             return false;
@@ -105,7 +106,7 @@ impl QueryReader<'_> {
         !self.best(at + 1).iter().any(says_the_same)
     }
 
-    /// Whether an allergen begins a list that ends with "free": "gluten and dairy free".
+    /// Returns whether an allergen begins a list that ends with "free": "gluten and dairy free".
     fn is_in_list_before_free(&self, thing: &Name) -> bool {
         let (mut last, mut has_and) = (*thing, false);
         loop {
