@@ -218,35 +218,6 @@ impl Couriers {
         best.found
     }
 
-    /// Returns all couriers within `radius_m` metres that `counts` accepts. They are sorted by
-    /// distance, then by id.
-    pub fn within(
-        &self,
-        place: Position,
-        radius_m: f64,
-        now: Timestamp,
-        mut counts: impl FnMut(&NearbyCourier) -> bool,
-    ) -> Vec<NearbyCourier> {
-        // No courier is within a negative radius or NaN.
-        if radius_m.is_nan() || radius_m < 0.0 {
-            return Vec::new();
-        }
-        let origin = self.area.metres(place);
-        let snapshot = self.current.load_full();
-        let strays: Vec<u32> = snapshot.strays(self.len()).collect();
-        let reach = radius_m as f32 + SNAPSHOT_DRIFT_M + ROUNDING_M;
-        let near = snapshot.within(origin, reach).filter(|cid| strays.binary_search(cid).is_err());
-        let mut found: Vec<NearbyCourier> = strays
-            .iter()
-            .copied()
-            .chain(near)
-            .filter_map(|cid| self.live(cid, origin, now))
-            .filter(|seen| seen.distance_m <= radius_m && counts(seen))
-            .collect();
-        found.sort_unstable_by_key(rank);
-        found
-    }
-
     /// Returns whether [`Self::rebuild`] should be called, if the last call ended `since` ago and
     /// lasted `took`. Searches stay exact without it, but become slower.
     pub fn is_rebuild_due(&self, since: Duration, took: Duration) -> bool {

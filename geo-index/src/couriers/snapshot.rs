@@ -66,9 +66,4 @@ impl Snapshot {
         let nearest = self.tree.nearest_neighbor_iter_with_distance_2(origin);
         nearest.map(|(point, distance_2)| (point.data, distance_2.sqrt()))
     }
-
-    /// Lists all couriers whose position stored in the R-tree is within `metres`.
-    pub(super) fn within(&self, origin: [f32; 2], metres: f32) -> impl Iterator<Item = u32> {
-        self.tree.locate_within_distance(origin, metres * metres).map(|point| point.data)
-    }
 }

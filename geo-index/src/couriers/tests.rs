@@ -80,7 +80,7 @@ fn forgotten_courier_is_not_found_until_a_new_position_arrives() {
     couriers.forget(courier(99));
     let somewhere = |couriers: &Couriers| {
         let nearest = couriers.nearest(near(0, 0), 5, NOW, |_| true);
-        assert_eq!(nearest, couriers.within(near(0, 0), 500.0, NOW, |_| true));
+        assert_eq!(nearest, couriers.nearest_within(near(0, 0), MAX_NEAREST, 500.0, NOW, |_| true));
         assert_eq!(nearest.len(), usize::from(couriers.get(courier(1), NOW).is_some()));
         nearest.len()
     };
@@ -105,10 +105,10 @@ fn searches_return_only_couriers_that_the_filter_accepts() {
     couriers.rebuild();
     let fresh = |seen: &NearbyCourier| seen.age_ms <= 15_000;
     assert_eq!(who(&couriers.nearest(near(600, 0), 2, NOW, fresh)), [3, 2]);
-    assert_eq!(who(&couriers.within(near(600, 0), 450.0, NOW, fresh)), [3, 2]);
+    assert_eq!(who(&couriers.nearest_within(near(600, 0), MAX_NEAREST, 450.0, NOW, fresh)), [3, 2]);
     assert_eq!(who(&couriers.nearest(near(600, 0), 2, NOW, |_| true)), [6, 5]);
     assert_eq!(couriers.nearest(near(0, 0), 0, NOW, |_| true), []);
-    assert_eq!(couriers.within(near(0, 0), f64::NAN, NOW, |_| true), []);
+    assert_eq!(couriers.nearest_within(near(0, 0), MAX_NEAREST, f64::NAN, NOW, |_| true), []);
     assert_eq!(couriers.nearest(near(0, 0), usize::MAX, NOW, |_| true).len(), 6);
 }
 
@@ -219,7 +219,7 @@ fn compare(
         all.iter().filter(|(m, n)| *m <= radius && third(*n)).map(|(_, n)| *n).collect();
     let limited = couriers.nearest_within(at, count, radius, NOW, counts);
     prop_assert_eq!(who(&limited), &inside[..count.min(inside.len())]);
-    prop_assert_eq!(who(&couriers.within(at, radius, NOW, counts)), inside);
+    prop_assert_eq!(who(&couriers.nearest_within(at, MAX_NEAREST, radius, NOW, counts)), inside);
     Ok(())
 }
 
@@ -280,7 +280,7 @@ fn no_new_position_is_lost_during_rebuilds() {
                         let x = i32::from(step % 100) * 150 - 7_500;
                         let here = near(x, n as i32 * 1_000);
                         couriers.moved(&ping(n, step, 0, here)).unwrap();
-                        let seen = couriers.within(here, 1.0, NOW, |_| true);
+                        let seen = couriers.nearest_within(here, MAX_NEAREST, 1.0, NOW, |_| true);
                         assert_eq!(who(&seen), [n], "step {step}");
                         let seen = couriers.nearest(here, 1, NOW, |_| true);
                         assert_eq!(who(&seen), [n], "step {step}");
