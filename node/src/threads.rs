@@ -44,7 +44,7 @@ const BLOCKING: usize = 16;
 /// Maximum time to wait for the end of the threads when the node stops.
 const END_WITHIN: Duration = Duration::from_secs(5);
 
-/// A group of threads. Dropping this value stops them and aborts their work.
+/// A group of threads. Dropping this value aborts their work and waits for their end.
 #[derive(Debug)]
 pub(crate) struct Threads(Option<Runtime>);
 
@@ -101,8 +101,11 @@ impl Threads {
 
 impl Drop for Threads {
     fn drop(&mut self) {
-        if let Some(threads) = self.0.take() {
-            threads.shutdown_background();
+        // A thread that still uses RocksDB when the process exits aborts the process. Only a thread
+        // outside of any runtime may wait for one.
+        let Some(threads) = self.0.take() else { return };
+        if std::thread::spawn(move || threads.shutdown_timeout(END_WITHIN)).join().is_err() {
+            tracing::warn!("some threads did not stop correctly");
         }
     }
 }
@@ -211,6 +214,22 @@ mod tests {
         reads.end().await;
         assert_eq!(long.run(async {}).await, None, "they have ended");
         drop(log);
+    }
+
+    #[tokio::test]
+    async fn dropping_a_group_of_threads_waits_for_its_blocking_work() {
+        let threads = Threads::of_long_reads().unwrap();
+        let (open, closed) = std::sync::mpsc::channel::<()>();
+        let (begins, begun) = tokio::sync::oneshot::channel();
+        threads.handle().spawn(async move {
+            let _open = open;
+            std::future::pending::<()>().await;
+        });
+        // The work goes on until the drop has aborted the task above.
+        let work = threads.handle().spawn_blocking(move || (begins.send(()), closed.recv()));
+        begun.await.unwrap();
+        drop(threads);
+        assert!(work.is_finished());
     }
 
     #[tokio::test]
