@@ -17,13 +17,15 @@ use std::time::{Duration, Instant};
 /// Share of the time of the threads for requests that brief reads may use, in percent.
 const SHARE_PERCENT: u64 = 75;
 /// The same share while clients also send writes.
-const SHARE_BESIDE_WRITES_PERCENT: u64 = 50;
+const SHARE_BESIDE_WRITES_PERCENT: u64 = 10;
 /// Time after a write for which further writes are expected.
 const WRITES_FOR: Duration = Duration::from_millis(250);
 /// Time for which brief reads may use their share in advance.
 const IN_ADVANCE: Duration = Duration::from_millis(10);
 /// Longest time that is counted for one read. A longer one was interrupted by the system.
 const LONGEST: Duration = Duration::from_millis(1);
+/// Factor for the counted time of a read that gives up. Its work is lost, so few are tried.
+const GIVEN_UP_FACTOR: u32 = 10;
 
 /// Time budget of the reads that run on the threads of connections. Cheap to clone.
 #[derive(Clone, Debug)]
@@ -71,7 +73,8 @@ impl BriefReads {
         let began = Instant::now();
         if self.has_time(began) {
             let answer = read(Effort::Brief);
-            self.spend(began, began.elapsed());
+            let factor = if matches!(answer, Ok(None)) { GIVEN_UP_FACTOR } else { 1 };
+            self.spend(began, began.elapsed().min(LONGEST) * factor);
             if let Some(answer) = answer? {
                 return Ok(answer);
             }
@@ -92,7 +95,7 @@ impl BriefReads {
         let (budget, now) = (&*self.0, self.moment(began));
         let beside_writes = now < budget.writes_until.load(Ordering::Relaxed);
         let percent = if beside_writes { SHARE_BESIDE_WRITES_PERCENT } else { SHARE_PERCENT };
-        let used = nanoseconds(took.min(LONGEST)) * 100 / (percent * budget.threads);
+        let used = nanoseconds(took) * 100 / (percent * budget.threads);
         budget.used_until.fetch_max(now, Ordering::Relaxed);
         budget.used_until.fetch_add(used, Ordering::Relaxed);
     }
