@@ -7,8 +7,9 @@ use crate::log::{entries, log, synced};
 use crate::samples;
 use domain::Write;
 use domain::order::OrderStatus;
-use std::fs;
-use std::path::Path;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::{fs, io};
 use storage::Error;
 use tempfile::TempDir;
 
@@ -131,18 +132,42 @@ fn copy_log(from: &Path, to: &Path) {
     fs::copy(from.join("raft-log.mark"), to.join("raft-log.mark")).unwrap();
 }
 
-/// Copies files and folders, except lock files.
+/// Copies the files of open databases as they are at one moment. RocksDB compacts in the
+/// background, so the copy is repeated until no file has changed meanwhile.
 fn copy_tree(from: &Path, to: &Path) {
-    fs::create_dir_all(to).unwrap();
-    for entry in fs::read_dir(from).unwrap() {
-        let entry = entry.unwrap();
-        let target = to.join(entry.file_name());
-        if entry.file_type().unwrap().is_dir() {
-            copy_tree(&entry.path(), &target);
-        } else if entry.file_name() != "LOCK" {
-            // RocksDB deletes files that it no longer needs in the background.
-            let failure = fs::copy(entry.path(), &target).err().map(|error| error.kind());
-            assert!(matches!(failure, None | Some(std::io::ErrorKind::NotFound)), "{failure:?}");
+    const TRIES: usize = 1_000;
+    let copy = |name: &PathBuf| {
+        fs::create_dir_all(to.join(name).parent().unwrap())?;
+        fs::copy(from.join(name), to.join(name))
+    };
+    let is_whole_copy = || {
+        fs::remove_dir_all(to)?;
+        fs::create_dir(to)?;
+        let before = file_lengths(from, Path::new(""))?;
+        before.keys().try_for_each(|name| copy(name).map(drop))?;
+        io::Result::Ok(file_lengths(from, Path::new(""))? == before)
+    };
+    for _ in 0..TRIES {
+        match is_whole_copy() {
+            Ok(true) => return,
+            Ok(false) => {}
+            Err(error) => assert_eq!(error.kind(), io::ErrorKind::NotFound),
         }
     }
+    panic!("the files changed during each of {TRIES} copies");
+}
+
+/// Returns the length of each file below a folder of `root`, except lock files.
+fn file_lengths(root: &Path, folder: &Path) -> io::Result<BTreeMap<PathBuf, u64>> {
+    let mut lengths = BTreeMap::new();
+    for entry in fs::read_dir(root.join(folder))? {
+        let entry = entry?;
+        let (name, about) = (folder.join(entry.file_name()), entry.metadata()?);
+        if about.is_dir() {
+            lengths.extend(file_lengths(root, &name)?);
+        } else if entry.file_name() != "LOCK" {
+            lengths.insert(name, about.len());
+        }
+    }
+    Ok(lengths)
 }
