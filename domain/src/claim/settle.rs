@@ -2,7 +2,7 @@
 
 use super::{Claim, ClaimStatus};
 use crate::account::OperatorRole;
-use crate::authority::{AffectedParty, require_operator, require_other_judge};
+use crate::authority::{require_operator, require_other_judge};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -39,9 +39,9 @@ pub(crate) fn settle_claim(
     let SettleClaim { claim_id, amount, fault, reason, refund_id } = command;
     require_operator(city, actor, OperatorRole::Support)?;
     let claim = city.claim(claim_id)?.ok_or(Rejection::ClaimUnknown)?;
-    let concerned =
-        [AffectedParty::Account(claim.customer_id), AffectedParty::Restaurant(claim.restaurant_id)];
-    require_other_judge(city, stamp, actor, &concerned)?;
+    let case = OrderCase::load(city, stamp, claim.order_id)?;
+    let parties = case.as_ref().map(OrderCase::parties).unwrap_or_default();
+    require_other_judge(city, stamp, actor, &parties)?;
     let wanted = ClaimStatus::Settled { amount, fault, refund_id: Some(refund_id) };
     match claim.status {
         ClaimStatus::Open { .. } | ClaimStatus::Contested => {}
@@ -60,7 +60,7 @@ pub(crate) fn settle_claim(
     if amount > Money::ZERO && city.refund(refund_id)?.is_some() {
         return Err(Rejection::IdReused.into());
     }
-    let mut case = OrderCase::load(city, stamp, claim.order_id)?.ok_or(Rejection::ClaimUnknown)?;
+    let mut case = case.ok_or(Rejection::ClaimUnknown)?;
     let decision = Some(reason.clone());
     let claim = Claim { decision, ..Arc::unwrap_or_clone(claim) };
     if amount == Money::ZERO {

@@ -2,7 +2,7 @@
 
 use super::{DeliveryState, DeliveryStatus, FailReason, ProofNeeded};
 use crate::account::OperatorRole;
-use crate::authority::{AffectedParty, require_operator, require_other_judge};
+use crate::authority::{require_operator, require_other_judge};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -65,13 +65,7 @@ pub(crate) fn direct_delivery(
         .holder()
         .filter(|_| may_direct(state, to))
         .ok_or(Rejection::OutOfOrder { state })?;
-    let (customer_id, restaurant_id) = (case.order().customer_id, case.order().restaurant_id);
-    let concerned = [
-        AffectedParty::Account(customer_id),
-        AffectedParty::Restaurant(restaurant_id),
-        AffectedParty::Courier(courier_id),
-    ];
-    require_other_judge(city, stamp, actor, &concerned)?;
+    require_other_judge(city, stamp, actor, &case.parties())?;
     if to == Direction::Delivered {
         case.check_confirmable()?;
     }

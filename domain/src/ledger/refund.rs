@@ -2,6 +2,7 @@
 
 use super::order_end::tax_of;
 use super::{Holder, LedgerKind, PostingKind};
+use crate::authority::AffectedParty;
 use crate::ids::RefundId;
 use crate::money::Money;
 use crate::order::Fault;
@@ -152,5 +153,16 @@ impl OrderCase {
     /// The courier who delivers or delivered the order.
     pub(crate) fn carrier(&self) -> Option<crate::ids::CourierId> {
         self.delivery().and_then(|delivery| delivery.status.holder())
+    }
+
+    /// Customer, restaurant and courier of the order. One of them may have to pay for a fault.
+    pub(crate) fn parties(&self) -> Vec<AffectedParty> {
+        let order = self.order();
+        let mut parties = vec![
+            AffectedParty::Account(order.customer_id),
+            AffectedParty::Restaurant(order.restaurant_id),
+        ];
+        parties.extend(self.carrier().map(AffectedParty::Courier));
+        parties
     }
 }

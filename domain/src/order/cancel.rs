@@ -4,7 +4,9 @@ use super::case::OrderCase;
 use super::ending::OrderEnding;
 use super::{Bill, Fault, Order, OrderState, OrderStatus, Situation};
 use crate::account::{OperatorRole, StaffRole};
-use crate::authority::{AffectedParty, is_operator, is_own_matter, is_staff, is_system, person};
+use crate::authority::{
+    AffectedParty, is_operator, is_own_matter, is_staff, is_system, person, require_other_judge,
+};
 use crate::city::Rules;
 use crate::deadline::Deadline;
 use crate::delivery::{Delivery, DeliveryState};
@@ -207,12 +209,17 @@ fn side(
     if person(actor) == Some(order.customer_id) {
         return Ok(CancellingParty::Customer);
     }
+    let is_support = is_operator(city, actor, OperatorRole::Support)?;
+    if is_support {
+        let carrier = case.carrier().map(AffectedParty::Courier);
+        require_other_judge(city, stamp, actor, carrier.as_slice())?;
+    }
     // Must come before the check for staff: operators may act as staff, but they cancel as the
     // platform. At a restaurant where they work they count as staff, because others must decide who
     // bears the loss.
     let own = [AffectedParty::Restaurant(order.restaurant_id)];
     let is_own = is_own_matter(city, stamp, actor, &own)?;
-    if !is_own && is_operator(city, actor, OperatorRole::Support)? {
+    if is_support && !is_own {
         return Ok(CancellingParty::Platform);
     }
     let hidden = matches!(order.status, OrderStatus::Pending { .. });

@@ -2,7 +2,7 @@
 
 use super::{Refund, RefundStatus};
 use crate::account::OperatorRole;
-use crate::authority::{AffectedParty, require_operator, require_other_judge};
+use crate::authority::{require_operator, require_other_judge};
 use crate::claim::make::price_of;
 use crate::claim::{ClaimLine, ClaimState};
 use crate::entry::{Actor, Stamp};
@@ -60,12 +60,7 @@ pub(crate) fn refund_order(
         );
     }
     let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::OrderUnknown)?;
-    let of_order = case.order();
-    let concerned = [
-        AffectedParty::Account(of_order.customer_id),
-        AffectedParty::Restaurant(of_order.restaurant_id),
-    ];
-    require_other_judge(city, stamp, actor, &concerned)?;
+    require_other_judge(city, stamp, actor, &case.parties())?;
     let before = given_back(city, &case)?;
     let amount = amount(&what, &case.order().receipt, &before)?;
     let lines = match what {

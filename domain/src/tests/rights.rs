@@ -61,7 +61,8 @@ fn alert_phone_of_a_former_employee_is_removed() {
     }
 }
 
-/// Sue is a courier and support staff. Mia manages a restaurant and is an operator.
+/// Sue is a customer and support staff. Carl is a courier and an operator. Mia manages a restaurant
+/// and is an operator.
 #[test]
 fn operators_cannot_decide_about_themselves_or_their_restaurant() {
     for (level, is_refused) in [(Level::TWO, true), (Level::ONE, false)] {
@@ -89,6 +90,8 @@ fn operators_cannot_decide_about_themselves_or_their_restaurant() {
         for line in [
             "10:40 refund o1 as ref1 by sue amount 100",
             "10:40 settle c1 by sue as ref2 amount 100",
+            "10:40 refund o1 as ref1 by carl amount 100",
+            "10:40 settle c1 by carl as ref2 amount 100",
             "10:40 clear sue by sue",
             "10:40 refund o1 as ref1 by mia amount 100",
             "10:40 payout r1 as po1 by mia amount 100",
@@ -112,7 +115,7 @@ fn operators_cannot_decide_about_themselves_or_their_restaurant() {
 }
 
 /// The party at fault pays for a cancelled or lost order. So operators may not name that party for
-/// orders that they placed, or of a restaurant where they work. At feature level 1 they may.
+/// orders that they placed or carry, or of a restaurant where they work. At level 1 they may.
 #[test]
 fn operators_cannot_decide_who_is_at_fault_for_their_own_orders() {
     for (level, judges) in [(Level::TWO, false), (Level::ONE, true)] {
@@ -123,6 +126,7 @@ fn operators_cannot_decide_who_is_at_fault_for_their_own_orders() {
             10:00  courier carl
             10:00  courier dora
             10:00  role    sue support
+            10:00  role    dora support
             10:00  role    mia operator
             10:00  grant   mia manager at r1
             10:00  place   o1 at r1 by alice cash: 2 ramen
@@ -142,6 +146,8 @@ fn operators_cannot_decide_who_is_at_fault_for_their_own_orders() {
         );
         for line in [
             "10:12 cancel o1 by mia operator courier_at_fault",
+            "10:12 cancel o1 by dora operator courier_at_fault",
+            "10:12 cancel o1 by dora out_of_stock",
             "10:12 direct o2 lost by sue",
             "10:12 direct o2 lost by mia",
             "10:12 hand_over o3 at r1 by mia",
