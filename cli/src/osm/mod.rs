@@ -14,6 +14,7 @@ use domain::position::Position;
 use osmpbf::{BlobDecode, BlobReader, Element};
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
+use tags::is_former;
 
 /// Supported values of `required_features`: the version of the schema, and the compact form of
 /// nodes.
@@ -205,10 +206,18 @@ impl FirstPass {
         position: Option<Position>,
         tags: impl Iterator<Item = (&'a str, &'a str)> + Clone,
     ) -> bool {
-        let amenity = tags.clone().find(|(key, _)| *key == "amenity");
-        let Some(amenity) = amenity.and_then(|(_, value)| Amenity::read(value)) else {
+        let amenity_by = |is_key: fn(&str) -> bool| {
+            tags.clone().filter(|(key, _)| is_key(key)).find_map(|(_, value)| Amenity::read(value))
+        };
+        // Former places are read too, so that a restaurant of an earlier import is closed.
+        let present = amenity_by(|key| key == "amenity");
+        let Some(amenity) = present.or_else(|| amenity_by(|key| is_former(key, "amenity"))) else {
             return false;
         };
+        let old_name = tags.clone().find(|(key, _)| *key == "old_name" || is_former(key, "name"));
+        let old_name = old_name.filter(|_| present.is_none()).map(|(_, name)| ("name", name));
+        // A present name comes later, and replaces the old one.
+        let tags = old_name.into_iter().chain(tags);
         let tags = tags.map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
         self.places.push(FoodPlace { kind, osm_id, amenity, position, tags });
         true
@@ -406,6 +415,24 @@ mod tests {
                 1 relations
             "#]],
         );
+    }
+
+    #[test]
+    fn former_places_are_found_with_their_names_and_serve_nobody() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        let text = "
+            node 1 10 20 disused:amenity=restaurant name=Ana old_name=Eva
+            node 2 10 20 was:amenity=cafe was:name=Ana
+            node 3 10 20 amenity=bank abandoned:amenity=fast_food old_name=Ana
+            node 4 10 20 disused:amenity=bank name=Bank
+        ";
+        std::fs::write(file.path(), extract(text)).unwrap();
+        let places = read(file.path(), &|_| ()).unwrap().places;
+        assert_eq!(places.len(), 3);
+        for place in places {
+            assert_eq!(place.tags["name"], "Ana");
+            assert_eq!(place.serves_nobody(), Some(profile::Skip::NotInUse));
+        }
     }
 
     #[test]

@@ -31,6 +31,12 @@ pub(super) fn tag<'a>(tags: &'a Tags, key: &str) -> Option<&'a str> {
     tags.get(key).map(|value| value.trim()).filter(|value| !value.is_empty())
 }
 
+/// Returns whether `key` is the key `of` for a place that is not in use, such as `disused:amenity`.
+pub(super) fn is_former(key: &str, of: &str) -> bool {
+    let prefix = key.strip_suffix(of).and_then(|rest| rest.strip_suffix(':'));
+    prefix.is_some_and(|prefix| NOT_IN_USE.contains(&prefix))
+}
+
 impl FoodPlace {
     /// Returns the reason why nobody can order from this place, for example because it is disused
     /// or private. `None` if people can order.

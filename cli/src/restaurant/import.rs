@@ -135,6 +135,9 @@ struct Summary {
     /// Restaurants whose hours on the map are uncertain or were not understood.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     unclear: Vec<UnclearHours>,
+    /// Names of restaurants without hours on the map, which get the usual ones of the country.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    sample_hours: Vec<String>,
     /// Restaurants that are on the map twice.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     twice: Vec<MergedDuplicate>,
@@ -312,6 +315,8 @@ fn shown(summary: &Summary) -> String {
     list(&mut out, summary.closed.iter().map(closed).collect());
     list(&mut out, summary.twice.iter().map(MergedDuplicate::shown).collect());
     list(&mut out, summary.unclear.iter().map(UnclearHours::shown).collect());
+    let invented = |name: &String| format!("no hours on the map, so they are invented: {name}");
+    list(&mut out, summary.sample_hours.iter().map(invented).collect());
     for refusal in &summary.refusals {
         out.push_str(&format!("refused: {}\n", escape_for_terminal(refusal)));
     }

@@ -87,6 +87,12 @@ fn line(restaurant: &RestaurantSummary) -> [String; 6] {
         if restaurant.open { "open" } else { "closed" }.to_owned(),
         restaurant.cuisines.join(", "),
         or_dash(restaurant.rating.map(|stars| format!("{stars:.1}"))),
-        if restaurant.sample { "sample" } else { "" }.to_owned(),
+        match (restaurant.sample, restaurant.sample_hours) {
+            (true, true) => "sample, sample hours",
+            (true, false) => "sample",
+            (false, true) => "sample hours",
+            (false, false) => "",
+        }
+        .to_owned(),
     ]
 }

@@ -5,7 +5,7 @@
 //! reported.
 
 use super::sun::Sun;
-use super::synonyms::fold;
+use super::synonyms::{fold, means_closed};
 use opening_hours_syntax::rules::day::{HolidayKind, WeekDayRange};
 use opening_hours_syntax::rules::time::{Time, TimeSelector, TimeSpan};
 use opening_hours_syntax::rules::{OpeningHoursExpression, RuleSequence};
@@ -64,12 +64,13 @@ const DECIDING: &str = "appoint reserv request demand anfrage vereinbar anmeld b
     encargo encomenda rendez marcac commande prenota afspraak except ausser ausgenommen sauf \
     salvo exceto eccetto behalve privat group grupp event veranstalt season saison temporada \
     summer winter sommer verano invierno verao inverno weather wetter vary varia closed \
-    geschlossen cerrad ferme fechad encerrad chius maybe usual probab";
+    geschlossen ruhetag cerrad ferme fechad encerrad chius maybe usual probab";
 
 /// Whether a remark restricts the hours.
 pub(super) fn decides(remark: &str) -> bool {
     let remark = fold(remark);
     DECIDING.split_whitespace().any(|part| remark.contains(part))
+        || remark.split(|letter: char| !letter.is_alphabetic()).any(means_closed)
 }
 
 /// Details of an `opening_hours` text that parsing loses, such as whether it says `24/7`
@@ -88,8 +89,12 @@ impl TextDetails {
     /// OpenStreetMap's `opening_hours` syntax.
     pub(super) fn of(text: &str) -> Self {
         let says = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
+        // `10:00-24:00` ends with `0:00-24:00` too.
+        let is_hour_zero = |at: usize| !text[..at].ends_with(['1', '2']);
+        let says_from_zero = |span| text.match_indices(span).any(|(at, _)| is_hour_zero(at));
+        let whole_days = ["0:00-24:00", "0:00 - 24:00", "0:00-00:00"];
         Self {
-            whole_day: says(&["24/7", "0:00-24:00", "0:00 - 24:00", "0:00-00:00"]),
+            whole_day: says(&["24/7"]) || whole_days.into_iter().any(says_from_zero),
             until_midnight: says(&["-24:00+", "- 24:00+"]),
         }
     }

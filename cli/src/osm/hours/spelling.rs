@@ -9,6 +9,9 @@ use super::synonyms::{DAYS, Token, fold, is_hour, meaning, without_phrases};
 use opening_hours_syntax::rules::OpeningHoursExpression;
 
 const DAY: u16 = 1_440;
+const NOON: u16 = 720;
+/// Times that a 12-hour clock shows, 1:00 to 12:59, in minutes.
+const HALF_DAY_TIMES: std::ops::Range<u16> = 60..13 * 60;
 /// Start of the evening, in minutes after midnight. A range without minutes crosses midnight only
 /// if it starts at `EVENING` or later and ends by `NIGHT_ENDS`: `18-2` does, but `9-5` is
 /// ambiguous.
@@ -108,9 +111,9 @@ fn number(rest: &mut &str, language: &str) -> Option<Token> {
     if word == "am" || word == "pm" {
         let on_the_clock = minutes.unwrap_or(number * 60);
         *rest = behind;
-        let is_one = (60..13 * 60).contains(&on_the_clock);
-        let noon = if word == "pm" { 720 } else { 0 };
-        return is_one.then_some(Token::Clock(on_the_clock % 720 + noon));
+        let noon = if word == "pm" { NOON } else { 0 };
+        let time = Token::HalfDayClock(on_the_clock % NOON + noon);
+        return HALF_DAY_TIMES.contains(&on_the_clock).then_some(time);
     }
     if is_hour(word) {
         *rest = behind;
@@ -197,7 +200,7 @@ fn rules(tokens: &[Token]) -> Option<Vec<Rule>> {
             rest = left;
             continue;
         }
-        if let Token::Clock(_) | Token::Number(_) = token {
+        if let Token::Clock(_) | Token::HalfDayClock(_) | Token::Number(_) = token {
             let (span, left) = span(rest, is_from)?;
             if rule.days_last {
                 return None;
@@ -253,7 +256,7 @@ fn days(tokens: &[Token]) -> Option<(String, &[Token])> {
 fn span(tokens: &[Token], is_from: bool) -> Option<(TimeSpan, &[Token])> {
     // Returns the minutes, and whether they were written as a plain number of hours.
     let minutes = |token: &Token| {
-        if let Token::Clock(minutes) = *token {
+        if let Token::Clock(minutes) | Token::HalfDayClock(minutes) = *token {
             Some((minutes, false))
         } else if let Token::Number(hour @ 0..=26) = *token {
             Some((hour * 60, true))
@@ -266,6 +269,7 @@ fn span(tokens: &[Token], is_from: bool) -> Option<(TimeSpan, &[Token])> {
     if let [Token::To, second, behind @ ..] = rest
         && let Some((to, is_end_bare)) = minutes(second)
     {
+        let (from, to) = in_halves_of_the_day((*first, from), (*second, to));
         let is_evening = from >= EVENING && to <= NIGHT_ENDS;
         let is_clear = to > from || is_evening || !(is_bare && is_end_bare);
         // "18:00-23:00+" means until 23:00 at least. The plus is ignored.
@@ -282,6 +286,20 @@ fn span(tokens: &[Token], is_from: bool) -> Option<(TimeSpan, &[Token])> {
         _ => is_from.then_some(rest),
     };
     Some((TimeSpan { from, to: None }, behind?))
+}
+
+/// Completes a span of which only one end says "am" or "pm", such as `5-10pm` or `11am-9`. The
+/// other end lies in the half of the day that makes the span shorter. A start at 12 is noon.
+fn in_halves_of_the_day((first, from): (Token, u16), (second, to): (Token, u16)) -> (u16, u16) {
+    let halves = |time: u16| [time % NOON, time % NOON + NOON];
+    let length = |(from, to): &(u16, u16)| (to + DAY - from - 1) % DAY;
+    let [starts_so, ends_so] = [first, second].map(|it| matches!(it, Token::HalfDayClock(_)));
+    let spans = match (starts_so, ends_so) {
+        (false, true) if (60..NOON).contains(&from) => halves(from).map(|from| (from, to)),
+        (true, false) if HALF_DAY_TIMES.contains(&to) => halves(to).map(|to| (from, to)),
+        _ => return (from, to),
+    };
+    spans.into_iter().min_by_key(length).unwrap_or((from, to))
 }
 
 /// Reads a date or a range of dates into the rule. `None` if a date does not exist, and
@@ -336,12 +354,11 @@ fn date<'t>(
 
 /// Reads a month, a day of the month, or both.
 fn day_of_year(tokens: &[Token]) -> ((Option<usize>, Option<u16>), &[Token]) {
-    use Token::{Clock, Dot, Month, Number, To};
+    use Token::{Clock, Dot, HalfDayClock, Month, Number, To};
     let (month, day, taken) = match tokens {
         // The number after the month belongs to hours or to another date.
-        [Month(month), Number(_), To, Clock(_), ..] | [Month(month), Number(_), Month(_), ..] => {
-            (Some(*month), None, 1)
-        }
+        [Month(month), Number(_), To, Clock(_) | HalfDayClock(_), ..]
+        | [Month(month), Number(_), Month(_), ..] => (Some(*month), None, 1),
         [Month(month), Number(day), Dot, ..] => (Some(*month), Some(*day), 3),
         [Month(month), Number(day), ..] => (Some(*month), Some(*day), 2),
         [Month(month), ..] => (Some(*month), None, 1),

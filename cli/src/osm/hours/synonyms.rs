@@ -18,6 +18,8 @@ pub(super) enum Token {
     Number(u16),
     /// Time in minutes after midnight.
     Clock(u16),
+    /// Time in minutes after midnight that was written with "am" or "pm", or as "noon".
+    HalfDayClock(u16),
     /// The word "to", or a dash.
     To,
     And,
@@ -270,12 +272,18 @@ pub(super) fn meaning(word: &str, days: &[&str; 7]) -> Option<Token> {
         return Some(*token);
     }
     match word {
-        "noon" | "mittag" | "mediodia" | "midi" => Some(Token::Clock(720)),
+        "noon" | "mittag" | "mediodia" | "midi" => Some(Token::HalfDayClock(720)),
         "midnight" | "mitternacht" | "medianoche" | "minuit" | "mezzanotte" => {
             Some(Token::Clock(1_440))
         }
         _ => (has(NOISE) || has(HOUR)).then_some(Token::Noise),
     }
+}
+
+/// Returns whether a word in lower case without accents means "closed".
+pub(super) fn means_closed(word: &str) -> bool {
+    let closing = WORDS.iter().filter(|(token, _)| *token == Token::Closed);
+    closing.flat_map(|(_, words)| words.split(' ')).any(|one| one == word)
 }
 
 /// Whether a word after a number marks that number as an hour. The word must be in lower case and

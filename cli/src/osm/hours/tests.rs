@@ -340,6 +340,40 @@ fn hours_in_english_words_are_understood() {
 }
 
 #[test]
+fn time_without_am_or_pm_lies_in_the_half_of_the_day_that_makes_the_span_shorter() {
+    for (text, expected) in [
+        ("Tu-Su 5-10pm", "Mo off; Tu-Su 17:00-22:00"),
+        ("5:30-10pm", "Mo-Su 17:30-22:00"),
+        ("11-10pm", "Mo-Su 11:00-22:00"),
+        ("12-10pm", "Mo-Su 12:00-22:00"),
+        ("6-2am", "Mo-Su 18:00-02:00"),
+        ("11am-9", "Mo-Su 11:00-21:00"),
+        ("11am-21:30", "Mo-Su 11:00-21:30"),
+        ("6pm-2", "Mo-Su 18:00-02:00"),
+        ("noon-10", "Mo-Su 12:00-22:00"),
+        ("noon-2am", "Mo-Su 12:00-02:00"),
+    ] {
+        assert_eq!(shown(&read(text, &there(Some("GB"))).hours), expected, "{text}");
+    }
+}
+
+#[test]
+fn day_is_closed_if_it_has_no_hours_or_a_remark_closes_it() {
+    for text in [
+        "Mo; Tu-Su 10:00-24:00",
+        "Mo; Tu-Su 20:00-24:00",
+        "Tu-Su 10:00-24:00; Mo \"Ruhetag\"",
+        "Mo-Su 12:00-22:00 \"Montag Ruhetag\"",
+        "Mo-Su 12:00-22:00 \"lunes descanso\"",
+        "Mo-Su 12:00-22:00 \"folga à segunda\"",
+        "Mo-Su 12:00-22:00 \"maandag gesloten\"",
+    ] {
+        let ParsedHours { hours, doubts, .. } = read(text, &there(None));
+        assert!(hours.0[0].is_empty() && !doubts.is_empty(), "{text}: {}", shown(&hours));
+    }
+}
+
+#[test]
 fn hours_in_german_words_are_understood() {
     check(
         Some("DE"),

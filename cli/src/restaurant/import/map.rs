@@ -234,6 +234,7 @@ impl Summary {
     fn read_hours(&mut self, place: &FoodPlace, converted: &ConvertedPlace) {
         let ConvertedPlace { profile, hours, text, doubts, .. } = converted;
         *self.hours.entry(hours.as_str()).or_default() += 1;
+        self.sample_hours.extend(profile.sample_hours.then(|| profile.name.clone()));
         if !doubts.is_empty() {
             self.unclear.push(UnclearHours {
                 name: profile.name.clone(),
@@ -307,6 +308,14 @@ mod tests {
             assert!(profile.hours.to_domain().unwrap().0.iter().all(Vec::is_empty), "{tag}");
             assert_eq!(profile.holiday_hours, Some(Vec::new()));
             assert_eq!(summary.closed, ["Casa Ana"]);
+        }
+    }
+
+    #[test]
+    fn restaurants_with_invented_hours_are_named() {
+        for (tag, named) in [("opening_hours=", &["Casa Ana"][..]), ("", &[])] {
+            let places = vec![place(ElementKind::Node, tag)];
+            assert_eq!(converted(places, &CitySettings::default()).1.sample_hours, named);
         }
     }
 
