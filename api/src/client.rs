@@ -56,7 +56,7 @@ pub enum CallError {
         last: String,
     },
     /// The request did not take effect.
-    #[error("no node of the city answered: {last}")]
+    #[error("the request was not carried out: {last}")]
     NotDone {
         /// Last error.
         last: String,
@@ -411,6 +411,10 @@ async fn judge(sent: Result<Response, reqwest::Error>) -> Result<Attempt, CallEr
     let after = after.and_then(|value| value.to_str().ok()?.parse().ok()).map(Duration::from_secs);
     let bytes = response.bytes().await.unwrap_or_default();
     let Ok(problem) = serde_json::from_slice::<Problem>(&bytes) else {
+        if (400..500).contains(&status) && status != 408 {
+            let why = format!("status {status} from a server that is no node: check the URL");
+            return Ok(again(false, &why));
+        }
         // The answer is from a proxy, or from a node that stopped while it answered.
         return Ok(again(true, &format!("status {status}")));
     };
@@ -419,7 +423,8 @@ async fn judge(sent: Result<Response, reqwest::Error>) -> Result<Attempt, CallEr
     };
     let after = problem.retry_after_ms.map(Duration::from_millis).or(after);
     let happened = code == Code::VerdictUnknown;
-    Ok(Attempt::Again { happened, why: problem.code, after })
+    let why = format!("{}: {}", problem.code, problem.detail.as_ref().unwrap_or(&problem.title));
+    Ok(Attempt::Again { happened, why, after })
 }
 
 fn again(happened: bool, why: &str) -> Attempt {

@@ -57,6 +57,20 @@ async fn post(client: &Client) -> Result<ApiResponse<String>, CallError> {
 }
 
 #[tokio::test]
+async fn failed_attempt_names_its_cause() {
+    let no_node = "HTTP/1.1 404 Not Found\r\ncontent-length: 6\r\n\r\n<html>";
+    for (answer, cause) in [
+        (problem("shedding", 503), "shedding: t"),
+        (no_node, "status 404 from a server that is no node: check the URL"),
+    ] {
+        let client = Client::new(vec![node(vec![Some(answer)]).await.0]).unwrap();
+        let sent = client.request(&client.shared.urls[0], &ApiCall::post("/v1/x", &1)).send().await;
+        let Ok(Attempt::Again { happened, why, .. }) = judge(sent).await else { panic!("{cause}") };
+        assert_eq!((happened, why.as_str()), (false, cause));
+    }
+}
+
+#[tokio::test]
 async fn retry_sends_same_key_to_next_node() {
     let (first, asked_first) = node(vec![None]).await;
     let (second, asked) = node(vec![Some(problem("no_leader", 503)), Some(YES)]).await;
