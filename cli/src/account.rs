@@ -94,6 +94,7 @@ pub(crate) struct ClearDebt {
 #[derive(Debug, Serialize, Deserialize)]
 struct AccountList {
     accounts: Vec<AccountRow>,
+    next_cursor: Option<String>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -104,6 +105,21 @@ struct AccountRow {
     created_at: Time,
 }
 
+/// Requests all pages of the accounts that match a text.
+async fn find(city: &CityClient, text: &str) -> anyhow::Result<Vec<AccountRow>> {
+    let (mut found, mut cursor) = (Vec::new(), None);
+    loop {
+        let mut query = vec![("q", text.to_owned()), ("limit", api::wire::PAGE_MOST.to_string())];
+        query.extend(cursor.map(|cursor| ("cursor", cursor)));
+        let page: AccountList = city.get("/v1/admin/accounts", &query).await?;
+        found.extend(page.accounts);
+        cursor = page.next_cursor;
+        if cursor.is_none() {
+            return Ok(found);
+        }
+    }
+}
+
 /// Runs a command of `fdctl account`.
 ///
 /// # Errors
@@ -112,8 +128,8 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     let city = CityClient::open(global).await?;
     match command {
         Command::Find { text } => {
-            let found: AccountList = city.get("/v1/admin/accounts", &[("q", text)]).await?;
-            global.output().value(&found.accounts, || PEOPLE.table(&found.accounts))?;
+            let found = find(&city, &text).await?;
+            global.output().value(&found, || PEOPLE.table(&found))?;
         }
         Command::Debt { id } => {
             let tab: CustomerDebt = city.get(&format!("/v1/admin/accounts/{id}/tab"), &[]).await?;

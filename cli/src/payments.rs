@@ -74,7 +74,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         }
         Command::Evidence { id } => {
             let bundle: Evidence = city.get(&format!("{PAYMENTS}/{id}/evidence"), &[]).await?;
-            return global.output().text(&(serde_json::to_string_pretty(&bundle)? + "\n"));
+            global.output().document(&bundle)?;
         }
         Command::Reconcile { since, dry_run } => {
             let body = ReconcileRequest { since_s: since, dry_run };

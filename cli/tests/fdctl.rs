@@ -206,6 +206,28 @@ fn city_status_needs_no_login_if_a_majority_of_the_nodes_is_down() {
 }
 
 #[test]
+fn city_status_shows_all_nodes_if_the_named_one_is_cut_off_and_cannot_log_in() {
+    let well = PlayedCity::start(|_, _| FakeResponse::new(200, &health(true)));
+    let address = well.address();
+    let cut_off = PlayedCity::start(move |city, request| match request.route().as_str() {
+        "GET /health" => {
+            let mut said = alone(&city.address());
+            said["members"][1]["http_addr"] = json!(address);
+            FakeResponse::new(200, &said)
+        }
+        _ => problem(500, "internal"),
+    });
+    let login = [("FD_LOGIN", "operator"), ("FD_PASSWORD", "secret word")];
+    let output = fdctl(&cut_off.url(), &["city", "status"], &login);
+    assert_exit(&output, 1);
+    let shown = text(&output.stdout);
+    for words in ["name a ready node", &well.address(), "node 1: the certificate of this node"] {
+        assert!(shown.contains(words), "no {words} in\n{shown}");
+    }
+    assert!(well.requests().iter().all(|request| request.route() == "GET /health"));
+}
+
+#[test]
 fn city_status_shows_the_nodes_of_a_city_that_is_not_founded_yet() {
     let why = "the city is not founded yet: node 2 does not answer";
     let node = PlayedCity::start(move |_, request| match request.route().as_str() {
@@ -640,13 +662,29 @@ fn account_find_lists_matches_and_all_aliases_of_ban_remove_lift_a_ban() {
     assert_exit(&found, 0);
     let shown = text(&found.stdout);
     assert!(shown.contains(&account.to_string()) && !shown.contains('\u{1b}'), "{shown}");
-    assert_eq!(city.requests()[0].path, "/v1/admin/accounts?q=ana%2Bfd%40example.org");
+    assert_eq!(city.requests()[0].path, "/v1/admin/accounts?q=ana%2Bfd%40example.org&limit=100");
 
     let account = account.to_string();
     for command in [["ban", "remove"], ["ban", "lift"], ["account", "unban"]] {
         assert_exit(&run(&city, &[&command[..], &[account.as_str(), "--reason", "x"]].concat()), 0);
         assert_eq!(city.requests().last().unwrap().route(), "DELETE /v1/admin/bans");
     }
+}
+
+#[test]
+fn account_find_shows_the_people_of_all_pages() {
+    let city = PlayedCity::start(|_, request| {
+        let is_first = !request.path.contains("cursor=more");
+        let name = if is_first { "Ana García" } else { "Eva García" };
+        let row = json!({ "account_id": ORDER.replace("ord_", "acc_"), "name": name,
+            "created_at": "2026-03-01T20:00:00.000Z" });
+        let page = json!({ "accounts": [row], "next_cursor": is_first.then_some("more") });
+        FakeResponse::new(200, &page)
+    });
+    let found = run(&city, &["account", "find", "garcia"]);
+    assert_exit(&found, 0);
+    let shown = text(&found.stdout);
+    assert!(shown.contains("Ana García") && shown.contains("Eva García"), "{shown}");
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! `fdctl city status`: the leader, the progress of each node, and problems to fix.
 //!
 //! Without a leader nobody can log in. The command therefore first asks every node for its health,
-//! which needs no login. If no node is ready, it shows only that.
+//! which needs no login. It shows only that if no node is ready, or if a node has a problem and the
+//! login fails.
 
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::{Exit, UnknownOutcome};
@@ -9,6 +10,7 @@ use crate::members::ONE_NODE;
 use crate::output::{or_dash, table};
 use api::admin::{ClusterStatus, Health};
 use api::client::{ApiCall, CallError, Client};
+use api::texts::shown_lines;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The cluster as its leader sees it, and the health of each node.
 #[derive(Serialize)]
 struct Status {
-    /// Status of the cluster. `None` if no node is ready.
+    /// Status of the cluster. `None` if no node is ready, or if the login failed.
     #[serde(flatten)]
     cluster: Option<ClusterStatus>,
     health: Vec<NodeHealth>,
@@ -30,6 +32,16 @@ pub(crate) struct NodeHealth {
     pub(crate) health: Option<Health>,
 }
 
+impl NodeHealth {
+    fn is_ready(&self) -> bool {
+        self.health.as_ref().is_some_and(|health| health.ready)
+    }
+
+    fn is_well(&self) -> bool {
+        self.health.as_ref().is_some_and(|health| health.ready && health.warnings.is_empty())
+    }
+}
+
 /// Exits with code 1 if there is no leader, or a node is not ready or has a warning, so that
 /// scripts can react.
 ///
@@ -38,21 +50,29 @@ pub(crate) struct NodeHealth {
 pub(super) async fn status(global: &GlobalOptions) -> anyhow::Result<Exit> {
     let health = node_health(global.urls()).await?;
     let answers = health.iter().any(|node| node.health.is_some());
-    let is_ready = |node: &NodeHealth| node.health.as_ref().is_some_and(|health| health.ready);
-    let status = if answers && !health.iter().any(is_ready) {
+    let status = if answers && !health.iter().any(NodeHealth::is_ready) {
         Status { cluster: None, health }
     } else {
-        let cluster = CityClient::open(global).await?.cluster().await?;
-        let members = cluster.members.iter();
-        let members = members.map(|member| (member.id, member.http_addr.clone()));
-        Status { health: all_of(members.collect(), &global.urls()).await, cluster: Some(cluster) }
+        match with_login(global).await {
+            Ok(status) => status,
+            Err(error) if answers && !health.iter().all(NodeHealth::is_well) => {
+                eprintln!("{}", shown_lines(&format!("{error:#}")));
+                Status { cluster: None, health }
+            }
+            Err(error) => return Err(error),
+        }
     };
     let is_led = status.cluster.as_ref().is_some_and(|cluster| cluster.leader_id.is_some());
-    let mut of_nodes = status.health.iter().filter_map(|node| node.health.as_ref());
-    let is_warned = of_nodes.any(|health| !health.warnings.is_empty());
-    let all_well = is_led && !is_warned && status.health.iter().all(is_ready);
+    let all_well = is_led && status.health.iter().all(NodeHealth::is_well);
     global.output().value(&status, || shown(&status))?;
     Ok(if all_well { Exit::Yes } else { Exit::No })
+}
+
+/// Logs in, and requests the status of the cluster and the health of its members.
+async fn with_login(global: &GlobalOptions) -> anyhow::Result<Status> {
+    let cluster = CityClient::open(global).await?.cluster().await?;
+    let members = cluster.members.iter().map(|member| (member.id, member.http_addr.clone()));
+    Ok(Status { health: all_of(members.collect(), &global.urls()).await, cluster: Some(cluster) })
 }
 
 /// Answer of a URL to a health request. The request carries no token, so any URL may be asked.
@@ -176,6 +196,10 @@ const CLOSED: &str = "\nThe city was restored and takes no orders until `fdctl c
 fn shown(status: &Status) -> String {
     let Status { cluster, health } = status;
     let head = match cluster {
+        None if health.iter().any(NodeHealth::is_ready) => {
+            "The city's status could not be read: name a ready node in --url. The state of each:"
+                .to_owned()
+        }
         None => "No node is ready. The state of each:".to_owned(),
         Some(cluster) => format!(
             "{} (city {}): {}, term {}, applied {}, level {}, {} couriers on the map{}",

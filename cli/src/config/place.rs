@@ -20,6 +20,9 @@ const METRES_PER_DEGREE: f64 = 111_320.0;
 /// Maximum distance to a known city whose time zone can be used.
 const NEAR_M: f64 = 150_000.0;
 const SLUG_LETTERS: usize = 40;
+/// Message for somebody whose options suggest another city, but give no place.
+const IS_SAMPLE: &str = "This city has the name, centre and delivery area of Marisol, the sample \
+    city: for another place, set --name or --centre\n";
 
 /// The options of `config init` that are about the city.
 #[derive(Debug, clap::Args)]
@@ -61,7 +64,7 @@ pub(super) struct Founding {
     pub(super) city: CityConfig,
     /// The boundary as GeoJSON.
     pub(super) boundary: String,
-    /// Message about the settings that were derived. `None` for the sample city.
+    /// Message about the settings that were derived. `None` if the sample city was asked for.
     pub(super) derived: Option<String>,
 }
 
@@ -126,7 +129,9 @@ impl CityOptions {
             ..sample
         };
         let boundary = cluster_config::SAMPLE_BOUNDARY.to_owned();
-        Ok(Founding { city, boundary, derived: None })
+        let is_changed = self.slug.is_some() || self.time_zone.is_some() || self.country.is_some();
+        let derived = (is_changed && self.name.is_none()).then(|| IS_SAMPLE.to_owned());
+        Ok(Founding { city, boundary, derived })
     }
 
     /// Returns the centre of the new city, and other known cities of the same name.
@@ -283,6 +288,15 @@ mod tests {
             let boundary = Boundary::parse(&boundary).unwrap();
             assert!(boundary.contains(city.centre.position()), "{name}");
             assert!(derived.unwrap().contains(time_zone), "{name}");
+        }
+    }
+
+    #[test]
+    fn options_for_another_city_without_a_place_say_that_it_lies_in_the_sample_city() {
+        for options in
+            [["--slug", "muenchen"], ["--time-zone", "Europe/Berlin"], ["--country", "DE"]]
+        {
+            assert_eq!(founded(&options).unwrap().derived.as_deref(), Some(IS_SAMPLE));
         }
     }
 
