@@ -417,8 +417,9 @@ pub struct DishEdit {
     pub hidden: Option<bool>,
 }
 
-/// Several dishes and option groups. The rest of the menu stays, and so do fields that are not
-/// sent.
+/// Several dishes and option groups. The rest of the menu stays, and so do fields and languages
+/// that are not sent. A group with `title` and `max` names all its options. Without them, the
+/// options that are not sent stay.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct MenuEditMany {

@@ -16,6 +16,8 @@ use storage::CityView;
 
 /// JSON pointer that the dish has after a body with a single dish was wrapped in a list.
 const FIRST: &str = "/dishes/0";
+/// Fields that have a text for each language.
+const TEXTS: [&str; 2] = ["title", "description"];
 
 /// The parsed body: the dishes and option groups to change, each with only the fields that were
 /// sent.
@@ -108,13 +110,10 @@ fn group(parts: MenuIds, view: &CityView, said: &Value, at: &str) -> ApiResult<O
     let whole = match before.filter(|group| !group.archived) {
         Some(group) => {
             let mut whole = over(&group_again(&group), said)?;
-            let options = whole.get_mut("options").and_then(Value::as_array_mut);
-            for option in options.into_iter().flatten() {
-                let by_id: Option<OptionId> = id_in(option, "option_id");
-                let id = by_id.or_else(|| Some(parts.option_id(group.id, own_ref(option)?)));
-                if let Some(before) = group.options.iter().find(|before| Some(before.id) == id) {
-                    *option = over(&option_again(before), option)?;
-                }
+            if let Some(sent) = said.get("options").and_then(Value::as_array) {
+                // A body with all required fields is a whole group, which names all its options.
+                let is_whole = ["title", "max"].iter().all(|name| said.get(name).is_some());
+                whole["options"] = options(parts, &group, sent, is_whole)?.into();
             }
             whole
         }
@@ -127,6 +126,34 @@ fn group(parts: MenuIds, view: &CityView, said: &Value, at: &str) -> ApiResult<O
     parts.group(input, at)
 }
 
+/// Merges the options that were sent with those of a group. The group's other options are removed
+/// if `is_whole`. Otherwise they stay, and new ones come last.
+fn options(
+    parts: MenuIds,
+    group: &OptionGroup,
+    sent: &[Value],
+    is_whole: bool,
+) -> ApiResult<Vec<Value>> {
+    let mut merged = Vec::with_capacity(sent.len());
+    for said in sent {
+        let by_id: Option<OptionId> = id_in(said, "option_id");
+        let id = by_id.or_else(|| Some(parts.option_id(group.id, own_ref(said)?)));
+        merged.push(match group.options.iter().position(|before| Some(before.id) == id) {
+            Some(place) => (place, over(&option_again(&group.options[place]), said)?),
+            None => (usize::MAX, said.clone()),
+        });
+    }
+    if !is_whole {
+        for (place, before) in group.options.iter().enumerate() {
+            if merged.iter().all(|(sent, _)| *sent != place) {
+                merged.push((place, over(&option_again(before), &Value::Null)?));
+            }
+        }
+        merged.sort_by_key(|(place, _)| *place);
+    }
+    Ok(merged.into_iter().map(|(_, option)| option).collect())
+}
+
 fn own_ref(said: &Value) -> Option<&str> {
     said.get("ref")?.as_str()
 }
@@ -135,8 +162,8 @@ fn id_in<T: FromStr>(said: &Value, member: &str) -> Option<T> {
     said.get(member)?.as_str()?.parse().ok()
 }
 
-/// Overwrites the fields of a dish or option group with those that the client sent. `null` removes
-/// a field.
+/// Overwrites the fields of a dish or option group with those that the client sent. Texts are
+/// overwritten language by language. `null` removes a field or a language.
 fn over(before: &impl Serialize, said: &Value) -> ApiResult<Value> {
     let failed = |error: serde_json::Error| ApiError::internal("editing a menu", &error);
     let mut whole = serde_json::to_value(before).map_err(failed)?;
@@ -144,6 +171,12 @@ fn over(before: &impl Serialize, said: &Value) -> ApiResult<Value> {
         for (name, value) in said {
             if value.is_null() {
                 whole.remove(name);
+            } else if TEXTS.contains(&name.as_str())
+                && let Some(Value::Object(languages)) = whole.get_mut(name)
+                && let Some(sent) = value.as_object().filter(|sent| !sent.is_empty())
+            {
+                languages.extend(sent.clone());
+                languages.retain(|_, text| !text.is_null());
             } else {
                 whole.insert(name.clone(), value.clone());
             }
@@ -182,6 +215,18 @@ mod tests {
             parse_value::<OptionInput>(dearer).unwrap(),
             OptionInput { price: 250, ..large }
         );
+    }
+
+    #[test]
+    fn languages_that_are_not_sent_keep_their_texts() {
+        let soup = json!({"title": {"es": "Sopa", "en": "Soup"}, "description": {"en": "Hot"}});
+        let after = |said: Value| over(&soup, &said).unwrap();
+        assert_eq!(after(json!({"title": {"es": "Sopa"}})), soup);
+        let renamed = after(json!({"title": {"es": "Caldo"}, "description": {"es": "Caliente"}}));
+        assert_eq!(renamed["title"], json!({"es": "Caldo", "en": "Soup"}));
+        assert_eq!(renamed["description"], json!({"es": "Caliente", "en": "Hot"}));
+        assert_eq!(after(json!({"title": {"en": null}}))["title"], json!({"es": "Sopa"}));
+        assert_eq!(after(json!({"description": {}}))["description"], json!({}));
     }
 
     #[test]

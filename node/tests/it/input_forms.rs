@@ -241,6 +241,37 @@ async fn price_change_from_a_cash_register_keeps_the_other_values_of_a_dish() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn price_of_one_option_keeps_the_other_options_unless_the_whole_group_is_sent() {
+    let city = TestCity::start().await;
+    let kitchen = city.kitchen(&city.founder().await, "Casa Marisol").await;
+    let staff = city.by(2, &kitchen.staff);
+    let after = async |group: serde_json::Value| {
+        let body = json!({"dishes": [], "option_groups": [group]});
+        staff.post(&format!("/restaurant/{}/menu", kitchen.id), body).await.ok(200);
+        let menu = staff.get(&format!("/v1/restaurant/{}/menu", kitchen.id)).await.ok(200);
+        let mut groups = menu["option_groups"].as_array().unwrap().iter();
+        let cups = groups.find(|group| group["ref"] == "cup").unwrap()["options"].as_array();
+        let shown = |it: &serde_json::Value| {
+            format!("{} {}", it["ref"].as_str().unwrap(), it["price"]["amount"])
+        };
+        cups.unwrap().iter().map(shown).collect::<Vec<_>>()
+    };
+    let option =
+        |name: &str, price: i64| json!({"ref": name, "title": {"en": name}, "price": price});
+    let whole =
+        |options| json!({"ref": "cup", "title": {"en": "Cup"}, "max": 1, "options": options});
+    let both = json!([option("small", 50), option("large", 200)]);
+    assert_eq!(after(whole(both)).await, ["small 50", "large 200"]);
+
+    let dearer = json!({"ref": "cup", "options": [{"ref": "large", "price": 250}]});
+    assert_eq!(after(dearer).await, ["small 50", "large 250"]);
+    let added = json!({"ref": "cup", "options": [option("huge", 400)]});
+    assert_eq!(after(added).await, ["small 50", "large 250", "huge 400"]);
+    assert_eq!(after(whole(json!([{"ref": "large"}]))).await, ["large 250"]);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn names_must_be_one_line_of_visible_text() {
     let city = TestCity::start().await;
     let founder = city.founder().await;
