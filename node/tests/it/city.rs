@@ -233,8 +233,17 @@ impl TestCity {
 
     /// Starts a stopped node that may fail to start. Does not wait until it is ready.
     pub(crate) async fn try_start_node(&mut self, node: usize) -> anyhow::Result<()> {
+        self.try_start_node_with(node, &self.clock.clone()).await
+    }
+
+    /// Starts a stopped node like [`Self::try_start_node`], with a clock of its own.
+    pub(crate) async fn try_start_node_with(
+        &mut self,
+        node: usize,
+        clock: &TestClock,
+    ) -> anyhow::Result<()> {
         let config = self.configs[node - 1].clone();
-        let started = Node::start_by(config, self.clock.clock()).await?;
+        let started = Node::start_by(config, clock.clock()).await?;
         self.nodes[node - 1] = Some(self.register(started));
         Ok(())
     }

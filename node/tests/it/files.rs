@@ -1,20 +1,20 @@
 //! Tests a node whose system lets it open fewer files and connections than it has clients.
 
-use crate::city::{FOUNDER, FOUNDER_PASSWORD, own_ports, until};
+use crate::city::{FOUNDER, FOUNDER_PASSWORD, PATIENCE, own_ports, until};
 use crate::http::{Api, http};
 use futures_util::future::join_all;
 use serde_json::json;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
 
-/// Number of files and connections that the node may open, a common default of systems. In this
-/// test the node cannot raise it.
+/// Number of files and connections that the node may open, a common default of systems.
 const FILES: u32 = 1_024;
-/// Number of clients that connect at once. More than the node can accept.
-const PHONES: usize = 1_200;
+/// Number of clients that connect at once. More than the limit allows.
+const PHONES: usize = 2_000;
 /// Timeout of a client for connecting. A node that has room for it is much faster.
 const CONNECT_WITHIN: Duration = Duration::from_secs(3);
 
@@ -28,7 +28,8 @@ impl Drop for Program {
     }
 }
 
-fn command(dir: &Path, ports: &[u16], files: u32) -> Command {
+/// Creates the command that starts a node under a limit of `ulimit`, such as `-n 1024`.
+fn command(dir: &Path, ports: &[u16], limit: &str) -> Command {
     let (http, raft) = (ports[0], ports[1]);
     std::fs::write(dir.join("key"), "A".repeat(43) + "=").unwrap();
     std::fs::write(dir.join("password"), FOUNDER_PASSWORD).unwrap();
@@ -52,7 +53,7 @@ fn command(dir: &Path, ports: &[u16], files: u32) -> Command {
     );
     std::fs::write(dir.join("node.toml"), text).unwrap();
     let mut command = Command::new("sh");
-    command.args(["-c", "ulimit -n \"$0\" && exec \"$@\""]).arg(files.to_string());
+    command.args(["-c", "ulimit $0 && exec \"$@\"", limit]);
     command.arg(env!("CARGO_BIN_EXE_fdnode")).arg("--config").arg(dir.join("node.toml"));
     command.stdin(Stdio::null());
     command
@@ -63,8 +64,8 @@ async fn node_survives_more_clients_than_connections_it_may_open() {
     let open = api::server::raise_open_files();
     assert!(open > PHONES as u64 + 200, "this machine allows a test {open} files");
     let (dir, (_kept, ports)) = (tempfile::tempdir().unwrap(), own_ports());
-    let mut program =
-        Program(command(dir.path(), &ports, FILES).stderr(Stdio::null()).spawn().unwrap());
+    let mut node = command(dir.path(), &ports, &format!("-n {FILES}"));
+    let mut program = Program(node.stderr(Stdio::null()).spawn().unwrap());
     let url = format!("http://127.0.0.1:{}", ports[0]);
     let founder = Api::new(http(), url.clone());
     let token = until("the founder can log in", async || {
@@ -89,10 +90,36 @@ async fn node_survives_more_clients_than_connections_it_may_open() {
     Api::new(http(), url).get("/health").await.ok(200);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn node_raises_its_soft_limit_of_open_files_and_answers_2000_connections() {
+    let open = api::server::raise_open_files();
+    assert!(open > 2 * PHONES as u64, "this machine allows a test {open} files");
+    let (dir, (_kept, ports)) = (tempfile::tempdir().unwrap(), own_ports());
+    let mut node = command(dir.path(), &ports, &format!("-Sn {FILES}"));
+    let _program = Program(node.stderr(Stdio::null()).spawn().unwrap());
+    let connect = || TcpStream::connect(("127.0.0.1", ports[0]));
+    until("the node listens", async || connect().await.ok()).await;
+
+    let mut phones = Vec::new();
+    for number in 0..PHONES {
+        let (mut phone, mut status) = (connect().await.unwrap(), [0; 12]);
+        phone.write_all(b"GET /health HTTP/1.1\r\nhost: fd\r\n\r\n").await.unwrap();
+        let answered = timeout(PATIENCE, phone.read_exact(&mut status)).await;
+        assert!(answered.is_ok_and(|read| read.is_ok()), "no answer for connection {number}");
+        assert_eq!(&status, b"HTTP/1.1 200", "connection {number}");
+        phones.push(phone);
+    }
+    // The first connection is still open, so the node has not closed it to make room.
+    let mut rest = [0; 4_096];
+    while let Ok(length) = phones[0].try_read(&mut rest) {
+        assert!(length > 0, "the first connection was closed");
+    }
+}
+
 #[test]
 fn node_with_a_too_low_limit_of_open_files_does_not_start_and_says_what_to_do() {
     let (dir, (_kept, ports)) = (tempfile::tempdir().unwrap(), own_ports());
-    let ended = command(dir.path(), &ports, 200).stderr(Stdio::piped()).output().unwrap();
+    let ended = command(dir.path(), &ports, "-n 200").stderr(Stdio::piped()).output().unwrap();
     let said = String::from_utf8_lossy(&ended.stderr).into_owned();
     assert!(!ended.status.success());
     assert!(said.contains("this process can open only 200 files, but needs "), "{said}");

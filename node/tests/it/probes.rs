@@ -1,12 +1,13 @@
 //! Tests what operators and monitoring programs read: health checks, metrics, the API document,
 //! headers, the event feed and the audit chain.
 
-use crate::city::{TestCity, until};
+use crate::city::{TestCity, TestClock, until};
 use crate::http::send;
 use crate::people::order;
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 /// Routes that must exist with exactly these paths, because other programs depend on them.
 const CORE_ROUTES: [(&str, &str); 13] = [
@@ -24,6 +25,26 @@ const CORE_ROUTES: [(&str, &str); 13] = [
     ("get", "/delivery/assignments"),
     ("patch", "/delivery/{id}/order/{order_id}/status"),
 ];
+
+#[tokio::test(flavor = "multi_thread")]
+async fn node_with_a_wrong_clock_says_so_at_ready_and_in_its_metrics() {
+    let (mut city, clock) = (TestCity::start().await, TestClock::default());
+    city.stop_node(3).await;
+    clock.forward(Duration::from_secs(2 * 3_600));
+    city.try_start_node_with(3, &clock).await.unwrap();
+    until("node 3 names its clock", async || {
+        let answer = city.at(3).try_get("/ready").await?;
+        (answer.status == 503 && answer.text().contains("ahead of the clocks")).then_some(())
+    })
+    .await;
+    let metrics = city.at(3).get("/metrics").await.text();
+    let value = |name: &str| -> f64 {
+        metrics.lines().find_map(|line| line.strip_prefix(name)?.parse().ok()).unwrap()
+    };
+    assert!(value("fd_ready ") < 0.5, "{metrics}");
+    assert!((value("fd_clock_offset_seconds ") - 7_200.0).abs() < 60.0, "{metrics}");
+    city.end().await;
+}
 
 #[tokio::test(flavor = "multi_thread")]
 async fn health_and_metrics_are_reported_and_all_documented_routes_exist() {
