@@ -136,6 +136,14 @@ impl LongReads {
         &self,
         work: impl Future<Output = T> + Send + 'static,
     ) -> Option<T> {
+        let is_one_of_several = self.places.available_permits() + 1 < LONG_READS;
+        let work = async move {
+            // The system lets a busy thread run for milliseconds, even if its priority is lower.
+            if is_one_of_several {
+                std::thread::yield_now();
+            }
+            work.await
+        };
         finished(AbortOnDropHandle::new(self.threads.spawn(work))).await
     }
 

@@ -17,7 +17,7 @@ use std::time::{Duration, Instant};
 /// Share of the time of the threads for requests that brief reads may use, in percent.
 const SHARE_PERCENT: u64 = 75;
 /// The same share while clients also send writes.
-const SHARE_BESIDE_WRITES_PERCENT: u64 = 10;
+const SHARE_BESIDE_WRITES_PERCENT: u64 = 25;
 /// Time after a write for which further writes are expected.
 const WRITES_FOR: Duration = Duration::from_millis(250);
 /// Time for which brief reads may use their share in advance.
@@ -75,6 +75,9 @@ impl BriefReads {
             let answer = read(Effort::Brief);
             let factor = if matches!(answer, Ok(None)) { GIVEN_UP_FACTOR } else { 1 };
             self.spend(began, began.elapsed().min(LONGEST) * factor);
+            if self.expects_writes(began) {
+                std::thread::yield_now(); // threads that store a write may wait for this core
+            }
             if let Some(answer) = answer? {
                 return Ok(answer);
             }
@@ -91,9 +94,13 @@ impl BriefReads {
         self.0.used_until.load(Ordering::Relaxed) <= self.moment(now + IN_ADVANCE)
     }
 
+    fn expects_writes(&self, now: Instant) -> bool {
+        self.moment(now) < self.0.writes_until.load(Ordering::Relaxed)
+    }
+
     fn spend(&self, began: Instant, took: Duration) {
         let (budget, now) = (&*self.0, self.moment(began));
-        let beside_writes = now < budget.writes_until.load(Ordering::Relaxed);
+        let beside_writes = self.expects_writes(began);
         let percent = if beside_writes { SHARE_BESIDE_WRITES_PERCENT } else { SHARE_PERCENT };
         let used = nanoseconds(took) * 100 / (percent * budget.threads);
         budget.used_until.fetch_max(now, Ordering::Relaxed);
