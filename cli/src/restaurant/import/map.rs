@@ -341,7 +341,7 @@ mod tests {
         let dir = std::env::var_os("FD_OSM_DIR").map_or_else(|| beside.into(), PathBuf::from);
         let mut read = 0;
         for (file, found, named) in
-            [("porto_center_valhalla.osm.pbf", 751, 728), ("porto_portugal.osm.pbf", 1, 1)]
+            [("porto_center_valhalla.osm.pbf", 754, 731), ("porto_portugal.osm.pbf", 1, 1)]
         {
             let path = dir.join(file);
             if !path.is_file() {
