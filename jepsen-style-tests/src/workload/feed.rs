@@ -183,15 +183,11 @@ impl Editor {
     }
 }
 
-/// A random word of four syllables.
+/// A random word that finds only its own dish. It has no vowels, so no part of it names a food, and
+/// it is too long to be taken for a mistyped other one.
 fn word(random: &mut Random) -> String {
-    let mut syllable = || {
-        let consonants = b"bdfgklmnprstvz";
-        let vowels = b"aeiou";
-        let consonant = consonants[random.below(consonants.len())];
-        [consonant, vowels[random.below(vowels.len())]].map(char::from)
-    };
-    (0..4).flat_map(|_| syllable()).collect()
+    const LETTERS: &[u8] = b"bcdfghjklmpqrtvwxz";
+    (0..12).map(|_| char::from(LETTERS[random.below(LETTERS.len())])).collect()
 }
 
 async fn search(mut worker: Worker, words: Arc<Mutex<DishNames>>) -> Result<()> {
@@ -345,6 +341,6 @@ mod tests {
     fn random_words_are_distinct_and_have_equal_length() {
         let mut random = Random::new(7);
         let words: std::collections::BTreeSet<_> = (0..500).map(|_| word(&mut random)).collect();
-        assert!(words.len() > 495 && words.iter().all(|word| word.len() == 8));
+        assert!(words.len() == 500 && words.iter().all(|word| word.len() == 12));
     }
 }
