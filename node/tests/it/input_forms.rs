@@ -250,9 +250,10 @@ async fn price_of_one_option_keeps_the_other_options_unless_the_whole_group_is_s
         staff.post(&format!("/restaurant/{}/menu", kitchen.id), body).await.ok(200);
         let menu = staff.get(&format!("/v1/restaurant/{}/menu", kitchen.id)).await.ok(200);
         let mut groups = menu["option_groups"].as_array().unwrap().iter();
-        let cups = groups.find(|group| group["ref"] == "cup").unwrap()["options"].as_array();
+        let cups =
+            groups.find(|group| group["title"]["en"] == "Cup").unwrap()["options"].as_array();
         let shown = |it: &serde_json::Value| {
-            format!("{} {}", it["ref"].as_str().unwrap(), it["price"]["amount"])
+            format!("{} {}", it["title"]["en"].as_str().unwrap(), it["price"]["amount"])
         };
         cups.unwrap().iter().map(shown).collect::<Vec<_>>()
     };
