@@ -19,7 +19,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::MutexGuard;
-use tokio::time::timeout;
+use tokio::time::{Instant, sleep, timeout};
 
 /// Timeout for a transfer of leadership, in leases of a leader.
 const TRANSFER_LEASES: u32 = 3;
@@ -29,6 +29,8 @@ pub(crate) const CATCH_UP: Duration = Duration::from_secs(30 * 60);
 const ANSWER_WITHIN: Duration = Duration::from_secs(3);
 /// Time in which a new leader must apply the entries from before its election.
 const CURRENT_WITHIN: Duration = Duration::from_secs(5);
+/// Pause before a change is tried again by a leader without a lease.
+const LEASE_PAUSE: Duration = Duration::from_millis(20);
 
 /// Request of an operator to the leader.
 #[derive(Clone, Debug)]
@@ -108,8 +110,7 @@ impl Node {
             self.settled().await?;
             self.check_number(member.id).await?;
             self.check_newcomer(&member).await?;
-            let added = self.raft.add_learner(member.id, member.node(), false).await;
-            added.map_err(|e| self.explain(e))?
+            self.with_lease(|| self.raft.add_learner(member.id, member.node(), false)).await?
         };
         let caught_up = self.catch_up(member.id, learner.log_id.index());
         timeout(CATCH_UP, caught_up).await.unwrap_or_else(|_| {
@@ -225,10 +226,29 @@ impl Node {
     }
 
     async fn change(&self, change: ChangeMembers<u64, CityNode>) -> MembershipResult {
-        let last_membership_log_id = *self.membership().log_id();
-        let unchanged = Precondition::LastMembershipLogId { last_membership_log_id };
-        let changed = self.raft.change_membership_if(change, false, [unchanged]).await;
-        changed.map(|_| ()).map_err(|e| self.explain(e))
+        let changed = self.with_lease(|| {
+            let last_membership_log_id = *self.membership().log_id();
+            let unchanged = Precondition::LastMembershipLogId { last_membership_log_id };
+            self.raft.change_membership_if(change.clone(), false, [unchanged])
+        });
+        changed.await.map(|_| ())
+    }
+
+    /// Repeats a change for a while if the leader has no lease. A new leader has none until a
+    /// majority has answered its first message.
+    async fn with_lease<T, F>(&self, change: impl Fn() -> F) -> Result<T, MembershipError>
+    where
+        F: Future<Output = Result<T, RaftError<TypeConfig, ClientWriteError<TypeConfig>>>>,
+    {
+        let until = Instant::now() + self.settings.timings.lease() * TRANSFER_LEASES;
+        loop {
+            match change().await.map_err(|e| self.explain(e)) {
+                Err(MembershipError::NotProposed { why: Refusal::NoQuorum, .. })
+                    if Instant::now() < until => {}
+                done => return done,
+            }
+            sleep(LEASE_PAUSE).await;
+        }
     }
 
     /// Transfers leadership. Writes are rejected until another node leads. If the target is dead,
