@@ -20,6 +20,8 @@ pub struct Backup {
     pub every_s: u32,
     /// Hours between two copies of the whole state.
     pub base_every_h: u32,
+    /// Log entries after which the whole state is copied earlier.
+    pub base_every_entries: u64,
     /// Days for which the city can be restored to any moment.
     pub keep_days: u32,
     /// Destination for backups of the encryption keys that protect each person's data.
@@ -105,6 +107,8 @@ impl Backup {
             s.checked("every_s", |s| (1..=3_600).contains(s), "must be 1 to 3600 seconds");
         let base_every_h =
             s.checked("base_every_h", |h| (1..=168).contains(h), "must be 1 to 168 hours");
+        let base_every_entries =
+            s.checked("base_every_entries", |entries| *entries >= 1, "must be at least 1");
         let keep_days =
             s.checked("keep_days", |days| (1..=3_650).contains(days), "must be 1 to 3650 days");
         let vault = s.section("vault", |s| Some(BackupLocation::read(s)));
@@ -120,6 +124,7 @@ impl Backup {
             place,
             every_s: every_s?,
             base_every_h: base_every_h?,
+            base_every_entries: base_every_entries?,
             keep_days: keep_days?,
             vault: vault?,
         })

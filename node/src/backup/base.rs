@@ -1,5 +1,5 @@
-//! Uploads the whole state every few hours, or when an operator requests it. The files are those of
-//! a snapshot, which the node makes anyway.
+//! Uploads the whole state every few hours, after many log entries, or when an operator requests
+//! it. The files are those of a snapshot, which the node makes anyway.
 
 use super::{Backup, BackupPart, ticks};
 use crate::clock;
@@ -27,7 +27,8 @@ const OPENED: &str = "backup-state.part";
 pub(super) async fn run(backup: &Backup) {
     let archive = backup.claimed(BackupPart::Base, &backup.to).await;
     let mut ticks = ticks(backup.every);
-    let (mut since_none, mut looked) = (None, None::<Instant>);
+    // The first is the time since which the backup lacks a full backup of a recent entry.
+    let (mut lacks_since, mut looked) = (None, None::<Instant>);
     loop {
         tokio::select! {
             () = backup.of.state.base_requested() => {}
@@ -35,17 +36,14 @@ pub(super) async fn run(backup: &Backup) {
         }
         let asked = backup.of.state.known().asked();
         let is_early = looked.is_some_and(|looked| looked.elapsed() < LOOK);
-        if is_early && since_none.is_none() && asked.is_none() {
+        if is_early && !lacks_base(backup) && asked.is_none() {
             continue;
         }
         looked = Some(Instant::now());
         let made = async {
             let newest = newest(backup, &archive).await?;
-            let first_due = *since_none.get_or_insert_with(|| clock::now().0);
-            if newest.is_some() {
-                since_none = None;
-            }
-            if asked.is_some() || is_due(backup, newest.as_ref(), first_due) {
+            lacks_since = lacks_base(backup).then(|| lacks_since.unwrap_or_else(|| clock::now().0));
+            if asked.is_some() || is_due(backup, newest.as_ref(), lacks_since) {
                 make(backup, &archive).await?;
             }
             anyhow::Ok(())
@@ -68,10 +66,16 @@ async fn newest(backup: &Backup, archive: &Archive) -> anyhow::Result<Option<Bas
     Ok(Some(base))
 }
 
+/// Returns true if this node knows no full backup, or only one that too many entries follow.
+fn lacks_base(backup: &Backup) -> bool {
+    let (base, applied) = (backup.of.state.known().base, backup.of.city.applied());
+    base.is_none_or(|(index, _)| applied.saturating_sub(index) >= backup.base_every_entries)
+}
+
 /// Whether this node should make a full backup now. The nodes take turns, each waiting a little
 /// longer than the one before. First is the node that made the newest full backup, since most of
 /// its files are already uploaded. Last is the leader.
-fn is_due(backup: &Backup, newest: Option<&BaseBackup>, since_none: i64) -> bool {
+fn is_due(backup: &Backup, newest: Option<&BaseBackup>, lacks_since: Option<i64>) -> bool {
     let status = backup.of.city.status();
     let leader = status.leader.as_ref().map(|leader| leader.id);
     let mut nodes: Vec<u64> =
@@ -80,7 +84,10 @@ fn is_due(backup: &Backup, newest: Option<&BaseBackup>, since_none: i64) -> bool
         (Some(*id) == leader, newest.is_none_or(|base| base.node != *id), *id)
     });
     let Some(turn) = nodes.iter().position(|id| *id == status.node_id) else { return false };
-    let due_ms = newest.map_or(since_none, |base| base.made_ms + ms(backup.base_every));
+    let too_old = newest.map(|base| base.made_ms + ms(backup.base_every));
+    // Each new full backup begins the turns again.
+    let lacks_since = lacks_since.map(|since| since.max(newest.map_or(since, |base| base.made_ms)));
+    let Some(due_ms) = too_old.into_iter().chain(lacks_since).min() else { return false };
     clock::now().0 >= due_ms + ms(PATIENCE) * i64::try_from(turn).unwrap_or(i64::MAX)
 }
 

@@ -47,6 +47,7 @@ pub(crate) struct Backup {
     keys_to: Option<Destination>,
     every: Duration,
     base_every: Duration,
+    base_every_entries: u64,
     /// Data folder of this node, in which a snapshot's files are linked while a full backup is
     /// made.
     data_dir: PathBuf,
@@ -88,6 +89,7 @@ impl Backup {
             keys_to,
             every: Duration::from_secs(config.backup.every_s.into()),
             base_every: Duration::from_secs(u64::from(config.backup.base_every_h) * 3_600),
+            base_every_entries: config.backup.base_every_entries,
             data_dir: config.node.data_dir.clone(),
         }))
     }

@@ -81,6 +81,22 @@ async fn quiet_base(city: &TestCity, founder: &TestPerson) -> (u64, Value) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn state_is_backed_up_again_after_the_configured_number_of_log_entries() {
+    let (_place, mut setup) = place();
+    setup.tables += "base_every_entries = 10\n";
+    let city = TestCity::start_as(&setup).await;
+    let founder = city.founder().await;
+    let first = make_base(&city, city.leader().await % 3 + 1, &founder).await;
+    until("a later state is backed up", async || {
+        city.somebody().await;
+        let status = city.by(1, &founder).get(BACKUP).await.ok(200);
+        status["base"].as_u64().filter(|base| *base >= first + 10)
+    })
+    .await;
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn city_is_backed_up_during_orders_and_restored_on_new_machines() {
     let (_place, setup) = place();
     let mut city = TestCity::start_as(&setup).await;
