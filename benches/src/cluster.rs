@@ -61,6 +61,8 @@ pub struct CitySetup {
     pub dispatch: Option<cluster_config::Dispatch>,
     /// Address of an HTTP relay that takes the city's e-mails. If `None`, no messages are sent.
     pub mail_relay: Option<SocketAddr>,
+    /// Time limit until the started city is ready. If `None`, it is a minute.
+    pub up_within: Option<Duration>,
 }
 
 impl CitySetup {
@@ -107,7 +109,7 @@ impl Cluster {
             configure(&dir, setup).await?;
         }
         let mut cluster = Self::launch(&dir, setup.nodes(), temporary)?;
-        cluster.wait_until_ready().await?;
+        cluster.ready_within(setup.up_within.unwrap_or(UP_WITHIN)).await?;
         Ok(cluster)
     }
 
@@ -144,7 +146,11 @@ impl Cluster {
     /// # Errors
     /// A node ended, or [`UP_WITHIN`] passed.
     pub async fn wait_until_ready(&mut self) -> Result<()> {
-        let give_up = Instant::now() + UP_WITHIN;
+        self.ready_within(UP_WITHIN).await
+    }
+
+    async fn ready_within(&mut self, limit: Duration) -> Result<()> {
+        let give_up = Instant::now() + limit;
         let mut connections: Vec<_> = self.addresses.iter().map(|a| Connection::new(*a)).collect();
         let ask = HttpRequest::get("/ready");
         for (number, connection) in connections.iter_mut().enumerate() {
@@ -158,7 +164,7 @@ impl Cluster {
                     Instant::now() < give_up,
                     "node {} is not ready after {} s\n{}",
                     number + 1,
-                    UP_WITHIN.as_secs(),
+                    limit.as_secs(),
                     self.processes[number].1.last_words()
                 );
                 tokio::time::sleep(ASK_EVERY).await;
@@ -289,7 +295,8 @@ impl Cluster {
     }
 }
 
-async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
+/// Writes the configuration of a new city into a folder.
+pub(crate) async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
     std::fs::create_dir_all(dir).with_context(|| format!("cannot make {}", dir.display()))?;
     let base_port = match setup.base_port {
         Some(port) => port,
@@ -324,14 +331,7 @@ async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
     if is_usual && roads.is_none() && setup.mail_relay.is_none() {
         return Ok(());
     }
-    let place = |name: &str| -> Result<Option<String>> {
-        let folder = std::path::absolute(dir.join(name))?;
-        std::fs::create_dir_all(&folder)?;
-        Ok(Some(folder.display().to_string()))
-    };
-    for number in 1..=setup.nodes() {
-        let file = dir.join(format!("node{number}.toml"));
-        let mut config = Config::load(&file)?;
+    reconfigure(dir, setup.nodes(), |config| {
         config.city.rules.accept_s = setup.accept_s.unwrap_or(config.city.rules.accept_s);
         config.dispatch = setup.dispatch.unwrap_or(config.dispatch);
         config.map.roads.clone_from(&roads);
@@ -339,12 +339,34 @@ async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
             config.notices.adapter = NoticeAdapter::Http;
             config.notices.email_url = Some(format!("http://{relay}/"));
         }
-        if setup.backup {
-            config.backup.place.to = place("backup")?;
-            config.backup.vault.to = place("backup-of-keys")?;
-        }
+        if setup.backup { add_backup(config, dir) } else { Ok(()) }
+    })
+}
+
+/// Changes the configuration of each node in a folder.
+pub(crate) fn reconfigure(
+    dir: &Path,
+    nodes: usize,
+    change: impl Fn(&mut Config) -> Result<()>,
+) -> Result<()> {
+    for number in 1..=nodes {
+        let file = dir.join(format!("node{number}.toml"));
+        let mut config = Config::load(&file)?;
+        change(&mut config)?;
         std::fs::write(&file, config.to_toml())?;
     }
+    Ok(())
+}
+
+/// Turns on the backup, into new folders in `dir`.
+pub(crate) fn add_backup(config: &mut Config, dir: &Path) -> Result<()> {
+    let place = |name: &str| -> Result<Option<String>> {
+        let folder = std::path::absolute(dir.join(name))?;
+        std::fs::create_dir_all(&folder)?;
+        Ok(Some(folder.display().to_string()))
+    };
+    config.backup.place.to = place("backup")?;
+    config.backup.vault.to = place("backup-of-keys")?;
     Ok(())
 }
 
@@ -381,7 +403,7 @@ fn started(dir: &Path, binary: &str, name: &str) -> Result<Process> {
 
 /// Finds consecutive free ports. If another program takes one of them before the node starts, the
 /// node reports it.
-fn free_ports() -> Result<u16> {
+pub(crate) fn free_ports() -> Result<u16> {
     let free = |port| std::net::TcpListener::bind(("127.0.0.1", port)).is_ok();
     let row = |base: u16| (base..base + PORTS_EACH).flat_map(|port| [port, port + RAFT_PORTS]);
     let mut bases = PORTS.step_by(usize::from(PORTS_EACH));

@@ -119,11 +119,7 @@ pub async fn run(options: &Options) -> Result<()> {
         city: options.city.clone(),
         time_zone: options.time_zone.clone(),
         base_port: options.base_port,
-        accept_s: None,
-        backup: false,
-        single_node: false,
-        dispatch: None,
-        mail_relay: None,
+        ..CitySetup::default()
     };
     let mut cluster = tokio::select! {
         cluster = Cluster::start(&setup) => cluster?,

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 use anyhow::Result;
 use benches::bench::{
-    backup, browse, events, failover, flood, freshness, menu, orders, pings, search, soak,
+    backup, browse, events, failover, flood, freshness, menu, orders, pings, restore, search, soak,
 };
 use benches::cluster::CitySetup;
 use benches::demo;
@@ -63,6 +63,8 @@ enum Bench {
     Flood(flood::Options),
     /// Measure the latency of orders with and without a backup, in alternating rounds.
     Backup(backup::Options),
+    /// Measure the time until a city is back from its backup.
+    Restore(restore::Options),
 }
 
 /// Seconds that a restaurant has to accept an order in benchmarks. It is longer than any
@@ -102,6 +104,7 @@ async fn run(command: Command) -> Result<()> {
             Bench::Freshness(options) => freshness::run(options, &setup).await,
             Bench::Flood(options) => flood::run(options, &setup).await,
             Bench::Backup(options) => backup::run(options, &setup).await,
+            Bench::Restore(options) => Box::pin(restore::run(options, &setup)).await,
         }
     };
     tokio::select! {

@@ -79,7 +79,7 @@ async fn measure(options: &Options, cluster: &mut Cluster, backup: bool) -> Resu
 }
 
 /// Returns the middle one of at least one value, or the mean of the two in the middle.
-fn median(mut values: Vec<f64>) -> f64 {
+pub(super) fn median(mut values: Vec<f64>) -> f64 {
     values.sort_by(f64::total_cmp);
     values[(values.len() - 1) / 2].midpoint(values[values.len() / 2])
 }

@@ -11,6 +11,7 @@ pub mod menu;
 pub mod orders;
 mod peer;
 pub mod pings;
+pub mod restore;
 pub mod search;
 pub mod shop;
 pub mod soak;
