@@ -166,3 +166,40 @@ fn command_arguments_do_not_hide_global_ones() {
     assert_eq!(global.len(), 4, "{global:?}");
     look(&line, "", &global);
 }
+
+#[test]
+fn help_shows_one_word_for_adding_and_one_for_removing() {
+    const REPLACED: [&str; 9] =
+        ["drop", "revoke", "disable", "take", "lift", "unban", "delete", "grant", "impose"];
+    let line = CommandLine::command();
+    for group in line.get_subcommands() {
+        let shown = group.get_subcommands().filter(|command| !command.is_hide_set());
+        let shown: Vec<_> =
+            shown.flat_map(|it| it.get_visible_aliases().chain([it.get_name()])).collect();
+        let name = group.get_name();
+        assert!(!shown.iter().any(|word| REPLACED.contains(word)), "{name}: {shown:?}");
+        assert_eq!(shown.contains(&"add"), shown.contains(&"remove"), "{name}: {shown:?}");
+        assert!(!shown.contains(&"ban"), "bans have their own group, not {name}");
+    }
+}
+
+#[test]
+fn former_names_of_commands_still_select_them() {
+    let line = CommandLine::command();
+    for (group, former, name) in [
+        ("key", "make", "add"),
+        ("key", "revoke", "remove"),
+        ("role", "grant", "add"),
+        ("role", "take", "remove"),
+        ("ban", "impose", "add"),
+        ("ban", "lift", "remove"),
+        ("webhook", "make", "add"),
+        ("webhook", "drop", "remove"),
+        ("coupon", "put", "add"),
+        ("coupon", "disable", "remove"),
+        ("fraud", "cases", "list"),
+    ] {
+        let found = line.find_subcommand(group).and_then(|group| group.find_subcommand(former));
+        assert_eq!(found.map(Command::get_name), Some(name), "{group} {former}");
+    }
+}
