@@ -427,6 +427,35 @@ async fn city_that_does_not_answer_does_not_block_the_others() {
 }
 
 #[tokio::test]
+async fn connection_above_the_limit_waits_until_one_with_too_large_headers_is_closed() {
+    let node = FakeNode::start("a", "127.0.0.1:0");
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("border"), SAMPLE_BOUNDARY).unwrap();
+    let text = format!(
+        "listen = \"127.0.0.1:0\"\nconnections = 1\n[[cities]]\nslug = \"alba\"\nnumber = 1\n\
+         name = \"Alba\"\ncurrency = \"EUR\"\ntime_zone = \"Europe/Madrid\"\n\
+         boundary = \"border\"\nnodes = [\"http://{}\"]\n",
+        node.address
+    );
+    let config = DirectoryConfig::parse(&text, folder.path()).unwrap();
+    let directory = Directory::start(config).await.unwrap();
+    let at = directory.address();
+    let serving = tokio::spawn(directory.serve(pending()));
+    let mut first = TcpStream::connect(at).await.unwrap();
+    first.write_all(b"GET /health HTTP/1.1\r\nx: ").await.unwrap();
+    let mut second = TcpStream::connect(at).await.unwrap();
+    second.write_all(b"GET /health HTTP/1.1\r\nhost: alba\r\n\r\n").await.unwrap();
+    let mut status = [0; 12];
+    let early = timeout(Duration::from_millis(200), second.read_exact(&mut status)).await;
+    assert!(early.is_err(), "the only place is taken");
+
+    first.write_all(&[b'x'; 20_000]).await.unwrap();
+    timeout(SOON, second.read_exact(&mut status)).await.unwrap().unwrap();
+    assert_eq!(&status, b"HTTP/1.1 200");
+    serving.abort();
+}
+
+#[tokio::test]
 async fn invalid_boundary_is_reported_with_its_city() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("sea.geojson"), r#"{"type":"Point","coordinates":[1,2]}"#)
