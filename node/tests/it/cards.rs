@@ -4,7 +4,9 @@ use crate::city::{CitySetup, until};
 use crate::fake_stripe::{Bank, FakeStripe, StripeFault};
 use crate::gateways::{PaymentCity, payment_of};
 use crate::people::PASSWORD;
+use crate::vault::holding;
 use serde_json::{Value, json};
+use std::path::PathBuf;
 
 async fn open() -> (FakeStripe, PaymentCity) {
     let stripe = FakeStripe::start().await;
@@ -256,6 +258,32 @@ async fn secret_for_confirming_a_payment_is_shown_only_to_its_customer() {
     stripe.confirm(&id);
     let order = paying.order_is(&id, "state", "placed").await;
     assert_eq!(order["payments"][0]["action_url"], Value::Null);
+    paying.city.end().await;
+}
+
+/// The secret reaches the city in the answer to the payment, in a webhook, and in the list that is
+/// compared with the city's payments.
+#[tokio::test(flavor = "multi_thread")]
+async fn secret_for_confirming_a_payment_is_in_no_file_and_every_node_can_fetch_it() {
+    let (stripe, mut paying) = open().await;
+    let id = paying.place(1, "k", &stripe.card(Bank::Asks)).await;
+    paying.order_is(&id, "payment_state", "action_required").await;
+    let intent = stripe.intent(&id);
+    let secret = intent["client_secret"].as_str().unwrap();
+    stripe.call(&paying.city.at(2), "payment_intent.requires_action", &intent).await;
+    paying.reconcile(false).await;
+    let stored = format!("stripe:{}", intent["id"].as_str().unwrap());
+    assert!(!holding(paying.city.dir(), stored.as_bytes()).is_empty(), "files can be searched");
+    assert_eq!(holding(paying.city.dir(), secret.as_bytes()), [] as [PathBuf; 0]);
+
+    // A node that has just started remembers nothing about the payment.
+    paying.city.stop_node(3).await;
+    paying.city.start_node(3).await;
+    paying.city.ready().await;
+    for node in 1..=3 {
+        let order = paying.city.by(node, &paying.ana).get(&format!("/v1/order/{id}")).await.ok(200);
+        assert_eq!(order["payments"][0]["action_url"], format!("stripe:{secret}"), "node {node}");
+    }
     paying.city.end().await;
 }
 
