@@ -27,6 +27,10 @@ const BURST: Duration = Duration::from_secs(1);
 const PATIENCE: Duration = Duration::from_secs(30 * 60);
 /// Interval between checks whether the log is in the backup.
 const LOOK_EVERY: Duration = Duration::from_millis(250);
+/// Number of orders after which the customers are replaced, well before their daily limit.
+const ORDERS_OF_GENERATION: usize = 200_000;
+/// Number of bursts in a row without an acknowledged order that ends the benchmark.
+const FAILURES: u32 = 30;
 /// Number of the newest orders that are looked for after each restore.
 const CHECKED: usize = 500;
 
@@ -54,6 +58,16 @@ struct LostCity {
     /// Number of log entries after the full backup.
     entries: u64,
     newest_orders: Vec<AcknowledgedOrder>,
+}
+
+/// Customers who fill the city.
+struct Orderer {
+    shop: BenchCity,
+    placed: usize,
+    /// Number of times that the customers were replaced.
+    generation: usize,
+    /// Number of the last bursts without an acknowledged order.
+    failures: u32,
 }
 
 /// Result of one restore.
@@ -101,25 +115,26 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
 /// full, which saves disk space.
 async fn fill_and_lose(options: &Options, setup: &CitySetup, dir: &Path) -> Result<LostCity> {
     let mut cluster = Cluster::start(setup).await?;
-    let shop = BenchCity::open(&cluster, true).await?;
+    let mut orderer = Orderer {
+        shop: BenchCity::open(&cluster, true).await?,
+        placed: 0,
+        generation: 0,
+        failures: 0,
+    };
     let data_dir = Config::load(&dir.join("node1.toml"))?.node.data_dir;
     eprintln!("placing orders until the state has {} MB", options.megabytes);
     // Reading the size fails if a file is deleted at that moment.
     while state_bytes(&data_dir).unwrap_or(0) < options.megabytes.saturating_mul(1_000_000) {
-        place_orders(&mut cluster, &shop).await?;
+        orderer.place(&mut cluster).await?;
     }
     cluster.stop().await;
 
     cluster::reconfigure(dir, 1, |config| cluster::add_backup(config, dir))?;
     let mut cluster = Cluster::start(setup).await?;
     eprintln!("backing up the state, then placing orders for {} entries", options.entries);
-    let status = async || -> Result<BackupStatus> {
-        let ask = HttpRequest::get("/v1/admin/cluster/backup");
-        Ok(parse("backup status", &shop.operator.ask(&shop.nodes, "backup status", ask).await?)?)
-    };
-    let base = wait_for("a full backup", async || Ok(status().await?.base)).await?;
+    let base = wait_for("a full backup", async || Ok(status(&orderer.shop).await?.base)).await?;
     let (newest_orders, last) = loop {
-        let mut orders = place_orders(&mut cluster, &shop).await?;
+        let mut orders = orderer.place(&mut cluster).await?;
         let last = orders.iter().filter_map(|order| order.index).max().unwrap_or(0);
         if last > base.saturating_add(options.entries) {
             orders.sort_unstable_by_key(|order| std::cmp::Reverse(order.index));
@@ -127,8 +142,9 @@ async fn fill_and_lose(options: &Options, setup: &CitySetup, dir: &Path) -> Resu
             break (orders, last);
         }
     };
+    let shop = orderer.shop;
     let uploaded = async || {
-        let BackupStatus { shipped, base, .. } = status().await?;
+        let BackupStatus { shipped, base, .. } = status(&shop).await?;
         let shipped = shipped.filter(|shipped| *shipped >= last);
         Ok(shipped.map(|shipped| shipped.saturating_sub(base.unwrap_or(0))))
     };
@@ -146,12 +162,27 @@ fn state_bytes(data_dir: &Path) -> Result<u64> {
     files.map(|file| Ok(file?.metadata()?.len())).sum()
 }
 
-async fn place_orders(cluster: &mut Cluster, shop: &BenchCity) -> Result<Vec<AcknowledgedOrder>> {
-    let plan = load_of(cluster, shop, BURST, OPEN_CONNECTIONS, OrderRate::Closed);
-    let placed = load::run(LoadPlan { shots: shop.renewed_shots().await?, ..plan }).await;
-    cluster.check_alive()?;
-    ensure!(!placed.acknowledged.is_empty(), "no order was acknowledged: {:?}", placed.refused);
-    Ok(placed.acknowledged)
+impl Orderer {
+    /// Places as many orders as possible for a moment.
+    async fn place(&mut self, cluster: &mut Cluster) -> Result<Vec<AcknowledgedOrder>> {
+        let generation = self.placed / ORDERS_OF_GENERATION;
+        if generation > self.generation {
+            self.shop.replace_customers(generation).await?;
+            self.generation = generation;
+        }
+        let plan = load_of(cluster, &self.shop, BURST, OPEN_CONNECTIONS, OrderRate::Closed);
+        let done = load::run(LoadPlan { shots: self.shop.renewed_shots().await?, ..plan }).await;
+        cluster.check_alive()?;
+        self.failures = if done.acknowledged.is_empty() { self.failures + 1 } else { 0 };
+        ensure!(self.failures < FAILURES, "no order was acknowledged: {:?}", done.refused);
+        self.placed += done.acknowledged.len();
+        Ok(done.acknowledged)
+    }
+}
+
+async fn status(shop: &BenchCity) -> Result<BackupStatus> {
+    let ask = HttpRequest::get("/v1/admin/cluster/backup");
+    Ok(parse("backup status", &shop.operator.ask(&shop.nodes, "backup status", ask).await?)?)
 }
 
 async fn wait_for(what: &str, look: impl AsyncFn() -> Result<Option<u64>>) -> Result<u64> {

@@ -70,6 +70,18 @@ impl BenchCity {
         Ok(Self { nodes, operator, customers, shots })
     }
 
+    /// Replaces the customers by new ones, because each may order only so much in a day. Each call
+    /// needs another `generation`, from 1 on. Use [`Self::renewed_shots`] afterwards.
+    ///
+    /// # Errors
+    /// The city rejects a signup.
+    pub async fn replace_customers(&mut self, generation: usize) -> Result<()> {
+        let numbers = generation * CUSTOMERS..(generation + 1) * CUSTOMERS;
+        let customers = populate::sign_up_numbered(&self.nodes, "customer", 1, numbers).await?;
+        self.customers = customers.into_iter().map(|(person, _)| person).collect();
+        Ok(())
+    }
+
     /// Access tokens of the customers, by customer number. They stay valid for a while.
     ///
     /// # Errors

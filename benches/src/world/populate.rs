@@ -94,8 +94,20 @@ pub async fn sign_up(
     kind: u32,
     count: usize,
 ) -> Result<Vec<(SimulatedPerson, domain::ids::AccountId)>> {
-    let mut people = Vec::with_capacity(count);
-    let mut waiting = 0..count;
+    sign_up_numbered(nodes, what, kind, 0..count).await
+}
+
+/// Signs up one person of this kind for each number.
+///
+/// # Errors
+/// The city rejects a signup.
+pub async fn sign_up_numbered(
+    nodes: &Arc<Nodes>,
+    what: &'static str,
+    kind: u32,
+    mut waiting: std::ops::Range<usize>,
+) -> Result<Vec<(SimulatedPerson, domain::ids::AccountId)>> {
+    let mut people = Vec::with_capacity(waiting.len());
     let mut begun = JoinSet::new();
     loop {
         while begun.len() < AT_ONCE {

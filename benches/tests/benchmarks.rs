@@ -1,5 +1,5 @@
-//! Runs the benchmarks of positions in tiny cities with real programs. The tests check what is
-//! counted, and never how fast it is. `cargo xtask test` builds the programs first.
+//! Runs benchmarks in tiny cities with real programs. The tests check what is counted, and never
+//! how fast it is. `cargo xtask test` builds the programs first.
 
 use std::process::Command;
 
@@ -37,4 +37,11 @@ fn soak_benchmark_finds_every_acknowledged_order_after_a_killed_leader() {
     assert_eq!(report["periods"].as_array().unwrap().len(), 1, "{report}");
     assert!(report["acknowledged"].as_u64().unwrap() > 0, "{report}");
     assert_eq!(report["missing"], 0, "{report}");
+}
+
+#[test]
+fn restore_benchmark_finds_the_newest_orders_on_three_restored_nodes() {
+    let report = bench(17_700, "restore --megabytes 0 --entries 1 --rounds 1");
+    assert!(report["entries"].as_u64().unwrap() > 0, "{report}");
+    assert!(report["rounds"][0]["state_mb"].as_f64().unwrap() > 0.0, "{report}");
 }
