@@ -21,7 +21,7 @@ use std::time::Duration;
 use tokio::sync::MutexGuard;
 use tokio::time::{Instant, sleep, timeout};
 
-/// Timeout for a transfer of leadership, in leases of a leader.
+/// Timeout for a transfer of leadership, and for a new leader to be confirmed, in leases.
 const TRANSFER_LEASES: u32 = 3;
 /// Time in which a new node must receive all data.
 pub(crate) const CATCH_UP: Duration = Duration::from_secs(30 * 60);
@@ -29,8 +29,6 @@ pub(crate) const CATCH_UP: Duration = Duration::from_secs(30 * 60);
 const ANSWER_WITHIN: Duration = Duration::from_secs(3);
 /// Time in which a new leader must apply the entries from before its election.
 const CURRENT_WITHIN: Duration = Duration::from_secs(5);
-/// Pause before a change is tried again by a leader without a lease.
-const LEASE_PAUSE: Duration = Duration::from_millis(20);
 
 /// Request of an operator to the leader.
 #[derive(Clone, Debug)]
@@ -103,7 +101,12 @@ impl Node {
             return Err(MembershipError::Invalid(what));
         }
         if before.voter_ids().any(|voter| voter == member.id) {
-            return Ok(()); // already a voter, for example after a repeated request
+            // The request is repeated. The earlier one may have stopped between its two steps.
+            if before.membership().get_joint_config().len() == 1 {
+                return Ok(());
+            }
+            let _alone = self.alone()?;
+            return self.change(ChangeMembers::AddVoterIds(BTreeSet::from([member.id]))).await;
         }
         let learner = {
             let _alone = self.alone()?;
@@ -226,12 +229,19 @@ impl Node {
     }
 
     async fn change(&self, change: ChangeMembers<u64, CityNode>) -> MembershipResult {
+        let before = *self.membership().log_id();
         let changed = self.with_lease(|| {
             let last_membership_log_id = *self.membership().log_id();
             let unchanged = Precondition::LastMembershipLogId { last_membership_log_id };
             self.raft.change_membership_if(change.clone(), false, [unchanged])
         });
-        changed.await.map(|_| ())
+        match changed.await {
+            // A change of voters has two steps, and the first one may have been made.
+            Err(MembershipError::NotProposed { .. }) if *self.membership().log_id() != before => {
+                Err(MembershipError::Unknown("the change was interrupted: repeat it".into()))
+            }
+            changed => changed.map(|_| ()),
+        }
     }
 
     /// Repeats a change for a while if the leader has no lease. A new leader has none until a
@@ -247,7 +257,7 @@ impl Node {
                     if Instant::now() < until => {}
                 done => return done,
             }
-            sleep(LEASE_PAUSE).await;
+            sleep(Duration::from_millis(self.settings.timings.heartbeat_ms)).await;
         }
     }
 
