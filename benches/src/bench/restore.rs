@@ -123,13 +123,16 @@ async fn fill_and_lose(options: &Options, setup: &CitySetup, dir: &Path) -> Resu
     };
     let data_dir = Config::load(&dir.join("node1.toml"))?.node.data_dir;
     eprintln!("placing orders until the state has {} MB", options.megabytes);
-    // Reading the size fails if a file is deleted at that moment.
-    while state_bytes(&data_dir).unwrap_or(0) < options.megabytes.saturating_mul(1_000_000) {
+    while state_bytes(&data_dir)? < options.megabytes.saturating_mul(1_000_000) {
         orderer.place(&mut cluster).await?;
     }
     cluster.stop().await;
 
-    cluster::reconfigure(dir, 1, |config| cluster::add_backup(config, dir))?;
+    cluster::reconfigure(dir, 1, |config| {
+        // Only one full backup is made, whatever the number of entries after it.
+        config.backup.base_every_entries = options.entries.saturating_add(1 << 32);
+        cluster::add_backup(config, dir)
+    })?;
     let mut cluster = Cluster::start(setup).await?;
     eprintln!("backing up the state, then placing orders for {} entries", options.entries);
     let base = wait_for("a full backup", async || Ok(status(&orderer.shop).await?.base)).await?;
@@ -159,7 +162,8 @@ async fn fill_and_lose(options: &Options, setup: &CitySetup, dir: &Path) -> Resu
 fn state_bytes(data_dir: &Path) -> Result<u64> {
     let name = std::fs::read_to_string(data_dir.join("CURRENT_STATE"))?;
     let files = std::fs::read_dir(data_dir.join(name.trim_end()))?;
-    files.map(|file| Ok(file?.metadata()?.len())).sum()
+    // A running node may delete a file meanwhile.
+    Ok(files.flatten().filter_map(|file| file.metadata().ok()).map(|file| file.len()).sum())
 }
 
 impl Orderer {
