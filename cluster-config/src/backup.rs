@@ -20,7 +20,7 @@ pub struct Backup {
     pub every_s: u32,
     /// Hours between two copies of the whole state.
     pub base_every_h: u32,
-    /// Log entries after which the whole state is copied earlier.
+    /// Log entries after which the whole state is copied even if `base_every_h` has not passed.
     pub base_every_entries: u64,
     /// Days for which the city can be restored to any moment.
     pub keep_days: u32,

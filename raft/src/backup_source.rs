@@ -79,6 +79,11 @@ impl CityHandle {
         self.node.progress.wanted_log.store(index, Ordering::Relaxed);
     }
 
+    /// Returns true if a snapshot would now remove log entries that are not backed up yet.
+    pub fn keeps_log(&self) -> bool {
+        self.node.keeps_log()
+    }
+
     /// Makes a snapshot of the applied state, and links its files into the new folder `to`. They
     /// exist as long as that folder. Returns their names.
     ///

@@ -27,8 +27,9 @@ const OPENED: &str = "backup-state.part";
 pub(super) async fn run(backup: &Backup) {
     let archive = backup.claimed(BackupPart::Base, &backup.to).await;
     let mut ticks = ticks(backup.every);
-    // The first is the time since which the backup lacks a full backup of a recent entry.
-    let (mut lacks_since, mut looked) = (None, None::<Instant>);
+    // Time at which this node first saw that a full backup is missing or too many entries old.
+    let mut lacks_since = None;
+    let (mut looked, mut has_failed) = (None::<Instant>, false);
     loop {
         tokio::select! {
             () = backup.of.state.base_requested() => {}
@@ -36,7 +37,7 @@ pub(super) async fn run(backup: &Backup) {
         }
         let asked = backup.of.state.known().asked();
         let is_early = looked.is_some_and(|looked| looked.elapsed() < LOOK);
-        if is_early && !lacks_base(backup) && asked.is_none() {
+        if is_early && (has_failed || !lacks_base(backup)) && asked.is_none() {
             continue;
         }
         looked = Some(Instant::now());
@@ -48,7 +49,10 @@ pub(super) async fn run(backup: &Backup) {
             }
             anyhow::Ok(())
         };
-        match made.await {
+        let made = made.await;
+        // The first full backup is tried again at once, since nothing can be restored without it.
+        has_failed = made.is_err() && backup.of.state.known().base.is_some();
+        match made {
             Ok(()) => backup.works(BackupPart::Base),
             Err(error) => backup.failed(BackupPart::Base, error.as_ref()),
         }
@@ -78,6 +82,10 @@ fn lacks_base(backup: &Backup) -> bool {
 fn is_due(backup: &Backup, newest: Option<&BaseBackup>, lacks_since: Option<i64>) -> bool {
     let status = backup.of.city.status();
     let leader = status.leader.as_ref().map(|leader| leader.id);
+    // The snapshot would cut the log that the leader is still uploading.
+    if newest.is_some() && leader == Some(status.node_id) && backup.of.city.keeps_log() {
+        return false;
+    }
     let mut nodes: Vec<u64> =
         status.members.iter().filter(|it| it.voter).map(|it| it.member.id).collect();
     nodes.sort_unstable_by_key(|id| {
