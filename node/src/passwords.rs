@@ -10,9 +10,9 @@ use crate::vault::CityKeys;
 use argon2::password_hash::phc::{Output, ParamsString, PasswordHash, Salt};
 use argon2::{ARGON2ID_IDENT, Algorithm, Argon2, Block, Params, PasswordVerifier, Version};
 use parking_lot::Mutex;
-use std::collections::HashSet;
+use std::collections::{HashSet, VecDeque};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, LazyLock};
+use std::sync::{Arc, LazyLock, Weak};
 use std::time::Duration;
 use thread_priority::unix::NormalThreadSchedulePolicy;
 use thread_priority::{ThreadPriority, ThreadPriorityValue};
@@ -69,7 +69,8 @@ pub(crate) fn weakness(password: &str) -> Option<&'static str> {
 
 /// Work for a password thread, usually hashing one password. If the thread is stuck, another one
 /// runs the job again, and the first result counts.
-type HashJob = Arc<dyn Fn(&mut Hasher) + Send + Sync>;
+type HashWork = dyn Fn(&mut Hasher) + Send + Sync;
+type HashJob = Arc<HashWork>;
 
 /// Hashes and checks passwords. Cheap to clone.
 #[derive(Clone, Debug)]
@@ -82,6 +83,9 @@ pub(crate) struct Passwords {
     /// Queue of the helper thread, which runs at a higher priority. It gets jobs that the hashing
     /// threads did not begin in time.
     stuck: mpsc::UnboundedSender<HashJob>,
+    /// Jobs that the helper thread does not have, in the order of their arrival. It gets all of them
+    /// together, so that a later login never overtakes earlier ones.
+    arrived: Arc<Mutex<VecDeque<Weak<HashWork>>>>,
     /// Number of jobs that the threads of the lowest priority have finished.
     finished: Arc<AtomicU64>,
     /// Hash of an invented password. It is checked if a login does not exist, so that the answer
@@ -110,7 +114,15 @@ impl Passwords {
         let (stuck, jobs) = mpsc::unbounded_channel();
         spawn("passwords-help", move || help_out(jobs))?;
         let places = Arc::new(Semaphore::new(WAITING));
-        Ok(Self { keys, places, queue, stuck, finished, nobody: nobody.into() })
+        Ok(Self {
+            keys,
+            places,
+            queue,
+            stuck,
+            arrived: Arc::default(),
+            finished,
+            nobody: nobody.into(),
+        })
     }
 
     /// Hashes a new password. Returns the hash with its parameters in the PHC string format.
@@ -170,6 +182,11 @@ impl Passwords {
                 let _ = reply.send(answer);
             }
         });
+        {
+            let mut arrived = self.arrived.lock();
+            arrived.retain(|job| job.strong_count() > 0);
+            arrived.push_back(Arc::downgrade(&job));
+        }
         self.queue.send(Arc::clone(&job)).map_err(|_| HashingFailed::Failed)?;
         // The threads cannot report that they are stuck, since that takes CPU time.
         let mut finished = self.finished.load(Ordering::Relaxed);
@@ -182,7 +199,9 @@ impl Passwords {
                 break;
             }
         }
-        self.stuck.send(job).map_err(|_| HashingFailed::Failed)?;
+        for job in self.arrived.lock().drain(..).filter_map(|job| job.upgrade()) {
+            self.stuck.send(job).map_err(|_| HashingFailed::Failed)?;
+        }
         done.await.map_err(|_| HashingFailed::Failed)
     }
 }
@@ -318,7 +337,26 @@ mod tests {
         spawn("passwords-help", move || help_out(helps)).unwrap();
         let places = Arc::new(Semaphore::new(2));
         let (keys, finished) = (CityKeys::new(&[1; 32]), Arc::default());
-        (Passwords { keys, places, queue, stuck, finished, nobody: String::new().into() }, jobs)
+        let (arrived, nobody) = (Arc::default(), String::new().into());
+        (Passwords { keys, places, queue, stuck, arrived, finished, nobody }, jobs)
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn helper_thread_gets_jobs_in_the_order_of_their_arrival() {
+        let (passwords, _jobs) = stuck_passwords();
+        let (passwords, order) = (&passwords, Arc::new(Mutex::new(Vec::new())));
+        let job = |name| {
+            let order = Arc::clone(&order);
+            passwords.run_on_pool(move || order.lock().push(name))
+        };
+        // The first one sees progress and keeps waiting. The second one sees none.
+        let second = async {
+            tokio::time::sleep(STARVED_AFTER / 2).await;
+            passwords.finished.fetch_add(1, Ordering::Relaxed);
+            job("second").await
+        };
+        assert_eq!(tokio::join!(job("first"), second), (Ok(()), Ok(())));
+        assert_eq!(*order.lock(), ["first", "second"]);
     }
 
     #[tokio::test]
