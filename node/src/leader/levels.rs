@@ -14,7 +14,7 @@ use tokio_util::sync::CancellationToken;
 const LOOK_EVERY: Duration = Duration::from_secs(5);
 /// Maximum time that a new city waits for nodes that do not answer yet, before its first feature
 /// level is decided.
-const FOUNDERS_WITHIN: Duration = Duration::from_secs(3);
+const FOUNDERS_WITHIN: Duration = Duration::from_secs(10);
 /// Delay before nodes are asked again which feature levels they support.
 const ASK_AGAIN: Duration = Duration::from_millis(100);
 
@@ -46,15 +46,16 @@ pub(crate) async fn begin_at_newest(city: &CityHandle) {
         let silent = levels.members.iter().any(|member| !member.answers);
         if levels.founded {
             return;
-        } else if levels.next == NextLevel::Now {
-            if !raise(city, levels.city.next()).await {
-                return;
-            }
-        } else if silent && Instant::now() < until {
-            sleep(ASK_AGAIN).await;
-        } else {
+        }
+        let is_due = levels.next == NextLevel::Now;
+        if is_due && raise(city, levels.city.next()).await {
+            continue;
+        }
+        // A raise asks all members again, and fails if one of them answers late.
+        if !(is_due || silent) || Instant::now() >= until {
             return;
         }
+        sleep(ASK_AGAIN).await;
     }
 }
 
