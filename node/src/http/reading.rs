@@ -14,6 +14,8 @@ use storage::{CityView, Reader};
 
 /// Longest wait for an answer that must be current.
 const CURRENT_WITHIN: Duration = Duration::from_secs(2);
+/// Longest wait until this replica has a write that is already committed.
+const WRITTEN_WITHIN: Duration = Duration::from_secs(4);
 /// Longest wait of a browsing request for `?after=`. Then it answers with the data of this replica.
 pub(super) const BROWSE_WITHIN: Duration = Duration::from_millis(300);
 /// Longest wait of a tracking request for the leader. Then it answers with the data of this
@@ -189,7 +191,7 @@ impl Reads {
     /// `verdict_unknown` if this replica does not get there in time. The write is done all the
     /// same.
     pub(crate) async fn after_write(&self, index: u64) -> Result<ReadSnapshot, ApiError> {
-        self.city.wait_applied(index, CURRENT_WITHIN).await.map_err(|error| {
+        self.city.wait_applied(index, WRITTEN_WITHIN).await.map_err(|error| {
             // The write is done. If the client repeats the request, it gets the same result.
             let why = format!(
                 "the change was made, but cannot be shown yet: {error}. Repeat the request to see \
