@@ -30,10 +30,7 @@ async fn saved_card_can_pay_several_orders_but_only_for_its_owner() {
 
     // Every leader finds the same customer, before and after Stripe's search contains them.
     for (leader, token) in [(1, &card), (2, &other), (3, &card)] {
-        let to = json!({"to": leader});
-        let by_founder = paying.city.by(1, &paying.founder);
-        by_founder.post("/v1/admin/cluster/transfer", to).await.ok(200);
-        assert_eq!(paying.city.leader().await, leader);
+        paying.city.make_leader(leader, &paying.founder).await;
         let id = paying.place(leader, &format!("led by {leader}"), token).await;
         paying.order_is(&id, "state", "placed").await;
         stripe.index();

@@ -60,6 +60,14 @@ async fn api_key_is_valid_on_every_node_until_it_is_revoked() {
     assert!(audit.contains(made["key"]["key_id"].as_str().unwrap()));
     assert!(!audit.contains("fdk_"));
 
+    // All bits of the letter before the last one belong to the key.
+    let (start, end) = bearer.split_at(bearer.len() - 2);
+    let forged = format!("{start}{}{}", if end.starts_with('A') { 'B' } else { 'A' }, &end[1..]);
+    for wrong in [forged.as_str(), "fdk_", "fdk_AAAA"] {
+        let refused = city.at(1).with(wrong).get(&format!("/restaurant/{}/orders", casa.id)).await;
+        assert_eq!(refused.code(), Code::KeyInvalid, "{wrong}");
+    }
+
     let key_id = made["key"]["key_id"].as_str().unwrap();
     let path = format!("{KEYS}/{key_id}?restaurant_id={}", casa.id);
     assert_eq!(city.by(2, &ana).delete(&path, json!({})).await.code(), Code::KeyUnknown);
@@ -68,11 +76,6 @@ async fn api_key_is_valid_on_every_node_until_it_is_revoked() {
         let till = city.at(node).with(bearer);
         let refused = till.at_once().patch(&step, json!({"status": "ready"})).await;
         assert_eq!(refused.code(), Code::KeyInvalid, "node {node}");
-    }
-    let forged = format!("{}A", &bearer[..bearer.len() - 1]);
-    for wrong in [forged.as_str(), "fdk_", "fdk_AAAA"] {
-        let refused = city.at(1).with(wrong).get(&format!("/restaurant/{}/orders", casa.id)).await;
-        assert_eq!(refused.code(), Code::KeyInvalid, "{wrong}");
     }
     city.end().await;
 }

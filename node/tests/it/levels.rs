@@ -34,9 +34,7 @@ async fn order_everywhere(city: &TestCity, kitchen: &TestKitchen, ana: &TestPers
 /// Makes each node the leader in turn, and checks that none of them raises the feature level.
 async fn waits_at_every_leader(city: &TestCity, founder: &TestPerson, why: &str) {
     for leader in 1..=3 {
-        let to = json!({"to": leader});
-        city.by(1, founder).post("/v1/admin/cluster/transfer", to).await.ok(200);
-        assert_eq!(city.leader().await, leader);
+        city.make_leader(leader, founder).await;
         for node in 1..=3 {
             assert_eq!(level(city, node, founder).await["level"], 1);
             for to in [2, 3] {
@@ -144,11 +142,18 @@ async fn new_city_starts_at_the_newest_feature_level() {
     assert_eq!(level(&city, 1, &founder).await["level"], 2);
     // A repeated request to raise the level changes nothing.
     let path = format!("{LEVEL}/raise");
-    let again = city.by(2, &founder).post(&path, json!({"to": 2})).await;
+    let again = until("all nodes answer", async || {
+        let answer = city.by(2, &founder).post(&path, json!({"to": 2})).await;
+        (answer.status == 200 || answer.code() != Code::FeatureWaits).then_some(answer)
+    })
+    .await;
     assert_eq!(again.ok(200)["level"], 2);
     assert_eq!(again.header("idempotency-replayed"), Some("true"));
-    let unknown = city.by(2, &founder).post(&path, json!({"to": 3})).await;
-    assert_eq!(unknown.code(), Code::FeatureWaits);
-    assert!(unknown.text().contains("a release with a higher feature level"), "{}", unknown.text());
+    until("the reason is the release", async || {
+        let unknown = city.by(2, &founder).post(&path, json!({"to": 3})).await;
+        assert_eq!(unknown.code(), Code::FeatureWaits);
+        unknown.text().contains("a release with a higher feature level").then_some(())
+    })
+    .await;
     city.end().await;
 }

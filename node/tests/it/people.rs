@@ -72,6 +72,18 @@ impl TestCity {
         person(&answer, &login)
     }
 
+    /// Transfers leadership to a node. Asks again if the node was too slow and another one won.
+    pub(crate) async fn make_leader(&self, node: usize, founder: &TestPerson) {
+        crate::city::until("the chosen node leads", async || {
+            let to = json!({"to": node});
+            let moved = self.by(1, founder).post("/v1/admin/cluster/transfer", to).await;
+            let is_unknown = || moved.code() == api::codes::Code::VerdictUnknown;
+            assert!(moved.status == 200 || is_unknown(), "{}", moved.text());
+            (self.leader().await == node).then_some(())
+        })
+        .await;
+    }
+
     /// Creates a restaurant with a menu by an import, as an operator does.
     pub(crate) async fn kitchen(&self, founder: &TestPerson, name: &str) -> TestKitchen {
         let id = RestaurantId::derive(CityNumber(1), &[name.as_bytes()]).to_string();

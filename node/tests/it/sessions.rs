@@ -261,7 +261,9 @@ async fn card_numbers_and_too_long_headers_are_rejected() {
     let card = json!({"restaurant_id": "x", "note": "charge 4242 4242 4242 4242"});
     let refused = city.by(1, &ana).post("/order", card).await;
     assert_eq!(refused.code(), Code::FieldInvalid);
-    assert!(!refused.text().contains("4242"), "it is not said again: {}", refused.text());
+    // The id of the request can contain any digits.
+    let said = refused.text().replace(refused.header("request-id").unwrap(), "");
+    assert!(!said.contains("4242"), "it is not said again: {said}");
 
     let address = city.url(1).strip_prefix("http://").unwrap().to_owned();
     let answer = tokio::task::spawn_blocking(move || {
