@@ -80,8 +80,11 @@ async fn check_alone(settings: &Settings, links: Links, folder: &Folder) -> Resu
     let route =
         proto::Route { city_id: folder.city(), from: id, to: id, process: settings.process };
     let request = proto::HelloRequest { route: Some(route), founders: Vec::new() };
-    match hello::ask(links, request, WITHIN).await {
-        Some(_) => Err(StartError::Twice { id, addr }),
-        None => Ok(()),
+    // Asks twice, since a busy process can miss one request.
+    for _ in 0..2 {
+        if hello::ask(links.clone(), request.clone(), WITHIN).await.is_some() {
+            return Err(StartError::Twice { id, addr });
+        }
     }
+    Ok(())
 }
