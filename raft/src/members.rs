@@ -7,7 +7,7 @@
 use crate::city::Node;
 use crate::error::{MembershipError, Refusal};
 use crate::member::Member;
-use crate::propose::{read_refusal, why_forward, write_refusal};
+use crate::propose::{is_passing, read_refusal, why_forward, write_refusal};
 use crate::types::{CityNode, StoredMembership, TypeConfig};
 use crate::wire::{self, proto};
 use futures_util::future::join_all;
@@ -21,7 +21,7 @@ use std::time::Duration;
 use tokio::sync::MutexGuard;
 use tokio::time::{Instant, sleep, timeout};
 
-/// Timeout for a transfer of leadership, and for a new leader to be confirmed, in leases.
+/// Timeout for a transfer of leadership, and for the commit of a membership, in leases.
 const TRANSFER_LEASES: u32 = 3;
 /// Time in which a new node must receive all data.
 pub(crate) const CATCH_UP: Duration = Duration::from_secs(30 * 60);
@@ -29,6 +29,8 @@ pub(crate) const CATCH_UP: Duration = Duration::from_secs(30 * 60);
 const ANSWER_WITHIN: Duration = Duration::from_secs(3);
 /// Time in which a new leader must apply the entries from before its election.
 const CURRENT_WITHIN: Duration = Duration::from_secs(5);
+/// Time for which a request waits for a leader with a lease.
+const LEADER_WITHIN: Duration = Duration::from_secs(4);
 
 /// Request of an operator to the leader.
 #[derive(Clone, Debug)]
@@ -41,8 +43,22 @@ pub(crate) enum Action {
 type MembershipResult = Result<(), MembershipError>;
 
 impl Node {
-    /// Executes the request if this node is the leader, and forwards it to the leader otherwise.
+    /// Executes the request, and repeats it for a while if there is no leader or it has no lease. A
+    /// new leader has none until a majority has answered its first message.
     pub(crate) async fn operate(self: &Arc<Self>, action: Action) -> MembershipResult {
+        let until = Instant::now() + LEADER_WITHIN;
+        loop {
+            match self.operate_once(action.clone()).await {
+                Err(MembershipError::NotProposed { why, .. })
+                    if is_passing(why) && Instant::now() < until => {}
+                done => return done,
+            }
+            sleep(Duration::from_millis(self.settings.timings.heartbeat_ms)).await;
+        }
+    }
+
+    /// Executes the request if this node is the leader, and forwards it to the leader otherwise.
+    async fn operate_once(self: &Arc<Self>, action: Action) -> MembershipResult {
         let Some(leader) = self.leader() else {
             return Err(self.not_changed(Refusal::NoLeader));
         };
@@ -113,7 +129,8 @@ impl Node {
             self.settled().await?;
             self.check_number(member.id).await?;
             self.check_newcomer(&member).await?;
-            self.with_lease(|| self.raft.add_learner(member.id, member.node(), false)).await?
+            let added = self.raft.add_learner(member.id, member.node(), false).await;
+            added.map_err(|e| self.explain(e))?
         };
         let caught_up = self.catch_up(member.id, learner.log_id.index());
         timeout(CATCH_UP, caught_up).await.unwrap_or_else(|_| {
@@ -230,34 +247,14 @@ impl Node {
 
     async fn change(&self, change: ChangeMembers<u64, CityNode>) -> MembershipResult {
         let before = *self.membership().log_id();
-        let changed = self.with_lease(|| {
-            let last_membership_log_id = *self.membership().log_id();
-            let unchanged = Precondition::LastMembershipLogId { last_membership_log_id };
-            self.raft.change_membership_if(change.clone(), false, [unchanged])
-        });
-        match changed.await {
+        let unchanged = Precondition::LastMembershipLogId { last_membership_log_id: before };
+        let changed = self.raft.change_membership_if(change, false, [unchanged]).await;
+        match changed.map_err(|e| self.explain(e)) {
             // A change of voters has two steps, and the first one may have been made.
             Err(MembershipError::NotProposed { .. }) if *self.membership().log_id() != before => {
                 Err(MembershipError::Unknown("the change was interrupted: repeat it".into()))
             }
             changed => changed.map(|_| ()),
-        }
-    }
-
-    /// Repeats a change for a while if the leader has no lease. A new leader has none until a
-    /// majority has answered its first message.
-    async fn with_lease<T, F>(&self, change: impl Fn() -> F) -> Result<T, MembershipError>
-    where
-        F: Future<Output = Result<T, RaftError<TypeConfig, ClientWriteError<TypeConfig>>>>,
-    {
-        let until = Instant::now() + self.settings.timings.lease() * TRANSFER_LEASES;
-        loop {
-            match change().await.map_err(|e| self.explain(e)) {
-                Err(MembershipError::NotProposed { why: Refusal::NoQuorum, .. })
-                    if Instant::now() < until => {}
-                done => return done,
-            }
-            sleep(Duration::from_millis(self.settings.timings.heartbeat_ms)).await;
         }
     }
 

@@ -169,6 +169,17 @@ async fn leader_can_be_removed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn change_of_members_waits_for_a_leader_before_it_is_refused() {
+    let mut group = Group::new();
+    group.start(1).await.unwrap();
+    let began = std::time::Instant::now();
+    let refused = group.city(1).remove_node(2).await.unwrap_err();
+    assert!(matches!(refused, MembershipError::NotProposed { leader: None, .. }), "{refused}");
+    assert!(began.elapsed().as_secs() >= 4, "{:?}", began.elapsed());
+    group.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn removal_is_rejected_if_no_majority_would_remain() {
     let mut group = Group::founded_steady().await;
     let leader = group.leader().await;
