@@ -72,8 +72,8 @@ async fn all_agree(group: &Group) {
         views.into_iter().map(|view| view.unwrap().fingerprint().unwrap()).collect();
     assert!(hashes.iter().all(|hash| *hash == hashes[0]), "{hashes:?}");
     for id in group.nodes.keys() {
-        reports(group, *id, |it| it.decisions_confirmed >= Some(index)).await;
-        assert_eq!(group.city(*id).status().replica.undecided, None, "node {id}");
+        reports(group, *id, |it| it.decisions_confirmed >= Some(index) && it.undecided.is_none())
+            .await;
     }
 }
 
@@ -256,9 +256,10 @@ async fn replica_comparison_has_no_false_alarm_from_restarts_snapshots_joins_or_
     assert!(group.city(3).status().snapshot.is_some(), "it has installed one");
 
     // Node 4 stays in the original city, and calls the nodes of the restored one.
-    for id in 1..=3 {
+    for id in 1..=4 {
         group.kill(id).await;
     }
+    start_eager(&mut group, 4).await; // after a restart it is not the leader
     let members: Vec<_> = (1..=3).map(|id| group.member(id)).collect();
     restore(&group, 2, &members).await.unwrap();
     group.empty(1);

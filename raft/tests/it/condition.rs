@@ -1,7 +1,7 @@
 //! Nodes that should not lead because of their machine, and the status that they report.
 
 use crate::certificates::{Authority, encrypted};
-use crate::group::{Group, PATIENCE, wish, within};
+use crate::group::{Group, PATIENCE, until, wish, within};
 use crate::story::said;
 use domain::city::TrimFeed;
 use domain::time::Timestamp;
@@ -22,6 +22,12 @@ fn turnable() -> (WallClock, Arc<AtomicI64>) {
 
 fn is_refused(refused: &MembershipError) -> bool {
     matches!(refused, MembershipError::Invalid(why) if why.contains("cannot be the leader"))
+}
+
+/// Lets a node ask all members for their condition, until each has answered in time.
+async fn ask_all(group: &Group, id: u64) {
+    until(async || group.city(id).ask_levels().await.unwrap().members.iter().all(|it| it.answers))
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -49,13 +55,13 @@ async fn node_with_a_wrong_clock_does_not_lead() {
 
     // The other nodes know about the wrong clock. They accept the node as a leader again after the
     // clock is corrected.
-    group.city(next).ask_levels().await.unwrap();
+    ask_all(&group, next).await;
     let refused = group.city(next).transfer_leader(Some(3)).await.unwrap_err();
     assert!(is_refused(&refused), "{refused}");
     turned.store(0, Ordering::Relaxed);
-    group.city(3).ask_levels().await.unwrap();
+    ask_all(&group, 3).await;
     assert_eq!(group.city(3).status().problems(), [] as [&str; 0]);
-    group.city(next).ask_levels().await.unwrap();
+    ask_all(&group, next).await;
     group.make_leader(3).await;
     group.end().await;
 }
@@ -107,7 +113,7 @@ async fn leader_with_a_full_disk_transfers_leadership_and_reports_it() {
     let said = group.city(1).status().problems();
     assert!(said[0].contains("the disk of this node is almost full"), "{said:?}");
     assert_eq!(group.city(next).status().problems(), [] as [&str; 0]);
-    group.city(next).ask_levels().await.unwrap();
+    ask_all(&group, next).await;
     let refused = group.city(next).transfer_leader(Some(1)).await.unwrap_err();
     assert!(is_refused(&refused), "{refused}");
     group.end().await;

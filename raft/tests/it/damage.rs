@@ -40,6 +40,7 @@ async fn node_stops_after_finding_disk_damage_in_data_that_no_request_reads() {
     let why = within(stopped.wait_for(Option::is_some)).await.unwrap().clone().unwrap();
     assert!(why.contains("damaged") && why.contains("replace this node"), "{why}");
     assert!(group.propose(hurt, &wish(100)).await.is_err(), "it acknowledges nothing");
+    group.shut_down(hurt).await; // as its process does, since it may be the leader
     let whole = (1..=3).find(|id| *id != hurt).unwrap();
     group.propose(whole, &wish(101)).await.unwrap();
     group.end().await;

@@ -311,6 +311,8 @@ impl Group {
         within(async {
             loop {
                 let seen = watches.iter_mut().map(|w| w.borrow_and_update().leader.clone());
+                // A heartbeat may arrive before the members, which contain the leader's address.
+                let seen = seen.map(|leader| leader.filter(|l| !l.raft_addr.is_empty()));
                 let seen: BTreeSet<_> = seen.map(|leader| leader.map(|l| l.id)).collect();
                 if let (1, Some(Some(id))) = (seen.len(), seen.first())
                     && *id != not

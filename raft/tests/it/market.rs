@@ -15,7 +15,7 @@ fn is_yes(verdict: &Verdict) -> bool {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn last_portion_is_sold_to_one_customer_and_again_after_a_cancellation() {
-    let mut story = ScriptedGroup::begins("11:00:00 open r1\n11:00:00 stock r1: ramen 1").await;
+    let mut story = ScriptedGroup::steady("11:00:00 open r1\n11:00:00 stock r1: ramen 1").await;
     let (at, asked) = story.asked(&wishes(": 1 ramen")).await;
     story.turn_to(at);
     let verdicts = story.decide(&asked).await;
