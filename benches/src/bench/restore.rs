@@ -87,7 +87,8 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let temporary = tempfile::Builder::new().prefix("fd-city-").tempdir()?;
     let dir = setup.data.as_deref().unwrap_or(temporary.path());
     let (old, new) = (dir.join("lost"), dir.join("restored"));
-    ensure!(!old.exists() && !new.exists(), "{} was used before: empty it", dir.display());
+    // A run that was stopped while it filled the city goes on.
+    ensure!(!old.join("backup").exists(), "{} was used before: empty it", dir.display());
     // Both cities need the same address, since the customers are the same.
     let base_port = Some(setup.base_port.map_or_else(cluster::free_ports, Ok)?);
     let setup = CitySetup { base_port, up_within: Some(PATIENCE), ..setup.clone() };
