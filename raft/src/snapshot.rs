@@ -10,6 +10,7 @@ use parking_lot::Mutex;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Read};
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -35,6 +36,9 @@ pub(crate) type StoredSnapshot = (SnapshotMeta, SnapshotDir);
 pub(crate) struct SnapshotStore {
     root: PathBuf,
     current: Mutex<Option<StoredSnapshot>>,
+    /// The last snapshot that this process has made. The next one takes over its checksums. Those
+    /// in a manifest from the disk could be damaged.
+    made: Mutex<Option<SnapshotDir>>,
     received: AtomicU64,
     /// Coordinates the tasks that make and send snapshots.
     pub(crate) turns: SnapshotTurns,
@@ -69,6 +73,7 @@ impl SnapshotStore {
         let shelf = Self {
             root: root.to_owned(),
             current: Mutex::new(newest),
+            made: Mutex::new(None),
             received: AtomicU64::new(0),
             turns: SnapshotTurns::default(),
         };
@@ -103,9 +108,15 @@ impl SnapshotStore {
         part: &Path,
         meta: &SnapshotMeta,
     ) -> io::Result<StoredSnapshot> {
-        let manifest = describe(part, meta)?;
+        let before = self.made.lock().clone();
+        let manifest = Arc::new(describe(part, meta, before.as_ref())?);
         write_manifest(part, &manifest)?;
-        self.adopt(SnapshotDir { path: part.to_owned(), manifest: Arc::new(manifest) }, meta)
+        let made = SnapshotDir { path: part.to_owned(), manifest: Arc::clone(&manifest) };
+        let stored = self.adopt(made, meta)?;
+        if Arc::ptr_eq(&stored.1.manifest, &manifest) {
+            *self.made.lock() = Some(stored.1.clone());
+        }
+        Ok(stored)
     }
 
     /// Moves a complete directory to its final path. If a snapshot of the same entry exists, its
@@ -232,7 +243,12 @@ pub(crate) fn load(dir: &Path) -> io::Result<StoredSnapshot> {
     Ok((meta, SnapshotDir { path: dir.to_owned(), manifest: Arc::new(manifest) }))
 }
 
-fn describe(dir: &Path, meta: &SnapshotMeta) -> io::Result<proto::SnapshotManifest> {
+/// Lists the files of a checkpoint. Those that it shares with the snapshot `before` are not read.
+fn describe(
+    dir: &Path,
+    meta: &SnapshotMeta,
+    before: Option<&SnapshotDir>,
+) -> io::Result<proto::SnapshotManifest> {
     let mut names = BTreeSet::new();
     for entry in fs::read_dir(dir)? {
         names.insert(entry?.file_name().to_string_lossy().into_owned());
@@ -240,6 +256,9 @@ fn describe(dir: &Path, meta: &SnapshotMeta) -> io::Result<proto::SnapshotManife
     let checkpoint = names.into_iter().filter(|name| is_checkpoint_file(name));
     let files = checkpoint
         .map(|name| {
+            if let Some(shared) = before.and_then(|before| shared_file(before, dir, &name)) {
+                return Ok(shared);
+            }
             let (size, crc32c) = checksum(&dir.join(&name))?;
             Ok(proto::SnapshotFile { name, size, crc32c })
         })
@@ -253,6 +272,16 @@ fn describe(dir: &Path, meta: &SnapshotMeta) -> io::Result<proto::SnapshotManife
         last_membership: Some(wire::stored(&meta.last_membership)),
         files,
     })
+}
+
+/// Returns a snapshot's description of the file `name` in `dir`, if both are links to one file.
+fn shared_file(snapshot: &SnapshotDir, dir: &Path, name: &str) -> Option<proto::SnapshotFile> {
+    let described = snapshot.manifest.files.iter().find(|file| file.name == name)?;
+    let identity = |dir: &Path| {
+        let file = fs::metadata(dir.join(name)).ok()?;
+        Some((file.dev(), file.ino(), file.len()))
+    };
+    (identity(&snapshot.path)? == identity(dir)?).then(|| described.clone())
 }
 
 /// Syncs a file to disk, and returns its size and checksum.
@@ -331,6 +360,22 @@ mod tests {
         let again = SnapshotStore::open(root.path()).unwrap();
         assert_eq!(again.current().unwrap().0, meta(30));
         assert_eq!(names(root.path()).len(), 2, "what was half done is gone");
+    }
+
+    #[test]
+    fn file_that_is_shared_with_the_previous_snapshot_keeps_its_checksum() {
+        let root = tempfile::tempdir().unwrap();
+        let shelf = SnapshotStore::open(root.path()).unwrap();
+        let (_, first) = put(&shelf, 10, "a");
+        let part = shelf.part(&meta(20)).unwrap();
+        fs::create_dir(&part).unwrap();
+        fs::hard_link(first.path.join("000007.sst"), part.join("000007.sst")).unwrap();
+        fs::write(part.join("CURRENT"), "b").unwrap();
+        // Damage after the first snapshot must not get a valid checksum.
+        fs::write(part.join("000007.sst"), [8; 3000]).unwrap();
+        let (_, second) = shelf.put_checkpoint(&part, &meta(20)).unwrap();
+        let sums = |dir: &SnapshotDir| [0, 1].map(|place| dir.manifest.files[place].crc32c);
+        assert_eq!(sums(&second), [sums(&first)[0], crc32c::crc32c(b"b")]);
     }
 
     #[test]
