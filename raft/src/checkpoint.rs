@@ -46,6 +46,10 @@ impl StateMachine {
         if !force && disk::look_at(dir, percent, FREE_DISK_BYTES)?.is_full() {
             return Err(io::Error::other("the disk is almost full"));
         }
+        // No entry is applied while a checkpoint waits.
+        if !force && self.writer.is_compaction_behind() {
+            return Err(io::Error::other("the disk is busy with compactions"));
+        }
         let turn = self.shelf.turns.make();
         if turn.is_none() && !force {
             return Err(io::Error::other("one is on its way to another node"));

@@ -96,7 +96,7 @@ pub(crate) async fn make_snapshots(node: Arc<Node>) {
             wants.get_or_insert_with(|| node.shelf.turns.want());
             continue;
         }
-        if is_followed(&node) || node.keeps_log() {
+        if is_followed(&node) || node.keeps_log() || node.writer.is_compaction_behind() {
             wants = None;
             continue;
         }

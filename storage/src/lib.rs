@@ -189,6 +189,11 @@ impl Writer {
         self.reader.live.state().flush()
     }
 
+    /// Returns true if a checkpoint could have to wait for a compaction, which can take minutes.
+    pub fn is_compaction_behind(&self) -> bool {
+        self.reader.live.state().engine().is_compaction_behind()
+    }
+
     /// Writes a durable checkpoint of all committed data to `to`, which must not exist. Blocks for
     /// some milliseconds after a flush, and longer without one.
     ///

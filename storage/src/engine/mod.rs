@@ -155,6 +155,16 @@ impl Engine {
         ask!(self, engine => engine.flush())
     }
 
+    /// Returns true if a checkpoint could have to wait for a compaction.
+    pub(crate) fn is_compaction_behind(&self) -> bool {
+        match self {
+            #[cfg(feature = "rocks")]
+            Self::Rocks(engine) => engine.is_compaction_behind(),
+            #[cfg(feature = "memory")]
+            Self::Memory(_) => false,
+        }
+    }
+
     /// Flushes, and writes a checkpoint to `to`, which must not exist.
     pub(crate) fn checkpoint(&self, to: &Path) -> Result<(), Error> {
         ask!(self, engine => engine.checkpoint(to))

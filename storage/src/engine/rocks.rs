@@ -1,6 +1,6 @@
 //! Storage engine on RocksDB. Only this file and tuning.rs use types of RocksDB.
 
-use super::tuning::{self, PREFIX, has_prefixes};
+use super::tuning::{self, PREFIX, UNCOMPACTED_FILES, has_prefixes};
 use crate::column::Column;
 use crate::engine::{KeyValue, RowChange, RowChanges};
 use crate::error::Error;
@@ -24,6 +24,10 @@ const BATCH_HEAD: usize = 12;
 const ROW_HEAD: usize = 12;
 /// Bytes that are read ahead during a complete read.
 const READAHEAD: usize = 1 << 20;
+/// Property with the number of a column's files that wait for their first compaction.
+const UNCOMPACTED: &str = "rocksdb.num-files-at-level0";
+/// Number of flushes that may come between the decision for a checkpoint and its end.
+const NEXT_FLUSHES: u64 = 4;
 /// Texts of the system errors EMFILE, ENFILE and ENOMEM, since RocksDB returns no error numbers.
 const OUT_OF_MEANS: [&str; 2] = ["Too many open files", "Cannot allocate memory"];
 
@@ -178,6 +182,14 @@ impl RocksEngine {
         let mut options = FlushOptions::default();
         options.set_wait(true);
         self.db.flush_cfs_opt(&families, &options).map_err(refused("flush the state"))
+    }
+
+    /// Returns true if one of the next flushes would have to wait for a compaction.
+    pub(crate) fn is_compaction_behind(&self) -> bool {
+        self.columns.iter().any(|column| {
+            let files = self.db.property_int_value_cf(self.family(*column), UNCOMPACTED);
+            files.ok().flatten().unwrap_or(0) + NEXT_FLUSHES >= u64::from(UNCOMPACTED_FILES)
+        })
     }
 
     /// Creates hard links to the SST files. Never use `create_checkpoint_with_log_size(> 0)`:
@@ -358,6 +370,29 @@ mod tests {
         let error = RocksEngine::open_state(dir.path(), false, &cache).unwrap_err().to_string();
         assert!(error.contains("the state has a column `weather`"), "{error}");
         assert!(error.contains("start the newer release"), "{error}");
+    }
+
+    #[test]
+    fn compaction_counts_as_behind_before_a_checkpoint_would_wait_for_it() {
+        let dir = tempfile::tempdir().unwrap();
+        let engine = RocksEngine::open_state(dir.path(), true, &BlockCache::new(1 << 20)).unwrap();
+        let orders = engine.family(Column::Orders);
+        // Without compactions, RocksDB would not delay anything. So they are only never due.
+        let never = [("level0_file_num_compaction_trigger", &*UNCOMPACTED_FILES.to_string())];
+        engine.db.set_options_cf(orders, &never).unwrap();
+        let mut changes = RowChanges::default();
+        changes.put(Column::Orders, b"key", b"value");
+        let mut files = 0;
+        while !engine.is_compaction_behind() && files < 100 {
+            engine.write(&changes).unwrap();
+            engine.flush().unwrap();
+            files += 1;
+        }
+        assert_eq!(files + NEXT_FLUSHES, u64::from(UNCOMPACTED_FILES));
+        engine.write(&changes).unwrap();
+        engine.checkpoint(&dir.path().join("checkpoint")).unwrap();
+        engine.db.compact_range_cf(orders, None::<&[u8]>, None::<&[u8]>);
+        assert!(!engine.is_compaction_behind());
     }
 
     #[test]

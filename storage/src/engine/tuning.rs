@@ -21,6 +21,9 @@ const STATE_PART: u64 = 8;
 const LOG_PART: u64 = 32;
 /// Additional open files: those that are being written, also by flushes and compactions.
 const FILES_BEING_WRITTEN: u64 = 64;
+/// Number of a column's files that wait for their first compaction, from which RocksDB slows down
+/// writes and delays flushes. It stops writes at twice this number.
+pub(super) const UNCOMPACTED_FILES: u8 = 64;
 /// Length of the key prefix: kind and owner. Most scans of `menus` and `index` stay inside one
 /// prefix.
 pub(super) const PREFIX: usize = 1 + 16;
@@ -103,6 +106,9 @@ pub(crate) fn state_column(column: Column, cache: &Cache) -> Options {
     o.set_max_write_buffer_number(4);
     o.set_compression_type(DBCompressionType::Lz4);
     o.set_level_compaction_dynamic_level_bytes(true);
+    // One compaction of a large state takes so long that dozens of small files arrive meanwhile.
+    o.set_level_zero_slowdown_writes_trigger(UNCOMPACTED_FILES.into());
+    o.set_level_zero_stop_writes_trigger(2 * i32::from(UNCOMPACTED_FILES));
     match column {
         Column::Orders | Column::Accounts | Column::Quotes => {
             table.set_bloom_filter(10.0, false);
