@@ -27,8 +27,6 @@ const BURST: Duration = Duration::from_secs(1);
 const PATIENCE: Duration = Duration::from_secs(30 * 60);
 /// Interval between checks whether the log is in the backup.
 const LOOK_EVERY: Duration = Duration::from_millis(250);
-/// Number of orders after which the customers are replaced, well before their daily limit.
-const ORDERS_OF_GENERATION: usize = 200_000;
 /// Number of bursts in a row without an acknowledged order that ends the benchmark.
 const FAILURES: u32 = 30;
 /// Number of the newest orders that are looked for after each restore.
@@ -37,7 +35,7 @@ const CHECKED: usize = 500;
 /// Options of `fdload bench restore`.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
-    /// Size of the state in the full backup, in MB.
+    /// Size of the state at which the full backup is made, in MB. Compactions then shrink it.
     #[arg(long, default_value_t = 100)]
     pub megabytes: u64,
     /// Log entries after the full backup, which each restore applies.
@@ -63,7 +61,8 @@ struct LostCity {
 /// Customers who fill the city.
 struct Orderer {
     shop: BenchCity,
-    placed: usize,
+    /// True if a customer has reached the limit of a day.
+    is_limited: bool,
     /// Number of times that the customers were replaced.
     generation: usize,
     /// Number of the last bursts without an acknowledged order.
@@ -118,7 +117,7 @@ async fn fill_and_lose(options: &Options, setup: &CitySetup, dir: &Path) -> Resu
     let mut cluster = Cluster::start(setup).await?;
     let mut orderer = Orderer {
         shop: BenchCity::open(&cluster, true).await?,
-        placed: 0,
+        is_limited: false,
         generation: 0,
         failures: 0,
     };
@@ -170,17 +169,16 @@ fn state_bytes(data_dir: &Path) -> Result<u64> {
 impl Orderer {
     /// Places as many orders as possible for a moment.
     async fn place(&mut self, cluster: &mut Cluster) -> Result<Vec<AcknowledgedOrder>> {
-        let generation = self.placed / ORDERS_OF_GENERATION;
-        if generation > self.generation {
-            self.shop.replace_customers(generation).await?;
-            self.generation = generation;
+        if self.is_limited {
+            self.generation += 1;
+            self.shop.replace_customers(self.generation).await?;
         }
         let plan = load_of(cluster, &self.shop, BURST, OPEN_CONNECTIONS, OrderRate::Closed);
         let done = load::run(LoadPlan { shots: self.shop.renewed_shots().await?, ..plan }).await;
         cluster.check_alive()?;
         self.failures = if done.acknowledged.is_empty() { self.failures + 1 } else { 0 };
         ensure!(self.failures < FAILURES, "no order was acknowledged: {:?}", done.refused);
-        self.placed += done.acknowledged.len();
+        self.is_limited = done.refused.contains_key("rate_limited");
         Ok(done.acknowledged)
     }
 }
