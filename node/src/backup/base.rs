@@ -1,6 +1,7 @@
 //! Uploads the whole state every few hours, after many log entries, or when an operator requests
 //! it. The files are those of a snapshot, which the node makes anyway.
 
+use super::replay::BESIDE_NODE;
 use super::{Backup, BackupPart, ticks};
 use crate::clock;
 use anyhow::{Context, bail, ensure};
@@ -124,7 +125,7 @@ async fn make(backup: &Backup, archive: &Archive) -> anyhow::Result<()> {
 /// Builds the metadata of a full backup. Opens a copy of the snapshot to read its log index and to
 /// compute its hash.
 async fn describe(backup: &Backup, folders: &Folders) -> anyhow::Result<BaseBackup> {
-    let replay = super::replay::begin(&folders.opened, &folders.files).await?;
+    let replay = super::replay::begin(&folders.opened, &folders.files, &BESIDE_NODE).await?;
     let (index, at_ms, level) = (replay.applied(), replay.at_ms()?, replay.level()?.0);
     let state_hash = hash(replay, backup).await?;
     let (node, made_ms) = (backup.of.city.status().node_id, clock::now().0);

@@ -9,8 +9,11 @@ use std::path::Path;
 
 /// Number of log segments that are read at once.
 const AT_ONCE: usize = 8;
-/// Storage settings for a restore, with smaller caches than those of a running node.
-const SETTINGS: storage::Settings =
+/// Storage settings for a restore. It runs without a node, and reads keys all over a large state.
+pub(super) const ALONE: storage::Settings =
+    storage::Settings { block_cache_bytes: 384 << 20, cached_records: 100_000 };
+/// Storage settings for reading a snapshot once, beside a running node.
+pub(super) const BESIDE_NODE: storage::Settings =
     storage::Settings { block_cache_bytes: 32 << 20, cached_records: 10_000 };
 /// Start of the error message for a backup whose log is damaged.
 const CHOOSE: &str = "the log in the backup is incomplete: `fdctl backup verify` shows the entries \
@@ -22,9 +25,13 @@ const FETCHED: &str = "restore-files";
 ///
 /// # Errors
 /// If the disk cannot be written, or the files are not a snapshot.
-pub(super) async fn begin(dir: &Path, files: &Path) -> anyhow::Result<Replay> {
+pub(super) async fn begin(
+    dir: &Path,
+    files: &Path,
+    settings: &storage::Settings,
+) -> anyhow::Result<Replay> {
     storage::private_folder(dir).with_context(|| dir.display().to_string())?;
-    let opened = storage::open(dir, &SETTINGS);
+    let opened = storage::open(dir, settings);
     let (writer, _reader) = opened.with_context(|| dir.display().to_string())?;
     Ok(Replay::begin(writer, files).await?)
 }
@@ -42,7 +49,7 @@ pub(super) async fn of_base(
     let files = dir.join(FETCHED);
     fs::create_dir(&files).with_context(|| files.display().to_string())?;
     archive.fetch_base(base, &files).await?;
-    let replay = begin(dir, &files).await?;
+    let replay = begin(dir, &files, &ALONE).await?;
     fs::remove_dir_all(&files).with_context(|| files.display().to_string())?;
     ensure!(
         replay.applied() == base.index,
