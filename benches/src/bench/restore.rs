@@ -92,7 +92,7 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let base_port = Some(setup.base_port.map_or_else(cluster::free_ports, Ok)?);
     let setup = CitySetup { base_port, up_within: Some(PATIENCE), ..setup.clone() };
     let single = CitySetup { data: Some(old.clone()), single_node: true, ..setup.clone() };
-    let lost = Box::pin(fill_and_lose(options, &single, &old)).await?;
+    let mut lost = Box::pin(fill_and_lose(options, &single, &old)).await?;
 
     cluster::configure(&new, &setup).await?;
     cluster::reconfigure(&new, NODES, |config| {
@@ -104,7 +104,7 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let setup = CitySetup { data: Some(new.clone()), ..setup };
     let mut rounds = Vec::new();
     for number in 1..=options.rounds {
-        let round = Box::pin(restore(&lost, &setup, &new)).await?;
+        let round = Box::pin(restore(&mut lost, &setup, &new)).await?;
         eprintln!("round {number}: all nodes are ready after {:.1} s", round.ready_s);
         rounds.push(round);
     }
@@ -200,7 +200,7 @@ async fn wait_for(what: &str, look: impl AsyncFn() -> Result<Option<u64>>) -> Re
 }
 
 /// Restores the city, starts its nodes, checks the newest orders, and deletes the data folders.
-async fn restore(lost: &LostCity, setup: &CitySetup, dir: &Path) -> Result<Round> {
+async fn restore(lost: &mut LostCity, setup: &CitySetup, dir: &Path) -> Result<Round> {
     let config = |number: usize| dir.join(format!("node{number}.toml"));
     let began = Instant::now();
     fdctl(&["backup", "restore", "--config", &config(1).display().to_string()], &[]).await?;
@@ -208,7 +208,11 @@ async fn restore(lost: &LostCity, setup: &CitySetup, dir: &Path) -> Result<Round
     let state_mb = state_bytes(&Config::load(&config(1))?.node.data_dir)? as f64 / 1e6;
     let mut cluster = Cluster::start(setup).await?;
     let ready_s = began.elapsed().as_secs_f64();
-    let missing = lost.shop.missing_orders(&cluster, &lost.newest_orders).await;
+    let missing = async {
+        lost.shop.log_in_again().await?;
+        lost.shop.missing_orders(&cluster, &lost.newest_orders).await
+    };
+    let missing = missing.await;
     cluster.stop().await;
     let missing = missing?;
     ensure!(missing.is_empty(), "{} are missing, the first: {:?}", missing.len(), missing[0]);

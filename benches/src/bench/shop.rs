@@ -82,6 +82,17 @@ impl BenchCity {
         Ok(())
     }
 
+    /// Gives each customer a new session, for a city that may not know the former one.
+    ///
+    /// # Errors
+    /// The city rejects a login.
+    pub async fn log_in_again(&mut self) -> Result<()> {
+        for customer in &mut self.customers {
+            *customer = customer.enter(&self.nodes, "/login").await?.0;
+        }
+        Ok(())
+    }
+
     /// Access tokens of the customers, by customer number. They stay valid for a while.
     ///
     /// # Errors
