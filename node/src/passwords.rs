@@ -83,8 +83,8 @@ pub(crate) struct Passwords {
     /// Queue of the helper thread, which runs at a higher priority. It gets jobs that the hashing
     /// threads did not begin in time.
     stuck: mpsc::UnboundedSender<HashJob>,
-    /// Jobs that the helper thread does not have, in the order of their arrival. It gets all of them
-    /// together, so that a later login never overtakes earlier ones.
+    /// Jobs that the helper thread does not have, in the order of their arrival. It gets all of
+    /// them together, so that a later login never overtakes earlier ones.
     arrived: Arc<Mutex<VecDeque<Weak<HashWork>>>>,
     /// Number of jobs that the threads of the lowest priority have finished.
     finished: Arc<AtomicU64>,
@@ -350,12 +350,11 @@ mod tests {
             passwords.run_on_pool(move || order.lock().push(name))
         };
         // The first one sees progress and keeps waiting. The second one sees none.
-        let second = async {
-            tokio::time::sleep(STARVED_AFTER / 2).await;
-            passwords.finished.fetch_add(1, Ordering::Relaxed);
-            job("second").await
-        };
-        assert_eq!(tokio::join!(job("first"), second), (Ok(()), Ok(())));
+        let mut first = std::pin::pin!(job("first"));
+        assert!(futures_util::FutureExt::now_or_never(&mut first).is_none());
+        tokio::time::advance(STARVED_AFTER / 2).await;
+        passwords.finished.fetch_add(1, Ordering::Relaxed);
+        assert_eq!(tokio::join!(first, job("second")), (Ok(()), Ok(())));
         assert_eq!(*order.lock(), ["first", "second"]);
     }
 
