@@ -4,8 +4,7 @@
 use crate::column::Column;
 use domain::mutant::{Mutant, is_planted};
 use rocksdb::{
-    BlockBasedIndexType, BlockBasedOptions, Cache, DBCompressionType, DBRecoveryMode, Options,
-    SliceTransform,
+    BlockBasedOptions, Cache, DBCompressionType, DBRecoveryMode, Options, SliceTransform,
 };
 use rustix::process::{Resource, getrlimit};
 
@@ -102,11 +101,6 @@ pub(crate) fn state_column(column: Column, cache: &Cache) -> Options {
     table.set_cache_index_and_filter_blocks(true);
     table.set_pin_l0_filter_and_index_blocks_in_cache(true);
     table.set_optimize_filters_for_memory(true);
-    // Index and filter of a file are read in small parts. In a state of gigabytes they do not all
-    // fit into the cache, and each read of a key would load megabytes.
-    table.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
-    table.set_partition_filters(true);
-    table.set_pin_top_level_index_and_filter(true);
     let mut o = with_insert_hints(column);
     o.set_write_buffer_size(MEMTABLE);
     o.set_max_write_buffer_number(4);
