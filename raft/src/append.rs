@@ -2,10 +2,11 @@
 //!
 //! Messages, syncs, commits and changes of thread cost about the same for one entry as for fifty.
 //! So proposals that arrive while a group is being decided wait for it, and form the next group. An
-//! idle leader appends a proposal at once.
+//! idle leader appends a proposal at once, and a busy one may wait for a few more (gather.rs).
 
 use crate::city::Node;
 use crate::error::UnknownCause;
+use crate::gather::Gatherer;
 use crate::propose::{ProposeResult, QueuedProposal, applied, not_written, unknown};
 use crate::settings::GROUP_WAIT;
 use crate::types::{Command, TypeConfig};
@@ -21,14 +22,14 @@ use tokio::time::{Instant, timeout, timeout_at};
 type GroupResults = BoxStream<'static, Result<WriteResult<TypeConfig>, Fatal<TypeConfig>>>;
 
 /// Passes waiting proposals to openraft, one group after another. The gate limits their number.
-pub(crate) async fn groups(node: Arc<Node>, mut queue: mpsc::Receiver<QueuedProposal>) {
-    let mut group = Vec::new();
-    while queue.recv_many(&mut group, node.appends.max_capacity()).await > 0 {
+pub(crate) async fn groups(node: Arc<Node>, queue: mpsc::Receiver<QueuedProposal>) {
+    let mut gatherer = Gatherer::new(queue);
+    while let Some(mut group) = gatherer.next().await {
         group.retain(|waiting| !waiting.reply.is_closed()); // abandoned: not appended
         let Some(until) = group.iter().map(|waiting| waiting.until).max() else { continue };
         let at_ms = node.clock.stamp();
         let (commands, replies): (Vec<_>, Vec<_>) = group
-            .drain(..)
+            .into_iter()
             .map(|QueuedProposal { proposal, reply, .. }| (Command { at_ms, proposal }, reply))
             .unzip();
         // After an error, the dropped replies tell the callers that this node has stopped.

@@ -23,6 +23,7 @@ mod disk;
 mod error;
 mod founding;
 mod gate;
+mod gather;
 mod heartbeats;
 mod hello;
 mod identity;

@@ -21,6 +21,11 @@ pub(crate) const FORWARD_WAIT: Duration = Duration::from_millis(2);
 /// Longest time for which the leader collects proposals for its next append, while earlier ones are
 /// not decided. After it, a slow disk or a large entry delays them no further.
 pub(crate) const GROUP_WAIT: Duration = Duration::from_millis(20);
+/// Number of proposals for which a busy leader waits before it appends a group.
+pub(crate) const GATHER_PROPOSALS: usize = 4;
+/// Longest time for which a leader waits for [`GATHER_PROPOSALS`]. A leader that had no proposal
+/// for this time is idle, and does not wait.
+pub(crate) const GATHER_WAIT: Duration = Duration::from_millis(12);
 /// The largest message between nodes, in bytes. tonic's default of 4 MiB would block a follower
 /// forever after a large append. Appends are limited to 1 MiB, so this limit is never reached.
 pub const MESSAGE_BYTES: usize = 32 << 20;
