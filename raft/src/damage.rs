@@ -12,11 +12,16 @@ use std::time::Duration;
 use storage::Scrub;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep, sleep_until};
 
-/// Bytes of stored data that are checked for damage at a time, with one such read in each [`STEP`].
+/// Bytes of stored data that are checked for damage at a time.
 const STEP_BYTES: u64 = 4 << 20;
-/// Interval between two reads. The rate of about 40 MB/s leaves most of the disk's bandwidth to
-/// other work.
+/// Shortest interval between two reads. The rate of about 40 MB/s leaves most of the disk's
+/// bandwidth to other work.
 const STEP: Duration = Duration::from_millis(100);
+/// The reads take at most one part in so many of the time. They take longer on a busy machine, and
+/// so the check slows down there.
+const PART_OF_THE_TIME: u32 = 10;
+/// Longest interval between two reads.
+const LONGEST_STEP: Duration = Duration::from_secs(1);
 /// Interval at which [`notice`] checks whether any read has found damage.
 const LOOK: Duration = Duration::from_secs(1);
 /// Pause after an error that may be temporary.
@@ -39,12 +44,13 @@ pub(crate) async fn read_everything(node: Arc<Node>) {
 
 /// Reads all data once. `None` if the disk is damaged, since the rest need not be checked then.
 async fn read_once(node: &Arc<Node>) -> Option<Scrub> {
-    let mut ticks = interval(STEP);
-    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    let mut scrub = Scrub::default();
+    let (mut scrub, mut next) = (Scrub::default(), Instant::now());
     while !scrub.is_done() {
-        ticks.tick().await;
-        match read_on(node, scrub.clone()).await {
+        sleep_until(next).await;
+        let began = Instant::now();
+        let read = read_on(node, scrub.clone()).await;
+        next = began + (began.elapsed() * PART_OF_THE_TIME).clamp(STEP, LONGEST_STEP);
+        match read {
             Ok(further) => scrub = further,
             Err(_) if node.writer.damage().is_some() => return None,
             Err(error) => {
