@@ -105,7 +105,8 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let mut rounds = Vec::new();
     for number in 1..=options.rounds {
         let round = Box::pin(restore(&mut lost, &setup, &new)).await?;
-        eprintln!("round {number}: all nodes are ready after {:.1} s", round.ready_s);
+        let Round { state_mb, ready_s, .. } = round;
+        eprintln!("round {number}: all nodes are ready with {state_mb:.0} MB after {ready_s:.1} s");
         rounds.push(round);
     }
     print_data(&report(options, lost.entries, &rounds))
