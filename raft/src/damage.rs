@@ -17,9 +17,9 @@ const STEP_BYTES: u64 = 4 << 20;
 /// Shortest interval between two reads. The rate of about 40 MB/s leaves most of the disk's
 /// bandwidth to other work.
 const STEP: Duration = Duration::from_millis(100);
-/// The reads take at most one part in so many of the time. They take longer on a busy machine, and
-/// so the check slows down there.
-const PART_OF_THE_TIME: u32 = 10;
+/// Interval between two reads, as a multiple of the duration of the last one. Reads take longer on
+/// a busy machine, so the check slows down there.
+const INTERVAL_FACTOR: u32 = 10;
 /// Longest interval between two reads.
 const LONGEST_STEP: Duration = Duration::from_secs(1);
 /// Interval at which [`notice`] checks whether any read has found damage.
@@ -49,7 +49,7 @@ async fn read_once(node: &Arc<Node>) -> Option<Scrub> {
         sleep_until(next).await;
         let began = Instant::now();
         let read = read_on(node, scrub.clone()).await;
-        next = began + (began.elapsed() * PART_OF_THE_TIME).clamp(STEP, LONGEST_STEP);
+        next = began + (began.elapsed() * INTERVAL_FACTOR).clamp(STEP, LONGEST_STEP);
         match read {
             Ok(further) => scrub = further,
             Err(_) if node.writer.damage().is_some() => return None,

@@ -1,22 +1,23 @@
 //! Delays the leader's next append for a moment if that makes its group larger.
 //!
-//! At some hundred proposals a second, most are decided before the next one arrives. Each then pays
-//! for the messages, syncs and changes of thread of a whole group. A short wait shares that cost.
-//! It gains nothing if a few callers send one proposal after another, so waits that do not fill a
-//! group become rare.
+//! At a few hundred proposals a second, most are decided before the next one arrives. Each then
+//! pays for the messages, syncs and changes of thread of a whole group. A short wait shares that
+//! cost. It gains nothing if a few callers send one proposal after another. So after waits that did
+//! not fill a group, the leader waits less often.
 
 use crate::settings::{GATHER_PROPOSALS, GATHER_WAIT};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, timeout_at};
 
-/// Number of small groups that are appended at once after one, two and more useless waits in a row.
-const WITHOUT_WAIT: [u32; 5] = [0, 2, 8, 32, 256];
+/// Number of small groups that skip the wait after the first, second and each further useless wait
+/// in a row. It rises slowly, since random arrivals also leave some groups small.
+const WITHOUT_WAIT: [u32; 8] = [0, 0, 1, 2, 4, 8, 32, 256];
 
 /// Takes groups of proposals from a queue.
 #[derive(Debug)]
 pub(crate) struct Gatherer<T> {
     queue: mpsc::Receiver<T>,
-    /// Number of the last waits that did not fill a group.
+    /// Number of waits in a row that did not fill a group, as an index of [`WITHOUT_WAIT`].
     useless_waits: usize,
     /// Number of small groups that are still appended without a wait.
     without_wait: u32,
@@ -27,7 +28,8 @@ impl<T> Gatherer<T> {
         Self { queue, useless_waits: 0, without_wait: 0 }
     }
 
-    /// Waits for the next group. `None` if the queue is closed.
+    /// Waits for the next group. `None` if the queue is closed. Not cancel safe: proposals that
+    /// were already taken would be dropped.
     pub(crate) async fn next(&mut self) -> Option<Vec<T>> {
         let (mut group, asked) = (Vec::new(), Instant::now());
         if self.queue.recv_many(&mut group, self.queue.max_capacity()).await == 0 {
@@ -64,18 +66,17 @@ impl<T> Gatherer<T> {
 mod tests {
     use super::*;
     use std::time::Duration;
-    use tokio::time::{MissedTickBehavior, interval};
+    use tokio::time::{interval, sleep_until};
 
-    /// Sends `count` proposals at a fixed interval. Returns the size of each group, and the longest
-    /// wait of a proposal.
-    async fn groups_at(every: Duration, count: usize) -> (Vec<usize>, Duration) {
+    /// Sends a proposal after each gap. Returns the size of each group, and the longest wait of a
+    /// proposal.
+    async fn groups_after(gaps: Vec<Duration>) -> (Vec<usize>, Duration) {
         let (proposals, queue) = mpsc::channel(64);
         tokio::spawn(async move {
-            let mut ticks = interval(every);
-            ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-            ticks.tick().await;
-            for _ in 0..count {
-                ticks.tick().await;
+            let mut due = Instant::now();
+            for gap in gaps {
+                due += gap;
+                sleep_until(due).await;
                 proposals.send(Instant::now()).await.unwrap();
             }
         });
@@ -110,26 +111,41 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn steady_proposals_share_groups_and_wait_only_until_a_group_is_full() {
         let every = Duration::from_millis(3);
-        let (sizes, longest) = groups_at(every, 25 * GATHER_PROPOSALS).await;
+        let (sizes, longest) = groups_after(vec![every; 25 * GATHER_PROPOSALS]).await;
         assert_eq!(sizes, [GATHER_PROPOSALS; 25]);
         assert_eq!(longest, every * (GATHER_PROPOSALS as u32 - 1));
     }
 
     #[tokio::test(start_paused = true)]
+    async fn proposals_at_random_moments_share_groups_too() {
+        const PER_SECOND: f64 = 300.0;
+        let mut seed = 1_u32;
+        let exponential_gap = || {
+            seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+            let uniform = f64::from(seed.max(1)) / f64::from(u32::MAX);
+            Duration::from_secs_f64(-uniform.ln() / PER_SECOND)
+        };
+        let gaps = std::iter::repeat_with(exponential_gap).take(6_000).collect();
+        let (sizes, longest) = groups_after(gaps).await;
+        assert!(sizes.len() < 2_000, "{} groups", sizes.len());
+        assert_eq!(longest, GATHER_WAIT);
+    }
+
+    #[tokio::test(start_paused = true)]
     async fn idle_leader_appends_a_proposal_at_once() {
-        assert_eq!(groups_at(2 * GATHER_WAIT, 10).await, (vec![1; 10], Duration::ZERO));
+        assert_eq!(groups_after(vec![2 * GATHER_WAIT; 10]).await, (vec![1; 10], Duration::ZERO));
     }
 
     #[tokio::test(start_paused = true)]
     async fn group_that_does_not_fill_is_appended_after_the_longest_wait() {
-        let (sizes, longest) = groups_at(GATHER_WAIT * 2 / 3, 100).await;
+        let (sizes, longest) = groups_after(vec![GATHER_WAIT * 2 / 3; 100]).await;
         assert_eq!((sizes.iter().sum::<usize>(), longest), (100, GATHER_WAIT));
     }
 
     #[tokio::test(start_paused = true)]
     async fn callers_that_send_one_proposal_after_another_rarely_wait() {
         for callers in 1..GATHER_PROPOSALS {
-            assert_eq!(time_of_rounds(&mut queue(), callers, 1_000).await, 8 * GATHER_WAIT);
+            assert_eq!(time_of_rounds(&mut queue(), callers, 1_000).await, 11 * GATHER_WAIT);
         }
         assert_eq!(time_of_rounds(&mut queue(), GATHER_PROPOSALS, 1_000).await, Duration::ZERO);
     }

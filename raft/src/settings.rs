@@ -18,10 +18,11 @@ pub const FORWARDS_IN_FLIGHT: usize = 4;
 /// Longest time for which a follower collects proposals for its next message to the leader, while
 /// an earlier message has no answer.
 pub(crate) const FORWARD_WAIT: Duration = Duration::from_millis(2);
-/// Longest time for which the leader collects proposals for its next append, while earlier ones are
-/// not decided. After it, a slow disk or a large entry delays them no further.
+/// Longest time for which the leader's next append waits for the decision of earlier proposals.
+/// After it, a slow disk or a large entry delays it no further.
 pub(crate) const GROUP_WAIT: Duration = Duration::from_millis(20);
-/// Number of proposals for which a busy leader waits before it appends a group.
+/// Number of proposals for which a busy leader waits before it appends a group. With more than
+/// [`FORWARDS_IN_FLIGHT`], the single proposals of one follower could not fill a group.
 pub(crate) const GATHER_PROPOSALS: usize = 4;
 /// Longest time for which a leader waits for [`GATHER_PROPOSALS`]. A leader that had no proposal
 /// for this time is idle, and does not wait.
