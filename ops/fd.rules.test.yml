@@ -212,8 +212,8 @@ tests:
             exp_annotations:
               summary: 'The certificate of n1 ends within a week'
               description: >-
-                Replace the files of `tls.certificate` and `tls.key`, then restart the node.
-                `fdctl config certificate` makes them.
+                Replace the files of `tls.certificate` and `tls.key`, then restart the node. The
+                section "Certificates" of docs/keys.md has all steps.
       - eval_time: 5400s
         alertname: FdCertificateEnds
         exp_alerts: []
@@ -233,7 +233,7 @@ tests:
             exp_annotations:
               summary: 'a: the gateway has not answered for ten minutes'
               description: >-
-                `fdctl payments outbox` lists what waits and what the gateway said.
+                `fdctl payments unsettled` lists the payments that wait.
       - eval_time: 1860s
         alertname: FdPaymentsWait
         exp_alerts: []
@@ -340,25 +340,44 @@ tests:
       - eval_time: 2400s
         alertname: FdEventsBehind
         exp_alerts: []
-  - name: FdUpgradeHeld
+  - name: FdBrokerFails
     interval: 60s
     input_series:
-      - series: 'fd_supported_level{city="a",instance="n1"}'
-        values: '2x1452 2x18'
-      - series: 'fd_city_level{city="a",instance="n1"}'
-        values: '1x1452 2x18'
+      - series: 'fd_sink_failures_total{city="a",instance="n1"}'
+        values: '0+6x15 90x10'
     alert_rule_test:
-      - eval_time: 87060s
+      - eval_time: 840s
+        alertname: FdBrokerFails
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a cannot publish its events to the broker'
+              description: >-
+                The leader's log names the problem. Events wait as long as the feed keeps them.
+      - eval_time: 1320s
+        alertname: FdBrokerFails
+        exp_alerts: []
+  - name: FdUpgradeHeld
+    interval: 240s
+    input_series:
+      - series: 'fd_supported_level{city="a",instance="n1"}'
+        values: '2x1085 2x5'
+      - series: 'fd_city_level{city="a",instance="n1"}'
+        values: '1x1085 2x5'
+    alert_rule_test:
+      - eval_time: 259800s
         alertname: FdUpgradeHeld
         exp_alerts:
           - exp_labels:
               city: 'a'
               severity: 'ticket'
             exp_annotations:
-              summary: 'a has not used its new release for a day'
+              summary: 'a has not used its new release for three days'
               description: >-
                 All nodes must run it: `fdctl city status` shows the releases.
-      - eval_time: 88200s
+      - eval_time: 261600s
         alertname: FdUpgradeHeld
         exp_alerts: []
   - name: FdBackupOld
@@ -398,6 +417,69 @@ tests:
                 `fdctl doctor` names the node, and `fdctl backup status` there names the problem.
       - eval_time: 1320s
         alertname: FdBackupFails
+        exp_alerts: []
+  - name: FdBackupMissing
+    interval: 60s
+    input_series:
+      - series: 'fd_raft_leads{city="a",instance="n1"}'
+        values: '1x30'
+      - series: 'fd_backup_shipped_time_seconds{city="a",instance="n1"}'
+        values: '_x20 1200+60x10'
+    alert_rule_test:
+      - eval_time: 1080s
+        alertname: FdBackupMissing
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a has no backup'
+              description: >-
+                Set `backup.to` on every node. `fdctl doctor` names the nodes that lack it.
+      - eval_time: 1500s
+        alertname: FdBackupMissing
+        exp_alerts: []
+  - name: FdBackupGap
+    interval: 60s
+    input_series:
+      - series: 'fd_backup_gaps_total{city="a",instance="n1"}'
+        values: '0x5 1x1460'
+    alert_rule_test:
+      - eval_time: 600s
+        alertname: FdBackupGap
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a has a gap in its backup'
+              description: >-
+                The backup could not be written for too long. `fdctl backup verify` shows the
+                moments that can be restored.
+      - eval_time: 87300s
+        alertname: FdBackupGap
+        exp_alerts: []
+  - name: FdKeysBackupOld
+    interval: 60s
+    input_series:
+      - series: 'fd_backup_shipped_time_seconds{city="a",instance="n1"}'
+        values: '0+60x30'
+      - series: 'fd_backup_keys_time_seconds{city="a",instance="n1"}'
+        values: '-90000x20 1200+60x10'
+    alert_rule_test:
+      - eval_time: 1080s
+        alertname: FdKeysBackupOld
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a has no recent backup of the keys of people'
+              description: >-
+                A restore would lose names and addresses. Set `backup.vault` on every node;
+                `fdctl doctor` names the problem.
+      - eval_time: 1500s
+        alertname: FdKeysBackupOld
         exp_alerts: []
   - name: FdMetricsMissing
     interval: 60s

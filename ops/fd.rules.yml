@@ -110,8 +110,8 @@ groups:
         annotations:
           summary: 'The certificate of {{ $labels.instance }} ends within a week'
           description: >-
-            Replace the files of `tls.certificate` and `tls.key`, then restart the node. `fdctl
-            config certificate` makes them.
+            Replace the files of `tls.certificate` and `tls.key`, then restart the node. The
+            section "Certificates" of docs/keys.md has all steps.
       - alert: FdPaymentsWait
         expr: 'fd_outbox_oldest_seconds > 600'
         for: 1m
@@ -120,7 +120,7 @@ groups:
         annotations:
           summary: '{{ $labels.city }}: the gateway has not answered for ten minutes'
           description: >-
-            `fdctl payments outbox` lists what waits and what the gateway said.
+            `fdctl payments unsettled` lists the payments that wait.
       - alert: FdReplicaBehind
         expr: 'max by (city, node) (fd_raft_lag) > 10000'
         for: 10m
@@ -166,13 +166,23 @@ groups:
           description: >-
             See whether the broker runs. Events wait until it does, as long as the feed keeps
             them.
-      - alert: FdUpgradeHeld
-        expr: 'max by (city) (fd_supported_level) > max by (city) (fd_city_level)'
-        for: 1d
+      - alert: FdBrokerFails
+        expr: >-
+          sum by (city) (increase(fd_sink_failures_total[3m])) > 0
+        for: 10m
         labels:
           severity: ticket
         annotations:
-          summary: '{{ $labels.city }} has not used its new release for a day'
+          summary: '{{ $labels.city }} cannot publish its events to the broker'
+          description: >-
+            The leader's log names the problem. Events wait as long as the feed keeps them.
+      - alert: FdUpgradeHeld
+        expr: 'max by (city) (fd_supported_level) > max by (city) (fd_city_level)'
+        for: 3d
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.city }} has not used its new release for three days'
           description: >-
             All nodes must run it: `fdctl city status` shows the releases.
       - alert: FdBackupOld
@@ -193,6 +203,39 @@ groups:
           summary: '{{ $labels.city }} cannot write a part of its backup'
           description: >-
             `fdctl doctor` names the node, and `fdctl backup status` there names the problem.
+      - alert: FdBackupMissing
+        expr: >-
+          count by (city) (fd_raft_leads == 1) unless count by (city)
+          (fd_backup_shipped_time_seconds)
+        for: 15m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.city }} has no backup'
+          description: >-
+            Set `backup.to` on every node. `fdctl doctor` names the nodes that lack it.
+      - alert: FdBackupGap
+        expr: >-
+          sum by (city) (increase(fd_backup_gaps_total[1d])) > 0
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.city }} has a gap in its backup'
+          description: >-
+            The backup could not be written for too long. `fdctl backup verify` shows the
+            moments that can be restored.
+      - alert: FdKeysBackupOld
+        expr: >-
+          count by (city) (fd_backup_shipped_time_seconds) unless max by (city)
+          (fd_backup_keys_time_seconds) > time() - 86400
+        for: 15m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.city }} has no recent backup of the keys of people'
+          description: >-
+            A restore would lose names and addresses. Set `backup.vault` on every node; `fdctl
+            doctor` names the problem.
       - alert: FdMetricsMissing
         expr: >-
           count by (city) (up{job="fdnode"} == 1) unless count by (city) (fd_raft_leads)

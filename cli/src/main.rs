@@ -237,6 +237,20 @@ mod tests {
     }
 
     #[test]
+    fn alerts_name_only_commands_that_exist() {
+        let texts = include_str!("../../ops/fd.rules.yml").split('`').skip(1).step_by(2);
+        let lines = texts.map(|text| text.split_whitespace().collect::<Vec<_>>());
+        let lines: Vec<_> = lines.filter(|words| words.first() == Some(&"fdctl")).collect();
+        assert!(lines.len() > 8, "{lines:?}");
+        let root = CommandLine::command();
+        for words in lines {
+            let found =
+                words[1..].iter().try_fold(&root, |above, word| above.find_subcommand(word));
+            assert!(found.is_some_and(|command| !command.has_subcommands()), "{words:?}");
+        }
+    }
+
+    #[test]
     fn example_command_lines_parse() {
         let good = [
             "city status --json",

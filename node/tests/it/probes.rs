@@ -7,6 +7,8 @@ use crate::people::order;
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use std::io::{Seek, Write};
+use std::process::Command;
 use std::time::Duration;
 
 /// Routes that must exist with exactly these paths, because other programs depend on them.
@@ -81,12 +83,25 @@ async fn health_and_metrics_are_reported_and_all_documented_routes_exist() {
     city.end().await;
 }
 
-/// Checks the text of the metrics like `promtool check metrics`: every value belongs to a metric
-/// with a description.
+/// Checks the text of the metrics with `promtool`, a program of Prometheus.
+fn check_with_promtool(metrics: &str) {
+    let mut file = tempfile::tempfile().unwrap();
+    file.write_all(metrics.as_bytes()).unwrap();
+    file.rewind().unwrap();
+    match Command::new("promtool").args(["check", "metrics"]).stdin(file).output() {
+        Ok(ran) => assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr)),
+        Err(_) => {
+            eprintln!("not checked by promtool: it is missing (cargo xtask test installs it)")
+        }
+    }
+}
+
+/// Checks that every value of the metrics belongs to a metric with a description.
 async fn every_metric_is_explained(city: &TestCity) {
     let metrics = city.at(city.leader().await).get("/metrics").await;
     assert_eq!(metrics.header("content-type"), Some("text/plain; version=0.0.4; charset=utf-8"));
     let metrics = metrics.text();
+    check_with_promtool(&metrics);
     let named = |head: &str| {
         let names = metrics.lines().filter_map(|line| line.strip_prefix(head)?.split(' ').next());
         names.collect::<BTreeSet<_>>()
