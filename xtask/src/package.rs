@@ -26,8 +26,8 @@ const FILES: [(&str, &str); 8] = [
 ];
 /// Required programs from the Debian package `dpkg-dev`.
 const TOOLS: [&str; 2] = ["dpkg-deb", "dpkg-shlibdeps"];
-/// Script that creates the user for the services after installation. It does not start or restart
-/// them, because operators upgrade one node at a time.
+/// Script that creates the user for the services after installation, and a folder in which that user
+/// can restore a city. It starts and restarts nothing, because operators upgrade one node at a time.
 const AFTER_INSTALL: &str = "\
 #!/bin/sh
 set -e
@@ -35,6 +35,7 @@ if [ \"$1\" = configure ]; then
     getent passwd fd >/dev/null ||
         useradd --system --user-group --home-dir /var/lib/fd --shell /usr/sbin/nologin fd
     install -d -m 0750 -g fd /etc/fd
+    install -d -m 0750 -o fd -g fd /var/lib/fd
     if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi
 fi
 ";
@@ -62,6 +63,7 @@ pub(crate) fn package() -> Result<()> {
     for (from, to) in FILES {
         put(&tree.join(from), &root.join(to), 0o644)?;
     }
+    put_manual(&tree.join("docs"), &root.join("usr/share/doc/fd/docs"))?;
     let fdctl = root.join("usr/bin/fdctl").display().to_string();
     let completions = run::output(&fdctl, &["completions", "bash"])?;
     write(&root.join("usr/share/bash-completion/completions/fdctl"), &completions, 0o644)?;
@@ -71,6 +73,17 @@ pub(crate) fn package() -> Result<()> {
     run::check(
         Command::new("dpkg-deb").args(["--root-owner-group", "--build"]).arg(&root).arg(&target),
     )
+}
+
+/// Copies the pages of the manual, since help texts and alerts name them.
+fn put_manual(from: &Path, to: &Path) -> Result<()> {
+    for entry in fs::read_dir(from).with_context(|| from.display().to_string())? {
+        let entry = entry?;
+        if entry.path().extension().is_some_and(|extension| extension == "md") {
+            put(&entry.path(), &to.join(entry.file_name()), 0o644)?;
+        }
+    }
+    Ok(())
 }
 
 /// Reads the version from output such as `fdctl 0.2.0 (1a2b3c4)`.
