@@ -3,6 +3,7 @@
 use crate::backup::{BACKUP, fdnode, make_base, path_of, place, shipped};
 use crate::city::{TestCity, until};
 use crate::people::{PASSWORD, TestPerson, order};
+use crate::receiver::Receiver;
 use crate::vault::{holding, is_in_clear_nowhere, somebody_with_words};
 use api::codes::Code;
 use serde_json::{Value, json};
@@ -45,6 +46,57 @@ async fn restore_to_a_random_log_entry_gives_the_state_hash_that_a_node_had_at_t
         let told = fdnode(city.config(1), &words).unwrap();
         assert!(told.contains(&format!("at that entry was {hash}.")), "entry {index}: {told}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_to_a_time_has_the_orders_up_to_that_time() {
+    let (_place, setup) = place();
+    let mut city = TestCity::start_as(&setup).await;
+    let founder = city.founder().await;
+    let (kitchen, ana) = (city.kitchen(&founder, "Ramen Bar").await, city.somebody().await);
+    make_base(&city, 1, &founder).await;
+    let first = city.by(2, &ana).post("/v1/order", order(&kitchen, 1)).await.ok(201);
+    make_base(&city, 2, &founder).await; // too new for this restore
+    let second = city.by(3, &ana).post("/v1/order", order(&kitchen, 2)).await;
+    shipped(&city, &founder, second.index()).await;
+    city.stop_all().await;
+    city.lose_everything();
+
+    let too_early = fdnode(city.config(1), &["restore", "--at", "2001-01-01T00:00:00Z"]);
+    assert!(too_early.unwrap_err().contains("does not go back so far"));
+    fdnode(city.config(1), &["restore", "--at", first["placed_at"].as_str().unwrap()]).unwrap();
+    city.start_all().await;
+    let by_founder = city.by(2, &city.founder().await);
+    by_founder.get(&path_of(&first)).await.ok(200);
+    assert_eq!(by_founder.get(&path_of(&second.ok(201))).await.code(), Code::OrderUnknown);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restored_city_calls_no_webhook_until_it_is_opened() {
+    let (_place, mut setup) = place();
+    setup.tables += "[webhooks]\nplain_on_loopback = true\n";
+    let (mut city, receiver) = (TestCity::start_as(&setup).await, Receiver::start().await);
+    let (founder, eve) = (city.founder().await, city.somebody().await);
+    make_base(&city, 1, &founder).await;
+    let hook = json!({"url": receiver.url("/bans"), "types": ["account.banned"]});
+    let made = city.by(1, &founder).post("/v1/webhooks", hook).await;
+    made.ok(201);
+    shipped(&city, &founder, made.index()).await;
+    city.stop_all().await;
+    city.lose_everything();
+
+    fdnode(city.config(1), &["restore"]).unwrap();
+    city.start_all().await;
+    let founder = city.founder().await;
+    let ban = json!({"account_id": eve.account_id, "reason": "fraud"});
+    city.by(2, &founder).post("/v1/admin/bans", ban).await.ok(200);
+    // Gives the leader time: an open city would call within milliseconds.
+    make_base(&city, 3, &founder).await;
+    assert_eq!(receiver.got().len(), 0);
+    city.by(2, &founder).post("/v1/admin/cluster/open", json!({})).await.ok(200);
+    assert!(receiver.has(1).await[0].body.contains(&eve.account_id));
+    city.end().await;
 }
 
 /// Waits until a node has backed up all personal encryption keys that it has now.
