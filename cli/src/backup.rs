@@ -121,9 +121,13 @@ fn shown(status: &BackupStatus) -> String {
         return NO_PLACE.to_owned() + "\n";
     }
     let time = |at: Option<Time>| or_dash(at.map(|at| at.0));
+    let log = match status.shipped_at {
+        Some(at) => format!("up to {}, entry {}", at.0, or_dash(status.shipped)),
+        None => "uploaded by the leader; `fdctl doctor` checks all nodes".to_owned(),
+    };
     facts(vec![
         ("node", status.node_id.to_string()),
-        ("log", format!("up to {}, entry {}", time(status.shipped_at), or_dash(status.shipped))),
+        ("log", log),
         ("state", format!("of {}, entry {}", time(status.base_at), or_dash(status.base))),
         ("people's keys", format!("of {}", time(status.keys_at))),
         ("problem", or_dash(status.problem.as_ref())),
