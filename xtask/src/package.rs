@@ -26,8 +26,8 @@ const FILES: [(&str, &str); 8] = [
 ];
 /// Required programs from the Debian package `dpkg-dev`.
 const TOOLS: [&str; 2] = ["dpkg-deb", "dpkg-shlibdeps"];
-/// Script that creates the user for the services after installation, and a folder in which that user
-/// can restore a city. It starts and restarts nothing, because operators upgrade one node at a time.
+/// Script that creates the services' user after installation, and a folder in which that user can
+/// restore a city. It starts and restarts nothing, because operators upgrade one node at a time.
 const AFTER_INSTALL: &str = "\
 #!/bin/sh
 set -e
