@@ -34,6 +34,17 @@ pub enum IdError {
 /// Crockford's base 32 in lower case, without i, l, o and u.
 const LETTERS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
+/// Value of each byte as one of [`LETTERS`], in either case. `None` for all other bytes.
+const DIGITS: [Option<u8>; 256] = {
+    let (mut digits, mut digit) = ([None; 256], 0);
+    while digit < LETTERS.len() {
+        digits[LETTERS[digit] as usize] = Some(digit as u8);
+        digits[LETTERS[digit].to_ascii_uppercase() as usize] = Some(digit as u8);
+        digit += 1;
+    }
+    digits
+};
+
 fn letters_of(bytes: [u8; 16]) -> [u8; 26] {
     // 26 characters have 130 bits and an id 128, so the two highest bits are zero.
     let mut number = u128::from_be_bytes(bytes);
@@ -51,8 +62,7 @@ fn bytes_of(letters: &[u8]) -> Result<[u8; 16], IdError> {
     }
     let mut number: u128 = 0;
     for (place, letter) in letters.iter().enumerate() {
-        let lower = letter.to_ascii_lowercase();
-        let digit = LETTERS.iter().position(|l| *l == lower).ok_or(IdError::Letters)? as u128;
+        let digit = u128::from(DIGITS[usize::from(*letter)].ok_or(IdError::Letters)?);
         if place == 0 && digit > 7 {
             return Err(IdError::Letters);
         }

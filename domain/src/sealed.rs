@@ -60,21 +60,23 @@ mod as_bytes {
             fn visit_byte_buf<E: de::Error>(self, bytes: Vec<u8>) -> Result<Vec<u8>, E> {
                 Ok(bytes)
             }
-            fn visit_seq<A: de::SeqAccess<'de>>(self, mut list: A) -> Result<Vec<u8>, A::Error> {
-                let mut out = Vec::new();
-                while let Some(byte) = list.next_element()? {
-                    out.push(byte);
-                }
-                Ok(out)
+            fn visit_seq<A: de::SeqAccess<'de>>(self, list: A) -> Result<Vec<u8>, A::Error> {
+                of_list(list)
             }
         }
         from.deserialize_byte_buf(Bytes)
+    }
+
+    /// Reads bytes from a format that has them as a list of numbers, such as JSON.
+    pub(super) fn of_list<'de, A: de::SeqAccess<'de>>(mut list: A) -> Result<Vec<u8>, A::Error> {
+        std::iter::from_fn(|| list.next_element().transpose()).collect()
     }
 }
 
 /// Stores a fixed number of bytes as bytes.
 mod as_array {
     use serde::{Deserializer, Serializer, de};
+    use std::fmt;
 
     pub(super) fn serialize<S: Serializer, const N: usize>(
         bytes: &[u8; N],
@@ -86,9 +88,19 @@ mod as_array {
     pub(super) fn deserialize<'de, D: Deserializer<'de>, const N: usize>(
         from: D,
     ) -> Result<[u8; N], D::Error> {
-        let bytes = super::as_bytes::deserialize(from)?;
-        let found = bytes.len();
-        let expected = format!("{N} bytes");
-        bytes.try_into().map_err(|_| de::Error::invalid_length(found, &expected.as_str()))
+        struct Array<const N: usize>;
+        impl<'de, const N: usize> de::Visitor<'de> for Array<N> {
+            type Value = [u8; N];
+            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                write!(f, "{N} bytes")
+            }
+            fn visit_bytes<E: de::Error>(self, bytes: &[u8]) -> Result<[u8; N], E> {
+                bytes.try_into().map_err(|_| E::invalid_length(bytes.len(), &self))
+            }
+            fn visit_seq<A: de::SeqAccess<'de>>(self, list: A) -> Result<[u8; N], A::Error> {
+                self.visit_bytes(&super::as_bytes::of_list(list)?)
+            }
+        }
+        from.deserialize_bytes(Array)
     }
 }
