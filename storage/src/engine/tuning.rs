@@ -12,6 +12,14 @@ use rustix::process::{Resource, getrlimit};
 const MEMTABLES: usize = 96 << 20;
 /// Size of one column's memtable, in bytes.
 const MEMTABLE: usize = 32 << 20;
+/// Size of the blocks that are compressed together, in columns that grow with each order, in bytes.
+/// Each record repeats the names of its fields, so a block of many shrinks more and sooner.
+const LARGE_BLOCK: usize = 16 << 10;
+/// The same size for the raft log, which is read in sequence.
+const LOG_BLOCK: usize = 64 << 10;
+/// Number of new files of orders that are compacted together. Ids are random, so each compaction
+/// rewrites the whole next level.
+const ORDER_FILES: i32 = 8;
 /// Upper limits for the number of files that stay open, for a state and for the log.
 const STATE_FILES: u64 = 1024;
 const LOG_FILES: u64 = 256;
@@ -109,6 +117,12 @@ pub(crate) fn state_column(column: Column, cache: &Cache) -> Options {
     // One compaction of a large state takes so long that dozens of small files arrive meanwhile.
     o.set_level_zero_slowdown_writes_trigger(UNCOMPACTED_FILES.into());
     o.set_level_zero_stop_writes_trigger(2 * i32::from(UNCOMPACTED_FILES));
+    if matches!(column, Column::Orders | Column::Feed | Column::Audit) {
+        table.set_block_size(LARGE_BLOCK);
+    }
+    if column == Column::Orders {
+        o.set_level_zero_file_num_compaction_trigger(ORDER_FILES);
+    }
     match column {
         Column::Orders | Column::Accounts | Column::Quotes => {
             table.set_bloom_filter(10.0, false);
@@ -170,6 +184,9 @@ pub(crate) fn log_column() -> Options {
     o.set_level_zero_slowdown_writes_trigger(64);
     o.set_level_zero_stop_writes_trigger(128);
     o.set_target_file_size_base(32 << 20);
+    let mut table = BlockBasedOptions::default();
+    table.set_block_size(LOG_BLOCK);
+    o.set_block_based_table_factory(&table);
     o
 }
 
