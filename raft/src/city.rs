@@ -23,7 +23,8 @@ use crate::state_machine::StateMachine;
 use crate::status::Status;
 use crate::transport::{self, Links};
 use crate::types::TypeConfig;
-use crate::{append, compare, damage, levels, own_address, propose, read, repair, timers, world};
+use crate::{append, compare, damage, leader_loss, levels, own_address, propose, read, repair};
+use crate::{timers, world};
 use openraft::{Config, Raft, SnapshotPolicy, StepDownPolicy};
 use parking_lot::Mutex;
 use std::future::Future;
@@ -348,6 +349,7 @@ impl Node {
     /// Starts the background tasks, which run until the node stops.
     fn begin_to_live(self: &Arc<Self>) {
         self.run(timers::follow_leadership(self.clone()));
+        self.run(leader_loss::watch(self.clone()));
         self.run(timers::flush_state(self.clone()));
         self.run(timers::make_snapshots(self.clone()));
         self.run(condition::watch(self.clone()));

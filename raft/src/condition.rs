@@ -5,6 +5,7 @@
 use crate::certificate::{self, CertificateStatus};
 use crate::city::Node;
 use crate::disk::{self, DiskStatus};
+use crate::leader_loss::LeaderLoss;
 use crate::peer_monitor::PeerMonitor;
 use crate::settings::Settings;
 use crate::status::LeaderContacts;
@@ -30,6 +31,7 @@ pub(crate) struct Condition {
     pub(crate) company: PeerMonitor,
     /// Time of the last message from each leader.
     pub(crate) heard: LeaderContacts,
+    pub(crate) leader_loss: LeaderLoss,
     disk: Mutex<Option<DiskStatus>>,
     certificate_ends_ms: Option<i64>,
 }
@@ -41,6 +43,7 @@ impl Condition {
         Self {
             company: PeerMonitor::default(),
             heard: LeaderContacts::default(),
+            leader_loss: LeaderLoss::default(),
             disk: Mutex::default(),
             certificate_ends_ms: ends,
         }

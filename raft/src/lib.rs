@@ -27,6 +27,7 @@ mod gather;
 mod heartbeats;
 mod hello;
 mod identity;
+mod leader_loss;
 mod levels;
 mod log_store;
 mod member;

@@ -149,6 +149,9 @@ impl Server {
             node.knows_caller(route.from, route.process).await?;
         }
         node.may_vote()?;
+        if !message.leadership_transfer && node.hears_leader_again() {
+            return Err(Status::unavailable("this node still hears the leader"));
+        }
         let mut request = VoteRequest::<TypeConfig>::new(
             wire::to_vote(message.vote.as_ref())?,
             wire::to_log_id(message.last_log_id.as_ref()),
@@ -186,6 +189,11 @@ impl Server {
         let refused = refusal.clone();
         // The first invalid message ends the stream, since none may be skipped.
         let requests = messages.scan((), move |(), message| {
+            if message.is_err()
+                && let Ok(node) = server.node()
+            {
+                node.condition.leader_loss.note_broken_stream();
+            }
             let read = message.and_then(|message| {
                 server.check(&certs, message.route.as_ref())?;
                 if let Some(route) = &message.route {

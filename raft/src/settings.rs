@@ -156,8 +156,9 @@ impl std::fmt::Debug for Tls {
     }
 }
 
-/// Timeouts of heartbeats and elections. A leader counts as lost after `election_max_ms` (its
-/// lease) plus an election timeout. So a failover takes between `max + min` and `max + max`.
+/// Timeouts of heartbeats and elections. A silent leader counts as lost after `election_max_ms`
+/// (its lease) plus an election timeout, so between `max + min` and `max + max`. A leader whose
+/// process has ended is replaced sooner (leader_loss.rs).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timings {
     /// Interval between two heartbeats of the leader.
@@ -207,6 +208,10 @@ impl Timings {
             append_stall_ms: 3_000,
             ..Self::default()
         }
+    }
+
+    pub(crate) fn heartbeat(&self) -> Duration {
+        Duration::from_millis(self.heartbeat_ms)
     }
 
     /// Returns the lease of a leader: `election_max_ms`.

@@ -11,6 +11,7 @@ use rustls::client::verify_server_name;
 use rustls::pki_types::{CertificateDer, ServerName};
 use rustls::server::ParsedCertificate;
 use std::error::Error;
+use std::io::{self, ErrorKind};
 use std::task::{Context, Poll};
 use std::time::Duration;
 use tonic::Status;
@@ -26,6 +27,7 @@ const PING_EVERY: Duration = Duration::from_secs(1);
 const PING_TIMEOUT: Duration = Duration::from_secs(2);
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
 const NOT_SENT: &str = "fd-not-sent";
+const REFUSED: &str = "fd-refused";
 
 /// A client of one peer over one connection.
 pub(crate) type Client = RaftPeerClient<PeerChannel>;
@@ -143,16 +145,22 @@ impl Service<http::Request<Body>> for PeerChannel {
 }
 
 fn classify(error: tonic::transport::Error) -> Box<dyn Error + Send + Sync> {
-    let mut cause: Option<&(dyn Error + 'static)> = Some(&error);
-    while let Some(e) = cause {
-        if e.is::<tonic::ConnectError>() {
-            let mut status = Status::unavailable(e.to_string());
-            status.metadata_mut().insert(NOT_SENT, 1.into());
-            return status.into();
-        }
-        cause = e.source();
+    let causes = || std::iter::successors(Some::<&(dyn Error + 'static)>(&error), |&e| e.source());
+    let Some(failed) = causes().find(|e| e.is::<tonic::ConnectError>()) else {
+        return error.into();
+    };
+    let mut status = Status::unavailable(failed.to_string());
+    status.metadata_mut().insert(NOT_SENT, 1.into());
+    let mut of_the_system = causes().filter_map(|e| e.downcast_ref::<io::Error>());
+    if of_the_system.any(|e| e.kind() == ErrorKind::ConnectionRefused) {
+        status.metadata_mut().insert(REFUSED, 1.into());
     }
-    error.into()
+    status.into()
+}
+
+/// Returns true if the peer's machine has refused the connection, since nothing listens there.
+pub(crate) fn was_refused(status: &Status) -> bool {
+    status.metadata().contains_key(REFUSED)
 }
 
 /// Whether the request was never sent.

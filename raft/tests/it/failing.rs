@@ -1,8 +1,8 @@
 //! Nodes that fail and return, and cities without a majority.
 
-use crate::group::{Group, PATIENCE, wish, within};
+use crate::group::{Group, PATIENCE, TIMINGS, until, wish, within};
 use futures_util::future::join_all;
-use raft::{Leadership, ProposeError, ReadError, Refusal};
+use raft::{Leadership, ProposeError, ReadError, Refusal, Timings};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -125,6 +125,44 @@ async fn proposal_during_an_election_waits_for_the_next_leader() {
         Err(error @ ProposeError::NotProposed { .. }) => panic!("{error}"),
     }
     assert_ne!(group.leader().await, leader);
+    group.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn killed_leader_is_replaced_before_its_lease_ends() {
+    let mut group = Group::new();
+    group.timings = Timings { election_min_ms: 20_000, election_max_ms: 25_000, ..TIMINGS };
+    group.found().await;
+    let leader = group.leader().await;
+    group.propose(leader, &wish(1)).await.unwrap();
+    group.same_history().await;
+    group.kill(leader).await;
+    let half_a_lease = Duration::from_millis(group.timings.election_max_ms / 2);
+    let next = tokio::time::timeout(half_a_lease, group.leader_but(leader)).await.unwrap();
+    group.propose(next, &wish(2)).await.unwrap();
+    assert_eq!(group.same_history().await.len(), 2);
+    group.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn slow_leader_stays_although_its_port_seems_closed_to_one_follower() {
+    let mut group = Group::founded_steady().await;
+    let (leader, mistaken) = (group.leader().await, group.follower().await);
+    let mut settings = group.settings(mistaken);
+    settings.dial.insert(leader, group.member(9).raft_addr); // no such node runs
+    group.kill(mistaken).await;
+    group.start_with(mistaken, settings).await.unwrap();
+    group.propose(leader, &wish(1)).await.unwrap();
+    group.same_history().await;
+    let term = group.city(leader).status().term;
+
+    let thaw = group.freeze(leader).await;
+    let silent_ms = || group.city(mistaken).status().millis_since_leader_heard;
+    until(async || silent_ms() > Some(8 * TIMINGS.heartbeat_ms)).await;
+    drop(thaw);
+    group.propose(leader, &wish(2)).await.unwrap();
+    assert_eq!(group.same_history().await.len(), 2);
+    assert_eq!((group.leader().await, group.city(mistaken).status().term), (leader, term));
     group.end().await;
 }
 

@@ -87,8 +87,8 @@ impl Group {
         }
     }
 
-    /// Creates a group that keeps its leader during a stall of several seconds. An election or the
-    /// restart of a member takes as long.
+    /// Creates a group that keeps its leader during a stall of several seconds. The restart of a
+    /// member takes as long.
     pub(crate) fn steady() -> Self {
         Self { timings: STEADY, ..Self::new() }
     }
