@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 
 use crate::metadata::Metadata;
 use crate::prepare::BuildSetup;
-use crate::run;
+use crate::{optimize, run};
 
 /// Arguments that add one small test to each build command. With a test among the targets, cargo
 /// enables the features that tests need, so all builds can share their results.
@@ -31,6 +31,9 @@ const PROGRAMS: &[&str] = &[
 /// Packages that contain these programs, for a release build without the features of tests.
 const PACKAGES: &[&str] = &["-p", "node", "-p", "directory", "-p", "cli", "-p", "benches"];
 
+/// Command-line option that chooses [`Profile::Optimized`].
+pub(crate) const OPTIMIZED: &str = "--optimized";
+
 /// Build profile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Profile {
@@ -38,6 +41,8 @@ pub(crate) enum Profile {
     Debug,
     /// Optimized, for measurements and releases.
     Release,
+    /// The release programs with a node that is optimized for a training run (optimize.rs).
+    Optimized,
 }
 
 impl Profile {
@@ -46,6 +51,7 @@ impl Profile {
         match self {
             Self::Debug => "debug",
             Self::Release => "release",
+            Self::Optimized => "optimized-programs",
         }
     }
 }
@@ -56,6 +62,10 @@ pub(crate) fn programs(prepared: &BuildSetup, profile: Profile) -> Result<()> {
         Profile::Debug => binaries(prepared, PROGRAMS),
         Profile::Release => {
             run::check(&mut prepared.cargo(&[&["build", "--release"], PACKAGES].concat()))
+        }
+        Profile::Optimized => {
+            programs(prepared, Profile::Release)?;
+            optimize::programs(prepared)
         }
     }
 }

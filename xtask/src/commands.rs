@@ -5,7 +5,7 @@ use std::time::SystemTime;
 
 use anyhow::{Context, Result};
 
-use crate::build::{self, Profile};
+use crate::build::{self, OPTIMIZED, Profile};
 use crate::prepare::{self, BuildSetup};
 use crate::{compat, doctests, peers, run, simulate, started, tidy, web};
 
@@ -145,7 +145,9 @@ pub(crate) fn bench(args: &[&str]) -> Result<()> {
         peers::install_search_engines();
     }
     peers::install_compared(args);
-    load_generator("bench", Profile::Release, args)
+    let profile = if args.contains(&OPTIMIZED) { Profile::Optimized } else { Profile::Release };
+    let args: Vec<&str> = args.iter().copied().filter(|arg| *arg != OPTIMIZED).collect();
+    load_generator("bench", profile, &args)
 }
 
 /// Builds the programs and runs `fdload`, which starts and stops them.

@@ -9,6 +9,7 @@ mod commands;
 mod compat;
 mod doctests;
 mod metadata;
+mod optimize;
 mod package;
 mod peers;
 mod prepare;
@@ -22,6 +23,8 @@ mod web;
 use std::process::ExitCode;
 
 use anyhow::{Result, bail};
+
+use crate::build::Profile;
 
 const USAGE: &str = "\
 usage: cargo xtask <command>
@@ -42,6 +45,9 @@ usage: cargo xtask <command>
   prepare           check this machine and build RocksDB into the user's cache
   web [--check]     lint, check, test and build the web apps; needs Node 20 or newer
   peers             install other programs that some tests need
+
+`bench <name> --optimized` and `package --optimized` build a faster node. They compile it twice
+more, with a training run in between, which takes up to an hour.
 ";
 
 fn main() -> ExitCode {
@@ -69,7 +75,8 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["simulate", rest @ ..] => simulate::simulate(rest),
         ["tidy"] => tidy::run(),
         ["prepare"] => prepare::prepare().map(|_| ()),
-        ["package"] => package::package(),
+        ["package"] => package::package(Profile::Release),
+        ["package", build::OPTIMIZED] => package::package(Profile::Optimized),
         ["release", rest @ ..] => release::release(rest),
         ["web", rest @ ..] => web::web(rest),
         ["peers"] => {

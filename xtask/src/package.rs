@@ -40,13 +40,13 @@ if [ \"$1\" = configure ]; then
 fi
 ";
 
-/// Builds the release programs, packs them, and prints the path of the package.
-pub(crate) fn package() -> Result<()> {
+/// Builds the programs, packs them, and prints the path of the package.
+pub(crate) fn package(profile: Profile) -> Result<()> {
     if let Some(missing) = TOOLS.iter().find(|tool| !run::works(tool, &["--version"])) {
         bail!("{missing} is missing: `apt-get install dpkg-dev`");
     }
     let prepared = prepare::prepare()?;
-    build::programs(&prepared, Profile::Release)?;
+    build::programs(&prepared, profile)?;
     let metadata = Metadata::members_only()?;
     let target = metadata.target_directory()?;
     let folder = target.join("package");
@@ -56,7 +56,7 @@ pub(crate) fn package() -> Result<()> {
     let root = folder.join("fd");
     for name in PROGRAMS {
         let to = root.join("usr/bin").join(name);
-        put(&build::program(Profile::Release, name)?, &to, 0o755)?;
+        put(&build::program(profile, name)?, &to, 0o755)?;
         run::check(Command::new("strip").arg("--strip-unneeded").arg(&to))?;
     }
     let tree = run::root()?;
