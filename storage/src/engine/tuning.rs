@@ -13,9 +13,9 @@ const MEMTABLES: usize = 96 << 20;
 /// Size of one column's memtable, in bytes.
 const MEMTABLE: usize = 32 << 20;
 /// Size of the blocks that are compressed together, in columns that grow with each order, in bytes.
-/// Each record repeats the names of its fields, so a block of many shrinks more and sooner.
+/// Each record repeats the names of its fields, so a block of many records compresses better.
 const LARGE_BLOCK: usize = 16 << 10;
-/// The same size for the raft log, which is read in sequence.
+/// Size of the blocks of the raft log, in bytes. They are larger, since it is read in sequence.
 const LOG_BLOCK: usize = 64 << 10;
 /// Number of new files of orders that are compacted together. Ids are random, so each compaction
 /// rewrites the whole next level.
