@@ -27,7 +27,7 @@ use crate::vault::{CityKeys, KeyReplicator, People, Vault};
 use crate::webhooks::Sender;
 use crate::{backup, founding, http, key_check, secrets, settings};
 use anyhow::Context;
-use api::server::serve;
+use api::server::{ClosedPort, serve};
 use axum::extract::FromRef;
 use cluster_config::Config;
 use domain::ids::CityNumber;
@@ -47,6 +47,9 @@ use tokio_util::task::TaskTracker;
 
 /// Timeout for running requests when the node stops.
 const DRAIN: Duration = Duration::from_secs(10);
+
+/// Longest wait of a restarted node for the writes that it has missed, before it opens its port.
+const CATCH_UP_WITHIN: Duration = Duration::from_secs(1);
 
 /// Delay after the first failed attempt to create the group of nodes that share one log. It doubles
 /// each time.
@@ -217,7 +220,7 @@ impl Node {
         let found = founding::wishes(&config, founder_password, &keys, &passwords).await?;
         let (writer, reader) = store(&config)?;
         let people = people(&config, &keys, reader.clone())?;
-        let listener = listen(config.node.http_listen)?;
+        let port = bind(config.node.http_listen)?;
         let threads = [Threads::of_the_log()?, Threads::of_long_reads()?];
         let raft = settings::raft(&config, &keys, clock.clone())?;
         // The only writer moves into raft. From here on only log entries change the database.
@@ -265,7 +268,7 @@ impl Node {
             backup: BackupState::default(),
         }));
         let (desk, backup) = (desk(&parts, &config), back_up(&parts, &config, &city_key)?);
-        let (router, http) = (router(&parts, &config)?, listener.local_addr()?);
+        let (router, http) = (router(&parts, &config)?, port.address()?);
         let (tasks, progress) = (TaskTracker::new(), DerivedProgress::of(&parts));
         spawn_if_some(&tasks, RoadKeeper::of(&config, &parts).map(|it| it.run(stop.clone())));
         follow(parts, indexer, reached, &tasks, &stop);
@@ -273,10 +276,31 @@ impl Node {
         tasks.spawn(run_while_leading(desk, stop.clone()));
         spawn_if_some(&tasks, backup.clone().map(|backup| backup.run(stop.clone())));
         spawn_if_some(&tasks, https.clone().map(|https| https.follow_files(stop.clone())));
-        tasks.spawn(serve(listener, https, router, room, stop.clone()));
         tasks.spawn(bootstrap(city.clone(), settings::founders(&config), backup, stop.clone()));
-        tracing::info!(node = config.node.id, %http, "serving");
-        Ok(Self { city, http, stop, tasks, threads, progress })
+        let server = move |listener, stop| serve(listener, https, router, room, stop);
+        Self { city, http, stop, tasks, threads, progress }.open(port, server).await
+    }
+
+    /// Opens the HTTP port and starts the server. A node with data first waits briefly for the
+    /// writes that it has missed. Meanwhile clients are refused and ask another node.
+    async fn open<F: Future<Output = ()> + Send + 'static>(
+        self,
+        port: ClosedPort,
+        server: impl FnOnce(TcpListener, CancellationToken) -> F,
+    ) -> anyhow::Result<Self> {
+        if self.city.applied() > 0 {
+            // The port also opens without a leader, so that `/ready` can say what is missing.
+            let _ = self.city.read_barrier(CATCH_UP_WITHIN).await;
+        }
+        match port.open().with_context(|| format!("cannot listen on {}", self.http)) {
+            Ok(listener) => drop(self.tasks.spawn(server(listener, self.stop.clone()))),
+            Err(error) => {
+                Box::pin(self.stop()).await;
+                return Err(error);
+            }
+        }
+        tracing::info!(node = self.city.status().node_id, http = %self.http, "serving");
+        Ok(self)
     }
 
     /// Address of the HTTP server.
@@ -413,8 +437,9 @@ fn router(parts: &AppState, config: &Config) -> anyhow::Result<axum::Router> {
     Ok(http::router(parts.clone(), cors))
 }
 
-fn listen(at: SocketAddr) -> anyhow::Result<TcpListener> {
-    api::server::listen(at).with_context(|| format!("listening on {at}"))
+/// Binds the HTTP port before the log is applied, so that a wrong address is reported early.
+fn bind(at: SocketAddr) -> anyhow::Result<ClosedPort> {
+    ClosedPort::bind(at).with_context(|| format!("cannot listen on {at}"))
 }
 
 /// Creates the collections of couriers and restaurants in memory, without any entries yet.

@@ -54,15 +54,46 @@ const HTTP2: &[u8; 24] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 /// Pause before the next attempt if the system cannot accept a connection.
 const AGAIN: Duration = Duration::from_millis(100);
 
-/// Opens a port at which many clients can connect at the same moment.
+/// A port that is bound but refuses connections, so that clients try another server at once.
+/// Another program can still take the port until it is opened.
+#[derive(Debug)]
+pub struct ClosedPort(TcpSocket);
+
+impl ClosedPort {
+    /// Binds the port.
+    ///
+    /// # Errors
+    /// If the address is in use or not allowed.
+    pub fn bind(at: SocketAddr) -> std::io::Result<Self> {
+        let socket = if at.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+        socket.set_reuseaddr(true)?;
+        socket.bind(at)?;
+        Ok(Self(socket))
+    }
+
+    /// Returns the address, with the port that the system chose if 0 was given.
+    ///
+    /// # Errors
+    /// If the system does not report it.
+    pub fn address(&self) -> std::io::Result<SocketAddr> {
+        self.0.local_addr()
+    }
+
+    /// Opens the port. Many clients can connect at the same moment.
+    ///
+    /// # Errors
+    /// If another program has opened the same port meanwhile.
+    pub fn open(self) -> std::io::Result<TcpListener> {
+        self.0.listen(BACKLOG)
+    }
+}
+
+/// Binds a port and opens it at once.
 ///
 /// # Errors
 /// If the address is in use or not allowed.
 pub fn listen(at: SocketAddr) -> std::io::Result<TcpListener> {
-    let socket = if at.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
-    socket.set_reuseaddr(true)?;
-    socket.bind(at)?;
-    socket.listen(BACKLOG)
+    ClosedPort::bind(at)?.open()
 }
 
 /// Serves until `stop`, and then finishes the current requests. New connections wait in the
@@ -320,6 +351,17 @@ mod tests {
         stop.cancel();
         let ended = timeout(SOON, silent.read_u8()).await.unwrap();
         assert!(ended.is_err(), "closed without a word");
+    }
+
+    #[tokio::test]
+    async fn bound_port_refuses_connections_until_it_is_opened() {
+        let port = ClosedPort::bind(([127, 0, 0, 1], 0).into()).unwrap();
+        let at = port.address().unwrap();
+        let refused = TcpStream::connect(at).await.unwrap_err();
+        assert_eq!(refused.kind(), std::io::ErrorKind::ConnectionRefused);
+        let _listener = port.open().unwrap();
+        TcpStream::connect(at).await.unwrap();
+        assert_eq!(ClosedPort::bind(at).unwrap_err().kind(), std::io::ErrorKind::AddrInUse);
     }
 
     #[tokio::test]

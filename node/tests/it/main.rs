@@ -51,6 +51,7 @@ mod quality;
 mod regressions;
 mod released;
 mod repeats;
+mod restart;
 mod restores;
 mod rights;
 mod router_fuzz;
