@@ -7354,6 +7354,7 @@ var Summary = (props) => {
 	const total = quote && money(inCurrency(quote.receipt.total.amount + tip));
 	const was = pricing.was.value;
 	const isRefused = pricing.refused.value !== void 0 && !quote;
+	const isWaiting = !pricing.isCurrent && (pricing.isAsking.value || quote !== void 0);
 	const next = nextOf({
 		isMissingDoor,
 		isRefused,
@@ -7389,7 +7390,7 @@ var Summary = (props) => {
 					kind: "main",
 					large: true,
 					wide: true,
-					disabled: pricing.isAsking.value && !pricing.isCurrent,
+					disabled: isWaiting,
 					onPress: isRefused ? showWhy : onOrder,
 					children: t(next, { total: total ?? "" })
 				})

@@ -4,6 +4,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Route } from "playwright-core";
 import { customerPart } from "../stand-in/customer.ts";
 import { press, tabTo } from "./keyboard.ts";
 import { openApps, skip } from "./opened.ts";
@@ -76,6 +77,28 @@ test("lost answer and a reloaded page lead to only one order", { skip }, async (
     await page.getByText("Sent to the restaurant").or(page.getByText("Payment is")).count(),
     1,
   );
+});
+
+test("order button stays disabled while the price is for earlier data", { skip }, async (t) => {
+  const { open, context } = await openApps(t, [still()], { serviceWorkers: "block" });
+  await context.clock.install();
+  const page = await open("/app/");
+  await returns(page);
+  const first = new Promise<Route>(
+    (hold) => void context.route("**/v1/quotes", hold, { times: 1 }),
+  );
+  await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
+  const held = await first;
+  // The first price arrives after a change, and before the page asks for the next one.
+  await context.clock.pauseAt(await page.evaluate(() => Date.now() + 2_000));
+  await page.getByLabel("Note for the courier").fill("Ring twice");
+  await context.clock.runFor(200);
+  await held.continue();
+  const order = page.getByRole("button", { name: /^Place order ·/ });
+  assert.ok(await order.isDisabled());
+  await context.clock.resume();
+  await order.click();
+  await page.getByText(/^Order K7P/).waitFor();
 });
 
 test("customer can pay with another card after one was declined", { skip }, async (t) => {

@@ -63,6 +63,8 @@ export const Summary = (props: Summary) => {
   const total = quote && money(inCurrency(quote.receipt.total.amount + tip));
   const was = pricing.was.value;
   const isRefused = pricing.refused.value !== undefined && !quote;
+  // A quote for earlier data can arrive before the request for the next one is sent.
+  const isWaiting = !pricing.isCurrent && (pricing.isAsking.value || quote !== undefined);
   const next = nextOf({
     isMissingDoor,
     isRefused,
@@ -88,13 +90,7 @@ export const Summary = (props: Summary) => {
             {problem ?? lost}
           </p>
         )}
-        <Button
-          kind="main"
-          large
-          wide
-          disabled={pricing.isAsking.value && !pricing.isCurrent}
-          onPress={isRefused ? showWhy : onOrder}
-        >
+        <Button kind="main" large wide disabled={isWaiting} onPress={isRefused ? showWhy : onOrder}>
           {t(next, { total: total ?? "" })}
         </Button>
       </div>
