@@ -5,16 +5,18 @@
 //! alerted if the order stays unanswered.
 
 use super::OrderState;
-use super::case::OrderCase;
+use super::case::{OrderCase, inconsistent};
+use crate::city::rules_at;
 use crate::deadline::{Deadline, Due};
 use crate::entry::Stamp;
 use crate::event::Event;
 use crate::ids::OrderId;
-use crate::outcome::{Outcome, Stop, Write};
+use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::time::{SECOND_MS, Timestamp};
 use crate::view::View;
 use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 
 /// An escalation step for an order that the kitchen ignores. The steps follow the first
 /// notification, which is sent for `order.placed`.
@@ -87,7 +89,14 @@ pub struct Alert {
     pub due_at: Timestamp,
 }
 
+impl Alert {
+    fn of_step(times: &AlertTimes, since: Timestamp, step: AlertStep) -> Self {
+        Self { since, step, due_at: since.plus_ms(times.of(step)) }
+    }
+}
+
 /// Sends the next alert for an order that the kitchen ignores, and schedules the alert after it.
+/// It reads no [`OrderCase`], since payment and delivery do not change and are rarely cached.
 pub(crate) fn escalate_order_alert(
     city: &impl View,
     stamp: &Stamp,
@@ -95,24 +104,28 @@ pub(crate) fn escalate_order_alert(
     order_id: OrderId,
     step: AlertStep,
 ) -> Result<Outcome, Stop> {
-    let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::NotDue)?;
-    let awaited = case.order().alert;
+    let order = city.order(order_id)?.ok_or(Rejection::NotDue)?;
     let Some(Alert { since, .. }) =
-        awaited.filter(|alert| alert.step == step && alert.due_at == deadline.due_at)
+        order.alert.filter(|alert| alert.step == step && alert.due_at == deadline.due_at)
     else {
         return Err(Rejection::NotDue.into());
     };
-    case.write(Write::DropDeadline(deadline));
-    let restaurant_id = case.order().restaurant_id;
-    case.event(Event::OrderAlerted { order_id, restaurant_id, step });
-    match step.next() {
-        Some(next) => case.await_step(since, next),
-        None => {
-            case.order_mut().alert = None;
-            case.order_mut().unanswered_at = Some(stamp.at);
+    let founded = city.city()?.ok_or_else(|| inconsistent("an order has no city"))?;
+    let times = rules_at(city, &founded, stamp.at)?.alerts;
+    let mut changes = Changes::new(stamp);
+    changes.write(Write::DropDeadline(deadline));
+    changes.event(Event::OrderAlerted { order_id, restaurant_id: order.restaurant_id, step });
+    let mut order = Arc::unwrap_or_clone(order);
+    order.alert = step.next().map(|next| Alert::of_step(&times, since, next));
+    match order.alert {
+        Some(Alert { step, due_at, .. }) => {
+            changes.write(Write::Deadline(Deadline { due_at, due: Due::Alert(order_id, step) }));
         }
+        None => order.unanswered_at = Some(stamp.at),
     }
-    Ok(case.yes())
+    order.revision = stamp.index;
+    changes.write(Write::Order(Arc::new(order)));
+    Ok(changes.yes())
 }
 
 impl OrderCase {
@@ -143,9 +156,9 @@ impl OrderCase {
 
     fn await_step(&mut self, since: Timestamp, step: AlertStep) {
         let order_id = self.order().id;
-        let due_at = since.plus_ms(self.rules().alerts.of(step));
-        self.order_mut().alert = Some(Alert { since, step, due_at });
-        self.set_deadline(due_at, Due::Alert(order_id, step));
+        let alert = Alert::of_step(&self.rules().alerts, since, step);
+        self.order_mut().alert = Some(alert);
+        self.set_deadline(alert.due_at, Due::Alert(order_id, step));
     }
 
     fn drop_step(&mut self) {
