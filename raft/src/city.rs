@@ -384,7 +384,7 @@ impl Node {
 
     async fn snapshot(&self, deadline: Duration) -> Result<u64, ReadError> {
         let (wanted, until) = (self.progress.applied(), Instant::now() + deadline);
-        self.flush().await;
+        timers::flush_until_brief(|| self.flush()).await;
         let _wants = self.shelf.turns.want();
         let turn = timeout_at(until, self.shelf.turns.idle()).await;
         turn.map_err(|_| ReadError::SnapshotUnderWay)?;

@@ -16,6 +16,12 @@ const LOOK: Duration = Duration::from_secs(1);
 const NEAR: u64 = 1_000;
 /// Pause after an attempt to make a snapshot, successful or not.
 const BETWEEN_SNAPSHOTS: Duration = Duration::from_secs(10);
+/// Longest flush after which little enough is left for a checkpoint.
+const BRIEF_FLUSH: Duration = Duration::from_millis(200);
+/// Maximum number of flushes before a checkpoint. Each one adds files that must be compacted.
+const FLUSHES: usize = 3;
+/// Time after which no flush is repeated, since an operator may wait for the snapshot.
+const REPEATS_WITHIN: Duration = Duration::from_secs(3);
 
 /// Publishes the leader that openraft reports, and detects when openraft stops.
 pub(crate) async fn follow_leadership(node: Arc<Node>) {
@@ -101,11 +107,27 @@ pub(crate) async fn make_snapshots(node: Arc<Node>) {
             continue;
         }
         last = Instant::now();
-        // Flushed first, so that the checkpoint between two applies takes only milliseconds.
-        if node.flush().await && node.raft.trigger().snapshot().await.is_err() {
+        let is_flushed = flush_until_brief(|| node.flush()).await;
+        if is_flushed && node.raft.trigger().snapshot().await.is_err() {
             return;
         }
     }
+}
+
+/// Prepares a checkpoint, which stops the applying of entries while it flushes the rest. Entries
+/// arrive during a long flush, so it is repeated until it is brief. Returns false if one fails.
+pub(crate) async fn flush_until_brief<F: Future<Output = bool>>(flush: impl Fn() -> F) -> bool {
+    let first = Instant::now();
+    for _ in 0..FLUSHES {
+        let began = Instant::now();
+        if !flush().await {
+            return false;
+        }
+        if began.elapsed() <= BRIEF_FLUSH || first.elapsed() > REPEATS_WITHIN {
+            break;
+        }
+    }
+    true
 }
 
 /// Whether a node that received a snapshot from here is still far behind. It is reading the log
@@ -124,5 +146,32 @@ fn is_followed(node: &Node) -> bool {
 pub(crate) async fn recover(node: Arc<Node>) {
     if node.raft.wait_for_recovery(None).await.is_ok() {
         node.recovered.send_replace(true);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::cell::Cell;
+
+    /// Runs flushes that take these milliseconds; further ones fail. Returns the result, and the
+    /// number of flushes.
+    async fn flushes(ms: &[u64]) -> (bool, usize) {
+        let count = Cell::new(0);
+        let flush = || async {
+            let Some(ms) = ms.get(count.replace(count.get() + 1)) else { return false };
+            tokio::time::sleep_until(Instant::now() + Duration::from_millis(*ms)).await;
+            true
+        };
+        (flush_until_brief(flush).await, count.get())
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn long_flush_is_repeated_a_few_times_before_a_checkpoint() {
+        assert_eq!(flushes(&[30]).await, (true, 1));
+        assert_eq!(flushes(&[1_500, 150]).await, (true, 2));
+        assert_eq!(flushes(&[900; 10]).await, (true, FLUSHES));
+        assert_eq!(flushes(&[2_000; 10]).await, (true, 2));
+        assert_eq!(flushes(&[900]).await, (false, 2));
     }
 }

@@ -12,6 +12,10 @@ use rustix::process::{Resource, getrlimit};
 const MEMTABLES: usize = 96 << 20;
 /// Size of one column's memtable, in bytes.
 const MEMTABLE: usize = 32 << 20;
+/// Upper limit for flushes and compactions, in bytes a second. RocksDB allows only what they need,
+/// which leaves bandwidth for the log's fsync, but at least a twentieth of this. With less, a flush
+/// takes several seconds.
+const FASTEST_WRITES: i64 = 256 << 20;
 /// Size of the blocks that are compressed together, in columns that grow with each order, in bytes.
 /// Each record repeats the names of its fields, so a block of many records compresses better.
 const LARGE_BLOCK: usize = 16 << 10;
@@ -75,7 +79,7 @@ pub(crate) fn state(create: bool) -> Options {
     o.set_avoid_unnecessary_blocking_io(true);
     o.set_allow_concurrent_memtable_write(false); // there is only one writer
     o.set_enable_write_thread_adaptive_yield(false);
-    o.set_auto_tuned_ratelimiter(64 << 20, 100_000, 10); // leaves bandwidth for the log's fsync
+    o.set_auto_tuned_ratelimiter(FASTEST_WRITES, 100_000, 10);
     o.set_keep_log_file_num(2);
     o.set_max_log_file_size(8 << 20);
     o.set_max_open_files(files(STATE_FILES, STATE_PART));
