@@ -38,6 +38,7 @@ struct MetricFamilies {
     program: Program,
     requests: requests::RequestMetrics,
     deadlines: Counter,
+    deadline_delay: Gauge<f64, std::sync::atomic::AtomicU64>,
     money: Money,
     offers: Counter,
     notices: Family<NoticeLabels, Counter>,
@@ -200,6 +201,9 @@ impl Metrics {
         let streams = gauge("streams_open", "Open event streams and WebSockets on this node");
         let lag = Family::<NodeLabels, Gauge>::default();
         registry.register("raft_lag", "Log entries that a node still lacks", lag.clone());
+        let deadline_delay = Gauge::default();
+        let help = "Time for which the oldest deadline has been due, on the leader";
+        registry.register("deadlines_delay_seconds", help, deadline_delay.clone());
         let parts = MetricFamilies {
             money: Money::new(&mut registry),
             outside: OutboundMetrics::new(&mut registry),
@@ -212,6 +216,7 @@ impl Metrics {
             program: Program::begins("fd", env!("CARGO_PKG_VERSION")),
             requests,
             deadlines,
+            deadline_delay,
             offers,
             notices,
             notices_at,
@@ -241,6 +246,11 @@ impl Metrics {
     /// Counts deadlines that were due and whose commands were proposed.
     pub(crate) fn deadlines_fired(&self, count: usize) {
         self.parts.deadlines.inc_by(count as u64);
+    }
+
+    /// Records the time for which the oldest deadline has been due.
+    pub(crate) fn deadlines_delayed(&self, delay: Duration) {
+        self.parts.deadline_delay.set(delay.as_secs_f64());
     }
 
     /// Counts a request that the payment gateway did not answer.

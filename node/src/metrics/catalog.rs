@@ -32,6 +32,7 @@ impl Metrics {
             lag,
             // Metrics without labels.
             deadlines: _,
+            deadline_delay: _,
             offers: _,
             notices_at: _,
             pings: _,
