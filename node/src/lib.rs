@@ -6,6 +6,7 @@
 //! database with `storage`.
 
 pub mod backup;
+mod catch_up;
 mod clock;
 mod contacts;
 pub mod contract;

@@ -9,10 +9,12 @@ use node::backup::BackupCommand;
 use node::node::Node;
 use node::restoring::Restore;
 use raft::StartError;
+use raft::WallClock;
 use sd_notify::NotifyState;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use tokio::signal::unix::{SignalKind, signal};
+use tokio_util::sync::CancellationToken;
 
 /// Memory allocator. The system's allocator took a sixth of the time of placing an order (measured
 /// by sampling).
@@ -77,18 +79,29 @@ async fn run() -> anyhow::Result<()> {
     node::mutant::plant()?;
     let config = Config::load(&file).with_context(|| file.display().to_string())?;
     node::logs::begin(&config.log)?;
-    let mut interrupted = signal(SignalKind::interrupt())?;
-    let mut terminated = signal(SignalKind::terminate())?;
+    let ended = stop_signal()?;
     // SIGHUP reloads the HTTPS certificate. Without this handler it would end a node that has none.
     let _reload = signal(SignalKind::hangup())?;
-    let node = Node::start(config).await?;
+    let node = Node::start_until(config, WallClock::default(), &ended).await?;
     // Tells systemd that the node accepts requests, if systemd started it.
     let _ = sd_notify::notify(&[NotifyState::Ready]);
     let failed = tokio::select! {
-        _ = interrupted.recv() => None,
-        _ = terminated.recv() => None,
+        () = ended.cancelled() => None,
         why = node.failed() => Some(why),
     };
     node.stop().await;
     failed.map_or(Ok(()), |why| Err(anyhow::anyhow!("this node has stopped: {why}")))
+}
+
+/// Returns a token that SIGINT and SIGTERM cancel.
+fn stop_signal() -> std::io::Result<CancellationToken> {
+    let ended = CancellationToken::new();
+    for kind in [SignalKind::interrupt(), SignalKind::terminate()] {
+        let (mut signal, ended) = (signal(kind)?, ended.clone());
+        tokio::spawn(async move {
+            signal.recv().await;
+            ended.cancel();
+        });
+    }
+    Ok(ended)
 }

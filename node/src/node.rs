@@ -25,11 +25,12 @@ use crate::tokens::Tokens;
 use crate::tracking::{Tracking, TrackingKeeper};
 use crate::vault::{CityKeys, KeyReplicator, People, Vault};
 use crate::webhooks::Sender;
-use crate::{backup, founding, http, key_check, secrets, settings};
+use crate::{backup, catch_up, founding, http, key_check, secrets, settings};
 use anyhow::Context;
 use api::server::{ClosedPort, serve};
 use axum::extract::FromRef;
 use cluster_config::Config;
+use domain::city::FoundCity;
 use domain::ids::CityNumber;
 use domain::money::Money;
 use geo_index::Couriers;
@@ -47,9 +48,6 @@ use tokio_util::task::TaskTracker;
 
 /// Timeout for running requests when the node stops.
 const DRAIN: Duration = Duration::from_secs(10);
-
-/// Longest wait of a restarted node for the writes that it has missed, before it opens its port.
-const CATCH_UP_WITHIN: Duration = Duration::from_secs(1);
 
 /// Delay after the first failed attempt to create the group of nodes that share one log. It doubles
 /// each time.
@@ -212,6 +210,19 @@ impl Node {
     /// # Errors
     /// As [`Self::start`].
     pub async fn start_by(config: Config, clock: WallClock) -> anyhow::Result<Self> {
+        Self::start_until(config, clock, &CancellationToken::new()).await
+    }
+
+    /// Starts a node like [`Self::start_by`]. After `ended` it no longer waits for the writes that
+    /// it has missed, so that the caller can stop it.
+    ///
+    /// # Errors
+    /// As [`Self::start`].
+    pub async fn start_until(
+        config: Config,
+        clock: WallClock,
+        ended: &CancellationToken,
+    ) -> anyhow::Result<Self> {
         let (room, https) = (settings::room(&config)?, settings::https(&config)?);
         let (map, roads) = (CityMap::of(&config)?, CityRoads::default());
         let (city_key, founder_password) = secrets::of_city(&config)?;
@@ -272,25 +283,23 @@ impl Node {
         let (tasks, progress) = (TaskTracker::new(), DerivedProgress::of(&parts));
         spawn_if_some(&tasks, RoadKeeper::of(&config, &parts).map(|it| it.run(stop.clone())));
         follow(parts, indexer, reached, &tasks, &stop);
-        tasks.spawn(founding::run(found, city.clone(), stop.clone()));
-        tasks.spawn(run_while_leading(desk, stop.clone()));
-        spawn_if_some(&tasks, backup.clone().map(|backup| backup.run(stop.clone())));
+        found_and_lead(&config, found, desk, backup, &tasks, &stop);
         spawn_if_some(&tasks, https.clone().map(|https| https.follow_files(stop.clone())));
-        tasks.spawn(bootstrap(city.clone(), settings::founders(&config), backup, stop.clone()));
         let server = move |listener, stop| serve(listener, https, router, room, stop);
-        Self { city, http, stop, tasks, threads, progress }.open(port, server).await
+        Self { city, http, stop, tasks, threads, progress }.open(port, server, ended).await
     }
 
-    /// Opens the HTTP port and starts the server. A node with data first waits briefly for the
-    /// writes that it has missed. Meanwhile clients are refused and ask another node.
+    /// Opens the HTTP port and starts the server. A node with data first waits for the writes
+    /// that it has missed. Meanwhile clients are refused and ask another node.
     async fn open<F: Future<Output = ()> + Send + 'static>(
         self,
         port: ClosedPort,
         server: impl FnOnce(TcpListener, CancellationToken) -> F,
+        ended: &CancellationToken,
     ) -> anyhow::Result<Self> {
         if self.city.applied() > 0 {
-            // The port also opens without a leader, so that `/ready` can say what is missing.
-            let _ = self.city.read_barrier(CATCH_UP_WITHIN).await;
+            let wait = catch_up::wait(self.city.applied(), |step| self.city.read_barrier(step));
+            ended.run_until_cancelled(wait).await;
         }
         match port.open().with_context(|| format!("cannot listen on {}", self.http)) {
             Ok(listener) => drop(self.tasks.spawn(server(listener, self.stop.clone()))),
@@ -450,6 +459,22 @@ fn maps(config: &Config) -> anyhow::Result<(Arc<Couriers>, Arc<Kitchens>, Tracki
     let couriers = Arc::new(Couriers::new(area));
     let tracking = Tracking::new(config.tracking, config.dispatch.simulated_speed, area, &couriers);
     Ok((couriers, Arc::new(kitchens), tracking))
+}
+
+/// Starts the tasks that found the city, and those that work while this node is the leader.
+fn found_and_lead(
+    config: &Config,
+    found: Vec<FoundCity>,
+    desk: LeaderContext,
+    backup: Option<Backup>,
+    tasks: &TaskTracker,
+    stop: &CancellationToken,
+) {
+    let city = desk.city.clone();
+    tasks.spawn(founding::run(found, city.clone(), stop.clone()));
+    tasks.spawn(run_while_leading(desk, stop.clone()));
+    spawn_if_some(tasks, backup.clone().map(|backup| backup.run(stop.clone())));
+    tasks.spawn(bootstrap(city, settings::founders(config), backup, stop.clone()));
 }
 
 /// Creates the group of nodes that share one log, together with the other nodes. Ends at once if
