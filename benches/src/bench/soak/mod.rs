@@ -8,7 +8,7 @@ use std::cell::Cell;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use futures_util::future::join_all;
 
 use crate::bench::orders::{OPEN_CONNECTIONS, WARM_UP};
@@ -20,6 +20,7 @@ use crate::bench::pings::traffic::while_sending;
 use crate::bench::print_data;
 use crate::bench::shop::BenchCity;
 use crate::cluster::{CitySetup, Cluster, NODES};
+use crate::http::{Connection, HttpRequest};
 use crate::ledger::AcknowledgedOrder;
 use crate::load::acknowledged_order;
 use report::{Period, PlacedOrders, Report};
@@ -31,6 +32,8 @@ const POINTS: u32 = 2;
 const FAILOVER: Duration = Duration::from_secs(10);
 /// Longest delay at which an order is still sent. It ends a run in which the city is overloaded.
 const SENT_WITHIN: Duration = Duration::from_secs(30);
+/// Beginning of the line in `/metrics` with the delay of deadlines.
+const DEADLINE_DELAY: &str = "fd_deadlines_delay_seconds ";
 
 /// Options of `fdload bench soak`.
 #[derive(Clone, Debug, clap::Args)]
@@ -189,7 +192,7 @@ async fn kill_leaders(
         let operator = shop.operator.bearer(&shop.nodes).await?;
         let killed = cluster.wait_for_leader(&operator).await?;
         let mut positions = new_positions(cluster, &mut stored).await?;
-        let before = memory(cluster);
+        let (before, delay_before) = (memory(cluster), deadline_delay_s(cluster).await?);
         let kill = Instant::now();
         cluster.kill(killed).await?;
         stored[killed] = 0;
@@ -201,9 +204,10 @@ async fn kill_leaders(
         positions += new_positions(cluster, &mut stored).await?;
         let after = memory(cluster);
         let memory_bytes = std::array::from_fn(|place| before[place].max(after[place]));
+        let deadline_delay_s = deadline_delay_s(cluster).await?.max(delay_before);
         let time = begin..Instant::now();
         begin = time.end;
-        periods.push(Period { time, failover, killed, positions, memory_bytes });
+        periods.push(Period { time, failover, killed, positions, memory_bytes, deadline_delay_s });
         eprintln!("kill {number} of {}: node {} is back", options.kills(), killed + 1);
     }
     Ok(periods)
@@ -217,6 +221,18 @@ async fn new_positions(cluster: &Cluster, stored: &mut [u64; NODES]) -> Result<u
         new += now.saturating_sub(std::mem::replace(before, now));
     }
     Ok(new)
+}
+
+/// Returns the seconds for which the leader's oldest deadline has been due.
+async fn deadline_delay_s(cluster: &Cluster) -> Result<f64> {
+    let mut longest = 0.0_f64;
+    for address in &cluster.addresses {
+        let answer = Connection::new(*address).send(&HttpRequest::get("/metrics")).await?;
+        let metrics = String::from_utf8_lossy(&answer.body);
+        let delay = metrics.lines().find_map(|line| line.strip_prefix(DEADLINE_DELAY));
+        longest = longest.max(delay.context("/metrics has no delay of deadlines")?.parse()?);
+    }
+    Ok(longest)
 }
 
 fn memory(cluster: &Cluster) -> [u64; NODES] {

@@ -36,6 +36,8 @@ pub(super) struct Period {
     pub(super) positions: u64,
     /// Resident memory of each node: the larger of the values before the kill and at the end.
     pub(super) memory_bytes: [u64; NODES],
+    /// Delay of the oldest deadline: the larger of the values before the kill and at the end.
+    pub(super) deadline_delay_s: f64,
 }
 
 /// Results of the whole run.
@@ -99,15 +101,15 @@ impl Report {
         let mut text = format!(
             "fd {VERSION}: {orders} cash orders a second, {couriers} couriers with {POINTS} \
              positions a second each\nthe leader is killed every {kill_every} s; {} cores for all \
-             programs\n\nminute orders/s  p99 ms outside positions/s killed failover s  MiB of \
-             each node\n",
+             programs\n\nminute orders/s  p99 ms outside positions/s killed failover s deadlines \
+             s  MiB of each node\n",
             cores()
         );
         for (number, period) in (1_u64..).zip(&self.periods) {
             let [all, outside] = self.latency_in(period);
             let _ = writeln!(
                 text,
-                "{:>6.1} {:>8.0} {:>7.1} {:>7.1} {:>11.0} {:>6} {:>10.1} {}",
+                "{:>6.1} {:>8.0} {:>7.1} {:>7.1} {:>11.0} {:>6} {:>10.1} {:>11.1} {}",
                 (number * kill_every) as f64 / 60.0,
                 period.per_second(all.count()),
                 all.ms_at(0.99),
@@ -115,6 +117,7 @@ impl Report {
                 period.per_second(period.positions),
                 period.killed + 1,
                 period.failover_s(),
+                period.deadline_delay_s,
                 period.memory_bytes.map(|bytes| format!("{:>5}", bytes >> 20)).concat(),
             );
         }
@@ -136,8 +139,9 @@ impl Report {
         }
         let _ = write!(
             text,
-            "\noutside: p99 of the orders that overlap no failover. {} sockets of couriers \
-             broke.\nacknowledged {}, missing {} (each looked for at each node)",
+            "\noutside: p99 of the orders that overlap no failover. deadlines: delay of the \
+             oldest one.\n{} sockets of couriers broke.\nacknowledged {}, missing {} (each \
+             looked for at each node)",
             self.broken_sockets,
             self.acknowledged,
             self.missing.len()
@@ -153,6 +157,7 @@ impl Report {
                 "outside_failovers": outside.to_json(), "killed_node": period.killed + 1,
                 "failover_s": period.failover_s(), "memory_bytes": period.memory_bytes,
                 "positions_per_s": period.per_second(period.positions),
+                "deadline_delay_s": period.deadline_delay_s,
             })
         });
         let [quiet, all, outside] = self.latencies();
@@ -191,6 +196,7 @@ mod tests {
             killed: 0,
             positions: 0,
             memory_bytes: [0; NODES],
+            deadline_delay_s: 0.0,
         };
         let report = Report {
             quiet: PlacedOrders::default(),
