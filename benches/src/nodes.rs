@@ -86,9 +86,9 @@ impl Nodes {
     /// is returned instead.
     pub async fn ask(&self, ask: &HttpRequest) -> Result<HttpResponse, NoAnswer> {
         let give_up = Instant::now() + PATIENCE;
-        let mut pause = PAUSE;
+        // Retries do not use the shared counter, which could name the failed node again.
+        let (mut pause, mut turn) = (PAUSE, self.next.fetch_add(1, Ordering::Relaxed));
         loop {
-            let turn = self.next.fetch_add(1, Ordering::Relaxed);
             let answer = self.ask_at(turn % self.nodes.len(), ask).await;
             let settled = answer.as_ref().is_ok_and(|answer| !answer.is_worth_repeating());
             if settled || Instant::now() + pause > give_up {
@@ -96,7 +96,47 @@ impl Nodes {
             }
             self.repeats.fetch_add(1, Ordering::Relaxed);
             tokio::time::sleep(pause).await;
-            pause = (pause * 2).min(PAUSE_LONGEST);
+            (pause, turn) = ((pause * 2).min(PAUSE_LONGEST), turn + 1);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures_util::future::join_all;
+    use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
+    use tokio::net::{TcpListener, TcpSocket};
+
+    use super::*;
+
+    /// Starts a server that answers each request with an empty 200.
+    async fn server() -> SocketAddr {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let address = listener.local_addr().unwrap();
+        tokio::spawn(async move {
+            while let Ok((socket, _)) = listener.accept().await {
+                tokio::spawn(async move {
+                    let mut lines = BufReader::new(socket).lines();
+                    while let Ok(Some(line)) = lines.next_line().await {
+                        if line.is_empty() {
+                            let answer = b"HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n";
+                            lines.get_mut().write_all(answer).await.unwrap();
+                        }
+                    }
+                });
+            }
+        });
+        address
+    }
+
+    #[tokio::test]
+    async fn request_that_a_node_refuses_is_repeated_at_another_one() {
+        let down = TcpSocket::new_v4().unwrap(); // refuses connections, since it does not listen
+        down.bind("127.0.0.1:0".parse().unwrap()).unwrap();
+        let nodes = Nodes::new(&[down.local_addr().unwrap(), server().await, server().await]);
+        let request = HttpRequest::get("/health");
+        let answers = join_all((0..30).map(|_| nodes.ask(&request))).await;
+        assert!(answers.into_iter().all(|answer| answer.unwrap().status.is_success()));
+        assert_eq!(nodes.repeats(), 10);
     }
 }
