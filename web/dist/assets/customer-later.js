@@ -7242,7 +7242,7 @@ var usePricing = (wanted) => {
 		const left = Date.parse(ends) - now() - EARLY_MS;
 		const timer = setTimeout(() => ask(false), Math.max(left, 1e3));
 		return () => clearTimeout(timer);
-	}, [ends]);
+	}, [ends, text]);
 	return {
 		quote,
 		isAsking,

@@ -108,7 +108,7 @@ export const usePricing = (wanted: QuoteRequest | undefined): Pricing => {
     const left = Date.parse(ends) - now() - EARLY_MS;
     const timer = setTimeout(() => ask(false), Math.max(left, 1_000));
     return () => clearTimeout(timer);
-  }, [ends]);
+  }, [ends, text]);
 
   const isCurrent = text !== "" && priced.value === text;
   return { quote, isAsking, isCurrent, refused, lost, was, refresh: () => ask(false) };
