@@ -197,27 +197,19 @@ impl DerivedProgress {
 }
 
 impl Node {
-    /// Opens the database, joins the city and starts all tasks and the HTTP server.
+    /// Starts a node that no signal interrupts. Tests pass their own clock, so that hours can pass.
     ///
     /// # Errors
-    /// If a step fails. The error names the file or address.
-    pub async fn start(config: Config) -> anyhow::Result<Self> {
-        Self::start_by(config, WallClock::default()).await
-    }
-
-    /// Starts the node with a test clock, so that tests can let hours pass.
-    ///
-    /// # Errors
-    /// As [`Self::start`].
+    /// As [`Self::start_until`].
     pub async fn start_by(config: Config, clock: WallClock) -> anyhow::Result<Self> {
         Self::start_until(config, clock, &CancellationToken::new()).await
     }
 
-    /// Starts a node like [`Self::start_by`]. After `ended` it no longer waits for the writes that
-    /// it has missed, so that the caller can stop it.
+    /// Opens the database, joins the city and starts all tasks and the HTTP server. After `ended`
+    /// the node no longer waits for the writes that it has missed, so that the caller can stop it.
     ///
     /// # Errors
-    /// As [`Self::start`].
+    /// If a step fails. The error names the file or address.
     pub async fn start_until(
         config: Config,
         clock: WallClock,

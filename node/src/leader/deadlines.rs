@@ -2,9 +2,9 @@
 //! an offer. Deadlines are stored in the database, and every node checks again that a deadline is
 //! due before it applies the command.
 //!
-//! Nobody waits for the answer to these commands, so they give way to those of clients. They are
-//! proposed in small batches, with pauses. The later they are, the larger are the batches and the
-//! shorter the pauses. So a burst is spread over seconds, and a lasting rush still gets the log.
+//! Deadlines are proposed in small batches with pauses, so that they do not delay the requests of
+//! clients. Batches grow and pauses shrink with the delay of the oldest deadline. This spreads a
+//! burst over seconds, and lets deadlines use the log without pauses under lasting load.
 
 use super::LeaderContext;
 use domain::mutant::{Mutant, is_planted};
