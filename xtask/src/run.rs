@@ -9,6 +9,10 @@ use std::process::{Command, ExitStatus};
 
 use anyhow::{Context, Result, bail};
 
+/// Variable and value that make the allocator of rustc use huge pages. It then needs about 7 % less
+/// processor time in a virtual machine.
+const HUGE_PAGES: (&str, &str) = ("MALLOC_CONF", "thp:always,metadata_thp:always");
+
 /// Root of the workspace, which is the parent of xtask's folder.
 pub(crate) fn root() -> Result<PathBuf> {
     // Cargo sets the variable for programs that it runs. The value at compile time may be that of
@@ -33,6 +37,9 @@ pub(crate) fn cargo(args: &[&str]) -> Command {
         if ["CARGO_PKG_", "CARGO_MANIFEST_"].iter().any(|about| text.starts_with(about)) {
             command.env_remove(&name);
         }
+    }
+    if std::env::var_os(HUGE_PAGES.0).is_none() {
+        command.env(HUGE_PAGES.0, HUGE_PAGES.1);
     }
     command.args(args);
     command

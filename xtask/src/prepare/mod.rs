@@ -26,6 +26,9 @@ const LIB_DIR: &str = "ROCKSDB_LIB_DIR";
 /// Environment variable that tells the build script of librocksdb-sys to link RocksDB statically.
 const STATIC: &str = "ROCKSDB_STATIC";
 
+/// Cargo's variable that turns incremental compilation on or off.
+const INCREMENTAL: &str = "CARGO_INCREMENTAL";
+
 /// `-D warnings` in the format in which clippy's compiler reads it from the environment.
 const DENY_WARNINGS: &str = "-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__";
 
@@ -64,6 +67,10 @@ impl BuildSetup {
     /// Creates a cargo command that links the prepared library.
     pub(crate) fn cargo(&self, args: &[&str]) -> Command {
         let mut command = run::cargo(args);
+        // Saving the state for incremental builds makes a crate's first build half as long again.
+        if args.contains(&"--workspace") && std::env::var_os(INCREMENTAL).is_none() {
+            command.env(INCREMENTAL, "0");
+        }
         if let Some(clippy) = &self.clippy {
             command.env("RUSTC_WORKSPACE_WRAPPER", clippy).env("CLIPPY_ARGS", DENY_WARNINGS);
         }
@@ -123,7 +130,7 @@ fn library(graph: &Metadata) -> Result<Option<PathBuf>> {
         let objects = building.join("objects");
         fs::create_dir(&objects)?;
         let build = unity::Build { compiler: &compiler, flags: &flags, folder: &objects };
-        build.archive(&sources.units()?, &building.join(cache::LIBRARY))?;
+        build.archive(&sources.files()?, &building.join(cache::LIBRARY))?;
         fs::remove_dir_all(&objects)?;
         eprintln!("xtask: RocksDB is ready after {} s", started.elapsed().as_secs());
         Ok(())

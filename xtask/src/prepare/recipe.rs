@@ -15,11 +15,6 @@ pub(crate) const WRITTEN_FOR: &str = "0.19.0+11.8.1";
 /// Features for which the constants below are valid. Other features need other defines.
 const FEATURES: &[&str] = &["bindgen-runtime", "lz4", "static"];
 
-/// Number of source files that are compiled together. Their headers, nine seconds of work, are then
-/// parsed only once. Larger groups leave a core idle at the end, and need more than 1.5 GB of
-/// memory each.
-const SOURCES_PER_UNIT: usize = 30;
-
 /// Parts of RocksDB that fd never uses, a quarter of the work. Functions of the C interface refer
 /// to them, but the linker drops these functions (`--gc-sections`, set by rustc). If a part is
 /// needed later, the linker reports "undefined symbol", and its line must be removed here.
@@ -135,12 +130,12 @@ impl Sources {
         flags
     }
 
-    /// Source files in the groups that are compiled together.
-    pub(crate) fn units(&self) -> Result<Vec<Vec<PathBuf>>> {
+    /// Source files that fd needs, in the order of the crate's list.
+    pub(crate) fn files(&self) -> Result<Vec<PathBuf>> {
         let list = self.rocksdb.join("rocksdb_lib_sources.txt");
         let list =
             fs::read_to_string(&list).with_context(|| format!("cannot read {}", list.display()))?;
-        Ok(group(&self.rocksdb, &list))
+        Ok(used_files(&self.rocksdb, &list))
     }
 }
 
@@ -148,7 +143,7 @@ fn known_feature(name: &str) -> bool {
     FEATURES.contains(&name) || name == "default"
 }
 
-fn group(root: &Path, list: &str) -> Vec<Vec<PathBuf>> {
+fn used_files(root: &Path, list: &str) -> Vec<PathBuf> {
     let listed = list.lines().map(str::trim).filter(|line| !line.is_empty());
     let mut sources: Vec<PathBuf> = listed
         // The crate contains its own generated version of this file.
@@ -156,7 +151,7 @@ fn group(root: &Path, list: &str) -> Vec<Vec<PathBuf>> {
         .map(|source| root.join("rocksdb").join(source))
         .collect();
     sources.push(root.join("build_version.cc"));
-    sources.chunks(SOURCES_PER_UNIT).map(<[PathBuf]>::to_vec).collect()
+    sources
 }
 
 fn is_used(source: &str) -> bool {
@@ -188,25 +183,18 @@ mod tests {
     #[test]
     fn build_version_cc_is_taken_from_the_crate_and_not_from_the_rocksdb_sources() {
         let list = "cache/cache.cc\nutil/build_version.cc\n\n  util/crc32c.cc\n";
-        let units = group(Path::new("/c"), list);
+        let files = used_files(Path::new("/c"), list);
         let expected = ["/c/rocksdb/cache/cache.cc", "/c/rocksdb/util/crc32c.cc"];
         let expected = expected.into_iter().chain(["/c/build_version.cc"]).map(PathBuf::from);
-        assert_eq!(units, [expected.collect::<Vec<_>>()]);
-    }
-
-    #[test]
-    fn rocksdb_sources_are_compiled_in_groups_of_thirty() {
-        let list: String = (0..70).map(|n| format!("db/{n}.cc\n")).collect();
-        let sizes: Vec<usize> = group(Path::new("/c"), &list).iter().map(Vec::len).collect();
-        assert_eq!(sizes, [30, 30, 11]);
+        assert_eq!(files, expected.collect::<Vec<_>>());
     }
 
     #[test]
     fn unused_parts_of_rocksdb_are_not_compiled() {
         let list = "db/c.cc\nutilities/blob_db/blob_db.cc\nutilities/transactions/x.cc\n";
-        let units = group(Path::new("/c"), &format!("{list}{USED}\n"));
+        let files = used_files(Path::new("/c"), &format!("{list}{USED}\n"));
         let expected = ["rocksdb/db/c.cc", &format!("rocksdb/{USED}"), "build_version.cc"];
-        assert_eq!(units, [expected.map(|source| Path::new("/c").join(source)).to_vec()]);
+        assert_eq!(files, expected.map(|source| Path::new("/c").join(source)));
     }
 
     #[test]

@@ -13,8 +13,21 @@ use std::time::Instant;
 
 use anyhow::{Context, Result, bail};
 
-/// Maximum memory that one compiler process needs, with a reserve.
-const COMPILER_BYTES: u64 = 2_000_000_000;
+/// Size of a translation unit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct UnitSize {
+    /// Number of source files that are compiled together.
+    sources: usize,
+    /// Maximum memory that the compiler needs for them, with a reserve.
+    bytes: u64,
+}
+
+/// Ten units for RocksDB, for machines with many cores or little memory.
+const SMALL: UnitSize = UnitSize { sources: 30, bytes: 2_000_000_000 };
+/// Four units for RocksDB, which take less processor time than ten.
+const LARGE: UnitSize = UnitSize { sources: 75, bytes: 4_000_000_000 };
+/// Maximum number of cores that large units keep busy.
+const CORES_FOR_LARGE: usize = 2;
 
 #[derive(Debug)]
 pub(crate) struct Build<'a> {
@@ -25,14 +38,18 @@ pub(crate) struct Build<'a> {
 }
 
 impl Build<'_> {
-    /// Compiles all groups of source files and packs the objects into the library `archive`.
-    pub(crate) fn archive(&self, units: &[Vec<PathBuf>], archive: &Path) -> Result<()> {
+    /// Compiles the source files in groups and packs the objects into the library `archive`.
+    pub(crate) fn archive(&self, sources: &[PathBuf], archive: &Path) -> Result<()> {
         let started = Instant::now();
+        let cores = thread::available_parallelism().map_or(1, usize::from);
+        let meminfo = fs::read_to_string("/proc/meminfo").unwrap_or_default();
+        let (size, jobs) = plan(cores, available_bytes(&meminfo));
+        let units: Vec<_> = sources.chunks(size.sources).collect();
         let (next, done) = (AtomicUsize::new(0), AtomicUsize::new(0));
         let worker = || -> Result<Vec<PathBuf>> {
             let mut objects = Vec::new();
             while let Some(index) = claim(&next, units.len()) {
-                objects.extend(self.unit(index, &units[index])?);
+                objects.extend(self.unit(index, units[index])?);
                 let done = done.fetch_add(1, Ordering::Relaxed) + 1;
                 progress(done, units.len(), started);
             }
@@ -40,7 +57,7 @@ impl Build<'_> {
         };
         let mut objects = Vec::new();
         thread::scope(|scope| -> Result<()> {
-            let workers: Vec<_> = (0..jobs()).map(|_| scope.spawn(worker)).collect();
+            let workers: Vec<_> = (0..jobs).map(|_| scope.spawn(worker)).collect();
             for worker in workers {
                 let Ok(compiled) = worker.join() else { bail!("a build thread panicked") };
                 objects.extend(compiled?);
@@ -90,13 +107,14 @@ fn claim(next: &AtomicUsize, len: usize) -> Option<usize> {
     (index < len).then_some(index)
 }
 
-/// Number of parallel compilers: one for each core, or fewer if there is not enough memory.
-fn jobs() -> usize {
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    let meminfo = fs::read_to_string("/proc/meminfo").unwrap_or_default();
-    let fitting = available_bytes(&meminfo).map(|bytes| bytes / COMPILER_BYTES);
-    let fitting = fitting.and_then(|jobs| usize::try_from(jobs).ok()).unwrap_or(cores);
-    cores.min(fitting).max(1)
+/// Chooses the size of the units and the number of parallel compilers: one for each core, or fewer
+/// if there is not enough memory.
+fn plan(cores: usize, available_bytes: Option<u64>) -> (UnitSize, usize) {
+    let fitting = |size: UnitSize| usize::try_from(available_bytes? / size.bytes).ok();
+    if cores <= CORES_FOR_LARGE && fitting(LARGE).is_some_and(|jobs| jobs >= cores) {
+        return (LARGE, cores);
+    }
+    (SMALL, fitting(SMALL).unwrap_or(cores).clamp(1, cores))
 }
 
 fn available_bytes(meminfo: &str) -> Option<u64> {
@@ -105,7 +123,7 @@ fn available_bytes(meminfo: &str) -> Option<u64> {
     Some(kib * 1024)
 }
 
-/// Shows the progress: in one line that is updated on a terminal, or in occasional lines of a log.
+/// Shows the progress: in one line that is updated on a terminal, or in separate lines of a log.
 fn progress(done: usize, of: usize, started: Instant) {
     let seconds = started.elapsed().as_secs();
     let line = format!("xtask: RocksDB {done}/{of} units, {}:{:02}", seconds / 60, seconds % 60);
@@ -114,7 +132,7 @@ fn progress(done: usize, of: usize, started: Instant) {
     // Errors are ignored, because the progress is not essential.
     if stderr.is_terminal() {
         let _ = write!(stderr, "\r{line}{end}").and_then(|()| stderr.flush());
-    } else if done.is_multiple_of(5) || done == of {
+    } else {
         let _ = writeln!(stderr, "{line}");
     }
 }
@@ -128,6 +146,17 @@ mod tests {
         let meminfo = "MemTotal:  16 kB\nMemAvailable:    2048 kB\n";
         assert_eq!(available_bytes(meminfo), Some(2048 * 1024));
         assert_eq!(available_bytes("MemTotal: 16 kB\n"), None);
+    }
+
+    #[test]
+    fn units_are_large_only_with_few_cores_and_enough_memory() {
+        let gigabytes = |count: u64| Some(count * 1_000_000_000);
+        assert_eq!(plan(2, gigabytes(8)), (LARGE, 2));
+        assert_eq!(plan(2, gigabytes(7)), (SMALL, 2));
+        assert_eq!(plan(8, gigabytes(64)), (SMALL, 8));
+        assert_eq!(plan(8, gigabytes(7)), (SMALL, 3));
+        assert_eq!(plan(2, gigabytes(1)), (SMALL, 1));
+        assert_eq!(plan(2, None), (SMALL, 2));
     }
 
     #[test]
@@ -148,7 +177,7 @@ mod tests {
         });
         let archive = folder.join("libx.a");
         let build = Build { compiler: "c++", flags: &["-w".to_owned()], folder: &folder };
-        build.archive(&[sources.to_vec()], &archive).expect("both files compile alone");
+        build.archive(&sources, &archive).expect("both files compile alone");
         assert!(archive.is_file());
         assert!(folder.join("unit-00-01.o").is_file());
         fs::remove_dir_all(&folder).expect("a writable temporary folder");
