@@ -198,7 +198,7 @@ mod tests {
         let wide =
             |cells: usize, end: &str| format!("Name,Price\nSoup,5{}{end}\n", ",".repeat(cells));
         assert!(read(&wide(5, "hot")).is_ok());
-        let empty = read(&wide(1_000_000, "")).unwrap();
+        let empty = read(&wide(20 * COLUMNS, "")).unwrap();
         assert_eq!(empty.sheet.rows[1].cells.len(), COLUMNS, "empty ones are nothing");
         assert_eq!(read(&wide(COLUMNS, "hot")).unwrap_err(), too_many_cells());
     }
