@@ -1,6 +1,7 @@
 //! Commands that build, check and test. Each runs a list of programs in order.
 
 use std::process::Command;
+use std::thread;
 use std::time::SystemTime;
 
 use anyhow::{Context, Result};
@@ -15,6 +16,10 @@ const STARTS_PROGRAMS: &[&str] = &["jepsen-style-tests", "benches", "node", "dir
 /// Command-line option that runs clippy while the tests are built.
 const LINTS: &str = "--lints";
 
+/// Variable with the number of tests that nextest runs at once. It is set to one more than the
+/// number of cores, because tests of a city often wait.
+const TEST_THREADS: &str = "NEXTEST_TEST_THREADS";
+
 /// `cargo xtask test`: runs all tests. CI runs the same command with `--lints`.
 pub(crate) fn test(args: &[&str]) -> Result<()> {
     let mut prepared = prepare::prepare()?;
@@ -26,8 +31,11 @@ pub(crate) fn test(args: &[&str]) -> Result<()> {
 }
 
 fn test_prepared(prepared: &BuildSetup, args: &[&str], bless: bool) -> Result<()> {
-    build_for_tests(prepared, args)?;
-    peers::install();
+    // The installation often waits for the network, so it runs during the build.
+    thread::scope(|scope| {
+        scope.spawn(peers::install);
+        build_for_tests(prepared, args)
+    })?;
     let all: &[&str] = if names_a_package(args) { &[] } else { &["--workspace"] };
     let runner: &[&str] = if run::works(&run::cargo_path(), &["nextest", "--version"]) {
         &["nextest", "run"]
@@ -36,6 +44,10 @@ fn test_prepared(prepared: &BuildSetup, args: &[&str], bless: bool) -> Result<()
         &["test"]
     };
     let mut command = prepared.cargo(&[runner, all, args].concat());
+    if std::env::var_os(TEST_THREADS).is_none() {
+        let cores = thread::available_parallelism().map_or(1, usize::from);
+        command.env(TEST_THREADS, (cores + 1).to_string());
+    }
     if bless {
         command.env("UPDATE_EXPECT", "1");
     }
