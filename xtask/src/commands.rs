@@ -16,8 +16,7 @@ const STARTS_PROGRAMS: &[&str] = &["jepsen-style-tests", "benches", "node", "dir
 /// Command-line option that runs clippy while the tests are built.
 const LINTS: &str = "--lints";
 
-/// Variable with the number of tests that nextest runs at once. It is set to one more than the
-/// number of cores, because tests of a city often wait.
+/// Variable with the number of slots for tests that nextest runs at once.
 const TEST_THREADS: &str = "NEXTEST_TEST_THREADS";
 
 /// `cargo xtask test`: runs all tests. CI runs the same command with `--lints`.
@@ -44,9 +43,11 @@ fn test_prepared(prepared: &BuildSetup, args: &[&str], bless: bool) -> Result<()
         &["test"]
     };
     let mut command = prepared.cargo(&[runner, all, args].concat());
-    if std::env::var_os(TEST_THREADS).is_none() {
-        let cores = thread::available_parallelism().map_or(1, usize::from);
-        command.env(TEST_THREADS, (cores + 1).to_string());
+    if std::env::var_os(TEST_THREADS).is_none() && !sets_threads(args) {
+        // Tests of a city often wait, so one more test runs than there are cores. An ordinary test
+        // takes two slots (`.config/nextest.toml`).
+        let tests = thread::available_parallelism().map_or(1, usize::from) + 1;
+        command.env("NEXTEST_PROFILE", "weighted").env(TEST_THREADS, (2 * tests).to_string());
     }
     if bless {
         command.env("UPDATE_EXPECT", "1");
@@ -73,6 +74,10 @@ fn build_for_tests(prepared: &BuildSetup, args: &[&str]) -> Result<()> {
         return build::programs(prepared, profile);
     }
     Ok(())
+}
+
+fn sets_threads(args: &[&str]) -> bool {
+    args.iter().any(|arg| ["-j", "--jobs", "--test-threads"].iter().any(|it| arg.starts_with(it)))
 }
 
 fn names_a_package(args: &[&str]) -> bool {

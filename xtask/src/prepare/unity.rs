@@ -1,7 +1,7 @@
 //! Compiles many sources together in a few large translation units (a unity build).
 //!
 //! The compiler spends most of the time for a file on headers, which other files need too. Units of
-//! thirty files take a quarter of the processor time.
+//! thirty files take a quarter of the processor time, and larger ones less.
 
 use std::fs;
 use std::io::{IsTerminal, Write};
@@ -28,6 +28,8 @@ const SMALL: UnitSize = UnitSize { sources: 30, bytes: 2_000_000_000 };
 const LARGE: UnitSize = UnitSize { sources: 75, bytes: 4_000_000_000 };
 /// Maximum number of cores that large units keep busy.
 const CORES_FOR_LARGE: usize = 2;
+/// File with the memory limit of a container in bytes, or `max`.
+const CONTAINER_LIMIT: &str = "/sys/fs/cgroup/memory.max";
 
 #[derive(Debug)]
 pub(crate) struct Build<'a> {
@@ -43,7 +45,8 @@ impl Build<'_> {
         let started = Instant::now();
         let cores = thread::available_parallelism().map_or(1, usize::from);
         let meminfo = fs::read_to_string("/proc/meminfo").unwrap_or_default();
-        let (size, jobs) = plan(cores, available_bytes(&meminfo));
+        let limit = fs::read_to_string(CONTAINER_LIMIT).unwrap_or_default();
+        let (size, jobs) = plan(cores, available_bytes(&meminfo, &limit));
         let units: Vec<_> = sources.chunks(size.sources).collect();
         let (next, done) = (AtomicUsize::new(0), AtomicUsize::new(0));
         let worker = || -> Result<Vec<PathBuf>> {
@@ -117,10 +120,11 @@ fn plan(cores: usize, available_bytes: Option<u64>) -> (UnitSize, usize) {
     (SMALL, fitting(SMALL).unwrap_or(cores).clamp(1, cores))
 }
 
-fn available_bytes(meminfo: &str) -> Option<u64> {
+/// Returns the free memory of the machine, or the limit of the container if that is lower.
+fn available_bytes(meminfo: &str, limit: &str) -> Option<u64> {
     let line = meminfo.lines().find_map(|line| line.strip_prefix("MemAvailable:"))?;
     let kib: u64 = line.trim().strip_suffix("kB")?.trim().parse().ok()?;
-    Some(kib * 1024)
+    Some(limit.trim().parse().unwrap_or(u64::MAX).min(kib * 1024))
 }
 
 /// Shows the progress: in one line that is updated on a terminal, or in separate lines of a log.
@@ -142,10 +146,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn available_memory_is_converted_from_kib_to_bytes() {
+    fn available_memory_is_counted_in_bytes_up_to_the_limit_of_the_container() {
         let meminfo = "MemTotal:  16 kB\nMemAvailable:    2048 kB\n";
-        assert_eq!(available_bytes(meminfo), Some(2048 * 1024));
-        assert_eq!(available_bytes("MemTotal: 16 kB\n"), None);
+        assert_eq!(available_bytes(meminfo, "max\n"), Some(2048 * 1024));
+        assert_eq!(available_bytes(meminfo, "4096\n"), Some(4096));
+        assert_eq!(available_bytes("MemTotal: 16 kB\n", ""), None);
     }
 
     #[test]
