@@ -31,13 +31,23 @@ pub(crate) fn key(version: &str, compiler: &str, flags: &[String]) -> String {
     format!("{version}-{:016x}", fnv1a(text.as_bytes()))
 }
 
+/// Returns the cached folder for `key`, if it exists.
+pub(crate) fn existing(key: &str) -> Option<PathBuf> {
+    let folder = place(&root().ok()?, key);
+    folder.join(LIBRARY).is_file().then_some(folder)
+}
+
+fn place(root: &Path, key: &str) -> PathBuf {
+    root.join(format!("rocksdb-{key}"))
+}
+
 /// Returns the cached folder for `key`. If it does not exist, `build` fills it first.
 pub(crate) fn folder(key: &str, build: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
     folder_in(&root()?, key, build)
 }
 
 fn folder_in(root: &Path, key: &str, build: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
-    let folder = root.join(format!("rocksdb-{key}"));
+    let folder = place(root, key);
     if folder.join(LIBRARY).is_file() {
         return Ok(folder);
     }

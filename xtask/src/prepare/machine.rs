@@ -21,8 +21,14 @@ const LIBRARY_FOLDERS: &[&str] = &[
 ];
 
 /// Returns the C++ compiler that build scripts of the crates would choose.
-pub(crate) fn compiler() -> String {
+fn compiler() -> String {
     std::env::var("CXX").unwrap_or_else(|_| "c++".to_owned())
+}
+
+/// Returns the compilers to try for RocksDB, in order. Clang needs two thirds of the time of GCC.
+pub(crate) fn rocksdb_compilers() -> Vec<String> {
+    let clang = std::env::var_os("CXX").is_none().then(|| "clang++".to_owned());
+    clang.into_iter().chain([compiler()]).collect()
 }
 
 /// Installs missing requirements, or explains how to install them.
@@ -42,7 +48,7 @@ pub(crate) fn check() -> Result<()> {
     bail!(
         "this machine lacks: {packages}\n\
          Debian, Ubuntu:  sudo apt-get install {packages}\n\
-         Fedora:          sudo dnf install gcc-c++ clang-devel\n\
+         Fedora:          sudo dnf install gcc-c++ clang clang-devel\n\
          Arch:            sudo pacman -S gcc clang\n\
          A libclang elsewhere is found through LIBCLANG_PATH, a compiler through CXX."
     );
@@ -55,7 +61,8 @@ fn missing() -> Vec<&'static str> {
         missing.push("g++");
     }
     if !library_folders().iter().any(|folder| holds_libclang(folder)) {
-        missing.push("libclang-dev");
+        // The compiler is not required, but shortens the build.
+        missing.extend(["libclang-dev", "clang"]);
     }
     missing
 }

@@ -1,12 +1,12 @@
 //! Prepares the machine before cargo builds the rest.
 //!
-//! The C++ code of RocksDB takes most of the time of a first build. It is compiled here once, three
-//! times as fast as file by file, into the user's cache. All profiles and checkouts use it from
-//! there. If this fails, cargo builds RocksDB from the crate, which is slower but has the same
-//! result.
+//! The C++ code of RocksDB takes most of the time of a first build. It is compiled here once,
+//! several times as fast as by its crate, into the user's cache. All profiles and checkouts use it
+//! from there. If this fails, cargo builds RocksDB from the crate, which is slower but works too.
 
 pub(crate) mod cache;
 pub(crate) mod machine;
+mod rarely_run;
 mod recipe;
 mod unity;
 
@@ -119,23 +119,35 @@ fn library(graph: &Metadata) -> Result<Option<PathBuf>> {
     let sources = recipe::Sources { version, features, rocksdb, lz4 };
     sources.check()?;
 
-    let compiler = machine::compiler();
-    let compiler_version = run::output(&compiler, &["--version"])?;
     let contents = recipe::Sources::contents();
-    let key = cache::key(&sources.version, &compiler_version, &contents);
-    let folder = cache::folder(&key, |building| {
-        eprintln!("xtask: building RocksDB {} once for this machine", sources.version);
-        let started = Instant::now();
-        let flags = sources.flags();
-        let objects = building.join("objects");
-        fs::create_dir(&objects)?;
-        let build = unity::Build { compiler: &compiler, flags: &flags, folder: &objects };
-        build.archive(&sources.files()?, &building.join(cache::LIBRARY))?;
-        fs::remove_dir_all(&objects)?;
-        eprintln!("xtask: RocksDB is ready after {} s", started.elapsed().as_secs());
-        Ok(())
-    })?;
-    Ok(Some(folder))
+    let with_key = |compiler: String| {
+        let version = run::output(&compiler, &["--version"]).ok()?;
+        Some((compiler, cache::key(&sources.version, &version, &contents)))
+    };
+    let compilers: Vec<_> = machine::rocksdb_compilers().into_iter().filter_map(with_key).collect();
+    if let Some(folder) = compilers.iter().find_map(|(_, key)| cache::existing(key)) {
+        return Ok(Some(folder));
+    }
+    for (compiler, key) in &compilers {
+        match cache::folder(key, |building| build_library(&sources, compiler, building)) {
+            Ok(folder) => return Ok(Some(folder)),
+            Err(why) => eprintln!("xtask: cannot build RocksDB with {compiler}: {why:#}"),
+        }
+    }
+    bail!("the shorter build failed")
+}
+
+fn build_library(sources: &recipe::Sources, compiler: &str, folder: &Path) -> Result<()> {
+    eprintln!("xtask: building RocksDB {} with {compiler}, once for this machine", sources.version);
+    let started = Instant::now();
+    let flags = sources.flags();
+    let objects = folder.join("objects");
+    fs::create_dir(&objects)?;
+    let build = unity::Build { compiler, flags: &flags, folder: &objects };
+    build.archive(&sources.parts()?, &folder.join(cache::LIBRARY))?;
+    fs::remove_dir_all(&objects)?;
+    eprintln!("xtask: RocksDB is ready after {} s", started.elapsed().as_secs());
+    Ok(())
 }
 
 fn write_local_config(path: &Path, rocksdb: Option<&Path>) -> Result<()> {

@@ -9,6 +9,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 
+use super::rarely_run::RARELY_RUN;
+use super::unity::Part;
+
 /// Version of librocksdb-sys whose `build.rs` the constants below repeat.
 pub(crate) const WRITTEN_FOR: &str = "0.19.0+11.8.1";
 
@@ -43,18 +46,15 @@ const UNUSED: &[&str] = &[
 /// The only source file in a folder of `UNUSED` that is needed, for compactions.
 const USED: &str = "utilities/transactions/snapshot_checker.cc";
 
+/// Level of optimization, as in the crate's own build.
+const OPTIMIZED: &str = "-O2";
+/// Level of optimization for the sources in [`RARELY_RUN`].
+const QUICK_TO_COMPILE: &str = "-O0";
+
 /// Flags for the compiler. `-g` is not among them, because debug information would make the library
 /// thirty times as large.
-const FLAGS: &[&str] = &[
-    "-O2",
-    "-fPIC",
-    "-ffunction-sections",
-    "-fdata-sections",
-    "-w",
-    "-std=c++20",
-    "-include",
-    "cstdint",
-];
+const FLAGS: &[&str] =
+    &["-fPIC", "-ffunction-sections", "-fdata-sections", "-w", "-std=c++20", "-include", "cstdint"];
 
 const DEFINES: &[&str] = &[
     "LZ4=1",
@@ -117,7 +117,8 @@ impl Sources {
     /// Everything that affects the content of the library, for the name of its folder in the cache.
     pub(crate) fn contents() -> Vec<String> {
         let mut contents = Self::portable_flags();
-        contents.extend(UNUSED.iter().map(|&left_out| left_out.to_owned()));
+        let lists = [UNUSED, &[OPTIMIZED, QUICK_TO_COMPILE], RARELY_RUN];
+        contents.extend(lists.concat().into_iter().map(str::to_owned));
         contents
     }
 
@@ -130,12 +131,12 @@ impl Sources {
         flags
     }
 
-    /// Source files that fd needs, in the order of the crate's list.
-    pub(crate) fn files(&self) -> Result<Vec<PathBuf>> {
+    /// Source files that fd needs: the optimized ones, then those that are rarely run.
+    pub(crate) fn parts(&self) -> Result<[Part; 2]> {
         let list = self.rocksdb.join("rocksdb_lib_sources.txt");
         let list =
             fs::read_to_string(&list).with_context(|| format!("cannot read {}", list.display()))?;
-        Ok(used_files(&self.rocksdb, &list))
+        Ok(parts(&self.rocksdb, &list))
     }
 }
 
@@ -143,15 +144,18 @@ fn known_feature(name: &str) -> bool {
     FEATURES.contains(&name) || name == "default"
 }
 
-fn used_files(root: &Path, list: &str) -> Vec<PathBuf> {
+fn parts(root: &Path, list: &str) -> [Part; 2] {
     let listed = list.lines().map(str::trim).filter(|line| !line.is_empty());
-    let mut sources: Vec<PathBuf> = listed
+    let (rare, frequent): (Vec<&str>, _) = listed
         // The crate contains its own generated version of this file.
         .filter(|source| *source != "util/build_version.cc" && is_used(source))
-        .map(|source| root.join("rocksdb").join(source))
-        .collect();
-    sources.push(root.join("build_version.cc"));
-    sources
+        .partition(|source| RARELY_RUN.iter().any(|rare| source.starts_with(rare)));
+    let path = |source: &str| root.join("rocksdb").join(source);
+    let rare = rare.into_iter().map(path).chain([root.join("build_version.cc")]);
+    [
+        Part { optimization: OPTIMIZED, sources: frequent.into_iter().map(path).collect() },
+        Part { optimization: QUICK_TO_COMPILE, sources: rare.collect() },
+    ]
 }
 
 fn is_used(source: &str) -> bool {
@@ -179,6 +183,20 @@ fn cpu_flags(cpuinfo: &str) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn used_files(root: &Path, list: &str) -> Vec<PathBuf> {
+        parts(root, list).into_iter().flat_map(|part| part.sources).collect()
+    }
+
+    #[test]
+    fn optimized_sources_come_first_and_include_those_that_are_not_listed() {
+        let list = "db/blob/blob_source.cc\ndb/memtable.cc\ndb/new_feature.cc\n";
+        let [first, second] = parts(Path::new("/c"), list);
+        let path = |source| Path::new("/c/rocksdb/db").join(source);
+        assert_eq!((first.optimization, second.optimization), (OPTIMIZED, QUICK_TO_COMPILE));
+        assert_eq!(first.sources, ["memtable.cc", "new_feature.cc"].map(path));
+        assert_eq!(second.sources[0], path("blob/blob_source.cc"));
+    }
 
     #[test]
     fn build_version_cc_is_taken_from_the_crate_and_not_from_the_rocksdb_sources() {

@@ -13,6 +13,8 @@ use std::time::Instant;
 
 use anyhow::{Context, Result, bail};
 
+use crate::run;
+
 /// Size of a translation unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct UnitSize {
@@ -25,11 +27,35 @@ struct UnitSize {
 /// Ten units for RocksDB, for machines with many cores or little memory.
 const SMALL: UnitSize = UnitSize { sources: 30, bytes: 2_000_000_000 };
 /// Four units for RocksDB, which take less processor time than ten.
-const LARGE: UnitSize = UnitSize { sources: 75, bytes: 4_000_000_000 };
+const LARGE: UnitSize = UnitSize { sources: 80, bytes: 4_000_000_000 };
 /// Maximum number of cores that large units keep busy.
 const CORES_FOR_LARGE: usize = 2;
 /// File with the memory limit of a container in bytes, or `max`.
 const CONTAINER_LIMIT: &str = "/sys/fs/cgroup/memory.max";
+
+/// Source files that are compiled with one level of optimization.
+#[derive(Debug)]
+pub(crate) struct Part {
+    /// Flag of the compiler, such as `-O2`.
+    pub(crate) optimization: &'static str,
+    pub(crate) sources: Vec<PathBuf>,
+}
+
+impl Part {
+    /// Divides the sources into units of about equal length, with at most `most` files each.
+    fn units(&self, most: usize) -> impl Iterator<Item = Unit<'_>> {
+        let count = self.sources.len().div_ceil(most).max(1);
+        let chunks = self.sources.chunks(self.sources.len().div_ceil(count).max(1));
+        chunks.map(|sources| Unit { optimization: self.optimization, sources })
+    }
+}
+
+/// Source files that are compiled together.
+#[derive(Clone, Copy, Debug)]
+struct Unit<'a> {
+    optimization: &'static str,
+    sources: &'a [PathBuf],
+}
 
 #[derive(Debug)]
 pub(crate) struct Build<'a> {
@@ -41,13 +67,14 @@ pub(crate) struct Build<'a> {
 
 impl Build<'_> {
     /// Compiles the source files in groups and packs the objects into the library `archive`.
-    pub(crate) fn archive(&self, sources: &[PathBuf], archive: &Path) -> Result<()> {
+    /// The most optimized part must come first.
+    pub(crate) fn archive(&self, parts: &[Part], archive: &Path) -> Result<()> {
         let started = Instant::now();
         let cores = thread::available_parallelism().map_or(1, usize::from);
         let meminfo = fs::read_to_string("/proc/meminfo").unwrap_or_default();
         let limit = fs::read_to_string(CONTAINER_LIMIT).unwrap_or_default();
         let (size, jobs) = plan(cores, available_bytes(&meminfo, &limit));
-        let units: Vec<_> = sources.chunks(size.sources).collect();
+        let units: Vec<_> = parts.iter().flat_map(|part| part.units(size.sources)).collect();
         let (next, done) = (AtomicUsize::new(0), AtomicUsize::new(0));
         let worker = || -> Result<Vec<PathBuf>> {
             let mut objects = Vec::new();
@@ -67,9 +94,23 @@ impl Build<'_> {
             }
             Ok(())
         })?;
-        // Sorted, so that the same sources result in the same archive, whichever thread was faster.
         objects.sort();
-        let status = Command::new("ar").arg("crs").arg(archive).args(&objects).status();
+        self.pack(&objects, archive)
+    }
+
+    /// Links the objects into one and makes a library of it.
+    ///
+    /// Many objects contain the same inline function or template, and a linker keeps the copy that
+    /// it reads first. Here that is the optimized one. From a library with several objects, a
+    /// linker could read an unoptimized one first.
+    fn pack(&self, objects: &[PathBuf], archive: &Path) -> Result<()> {
+        let all = self.folder.join("all.o");
+        let mut link = rust_lld().unwrap_or_else(|| Command::new("ld"));
+        let status = link.arg("-r").args(objects).arg("-o").arg(&all).status();
+        if !status.context("cannot run the linker")?.success() {
+            bail!("the linker cannot join the objects");
+        }
+        let status = Command::new("ar").arg("crs").arg(archive).arg(&all).status();
         if !status.context("cannot run `ar`")?.success() {
             bail!("`ar` failed");
         }
@@ -77,32 +118,42 @@ impl Build<'_> {
     }
 
     /// Compiles a group of source files together. If they conflict, they are compiled one by one.
-    fn unit(&self, index: usize, sources: &[PathBuf]) -> Result<Vec<PathBuf>> {
-        let unit = self.folder.join(format!("unit-{index:02}.cc"));
+    fn unit(&self, index: usize, unit: Unit<'_>) -> Result<Vec<PathBuf>> {
+        let compile = |source: &Path, object: &Path, errors: Stdio| -> Result<bool> {
+            let mut command = Command::new(self.compiler);
+            command.arg(unit.optimization).args(self.flags).stderr(errors);
+            let status = command.arg("-c").arg(source).arg("-o").arg(object).status();
+            Ok(status.with_context(|| format!("cannot run {}", self.compiler))?.success())
+        };
+        let file = self.folder.join(format!("unit-{index:02}.cc"));
         let include = |source: &PathBuf| format!("#include \"{}\"\n", source.display());
-        fs::write(&unit, sources.iter().map(include).collect::<String>())?;
-        let object = unit.with_extension("o");
-        if self.compile(&unit, &object, Stdio::null())? {
+        fs::write(&file, unit.sources.iter().map(include).collect::<String>())?;
+        let object = file.with_extension("o");
+        if compile(&file, &object, Stdio::null())? {
             return Ok(vec![object]);
         }
         eprintln!("xtask: unit {index} does not compile as one, taking its files one by one");
         let mut objects = Vec::new();
-        for (number, source) in sources.iter().enumerate() {
+        for (number, source) in unit.sources.iter().enumerate() {
             let object = self.folder.join(format!("unit-{index:02}-{number:02}.o"));
-            if !self.compile(source, &object, Stdio::inherit())? {
+            if !compile(source, &object, Stdio::inherit())? {
                 bail!("{} does not compile", source.display());
             }
             objects.push(object);
         }
         Ok(objects)
     }
+}
 
-    fn compile(&self, source: &Path, object: &Path, errors: Stdio) -> Result<bool> {
-        let mut command = Command::new(self.compiler);
-        command.args(self.flags).arg("-c").arg(source).arg("-o").arg(object).stderr(errors);
-        let status = command.status().with_context(|| format!("cannot run {}", self.compiler))?;
-        Ok(status.success())
-    }
+/// Returns the linker that comes with Rust, if it is there. It takes one second for RocksDB, and
+/// GNU ld takes forty.
+fn rust_lld() -> Option<Command> {
+    let libraries = run::output("rustc", &["--print", "target-libdir"]).ok()?;
+    let path = Path::new(libraries.trim()).with_file_name("bin").join("rust-lld");
+    let flavor = ["-flavor", "gnu"];
+    let mut linker = Command::new(&path);
+    linker.args(flavor);
+    run::works(path.to_str()?, &[&flavor[..], &["--version"]].concat()).then_some(linker)
 }
 
 fn claim(next: &AtomicUsize, len: usize) -> Option<usize> {
@@ -171,6 +222,42 @@ mod tests {
     }
 
     #[test]
+    fn sources_are_divided_into_units_of_about_equal_length() {
+        let lengths = |files: usize| {
+            let part = Part { optimization: "-O2", sources: vec![PathBuf::new(); files] };
+            part.units(30).map(|unit| unit.sources.len()).collect::<Vec<_>>()
+        };
+        assert_eq!(lengths(31), [16, 15]);
+        assert_eq!(lengths(60), [30, 30]);
+        assert!(lengths(0).is_empty());
+    }
+
+    #[test]
+    fn program_gets_the_optimized_copy_of_a_function_that_both_parts_contain() {
+        let folder = std::env::temp_dir().join(format!("xtask-parts-{}", std::process::id()));
+        fs::create_dir_all(&folder).expect("a writable temporary folder");
+        let write = |name: &str, text: &str| {
+            fs::write(folder.join(name), text).expect("a writable temporary folder");
+            folder.join(name)
+        };
+        let shared = "#ifndef __OPTIMIZE__\n#define __OPTIMIZE__ 0\n#endif\n\
+                      [[gnu::used]] inline int optimized() { return __OPTIMIZE__; }\n";
+        let calling = format!("{shared}int rare() {{ return optimized(); }}\n");
+        let parts = [
+            Part { optimization: "-O2", sources: vec![write("frequent.cc", shared)] },
+            Part { optimization: "-O0", sources: vec![write("rare.cc", &calling)] },
+        ];
+        let (archive, program) = (folder.join("libx.a"), folder.join("program"));
+        let build = Build { compiler: "c++", flags: &[], folder: &folder };
+        build.archive(&parts, &archive).expect("both files compile");
+        let main = write("main.cc", "int rare();\nint main() { return rare(); }\n");
+        let linked = Command::new("c++").args([&main, &archive]).arg("-o").arg(&program).status();
+        assert!(linked.expect("c++ runs").success());
+        assert_eq!(Command::new(&program).status().expect("it runs").code(), Some(1));
+        fs::remove_dir_all(&folder).expect("a writable temporary folder");
+    }
+
+    #[test]
     fn conflicting_sources_are_compiled_one_by_one() {
         let folder = std::env::temp_dir().join(format!("xtask-unity-{}", std::process::id()));
         fs::create_dir_all(&folder).expect("a writable temporary folder");
@@ -182,7 +269,8 @@ mod tests {
         });
         let archive = folder.join("libx.a");
         let build = Build { compiler: "c++", flags: &["-w".to_owned()], folder: &folder };
-        build.archive(&sources, &archive).expect("both files compile alone");
+        let part = Part { optimization: "-O0", sources: sources.into() };
+        build.archive(&[part], &archive).expect("both files compile alone");
         assert!(archive.is_file());
         assert!(folder.join("unit-00-01.o").is_file());
         fs::remove_dir_all(&folder).expect("a writable temporary folder");
