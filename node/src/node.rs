@@ -36,6 +36,7 @@ use domain::money::Money;
 use geo_index::Couriers;
 use raft::{CityHandle, WallClock};
 use search::MenuIndex;
+use std::borrow::Borrow;
 use std::net::SocketAddr;
 use std::ops::Deref;
 use std::sync::Arc;
@@ -57,14 +58,17 @@ const FOUNDING_PAUSE_MOST: Duration = Duration::from_millis(400);
 
 /// Everything that request handlers can use. A handler lists the fields of [`NodeParts`] that it
 /// needs as its parameters. Each request clones the state several times, so it is one pointer.
+///
+/// The parts are behind a trait object. Otherwise the compiler proves many times for each route
+/// that all of them are `Send`, which takes a third of this crate's build.
 #[derive(Clone)]
-pub(crate) struct AppState(Arc<NodeParts>);
+pub(crate) struct AppState(Arc<dyn Borrow<NodeParts> + Send + Sync>);
 
 impl Deref for AppState {
     type Target = NodeParts;
 
     fn deref(&self) -> &NodeParts {
-        &self.0
+        (*self.0).borrow()
     }
 }
 
