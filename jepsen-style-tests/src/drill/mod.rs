@@ -22,16 +22,31 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// Number of orders that must be acknowledged before a fault and again after it.
-const ORDERS_BETWEEN: u64 = 150;
-/// Time within which `ORDERS_BETWEEN` orders must be acknowledged. It limits how long a cluster
-/// with a majority may acknowledge nothing.
+/// Time within which `DrillLoad::orders_between` orders must be acknowledged. It limits how long a
+/// cluster with a majority may acknowledge nothing.
 const GOES_ON_WITHIN: Duration = Duration::from_secs(30);
 /// Upper limit of the random number of orders that a test waits for before a fault. That many take
 /// about two seconds.
 const ORDERS_OF_A_MOMENT: usize = 200;
 /// Maximum number of printed violations.
 const SHOWN: usize = 10;
+
+/// Amount of orders in a run. Each order is read from every node at the end, which takes as long as
+/// placing it.
+#[derive(Clone, Copy, Debug)]
+pub struct DrillLoad {
+    /// Minimum time between two orders of a client.
+    pace: Duration,
+    /// Number of orders that must be acknowledged before a fault and again after it.
+    orders_between: u64,
+}
+
+impl DrillLoad {
+    /// Keeps three unoptimized nodes on two cores busy.
+    pub const FULL: Self = Self { pace: Duration::from_millis(50), orders_between: 150 };
+    /// For a test with many steps.
+    pub const LIGHT: Self = Self { pace: Duration::from_millis(150), orders_between: 40 };
+}
 
 /// A cluster under load.
 #[derive(Debug)]
@@ -41,6 +56,7 @@ pub struct DrillRun {
     /// Random number generator of the run.
     pub random: Random,
     load: RunningWorkload,
+    orders_between: u64,
     recorder: Arc<Recorder>,
     operator: String,
     shop: Arc<Shop>,
@@ -55,6 +71,19 @@ impl DrillRun {
     /// # Errors
     /// If the cluster does not start.
     pub async fn begin(name: &'static str, root: &Path, setup: ClusterSetup) -> Result<Self> {
+        Self::begin_with(name, root, setup, DrillLoad::FULL).await
+    }
+
+    /// Starts a run like [`Self::begin`], with this load.
+    ///
+    /// # Errors
+    /// If the cluster does not start.
+    pub async fn begin_with(
+        name: &'static str,
+        root: &Path,
+        setup: ClusterSetup,
+        DrillLoad { pace, orders_between }: DrillLoad,
+    ) -> Result<Self> {
         let place = TestFolder::take(name, root).await?;
         let mut random = Random::new(place.seed);
         let mut cluster = Cluster::start(&place.dir, setup).await?;
@@ -82,8 +111,9 @@ impl DrillRun {
         let operator = shop.operator.clone();
         let scene =
             Scene::set(Arc::clone(&shop), cluster.doors(), Arc::clone(&recorder), place.seed)?;
-        let load = RunningWorkload::rush(&Arc::new(scene), &mut random);
-        let mut run = Self { cluster, random, load, recorder, operator, shop, place };
+        let load = RunningWorkload::rush(&Arc::new(scene), &mut random, pace);
+        let mut run =
+            Self { cluster, random, load, orders_between, recorder, operator, shop, place };
         run.go_on().await?;
         Ok(run)
     }
@@ -93,7 +123,7 @@ impl DrillRun {
     /// # Errors
     /// If the orders are not acknowledged in time.
     pub async fn go_on(&mut self) -> Result<()> {
-        self.load.more(ORDERS_BETWEEN, GOES_ON_WITHIN).await
+        self.load.more(self.orders_between, GOES_ON_WITHIN).await
     }
 
     /// Waits for a random, small number of acknowledged orders, so that the next fault hits the

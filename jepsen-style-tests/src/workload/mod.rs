@@ -297,9 +297,9 @@ impl RunningWorkload {
         Self::with(scene, random, |crowd| crowd.let_in(workload))
     }
 
-    /// Starts customers who only place orders, many a second.
-    pub(crate) fn rush(scene: &Arc<Scene>, random: &mut Random) -> Self {
-        Self::with(scene, random, rush::let_in)
+    /// Starts customers who only place orders, each at most once in `pace`.
+    pub(crate) fn rush(scene: &Arc<Scene>, random: &mut Random, pace: Duration) -> Self {
+        Self::with(scene, random, |crowd| rush::let_in(crowd, pace))
     }
 
     fn with(

@@ -14,14 +14,12 @@ use tokio::time::Instant;
 const FAR_EVERY: u64 = 4;
 /// Number of clients. Several share a customer.
 const PEOPLE: usize = 6;
-/// Minimum time between two orders of a client. Limits the number of orders to compare at the end.
-const PACE: Duration = Duration::from_millis(50);
 /// Time within which each open order gets a definite answer after all faults have ended.
 const SETTLE_WITHIN: Duration = Duration::from_secs(30);
 
-pub(super) fn let_in(crowd: &mut ClientSpawner<'_>) {
+pub(super) fn let_in(crowd: &mut ClientSpawner<'_>, pace: Duration) {
     for _ in 0..PEOPLE {
-        let worker = crowd.worker(PACE);
+        let worker = crowd.worker(pace);
         crowd.people.spawn(order(worker));
     }
 }
