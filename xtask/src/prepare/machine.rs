@@ -37,16 +37,19 @@ pub(crate) fn check() -> Result<()> {
     if missing.is_empty() {
         return Ok(());
     }
-    let packages = missing.join(" ");
+    let lacking = missing.join(" ");
+    // Clang is not required, but it shortens the build.
+    let wanted = [&missing[..], &["clang"]].concat();
+    let packages = wanted.join(" ");
     if may_install() {
         eprintln!("xtask: installing {packages}");
-        install(&missing)?;
+        install(&wanted)?;
         if self::missing().is_empty() {
             return Ok(());
         }
     }
     bail!(
-        "this machine lacks: {packages}\n\
+        "this machine lacks: {lacking}\n\
          Debian, Ubuntu:  sudo apt-get install {packages}\n\
          Fedora:          sudo dnf install gcc-c++ clang clang-devel\n\
          Arch:            sudo pacman -S gcc clang\n\
@@ -61,8 +64,7 @@ fn missing() -> Vec<&'static str> {
         missing.push("g++");
     }
     if !library_folders().iter().any(|folder| holds_libclang(folder)) {
-        // The compiler is not required, but shortens the build.
-        missing.extend(["libclang-dev", "clang"]);
+        missing.push("libclang-dev");
     }
     missing
 }

@@ -94,6 +94,7 @@ impl Build<'_> {
             }
             Ok(())
         })?;
+        // Puts the optimized objects first, whichever thread was faster.
         objects.sort();
         self.pack(&objects, archive)
     }
