@@ -39,6 +39,7 @@ use faults::Faults;
 use people::{SimulatedClient, Title, nothing};
 use raft::Role;
 use rpc::{NodeRequest, NodeResponse};
+use rustix::time::{ClockId, clock_gettime};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use stage::{Phase, Stage, proposal};
@@ -61,9 +62,9 @@ const RECOVERY: Duration = Duration::from_secs(30);
 const LATE: Duration = Duration::from_secs(6);
 /// Maximum duration of a run in simulated time.
 const LONGEST: Duration = Duration::from_secs(300);
-/// Maximum duration of a run in real time, also on a busy machine. A longer run is an error of the
-/// test harness.
-const PATIENCE: Duration = Duration::from_secs(600);
+/// Maximum processor time of a run, in seconds. A longer run is an error of the test harness. Time
+/// by the clock has no limit, because CI runs the simulation at idle priority.
+const PATIENCE_S: i64 = 600;
 
 /// Prefix of the folders with the files of simulated nodes.
 const FOLDER: &str = "fdsim-";
@@ -127,8 +128,7 @@ pub fn run(plan: &SimulationPlan, root: &Path) -> Result<(Report, History)> {
     }
     let crowd = people_of(stage.clone(), random.fork());
     sim.client("people", crowd);
-    let lived =
-        catch_unwind(AssertUnwindSafe(|| drive(&stage, &mut sim, &mut faults, &mut watch, began)));
+    let lived = catch_unwind(AssertUnwindSafe(|| drive(&stage, &mut sim, &mut faults, &mut watch)));
     match lived {
         Ok(lived) => lived?,
         Err(panic) => stage.complain(format!("panic: {}", words_of(&*panic))),
@@ -176,11 +176,11 @@ fn drive(
     sim: &mut Sim<'static>,
     faults: &mut Faults,
     watch: &mut Watch,
-    began: Instant,
 ) -> Result<()> {
     let (mut faulty_since, mut healed_at) = (None, None);
     loop {
-        anyhow::ensure!(began.elapsed() < PATIENCE, "the simulation takes too long");
+        let used = clock_gettime(ClockId::ProcessCPUTime);
+        anyhow::ensure!(used.tv_sec < PATIENCE_S, "the simulation takes too long");
         let now = sim.elapsed();
         faults.turn_clocks(stage, sim);
         match stage.phase() {
