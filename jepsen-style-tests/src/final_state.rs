@@ -17,8 +17,9 @@ use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, interval};
 
-/// Number of concurrent reads at each node.
-const READERS: usize = 8;
+/// Number of concurrent reads at each node. Linearizable reads that wait together share one
+/// exchange with the leader.
+const READERS: usize = 24;
 /// Time within which a read must get a definite answer.
 const ANSWERED_WITHIN: Duration = Duration::from_secs(30);
 /// Interval between two attempts of a read.

@@ -3,7 +3,7 @@
 
 use super::{print, say};
 use crate::cluster::ClusterSetup;
-use crate::drill::{DrillRun, Loss};
+use crate::drill::{DrillLoad, DrillRun, Loss};
 use anyhow::Result;
 use clap::Args;
 use std::fmt::Write as _;
@@ -69,7 +69,7 @@ pub(super) async fn restore(options: Options) -> Result<u8> {
 async fn lose_and_restore(out: &Path, seconds: u64) -> Result<Loss> {
     let setup =
         ClusterSetup { backup: true, backup_every_s: Some(EVERY_S), ..ClusterSetup::default() };
-    let mut run = Box::pin(DrillRun::begin("restore", out, setup)).await?;
+    let mut run = Box::pin(DrillRun::begin("restore", out, setup, DrillLoad::FULL)).await?;
     run.backed_up().await?;
     // The loss must hit any moment between two uploads.
     let more = Duration::from_secs_f64(run.random.fraction() * f64::from(EVERY_S));

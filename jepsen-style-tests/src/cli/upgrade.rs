@@ -2,7 +2,7 @@
 
 use super::{print, say};
 use crate::cluster::{ClusterSetup, Release};
-use crate::drill::DrillRun;
+use crate::drill::{DrillLoad, DrillRun};
 use crate::programs::use_fdnode;
 use anyhow::Result;
 use clap::Args;
@@ -32,7 +32,7 @@ pub(super) async fn upgrade(options: Options) -> Result<u8> {
     std::fs::create_dir_all(&out)?;
     let out = out.canonicalize()?;
     let setup = ClusterSetup { certificates: true, ..ClusterSetup::default() };
-    let mut run = Box::pin(DrillRun::begin("upgrade", &out, setup)).await?;
+    let mut run = Box::pin(DrillRun::begin("upgrade", &out, setup, DrillLoad::FULL)).await?;
     say("three nodes of the old release take orders");
     Box::pin(run.upgrade(&old, &new, say)).await?;
     let level = run.raise_level().await?;

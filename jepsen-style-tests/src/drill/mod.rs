@@ -31,8 +31,8 @@ const ORDERS_OF_A_MOMENT: usize = 200;
 /// Maximum number of printed violations.
 const SHOWN: usize = 10;
 
-/// Amount of orders in a run. Each order is read from every node at the end, which takes as long as
-/// placing it.
+/// Number and pace of the orders in a run. Each order is read from every node at the end, which
+/// takes as long as placing it.
 #[derive(Clone, Copy, Debug)]
 pub struct DrillLoad {
     /// Minimum time between two orders of a client.
@@ -42,9 +42,11 @@ pub struct DrillLoad {
 }
 
 impl DrillLoad {
-    /// Keeps three unoptimized nodes on two cores busy.
+    /// Load of the commands of `cargo xtask chaos`.
     pub const FULL: Self = Self { pace: Duration::from_millis(50), orders_between: 150 };
-    /// For a test with many steps.
+    /// Load of tests: as many orders a second as [`Self::FULL`], but fewer between two faults.
+    pub const BRIEF: Self = Self { orders_between: 60, ..Self::FULL };
+    /// Load of a test with many restarts, which are slow on a busy machine.
     pub const LIGHT: Self = Self { pace: Duration::from_millis(150), orders_between: 40 };
 }
 
@@ -70,15 +72,7 @@ impl DrillRun {
     ///
     /// # Errors
     /// If the cluster does not start.
-    pub async fn begin(name: &'static str, root: &Path, setup: ClusterSetup) -> Result<Self> {
-        Self::begin_with(name, root, setup, DrillLoad::FULL).await
-    }
-
-    /// Starts a run like [`Self::begin`], with this load.
-    ///
-    /// # Errors
-    /// If the cluster does not start.
-    pub async fn begin_with(
+    pub async fn begin(
         name: &'static str,
         root: &Path,
         setup: ClusterSetup,

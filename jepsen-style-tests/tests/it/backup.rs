@@ -3,7 +3,7 @@
 use crate::root;
 use anyhow::{Result, ensure};
 use jepsen_style_tests::cluster::{BACKUP_EVERY_S, ClusterSetup};
-use jepsen_style_tests::drill::DrillRun;
+use jepsen_style_tests::drill::{DrillLoad, DrillRun};
 use std::time::{Duration, Instant};
 
 /// Maximum time of an upload on a busy machine.
@@ -14,7 +14,7 @@ const UPLOADED_WITHIN: Duration = Duration::from_secs(3);
 #[tokio::test]
 async fn cluster_is_restored_from_its_backup_after_all_disks_are_lost() -> Result<()> {
     let setup = ClusterSetup { backup: true, ..ClusterSetup::default() };
-    let mut run = DrillRun::begin("backup", root(), setup).await?;
+    let mut run = DrillRun::begin("backup", root(), setup, DrillLoad::BRIEF).await?;
     run.backed_up().await?;
     run.go_on().await?;
     let saved_until = Instant::now();

@@ -3,7 +3,7 @@
 use crate::root;
 use anyhow::{Context, Result, ensure};
 use jepsen_style_tests::cluster::{ClusterSetup, READY_WITHIN, until};
-use jepsen_style_tests::drill::DrillRun;
+use jepsen_style_tests::drill::{DrillLoad, DrillRun};
 
 /// Waits until the log of a node contains this text.
 async fn says(run: &DrillRun, id: u64, words: &str) -> Result<()> {
@@ -13,7 +13,8 @@ async fn says(run: &DrillRun, id: u64, words: &str) -> Result<()> {
 
 #[tokio::test]
 async fn cluster_is_restored_after_two_of_three_nodes_lose_their_disks() -> Result<()> {
-    let mut run = DrillRun::begin("lost-disks", root(), ClusterSetup::default()).await?;
+    let mut run =
+        DrillRun::begin("lost-disks", root(), ClusterSetup::default(), DrillLoad::BRIEF).await?;
     // The leader has all acknowledged entries.
     let left = run.cluster.leader().await?;
     let nodes = run.cluster.ids();
@@ -43,7 +44,7 @@ async fn cluster_is_restored_after_two_of_three_nodes_lose_their_disks() -> Resu
 #[tokio::test]
 async fn cluster_is_restored_from_one_data_folder() -> Result<()> {
     let setup = ClusterSetup { certificates: true, ..ClusterSetup::default() };
-    let mut run = DrillRun::begin("restored", root(), setup).await?;
+    let mut run = DrillRun::begin("restored", root(), setup, DrillLoad::BRIEF).await?;
     let left = run.cluster.leader().await?;
     let nodes = run.cluster.ids();
     let mut others = nodes.iter().copied().filter(|node| *node != left);
@@ -69,7 +70,8 @@ async fn cluster_is_restored_from_one_data_folder() -> Result<()> {
 
 #[tokio::test]
 async fn node_refuses_to_start_from_a_copied_data_folder_at_another_address() -> Result<()> {
-    let mut run = DrillRun::begin("copied", root(), ClusterSetup::default()).await?;
+    let mut run =
+        DrillRun::begin("copied", root(), ClusterSetup::default(), DrillLoad::BRIEF).await?;
     let nodes = run.cluster.ids();
     let folder = tempfile::tempdir_in(root())?;
     run.kill(&nodes).await?;

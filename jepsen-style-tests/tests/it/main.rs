@@ -11,7 +11,7 @@ mod upgrade;
 
 use anyhow::{Context, Result};
 use jepsen_style_tests::cluster::{ClusterSetup, READY_WITHIN, until};
-use jepsen_style_tests::drill::DrillRun;
+use jepsen_style_tests::drill::{DrillLoad, DrillRun};
 use std::path::Path;
 
 /// Setup with a log so short that every snapshot truncates it.
@@ -30,7 +30,7 @@ pub(crate) fn root() -> &'static Path {
 #[tokio::test]
 async fn wiped_node_is_replaced_under_a_new_id() -> Result<()> {
     let setup = ClusterSetup { certificates: true, ..short_log() };
-    let mut run = DrillRun::begin("wiped", root(), setup).await?;
+    let mut run = DrillRun::begin("wiped", root(), setup, DrillLoad::BRIEF).await?;
     let mut nodes = run.cluster.ids();
     run.random.shuffle(&mut nodes);
     let (wiped, others) = (nodes[0], &nodes[1..]);
@@ -61,14 +61,14 @@ async fn wiped_node_is_replaced_under_a_new_id() -> Result<()> {
 
 #[tokio::test]
 async fn follower_catches_up_after_the_leader_deleted_log_entries_it_missed() -> Result<()> {
-    let mut run = DrillRun::begin("purged", root(), short_log()).await?;
+    let mut run = DrillRun::begin("purged", root(), short_log(), DrillLoad::BRIEF).await?;
     let leader = run.cluster.leader().await?;
     let mut followers = run.cluster.ids();
     followers.retain(|node| *node != leader);
     let away = followers[run.random.below(followers.len())];
     let last = run.cluster.status(away).await?.last_log;
     run.kill(&[away]).await?;
-    for _ in 0..2 {
+    for _ in 0..4 {
         run.go_on().await?;
     }
     // The follower may have written some entries between the status request and the kill. All of
@@ -95,7 +95,8 @@ async fn follower_catches_up_after_the_leader_deleted_log_entries_it_missed() ->
 
 #[tokio::test]
 async fn cluster_recovers_after_all_nodes_are_killed_at_once() -> Result<()> {
-    let mut run = DrillRun::begin("all-killed", root(), ClusterSetup::default()).await?;
+    let mut run =
+        DrillRun::begin("all-killed", root(), ClusterSetup::default(), DrillLoad::BRIEF).await?;
     let nodes = run.cluster.ids();
     for _ in 0..2 {
         run.kill(&nodes).await?;

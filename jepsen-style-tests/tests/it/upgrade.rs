@@ -9,7 +9,7 @@ use jepsen_style_tests::drill::{DrillLoad, DrillRun};
 #[tokio::test]
 async fn cluster_is_upgraded_under_load() -> Result<()> {
     let setup = ClusterSetup { newest_level: Some(1), ..ClusterSetup::default() };
-    let mut run = DrillRun::begin_with("upgraded", root(), setup, DrillLoad::LIGHT).await?;
+    let mut run = DrillRun::begin("upgraded", root(), setup, DrillLoad::LIGHT).await?;
     let (old, new) = (Release::built(Some(1))?, Release::built(None)?);
     run.upgrade(&old, &new, |what| eprintln!("{what}")).await?;
     let level = run.raise_level().await?;
