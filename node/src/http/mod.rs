@@ -400,7 +400,7 @@ pub(crate) fn router(parts: AppState, cors: CorsLayer) -> Router {
     let parameters = names::Parameters::of(&document);
     let frame = frame::Frame { parts: parts.clone(), parameters, cors: origins::Cors::of(cors) };
     router
-        .merge(openapi::routes(&document))
+        .merge(openapi::routes())
         .merge(apps::routes())
         .route("/.well-known/jwks.json", axum::routing::get(sessions::jwks))
         .layer(from_fn_with_state(Arc::new(frame), frame::frame))

@@ -9,6 +9,7 @@ use axum::response::{Html, IntoResponse};
 use axum::routing::get;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 use utoipa::OpenApi;
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 
@@ -100,11 +101,10 @@ fn open_in(schema: &mut Value, closed: &BTreeMap<String, Value>) {
 }
 
 /// Routes of the document: `/openapi.json`, `/docs` and `/docs/errors/{code}`.
-pub(super) fn routes<S: Clone + Send + Sync + 'static>(
-    document: &utoipa::openapi::OpenApi,
-) -> Router<S> {
-    let json: &'static str = with_examples(document).leak();
-    let json = move || async move { ([(header::CONTENT_TYPE, "application/json")], json) };
+pub(super) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
+    // Made at the first request, so that the node starts sooner.
+    static JSON: LazyLock<String> = LazyLock::new(super::document);
+    let json = async || ([(header::CONTENT_TYPE, "application/json")], JSON.as_str());
     Router::new()
         .route("/openapi.json", get(json))
         .route("/docs", get(|| async { Html(DOCS_PAGE) }))
