@@ -87,13 +87,26 @@ pub(crate) async fn caught_up(url: &reqwest::Url) {
 /// Waits until a node has applied all confirmed writes, and returns its last log entry.
 async fn applied(port: u16) -> Option<u64> {
     loop {
-        let city = look(port, |node| node.city.clone())?;
+        let (city, members) = look(port, |node| (node.city.clone(), node.members.clone()))?;
+        let applied = city.applied();
+        // Asking the leader takes more processor time than most requests.
+        if last_entry(&members).is_some_and(|last| last <= applied) {
+            return Some(applied);
+        }
         match city.read_barrier(ASK_WITHIN).await {
             Ok(index) => return Some(index),
             Err(ReadError::Stopped) => return None,
             Err(_) => {}
         }
     }
+}
+
+/// Returns the highest index in the logs of the nodes with these HTTP ports. No confirmed write has
+/// a higher one. `None` unless all of them run and have a log.
+fn last_entry(members: &[u16]) -> Option<u64> {
+    let nodes = NODES.lock();
+    let last = |port| nodes.get(port)?.city.status().last_log;
+    members.iter().map(last).try_fold(0, |highest, last| Some(highest.max(last?)))
 }
 
 async fn derived(port: u16, index: u64, searches: bool) {
