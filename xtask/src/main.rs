@@ -80,7 +80,7 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["release", rest @ ..] => release::release(rest),
         ["web", rest @ ..] => web::web(rest),
         ["peers"] => {
-            peers::install();
+            peers::install_all();
             Ok(())
         }
         [] | ["help" | "--help" | "-h"] => {

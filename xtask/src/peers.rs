@@ -20,10 +20,12 @@ use crate::{run, web};
 const PYTHON: &[(&str, &[&str])] = &[
     ("localstripe", &["localstripe==1.15.10", "aiohttp==3.14.5", "python-dateutil==2.9.0.post0"]),
     ("standardwebhooks", &["standardwebhooks==1.1.0"]),
-    ("schemathesis", &["schemathesis==4.32.5"]),
-    ("moto", &["moto[server]==5.2.7"]),
     ("aiosmtpd", &["aiosmtpd==1.4.6", "atpublic==9.0.0", "attrs==26.1.0"]),
 ];
+
+/// Python environments for checks that are run by hand. They take minutes to install.
+const PYTHON_BY_HAND: &[(&str, &[&str])] =
+    &[("schemathesis", &["schemathesis==4.32.5"]), ("moto", &["moto[server]==5.2.7"])];
 
 /// Name of each program, its option to print the version, and its Debian package.
 const DEBIAN: &[(&str, &str, &str)] = &[
@@ -59,8 +61,18 @@ const COMPARED: &[(&str, &str, &str)] =
 /// the installation is complete.
 const STAMP: &str = "installed";
 
-/// Installs all programs. If one cannot be installed, this is reported, and tests that need it are
-/// skipped.
+/// Installs the programs for all tests, including those that are run by hand.
+pub(crate) fn install_all() {
+    install();
+    for (name, packages) in PYTHON_BY_HAND {
+        if let Err(why) = python(name, packages) {
+            eprintln!("xtask: no {name}: {why:#}");
+        }
+    }
+}
+
+/// Installs the programs that `cargo xtask test` uses. If one cannot be installed, this is
+/// reported, and tests that need it are skipped.
 pub(crate) fn install() {
     for (name, packages) in PYTHON {
         if let Err(why) = python(name, packages) {
