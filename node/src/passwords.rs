@@ -88,7 +88,7 @@ pub(crate) struct Passwords {
     arrived: Arc<Mutex<VecDeque<Weak<HashWork>>>>,
     /// Number of jobs that the threads of the lowest priority have finished.
     finished: Arc<AtomicU64>,
-    /// Hash of an invented password. It is checked if a login does not exist, so that the answer
+    /// Hash that belongs to no password. It is checked if a login does not exist, so that the answer
     /// takes the same time as for an existing one.
     nobody: Arc<str>,
 }
@@ -100,7 +100,8 @@ impl Passwords {
     /// # Errors
     /// If a first test of hashing fails.
     pub(crate) fn new(keys: CityKeys) -> Result<Self, HashingFailed> {
-        let nobody = Hasher::new()?.hash(&keys, "the password of nobody")?;
+        let nobody = encoded(&params()?, &[0; 16], &[0; HASH_BYTES]);
+        let nobody = nobody.map_err(|_| HashingFailed::Failed)?.to_string();
         let (queue, jobs) = mpsc::unbounded_channel::<HashJob>();
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let threads = (cores / 2).clamp(*AT_ONCE.start(), *AT_ONCE.end());
@@ -255,8 +256,7 @@ struct Hasher {
 
 impl Hasher {
     fn new() -> Result<Self, HashingFailed> {
-        let params = Params::new(MEMORY_KIB, PASSES, LANES, Some(HASH_BYTES))
-            .map_err(|_| HashingFailed::Failed)?;
+        let params = params()?;
         let memory = vec![Block::default(); params.block_count()];
         Ok(Self { argon2: Argon2::new(Algorithm::Argon2id, Version::V0x13, params), memory })
     }
@@ -293,14 +293,27 @@ impl Hasher {
         let mut out = [0; HASH_BYTES];
         let peppered = keys.pepper(password);
         self.argon2.hash_password_into_with_memory(&peppered, salt, &mut out, &mut self.memory)?;
-        Ok(PasswordHash {
-            algorithm: ARGON2ID_IDENT,
-            version: Some(Version::V0x13.into()),
-            params: ParamsString::try_from(self.argon2.params())?,
-            salt: Some(Salt::new(salt)?),
-            hash: Some(Output::new(&out)?),
-        })
+        encoded(self.argon2.params(), salt, &out)
     }
+}
+
+fn params() -> Result<Params, HashingFailed> {
+    Params::new(MEMORY_KIB, PASSES, LANES, Some(HASH_BYTES)).map_err(|_| HashingFailed::Failed)
+}
+
+/// Puts a hash into the form in which it is stored, with its parameters and its salt.
+fn encoded(
+    params: &Params,
+    salt: &[u8],
+    hash: &[u8],
+) -> argon2::password_hash::Result<PasswordHash> {
+    Ok(PasswordHash {
+        algorithm: ARGON2ID_IDENT,
+        version: Some(Version::V0x13.into()),
+        params: ParamsString::try_from(params)?,
+        salt: Some(Salt::new(salt)?),
+        hash: Some(Output::new(hash)?),
+    })
 }
 
 #[cfg(test)]
@@ -314,8 +327,10 @@ mod tests {
         assert!(phc.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"), "{phc}");
         assert!(!phc.contains("horse"));
         assert!(passwords.check("correct horse".into(), Some(phc.clone())).await.unwrap());
+        // The check of an unknown login has the same parameters, so it takes as long.
+        assert!(phc.split('$').take(4).eq(passwords.nobody.split('$').take(4)));
         assert!(!passwords.check("wrong horse".into(), Some(phc)).await.unwrap());
-        assert!(!passwords.check("the password of nobody".into(), None).await.unwrap());
+        assert!(!passwords.check("correct horse".into(), None).await.unwrap());
     }
 
     #[tokio::test]
