@@ -1,7 +1,7 @@
 //! Random claims, refunds and substitutions.
 
 use crate::claim::ClaimStatus;
-use crate::deadline::Due;
+use crate::deadline::{Deadline, Due};
 use crate::ids::RestaurantId;
 use crate::limits::ORDER_REFUNDS;
 use crate::money::Money;
@@ -305,6 +305,11 @@ proptest! {
             prop_assert!(led_on, "{:?}: {:?}", deadline, fired);
             prop_assert!(!script.city.deadlines.contains(&deadline));
             check(&script.city);
+            // Operators are alerted again and again until the gateway answers.
+            let stuck = |it: &Deadline| matches!(it.due, Due::MoneyStuck(_));
+            if stuck(&deadline) && script.city.deadlines.iter().all(stuck) {
+                break;
+            }
         }
         for order in script.city.orders.values() {
             prop_assert!(!order.awaits_answer());
