@@ -169,8 +169,13 @@ mod tests {
     }
 
     fn asked(route: &str, query: &str) -> Result<Vec<String>, String> {
-        let (_, document) = crate::http::documented_routes().split_for_parts();
-        let found = Parameters::of(&document).unknown(route, &Method::GET, query);
+        let route_with = |(route, names): (&str, &str)| {
+            let names = names.split(' ').map(str::to_owned).collect();
+            (route.to_owned(), HashMap::from([(Method::GET, names)]))
+        };
+        let routes = [("/restaurants", "lat lng cuisine max_fee"), ("/orders", "state limit")];
+        let parameters = Parameters { by_route: routes.map(route_with).into() };
+        let found = parameters.unknown(route, &Method::GET, query);
         found.map_err(|fail| fail.problem("", "").errors[0].detail.clone())
     }
 
@@ -179,10 +184,10 @@ mod tests {
         let place = "lat=43.5&lng=-5.9";
         for (route, query, meant) in [
             ("/restaurants", format!("{place}&cuisne=pizza"), "cuisine"),
-            ("/v1/restaurants", format!("{place}&max_fees=300"), "max_fee"),
-            ("/v1/search", "lat=43.5&long=-5.9&q=ramen".to_owned(), "lng"),
-            ("/v1/admin/orders", "stat=placed".to_owned(), "state"),
-            ("/v1/orders", "limits=5&read=stale".to_owned(), "limit"),
+            ("/restaurants", format!("{place}&max_fees=300"), "max_fee"),
+            ("/restaurants", "lat=43.5&long=-5.9".to_owned(), "lng"),
+            ("/orders", "stat=placed".to_owned(), "state"),
+            ("/orders", "limits=5&read=stale".to_owned(), "limit"),
         ] {
             let refused = asked(route, &query).unwrap_err();
             assert!(refused.contains(&format!("`{meant}`")), "{query}: {refused}");
@@ -196,7 +201,7 @@ mod tests {
             ("/restaurants", format!("{place}&after=7&read=stale"), vec![]),
             // `lang` is not taken for a misspelled `lng`, since `lng` is present.
             ("/restaurants", format!("{place}&lang=es&_=17"), vec!["lang", "_"]),
-            ("/v1/orders", "utm_source=mail&&limit=5".to_owned(), vec!["utm_source"]),
+            ("/orders", "utm_source=mail&&limit=5".to_owned(), vec!["utm_source"]),
             ("/nowhere", "cuisne=pizza".to_owned(), vec![]),
         ] {
             assert_eq!(asked(route, &query).unwrap(), ignored, "{query}");

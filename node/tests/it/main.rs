@@ -41,6 +41,7 @@ mod moderation;
 mod money;
 mod nav;
 mod notices;
+mod openapi;
 mod own_data;
 mod pickup;
 mod plans;
@@ -67,3 +68,7 @@ mod tracking;
 mod vault;
 mod walks;
 mod webhooks;
+
+/// Memory allocator of `fdnode`, so that the nodes in this process use it too.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -213,6 +213,8 @@ async fn misspelled_query_parameter_is_reported_and_unknown_ones_are_ignored() {
     let place = door();
     for (path, said) in [
         (format!("/restaurants?{place}&cuisne=pizza"), "`cuisine`"),
+        (format!("/v1/restaurants?{place}&max_fees=300"), "`max_fee`"),
+        ("/v1/orders?limits=5&read=stale".to_owned(), "`limit`"),
         (format!("/restaurants?{place}&sort=ratings"), "`rating`"),
         (format!("/v1/search?{place}&q=ramen&open=true"), "`open_now`"),
         ("/v1/admin/orders?state=acepted".to_owned(), "`accepted`"),

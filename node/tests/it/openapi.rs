@@ -1,0 +1,68 @@
+//! Tests the API document that `fdnode` generates from its routes.
+//!
+//! These are not unit tests, because a unit test that uses the routes makes the compiler generate
+//! the code of all handlers a second time.
+
+use api::version::VERSION;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::process::Command;
+
+fn document() -> Value {
+    let printed = Command::new(env!("CARGO_BIN_EXE_fdnode")).arg("--contract").output().unwrap();
+    serde_json::from_slice::<Value>(&printed.stdout).unwrap()["openapi"].take()
+}
+
+#[test]
+fn schema_references_in_the_openapi_document_resolve() {
+    let document = document();
+    let mut open = vec![&document];
+    let mut references = 0;
+    while let Some(value) = open.pop() {
+        if let Some(reference) = value.get("$ref").and_then(Value::as_str) {
+            references += 1;
+            let target = reference.strip_prefix('#').and_then(|path| document.pointer(path));
+            assert!(target.is_some(), "{reference} is not there: add it to `Document`");
+        }
+        match value {
+            Value::Object(members) => open.extend(members.values()),
+            Value::Array(items) => open.extend(items),
+            Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+        }
+    }
+    assert!(references > 100, "{references}");
+}
+
+#[test]
+fn order_states_are_listed_and_marked_as_extensible() {
+    let document = document();
+    let schemas = &document["components"]["schemas"];
+    let state = &schemas["OrderStatus"]["properties"]["state"]["$ref"];
+    assert_eq!(state, "#/components/schemas/OrderState");
+    let states = &schemas["OrderState"];
+    assert!(states["enum"].as_array().unwrap().contains(&json!("handed_off")), "{states}");
+    assert_eq!(states["x-grows"], true);
+    let placed = &schemas["EventData"]["properties"]["order.placed"]["properties"];
+    assert_eq!(placed["accept_by"]["type"], "integer");
+}
+
+#[test]
+fn document_version_is_the_release_version() {
+    let document = document();
+    assert_eq!(document["info"]["version"], VERSION);
+    assert!(VERSION.starts_with(env!("CARGO_PKG_VERSION")));
+}
+
+#[test]
+fn operation_ids_are_unique() {
+    let document = document();
+    let mut names = BTreeMap::new();
+    for (path, item) in document["paths"].as_object().unwrap() {
+        for (method, operation) in item.as_object().unwrap() {
+            let name = operation["operationId"].as_str().unwrap();
+            let before = names.insert(name, (method, path));
+            assert_eq!(before, None, "{name} is {method} {path}, too");
+        }
+    }
+    assert_eq!(names["get_v1_order_order_id_status"].1, "/v1/order/{order_id}/status");
+}
