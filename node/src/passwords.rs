@@ -88,8 +88,8 @@ pub(crate) struct Passwords {
     arrived: Arc<Mutex<VecDeque<Weak<HashWork>>>>,
     /// Number of jobs that the threads of the lowest priority have finished.
     finished: Arc<AtomicU64>,
-    /// Hash that belongs to no password. It is checked if a login does not exist, so that the answer
-    /// takes the same time as for an existing one.
+    /// Hash that belongs to no password. It is checked if a login does not exist, so that the
+    /// answer takes the same time as for an existing one.
     nobody: Arc<str>,
 }
 
@@ -98,7 +98,7 @@ impl Passwords {
     /// `keys` contains the secret that is mixed into each password.
     ///
     /// # Errors
-    /// If a first test of hashing fails.
+    /// If the parameters of the hash are invalid.
     pub(crate) fn new(keys: CityKeys) -> Result<Self, HashingFailed> {
         let nobody = encoded(&params()?, &[0; 16], &[0; HASH_BYTES]);
         let nobody = nobody.map_err(|_| HashingFailed::Failed)?.to_string();

@@ -10,6 +10,7 @@ use std::process::Command;
 
 fn document() -> Value {
     let printed = Command::new(env!("CARGO_BIN_EXE_fdnode")).arg("--contract").output().unwrap();
+    assert!(printed.status.success(), "{}", String::from_utf8_lossy(&printed.stderr));
     serde_json::from_slice::<Value>(&printed.stdout).unwrap()["openapi"].take()
 }
 
