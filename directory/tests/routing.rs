@@ -218,6 +218,7 @@ async fn directory_answers_city_lookups_and_health_checks_without_forwarding_the
         "/v1/route?lat=10&lng=10",
         "/v1/route?lat=north&lng=10",
         "/v1/cities",
+        "/cities",
         "/health",
         "/ready",
     ] {
@@ -234,6 +235,8 @@ async fn directory_answers_city_lookups_and_health_checks_without_forwarding_the
         /v1/route?lat=north&lng=10
         400 {"type":"/docs/errors/param_invalid","title":"Invalid query parameter or header","status":400,"detail":"lat: a latitude is a number from -90 to 90","instance":"/v1/route","code":"param_invalid","retryable":false,"request_id":"test-1","errors":[{"pointer":"lat","code":"param_invalid","detail":"a latitude is a number from -90 to 90"}]}
         /v1/cities
+        200 {"data":[{"slug":"marisol","number":1,"name":"Marisol","currency":"EUR","time_zone":"Europe/Madrid","nodes":[{"url":"http://A","health":"ready"},{"url":"http://B","health":"ready"}]}]}
+        /cities
         200 {"data":[{"slug":"marisol","number":1,"name":"Marisol","currency":"EUR","time_zone":"Europe/Madrid","nodes":[{"url":"http://A","health":"ready"},{"url":"http://B","health":"ready"}]}]}
         /health
         200 {"status":"ok"}

@@ -147,6 +147,27 @@ mod tests {
         JournalLine { n, charge: None, event: None, message: Some(message), answer: None }
     }
 
+    #[test]
+    fn golden_bytes_of_a_journal_line_do_not_change() {
+        let charge = concat!(
+            r#"{"id":"ch_1","reference":"o1","token":"tok_3ds","amount":900,"currency":"EUR","#,
+            r#""state":"action_required","reason":"why","url":"/3ds/1","captured":800,"#,
+            r#""refunds":[{"reference":"r1","amount":100,"done":true}],"#,
+            r#""dispute":{"id":"dp_1","amount":700,"won":false},"#,
+            r#""created_ms":1,"due_ms":2,"changed_ms":3,"changed":4}"#,
+        );
+        let line = concat!(
+            r#"{"n":4,"charge":CHARGE,"#,
+            r#""event":{"id":"ev_4","type":"refund.done","at_ms":3,"refund":"r1","#,
+            r#""charge":CHARGE},"#,
+            r#""message":{"key":"m1","channel":"sms","to":"+1","title":"Hi","text":"Ready"},"#,
+            r#""answer":{"key":"k1","request":"refund {}","status":200,"body":"{}"}}"#,
+        );
+        let line = line.replace("CHARGE", charge);
+        let read: JournalLine = serde_json::from_str(&line).unwrap();
+        assert_eq!(serde_json::to_string(&read).unwrap(), line);
+    }
+
     #[tokio::test]
     async fn synced_journal_lines_survive_and_an_incomplete_last_line_is_removed() {
         let dir = tempfile::tempdir().unwrap();
