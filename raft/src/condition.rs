@@ -6,6 +6,7 @@ use crate::certificate::{self, CertificateStatus};
 use crate::city::Node;
 use crate::disk::{self, DiskStatus};
 use crate::leader_loss::LeaderLoss;
+use crate::other_city::OtherCity;
 use crate::peer_monitor::PeerMonitor;
 use crate::settings::Settings;
 use crate::status::LeaderContacts;
@@ -32,6 +33,7 @@ pub(crate) struct Condition {
     /// Time of the last message from each leader.
     pub(crate) heard: LeaderContacts,
     pub(crate) leader_loss: LeaderLoss,
+    pub(crate) other_city: OtherCity,
     disk: Mutex<Option<DiskStatus>>,
     certificate_ends_ms: Option<i64>,
 }
@@ -44,6 +46,7 @@ impl Condition {
             company: PeerMonitor::default(),
             heard: LeaderContacts::default(),
             leader_loss: LeaderLoss::default(),
+            other_city: OtherCity::default(),
             disk: Mutex::default(),
             certificate_ends_ms: ends,
         }

@@ -99,6 +99,9 @@ impl Node {
             }
             return Err(self.stays_out(Participation::Emptied(emptied(own, member))));
         }
+        if let Some(advice) = self.other_city() {
+            return Err(self.stays_out(Participation::Waits(advice)));
+        }
         let first = members.keys().next().copied().unwrap_or(own);
         let mut founders = vec![founder(own, self.folder.number())];
         for (member, answer) in &answers {
@@ -166,9 +169,9 @@ impl Node {
     }
 
     /// Handles a node's announcement that it will found the city with these nodes and data folders.
-    /// This node joins if it is empty and among them.
+    /// This node joins if it is empty and among them, and knows of no earlier city.
     pub(crate) async fn hears_of_founding(&self, founders: &[Founder]) {
-        if !self.has_data.load(Ordering::Acquire) {
+        if !self.has_data.load(Ordering::Acquire) && self.other_city().is_none() {
             self.joins(founders).await;
         }
     }

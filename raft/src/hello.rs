@@ -45,6 +45,8 @@ pub struct Hello {
     /// Name of the city, with the number that identifies its last restore from a backup (its
     /// incarnation). Empty if the node is too old to support the gRPC call `Hello`.
     pub city: String,
+    /// Number that all nodes of one founding share. 0 if the node knows none.
+    pub founding: u64,
 }
 
 impl Hello {
@@ -63,6 +65,7 @@ impl Hello {
             at_ms: None,
             declines: false,
             city: String::new(),
+            founding: 0,
         }
     }
 }
@@ -81,6 +84,7 @@ impl From<proto::HelloResponse> for Hello {
             at_ms: Some(said.at_ms).filter(|at| *at != 0),
             declines: said.declines,
             city: said.city_id,
+            founding: said.founding,
         }
     }
 }
@@ -141,6 +145,7 @@ impl Node {
             holds: self.holds(),
             at_ms: self.clock.shown_ms(),
             declines: self.declines(),
+            founding: self.folder.founding(),
         }
     }
 }

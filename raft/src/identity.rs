@@ -5,6 +5,7 @@
 //! | `node.id`     | the node that owns the folder; no other node may use it             |
 //! | `folder.id`   | a random number, which differs after the disk of a node was emptied |
 //! | `founders`    | folders that founded the city; missing on nodes that came later     |
+//! | `founding`    | number that all nodes of one founding share; missing means unknown  |
 //! | `incarnation` | number of the last restore of the city; missing means never         |
 
 use crate::error::StartError;
@@ -19,12 +20,14 @@ use std::path::{Path, PathBuf};
 const NODE: &str = "node.id";
 const FOLDER: &str = "folder.id";
 const FOUNDERS: &str = "founders";
+const FOUNDING: &str = "founding";
 const INCARNATION: &str = "incarnation";
 /// First line of `node.id`. The first line of each file names its content and the format, which is
 /// 1 for all of them.
 const FORMAT: &str = "fd-node 1";
 const FOLDER_FORMAT: &str = "fd-folder 1";
 const FOUNDERS_FORMAT: &str = "fd-founders 1";
+const FOUNDING_FORMAT: &str = "fd-founding 1";
 const INCARNATION_FORMAT: &str = "fd-incarnation 1";
 
 /// A node that founded the city, and the number of its data folder at that time.
@@ -37,6 +40,7 @@ pub(crate) struct Folder {
     slug: String,
     number: u64,
     founders: RwLock<Vec<Founder>>,
+    founding: RwLock<u64>,
     /// Name of the city in messages between nodes: its slug, and the number of its last restore
     /// from a backup (incarnation).
     city: RwLock<String>,
@@ -59,8 +63,9 @@ impl Folder {
                 }
             };
             let founders = RwLock::new(read_founders(root)?);
+            let founding = RwLock::new(read_founding(root)?);
             let city = RwLock::new(name(&slug, read_incarnation(root)?));
-            Ok(Self { root: root.to_owned(), slug, number, founders, city })
+            Ok(Self { root: root.to_owned(), slug, number, founders, founding, city })
         };
         read().map_err(|source| StartError::Io { doing: "read what the data folder is", source })
     }
@@ -76,13 +81,29 @@ impl Folder {
         self.founders.read().clone()
     }
 
-    /// Stores the nodes that found the city, with the numbers of their data folders. Durable on
-    /// return.
+    /// Stores the nodes that found the city, with the numbers of their data folders. The number of
+    /// the first folder becomes that of the founding. Durable on return.
     pub(crate) fn set_founders(&self, founders: &[Founder]) -> io::Result<()> {
+        self.set_founding(founders.first().map_or(0, |first| first.folder))?;
         let mut known = self.founders.write();
         if *known != founders {
             write(&self.root, FOUNDERS, &founders_text(founders))?;
             founders.clone_into(&mut known);
+        }
+        Ok(())
+    }
+
+    /// Returns the number that all nodes of one founding share. 0 if it is unknown.
+    pub(crate) fn founding(&self) -> u64 {
+        *self.founding.read()
+    }
+
+    /// Stores the number of the founding. Durable on return.
+    pub(crate) fn set_founding(&self, number: u64) -> io::Result<()> {
+        let mut known = self.founding.write();
+        if *known != number {
+            write_founding(&self.root, number)?;
+            *known = number;
         }
         Ok(())
     }
@@ -201,6 +222,14 @@ fn write_incarnation(root: &Path, number: u64) -> io::Result<()> {
     write(root, INCARNATION, &format!("{INCARNATION_FORMAT}\n{number}\n"))
 }
 
+fn read_founding(root: &Path) -> io::Result<u64> {
+    Ok(read_number(root, FOUNDING, FOUNDING_FORMAT, 16)?.unwrap_or(0))
+}
+
+fn write_founding(root: &Path, number: u64) -> io::Result<()> {
+    write(root, FOUNDING, &format!("{FOUNDING_FORMAT}\n{number:016x}\n"))
+}
+
 fn founders_text(founders: &[Founder]) -> String {
     let line = |founder: &Founder| format!("node {} folder {:016x}\n", founder.id, founder.folder);
     let lines: String = founders.iter().map(line).collect();
@@ -268,16 +297,20 @@ mod tests {
         let root = dir.path();
         let founders = vec![Founder { id: 1, folder: 0xa5 }, Founder { id: 20, folder: u64::MAX }];
         write(root, FOUNDERS, &founders_text(&founders)).unwrap();
+        write_founding(root, 0xa5).unwrap();
         write_incarnation(root, 12).unwrap();
         let text = |file| fs::read_to_string(root.join(file)).unwrap();
         expect![[r#"
             fd-founders 1
             node 1 folder 00000000000000a5
             node 20 folder ffffffffffffffff
+            fd-founding 1
+            00000000000000a5
             fd-incarnation 1
             12
         "#]]
-        .assert_eq(&(text(FOUNDERS) + &text(INCARNATION)));
+        .assert_eq(&(text(FOUNDERS) + &text(FOUNDING) + &text(INCARNATION)));
+        assert_eq!(read_founding(root).unwrap(), 0xa5);
         assert_eq!(read_founders(root).unwrap(), founders);
         assert_eq!(read_incarnation(root).unwrap(), 12);
     }

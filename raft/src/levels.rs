@@ -250,8 +250,8 @@ impl Node {
         Ok(())
     }
 
-    /// Checks that a node that is about to become a member supports the level of the city. The
-    /// caller must prevent a raise of the level in the meantime.
+    /// Checks that a node that is about to become a member supports the level of the city, and
+    /// belongs to no other city. The caller must prevent a raise of the level in the meantime.
     pub(crate) async fn check_newcomer(&self, member: &Member) -> Result<(), MembershipError> {
         let invalid = |what| Err(MembershipError::Invalid(what));
         // Applies entries of earlier leaders before the level is read, since they may have raised
@@ -271,6 +271,14 @@ impl Node {
                 member.id, member.raft_addr
             ));
         };
+        let is_foreign = hello.empty == Some(false) && hello.founding != self.folder.founding();
+        if is_foreign && !self.is_member(member.id) {
+            return invalid(format!(
+                "node {} has the data of another city of this name: only an empty node can be \
+                 added. Check which of the two cities is the real one before you delete any data",
+                member.id
+            ));
+        }
         if Level(hello.level) < level {
             return invalid(format!(
                 "node {} supports level {} and the city is at level {level}: start it with the \

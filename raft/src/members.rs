@@ -307,7 +307,7 @@ impl Node {
     /// # Errors
     /// The state cannot be read.
     pub(crate) fn has_left(&self, id: u64) -> io::Result<bool> {
-        if self.membership().membership().get_node(&id).is_some() {
+        if self.is_member(id) {
             return Ok(false);
         }
         Ok(is_former(id, &self.stored_members()?))
@@ -317,6 +317,11 @@ impl Node {
     fn stored_members(&self) -> io::Result<proto::StoredMembership> {
         let stored = self.writer.membership().map_err(io::Error::other)?;
         wire::from_bytes(stored.unwrap_or_default().as_slice())
+    }
+
+    /// Whether this node knows a voter or learner with this id.
+    pub(crate) fn is_member(&self, id: u64) -> bool {
+        self.membership().membership().get_node(&id).is_some()
     }
 
     pub(crate) fn membership(&self) -> Arc<StoredMembership> {

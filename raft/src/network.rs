@@ -114,7 +114,8 @@ impl Peers {
 
     pub(crate) fn route(&self, to: u64) -> proto::Route {
         let Settings { node_id: from, process, .. } = *self.settings;
-        proto::Route { city_id: self.folder.city(), from, to, process }
+        let (city_id, founding) = (self.folder.city(), self.folder.founding());
+        proto::Route { city_id, from, to, process, founding }
     }
 }
 

@@ -81,7 +81,7 @@ impl Node {
     async fn attempt(&self, wish: &Proposal, proposal: Bytes, until: Instant) -> ProposeResult {
         let leader = self.leader();
         let is_here = leader.as_ref().map(|leader| leader.id == self.settings.node_id);
-        let queue = match is_here {
+        let queue = match is_here.filter(|_| self.condition.other_city.caller().is_none()) {
             None => return Err(refused(None, Refusal::NoLeader)),
             Some(true) if raises_level(wish) => {
                 return Box::pin(self.raise_level(wish, proposal, until)).await;
@@ -117,7 +117,7 @@ impl Node {
         proposals: Vec<Bytes>,
         until: Instant,
     ) -> Vec<ProposeResult> {
-        if !self.leadership.borrow().leads {
+        if !self.leadership.borrow().leads || self.condition.other_city.caller().is_some() {
             return vec![Err(refused(self.leader(), Refusal::NoLeader)); proposals.len()];
         }
         let bytes = proposals.iter().map(Bytes::len).sum();

@@ -109,7 +109,7 @@ impl Server {
         self.check(certs, route)?;
         let from = route.map_or(0, |route| route.from);
         let node = self.node()?;
-        if node.membership().membership().get_node(&from).is_none() {
+        if !node.is_member(from) {
             return Err(Status::permission_denied(format!("node {from} is not a member")));
         }
         Ok((node, from))
@@ -123,17 +123,19 @@ impl Server {
         route: Option<&proto::Route>,
     ) -> Result<Arc<Node>, Status> {
         let node = self.node()?;
-        node.takes_part().await?;
-        if let Some(route) = route.filter(|route| !self.folder.is_city(&route.city_id)) {
-            self.check_certificate(certs, route)?;
+        let route = route.ok_or(MalformedMessage("no route"))?;
+        self.check_certificate(certs, route)?;
+        node.takes_part().await.inspect_err(|_| node.note_call_before_founding(route))?;
+        if !self.folder.is_city(&route.city_id) {
             node.follow_incarnation(&route.city_id).await?;
         }
-        self.check(certs, route)?;
+        self.check(certs, Some(route))?;
         // A removed node still has a valid certificate, and a leader's messages change this node.
-        let from = route.map_or(0, |route| route.from);
+        let from = route.from;
         if node.has_left(from).map_err(stopped)? {
             return Err(Status::permission_denied(format!("node {from} has left the city")));
         }
+        node.check_founding(route).await?;
         Ok(node)
     }
 

@@ -83,8 +83,8 @@ pub struct Status {
     pub certificate: Option<CertificateStatus>,
     /// Comparison of this replica with the others.
     pub replica: ReplicaStatus,
-    /// Reason for which this node neither votes nor accepts entries: what it waits for, or what an
-    /// operator can do. `None` if it takes part.
+    /// Reason for which this node takes no part in the city: what it waits for, or what an operator
+    /// can do. `None` if it takes part.
     pub closed: Option<String>,
     /// Reason for which the node stopped. `None` if it runs.
     pub stopped: Option<String>,
@@ -228,7 +228,7 @@ impl Node {
             clock: self.clock.status(),
             certificate: self.condition.certificate(self.settings.wall_clock.now_ms()),
             replica: self.progress.checksums.status(),
-            closed: self.part.borrow().closed().map(str::to_owned),
+            closed: self.part.borrow().closed().map(str::to_owned).or_else(|| self.other_city()),
             stopped,
         }
     }

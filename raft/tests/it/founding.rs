@@ -1,7 +1,7 @@
 //! A city is founded once, by nodes that are all empty, and never if one of them has data of
 //! another city.
 
-use crate::group::{Group, PATIENCE, history, is_not_proposed, is_yes, wish, within};
+use crate::group::{Group, PATIENCE, history, is_not_proposed, is_yes, until, wish, within};
 use crate::restoring::restore;
 use raft::{CityHandle, Member, ProposeError, Role, Settings, StartError};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -225,7 +225,7 @@ async fn city_of_the_first_release_continues_after_the_upgrade() {
     group.propose(1, &wish(1)).await.unwrap();
     for id in 1..=3 {
         group.kill(id).await;
-        for file in ["folder.id", "founders"] {
+        for file in ["folder.id", "founders", "founding"] {
             std::fs::remove_file(group.dir(id).join(file)).unwrap();
         }
     }
@@ -239,5 +239,100 @@ async fn city_of_the_first_release_continues_after_the_upgrade() {
     knows_that_it_was_emptied(&group.city(2)).await;
     group.kill(2).await;
     assert_eq!(group.same_history().await.len(), 2);
+    group.end().await;
+}
+
+/// Returns a city that node 1 has founded alone, and to which nodes 2 and 3 were added. All nodes
+/// are stopped, and node 1 has lost its disk.
+async fn grown_city_without_its_founder(of_first_release: bool) -> Group {
+    let mut group = Group::new();
+    let settings = founder(&group, 1);
+    group.start_with(1, settings).await.unwrap();
+    group.city(1).bootstrap(vec![group.member(1)]).await.unwrap();
+    group.propose(1, &wish(1)).await.unwrap();
+    for id in [2, 3] {
+        group.start(id).await.unwrap();
+        group.city(1).add_node(group.member(id)).await.unwrap();
+    }
+    group.propose(1, &wish(2)).await.unwrap();
+    assert_eq!(group.same_history().await.len(), 2);
+    for id in 1..=3 {
+        group.kill(id).await;
+        if of_first_release {
+            std::fs::remove_file(group.dir(id).join("founding")).unwrap();
+        }
+    }
+    group.empty(1);
+    group
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn wiped_founder_does_not_found_a_city_while_later_members_call_it() {
+    let mut group = grown_city_without_its_founder(false).await;
+    let settings = founder(&group, 1);
+    group.start_with(1, settings).await.unwrap();
+    for id in [2, 3] {
+        group.start(id).await.unwrap();
+    }
+    let city = group.city(1);
+    // With a member that never answers, the attempts cannot succeed before the first call.
+    until(async || {
+        city.bootstrap(vec![group.member(1), group.member(4)]).await.unwrap_err();
+        city.status().closed.is_some_and(|why| why.contains("an earlier city"))
+    })
+    .await;
+    city.bootstrap(vec![group.member(1)]).await.unwrap_err();
+    assert_eq!(city.status().last_log, None);
+    group.end().await;
+}
+
+/// Node 1 founds a second city while nodes 2 and 3 are down. Then they return.
+async fn second_city_is_founded_while_later_members_are_down(of_first_release: bool) {
+    let mut group = grown_city_without_its_founder(of_first_release).await;
+    let settings = founder(&group, 1);
+    group.start_with(1, settings).await.unwrap();
+    group.city(1).bootstrap(vec![group.member(1)]).await.unwrap();
+    group.propose(1, &wish(100)).await.unwrap();
+    let second = history(&group.nodes[&1].reader);
+
+    for id in [2, 3] {
+        group.start(id).await.unwrap();
+    }
+    until_closed(&group.city(1), |why| why.is_some_and(|why| why.contains("an earlier city")))
+        .await;
+    is_not_proposed(&group.city(1), &wish(101), Duration::from_secs(1)).await;
+    group.city(2).propose(&wish(3), PATIENCE).await.unwrap();
+    assert_eq!(history(&group.nodes[&1].reader), second);
+    let added = group.city(1).add_node(group.member(2)).await.unwrap_err();
+    assert!(added.to_string().contains("node 2 has the data of another city"), "{added}");
+
+    group.kill(1).await;
+    let requests: Vec<_> = group.same_history().await.into_iter().map(|e| e.request_id).collect();
+    assert_eq!(requests, ["r1", "r2", "r3"]);
+    group.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn second_city_stops_accepting_writes_when_members_of_the_first_one_return() {
+    second_city_is_founded_while_later_members_are_down(false).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn second_city_is_detected_if_the_first_release_founded_the_first_one() {
+    second_city_is_founded_while_later_members_are_down(true).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn member_without_a_number_of_the_founding_adopts_it() {
+    let mut group = founded_by_all().await;
+    group.propose(1, &wish(1)).await.unwrap();
+    let id = group.follower().await;
+    group.kill(id).await;
+    let file = group.dir(id).join("founding");
+    let number = std::fs::read_to_string(&file).unwrap();
+    std::fs::remove_file(&file).unwrap();
+    start(&mut group, id).await.unwrap();
+    group.propose(id, &wish(2)).await.unwrap();
+    assert_eq!(std::fs::read_to_string(&file).unwrap(), number);
     group.end().await;
 }
