@@ -25,6 +25,7 @@ use crate::transport::{self, Links};
 use crate::types::TypeConfig;
 use crate::{append, compare, damage, leader_loss, levels, own_address, propose, read, repair};
 use crate::{timers, world};
+use futures_util::future::BoxFuture;
 use openraft::{Config, Raft, SnapshotPolicy, StepDownPolicy};
 use parking_lot::Mutex;
 use std::future::Future;
@@ -93,6 +94,8 @@ pub(crate) struct Node {
     tasks: Mutex<Vec<AbortHandle>>,
 }
 
+type StartResult = Result<CityHandle, StartError>;
+
 impl CityHandle {
     /// Opens the log and the state, listens for the other nodes, and takes part in the city as soon
     /// as that is safe. A new node belongs to no city until [`CityHandle::bootstrap`] or
@@ -100,7 +103,12 @@ impl CityHandle {
     ///
     /// # Errors
     /// See [`StartError`]. The node does not run then.
-    pub async fn start(settings: Settings, writer: Writer) -> Result<CityHandle, StartError> {
+    pub fn start(settings: Settings, writer: Writer) -> BoxFuture<'static, StartResult> {
+        // The box makes this crate compile openraft. Without it, each calling crate does so again.
+        Box::pin(Self::open(settings, writer))
+    }
+
+    async fn open(settings: Settings, writer: Writer) -> StartResult {
         let began = Instant::now();
         let config = Arc::new(config(&settings)?);
         let (settings, writer) = (Arc::new(settings), Arc::new(writer));
@@ -176,11 +184,7 @@ impl CityHandle {
     ///
     /// # Errors
     /// As [`CityHandle::start`].
-    pub async fn start_on(
-        runtime: &Handle,
-        settings: Settings,
-        writer: Writer,
-    ) -> Result<CityHandle, StartError> {
+    pub async fn start_on(runtime: &Handle, settings: Settings, writer: Writer) -> StartResult {
         let started = runtime.spawn(Self::start(settings, writer)).await;
         let broke_off = |error| StartError::Io {
             doing: "the start of the log on its own threads",

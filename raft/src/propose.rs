@@ -50,7 +50,7 @@ pub(crate) struct QueuedProposal {
 impl Node {
     pub(crate) async fn propose(&self, wish: &Proposal, deadline: Duration) -> ProposeResult {
         let until = Instant::now() + deadline;
-        let proposal = Bytes::from(storage::codec::encode(wish));
+        let proposal = Bytes::from(storage::codec::encode_proposal(wish));
         if proposal.len() > PROPOSAL_BYTES {
             return Err(refused(self.leader(), Refusal::TooLarge));
         }
@@ -160,7 +160,7 @@ impl Node {
         if proposal.len() > PROPOSAL_BYTES {
             return Err(Refusal::TooLarge);
         }
-        let wish = storage::codec::decode::<Proposal>(proposal);
+        let wish = storage::codec::decode_proposal(proposal);
         let wish = wish.map_err(|_| Refusal::Unreadable)?;
         self.check_level(&wish.command)?;
         Ok(wish)
@@ -317,9 +317,10 @@ pub(crate) fn why_forward(forward: ForwardToLeader<TypeConfig>) -> (Option<Membe
 pub(crate) fn write_answer(outcome: ProposeResult) -> proto::ProposeAnswer {
     use proto::propose_answer::Result;
     let result = match outcome {
-        Ok(AppliedProposal { index, verdict }) => {
-            Result::Applied(proto::Applied { index, verdict: storage::codec::encode(&verdict) })
-        }
+        Ok(AppliedProposal { index, verdict }) => Result::Applied(proto::Applied {
+            index,
+            verdict: storage::codec::encode_verdict(&verdict),
+        }),
         Err(ProposeError::NotProposed { leader, why }) => {
             Result::NotProposed(write_refusal(leader.as_ref(), why))
         }
@@ -340,7 +341,7 @@ pub(crate) fn write_answer(outcome: ProposeResult) -> proto::ProposeAnswer {
 fn read_answer(answer: Option<proto::ProposeAnswer>) -> ProposeResult {
     use proto::propose_answer::Result;
     match answer.and_then(|a| a.result) {
-        Some(Result::Applied(done)) => match storage::codec::decode(&done.verdict) {
+        Some(Result::Applied(done)) => match storage::codec::decode_verdict(&done.verdict) {
             Ok(verdict) => Ok(AppliedProposal { index: done.index, verdict }),
             Err(_) => Err(unknown(UnknownCause::ConnectionLost)),
         },

@@ -157,7 +157,8 @@ impl Replay {
         for command in of.commands {
             let proposal =
                 Proposal { actor: Actor::System, request_id: "restore".to_owned(), command };
-            let command = Command { at_ms, proposal: storage::codec::encode(&proposal).into() };
+            let command =
+                Command { at_ms, proposal: storage::codec::encode_proposal(&proposal).into() };
             entries.push(EntryOf::<TypeConfig>::new_normal(next(&entries), command));
         }
         let voters: BTreeSet<u64> = of.members.iter().map(|member| member.id).collect();

@@ -18,7 +18,7 @@ use crate::wire::{self, proto};
 use crate::world::blocking;
 use domain::mutant::{Mutant, is_planted};
 use domain::time::Timestamp;
-use domain::{Level, Proposal, Stamp, Verdict};
+use domain::{Level, Stamp, Verdict};
 use futures_util::{Stream, StreamExt};
 use openraft::alias::{SnapshotOf, StoredMembershipOf};
 use openraft::entry::RaftEntry;
@@ -121,7 +121,7 @@ impl StateMachine {
         command: &Command,
     ) -> io::Result<Verdict> {
         let bytes = &command.proposal;
-        let proposal: Proposal = storage::codec::decode(bytes).map_err(io::Error::other)?;
+        let proposal = storage::codec::decode_proposal(bytes).map_err(io::Error::other)?;
         check_entry(&proposal.command, self.supported)?;
         // Read for each entry, since the previous one may have raised the level.
         let level = Level::of(batch).map_err(io::Error::other)?;

@@ -31,7 +31,7 @@ impl CityHandle {
     /// before the proposal is made. The view never arrives if this node installs a snapshot
     /// instead.
     pub fn view_after(&self, proposal: &Proposal) -> oneshot::Receiver<CityView> {
-        self.node.progress.awaited.add(storage::codec::encode(proposal).into())
+        self.node.progress.awaited.add(storage::codec::encode_proposal(proposal).into())
     }
 }
 

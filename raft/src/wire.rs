@@ -181,7 +181,7 @@ pub fn read_entry(bytes: Vec<u8>) -> io::Result<LogEntry> {
     let id = entry.log_id();
     let command = match &entry.payload {
         EntryPayload::Normal(Command { at_ms, proposal }) => {
-            let proposal = storage::codec::decode(proposal).map_err(io::Error::other)?;
+            let proposal = storage::codec::decode_proposal(proposal).map_err(io::Error::other)?;
             Some((*at_ms, proposal))
         }
         EntryPayload::Blank | EntryPayload::Membership(_) => None,

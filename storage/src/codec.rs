@@ -5,6 +5,7 @@
 //! ignores them. Ids and digests are raw bytes. A value always has the same encoding.
 
 use crate::error::Error;
+use domain::{Proposal, Verdict};
 use serde::{Serialize, de::DeserializeOwned};
 use std::io;
 
@@ -84,6 +85,35 @@ impl io::Write for Appender<'_> {
 /// `NewerFormat` if a newer release wrote the bytes, `Corrupt` if they are invalid.
 pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Error> {
     decode_up_to(FIRST_SCHEMA, bytes)
+}
+
+// The next four functions are not generic, so their large code is compiled in this crate. In `raft`
+// that would take several times as long, because debug builds optimize that crate.
+
+/// Encodes a proposal, as [`encode`] does.
+pub fn encode_proposal(proposal: &Proposal) -> Vec<u8> {
+    encode(proposal)
+}
+
+/// Decodes a proposal.
+///
+/// # Errors
+/// As [`decode`].
+pub fn decode_proposal(bytes: &[u8]) -> Result<Proposal, Error> {
+    decode(bytes)
+}
+
+/// Encodes a verdict, as [`encode`] does.
+pub fn encode_verdict(verdict: &Verdict) -> Vec<u8> {
+    encode(verdict)
+}
+
+/// Decodes a verdict.
+///
+/// # Errors
+/// As [`decode`].
+pub fn decode_verdict(bytes: &[u8]) -> Result<Verdict, Error> {
+    decode(bytes)
 }
 
 /// Decodes a value of a kind whose newest supported schema is `newest`.

@@ -29,7 +29,7 @@ const REQUESTED_WITHIN: Duration = Duration::from_secs(5);
 
 /// Encoded proposal that requests a hash of all data, as it is in the log. Nodes of all releases
 /// must recognize the same bytes.
-static REQUEST: LazyLock<Vec<u8>> = LazyLock::new(|| storage::codec::encode(&request()));
+static REQUEST: LazyLock<Vec<u8>> = LazyLock::new(|| storage::codec::encode_proposal(&request()));
 
 type Entry = EntryResponder<TypeConfig>;
 
