@@ -26,7 +26,7 @@ impl Run {
         (self.say)(&format!("{} steps of {}", steps.len(), self.plan.nemesis.name()));
         let mut number = 0;
         for step in steps {
-            if Instant::now() >= until {
+            if self.plan.steps.is_empty() && Instant::now() >= until {
                 break;
             }
             if !step.faults.iter().all(|fault| self.world.has_room_for(fault)) {

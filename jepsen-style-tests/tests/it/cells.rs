@@ -47,6 +47,8 @@ fn plan(workload: Workload, nemesis: FaultKind) -> Result<RunPlan> {
         transport: None,
         class: None,
         only: None,
+        // Half the load, because other tests run beside this one.
+        slower: 2,
         steps: Vec::new(),
         dir: root().join(format!("{workload}-{}", nemesis.name())),
     })
@@ -108,10 +110,9 @@ async fn payments_match_to_the_cent_while_nodes_and_gateway_fail() -> Result<()>
         hold: Duration::from_secs(7),
         rest: Duration::from_secs(2),
     });
-    // Each step also needs some time until the node is back.
-    let length = Duration::from_secs(80);
-    live(RunPlan { length, steps: steps.into(), ..plan(Workload::Money, FaultKind::Gateway)? })
-        .await
+    // An order by card takes many requests, so this workload needs a lower rate.
+    let plan = RunPlan { slower: 8, ..plan(Workload::Money, FaultKind::Gateway)? };
+    live(RunPlan { steps: steps.into(), ..plan }).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
