@@ -44,9 +44,9 @@ fn test_prepared(prepared: &BuildSetup, args: &[&str], bless: bool) -> Result<()
     };
     let mut command = prepared.cargo(&[runner, all, args].concat());
     if std::env::var_os(TEST_THREADS).is_none() && !sets_threads(args) {
-        // Tests of a city often wait, so one more test runs than there are cores. An ordinary test
+        // Tests of a city often wait, so two more tests run than there are cores. An ordinary test
         // takes two slots (`.config/nextest.toml`).
-        let tests = thread::available_parallelism().map_or(1, usize::from) + 1;
+        let tests = thread::available_parallelism().map_or(1, usize::from) + 2;
         command.env("NEXTEST_PROFILE", "weighted").env(TEST_THREADS, (2 * tests).to_string());
     }
     if bless {

@@ -18,26 +18,32 @@ const FOLDER: &str = "web";
 const BUNDLE: &str = "web/dist";
 /// Oldest major version of Node that can build the apps.
 const NODE: u32 = 20;
-/// Scripts of `web/package.json` that are run, in this order.
-const SCRIPTS: [&str; 4] = ["lint", "types", "test", "build"];
-/// Npm scripts that need a browser. They check performance budgets, keyboard use, and the
-/// accessibility of the component gallery (axe-core).
-const IN_BROWSER: [&str; 2] = ["essentials", "gallery"];
+/// Scripts of `web/package.json` that check the sources, in this order.
+const SOURCE_CHECKS: [&str; 3] = ["lint", "types", "test"];
 /// Copy of the lock file for which the packages were installed. It is written last, so it shows
 /// that the installation is complete.
 const STAMP: &str = "node_modules/installed";
 
-/// Builds the apps. `--check` changes nothing: it checks whether `web/dist` matches the sources,
-/// and tests the apps in a browser.
+/// Builds the apps. `--check` changes nothing: it checks the sources and the bundle, or only the
+/// part that follows it.
 pub(crate) fn web(args: &[&str]) -> Result<()> {
     match args {
-        [] => make(&[]),
-        ["--check"] => check(),
-        _ => bail!("web takes nothing, or `--check` to compare and change nothing"),
+        [] => make(),
+        ["--check"] => check(&[check_sources, check_bundle]),
+        ["--check", "sources"] => check(&[check_sources]),
+        ["--check", "bundle"] => check(&[check_bundle]),
+        _ => bail!("web takes nothing, `--check`, `--check sources` or `--check bundle`"),
     }
 }
 
-fn check() -> Result<()> {
+fn make() -> Result<()> {
+    packages()?;
+    schema(&[])?;
+    SOURCE_CHECKS.iter().chain(&["build"]).try_for_each(|script| npm(&["run", script]))
+}
+
+/// Runs all parts, also after one has failed. They are skipped without Node, but not in CI.
+fn check(parts: &[fn() -> Result<()>]) -> Result<()> {
     if let Err(why) = has_node() {
         if is_ci() {
             return Err(why);
@@ -45,9 +51,25 @@ fn check() -> Result<()> {
         eprintln!("xtask: skipped the web apps: {why:#}");
         return Ok(());
     }
+    packages()?;
+    let results: Vec<_> = parts.iter().map(|part| part()).collect();
+    results.into_iter().collect()
+}
+
+/// Checks the sources, and the accessibility of the component gallery (axe-core). This measures no
+/// time and leaves `web/dist` alone, so it can run beside the Rust tests.
+fn check_sources() -> Result<()> {
+    SOURCE_CHECKS.iter().try_for_each(|script| npm(&["run", script]))?;
+    in_browser("gallery")
+}
+
+/// Checks that the types of the API and `web/dist` are up to date. Then checks the performance
+/// budgets and keyboard use of the bundle.
+fn check_bundle() -> Result<()> {
+    schema(&["--check"])?;
     let folder = run::root()?.join(BUNDLE);
     let committed = files(&folder)?;
-    let made = make(&["--check"]);
+    let made = npm(&["run", "build"]);
     let built = files(&folder)?;
     put_back(&folder, &committed, &built)?;
     made?;
@@ -57,34 +79,30 @@ fn check() -> Result<()> {
         bail!("{BUNDLE} is old: run `cargo xtask web` and commit it. It differs in {differ}");
     }
     eprintln!("xtask: {BUNDLE} is what its sources give");
-    in_browser()
+    in_browser("essentials")
 }
 
-/// Runs all scripts in [`IN_BROWSER`], also after one has failed. They are skipped without a
-/// browser, but not in CI.
-fn in_browser() -> Result<()> {
+/// Runs an npm script that needs a browser. It is skipped without one, but not in CI.
+fn in_browser(script: &str) -> Result<()> {
     let named = std::env::var_os("CHROMIUM").is_some();
     if !named && !is_ci() && !run::works("chromium", &["--version"]) {
-        eprintln!("xtask: skipped the tests in a browser: `cargo xtask prepare` installs Chromium");
+        eprintln!("xtask: skipped `npm run {script}`: `cargo xtask prepare` installs Chromium");
         return Ok(());
     }
-    let results = IN_BROWSER.map(|script| npm(&["run", script]));
-    results.into_iter().collect()
+    npm(&["run", script])
 }
 
 fn is_ci() -> bool {
     std::env::var("CI").is_ok_and(|ci| ci == "true")
 }
 
-/// Generates the TypeScript types of the API, then runs the npm scripts in [`SCRIPTS`]. `how` has
-/// further arguments for the generator.
-fn make(how: &[&str]) -> Result<()> {
-    packages()?;
-    match document()? {
-        Some(document) => npm(&[&["run", "schema", "--", &*document], how].concat())?,
-        None => eprintln!("xtask: fdnode is not built, so the types of its API stay as they are"),
-    }
-    SCRIPTS.iter().try_for_each(|script| npm(&["run", script]))
+/// Generates the TypeScript types of the API. `how` has further arguments for the generator.
+fn schema(how: &[&str]) -> Result<()> {
+    let Some(document) = document()? else {
+        eprintln!("xtask: fdnode is not built, so the types of its API stay as they are");
+        return Ok(());
+    };
+    npm(&[&["run", "schema", "--", &*document], how].concat())
 }
 
 /// Installs the packages for building and testing the apps, once for each lock file.
