@@ -104,7 +104,7 @@ impl CityHandle {
     /// # Errors
     /// See [`StartError`]. The node does not run then.
     pub fn start(settings: Settings, writer: Writer) -> BoxFuture<'static, StartResult> {
-        // The box makes this crate compile openraft. Without it, each calling crate does so again.
+        // Boxing the future compiles openraft's generic code here, and not in each calling crate.
         Box::pin(Self::open(settings, writer))
     }
 

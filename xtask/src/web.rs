@@ -24,8 +24,8 @@ const SOURCE_CHECKS: [&str; 3] = ["lint", "types", "test"];
 /// that the installation is complete.
 const STAMP: &str = "node_modules/installed";
 
-/// Builds the apps. `--check` changes nothing: it checks the sources and the bundle, or only the
-/// part that follows it.
+/// Builds the apps. `--check` changes nothing: it checks the sources and the bundle.
+/// `--check sources` and `--check bundle` run one part.
 pub(crate) fn web(args: &[&str]) -> Result<()> {
     match args {
         [] => make(),

@@ -27,9 +27,9 @@ pub(super) struct Options {
     /// Only faults whose description contains this word, such as wal, leader or AnswersLost.
     #[arg(long, value_name = "WORD", conflicts_with = "class")]
     only: Option<String>,
-    /// Lower the load: each client starts its activities this many times less often.
+    /// Lower the load: multiply the interval between a client's activities by N, up to 10.
     #[arg(long, value_name = "N", default_value_t = 1)]
-    #[arg(value_parser = clap::value_parser!(u32).range(1..=100))]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=10))]
     slower: u32,
     #[command(flatten)]
     common: RunOptions,

@@ -70,8 +70,8 @@ pub struct RunPlan {
     pub only: Option<String>,
     /// Factor for the interval between two activities of a client. 1 gives the full load.
     pub slower: u32,
-    /// Fixed script of faults, for a test that chooses its own. All of its steps run, even if they
-    /// take longer than `length`. Empty if the script is generated from the seed.
+    /// Fixed script of faults, for a test that chooses its own. It is not cut off after `length`.
+    /// Empty if the script is generated from the seed.
     pub steps: Vec<FaultStep>,
     /// Folder for history, logs and report. It is emptied first.
     pub dir: PathBuf,

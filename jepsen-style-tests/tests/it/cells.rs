@@ -110,8 +110,9 @@ async fn payments_match_to_the_cent_while_nodes_and_gateway_fail() -> Result<()>
         hold: Duration::from_secs(7),
         rest: Duration::from_secs(2),
     });
+    let length = steps.iter().map(|step| step.hold + step.rest).sum();
     // An order by card takes many requests, so this workload needs a lower rate.
-    let plan = RunPlan { slower: 8, ..plan(Workload::Money, FaultKind::Gateway)? };
+    let plan = RunPlan { length, slower: 8, ..plan(Workload::Money, FaultKind::Gateway)? };
     live(RunPlan { steps: steps.into(), ..plan }).await
 }
 

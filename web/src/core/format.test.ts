@@ -44,11 +44,12 @@ test("distances and durations are shown with suitable precision", () => {
   assert.equal(format.day(now() + 86_400_000), "tomorrow");
 });
 
-test("server time corrects a device clock that is minutes off", () => {
+test("server time corrects a device clock that is minutes off", (t) => {
+  t.mock.timers.enable({ apis: ["Date"], now: Date.now() });
   const device = Date.now();
   const seconds = (at: number) => new Date(at).toUTCString();
   learnTime(seconds(device), device - 100, device);
-  assert.ok(Math.abs(now() - Date.now()) < 5, "a clock that may be right is left alone");
+  assert.equal(now(), Date.now(), "a clock that may be right is left alone");
   learnTime(seconds(device + 300_000), device - 100, device);
   assert.ok(Math.abs(now() - Date.now() - 300_000) < 1_200);
   learnTime(seconds(device), device - 100, device);
