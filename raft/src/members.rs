@@ -319,7 +319,7 @@ impl Node {
         wire::from_bytes(stored.unwrap_or_default().as_slice())
     }
 
-    /// Whether this node knows a voter or learner with this id.
+    /// Returns true if this node knows a voter or learner with this id.
     pub(crate) fn is_member(&self, id: u64) -> bool {
         self.membership().membership().get_node(&id).is_some()
     }

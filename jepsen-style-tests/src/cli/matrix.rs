@@ -80,7 +80,6 @@ pub(super) async fn matrix(options: Options) -> Result<u8> {
             transport: common.transport.0,
             class: None,
             only: None,
-            slower: 1,
             steps: Vec::new(),
             dir: common.out.join(name(*workload, *kind)),
         };
@@ -191,7 +190,6 @@ mod tests {
             transport: Some(TransportKind::Proxy),
             class: None,
             only: None,
-            slower: 1,
             steps: Vec::new(),
             dir: "nowhere".into(),
         }

@@ -41,7 +41,6 @@ pub(super) async fn power(options: Options) -> Result<u8> {
             transport: common.transport.0,
             class: None,
             only: None,
-            slower: 1,
             steps: Vec::new(),
             dir: common.out.join(format!("power-{seed}")),
         };

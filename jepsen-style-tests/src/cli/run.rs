@@ -27,10 +27,6 @@ pub(super) struct Options {
     /// Only faults whose description contains this word, such as wal, leader or AnswersLost.
     #[arg(long, value_name = "WORD", conflicts_with = "class")]
     only: Option<String>,
-    /// Lower the load: multiply the interval between a client's activities by N, up to 10.
-    #[arg(long, value_name = "N", default_value_t = 1)]
-    #[arg(value_parser = clap::value_parser!(u32).range(1..=10))]
-    slower: u32,
     #[command(flatten)]
     common: RunOptions,
 }
@@ -47,7 +43,7 @@ pub(super) struct Replay {
 }
 
 pub(super) async fn run(options: Options) -> Result<u8> {
-    let Options { workload, nemesis, class, only, slower, common } = options;
+    let Options { workload, nemesis, class, only, common } = options;
     let seed = common.seed();
     let plan = RunPlan {
         workload,
@@ -57,7 +53,6 @@ pub(super) async fn run(options: Options) -> Result<u8> {
         transport: common.transport.0,
         class,
         only,
-        slower,
         steps: Vec::new(),
         dir: common.out.join(format!("{workload}-{}-{seed}", nemesis.name())),
     };
@@ -74,7 +69,6 @@ pub(super) async fn replay(options: Replay) -> Result<u8> {
     let folder = file.parent().context("a history lies in a folder")?;
     let name = folder.file_name().and_then(|name| name.to_str()).unwrap_or("run");
     let class = config.more.get("class").and_then(serde_json::Value::as_u64);
-    let slower = config.more.get("slower").and_then(serde_json::Value::as_u64);
     let plan = RunPlan {
         workload: config.workload.parse().map_err(parsed)?,
         nemesis: config.nemesis.parse().map_err(parsed)?,
@@ -83,7 +77,6 @@ pub(super) async fn replay(options: Replay) -> Result<u8> {
         transport: all.into_iter().find(|choice| choice.name() == config.transport),
         class: class.and_then(|class| u8::try_from(class).ok()),
         only: config.more.get("only").and_then(|only| only.as_str().map(str::to_owned)),
-        slower: slower.and_then(|slower| u32::try_from(slower).ok()).unwrap_or(1).max(1),
         steps: Vec::new(),
         dir: folder.with_file_name(format!("{name}-again")),
     };

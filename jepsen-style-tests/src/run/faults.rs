@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, sleep_until};
 
 impl Run {
-    /// Injects faults for the planned time, or until a fixed script ends. The inner error is a
-    /// failure of the cluster, such as a node that does not recover.
+    /// Injects faults for the planned time. The inner error is a failure of the cluster, such as a
+    /// node that does not recover.
     ///
     /// # Errors
     /// If a fault could not be injected.
@@ -26,7 +26,7 @@ impl Run {
         (self.say)(&format!("{} steps of {}", steps.len(), self.plan.nemesis.name()));
         let mut number = 0;
         for step in steps {
-            if self.plan.steps.is_empty() && Instant::now() >= until {
+            if Instant::now() >= until {
                 break;
             }
             if !step.faults.iter().all(|fault| self.world.has_room_for(fault)) {

@@ -68,10 +68,8 @@ pub struct RunPlan {
     pub class: Option<u8>,
     /// Only faults whose description contains this word, such as `wal` or `leader`. `None` for all.
     pub only: Option<String>,
-    /// Factor for the interval between two activities of a client. 1 gives the full load.
-    pub slower: u32,
-    /// Fixed script of faults, for a test that chooses its own. It is not cut off after `length`.
-    /// Empty if the script is generated from the seed.
+    /// Fixed script of faults, for a test that chooses its own. Empty if the script is generated
+    /// from the seed.
     pub steps: Vec<FaultStep>,
     /// Folder for history, logs and report. It is emptied first.
     pub dir: PathBuf,
@@ -95,9 +93,6 @@ impl RunPlan {
         }
         if let Some(only) = &self.only {
             words += &format!(" --only {only}");
-        }
-        if self.slower > 1 {
-            words += &format!(" --slower {}", self.slower);
         }
         words
     }
@@ -139,7 +134,6 @@ impl RunPlan {
         more.insert("nodes".to_owned(), json!(world.cluster.ids()));
         more.insert("class".to_owned(), json!(self.class));
         more.insert("only".to_owned(), json!(self.only));
-        more.insert("slower".to_owned(), json!(self.slower));
         more.insert("command".to_owned(), json!(self.command()));
         Header {
             seed: self.seed,
@@ -217,8 +211,7 @@ impl Run {
         let watching = watch::watch(&self.scene)?;
         self.recorder.phase(Phase::Calm);
         (self.say)("calm");
-        let RunPlan { workload, slower, .. } = self.plan;
-        let mut load = RunningWorkload::start(workload, slower, &self.scene, &mut self.random);
+        let mut load = RunningWorkload::start(self.plan.workload, &self.scene, &mut self.random);
         load.more(CALM_YES, CALM_WITHIN).await.context("before anything was broken")?;
         sleep((self.plan.length / CALM_PART).clamp(CALM.0, CALM.1)).await;
 

@@ -292,27 +292,25 @@ pub struct RunningWorkload {
 }
 
 impl RunningWorkload {
-    /// Starts all clients of a workload. The intervals between their activities are multiplied by
-    /// `slower`.
-    pub fn start(workload: Workload, slower: u32, scene: &Arc<Scene>, random: &mut Random) -> Self {
-        Self::with(scene, slower, random, |crowd| crowd.let_in(workload))
+    /// Starts all clients of a workload.
+    pub fn start(workload: Workload, scene: &Arc<Scene>, random: &mut Random) -> Self {
+        Self::with(scene, random, |crowd| crowd.let_in(workload))
     }
 
     /// Starts customers who only place orders, each at most once in `pace`.
     pub(crate) fn rush(scene: &Arc<Scene>, random: &mut Random, pace: Duration) -> Self {
-        Self::with(scene, 1, random, |crowd| rush::let_in(crowd, pace))
+        Self::with(scene, random, |crowd| rush::let_in(crowd, pace))
     }
 
     fn with(
         scene: &Arc<Scene>,
-        slower: u32,
         random: &mut Random,
         let_in: impl FnOnce(&mut ClientSpawner<'_>),
     ) -> Self {
         let (stop, stopped) = watch::channel(false);
         let acknowledged = scene.acknowledged.subscribe();
-        let scene = Arc::clone(scene);
-        let mut crowd = ClientSpawner { scene, slower, random, stopped, people: JoinSet::new() };
+        let mut crowd =
+            ClientSpawner { scene: Arc::clone(scene), random, stopped, people: JoinSet::new() };
         let_in(&mut crowd);
         Self { people: crowd.people, stop, acknowledged }
     }
@@ -349,7 +347,6 @@ impl RunningWorkload {
 /// Starts the clients of a workload as tasks with a shared context.
 struct ClientSpawner<'r> {
     scene: Arc<Scene>,
-    slower: u32,
     random: &'r mut Random,
     stopped: watch::Receiver<bool>,
     people: JoinSet<Result<()>>,
@@ -376,7 +373,7 @@ impl ClientSpawner<'_> {
 
     /// Creates a client that starts a new activity at most once per interval.
     fn worker(&mut self, pace: Duration) -> Worker {
-        let (scene, pace) = (Arc::clone(&self.scene), pace * self.slower);
+        let scene = Arc::clone(&self.scene);
         Worker::new(scene, self.people.len(), self.random.fork(), pace, self.stopped.clone())
     }
 }

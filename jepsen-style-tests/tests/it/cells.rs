@@ -47,8 +47,6 @@ fn plan(workload: Workload, nemesis: FaultKind) -> Result<RunPlan> {
         transport: None,
         class: None,
         only: None,
-        // Half the load, because other tests run beside this one.
-        slower: 2,
         steps: Vec::new(),
         dir: root().join(format!("{workload}-{}", nemesis.name())),
     })
@@ -110,10 +108,10 @@ async fn payments_match_to_the_cent_while_nodes_and_gateway_fail() -> Result<()>
         hold: Duration::from_secs(7),
         rest: Duration::from_secs(2),
     });
-    let length = steps.iter().map(|step| step.hold + step.rest).sum();
-    // An order by card takes many requests, so this workload needs a lower rate.
-    let plan = RunPlan { length, slower: 8, ..plan(Workload::Money, FaultKind::Gateway)? };
-    live(RunPlan { steps: steps.into(), ..plan }).await
+    // Each step also needs some time until the node is back.
+    let length = Duration::from_secs(80);
+    live(RunPlan { length, steps: steps.into(), ..plan(Workload::Money, FaultKind::Gateway)? })
+        .await
 }
 
 #[tokio::test(flavor = "multi_thread")]
