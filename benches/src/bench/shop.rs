@@ -8,7 +8,9 @@ use api::admin::{BulkAnswer, BulkItem, BulkRequest};
 use api::menus::{Menu, MenuInput};
 use api::orders::PlaceOrderRequest;
 use api::restaurants::Profile;
+use api::terms::{Settings, TermsSection};
 use domain::ids::{CityNumber, RestaurantId};
+use domain::time::HOUR_MS;
 use hyper::Method;
 use hyper::header::HeaderValue;
 use serde_json::json;
@@ -79,6 +81,30 @@ impl BenchCity {
         let numbers = generation * CUSTOMERS..(generation + 1) * CUSTOMERS;
         let customers = populate::sign_up_numbered(&self.nodes, "customer", 1, numbers).await?;
         self.customers = customers.into_iter().map(|(person, _)| person).collect();
+        Ok(())
+    }
+
+    /// Gives kitchens an hour to answer an order. None answers in a bench, so each order would
+    /// otherwise cause four alerts and a cancellation, from 45 seconds on.
+    ///
+    /// # Errors
+    /// The city rejects the settings.
+    pub async fn postpone_alerts(&self) -> Result<()> {
+        const SETTINGS: &str = "/v1/admin/settings";
+        let shown = self.operator.ask(&self.nodes, "settings", HttpRequest::get(SETTINGS)).await?;
+        let TermsSection::<Settings> { version, now, .. } = parse("settings", &shown)?;
+        let settings = Settings {
+            accept_ms: HOUR_MS,
+            alert_push_ms: Some(HOUR_MS),
+            alert_sms_ms: Some(HOUR_MS),
+            alert_call_ms: Some(HOUR_MS),
+            alert_operators_ms: Some(HOUR_MS),
+            ..now
+        };
+        let tag = HeaderValue::try_from(format!("\"{version}\""))?;
+        let ask = send(Method::PUT, SETTINGS, &settings).if_match(Some(tag));
+        let answer = self.operator.ask(&self.nodes, "postpone alerts", ask).await?;
+        ensure!(answer.status.is_success(), "the settings were refused: {}", answer.code());
         Ok(())
     }
 

@@ -149,13 +149,15 @@ impl Crowd {
                 let share = number as f64 / connections as f64;
                 let mut due = began + pause.unwrap_or_default().mul_f64(share);
                 for place in number * line.len() / connections.. {
-                    if pause.is_some() {
-                        tokio::time::sleep_until(due.into()).await;
-                    } else {
+                    if pause.is_none() {
                         due = Instant::now();
                     }
-                    if began.elapsed() >= lasts {
+                    // Requests that are late at the end are still sent, since they are the slowest.
+                    if due >= began + lasts {
                         break;
+                    }
+                    if pause.is_some() {
+                        tokio::time::sleep_until(due.into()).await;
                     }
                     line.send(place).await?;
                     latency.record(due.elapsed());

@@ -3,6 +3,7 @@
 //! beside orders. PostgreSQL and Meilisearch get the same restaurants and searches. At the end the
 //! city has ten times the restaurants.
 
+mod beside;
 mod compare;
 mod crowd;
 mod meilisearch;
@@ -11,10 +12,10 @@ mod report;
 mod task;
 
 use std::collections::HashMap;
-use std::sync::Arc;
+use std::num::NonZero;
 use std::time::{Duration, Instant};
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use api::wire::Point;
 
 use crate::bench::browse::searchable;
@@ -23,15 +24,10 @@ use crate::bench::town::Search;
 use crate::bench::{print_data, town};
 use crate::cluster::{CitySetup, Cluster};
 use crate::http::HttpRequest;
-use crate::latency::Latency;
-use crate::load::{self, LoadPlan, LoadResult, OrderRate};
 use compare::{found_by_node, recall};
-use crowd::{Crowd, Measured, Reply, Target, WARM_UP};
+use crowd::{Crowd, Reply, Target};
 use report::{Report, Row};
 use task::{SEARCHES, Task};
-
-/// Number of connections that place orders.
-const ORDERERS: usize = 32;
 
 /// Options of `fdload bench search`.
 #[derive(Clone, Debug, clap::Args)]
@@ -48,6 +44,9 @@ pub struct Options {
     /// Orders per second that are placed beside the searches.
     #[arg(long, default_value_t = 300.0)]
     pub orders: f64,
+    /// Number of rounds into which the measurements with and without orders are divided.
+    #[arg(long, default_value = "5")]
+    pub rounds: NonZero<u32>,
     /// Measure again in a city with this many times as many restaurants. 1 skips that measurement.
     #[arg(long, default_value_t = 10)]
     pub times: usize,
@@ -107,19 +106,20 @@ async fn measure(options: &Options, task: &Task, cluster: &mut Cluster) -> Resul
     let numbers: HashMap<_, _> = numbers.collect();
     let read = |_: usize, reply: &Reply| found_by_node(reply, &numbers);
     let recall = recall(task, &searches, &read).await?;
-    let (mut searches, mut crowd) = measure_one("searches", &searches, options, task).await?;
-    let (mut lists, _) = measure_one("lists", &lists, options, task).await?;
+    let (mut searches, mut searchers) = measure_one("searches", &searches, options, task).await?;
+    let (mut lists, mut browsers) = measure_one("lists", &lists, options, task).await?;
     for row in [&mut searches, &mut lists] {
         let most = health.measured.per_second.max(f64::EPSILON);
         row.of_health = Some(row.measured.per_second / most);
     }
     searches.recall = Some(recall);
     searches.memory_bytes = cluster.memory_bytes(0);
-    let rate = searches.measured.per_second / 2.0;
-    let (orders, busy) = beside_orders(options, &shop, cluster, &mut crowd, rate).await?;
-    searches.busy = Some(busy);
+    shop.postpone_alerts().await?;
+    let city = (&shop, &*cluster);
+    let by_searches = beside::orders(options, city, &mut searchers, &mut searches).await?;
+    let by_lists = beside::orders(options, city, &mut browsers, &mut lists).await?;
     cluster.check_alive()?;
-    Ok(vec![health, searches, lists, orders])
+    Ok(vec![health, searches, lists, by_searches, by_lists])
 }
 
 /// Measures searches and lists in a larger city.
@@ -168,42 +168,4 @@ async fn measure_one(
     eprintln!("{name}: {first_ms:.2} ms on average when each is sent for the first time, alone");
     let measured = crowd.measure(Duration::from_secs(options.seconds)).await?;
     Ok((Row::of(name.to_owned(), task.houses.len(), measured), crowd))
-}
-
-/// Places orders at a fixed rate: first alone, then while the clients in `crowd` send `rate`
-/// searches per second. Returns the results of the orders, and the latency of the concurrent
-/// searches.
-async fn beside_orders(
-    options: &Options,
-    shop: &BenchCity,
-    cluster: &Cluster,
-    crowd: &mut Crowd,
-    rate: f64,
-) -> Result<(Row, Latency)> {
-    eprintln!("orders, {} s", 2 * options.seconds);
-    let shots = shop.renewed_shots().await?;
-    let order = |name: &str, lasts: Duration| {
-        load::run(LoadPlan {
-            nodes: cluster.addresses.clone(),
-            shots: Arc::clone(&shots),
-            connections: ORDERERS,
-            lasts,
-            pace: OrderRate::Open { per_second: options.orders },
-            run: format!("search-{name}"),
-        })
-    };
-    let lasts = Duration::from_secs(options.seconds);
-    order("warm-up", WARM_UP).await;
-    let quiet = order("quiet", lasts).await;
-    let (busy, searches) = tokio::join!(order("busy", lasts), crowd.run(lasts, Some(rate)));
-    for LoadResult { latency, refused, .. } in [&quiet, &busy] {
-        ensure!(latency.count() > 0, "no order was accepted: {refused:?}");
-        if !refused.is_empty() {
-            eprintln!("rejected orders: {refused:?}");
-        }
-    }
-    let per_second = quiet.per_second();
-    let measured = Measured { per_second, full: Latency::default(), steady: quiet.latency };
-    let row = Row::of("orders".to_owned(), options.restaurants, measured);
-    Ok((Row { busy: Some(busy.latency), ..row }, searches?))
 }

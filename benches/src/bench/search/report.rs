@@ -150,7 +150,7 @@ impl Report {
         let _ = write!(
             text,
             "\n\nfull p99: in ms, without pauses. half p99: at half of that rate; orders at \
-             {orders} a second.\nbusy p99: the same, while searches and orders are sent at once.\n\
+             {orders} a second.\nbusy p99: the same, while reads and orders are sent at once.\n\
              recall: share of the relevant restaurants among the first 20; any 20 are complete. \
              Relevant are\nthose that deliver to the customer, if their name, cuisine and street \
              or one dish have all words.\n\
