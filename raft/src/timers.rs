@@ -8,7 +8,7 @@ use openraft::async_runtime::WatchReceiver;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
-use tokio::time::{Instant, MissedTickBehavior, interval};
+use tokio::time::{Instant, MissedTickBehavior, interval, interval_at};
 
 /// Interval at which the conditions for a snapshot are checked.
 const LOOK: Duration = Duration::from_secs(1);
@@ -65,9 +65,11 @@ pub(crate) async fn follow_leadership(node: Arc<Node>) {
 }
 
 /// Writes the state to disk (flushes it) regularly. A restart replays the log from the last flush
-/// on.
+/// on. Nodes that start together flush in turn, so that a flush slows down only one of three.
 pub(crate) async fn flush_state(node: Arc<Node>) {
-    let mut ticks = interval(Duration::from_millis(node.settings.timings.flush_ms.max(1)));
+    let every = node.settings.timings.flush_ms.max(1);
+    let first = Duration::from_millis(every / 3 * (node.settings.node_id % 3));
+    let mut ticks = interval_at(Instant::now() + first, Duration::from_millis(every));
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut flushed = node.progress.applied();
     loop {

@@ -6,6 +6,8 @@
 //! failure. A program that uses only one engine has no cost for the choice, since an enum with one
 //! variant needs no branch.
 
+#[cfg(feature = "rocks")]
+mod background;
 mod changes;
 #[cfg(all(test, feature = "rocks", feature = "memory"))]
 mod equivalence;

@@ -1,4 +1,4 @@
-//! Storage engine on RocksDB. Only this file and tuning.rs use types of RocksDB.
+//! Storage engine on RocksDB. Only this file, background.rs and tuning.rs use types of RocksDB.
 
 use super::tuning::{self, PREFIX, UNCOMPACTED_FILES, has_prefixes};
 use crate::column::Column;

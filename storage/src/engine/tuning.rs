@@ -1,6 +1,7 @@
 //! Settings of RocksDB, for a state without a WAL, and for a raft log, which consists mostly of a
 //! WAL.
 
+use super::background;
 use crate::column::Column;
 use domain::mutant::{Mutant, is_planted};
 use rocksdb::{
@@ -16,6 +17,11 @@ const MEMTABLE: usize = 32 << 20;
 /// which leaves bandwidth for the log's fsync, but at least a twentieth of this. With less, a flush
 /// takes several seconds.
 const FASTEST_WRITES: i64 = 256 << 20;
+/// Interval at which flushes and compactions may write their next share, in microseconds.
+const WRITE_EVERY_US: i64 = 10_000;
+/// Bytes of a file that are prepared before they are written. With more, a flush would keep a core
+/// for many milliseconds at a time, and requests would queue up.
+const WRITE_BYTES: u64 = 64 << 10;
 /// Size of the blocks that are compressed together, in columns that grow with each order, in bytes.
 /// Each record repeats the names of its fields, so a block of many records compresses better.
 const LARGE_BLOCK: usize = 16 << 10;
@@ -68,6 +74,7 @@ pub(super) fn has_prefixes(column: Column) -> bool {
 
 /// Returns the options for the database of the state.
 pub(crate) fn state(create: bool) -> Options {
+    background::start_threads();
     let mut o = Options::default();
     o.create_if_missing(create);
     o.create_missing_column_families(true);
@@ -79,7 +86,8 @@ pub(crate) fn state(create: bool) -> Options {
     o.set_avoid_unnecessary_blocking_io(true);
     o.set_allow_concurrent_memtable_write(false); // there is only one writer
     o.set_enable_write_thread_adaptive_yield(false);
-    o.set_auto_tuned_ratelimiter(FASTEST_WRITES, 100_000, 10);
+    o.set_auto_tuned_ratelimiter(FASTEST_WRITES, WRITE_EVERY_US, 10);
+    o.set_writable_file_max_buffer_size(WRITE_BYTES);
     o.set_keep_log_file_num(2);
     o.set_max_log_file_size(8 << 20);
     o.set_max_open_files(files(STATE_FILES, STATE_PART));
@@ -156,6 +164,7 @@ pub(crate) fn state_column(column: Column, cache: &Cache) -> Options {
 
 /// Returns the options for the database of the raft log.
 pub(crate) fn log() -> Options {
+    background::start_threads();
     let mut o = Options::default();
     o.create_if_missing(true);
     o.create_missing_column_families(true);
