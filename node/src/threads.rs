@@ -2,7 +2,7 @@
 //!
 //! | threads | work | priority |
 //! |---|---|---|
-//! | log | heartbeats, log entries, state changes | higher, if the system allows it |
+//! | log | heartbeats, log entries, state changes | higher if the cores are full, else lower |
 //! | program | requests, connections, tasks of the leader | normal |
 //! | long reads | searches, lists, exports, the search index | lower |
 //! | passwords | hashes | idle time only |
@@ -10,11 +10,15 @@
 //! A search uses a thread for some milliseconds. Sixteen searches at once on the threads of the log
 //! would delay the leader's heartbeats, and the city would elect another leader.
 
+mod idle;
+mod log_priority;
+
+use log_priority::LogPriority;
 use std::future::Future;
 use std::io;
 use std::num::NonZero;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, mpsc};
 use std::time::Duration;
 use thread_priority::unix::{
     NormalThreadSchedulePolicy, ThreadSchedulePolicy, set_thread_priority_and_policy,
@@ -28,8 +32,8 @@ use tokio_util::task::AbortOnDropHandle;
 /// Number of threads for the city's log. More have no use, and with only one a large log entry
 /// would delay the heartbeats.
 const OF_THE_LOG: std::ops::RangeInclusive<usize> = 2..=4;
-/// Priority of the threads for the city's log, from 0 to 99. Equals `nice` -5, which gives three
-/// times the CPU time of a normal thread.
+/// Priority of the threads for the city's log while the cores are full, from 0 to 99. Equals
+/// `nice` -5, which gives three times the CPU time of a normal thread.
 const HIGHER: u8 = 60;
 /// Priority of normal threads, from 0 to 99. Equals `nice` 0.
 const USUAL: u8 = 48;
@@ -46,7 +50,11 @@ const END_WITHIN: Duration = Duration::from_secs(5);
 
 /// A group of threads. Dropping this value aborts their work and waits for their end.
 #[derive(Debug)]
-pub(crate) struct Threads(Option<Runtime>);
+pub(crate) struct Threads {
+    runtime: Option<Runtime>,
+    /// Dropping it ends the thread that adapts the priority of the log's threads.
+    _priority_thread: Option<mpsc::Sender<()>>,
+}
 
 impl Threads {
     /// Creates the threads for the city's log: they exchange log entries with the other nodes and
@@ -61,12 +69,16 @@ impl Threads {
         // priority of its creator.
         let started = AtomicUsize::new(0);
         let is_worker = move || started.fetch_add(1, Ordering::Relaxed) < workers;
+        let priority = Arc::new(LogPriority::default());
+        let (at_start, at_stop) = (Arc::clone(&priority), Arc::clone(&priority));
         let mut threads = Builder::new_multi_thread();
-        threads
-            .worker_threads(workers)
-            .thread_name("log")
-            .on_thread_start(move || set_nice(if is_worker() { HIGHER } else { USUAL }));
-        Ok(Self(Some(threads.enable_all().build()?)))
+        threads.worker_threads(workers).thread_name("log");
+        threads.on_thread_stop(move || at_stop.leave()).on_thread_start(move || {
+            set_nice(if is_worker() { HIGHER } else { USUAL });
+            at_start.enter();
+        });
+        let runtime = Some(threads.enable_all().build()?);
+        Ok(Self { runtime, _priority_thread: Some(priority.follow_load()?) })
     }
 
     /// Creates the threads for long reads. One core stays free if there are several.
@@ -80,17 +92,17 @@ impl Threads {
             .max_blocking_threads(BLOCKING)
             .thread_name("long-reads")
             .on_thread_start(|| set_nice(LOWER));
-        Ok(Self(Some(threads.enable_all().build()?)))
+        Ok(Self { runtime: Some(threads.enable_all().build()?), _priority_thread: None })
     }
 
     /// Handle for starting work on the threads of this group.
     pub(crate) fn handle(&self) -> &Handle {
-        self.0.as_ref().expect("taken only when this is gone").handle()
+        self.runtime.as_ref().expect("taken only when this is gone").handle()
     }
 
     /// Stops the threads and waits until they have released everything, such as open files.
     pub(crate) async fn end(mut self) {
-        let Some(threads) = self.0.take() else { return };
+        let Some(threads) = self.runtime.take() else { return };
         // Waiting for a runtime is only allowed on a thread that may block.
         let ended = tokio::task::spawn_blocking(move || threads.shutdown_timeout(END_WITHIN));
         if let Err(error) = ended.await {
@@ -103,7 +115,7 @@ impl Drop for Threads {
     fn drop(&mut self) {
         // A thread that still uses RocksDB when the process exits aborts the process. Only a thread
         // outside of any runtime may wait for one.
-        let Some(threads) = self.0.take() else { return };
+        let Some(threads) = self.runtime.take() else { return };
         if std::thread::spawn(move || threads.shutdown_timeout(END_WITHIN)).join().is_err() {
             tracing::warn!("some threads did not stop correctly");
         }
@@ -206,7 +218,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn long_reads_have_lower_priority_than_the_threads_of_the_log() {
+    async fn long_reads_start_with_a_lower_priority_than_the_threads_of_the_log() {
         let (log, reads) = (Threads::of_the_log().unwrap(), Threads::of_long_reads().unwrap());
         let long = LongReads::on(&reads);
         let usual = nice();

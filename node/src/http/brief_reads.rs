@@ -16,8 +16,9 @@ use std::time::{Duration, Instant};
 
 /// Share of the time of the threads for requests that brief reads may use, in percent.
 const SHARE_PERCENT: u64 = 75;
-/// The same share while clients also send writes.
-const SHARE_BESIDE_WRITES_PERCENT: u64 = 25;
+/// Duration of a read after which its thread yields, while clients send writes. After a shorter
+/// read, yielding would delay the next read by many times its duration.
+const YIELD_AFTER: Duration = Duration::from_micros(200);
 /// Time after a write for which further writes are expected.
 const WRITES_FOR: Duration = Duration::from_millis(250);
 /// Time for which brief reads may use their share in advance.
@@ -74,8 +75,9 @@ impl BriefReads {
         if self.has_time(began) {
             let answer = read(Effort::Brief);
             let factor = if matches!(answer, Ok(None)) { GIVEN_UP_FACTOR } else { 1 };
-            self.spend(began, began.elapsed().min(LONGEST) * factor);
-            if self.expects_writes(began) {
+            let took = began.elapsed();
+            self.spend(began, took.min(LONGEST) * factor);
+            if self.should_yield(began, took) {
                 std::thread::yield_now(); // threads that store a write may wait for this core
             }
             if let Some(answer) = answer? {
@@ -94,15 +96,13 @@ impl BriefReads {
         self.0.used_until.load(Ordering::Relaxed) <= self.moment(now + IN_ADVANCE)
     }
 
-    fn expects_writes(&self, now: Instant) -> bool {
-        self.moment(now) < self.0.writes_until.load(Ordering::Relaxed)
+    fn should_yield(&self, began: Instant, took: Duration) -> bool {
+        took >= YIELD_AFTER && self.moment(began) < self.0.writes_until.load(Ordering::Relaxed)
     }
 
     fn spend(&self, began: Instant, took: Duration) {
         let (budget, now) = (&*self.0, self.moment(began));
-        let beside_writes = self.expects_writes(began);
-        let percent = if beside_writes { SHARE_BESIDE_WRITES_PERCENT } else { SHARE_PERCENT };
-        let used = nanoseconds(took) * 100 / (percent * budget.threads);
+        let used = nanoseconds(took) * 100 / (SHARE_PERCENT * budget.threads);
         budget.used_until.fetch_max(now, Ordering::Relaxed);
         budget.used_until.fetch_add(used, Ordering::Relaxed);
     }
@@ -131,9 +131,20 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn brief_reads_get_a_share_of_the_time_and_a_smaller_one_beside_writes() {
+    async fn brief_reads_get_the_same_share_of_the_time_with_and_without_writes() {
         assert_eq!(allowed_percent(false), SHARE_PERCENT);
-        assert_eq!(allowed_percent(true), SHARE_BESIDE_WRITES_PERCENT);
+        assert_eq!(allowed_percent(true), SHARE_PERCENT);
+    }
+
+    #[tokio::test]
+    async fn thread_yields_only_after_a_slow_read_shortly_after_a_write() {
+        let reads = BriefReads::new();
+        let now = reads.0.began;
+        assert!(!reads.should_yield(now, YIELD_AFTER));
+        reads.note_write(now);
+        assert!(reads.should_yield(now, YIELD_AFTER));
+        assert!(!reads.should_yield(now, YIELD_AFTER / 2));
+        assert!(!reads.should_yield(now + WRITES_FOR, YIELD_AFTER));
     }
 
     #[tokio::test]
