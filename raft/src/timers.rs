@@ -65,7 +65,7 @@ pub(crate) async fn follow_leadership(node: Arc<Node>) {
 }
 
 /// Writes the state to disk (flushes it) regularly. A restart replays the log from the last flush
-/// on. Nodes that start together flush in turn, so that a flush slows down only one of three.
+/// on. Three nodes with consecutive ids that start together flush at different times.
 pub(crate) async fn flush_state(node: Arc<Node>) {
     let every = node.settings.timings.flush_ms.max(1);
     let first = Duration::from_millis(every / 3 * (node.settings.node_id % 3));

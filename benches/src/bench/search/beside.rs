@@ -1,7 +1,7 @@
 //! Measures orders at a fixed rate, alone and beside reads at half of their maximum rate.
 //!
-//! The measurements alternate in short rounds, and each round finds the maximum rate anew. So a
-//! machine whose speed changes affects all of them alike. Percentiles are taken over all rounds.
+//! Both measurements alternate in short rounds, since a machine's speed may change. Each round
+//! finds the maximum rate of reads anew. Percentiles are taken over all rounds.
 
 use std::sync::Arc;
 use std::time::Duration;
