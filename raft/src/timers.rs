@@ -8,7 +8,7 @@ use openraft::async_runtime::WatchReceiver;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
-use tokio::time::{Instant, MissedTickBehavior, interval, interval_at};
+use tokio::time::{Instant, Interval, MissedTickBehavior, interval, interval_at};
 
 /// Interval at which the conditions for a snapshot are checked.
 const LOOK: Duration = Duration::from_secs(1);
@@ -65,12 +65,9 @@ pub(crate) async fn follow_leadership(node: Arc<Node>) {
 }
 
 /// Writes the state to disk (flushes it) regularly. A restart replays the log from the last flush
-/// on. Three nodes with consecutive ids that start together flush at different times.
+/// on.
 pub(crate) async fn flush_state(node: Arc<Node>) {
-    let every = node.settings.timings.flush_ms.max(1);
-    let first = Duration::from_millis(every / 3 * (node.settings.node_id % 3));
-    let mut ticks = interval_at(Instant::now() + first, Duration::from_millis(every));
-    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut ticks = flush_ticks(node.settings.node_id, node.settings.timings.flush_ms);
     let mut flushed = node.progress.applied();
     loop {
         ticks.tick().await;
@@ -79,6 +76,15 @@ pub(crate) async fn flush_state(node: Arc<Node>) {
             flushed = applied;
         }
     }
+}
+
+/// Returns the timer for a node's flushes. Three nodes with consecutive ids that start together
+/// flush at different times.
+fn flush_ticks(node_id: u64, every_ms: u64) -> Interval {
+    let first = Instant::now() + Duration::from_millis(every_ms / 3 * (node_id % 3));
+    let mut ticks = interval_at(first, Duration::from_millis(every_ms.max(1)));
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    ticks
 }
 
 /// Makes a snapshot when enough entries were applied, so that the log can be cut.
@@ -166,6 +172,15 @@ mod tests {
             true
         };
         (flush_until_brief(flush).await, count.get())
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn three_nodes_flush_a_third_of_the_interval_apart() {
+        for (node_id, expected) in [(1, [3, 12]), (2, [6, 15]), (3, [0, 9])] {
+            let (began, mut ticks) = (Instant::now(), flush_ticks(node_id, 9_000));
+            let seconds = [ticks.tick().await, ticks.tick().await].map(|at| (at - began).as_secs());
+            assert_eq!(seconds, expected, "node {node_id}");
+        }
     }
 
     #[tokio::test(start_paused = true)]
