@@ -8,8 +8,9 @@ use super::error::{ApiError, ApiResult};
 use api::codes::Code;
 use axum::extract::Request;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method};
-use serde_json::Value;
 use std::collections::HashMap;
+use utoipa::openapi::path::ParameterIn;
+use utoipa::openapi::{OpenApi, PathItem, RefOr};
 
 /// Header with the query parameters that were ignored.
 pub(super) const IGNORED: HeaderName = HeaderName::from_static("fd-ignored");
@@ -76,10 +77,8 @@ pub(super) struct Parameters {
 
 impl Parameters {
     /// Reads the parameters from the API document.
-    pub(super) fn of(document: &utoipa::openapi::OpenApi) -> Self {
-        let document = serde_json::to_value(document).unwrap_or_default();
-        let paths = document.get("paths").and_then(Value::as_object);
-        let paths = paths.into_iter().flatten();
+    pub(super) fn of(document: &OpenApi) -> Self {
+        let paths = document.paths.paths.iter();
         let by_route = paths.map(|(path, item)| (path.clone(), methods(item))).collect();
         Self { by_route }
     }
@@ -114,13 +113,21 @@ impl Parameters {
     }
 }
 
-fn methods(item: &Value) -> HashMap<Method, Vec<String>> {
-    let operations = item.as_object().into_iter().flatten();
-    let methods = operations.filter_map(|(method, operation)| {
-        let method = method.to_uppercase().parse().ok()?;
-        let parameters = operation.get("parameters").and_then(Value::as_array);
-        let in_query = parameters.into_iter().flatten().filter(|it| it["in"] == "query");
-        let names = in_query.filter_map(|it| it["name"].as_str().map(str::to_owned));
+/// Returns the query parameters of a route for each of its methods.
+fn methods(item: &PathItem) -> HashMap<Method, Vec<String>> {
+    let operations = [
+        (Method::GET, &item.get),
+        (Method::PUT, &item.put),
+        (Method::POST, &item.post),
+        (Method::PATCH, &item.patch),
+        (Method::DELETE, &item.delete),
+    ];
+    let methods = operations.into_iter().filter_map(|(method, operation)| {
+        let parameters = operation.as_ref()?.parameters.iter().flatten();
+        let names = parameters.filter_map(|parameter| match parameter {
+            RefOr::T(it) if it.parameter_in == ParameterIn::Query => Some(it.name.clone()),
+            RefOr::T(_) | RefOr::Ref(_) => None,
+        });
         Some((method, names.collect()))
     });
     methods.collect()
@@ -191,6 +198,21 @@ mod tests {
         ] {
             let refused = asked(route, &query).unwrap_err();
             assert!(refused.contains(&format!("`{meant}`")), "{query}: {refused}");
+        }
+    }
+
+    #[test]
+    fn query_parameters_of_every_operation_in_the_api_document_are_known() {
+        let document = crate::http::documented_routes().into_openapi();
+        let (known, json) = (Parameters::of(&document), serde_json::to_value(document).unwrap());
+        for (route, item) in json["paths"].as_object().unwrap() {
+            for (method, operation) in item.as_object().unwrap() {
+                let all = operation["parameters"].as_array().into_iter().flatten();
+                let in_query = all.filter(|parameter| parameter["in"] == "query");
+                let names: Vec<_> = in_query.filter_map(|it| it["name"].as_str()).collect();
+                let method: Method = method.to_uppercase().parse().unwrap();
+                assert_eq!(known.by_route[route][&method], names, "{method} {route}");
+            }
         }
     }
 
