@@ -61,7 +61,8 @@ const files: Files = (path) => {
 };
 const server = await standIn([], [files]);
 const address = `${server.url}/gallery/`;
-const browser = await openBrowser();
+// The shell draws pages as Chromium does, and needs a third less processor time.
+const browser = await openBrowser(["chromium-headless-shell"]);
 
 /** Changes the look of the open page, and returns what axe-core finds. */
 const findings = async (page: Page, look: Look): Promise<string[]> => {

@@ -15,10 +15,11 @@ const isProgram = (file: string) => {
   }
 };
 
-/** Path of the browser. `undefined` if there is none. */
-export const findBrowser = (): string | undefined => {
+/** Path of the browser, with a `preferred` name if possible. `undefined` if there is none. */
+export const findBrowser = (preferred: string[] = []): string | undefined => {
   const folders = (process.env.PATH ?? "").split(delimiter);
-  const files = folders.flatMap((folder) => NAMES.map((name) => join(folder, name)));
+  const names = [...preferred, ...NAMES];
+  const files = names.flatMap((name) => folders.map((folder) => join(folder, name)));
   return process.env.CHROMIUM ?? files.find(isProgram);
 };
 
@@ -32,8 +33,9 @@ const WITHOUT_DEVICES = [
   "--disable-audio-output",
 ];
 
-export const openBrowser = (): Promise<Browser> => {
-  const executablePath = findBrowser();
+/** Starts the browser that `findBrowser` finds. */
+export const openBrowser = (preferred: string[] = []): Promise<Browser> => {
+  const executablePath = findBrowser(preferred);
   if (!executablePath) {
     throw new Error("no Chromium on the path: install it, or name it with CHROMIUM=/path/of/it");
   }

@@ -36,6 +36,8 @@ const DEBIAN: &[(&str, &str, &str)] = &[
     ("xfs_io", "-V", "xfsprogs"),
     // For tests of the web apps in a browser.
     ("chromium", "--version", "chromium"),
+    // Checks the gallery of the web apps faster. Without it, Chromium does that.
+    ("chromium-headless-shell", "--version", "chromium-headless-shell"),
 ];
 
 /// Name of the environment with the search engine that `bench search` compares fd with, and its
@@ -94,7 +96,7 @@ pub(crate) fn install() {
     };
     if let Err(why) = installed {
         let names = packages.join(", ");
-        eprintln!("xtask: no {names}, tests that talk to it will skip: {why:#}");
+        eprintln!("xtask: no {names}, tests that need one of them will skip: {why:#}");
     }
 }
 
