@@ -95,7 +95,7 @@ fn shape(kind: &str) -> Value {
         "RejectReason" | "CancelReason" | "FailReason" | "Fault" | "DifferenceKind"
         | "SubstitutionAnswer" | "AlertStep" | "OperatorRole" => kind.as_str(),
         text => {
-            debug_assert!(text.ends_with("Id") || TEXTS.contains(&text), "{text} has no shape");
+            assert!(text.ends_with("Id") || TEXTS.contains(&text), "{text} has no shape");
             return json!({ "type": "string" });
         }
     };

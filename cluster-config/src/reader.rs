@@ -219,6 +219,7 @@ impl<'d, 't> TableReader<'d, 't> {
     }
 
     /// Reports all keys of the table that were not read, because they are unknown.
+    #[expect(clippy::disallowed_macros, reason = "this crate keeps its debug assertions")]
     fn end(&self) {
         for key in self.given.keys() {
             self.wrong(key.get_ref(), "unknown key");

@@ -116,14 +116,14 @@ impl Couriers {
     /// [`GeoError::OutsideCity`].
     ///
     /// # Panics
-    /// May panic if the slot is of another index or of another courier.
+    /// If the slot is of another courier. May panic if it is of another index.
     pub fn store(
         &self,
         slot: CourierSlot,
         ping: &Ping,
         origin: PingOrigin,
     ) -> Result<PingOutcome, GeoError> {
-        debug_assert_eq!(slot.courier, ping.courier);
+        assert_eq!(slot.courier, ping.courier, "the slot belongs to another courier");
         if !self.area.contains(ping.position) {
             return Err(GeoError::OutsideCity);
         }

@@ -174,9 +174,12 @@ impl Batch {
     /// # Errors
     /// The engine returned an error, or a record could not be encoded. Nothing was written, and the
     /// node stops.
+    ///
+    /// # Panics
+    /// If the state has changed since this batch began. Nothing was written.
     pub fn commit(mut self) -> Result<(), Error> {
-        let is_only = || Arc::ptr_eq(&self.live.committed(), &self.base);
-        debug_assert!(is_only(), "two batches at once do not see each other");
+        let is_only = Arc::ptr_eq(&self.live.committed(), &self.base);
+        assert!(is_only, "two batches at once do not see each other");
         let recent = self.recent_events()?;
         let Self { state, mut overlay, deadlines, rows, audit_head, live, decided, .. } = self;
         let mut store = Store {
