@@ -593,6 +593,15 @@ fn few_results_are_filled_up_with_related_dishes_unless_their_restaurant_is_clos
 }
 
 #[test]
+fn few_results_are_filled_up_with_the_dishes_that_stand_in_for_the_wanted_one() {
+    let menus = ["Emperor | x | x | Shawarma", "Island | x | x | Kebab"];
+    let city = City::new(menus.map(restaurant).into());
+    let dishes = city.index.search(&question("shawarma", &all_open)).unwrap().dishes;
+    let found: Vec<_> = dishes.iter().map(|hit| (hit.number, hit.is_related)).collect();
+    assert_eq!(found, [(number("Emperor"), false), (number("Island"), true)]);
+}
+
+#[test]
 fn dish_that_is_sold_now_comes_before_one_that_is_not() {
     let city = City::new(vec![
         restaurant("Early | x | x | Toast; Toast of the house"),

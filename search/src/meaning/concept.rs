@@ -123,11 +123,12 @@ impl Concept {
     }
 
     /// Concepts whose dishes are related to a dish, drink or cuisine, the closest first: its
-    /// family, and the meat of a meat dish.
+    /// family, those that its entry names, and the meat of a meat dish.
     pub(crate) fn kin(self) -> impl Iterator<Item = Self> {
         let has_family = matches!(self.kind(), Kind::Dish | Kind::Drink | Kind::Cuisine);
         let family = self.families().find(|it| has_family && !TOO_WIDE.contains(&it.name()));
-        family.into_iter().chain(self.meat())
+        let named = self.record().like.iter().filter(move |_| has_family).map(|like| Self(*like));
+        family.into_iter().chain(named).chain(self.meat())
     }
 
     /// Main ingredient of a meat dish. `None` for other concepts.

@@ -57,6 +57,10 @@ fn different_names_and_typos_lead_to_same_dish() {
         ("Erdbeereis", "strawberry ice_cream"),
         ("Haehnchenspiesse", "chicken skewers"),
         ("se me antoja una 🍕", "pizza"),
+        ("a bowl of ramen", "ramen"),
+        ("eine Schüssel Suppe", "soup"),
+        ("bowl de pollo", "bowl chicken"),
+        ("bowl, ramen", "bowl ramen"),
     ] {
         assert_eq!(looked_for(text), concept, "{text}");
     }
@@ -70,11 +74,23 @@ fn concept_has_names_in_all_languages() {
 }
 
 #[test]
+fn diet_before_any_dish_stays_a_filter() {
+    for dish in Concept::all().filter(|concept| concept.kind() == Kind::Dish) {
+        for (word, diet) in [("veggie", Diet::Vegetarian), ("vegan", Diet::Vegan)] {
+            let text = format!("{word} {}", dish.title("en"));
+            assert!(asked(&text).contains(&Filter::Diet(diet)), "{text}");
+        }
+    }
+}
+
+#[test]
 fn diet_allergen_price_and_time_become_filters() {
     let up_to = |cents| vec![Filter::UpTo(Money(cents))];
     for (text, filters) in [
         ("vegan", vec![Filter::Diet(Diet::Vegan)]),
         ("comida vegetariana", vec![Filter::Diet(Diet::Vegetarian)]),
+        ("veggie curry", vec![Filter::Diet(Diet::Vegetarian)]),
+        ("vegitarian pizza", vec![Filter::Diet(Diet::Vegetarian)]),
         ("sin gluten", vec![Filter::Diet(Diet::GlutenFree)]),
         ("glutenfreie Pizza", vec![Filter::Diet(Diet::GlutenFree)]),
         ("without gluten", vec![Filter::Diet(Diet::GlutenFree)]),

@@ -202,10 +202,24 @@ impl QueryReader<'_> {
             self.pass(at);
             return at + 1;
         };
-        if !self.ask(&first) {
+        if !self.ask(&first) && !self.is_vessel(&first) {
             self.look_for(&found);
         }
         first.to
+    }
+
+    /// Returns whether a name is only the bowl in which the next dish is served: "a bowl of ramen".
+    fn is_vessel(&self, name: &Name) -> bool {
+        let is_word = is_written(name) && name.to == name.from + 1;
+        if !is_word || Concept(name.concept).name() != "bowl" {
+            return false;
+        }
+        let next = name.to + usize::from(self.is(name.to, Small::Link));
+        let is_served = |it: &Name| {
+            is_written(it) && matches!(Concept(it.concept).kind(), Kind::Dish | Kind::Drink)
+        };
+        self.best(next).first().is_some_and(is_served)
+            && self.tokens[name.to].before == Before::Nothing
     }
 
     fn is(&self, at: usize, role: Small) -> bool {
