@@ -122,8 +122,14 @@ impl Concept {
         FAMILIES.iter().any(|family| self.is(*family))
     }
 
+    /// Returns whether a bowl of this is still the same dish. A bowl with falafel is another one.
+    pub(crate) fn is_served_in_bowls(self) -> bool {
+        let families = ["soup", "noodles", "pasta", "curry", "ice_cream"];
+        families.into_iter().filter_map(Self::named).any(|family| self.is(family))
+    }
+
     /// Concepts whose dishes are related to a dish, drink or cuisine, the closest first: its
-    /// family, those that its entry names, and the meat of a meat dish.
+    /// family, the concepts under `like` in its entry, and the meat of a meat dish.
     pub(crate) fn kin(self) -> impl Iterator<Item = Self> {
         let has_family = matches!(self.kind(), Kind::Dish | Kind::Drink | Kind::Cuisine);
         let family = self.families().find(|it| has_family && !TOO_WIDE.contains(&it.name()));

@@ -60,6 +60,8 @@ fn different_names_and_typos_lead_to_same_dish() {
         ("a bowl of ramen", "ramen"),
         ("eine Schüssel Suppe", "soup"),
         ("bowl de pollo", "bowl chicken"),
+        ("bowl de falafel", "bowl falafel"),
+        ("bowl", "bowl"),
         ("bowl, ramen", "bowl ramen"),
     ] {
         assert_eq!(looked_for(text), concept, "{text}");

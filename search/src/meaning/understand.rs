@@ -215,11 +215,9 @@ impl QueryReader<'_> {
             return false;
         }
         let next = name.to + usize::from(self.is(name.to, Small::Link));
-        let is_served = |it: &Name| {
-            is_written(it) && matches!(Concept(it.concept).kind(), Kind::Dish | Kind::Drink)
-        };
-        self.best(next).first().is_some_and(is_served)
-            && self.tokens[name.to].before == Before::Nothing
+        let is_served = |it: &Name| is_written(it) && Concept(it.concept).is_served_in_bowls();
+        self.tokens.get(name.to).is_some_and(|token| token.before == Before::Nothing)
+            && self.best(next).first().is_some_and(is_served)
     }
 
     fn is(&self, at: usize, role: Small) -> bool {
