@@ -95,7 +95,8 @@ fn shape(kind: &str) -> Value {
         "RejectReason" | "CancelReason" | "FailReason" | "Fault" | "DifferenceKind"
         | "SubstitutionAnswer" | "AlertStep" | "OperatorRole" => kind.as_str(),
         text => {
-            assert!(text.ends_with("Id") || TEXTS.contains(&text), "{text} has no shape");
+            let is_text = text.ends_with("Id") || TEXTS.contains(&text);
+            assert!(is_text, "the type {text} of an event's field has no JSON schema");
             return json!({ "type": "string" });
         }
     };

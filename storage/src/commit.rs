@@ -178,8 +178,8 @@ impl Batch {
     /// # Panics
     /// If the state has changed since this batch began. Nothing was written.
     pub fn commit(mut self) -> Result<(), Error> {
-        let is_only = Arc::ptr_eq(&self.live.committed(), &self.base);
-        assert!(is_only, "two batches at once do not see each other");
+        let is_current = Arc::ptr_eq(&self.live.committed(), &self.base);
+        assert!(is_current, "the state changed after this batch began");
         let recent = self.recent_events()?;
         let Self { state, mut overlay, deadlines, rows, audit_head, live, decided, .. } = self;
         let mut store = Store {

@@ -61,7 +61,7 @@ const files: Files = (path) => {
 };
 const server = await standIn([], [files]);
 const address = `${server.url}/gallery/`;
-// The shell draws pages as Chromium does, and needs a third less processor time.
+// The headless shell of Chromium draws the same pages with a third less processor time.
 const browser = await openBrowser(["chromium-headless-shell"]);
 
 /** Changes the look of the open page, and returns what axe-core finds. */

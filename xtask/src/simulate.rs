@@ -24,7 +24,7 @@ const BUILD: &[&str] = &[
     "simulation",
 ];
 
-/// Number of simulated cities in CI, each with its own seed. They take about a minute on two cores.
+/// Number of simulated cities in CI, each with its own seed. They take 1 to 2 minutes on two cores.
 const CI_SEEDS: &str = "40";
 
 /// Runs the simulation with these arguments and returns its exit code.
