@@ -88,6 +88,7 @@ mod refunds;
 mod render;
 mod restaurants;
 mod roles;
+mod route_macro;
 pub(crate) mod search;
 mod search_index;
 mod sessions;
@@ -120,10 +121,10 @@ use crate::node::AppState;
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::middleware::from_fn_with_state;
+use route_macro::routes;
 use std::sync::Arc;
 use tower_http::cors::CorsLayer;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 /// Largest body of most requests in bytes.
 const BODY_BYTES: usize = 256 << 10;
