@@ -38,6 +38,7 @@ mod secrets;
 mod settings;
 pub mod signature;
 mod sinks;
+mod tasks;
 mod threads;
 mod tokens;
 mod tracking;

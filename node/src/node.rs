@@ -20,6 +20,7 @@ use crate::pictures::Pictures;
 use crate::pings::Pings;
 use crate::plans::{PlanBoard, fetch_suggestions};
 use crate::roads::{CityRoads, RoadKeeper};
+use crate::tasks::{spawn, spawn_if_some};
 use crate::threads::{LongReads, Threads};
 use crate::tokens::Tokens;
 use crate::tracking::{Tracking, TrackingKeeper};
@@ -298,7 +299,7 @@ impl Node {
             ended.run_until_cancelled(wait).await;
         }
         match port.open().with_context(|| format!("cannot listen on {}", self.http)) {
-            Ok(listener) => drop(self.tasks.spawn(server(listener, self.stop.clone()))),
+            Ok(listener) => spawn(&self.tasks, server(listener, self.stop.clone())),
             Err(error) => {
                 Box::pin(self.stop()).await;
                 return Err(error);
@@ -366,20 +367,14 @@ fn follow(
         live: parts.live.clone(),
     };
     let follower = Follower::of(&parts, indexer, reached);
-    tasks.spawn(announcer.run(stop.clone()));
-    tasks.spawn(follower.run(parts.long_reads.clone(), stop.clone()));
-    tasks.spawn(Learner::of(&parts, stop.clone()).run(parts.long_reads.clone()));
+    spawn(tasks, announcer.run(stop.clone()));
+    spawn(tasks, follower.run(parts.long_reads.clone(), stop.clone()));
+    spawn(tasks, Learner::of(&parts, stop.clone()).run(parts.long_reads.clone()));
     let (city, reader) = (parts.city.clone(), parts.reader.clone());
-    tasks.spawn(parts.pings.clone().run(city, reader, parts.long_reads.clone(), stop.clone()));
-    tasks.spawn(TrackingKeeper::of(&parts).run(stop.clone()));
-    tasks.spawn(fetch_suggestions(parts.clone(), stop.clone()));
-    tasks.spawn(KeyReplicator { parts }.run(stop.clone()));
-}
-
-fn spawn_if_some(tasks: &TaskTracker, task: Option<impl Future<Output = ()> + Send + 'static>) {
-    if let Some(task) = task {
-        tasks.spawn(task);
-    }
+    spawn(tasks, parts.pings.clone().run(city, reader, parts.long_reads.clone(), stop.clone()));
+    spawn(tasks, TrackingKeeper::of(&parts).run(stop.clone()));
+    spawn(tasks, fetch_suggestions(parts.clone(), stop.clone()));
+    spawn(tasks, KeyReplicator { parts }.run(stop.clone()));
 }
 
 /// Opens the database. Returns its only writer, and a reader that can be cloned.
@@ -467,10 +462,10 @@ fn found_and_lead(
     stop: &CancellationToken,
 ) {
     let city = desk.city.clone();
-    tasks.spawn(founding::run(found, city.clone(), stop.clone()));
-    tasks.spawn(run_while_leading(desk, stop.clone()));
+    spawn(tasks, founding::run(found, city.clone(), stop.clone()));
+    spawn(tasks, run_while_leading(desk, stop.clone()));
     spawn_if_some(tasks, backup.clone().map(|backup| backup.run(stop.clone())));
-    tasks.spawn(bootstrap(city, settings::founders(config), backup, stop.clone()));
+    spawn(tasks, bootstrap(city, settings::founders(config), backup, stop.clone()));
 }
 
 /// Creates the group of nodes that share one log, together with the other nodes. Ends at once if

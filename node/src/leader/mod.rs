@@ -28,6 +28,7 @@ use crate::sinks::Nats;
 use crate::vault::Vault;
 use crate::webhooks::Sender;
 use domain::{Actor, Command, Cursor, Proposal, Verdict};
+use futures_util::FutureExt;
 use geo_index::Couriers;
 use raft::CityHandle;
 use std::sync::Arc;
@@ -151,7 +152,7 @@ async fn next_change(
 /// that raises the feature level runs.
 fn start(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
     let mut running = JoinSet::new();
-    running.spawn(levels::run(desk.clone(), stop.clone()));
+    running.spawn(levels::run(desk.clone(), stop.clone()).boxed());
     let (desk, stop) = (desk.clone(), stop.clone());
     running.spawn(async move {
         if opening::is_open(&desk, &stop).await {
@@ -163,14 +164,14 @@ fn start(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
 }
 
 fn start_in_open_city(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
-    let mut running = JoinSet::new();
-    running.spawn(deadlines::run(desk.clone(), stop.clone()));
-    running.spawn(dispatcher::run(desk.clone(), stop.clone()));
-    running.spawn(notifier::run(desk.clone(), stop.clone()));
-    running.spawn(payments::run(desk.clone(), stop.clone()));
-    running.spawn(reconciler::run(desk.clone(), stop.clone()));
-    running.spawn(retention::run(desk.clone(), desk.keep_days, stop.clone()));
-    running.spawn(webhooks::run(desk.clone(), stop.clone()));
-    running.spawn(sink::run(desk.clone(), stop.clone()));
-    running
+    JoinSet::from_iter([
+        deadlines::run(desk.clone(), stop.clone()).boxed(),
+        dispatcher::run(desk.clone(), stop.clone()).boxed(),
+        notifier::run(desk.clone(), stop.clone()).boxed(),
+        payments::run(desk.clone(), stop.clone()).boxed(),
+        reconciler::run(desk.clone(), stop.clone()).boxed(),
+        retention::run(desk.clone(), desk.keep_days, stop.clone()).boxed(),
+        webhooks::run(desk.clone(), stop.clone()).boxed(),
+        sink::run(desk.clone(), stop.clone()).boxed(),
+    ])
 }
