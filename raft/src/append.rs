@@ -10,6 +10,7 @@ use crate::gather::Gatherer;
 use crate::propose::{ProposeResult, QueuedProposal, applied, not_written, unknown};
 use crate::settings::GROUP_WAIT;
 use crate::types::{Command, TypeConfig};
+use crate::world;
 use futures_util::StreamExt;
 use futures_util::stream::BoxStream;
 use openraft::errors::Fatal;
@@ -36,7 +37,7 @@ pub(crate) async fn groups(node: Arc<Node>, queue: mpsc::Receiver<QueuedProposal
         let Ok(results) = node.raft.client_write_many(commands).await else { continue };
         let mut answered = Box::pin(answer(results, replies, until));
         if timeout(GROUP_WAIT, &mut answered).await.is_err() {
-            tokio::spawn(answered);
+            world::spawn(answered);
         }
     }
 }

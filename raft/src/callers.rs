@@ -6,6 +6,7 @@
 
 use crate::city::Node;
 use crate::member::Member;
+use crate::world;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -95,7 +96,7 @@ impl Node {
                 // Runs in its own task, so that a caller that gives up finds the result at its next
                 // attempt.
                 let node = Arc::clone(self);
-                let looking = tokio::spawn(async move { node.look_for(id, process).await });
+                let looking = world::spawn(async move { node.look_for(id, process).await });
                 looking.await.unwrap_or(CallerCheck::Nobody)
             }
         };
@@ -124,7 +125,7 @@ impl Node {
             let meanwhile = if copied_before { CallerCheck::Another } else { CallerCheck::Unknown };
             self.callers.remember(id, process, meanwhile);
             let node = Arc::clone(self);
-            tokio::spawn(async move { node.look_for(id, process).await });
+            world::spawn(async move { node.look_for(id, process).await });
         }
         if copied_before { Err(copied(id)) } else { Ok(()) }
     }

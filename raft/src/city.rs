@@ -12,6 +12,7 @@ use crate::log_store::LogStore;
 use crate::member::{Leadership, Member};
 use crate::members::Action;
 use crate::network::{Network, Peers};
+use crate::openraft_config::config;
 use crate::progress::Progress;
 use crate::propose::{AppliedProposal, QueuedProposal};
 use crate::questions::QuestionQueue;
@@ -26,7 +27,7 @@ use crate::types::TypeConfig;
 use crate::{append, compare, damage, leader_loss, levels, own_address, propose, read, repair};
 use crate::{timers, world};
 use futures_util::future::BoxFuture;
-use openraft::{Config, Raft, SnapshotPolicy, StepDownPolicy};
+use openraft::Raft;
 use parking_lot::Mutex;
 use std::future::Future;
 use std::sync::Arc;
@@ -40,13 +41,6 @@ use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
 /// Maximum number of reads that wait for the next request for the leader's log position.
 const READS_QUEUED: usize = 65_536;
-/// Interval of openraft's check for a lost quorum. Without it, a one-way partition can leave a
-/// majority without a leader. At least two elections long.
-const QUORUM_LOSS_PROBE_MS: u64 = 2_000;
-/// Entries that are removed from the front of the log at once.
-const PURGE_BATCH: u64 = 1024;
-/// Time without progress after which the transfer of a snapshot is aborted.
-const SNAPSHOT_SILENCE_MS: u64 = 60_000;
 
 /// Handle to this node's Raft instance, for proposals, reads and changes of the city's members.
 /// Cheap to clone. All clones refer to the same node, which runs until [`CityHandle::shutdown`].
@@ -223,12 +217,12 @@ impl CityHandle {
     /// # Errors
     /// `NotProposed` if it did not happen, `Unknown` if it may have happened. A rejection by the
     /// domain is not an error.
-    pub async fn propose(
-        &self,
-        proposal: &domain::Proposal,
+    pub fn propose<'a>(
+        &'a self,
+        proposal: &'a domain::Proposal,
         deadline: Duration,
-    ) -> Result<AppliedProposal, ProposeError> {
-        self.node.propose(proposal, deadline).await
+    ) -> BoxFuture<'a, Result<AppliedProposal, ProposeError>> {
+        Box::pin(self.node.propose(proposal, deadline))
     }
 
     /// Waits until this replica contains every write that was acknowledged by any node before the
@@ -236,8 +230,8 @@ impl CityHandle {
     ///
     /// # Errors
     /// There is no leader or no majority, or the deadline has passed.
-    pub async fn read_barrier(&self, deadline: Duration) -> Result<u64, ReadError> {
-        self.node.read_barrier(deadline).await
+    pub fn read_barrier(&self, deadline: Duration) -> BoxFuture<'_, Result<u64, ReadError>> {
+        Box::pin(self.node.read_barrier(deadline))
     }
 
     /// Waits until this replica contains every write that was acknowledged by any node more than
@@ -247,15 +241,22 @@ impl CityHandle {
     /// # Errors
     /// As [`CityHandle::read_barrier`].
     pub async fn current_within(&self, age: Duration, deadline: Duration) -> Result<(), ReadError> {
-        self.node.current_within(age, deadline).await
+        if !self.node.is_current_within(age) {
+            self.read_barrier(deadline).await?;
+        }
+        Ok(())
     }
 
     /// Waits until this replica has applied `index`, and returns the last applied index.
     ///
     /// # Errors
     /// `Behind` if the deadline passes first.
-    pub async fn wait_applied(&self, index: u64, deadline: Duration) -> Result<u64, ReadError> {
-        self.node.wait_applied(index, Instant::now() + deadline).await
+    pub fn wait_applied(
+        &self,
+        index: u64,
+        deadline: Duration,
+    ) -> BoxFuture<'_, Result<u64, ReadError>> {
+        Box::pin(self.node.wait_applied(index, Instant::now() + deadline))
     }
 
     /// Returns the city's time in milliseconds since 1970: the time that an entry would get if this
@@ -309,16 +310,16 @@ impl CityHandle {
     ///
     /// # Errors
     /// `Invalid` if the id was used before or belongs to another address.
-    pub async fn add_node(&self, member: Member) -> Result<(), MembershipError> {
-        self.node.operate(Action::Add(member)).await
+    pub fn add_node(&self, member: Member) -> BoxFuture<'_, Result<(), MembershipError>> {
+        Box::pin(self.node.operate(Action::Add(member)))
     }
 
     /// Removes a node from the city, running or not. Its id is never used again.
     ///
     /// # Errors
     /// `Invalid` if it is the last node with a vote.
-    pub async fn remove_node(&self, id: u64) -> Result<(), MembershipError> {
-        self.node.operate(Action::Remove(id)).await
+    pub fn remove_node(&self, id: u64) -> BoxFuture<'_, Result<(), MembershipError>> {
+        Box::pin(self.node.operate(Action::Remove(id)))
     }
 
     /// Transfers leadership to node `to`. If it is `None`, to the voter with the longest log that
@@ -327,8 +328,8 @@ impl CityHandle {
     /// # Errors
     /// `Unknown` if no other node has become the leader after three leases. The city elects one
     /// then.
-    pub async fn transfer_leader(&self, to: Option<u64>) -> Result<(), MembershipError> {
-        self.node.operate(Action::Transfer(to)).await
+    pub fn transfer_leader(&self, to: Option<u64>) -> BoxFuture<'_, Result<(), MembershipError>> {
+        Box::pin(self.node.operate(Action::Transfer(to)))
     }
 
     /// Makes a snapshot of the applied state, and removes log entries before it as configured.
@@ -338,14 +339,14 @@ impl CityHandle {
     /// `Stopped`. `SnapshotUnderWay` while a snapshot is sent to another node, since that node
     /// needs the log after it. `Behind` if there is no snapshot within the deadline, for example
     /// because the disk is full.
-    pub async fn snapshot(&self, deadline: Duration) -> Result<u64, ReadError> {
-        self.node.snapshot(deadline).await
+    pub fn snapshot(&self, deadline: Duration) -> BoxFuture<'_, Result<u64, ReadError>> {
+        Box::pin(self.node.snapshot(deadline))
     }
 
     /// Transfers leadership, finishes running proposals, flushes, and stops. The data directory can
     /// be used again after the last clone of this handle is dropped.
-    pub async fn shutdown(&self) {
-        self.node.shutdown().await;
+    pub fn shutdown(&self) -> BoxFuture<'_, ()> {
+        Box::pin(self.node.shutdown())
     }
 }
 
@@ -366,7 +367,7 @@ impl Node {
     }
 
     fn run(&self, task: impl Future<Output = ()> + Send + 'static) {
-        self.tasks.lock().push(tokio::spawn(task).abort_handle());
+        self.tasks.lock().push(world::spawn(task).abort_handle());
     }
 
     pub(crate) fn leader(&self) -> Option<Member> {
@@ -453,45 +454,4 @@ async fn until_its_end(serving: impl Future<Output = Result<(), tonic::transport
 async fn stopping(mut stopped: watch::Receiver<Option<String>>) {
     // An error means that the node no longer exists, which also ends the connections.
     let _ = stopped.wait_for(Option::is_some).await;
-}
-
-/// Settings of openraft. docs/adr/0002-openraft.md explains each one.
-fn config(settings: &Settings) -> Result<Config, StartError> {
-    let wrong = |what: String| Err(StartError::Settings(what));
-    let city = &settings.city_id;
-    let name = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
-    if city.is_empty() || city.len() > 63 || !city.bytes().all(name) {
-        return wrong(format!("the city id {city:?} can only contain a-z, 0-9 and -"));
-    }
-    if settings.node_id == 0 {
-        return wrong("a node id must be 1 or more".into());
-    }
-    if settings.tls.is_none() && !settings.listen.ip().is_loopback() {
-        return wrong(format!(
-            "without TLS the node can only listen on loopback, not on {}",
-            settings.listen
-        ));
-    }
-    let timings = settings.timings;
-    let config = Config {
-        cluster_name: city.clone(),
-        heartbeat_interval: timings.heartbeat_ms,
-        election_timeout_min: timings.election_min_ms,
-        election_timeout_max: timings.election_max_ms,
-        enable_pre_vote: Some(true),
-        quorum_loss_probe_interval: Some(QUORUM_LOSS_PROBE_MS.max(2 * timings.election_max_ms)),
-        enable_leader_restore: Some(false), // the state is not synced with each entry
-        allow_log_reversion: Some(false),
-        removed_leader_step_down: StepDownPolicy::After(2 * timings.heartbeat_ms),
-        max_payload_entries: 512,
-        max_append_entries: Some(4096),
-        api_batch_linger_ms: 0,
-        snapshot_policy: SnapshotPolicy::Never, // timers.rs decides
-        max_in_snapshot_log_to_keep: settings.snapshots.kept_entries,
-        purge_batch_size: settings.snapshots.kept_entries.clamp(1, PURGE_BATCH),
-        replication_lag_threshold: settings.snapshots.kept_entries.max(200_000),
-        install_snapshot_timeout: SNAPSHOT_SILENCE_MS,
-        ..Config::default()
-    };
-    config.validate().map_err(|e| StartError::Settings(e.to_string()))
 }

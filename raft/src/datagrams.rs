@@ -6,6 +6,7 @@
 
 use crate::city::{CityHandle, Node};
 use crate::wire::proto;
+use crate::world;
 use bytes::Bytes;
 use parking_lot::Mutex;
 use std::collections::btree_map::Entry;
@@ -88,7 +89,7 @@ impl CityHandle {
             }
             let (id, route, mut client) = (*id, node.peers.route(*id), links.soft);
             let outbox = Arc::clone(&node.datagrams.outbox);
-            tokio::spawn(async move {
+            world::spawn(async move {
                 while let Some(datagram) = outbox.take(id) {
                     let message = proto::TellRequest { route: Some(route.clone()), datagram };
                     let sent = tokio::time::timeout(WITHIN, client.tell(message)).await;

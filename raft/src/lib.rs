@@ -33,6 +33,7 @@ mod log_store;
 mod member;
 mod members;
 mod network;
+mod openraft_config;
 mod other_city;
 mod own_address;
 mod peer_monitor;

@@ -10,6 +10,7 @@ use crate::member::Member;
 use crate::propose::{is_passing, read_refusal, why_forward, write_refusal};
 use crate::types::{CityNode, StoredMembership, TypeConfig};
 use crate::wire::{self, proto};
+use crate::world;
 use futures_util::future::join_all;
 use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ChangeMembershipError, ClientWriteError, RaftError};
@@ -67,7 +68,7 @@ impl Node {
         }
         // Runs in its own task, so that a change is finished even if the operator disconnects.
         let node = self.clone();
-        let doing = tokio::spawn(async move { node.operate_here(action).await });
+        let doing = world::spawn(async move { node.operate_here(action).await });
         doing.await.unwrap_or_else(|e| Err(MembershipError::Unknown(e.to_string())))
     }
 

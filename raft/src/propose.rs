@@ -13,6 +13,7 @@ use crate::settings::{
 use crate::transport::was_not_sent;
 use crate::types::{Command, EntryAnswer, TypeConfig};
 use crate::wire::proto;
+use crate::world;
 use bytes::Bytes;
 use domain::{Proposal, Verdict};
 use openraft::errors::{ClientWriteError, ForwardReason, ForwardToLeader, RaftError};
@@ -186,7 +187,7 @@ pub(crate) async fn forward(node: Arc<Node>, mut queue: mpsc::Receiver<QueuedPro
             batch.push(next);
         }
         batch.retain(|waiting| !waiting.reply.is_closed()); // abandoned: not sent
-        tokio::spawn(send(node.clone(), batch, permit));
+        world::spawn(send(node.clone(), batch, permit));
     }
 }
 

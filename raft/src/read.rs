@@ -56,16 +56,9 @@ impl Node {
         Ok(applied)
     }
 
-    pub(crate) async fn current_within(
-        &self,
-        age: Duration,
-        deadline: Duration,
-    ) -> Result<(), ReadError> {
-        let known = *self.current.lock();
-        match known.is_some_and(|at| at.elapsed() <= age) {
-            true => Ok(()),
-            false => self.read_barrier(deadline).await.map(|_| ()),
-        }
+    /// Whether a read barrier that began at most `age` ago has succeeded.
+    pub(crate) fn is_current_within(&self, age: Duration) -> bool {
+        self.current.lock().is_some_and(|at| at.elapsed() <= age)
     }
 
     pub(crate) async fn wait_applied(&self, index: u64, until: Instant) -> Result<u64, ReadError> {

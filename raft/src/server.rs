@@ -12,7 +12,7 @@ use crate::transport::is_certificate_of;
 use crate::types::{LogId, TypeConfig, Vote};
 use crate::wire::proto::raft_peer_server::{RaftPeer, RaftPeerServer};
 use crate::wire::{self, MalformedMessage, proto};
-use crate::world::{promised, seeded};
+use crate::world::{self, promised, seeded};
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt, future, stream};
 use openraft::alias::SnapshotOf;
@@ -339,7 +339,7 @@ impl RaftPeer for Server {
         // Runs in its own task, so that a batch is finished even if the caller disconnects.
         let node = self.node()?;
         let outcomes =
-            tokio::spawn(async move { node.propose_many(message.proposals, until).await });
+            world::spawn(async move { node.propose_many(message.proposals, until).await });
         let outcomes = outcomes.await.map_err(stopped)?;
         let answers = outcomes.into_iter().map(write_answer).collect();
         Ok(Response::new(proto::ProposeResponse { answers }))
@@ -431,7 +431,7 @@ impl RaftPeer for Server {
         self.check_member(&certs, message.route.as_ref()).await?;
         let action = read_action(message).ok_or(MalformedMessage("an unknown action"))?;
         let node = self.node()?;
-        let done = tokio::spawn(async move { node.operate_here(action).await });
+        let done = world::spawn(async move { node.operate_here(action).await });
         Ok(Response::new(write_done(done.await.map_err(stopped)?)))
     }
 }

@@ -7,7 +7,7 @@ use crate::snapshot::{self, SnapshotDir, SnapshotStore};
 use crate::transport::Client;
 use crate::types::{SnapshotMeta, Vote};
 use crate::wire::{self, proto};
-use crate::world::blocking;
+use crate::world::{self, blocking};
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, Read, Write};
@@ -42,7 +42,7 @@ impl SnapshotSender {
         let (tx, parts) = mpsc::channel(QUEUE);
         let sent = Arc::new(AtomicU64::new(0));
         let counter = sent.clone();
-        tokio::spawn(async move {
+        world::spawn(async move {
             let path = snapshot.path.clone();
             if let Err(error) = send_parts(begin, snapshot, bytes_per_second, &tx, &counter).await {
                 // The peer notices that the stream ends too early, and reports it.

@@ -1,4 +1,4 @@
-//! The debug build that the demo, the tests, the lints and the fault tests share.
+//! The debug build that the demo, the tests, the lints, the fault tests and the simulation share.
 //!
 //! Cargo selects the features of a dependency by the requested packages and targets, and compiles
 //! it again if they differ. So each command here names the whole workspace and at least one test.
@@ -28,8 +28,14 @@ const PROGRAMS: &[&str] = &[
     "fdload",
 ];
 
+/// Arguments that leave out the fault tests. `fdload` needs only a small part of their library.
+const WITHOUT_FAULT_TESTS: &[&str] = &["--exclude", "jepsen-style-tests"];
+
 /// Packages that contain these programs, for a release build without the features of tests.
 const PACKAGES: &[&str] = &["-p", "node", "-p", "directory", "-p", "cli", "-p", "benches"];
+
+/// Command-line option that runs clippy during the build.
+pub(crate) const LINTS: &str = "--lints";
 
 /// Command-line option that chooses [`Profile::Optimized`].
 pub(crate) const OPTIMIZED: &str = "--optimized";
@@ -59,7 +65,7 @@ impl Profile {
 /// Builds the programs of a city.
 pub(crate) fn programs(prepared: &BuildSetup, profile: Profile) -> Result<()> {
     match profile {
-        Profile::Debug => binaries(prepared, PROGRAMS),
+        Profile::Debug => binaries(prepared, &[PROGRAMS, WITHOUT_FAULT_TESTS].concat()),
         Profile::Release => {
             run::check(&mut prepared.cargo(&[&["build", "--release"], PACKAGES].concat()))
         }

@@ -6,15 +6,12 @@ use std::time::SystemTime;
 
 use anyhow::{Context, Result};
 
-use crate::build::{self, OPTIMIZED, Profile};
+use crate::build::{self, LINTS, OPTIMIZED, Profile};
 use crate::prepare::{self, BuildSetup};
 use crate::{compat, doctests, peers, run, simulate, started, tidy, web};
 
 /// Packages whose tests start the real programs, so that these must be built first.
 const STARTS_PROGRAMS: &[&str] = &["jepsen-style-tests", "benches", "node", "directory", "cli"];
-
-/// Command-line option that runs clippy while the tests are built.
-const LINTS: &str = "--lints";
 
 /// Variable with the number of slots for tests that nextest runs at once.
 const TEST_THREADS: &str = "NEXTEST_TEST_THREADS";

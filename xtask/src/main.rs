@@ -38,7 +38,8 @@ usage: cargo xtask <command>
                     `mdrp` the planner of deliveries
   chaos [args]      inject faults into a city of real processes and check its guarantees
   compat [--built]  check that API, fdctl, configuration and metrics fit the newest release
-  simulate [args]   run simulated cities that a seed makes repeatable; see `--help`
+  simulate [args]   run simulated cities that a seed makes repeatable; see `--help`;
+                    with --lints also clippy, with --no-run only the build
   tidy              check the project rules
   release           write data of this version into `released/`, to test later versions with it
   package           build a Debian package with services and alerts

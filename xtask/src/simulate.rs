@@ -1,48 +1,44 @@
 //! `cargo xtask simulate`: builds the simulation and runs it.
 //!
-//! Tokio uses a seed for its random choices only with `--cfg tokio_unstable`. Flags are part of
-//! every artifact's name, so the simulation has its own target folder and does not affect other
-//! builds. It is built without RocksDB and other parts that only real processes need.
+//! It shares the debug build of the tests. Only `raft` and the simulation are compiled again.
 
 use std::process::Command;
 
 use anyhow::Result;
 
-use crate::metadata::Metadata;
+use crate::build::{self, LINTS, Profile};
+use crate::prepare::{self, BuildSetup};
 use crate::run;
 
-const BUILD: &[&str] = &[
-    "build",
-    "--package",
-    "jepsen-style-tests",
-    "--bin",
-    "fdsim",
-    "--no-default-features",
-    "--features",
-    "simulation",
-    "--profile",
-    "simulation",
-];
+const FDSIM: &[&str] = &["--bin", "fdsim", "--features", "jepsen-style-tests/simulation"];
+
+/// Command-line option that builds the simulation without running it.
+const NO_RUN: &str = "--no-run";
 
 /// Number of simulated cities in CI, each with its own seed. They take 1 to 2 minutes on two cores.
 const CI_SEEDS: &str = "40";
 
-/// Runs the simulation with these arguments and returns its exit code.
+/// Runs the simulation and returns its exit code. `--lints` also runs clippy, and `--no-run` only
+/// builds. All other arguments are passed to `fdsim`.
 pub(crate) fn simulate(args: &[&str]) -> Result<()> {
-    let mut fdsim = built()?;
-    match run::become_program(fdsim.args(args))? {}
+    let mut prepared = prepare::prepare()?;
+    if args.contains(&LINTS) {
+        prepared = prepared.with_lints()?;
+    }
+    let mut fdsim = built(&prepared)?;
+    if args.contains(&NO_RUN) {
+        return Ok(());
+    }
+    match run::become_program(fdsim.args(args.iter().filter(|arg| **arg != LINTS)))? {}
 }
 
 /// Simulates the number of cities that CI requires. Fails if one of them violates a guarantee.
 pub(crate) fn check() -> Result<()> {
-    let mut fdsim = built()?;
+    let mut fdsim = built(&prepare::prepare()?.with_lints()?)?;
     run::check(fdsim.args(["--seeds", CI_SEEDS]))
 }
 
-fn built() -> Result<Command> {
-    let folder = Metadata::members_only()?.target_directory()?.join("simulation");
-    let mut build = run::cargo(BUILD);
-    build.arg("--target-dir").arg(&folder).env("RUSTFLAGS", "--cfg tokio_unstable");
-    run::check(&mut build)?;
-    Ok(Command::new(folder.join("simulation/fdsim")))
+fn built(prepared: &BuildSetup) -> Result<Command> {
+    build::binaries(prepared, FDSIM)?;
+    Ok(Command::new(build::program(Profile::Debug, "fdsim")?))
 }

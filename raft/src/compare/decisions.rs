@@ -6,7 +6,7 @@
 
 use super::majority::is_majority;
 use crate::city::Node;
-use crate::wire::proto::compare_request::About;
+use crate::wire::proto::compare_request::Compared;
 use crate::wire::proto::{Checksum, Span};
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, VecDeque};
@@ -97,7 +97,7 @@ impl Node {
         let Some(newest) = checksums.decisions.newest() else { return Vec::new() };
         let mut equal_upto = BTreeMap::from([(self.settings.node_id, newest.last)]);
         let mut differing = Vec::new();
-        for (id, answer) in self.ask_voters(About::Decisions(newest)).await {
+        for (id, answer) in self.ask_voters(Compared::Decisions(newest)).await {
             match (checksums.decisions.equals(&answer), answer.span) {
                 (Some(true), Some(span)) => drop(equal_upto.insert(id, span.last)),
                 (Some(false), Some(span)) => {
@@ -122,7 +122,7 @@ impl Node {
     async fn first_difference(&self, id: u64, Span { mut first, mut last }: Span) -> Option<u64> {
         while first < last {
             let half = Span { first, last: first.midpoint(last) };
-            let answer = self.ask_checksum(id, About::Decisions(half)).await;
+            let answer = self.ask_checksum(id, Compared::Decisions(half)).await;
             let answer = answer.filter(|answer| answer.span == Some(half))?;
             match self.progress.checksums.decisions.equals(&answer)? {
                 true => first = half.last + 1,

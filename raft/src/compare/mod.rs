@@ -24,7 +24,7 @@ use decisions::Decisions;
 use futures_util::future::join_all;
 use majority::Judgement;
 use parking_lot::Mutex;
-use proto::compare_request::About;
+use proto::compare_request::Compared;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -93,12 +93,14 @@ impl Node {
 
     /// Asks all voters for their checksum of one decision or of all data, and judges the result.
     async fn judge(&self, subject: Subject) -> Judgement {
-        let about = match subject {
-            Subject::Decision(index) => About::Decisions(proto::Span { first: index, last: index }),
-            Subject::Data(index) => About::Data(index),
+        let compared = match subject {
+            Subject::Decision(index) => {
+                Compared::Decisions(proto::Span { first: index, last: index })
+            }
+            Subject::Data(index) => Compared::Data(index),
         };
-        let Some(own) = self.own_checksum(about) else { return Judgement::Unknown };
-        let answers = self.ask_voters(about).await.into_iter();
+        let Some(own) = self.own_checksum(compared) else { return Judgement::Unknown };
+        let answers = self.ask_voters(compared).await.into_iter();
         let answers = answers.filter(|(_, answer)| answer.span == own.span);
         let mut answers: BTreeMap<_, _> = answers.map(|(id, answer)| (id, answer.sum)).collect();
         answers.insert(self.settings.node_id, own.sum.clone());
@@ -128,42 +130,42 @@ impl Node {
     }
 
     /// Asks the other voters for a checksum. Omits those that return none.
-    async fn ask_voters(&self, about: About) -> Vec<(u64, proto::Checksum)> {
+    async fn ask_voters(&self, compared: Compared) -> Vec<(u64, proto::Checksum)> {
         let stored = self.membership();
         let others = stored.voter_ids().filter(|id| *id != self.settings.node_id);
         let others: Vec<u64> = others.collect();
-        let answers = join_all(others.iter().map(|id| self.ask_checksum(*id, about))).await;
+        let answers = join_all(others.iter().map(|id| self.ask_checksum(*id, compared))).await;
         others.into_iter().zip(answers).filter_map(|(id, answer)| Some((id, answer?))).collect()
     }
 
     /// Asks one member for a checksum of its decisions or data. `None` if it does not answer, has
     /// no such checksum, or runs fd's first release.
-    async fn ask_checksum(&self, id: u64, about: About) -> Option<proto::Checksum> {
+    async fn ask_checksum(&self, id: u64, compared: Compared) -> Option<proto::Checksum> {
         let stored = self.membership();
         let mut client = self.peers.links(id, &stored.membership().get_node(&id)?.raft_addr)?.soft;
         let (route, release) = (Some(self.peers.route(id)), self.settings.release.clone());
-        let request = proto::CompareRequest { route, release, about: Some(about) };
+        let request = proto::CompareRequest { route, release, compared: Some(compared) };
         timeout(ANSWER_WITHIN, client.compare(request)).await.ok()?.ok()?.into_inner().checksum
     }
 
     /// Returns the checksum that another member has asked for, to compare the replicas.
     pub(crate) fn tell_checksum(&self, request: &proto::CompareRequest) -> Option<proto::Checksum> {
-        let about = request.about?;
+        let compared = request.compared?;
         // Two releases must store the same, but may get there by other writes.
-        let is_comparable = match about {
-            About::Decisions(_) => request.release == self.settings.release,
-            About::Data(_) => true,
+        let is_comparable = match compared {
+            Compared::Decisions(_) => request.release == self.settings.release,
+            Compared::Data(_) => true,
         };
         // A node that is about to stop must not outvote another one: two would be missing then.
         let counts = is_comparable && !repair::is_needed(self.writer.data_dir());
-        self.own_checksum(about).filter(|_| counts)
+        self.own_checksum(compared).filter(|_| counts)
     }
 
-    fn own_checksum(&self, about: About) -> Option<proto::Checksum> {
+    fn own_checksum(&self, compared: Compared) -> Option<proto::Checksum> {
         let checksums = &self.progress.checksums;
-        match about {
-            About::Decisions(span) => checksums.decisions.checksum(span),
-            About::Data(index) => {
+        match compared {
+            Compared::Decisions(span) => checksums.decisions.checksum(span),
+            Compared::Data(index) => {
                 let hashed = checksums.data.hashed().filter(|hashed| hashed.index == index)?;
                 let span = Some(proto::Span { first: 0, last: index });
                 Some(proto::Checksum { span, sum: hashed.hash.0.to_vec() })

@@ -9,9 +9,20 @@ mod real;
 #[cfg(feature = "simulation")]
 mod simulated;
 
+use futures_util::FutureExt;
+use tokio::task::JoinHandle;
+
 #[cfg(not(feature = "simulation"))]
 pub(crate) use real::{Runtime, blocking, connect, listen, promised, seeded};
 #[cfg(feature = "simulation")]
 pub(crate) use simulated::{Runtime, blocking, connect, listen, promised, seeded};
 #[cfg(feature = "simulation")]
 pub use simulated::{promise_of, set_seed};
+
+/// Starts a task. Its future is boxed, because tokio compiles its task code again for each type of
+/// future.
+pub(crate) fn spawn<T: Send + 'static>(
+    task: impl Future<Output = T> + Send + 'static,
+) -> JoinHandle<T> {
+    tokio::spawn(task.boxed())
+}

@@ -19,6 +19,8 @@ pub(crate) type Runtime = openraft_rt_tokio::TokioRuntime;
 pub(crate) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> T + Send + 'static,
 ) -> io::Result<T> {
+    // Boxed for the same reason as in `spawn`.
+    let work: Box<dyn FnOnce() -> T + Send> = Box::new(work);
     spawn_blocking(work).await.map_err(io::Error::other)
 }
 

@@ -3,8 +3,8 @@
 
 #[cfg(not(tokio_unstable))]
 compile_error!(
-    "the simulation needs RUSTFLAGS=\"--cfg tokio_unstable\", or tokio's own choices have no seed; \
-     `cargo xtask simulate` sets it"
+    "the simulation needs `--cfg tokio_unstable` to give tokio a seed. RUSTFLAGS replaces the \
+     flags of .cargo/config.toml: unset it, or add the flag to it"
 );
 
 use crate::types::Vote;

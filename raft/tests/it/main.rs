@@ -9,6 +9,7 @@ mod copies;
 mod damage;
 mod failing;
 mod founding;
+mod generated;
 mod group;
 mod hours;
 mod levels;
