@@ -74,7 +74,6 @@ impl Decided {
 }
 
 #[cfg(test)]
-#[cfg(feature = "rocks")]
 mod tests {
     use crate::record::samples;
     use crate::{Settings, open};

@@ -1,8 +1,8 @@
 //! Storage of a node: the raft log, the replicated state, and reads of the state. Only this crate
 //! uses RocksDB.
 //!
-//! There are two engines (engine/): RocksDB (feature `rocks`), and one in memory (feature
-//! `memory`), which loses unsynced data at a crash and is used for simulations.
+//! There are two engines (engine/): RocksDB, and one in memory (feature `memory`), which loses
+//! unsynced data at a crash and is used for simulations.
 //!
 //! [`open`] returns the only [`Writer`], which is passed to `raft`, and a [`Reader`] for all other
 //! code. A reader cannot write, so a change that bypasses the log does not compile.
@@ -96,7 +96,6 @@ impl Default for Settings {
 /// `Quarantined` if the raft log has lost data that this node had confirmed. `NewerFormat` if a
 /// newer release has written the data. `Corrupt` or `Io` if it cannot be read or another process
 /// has opened it.
-#[cfg(feature = "rocks")]
 pub fn open(dir: &Path, settings: &Settings) -> Result<(Writer, Reader), Error> {
     let cache = engine::rocks::BlockCache::new(settings.block_cache_bytes);
     open_on(Disk::Rocks(cache), dir, settings)
@@ -105,7 +104,6 @@ pub fn open(dir: &Path, settings: &Settings) -> Result<(Writer, Reader), Error> 
 /// Returns the largest number of files that an open store needs, for the process's current limit of
 /// open files. Raise that limit before the call, since a store takes its share of it when it is
 /// opened.
-#[cfg(feature = "rocks")]
 pub fn open_files() -> u64 {
     engine::tuning::open_files()
 }

@@ -85,7 +85,7 @@ impl Writer {
     }
 }
 
-#[cfg(all(test, feature = "rocks"))]
+#[cfg(test)]
 #[allow(clippy::unwrap_used)] // also in shared test functions
 mod tests {
     use super::*;

@@ -6,16 +6,13 @@
 //! failure. A program that uses only one engine has no cost for the choice, since an enum with one
 //! variant needs no branch.
 
-#[cfg(feature = "rocks")]
 mod background;
 mod changes;
-#[cfg(all(test, feature = "rocks", feature = "memory"))]
+#[cfg(all(test, feature = "memory"))]
 mod equivalence;
 #[cfg(feature = "memory")]
 pub(crate) mod memory;
-#[cfg(feature = "rocks")]
 pub(crate) mod rocks;
-#[cfg(feature = "rocks")]
 pub(crate) mod tuning;
 
 pub(crate) use changes::{RowChange, RowChanges};
@@ -25,9 +22,6 @@ use crate::error::Error;
 use std::io;
 use std::path::Path;
 
-#[cfg(not(any(feature = "rocks", feature = "memory")))]
-compile_error!("storage needs an engine: feature `rocks` or `memory`");
-
 /// A key and its value.
 pub(crate) type KeyValue = (Box<[u8]>, Box<[u8]>);
 
@@ -35,7 +29,6 @@ pub(crate) type KeyValue = (Box<[u8]>, Box<[u8]>);
 /// clone.
 #[derive(Clone)]
 pub(crate) enum Disk {
-    #[cfg(feature = "rocks")]
     Rocks(rocks::BlockCache),
     #[cfg(feature = "memory")]
     Memory(memory::MemoryDisk),
@@ -45,7 +38,6 @@ impl Disk {
     /// Opens the raft log in `dir`. Creates it if it does not exist.
     pub(crate) fn open_log(&self, dir: &Path) -> Result<Engine, Error> {
         Ok(match self {
-            #[cfg(feature = "rocks")]
             Self::Rocks(_) => Engine::Rocks(rocks::RocksEngine::open_log(dir)?),
             #[cfg(feature = "memory")]
             Self::Memory(disk) => {
@@ -58,7 +50,6 @@ impl Disk {
     /// Opens the state in `dir`. Creates an empty one only if `create` is true.
     pub(crate) fn open_state(&self, dir: &Path, create: bool) -> Result<Engine, Error> {
         Ok(match self {
-            #[cfg(feature = "rocks")]
             Self::Rocks(cache) => {
                 Engine::Rocks(rocks::RocksEngine::open_state(dir, create, cache)?)
             }
@@ -74,7 +65,6 @@ impl Disk {
     /// not changed.
     pub(crate) fn copy_checkpoint(&self, from: &Path, to: &Path) -> io::Result<()> {
         match self {
-            #[cfg(feature = "rocks")]
             Self::Rocks(_) => rocks::copy_checkpoint(from, to),
             #[cfg(feature = "memory")]
             Self::Memory(disk) => memory::copy_checkpoint(disk, from, to),
@@ -85,7 +75,6 @@ impl Disk {
 /// An open database. Its directory can be opened again after this is dropped.
 #[derive(Debug)]
 pub(crate) enum Engine {
-    #[cfg(feature = "rocks")]
     Rocks(rocks::RocksEngine),
     #[cfg(feature = "memory")]
     Memory(memory::MemoryEngine),
@@ -95,7 +84,6 @@ pub(crate) enum Engine {
 macro_rules! ask {
     ($asked:expr, $engine:ident => $answer:expr) => {
         match $asked {
-            #[cfg(feature = "rocks")]
             Self::Rocks($engine) => $answer,
             #[cfg(feature = "memory")]
             Self::Memory($engine) => $answer,
@@ -122,7 +110,6 @@ impl Engine {
     /// Returns a consistent view of all current rows.
     pub(crate) fn moment(&self) -> EngineSnapshot<'_> {
         match self {
-            #[cfg(feature = "rocks")]
             Self::Rocks(engine) => EngineSnapshot::Rocks(engine.moment()),
             #[cfg(feature = "memory")]
             Self::Memory(engine) => EngineSnapshot::Memory(engine.moment()),
@@ -160,7 +147,6 @@ impl Engine {
     /// Returns true if a checkpoint could have to wait for a compaction.
     pub(crate) fn is_compaction_behind(&self) -> bool {
         match self {
-            #[cfg(feature = "rocks")]
             Self::Rocks(engine) => engine.is_compaction_behind(),
             #[cfg(feature = "memory")]
             Self::Memory(_) => false,
@@ -181,7 +167,6 @@ impl Engine {
 /// Consistent view of all rows at one moment.
 #[derive(Debug)]
 pub(crate) enum EngineSnapshot<'a> {
-    #[cfg(feature = "rocks")]
     Rocks(rocks::RocksSnapshot<'a>),
     #[cfg(feature = "memory")]
     Memory(memory::MemorySnapshot<'a>),
@@ -202,7 +187,6 @@ impl EngineSnapshot<'_> {
     /// prefixes, a range within one prefix is faster.
     pub(crate) fn rows(&self, column: Column, from: &[u8], end: Option<Vec<u8>>) -> Rows<'_> {
         match self {
-            #[cfg(feature = "rocks")]
             Self::Rocks(moment) => Rows::Rocks(moment.rows(column, from, end)),
             #[cfg(feature = "memory")]
             Self::Memory(moment) => Rows::Memory(moment.rows(column, from, end)),
@@ -212,7 +196,6 @@ impl EngineSnapshot<'_> {
     /// Returns the rows of a column from `from` on, without keeping them in the cache.
     pub(crate) fn rows_once(&self, column: Column, from: &[u8]) -> Rows<'_> {
         match self {
-            #[cfg(feature = "rocks")]
             Self::Rocks(moment) => Rows::Rocks(moment.rows_once(column, from)),
             #[cfg(feature = "memory")]
             Self::Memory(moment) => Rows::MemoryOnce(Box::new(moment.rows_once(column, from))),
@@ -222,7 +205,6 @@ impl EngineSnapshot<'_> {
     /// Returns all rows of a column in reverse order.
     pub(crate) fn rows_backwards(&self, column: Column) -> Rows<'_> {
         match self {
-            #[cfg(feature = "rocks")]
             Self::Rocks(moment) => Rows::Rocks(moment.rows_backwards(column)),
             #[cfg(feature = "memory")]
             Self::Memory(moment) => Rows::Memory(moment.rows_backwards(column)),
@@ -232,7 +214,6 @@ impl EngineSnapshot<'_> {
 
 /// Iterator over the rows of an [`EngineSnapshot`].
 pub(crate) enum Rows<'a> {
-    #[cfg(feature = "rocks")]
     Rocks(rocks::RocksRows<'a>),
     #[cfg(feature = "memory")]
     Memory(memory::MemoryRows<'a>),
@@ -245,7 +226,6 @@ impl Iterator for Rows<'_> {
 
     fn next(&mut self) -> Option<Self::Item> {
         match self {
-            #[cfg(feature = "rocks")]
             Self::Rocks(rows) => rows.next(),
             #[cfg(feature = "memory")]
             Self::Memory(rows) => rows.next().map(Ok),

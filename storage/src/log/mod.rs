@@ -9,7 +9,6 @@
 mod durable;
 #[cfg(feature = "memory")]
 mod task;
-#[cfg(feature = "rocks")]
 mod thread;
 
 use crate::column::Column;
@@ -59,7 +58,6 @@ struct SharedLog {
 /// Background thread or task that syncs the raft log and informs the waiting callers.
 #[derive(Debug)]
 enum Syncs {
-    #[cfg(feature = "rocks")]
     Thread(thread::SyncThread),
     #[cfg(feature = "memory")]
     Task(Arc<task::SyncTask>),
@@ -68,7 +66,6 @@ enum Syncs {
 impl Syncs {
     fn start(disk: &Disk, durable: &Arc<DurableLog>) -> Result<Self, Error> {
         Ok(match disk {
-            #[cfg(feature = "rocks")]
             Disk::Rocks(_) => Self::Thread(thread::SyncThread::start(durable.clone())?),
             #[cfg(feature = "memory")]
             Disk::Memory(disk) => Self::Task(task::SyncTask::new(disk.clone(), durable.clone())),
@@ -124,7 +121,6 @@ impl LogDb {
     /// An earlier fsync failed, and the node stops. `done` is then dropped without a call.
     pub fn sync(&self, done: SyncCallback) -> io::Result<()> {
         match &self.shared.syncs {
-            #[cfg(feature = "rocks")]
             Syncs::Thread(thread) => thread.sync(done),
             #[cfg(feature = "memory")]
             Syncs::Task(task) => task.sync(done),
