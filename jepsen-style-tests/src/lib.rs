@@ -18,8 +18,7 @@
 //!
 //! [`process`] and [`programs`] also run the cities of `benches`.
 //!
-//! The simulation starts no processes. It is built without the feature `processes`, which takes
-//! only minutes on a machine without earlier builds.
+//! The simulation starts no processes. It needs the feature `simulation`.
 
 #[cfg(feature = "processes")]
 pub mod buyers;

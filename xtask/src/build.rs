@@ -2,7 +2,7 @@
 //!
 //! Cargo selects the features of a dependency by the requested packages and targets, and compiles
 //! it again if they differ. So each command here names the whole workspace and at least one test.
-//! The features are then always the same, and nothing is compiled twice.
+//! The features of dependencies are then always the same, and none is compiled twice.
 
 use anyhow::{Context, Result};
 
@@ -12,6 +12,9 @@ use crate::{optimize, run};
 
 /// Arguments that add one small test to each build command. With a test among the targets, cargo
 /// enables the features that tests need, so all builds can share their results.
+///
+/// Cargo also builds the programs of that test's package. The package must not depend on `raft`, or
+/// a build of the simulation would replace them with programs that have simulated sockets.
 const ANY_TEST: &[&str] = &["--test", "routing"];
 
 /// Programs of a city, and the load generator that starts it.

@@ -139,7 +139,7 @@ pub(crate) fn fix(args: &[&str]) -> Result<()> {
 /// `cargo xtask demo`: prepares the machine, builds the programs and runs the load generator, which
 /// starts a city.
 ///
-/// It uses the same build as the tests, so nothing is compiled twice.
+/// It uses the same build as the tests, so no dependency is compiled twice.
 pub(crate) fn demo(args: &[&str]) -> Result<()> {
     load_generator("demo", Profile::Debug, args)
 }

@@ -1,8 +1,9 @@
 //! Sockets, threads and random numbers of this crate. All other modules depend only on tokio's
 //! time.
 //!
-//! The feature `simulation` replaces this module, so that whole cities run in one thread and a seed
-//! decides everything (docs/adr/0016-simulation.md). Both variants have the same functions.
+//! The feature `simulation` uses `simulated` instead of `real`, so that whole cities run in one
+//! thread and a seed decides everything (docs/adr/0016-simulation.md). Both have the same
+//! functions.
 
 #[cfg(not(feature = "simulation"))]
 mod real;

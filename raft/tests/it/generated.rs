@@ -3,8 +3,7 @@
 
 use expect_test::expect_file;
 
-/// After a change of `raft.proto`, run `cargo xtask test -p raft generated` with `UPDATE_EXPECT=1`.
-/// Use the new messages only after that, because this test needs a crate that compiles.
+/// `UPDATE_EXPECT=1` makes this test write the code. See "Golden bytes" in CONTRIBUTING.md.
 #[test]
 fn generated_code_matches_the_proto_file() {
     let folder = tempfile::tempdir().unwrap();
