@@ -437,7 +437,7 @@ pub struct HelloResponse {
     /// The folders that the city was founded with, if this node has data and knows them.
     #[prost(message, repeated, tag = "6")]
     pub founders: ::prost::alloc::vec::Vec<Founder>,
-    /// Whether the node votes and accepts entries.
+    /// True if the node votes and accepts entries.
     #[prost(bool, tag = "7")]
     pub takes_part: bool,
     /// The city as in `Route.city_id`.
@@ -450,7 +450,7 @@ pub struct HelloResponse {
     /// Time of the node's clock, in milliseconds since 1970. 0 from nodes that do not report it.
     #[prost(sfixed64, tag = "10")]
     pub at_ms: i64,
-    /// Whether the node should not lead, because its disk is almost full or its clock is wrong.
+    /// True if the node should not lead, because its disk is almost full or its clock is wrong.
     #[prost(bool, tag = "11")]
     pub declines: bool,
     /// The number as in `Route.founding`.

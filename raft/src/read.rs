@@ -56,7 +56,7 @@ impl Node {
         Ok(applied)
     }
 
-    /// Whether a read barrier that began at most `age` ago has succeeded.
+    /// Returns true if a read barrier that began at most `age` ago has succeeded.
     pub(crate) fn is_current_within(&self, age: Duration) -> bool {
         self.current.lock().is_some_and(|at| at.elapsed() <= age)
     }
