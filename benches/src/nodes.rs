@@ -12,9 +12,9 @@ use crate::http::{Connection, HttpRequest, HttpResponse, NoAnswer};
 
 /// Time limit of a request with all retries. An election takes one or two seconds.
 pub const PATIENCE: Duration = Duration::from_secs(20);
-/// First pause between two attempts.
+/// First pause between two rounds over all nodes.
 const PAUSE: Duration = Duration::from_millis(25);
-/// Longest pause between two attempts.
+/// Longest pause between two rounds over all nodes.
 const PAUSE_LONGEST: Duration = Duration::from_millis(400);
 /// Number of idle connections that are kept for each node.
 const IDLE: usize = 64;
@@ -79,7 +79,8 @@ impl Nodes {
         answer
     }
 
-    /// Sends a request to the nodes in turn until one accepts or rejects it.
+    /// Sends a request to the nodes in turn until one accepts or rejects it. Like the client in
+    /// `api`, it pauses only after it has asked all of them.
     ///
     /// # Errors
     /// The last error after [`PATIENCE`]. If the last answer was that the node is busy, this answer
@@ -87,18 +88,30 @@ impl Nodes {
     pub async fn ask(&self, ask: &HttpRequest) -> Result<HttpResponse, NoAnswer> {
         let give_up = Instant::now() + PATIENCE;
         // Retries do not use the shared counter, which could name the failed node again.
-        let (mut pause, mut turn) = (PAUSE, self.next.fetch_add(1, Ordering::Relaxed));
+        let (first, mut attempts) = (self.next.fetch_add(1, Ordering::Relaxed), 0);
         loop {
-            let answer = self.ask_at(turn % self.nodes.len(), ask).await;
+            let answer = self.ask_at((first + attempts) % self.nodes.len(), ask).await;
+            attempts += 1;
+            let pause = pause_after(attempts, self.nodes.len());
             let settled = answer.as_ref().is_ok_and(|answer| !answer.is_worth_repeating());
             if settled || Instant::now() + pause > give_up {
                 return answer;
             }
             self.repeats.fetch_add(1, Ordering::Relaxed);
-            tokio::time::sleep(pause).await;
-            (pause, turn) = ((pause * 2).min(PAUSE_LONGEST), turn + 1);
+            if !pause.is_zero() {
+                tokio::time::sleep(pause).await;
+            }
         }
     }
+}
+
+/// Returns the pause after this number of failed attempts. It doubles with each round over all
+/// nodes.
+fn pause_after(attempts: usize, nodes: usize) -> Duration {
+    if !attempts.is_multiple_of(nodes) {
+        return Duration::ZERO;
+    }
+    (1..attempts / nodes).fold(PAUSE, |pause, _| (pause * 2).min(PAUSE_LONGEST))
 }
 
 #[cfg(test)]
@@ -127,6 +140,13 @@ mod tests {
             }
         });
         address
+    }
+
+    #[test]
+    fn client_pauses_only_after_it_has_asked_all_nodes() {
+        let ms = |attempts| pause_after(attempts, 3).as_millis();
+        assert_eq!([1, 2, 3, 4, 5, 6, 9, 300].map(ms), [0, 0, 25, 0, 0, 50, 100, 400]);
+        assert_eq!(pause_after(1, 1), PAUSE);
     }
 
     #[tokio::test]
