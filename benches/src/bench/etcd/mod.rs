@@ -82,6 +82,8 @@ async fn measure(
 ) -> Result<Report> {
     eprintln!("all servers are up; opening kitchens, signing up customers");
     let shop = BenchCity::open(cluster, true).await?;
+    // Alerts about the orders of earlier turns would slow down the later turns of both servers.
+    shop.postpone_alerts().await?;
     let writers = match etcd {
         Some(_) => vec![Writer::Fd, Writer::EtcdOwnConnections, Writer::EtcdSharedConnections],
         None => vec![Writer::Fd],
