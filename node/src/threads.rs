@@ -13,7 +13,7 @@
 mod idle;
 mod log_priority;
 
-use log_priority::LogPriority;
+use log_priority::{LogPriority, PriorityThread};
 use std::future::Future;
 use std::io;
 use std::num::NonZero;
@@ -52,13 +52,13 @@ const END_WITHIN: Duration = Duration::from_secs(5);
 #[derive(Debug)]
 pub(crate) struct Threads {
     runtime: Option<Runtime>,
-    /// Dropping it ends the thread that adapts the priority of the log's threads.
-    _priority_thread: Option<mpsc::Sender<()>>,
+    /// Adapts the priority of the log's threads. `None` for other groups.
+    priority: Option<PriorityThread>,
 }
 
 impl Threads {
     /// Creates the threads for the city's log: they exchange log entries with the other nodes and
-    /// apply them.
+    /// apply them. Entries are applied with a low priority until [`Self::note_caught_up`].
     ///
     /// # Errors
     /// If the system provides no threads.
@@ -71,14 +71,18 @@ impl Threads {
         let is_worker = move || started.fetch_add(1, Ordering::Relaxed) < workers;
         let priority = Arc::new(LogPriority::default());
         let (at_start, at_stop) = (Arc::clone(&priority), Arc::clone(&priority));
+        let (note_start, starts) = mpsc::channel();
         let mut threads = Builder::new_multi_thread();
         threads.worker_threads(workers).thread_name("log");
         threads.on_thread_stop(move || at_stop.leave()).on_thread_start(move || {
             set_nice(if is_worker() { HIGHER } else { USUAL });
             at_start.enter();
+            let _ = note_start.send(()); // nobody waits for the blocking threads
         });
         let runtime = Some(threads.enable_all().build()?);
-        Ok(Self { runtime, _priority_thread: Some(priority.follow_load()?) })
+        // Otherwise an early blocking thread could take the priority of a non-blocking one.
+        starts.iter().take(workers).for_each(drop);
+        Ok(Self { runtime, priority: Some(priority.follow_load()?) })
     }
 
     /// Creates the threads for long reads. One core stays free if there are several.
@@ -92,12 +96,17 @@ impl Threads {
             .max_blocking_threads(BLOCKING)
             .thread_name("long-reads")
             .on_thread_start(|| set_nice(LOWER));
-        Ok(Self { runtime: Some(threads.enable_all().build()?), _priority_thread: None })
+        Ok(Self { runtime: Some(threads.enable_all().build()?), priority: None })
     }
 
     /// Handle for starting work on the threads of this group.
     pub(crate) fn handle(&self) -> &Handle {
         self.runtime.as_ref().expect("taken only when this is gone").handle()
+    }
+
+    /// Ends the low priority of the threads that apply entries, since clients now wait for them.
+    pub(crate) fn note_caught_up(&self) {
+        self.priority.iter().for_each(PriorityThread::note_caught_up);
     }
 
     /// Stops the threads and waits until they have released everything, such as open files.
@@ -230,7 +239,7 @@ mod tests {
         let of_the_log = log.handle().spawn(async { nice() }).await.unwrap();
         assert!([usual, -5].contains(&of_the_log), "{of_the_log}");
         let blocks = log.handle().spawn_blocking(nice).await.unwrap();
-        assert!([usual, 0].contains(&blocks), "what blocks has the usual one, not {blocks}");
+        assert!([usual, 0, 10].contains(&blocks), "a blocking thread has the priority {blocks}");
         reads.end().await;
         assert_eq!(long.run(async {}).await, None, "they have ended");
         drop(log);
