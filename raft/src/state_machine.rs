@@ -13,12 +13,12 @@ use crate::members::highest_node;
 use crate::progress::Progress;
 use crate::settings::APPLY_CHUNK;
 use crate::snapshot::{SnapshotDir, SnapshotStore};
-use crate::types::{Command, EntryAnswer, LogId, SnapshotMeta, StoredMembership, TypeConfig};
+use crate::types::{EntryAnswer, LogId, SnapshotMeta, StoredMembership, TypeConfig};
 use crate::wire::{self, proto};
 use crate::world::blocking;
 use domain::mutant::{Mutant, is_planted};
 use domain::time::Timestamp;
-use domain::{Level, Stamp, Verdict};
+use domain::{Level, Proposal, Stamp, Verdict};
 use futures_util::{Stream, StreamExt};
 use openraft::alias::{SnapshotOf, StoredMembershipOf};
 use openraft::entry::RaftEntry;
@@ -31,6 +31,8 @@ use storage::{AuditedProposal, Batch, Writer};
 
 /// Answers to applied entries, each with the caller that waits for it.
 type Answers = Vec<(ApplyResponder<TypeConfig>, EntryAnswer)>;
+/// A proposal, and the parts of it that its audit entry needs.
+type DecodedProposal = (AuditedProposal, Proposal);
 
 /// The replicated state of this node. openraft owns it and calls it from one task.
 #[derive(Clone, Debug)]
@@ -56,6 +58,7 @@ impl StateMachine {
         let (mut answers, mut bytes) = (Vec::with_capacity(chunk.len()), 0);
         let (entries, mut members) = (chunk.len() as u64, None);
         let mut checksums = Vec::with_capacity(chunk.len());
+        let mut proposals = decode_all(&chunk).into_iter();
         for (entry, responder) in chunk {
             let id = entry.log_id();
             let answer = match entry.payload {
@@ -68,7 +71,8 @@ impl StateMachine {
                     }
                     bytes += command.proposal.len() as u64;
                     let at = Timestamp(position.at_ms);
-                    EntryAnswer::Verdict(self.decide(&mut batch, id.index(), at, &command)?)
+                    let proposal = proposals.next().expect("one for each command")?;
+                    EntryAnswer::Verdict(self.decide(&mut batch, id.index(), at, proposal)?)
                 }
                 EntryPayload::Membership(membership) => {
                     let stored = StoredMembershipOf::<TypeConfig>::new(Some(id), membership);
@@ -118,20 +122,31 @@ impl StateMachine {
         batch: &mut Batch,
         index: u64,
         at: Timestamp,
-        command: &Command,
+        (audited, proposal): DecodedProposal,
     ) -> io::Result<Verdict> {
-        let bytes = &command.proposal;
-        let proposal = storage::codec::decode_proposal(bytes).map_err(io::Error::other)?;
         check_entry(&proposal.command, self.supported)?;
         // Read for each entry, since the previous one may have raised the level.
         let level = Level::of(batch).map_err(io::Error::other)?;
         let stamp = Stamp { index, at, level };
-        let audited = AuditedProposal::of(bytes, &proposal);
         let outcome = domain::apply(batch, &stamp, proposal).map_err(io::Error::other)?;
         let verdict = outcome.verdict.clone();
         batch.record_audited(&stamp, audited, outcome).map_err(io::Error::other)?;
         Ok(verdict)
     }
+}
+
+/// Decodes and hashes the proposals of a chunk. Doing this for all of them at once keeps the code
+/// in the processor's cache. An error stays with its entry, since an earlier entry may name the
+/// cause, such as a level that this node does not support.
+fn decode_all(chunk: &[EntryResponder<TypeConfig>]) -> Vec<io::Result<DecodedProposal>> {
+    let mut all = Vec::with_capacity(chunk.len());
+    for (entry, _) in chunk {
+        let EntryPayload::Normal(command) = &entry.payload else { continue };
+        let bytes = &command.proposal;
+        let proposal = storage::codec::decode_proposal(bytes).map_err(io::Error::other);
+        all.push(proposal.map(|proposal| (AuditedProposal::of(bytes, &proposal), proposal)));
+    }
+    all
 }
 
 impl RaftStateMachine<TypeConfig> for StateMachine {

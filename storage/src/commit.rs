@@ -34,8 +34,8 @@ pub struct Batch {
     pub(crate) overlay: Overlay,
     /// Changed deadlines. True if the deadline was added, false if it was removed.
     deadlines: BTreeMap<Deadline, bool>,
-    /// Rows that need no index keys: events, audit entries, the log position and the members.
-    rows: RowChanges,
+    /// Rows and encoded records so far. Rows of records and index keys are added by the commit.
+    store: Store,
     audit_head: Digest,
     /// The last entry whose events this batch deletes from the feed. `None` if it deletes none.
     trimmed: Option<u64>,
@@ -44,26 +44,23 @@ pub struct Batch {
     live: Arc<LiveState>,
     /// The state on which the batch is based.
     base: Arc<CommittedState>,
-    /// Encoded records, events and verdicts that the log entries of this batch have produced.
-    decided: Decided,
 }
 
 impl Batch {
     pub(crate) fn begin(live: Arc<LiveState>) -> Self {
         let base = live.committed();
         let state = base.state().clone();
-        let (decided, rows) = std::mem::take(&mut *state.spare.lock());
+        let store = std::mem::take(&mut *state.spare.lock());
         Self {
             audit_head: state.audit_head(),
             state,
             overlay: Overlay::default(),
             deadlines: BTreeMap::new(),
-            rows,
+            store,
             trimmed: None,
             events: Vec::new(),
             live,
             base,
-            decided,
         }
     }
 
@@ -93,35 +90,35 @@ impl Batch {
         outcome: Outcome,
     ) -> Result<(), Error> {
         let Outcome { verdict, writes, events } = outcome;
-        self.decided.begin(&verdict)?;
+        self.store.decided.begin(&verdict)?;
         for write in writes {
             self.write(write)?;
         }
         for (number, event) in (0u32..).zip(events) {
             let cursor = Cursor { index: stamp.index, number };
             let stored = EventToStore { at: stamp.at, event: &event };
-            let bytes = self.decided.value(&stored, event::SCHEMA)?;
-            self.rows.put(Column::Feed, event::row(cursor), bytes);
+            let bytes = self.store.decided.value(&stored, event::SCHEMA)?;
+            self.store.rows.put(Column::Feed, event::row(cursor), bytes);
             self.events.push(FeedEvent { cursor, at: stamp.at, event });
         }
         let entry = audit::entry(self.audit_head, stamp, proposal, &verdict);
         self.audit_head = entry.hash;
         let row = audit::row(stamp.index);
-        self.rows.put(Column::Audit, row, self.decided.value(&entry, audit::SCHEMA)?);
+        self.store.rows.put(Column::Audit, row, self.store.decided.value(&entry, audit::SCHEMA)?);
         Ok(())
     }
 
     /// Returns a checksum of the decision that was recorded last: its verdict, records, events and
     /// audit entry. It does not depend on the other entries of the batch, and is not stored.
     pub fn last_checksum(&self) -> u32 {
-        self.decided.checksum()
+        self.store.decided.checksum()
     }
 
     /// Writes an account, and updates the key that finds it by its login.
     fn account(&mut self, account: Arc<Account>) -> Result<(), Error> {
         let (state, overlay) = (&self.state, &mut self.overlay);
         let (login, id, anybody) = (account.login, account.id, account.is_anybody());
-        let before = overlay.accounts.put(state, &mut self.decided, id, Some(account))?;
+        let before = overlay.accounts.put(state, &mut self.store.decided, id, Some(account))?;
         if let Some(before) = before.filter(|before| before.login != login) {
             overlay.logins.insert(before.login, None);
         }
@@ -133,18 +130,18 @@ impl Batch {
 
     /// Adds a deadline, or removes it.
     fn deadline(&mut self, deadline: Deadline, is_added: bool) {
-        self.decided.key(deadline::row(&deadline), is_added);
+        self.store.decided.key(deadline::row(&deadline), is_added);
         self.deadlines.insert(deadline, is_added);
     }
 
     /// Sets the position in the log that this batch reaches, in raft's own encoding.
     pub fn set_position(&mut self, bytes: Vec<u8>) {
-        self.rows.put(Column::Meta, meta::POSITION, bytes);
+        self.store.rows.put(Column::Meta, meta::POSITION, bytes);
     }
 
     /// Sets the members of the city after this batch, in raft's own encoding.
     pub fn set_membership(&mut self, bytes: Vec<u8>) {
-        self.rows.put(Column::Meta, meta::MEMBERSHIP, bytes);
+        self.store.rows.put(Column::Meta, meta::MEMBERSHIP, bytes);
     }
 
     /// Deletes the events of all log entries up to and including `upto`. Readers that ask for them
@@ -153,9 +150,9 @@ impl Batch {
         // Starts after the last trim, so that deleted events are not deleted again.
         let start = Cursor::after_entry(self.trimmed()?);
         let end = Cursor::after_entry(upto);
-        self.rows.delete_range(Column::Feed, event::row(start), event::row(end.successor()));
-        self.rows.put(Column::Meta, meta::FEED_TRIMMED, event::row(end));
-        self.decided.key(event::row(end), false);
+        self.store.rows.delete_range(Column::Feed, event::row(start), event::row(end.successor()));
+        self.store.rows.put(Column::Meta, meta::FEED_TRIMMED, event::row(end));
+        self.store.decided.key(event::row(end), false);
         self.trimmed = Some(upto);
         Ok(())
     }
@@ -181,30 +178,20 @@ impl Batch {
         let is_current = Arc::ptr_eq(&self.live.committed(), &self.base);
         assert!(is_current, "the state changed after this batch began");
         let recent = self.recent_events()?;
-        let Self { state, mut overlay, deadlines, rows, audit_head, live, decided, .. } = self;
-        let mut store = Store {
-            rows,
-            queued: Vec::new(),
-            leads: Vec::new(),
-            before: Vec::new(),
-            now: Vec::new(),
-            decided,
-        };
+        let Self { state, mut overlay, deadlines, mut store, audit_head, live, .. } = self;
         store.rows.put(Column::Meta, meta::AUDIT_HEAD, audit_head.0);
         store.deadlines(&deadlines);
         overlay.visit(&mut store)?;
         store.put_leads();
-        let Store { mut rows, queued, mut decided, .. } = store;
 
-        state.write(&rows)?;
+        state.write(&store.rows)?;
         state.set_audit_head(audit_head);
         // The cache is updated first: a reader of the new version must find no older record there.
         overlay.visit(&mut CacheUpdate { state: &state, version: state.next_version() })?;
         live.publish(state.clone(), recent);
-        queued.iter().for_each(|row| state.queues.note(row));
-        decided.reset(SPARE_BYTES);
-        rows.reset(SPARE_BYTES);
-        *state.spare.lock() = (decided, rows);
+        store.queued.iter().for_each(|row| state.queues.note(row));
+        store.reset();
+        *state.spare.lock() = store;
         Ok(())
     }
 
@@ -233,7 +220,7 @@ macro_rules! writes {
         [$($put:ident($it:ident) = $own:expr $(, $drop:ident $gone:tt)?)?];)*) => {
         impl Batch {
             fn write(&mut self, write: Write) -> Result<(), Error> {
-                let Self { state, overlay: kept, decided, .. } = self;
+                let Self { state, overlay: kept, store: Store { decided, .. }, .. } = self;
                 match write {
                     $($(
                         Write::$put($it) => {
@@ -263,8 +250,9 @@ macro_rules! writes {
 
 domain::records!(writes);
 
-/// Converts changed records and their index keys to rows.
-struct Store {
+/// Converts changed records and their index keys to rows. Its buffers are reused by the next batch.
+#[derive(Debug, Default)]
+pub(crate) struct Store {
     rows: RowChanges,
     /// New rows of the queues.
     queued: Vec<RowKey>,
@@ -273,10 +261,21 @@ struct Store {
     leads: Vec<IndexRow>,
     before: Vec<IndexRow>,
     now: Vec<IndexRow>,
+    /// Encoded records, events and verdicts that the log entries of the batch have produced.
     decided: Decided,
 }
 
 impl Store {
+    /// Removes all content, and keeps at most [`SPARE_BYTES`] of memory in each buffer.
+    fn reset(&mut self) {
+        self.rows.reset(SPARE_BYTES);
+        self.decided.reset(SPARE_BYTES);
+        self.queued.clear();
+        self.queued.shrink_to(SPARE_BYTES / size_of::<RowKey>());
+        self.leads.clear();
+        self.leads.shrink_to(SPARE_BYTES / size_of::<IndexRow>());
+    }
+
     fn deadlines(&mut self, deadlines: &BTreeMap<Deadline, bool>) {
         for (deadline, awaited) in deadlines {
             let row = deadline::row(deadline);

@@ -3,7 +3,7 @@
 
 use crate::cache::RecordCache;
 use crate::column::{Column, meta};
-use crate::decided::Decided;
+use crate::commit::Store;
 use crate::engine::{Disk, Engine, RowChanges};
 use crate::error::Error;
 use crate::queue::Queues;
@@ -32,7 +32,7 @@ pub(crate) struct State {
     /// records match their view.
     version: AtomicU64,
     /// Emptied buffers of the last batch, for the next one.
-    pub(crate) spare: Mutex<(Decided, RowChanges)>,
+    pub(crate) spare: Mutex<Store>,
     // Must be the last field, so that the database is closed before the directory is removed.
     dir: StateDir,
 }

@@ -117,18 +117,21 @@ impl Vault {
         order_id: OrderId,
         customer: AccountId,
     ) -> Result<Pins, SealError> {
-        let draw = |kind: PinKind| -> Result<Option<Pin>, SealError> {
+        // Drawn together, since each draw is a system call.
+        let random: [u8; 24] = self.random()?;
+        let (random, _) = random.as_chunks();
+        let draw = |kind: PinKind, random: [u8; 8]| -> Result<Option<Pin>, SealError> {
             let (length, _) = shape(kind);
             // With 64 random bits, the probabilities of two codes differ by less than one in 2^44.
-            let drawn = u64::from_be_bytes(self.random()?) % 10u64.pow(length);
+            let drawn = u64::from_be_bytes(random) % 10u64.pow(length);
             let digits = format!("{drawn:0width$}", width = length as usize);
             let digest = self.pin_digest(order_id, kind, &digits);
             Ok(Some(Pin { digest, sealed: self.seal(customer, &digits)? }))
         };
         Ok(Pins {
-            pickup: draw(PinKind::Pickup)?,
-            door: draw(PinKind::Door)?,
-            handover: draw(PinKind::HandOver)?,
+            pickup: draw(PinKind::Pickup, random[0])?,
+            door: draw(PinKind::Door, random[1])?,
+            handover: draw(PinKind::HandOver, random[2])?,
             ..Pins::default()
         })
     }

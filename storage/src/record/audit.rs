@@ -7,7 +7,7 @@ use crate::row::{KeyReader, RowKey};
 use domain::audit::{AuditEntry, AuditVerdict};
 use domain::sealed::Digest;
 use domain::{Actor, Proposal, Stamp, Verdict};
-use sha2::{Digest as _, Sha256};
+use ring::digest::{SHA256, digest};
 
 /// Version of the stored form. Increased with a new level of the city when the meaning of a field
 /// changes.
@@ -34,9 +34,14 @@ impl AuditedProposal {
             subject: proposal.command.subject(),
             reason: proposal.command.reason().map(str::to_owned),
             request_id: proposal.request_id.clone(),
-            digest: Digest(Sha256::digest(bytes).into()),
+            digest: sha256(bytes),
         }
     }
+}
+
+/// Hashes with ring, which is faster than sha2 on processors without SHA instructions.
+fn sha256(bytes: &[u8]) -> Digest {
+    Digest(digest(&SHA256, bytes).as_ref().try_into().expect("SHA-256 has 32 bytes"))
 }
 
 /// Creates the audit entry of a proposal, with its hash.

@@ -47,7 +47,7 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("jsonwebtoken", &["node"]),
     ("object_store", &["archive"]),
     ("tar", &["archive"]),
-    ("ring", &["archive", "node", "cli"]),
+    ("ring", &["archive", "node", "cli", "storage"]),
     ("prometheus-client", &["node", "directory"]),
     ("utoipa", &["api", "node"]),
     // `api` contains the HTTP client. Tests of the node and the tools can use it directly.
