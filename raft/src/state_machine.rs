@@ -57,7 +57,7 @@ impl StateMachine {
         let mut position = self.position()?;
         let (mut answers, mut bytes) = (Vec::with_capacity(chunk.len()), 0);
         let (entries, mut members) = (chunk.len() as u64, None);
-        let mut checksums = Vec::with_capacity(chunk.len());
+        let mut indexes = Vec::with_capacity(chunk.len());
         let mut proposals = decode_all(&chunk).into_iter();
         for (entry, responder) in chunk {
             let id = entry.log_id();
@@ -80,8 +80,7 @@ impl StateMachine {
                     EntryAnswer::Internal
                 }
             };
-            let checksum = if answer == EntryAnswer::Internal { 0 } else { batch.last_checksum() };
-            checksums.push((id.index(), checksum));
+            indexes.push((id.index(), answer != EntryAnswer::Internal));
             position.log_id = wire::log_id(Some(&id));
             answers.extend(responder.map(|r| (r, answer)));
         }
@@ -89,6 +88,7 @@ impl StateMachine {
             batch.set_membership(wire::to_bytes(members));
         }
         batch.set_position(wire::to_bytes(&position));
+        let checksums = checksums_of(&mut batch, indexes)?;
         batch.commit().map_err(io::Error::other)?;
         self.progress.checksums.decisions.add(checksums);
         self.clock.observe(position.at_ms);
@@ -136,8 +136,8 @@ impl StateMachine {
 }
 
 /// Decodes and hashes the proposals of a chunk. Doing this for all of them at once keeps the code
-/// in the processor's cache. An error stays with its entry, since an earlier entry may name the
-/// cause, such as a level that this node does not support.
+/// in the processor's cache. Each entry has its own result, so that the error of an earlier entry,
+/// such as a level that this node does not support, is reported first.
 fn decode_all(chunk: &[EntryResponder<TypeConfig>]) -> Vec<io::Result<DecodedProposal>> {
     let mut all = Vec::with_capacity(chunk.len());
     for (entry, _) in chunk {
@@ -147,6 +147,15 @@ fn decode_all(chunk: &[EntryResponder<TypeConfig>]) -> Vec<io::Result<DecodedPro
         all.push(proposal.map(|proposal| (AuditedProposal::of(bytes, &proposal), proposal)));
     }
     all
+}
+
+/// Returns the index and checksum of each entry. `entries` says for each index whether it is a
+/// command. Other entries have the checksum 0.
+fn checksums_of(batch: &mut Batch, entries: Vec<(u64, bool)>) -> io::Result<Vec<(u64, u32)>> {
+    let mut of_commands = batch.checksums().map_err(io::Error::other)?.iter();
+    let mut next = || *of_commands.next().expect("one for each command");
+    let with_checksum = |(index, is_command)| (index, if is_command { next() } else { 0 });
+    Ok(entries.into_iter().map(with_checksum).collect())
 }
 
 impl RaftStateMachine<TypeConfig> for StateMachine {

@@ -351,6 +351,9 @@ impl PlaceBench {
             batch.record_audited(&stamp, audited, outcome).unwrap();
             recorded += on_cpu() - start;
         }
+        let start = on_cpu();
+        batch.checksums().unwrap(); // encodes the records
+        recorded += on_cpu() - start;
         batch.set_position(self.index.to_be_bytes().to_vec());
         batch.commit().unwrap();
         match part {

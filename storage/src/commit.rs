@@ -3,7 +3,7 @@
 
 use crate::column::{Column, meta};
 use crate::committed::CommittedState;
-use crate::decided::Decided;
+use crate::decided::{Decided, empty};
 use crate::engine::RowChanges;
 use crate::error::Error;
 use crate::feed::{self, FeedEvent};
@@ -18,7 +18,7 @@ use crate::view::{BatchRecords, Overlay, Visit};
 use domain::account::Account;
 use domain::deadline::Deadline;
 use domain::sealed::Digest;
-use domain::{Cursor, Outcome, Proposal, Stamp, Write};
+use domain::{Cursor, Event, Outcome, Proposal, Stamp, Verdict, Write};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -34,7 +34,11 @@ pub struct Batch {
     pub(crate) overlay: Overlay,
     /// Changed deadlines. True if the deadline was added, false if it was removed.
     deadlines: BTreeMap<Deadline, bool>,
-    /// Rows and encoded records so far. Rows of records and index keys are added by the commit.
+    /// Recorded decisions that are not encoded yet.
+    pending: Vec<PendingEntry>,
+    /// Checksum of each encoded decision.
+    checksums: Vec<u32>,
+    /// Buffers for the rows that the commit writes.
     store: Store,
     audit_head: Digest,
     /// The last entry whose events this batch deletes from the feed. `None` if it deletes none.
@@ -44,6 +48,17 @@ pub struct Batch {
     live: Arc<LiveState>,
     /// The state on which the batch is based.
     base: Arc<CommittedState>,
+}
+
+/// Decision about a log entry. Its writes are already in the batch.
+#[derive(Debug)]
+struct PendingEntry {
+    stamp: Stamp,
+    proposal: AuditedProposal,
+    verdict: Verdict,
+    events: Vec<Event>,
+    /// Number of writes of this entry and all earlier ones.
+    writes_end: usize,
 }
 
 impl Batch {
@@ -56,6 +71,8 @@ impl Batch {
             state,
             overlay: Overlay::default(),
             deadlines: BTreeMap::new(),
+            pending: Vec::new(),
+            checksums: Vec::new(),
             store,
             trimmed: None,
             events: Vec::new(),
@@ -67,8 +84,8 @@ impl Batch {
     /// Adds the decision of `domain::apply` about one entry, and its entry in the audit chain.
     ///
     /// # Errors
-    /// The database could not be read, or a record could not be encoded. The node stops, and the
-    /// batch must not be committed.
+    /// The database could not be read, or a record of an earlier entry could not be encoded. The
+    /// node stops, and the batch must not be committed.
     pub fn record(
         &mut self,
         stamp: &Stamp,
@@ -90,28 +107,43 @@ impl Batch {
         outcome: Outcome,
     ) -> Result<(), Error> {
         let Outcome { verdict, writes, events } = outcome;
-        self.store.decided.begin(&verdict)?;
         for write in writes {
             self.write(write)?;
         }
-        for (number, event) in (0u32..).zip(events) {
-            let cursor = Cursor { index: stamp.index, number };
-            let stored = EventToStore { at: stamp.at, event: &event };
-            let bytes = self.store.decided.value(&stored, event::SCHEMA)?;
-            self.store.rows.put(Column::Feed, event::row(cursor), bytes);
-            self.events.push(FeedEvent { cursor, at: stamp.at, event });
-        }
-        let entry = audit::entry(self.audit_head, stamp, proposal, &verdict);
-        self.audit_head = entry.hash;
-        let row = audit::row(stamp.index);
-        self.store.rows.put(Column::Audit, row, self.store.decided.value(&entry, audit::SCHEMA)?);
+        let writes_end = self.store.decided.writes();
+        self.pending.push(PendingEntry { stamp: *stamp, proposal, verdict, events, writes_end });
         Ok(())
     }
 
-    /// Returns a checksum of the decision that was recorded last: its verdict, records, events and
-    /// audit entry. It does not depend on the other entries of the batch, and is not stored.
-    pub fn last_checksum(&self) -> u32 {
-        self.store.decided.checksum()
+    /// Returns a checksum of each recorded decision: of its verdict, records, events and audit
+    /// entry. It does not depend on the other entries of the batch, and is not stored.
+    ///
+    /// # Errors
+    /// A record could not be encoded. The node stops, and the batch must not be committed.
+    pub fn checksums(&mut self) -> Result<&[u32], Error> {
+        self.encode_pending()?;
+        Ok(&self.checksums)
+    }
+
+    /// Encodes the decisions that were recorded since the last call. Encoding many at once is
+    /// faster, since the code stays in the processor's cache.
+    fn encode_pending(&mut self) -> Result<(), Error> {
+        let Store { rows, decided, .. } = &mut self.store;
+        for pending in self.pending.drain(..) {
+            let PendingEntry { stamp, proposal, verdict, events, writes_end } = pending;
+            decided.encode_entry(&verdict, writes_end)?;
+            for (number, event) in (0u32..).zip(events) {
+                let cursor = Cursor { index: stamp.index, number };
+                let stored = EventToStore { at: stamp.at, event: &event };
+                rows.put(Column::Feed, event::row(cursor), decided.value(&stored, event::SCHEMA)?);
+                self.events.push(FeedEvent { cursor, at: stamp.at, event });
+            }
+            let entry = audit::entry(self.audit_head, &stamp, proposal, &verdict);
+            self.audit_head = entry.hash;
+            rows.put(Column::Audit, audit::row(stamp.index), decided.value(&entry, audit::SCHEMA)?);
+            self.checksums.push(decided.checksum());
+        }
+        Ok(())
     }
 
     /// Writes an account, and updates the key that finds it by its login.
@@ -147,6 +179,8 @@ impl Batch {
     /// Deletes the events of all log entries up to and including `upto`. Readers that ask for them
     /// later get an error.
     fn trim_feed(&mut self, upto: u64) -> Result<(), Error> {
+        // Events of earlier entries must be written first, since the deletion may include them.
+        self.encode_pending()?;
         // Starts after the last trim, so that deleted events are not deleted again.
         let start = Cursor::after_entry(self.trimmed()?);
         let end = Cursor::after_entry(upto);
@@ -177,6 +211,7 @@ impl Batch {
     pub fn commit(mut self) -> Result<(), Error> {
         let is_current = Arc::ptr_eq(&self.live.committed(), &self.base);
         assert!(is_current, "the state changed after this batch began");
+        self.encode_pending()?;
         let recent = self.recent_events()?;
         let Self { state, mut overlay, deadlines, mut store, audit_head, live, .. } = self;
         store.rows.put(Column::Meta, meta::AUDIT_HEAD, audit_head.0);
@@ -266,14 +301,12 @@ pub(crate) struct Store {
 }
 
 impl Store {
-    /// Removes all content, and keeps at most [`SPARE_BYTES`] of memory in each buffer.
+    /// Empties the buffers that grow with a batch. Each keeps at most [`SPARE_BYTES`] of memory.
     fn reset(&mut self) {
         self.rows.reset(SPARE_BYTES);
         self.decided.reset(SPARE_BYTES);
-        self.queued.clear();
-        self.queued.shrink_to(SPARE_BYTES / size_of::<RowKey>());
-        self.leads.clear();
-        self.leads.shrink_to(SPARE_BYTES / size_of::<IndexRow>());
+        empty(&mut self.queued, SPARE_BYTES);
+        empty(&mut self.leads, SPARE_BYTES);
     }
 
     fn deadlines(&mut self, deadlines: &BTreeMap<Deadline, bool>) {
@@ -323,7 +356,7 @@ impl Visit for Store {
             let row = T::row(key);
             match &seen.now {
                 Some(_) => {
-                    self.rows.put(T::COLUMN, row, self.decided.at(seen.encoded.clone()));
+                    self.rows.put(T::COLUMN, row, self.decided.at(seen.write));
                     if T::COLUMN == Column::Queues {
                         self.queued.push(row);
                     }

@@ -1,8 +1,8 @@
 //! Encoded effects of the log entries in one batch, and a checksum of each entry's effects.
 //!
 //! Replicas cut the log into different batches, and a record that changes twice in a batch is
-//! written once. So only the effects of single entries can be compared. A record is encoded when an
-//! entry writes it, and the commit takes the same bytes from here.
+//! written once. So only the effects of single entries can be compared. Each version of a record is
+//! encoded, and the commit takes the bytes of the last one from here.
 
 use crate::codec;
 use crate::error::Error;
@@ -10,67 +10,105 @@ use crate::record::Record;
 use crate::row::RowKey;
 use domain::Verdict;
 use serde::Serialize;
+use std::fmt::Debug;
 use std::ops::Range;
+use std::sync::Arc;
 
 /// Keys and values that the entries of a batch have produced, in their order.
 #[derive(Debug, Default)]
 pub(crate) struct Decided {
+    writes: Vec<RowWrite>,
+    /// Place in `bytes` of the record of each write that is already encoded.
+    places: Vec<Range<usize>>,
     bytes: Vec<u8>,
     /// Offset in `bytes` at which the effects of the newest log entry begin.
     entry: usize,
 }
 
-impl Decided {
-    /// Removes all content, and keeps at most `bytes` of memory for the next batch.
-    pub(crate) fn reset(&mut self, bytes: usize) {
-        self.bytes.clear();
-        self.bytes.shrink_to(bytes);
-        self.entry = 0;
-    }
+/// A key that is written or deleted, with its record if it has one.
+#[derive(Debug)]
+struct RowWrite {
+    row: RowKey,
+    is_written: bool,
+    record: Option<Arc<dyn AnyRecord>>,
+}
 
-    /// Starts the checksummed bytes of the next log entry with its whole encoded verdict, since the
-    /// audit entry has only the verdict's name.
-    pub(crate) fn begin(&mut self, verdict: &Verdict) -> Result<(), Error> {
-        self.entry = self.bytes.len();
-        codec::append(verdict, codec::FIRST_SCHEMA, &mut self.bytes)
+/// A record of any kind.
+trait AnyRecord: Debug + Send + Sync {
+    fn append_to(&self, bytes: &mut Vec<u8>) -> Result<(), Error>;
+}
+
+impl<T: Record> AnyRecord for T {
+    fn append_to(&self, bytes: &mut Vec<u8>) -> Result<(), Error> {
+        codec::append(self, T::SCHEMA, bytes)
+    }
+}
+
+impl Decided {
+    /// Removes all content. Each buffer keeps at most `bytes` of memory for the next batch.
+    pub(crate) fn reset(&mut self, bytes: usize) {
+        empty(&mut self.writes, bytes);
+        empty(&mut self.places, bytes);
+        empty(&mut self.bytes, bytes);
+        self.entry = 0;
     }
 
     /// Adds a key that is written or deleted.
     pub(crate) fn key(&mut self, row: RowKey, is_written: bool) {
-        self.bytes.extend_from_slice(row.as_ref());
-        self.bytes.push(u8::from(is_written));
+        self.writes.push(RowWrite { row, is_written, record: None });
     }
 
-    /// Adds a record, or its deletion. Returns the byte range of the encoded record in the buffer.
-    pub(crate) fn record<T: Record>(
-        &mut self,
-        key: T::Key,
-        record: Option<&T>,
-    ) -> Result<Range<usize>, Error> {
-        self.key(T::row(key), record.is_some());
-        let start = self.bytes.len();
-        if let Some(record) = record {
-            codec::append(record, T::SCHEMA, &mut self.bytes)?;
+    /// Adds a record, or its deletion. Returns the number of this write.
+    pub(crate) fn record<T: Record>(&mut self, key: T::Key, record: Option<Arc<T>>) -> usize {
+        let record = record.map(|record| record as Arc<dyn AnyRecord>);
+        self.writes.push(RowWrite { row: T::row(key), is_written: record.is_some(), record });
+        self.writes.len() - 1
+    }
+
+    /// Returns the number of keys and records that were added.
+    pub(crate) fn writes(&self) -> usize {
+        self.writes.len()
+    }
+
+    /// Encodes the next log entry: its whole verdict, since the audit entry has only the verdict's
+    /// name, and its writes, which end before the number `end`.
+    pub(crate) fn encode_entry(&mut self, verdict: &Verdict, end: usize) -> Result<(), Error> {
+        self.entry = self.bytes.len();
+        codec::append(verdict, codec::FIRST_SCHEMA, &mut self.bytes)?;
+        for RowWrite { row, is_written, record } in &self.writes[self.places.len()..end] {
+            self.bytes.extend_from_slice(row.as_ref());
+            self.bytes.push(u8::from(*is_written));
+            let start = self.bytes.len();
+            if let Some(record) = record {
+                record.append_to(&mut self.bytes)?;
+            }
+            self.places.push(start..self.bytes.len());
         }
-        Ok(start..self.bytes.len())
+        Ok(())
     }
 
-    /// Adds an event or an audit entry, and returns its encoding.
+    /// Adds an event or an audit entry to the entry that was encoded last. Returns its encoding.
     pub(crate) fn value(&mut self, value: &impl Serialize, schema: u8) -> Result<&[u8], Error> {
         let start = self.bytes.len();
         codec::append(value, schema, &mut self.bytes)?;
         Ok(&self.bytes[start..])
     }
 
-    /// Returns an encoded record by the byte range that [`Self::record`] has returned.
-    pub(crate) fn at(&self, place: Range<usize>) -> &[u8] {
-        &self.bytes[place]
+    /// Returns an encoded record by the number that [`Self::record`] has returned.
+    pub(crate) fn at(&self, write: usize) -> &[u8] {
+        &self.bytes[self.places[write].clone()]
     }
 
-    /// Returns the CRC-32C of the newest entry.
+    /// Returns the CRC-32C of the entry that was encoded last.
     pub(crate) fn checksum(&self) -> u32 {
         crc32c::crc32c(&self.bytes[self.entry..])
     }
+}
+
+/// Removes the content of a buffer, and keeps at most `bytes` of its memory.
+pub(crate) fn empty<T>(buffer: &mut Vec<T>, bytes: usize) {
+    buffer.clear();
+    buffer.shrink_to(bytes / size_of::<T>());
 }
 
 #[cfg(test)]
@@ -103,11 +141,11 @@ mod tests {
         let mut sums = Vec::new();
         for chunk in outcomes.chunks(size) {
             let mut batch = writer.begin();
-            for outcome in chunk {
-                let stamp = Stamp::newest(10 + sums.len() as u64, Timestamp(5));
+            for (index, outcome) in (10 + sums.len() as u64..).zip(chunk) {
+                let stamp = Stamp::newest(index, Timestamp(5));
                 batch.record(&stamp, b"proposal", &proposal, outcome.clone()).unwrap();
-                sums.push(batch.last_checksum());
             }
+            sums.extend(batch.checksums().unwrap());
             batch.commit().unwrap();
         }
         (sums, reader.view().fingerprint().unwrap().0)
@@ -116,8 +154,12 @@ mod tests {
     #[test]
     fn checksums_and_state_do_not_depend_on_the_size_of_batches() {
         let dropped = writes(vec![Write::DropSession(samples::session().id)]);
-        let outcomes = [session(1), session(2), dropped, session(3), session(4)];
+        let mut trims = session(3);
+        trims.writes.push(Write::TrimFeed(11));
+        let mut outcomes = [session(1), session(2), dropped, trims, session(4)];
+        outcomes.iter_mut().for_each(|outcome| outcome.events.push(samples::event()));
         let one_by_one = recorded(&outcomes, 1);
+        assert_eq!(one_by_one.0.len(), outcomes.len());
         for size in 2..=5 {
             assert_eq!(recorded(&outcomes, size), one_by_one, "{size}");
         }

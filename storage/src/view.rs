@@ -16,7 +16,6 @@ use quick_cache::DefaultHashBuilder;
 use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::collections::HashMap;
-use std::ops::Range;
 use std::sync::Arc;
 
 /// Records of one kind that this batch has read or changed.
@@ -32,8 +31,8 @@ pub(crate) struct BatchRecord<T> {
     pub(crate) before: Option<Arc<T>>,
     /// The record after all log entries that this batch contains so far.
     pub(crate) now: Option<Arc<T>>,
-    /// Place of the encoded record in [`Decided`]. Empty if it is unchanged or deleted.
-    pub(crate) encoded: Range<usize>,
+    /// Number of the record's last write in [`Decided`]. 0 if it is unchanged.
+    pub(crate) write: usize,
     changed: bool,
 }
 
@@ -49,12 +48,8 @@ impl<T: Record> BatchRecords<T> {
             return Ok(seen.now.clone());
         }
         let found = state.load::<T>(key)?;
-        let seen = BatchRecord {
-            before: found.clone(),
-            now: found.clone(),
-            encoded: 0..0,
-            changed: false,
-        };
+        let seen =
+            BatchRecord { before: found.clone(), now: found.clone(), write: 0, changed: false };
         self.seen.borrow_mut().insert(key, seen);
         Ok(found)
     }
@@ -67,14 +62,14 @@ impl<T: Record> BatchRecords<T> {
         key: T::Key,
         now: Option<Arc<T>>,
     ) -> Result<Option<Arc<T>>, Error> {
-        let encoded = decided.record(key, now.as_deref())?;
+        let write = decided.record(key, now.clone());
         let all = self.seen.get_mut();
         if let Some(seen) = all.get_mut(&key) {
-            (seen.changed, seen.encoded) = (true, encoded);
+            (seen.changed, seen.write) = (true, write);
             return Ok(std::mem::replace(&mut seen.now, now));
         }
         let before = if T::INDEXED { state.load::<T>(key)? } else { None };
-        all.insert(key, BatchRecord { before: before.clone(), now, encoded, changed: true });
+        all.insert(key, BatchRecord { before: before.clone(), now, write, changed: true });
         Ok(before)
     }
 
