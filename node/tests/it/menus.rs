@@ -266,7 +266,8 @@ async fn pictures_are_the_same_on_every_node_and_private_ones_need_permission() 
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, "Noodle Bar").await;
     let staff = city.by(1, &kitchen.staff);
-    let bytes = jpeg(1500, 700);
+    // Wide enough for three files. It is low, since a debug build needs seconds for a megapixel.
+    let bytes = jpeg(1500, 120);
     let answer = upload(&staff, "", "image/jpeg", bytes.clone()).await;
     let taken = answer.ok(201);
     let again = upload(&city.by(3, &kitchen.staff), "", "image/jpeg", bytes.clone()).await;
