@@ -125,8 +125,8 @@ impl Batch {
         Ok(&self.checksums)
     }
 
-    /// Encodes the decisions that were recorded since the last call. Encoding many at once is
-    /// faster, since the code stays in the processor's cache.
+    /// Encodes the decisions that were recorded since the last call. Entries are decided faster
+    /// without encoding in between, since the code of the rules stays in the processor's cache.
     fn encode_pending(&mut self) -> Result<(), Error> {
         let Store { rows, decided, .. } = &mut self.store;
         for pending in self.pending.drain(..) {
