@@ -238,8 +238,13 @@ mod tests {
         // A higher priority requires a permission that some machines do not give.
         let of_the_log = log.handle().spawn(async { nice() }).await.unwrap();
         assert!([usual, -5].contains(&of_the_log), "{of_the_log}");
-        let blocks = log.handle().spawn_blocking(nice).await.unwrap();
-        assert!([usual, 0, 10].contains(&blocks), "a blocking thread has the priority {blocks}");
+        log.note_caught_up();
+        let mut blocks = log.handle().spawn_blocking(nice).await.unwrap();
+        // Another thread ends the low priority of the start.
+        while blocks == 10 && usual != 10 {
+            blocks = log.handle().spawn_blocking(nice).await.unwrap();
+        }
+        assert!([usual, 0].contains(&blocks), "a blocking thread has the priority {blocks}");
         reads.end().await;
         assert_eq!(long.run(async {}).await, None, "they have ended");
         drop(log);
