@@ -1,7 +1,7 @@
 //! Tests that a node keeps its leadership while requests occupy its threads, because consensus runs
 //! on threads of its own.
 
-use crate::group::{Group, PATIENCE, TIMINGS, end, wish};
+use crate::group::{Group, PATIENCE, TIMINGS, end, until, wish};
 use raft::Timings;
 use std::time::{Duration, Instant};
 use tokio::runtime::{Builder, Runtime};
@@ -39,8 +39,13 @@ async fn busy_node_still_sends_heartbeats() {
         assert_eq!((now.term, now.leader), (before.term, before.leader.clone()), "node {id}");
     }
     assert!(group.city(2).read_barrier(PATIENCE).await.is_ok());
-    let heartbeats = group.city(leader).status().heartbeats;
-    assert!(heartbeats.late < heartbeats.sent, "{heartbeats:?}");
+    // Heartbeats begin again after the last append.
+    let answered = || {
+        let heartbeats = group.city(leader).status().heartbeats;
+        heartbeats.sent - heartbeats.late
+    };
+    let earlier = answered();
+    until(async || answered() >= earlier + 10).await;
     drop(busy);
     assert_eq!(group.same_history().await.len() as u64, n + 1);
     for log in logs {
