@@ -271,6 +271,9 @@ pub struct ProposeRequest {
     pub proposals: ::prost::alloc::vec::Vec<::prost::bytes::Bytes>,
     #[prost(uint32, tag = "3")]
     pub timeout_ms: u32,
+    /// Number of this request in a stream. The response repeats it.
+    #[prost(uint64, tag = "4")]
+    pub number: u64,
 }
 /// One answer per proposal, in the same order. If there is no response, the result of each is
 /// `unknown`.
@@ -278,6 +281,8 @@ pub struct ProposeRequest {
 pub struct ProposeResponse {
     #[prost(message, repeated, tag = "1")]
     pub answers: ::prost::alloc::vec::Vec<ProposeAnswer>,
+    #[prost(uint64, tag = "2")]
+    pub number: u64,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ProposeAnswer {
@@ -824,6 +829,31 @@ pub mod raft_peer_client {
                 .insert(GrpcMethod::new("fd.raft.v1.RaftPeer", "Propose"));
             self.inner.unary(req, path, codec).await
         }
+        /// Many calls of `Propose` in one stream. The responses come in any order. Release 0.1 lacks it.
+        pub async fn forward(
+            &mut self,
+            request: impl tonic::IntoStreamingRequest<Message = super::ProposeRequest>,
+        ) -> std::result::Result<
+            tonic::Response<tonic::codec::Streaming<super::ProposeResponse>>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/fd.raft.v1.RaftPeer/Forward",
+            );
+            let mut req = request.into_streaming_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("fd.raft.v1.RaftPeer", "Forward"));
+            self.inner.streaming(req, path, codec).await
+        }
         pub async fn read_index(
             &mut self,
             request: impl tonic::IntoRequest<super::ReadIndexRequest>,
@@ -1026,6 +1056,17 @@ pub mod raft_peer_server {
             &self,
             request: tonic::Request<super::ProposeRequest>,
         ) -> std::result::Result<tonic::Response<super::ProposeResponse>, tonic::Status>;
+        /// Server streaming response type for the Forward method.
+        type ForwardStream: tonic::codegen::tokio_stream::Stream<
+                Item = std::result::Result<super::ProposeResponse, tonic::Status>,
+            >
+            + std::marker::Send
+            + 'static;
+        /// Many calls of `Propose` in one stream. The responses come in any order. Release 0.1 lacks it.
+        async fn forward(
+            &self,
+            request: tonic::Request<tonic::Streaming<super::ProposeRequest>>,
+        ) -> std::result::Result<tonic::Response<Self::ForwardStream>, tonic::Status>;
         async fn read_index(
             &self,
             request: tonic::Request<super::ReadIndexRequest>,
@@ -1406,6 +1447,54 @@ pub mod raft_peer_server {
                                 max_encoding_message_size,
                             );
                         let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/fd.raft.v1.RaftPeer/Forward" => {
+                    #[allow(non_camel_case_types)]
+                    struct ForwardSvc<T: RaftPeer>(pub Arc<T>);
+                    impl<
+                        T: RaftPeer,
+                    > tonic::server::StreamingService<super::ProposeRequest>
+                    for ForwardSvc<T> {
+                        type Response = super::ProposeResponse;
+                        type ResponseStream = T::ForwardStream;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::ResponseStream>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<
+                                tonic::Streaming<super::ProposeRequest>,
+                            >,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as RaftPeer>::forward(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = ForwardSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.streaming(method, req).await;
                         Ok(res)
                     };
                     Box::pin(fut)

@@ -24,7 +24,7 @@ use crate::state_machine::StateMachine;
 use crate::status::Status;
 use crate::transport::{self, Links};
 use crate::types::TypeConfig;
-use crate::{append, compare, damage, leader_loss, levels, own_address, propose, read, repair};
+use crate::{append, compare, damage, forward, leader_loss, levels, own_address, read, repair};
 use crate::{timers, world};
 use futures_util::future::BoxFuture;
 use openraft::Raft;
@@ -160,7 +160,7 @@ impl CityHandle {
         });
         let (server, ends) = (server.add_service(Server::service(&node)), node.stopped.subscribe());
         node.run(until_its_end(server.serve_with_incoming_shutdown(incoming, stopping(ends))));
-        node.run(propose::forward(node.clone(), proposals));
+        node.run(forward::to_leader(node.clone(), proposals));
         node.run(append::groups(node.clone(), waiting));
         node.run(read::rounds(node.clone(), asked));
         // A restart forgets the lease that this node granted. Until that lease has expired, a vote
@@ -451,7 +451,7 @@ async fn until_its_end(serving: impl Future<Output = Result<(), tonic::transport
     }
 }
 
-async fn stopping(mut stopped: watch::Receiver<Option<String>>) {
+pub(crate) async fn stopping(mut stopped: watch::Receiver<Option<String>>) {
     // An error means that the node no longer exists, which also ends the connections.
     let _ = stopped.wait_for(Option::is_some).await;
 }

@@ -21,6 +21,7 @@ mod damage;
 mod datagrams;
 mod disk;
 mod error;
+mod forward;
 mod founding;
 mod gate;
 mod gather;

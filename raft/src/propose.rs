@@ -1,26 +1,20 @@
 //! Appends proposals to the log and returns their verdicts. The leader adds the time and passes
-//! them to openraft (append.rs). Other nodes send them to the leader, together with other proposals
-//! of the same moment.
+//! them to openraft (append.rs). Other nodes send them to the leader (forward.rs).
 //!
 //! Rule of this file: never repeat an attempt that may have left a trace in the log.
 
 use crate::city::Node;
 use crate::error::{ProposeError, Refusal, UnknownCause};
-use crate::member::{Leadership, Member};
-use crate::settings::{
-    FORWARD_BYTES, FORWARD_PROPOSALS, FORWARD_WAIT, FORWARDS_IN_FLIGHT, PROPOSAL_BYTES,
-};
-use crate::transport::was_not_sent;
+use crate::member::Member;
+use crate::settings::PROPOSAL_BYTES;
 use crate::types::{Command, EntryAnswer, TypeConfig};
 use crate::wire::proto;
-use crate::world;
 use bytes::Bytes;
 use domain::{Proposal, Verdict};
 use openraft::errors::{ClientWriteError, ForwardReason, ForwardToLeader, RaftError};
-use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
-use tokio::time::{Instant, sleep_until, timeout, timeout_at};
+use tokio::sync::oneshot;
+use tokio::time::{Instant, sleep_until, timeout_at};
 
 /// The first pause after an attempt that found no leader. It doubles up to [`LONGEST_PAUSE`].
 const PAUSE: Duration = Duration::from_millis(4);
@@ -168,89 +162,12 @@ impl Node {
     }
 }
 
-/// Sends waiting proposals to the leader, in a few messages at a time. Proposals collect while
-/// earlier messages are running. Without one, a proposal is sent at once.
-pub(crate) async fn forward(node: Arc<Node>, mut queue: mpsc::Receiver<QueuedProposal>) {
-    let permits = Arc::new(Semaphore::new(FORWARDS_IN_FLIGHT));
-    loop {
-        let permit = permits.clone().acquire_owned().await.expect("never closed");
-        let Some(first) = queue.recv().await else { return };
-        if queue.len() < FORWARD_PROPOSALS {
-            let others = u32::try_from(FORWARDS_IN_FLIGHT - 1).expect("a small number");
-            drop(timeout(FORWARD_WAIT, permits.acquire_many(others)).await);
-        }
-        let mut bytes = first.proposal.len();
-        let mut batch = vec![first];
-        while batch.len() < FORWARD_PROPOSALS && bytes < FORWARD_BYTES {
-            let Ok(next) = queue.try_recv() else { break };
-            bytes += next.proposal.len();
-            batch.push(next);
-        }
-        batch.retain(|waiting| !waiting.reply.is_closed()); // abandoned: not sent
-        world::spawn(send(node.clone(), batch, permit));
-    }
-}
-
-async fn send(node: Arc<Node>, batch: Vec<QueuedProposal>, permit: OwnedSemaphorePermit) {
-    let leader = node.leader().filter(|leader| leader.id != node.settings.node_id);
-    let Some(until) = batch.iter().map(|w| w.until).max() else { return };
-    let links = leader.as_ref().and_then(|l| node.peers.links(l.id, &l.raft_addr));
-    let (Some(leader), Some(mut links)) = (leader, links) else {
-        return reply_all(batch, &Err(refused(None, Refusal::NoLeader)));
-    };
-    let left = until.saturating_duration_since(Instant::now());
-    let request = proto::ProposeRequest {
-        route: Some(node.peers.route(leader.id)),
-        proposals: batch.iter().map(|w| w.proposal.clone()).collect(),
-        timeout_ms: u32::try_from(left.as_millis()).unwrap_or(u32::MAX),
-    };
-    let mut leadership = node.leadership.subscribe();
-    let deposed = async {
-        let by_another = |l: &Leadership| l.leader.as_ref().is_none_or(|l| l.id != leader.id);
-        drop(leadership.wait_for(by_another).await);
-    };
-    let call = links.bulk.propose(request);
-    tokio::pin!(call);
-    let answer = tokio::select! {
-        answer = timeout_at(until, &mut call) => answer,
-        () = deposed => {
-            // The old leader may be frozen, or still answer after a transfer. Other messages must
-            // not wait for it.
-            drop(permit);
-            let grace = Instant::now() + node.settings.timings.lease();
-            timeout_at(until.min(grace), call).await
-        }
-    };
-    match answer {
-        Ok(Ok(response)) => {
-            let mut answers = response.into_inner().answers.into_iter();
-            for waiting in batch {
-                let _ = waiting.reply.send(read_answer(answers.next()));
-            }
-        }
-        Ok(Err(status)) if was_not_sent(&status) => {
-            reply_all(batch, &Err(refused(Some(leader), Refusal::NoLeader)));
-        }
-        Ok(Err(status)) => {
-            tracing::debug!(%status, "the leader's verdicts were lost");
-            reply_all(batch, &Err(unknown(UnknownCause::ConnectionLost)));
-        }
-        Err(_) => reply_all(batch, &Err(unknown(UnknownCause::Deadline))),
-    }
-}
-
 /// Waits for the outcome of a queued proposal.
 async fn outcome_of(reply: oneshot::Receiver<ProposeResult>, until: Instant) -> ProposeResult {
     match timeout_at(until, reply).await {
         Ok(Ok(outcome)) => outcome,
         Ok(Err(_)) => Err(unknown(UnknownCause::Stopped)),
         Err(_) => Err(unknown(UnknownCause::Deadline)),
-    }
-}
-
-fn reply_all(batch: Vec<QueuedProposal>, outcome: &ProposeResult) {
-    for waiting in batch {
-        let _ = waiting.reply.send(outcome.clone()); // the caller may have given up
     }
 }
 
@@ -339,7 +256,7 @@ pub(crate) fn write_answer(outcome: ProposeResult) -> proto::ProposeAnswer {
 }
 
 /// Decodes an outcome. It is unknown if the answer is missing or not supported by this node.
-fn read_answer(answer: Option<proto::ProposeAnswer>) -> ProposeResult {
+pub(crate) fn read_answer(answer: Option<proto::ProposeAnswer>) -> ProposeResult {
     use proto::propose_answer::Result;
     match answer.and_then(|a| a.result) {
         Some(Result::Applied(done)) => match storage::codec::decode_verdict(&done.verdict) {

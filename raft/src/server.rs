@@ -1,12 +1,12 @@
 //! Server side of the connections from other nodes. Every request names its sender and receiver.
 //! They are checked first, since an answer from the wrong node breaks Raft.
 
+mod proposals;
+
 use crate::city::Node;
-use crate::error::Refusal;
 use crate::identity::Folder;
 use crate::members::{read_action, write_done};
-use crate::propose::{refused, write_answer};
-use crate::settings::{FORWARD_PROPOSALS, MESSAGE_BYTES, Settings};
+use crate::settings::{MESSAGE_BYTES, Settings};
 use crate::transfer;
 use crate::transport::is_certificate_of;
 use crate::types::{LogId, TypeConfig, Vote};
@@ -27,8 +27,6 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Weak};
-use std::time::Duration;
-use tokio::time::Instant;
 use tonic::transport::CertificateDer;
 use tonic::{Request, Response, Status, Streaming};
 
@@ -222,6 +220,7 @@ impl Server {
 #[tonic::async_trait]
 impl RaftPeer for Server {
     type AppendStream = BoxStream<'static, Result<proto::AppendResponse, Status>>;
+    type ForwardStream = BoxStream<'static, Result<proto::ProposeResponse, Status>>;
     type FetchStream = BoxStream<'static, Result<proto::SnapshotPart, Status>>;
 
     async fn append(
@@ -324,25 +323,14 @@ impl RaftPeer for Server {
         request: Request<proto::ProposeRequest>,
     ) -> Result<Response<proto::ProposeResponse>, Status> {
         let certs = request.peer_certs();
-        let message = request.into_inner();
-        if let Err(status) = self.check_member(&certs, message.route.as_ref()).await {
-            // An error would leave the caller in doubt about whether the change happened.
-            tracing::debug!(%status, "changes from another node were refused");
-            let refused = |_| write_answer(Err(refused(None, Refusal::NoLeader)));
-            let answers = message.proposals.iter().map(refused).collect();
-            return Ok(Response::new(proto::ProposeResponse { answers }));
-        }
-        if message.proposals.len() > FORWARD_PROPOSALS {
-            return Err(MalformedMessage("too many proposals in one message").into());
-        }
-        let until = Instant::now() + Duration::from_millis(message.timeout_ms.into());
-        // Runs in its own task, so that a batch is finished even if the caller disconnects.
-        let node = self.node()?;
-        let outcomes =
-            world::spawn(async move { node.propose_many(message.proposals, until).await });
-        let outcomes = outcomes.await.map_err(stopped)?;
-        let answers = outcomes.into_iter().map(write_answer).collect();
-        Ok(Response::new(proto::ProposeResponse { answers }))
+        self.take_proposals(&certs, request.into_inner()).await.map(Response::new)
+    }
+
+    async fn forward(
+        &self,
+        request: Request<Streaming<proto::ProposeRequest>>,
+    ) -> Result<Response<Self::ForwardStream>, Status> {
+        self.take_stream_of_proposals(request.peer_certs(), request.into_inner()).map(Response::new)
     }
 
     async fn read_index(

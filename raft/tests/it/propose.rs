@@ -1,6 +1,6 @@
 //! Proposals and reads without failures, and rejected proposals.
 
-use crate::group::{Group, PATIENCE, found_city, is_yes, wish};
+use crate::group::{Group, PATIENCE, found_city, is_yes, until, wish};
 use domain::Verdict;
 use futures_util::future::join_all;
 use raft::{Limits, PROPOSAL_BYTES, ProposeError, Refusal};
@@ -116,5 +116,23 @@ async fn wait_for_a_future_log_index_ends_at_the_deadline() {
     let error = city.wait_applied(1_000_000, Duration::from_millis(50)).await.unwrap_err();
     let applied = city.applied();
     assert_eq!(error, raft::ReadError::Behind { applied, wanted: 1_000_000 });
+    group.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn follower_sends_its_proposals_to_each_new_leader() {
+    let group = Group::founded_steady().await;
+    let mut sent = 0;
+    for leader in [1, 2, 1] {
+        group.make_leader(leader).await;
+        let known = || group.city(3).leadership().borrow().leader.as_ref().map(|it| it.id);
+        until(async || known() == Some(leader)).await;
+        // Without retries: the first opens the stream to this leader, and later ones use it.
+        for _ in 0..5 {
+            sent += 1;
+            group.city(3).propose(&wish(sent), PATIENCE).await.unwrap();
+        }
+    }
+    assert_eq!(group.same_history().await.len() as u64, sent);
     group.end().await;
 }
