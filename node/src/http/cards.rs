@@ -31,8 +31,8 @@ pub(super) fn is_one(text: &str) -> bool {
 /// Returns a JSON pointer to a card number in the body. It is empty, for the whole body, if the
 /// exact place is unknown. Texts are examined after escape sequences are decoded.
 pub(super) fn place(body: &[u8]) -> Option<String> {
-    // Most bodies have too few digits, so they are not parsed a second time.
-    if body.iter().filter(|byte| byte.is_ascii_digit()).count() < *DIGITS.start() {
+    // Most bodies are not parsed a second time. Only an escape can hide a run of digits.
+    if !has_long_run(body) && !body.contains(&b'\\') {
         return None;
     }
     // Only a body that may have a card number is parsed into a tree, which has the place.
@@ -43,6 +43,13 @@ pub(super) fn place(body: &[u8]) -> Option<String> {
         Ok(value) => within(&value, false),
         Err(_) => stand_in(&String::from_utf8_lossy(body)).then(String::new),
     }
+}
+
+/// Returns true if a text has enough digits for a card number without a letter between them. Ids and
+/// most other texts do not, so they need no closer look.
+fn has_long_run(text: &[u8]) -> bool {
+    let digits = |part: &[u8]| part.iter().filter(|byte| byte.is_ascii_digit()).count();
+    text.split(u8::is_ascii_alphabetic).any(|part| digits(part) >= *DIGITS.start())
 }
 
 /// Any JSON value without a card number in a name, text or integer. Parsing fails at the first one.
@@ -125,9 +132,7 @@ fn within(value: &Value, keys: bool) -> Option<String> {
 /// counts however it is grouped. A part of a run counts only if it is grouped as printed on cards,
 /// since the rest can be the expiry date or security code.
 fn stand_in(text: &str) -> bool {
-    // Letters end a run of digits, so ids and most other texts need no closer look.
-    let digits = |part: &[u8]| part.iter().filter(|byte| byte.is_ascii_digit()).count();
-    if text.as_bytes().split(u8::is_ascii_alphabetic).all(|part| digits(part) < *DIGITS.start()) {
+    if !has_long_run(text.as_bytes()) {
         return false;
     }
     let text: Vec<char> = text.chars().collect();
