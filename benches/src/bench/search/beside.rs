@@ -55,7 +55,12 @@ pub(super) async fn orders(
         let busy = order(format!("busy-{round}"), lasts);
         let (busy, busy_reads) = tokio::try_join!(busy, crowd.run(lasts, Some(most / 2.0)))?;
         let [quiet_ms, busy_ms] = [&quiet_reads, &busy_reads].map(|reads| reads.ms_at(0.99));
-        eprintln!("round {round}: p99 of {name} {quiet_ms:.1} ms, beside orders {busy_ms:.1}");
+        let [alone_ms, beside_ms] = [&quiet, &busy].map(|orders| orders.latency.ms_at(0.99));
+        eprintln!(
+            "round {round}: p99 of {:.0} {name} a second {quiet_ms:.1} ms, beside orders \
+             {busy_ms:.1}; p99 of orders {alone_ms:.1}, beside {name} {beside_ms:.1}",
+            most / 2.0
+        );
         beside_reads.add(&busy.latency);
         of_quiet_reads.add(&quiet_reads);
         of_busy_reads.add(&busy_reads);
