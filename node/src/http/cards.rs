@@ -31,7 +31,7 @@ pub(super) fn is_one(text: &str) -> bool {
 /// Returns a JSON pointer to a card number in the body. It is empty, for the whole body, if the
 /// exact place is unknown. Texts are examined after escape sequences are decoded.
 pub(super) fn place(body: &[u8]) -> Option<String> {
-    // Most bodies are not parsed a second time. Only an escape can hide a run of digits.
+    // Most bodies are not parsed a second time. Only JSON escape sequences can hide a run.
     if !has_long_run(body) && !body.contains(&b'\\') {
         return None;
     }
@@ -45,8 +45,8 @@ pub(super) fn place(body: &[u8]) -> Option<String> {
     }
 }
 
-/// Returns true if a text has enough digits for a card number without a letter between them. Ids and
-/// most other texts do not, so they need no closer look.
+/// Returns true if a text has enough digits for a card number without a letter between them. Ids
+/// and most other texts do not, so they need no closer look.
 fn has_long_run(text: &[u8]) -> bool {
     let digits = |part: &[u8]| part.iter().filter(|byte| byte.is_ascii_digit()).count();
     text.split(u8::is_ascii_alphabetic).any(|part| digits(part) >= *DIGITS.start())
