@@ -28,7 +28,7 @@ struct Message {
 }
 
 /// Sends waiting proposals to the leader, in a few messages at a time. Proposals collect while
-/// earlier messages are running. Without one, a proposal is sent at once.
+/// earlier messages are running. If none is running, a proposal is sent at once.
 pub(crate) async fn to_leader(node: Arc<Node>, mut queue: mpsc::Receiver<QueuedProposal>) {
     let permits = Arc::new(Semaphore::new(FORWARDS_IN_FLIGHT));
     let mut stream = None;

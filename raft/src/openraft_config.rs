@@ -33,7 +33,8 @@ pub(crate) fn config(settings: &Settings) -> Result<Config, StartError> {
     let config = Config {
         cluster_name: city.clone(),
         heartbeat_interval: timings.heartbeat_ms,
-        // With more than half, the pause after the last append could count as two lost heartbeats.
+        // Keeps the pause after the last append below two heartbeats. After those, leader_loss.rs
+        // checks the leader's port.
         heartbeat_min_interval: Some(timings.heartbeat_ms / 2),
         election_timeout_min: timings.election_min_ms,
         election_timeout_max: timings.election_max_ms,

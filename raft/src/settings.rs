@@ -162,6 +162,7 @@ impl std::fmt::Debug for Tls {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timings {
     /// Interval between two heartbeats of the leader.
+    /// A node that has just confirmed an append gets none.
     pub heartbeat_ms: u64,
     /// The shortest wait before an election. Must be longer than a delay of ten fsyncs.
     pub election_min_ms: u64,

@@ -1,6 +1,6 @@
 //! Stream on which a follower sends its proposals to the leader.
 //!
-//! A call of its own costs headers and three writes to the socket. A message on an open stream
+//! A single call costs headers and three writes to the socket. A message on an open stream
 //! costs one write. While the stream is not open, each message is a call. So a leader without this
 //! stream, such as release 0.1, still gets them, and a failed connection still means "not sent".
 
@@ -11,6 +11,7 @@ use crate::world;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
+use prost::Message;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -21,6 +22,9 @@ use tonic::Status;
 
 /// Shortest time between two attempts to open a stream to the same leader.
 const REOPEN_AFTER: Duration = Duration::from_secs(1);
+/// Size in bytes of the largest message on the stream. Later messages would wait behind a larger
+/// one, such as a whole menu.
+const LARGEST_BYTES: usize = 64 << 10;
 
 /// The leader's answer to one message.
 pub(super) type Call = BoxFuture<'static, Result<ProposeResponse, Status>>;
@@ -64,10 +68,11 @@ impl LeaderStream {
         matches!(*self.state.lock(), State::Ended) && self.began.elapsed() >= REOPEN_AFTER
     }
 
-    /// Sends a message on the stream. If that is not open or is full, the returned future sends the
-    /// message in a call of its own.
+    /// Sends a message on the stream. The returned future makes a single call instead if the
+    /// message is large, or if the stream is full or not open.
     pub(super) fn send(&mut self, request: ProposeRequest) -> Call {
         if let State::Open(waiting) = &mut *self.state.lock()
+            && request.encoded_len() <= LARGEST_BYTES
             && let Ok(place) = self.requests.try_reserve()
         {
             let (reply, answer) = oneshot::channel();

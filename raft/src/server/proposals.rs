@@ -46,8 +46,9 @@ impl Server {
         Ok(ProposeResponse { answers: outcomes.into_iter().map(write_answer).collect(), number })
     }
 
-    /// Handles each message of a stream like a single call, including the check of its sender.
-    /// Returns the answers as they become ready. The stream ends when this node stops.
+    /// Checks the sender of each message in a stream, and appends its proposals. Returns the
+    /// answers as they become ready. The stream ends at an invalid message, and when this node
+    /// stops. The sender then treats the result of each unanswered message as unknown.
     pub(super) fn take_stream_of_proposals(
         &self,
         certs: Certificates,

@@ -130,6 +130,14 @@ async fn message_is_a_single_call_before_the_stream_is_open_and_while_it_is_full
 }
 
 #[tokio::test]
+async fn large_message_is_a_single_call() {
+    let mut stream = settled(stream_to(Some(Leader::Failing))).await;
+    let proposals = vec![vec![0; LARGEST_BYTES].into()];
+    let call = stream.send(ProposeRequest { proposals, ..ProposeRequest::default() });
+    assert_eq!(call.await.unwrap().number, OF_A_CALL);
+}
+
+#[tokio::test]
 async fn leader_without_the_stream_gets_single_calls_and_is_asked_again_after_a_pause() {
     let mut stream = settled(stream_to(Some(Leader::FirstRelease))).await;
     assert_eq!(send(&mut stream).await.unwrap().number, OF_A_CALL);
