@@ -106,5 +106,6 @@ async fn read_answers(
     Ok(())
 }
 
-#[cfg(all(test, not(feature = "simulation")))]
+#[cfg(test)]
+#[cfg(not(feature = "simulation"))]
 mod tests;
