@@ -2,8 +2,8 @@
 //!
 //! At a few hundred proposals a second, most are decided before the next one arrives. Each then
 //! pays for the messages, syncs and changes of thread of a whole group. A short wait shares that
-//! cost. It gains nothing if a few callers send one proposal after another. So after waits that did
-//! not fill a group, the leader waits less often.
+//! cost. It gains nothing if a few callers send one proposal after another: theirs arrive together,
+//! and no more follow. So after such useless waits, the leader waits less often.
 
 use crate::settings::{GATHER_PROPOSALS, GATHER_WAIT};
 use tokio::sync::mpsc;
@@ -17,7 +17,7 @@ const WITHOUT_WAIT: [u32; 8] = [0, 0, 1, 2, 4, 8, 32, 256];
 #[derive(Debug)]
 pub(crate) struct Gatherer<T> {
     queue: mpsc::Receiver<T>,
-    /// Number of waits in a row that did not fill a group, as an index of [`WITHOUT_WAIT`].
+    /// Number of useless waits in a row, as an index of [`WITHOUT_WAIT`].
     useless_waits: usize,
     /// Number of small groups that are still appended without a wait.
     without_wait: u32,
@@ -50,13 +50,17 @@ impl<T> Gatherer<T> {
         Some(group)
     }
 
-    /// Adds proposals that arrive soon. Returns true if the group is large enough now.
+    /// Adds proposals that arrive soon. Returns true if the wait was useful: it filled the group,
+    /// or a proposal arrived in its second half.
     async fn fill(&mut self, group: &mut Vec<T>) -> bool {
-        let (until, most) = (Instant::now() + GATHER_WAIT, self.queue.max_capacity());
+        let (began, most) = (Instant::now(), self.queue.max_capacity());
+        let mut last_arrival = began;
         while group.len() < GATHER_PROPOSALS {
-            let Ok(1..) = timeout_at(until, self.queue.recv_many(group, most)).await else {
-                return false;
+            let more = self.queue.recv_many(group, most);
+            let Ok(1..) = timeout_at(began + GATHER_WAIT, more).await else {
+                return last_arrival >= began + GATHER_WAIT / 2;
             };
+            last_arrival = Instant::now();
         }
         true
     }
@@ -117,18 +121,25 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
+    async fn steady_proposals_share_groups_also_if_they_are_too_few_to_fill_them() {
+        let (sizes, _) = groups_after(vec![Duration::from_millis(5); 300]).await;
+        assert_eq!(sizes, [3; 100]);
+    }
+
+    #[tokio::test(start_paused = true)]
     async fn proposals_at_random_moments_share_groups_too() {
-        const PER_SECOND: f64 = 300.0;
-        let mut seed = 1_u32;
-        let exponential_gap = || {
-            seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-            let uniform = f64::from(seed.max(1)) / f64::from(u32::MAX);
-            Duration::from_secs_f64(-uniform.ln() / PER_SECOND)
-        };
-        let gaps = std::iter::repeat_with(exponential_gap).take(6_000).collect();
-        let (sizes, longest) = groups_after(gaps).await;
-        assert!(sizes.len() < 2_000, "{} groups", sizes.len());
-        assert_eq!(longest, GATHER_WAIT);
+        for (per_second, most_groups) in [(300.0, 2_000), (200.0, 2_400), (150.0, 2_900)] {
+            let mut seed = 1_u32;
+            let exponential_gap = || {
+                seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+                let uniform = f64::from(seed.max(1)) / f64::from(u32::MAX);
+                Duration::from_secs_f64(-uniform.ln() / per_second)
+            };
+            let gaps = std::iter::repeat_with(exponential_gap).take(6_000).collect();
+            let (sizes, longest) = groups_after(gaps).await;
+            assert!(sizes.len() < most_groups, "{} groups at {per_second}", sizes.len());
+            assert_eq!(longest, GATHER_WAIT);
+        }
     }
 
     #[tokio::test(start_paused = true)]
@@ -148,6 +159,26 @@ mod tests {
             assert_eq!(time_of_rounds(&mut queue(), callers, 1_000).await, 11 * GATHER_WAIT);
         }
         assert_eq!(time_of_rounds(&mut queue(), GATHER_PROPOSALS, 1_000).await, Duration::ZERO);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn two_callers_whose_proposals_arrive_shortly_after_each_other_rarely_wait() {
+        let (proposals, mut gatherer) = queue();
+        let (began, apart) = (Instant::now(), Duration::from_millis(2));
+        for _ in 0..1_000 {
+            proposals.try_send(()).unwrap();
+            let (second, due) = (proposals.clone(), Instant::now() + apart);
+            tokio::spawn(async move {
+                sleep_until(due).await;
+                second.send(()).await.unwrap();
+            });
+            let mut taken = 0;
+            while taken < 2 {
+                taken += gatherer.next().await.unwrap().len();
+            }
+        }
+        let waited = began.elapsed() - apart * 1_000;
+        assert!(waited < 20 * GATHER_WAIT, "{waited:?}");
     }
 
     #[tokio::test(start_paused = true)]
