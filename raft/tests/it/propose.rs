@@ -3,8 +3,8 @@
 use crate::group::{Group, PATIENCE, found_city, is_yes, until, wish};
 use domain::Verdict;
 use futures_util::future::join_all;
-use raft::{Limits, PROPOSAL_BYTES, ProposeError, Refusal};
-use std::time::Duration;
+use raft::{Limits, PROPOSAL_BYTES, ProposeError, Refusal, Timings};
+use std::time::{Duration, Instant};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn proposals_on_every_node_have_the_same_result_everywhere() {
@@ -134,5 +134,24 @@ async fn follower_sends_its_proposals_to_each_new_leader() {
         }
     }
     assert_eq!(group.same_history().await.len() as u64, sent);
+    group.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn appends_take_the_place_of_heartbeats() {
+    let mut group = Group::steady();
+    group.timings = Timings { heartbeat_ms: 600, ..group.timings };
+    group.found().await;
+    let leader = group.city(group.leader().await);
+    let lasts = Duration::from_millis(3 * group.timings.heartbeat_ms);
+    // A stall of the machine causes a heartbeat, so the test tries again.
+    until(async || {
+        let (began, before) = (Instant::now(), leader.status().heartbeats.sent);
+        while began.elapsed() < lasts {
+            leader.propose(&wish(0), PATIENCE).await.unwrap();
+        }
+        leader.status().heartbeats.sent == before
+    })
+    .await;
     group.end().await;
 }

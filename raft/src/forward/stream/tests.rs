@@ -1,11 +1,17 @@
-//! Tests of the stream against a leader that the test controls, over real sockets.
+//! Tests of the stream against a real leader and against mock leaders, over real sockets.
 
 use super::*;
+use crate::propose::read_answer;
 use crate::transport::{Links, was_not_sent};
+use crate::{CityHandle, Limits, Member, Settings, Snapshots, Timings, WallClock};
+use domain::city::TrimFeed;
+use domain::{Actor, Command, Level, Proposal};
 use futures_util::StreamExt;
 use futures_util::stream::BoxStream;
 use std::convert::Infallible;
 use std::future::{Ready, ready};
+use std::net::SocketAddr;
+use std::path::Path;
 use std::task::{Context, Poll};
 use tonic::body::Body;
 use tonic::codegen::{Service, http};
@@ -102,6 +108,61 @@ async fn settled(stream: LeaderStream) -> LeaderStream {
 
 fn send(stream: &mut LeaderStream) -> Call {
     stream.send(ProposeRequest::default())
+}
+
+/// Starts a city of one node in this folder, and waits until that node leads.
+async fn real_leader(dir: &Path) -> CityHandle {
+    // Each test process has its own loopback address, so that the port is not in use.
+    let [_, a, b, c] = std::process::id().to_be_bytes();
+    let listen = SocketAddr::from(([127, 100 + a % 100, b, c], 9_000));
+    let member = Member { id: 1, raft_addr: listen.to_string(), http_addr: "http:80".into() };
+    let settings = Settings {
+        city_id: "city".into(),
+        node_id: member.id,
+        listen,
+        raft_addr: member.raft_addr.clone(),
+        http_addr: member.http_addr.clone(),
+        tls: None,
+        dial: BTreeMap::new(),
+        timings: Timings::default(),
+        limits: Limits { free_disk_percent: 0, ..Limits::default() },
+        snapshots: Snapshots::default(),
+        wall_clock: WallClock::default(),
+        release: "test".into(),
+        level: Level::NEWEST.0,
+        level_soak: Duration::ZERO,
+        process: 1,
+        founds: false,
+    };
+    let (writer, _) = storage::open(dir, &storage::Settings::default()).unwrap();
+    let city = CityHandle::start(settings, writer).await.unwrap();
+    city.bootstrap(vec![member]).await.unwrap();
+    city.leadership().wait_for(|now| now.leader.is_some()).await.unwrap();
+    city
+}
+
+#[tokio::test]
+async fn real_leader_decides_proposals_from_the_stream() {
+    let dir = tempfile::tempdir().unwrap();
+    let city = real_leader(dir.path()).await;
+    let links = Links::new("city", 1, &city.node.settings.raft_addr, None).unwrap();
+    let mut stream = settled(LeaderStream::open(links.bulk)).await;
+    let command = Command::TrimFeed(TrimFeed { upto: 0 });
+    let proposal = Proposal { actor: Actor::System, request_id: "r".into(), command };
+    let request = ProposeRequest {
+        route: Some(city.node.peers.route(1)),
+        proposals: vec![storage::codec::encode_proposal(&proposal).into()],
+        timeout_ms: 60_000,
+        number: 0,
+    };
+    let mut indexes = Vec::new();
+    for number in 1..=2 {
+        let mut response = stream.send(request.clone()).await.unwrap();
+        assert_eq!(response.number, number, "the answer to a single call has the number 0");
+        indexes.push(read_answer(response.answers.pop()).unwrap().index);
+    }
+    assert!(indexes[0] < indexes[1] && indexes[1] <= city.applied(), "{indexes:?}");
+    city.shutdown().await;
 }
 
 #[tokio::test]
