@@ -48,6 +48,9 @@ pub(super) const PREFIX: usize = 1 + 16;
 /// Length of the key prefix that the tasks of one queue share if they are due in the same 65
 /// seconds: the kind, and the time in milliseconds without its last two bytes.
 const QUEUE_MINUTE: usize = 1 + 6;
+/// Age at which a file of events is rewritten, in seconds. Most are deleted before, after 30 days.
+/// The rewrite frees the space of deleted events that a reader needed during their compaction.
+const FEED_REWRITE_AFTER_S: u32 = 45 * 24 * 60 * 60;
 
 /// Returns how many files may stay open: `most`, or less if the process may open few files.
 fn files(most: u64, part: u64) -> i32 {
@@ -94,22 +97,30 @@ pub(crate) fn state(create: bool) -> Options {
     o
 }
 
-/// Returns default options with which a memtable remembers, for each key prefix, where it inserted
-/// last. New keys of a list are neighbours, and so are the versions of a record that changes often.
-/// So the search for their place is short.
-fn with_insert_hints(column: Column) -> Options {
-    let prefix = match column {
-        Column::Index | Column::Accounts => PREFIX,
-        Column::Queues => QUEUE_MINUTE,
-        Column::Orders | Column::Menus | Column::Quotes => 0,
-        Column::Images | Column::Feed | Column::Audit | Column::Meta => 0,
-        Column::Log | Column::LogMeta => 0,
+/// Returns the option with which a memtable remembers, for each key prefix, where it inserted last.
+/// New keys of a list are neighbours, and so are the versions of a record that changes often. So
+/// the search for their place is short.
+fn insert_hints(prefix: usize) -> String {
+    format!("memtable_insert_with_hint_prefix_extractor=rocksdb.FixedPrefix.{prefix}")
+}
+
+/// Returns the option that delays the rewrite of files whose keys are in no older file. RocksDB
+/// rewrites each of them at once otherwise, which gains nothing if keys are only appended.
+fn rewrite_after(seconds: u32) -> String {
+    format!("bottommost_file_compaction_delay={seconds}")
+}
+
+/// Returns default options, with those of a column that the Rust interface has no setter for. A
+/// RocksDB that does not know them is only slower.
+fn with_text_options(column: Column) -> Options {
+    let option = match column {
+        Column::Index | Column::Accounts => insert_hints(PREFIX),
+        Column::Queues => insert_hints(QUEUE_MINUTE),
+        Column::Feed => rewrite_after(FEED_REWRITE_AFTER_S),
+        Column::Audit => rewrite_after(u32::MAX),
+        Column::Orders | Column::Menus | Column::Quotes => return Options::default(),
+        Column::Images | Column::Meta | Column::Log | Column::LogMeta => return Options::default(),
     };
-    if prefix == 0 {
-        return Options::default();
-    }
-    // The Rust interface has no setter for this option. Without it, inserts are only slower.
-    let option = format!("memtable_insert_with_hint_prefix_extractor=rocksdb.FixedPrefix.{prefix}");
     Options::default().get_options_from_string(option).unwrap_or_default()
 }
 
@@ -121,7 +132,7 @@ pub(crate) fn state_column(column: Column, cache: &Cache) -> Options {
     table.set_cache_index_and_filter_blocks(true);
     table.set_pin_l0_filter_and_index_blocks_in_cache(true);
     table.set_optimize_filters_for_memory(true);
-    let mut o = with_insert_hints(column);
+    let mut o = with_text_options(column);
     o.set_write_buffer_size(MEMTABLE);
     o.set_max_write_buffer_number(4);
     o.set_compression_type(DBCompressionType::Lz4);
@@ -206,7 +217,7 @@ pub(crate) fn log_column() -> Options {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use rocksdb::DB;
+    use rocksdb::{DB, WaitForCompactOptions};
     use std::path::{Path, PathBuf};
 
     #[test]
@@ -240,6 +251,27 @@ mod tests {
             let mut hints = used.lines().filter(|line| line.contains("insert_with_hint_prefix"));
             assert!(hints.any(|it| it.contains(&format!("FixedPrefix.{prefix}"))), "{used}");
         }
+    }
+
+    #[test]
+    fn files_of_events_and_audit_entries_are_written_once() {
+        let is_rewritten = |column| {
+            let dir = tempfile::tempdir().unwrap();
+            let mut options = state_column(column, &Cache::new_lru_cache(1 << 20));
+            options.create_if_missing(true);
+            let db = DB::open(&options, dir.path()).unwrap();
+            let file = || db.live_files().unwrap().pop().unwrap().name;
+            let reader = db.snapshot();
+            db.put([1], [1]).unwrap();
+            db.flush().unwrap();
+            let flushed = file();
+            db.put([2], [2]).unwrap();
+            drop(reader); // RocksDB looks for such files when a reader ends
+            db.wait_for_compact(&WaitForCompactOptions::default()).unwrap();
+            file() != flushed
+        };
+        let columns = [Column::Feed, Column::Audit, Column::Orders];
+        assert_eq!(columns.map(is_rewritten), [false, false, true]);
     }
 
     fn newest_wal(dir: &Path) -> PathBuf {
