@@ -53,6 +53,9 @@ pub struct Options {
     /// Seconds in which orders are measured first, without positions and kills.
     #[arg(long, default_value_t = 30, value_parser = clap::value_parser!(u64).range(1..=600))]
     pub quiet_seconds: u64,
+    /// Give kitchens an hour to answer. Otherwise each order causes four alerts and a cancellation.
+    #[arg(long)]
+    pub without_alerts: bool,
     /// Print one JSON document instead of a table.
     #[arg(long)]
     pub json: bool,
@@ -79,6 +82,9 @@ pub async fn run(options: &Options, setup: &CitySetup) -> Result<()> {
     let (mut cluster, mailbox) = start_city(setup, options.couriers).await?;
     let measured = async {
         let shop = BenchCity::open(&cluster, true).await?;
+        if options.without_alerts {
+            shop.postpone_alerts().await?;
+        }
         let roster = Roster::sign_up(&cluster, &shop, &mailbox, options.couriers).await?;
         measure(options, &mut cluster, &shop, &roster).await
     };

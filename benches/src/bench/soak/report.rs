@@ -98,11 +98,12 @@ impl Report {
 
     pub(super) fn to_table(&self, options: &Options) -> String {
         let Options { orders, couriers, kill_every, .. } = options;
+        let alerts = if options.without_alerts { "without" } else { "with" };
         let mut text = format!(
-            "fd {VERSION}: {orders} cash orders a second, {couriers} couriers with {POINTS} \
-             positions a second each\nthe leader is killed every {kill_every} s; {} cores for all \
-             programs\n\nminute orders/s  p99 ms outside positions/s killed failover s deadlines \
-             s  MiB of each node\n",
+            "fd {VERSION}: {orders} cash orders a second {alerts} alerts, {couriers} couriers with \
+             {POINTS} positions a second each\nthe leader is killed every {kill_every} s; {} cores \
+             for all programs\n\nminute orders/s  p99 ms outside positions/s killed failover s \
+             deadlines s  MiB of each node\n",
             cores()
         );
         for (number, period) in (1_u64..).zip(&self.periods) {
@@ -165,6 +166,7 @@ impl Report {
         json!({
             "bench": "soak", "version": VERSION, "cores": cores(), "orders_per_s": options.orders,
             "couriers": options.couriers, "kill_every_s": options.kill_every,
+            "without_alerts": options.without_alerts,
             "periods": periods.collect::<Vec<_>>(), "quiet": quiet.to_json(),
             "all": all.to_json(), "outside_failovers": outside.to_json(),
             "p99_to_quiet": {"all": to_quiet(&all), "outside_failovers": to_quiet(&outside)},
