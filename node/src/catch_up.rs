@@ -11,6 +11,9 @@ use tokio::time::Instant;
 const STEP: Duration = Duration::from_secs(1);
 /// Longest wait for the leader's position at which a node counts as up to date.
 const CURRENT: Duration = Duration::from_millis(100);
+/// Time without progress after which the wait ends. On full cores, a node with the low priority of
+/// its start can need seconds for one batch of entries.
+const STALLED: Duration = Duration::from_secs(5);
 /// Longest time in which further waits begin.
 const AT_MOST: Duration = Duration::from_secs(20);
 
@@ -23,15 +26,19 @@ where
     F: Future<Output = Result<u64, ReadError>>,
 {
     let began = Instant::now();
-    while began.elapsed() < AT_MOST {
+    let (mut progressed, mut was_behind) = (began, false);
+    while began.elapsed() < AT_MOST && progressed.elapsed() < STALLED {
         let asked = Instant::now();
         let reached = match barrier(STEP).await {
-            Ok(_) if asked.elapsed() <= CURRENT => return,
+            Ok(reached) if asked.elapsed() <= CURRENT || reached <= applied => return,
             Ok(reached) | Err(ReadError::Behind { applied: reached, .. }) => reached,
+            // One late answer of the leader does not change that this node is behind.
+            Err(ReadError::NoLeader | ReadError::NoQuorum) if was_behind => applied,
             Err(_) => return,
         };
-        if reached <= std::mem::replace(&mut applied, reached) {
-            return;
+        was_behind = true;
+        if reached > std::mem::replace(&mut applied, reached) {
+            progressed = Instant::now();
         }
     }
 }
@@ -67,10 +74,18 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
+    async fn node_keeps_waiting_after_a_slow_batch_or_a_late_answer_of_the_leader() {
+        let (late, current) = ((1_000, Err(ReadError::NoQuorum)), (20, Ok(9_000)));
+        assert_eq!(waited_ms([behind(10), behind(10), behind(266), current]).await, 3_020);
+        assert_eq!(waited_ms([behind(266), late, behind(522), current]).await, 3_020);
+    }
+
+    #[tokio::test(start_paused = true)]
     async fn wait_ends_without_a_leader_or_without_progress() {
         assert_eq!(waited_ms([(1_000, Err(ReadError::NoLeader))]).await, 1_000);
-        assert_eq!(waited_ms([behind(10)]).await, 1_000);
-        assert_eq!(waited_ms([behind(50), behind(50)]).await, 2_000);
+        assert_eq!(waited_ms([behind(10); 5]).await, 5_000);
+        assert_eq!(waited_ms([behind(50); 6]).await, 6_000);
+        assert_eq!(waited_ms([behind(50), (0, Err(ReadError::Stopped))]).await, 1_000);
         assert_eq!(waited_ms([(300, Ok(10))]).await, 300, "an idle city with a slow network");
     }
 
