@@ -32,7 +32,7 @@ where
         let reached = match barrier(STEP).await {
             Ok(reached) if asked.elapsed() <= CURRENT || reached <= applied => return,
             Ok(reached) | Err(ReadError::Behind { applied: reached, .. }) => reached,
-            // One late answer of the leader does not change that this node is behind.
+            // A node that is known to be behind counts a missing answer as a step without progress.
             Err(ReadError::NoLeader | ReadError::NoQuorum) if was_behind => applied,
             Err(_) => return,
         };
@@ -85,6 +85,8 @@ mod tests {
         assert_eq!(waited_ms([(1_000, Err(ReadError::NoLeader))]).await, 1_000);
         assert_eq!(waited_ms([behind(10); 5]).await, 5_000);
         assert_eq!(waited_ms([behind(50); 6]).await, 6_000);
+        let lost = [(1_000, Err(ReadError::NoLeader)); 5];
+        assert_eq!(waited_ms([behind(50)].into_iter().chain(lost)).await, 6_000);
         assert_eq!(waited_ms([behind(50), (0, Err(ReadError::Stopped))]).await, 1_000);
         assert_eq!(waited_ms([(300, Ok(10))]).await, 300, "an idle city with a slow network");
     }
