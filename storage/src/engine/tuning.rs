@@ -48,7 +48,7 @@ pub(super) const PREFIX: usize = 1 + 16;
 /// Length of the key prefix that the tasks of one queue share if they are due in the same 65
 /// seconds: the kind, and the time in milliseconds without its last two bytes.
 const QUEUE_MINUTE: usize = 1 + 6;
-/// Age at which a file of events is rewritten, in seconds. Most are deleted before, after 30 days.
+/// Age at which a file of events is rewritten, in seconds. By default, events are deleted sooner.
 /// The rewrite frees the space of deleted events that a reader needed during their compaction.
 const FEED_REWRITE_AFTER_S: u32 = 45 * 24 * 60 * 60;
 
@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn files_of_events_and_audit_entries_are_written_once() {
+    fn new_files_of_events_and_audit_entries_are_not_rewritten() {
         let is_rewritten = |column| {
             let dir = tempfile::tempdir().unwrap();
             let mut options = state_column(column, &Cache::new_lru_cache(1 << 20));
