@@ -143,6 +143,11 @@ async fn real_leader(dir: &Path) -> CityHandle {
 
 #[tokio::test]
 async fn real_leader_decides_proposals_from_the_stream() {
+    let test = Box::pin(send_two_proposals_to_a_real_leader());
+    tokio::time::timeout(Duration::from_secs(60), test).await.expect("the leader answers");
+}
+
+async fn send_two_proposals_to_a_real_leader() {
     let dir = tempfile::tempdir().unwrap();
     let city = real_leader(dir.path()).await;
     let links = Links::new("city", 1, &city.node.settings.raft_addr, None).unwrap();
