@@ -1,9 +1,10 @@
 //! Delays the leader's next append for a moment if that makes its group larger.
 //!
-//! At a few hundred proposals a second, most are decided before the next one arrives. Each then
+//! Up to a few hundred proposals a second, most are decided before the next one arrives. Each then
 //! pays for the messages, syncs and changes of thread of a whole group. A short wait shares that
-//! cost. It gains nothing if a few callers send one proposal after another: theirs arrive together,
-//! and no more follow. So after such useless waits, the leader waits less often.
+//! cost. It gains nothing if a few callers send one proposal after another. Their proposals usually
+//! arrive together, and after such useless waits the leader waits less often. Callers that are more
+//! than half a wait apart look like steady traffic, so they wait every time.
 
 use crate::settings::{GATHER_PROPOSALS, GATHER_WAIT};
 use tokio::sync::mpsc;
