@@ -10,8 +10,8 @@ use expect_test::expect;
 use tokio::process::Command;
 
 const PAGE: &str = include_str!("../../../docs/tour.md");
-/// The introduction as it was in the last release. Its commands must still work.
-const RELEASED: &str = include_str!("../../../released/contract/tour.md");
+/// Folder whose subfolders have the introduction of each release. Its commands must still work.
+const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../released");
 
 /// Routes that the introduction must contain, with exactly these paths.
 const ROUTES: [&str; 13] = [
@@ -61,12 +61,16 @@ async fn commands_of_the_tour_page_work_with_three_nodes() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn commands_of_the_released_tour_page_still_work() {
-    if RELEASED == PAGE {
-        return; // The test above has already run it.
+    let files = std::fs::read_dir(RELEASED).unwrap().map(|it| it.unwrap().path().join("tour.md"));
+    let pages = files.filter(|file| file.exists()).map(|it| std::fs::read_to_string(it).unwrap());
+    let mut pages: std::collections::BTreeSet<String> = pages.collect();
+    pages.remove(PAGE); // The test above has already run it.
+    assert!(!pages.is_empty(), "released/ holds no earlier tour");
+    for page in pages {
+        let Some((said, complained)) = taken(&page).await else { return };
+        assert!(said.ends_with("end of the tour\n"), "{said}");
+        assert_eq!(complained, "");
     }
-    let Some((said, complained)) = taken(RELEASED).await else { return };
-    assert!(said.ends_with("end of the tour\n"), "{said}");
-    assert_eq!(complained, "");
 }
 
 /// Runs the commands of a page and returns their output and errors. `None` if a required tool is

@@ -48,7 +48,8 @@ fn accept(programs: &Programs) -> Result<()> {
     let comments: String = comments.flat_map(|line| [line, "\n"]).collect();
     write(&run::root()?.join(ALLOWED), &comments)?;
     eprintln!("xtask: released/contract is today's; commit it with the release");
-    Ok(())
+    // The new reference configuration may have a placeholder that `config` must fill in.
+    compare(programs)
 }
 
 fn found(released: &Contract, today: &Contract, programs: &Programs) -> Result<SortedBreaks> {
