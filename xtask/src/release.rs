@@ -2,8 +2,9 @@
 //! can read the data of this one.
 
 use std::fs;
+use std::path::Path;
 
-use anyhow::{Result, bail};
+use anyhow::{Result, bail, ensure};
 
 use crate::tidy::{stored, tree::Tree};
 use crate::{prepare, run};
@@ -12,15 +13,26 @@ pub(crate) fn release(args: &[&str]) -> Result<()> {
     let [level] = args else { bail!("which level? `cargo xtask release 2` for the second one") };
     let level: u32 = level.parse()?;
     let folder = run::root()?.join(format!("released/level-{level}"));
-    if folder.join("expected.json").exists() {
+    if folder.exists() {
         bail!("{} is there already, and a release is never changed", folder.display());
     }
     fs::create_dir_all(&folder)?;
-    fs::write(folder.join("stored.txt"), stored::list(&Tree::read()?))?;
-    let tests = ["test", "-p", "node", "--test", "it", "released::write", "--", "--ignored"];
-    let mut command = prepare::prepare()?.cargo(&tests);
-    command.env("FD_RELEASE_TO", &folder);
-    run::check(&mut command)?;
+    if let Err(error) = fill(&folder) {
+        // Half a folder would look like a release.
+        fs::remove_dir_all(&folder)?;
+        return Err(error);
+    }
     eprintln!("xtask: {} is written; commit it with the tag", folder.display());
+    Ok(())
+}
+
+fn fill(folder: &Path) -> Result<()> {
+    fs::write(folder.join("stored.txt"), stored::list(&Tree::read()?))?;
+    fs::copy(run::root()?.join("docs/tour.md"), folder.join("tour.md"))?;
+    // The whole workspace, so that no dependency is built again with other features (build.rs).
+    let mut command = prepare::prepare()?.cargo(&["test", "--workspace", "--test", "it"]);
+    command.args(["released::write", "--", "--ignored", "--nocapture"]);
+    run::check(command.env("FD_RELEASE_TO", folder))?;
+    ensure!(folder.join("backup.json").exists(), "the test that writes the data has not run");
     Ok(())
 }

@@ -160,6 +160,17 @@ Thing
     }
 
     #[test]
+    fn name_that_only_a_later_release_has_is_checked() {
+        let found = check(&Tree::of(&[
+            ("domain/src/a.rs", "#[derive(Serialize)]\nstruct ReportedTime { at: u8 }\n"),
+            ("released/level-1/stored.txt", "Told\n  at\n"),
+            ("released/level-2/stored.txt", "ReportedTime\n  at\n  by\n"),
+        ]));
+        assert_eq!(found.len(), 1);
+        assert!(found[0].contains("has lost `by`, and released/level-2/"), "{found:?}");
+    }
+
+    #[test]
     fn new_field_of_a_renamed_type_is_still_checked() {
         let source = "#[derive(Serialize)]\nstruct ReportedTime { at: u8, by: u8 }\n";
         let tree = [("domain/src/a.rs", source), ("released/level-1/stored.txt", "Told\n  at\n")];
