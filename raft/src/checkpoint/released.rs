@@ -2,11 +2,13 @@
 //!
 //! Each folder of `released/` contains the state at one entry, and the whole log up to a later one
 //! with every kind of command. `expected.json` describes both states as the released version
-//! computed them. If a rule decides an old entry differently, or a record has other bytes, the hash
-//! differs. docs/compatibility.md says what to do then.
+//! computed them, and from level 2 on has hashes of the states between. If a rule decides an old
+//! entry differently, or a record has other bytes, a hash differs. docs/compatibility.md says what
+//! to do then.
 
 use super::*;
 use crate::settings::WallClock;
+use domain::bulk::UploaderClass;
 use openraft::storage::RaftStateMachine;
 use serde_json::{Value, json};
 use std::path::Path;
@@ -70,6 +72,28 @@ impl Replica {
         self.machine.apply(futures_util::stream::iter(entries)).await.unwrap();
     }
 
+    /// Applies the log up to an entry, and compares each hash that was recorded on the way.
+    async fn follow_hashes(&mut self, folder: &Folder, log: &LogDb, upto: u64) {
+        let mut equal = self.machine.applied().unwrap().0.map_or(0, |id| id.index());
+        for recorded in folder.expected["hashes"].as_array().into_iter().flatten() {
+            let index = recorded[0].as_u64().unwrap();
+            if index <= equal || index >= upto {
+                continue;
+            }
+            self.follow(log, index).await;
+            assert!(
+                recorded[1] == hex(self.reader.view().fingerprint().unwrap().0),
+                "{}: the state is another one after one of these entries: {:?}\n{HELP}",
+                folder.name,
+                Vec::from_iter(
+                    (equal + 1..=index).filter_map(|at| Some((at, command(log, at)?.name())))
+                )
+            );
+            equal = index;
+        }
+        self.follow(log, upto).await;
+    }
+
     /// Checks that the state equals the one that the released version recorded under the name
     /// `point`.
     fn is_at(&self, folder: &Folder, point: &str) {
@@ -105,6 +129,28 @@ impl Replica {
     }
 }
 
+/// Reads the command of a log entry. `None` for an entry of Raft itself.
+fn command(log: &LogDb, index: u64) -> Option<domain::Command> {
+    let bytes = log.read(index, index + 1, usize::MAX).unwrap().remove(0);
+    let openraft::EntryPayload::Normal(logged) = wire::decode_entry(bytes).unwrap().payload else {
+        return None;
+    };
+    Some(storage::codec::decode_proposal(&logged.proposal).unwrap().command)
+}
+
+/// Checks that each command needs the level that it needed in the release. A replay does not notice
+/// a lower one, with which the command could reach a node that does not know it.
+fn needs_the_same_levels(folder: &Folder, log: &LogDb) {
+    // The first release had only one level.
+    let Some(recorded) = folder.expected.get("levels") else { return };
+    let (first, levels): (u64, Vec<u32>) = serde_json::from_value(recorded.clone()).unwrap();
+    for (index, level) in (first..).zip(levels) {
+        let command = command(log, index).unwrap();
+        let (release, name) = (&folder.name, command.name());
+        assert_eq!(command.since().0, level, "{release}, level of entry {index}, {name}:\n{HELP}");
+    }
+}
+
 fn hex(bytes: [u8; 32]) -> String {
     bytes.map(|byte| format!("{byte:02x}")).concat()
 }
@@ -116,16 +162,26 @@ async fn replaying_the_log_of_a_released_version_gives_the_states_that_it_record
         let mut old = Replica::open(&folder.dir.path().join("data"));
         let log = old.machine.writer.log();
         old.is_at(&folder, "first");
-        old.follow(&log, upto("last")).await;
-        old.is_at(&folder, "last");
+        needs_the_same_levels(&folder, &log);
 
-        // Also starting with an empty state, since a node that is rebuilt from the log must have
+        // Starts with an empty state, since a node that is rebuilt from the log must have
         // the same one.
         let dir = tempfile::tempdir().unwrap();
         let mut new = Replica::open(dir.path());
         for point in ["first", "last"] {
-            new.follow(&log, upto(point)).await;
+            new.follow_hashes(&folder, &log, upto(point)).await;
             new.is_at(&folder, point);
         }
+
+        old.follow(&log, upto("last")).await;
+        old.is_at(&folder, "last");
     }
+}
+
+/// A log that reaches these limits would be too large for the repository.
+#[test]
+fn largest_upload_limits_of_level_two_do_not_change() {
+    let classes = [UploaderClass::Courier, UploaderClass::Staff, UploaderClass::Platform];
+    let limits = classes.map(|class| (class.bytes_a_day(), class.pictures_a_day()));
+    assert_eq!(limits, [(200 << 20, 400), (1 << 30, 2_000), (u64::MAX, 2_000)], "{HELP}");
 }

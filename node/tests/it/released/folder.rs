@@ -24,16 +24,18 @@ pub(super) const ADDRESSES: [&str; 2] = ["127.0.0.1:10998", "127.0.0.1:10999"];
 pub(super) struct Folder {
     pub(super) name: String,
     pub(super) expected: Value,
-    packed: PathBuf,
+    pub(super) level: u32,
+    pub(super) path: PathBuf,
 }
 
 impl Folder {
     pub(super) fn all() -> Vec<Self> {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../released");
         let folders = std::fs::read_dir(root).unwrap().map(|entry| entry.unwrap().path());
-        let mut folders: Vec<_> = folders.filter(|path| path.join(PACKED).exists()).collect();
-        folders.sort();
-        folders.iter().map(|path| Self::read(path)).collect()
+        let folders = folders.filter(|path| path.join(PACKED).exists());
+        let mut folders: Vec<_> = folders.map(|path| Self::read(&path)).collect();
+        folders.sort_by_key(|folder| folder.level);
+        folders
     }
 
     pub(super) fn read(path: &Path) -> Self {
@@ -43,16 +45,22 @@ impl Folder {
         assert!(size(EXPECTED) <= EXPECTED_BYTES, "{name}: {} bytes expected", size(EXPECTED));
         let expected = std::fs::read(path.join(EXPECTED)).unwrap();
         let expected = serde_json::from_slice(&expected).unwrap();
-        Self { name, expected, packed: path.join(PACKED) }
+        let level = name.strip_prefix("level-").unwrap().parse().unwrap();
+        Self { name, expected, level, path: path.to_owned() }
     }
 
     /// Unpacks the data and starts a node of the present version with it. The node's clock shows
     /// the time at which the data was written, so that no deadlines pass meanwhile.
     pub(super) async fn open(&self) -> ReleasedNode {
-        let dir = tempfile::tempdir().unwrap();
-        let tar =
-            Command::new("tar").arg("-xzf").arg(&self.packed).current_dir(dir.path()).status();
-        assert!(tar.unwrap().success(), "tar cannot unpack {}", self.packed.display());
+        self.start_in(self.unpack()).await
+    }
+
+    pub(super) fn unpack(&self) -> TempDir {
+        unpack(&self.path.join(PACKED))
+    }
+
+    /// Starts the node whose configuration and data are in `dir`.
+    pub(super) async fn start_in(&self, dir: TempDir) -> ReleasedNode {
         ReleasedNode::start(
             dir,
             self.expected["clock_ms"].as_i64().unwrap(),
@@ -60,6 +68,18 @@ impl Folder {
         )
         .await
     }
+}
+
+pub(super) fn unpack(packed: &Path) -> TempDir {
+    let dir = tempfile::tempdir().unwrap();
+    let tar = Command::new("tar").arg("-xzf").arg(packed).current_dir(dir.path()).status();
+    assert!(tar.unwrap().success(), "tar cannot unpack {}", packed.display());
+    dir
+}
+
+/// Reads the configuration of an unpacked node.
+pub(super) fn config(dir: &Path) -> Config {
+    Config::parse(&std::fs::read_to_string(dir.join("node.toml")).unwrap(), dir).unwrap()
 }
 
 /// A node that runs on the data of a released version.
@@ -76,8 +96,7 @@ pub(super) struct ReleasedNode {
 
 impl ReleasedNode {
     pub(super) async fn start(dir: TempDir, clock_ms: i64, people: &Value) -> Self {
-        let text = std::fs::read_to_string(dir.path().join("node.toml")).unwrap();
-        let mut config = Config::parse(&text, dir.path()).unwrap();
+        let mut config = config(dir.path());
         // The node listens on other ports, but the city knows it by its old address.
         let (kept, ports) = own_ports();
         config.node.http_listen.set_port(ports[0]);
@@ -89,17 +108,24 @@ impl ReleasedNode {
         })
         .await;
         let registration = Registration::of(&node, vec![ports[0]]);
-        let mut apis = Vec::new();
+        let apis = Vec::new();
+        let mut opened =
+            Self { node, registration, dir, clock_ms, people: people.clone(), apis, _ports: kept };
         for (name, login) in people.as_object().unwrap() {
-            // The node may not have applied its log yet, or the city may not exist yet.
-            let answer = until("somebody can log in", async || {
-                let answer = api.post("/v1/login", login.clone()).await;
-                (answer.status == 200).then(|| answer.json())
-            })
-            .await;
-            apis.push((name.clone(), api.with(answer["access_token"].as_str().unwrap())));
+            opened.log_in(name, login).await;
         }
-        Self { node, registration, dir, clock_ms, people: people.clone(), apis, _ports: kept }
+        opened
+    }
+
+    pub(super) async fn log_in(&mut self, name: &str, login: &Value) {
+        let api = Api::new(http(), format!("http://{}", self.node.http()));
+        // The node may not have applied its log yet, or the city may not exist yet.
+        let answer = until("somebody can log in", async || {
+            let answer = api.post("/v1/login", login.clone()).await;
+            (answer.status == 200).then(|| answer.json())
+        })
+        .await;
+        self.apis.push((name.to_owned(), api.with(answer["access_token"].as_str().unwrap())));
     }
 
     pub(super) async fn restart(self) -> Self {

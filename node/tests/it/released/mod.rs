@@ -1,11 +1,15 @@
 //! Tests that this version can open the data of released ones and continue with it.
 //!
 //! Each folder of `released/` was written by the version in its name. `raft` compares the state
-//! after every entry of its log (`raft/src/checkpoint/released.rs`). Here a whole node starts with
+//! at many entries of its log (`raft/src/checkpoint/released.rs`). Here a whole node starts with
 //! the data. `docs/compatibility.md` explains what to do if this test fails.
 
+mod backup;
 mod folder;
+mod level_two;
+mod logins;
 mod people;
+mod scene;
 mod story;
 mod unscripted;
 mod write;
@@ -18,13 +22,13 @@ use serde_json::Value;
 const HELP: &str =
     "a program written for a released version would break: see docs/compatibility.md";
 
-/// Values that were wrong in the answers of a released version and are corrected now: the route,
-/// the field, and the reason why it has another value.
-const CORRECTED: [(&str, &str, &str); 4] = [
-    ("/v1/restaurants?", "delivery_fee", "it was the restaurant's own, not the one of a quote"),
-    ("/v1/search?", "delivery_fee", "the same"),
-    ("/v1/search?", "dishes", "the dish with exactly this name was not the first one"),
-    ("/v1/restaurants?", "next_cursor", "it counted rows, which move; a number is still taken"),
+/// Values that were wrong in the answers of a released version and are corrected now: its level,
+/// the route, the field, and the reason why it has another value.
+const CORRECTED: [(u32, &str, &str, &str); 4] = [
+    (1, "/v1/restaurants?", "delivery_fee", "it was the restaurant's own, not the one of a quote"),
+    (1, "/v1/search?", "delivery_fee", "the same"),
+    (1, "/v1/search?", "dishes", "the dish with exactly this name was not the first one"),
+    (1, "/v1/restaurants?", "next_cursor", "it counted rows, which move; a number is still taken"),
 ];
 
 #[tokio::test(flavor = "multi_thread")]
@@ -42,14 +46,38 @@ async fn data_of_every_released_version_opens_and_accepts_orders() {
     }
 }
 
+/// A released program stops at a command that it does not know. So a city at its level must never
+/// accept one.
+#[test]
+fn new_command_does_not_belong_to_a_released_level() {
+    let newest = Folder::all().pop().unwrap();
+    let released = newest.expected["commands"].as_array().unwrap();
+    let story = story::CommandHistory::in_memory();
+    for name in write::command_names() {
+        if released.iter().any(|it| *it == name) {
+            continue;
+        }
+        let uses = story.entries.iter().filter(|(_, _, command)| command.name() == name);
+        let Some(level) = uses.map(|(_, _, command)| command.since()).min() else {
+            panic!("use the new command `{name}` in node/tests/it/released/story.txt or story.rs");
+        };
+        assert!(
+            level.0 > newest.level,
+            "`{name}` is new, but level {level} is released: see domain/src/command_levels.rs"
+        );
+    }
+}
+
 async fn same_answers(folder: &Folder, opened: &ReleasedNode) {
     let mut wrong = Vec::new();
     for asked in folder.expected["answers"].as_array().unwrap() {
         let path = asked["path"].as_str().unwrap();
         let answer = opened.by(&asked["by"]).get(path).await;
         let found = serde_json::from_slice(&answer.body).unwrap_or(Value::Null);
-        let corrected = CORRECTED.iter().filter(|(of, _, _)| path.starts_with(of));
-        let corrected: Vec<_> = corrected.map(|(_, member, _)| *member).collect();
+        let corrected = CORRECTED
+            .iter()
+            .filter(|(level, of, ..)| *level == folder.level && path.starts_with(of));
+        let corrected: Vec<_> = corrected.map(|(_, _, member, _)| *member).collect();
         let lost = lost(&asked["answer"], &found, "", &corrected);
         wrong.extend(lost.map(|lost| format!("GET {path}, status {}: {lost}", answer.status)));
     }

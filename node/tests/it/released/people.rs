@@ -2,13 +2,16 @@
 //! `released/`. Their names and addresses are encrypted.
 
 use super::folder::ReleasedNode;
+use super::level_two::TRACKED;
 use crate::city::until;
 use crate::http::{Api, HttpResponse};
-use domain::ids::{CityNumber, RestaurantId};
+use domain::ids::{CityNumber, DeliveryId, OrderId, RestaurantId};
 use serde_json::{Value, json};
 
 pub(super) const FOUNDER: &str = "operator@porto.example";
 pub(super) const FOUNDER_PASSWORD: &str = "the founder's password";
+/// Name of the person who is only in the backup.
+pub(super) const LATECOMER: &str = "eva";
 const PASSWORD: &str = "correct horse battery";
 const PHONES: [(&str, &str); 3] =
     [("ana", "+351910000001"), ("mia", "+351910000002"), ("bea", "+351910000003")];
@@ -70,7 +73,25 @@ pub(super) async fn live(opened: &ReleasedNode) -> ReplayData {
     people.as_object_mut().unwrap().remove("bea");
 
     let order = json!({"by": "ana", "path": "/v1/order", "body": order});
-    ReplayData { people, order, questions: questions(&kitchen.id, &[dinner, lunch]) }
+    let mut questions = questions(&kitchen.id, &[dinner, lunch]);
+    questions.extend(questions_of_level_two(&kitchen.id));
+    ReplayData { people, order, questions }
+}
+
+/// Lets [`LATECOMER`] sign up and order. Returns her login, and requests for her name and address.
+pub(super) async fn latecomer<'a>(
+    opened: &ReleasedNode,
+    order: &Value,
+) -> (Value, Vec<(&'a str, String)>) {
+    let (founder, phone) = (opened.by(&json!("founder")), "+351910000004");
+    let body = json!({"name": "Eva Tardia", "phone": phone, "password": PASSWORD});
+    let answer = founder.post_keyed("/v1/signup", LATECOMER, &body).await.taken();
+    let eva = founder.with(answer["access_token"].as_str().unwrap());
+    let mut order = order["body"].clone();
+    order["address"]["lines"] = json!("Rua do Almada 7");
+    let supper = place(&eva, &order, "supper").await;
+    let paths = ["/v1/me".to_owned(), format!("/v1/order/{supper}")];
+    (json!({"login": phone, "password": PASSWORD}), paths.map(|path| (LATECOMER, path)).into())
 }
 
 struct ReleasedKitchen {
@@ -153,7 +174,7 @@ async fn place(who: &Api, order: &Value, key: &str) -> String {
 fn questions(kitchen: &str, orders: &[String; 2]) -> Vec<(&'static str, String)> {
     let mut all = Vec::new();
     for path in [
-        "orders?limit=4",
+        "orders?limit=2",
         "restaurants?limit=4",
         "couriers?limit=4",
         "claims?limit=4",
@@ -207,4 +228,24 @@ fn questions(kitchen: &str, orders: &[String; 2]) -> Vec<(&'static str, String)>
         all.push(("founder", format!("/v1/{path}")));
     }
     all
+}
+
+/// Requests to the routes of the second release that answer from stored data. Its other routes need
+/// a map, or describe the running program.
+fn questions_of_level_two(kitchen: &str) -> Vec<(&'static str, String)> {
+    let here = "lat=41.152&lng=-8.612";
+    let order = OrderId::derive(CityNumber(1), &[TRACKED.as_bytes()]);
+    let described = RestaurantId::derive(CityNumber(1), &[b"cantina"]);
+    vec![
+        ("ana", "/v1/city".to_owned()),
+        ("ana", format!("/v1/cuisines?{here}")),
+        ("ana", format!("/v1/restaurants/{described}")),
+        ("mia", format!("/v1/restaurant/{kitchen}/staff")),
+        ("founder", "/v1/admin/overview".to_owned()),
+        ("founder", "/v1/admin/search/weights".to_owned()),
+        ("founder", format!("/v1/admin/search/explain?q=tonkotsu&cuisine=ramen&{here}")),
+        ("founder", format!("/v1/admin/delivery/{}/why", DeliveryId::of(order))),
+        ("founder", format!("/v1/admin/order/{order}/trail")),
+        ("founder", "/v1/admin/accounts?q=%2B351910000001".to_owned()),
+    ]
 }

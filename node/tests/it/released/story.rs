@@ -1,15 +1,15 @@
 //! Creates a long list of commands of every kind, which are then stored in the log of a city. Most
-//! are lines of a script (`domain::script`), and the others are in `unscripted`.
+//! are lines of a script (`domain::script`), and the others are in `unscripted`. Each later level
+//! adds a module with its commands and rules, such as `level_two`.
 //!
 //! The script also applies each command in memory, so that a line can refer to results of earlier
 //! ones. [`CommandHistory::of`] starts with the state of the real city, so both are the same.
 
-use super::unscripted;
-use domain::account::OperatorRole;
-use domain::role::{GrantRole, RoleCommand};
+use super::scene::Scene;
+use super::{level_two, unscripted};
 use domain::script::{MemoryCity, Script};
 use domain::time::Timestamp;
-use domain::{AccessCommand, Actor, Command, Verdict};
+use domain::{Actor, Command, Level, Verdict};
 use storage::Reader;
 
 /// Script with one command in each line. `#` begins a section.
@@ -36,29 +36,38 @@ impl CommandHistory {
         let view = reader.view();
         let city = view.city().unwrap().unwrap();
         let founder = view.account(city.founder).unwrap().unwrap();
+        let mut memory = MemoryCity { index, at: founder.created_at, ..MemoryCity::default() };
+        memory.accounts.insert(founder.id, founder.clone());
+        memory.logins.insert(founder.login, founder.id);
+        memory.city = Some(city);
+        memory.notified = view.notified().unwrap();
+        memory.level = view.level().unwrap();
+        Self::after(memory)
+    }
+
+    /// Creates the list for a city that exists only in memory.
+    pub(super) fn in_memory() -> Self {
+        let mut script = Script::new();
+        let (at, actor, mut command) = script.entries.remove(0);
+        let Command::FoundCity(found) = &mut command else { panic!("{command:?}") };
+        found.founder = script.sign_up_of("founder");
+        let mut memory = MemoryCity::of_level(Level::NEWEST);
+        memory.propose(at, actor, command);
+        Self::after(memory)
+    }
+
+    fn after(founded: MemoryCity) -> Self {
+        assert_eq!(Level::of(&founded).unwrap(), Level::NEWEST);
         let mut script = Script::new();
         script.entries.clear();
         script.outcomes.clear();
-        script.city = MemoryCity { index, at: founder.created_at, ..MemoryCity::default() };
-        script.city.accounts.insert(founder.id, founder.clone());
-        script.city.logins.insert(founder.login, founder.id);
-        script.city.city = Some(city);
-        script.city.notified = view.notified().unwrap();
+        script.city = founded;
 
-        // The operator who sends all commands of the script.
-        let (account_id, epoch) = (founder.id, founder.epoch);
-        let actor = Actor::Account { account_id, session_id: None, epoch };
-        let at = founder.created_at;
-        let sign_up = script.sign_up_of("op");
-        let grant = GrantRole {
-            account_id: sign_up.account_id,
-            role: OperatorRole::Operator,
-            until: None,
-            reason: "runs the city".to_owned(),
-        };
-        script.propose(at, Actor::Anyone, Command::SignUp(sign_up));
-        let grant = AccessCommand::Role(RoleCommand::Grant(grant));
-        script.propose(at, actor, Command::Access(Box::new(grant)));
+        let mut scene = Scene::new(&mut script);
+        // The operator who sends the commands of the script.
+        scene.as_founder("role op operator");
+        // First, because a restore deletes all events before it.
+        level_two::restore(&mut scene);
 
         let lines: Vec<_> = LINES.lines().filter(|line| !line.starts_with('#')).collect();
         let mut middle = 0;
@@ -69,7 +78,11 @@ impl CommandHistory {
             }
         }
         unscripted::tell(&mut script);
+        level_two::tell(&mut Scene::new(&mut script));
         script.line(LATER);
+        let mut scene = Scene::new(&mut script);
+        level_two::tracked_order(&mut scene);
+        level_two::uploaded_bytes(&mut scene);
         let verdicts = script.outcomes.into_iter().map(|outcome| outcome.verdict).collect();
         Self { entries: script.entries, verdicts, middle, end: script.city.at }
     }

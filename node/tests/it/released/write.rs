@@ -5,9 +5,9 @@ use super::folder::{ADDRESSES, EXPECTED, Folder, PACKED, ReleasedNode};
 use super::people::{self, FOUNDER, FOUNDER_PASSWORD, ReplayData};
 use super::story::CommandHistory;
 use crate::city::PATIENCE;
-use domain::Proposal;
 use domain::sealed::Digest;
 use domain::time::Timestamp;
+use domain::{Level, Proposal};
 use raft::{CityHandle, Limits, Settings, Snapshots, Timings, WallClock};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,12 +24,39 @@ const FOUNDED: &str = "2026-03-02T00:00:00Z";
 const SLUG: &str = "porto";
 /// Time without a new log entry, after which the leader's tasks have nothing left to do.
 const QUIET: Duration = Duration::from_secs(3);
+/// Number of log entries between two recorded hashes. Many records, such as login attempts, are
+/// deleted before the story ends, so the last state says nothing about them.
+const HASH_EVERY: u64 = 25;
+
+/// Fields that are not recorded, by the beginning of their path. They describe the running node,
+/// or are estimates and scores that a later version may improve.
+const NOT_RECORDED: [(&str, &[&str]); 6] = [
+    ("/v1/city", &["version", "languages"]),
+    ("/v1/restaurants?", &["minutes", "minutes_from", "minutes_to", "next_cursor"]),
+    ("/v1/search?", &["minutes", "minutes_from", "minutes_to", "next_cursor"]),
+    ("/v1/events", &["head"]),
+    ("/v1/order/", &["arrival", "eta"]),
+    ("/v1/admin/search/explain", &["score", "words"]),
+];
+
+/// Facts about the story in the node's log.
+struct LoggedStory {
+    /// Index of the log entry after which a snapshot was made.
+    half: u64,
+    /// Time of the last command.
+    end: Timestamp,
+    /// Log indexes, each with the hash of the state after it.
+    hashes: Vec<(u64, String)>,
+    /// Log index of the first command, and the level that each command needs.
+    levels: (u64, Vec<Level>),
+}
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "`cargo xtask release` runs it, once for each release"]
 async fn data_folder_of_this_release_is_written() {
     let to = std::env::var_os("FD_RELEASE_TO").expect("`cargo xtask release` says where to");
     let to = PathBuf::from(to);
+    assert!(to.ends_with(format!("level-{}", Level::NEWEST)), "this version has another level");
     let dir = tempfile::tempdir().unwrap();
     let data = dir.path().join("data");
     lay_out(dir.path());
@@ -37,7 +64,7 @@ async fn data_folder_of_this_release_is_written() {
     let founded: Timestamp = FOUNDED.parse().unwrap();
     let founded = ReleasedNode::start(dir, founded.0, &people::founder()).await;
     let dir = founded.stop().await;
-    let (half, end) = tell_story(&data).await;
+    let LoggedStory { half, end, hashes, levels } = tell_story(&data).await;
     let opened = ReleasedNode::start(dir, end.0, &people::founder()).await;
     let lived = people::live(&opened).await;
     rest(opened.node.city()).await;
@@ -46,17 +73,18 @@ async fn data_folder_of_this_release_is_written() {
     let last = point(&data);
     has_every_command(&data);
     go_back_to(&data, half);
-    pack(dir.path(), &to.join(PACKED));
+    pack(dir.path(), &["data"], &to.join(PACKED));
     let mut first = point(&data);
     first["index"] = json!(half);
     let ReplayData { people, order, questions } = lived;
     let mut expected = json!({
         "clock_ms": end.0, "people": people, "order": order, "first": first, "last": last,
-        "answers": [],
+        "hashes": hashes, "levels": levels, "commands": command_names(), "answers": [],
     });
-    save(&to, &expected);
+    save(&to.join(EXPECTED), &expected);
     expected["answers"] = answers(&to, &questions).await;
-    save(&to, &expected);
+    save(&to.join(EXPECTED), &expected);
+    super::backup::write(&Folder::read(&to)).await;
     eprintln!("written to {}", to.display());
 }
 
@@ -101,30 +129,33 @@ keep_days = 3650
     fs::write(dir.join("secrets/founder-password"), FOUNDER_PASSWORD).unwrap();
 }
 
-/// Stores the prepared list of test commands in the node's log one by one, at their times. Returns
-/// the index of the log entry after which a snapshot was made, and the time of the last command.
-async fn tell_story(data: &Path) -> (u64, Timestamp) {
+/// Stores the prepared list of test commands in the node's log one by one, at their times.
+async fn tell_story(data: &Path) -> LoggedStory {
     let (writer, reader) = storage::open(data, &storage::Settings::default()).unwrap();
     let clock = Arc::new(AtomicI64::new(0));
     let city = CityHandle::start(settings(&clock), writer).await.unwrap();
     city.leadership().wait_for(|now| now.leads).await.unwrap();
     let before = city.read_barrier(PATIENCE).await.unwrap();
     let story = CommandHistory::of(&reader, before);
-    let mut half = 0;
+    let levels = story.entries.iter().map(|(_, _, command)| command.since()).collect();
+    let (mut half, mut hashes) = (0, Vec::new());
     for (number, (at, actor, command)) in story.entries.into_iter().enumerate() {
         let index = before + 1 + number as u64;
-        clock.store(at.0, Ordering::Relaxed);
+        clock.fetch_max(at.0, Ordering::Relaxed);
         let proposal = Proposal { actor, request_id: format!("req-{index}"), command };
         let applied = city.propose(&proposal, PATIENCE).await.unwrap();
         assert_eq!(applied.index, index, "nobody else proposes");
         assert_eq!(applied.verdict, story.verdicts[number], "{proposal:?}");
+        if index.is_multiple_of(HASH_EVERY) {
+            hashes.push((index, hex(reader.view().fingerprint().unwrap())));
+        }
         if number == story.middle {
             half = city.snapshot(PATIENCE).await.unwrap();
             assert_eq!(half, index);
         }
     }
     city.shutdown().await;
-    (half, story.end)
+    LoggedStory { half, end: story.end, hashes, levels: (before + 1, levels) }
 }
 
 fn settings(clock: &Arc<AtomicI64>) -> Settings {
@@ -142,7 +173,7 @@ fn settings(clock: &Arc<AtomicI64>) -> Settings {
         snapshots: Snapshots::default(),
         wall_clock: WallClock::of(move || clock.load(Ordering::Relaxed)),
         release: env!("CARGO_PKG_VERSION").to_owned(),
-        level: raft::FIRST_LEVEL,
+        level: Level::NEWEST.0,
         level_soak: Duration::ZERO,
         process: 1,
         founds: true,
@@ -150,7 +181,7 @@ fn settings(clock: &Arc<AtomicI64>) -> Settings {
 }
 
 /// Waits until the leader's tasks have nothing left to do.
-async fn rest(city: &CityHandle) {
+pub(super) async fn rest(city: &CityHandle) {
     let mut applied = city.applied_watch();
     while tokio::time::timeout(QUIET, applied.changed()).await.is_ok() {}
 }
@@ -198,7 +229,7 @@ fn every_command_can_be_searched_for_in_the_audit_chain() {
 }
 
 /// Names of all commands, read from the source code.
-fn command_names() -> BTreeSet<String> {
+pub(super) fn command_names() -> BTreeSet<String> {
     const NAMED: &str = "for logs, metrics and the audit chain.";
     const TABLE: &str = "\nnames! {";
     let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../domain/src")];
@@ -242,19 +273,20 @@ fn go_back_to(data: &Path, index: u64) {
     }
 }
 
-/// Packs the node's data folder into one file, without the log files of RocksDB.
-fn pack(dir: &Path, to: &Path) {
+/// Packs the node's configuration, its secrets and these folders, without the log files of RocksDB.
+pub(super) fn pack(dir: &Path, folders: &[&str], to: &Path) {
     let mut tar = Command::new("tar");
     tar.args(["--exclude=LOG", "--exclude=LOG.old.*", "--exclude=LOCK", "--sort=name"]);
     tar.args(["--owner=0", "--group=0", "--numeric-owner", "--use-compress-program=gzip -9n"]);
-    let packed = tar.arg("-cf").arg(to).args(["node.toml", "secrets", "data"]).current_dir(dir);
+    let packed =
+        tar.arg("-cf").arg(to).args(["node.toml", "secrets"]).args(folders).current_dir(dir);
     assert!(packed.status().unwrap().success(), "tar cannot write {}", to.display());
 }
 
-fn save(to: &Path, expected: &Value) {
+pub(super) fn save(to: &Path, expected: &Value) {
     // One line for each part and each answer, so that people can see differences.
     let text = expected.to_string().replace("{\"answer\":", "\n{\"answer\":");
-    fs::write(to.join(EXPECTED), text + "\n").unwrap();
+    fs::write(to, text + "\n").unwrap();
 }
 
 /// Sends requests to the node and returns its answers, without values that differ each time.
@@ -263,17 +295,8 @@ async fn answers(to: &Path, questions: &[(&'static str, String)]) -> Value {
     let mut told = Vec::new();
     for _ in 0..2 {
         let opened = folder.open().await;
-        let mut answers = Vec::new();
-        for (by, path) in questions {
-            let answer = opened.by(&json!(by)).get(path).await;
-            if answer.status != 200 {
-                eprintln!("left out: {path}, {} {}", answer.status, answer.text());
-            }
-            let body = if answer.status == 200 { answer.json() } else { Value::Null };
-            answers.push(json!({"answer": body, "by": by, "path": path}));
-        }
+        told.push(ask(&opened, questions).await);
         opened.stop().await;
-        told.push(answers);
     }
     let (again, mut answers) = (told.pop().unwrap(), told.pop().unwrap());
     answers.retain(|answer| {
@@ -284,4 +307,31 @@ async fn answers(to: &Path, questions: &[(&'static str, String)]) -> Value {
         same && !answer["answer"].is_null()
     });
     json!(answers)
+}
+
+/// Sends each request once. The answer to a refused one is null.
+pub(super) async fn ask(opened: &ReleasedNode, questions: &[(&str, String)]) -> Vec<Value> {
+    let mut answers = Vec::new();
+    for (by, path) in questions {
+        let answer = opened.by(&json!(by)).get(path).await;
+        if answer.status != 200 {
+            eprintln!("left out: {path}, {} {}", answer.status, answer.text());
+        }
+        let mut body = if answer.status == 200 { answer.json() } else { Value::Null };
+        for (_, fields) in NOT_RECORDED.iter().filter(|(of, _)| path.starts_with(of)) {
+            remove(&mut body, fields);
+        }
+        answers.push(json!({"answer": body, "by": by, "path": path}));
+    }
+    answers
+}
+
+/// Removes these fields at every depth.
+fn remove(value: &mut Value, fields: &[&str]) {
+    if let Some(object) = value.as_object_mut() {
+        object.retain(|name, _| !fields.contains(&name.as_str()));
+        object.values_mut().for_each(|inner| remove(inner, fields));
+    } else if let Some(list) = value.as_array_mut() {
+        list.iter_mut().for_each(|inner| remove(inner, fields));
+    }
 }
