@@ -14,7 +14,7 @@ use crate::world;
 use futures_util::StreamExt;
 use futures_util::stream::BoxStream;
 use openraft::errors::Fatal;
-use openraft::raft::WriteResult;
+use openraft::raft::{WriteOption, WriteResult};
 use std::sync::Arc;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, timeout, timeout_at};
@@ -33,8 +33,9 @@ pub(crate) async fn groups(node: Arc<Node>, queue: mpsc::Receiver<QueuedProposal
             .into_iter()
             .map(|QueuedProposal { proposal, reply, .. }| (Command { at_ms, proposal }, reply))
             .unzip();
+        let written = node.raft.client_write_many(commands, WriteOption::default());
         // After an error, the dropped replies tell the callers that this node has stopped.
-        let Ok(results) = node.raft.client_write_many(commands).await else { continue };
+        let Ok(results) = written.await else { continue };
         let mut answered = Box::pin(answer(results, replies, until));
         if timeout(GROUP_WAIT, &mut answered).await.is_err() {
             world::spawn(answered);

@@ -37,7 +37,7 @@ use storage::Writer;
 use tokio::runtime::Handle;
 use tokio::sync::{mpsc, watch};
 use tokio::task::AbortHandle;
-use tokio::time::{Instant, sleep_until, timeout, timeout_at};
+use tokio::time::{Instant, timeout, timeout_at};
 
 /// Maximum number of reads that wait for the next request for the leader's log position.
 const READS_QUEUED: usize = 65_536;
@@ -103,7 +103,6 @@ impl CityHandle {
     }
 
     async fn open(settings: Settings, writer: Writer) -> StartResult {
-        let began = Instant::now();
         let config = Arc::new(config(&settings)?);
         let (settings, writer) = (Arc::new(settings), Arc::new(writer));
         let io = |doing| move |source| StartError::Io { doing, source };
@@ -122,7 +121,7 @@ impl CityHandle {
         let has_data = !is_new || machine.progress.applied() > 0;
         let is_member = own_address::check(&settings, &folder, links, &log, &machine).await?;
         let machine = Box::pin(repair::if_needed(&settings, &folder, &log, machine)).await?;
-        let (addr, had_vote) = (settings.listen, log.has_vote());
+        let addr = settings.listen;
         let incoming = world::listen(addr).await;
         let incoming = incoming.map_err(|source| StartError::Listen { addr, source })?;
         let peers = Arc::new(Peers::new(settings.clone(), folder.clone(), &log, &machine));
@@ -163,10 +162,6 @@ impl CityHandle {
         node.run(forward::to_leader(node.clone(), proposals));
         node.run(append::groups(node.clone(), waiting));
         node.run(read::rounds(node.clone(), asked));
-        // A restart forgets the lease that this node granted. Until that lease has expired, a vote
-        // for another node could elect a second leader.
-        let lease = had_vote.then(|| node.settings.timings.lease());
-        sleep_until(began + lease.unwrap_or_default()).await;
         world::seeded(async { node.raft.run() }).await;
         node.begin_to_live();
         node.begin_to_take_part(is_member).await;
@@ -424,7 +419,7 @@ impl Node {
                 "stopping with open requests: their callers will try again"
             );
         }
-        if let Err(error) = self.raft.shutdown().await {
+        if let Err(error) = self.raft.try_shutdown().await {
             tracing::error!(%error, "Raft did not stop correctly");
         }
         self.flush().await;

@@ -156,9 +156,9 @@ impl Node {
         match self.raft.initialize(nodes).await {
             // The city was founded before, which is the requested result.
             Err(RaftError::APIError(InitializeError::NotAllowed(_))) => Ok(()),
-            Err(RaftError::APIError(InitializeError::NotInMembers(e))) => {
-                Err(MembershipError::Invalid(e.to_string()))
-            }
+            Err(RaftError::APIError(
+                e @ (InitializeError::NotInMembers(_) | InitializeError::InvalidMembership(_)),
+            )) => Err(MembershipError::Invalid(e.to_string())),
             Err(RaftError::Fatal(_)) => Err(self.not_changed(Refusal::Stopped)),
             Ok(()) => {
                 // There is no leader yet that an election could disturb, so it starts at once.

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+use tokio::time::Instant;
 
 /// Heartbeats that a node has sent to the others since its start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -19,19 +21,24 @@ pub(crate) struct Heartbeats {
     late: AtomicU64,
 }
 
-/// A heartbeat that waits for its answer. It counts as late if it is dropped before that, which is
-/// how openraft ends a call at its timeout.
+/// A heartbeat that waits for its answer. It counts as late if it is dropped without an answer in
+/// time.
 #[derive(Debug)]
 pub(crate) struct PendingHeartbeat {
     counters: Arc<Heartbeats>,
+    due: Instant,
     is_answered: bool,
 }
 
 impl Heartbeats {
-    /// Counts a heartbeat as sent.
-    pub(crate) fn send(self: &Arc<Self>) -> PendingHeartbeat {
+    /// Counts a heartbeat as sent. The next one is due after `interval`.
+    pub(crate) fn send(self: &Arc<Self>, interval: Duration) -> PendingHeartbeat {
         self.sent.fetch_add(1, Ordering::Relaxed);
-        PendingHeartbeat { counters: Arc::clone(self), is_answered: false }
+        PendingHeartbeat {
+            counters: Arc::clone(self),
+            due: Instant::now() + interval,
+            is_answered: false,
+        }
     }
 
     pub(crate) fn counts(&self) -> HeartbeatCounts {
@@ -41,9 +48,9 @@ impl Heartbeats {
 }
 
 impl PendingHeartbeat {
-    /// Records that the answer has come in time.
+    /// Records that the answer has come.
     pub(crate) fn answered(&mut self) {
-        self.is_answered = true;
+        self.is_answered |= Instant::now() <= self.due;
     }
 }
 
@@ -57,13 +64,25 @@ impl Drop for PendingHeartbeat {
 mod tests {
     use super::*;
 
+    const INTERVAL: Duration = Duration::from_secs(60);
+
     #[test]
     fn heartbeat_is_late_if_it_ends_without_an_answer() {
         let heartbeats = Arc::new(Heartbeats::default());
-        let (mut first, second) = (heartbeats.send(), heartbeats.send());
+        let (mut first, second) = (heartbeats.send(INTERVAL), heartbeats.send(INTERVAL));
         assert_eq!(heartbeats.counts(), HeartbeatCounts { sent: 2, late: 0 }, "both still wait");
         first.answered();
         drop((first, second));
         assert_eq!(heartbeats.counts(), HeartbeatCounts { sent: 2, late: 1 });
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn heartbeat_is_late_if_its_answer_comes_after_the_next_one_was_due() {
+        let heartbeats = Arc::new(Heartbeats::default());
+        let mut heartbeat = heartbeats.send(INTERVAL);
+        tokio::time::advance(2 * INTERVAL).await;
+        heartbeat.answered();
+        drop(heartbeat);
+        assert_eq!(heartbeats.counts(), HeartbeatCounts { sent: 1, late: 1 });
     }
 }

@@ -34,12 +34,37 @@ const TURNS_PER_HEARTBEAT: u32 = 3;
 /// Signs that the leader may be gone, and the lease that this node has given up.
 #[derive(Debug, Default)]
 pub(crate) struct LeaderLoss {
-    stream_broke: Notify,
+    stream_broke: Arc<Notify>,
     /// The leader whose lease this node has given up, with its term, and the time of that.
     given_up: Mutex<Option<(Vote, Instant)>>,
 }
 
+/// A stream of appends, which counts as broken if it is dropped before its end.
+#[derive(Debug)]
+pub(crate) struct OpenStream(Option<Arc<Notify>>);
+
+impl OpenStream {
+    /// Records that all answers were sent.
+    pub(crate) fn end(mut self) {
+        self.0 = None;
+    }
+}
+
+impl Drop for OpenStream {
+    fn drop(&mut self) {
+        if let Some(stream_broke) = &self.0 {
+            stream_broke.notify_one();
+        }
+    }
+}
+
 impl LeaderLoss {
+    /// Returns a guard for the answers to a stream of appends. A broken connection drops them.
+    /// openraft then stops reading the requests, possibly before it reaches their error.
+    pub(crate) fn watch_stream(&self) -> OpenStream {
+        OpenStream(Some(self.stream_broke.clone()))
+    }
+
     /// Reports that a connection broke on which a leader sent entries.
     pub(crate) fn note_broken_stream(&self) {
         self.stream_broke.notify_one();
@@ -86,7 +111,7 @@ impl Node {
     }
 
     /// Returns the leader or candidate that this node follows, with its term.
-    fn vote(&self) -> Vote {
+    pub(crate) fn vote(&self) -> Vote {
         self.raft.server_metrics().borrow_watched().vote
     }
 
@@ -136,6 +161,7 @@ impl Node {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use futures_util::FutureExt;
 
     #[tokio::test(start_paused = true)]
     async fn giving_up_a_lease_was_a_mistake_only_if_the_same_leader_is_heard_afterwards() {
@@ -147,5 +173,14 @@ mod tests {
         assert!(loss.was_mistaken(leader, second));
         assert!(!loss.was_mistaken(leader, 3 * second), "the last message came before");
         assert!(!loss.was_mistaken(Vote::new(4, 2), second), "another leader has a new lease");
+    }
+
+    #[test]
+    fn stream_counts_as_broken_only_if_it_is_dropped_before_its_end() {
+        let loss = LeaderLoss::default();
+        loss.watch_stream().end();
+        assert!(loss.stream_broke.notified().now_or_never().is_none());
+        drop(loss.watch_stream());
+        assert!(loss.stream_broke.notified().now_or_never().is_some());
     }
 }

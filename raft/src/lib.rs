@@ -35,6 +35,8 @@ mod member;
 mod members;
 mod network;
 mod openraft_config;
+#[cfg(test)]
+mod openraft_tests;
 mod other_city;
 mod own_address;
 mod peer_monitor;

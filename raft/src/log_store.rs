@@ -82,7 +82,7 @@ impl LogStore {
     }
 
     /// Whether this node has ever taken part in an election or heard from a leader.
-    pub(crate) fn has_vote(&self) -> bool {
+    fn has_vote(&self) -> bool {
         self.shared.vote.read().is_some()
     }
 
@@ -152,8 +152,8 @@ impl RaftLogReader<TypeConfig> for LogStore {
         end: u64,
     ) -> Result<Vec<Entry>, io::Error> {
         let entries = self.read(start, end, APPEND_BYTES).await?;
-        // The log was cut while the receiving peer was away, so the remaining entries do not
-        // directly follow its last one. openraft would send them nevertheless, with a gap.
+        // openraft does not cut the log under a reader. If it did, it would send the remaining
+        // entries with a gap, since it checks for one only in debug builds.
         let follows = entries.first().is_none_or(|first| first.index() == start);
         Ok(if follows { entries } else { Vec::new() })
     }

@@ -32,6 +32,7 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(3);
 const CURRENT_WITHIN: Duration = Duration::from_secs(5);
 /// Time for which a request waits for a leader with a lease.
 const LEADER_WITHIN: Duration = Duration::from_secs(4);
+const CHANGED_MEANWHILE: &str = "the members were changed in the meantime";
 
 /// Request of an operator to the leader.
 #[derive(Clone, Debug)]
@@ -118,10 +119,16 @@ impl Node {
             return Err(MembershipError::Invalid(what));
         }
         if before.voter_ids().any(|voter| voter == member.id) {
-            // The request is repeated. The earlier one may have stopped between its two steps.
+            // The request is repeated. The entry of the earlier one can be lost until it is
+            // committed.
+            self.settled().await?;
+            if self.membership() != before {
+                return Err(MembershipError::Unknown(CHANGED_MEANWHILE.into()));
+            }
             if before.membership().get_joint_config().len() == 1 {
                 return Ok(());
             }
+            // A leader of release 0.2 or earlier has stopped between its two steps.
             let _alone = self.alone()?;
             return self.change(ChangeMembers::AddVoterIds(BTreeSet::from([member.id]))).await;
         }
@@ -165,8 +172,8 @@ impl Node {
         Ok(())
     }
 
-    /// Waits until a learner has all entries from before it was added. openraft's own wait does not
-    /// check this, since it only compares the lag with the limit for sending snapshots.
+    /// Waits until a learner has all entries from before it was added. openraft's own wait is part
+    /// of adding the learner, and would block other changes, such as its removal.
     async fn catch_up(&self, id: u64, index: u64) -> MembershipResult {
         let mut metrics = self.raft.metrics();
         loop {
@@ -251,7 +258,7 @@ impl Node {
         let unchanged = Precondition::LastMembershipLogId { last_membership_log_id: before };
         let changed = self.raft.change_membership_if(change, false, [unchanged]).await;
         match changed.map_err(|e| self.explain(e)) {
-            // A change of voters has two steps, and the first one may have been made.
+            // A change of voters can have two steps, and the first one may have been made.
             Err(MembershipError::NotProposed { .. }) if *self.membership().log_id() != before => {
                 Err(MembershipError::Unknown("the change was interrupted: repeat it".into()))
             }
@@ -260,7 +267,7 @@ impl Node {
     }
 
     /// Transfers leadership. Writes are rejected until another node leads. If the target is dead,
-    /// this takes as long as a usual failover.
+    /// an election follows after a timeout, which this node may win again.
     pub(crate) async fn transfer_leader(&self, to: Option<u64>) -> MembershipResult {
         let me = self.settings.node_id;
         if to == Some(me) {
@@ -333,7 +340,7 @@ impl Node {
         MembershipError::NotProposed { leader: self.leader(), why }
     }
 
-    fn explain(
+    pub(crate) fn explain(
         &self,
         error: RaftError<TypeConfig, ClientWriteError<TypeConfig>>,
     ) -> MembershipError {
@@ -347,14 +354,20 @@ impl Node {
                 MembershipError::Unknown("the leader changed meanwhile".into())
             }
             RaftError::APIError(ClientWriteError::PreconditionFailed(_)) => {
-                MembershipError::Unknown("the members were changed in the meantime".into())
+                MembershipError::Unknown(CHANGED_MEANWHILE.into())
             }
             RaftError::APIError(ClientWriteError::ChangeMembershipError(e)) => match e {
+                // A new leader must commit its first entry before. The request is repeated.
+                ChangeMembershipError::UncommittedLeaderLog(_) => {
+                    self.not_changed(Refusal::NoQuorum)
+                }
                 ChangeMembershipError::InProgress(_)
                 | ChangeMembershipError::EmptyMembership(_)
                 | ChangeMembershipError::LearnerNotFound(_)
                 | ChangeMembershipError::UnsupportedMembershipTransition(_)
-                | ChangeMembershipError::UncommittedLeaderLog(_)
+                | ChangeMembershipError::UnprovenReadWriteIntersection(_)
+                | ChangeMembershipError::WriteVoterWithoutReceiveLogs(_)
+                | ChangeMembershipError::UserDefined(_)
                 | ChangeMembershipError::NodeMetadataChanged(_) => {
                     MembershipError::Invalid(e.to_string())
                 }

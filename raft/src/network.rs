@@ -23,8 +23,8 @@ use openraft::network::{
     RPCTypes,
 };
 use openraft::raft::{
-    AppendEntriesRequest, SnapshotResponse, StreamAppendError, StreamAppendResult,
-    TransferLeaderError, TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendError, AppendResult, SnapshotResponse, TransferLeaderError,
+    TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use openraft::{OptionalSend, RaftNetworkFactory};
 use parking_lot::Mutex;
@@ -196,7 +196,7 @@ impl Peer {
             route: Some(self.route()),
             vote: Some(wire::vote(&request.vote)),
             last_log_id: wire::log_id(request.last_log_id.as_ref()),
-            leadership_transfer: request.leadership_transfer,
+            leadership_transfer: request.leadership_transfer_from.is_some(),
         };
         let budget = option.soft_ttl();
         if !pre {
@@ -204,7 +204,7 @@ impl Peer {
             promised(self.peers.settings.node_id, &request.vote);
         }
         let answer = match pre {
-            true => self.within(RPCTypes::Vote, budget, client.pre_vote(message)).await?,
+            true => self.within(RPCTypes::PreVote, budget, client.pre_vote(message)).await?,
             false => self.within(RPCTypes::Vote, budget, client.vote(message)).await?,
         };
         let vote = wire::to_vote(answer.vote.as_ref()).map_err(|e| nonsense(&e.to_string()))?;
@@ -224,18 +224,18 @@ impl NetStreamAppend<TypeConfig> for Peer {
         &'s mut self,
         mut input: S,
         option: RPCOption,
-    ) -> BoxFuture<'s, RpcResult<BoxStream<'s, RpcResult<StreamAppendResult<TypeConfig>>>>>
+    ) -> BoxFuture<'s, RpcResult<BoxStream<'s, RpcResult<AppendResult<TypeConfig>>>>>
     where
         S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
     {
         Box::pin(async move {
-            // Waits for the first request before connecting. openraft waits for its backoff inside
-            // this stream, so an earlier connection would ask a dead peer ten thousand times a
-            // second.
+            // Waits for the first request before connecting. There is none while the peer has all
+            // entries, or while a leader without a majority must be silent.
             let Some(first) = input.next().await else {
                 return Ok(Box::pin(stream::empty()) as BoxStream<'s, _>);
             };
-            let mut heartbeat = self.heartbeat.then(|| self.peers.heartbeats.send());
+            let mut heartbeat =
+                self.heartbeat.then(|| self.peers.heartbeats.send(option.hard_ttl()));
             // A heartbeat has no entries, so the start of the log does not matter.
             let kept = (!self.heartbeat).then(|| self.peers.kept.clone());
             let cut = move |request: &AppendEntriesRequest<TypeConfig>| {
@@ -247,7 +247,7 @@ impl NetStreamAppend<TypeConfig> for Peer {
             let input = stream::once(future::ready(first)).chain(input);
             let links = self.links()?;
             // A slow fsync of the peer must not abort a stream of appends. A late heartbeat,
-            // however, counts as lost.
+            // however, must end here: openraft sends no other one to this peer until then.
             let (mut client, set_up, patience) = match self.heartbeat {
                 true => (links.urgent, option.soft_ttl(), option.soft_ttl()),
                 false => {
@@ -293,7 +293,7 @@ impl Peer {
         answers: &mut Streaming<proto::AppendResponse>,
         unanswered: &PendingRequests,
         patience: Duration,
-    ) -> Option<RpcResult<StreamAppendResult<TypeConfig>>> {
+    ) -> Option<RpcResult<AppendResult<TypeConfig>>> {
         loop {
             return match timeout(patience / 2, answers.message()).await {
                 Ok(Ok(Some(answer))) => {
@@ -351,13 +351,16 @@ fn append_request(
     }
 }
 
-fn append_answer(answer: proto::AppendResponse) -> RpcResult<StreamAppendResult<TypeConfig>> {
+fn append_answer(answer: proto::AppendResponse) -> RpcResult<AppendResult<TypeConfig>> {
     use proto::append_response::Result::{Conflict, HigherVote, Matched, MatchedNone};
     match answer.result {
         Some(Matched(id)) => Ok(Ok(Some(wire::to_id(&id)))),
         Some(MatchedNone(_)) => Ok(Ok(None)),
-        Some(Conflict(id)) => Ok(Err(StreamAppendError::Conflict(wire::to_id(&id)))),
-        Some(HigherVote(vote)) => Ok(Err(StreamAppendError::HigherVote(vote_of(Some(vote))?))),
+        // The message has no hint, so the leader finds the common entry by a binary search.
+        Some(Conflict(id)) => {
+            Ok(Err(AppendError::Conflict { log_id: wire::to_id(&id), hint: None }))
+        }
+        Some(HigherVote(vote)) => Ok(Err(AppendError::HigherVote(vote_of(Some(vote))?))),
         None => Err(nonsense("an answer to an append that says nothing")),
     }
 }

@@ -4,8 +4,8 @@ use crate::error::StartError;
 use crate::settings::Settings;
 use openraft::{Config, SnapshotPolicy, StepDownPolicy};
 
-/// Interval of openraft's check for a lost quorum. Without it, a one-way partition can leave a
-/// majority without a leader. At least two elections long.
+/// Time for which a leader without a majority sends nothing, and then tries again. Without it, a
+/// one-way partition can leave a majority without a leader. At least two elections long.
 const QUORUM_LOSS_PROBE_MS: u64 = 2_000;
 /// Entries that are removed from the front of the log at once.
 const PURGE_BATCH: u64 = 1024;
@@ -40,12 +40,12 @@ pub(crate) fn config(settings: &Settings) -> Result<Config, StartError> {
         election_timeout_max: timings.election_max_ms,
         enable_pre_vote: Some(true),
         quorum_loss_probe_interval: Some(QUORUM_LOSS_PROBE_MS.max(2 * timings.election_max_ms)),
-        enable_leader_restore: Some(false), // the state is not synced with each entry
+        enable_leader_restore: Some(false), // it would start an election without a pre-vote
         allow_log_reversion: Some(false),
         removed_leader_step_down: StepDownPolicy::After(2 * timings.heartbeat_ms),
         max_payload_entries: 512,
         max_append_entries: Some(4096),
-        api_batch_linger_ms: 0,
+        api_batch_linger_ms: Some(0),
         snapshot_policy: SnapshotPolicy::Never, // timers.rs decides
         max_in_snapshot_log_to_keep: settings.snapshots.kept_entries,
         purge_batch_size: settings.snapshots.kept_entries.clamp(1, PURGE_BATCH),

@@ -163,6 +163,9 @@ impl Replay {
         }
         let voters: BTreeSet<u64> = of.members.iter().map(|member| member.id).collect();
         let nodes: BTreeMap<u64, CityNode> = of.members.iter().map(|m| (m.id, m.node())).collect();
+        if voters.is_empty() {
+            return Err(io::Error::other("a restored city needs at least one member"));
+        }
         let membership = Membership::new(vec![voters], nodes).map_err(io::Error::other)?;
         entries.push(EntryOf::<TypeConfig>::new_membership(next(&entries), membership));
 

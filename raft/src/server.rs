@@ -16,11 +16,9 @@ use crate::world::{self, promised, seeded};
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt, future, stream};
 use openraft::alias::SnapshotOf;
-use openraft::async_runtime::WatchReceiver;
 use openraft::entry::RaftEntry;
 use openraft::raft::{
-    AppendEntriesRequest, StreamAppendError, StreamAppendResult, TransferLeaderError,
-    TransferLeaderRequest, VoteRequest,
+    AppendEntriesRequest, AppendError, AppendResult, TransferLeaderError, TransferLeaderRequest,
 };
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
@@ -149,14 +147,10 @@ impl Server {
             node.knows_caller(route.from, route.process).await?;
         }
         node.may_vote()?;
-        if !message.leadership_transfer && node.hears_leader_again() {
+        let request = wire::to_vote_request(&message, node.vote())?;
+        if request.leadership_transfer_from.is_none() && node.hears_leader_again() {
             return Err(Status::unavailable("this node still hears the leader"));
         }
-        let mut request = VoteRequest::<TypeConfig>::new(
-            wire::to_vote(message.vote.as_ref())?,
-            wire::to_log_id(message.last_log_id.as_ref()),
-        );
-        request.leadership_transfer = message.leadership_transfer;
         let answer = match pre {
             true => node.raft.pre_vote(request).await.map_err(stopped)?,
             false => {
@@ -211,7 +205,11 @@ impl Server {
         });
         let answers = seeded(async { node.raft.stream_append(requests) }).await;
         let answers = answers.map(|answer| answer.map(append_answer).map_err(stopped));
-        let why = stream::once(async move { refusal.lock().take() });
+        let open = node.condition.leader_loss.watch_stream();
+        let why = stream::once(async move {
+            open.end();
+            refusal.lock().take()
+        });
         let why = why.filter_map(|status| future::ready(status.map(Err)));
         Ok(answers.chain(why).boxed())
     }
@@ -270,7 +268,7 @@ impl RaftPeer for Server {
         if let Some(route) = &begin.route {
             node.takes_from(route)?;
         }
-        let own = node.raft.server_metrics().borrow_watched().vote;
+        let own = node.vote();
         if own > vote {
             return Ok(Response::new(proto::SnapshotResponse { vote: Some(wire::vote(&own)) }));
         }
@@ -444,13 +442,13 @@ fn append_request(
     })
 }
 
-fn append_answer(answer: StreamAppendResult<TypeConfig>) -> proto::AppendResponse {
+fn append_answer(answer: AppendResult<TypeConfig>) -> proto::AppendResponse {
     use proto::append_response::Result::{Conflict, HigherVote, Matched, MatchedNone};
     let result = match answer {
         Ok(Some(id)) => Matched(wire::id(&id)),
         Ok(None) => MatchedNone(true),
-        Err(StreamAppendError::Conflict(id)) => Conflict(wire::id(&id)),
-        Err(StreamAppendError::HigherVote(vote)) => HigherVote(wire::vote(&vote)),
+        Err(AppendError::Conflict { log_id, .. }) => Conflict(wire::id(&log_id)),
+        Err(AppendError::HigherVote(vote)) => HigherVote(wire::vote(&vote)),
     };
     proto::AppendResponse { result: Some(result) }
 }

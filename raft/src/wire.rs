@@ -8,6 +8,7 @@ use openraft::EntryPayload;
 use openraft::alias::{EntryOf, LogIdOf, StoredMembershipOf, VoteOf};
 use openraft::entry::RaftEntry;
 use openraft::impls::leader_id_adv::LeaderId;
+use openraft::raft::VoteRequest;
 use prost::Message;
 use std::collections::BTreeMap;
 use std::io;
@@ -74,6 +75,23 @@ pub(crate) fn to_vote(vote: Option<&proto::Vote>) -> Result<Vote, MalformedMessa
     })
 }
 
+/// Reads a request for a vote on a node whose own vote is `own`.
+///
+/// A transfer overrides only the lease of the leader that began it. The message does not name that
+/// leader, but its term is the one before the candidate's.
+pub(crate) fn to_vote_request(
+    message: &proto::VoteRequest,
+    own: Vote,
+) -> Result<VoteRequest<TypeConfig>, MalformedMessage> {
+    let vote = to_vote(message.vote.as_ref())?;
+    let is_next_term = vote.leader_id().term.checked_sub(1) == Some(own.leader_id().term);
+    Ok(VoteRequest {
+        vote,
+        last_log_id: to_log_id(message.last_log_id.as_ref()),
+        leadership_transfer_from: (message.leadership_transfer && is_next_term).then_some(own),
+    })
+}
+
 impl From<&CityNode> for proto::Node {
     fn from(node: &CityNode) -> Self {
         Self { raft_addr: node.raft_addr.clone(), http_addr: node.http_addr.clone() }
@@ -100,6 +118,9 @@ impl From<&Membership> for proto::Membership {
 }
 
 fn to_membership(membership: proto::Membership) -> Result<Membership, MalformedMessage> {
+    if membership.configs.iter().any(|voters| voters.node_ids.is_empty()) {
+        return Err(MalformedMessage("membership has an empty set of voters"));
+    }
     let configs = membership.configs.into_iter();
     let nodes = membership.nodes.into_iter();
     let configs = configs.map(|voters| voters.node_ids.into_iter().collect()).collect();
@@ -298,5 +319,13 @@ mod tests {
         let unknown = proto::Entry { log_id: log_id(Some(&id(1))), payload: None };
         let error = decode_entry(to_bytes(&unknown)).unwrap_err();
         assert_eq!(error.to_string(), "malformed message: entry of an unknown kind");
+    }
+
+    #[test]
+    fn membership_with_an_empty_set_of_voters_is_rejected() {
+        let mut message = proto::Membership::from(&membership());
+        message.configs[1].node_ids.clear();
+        assert!(to_membership(message).is_err());
+        assert!(to_membership(proto::Membership::default()).is_ok(), "that of an empty node");
     }
 }

@@ -11,7 +11,7 @@ use crate::types::Vote;
 use futures_util::Stream;
 use futures_util::stream;
 use hyper_util::rt::TokioIo;
-use openraft_rt::deterministic_rng::DeterministicRng;
+use openraft::rt::deterministic_rng::DeterministicRng;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::future::Future;

@@ -145,6 +145,27 @@ async fn killed_leader_is_replaced_before_its_lease_ends() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn killed_leader_is_replaced_before_two_heartbeats_are_missing() {
+    let mut group = Group::new();
+    group.timings = Timings {
+        heartbeat_ms: 6_000,
+        election_min_ms: 20_000,
+        election_max_ms: 25_000,
+        ..TIMINGS
+    };
+    group.found().await;
+    let leader = group.leader().await;
+    // The first entries may arrive while the leader still searches for the end of each log.
+    for n in 1..=2 {
+        group.propose(leader, &wish(n)).await.unwrap();
+        group.same_history().await;
+    }
+    group.kill(leader).await;
+    tokio::time::timeout(Duration::from_secs(10), group.leader_but(leader)).await.unwrap();
+    group.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn slow_leader_stays_although_its_port_seems_closed_to_one_follower() {
     let mut group = Group::founded_steady().await;
     let (leader, mistaken) = (group.leader().await, group.follower().await);

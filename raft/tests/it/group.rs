@@ -87,8 +87,7 @@ impl Group {
         }
     }
 
-    /// Creates a group that keeps its leader during a stall of several seconds. The restart of a
-    /// member takes as long.
+    /// Creates a group that keeps its leader during a stall of several seconds.
     pub(crate) fn steady() -> Self {
         Self { timings: STEADY, ..Self::new() }
     }

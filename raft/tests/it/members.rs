@@ -225,3 +225,17 @@ async fn leadership_can_be_transferred_during_proposals() {
     assert_eq!(history.iter().map(|e| e.index).collect::<Vec<_>>(), indexes);
     group.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn city_accepts_proposals_again_after_a_transfer_to_a_dead_node() {
+    let mut group = Group::founded().await;
+    group.same_history().await;
+    let (leader, dead) = (group.leader().await, group.follower().await);
+    let term = group.city(leader).status().term;
+    group.kill(dead).await;
+    let done = group.city(leader).transfer_leader(Some(dead)).await;
+    assert!(matches!(done, Ok(()) | Err(MembershipError::Unknown(_))), "{done:?}");
+    group.propose(leader, &wish(1)).await.unwrap();
+    assert!(group.city(leader).status().term > term);
+    group.end().await;
+}

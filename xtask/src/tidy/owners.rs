@@ -27,8 +27,6 @@ const OWNERS: &[(&str, &[&str])] = &[
     // For configuration, and for the synonyms of search.
     ("toml", &["cluster-config", "search"]),
     ("openraft", &["raft"]),
-    ("openraft-macros", &["raft"]),
-    ("openraft-rt", &["raft"]),
     ("openraft-rt-tokio", &["raft"]),
     // For two services: the log between replicas, and positions of couriers between nodes.
     ("tonic", &["raft"]),
