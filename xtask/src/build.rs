@@ -1,4 +1,4 @@
-//! The debug build that the demo, the tests, the lints, the fault tests and the simulation share.
+//! The debug build that the demo, the tests, the fault tests and the simulation share.
 //!
 //! Cargo selects the features of a dependency by the requested packages and targets, and compiles
 //! it again if they differ. So each command here names the whole workspace and at least one test.
@@ -37,7 +37,7 @@ const WITHOUT_FAULT_TESTS: &[&str] = &["--exclude", "jepsen-style-tests"];
 /// Packages that contain these programs, for a release build without the features of tests.
 const PACKAGES: &[&str] = &["-p", "node", "-p", "directory", "-p", "cli", "-p", "benches"];
 
-/// Command-line option that runs clippy during the build.
+/// Command-line option that also runs clippy.
 pub(crate) const LINTS: &str = "--lints";
 
 /// Command-line option that chooses [`Profile::Optimized`].
@@ -84,10 +84,15 @@ pub(crate) fn binaries(prepared: &BuildSetup, words: &[&str]) -> Result<()> {
     run::check(&mut prepared.cargo(&[&["build", "--workspace"], ANY_TEST, words].concat()))
 }
 
-/// Builds all programs and tests, and with lints also benchmarks and examples.
+/// Runs clippy on these targets of the workspace. Warnings are errors.
+pub(crate) fn lint(prepared: &BuildSetup, targets: &[&str]) -> Result<()> {
+    let args = [&["clippy", "--workspace"], ANY_TEST, targets, &["--", "-D", "warnings"]];
+    run::check(&mut prepared.cargo(&args.concat()))
+}
+
+/// Builds all programs and tests.
 pub(crate) fn everything(prepared: &BuildSetup, profile: &[&str]) -> Result<()> {
-    let targets: &[&str] =
-        if prepared.lints() { &["--all-targets"] } else { &["--bins", "--tests"] };
+    let targets: &[&str] = &["--bins", "--tests"];
     run::check(&mut prepared.cargo(&[&["build", "--workspace"], targets, profile].concat()))
 }
 

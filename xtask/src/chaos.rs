@@ -7,6 +7,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
+use crate::build::Profile;
 use crate::metadata::Metadata;
 use crate::prepare::BuildSetup;
 use crate::{build, prepare, run};
@@ -22,9 +23,9 @@ const FDCHAOS: &[&str] = &["--bin", "fdchaos"];
 pub(crate) fn chaos(args: &[&str]) -> Result<()> {
     let (profile, rest): (Vec<&str>, Vec<&str>) =
         args.iter().copied().partition(|arg| *arg == "--release");
-    let prepared = prepare::prepare()?;
-    let folder = if profile.is_empty() { "debug" } else { "release" };
-    let folder = Metadata::members_only()?.target_directory()?.join(folder);
+    let built_as = if profile.is_empty() { Profile::Debug } else { Profile::Release };
+    let prepared = prepare::prepare_for(built_as)?;
+    let folder = Metadata::members_only()?.target_directory()?.join(built_as.folder());
     let wants_mutants = rest.first() == Some(&"mutants");
     let mutants = wants_mutants.then(|| mutants(&prepared, &profile, &folder)).transpose()?;
     build::binaries(&prepared, &[PROGRAMS, FDCHAOS, &profile].concat())?;

@@ -18,9 +18,9 @@ const TEST_THREADS: &str = "NEXTEST_TEST_THREADS";
 
 /// `cargo xtask test`: runs all tests. CI runs the same command with `--lints`.
 pub(crate) fn test(args: &[&str]) -> Result<()> {
-    let mut prepared = prepare::prepare()?;
+    let prepared = prepare::prepare()?;
     if args.contains(&LINTS) {
-        prepared = prepared.with_lints()?;
+        build::lint(&prepared, &["--all-targets"])?;
     }
     let args: Vec<&str> = args.iter().copied().filter(|arg| *arg != LINTS).collect();
     test_prepared(&prepared, &args, false)
@@ -136,6 +136,11 @@ pub(crate) fn fix(args: &[&str]) -> Result<()> {
     }
 }
 
+/// `cargo xtask build`: builds the release programs.
+pub(crate) fn build() -> Result<()> {
+    build::programs(&prepare::prepare_for(Profile::Release)?, Profile::Release)
+}
+
 /// `cargo xtask demo`: prepares the machine, builds the programs and runs the load generator, which
 /// starts a city.
 ///
@@ -152,7 +157,7 @@ pub(crate) fn bench(args: &[&str]) -> Result<()> {
         return run::check(&mut run::cargo(&[&run[..], rest].concat()));
     }
     if let ["criterion", rest @ ..] = args {
-        let prepared = prepare::prepare()?;
+        let prepared = prepare::prepare_for(Profile::Release)?;
         return run::check(&mut prepared.cargo(&[&["bench", "--workspace"], rest].concat()));
     }
     if args.contains(&"search") && !args.contains(&"--alone") {
@@ -167,7 +172,7 @@ pub(crate) fn bench(args: &[&str]) -> Result<()> {
 /// Builds the programs and runs `fdload`, which starts and stops them.
 fn load_generator(command: &str, profile: Profile, args: &[&str]) -> Result<()> {
     let started = started::started();
-    let prepared = prepare::prepare()?;
+    let prepared = prepare::prepare_for(profile)?;
     build::programs(&prepared, profile)?;
     let program = build::program(profile, "fdload")?;
     let seconds = started.elapsed().unwrap_or_default().as_secs();

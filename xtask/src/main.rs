@@ -31,6 +31,7 @@ usage: cargo xtask <command>
 
   demo [args]       build and run a demo city on this machine until Ctrl-C
   test [args]       run all tests; arguments go to the test runner; with --lints also clippy
+  build             build the release programs, with a fully optimized RocksDB
   check             check format, project rules and licences, without a build
   ci                run all that CI runs: check, test --lints, compat, simulate, web
   fix [--bless]     apply automatic fixes and format; with --bless also update expected texts
@@ -68,6 +69,7 @@ fn dispatch(args: &[&str]) -> Result<()> {
     match args {
         ["demo", rest @ ..] => commands::demo(rest),
         ["test", rest @ ..] => commands::test(rest),
+        ["build"] => commands::build(),
         ["check"] => commands::check(),
         ["ci", rest @ ..] => commands::ci(rest),
         ["fix", rest @ ..] => commands::fix(rest),

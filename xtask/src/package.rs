@@ -45,7 +45,7 @@ pub(crate) fn package(profile: Profile) -> Result<()> {
     if let Some(missing) = TOOLS.iter().find(|tool| !run::works(tool, &["--version"])) {
         bail!("{missing} is missing: `apt-get install dpkg-dev`");
     }
-    let prepared = prepare::prepare()?;
+    let prepared = prepare::prepare_for(profile)?;
     build::programs(&prepared, profile)?;
     let metadata = Metadata::members_only()?;
     let target = metadata.target_directory()?;

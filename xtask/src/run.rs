@@ -23,6 +23,11 @@ pub(crate) fn root() -> Result<PathBuf> {
     root.context("xtask is not inside a workspace")
 }
 
+/// Whether this is a run of CI.
+pub(crate) fn is_ci() -> bool {
+    std::env::var("CI").is_ok_and(|ci| ci == "true")
+}
+
 /// Path of the cargo that started this program, or the one in `PATH`.
 pub(crate) fn cargo_path() -> String {
     std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned())
@@ -45,7 +50,8 @@ pub(crate) fn cargo(args: &[&str]) -> Command {
     command
 }
 
-/// Runs a command in the root of the workspace and waits for it. A failure is an error.
+/// Runs a command and waits for it. A failure is an error. Without a folder of its own, it runs in
+/// the root of the workspace.
 pub(crate) fn check(command: &mut Command) -> Result<()> {
     let status = status(command)?;
     if !status.success() {
@@ -64,7 +70,9 @@ pub(crate) fn become_program(command: &mut Command) -> Result<Infallible> {
 
 fn status(command: &mut Command) -> Result<ExitStatus> {
     eprintln!("xtask: {}", shown(command));
-    let command = command.current_dir(root()?);
+    if command.get_current_dir().is_none() {
+        command.current_dir(root()?);
+    }
     command.status().with_context(|| format!("cannot run `{}`", shown(command)))
 }
 

@@ -21,9 +21,9 @@ const CI_SEEDS: &str = "40";
 /// Runs the simulation and returns its exit code. `--lints` also runs clippy, and `--no-run` only
 /// builds. All other arguments are passed to `fdsim`.
 pub(crate) fn simulate(args: &[&str]) -> Result<()> {
-    let mut prepared = prepare::prepare()?;
+    let prepared = prepare::prepare()?;
     if args.contains(&LINTS) {
-        prepared = prepared.with_lints()?;
+        build::lint(&prepared, FDSIM)?;
     }
     let mut fdsim = built(&prepared)?;
     if args.contains(&NO_RUN) {
@@ -34,7 +34,9 @@ pub(crate) fn simulate(args: &[&str]) -> Result<()> {
 
 /// Simulates the number of cities that CI requires. Fails if one of them violates a guarantee.
 pub(crate) fn check() -> Result<()> {
-    let mut fdsim = built(&prepare::prepare()?.with_lints()?)?;
+    let prepared = prepare::prepare()?;
+    build::lint(&prepared, FDSIM)?;
+    let mut fdsim = built(&prepared)?;
     run::check(fdsim.args(["--seeds", CI_SEEDS]))
 }
 

@@ -1,10 +1,12 @@
 //! Prepares the machine before cargo builds the rest.
 //!
 //! The C++ code of RocksDB takes most of the time of a first build. It is compiled here once,
-//! several times as fast as by its crate, into the user's cache. All profiles and checkouts use it
-//! from there. If this fails, cargo builds RocksDB from the crate, which is slower but works too.
+//! several times as fast as by its crate, into the user's cache. All checkouts use it from there.
+//! Release builds have a library of their own, which is fully optimized. If this fails, cargo
+//! builds RocksDB from the crate, which is slower but works too.
 
 pub(crate) mod cache;
+mod first_build;
 pub(crate) mod machine;
 mod rarely_run;
 mod recipe;
@@ -17,6 +19,8 @@ use std::time::Instant;
 
 use anyhow::{Context, Result, bail};
 
+use self::recipe::Variant;
+use crate::build::Profile;
 use crate::metadata::Metadata;
 use crate::run;
 
@@ -25,12 +29,11 @@ use crate::run;
 const LIB_DIR: &str = "ROCKSDB_LIB_DIR";
 /// Environment variable that tells the build script of librocksdb-sys to link RocksDB statically.
 const STATIC: &str = "ROCKSDB_STATIC";
+/// Variable that makes that build script compile RocksDB, even if [`LOCAL_CONFIG`] names a library.
+const COMPILE: &str = "ROCKSDB_COMPILE";
 
 /// Cargo's variable that turns incremental compilation on or off.
 const INCREMENTAL: &str = "CARGO_INCREMENTAL";
-
-/// `-D warnings` in the format in which clippy's compiler reads it from the environment.
-const DENY_WARNINGS: &str = "-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__";
 
 /// Configuration that contains the path of the library for a plain `cargo build`.
 /// `.cargo/config.toml` includes it. It is not in git.
@@ -41,66 +44,68 @@ const LOCAL_CONFIG: &str = ".cargo/local.toml";
 pub(crate) struct BuildSetup {
     /// Folder with the prepared library `librocksdb.a`. If `None`, the crate builds its own.
     rocksdb: Option<PathBuf>,
-    /// Path of clippy's compiler, if lints are checked.
-    clippy: Option<PathBuf>,
+    /// Whether the compiler may save its state for builds after an edit.
+    incremental: bool,
+    profile: Profile,
 }
 
 impl BuildSetup {
-    /// Compiles the workspace with clippy, so that lints need no separate build. Warnings become
-    /// errors. `cargo clippy` passes its compiler to `cargo check` in the same way.
-    pub(crate) fn with_lints(mut self) -> Result<Self> {
-        let sysroot = run::output("rustc", &["--print", "sysroot"])?;
-        // tidy: allow(words) the name of a program of Rust
-        let clippy = Path::new(sysroot.trim()).join("bin/clippy-driver");
-        if !clippy.is_file() {
-            bail!("clippy is not installed: run `rustup component add clippy`");
-        }
-        self.clippy = Some(clippy);
-        Ok(self)
-    }
-
-    /// Whether lints are checked during the build.
-    pub(crate) fn lints(&self) -> bool {
-        self.clippy.is_some()
-    }
-
     /// Creates a cargo command that links the prepared library.
     pub(crate) fn cargo(&self, args: &[&str]) -> Command {
         let mut command = run::cargo(args);
-        // Saving the state for incremental builds makes a crate's first build half as long again.
-        if args.contains(&"--workspace") && std::env::var_os(INCREMENTAL).is_none() {
+        if !self.incremental && std::env::var_os(INCREMENTAL).is_none() {
             command.env(INCREMENTAL, "0");
-        }
-        if let Some(clippy) = &self.clippy {
-            command.env("RUSTC_WORKSPACE_WRAPPER", clippy).env("CLIPPY_ARGS", DENY_WARNINGS);
         }
         match &self.rocksdb {
             Some(folder) => command.env(LIB_DIR, folder).env(STATIC, "1"),
-            None => command.env_remove(LIB_DIR).env_remove(STATIC),
+            None if self.profile == Profile::Debug => {
+                command.env_remove(LIB_DIR).env_remove(STATIC)
+            }
+            None => command.env(COMPILE, "1"),
         };
         command
     }
 }
 
-/// Checks the machine and prepares the library. Takes a tenth of a second if nothing has to be
-/// done.
+/// Creates a cargo command for a single build of another checkout, which may need another version
+/// of RocksDB.
+pub(crate) fn cargo_in(checkout: &Path, args: &[&str]) -> Command {
+    let mut command = run::cargo(args);
+    command.current_dir(checkout).env("CARGO_TARGET_DIR", checkout.join("target"));
+    command.env_remove(LIB_DIR).env_remove(STATIC).env(INCREMENTAL, "0");
+    command
+}
+
+/// Prepares the machine for a debug build.
 pub(crate) fn prepare() -> Result<BuildSetup> {
+    prepare_for(Profile::Debug)
+}
+
+/// Checks the machine and prepares the library for this profile. Takes a tenth of a second if
+/// nothing has to be done.
+pub(crate) fn prepare_for(profile: Profile) -> Result<BuildSetup> {
     machine::check()?;
+    let (root, graph) = (run::root()?, Metadata::resolved()?);
+    let incremental = !run::is_ci() && first_build::is_over(&root, &graph.target_directory()?)?;
     if let Some(folder) = set_by_the_user()? {
         eprintln!("xtask: using the RocksDB of {LIB_DIR}={}", folder.display());
-        return Ok(BuildSetup { rocksdb: Some(folder), clippy: None });
+        return Ok(BuildSetup { rocksdb: Some(folder), incremental, profile });
     }
-    // Continues if the manifest is invalid, because cargo could not build anything then.
-    let graph = Metadata::resolved()?;
-    let rocksdb = match library(&graph) {
+    let variant = match profile {
+        Profile::Debug => Variant::QuickToCompile,
+        Profile::Release | Profile::Optimized => Variant::FullyOptimized,
+    };
+    let rocksdb = match library(&graph, variant) {
         Ok(folder) => folder,
         Err(why) => {
             eprintln!("xtask: cargo builds RocksDB itself, which takes long: {why:#}");
             None
         }
     };
-    write_local_config(&run::root()?.join(LOCAL_CONFIG), rocksdb.as_deref())?;
-    Ok(BuildSetup { rocksdb, clippy: None })
+    if profile == Profile::Debug {
+        write_local_config(&root.join(LOCAL_CONFIG), rocksdb.as_deref())?;
+    }
+    Ok(BuildSetup { rocksdb, incremental, profile })
 }
 
 /// Returns the folder of a RocksDB library that the user has chosen. It has priority. Cargo also
@@ -112,14 +117,14 @@ fn set_by_the_user() -> Result<Option<PathBuf>> {
 
 /// Returns the folder of the prepared RocksDB library. It is built first if it does not exist.
 /// `None` if no package needs it.
-fn library(graph: &Metadata) -> Result<Option<PathBuf>> {
+fn library(graph: &Metadata, variant: Variant) -> Result<Option<PathBuf>> {
     let Some((version, rocksdb)) = graph.package("librocksdb-sys")? else { return Ok(None) };
     let (_, lz4) = graph.package("lz4-sys")?.context("RocksDB is built without lz4-sys")?;
     let features = graph.features("librocksdb-sys");
     let sources = recipe::Sources { version, features, rocksdb, lz4 };
     sources.check()?;
 
-    let contents = recipe::Sources::contents();
+    let contents = recipe::Sources::contents(variant);
     let with_key = |compiler: String| {
         let version = run::output(&compiler, &["--version"]).ok()?;
         Some((compiler, cache::key(&sources.version, &version, &contents)))
@@ -129,7 +134,7 @@ fn library(graph: &Metadata) -> Result<Option<PathBuf>> {
         return Ok(Some(folder));
     }
     for (compiler, key) in &compilers {
-        match cache::folder(key, |building| build_library(&sources, compiler, building)) {
+        match cache::folder(key, |building| build_library(&sources, variant, compiler, building)) {
             Ok(folder) => return Ok(Some(folder)),
             Err(why) => eprintln!("xtask: cannot build RocksDB with {compiler}: {why:#}"),
         }
@@ -137,14 +142,19 @@ fn library(graph: &Metadata) -> Result<Option<PathBuf>> {
     bail!("the shorter build failed")
 }
 
-fn build_library(sources: &recipe::Sources, compiler: &str, folder: &Path) -> Result<()> {
+fn build_library(
+    sources: &recipe::Sources,
+    variant: Variant,
+    compiler: &str,
+    folder: &Path,
+) -> Result<()> {
     eprintln!("xtask: building RocksDB {} with {compiler}, once for this machine", sources.version);
     let started = Instant::now();
     let flags = sources.flags();
     let objects = folder.join("objects");
     fs::create_dir(&objects)?;
     let build = unity::Build { compiler, flags: &flags, folder: &objects };
-    build.archive(&sources.parts()?, &folder.join(cache::LIBRARY))?;
+    build.archive(&sources.parts(variant)?, &folder.join(cache::LIBRARY))?;
     fs::remove_dir_all(&objects)?;
     eprintln!("xtask: RocksDB is ready after {} s", started.elapsed().as_secs());
     Ok(())

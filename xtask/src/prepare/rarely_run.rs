@@ -1,4 +1,4 @@
-//! Sources of RocksDB that are compiled without optimization, for a shorter first build.
+//! Sources of RocksDB that debug builds compile without optimization, for a shorter first build.
 //!
 //! They run when a database is opened, once for each flush or compaction, or never with the options
 //! of `storage`. Code that runs for each key, block or write must not be listed. A source that is

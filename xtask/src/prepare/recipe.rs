@@ -48,7 +48,7 @@ const USED: &str = "utilities/transactions/snapshot_checker.cc";
 
 /// Level of optimization, as in the crate's own build.
 const OPTIMIZED: &str = "-O2";
-/// Level of optimization for the sources in [`RARELY_RUN`].
+/// Level of optimization that takes the least time to compile.
 const QUICK_TO_COMPILE: &str = "-O0";
 
 /// Flags for the compiler. `-g` is not among them, because debug information would make the library
@@ -73,6 +73,25 @@ const DEFINES: &[&str] = &[
 /// Include folders in the crate, in the order of its build script.
 const INCLUDES: &[&str] =
     &["rocksdb/include", "rocksdb", "rocksdb/third-party/gtest-1.8.1/fused-src"];
+
+/// Variant of the library.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Variant {
+    /// The sources in [`RARELY_RUN`] are not optimized. For debug builds.
+    QuickToCompile,
+    /// All sources are optimized. For packages and measurements.
+    FullyOptimized,
+}
+
+impl Variant {
+    /// Level of optimization for the sources in [`RARELY_RUN`].
+    fn of_rarely_run(self) -> &'static str {
+        match self {
+            Self::QuickToCompile => QUICK_TO_COMPILE,
+            Self::FullyOptimized => OPTIMIZED,
+        }
+    }
+}
 
 /// Unpacked sources of librocksdb-sys on this machine.
 #[derive(Debug)]
@@ -115,9 +134,9 @@ impl Sources {
     }
 
     /// Everything that affects the content of the library, for the name of its folder in the cache.
-    pub(crate) fn contents() -> Vec<String> {
+    pub(crate) fn contents(variant: Variant) -> Vec<String> {
         let mut contents = Self::portable_flags();
-        let lists = [UNUSED, &[OPTIMIZED, QUICK_TO_COMPILE], RARELY_RUN];
+        let lists = [UNUSED, &[OPTIMIZED, variant.of_rarely_run()], RARELY_RUN];
         contents.extend(lists.concat().into_iter().map(str::to_owned));
         contents
     }
@@ -132,11 +151,11 @@ impl Sources {
     }
 
     /// Source files that fd needs: the optimized ones, then those that are rarely run.
-    pub(crate) fn parts(&self) -> Result<[Part; 2]> {
+    pub(crate) fn parts(&self, variant: Variant) -> Result<[Part; 2]> {
         let list = self.rocksdb.join("rocksdb_lib_sources.txt");
         let list =
             fs::read_to_string(&list).with_context(|| format!("cannot read {}", list.display()))?;
-        Ok(parts(&self.rocksdb, &list))
+        Ok(parts(&self.rocksdb, &list, variant))
     }
 }
 
@@ -144,7 +163,7 @@ fn known_feature(name: &str) -> bool {
     FEATURES.contains(&name) || name == "default"
 }
 
-fn parts(root: &Path, list: &str) -> [Part; 2] {
+fn parts(root: &Path, list: &str, variant: Variant) -> [Part; 2] {
     let listed = list.lines().map(str::trim).filter(|line| !line.is_empty());
     let (rare, frequent): (Vec<&str>, _) = listed
         // The crate contains its own generated version of this file.
@@ -154,7 +173,7 @@ fn parts(root: &Path, list: &str) -> [Part; 2] {
     let rare = rare.into_iter().map(path).chain([root.join("build_version.cc")]);
     [
         Part { optimization: OPTIMIZED, sources: frequent.into_iter().map(path).collect() },
-        Part { optimization: QUICK_TO_COMPILE, sources: rare.collect() },
+        Part { optimization: variant.of_rarely_run(), sources: rare.collect() },
     ]
 }
 
@@ -185,17 +204,30 @@ mod tests {
     use super::*;
 
     fn used_files(root: &Path, list: &str) -> Vec<PathBuf> {
-        parts(root, list).into_iter().flat_map(|part| part.sources).collect()
+        parts(root, list, Variant::QuickToCompile)
+            .into_iter()
+            .flat_map(|part| part.sources)
+            .collect()
     }
 
     #[test]
     fn optimized_sources_come_first_and_include_those_that_are_not_listed() {
         let list = "db/blob/blob_source.cc\ndb/memtable.cc\ndb/new_feature.cc\n";
-        let [first, second] = parts(Path::new("/c"), list);
+        let [first, second] = parts(Path::new("/c"), list, Variant::QuickToCompile);
         let path = |source| Path::new("/c/rocksdb/db").join(source);
         assert_eq!((first.optimization, second.optimization), (OPTIMIZED, QUICK_TO_COMPILE));
         assert_eq!(first.sources, ["memtable.cc", "new_feature.cc"].map(path));
         assert_eq!(second.sources[0], path("blob/blob_source.cc"));
+    }
+
+    #[test]
+    fn library_for_releases_is_fully_optimized_and_cached_separately() {
+        let parts = parts(Path::new("/c"), "db/flush_job.cc\n", Variant::FullyOptimized);
+        assert!(parts.iter().all(|part| part.optimization == OPTIMIZED));
+        assert_ne!(
+            Sources::contents(Variant::FullyOptimized),
+            Sources::contents(Variant::QuickToCompile)
+        );
     }
 
     #[test]
