@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 use crate::build::Profile;
 use crate::metadata::Metadata;
 use crate::prepare::BuildSetup;
-use crate::{build, prepare, run};
+use crate::{build, old_programs, prepare, run};
 
 /// Programs of the city under test. They are built from the whole workspace, so that the build of
 /// the tests can be reused.
@@ -23,6 +23,7 @@ const FDCHAOS: &[&str] = &["--bin", "fdchaos"];
 pub(crate) fn chaos(args: &[&str]) -> Result<()> {
     let (profile, rest): (Vec<&str>, Vec<&str>) =
         args.iter().copied().partition(|arg| *arg == "--release");
+    let resolved = old_programs::resolve_from(&rest)?;
     let built_as = if profile.is_empty() { Profile::Debug } else { Profile::Release };
     let prepared = prepare::prepare_for(built_as)?;
     let folder = Metadata::members_only()?.target_directory()?.join(built_as.folder());
@@ -33,7 +34,7 @@ pub(crate) fn chaos(args: &[&str]) -> Result<()> {
     if let Some(fdnode) = mutants {
         fdchaos.arg("--fdnode").arg(fdnode);
     }
-    fdchaos.args(rest);
+    fdchaos.args(resolved);
     match run::become_program(&mut fdchaos)? {}
 }
 

@@ -9,6 +9,7 @@ mod commands;
 mod compat;
 mod doctests;
 mod metadata;
+mod old_programs;
 mod optimize;
 mod package;
 mod peers;
@@ -37,7 +38,8 @@ usage: cargo xtask <command>
   fix [--bless]     apply automatic fixes and format; with --bless also update expected texts
   bench <name>      measure a running city; `criterion` measures single functions,
                     `mdrp` the planner of deliveries
-  chaos [args]      inject faults into a city of real processes and check its guarantees
+  chaos [args]      inject faults into a city of real processes and check its guarantees;
+                    `upgrade --from` takes a folder of older programs, or a git commit
   compat [--built]  check that API, fdctl, configuration and metrics fit the newest release
   simulate [args]   run simulated cities that a seed makes repeatable; see `--help`;
                     with --lints also clippy, with --no-run only the build
