@@ -181,7 +181,7 @@ fn load_generator(command: &str, profile: Profile, args: &[&str]) -> Result<()> 
     let started = started.duration_since(SystemTime::UNIX_EPOCH);
     let started_ms = started.context("the clock stands before 1970")?.as_millis();
     let mut fdload = Command::new(program);
-    fdload.arg(command).args(args);
+    fdload.arg(command).args(args).env("PATH", peers::search_path()?);
     // Lets it report the total time, including the build.
     fdload.env("FD_DEMO_STARTED_MS", started_ms.to_string());
     match run::become_program(&mut fdload)? {}

@@ -7,6 +7,7 @@ mod build;
 mod chaos;
 mod commands;
 mod compat;
+mod debian;
 mod doctests;
 mod metadata;
 mod old_programs;
@@ -49,7 +50,7 @@ usage: cargo xtask <command>
   prepare           check this machine and build RocksDB into the user's cache
   web [--check]     lint, check, test and build the web apps; needs Node 20 or newer
                     `--check sources` and `--check bundle` run one part of the check
-  peers             install other programs that some tests need
+  peers             set up other programs that slow tests need; starts no service
 
 `bench <name> --optimized` and `package --optimized` build a faster node. They compile it twice
 more, with a training run in between, which takes up to an hour.
@@ -85,10 +86,7 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["package", build::OPTIMIZED] => package::package(Profile::Optimized),
         ["release", rest @ ..] => release::release(rest),
         ["web", rest @ ..] => web::web(rest),
-        ["peers"] => {
-            peers::install_all();
-            Ok(())
-        }
+        ["peers"] => peers::install_all(),
         [] | ["help" | "--help" | "-h"] => {
             eprint!("{USAGE}");
             Ok(())

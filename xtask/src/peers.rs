@@ -1,43 +1,46 @@
 //! External programs that tests and benchmarks use: a fake of Stripe, the reference for webhook
 //! signatures, an API fuzzer, a mail server, a message broker, a packet filter, a file system tool,
-//! a browser, two search engines, etcd and Redis. They are not part of fd, and all other tests run
-//! without them.
+//! a browser, a fake of S3, two search engines, etcd and Redis. They are not part of fd, and the
+//! quick tests run without them.
 //!
-//! Each Python program has its own environment in `peers` in the user's cache, with pinned
-//! versions. Tests look for it there (`peers/NAME/bin`), and report that they are skipped if it is
-//! missing. To add a program, add a line to one of the lists below.
+//! Most lie in `peers` in the user's cache. Each Python program has an environment there, with
+//! pinned versions (`peers/NAME/bin`). Servers are unpacked there and run through `peers/bin`. A
+//! test whose program is missing is skipped. To add a program, add a line to one of the lists.
 
+use std::ffi::OsString;
 use std::fs::{self, File};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use crate::prepare::{cache, machine};
-use crate::{run, web};
+use crate::prepare::cache;
+use crate::{debian, run, web};
 
 /// Name of each Python environment, and the packages that are installed in it.
 const PYTHON: &[(&str, &[&str])] = &[
     ("localstripe", &["localstripe==1.15.10", "aiohttp==3.14.5", "python-dateutil==2.9.0.post0"]),
     ("standardwebhooks", &["standardwebhooks==1.1.0"]),
     ("aiosmtpd", &["aiosmtpd==1.4.6", "atpublic==9.0.0", "attrs==26.1.0"]),
+    ("moto", &["moto[s3]==5.2.7", "flask", "flask-cors"]),
 ];
 
-/// Python environments for checks that are run by hand. They take minutes to install.
-const PYTHON_BY_HAND: &[(&str, &[&str])] =
-    &[("schemathesis", &["schemathesis==4.32.5"]), ("moto", &["moto[server]==5.2.7"])];
+/// Python environments for checks that are run by hand.
+const PYTHON_BY_HAND: &[(&str, &[&str])] = &[("schemathesis", &["schemathesis==4.32.5"])];
 
-/// Name of each program, its option to print the version, and its Debian package.
-const DEBIAN: &[(&str, &str, &str)] = &[
-    ("nats-server", "--version", "nats-server"),
-    ("promtool", "--version", "prometheus"),
+/// Programs that are unpacked into the cache, each with its Debian package.
+const UNPACKED: &[(&str, &str)] = &[("nats-server", "nats-server"), ("promtool", "prometheus")];
+
+/// Programs that are installed on the machine, each with its Debian package.
+const INSTALLED: &[(&str, &str)] = &[
     // For the faults of `jepsen-style-tests`: dropped packets and power failures.
-    ("nft", "--version", "nftables"),
-    ("xfs_io", "-V", "xfsprogs"),
+    ("ip", "iproute2"),
+    ("nft", "nftables"),
+    ("xfs_io", "xfsprogs"),
     // For tests of the web apps in a browser.
-    ("chromium", "--version", "chromium"),
+    ("chromium", "chromium"),
     // Checks the gallery of the web apps faster. Without it, Chromium does that.
-    ("chromium-headless-shell", "--version", "chromium-headless-shell"),
+    ("chromium-headless-shell", "chromium-headless-shell"),
 ];
 
 /// Name of the environment with the search engine that `bench search` compares fd with, and its
@@ -63,41 +66,69 @@ const COMPARED: &[(&str, &str, &str)] =
 /// the installation is complete.
 const STAMP: &str = "installed";
 
-/// Installs the programs for all tests, including those that are run by hand.
-pub(crate) fn install_all() {
-    install();
-    for (name, packages) in PYTHON_BY_HAND {
-        if let Err(why) = python(name, packages) {
-            eprintln!("xtask: no {name}: {why:#}");
-        }
+/// `cargo xtask peers`: sets up the programs for all tests, including those that are run by hand.
+pub(crate) fn install_all() -> Result<()> {
+    install_with(&[PYTHON, PYTHON_BY_HAND].concat())
+}
+
+/// Sets up the programs of the slow tests.
+pub(crate) fn install() -> Result<()> {
+    install_with(PYTHON)
+}
+
+/// Lists the programs, and then sets them up. One that fails is reported, and the others go on.
+fn install_with(environments: &[(&str, &[&str])]) -> Result<()> {
+    let folder = folder()?;
+    eprintln!("xtask: setting up what is missing of these; no service is enabled or started");
+    eprintln!("  Python environments in {}: {}", folder.display(), names(environments));
+    eprintln!("  Debian's programs, unpacked there: {}", names(UNPACKED));
+    eprintln!("  Debian's programs, installed if you are root: {}", names(INSTALLED));
+    eprintln!("  packages of the web apps, in web/node_modules");
+    for (name, packages) in environments {
+        report(name, python(name, packages));
+    }
+    for (program, package) in UNPACKED {
+        report(program, unpack(program, package));
+    }
+    let missing = INSTALLED.iter().filter(|(program, _)| !is_installed(program));
+    let packages: Vec<_> = missing.map(|(_, package)| *package).collect();
+    if !packages.is_empty() {
+        report(&packages.join(", "), debian::install(&packages));
+    }
+    report("packages of the web apps", web::packages());
+    Ok(())
+}
+
+fn names<T>(list: &[(&str, T)]) -> String {
+    list.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ")
+}
+
+fn report(name: &str, result: Result<()>) {
+    if let Err(why) = result {
+        eprintln!("xtask: no {name}: {why:#}");
     }
 }
 
-/// Installs the programs that `cargo xtask test` uses. If one cannot be installed, this is
-/// reported, and tests that need it are skipped.
-pub(crate) fn install() {
-    for (name, packages) in PYTHON {
-        if let Err(why) = python(name, packages) {
-            eprintln!("xtask: no {name}, tests that talk to it will skip: {why:#}");
-        }
+fn is_installed(program: &str) -> bool {
+    debian::find(Path::new("/"), program).is_some() || run::works(program, &["--version"])
+}
+
+/// Unpacks a program into the cache, unless it already works from `PATH` or from there.
+fn unpack(program: &str, package: &str) -> Result<()> {
+    let (peers, _lock) = locked()?;
+    let (folder, launcher) = (peers.join(package), peers.join("bin").join(program));
+    if [program, &launcher.to_string_lossy()].iter().any(|it| run::works(it, &["--version"])) {
+        return Ok(());
     }
-    if let Err(why) = web::packages() {
-        eprintln!("xtask: nothing that drives a browser, the apps' stories will skip: {why:#}");
-    }
-    let missing = DEBIAN.iter().filter(|(program, version, _)| !run::works(program, &[version]));
-    let packages: Vec<_> = missing.map(|(_, _, package)| *package).collect();
-    if packages.is_empty() {
-        return;
-    }
-    let installed = if machine::may_install() {
-        machine::install(&packages)
-    } else {
-        Err(anyhow::anyhow!("only root on a Debian installs it by itself"))
-    };
-    if let Err(why) = installed {
-        let names = packages.join(", ");
-        eprintln!("xtask: no {names}, tests that need one of them will skip: {why:#}");
-    }
+    eprintln!("xtask: unpacking Debian's {package} into {}", folder.display());
+    debian::unpack(package, &folder)?;
+    debian::write_launcher(&folder, program, &launcher)
+}
+
+/// Returns `PATH` with the folder of the unpacked programs at its end.
+pub(crate) fn search_path() -> Result<OsString> {
+    let path = std::env::var_os("PATH").unwrap_or_default();
+    Ok(std::env::join_paths(std::env::split_paths(&path).chain([folder()?.join("bin")]))?)
 }
 
 /// Installs the search engines that `bench search` compares fd with. The benchmark reports those
@@ -112,35 +143,19 @@ pub(crate) fn install_search_engines() {
         create.args(["--channel", "conda-forge", "--prefix"]).arg(folder).args(packages);
         run::check(&mut create)
     });
-    if let Err(why) = installed {
-        eprintln!("xtask: no {name}: {why:#}");
-    }
+    report(name, installed);
     let mut versions = fs::read_dir(POSTGIS.0).into_iter().flatten().flatten();
     if versions.any(|version| version.path().join(POSTGIS.1).is_file()) {
         return;
     }
-    let installed = match machine::may_install() {
-        true => machine::install(POSTGRES),
-        false => Err(anyhow::anyhow!("only root on a Debian installs it by itself")),
-    };
-    if let Err(why) = installed {
-        eprintln!("xtask: no {}: {why:#}", POSTGRES.join(", "));
-    }
+    report(&POSTGRES.join(", "), debian::install(POSTGRES));
 }
 
-/// Installs the server that the option `--against` in a benchmark's arguments names. The benchmark
+/// Unpacks the server that the option `--against` in a benchmark's arguments names. The benchmark
 /// reports it if it is missing.
 pub(crate) fn install_compared(args: &[&str]) {
-    let Some((program, package)) = compared(args) else { return };
-    if run::works(program, &["--version"]) {
-        return;
-    }
-    let installed = match machine::may_install() {
-        true => machine::install(&[package]),
-        false => Err(anyhow::anyhow!("only root on a Debian installs it by itself")),
-    };
-    if let Err(why) = installed {
-        eprintln!("xtask: no {package}: {why:#}");
+    if let Some((program, package)) = compared(args) {
+        report(program, unpack(program, package));
     }
 }
 
@@ -170,11 +185,21 @@ fn in_peers(
     packages: &[&str],
     build: impl FnOnce(&Path, &[&str]) -> Result<()>,
 ) -> Result<()> {
-    let peers = cache::root()?.join("peers");
+    let (peers, _lock) = locked()?;
+    environment(&peers.join(name), packages, build)
+}
+
+fn folder() -> Result<PathBuf> {
+    Ok(cache::root()?.join("peers"))
+}
+
+/// Returns the folder of the programs, and a lock that keeps other processes from changing it.
+fn locked() -> Result<(PathBuf, File)> {
+    let peers = folder()?;
     fs::create_dir_all(&peers).with_context(|| format!("cannot create {}", peers.display()))?;
     let lock = File::create(peers.join("lock")).context("cannot create the lock file")?;
     lock.lock().context("cannot lock the peers")?;
-    environment(&peers.join(name), packages, build)
+    Ok((peers, lock))
 }
 
 /// Creates an environment, unless it exists with exactly these packages. It contains its own path,

@@ -5,11 +5,10 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use anyhow::{Result, bail};
 
-use crate::run;
+use crate::{debian, run};
 
 /// Folders in which common distributions install libclang. `LIBCLANG_PATH` is searched as well.
 const LIBRARY_FOLDERS: &[&str] = &[
@@ -41,9 +40,9 @@ pub(crate) fn check() -> Result<()> {
     // Clang is not required, but it shortens the build.
     let wanted = [&missing[..], &["clang"]].concat();
     let packages = wanted.join(" ");
-    if may_install() {
+    if debian::may_install() {
         eprintln!("xtask: installing {packages}");
-        install(&wanted)?;
+        debian::install(&wanted)?;
         if self::missing().is_empty() {
             return Ok(());
         }
@@ -67,27 +66,6 @@ fn missing() -> Vec<&'static str> {
         missing.push("libclang-dev");
     }
     missing
-}
-
-/// Whether the user is root on a Debian system.
-pub(crate) fn may_install() -> bool {
-    run::output("id", &["-u"]).is_ok_and(|id| id.trim() == "0")
-        && run::works("apt-get", &["--version"])
-}
-
-/// Installs Debian packages.
-pub(crate) fn install(packages: &[&str]) -> Result<()> {
-    let apt = |args: &[&str]| {
-        let mut command = Command::new("apt-get");
-        command.env("DEBIAN_FRONTEND", "noninteractive").args(args);
-        run::check(&mut command)
-    };
-    // Package lists may be old or empty, as in most container images. A failed update is not fatal:
-    // if a package is missing because of it, the installation fails.
-    if let Err(error) = apt(&["update", "-q"]) {
-        eprintln!("xtask: {error}");
-    }
-    apt(&[&["install", "-q", "-y", "--no-install-recommends"], packages].concat())
 }
 
 fn library_folders() -> Vec<PathBuf> {

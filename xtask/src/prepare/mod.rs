@@ -7,7 +7,7 @@
 
 pub(crate) mod cache;
 mod first_build;
-pub(crate) mod machine;
+mod machine;
 mod rarely_run;
 mod recipe;
 mod unity;
