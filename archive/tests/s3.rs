@@ -1,5 +1,5 @@
-//! Tests a backup in a bucket. `cargo xtask peers` installs the server, and
-//! `cargo test -p archive --test s3 -- --ignored` runs the test.
+//! Tests a backup in a bucket. `cargo xtask test --slow -p archive` installs the server and runs
+//! the test.
 #![allow(clippy::unwrap_used)] // tests may panic
 
 use archive::{Archive, BaseBackup, Depth, Destination, Keys, Owner, Segment};
@@ -27,23 +27,18 @@ impl Drop for Server {
     }
 }
 
-fn program() -> PathBuf {
-    match std::env::var_os("FD_MOTO_SERVER") {
-        Some(path) => path.into(),
-        None => {
-            let home = PathBuf::from(std::env::var_os("HOME").unwrap());
-            home.join(".cache/fd/peers/moto/bin/moto_server")
-        }
-    }
+fn program() -> Option<PathBuf> {
+    let named = std::env::var_os("FD_MOTO_SERVER").map(PathBuf::from);
+    named.or_else(|| test_needs::python_program("moto", "moto_server"))
 }
 
 /// Starts a server with an empty bucket.
-async fn server(bucket: &str) -> Server {
+async fn server(program: PathBuf, bucket: &str) -> Server {
     let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-    let mut command = Command::new(program());
+    let mut command = Command::new(program);
     command.args(["-H", "127.0.0.1", "-p", &port.to_string()]);
     let process = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
-    let server = Server { process: process.expect("cargo xtask peers installs moto"), port };
+    let server = Server { process: process.expect("moto starts"), port };
     let made = async {
         let mut ticks = tokio::time::interval(Duration::from_millis(100));
         loop {
@@ -65,9 +60,9 @@ async fn server(bucket: &str) -> Server {
 }
 
 #[tokio::test]
-#[ignore = "needs moto_server: cargo xtask peers"]
 async fn backup_written_to_an_s3_bucket_is_complete() {
-    let server = server("fd-backup").await;
+    let Some(program) = program() else { return };
+    let server = server(program, "fd-backup").await;
     let at = Destination {
         to: "s3://fd-backup/cities/marisol".into(),
         endpoint: Some(format!("http://127.0.0.1:{}", server.port)),

@@ -5,7 +5,6 @@ use crate::{
     unpacked,
 };
 use domain::position::Position;
-use std::path::PathBuf;
 
 const CUSTOMS: AddressNotation =
     AddressNotation { normalise: search::normalise, number_first: false };
@@ -230,16 +229,10 @@ fn sample_city_has_sea_in_the_north_and_none_in_the_hills() {
 /// Missing files are skipped.
 #[test]
 fn real_extracts_are_converted_to_maps() {
-    let beside = concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/data/osm");
-    let dir = std::env::var_os("FD_OSM_DIR").map_or_else(|| beside.into(), PathBuf::from);
     for (file, streets, addresses) in
         [("porto_center_valhalla.osm.pbf", 300, 1_000), ("porto_portugal.osm.pbf", 6_000, 10)]
     {
-        let path = dir.join(file);
-        if !path.is_file() {
-            eprintln!("skipped: there is no {} (FD_OSM_DIR says where to look)", path.display());
-            continue;
-        }
+        let Some(path) = test_needs::osm_extract(file) else { continue };
         let made = from_extract(&path, None, &|_| ()).unwrap();
         let map = read(&made);
         assert!(made.counts.streets > streets, "{file}: {:?}", made.counts);

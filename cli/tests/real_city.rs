@@ -59,7 +59,7 @@ impl SingleNodeCity {
     fn new(test: u16) -> Option<Self> {
         let fdnode = Path::new(env!("CARGO_BIN_EXE_fdctl")).with_file_name("fdnode");
         if !fdnode.is_file() {
-            eprintln!("skipped: fdnode is not built; `cargo xtask test` builds it");
+            test_needs::skip("fdnode is not built; `cargo xtask test` builds it");
             return None;
         }
         let (home, port) = (tempfile::tempdir().unwrap(), base_port(test));

@@ -228,10 +228,10 @@ mod tests {
     use std::process::{Command, Output, Stdio};
 
     /// Compiles the preloaded libraries into a temporary folder and creates their control files.
-    /// Prints a message and returns `None` if there is no compiler.
+    /// Skips the test and returns `None` if there is no compiler.
     async fn ready() -> Option<(tempfile::TempDir, Libraries, Control)> {
         if let Err(why) = possible() {
-            eprintln!("skipped: {why}");
+            test_needs::skip(why);
             return None;
         }
         let dir = tempfile::tempdir().expect("a folder");
@@ -276,7 +276,7 @@ mod tests {
         let file = dir.path().join("f");
         // A shell writes only to standard output, which the library does not affect.
         if let Err(why) = tools::present(&[("perl", "perl-base")]) {
-            eprintln!("skipped: {why}");
+            test_needs::skip(why);
             return;
         }
         let writes = |times: usize| {

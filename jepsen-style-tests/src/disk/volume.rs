@@ -234,7 +234,7 @@ mod tests {
         match possible() {
             Ok(()) => Some(Volume::create(dir, 1, SIZE).await.expect("a volume")),
             Err(why) => {
-                eprintln!("skipped: {why}");
+                test_needs::skip(why);
                 None
             }
         }

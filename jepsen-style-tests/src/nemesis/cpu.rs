@@ -91,7 +91,7 @@ mod tests {
     #[tokio::test]
     async fn limited_process_is_throttled_until_the_limit_is_removed() {
         if let Err(why) = possible() {
-            eprintln!("skipped: {why}");
+            test_needs::skip(why);
             return;
         }
         let mut busy = Command::new("sh");

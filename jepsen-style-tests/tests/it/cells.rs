@@ -53,14 +53,14 @@ fn plan(workload: Workload, nemesis: FaultKind) -> Result<RunPlan> {
 }
 
 async fn live(plan: RunPlan) -> Result<()> {
-    let (workload, nemesis) = (plan.workload, plan.nemesis);
+    let nemesis = plan.nemesis;
     let wanted = ClusterSetup {
         transport: TransportKind::Proxy,
         gateway_port: (nemesis == FaultKind::Gateway).then_some(1),
         ..ClusterSetup::default()
     };
     if let Err(why) = Abilities::of(&wanted.ready_for(nemesis)).kind(nemesis) {
-        eprintln!("skipped {workload} \u{d7} {}: {why}", nemesis.name());
+        test_needs::skip(why);
         return Ok(());
     }
     eprintln!("{}", plan.command());

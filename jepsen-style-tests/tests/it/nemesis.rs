@@ -75,7 +75,7 @@ async fn disturbed(world: &Testbed) -> u64 {
 
 fn skipped(why: Result<(), String>) -> bool {
     if let Err(why) = &why {
-        eprintln!("skipped: {why}");
+        test_needs::skip(why);
     }
     why.is_err()
 }
@@ -266,7 +266,7 @@ async fn disks_that_lie_about_syncs_lose_acknowledged_data() -> Result<()> {
     let setup = ClusterSetup { lying_disks: true, seed: 13, ..ClusterSetup::default() };
     let setup = setup.ready_for(FaultKind::Swarm);
     if setup.volume_mb.is_none() || !setup.preload {
-        eprintln!("skipped: it needs volumes and what is loaded before nodes");
+        test_needs::skip("needs root, loop devices, xfsprogs and a C compiler");
         return Ok(());
     }
     let mut world = city("lying", setup).await?;

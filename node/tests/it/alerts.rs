@@ -55,12 +55,9 @@ fn every_alert_has_a_test_in_which_it_fires_and_then_ends() {
 /// installed.
 #[test]
 fn alert_rules_pass_their_own_tests() {
-    if Command::new("promtool").arg("--version").output().is_err() {
-        eprintln!("skipped: no promtool (cargo xtask test installs it)");
-        return;
-    }
+    let Some(promtool) = test_needs::program("promtool") else { return };
     for (checks, file) in [("check", "fd.rules.yml"), ("test", "fd.rules.test.yml")] {
-        let ran = Command::new("promtool").args([checks, "rules"]).arg(ops(file)).output().unwrap();
+        let ran = Command::new(&promtool).args([checks, "rules"]).arg(ops(file)).output().unwrap();
         let said = [ran.stdout, ran.stderr].concat();
         assert!(ran.status.success(), "{}", String::from_utf8_lossy(&said));
     }

@@ -119,15 +119,12 @@ async fn browsers_are_led_to_the_first_app_and_programs_are_not(city: &TestCity)
 }
 
 /// Runs `npm run city` in `web/`: a browser uses all web apps, with three nodes and a login for
-/// each app. Skipped if a tool is missing, but not in CI.
+/// each app. Skipped if a tool is missing.
 #[tokio::test(flavor = "multi_thread")]
 async fn people_use_the_apps() {
     let web = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web");
     if let Some(missing) = missing(&web).await {
-        let skipped = format!("skipped: no {missing} (`cargo xtask prepare` installs it)");
-        let in_ci = std::env::var("CI").is_ok_and(|ci| ci == "true");
-        assert!(!in_ci, "{skipped}");
-        eprintln!("{skipped}");
+        test_needs::skip(format!("no {missing}: run `cargo xtask peers`"));
         return;
     }
     let mut city = TestCity::start().await;

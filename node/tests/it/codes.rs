@@ -8,7 +8,6 @@ use api::codes::Code;
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader};
 use std::net::{TcpListener, TcpStream};
-use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex};
 
@@ -142,16 +141,9 @@ struct MailServer {
 }
 
 impl MailServer {
-    /// Starts the mail server. Prints the reason and returns `None` if it is not installed.
+    /// Starts the mail server. Skips the test and returns `None` if it is not installed.
     async fn start() -> Option<Self> {
-        let cache = std::env::var_os("XDG_CACHE_HOME").filter(|set| !set.is_empty());
-        let home = || std::env::var_os("HOME").map(|home| PathBuf::from(home).join(".cache"));
-        let cache = cache.map(PathBuf::from).or_else(home)?;
-        let python = cache.join("fd/peers/aiosmtpd/bin/python");
-        if !python.is_file() {
-            eprintln!("SKIPPED: no {}, `cargo xtask peers` installs it", python.display());
-            return None;
-        }
+        let python = test_needs::python_program("aiosmtpd", "python")?;
         let (kept, ports) = own_ports();
         let port = ports[0];
         let mut command = Command::new(python);

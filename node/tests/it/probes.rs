@@ -84,16 +84,20 @@ async fn health_and_metrics_are_reported_and_all_documented_routes_exist() {
 }
 
 /// Checks the text of the metrics with `promtool`, a program of Prometheus.
-fn check_with_promtool(metrics: &str) {
+#[tokio::test(flavor = "multi_thread")]
+async fn promtool_accepts_the_metrics() {
+    let Some(promtool) = test_needs::program("promtool") else { return };
+    let city = TestCity::start().await;
+    let leader = city.leader().await;
+    // Metrics of requests have no values before the first one.
+    city.at(leader).get("/health").await.ok(200);
+    let metrics = city.at(leader).get("/metrics").await.text();
     let mut file = tempfile::tempfile().unwrap();
     file.write_all(metrics.as_bytes()).unwrap();
     file.rewind().unwrap();
-    match Command::new("promtool").args(["check", "metrics"]).stdin(file).output() {
-        Ok(ran) => assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr)),
-        Err(_) => {
-            eprintln!("not checked by promtool: it is missing (cargo xtask test installs it)")
-        }
-    }
+    let ran = Command::new(promtool).args(["check", "metrics"]).stdin(file).output().unwrap();
+    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
+    city.end().await;
 }
 
 /// Checks that every value of the metrics belongs to a metric with a description.
@@ -101,7 +105,6 @@ async fn every_metric_is_explained(city: &TestCity) {
     let metrics = city.at(city.leader().await).get("/metrics").await;
     assert_eq!(metrics.header("content-type"), Some("text/plain; version=0.0.4; charset=utf-8"));
     let metrics = metrics.text();
-    check_with_promtool(&metrics);
     let named = |head: &str| {
         let names = metrics.lines().filter_map(|line| line.strip_prefix(head)?.split(' ').next());
         names.collect::<BTreeSet<_>>()

@@ -10,6 +10,7 @@ use std::process::{Child, Command, Stdio};
 
 /// A NATS broker on this machine. Its files are kept after it is killed.
 struct Broker {
+    program: PathBuf,
     dir: PathBuf,
     port: u16,
     child: Option<Child>,
@@ -19,25 +20,19 @@ struct Broker {
 impl Broker {
     /// Starts the broker. `None` if NATS is not installed.
     async fn start(dir: PathBuf) -> Option<Self> {
+        let program = test_needs::program("nats-server")?;
         let (kept, ports) = own_ports();
-        let mut broker = Self { dir, port: ports[0], child: None, _ports: kept };
-        if !broker.run().await {
-            eprintln!("skipped: no nats-server (cargo xtask test installs it)");
-            return None;
-        }
+        let mut broker = Self { program, dir, port: ports[0], child: None, _ports: kept };
+        broker.run().await;
         Some(broker)
     }
 
-    async fn run(&mut self) -> bool {
+    async fn run(&mut self) {
         let port = self.port.to_string();
-        let mut command = Command::new("nats-server");
+        let mut command = Command::new(&self.program);
         command.args(["-a", "127.0.0.1", "-p", &port, "-js", "-sd"]).arg(&self.dir);
-        let Ok(child) = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn() else {
-            return false;
-        };
-        self.child = Some(child);
+        self.child = Some(command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap());
         until("the broker answers", async || async_nats::connect(self.url()).await.ok()).await;
-        true
     }
 
     fn url(&self) -> String {
@@ -108,7 +103,7 @@ async fn events_deleted_before_publishing_are_reported_to_the_broker() {
     .await;
     let oldest = late.json()["oldest"].clone();
     city.somebody().await;
-    assert!(broker.run().await);
+    broker.run().await;
     let page = by_founder.get(&format!("/v1/events?after={}", oldest.as_str().unwrap())).await;
     let events = page.ok(200)["events"].as_array().unwrap().clone();
     let stream = broker.jetstream().await.get_stream("marisol").await.unwrap();
@@ -182,7 +177,7 @@ async fn nats_stream_contains_the_same_events_as_the_feed_after_failures() {
         }
         city.somebody().await;
     }
-    assert!(broker.run().await);
+    broker.run().await;
     let second = stream_is_the_feed(&city, &broker, &founder.token).await;
     assert!(second >= first + 10);
 
@@ -203,7 +198,7 @@ async fn nats_stream_contains_the_same_events_as_the_feed_after_failures() {
     // A broker that has lost its files gets all events again.
     broker.kill();
     std::fs::remove_dir_all(&broker.dir).unwrap();
-    assert!(broker.run().await);
+    broker.run().await;
     let login =
         serde_json::json!({"login": founder.login, "password": crate::city::FOUNDER_PASSWORD});
     city.at(next).post("/login", login).await.ok(200);

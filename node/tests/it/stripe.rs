@@ -12,7 +12,6 @@ use node::signature::sign;
 use reqwest::Method;
 use serde_json::{Value, json};
 use std::net::TcpListener;
-use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::{SystemTime, UNIX_EPOCH};
 use tokio::task::JoinHandle;
@@ -31,16 +30,9 @@ struct LocalStripe {
 }
 
 impl LocalStripe {
-    /// Starts `localstripe`. Prints the reason and returns `None` if it is not installed.
+    /// Starts `localstripe`. Skips the test and returns `None` if it is not installed.
     async fn start() -> Option<Self> {
-        let cache = std::env::var_os("XDG_CACHE_HOME").filter(|set| !set.is_empty());
-        let home = || std::env::var_os("HOME").map(|home| PathBuf::from(home).join(".cache"));
-        let cache = cache.map(PathBuf::from).or_else(home)?;
-        let python = cache.join("fd/peers/localstripe/bin/python");
-        if !python.is_file() {
-            eprintln!("SKIPPED: no {}, `cargo xtask peers` installs it", python.display());
-            return None;
-        }
+        let python = test_needs::python_program("localstripe", "python")?;
         let (kept, ports) = own_ports();
         let free = ports[0];
         let mut command = Command::new(python);

@@ -78,7 +78,7 @@ async fn commands_of_the_released_tour_page_still_work() {
 async fn taken(page: &str) -> Option<(String, String)> {
     for tool in ["bash", "curl"] {
         if Command::new(tool).arg("--version").output().await.is_err() {
-            eprintln!("skipped: the tour needs {tool}, which is not installed");
+            test_needs::skip(format!("the tour needs {tool}, which is not installed"));
             return None;
         }
     }

@@ -223,13 +223,7 @@ async fn once_more(manager: &Api, theirs: &Receiver, own: &str, secret: &str) {
 
 /// Checks the signatures of requests with the reference library that receivers use.
 fn the_reference_agrees(signed: &[(&str, &ReceivedWebhook)]) {
-    let home = std::env::var_os("XDG_CACHE_HOME").map(std::path::PathBuf::from);
-    let home = home.or(std::env::home_dir().map(|home| home.join(".cache"))).unwrap();
-    let python = home.join("fd/peers/standardwebhooks/bin/python");
-    if !python.exists() {
-        eprintln!("skipped: no {} (cargo xtask test installs it)", python.display());
-        return;
-    }
+    let Some(python) = test_needs::python_program("standardwebhooks", "python") else { return };
     let program = "
 import json, sys
 from standardwebhooks.webhooks import Webhook, WebhookVerificationError

@@ -8,7 +8,6 @@ use crate::snap::{ArcPoint, Snap};
 use crate::{Extract, Leg, Maneuver, Source, TravelTimes};
 use domain::courier::Vehicle;
 use domain::position::Position;
-use std::path::PathBuf;
 
 /// Repeatable random numbers.
 struct Dice(u64);
@@ -147,13 +146,7 @@ fn tables_and_routes_equal_dijkstra_on_random_maps() {
 /// Real extracts are too large for the repository. `FD_OSM_DIR` is the folder that contains them.
 #[test]
 fn tables_and_routes_equal_dijkstra_in_the_centre_of_porto() {
-    let beside = concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/data/osm");
-    let dir = std::env::var_os("FD_OSM_DIR").map_or_else(|| beside.into(), PathBuf::from);
-    let path = dir.join("porto_center_valhalla.osm.pbf");
-    if !path.is_file() {
-        eprintln!("skipped: there is no {} (FD_OSM_DIR says where to look)", path.display());
-        return;
-    }
+    let Some(path) = test_needs::osm_extract("porto_center_valhalla.osm.pbf") else { return };
     let map = Extract::read(&path, None).unwrap().prepare().unwrap();
     assert_eq!(map.keeps_left(), Some(false));
     assert_eq!(map.counts().restrictions + map.counts().skipped_restrictions, 42);

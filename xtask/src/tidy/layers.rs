@@ -51,6 +51,8 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("jepsen-style-tests", &["api", "cluster-config", "domain", "raft", "storage"]),
     ("benches", ALL),
     ("xtask", &[]),
+    ("test-features", &[]),
+    ("test-needs", &[]),
 ];
 
 pub(crate) fn check(members: &[(String, Vec<Dependency>)]) -> Vec<String> {

@@ -251,7 +251,6 @@ mod tests {
     use super::*;
     use crate::osm::hours::tests::there;
     use crate::osm::{Amenity, ElementKind};
-    use std::path::PathBuf;
 
     fn import() -> Import {
         Import {
@@ -337,20 +336,10 @@ mod tests {
     /// missing ones are skipped.
     #[test]
     fn real_extracts_convert_to_restaurants() {
-        let beside = concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/data/osm");
-        let dir = std::env::var_os("FD_OSM_DIR").map_or_else(|| beside.into(), PathBuf::from);
-        let mut read = 0;
         for (file, found, named) in
             [("porto_center_valhalla.osm.pbf", 754, 731), ("porto_portugal.osm.pbf", 1, 1)]
         {
-            let path = dir.join(file);
-            if !path.is_file() {
-                eprintln!(
-                    "skipped: there is no {} (FD_OSM_DIR says where to look)",
-                    path.display()
-                );
-                continue;
-            }
+            let Some(path) = test_needs::osm_extract(file) else { continue };
             let import = import();
             let (known, mut summary) = (CitySettings::default(), Summary::default());
             let entries = import.read_map(&path, CityNumber(1), &known, &mut summary).unwrap();
@@ -362,9 +351,7 @@ mod tests {
             assert!(entries.iter().all(|entry| entry.menu.dishes.len() >= 10), "{file}");
             let unread = summary.unclear.iter().filter(|it| it.why.contains(&UNREAD));
             assert!(unread.count() * 20 <= found, "{file}: {:?}", summary.unclear);
-            read += 1;
         }
-        eprintln!("{read} extracts read");
     }
 
     const UNREAD: &str = "not understood, treated as closed";
