@@ -18,7 +18,7 @@ use crate::{optimize, run};
 const ANY_TEST: &[&str] = &["--test", "routing"];
 
 /// Programs of a city, and the load generator that starts it.
-const PROGRAMS: &[&str] = &[
+pub(crate) const PROGRAMS: &[&str] = &[
     "--bin",
     "fdnode",
     "--bin",
@@ -32,7 +32,8 @@ const PROGRAMS: &[&str] = &[
 ];
 
 /// Arguments that leave out the fault tests. `fdload` needs only a small part of their library.
-const WITHOUT_FAULT_TESTS: &[&str] = &["--exclude", "jepsen-style-tests"];
+const WITHOUT_FAULT_TESTS: &[&str] =
+    &["--exclude", "jepsen-style-tests", "--exclude", "test-features"];
 
 /// Packages that contain these programs, for a release build without the features of tests.
 const PACKAGES: &[&str] = &["-p", "node", "-p", "directory", "-p", "cli", "-p", "benches"];
@@ -88,12 +89,6 @@ pub(crate) fn binaries(prepared: &BuildSetup, words: &[&str]) -> Result<()> {
 pub(crate) fn lint(prepared: &BuildSetup, targets: &[&str]) -> Result<()> {
     let args = [&["clippy", "--workspace"], ANY_TEST, targets, &["--", "-D", "warnings"]];
     run::check(&mut prepared.cargo(&args.concat()))
-}
-
-/// Builds all programs and tests.
-pub(crate) fn everything(prepared: &BuildSetup, profile: &[&str]) -> Result<()> {
-    let targets: &[&str] = &["--bins", "--tests"];
-    run::check(&mut prepared.cargo(&[&["build", "--workspace"], targets, profile].concat()))
 }
 
 /// Returns the path of a program that was built with this profile.

@@ -8,7 +8,6 @@ mod chaos;
 mod commands;
 mod compat;
 mod debian;
-mod doctests;
 mod metadata;
 mod old_programs;
 mod optimize;
@@ -18,7 +17,9 @@ mod prepare;
 mod release;
 mod run;
 mod simulate;
+mod skips;
 mod started;
+mod testing;
 mod tidy;
 mod web;
 
@@ -32,10 +33,10 @@ const USAGE: &str = "\
 usage: cargo xtask <command>
 
   demo [args]       build and run a demo city on this machine until Ctrl-C
-  test [args]       run all tests; arguments go to the test runner; with --lints also clippy
+  test [args]       run the quick tests, or with --slow all the others; see `--help`
   build             build the release programs, with a fully optimized RocksDB
   check             check format, project rules and licences, without a build
-  ci                run all that CI runs: check, test --lints, compat, simulate, web
+  ci                run all that CI runs: check, test --lints, test --slow, compat, simulate, web
   fix [--bless]     apply automatic fixes and format; with --bless also update expected texts
   bench <name>      measure a running city; `criterion` measures single functions,
                     `mdrp` the planner of deliveries
@@ -71,7 +72,7 @@ fn main() -> ExitCode {
 fn dispatch(args: &[&str]) -> Result<()> {
     match args {
         ["demo", rest @ ..] => commands::demo(rest),
-        ["test", rest @ ..] => commands::test(rest),
+        ["test", rest @ ..] => testing::test(rest),
         ["build"] => commands::build(),
         ["check"] => commands::check(),
         ["ci", rest @ ..] => commands::ci(rest),

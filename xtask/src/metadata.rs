@@ -17,6 +17,19 @@ pub(crate) struct Dependency {
     pub(crate) dev: bool,
 }
 
+/// A library, program, test or example of a workspace member that can contain tests.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Target {
+    pub(crate) package: String,
+    /// `lib`, `bin`, `test` or `example`.
+    pub(crate) kind: String,
+    pub(crate) name: String,
+    /// Path of its first source file.
+    pub(crate) source: PathBuf,
+    /// Folder of the package.
+    pub(crate) folder: PathBuf,
+}
+
 impl Metadata {
     /// Reads the whole dependency graph, for the platform of this machine only. Dependencies of
     /// other platforms need not be downloaded.
@@ -49,6 +62,28 @@ impl Metadata {
         let packages = list(&self.0["packages"]).iter();
         let local = packages.filter(|package| package["source"].is_null());
         local.map(|package| (string(&package["name"]), dependencies(package))).collect()
+    }
+
+    /// Targets that `cargo test --workspace` builds. Needs the resolved graph.
+    pub(crate) fn tested_targets(&self) -> Vec<Target> {
+        let mut targets = Vec::new();
+        for package in list(&self.0["packages"]).iter().filter(|it| it["source"].is_null()) {
+            let features = self.features(&string(&package["name"]));
+            let tested = |target: &&Value| {
+                let required = list(&target["required-features"]);
+                target["test"] == true && required.iter().all(|it| features.contains(&string(it)))
+            };
+            let mut folder = PathBuf::from(string(&package["manifest_path"]));
+            folder.pop();
+            targets.extend(list(&package["targets"]).iter().filter(tested).map(|target| Target {
+                package: string(&package["name"]),
+                kind: string(&target["kind"][0]),
+                name: string(&target["name"]),
+                source: string(&target["src_path"]).into(),
+                folder: folder.clone(),
+            }));
+        }
+        targets
     }
 
     /// Version of a package in the dependency graph, and the folder of its sources. `None` if it is

@@ -22,7 +22,7 @@ const PYTHON: &[(&str, &[&str])] = &[
     ("localstripe", &["localstripe==1.15.10", "aiohttp==3.14.5", "python-dateutil==2.9.0.post0"]),
     ("standardwebhooks", &["standardwebhooks==1.1.0"]),
     ("aiosmtpd", &["aiosmtpd==1.4.6", "atpublic==9.0.0", "attrs==26.1.0"]),
-    ("moto", &["moto[s3]==5.2.7", "flask", "flask-cors"]),
+    ("moto", &["moto[s3]==5.2.7", "flask==3.1.3", "flask-cors==6.0.5"]),
 ];
 
 /// Python environments for checks that are run by hand.

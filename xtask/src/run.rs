@@ -93,7 +93,8 @@ pub(crate) fn output(program: &str, args: &[&str]) -> Result<String> {
     String::from_utf8(output.stdout).context("a program printed something that is no text")
 }
 
-fn shown(command: &Command) -> String {
+/// Returns a command as a person would type it.
+pub(crate) fn shown(command: &Command) -> String {
     let program = std::path::Path::new(command.get_program()).file_name();
     let parts = program.into_iter().chain(command.get_args());
     parts.map(|part| part.to_string_lossy().into_owned()).collect::<Vec<_>>().join(" ")

@@ -12,6 +12,7 @@ use serde_json::Value;
 use crate::build::{self, Profile};
 use crate::metadata::Metadata;
 use crate::run;
+use crate::skips::{self, Skip};
 
 const FOLDER: &str = "web";
 /// Folder for the built apps, which `node/build.rs` embeds.
@@ -42,14 +43,10 @@ fn make() -> Result<()> {
     SOURCE_CHECKS.iter().chain(&["build"]).try_for_each(|script| npm(&["run", script]))
 }
 
-/// Runs all parts, also after one has failed. They are skipped without Node, but not in CI.
+/// Runs all parts, also after one has failed. They are skipped without Node, which fails CI.
 fn check(parts: &[fn() -> Result<()>]) -> Result<()> {
     if let Err(why) = has_node() {
-        if is_ci() {
-            return Err(why);
-        }
-        eprintln!("xtask: skipped the web apps: {why:#}");
-        return Ok(());
+        return skip("the checks of the web apps", &format!("{why:#}"));
     }
     packages()?;
     let results: Vec<_> = parts.iter().map(|part| part()).collect();
@@ -82,25 +79,23 @@ fn check_bundle() -> Result<()> {
     in_browser("essentials")
 }
 
-/// Runs an npm script that needs a browser. It is skipped without one, but not in CI.
+/// Runs an npm script that needs a browser. It is skipped without one, which fails CI.
 fn in_browser(script: &str) -> Result<()> {
     let named = std::env::var_os("CHROMIUM").is_some();
-    if !named && !is_ci() && !run::works("chromium", &["--version"]) {
-        eprintln!("xtask: skipped `npm run {script}`: `cargo xtask prepare` installs Chromium");
-        return Ok(());
+    if !named && !run::works("chromium", &["--version"]) {
+        return skip(&format!("npm run {script}"), "no Chromium: `cargo xtask peers` installs it");
     }
     npm(&["run", script])
 }
 
-fn is_ci() -> bool {
-    std::env::var("CI").is_ok_and(|ci| ci == "true")
+fn skip(name: &str, why: &str) -> Result<()> {
+    skips::report(&[Skip { name: name.to_owned(), why: why.to_owned() }])
 }
 
 /// Generates the TypeScript types of the API. `how` has further arguments for the generator.
 fn schema(how: &[&str]) -> Result<()> {
     let Some(document) = document()? else {
-        eprintln!("xtask: fdnode is not built, so the types of its API stay as they are");
-        return Ok(());
+        return skip("the types of the API", "fdnode is not built");
     };
     npm(&[&["run", "schema", "--", &*document], how].concat())
 }
