@@ -79,7 +79,9 @@ pub(crate) fn package(profile: Profile) -> Result<()> {
 fn put_manual(from: &Path, to: &Path) -> Result<()> {
     for entry in fs::read_dir(from).with_context(|| from.display().to_string())? {
         let entry = entry?;
-        if entry.path().extension().is_some_and(|extension| extension == "md") {
+        if entry.path().is_dir() {
+            put_manual(&entry.path(), &to.join(entry.file_name()))?;
+        } else if entry.path().extension().is_some_and(|extension| extension == "md") {
             put(&entry.path(), &to.join(entry.file_name()), 0o644)?;
         }
     }
