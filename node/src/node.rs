@@ -298,7 +298,6 @@ impl Node {
             let wait = catch_up::wait(self.city.applied(), |step| self.city.read_barrier(step));
             ended.run_until_cancelled(wait).await;
         }
-        self.threads.iter().for_each(Threads::note_caught_up);
         match port.open().with_context(|| format!("cannot listen on {}", self.http)) {
             Ok(listener) => spawn(&self.tasks, server(listener, self.stop.clone())),
             Err(error) => {

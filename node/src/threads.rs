@@ -2,7 +2,7 @@
 //!
 //! | threads | work | priority |
 //! |---|---|---|
-//! | log | heartbeats, log entries, state changes | higher if the cores are full, else lower |
+//! | log | heartbeats, log entries, state changes | higher |
 //! | program | requests, connections, tasks of the leader | normal |
 //! | long reads | searches, lists, exports, the search index | lower |
 //! | passwords | hashes | idle time only |
@@ -10,10 +10,6 @@
 //! A search uses a thread for some milliseconds. Sixteen searches at once on the threads of the log
 //! would delay the leader's heartbeats, and the city would elect another leader.
 
-mod idle;
-mod log_priority;
-
-use log_priority::{LogPriority, PriorityThread};
 use std::future::Future;
 use std::io;
 use std::num::NonZero;
@@ -32,8 +28,8 @@ use tokio_util::task::AbortOnDropHandle;
 /// Number of threads for the city's log. More have no use, and with only one a large log entry
 /// would delay the heartbeats.
 const OF_THE_LOG: std::ops::RangeInclusive<usize> = 2..=4;
-/// Priority of the threads for the city's log while the cores are full, from 0 to 99. Equals
-/// `nice` -5, which gives three times the CPU time of a normal thread.
+/// Priority of the threads for the city's log, from 0 to 99. Equals `nice` -5, which gives
+/// three times the CPU time of a normal thread.
 const HIGHER: u8 = 60;
 /// Priority of normal threads, from 0 to 99. Equals `nice` 0.
 const USUAL: u8 = 48;
@@ -52,13 +48,11 @@ const END_WITHIN: Duration = Duration::from_secs(5);
 #[derive(Debug)]
 pub(crate) struct Threads {
     runtime: Option<Runtime>,
-    /// Adapts the priority of the log's threads. `None` for other groups.
-    priority: Option<PriorityThread>,
 }
 
 impl Threads {
     /// Creates the threads for the city's log: they exchange log entries with the other nodes and
-    /// apply them. Entries are applied with a low priority until [`Self::note_caught_up`].
+    /// apply them.
     ///
     /// # Errors
     /// If the system provides no threads.
@@ -69,20 +63,17 @@ impl Threads {
         // priority of its creator.
         let started = AtomicUsize::new(0);
         let is_worker = move || started.fetch_add(1, Ordering::Relaxed) < workers;
-        let priority = Arc::new(LogPriority::default());
-        let (at_start, at_stop) = (Arc::clone(&priority), Arc::clone(&priority));
         let (note_start, starts) = mpsc::channel();
         let mut threads = Builder::new_multi_thread();
         threads.worker_threads(workers).thread_name("log");
-        threads.on_thread_stop(move || at_stop.leave()).on_thread_start(move || {
+        threads.on_thread_start(move || {
             set_nice(if is_worker() { HIGHER } else { USUAL });
-            at_start.enter();
             let _ = note_start.send(()); // nobody waits for the blocking threads
         });
         let runtime = Some(threads.enable_all().build()?);
         // Otherwise an early blocking thread could take the priority of a non-blocking one.
         starts.iter().take(workers).for_each(drop);
-        Ok(Self { runtime, priority: Some(priority.follow_load()?) })
+        Ok(Self { runtime })
     }
 
     /// Creates the threads for long reads. One core stays free if there are several.
@@ -96,17 +87,12 @@ impl Threads {
             .max_blocking_threads(BLOCKING)
             .thread_name("long-reads")
             .on_thread_start(|| set_nice(LOWER));
-        Ok(Self { runtime: Some(threads.enable_all().build()?), priority: None })
+        Ok(Self { runtime: Some(threads.enable_all().build()?) })
     }
 
     /// Handle for starting work on the threads of this group.
     pub(crate) fn handle(&self) -> &Handle {
         self.runtime.as_ref().expect("taken only when this is gone").handle()
-    }
-
-    /// Ends the low priority of the threads that apply entries, since clients now wait for them.
-    pub(crate) fn note_caught_up(&self) {
-        self.priority.iter().for_each(PriorityThread::note_caught_up);
     }
 
     /// Stops the threads and waits until they have released everything, such as open files.
@@ -157,14 +143,6 @@ impl LongReads {
         &self,
         work: impl Future<Output = T> + Send + 'static,
     ) -> Option<T> {
-        let is_one_of_several = self.places.available_permits() + 1 < LONG_READS;
-        let work = async move {
-            // The system lets a busy thread run for milliseconds, even if its priority is lower.
-            if is_one_of_several {
-                std::thread::yield_now();
-            }
-            work.await
-        };
         finished(AbortOnDropHandle::new(self.threads.spawn(work))).await
     }
 
@@ -238,12 +216,7 @@ mod tests {
         // A higher priority requires a permission that some machines do not give.
         let of_the_log = log.handle().spawn(async { nice() }).await.unwrap();
         assert!([usual, -5].contains(&of_the_log), "{of_the_log}");
-        log.note_caught_up();
-        let mut blocks = log.handle().spawn_blocking(nice).await.unwrap();
-        // Another thread ends the low priority of the start.
-        while blocks == 10 && usual != 10 {
-            blocks = log.handle().spawn_blocking(nice).await.unwrap();
-        }
+        let blocks = log.handle().spawn_blocking(nice).await.unwrap();
         assert!([usual, 0].contains(&blocks), "a blocking thread has the priority {blocks}");
         reads.end().await;
         assert_eq!(long.run(async {}).await, None, "they have ended");

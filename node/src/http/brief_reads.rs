@@ -16,11 +16,6 @@ use std::time::{Duration, Instant};
 
 /// Share of the time of the threads for requests that brief reads may use, in percent.
 const SHARE_PERCENT: u64 = 75;
-/// Duration of a read after which its thread yields, while clients send writes. After a shorter
-/// read, yielding would delay the next read by many times its duration.
-const YIELD_AFTER: Duration = Duration::from_micros(200);
-/// Time after a write for which further writes are expected.
-const WRITES_FOR: Duration = Duration::from_millis(250);
 /// Time for which brief reads may use their share in advance.
 const IN_ADVANCE: Duration = Duration::from_millis(10);
 /// Longest time that is counted for one read. A longer one was interrupted by the system.
@@ -40,8 +35,6 @@ struct Budget {
     threads: u64,
     /// Moment up to which the reads so far have used their share.
     used_until: AtomicU64,
-    /// Moment up to which writes are expected.
-    writes_until: AtomicU64,
 }
 
 fn nanoseconds(time: Duration) -> u64 {
@@ -52,13 +45,7 @@ impl BriefReads {
     /// Creates an unused budget for the threads of the current runtime.
     pub(crate) fn new() -> Self {
         let threads = tokio::runtime::Handle::current().metrics().num_workers() as u64;
-        let (used_until, writes_until) = Default::default();
-        Self(Arc::new(Budget { began: Instant::now(), threads, used_until, writes_until }))
-    }
-
-    /// Records the start of a request that may change something.
-    pub(super) fn note_write(&self, now: Instant) {
-        self.0.writes_until.store(self.moment(now + WRITES_FOR), Ordering::Relaxed);
+        Self(Arc::new(Budget { began: Instant::now(), threads, used_until: AtomicU64::new(0) }))
     }
 
     /// Runs a read on this thread if it is brief, and otherwise on the threads for long reads.
@@ -77,9 +64,6 @@ impl BriefReads {
             let factor = if matches!(answer, Ok(None)) { GIVEN_UP_FACTOR } else { 1 };
             let took = began.elapsed();
             self.spend(began, took.min(LONGEST) * factor);
-            if self.should_yield(began, took) {
-                std::thread::yield_now(); // threads that store a write may wait for this core
-            }
             if let Some(answer) = answer? {
                 return Ok(answer);
             }
@@ -94,10 +78,6 @@ impl BriefReads {
 
     fn has_time(&self, now: Instant) -> bool {
         self.0.used_until.load(Ordering::Relaxed) <= self.moment(now + IN_ADVANCE)
-    }
-
-    fn should_yield(&self, began: Instant, took: Duration) -> bool {
-        took >= YIELD_AFTER && self.moment(began) < self.0.writes_until.load(Ordering::Relaxed)
     }
 
     fn spend(&self, began: Instant, took: Duration) {
@@ -115,13 +95,10 @@ mod tests {
 
     /// Offers the budget one read after another for a second, each of 100 µs. Returns the percentage
     /// of the reads that it allows.
-    fn allowed_percent(with_writes: bool) -> u64 {
+    fn allowed_percent() -> u64 {
         let (reads, took) = (BriefReads::new(), Duration::from_micros(100));
         let mut allowed = 0;
         for now in (0..10_000_u32).map(|step| reads.0.began + step * took) {
-            if with_writes {
-                reads.note_write(now);
-            }
             if reads.has_time(now) {
                 reads.spend(now, took);
                 allowed += 1;
@@ -131,20 +108,8 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn brief_reads_get_the_same_share_of_the_time_with_and_without_writes() {
-        assert_eq!(allowed_percent(false), SHARE_PERCENT);
-        assert_eq!(allowed_percent(true), SHARE_PERCENT);
-    }
-
-    #[tokio::test]
-    async fn thread_yields_only_after_a_slow_read_shortly_after_a_write() {
-        let reads = BriefReads::new();
-        let now = reads.0.began;
-        assert!(!reads.should_yield(now, YIELD_AFTER));
-        reads.note_write(now);
-        assert!(reads.should_yield(now, YIELD_AFTER));
-        assert!(!reads.should_yield(now, YIELD_AFTER / 2));
-        assert!(!reads.should_yield(now + WRITES_FOR, YIELD_AFTER));
+    async fn brief_reads_get_their_share_of_the_time() {
+        assert_eq!(allowed_percent(), SHARE_PERCENT);
     }
 
     #[tokio::test]

@@ -77,9 +77,6 @@ pub(super) async fn frame(
     let matched = request.extensions().get::<MatchedPath>().cloned();
     let route = matched.as_ref().map(MatchedPath::as_str);
     let (method, uri) = (request.method().clone(), request.uri().clone());
-    if !method.is_safe() {
-        frame.parts.brief_reads.note_write(started);
-    }
 
     let (request, rest) = drain_body::lend(request);
     let deadline = if route == Some(POLL_ROUTE) { POLL_DEADLINE } else { DEADLINE };
