@@ -2,7 +2,7 @@
 //! a node. `cargo xtask compat` compares them with those of the last release.
 
 use crate::http;
-use crate::metrics::Metrics;
+use node_process::metrics::Metrics;
 use std::io::{self, Write};
 
 /// Prints the OpenAPI document and all metrics with their labels, as one JSON value.

@@ -1,10 +1,6 @@
 //! Creates (founds) the city in the log of a new group of nodes. Every leader proposes the first
 //! entry, and only one such entry is accepted.
 
-use crate::contacts::Contacts;
-use crate::leader::begin_at_newest;
-use crate::passwords::Passwords;
-use crate::vault::CityKeys;
 use cluster_config::Config;
 use domain::account::SignUp;
 use domain::city::{FoundCity, Rules};
@@ -12,6 +8,10 @@ use domain::ids::{AccountId, CityNumber};
 use domain::money::Money;
 use domain::position::Position;
 use domain::{Actor, Command, Proposal, Rejection, Verdict};
+use node_leader::begin_at_newest;
+use node_people::contacts::Contacts;
+use node_people::passwords::Passwords;
+use node_people::vault::CityKeys;
 use raft::{CityHandle, ProposeError};
 use std::time::Duration;
 use tokio_util::sync::CancellationToken;

@@ -5,44 +5,20 @@
 //! handler of a request either proposes a change with `raft::CityHandle::propose` or reads from the
 //! database with `storage`.
 
+mod background;
 pub mod backup;
 mod catch_up;
-mod clock;
-mod contacts;
 pub mod contract;
-mod derived;
-mod eta;
 mod founding;
-mod gateways;
 mod http;
-mod key_check;
-mod leader;
-mod live;
-pub mod logs;
-mod maps;
-mod metrics;
 #[cfg(feature = "mutants")]
 pub mod mutant;
 pub mod node;
-mod notices;
-mod passwords;
-mod pictures;
-mod pings;
-mod plans;
-mod private;
-mod reconcile;
+mod peers;
+mod progress;
 pub mod restoring;
-mod roads;
-pub mod sandbox;
-mod secrets;
 mod settings;
-pub mod signature;
-mod sinks;
-mod tasks;
-mod threads;
-mod tokens;
-mod tracking;
-mod vault;
-mod webhooks;
 
-pub use private::keep_private;
+pub use node_payments::{sandbox, signature};
+pub use node_process::logs;
+pub use node_process::private::keep_private;

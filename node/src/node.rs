@@ -1,45 +1,39 @@
-//! Starts and stops a node. This is the only place that creates and connects its parts.
+//! Starts and stops a node. This is the only place that creates its parts. `background.rs` starts
+//! their tasks.
 
-use crate::backup::{Backup, BackupState};
-use crate::clock::Clock;
-use crate::contacts::Contacts;
-use crate::derived::Follower;
-use crate::derived::kitchens::Kitchens;
-use crate::derived::menu_indexer::MenuIndexer;
-use crate::derived::names::Names;
-use crate::eta::{Eta, Learner};
-use crate::gateways::Gateway;
-use crate::http::{BriefReads, CityDescription, Hosting, Limits, SavedStateHash, UploadQuota};
-use crate::leader::{LeaderContext, run_while_leading};
-use crate::live::{Announcer, LiveHub};
-use crate::maps::CityMap;
-use crate::metrics::Metrics;
-use crate::notices::Providers;
-use crate::passwords::Passwords;
-use crate::pictures::Pictures;
-use crate::pings::Pings;
-use crate::plans::{PlanBoard, fetch_suggestions};
-use crate::roads::{CityRoads, RoadKeeper};
-use crate::tasks::{spawn, spawn_if_some};
-use crate::threads::{LongReads, Threads};
-use crate::tokens::Tokens;
-use crate::tracking::{Tracking, TrackingKeeper};
-use crate::vault::{CityKeys, KeyReplicator, People, Vault};
-use crate::webhooks::Sender;
-use crate::{backup, catch_up, founding, http, key_check, secrets, settings};
+pub use crate::progress::DerivedProgress;
+
+use crate::background::{back_up, desk, follow, found_and_lead, load_roads};
+use crate::http::{AppState, BriefReads, Limits, NodeParts, SavedStateHash, UploadQuota};
+use crate::{backup, catch_up, founding, http, settings};
 use anyhow::Context;
 use api::server::{ClosedPort, serve};
-use axum::extract::FromRef;
 use cluster_config::Config;
-use domain::city::FoundCity;
 use domain::ids::CityNumber;
-use domain::money::Money;
 use geo_index::Couriers;
+use node_derived::eta::Eta;
+use node_derived::lists::kitchens::Kitchens;
+use node_derived::maps::CityMap;
+use node_derived::menu_indexer::MenuIndexer;
+use node_derived::names::Names;
+use node_derived::plans::PlanBoard;
+use node_live::hub::LiveHub;
+use node_live::pings::Pings;
+use node_live::roads::CityRoads;
+use node_live::tracking::Tracking;
+use node_people::contacts::Contacts;
+use node_people::key_check;
+use node_people::passwords::Passwords;
+use node_people::pictures::Pictures;
+use node_people::vault::{CityKeys, People, Vault};
+use node_process::backup_state::BackupState;
+use node_process::clock::Clock;
+use node_process::metrics::Metrics;
+use node_process::secrets;
+use node_process::tasks::{spawn, spawn_if_some};
+use node_process::threads::{LongReads, Threads};
 use raft::{CityHandle, WallClock};
-use search::MenuIndex;
-use std::borrow::Borrow;
 use std::net::SocketAddr;
-use std::ops::Deref;
 use std::sync::Arc;
 use std::time::Duration;
 use storage::Reader;
@@ -51,108 +45,6 @@ use tokio_util::task::TaskTracker;
 /// Timeout for running requests when the node stops.
 const DRAIN: Duration = Duration::from_secs(10);
 
-/// Delay after the first failed attempt to create the group of nodes that share one log. It doubles
-/// each time.
-const FOUNDING_PAUSE: Duration = Duration::from_millis(25);
-/// Longest delay between two attempts to create the group of nodes that share one log.
-const FOUNDING_PAUSE_MOST: Duration = Duration::from_millis(400);
-
-/// Everything that request handlers can use. A handler lists the fields of [`NodeParts`] that it
-/// needs as its parameters. Each request clones the state several times, so it is one pointer.
-///
-/// The parts are behind a trait object. Otherwise the compiler proves many times for each route
-/// that all of them are `Send`, which takes a third of this crate's build.
-#[derive(Clone)]
-pub(crate) struct AppState(Arc<dyn Borrow<NodeParts> + Send + Sync>);
-
-impl Deref for AppState {
-    type Target = NodeParts;
-
-    fn deref(&self) -> &NodeParts {
-        (*self.0).borrow()
-    }
-}
-
-/// Defines [`NodeParts`], and lets handlers extract each of its fields from an [`AppState`].
-macro_rules! node_parts {
-    ($(pub $name:ident: $part:ty,)*) => {
-        /// The parts of a running node. Each is cheap to clone.
-        pub(crate) struct NodeParts {
-            $(pub $name: $part,)*
-        }
-
-        $(impl FromRef<AppState> for $part {
-            fn from_ref(state: &AppState) -> Self {
-                Clone::clone(&state.$name)
-            }
-        })*
-    };
-}
-
-node_parts! {
-    pub city: CityHandle,
-    pub reader: Reader,
-    pub number: CityNumber,
-    pub facts: Arc<CityFacts>,
-    pub about: CityDescription,
-    pub vault: Vault,
-    pub contacts: Contacts,
-    pub tokens: Tokens,
-    pub passwords: Passwords,
-    pub limits: Limits,
-    pub uncounted: UploadQuota,
-    pub kitchens: Arc<Kitchens>,
-    pub eta: Arc<Eta>,
-    pub couriers: Arc<Couriers>,
-    pub menus: MenuIndex,
-    pub map: CityMap,
-    pub roads: CityRoads,
-    pub names: Names,
-    pub reached: watch::Receiver<u64>,
-    pub pings: Pings,
-    pub tracking: Tracking,
-    pub plans: PlanBoard,
-    pub pictures: Pictures,
-    pub webhooks: Sender,
-    pub live: LiveHub,
-    pub providers: Providers,
-    pub gateway: Gateway,
-    pub clock: Clock,
-    pub metrics: Metrics,
-    pub kept_hash: SavedStateHash,
-    pub long_reads: LongReads,
-    pub brief_reads: BriefReads,
-    pub hosting: Arc<Hosting>,
-    pub backup: BackupState,
-}
-
-/// Facts about the city that never change while the node runs.
-#[derive(Clone, Debug)]
-pub(crate) struct CityFacts {
-    /// Number of the city. The first two bytes of all its ids contain it.
-    pub city_number: CityNumber,
-    /// Short name of the city.
-    pub slug: String,
-    /// Currency of all amounts.
-    pub currency: String,
-    /// IANA time zone of opening hours and dates.
-    pub time_zone: String,
-    /// Language of menus and messages for people whose own language is not available.
-    pub language: String,
-    /// Parts of this node that must not be used in production, such as a simulated payment gateway.
-    /// `/ready` lists them.
-    pub test_only: Vec<String>,
-    /// Area that the city serves. `None` if the configuration names no file.
-    pub boundary: Option<cluster_config::Boundary>,
-}
-
-impl CityFacts {
-    /// Converts an amount of money to the form in which the API returns it.
-    pub(crate) fn money(&self, amount: Money) -> api::wire::Money {
-        api::wire::Money::of(amount, &self.currency)
-    }
-}
-
 /// A running node.
 #[derive(Debug)]
 pub struct Node {
@@ -163,42 +55,6 @@ pub struct Node {
     /// Threads for the city's log, and threads for long reads.
     threads: [Threads; 2],
     progress: DerivedProgress,
-}
-
-/// Progress of the data that a node derives from its log in the background. A copy keeps the node's
-/// files open.
-#[derive(Clone, Debug)]
-pub struct DerivedProgress {
-    lists: watch::Receiver<u64>,
-    kitchens: Arc<Kitchens>,
-    live: LiveHub,
-    people: People,
-}
-
-impl DerivedProgress {
-    fn of(parts: &AppState) -> Self {
-        Self {
-            lists: parts.reached.clone(),
-            kitchens: Arc::clone(&parts.kitchens),
-            live: parts.live.clone(),
-            people: parts.vault.people().clone(),
-        }
-    }
-
-    /// Index of the last log entry that lists and event streams include.
-    pub fn reached(&self) -> u64 {
-        self.live.head().index.min(*self.lists.borrow())
-    }
-
-    /// Index of the last log entry that searches include.
-    pub fn searchable(&self) -> u64 {
-        *self.kitchens.searchable.borrow()
-    }
-
-    /// Whether the node still asks other nodes for the encryption keys of some people.
-    pub fn lacks_keys(&self) -> bool {
-        !self.people.missing(1).is_empty()
-    }
 }
 
 impl Node {
@@ -239,7 +95,7 @@ impl Node {
         let (reached, reached_so_far) = watch::channel(0);
         let vault = Vault::new(keys.clone(), people);
         let (eta, clock) = (Arc::new(Eta::new(&kitchens, &roads)), Clock::of(&city, clock));
-        let parts = AppState(Arc::new(NodeParts {
+        let parts = AppState::new(NodeParts {
             pings: Pings::new(Arc::clone(&couriers), metrics.clone(), tracking.clone()),
             tracking,
             plans: PlanBoard::new(config.dispatch, (&couriers, &roads, &eta, &clock)),
@@ -274,11 +130,11 @@ impl Node {
             brief_reads: BriefReads::new(),
             hosting: Arc::new(settings::hosting(&config)),
             backup: BackupState::default(),
-        }));
+        });
         let (desk, backup) = (desk(&parts, &config), back_up(&parts, &config, &city_key)?);
         let (router, http) = (router(&parts, &config)?, port.address()?);
         let (tasks, progress) = (TaskTracker::new(), DerivedProgress::of(&parts));
-        spawn_if_some(&tasks, RoadKeeper::of(&config, &parts).map(|it| it.run(stop.clone())));
+        load_roads(&parts, &config, &tasks, &stop);
         follow(parts, indexer, reached, &tasks, &stop);
         found_and_lead(&config, found, desk, backup, &tasks, &stop);
         spawn_if_some(&tasks, https.clone().map(|https| https.follow_files(stop.clone())));
@@ -351,32 +207,6 @@ impl Node {
     }
 }
 
-/// Starts the tasks that process new events: they update the data in memory, send events to open
-/// streams, and exchange keys, positions and waiting places with other nodes.
-fn follow(
-    parts: AppState,
-    indexer: MenuIndexer,
-    reached: watch::Sender<u64>,
-    tasks: &TaskTracker,
-    stop: &CancellationToken,
-) {
-    let announcer = Announcer {
-        reader: parts.reader.clone(),
-        city: parts.city.clone(),
-        facts: Arc::clone(&parts.facts),
-        live: parts.live.clone(),
-    };
-    let follower = Follower::of(&parts, indexer, reached);
-    spawn(tasks, announcer.run(stop.clone()));
-    spawn(tasks, follower.run(parts.long_reads.clone(), stop.clone()));
-    spawn(tasks, Learner::of(&parts, stop.clone()).run(parts.long_reads.clone()));
-    let (city, reader) = (parts.city.clone(), parts.reader.clone());
-    spawn(tasks, parts.pings.clone().run(city, reader, parts.long_reads.clone(), stop.clone()));
-    spawn(tasks, TrackingKeeper::of(&parts).run(stop.clone()));
-    spawn(tasks, fetch_suggestions(parts.clone(), stop.clone()));
-    spawn(tasks, KeyReplicator { parts }.run(stop.clone()));
-}
-
 /// Opens the database. Returns its only writer, and a reader that can be cloned.
 fn store(config: &Config) -> anyhow::Result<(storage::Writer, Reader)> {
     let dir = &config.node.data_dir;
@@ -393,43 +223,6 @@ fn people(config: &Config, keys: &CityKeys, reader: Reader) -> anyhow::Result<Pe
         .with_context(|| format!("opening {}", file.display()))?;
     key_check::before_start(keys, &people, &reader)?;
     Ok(people)
-}
-
-/// Creates the tasks that write the backup. `None` if no place is configured.
-fn back_up(
-    parts: &AppState,
-    config: &Config,
-    city_key: &[u8; 32],
-) -> anyhow::Result<Option<Backup>> {
-    let of = backup::BackupContext {
-        city: parts.city.clone(),
-        reader: parts.reader.clone(),
-        people: parts.vault.people().clone(),
-        metrics: parts.metrics.clone(),
-        state: parts.backup.clone(),
-        long_reads: parts.long_reads.clone(),
-    };
-    Backup::new(config, city_key, of)
-}
-
-/// Collects everything that the leader's tasks need.
-fn desk(parts: &AppState, config: &Config) -> LeaderContext {
-    LeaderContext {
-        city: parts.city.clone(),
-        reader: parts.reader.clone(),
-        couriers: Arc::clone(&parts.couriers),
-        plans: parts.plans.clone(),
-        gateway: parts.gateway.clone(),
-        providers: parts.providers.clone(),
-        webhooks: parts.webhooks.clone(),
-        sink: settings::sink(config),
-        vault: parts.vault.clone(),
-        facts: Arc::clone(&parts.facts),
-        reconcile_s: config.payments.reconcile_s,
-        keep_days: config.feed.keep_days,
-        clock: parts.clock.clone(),
-        metrics: parts.metrics.clone(),
-    }
 }
 
 fn router(parts: &AppState, config: &Config) -> anyhow::Result<axum::Router> {
@@ -450,40 +243,4 @@ fn maps(config: &Config) -> anyhow::Result<(Arc<Couriers>, Arc<Kitchens>, Tracki
     let couriers = Arc::new(Couriers::new(area));
     let tracking = Tracking::new(config.tracking, config.dispatch.simulated_speed, area, &couriers);
     Ok((couriers, Arc::new(kitchens), tracking))
-}
-
-/// Starts the tasks that found the city, and those that work while this node is the leader.
-fn found_and_lead(
-    config: &Config,
-    found: Vec<FoundCity>,
-    desk: LeaderContext,
-    backup: Option<Backup>,
-    tasks: &TaskTracker,
-    stop: &CancellationToken,
-) {
-    let city = desk.city.clone();
-    spawn(tasks, founding::run(found, city.clone(), stop.clone()));
-    spawn(tasks, run_while_leading(desk, stop.clone()));
-    spawn_if_some(tasks, backup.clone().map(|backup| backup.run(stop.clone())));
-    spawn(tasks, bootstrap(city, settings::founders(config), backup, stop.clone()));
-}
-
-/// Creates the group of nodes that share one log, together with the other nodes. Ends at once if
-/// the group exists already.
-async fn bootstrap(
-    city: CityHandle,
-    founders: Option<Vec<raft::Member>>,
-    backup: Option<Backup>,
-    stop: CancellationToken,
-) {
-    let Some(members) = founders else { return };
-    let mut pause = FOUNDING_PAUSE;
-    let objection = || Box::pin(async { backup.as_ref()?.objection_to_founding().await });
-    while let Err(error) = city.bootstrap_unless(members.clone(), objection()).await {
-        tracing::debug!(%error, "the group is not founded yet");
-        tokio::select! {
-            () = stop.cancelled() => return,
-            () = tokio::time::sleep(pause) => pause = (pause * 2).min(FOUNDING_PAUSE_MOST),
-        }
-    }
 }

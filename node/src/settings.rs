@@ -1,14 +1,6 @@
 //! Converts the configuration to the settings of each part.
 
-use crate::gateways::{Account, EmbeddedGateway, Gateway, SandboxClient, Stripe};
 use crate::http::{CityDescription, Hosting, NodeUrls};
-use crate::node::CityFacts;
-use crate::notices::{Language, Providers};
-use crate::secrets;
-use crate::sinks::Nats;
-use crate::tokens::Tokens;
-use crate::vault::CityKeys;
-use crate::webhooks::Sender;
 use anyhow::{Context, bail};
 use api::city::{CityBounds, CityPayment};
 use api::server::{
@@ -19,6 +11,14 @@ use api::version::VERSION;
 use cluster_config::{Config, NoticeAdapter};
 use domain::ids::CityNumber;
 use geo_index::{Area, MAX_HALF_SIDE_M};
+use node_outbound::notices::{Language, Providers};
+use node_outbound::sinks::Nats;
+use node_outbound::webhooks::Sender;
+use node_payments::gateways::{Account, EmbeddedGateway, Gateway, SandboxClient, Stripe};
+use node_people::tokens::Tokens;
+use node_people::vault::CityKeys;
+use node_process::facts::CityFacts;
+use node_process::secrets;
 use raft::{Limits, Member, Snapshots, Timings, Tls, WallClock};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

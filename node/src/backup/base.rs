@@ -3,9 +3,9 @@
 
 use super::replay::BESIDE_NODE;
 use super::{Backup, BackupPart, ticks};
-use crate::clock;
 use anyhow::{Context, bail, ensure};
 use archive::{Archive, BaseBackup};
+use node_process::clock;
 use raft::Replay;
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,7 +1,6 @@
 //! Implements `fdnode backup`, which reads a backup without a running node. `fdctl backup` runs it.
 
 use super::{drill, places};
-use crate::secrets;
 use anyhow::{Context, bail};
 use api::version::VERSION;
 use api::wire::Time;
@@ -9,6 +8,7 @@ use archive::{Archive, CopyReport, Depth, Destination, Keys, PruneReport, Restor
 use clap::{Args, Subcommand};
 use cluster_config::Config;
 use domain::time::Timestamp;
+use node_process::secrets;
 use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;

@@ -4,10 +4,10 @@
 use super::replay;
 use super::restore::{commands, fill, members, put_keys};
 use crate::settings;
-use crate::vault::MergedKeys;
 use anyhow::{Context, ensure};
 use cluster_config::Config;
 use domain::time::Timestamp;
+use node_people::vault::MergedKeys;
 use raft::RestoredCity;
 use std::fs;
 use std::io::ErrorKind;

@@ -2,9 +2,9 @@
 //! a single node's copy is enough for a restore.
 
 use super::{Backup, BackupPart, ticks};
-use crate::clock;
 use anyhow::Context;
 use archive::{Archive, KeyCopyKind, KeyCopyOwner};
+use node_process::clock;
 use std::time::Duration;
 use tokio::time::Instant;
 

@@ -2,9 +2,9 @@
 //! time to time how far the upload is and keep all later entries, since each may lead next.
 
 use super::{Backup, BackupPart, ticks};
-use crate::clock;
 use anyhow::{Context, ensure};
 use archive::{Archive, Segment};
+use node_process::clock;
 use raft::CommittedEntries;
 use std::time::Duration;
 use tokio::time::Instant;

@@ -11,20 +11,19 @@ mod log;
 mod places;
 mod replay;
 mod restore;
-mod state;
 
 pub use commands::BackupCommand;
 pub(crate) use from_snapshot::from_snapshot;
+use node_process::backup_state::BackupPart;
 pub(crate) use restore::{FromBackup, RestoreReport, check_complete};
-use state::BackupPart;
-pub(crate) use state::BackupState;
 
-use crate::metrics::Metrics;
-use crate::threads::LongReads;
-use crate::vault::People;
 use api::version::VERSION;
 use archive::{Archive, Destination, Keys, Owner};
 use cluster_config::Config;
+use node_people::vault::People;
+use node_process::backup_state::BackupState;
+use node_process::metrics::Metrics;
+use node_process::threads::LongReads;
 use raft::CityHandle;
 use std::path::PathBuf;
 use std::sync::Arc;

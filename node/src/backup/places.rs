@@ -1,9 +1,9 @@
 //! Reads the places and keys of backups from the configuration.
 
-use crate::secrets;
 use anyhow::Context;
 use archive::{Destination, Keys, Owner};
 use cluster_config::{BackupLocation, Config};
+use node_process::secrets;
 
 /// Returns a configured backup location, with its credentials. `None` if none is configured.
 ///

@@ -2,8 +2,7 @@
 //! nodes are filled.
 
 use super::{places, replay};
-use crate::vault::MergedKeys;
-use crate::{secrets, settings};
+use crate::settings;
 use anyhow::{Context, bail, ensure};
 use api::version::VERSION;
 use archive::{Archive, BaseBackup};
@@ -13,6 +12,8 @@ use domain::ids::AccountId;
 use domain::level::RaiseLevel;
 use domain::time::Timestamp;
 use domain::{Command, Level};
+use node_people::vault::MergedKeys;
+use node_process::secrets;
 use raft::{Replay, ReplayLimit, RestoredCity};
 use std::collections::BTreeSet;
 use std::fs::{self, File, OpenOptions};

@@ -3,7 +3,7 @@
 //! It works like the macro of `utoipa_axum`, but gives all handlers the same type. Otherwise axum's
 //! services are compiled again for each handler, which takes a fifth of this crate's build time.
 
-use crate::node::AppState;
+use crate::http::AppState;
 use axum::extract::Request;
 use axum::handler::Handler;
 use axum::response::Response;

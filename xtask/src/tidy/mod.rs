@@ -5,8 +5,11 @@
 
 mod banned_words;
 mod commits;
+mod cycles;
 mod documented;
+mod folders;
 mod functions;
+mod imports;
 mod layers;
 mod length;
 mod module_docs;
@@ -27,8 +30,10 @@ use tree::Tree;
 pub(crate) fn run() -> Result<()> {
     let tree = Tree::read()?;
     let members = Metadata::members_only()?.members();
-    let checks: [(&str, Vec<String>); 13] = [
+    let checks: [(&str, Vec<String>); 15] = [
         ("layers", layers::check(&members)),
+        ("cycles", cycles::check(&tree)),
+        ("folders", folders::check(&tree)),
         ("owners", owners::check(&members)),
         ("names", names::check(&tree)),
         ("banned words", banned_words::check(&tree)),

@@ -13,7 +13,12 @@ const VAGUE_TYPES: &[&str] = &[
     "Why", "Wish", "Words", "Written",
 ];
 /// Folders that still have types with vague names. This list may only shrink.
-const VAGUE_ALLOWED_IN: &[&str] = &["search/", "node/src/derived/", "benches/src/bench/search/"];
+const VAGUE_ALLOWED_IN: &[&str] = &[
+    "search/",
+    "node/derived/src/lists/",
+    "node/derived/src/names.rs",
+    "benches/src/bench/search/",
+];
 
 pub(crate) fn check(tree: &Tree) -> Vec<String> {
     let mut violations = Vec::new();

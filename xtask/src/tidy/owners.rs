@@ -31,25 +31,31 @@ const OWNERS: &[(&str, &[&str])] = &[
     // For two services: the log between replicas, and positions of couriers between nodes.
     ("tonic", &["raft"]),
     ("tonic-prost", &["raft"]),
-    ("prost", &["raft", "node"]),
+    ("prost", &["raft", "node-live"]),
     // `api` contains the server that both programs use.
-    ("axum", &["api", "node", "directory"]),
+    ("axum", &["api", "node", "node-live", "node-payments", "directory"]),
     ("tokio-rustls", &["api"]),
-    ("argon2", &["node"]),
+    ("argon2", &["node-people"]),
     // For compressing the web apps.
     ("brotli", &["node"]),
     ("flate2", &["archive", "city-map", "node"]),
-    ("image", &["node"]),
-    ("phonenumber", &["node"]),
-    ("async-nats", &["node"]),
-    ("jsonwebtoken", &["node"]),
+    ("image", &["node", "node-people"]),
+    ("phonenumber", &["node-people"]),
+    ("async-nats", &["node", "node-outbound"]),
+    ("jsonwebtoken", &["node-people"]),
     ("object_store", &["archive"]),
     ("tar", &["archive"]),
-    ("ring", &["archive", "node", "cli", "storage"]),
-    ("prometheus-client", &["node", "directory"]),
+    (
+        "ring",
+        &["archive", "node", "node-outbound", "node-payments", "node-people", "cli", "storage"],
+    ),
+    ("prometheus-client", &["node-process", "directory"]),
     ("utoipa", &["api", "node"]),
     // `api` contains the HTTP client. Tests of the node and the tools can use it directly.
-    ("reqwest", &["api", "node", "jepsen-style-tests"]),
+    (
+        "reqwest",
+        &["api", "node", "node-outbound", "node-payments", "node-people", "jepsen-style-tests"],
+    ),
     ("geojson", &["directory", "city-map", "cli", "cluster-config"]),
     ("osmpbf", &["city-map", "cli", "roads"]),
     ("geo", &["city-map"]),
@@ -58,7 +64,7 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("opening-hours", &["cli"]),
     ("opening-hours-syntax", &["cli"]),
     // Creates certificates: in the tool for operators, and in tests of encrypted connections.
-    ("rcgen", &["api", "cli", "raft", "node"]),
+    ("rcgen", &["api", "cli", "raft", "node-people"]),
     ("clap_complete", &["cli"]),
     ("comfy-table", &["cli"]),
     ("indicatif", &["cli"]),
@@ -68,7 +74,22 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("tokio-postgres", &["benches"]),
     ("criterion", &["benches", "search", "storage"]),
     // Errors that contain only text are for programs, not for libraries.
-    ("anyhow", &["node", "directory", "cli", "jepsen-style-tests", "xtask"]),
+    (
+        "anyhow",
+        &[
+            "node",
+            "node-derived",
+            "node-live",
+            "node-outbound",
+            "node-payments",
+            "node-people",
+            "node-process",
+            "directory",
+            "cli",
+            "jepsen-style-tests",
+            "xtask",
+        ],
+    ),
 ];
 
 /// External crates that the business rules may use. None of them does I/O. The test runner is part

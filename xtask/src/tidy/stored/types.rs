@@ -6,7 +6,7 @@ use crate::tidy::source::{Source, closing_brace};
 use crate::tidy::tree::Tree;
 
 /// Folders whose types are stored or sent between nodes.
-const FOLDERS: &[&str] = &["domain/src/", "storage/src/record/", "node/src/vault/"];
+const FOLDERS: &[&str] = &["domain/src/", "storage/src/record/", "node/people/src/vault/"];
 /// Files that convert text to commands for tests. Their types are not stored.
 const SCRIPTS: &[&str] = &["domain/src/script.rs", "domain/src/script/"];
 

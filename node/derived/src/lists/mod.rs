@@ -1,0 +1,12 @@
+//! Restaurants in memory, prepared for lists and searches.
+
+pub mod cards;
+pub mod door;
+pub mod kitchens;
+pub(crate) mod offers;
+pub mod opening;
+pub(crate) mod pace;
+pub mod pieces;
+pub mod stars;
+mod table;
+pub mod trip;

@@ -1,0 +1,98 @@
+//! Runs the planner in rounds, on a thread outside of the async runtime, and proposes its commands.
+
+use super::TICK;
+use super::roster::Roster;
+use crate::LeaderContext;
+use dispatch::fleet::Fleet;
+use domain::{Command, Verdict};
+use futures_util::future::join_all;
+use node_process::metrics::PlanningRound;
+use std::time::{Duration, Instant};
+use tokio::task::JoinError;
+use tokio_util::sync::CancellationToken;
+
+/// Time between two rounds of planning while no new log entries arrive. Planning must go on, since
+/// couriers move and planned offers become due.
+const QUIET_TICK: Duration = Duration::from_secs(1);
+/// Longest search for a better plan in one round.
+const SEARCH_FOR: Duration = Duration::from_millis(50);
+/// The pause after a round is at least this many times as long as the round, so that planning takes
+/// at most a quarter of one core.
+const REST_FACTOR: u32 = 3;
+/// Longest time that a new leader waits to apply the log entries of earlier leaders. Then it plans
+/// deliveries with the data that it has.
+const CAUGHT_UP_WITHIN: Duration = Duration::from_secs(5);
+/// Longest pause after a round, even if that exceeds the share of a core: couriers wait for offers.
+const LONGEST_REST: Duration = Duration::from_secs(1);
+
+/// Plans deliveries in repeated rounds until `stop` is cancelled.
+///
+/// # Errors
+/// If a round has panicked.
+pub(super) async fn run(desk: &LeaderContext, stop: &CancellationToken) -> Result<(), JoinError> {
+    // The first round looks for couriers with work, so it needs the entries of earlier leaders.
+    stop.run_until_cancelled(desk.city.read_barrier(CAUGHT_UP_WITHIN)).await;
+    let seed = desk.city.leadership().borrow().term;
+    *desk.plans.fleet().await = Some(Fleet::new(seed, desk.plans.timing()));
+    let mut roster = Roster::default();
+    let (mut pause, mut last) = (Duration::ZERO, None::<(u64, Instant)>);
+    loop {
+        tokio::select! {
+            () = stop.cancelled() => return Ok(()),
+            () = tokio::time::sleep(pause) => pause = TICK,
+        }
+        let applied = desk.city.applied();
+        if last.is_some_and(|(index, at)| index == applied && at.elapsed() < QUIET_TICK) {
+            continue;
+        }
+        let began = Instant::now();
+        last = Some((applied, began));
+        let mut fleet = desk.plans.fleet().await;
+        if fleet.as_ref().is_some_and(|fleet| roster.is_idle(desk, fleet)) {
+            continue;
+        }
+        let context = desk.clone();
+        let planned = tokio::task::spawn_blocking(move || {
+            let commands = fleet.as_mut().map(|fleet| round(&context, &mut roster, fleet));
+            (roster, commands.unwrap_or_default())
+        });
+        let commands;
+        (roster, commands) = planned.await?;
+        pause = (began.elapsed() * REST_FACTOR).clamp(TICK, LONGEST_REST);
+        join_all(commands.into_iter().map(|command| propose(desk, command))).await;
+    }
+}
+
+/// Reads open deliveries and couriers, and runs the planner once. Returns the commands that are
+/// due.
+fn round(desk: &LeaderContext, roster: &mut Roster, fleet: &mut Fleet) -> Vec<Command> {
+    let began = Instant::now();
+    let snapshot = match roster.snapshot(desk, fleet) {
+        Ok(snapshot) => snapshot,
+        Err(error) => {
+            tracing::error!(%error, "deliveries cannot be read");
+            return Vec::new();
+        }
+    };
+    let (open, couriers) = (snapshot.open.len(), snapshot.couriers.len());
+    let mut searches_since = None;
+    let has_time = || searches_since.get_or_insert_with(Instant::now).elapsed() < SEARCH_FOR;
+    let commands = fleet.plan(snapshot, desk.plans.timing(), has_time);
+    desk.plans.suggest(fleet.suggestions().clone());
+    let (took, unplanned) = (began.elapsed(), fleet.unplanned().count());
+    desk.metrics.planned(&PlanningRound { took, open, unplanned, couriers });
+    commands
+}
+
+async fn propose(desk: &LeaderContext, command: Command) {
+    let name = command.name();
+    let result = match desk.propose("dispatcher", command).await {
+        Some(Verdict::Yes { .. }) => "accepted",
+        Some(Verdict::No(_)) => "rejected",
+        None => "unknown",
+    };
+    desk.metrics.dispatched(name, result);
+    if result == "accepted" && matches!(name, "offer_delivery" | "offer_planned_delivery") {
+        desk.metrics.offers_made(1);
+    }
+}

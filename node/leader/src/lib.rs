@@ -1,0 +1,177 @@
+//! Tasks that only the leader runs. They call other systems, such as payment gateways, and propose
+//! the results as log entries.
+//!
+//! Every task finds its work in the database. So the next leader continues a task that stopped. Two
+//! leaders at the same time do no harm, because the second result for the same work is rejected.
+
+mod deadlines;
+mod deliveries;
+mod dispatcher;
+mod levels;
+mod message_ids;
+mod notifier;
+mod opening;
+mod payments;
+mod reconciler;
+mod retention;
+mod sink;
+mod webhooks;
+
+pub use levels::begin_at_newest;
+
+use domain::{Actor, Command, Cursor, Proposal, Verdict};
+use futures_util::FutureExt;
+use geo_index::Couriers;
+use node_outbound::notices::Providers;
+use node_outbound::sinks::Nats;
+use node_outbound::webhooks::Sender;
+use node_payments::gateways::Gateway;
+use node_people::vault::Vault;
+use node_process::clock::Clock;
+use node_process::facts::CityFacts;
+use node_process::metrics::Metrics;
+use raft::CityHandle;
+use std::sync::Arc;
+use std::time::Duration;
+use storage::Reader;
+use tokio::task::JoinSet;
+use tokio_util::sync::CancellationToken;
+
+/// Timeout for the result of a command that a task proposes.
+const VERDICT_WITHIN: Duration = Duration::from_secs(5);
+
+/// Everything that the leader's tasks need.
+#[derive(Clone, Debug)]
+pub struct LeaderContext {
+    /// The city's log, to which the tasks propose commands.
+    pub city: CityHandle,
+    /// Reads the database.
+    pub reader: Reader,
+    /// Positions of the couriers.
+    pub couriers: Arc<Couriers>,
+    /// Plans of the couriers.
+    pub plans: node_derived::plans::PlanBoard,
+    /// Services that send mails, text messages and push messages.
+    pub providers: Providers,
+    /// Sends webhooks.
+    pub webhooks: Sender,
+    /// Message broker that receives the event feed, if one is configured.
+    pub sink: Option<Nats>,
+    /// Decrypts contacts, addresses and secrets for sending.
+    pub vault: Vault,
+    /// Name, currency, time zone and other facts about the city, for messages and events.
+    pub facts: Arc<CityFacts>,
+    /// The payment gateway.
+    pub gateway: Gateway,
+    /// Seconds between two comparisons with the gateway's records.
+    pub reconcile_s: u32,
+    /// Clock for the tasks.
+    pub clock: Clock,
+    /// Number of days for which events are kept in the event feed.
+    pub keep_days: u32,
+    /// Metrics of this node.
+    pub metrics: Metrics,
+}
+
+impl LeaderContext {
+    /// Proposes a command in the name of the system. `None` if the result is unknown. The task then
+    /// finds the same work again later.
+    async fn propose(&self, task: &'static str, command: Command) -> Option<Verdict> {
+        let name = command.name();
+        let request_id = task.to_owned();
+        let proposal = Proposal { actor: Actor::System, request_id, command };
+        match self.city.propose(&proposal, VERDICT_WITHIN).await {
+            Ok(applied) => {
+                if let Verdict::No(why) = &applied.verdict {
+                    tracing::debug!(task, name, %why, "refused");
+                }
+                Some(applied.verdict)
+            }
+            Err(error) => {
+                tracing::debug!(task, name, %error, "no verdict");
+                None
+            }
+        }
+    }
+}
+
+impl LeaderContext {
+    /// Whether the id of this event for webhooks and message brokers contains the city's number, so
+    /// that receivers can tell the events of several cities apart. Events from the time before
+    /// feature level 2 have no number in their id, even if they are sent again.
+    fn names_city(&self, event: Cursor) -> bool {
+        let raised = self.reader.view().level().ok().flatten();
+        raised.is_some_and(|raised| message_ids::names_city(raised.level, raised.revision, event))
+    }
+
+    /// Id of an event for webhooks. It is the same if the event is sent again.
+    fn message_id(&self, event: Cursor) -> String {
+        message_ids::of_webhook(self.names_city(event).then_some(self.facts.city_number), event)
+    }
+}
+
+/// Runs the leader's tasks whenever this node is the leader, until `stop`.
+pub async fn run_while_leading(desk: LeaderContext, stop: CancellationToken) {
+    let mut leadership = desk.city.leadership();
+    loop {
+        let leads = leadership.borrow_and_update().leads;
+        let changed = if leads {
+            tracing::info!("this node is now the leader");
+            let tasks = stop.child_token();
+            let mut running = start(&desk, &tasks);
+            let changed = next_change(&mut leadership, &stop).await;
+            tasks.cancel();
+            while running.join_next().await.is_some() {}
+            tracing::info!("this node is no longer the leader");
+            changed
+        } else {
+            next_change(&mut leadership, &stop).await
+        };
+        if !changed {
+            // Waits for mails that are being sent, since the next leader would send an interrupted
+            // one again.
+            return desk.providers.idle().await;
+        }
+    }
+}
+
+/// Waits until this node becomes the leader or stops being it. Returns false if the node is
+/// shutting down.
+async fn next_change(
+    leadership: &mut tokio::sync::watch::Receiver<raft::Leadership>,
+    stop: &CancellationToken,
+) -> bool {
+    let led = leadership.borrow().leads;
+    tokio::select! {
+        () = stop.cancelled() => false,
+        changed = leadership.wait_for(|now| now.leads != led) => changed.is_ok(),
+    }
+}
+
+/// Starts all tasks of the leader. In a city that was restored and is not opened yet, only the task
+/// that raises the feature level runs.
+fn start(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
+    let mut running = JoinSet::new();
+    running.spawn(levels::run(desk.clone(), stop.clone()).boxed());
+    let (desk, stop) = (desk.clone(), stop.clone());
+    running.spawn(async move {
+        if opening::is_open(&desk, &stop).await {
+            let mut running = start_in_open_city(&desk, &stop);
+            while running.join_next().await.is_some() {}
+        }
+    });
+    running
+}
+
+fn start_in_open_city(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
+    JoinSet::from_iter([
+        deadlines::run(desk.clone(), stop.clone()).boxed(),
+        dispatcher::run(desk.clone(), stop.clone()).boxed(),
+        notifier::run(desk.clone(), stop.clone()).boxed(),
+        payments::run(desk.clone(), stop.clone()).boxed(),
+        reconciler::run(desk.clone(), stop.clone()).boxed(),
+        retention::run(desk.clone(), desk.keep_days, stop.clone()).boxed(),
+        webhooks::run(desk.clone(), stop.clone()).boxed(),
+        sink::run(desk.clone(), stop.clone()).boxed(),
+    ])
+}

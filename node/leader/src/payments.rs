@@ -1,0 +1,225 @@
+//! Sends the requests in the outbox to the payment gateway, such as the capture of a payment, and
+//! records the gateway's answers in the city's log.
+//!
+//! Each request has its own task, with longer delays after each failure. So a payment without an
+//! answer delays no other. Only the number of running calls is limited, not that of waiting tasks.
+
+use super::LeaderContext;
+use domain::Command;
+use domain::limits::{NAME_LETTERS, TOKEN_LETTERS};
+use domain::payment::{
+    DifferenceKind, GatewayAnswer, RecordDifference, RecordGatewayAnswer, Work, WorkId,
+};
+use node_payments::gateways::{GatewayJob, NoAnswer, work_name};
+use parking_lot::Mutex;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+use tokio::sync::Semaphore;
+use tokio::task::JoinSet;
+use tokio_util::sync::CancellationToken;
+
+/// Maximum number of parallel requests to the payment gateway.
+const AT_ONCE: usize = 512;
+/// Maximum number of gateway requests in progress, each with a task that retries it. Further
+/// requests stay in the outbox until a task ends.
+const KNOWN: usize = 20_000;
+/// Time for which new requests are collected, so that the outbox is read less often.
+const GATHER: Duration = Duration::from_millis(3);
+/// Delay after the first request that the gateway did not answer. It doubles each time.
+const RETRY_FIRST: Duration = Duration::from_millis(200);
+/// Longest delay between two attempts.
+const RETRY_LONGEST: Duration = Duration::from_secs(600);
+/// Delay before the gateway is asked again whether a customer has confirmed a payment. It doubles
+/// each time. Gateways also report this by webhook, so it only matters if the webhook is lost.
+const CONFIRM_FIRST: Duration = Duration::from_secs(2);
+/// Longest delay between two requests that ask the gateway whether a customer has confirmed a
+/// payment.
+const CONFIRM_LONGEST: Duration = Duration::from_secs(30);
+/// Interval for updating the metrics about requests that have no answer yet.
+const COUNT_EVERY: Duration = Duration::from_secs(1);
+
+/// Errors of the gateway that this leader has already reported to operators.
+type ReportedErrors = Arc<Mutex<BTreeSet<String>>>;
+/// Requests that have no answer yet, with the time at which this leader found them.
+type OpenRequests = Arc<Mutex<BTreeMap<WorkId, Instant>>>;
+
+pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
+    let mut applied = desk.city.applied_watch();
+    let mut counts = tokio::time::interval(COUNT_EVERY);
+    counts.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let calling = Arc::new(Semaphore::new(AT_ONCE));
+    let (open, told) = (OpenRequests::default(), ReportedErrors::default());
+    let mut tasks = JoinSet::new();
+    let mut after: Option<WorkId> = None;
+    loop {
+        let room = (KNOWN - tasks.len()).min(AT_ONCE);
+        let found = if room == 0 { Ok(Vec::new()) } else { desk.reader.outbox(after, room) };
+        let mut more = false;
+        match found {
+            Ok(works) => {
+                more = !works.is_empty();
+                for (id, work) in works {
+                    after = Some(id);
+                    open.lock().insert(id, Instant::now());
+                    let (desk, calling) = (desk.clone(), Arc::clone(&calling));
+                    let turn = GatewayTurn { desk, calling, told: Arc::clone(&told) };
+                    let (open, stop) = (Arc::clone(&open), stop.clone());
+                    tasks.spawn(async move {
+                        tokio::select! {
+                            () = stop.cancelled() => {}
+                            () = turn.see_to(id, &work) => {}
+                        }
+                        open.lock().remove(&id);
+                    });
+                }
+            }
+            Err(error) => tracing::error!(%error, "waiting payments cannot be read"),
+        }
+        if more {
+            continue;
+        }
+        tokio::select! {
+            () = stop.cancelled() => break,
+            Some(_) = tasks.join_next(), if tasks.len() >= KNOWN => {}
+            _ = counts.tick() => {
+                let open = open.lock();
+                let oldest = open.values().min().map_or(Duration::ZERO, Instant::elapsed);
+                desk.metrics.outbox(open.len(), oldest);
+            }
+            changed = applied.changed() => {
+                if changed.is_err() {
+                    break;
+                }
+                tokio::time::sleep(GATHER).await;
+            }
+        }
+        while tasks.try_join_next().is_some() {}
+    }
+    desk.metrics.outbox(0, Duration::ZERO);
+}
+
+struct GatewayTurn {
+    desk: LeaderContext,
+    calling: Arc<Semaphore>,
+    told: ReportedErrors,
+}
+
+impl GatewayTurn {
+    /// Repeats one request until the gateway's answer is recorded in the city's log. Without an
+    /// answer the result is unknown, and it is never guessed.
+    async fn see_to(&self, id: WorkId, work: &Work) {
+        let (mut wait, longest) = match work {
+            Work::Confirm { .. } => (CONFIRM_FIRST, CONFIRM_LONGEST),
+            Work::Authorize { .. }
+            | Work::Capture { .. }
+            | Work::Void { .. }
+            | Work::Refund { .. } => (RETRY_FIRST, RETRY_LONGEST),
+        };
+        loop {
+            if self.attempt(id, work).await {
+                return;
+            }
+            self.desk.metrics.gateway_retried();
+            tokio::time::sleep(self.spread(wait)).await;
+            wait = (wait * 2).min(longest);
+        }
+    }
+
+    /// Sends the request once. Returns whether it is done, so that no further attempt is needed.
+    async fn attempt(&self, id: WorkId, work: &Work) -> bool {
+        let Ok(_calling) = self.calling.acquire().await else { return true };
+        let answer = match ask(&self.desk, id, work).await {
+            Ok(Some(answer)) => answer,
+            Ok(None) => return true,
+            Err(silence) => {
+                self.desk.metrics.gateway_called(work_name(work), silence.label());
+                if silence.needs_a_person() {
+                    self.tell_operators(work, &silence).await;
+                }
+                return false;
+            }
+        };
+        self.desk.metrics.gateway_called(work_name(work), label(&answer));
+        let record = RecordGatewayAnswer { work_id: id, answer };
+        self.desk.propose("payments", Command::RecordGatewayAnswer(record)).await.is_some()
+    }
+}
+
+impl GatewayTurn {
+    /// Changes a delay by up to a quarter at random, so that requests that failed together are not
+    /// repeated at the same moment.
+    fn spread(&self, wait: Duration) -> Duration {
+        let drawn = self.desk.vault.random::<1>().map_or(128, |[drawn]| drawn);
+        wait.mul_f64(0.75 + f64::from(drawn) / 512.0)
+    }
+
+    /// Reports an error that only a person can correct, such as a wrong API key. Operators see it
+    /// in the list of differences between the gateway and the city. Each kind of error is reported
+    /// once a day, however many payments are waiting.
+    async fn tell_operators(&self, work: &Work, silence: &NoAnswer) {
+        let now = self.desk.clock.now().to_string();
+        let (day, _) = now.split_once('T').unwrap_or((&now, ""));
+        let (name, theirs) = (self.desk.gateway.name(), silence.to_string());
+        let gateway_ref = format!("{name} {day} {}: {theirs}", work_name(work));
+        if !self.told.lock().insert(gateway_ref.clone()) {
+            return;
+        }
+        tracing::error!(work = work_name(work), %silence,
+            "payments are waiting because the gateway fails");
+        let letters = |text: &str, most| text.chars().take(most).collect::<String>();
+        let difference = RecordDifference {
+            gateway_ref: letters(&gateway_ref, TOKEN_LETTERS),
+            payment_id: None,
+            kind: DifferenceKind::Refused,
+            ours: work_name(work).to_owned(),
+            theirs: letters(&theirs, NAME_LETTERS),
+        };
+        let told = self.desk.propose("payments", Command::RecordDifference(difference)).await;
+        if told.is_none() {
+            self.told.lock().remove(&gateway_ref);
+        }
+    }
+}
+
+/// Sends the request to the gateway. `None` if it was completed in the meantime, for example by a
+/// webhook.
+async fn ask(
+    desk: &LeaderContext,
+    id: WorkId,
+    work: &Work,
+) -> Result<Option<GatewayAnswer>, NoAnswer> {
+    let read = || -> Result<_, storage::Error> {
+        let view = desk.reader.view();
+        if view.work(id)?.is_none() {
+            return Ok(None);
+        }
+        let Some(payment) = view.payment(work.payment_id())? else { return Ok(None) };
+        let refund = match work {
+            Work::Refund { refund_id, .. } => view.refund(*refund_id)?,
+            Work::Authorize { .. }
+            | Work::Confirm { .. }
+            | Work::Capture { .. }
+            | Work::Void { .. } => None,
+        };
+        Ok(Some((payment, refund)))
+    };
+    let (payment, refund) = match read() {
+        Ok(Some(found)) => found,
+        Ok(None) => return Ok(None),
+        Err(error) => {
+            tracing::error!(%error, "a payment cannot be read");
+            return Err(NoAnswer::Undecided);
+        }
+    };
+    let job = GatewayJob { payment: &payment, work, refund: refund.as_deref() };
+    desk.gateway.ask(&job).await.map(Some)
+}
+
+fn label(answer: &GatewayAnswer) -> &'static str {
+    match answer {
+        GatewayAnswer::Done { .. } => "done",
+        GatewayAnswer::ActionRequired { .. } => "action_required",
+        GatewayAnswer::Declined { .. } => "declined",
+    }
+}

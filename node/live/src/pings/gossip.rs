@@ -1,0 +1,166 @@
+//! Exchanges the positions of couriers with the other nodes ten times a second.
+//!
+//! Messages may be lost. So a node repeats the positions of couriers who have stopped reporting to
+//! it, and a node that starts asks the others for all positions.
+
+use super::Pings;
+use super::message::{Layout, PositionsMessage, WireDevice};
+use bytes::Bytes;
+use domain::Level;
+use domain::time::{SECOND_MS, Timestamp};
+use geo_index::{OFFLINE_MS, Ping, PingOrigin, PingOutcome};
+use node_process::clock;
+use prost::Message;
+use raft::CityHandle;
+use std::ops::Range;
+use std::time::Duration;
+use storage::Reader;
+use tokio::sync::broadcast::error::RecvError;
+use tokio::time::MissedTickBehavior;
+
+/// Interval for sending new positions to the other nodes.
+const TICK: Duration = Duration::from_millis(100);
+/// Most positions, and most states of devices, in one message. Larger messages would keep a thread
+/// busy for more than a millisecond.
+const IN_A_MESSAGE: usize = 4_096;
+/// Number of ticks in which a node goes through all slots once, to repeat positions.
+const REPEAT_TICKS: usize = 100;
+/// Age from which a position is repeated. The successor of a younger one is still expected.
+const REPEAT_FROM_MS: i64 = 2 * SECOND_MS;
+/// Number of slots whose positions are sent in one tick to a node that asked for all.
+const ANSWER_SLOTS: usize = 8_192;
+/// Number of ticks after which a node that has started asks again for all positions.
+const ASK_TICKS: usize = 10;
+/// Number of ticks after which a node stops asking. Nodes of the first release never answer.
+const ASK_UNTIL: usize = 300;
+
+/// Task that exchanges positions with the other nodes.
+pub(super) struct Gossip {
+    pings: Pings,
+    city: CityHandle,
+    reader: Reader,
+    /// Number of ticks since the start.
+    tick: usize,
+    /// True if another node has begun to send all its positions since this one started.
+    answered: bool,
+    /// Next slot to send to a node that asked for all positions. `None` if no node waits for them.
+    answering: Option<usize>,
+}
+
+impl Gossip {
+    pub(super) fn new(pings: Pings, city: CityHandle, reader: Reader) -> Self {
+        Self { pings, city, reader, tick: 0, answered: false, answering: None }
+    }
+
+    /// Runs until the connections to the other nodes are closed.
+    pub(super) async fn run(mut self) {
+        let mut heard = self.city.datagrams();
+        let mut ticks = tokio::time::interval(TICK);
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
+        loop {
+            tokio::select! {
+                _ = ticks.tick() => self.tell().await,
+                message = heard.recv() => match message {
+                    Ok(bytes) => self.hear(bytes),
+                    // The next messages contain newer positions.
+                    Err(RecvError::Lagged(_)) => {}
+                    Err(RecvError::Closed) => return,
+                },
+            }
+            // Messages may be waiting without end, and requests need this thread too.
+            tokio::task::yield_now().await;
+        }
+    }
+
+    async fn tell(&mut self) {
+        let (now, layout, couriers) = (clock::now(), self.layout(), &*self.pings.couriers);
+        let age_ms = |ping: &Ping| now.ms_since(ping.at);
+        let slots = share(couriers.len(), self.tick);
+        let repeated = couriers.positions(slots.clone()).filter(|(ping, origin)| {
+            *origin == PingOrigin::App && (REPEAT_FROM_MS..OFFLINE_MS).contains(&age_ms(ping))
+        });
+        let asked_for = self.answering.map_or(0..0, |from| from..from + ANSWER_SLOTS);
+        let answers = self.answering.is_some();
+        self.answering = self.answering.and(Some(asked_for.end).filter(|to| *to < couriers.len()));
+        let asked_for = couriers.positions(asked_for).filter(|(ping, _)| age_ms(ping) < OFFLINE_MS);
+        let mut pings = couriers.take_unsent().chain(repeated.chain(asked_for).map(|it| it.0));
+        let devices = self.pings.devices.lock().due(slots, |slot| {
+            let mut newest = couriers.positions(slot..slot + 1);
+            newest.any(|(ping, origin)| origin == PingOrigin::App && age_ms(&ping) < OFFLINE_MS)
+        });
+        let mut devices = devices.into_iter().map(WireDevice::from);
+        let asks = !self.answered && self.tick < ASK_UNTIL && self.tick.is_multiple_of(ASK_TICKS);
+        self.tick = self.tick.wrapping_add(1);
+
+        let mut message = PositionsMessage { asks, answers, ..PositionsMessage::default() };
+        loop {
+            let count = message.put_positions(layout, now, pings.by_ref().take(IN_A_MESSAGE));
+            message.devices.extend(devices.by_ref().take(IN_A_MESSAGE));
+            if count == 0 && message.devices.is_empty() && !message.asks && !message.answers {
+                return;
+            }
+            let bytes = std::mem::take(&mut message).encode_to_vec();
+            self.pings.metrics.positions_gossiped(bytes.len());
+            self.city.tell_all(bytes.into());
+            tokio::task::yield_now().await;
+        }
+    }
+
+    /// Layout of positions that every node of the city can read.
+    fn layout(&self) -> Layout {
+        let raised = self.reader.view().level().ok().flatten();
+        match raised.is_some_and(|raised| raised.level >= Level::TWO) {
+            true => Layout::Packed,
+            false => Layout::Fields,
+        }
+    }
+
+    /// Handles a message from another node. Invalid positions are ignored, although only nodes of
+    /// this city can send such messages.
+    fn hear(&mut self, bytes: Bytes) {
+        let Ok(message) = PositionsMessage::decode(bytes) else {
+            tracing::warn!("courier positions from another node cannot be read");
+            return;
+        };
+        self.answered |= message.answers;
+        if message.asks {
+            self.answering = Some(0);
+        }
+        let Pings { couriers, tracking, metrics, .. } = &self.pings;
+        for (courier, device) in message.devices.iter().filter_map(WireDevice::read) {
+            if let Ok(slot) = couriers.slot(courier) {
+                tracking.device(slot.number(), device.mock_location, device.accuracy_m);
+            }
+        }
+        let (now, mut taken) = (clock::now(), 0);
+        for ping in message.pings() {
+            let Ok(slot) = couriers.slot(ping.courier) else { continue };
+            // If another node's clock is ahead, the position must not seem recent for too long.
+            let ping = Ping { at: Timestamp::min(ping.at, now), ..ping };
+            if couriers.store(slot, &ping, PingOrigin::Peer) == Ok(PingOutcome::Newest) {
+                tracking.moved(slot.number(), &ping, PingOrigin::Peer);
+                taken += 1;
+            }
+        }
+        metrics.pings_taken(taken);
+    }
+}
+
+/// Slots whose positions may be repeated in this tick.
+fn share(slots: usize, tick: usize) -> Range<usize> {
+    let part = tick % REPEAT_TICKS;
+    slots * part / REPEAT_TICKS..slots * (part + 1) / REPEAT_TICKS
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_slot_is_repeated_once_in_ten_seconds() {
+        for slots in [0, 1, 99, 101, 12_345] {
+            let ticks = 3 * REPEAT_TICKS..4 * REPEAT_TICKS;
+            assert!(ticks.flat_map(|tick| share(slots, tick)).eq(0..slots), "{slots} slots");
+        }
+    }
+}

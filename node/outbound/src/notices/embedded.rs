@@ -1,0 +1,73 @@
+//! Stores messages in memory instead of sending them, for a city without a provider for messages.
+//! Operators can see the last ones. Phone numbers and mail addresses are not stored.
+
+use super::OutgoingMessage;
+use domain::ids::NoticeId;
+use domain::notice::Channel;
+use parking_lot::Mutex;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// Maximum number of stored messages.
+const KEPT: usize = 500;
+
+/// A message that was stored instead of being sent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StoredMessage {
+    /// Id of the message.
+    pub key: NoticeId,
+    /// Channel by which the message would have been sent.
+    pub channel: Channel,
+    pub title: String,
+    pub text: String,
+}
+
+/// The last messages that were stored instead of being sent. Cheap to clone.
+#[derive(Clone, Debug, Default)]
+pub struct EmbeddedProvider {
+    last: Arc<Mutex<VecDeque<StoredMessage>>>,
+}
+
+impl EmbeddedProvider {
+    pub(super) fn take(&self, letter: &OutgoingMessage) {
+        let OutgoingMessage { key, channel, title, text, to: _ } = letter.clone();
+        let mut last = self.last.lock();
+        if last.iter().any(|sent| sent.key == key) {
+            return;
+        }
+        if last.len() >= KEPT {
+            last.pop_back();
+        }
+        last.push_front(StoredMessage { key, channel, title, text });
+    }
+
+    pub(super) fn last(&self) -> Vec<StoredMessage> {
+        self.last.lock().iter().cloned().collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn repeated_message_is_stored_once_and_old_ones_are_dropped() {
+        let embedded = EmbeddedProvider::default();
+        let letter = |number: usize| OutgoingMessage {
+            key: NoticeId((number as u128).to_be_bytes()),
+            channel: Channel::Sms,
+            to: "+34600000001".to_owned(),
+            title: "Casa Marisol".to_owned(),
+            text: format!("{number}"),
+        };
+        for number in (0..KEPT + 10).chain([KEPT]) {
+            embedded.take(&letter(number));
+        }
+        let last = embedded.last();
+        assert_eq!((last.len(), last[0].text.as_str()), (KEPT, "509"));
+        assert!(
+            !format!("{:?} {last:?}", letter(1)).contains("+34"),
+            "no contact is kept or shown"
+        );
+    }
+}

@@ -1,0 +1,287 @@
+//! Determines who receives a message, with their phone number, mail address or device, and their
+//! language.
+
+use super::OutgoingMessage;
+use super::placeholders::{Language, Placeholders, day_and_time, filled, time_of_day};
+use api::texts::one_line;
+use domain::Cursor;
+use domain::account::{Account, OperatorRole, StaffRole};
+use domain::ids::{AccountId, NoticeId, RestaurantId};
+use domain::limits::NOTICE_PEOPLE;
+use domain::notice::{
+    Channel, Device, Notice, NoticeDetails, NoticeKind, NoticeReach, PlannedNotice, Preferences,
+    Reachability, Recipient, RecipientGroup, choose_channel, is_wanted, not_before,
+};
+use domain::order::OrderTiming;
+use domain::restaurant::Restaurant;
+use domain::time::Timestamp;
+use node_people::contacts::reached_at;
+use node_people::vault::Vault;
+use node_process::facts::CityFacts;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use storage::CityView;
+
+/// Finds the recipients of messages in the city's records, as of one moment.
+#[derive(Debug)]
+pub struct People<'a> {
+    /// The city's records in the database.
+    pub view: &'a CityView,
+    /// Decrypts phone numbers, mail addresses and device tokens.
+    pub vault: &'a Vault,
+    /// Name, currency, time zone and language of the city.
+    pub facts: &'a CityFacts,
+    /// The present time.
+    pub now: Timestamp,
+}
+
+/// An account with the person's choices of channels, languages and quiet hours.
+struct Addressee {
+    account: Arc<Account>,
+    preferences: Arc<Preferences>,
+}
+
+impl People<'_> {
+    /// Creates the messages about one event: one for each recipient, by the channel that they
+    /// prefer. Messages that are not urgent are due only after the recipient's quiet hours.
+    /// `offered` are the channels that the city can use.
+    ///
+    /// # Errors
+    /// If the database cannot be read.
+    pub fn addressed(
+        &self,
+        event: Cursor,
+        at: Timestamp,
+        planned: &PlannedNotice,
+        offered: &BTreeSet<Channel>,
+    ) -> Result<Vec<Notice>, storage::Error> {
+        let PlannedNotice { kind, whom, about } = *planned;
+        let mut all = Vec::new();
+        let mut add = |to: Recipient, channel: Channel, next_at: Timestamp| {
+            let id = NoticeId::of(self.facts.city_number, event, to, channel);
+            let (next_at, error) = (Some(next_at), None);
+            let (tries, revision) = (0, 0);
+            all.push(Notice {
+                id,
+                event,
+                at,
+                kind,
+                about,
+                to,
+                channel,
+                tries,
+                next_at,
+                error,
+                revision,
+            });
+        };
+        if let Some((restaurant_id, channel)) = self.by_house_phone(kind, whom, offered)? {
+            add(Recipient::Restaurant(restaurant_id), channel, self.now);
+            return Ok(all);
+        }
+        for person in self.people(kind, whom)? {
+            let Addressee { account, preferences } = &person;
+            let devices = self.open_devices(account, preferences)?;
+            if devices.is_empty() && kind.reach() == NoticeReach::Apps {
+                continue;
+            }
+            let ear = self.ear(account, !devices.is_empty());
+            let Some(channel) = choose_channel(kind, preferences, ear, offered) else { continue };
+            let then = not_before(kind, preferences, self.now, &self.facts.time_zone);
+            if channel == Channel::Push {
+                for device in devices {
+                    add(Recipient::Device(account.id, device.id), channel, then);
+                }
+            } else {
+                add(Recipient::Account(account.id), channel, then);
+            }
+        }
+        Ok(all)
+    }
+
+    /// Builds a message with its text and the recipient's contact, to be sent at once. `None` if
+    /// the message is no longer needed or the recipient cannot be reached.
+    ///
+    /// # Errors
+    /// If the database cannot be read.
+    pub fn letter(&self, notice: &Notice) -> Result<Option<OutgoingMessage>, storage::Error> {
+        let order = match notice.about.order_id {
+            Some(id) => self.view.order(id)?,
+            None => None,
+        };
+        if order.as_ref().is_some_and(|order| !is_wanted(notice.kind, order)) {
+            return Ok(None);
+        }
+        let later = order.and_then(|order| match order.when {
+            OrderTiming::Slot { start } if start > self.now => Some(start),
+            OrderTiming::Slot { .. } | OrderTiming::Asap => None,
+        });
+        let restaurant = match notice.about.restaurant_id {
+            Some(id) => self.view.restaurant(id)?,
+            None => None,
+        };
+        let found = match notice.to {
+            Recipient::Restaurant(id) => {
+                let phone = self.view.restaurant(id)?.and_then(|it| self.house_phone(&it));
+                let language = Language::first_of([self.facts.language.as_str()]);
+                phone.map(|phone| (reached_at(phone), language))
+            }
+            Recipient::Account(id) => self.person(id)?.and_then(|person| {
+                let contact = self.vault.open(id, &person.account.contact)?;
+                Some((reached_at(contact), self.language(&person)))
+            }),
+            Recipient::Device(id, device_id) => match self.person(id)? {
+                Some(person) => {
+                    let open = self.open_devices(&person.account, &person.preferences)?;
+                    let device = open.into_iter().find(|device| device.id == device_id);
+                    let token = device.and_then(|device| self.vault.open(id, &device.token));
+                    token.map(|token| (token, self.language(&person)))
+                }
+                None => None,
+            },
+        };
+        let Some((to, language)) = found else { return Ok(None) };
+        // The name becomes the subject of a mail, and old names may contain line breaks.
+        let name = restaurant.map(|restaurant| one_line(&restaurant.profile.name));
+        let name = name.filter(|name| !name.is_empty());
+        let title = name.clone().unwrap_or_else(|| self.facts.slug.clone());
+        let blanks = self.blanks(&notice.about, name.unwrap_or_default(), later);
+        let text = filled(notice.kind, language, &blanks);
+        Ok(Some(OutgoingMessage { key: notice.id, channel: notice.channel, to, title, text }))
+    }
+
+    /// Collects the values for the placeholders of a message's text. `later` is the time that the
+    /// order is scheduled for.
+    fn blanks(
+        &self,
+        about: &NoticeDetails,
+        restaurant: String,
+        later: Option<Timestamp>,
+    ) -> Placeholders {
+        let time_zone = &self.facts.time_zone;
+        let time = about.moment.map(|at| time_of_day(at, self.now, time_zone));
+        let number = about.order_id.map(|id| match later {
+            Some(at) => format!("{} ({})", id.number(), day_and_time(at, time_zone)),
+            None => id.number(),
+        });
+        Placeholders {
+            number: number.unwrap_or_default(),
+            restaurant,
+            amount: about.amount.map(|amount| (amount, self.facts.currency.clone())),
+            time: time.unwrap_or_default(),
+        }
+    }
+
+    /// Returns the channel to the restaurant's own phone, if it has one. The message is then not
+    /// sent to the phones of its staff.
+    fn by_house_phone(
+        &self,
+        kind: NoticeKind,
+        whom: RecipientGroup,
+        offered: &BTreeSet<Channel>,
+    ) -> Result<Option<(RestaurantId, Channel)>, storage::Error> {
+        let RecipientGroup::Kitchen(id) = whom else { return Ok(None) };
+        let channel = match kind.reach() {
+            NoticeReach::Sms => Channel::Sms,
+            NoticeReach::Call => Channel::Voice,
+            NoticeReach::Apps | NoticeReach::Person => return Ok(None),
+        };
+        let phone = self.view.restaurant(id)?.and_then(|it| self.house_phone(&it));
+        Ok(phone.filter(|_| offered.contains(&channel)).map(|_| (id, channel)))
+    }
+
+    fn house_phone(&self, restaurant: &Restaurant) -> Option<String> {
+        let phone = restaurant.alert_phone.as_ref()?;
+        self.vault.open(house(restaurant.id), &phone.number)
+    }
+
+    fn people(
+        &self,
+        kind: NoticeKind,
+        whom: RecipientGroup,
+    ) -> Result<Vec<Addressee>, storage::Error> {
+        let ids = match whom {
+            RecipientGroup::Customer(id) | RecipientGroup::Person(id) => vec![id],
+            RecipientGroup::Courier(id) => {
+                self.view.courier(id)?.map(|courier| courier.account_id).into_iter().collect()
+            }
+            RecipientGroup::Kitchen(id) | RecipientGroup::Deciders(id) => {
+                self.view.staff_of(id, NOTICE_PEOPLE)?
+            }
+            RecipientGroup::Operators => self.view.operators(NOTICE_PEOPLE)?,
+        };
+        let mut people = Vec::with_capacity(ids.len());
+        for id in ids {
+            people.extend(self.person(id)?);
+        }
+        match whom {
+            RecipientGroup::Customer(_)
+            | RecipientGroup::Person(_)
+            | RecipientGroup::Courier(_) => {}
+            RecipientGroup::Operators => {
+                people.retain(|it| it.account.operator >= Some(OperatorRole::Support));
+            }
+            RecipientGroup::Kitchen(id) => {
+                // Push messages go to all staff. Text messages and calls go only to those with the
+                // highest role.
+                let loud = matches!(kind.reach(), NoticeReach::Sms | NoticeReach::Call);
+                let role = |it: &Addressee| it.account.staff.get(&id).copied();
+                let highest = people.iter().filter_map(role).max().filter(|_| loud);
+                people.retain(|it| role(it) >= highest);
+            }
+            RecipientGroup::Deciders(id) => {
+                let manager = Some(&StaffRole::Manager);
+                people.retain(|it| it.account.staff.get(&id) >= manager);
+            }
+        }
+        people.retain(|it| {
+            !it.account.is_banned_at(self.now) || matches!(whom, RecipientGroup::Customer(_))
+        });
+        Ok(people)
+    }
+
+    fn person(&self, id: AccountId) -> Result<Option<Addressee>, storage::Error> {
+        let Some(account) = self.view.account(id)? else { return Ok(None) };
+        let preferences = self.view.preferences(id)?;
+        let preferences = preferences.unwrap_or_else(|| Arc::new(Preferences::usual(id)));
+        Ok(Some(Addressee { account, preferences }))
+    }
+
+    /// Returns the devices on which the person is still logged in. Devices on which they logged out
+    /// may belong to somebody else now.
+    fn open_devices(
+        &self,
+        account: &Account,
+        preferences: &Preferences,
+    ) -> Result<Vec<Device>, storage::Error> {
+        let mut open = Vec::new();
+        for device in &preferences.devices {
+            let Some(session_id) = device.session_id else { continue };
+            let session = self.view.session(session_id)?;
+            let holds = session.is_some_and(|session| {
+                session.epoch == account.epoch && self.now < session.ends_at
+            });
+            if holds {
+                open.push(device.clone());
+            }
+        }
+        Ok(open)
+    }
+
+    fn ear(&self, account: &Account, app: bool) -> Reachability {
+        let contact = self.vault.open(account.id, &account.contact).unwrap_or_default();
+        Reachability { app, phone: contact.starts_with('+'), mail: contact.contains('@') }
+    }
+
+    fn language(&self, person: &Addressee) -> Language {
+        let chosen = person.preferences.language.as_deref();
+        let tags = [chosen, person.account.locale.as_deref(), Some(self.facts.language.as_str())];
+        Language::first_of(tags.into_iter().flatten())
+    }
+}
+
+/// Id with which a restaurant's own phone number is encrypted. The number belongs to no person, so
+/// it remains when an account is erased.
+pub fn house(id: RestaurantId) -> AccountId {
+    AccountId(id.0)
+}

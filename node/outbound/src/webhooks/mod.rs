@@ -1,0 +1,12 @@
+//! Sends requests to webhooks. Contains the requests' content and signature, and the check whether
+//! their address is allowed.
+//!
+//! `leader/webhooks.rs` decides when they are sent.
+
+mod guard;
+mod sender;
+mod signature;
+
+pub use guard::UrlRejection;
+pub use sender::{Message, SendResult, Sender};
+pub use signature::{SECRET_BYTES, secret_text};

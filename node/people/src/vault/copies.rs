@@ -1,0 +1,121 @@
+//! Copies of the file of encrypted keys, for backups.
+
+use super::people::People;
+use super::slots::{DESTROYED, SLOT, head};
+use domain::sealed::KeyName;
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+
+/// Number of records (slots) of the key file that are copied at once for a backup.
+const COPIED: u64 = 32_768;
+
+impl People {
+    /// Records the ids of added and deleted encryption keys from now on, for
+    /// [`Self::changed_slots`].
+    pub fn record_changes(&self) {
+        *self.changed() = Some(BTreeSet::new());
+    }
+
+    /// Reads a limited number of records (slots) of the key file, beginning at `place`. Also
+    /// returns the position to continue from, which is `None` at the end of the file.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    pub fn slots_from(&self, place: u64) -> io::Result<(Vec<u8>, Option<u64>)> {
+        self.slots().copy(place, COPIED)
+    }
+
+    /// Returns the key file's records (slots) of all keys that have changed since the last call,
+    /// and the keys' ids. Call [`Self::slots_changed`] if they could not be backed up.
+    ///
+    /// # Errors
+    /// If the disk fails. The next call returns them again.
+    pub fn changed_slots(&self) -> io::Result<(Vec<u8>, Vec<KeyName>)> {
+        // A key that changes again before it is read is also in the next copy.
+        let names: Vec<KeyName> = match &mut *self.changed() {
+            Some(changed) => std::mem::take(changed).into_iter().collect(),
+            None => Vec::new(),
+        };
+        let read =
+            names.iter().map(|name| self.slots().slot(*name)).collect::<io::Result<Vec<_>>>();
+        match read {
+            Ok(slots) => Ok((slots.into_iter().flatten().flatten().collect(), names)),
+            Err(error) => {
+                self.slots_changed(names);
+                Err(error)
+            }
+        }
+    }
+
+    /// Marks these encryption keys as changed again after their backup failed, so that the next
+    /// backup includes them.
+    pub fn slots_changed(&self, names: impl IntoIterator<Item = KeyName>) {
+        if let Some(changed) = &mut *self.changed() {
+            changed.extend(names);
+        }
+    }
+}
+
+/// Combines the copies of the key file from several nodes. A key that is deleted in one of them
+/// stays deleted.
+#[derive(Debug, Default)]
+pub struct MergedKeys {
+    slots: BTreeMap<KeyName, (u8, [u8; SLOT])>,
+}
+
+impl MergedKeys {
+    /// Merges in one copy of the key file. If two copies contain the same key, the later one
+    /// counts, but a deleted key stays deleted.
+    pub fn add(&mut self, copy: &[u8]) {
+        for slot in copy.chunks(SLOT) {
+            let Some((name, state)) = head(slot) else { continue };
+            let Ok(bytes) = slot.try_into() else { continue };
+            if self.slots.get(&name).is_none_or(|(known, _)| *known != DESTROYED) {
+                self.slots.insert(name, (state, bytes));
+            }
+        }
+    }
+
+    /// Returns the records (slots) of the key file that results from merging all copies.
+    pub fn slots(&self) -> impl Iterator<Item = &[u8; SLOT]> {
+        self.slots.values().map(|(_, slot)| slot)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::vault::of_people;
+    use domain::ids::AccountId;
+
+    #[test]
+    fn deleted_key_stays_deleted_in_whatever_order_copies_are_merged() {
+        let dir = tempfile::tempdir().unwrap();
+        let (ana, bea) = (AccountId([1; 16]), AccountId([2; 16]));
+        let vault = of_people(dir.path(), &[ana, bea]);
+        let people = vault.people();
+        assert_eq!(people.changed_slots().unwrap(), (Vec::new(), Vec::new()), "not recorded");
+        people.record_changes();
+        let (all, next) = people.slots_from(0).unwrap();
+        assert_eq!((all.len(), next), (2 * SLOT, None));
+        assert_eq!(people.slots().copy(0, 1).unwrap(), (all[..SLOT].to_vec(), Some(1)));
+        assert_eq!(people.slots().copy(1, 1).unwrap(), (all[SLOT..].to_vec(), None));
+
+        people.destroy(KeyName(ana.0)).unwrap();
+        let (changes, names) = people.changed_slots().unwrap();
+        assert_eq!((changes.len(), &*names), (SLOT, &[KeyName(ana.0)][..]));
+        people.slots_changed(names);
+        assert_eq!(people.changed_slots().unwrap().0, changes, "it was not stored");
+
+        for copies in [[&*all, &*changes], [&*changes, &*all]] {
+            let mut merged = MergedKeys::default();
+            copies.into_iter().for_each(|copy| merged.add(copy));
+            let states: Vec<_> = merged.slots().map(|slot| head(slot).unwrap()).collect();
+            assert_eq!(states[0], (KeyName(ana.0), DESTROYED));
+            assert_eq!((states.len(), states[1].0), (2, KeyName(bea.0)));
+        }
+        let mut merged = MergedKeys::default();
+        merged.add(&all[..SLOT + 5]);
+        assert_eq!(merged.slots().count(), 1, "an incomplete slot is ignored");
+    }
+}

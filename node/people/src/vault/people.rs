@@ -1,0 +1,323 @@
+//! Manages the encryption keys of people on this node. Each person's data is encrypted with a key
+//! of their own.
+
+use super::city::{NoRandomness, close, open};
+use super::slots::{KeySlot, Slots};
+use super::wrapping::{WrappedKey, WrappingKeys};
+use domain::account::Account;
+use domain::ids::AccountId;
+use domain::sealed::{KeyName, Sealed};
+use parking_lot::{Mutex, MutexGuard, RwLock, RwLockReadGuard};
+use quick_cache::sync::Cache;
+use ring::aead::{AES_256_GCM, LessSafeKey, UnboundKey};
+use ring::rand::SystemRandom;
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::Arc;
+use std::{fmt, io};
+use storage::{CityView, Reader};
+use tokio::sync::Notify;
+
+/// First byte of each value that is encrypted with a person's own key. It tells such values from
+/// those that are encrypted with the city's key.
+const BY_THE_PERSON: u8 = 2;
+/// Number of people's keys that are encrypted again and then written to disk together, after
+/// `secrets.vault_keys` has changed.
+const REWRAPPED: usize = 1_024;
+/// Maximum number of accounts that are read to check `secrets.vault_keys`.
+const LOOKED_AT: usize = 1_000;
+/// Maximum number of people's keys that are cached in decrypted form.
+const REMEMBERED: usize = 16_384;
+
+/// Reason why a person's data could not be encrypted.
+#[derive(Debug, thiserror::Error)]
+pub enum SealError {
+    /// The system provided no random bytes.
+    #[error(transparent)]
+    NoRandomness(#[from] NoRandomness),
+    /// The person's record or encryption key has not reached this node yet. The key is being
+    /// fetched from other nodes.
+    #[error("this node does not have this person's key yet: try again in a moment")]
+    KeyMissing,
+    /// The person was erased, and their encryption key is deleted.
+    #[error("the data of this person was erased")]
+    Erased,
+    /// The database of this node failed.
+    #[error("the data of this person cannot be decrypted")]
+    Unreadable(#[from] storage::Error),
+}
+
+/// The encryption keys of people, as this node stores them. Cheap to clone.
+#[derive(Clone)]
+pub struct People {
+    inner: Arc<Inner>,
+}
+
+struct Inner {
+    slots: RwLock<Slots>,
+    wrapping: WrappingKeys,
+    reader: Reader,
+    opened: Cache<KeyName, Arc<LessSafeKey>>,
+    /// Ids of the encryption keys that this node does not have but needs.
+    missing: Mutex<BTreeSet<KeyName>>,
+    wanted: Notify,
+    /// Keys that were added or deleted since the last backup. `None` if there is no backup.
+    changed: Mutex<Option<BTreeSet<KeyName>>>,
+    random: SystemRandom,
+}
+
+impl fmt::Debug for People {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("People")
+    }
+}
+
+impl People {
+    /// Opens or creates the file with the encryption keys of people. `secrets` are the keys in
+    /// `secrets.vault_keys`, which encrypt this file. Entries that are encrypted with an older one
+    /// of them are encrypted again with the first one.
+    ///
+    /// # Errors
+    /// If the disk fails or another node uses the same file.
+    pub fn open(path: &Path, secrets: &[[u8; 32]], reader: Reader) -> io::Result<Self> {
+        let wrapping = WrappingKeys::new(secrets);
+        let mut slots = Slots::open(path)?;
+        let (mut rewrapped, mut closed) = (0, 0);
+        for names in slots.held().chunks(REWRAPPED) {
+            let mut anew = Vec::new();
+            for name in names {
+                let Some(before) = slots.get(*name)? else { continue };
+                match wrapping.rewrap(*name, before.clone()) {
+                    Some(now) if now == before => {}
+                    Some(now) => anew.push((*name, now)),
+                    None => closed += 1,
+                }
+            }
+            if !anew.is_empty() {
+                slots.put(&anew)?;
+                rewrapped += anew.len();
+            }
+        }
+        if rewrapped > 0 {
+            tracing::info!(
+                rewrapped,
+                "the keys of personal data are now encrypted with the first key in \
+                 secrets.vault_keys"
+            );
+        }
+        if closed > 0 {
+            let what =
+                "some keys of personal data are encrypted with a key that this node does not have";
+            tracing::error!(closed, "{what}: see secrets.vault_keys");
+        }
+        let inner = Inner {
+            slots: RwLock::new(slots),
+            wrapping,
+            reader,
+            opened: Cache::new(REMEMBERED),
+            missing: Mutex::default(),
+            wanted: Notify::new(),
+            changed: Mutex::default(),
+            random: SystemRandom::new(),
+        };
+        Ok(Self { inner: Arc::new(inner) })
+    }
+
+    /// Encrypts a value with a person's key. `None` if the person has no key of their own, as in
+    /// accounts of the first release.
+    pub(super) fn seal(&self, owner: AccountId, plain: &[u8]) -> Result<Option<Sealed>, SealError> {
+        let account = self.inner.reader.view().account(owner)?.ok_or(SealError::KeyMissing)?;
+        if !account.is_anybody() {
+            return Err(SealError::Erased);
+        }
+        let Some(name) = account.key else { return Ok(None) };
+        let key = self.key(name).ok_or(SealError::KeyMissing)?;
+        Ok(Some(self.close(&key, owner, plain)?))
+    }
+
+    pub(super) fn close(
+        &self,
+        key: &LessSafeKey,
+        owner: AccountId,
+        plain: &[u8],
+    ) -> Result<Sealed, NoRandomness> {
+        close(&self.inner.random, key, BY_THE_PERSON, owner, plain)
+    }
+
+    /// Decrypts a value with a person's key. `None` as soon as this node has applied the log entry
+    /// that erases the person, even if the key is not deleted yet.
+    pub(super) fn open_sealed(&self, owner: AccountId, sealed: &Sealed) -> Option<Vec<u8>> {
+        let account = self.inner.reader.view().account(owner).ok()??;
+        let name = account.key.filter(|_| account.is_anybody())?;
+        open(&*self.key(name)?, BY_THE_PERSON, owner, sealed)
+    }
+
+    fn key(&self, name: KeyName) -> Option<Arc<LessSafeKey>> {
+        if let Some(key) = self.inner.opened.get(&name) {
+            return Some(key);
+        }
+        // The lock is held until the key is in the cache. So a deletion at the same time removes it
+        // from there afterwards.
+        let slots = self.inner.slots.read();
+        let wrapped = match slots.get(name) {
+            Ok(Some(wrapped)) => wrapped,
+            Ok(None) => {
+                if slots.state(name).is_none() {
+                    self.lacks(name);
+                }
+                return None;
+            }
+            Err(error) => {
+                tracing::error!(%error, "a key of personal data cannot be read");
+                return None;
+            }
+        };
+        let plain = self.inner.wrapping.unwrap(name, &wrapped)?;
+        let unbound = UnboundKey::new(&AES_256_GCM, &plain).expect("AES-256 takes 32 bytes");
+        let key = Arc::new(LessSafeKey::new(unbound));
+        self.inner.opened.insert(name, Arc::clone(&key));
+        Some(key)
+    }
+
+    /// Encrypts a person's key, so that it can be stored on disk and sent to other nodes.
+    pub(super) fn wrap(&self, name: KeyName, plain: &[u8; 32]) -> Result<WrappedKey, NoRandomness> {
+        self.inner.wrapping.wrap(name, plain)
+    }
+
+    /// Stores the encryption keys of people on disk. Returns the ids of those that are stored now.
+    /// Deleted keys, and keys that this node cannot decrypt, are left out. Blocks until the data is
+    /// on disk.
+    ///
+    /// # Errors
+    /// If the disk fails. Then none of the keys counts as stored.
+    pub(super) fn keep(&self, keys: Vec<(KeyName, WrappedKey)>) -> io::Result<Vec<KeyName>> {
+        let mut ours = Vec::with_capacity(keys.len());
+        for (name, wrapped) in keys {
+            match self.inner.wrapping.rewrap(name, wrapped) {
+                Some(wrapped) => ours.push((name, wrapped)),
+                None => tracing::error!(
+                    "a key of personal data cannot be decrypted: check that secrets.vault_keys \
+                     contains all keys"
+                ),
+            }
+        }
+        let mut slots = self.inner.slots.write();
+        let fresh: Vec<_> =
+            ours.iter().filter(|(name, _)| slots.state(*name).is_none()).cloned().collect();
+        if !fresh.is_empty() {
+            slots.put(&fresh)?;
+            self.slots_changed(fresh.iter().map(|(name, _)| *name));
+        }
+        let held = |name: &KeyName| matches!(slots.state(*name), Some(KeySlot::Held(_)));
+        let kept: Vec<_> = ours.iter().map(|(name, _)| *name).filter(held).collect();
+        drop(slots);
+        let mut missing = self.inner.missing.lock();
+        for (name, _) in &ours {
+            missing.remove(name);
+        }
+        Ok(kept)
+    }
+
+    /// A person's key in encrypted form. `None` if this node does not store it.
+    pub(super) fn wrapped(&self, name: KeyName) -> io::Result<Option<WrappedKey>> {
+        self.inner.slots.read().get(name)
+    }
+
+    /// Deletes a person's key on disk and in memory. Blocks until the deletion is on disk.
+    ///
+    /// # Errors
+    /// If the disk fails. The key may still exist, and the next start deletes it again.
+    pub(crate) fn destroy(&self, name: KeyName) -> io::Result<()> {
+        let mut slots = self.inner.slots.write();
+        slots.destroy(name)?;
+        self.slots_changed([name]);
+        self.inner.opened.remove(&name);
+        drop(slots);
+        self.inner.missing.lock().remove(&name);
+        Ok(())
+    }
+
+    /// Fetches the encryption key of a new account from other nodes, if this node lacks it.
+    pub fn welcome(&self, account: &Account) {
+        let Some(name) = account.key.filter(|_| account.is_anybody()) else { return };
+        if self.inner.slots.read().state(name).is_none() {
+            self.lacks(name);
+        }
+    }
+
+    /// Deletes the encryption key of an erased account. Does nothing for other accounts.
+    pub fn part_with(&self, account: &Account) {
+        let Some(name) = account.key.filter(|_| !account.is_anybody()) else { return };
+        if let Err(error) = self.destroy(name) {
+            tracing::error!(%error, account = %account.id,
+                "a key of personal data could not be destroyed");
+        }
+    }
+
+    /// Compares the stored encryption keys with all accounts. Deletes the keys of people who were
+    /// erased while this node was offline, and fetches missing keys from other nodes.
+    ///
+    /// # Errors
+    /// If the database cannot be read.
+    pub fn settle(&self, view: &CityView) -> Result<(), storage::Error> {
+        for account in view.accounts() {
+            let account = account?;
+            self.part_with(&account);
+            self.welcome(&account);
+        }
+        Ok(())
+    }
+
+    /// Whether the configured `secrets.vault_keys` can decrypt the stored keys of people. `None` if
+    /// no stored key belongs to an account. Keys without an account are ignored, since a failed
+    /// sign-up can leave one behind.
+    ///
+    /// # Errors
+    /// If the database or the file cannot be read.
+    pub(crate) fn opens_its_file(&self, view: &CityView) -> anyhow::Result<Option<bool>> {
+        let mut opens = None;
+        for account in view.accounts().take(LOOKED_AT) {
+            let Some(name) = account?.key else { continue };
+            let Some(wrapped) = self.wrapped(name)? else { continue };
+            if self.inner.wrapping.unwrap(name, &wrapped).is_some() {
+                return Ok(Some(true));
+            }
+            opens = Some(false);
+        }
+        Ok(opens)
+    }
+
+    /// Ids of the keys in `secrets.vault_keys`. The first one encrypts.
+    pub(crate) fn wrapped_by(&self) -> impl Iterator<Item = [u8; 8]> {
+        self.inner.wrapping.names()
+    }
+
+    pub(super) fn slots(&self) -> RwLockReadGuard<'_, Slots> {
+        self.inner.slots.read()
+    }
+
+    pub(super) fn changed(&self) -> MutexGuard<'_, Option<BTreeSet<KeyName>>> {
+        self.inner.changed.lock()
+    }
+
+    fn lacks(&self, name: KeyName) {
+        if self.inner.missing.lock().insert(name) {
+            self.inner.wanted.notify_one();
+        }
+    }
+
+    /// Ids of encryption keys that this node still lacks, at most this many.
+    pub fn missing(&self, most: usize) -> Vec<KeyName> {
+        self.inner.missing.lock().iter().take(most).copied().collect()
+    }
+
+    /// Waits until this node lacks another encryption key.
+    pub(super) async fn key_missing(&self) {
+        self.inner.wanted.notified().await;
+    }
+
+    /// Reads the record of an account from the database.
+    pub(super) fn account(&self, id: AccountId) -> Result<Option<Arc<Account>>, storage::Error> {
+        self.inner.reader.view().account(id)
+    }
+}

@@ -1,0 +1,149 @@
+//! State of the backup as this node knows it, for metrics and operators.
+
+use parking_lot::Mutex;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use tokio::sync::Notify;
+
+/// State of the backup. Cheap to clone.
+#[derive(Clone, Debug, Default)]
+pub struct BackupState {
+    known: Arc<Mutex<BackupProgress>>,
+    wanted: Arc<Notify>,
+}
+
+/// Part of the backup that has its own task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum BackupPart {
+    Log,
+    Base,
+    Keys,
+}
+
+impl BackupPart {
+    /// Describes for operators that this part does not work.
+    pub fn failure(self) -> &'static str {
+        match self {
+            Self::Log => "the log is not backed up",
+            Self::Base => "the state is not backed up",
+            Self::Keys => "the keys of people are not backed up",
+        }
+    }
+}
+
+/// Progress of the backup, as far as this node knows it. Times are in milliseconds since 1970.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct BackupProgress {
+    /// Whether the configuration names a place for a backup.
+    pub configured: bool,
+    /// Whether the configuration names a place for people's encryption keys.
+    pub keys_configured: bool,
+    /// Time up to which the backup has all log entries. Known to the leader.
+    pub shipped_ms: Option<i64>,
+    /// The last log entry in the backup.
+    pub shipped: Option<u64>,
+    /// Log index and time of the newest full backup.
+    pub base: Option<(u64, i64)>,
+    /// Time at which this node last backed up people's encryption keys.
+    pub keys_ms: Option<i64>,
+    /// Number of full backups that were requested from this node. `answered` counts the finished
+    /// requests.
+    asked: u64,
+    answered: u64,
+    /// Current error message of each part of the backup that is failing.
+    pub problems: BTreeMap<BackupPart, String>,
+}
+
+impl BackupState {
+    pub fn known(&self) -> BackupProgress {
+        self.known.lock().clone()
+    }
+
+    /// Names the data for which no backup is configured. `None` if all of it has one.
+    pub fn uncovered(&self) -> Option<&'static str> {
+        let known = self.known.lock();
+        match (known.configured, known.keys_configured) {
+            (false, _) => Some("the whole city"),
+            (true, false) => Some("the keys of people"),
+            (true, true) => None,
+        }
+    }
+
+    /// Describes each failing part. The cause is left out, because it names places and anybody may
+    /// read these warnings.
+    pub fn warnings(&self) -> Vec<String> {
+        let warning = |part: &BackupPart| {
+            format!("{}: `fdctl backup status` at this node names the cause", part.failure())
+        };
+        self.known.lock().problems.keys().map(warning).collect()
+    }
+
+    /// Asks this node to make a full backup now.
+    pub fn want_base(&self) {
+        self.known.lock().asked += 1;
+        self.wanted.notify_one();
+    }
+
+    /// Marks the requests for a full backup as finished, up to the request with this number.
+    pub fn answer(&self, asked: u64) {
+        self.known.lock().answered = asked;
+    }
+
+    /// Waits until somebody requests a full backup.
+    pub async fn base_requested(&self) {
+        self.wanted.notified().await;
+    }
+
+    pub fn note(&self, change: impl FnOnce(&mut BackupProgress)) {
+        change(&mut self.known.lock());
+    }
+
+    /// Records an error. Returns whether it is new.
+    pub fn fails(&self, part: BackupPart, why: &str) -> bool {
+        let before = self.known.lock().problems.insert(part, why.to_owned());
+        before.as_deref() != Some(why)
+    }
+
+    /// Clears the recorded error of one part of the backup. Returns whether there was one.
+    pub fn works(&self, part: BackupPart) -> bool {
+        self.known.lock().problems.remove(&part).is_some()
+    }
+}
+
+impl BackupProgress {
+    /// Number of full backups requested so far. `None` if all requests are finished.
+    pub fn asked(&self) -> Option<u64> {
+        self.is_making().then_some(self.asked)
+    }
+
+    /// Whether a requested full backup is still unfinished on this node.
+    pub fn is_making(&self) -> bool {
+        self.asked > self.answered
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn failing_backup_task_gives_a_warning_that_omits_the_cause_and_ends_on_success() {
+        let state = BackupState::default();
+        state.fails(BackupPart::Keys, "cannot write /srv/vault");
+        let warning = "the keys of people are not backed up: `fdctl backup status` at this node \
+                       names the cause";
+        assert_eq!(state.warnings(), [warning]);
+        state.works(BackupPart::Keys);
+        assert!(state.warnings().is_empty());
+    }
+
+    #[test]
+    fn backup_state_reports_which_data_has_no_backup_location_configured() {
+        let state = BackupState::default();
+        assert_eq!(state.uncovered(), Some("the whole city"));
+        state.note(|known| known.configured = true);
+        assert_eq!(state.uncovered(), Some("the keys of people"));
+        state.note(|known| known.keys_configured = true);
+        assert_eq!(state.uncovered(), None);
+    }
+}

@@ -1,0 +1,13 @@
+//! The process of a node: its clock, threads, logs, secrets and metrics. All other parts of a node
+//! build on it.
+
+pub mod backup_state;
+pub mod clock;
+pub mod facts;
+pub mod logs;
+pub mod metrics;
+pub mod ping_counts;
+pub mod private;
+pub mod secrets;
+pub mod tasks;
+pub mod threads;

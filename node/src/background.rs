@@ -1,0 +1,157 @@
+//! Starts the background tasks of a node, and gives each the parts that it needs.
+
+use crate::backup::Backup;
+use crate::http::{AppState, NodeParts};
+use crate::{backup, founding, peers, settings};
+use cluster_config::Config;
+use domain::city::FoundCity;
+use node_derived::eta::Learner;
+use node_derived::follower::{Follower, FollowerContext};
+use node_derived::menu_indexer::MenuIndexer;
+use node_derived::plans::fetch_suggestions;
+use node_leader::{LeaderContext, run_while_leading};
+use node_live::hub::Announcer;
+use node_live::roads::RoadKeeper;
+use node_live::tracking::TrackingKeeper;
+use node_process::tasks::{spawn, spawn_if_some};
+use raft::CityHandle;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
+use tokio_util::task::TaskTracker;
+
+/// Delay after the first failed attempt to create the group of nodes that share one log. It doubles
+/// each time.
+const FOUNDING_PAUSE: Duration = Duration::from_millis(25);
+/// Longest delay between two attempts to create the group of nodes that share one log.
+const FOUNDING_PAUSE_MOST: Duration = Duration::from_millis(400);
+
+/// Starts the tasks that process new events: they update the data in memory, send events to open
+/// streams, and exchange keys, positions and waiting places with other nodes.
+pub(crate) fn follow(
+    parts: AppState,
+    indexer: MenuIndexer,
+    reached: watch::Sender<u64>,
+    tasks: &TaskTracker,
+    stop: &CancellationToken,
+) {
+    let NodeParts { city, reader, vault, tracking, clock, metrics, long_reads, .. } = &*parts;
+    let announcer = Announcer {
+        reader: reader.clone(),
+        city: city.clone(),
+        facts: Arc::clone(&parts.facts),
+        live: parts.live.clone(),
+    };
+    let context = FollowerContext {
+        reader,
+        city,
+        kitchens: &parts.kitchens,
+        eta: &parts.eta,
+        menus: &parts.menus,
+        names: &parts.names,
+        couriers: &parts.couriers,
+        tracking,
+        vault,
+        metrics,
+    };
+    let follower = Follower::of(&context, indexer, reached);
+    let learner = Learner::of(&parts.eta, reader, &parts.reached, stop.clone());
+    let keeper = TrackingKeeper::of(tracking, city, reader, vault, clock, metrics);
+    let (pings, plans) = (parts.pings.clone(), parts.plans.clone());
+    spawn(tasks, announcer.run(stop.clone()));
+    spawn(tasks, follower.run(long_reads.clone(), stop.clone()));
+    spawn(tasks, learner.run(long_reads.clone()));
+    spawn(tasks, pings.run(city.clone(), reader.clone(), long_reads.clone(), stop.clone()));
+    spawn(tasks, keeper.run(stop.clone()));
+    spawn(
+        tasks,
+        fetch_suggestions(plans, city.clone(), reader.clone(), vault.clone(), stop.clone()),
+    );
+    spawn(tasks, peers::run(parts, stop.clone()));
+}
+
+/// Starts the task that loads the roads and learns their speeds, if roads are configured.
+pub(crate) fn load_roads(
+    parts: &AppState,
+    config: &Config,
+    tasks: &TaskTracker,
+    stop: &CancellationToken,
+) {
+    let NodeParts { roads, couriers, reader, metrics, .. } = &**parts;
+    let keeper = RoadKeeper::of(config, roads, couriers, reader, metrics);
+    spawn_if_some(tasks, keeper.map(|keeper| keeper.run(stop.clone())));
+}
+
+/// Creates the tasks that write the backup. `None` if no place is configured.
+pub(crate) fn back_up(
+    parts: &AppState,
+    config: &Config,
+    city_key: &[u8; 32],
+) -> anyhow::Result<Option<Backup>> {
+    let of = backup::BackupContext {
+        city: parts.city.clone(),
+        reader: parts.reader.clone(),
+        people: parts.vault.people().clone(),
+        metrics: parts.metrics.clone(),
+        state: parts.backup.clone(),
+        long_reads: parts.long_reads.clone(),
+    };
+    Backup::new(config, city_key, of)
+}
+
+/// Collects everything that the leader's tasks need.
+pub(crate) fn desk(parts: &AppState, config: &Config) -> LeaderContext {
+    LeaderContext {
+        city: parts.city.clone(),
+        reader: parts.reader.clone(),
+        couriers: Arc::clone(&parts.couriers),
+        plans: parts.plans.clone(),
+        gateway: parts.gateway.clone(),
+        providers: parts.providers.clone(),
+        webhooks: parts.webhooks.clone(),
+        sink: settings::sink(config),
+        vault: parts.vault.clone(),
+        facts: Arc::clone(&parts.facts),
+        reconcile_s: config.payments.reconcile_s,
+        keep_days: config.feed.keep_days,
+        clock: parts.clock.clone(),
+        metrics: parts.metrics.clone(),
+    }
+}
+
+/// Starts the tasks that found the city, and those that work while this node is the leader.
+pub(crate) fn found_and_lead(
+    config: &Config,
+    found: Vec<FoundCity>,
+    desk: LeaderContext,
+    backup: Option<Backup>,
+    tasks: &TaskTracker,
+    stop: &CancellationToken,
+) {
+    let city = desk.city.clone();
+    spawn(tasks, founding::run(found, city.clone(), stop.clone()));
+    spawn(tasks, run_while_leading(desk, stop.clone()));
+    spawn_if_some(tasks, backup.clone().map(|backup| backup.run(stop.clone())));
+    spawn(tasks, bootstrap(city, settings::founders(config), backup, stop.clone()));
+}
+
+/// Creates the group of nodes that share one log, together with the other nodes. Ends at once if
+/// the group exists already.
+async fn bootstrap(
+    city: CityHandle,
+    founders: Option<Vec<raft::Member>>,
+    backup: Option<Backup>,
+    stop: CancellationToken,
+) {
+    let Some(members) = founders else { return };
+    let mut pause = FOUNDING_PAUSE;
+    let objection = || Box::pin(async { backup.as_ref()?.objection_to_founding().await });
+    while let Err(error) = city.bootstrap_unless(members.clone(), objection()).await {
+        tracing::debug!(%error, "the group is not founded yet");
+        tokio::select! {
+            () = stop.cancelled() => return,
+            () = tokio::time::sleep(pause) => pause = (pause * 2).min(FOUNDING_PAUSE_MOST),
+        }
+    }
+}

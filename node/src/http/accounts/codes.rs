@@ -1,0 +1,230 @@
+//! One-time codes, which prove that a contact belongs to somebody. The node that draws a code sends
+//! it and does not store it. The log holds only a keyed hash.
+
+use super::login::LoginContext;
+use super::{NewAccount, password};
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::titles::name;
+use api::accounts as shape;
+use api::codes::Code;
+use api::problem::Problem;
+use axum::extract::State;
+use axum::http::{HeaderMap, StatusCode, header};
+use axum::response::IntoResponse;
+use domain::account::{
+    self, Account, AttemptCommand, CodeAction, CodePurpose, SendCode, UnverifiedLimit,
+};
+use domain::ids::NoticeId;
+use domain::notice::Channel;
+use domain::sealed::{Digest, Sealed};
+use domain::{Actor, Command};
+use node_outbound::notices::{Language, OutgoingMessage, Providers, code_text};
+use node_people::contacts::NoContact;
+use node_people::passwords::Passwords;
+use node_process::clock;
+use node_process::facts::CityFacts;
+use std::sync::Arc;
+
+/// Number of different codes with six digits.
+const CODES: u64 = 1_000_000;
+
+/// Send a one-time code by SMS or e-mail, to log in, sign up or reset a password
+///
+/// Sends six digits to the phone number or e-mail address. A code is valid for five minutes, five
+/// attempts and one purpose. The answer does not reveal whether an account exists.
+#[utoipa::path(post, path = "/otp", tag = "accounts", request_body = shape::CodeRequest,
+    responses((status = 202, description = "Sent, if the contact can be used for this purpose"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn ask(
+    State(providers): State<Providers>,
+    State(facts): State<Arc<CityFacts>>,
+    headers: HeaderMap,
+    desk: LoginContext,
+    Json(body): Json<shape::CodeRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let (to, login) = contact(&desk, &body.login).await?;
+    desk.limits.login(desk.origin, &login)?;
+    // Takes 64 random bits, so that the remainder is almost uniform: no code is likelier than
+    // another by more than one in 2^44.
+    let digits = format!("{:06}", u64::from_be_bytes(desk.vault.random()?) % CODES);
+    let code = desk.vault.code_digest(login, &digits);
+    let from = desk.network_at(login)?;
+    // Cities below level 2 do not tell networks apart, and have no limit for unverified contacts.
+    let most = from.and(desk.limits.codes_to_strangers(desk.origin));
+    let to_strangers = most.map(|most| UnverifiedLimit { most, network: desk.network() });
+    let wish = SendCode { login, purpose: body.purpose, code, from, to_strangers };
+    let command = Command::Attempt(Box::new(AttemptCommand::SendCode(wish)));
+    let done = desk.log.propose(Actor::Anyone, command).await?;
+    let view = desk.reads.after_write(done.index).await?.view;
+    let is_sent = account::is_to_be_sent(&view, (login, from), code)
+        .map_err(|error| ApiError::internal("reading a code", &error))?;
+    if !is_sent {
+        tracing::warn!(
+            "a one-time code was not sent: the limit in limits.codes_to_strangers is reached"
+        );
+        return Ok((StatusCode::ACCEPTED, done, ()));
+    }
+    let account = view.account_by_login(login)?;
+    if let Some(digits) = told(body.purpose, account.as_deref(), &digits) {
+        let wanted = headers.get(header::ACCEPT_LANGUAGE).and_then(|tags| tags.to_str().ok());
+        let own = account.as_ref().and_then(|account| account.locale.as_deref());
+        let tags = own.into_iter().chain(wanted.unwrap_or_default().split(','));
+        let language = Language::first_of(tags.chain([facts.language.as_str()]));
+        let channel = if to.starts_with('+') { Channel::Sms } else { Channel::Email };
+        let (title, text) = code_text(language, digits);
+        let key = NoticeId(desk.vault.random()?);
+        send(providers, OutgoingMessage { key, channel, to, title, text });
+    }
+    Ok((StatusCode::ACCEPTED, done, ()))
+}
+
+/// Chooses the message for a person who requested a one-time code. `Some(Some(digits))` contains
+/// the code, `Some(None)` says that the account already exists, and `None` sends nothing.
+fn told<'a>(
+    purpose: CodePurpose,
+    account: Option<&Account>,
+    digits: &'a str,
+) -> Option<Option<&'a str>> {
+    match (purpose, account) {
+        (CodePurpose::SignUp, None) | (CodePurpose::LogIn | CodePurpose::Reset, Some(_)) => {
+            Some(Some(digits))
+        }
+        (CodePurpose::SignUp, Some(_)) => Some(None),
+        (CodePurpose::LogIn | CodePurpose::Reset, None) => None,
+    }
+}
+
+/// Sends the message in the background, so that the request takes equally long whether an account
+/// exists or not. If sending fails, the person asks for another code.
+fn send(providers: Providers, letter: OutgoingMessage) {
+    tokio::spawn(async move {
+        if let Err(error) = providers.send(&letter).await {
+            tracing::warn!(%error, ?letter, "a one-time code could not be sent");
+        }
+    });
+}
+
+/// Log in or sign up with a one-time code
+///
+/// A code for `sign_up` creates an account without a password. When an e-mail address or phone
+/// number is confirmed for the first time, an older password is removed and all other logins end,
+/// because somebody else may have signed up with it. Set a new password with a code for `reset`.
+#[utoipa::path(post, path = "/otp/verify", tag = "accounts", request_body = shape::VerifyRequest,
+    responses((status = 200, body = shape::LoginAnswer, description = "Logged in"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn verify(
+    desk: LoginContext,
+    Json(body): Json<shape::VerifyRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let (to, login) = contact(&desk, &body.login).await?;
+    let (wish, device) = match body.purpose {
+        CodePurpose::LogIn => {
+            let account = desk.reads.current().await?.view.account_by_login(login)?;
+            let device = account.map(|account| desk.device(account.id));
+            (CodeAction::LogIn, device.unwrap_or_default())
+        }
+        CodePurpose::SignUp => {
+            let called = body.name.unwrap_or_default();
+            newcomer(&desk, Newcomer { to, login, called, locale: body.locale }, &body.code).await?
+        }
+        CodePurpose::Reset => {
+            let how = "must be log_in or sign_up; set a new password with POST /v1/password/reset";
+            return Err(ApiError::field(Code::FieldInvalid, "/purpose", how));
+        }
+    };
+    let (account_id, tokens, done) = desk.use_code(login, &body.code, wish, device).await?;
+    Ok((done, axum::Json(shape::LoginAnswer { account_id, tokens })))
+}
+
+/// Sign up as a guest, with a one-time code instead of a password
+///
+/// Request a code with `POST /v1/otp` and purpose `sign_up` first. Does the same as `POST
+/// /v1/otp/verify` with that purpose. Guests have no password: they log in with a code for
+/// `log_in`, and can set a password with a code for `reset`.
+#[utoipa::path(post, path = "/guest", tag = "accounts", request_body = shape::GuestRequest,
+    responses((status = 201, body = shape::SignupAnswer, description = "Signed up and logged in"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn guest(
+    desk: LoginContext,
+    Json(body): Json<shape::GuestRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let phone = desk.contacts.phone(&body.phone);
+    let phone =
+        phone.map_err(|why| ApiError::field(Code::FieldInvalid, "/phone", why.to_string()))?;
+    let login = desk.login_of(&phone).await?;
+    let wanted = Newcomer { to: phone.text, login, called: body.name, locale: body.locale };
+    let (wish, device) = newcomer(&desk, wanted, &body.code).await?;
+    let (account_id, tokens, done) = desk.use_code(login, &body.code, wish, device).await?;
+    Ok((StatusCode::CREATED, done, axum::Json(shape::SignupAnswer { account_id, tokens })))
+}
+
+/// A person who signs up without a password.
+struct Newcomer {
+    to: String,
+    login: Digest,
+    called: String,
+    locale: Option<String>,
+}
+
+/// Builds the signup command and the encrypted device of a new person.
+async fn newcomer(
+    desk: &LoginContext,
+    newcomer: Newcomer,
+    digits: &str,
+) -> ApiResult<(CodeAction, Sealed)> {
+    let Newcomer { to, login, called, locale } = newcomer;
+    name("/name", &called)?;
+    if !is_awaited(desk, login, digits).await? {
+        // A wrong code is rejected here, before a majority of the nodes stores a new encryption
+        // key.
+        let wish = CodeAction::SignUp(Box::new(desk.guess(login)));
+        desk.use_code(login, digits, wish, Sealed::default()).await?;
+        return Err(ApiError::new(Code::CodeWrong));
+    }
+    let request = desk.vault.digest(to.as_bytes());
+    let password = String::new();
+    let joining = NewAccount { contact: to, login, name: called, password, locale, request };
+    let (wish, device) = desk.joining(joining).await?;
+    Ok((CodeAction::SignUp(Box::new(wish)), device))
+}
+
+/// Reset a password with a one-time code
+///
+/// Ends all other logins and logs in.
+#[utoipa::path(post, path = "/password/reset", tag = "accounts",
+    request_body = shape::ResetRequest,
+    responses((status = 200, body = shape::LoginAnswer,
+        description = "Password changed, logged in"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn reset(
+    State(passwords): State<Passwords>,
+    desk: LoginContext,
+    Json(body): Json<shape::ResetRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let (_, login) = contact(&desk, &body.login).await?;
+    password("/password", &body.password)?;
+    let account = desk.reads.current().await?.view.account_by_login(login)?;
+    let device = account.map(|account| desk.device(account.id)).unwrap_or_default();
+    let wish = CodeAction::Reset(passwords.hash(body.password).await?);
+    let (account_id, tokens, done) = desk.use_code(login, &body.code, wish, device).await?;
+    Ok((done, axum::Json(shape::LoginAnswer { account_id, tokens })))
+}
+
+/// Whether this one-time code is valid for a signup according to this replica. The state machine
+/// makes the final decision.
+async fn is_awaited(desk: &LoginContext, login: Digest, digits: &str) -> ApiResult<bool> {
+    let view = desk.reads.current().await?.view;
+    let (login, code) = ((login, desk.network_at(login)?), desk.vault.code_digest(login, digits));
+    account::is_awaited(&view, login, CodePurpose::SignUp, code, clock::now())
+        .map_err(|error| ApiError::internal("reading a code", &error))
+}
+
+/// Normalizes a contact and returns it with the digest by which accounts are found.
+async fn contact(desk: &LoginContext, login: &str) -> ApiResult<(String, Digest)> {
+    let contact = desk.contacts.read(login);
+    let wrong = |why: NoContact| ApiError::field(Code::FieldInvalid, "/login", why.to_string());
+    let contact = contact.map_err(wrong)?;
+    let login = desk.login_of(&contact).await?;
+    Ok((contact.text, login))
+}

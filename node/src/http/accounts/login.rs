@@ -1,0 +1,376 @@
+//! Logs people in with a password or a one-time code, and creates their session and tokens.
+
+use super::NewAccount;
+use crate::http::middleware::limits::{Limits, Origin};
+use crate::http::request::auth::Person;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::reading::Reads;
+use crate::http::request::writing::{Log, WriteResult};
+use api::accounts as shape;
+use api::codes::Code;
+use axum::extract::State;
+use axum::http::{HeaderMap, header};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use domain::account::{
+    Account, AttemptCommand, CodeAction, CountWrongPassword, OpenSession, OwnCommand, SetPassword,
+    SignUp, UseCode, password_locked_until,
+};
+use domain::ids::{AccountId, CityNumber, SessionId};
+use domain::sealed::{Digest, Sealed};
+use domain::time::Timestamp;
+use domain::{Actor, Command, Level, Rejection};
+use node_people::contacts::{Contact, Contacts};
+use node_people::passwords::Passwords;
+use node_people::tokens::{ACCESS_TOKEN_S, Tokens};
+use node_people::vault::Vault;
+use node_process::clock;
+use raft::CityHandle;
+use ring::digest::{SHA256, digest};
+use std::sync::Arc;
+use storage::CityView;
+
+/// Longest device name that is stored, in letters. Longer ones are shortened.
+const DEVICE_LETTERS: usize = 200;
+
+/// Services that the handlers for logins by password and by one-time code share.
+#[derive(axum::extract::FromRequestParts)]
+#[from_request(state(crate::http::AppState))]
+pub(crate) struct LoginContext {
+    pub(crate) log: Log,
+    pub(crate) reads: Reads,
+    #[from_request(via(State))]
+    pub(crate) vault: Vault,
+    #[from_request(via(State))]
+    pub(crate) contacts: Contacts,
+    #[from_request(via(State))]
+    passwords: Passwords,
+    #[from_request(via(State))]
+    tokens: Tokens,
+    #[from_request(via(State))]
+    city: CityNumber,
+    #[from_request(via(State))]
+    pub(crate) limits: Limits,
+    pub(crate) origin: Origin,
+    #[from_request(via(State))]
+    nodes: CityHandle,
+    headers: HeaderMap,
+}
+
+impl LoginContext {
+    /// Returns the account for a login and password. An unknown login and a wrong password get the
+    /// same answer and take equally long. A login that is no valid contact is reported as such.
+    ///
+    /// # Errors
+    /// `credentials_wrong`; `field_invalid`; `no_leader` or `behind` while this node cannot read
+    /// current data.
+    pub(crate) async fn check(&self, body: shape::LoginRequest) -> Result<Arc<Account>, ApiError> {
+        let contact = self.contacts.login(&body.login);
+        let contact = contact
+            .map_err(|why| ApiError::field(Code::FieldInvalid, "/login", why.to_string()))?;
+        // Always reads the newest data. An older replica would reject a password that was just
+        // changed.
+        let view = self.reads.newest().await?.view;
+        if view.city()?.is_none() {
+            return Err(Rejection::CityUnknown.into());
+        }
+        let (login, account) = self.found(&view, &contact, contact.as_typed(&body.login))?;
+        self.limits.login(self.origin, &login)?;
+        let phc = account.as_ref().map(|account| account.password.clone());
+        self.try_password(&view, login, phc, body.password).await?;
+        account.ok_or_else(|| ApiError::new(Code::CredentialsWrong))
+    }
+
+    /// Returns the keyed hash by which the account of a phone number or mail address is found. An
+    /// existing account keeps the hash of the notation with which it was created.
+    ///
+    /// # Errors
+    /// `no_leader` or `behind` while this node cannot read current data. A replica that lacks the
+    /// account would let its owner sign up a second time.
+    pub(super) async fn login_of(&self, contact: &Contact) -> ApiResult<Digest> {
+        let view = self.reads.newest().await?.view;
+        Ok(self.found(&view, contact, contact.spellings())?.0)
+    }
+
+    /// Finds the account of a phone number or mail address by trying each of the given notations.
+    /// Returns the keyed hash that matched and the account, or else the hash of the normalised
+    /// notation.
+    fn found<'a>(
+        &self,
+        view: &CityView,
+        contact: &Contact,
+        spellings: impl Iterator<Item = &'a str>,
+    ) -> ApiResult<(Digest, Option<Arc<Account>>)> {
+        for spelling in spellings {
+            let login = self.vault.lookup(spelling);
+            if let Some(account) = view.account_by_login(login)? {
+                return Ok((login, Some(account)));
+            }
+        }
+        Ok((self.vault.lookup(&contact.text), None))
+    }
+
+    /// Checks the password of a logged-in person again.
+    ///
+    /// # Errors
+    /// `credentials_wrong`, after the attempt was counted; `rate_limited` after too many attempts.
+    pub(super) async fn confirm(&self, account: &Account, password: String) -> ApiResult<()> {
+        if account.password.is_empty() {
+            let how = "the account has no password: request a code with POST /v1/otp, set a \
+                password with POST /v1/password/reset, then try again";
+            return Err(ApiError::because(Code::CredentialsWrong, how));
+        }
+        self.limits.login(self.origin, &account.login)?;
+        let phc = Some(account.password.clone());
+        self.try_password(&self.reads.here(), account.login, phc, password).await
+    }
+
+    /// Keyed hash of the caller's IP network and this login. Attempts are counted by it, so that a
+    /// stranger cannot use up those of the owner. `None` below feature level 2, since older nodes
+    /// cannot read it.
+    ///
+    /// # Errors
+    /// The state of the city cannot be read.
+    pub(super) fn network_at(&self, login: Digest) -> ApiResult<Option<Digest>> {
+        let level = self.reads.here().level()?.map_or(Level::ONE, |raised| raised.level);
+        let told = [&b"tried from"[..], &login.0, &self.origin.network()].concat();
+        Ok((level >= Level::TWO).then(|| self.vault.digest(&told)))
+    }
+
+    /// Keyed hash of the caller's IP network. It does not depend on the account that they log in
+    /// to.
+    pub(super) fn network(&self) -> Digest {
+        self.vault.digest(&[&b"asks from"[..], &self.origin.network()].concat())
+    }
+
+    async fn try_password(
+        &self,
+        view: &CityView,
+        login: Digest,
+        phc: Option<String>,
+        password: String,
+    ) -> ApiResult<()> {
+        self.may_try(view, login)?;
+        if self.passwords.check(password, phc).await? {
+            return Ok(());
+        }
+        // The attempt is counted before the answer, so that no other node allows an extra one.
+        let from = self.network_at(login)?;
+        let wrong = AttemptCommand::CountWrongPassword(CountWrongPassword { login, from });
+        self.log.propose(Actor::Anyone, Command::Attempt(Box::new(wrong))).await?;
+        Err(ApiError::new(Code::CredentialsWrong))
+    }
+
+    /// Fails if password attempts for this login are locked after too many wrong ones. Attempts at
+    /// all nodes count.
+    fn may_try(&self, view: &CityView, login: Digest) -> ApiResult<()> {
+        let locked = password_locked_until(view, login, self.network_at(login)?, clock::now());
+        match locked.map_err(|error| ApiError::internal("reading what was tried", &error))? {
+            Some(until) => Err(too_often(until)),
+            None => Ok(()),
+        }
+    }
+
+    /// Returns the error for a login by a person who lacks the required role. It reveals that the
+    /// password was right, so it is only returned while the limit of login attempts is not reached.
+    pub(super) async fn no_role(&self, account: &Account, why: &'static str) -> ApiError {
+        let newest = self.reads.newest().await;
+        match newest.and_then(|read| self.may_try(&read.view, account.login)) {
+            Ok(()) => ApiError::because(Code::Forbidden, why),
+            Err(fail) => fail,
+        }
+    }
+
+    /// Builds a dummy sign-up for a wrong one-time code, so that the attempt is counted without
+    /// creating an encryption key. If the state machine finds the code valid after all, it still
+    /// rejects the sign-up, since its contact belongs to nobody.
+    pub(super) fn guess(&self, login: Digest) -> SignUp {
+        SignUp {
+            account_id: AccountId::derive(self.city, &[b"guess", &login.0]),
+            login: Digest([0; 32]),
+            contact: Sealed::default(),
+            name: Sealed::default(),
+            password: String::new(),
+            locale: None,
+            request: Digest([0; 32]),
+            key: None,
+        }
+    }
+
+    /// Returns the signup command, encrypted with a new key of the person, and their encrypted
+    /// device name.
+    pub(super) async fn joining(&self, joining: NewAccount) -> ApiResult<(SignUp, Sealed)> {
+        let NewAccount { contact, login, name, password, locale, request } = joining;
+        let (account_id, known) = named(&self.reads.here(), self.city, login)?;
+        let device = self.device_name();
+        let (key, contact, name, device) = match known {
+            // The account exists: this is a repeated signup, or one by somebody else. The encrypted
+            // data will not be stored.
+            Some(account) => {
+                let closed = |text: &str| self.vault.seal(account_id, text);
+                (account.key, closed(&contact)?, closed(&name)?, closed(&device)?)
+            }
+            None => {
+                let key = self.vault.new_key(&self.nodes).await?;
+                let closed = |text: &str| key.seal(account_id, text);
+                (Some(key.name), closed(&contact)?, closed(&name)?, closed(&device)?)
+            }
+        };
+        let wish = SignUp { account_id, login, contact, name, password, locale, request, key };
+        Ok((wish, device))
+    }
+
+    /// Creates a session after the password was checked.
+    pub(crate) async fn open(
+        &self,
+        account: &Account,
+    ) -> Result<(shape::Tokens, WriteResult), ApiError> {
+        let secret: [u8; 32] = self.vault.random()?;
+        let session_id = SessionId::derive(self.city, &[&secret]);
+        let command = Command::OpenSession(OpenSession {
+            session_id,
+            account_id: account.id,
+            password: hashed(account.password.as_bytes()),
+            refresh: hashed(&secret),
+            device: self.device(account.id),
+            from: self.network_at(account.login)?,
+        });
+        let done = self.log.propose(Actor::Anyone, command).await?;
+        // The client uses the token at once, so this node waits until it knows the session.
+        self.reads.after_write(done.index).await?;
+        Ok((self.tokens_of(account.id, session_id, account.epoch, &secret), done))
+    }
+
+    /// Uses a one-time code for a login, a signup or a new password. Each of them logs the person
+    /// in.
+    ///
+    /// # Errors
+    /// `code_wrong`, after the attempt was counted.
+    pub(super) async fn use_code(
+        &self,
+        login: Digest,
+        digits: &str,
+        wish: CodeAction,
+        device: Sealed,
+    ) -> Result<(AccountId, shape::Tokens, WriteResult), ApiError> {
+        let secret: [u8; 32] = self.vault.random()?;
+        let session_id = SessionId::derive(self.city, &[&secret]);
+        let code = self.vault.code_digest(login, digits);
+        let refresh = hashed(&secret);
+        let from = self.network_at(login)?;
+        let wish = UseCode { login, code, wish, session_id, refresh, device, from };
+        let command = Command::Attempt(Box::new(AttemptCommand::UseCode(wish)));
+        let done = self.log.propose(Actor::Anyone, command).await?;
+        let view = self.reads.after_write(done.index).await?.view;
+        // A wrong code is written to the log, but creates no session.
+        let session = view.session(session_id)?.ok_or_else(|| ApiError::new(Code::CodeWrong))?;
+        let tokens = self.tokens_of(session.account_id, session_id, session.epoch, &secret);
+        Ok((session.account_id, tokens, done))
+    }
+
+    fn tokens_of(
+        &self,
+        account_id: AccountId,
+        session_id: SessionId,
+        epoch: u32,
+        secret: &[u8; 32],
+    ) -> shape::Tokens {
+        let level = Level::of(&self.reads.here()).unwrap_or(Level::ONE);
+        let access_token = self.tokens.sign(clock::now(), level, account_id, session_id, epoch);
+        let refresh_token = join_refresh(session_id, secret);
+        shape::Tokens { access_token, refresh_token, expires_in: ACCESS_TOKEN_S }
+    }
+
+    /// Encrypted device name for the list of logins. It is empty if encryption fails, so that the
+    /// login still succeeds.
+    pub(crate) fn device(&self, account_id: AccountId) -> Sealed {
+        match self.device_name().as_str() {
+            "" => Sealed::default(),
+            named => self.vault.seal(account_id, named).unwrap_or_default(),
+        }
+    }
+
+    /// Device name from the `User-Agent` header. Empty if there is none.
+    pub(super) fn device_name(&self) -> String {
+        let named = self.headers.get(header::USER_AGENT).and_then(|name| name.to_str().ok());
+        named.unwrap_or_default().chars().take(DEVICE_LETTERS).collect()
+    }
+
+    /// Changes the password and ends all other sessions.
+    pub(super) async fn change_password(
+        &self,
+        person: &Person,
+        before: Digest,
+        password: String,
+    ) -> Result<(shape::Tokens, WriteResult), ApiError> {
+        let secret: [u8; 32] = self.vault.random()?;
+        let (account_id, session_id) = (person.account.id, person.caller.session_id());
+        let wish = OwnCommand::SetPassword(SetPassword {
+            account_id,
+            before,
+            password,
+            session_id: Some(session_id),
+            refresh: hashed(&secret),
+            from: self.network_at(person.account.login)?,
+        });
+        let command = Command::Own(Box::new(wish));
+        let done = self.log.propose(person.caller.actor(), command).await?;
+        let view = self.reads.after_write(done.index).await?.view;
+        let session =
+            view.session(session_id)?.ok_or_else(|| ApiError::new(Code::SessionUnknown))?;
+        Ok((self.tokens_of(account_id, session_id, session.epoch, &secret), done))
+    }
+}
+
+pub(super) fn hashed(bytes: &[u8]) -> Digest {
+    Digest(digest(&SHA256, bytes).as_ref().try_into().expect("SHA-256 has 32 bytes"))
+}
+
+/// Error for too many login attempts. It says when the next one is allowed.
+pub(super) fn too_often(until: Timestamp) -> ApiError {
+    ApiError::from(Rejection::TooOften { until })
+}
+
+/// Returns the account id of a contact, and the account if it exists. After an erasure, the same
+/// contact gets a new id.
+fn named(
+    view: &CityView,
+    city: CityNumber,
+    lookup: Digest,
+) -> ApiResult<(AccountId, Option<Arc<Account>>)> {
+    let mut id = AccountId::derive(city, &[&lookup.0]);
+    while let Some(account) = view.account(id)? {
+        if account.is_anybody() {
+            return Ok((id, Some(account)));
+        }
+        id = AccountId::derive(city, &[&lookup.0, &id.0]);
+    }
+    Ok((id, None))
+}
+
+/// Builds a refresh token. It contains the session id, so that no second index is needed to find
+/// the session.
+pub(super) fn join_refresh(session: SessionId, secret: &[u8; 32]) -> String {
+    format!("{session}.{}", URL_SAFE_NO_PAD.encode(secret))
+}
+
+pub(super) fn split_refresh(token: &str) -> Option<(SessionId, Vec<u8>)> {
+    let (session, secret) = token.split_once('.')?;
+    let secret = URL_SAFE_NO_PAD.decode(secret).ok().filter(|secret| secret.len() == 32)?;
+    Some((session.parse().ok()?, secret))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn refresh_token_contains_its_session_id() {
+        let session = SessionId([5; 16]);
+        let token = join_refresh(session, &[9; 32]);
+        assert_eq!(split_refresh(&token), Some((session, vec![9; 32])));
+        for wrong in ["", ".", "ses_x.y", &token[..token.len() - 3]] {
+            assert_eq!(split_refresh(wrong), None);
+        }
+    }
+}

@@ -1,0 +1,243 @@
+//! Creates accounts, logs people in and renews their tokens.
+
+pub(crate) mod addresses;
+mod codes;
+mod favourites;
+mod login;
+mod notices;
+mod people;
+mod profile;
+mod refresh_tokens;
+pub(super) mod routes;
+pub(crate) mod sessions;
+
+use super::orders::render::workplaces;
+use super::request::auth::Caller;
+use super::request::body::{Json, KeyedJson};
+use super::request::error::{ApiError, ApiResult};
+use super::request::reading::Reads;
+use super::request::titles::name;
+use super::request::writing::Log;
+use api::accounts as shape;
+use api::codes::Code;
+use api::problem::Problem;
+use axum::extract::State;
+use axum::http::StatusCode;
+use axum::response::IntoResponse;
+use domain::account::{CloseSession, RotateSession};
+use domain::sealed::Digest;
+use domain::{Actor, Command, Level};
+use login::{LoginContext, hashed, join_refresh, split_refresh};
+use node_people::contacts::{Contact, Contacts};
+use node_people::passwords::{Passwords, weakness};
+use node_people::tokens::{ACCESS_TOKEN_S, Tokens};
+use node_people::vault::Vault;
+use node_process::clock;
+use refresh_tokens::{Descent, descent};
+use storage::Reader;
+
+/// Sign up as a customer
+///
+/// Creates an account for a phone number or an e-mail address. Repeating the request with the same
+/// password returns the same account with new tokens.
+#[utoipa::path(post, path = "/signup", tag = "accounts", request_body = shape::SignupRequest,
+    responses((status = 201, body = shape::SignupAnswer, description = "Signed up and logged in"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn signup(
+    State(passwords): State<Passwords>,
+    desk: LoginContext,
+    KeyedJson { body, request, .. }: KeyedJson<shape::SignupRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let contact = contact(&desk.contacts, &body)?;
+    name("/name", &body.name)?;
+    password("/password", &body.password)?;
+    let phc = passwords.hash(body.password.clone()).await?;
+    let hash = phc.clone();
+    let login = desk.login_of(&contact).await?;
+    let (contact, name, locale) = (contact.text, body.name, body.locale);
+    let joining = NewAccount { contact, login, name, password: phc, locale, request };
+    let (wish, _) = desk.joining(joining).await?;
+    let account_id = wish.account_id;
+    let command = Command::SignUp(wish);
+    let done = desk.log.propose(Actor::Anyone, command).await?;
+    let read = desk.reads.after_write(done.index).await?;
+    let account =
+        read.view.account(account_id)?.ok_or_else(|| ApiError::new(Code::AccountUnknown))?;
+    if account.password != hash {
+        // A repeated signup keeps the password hash of the first one. The password is checked as in
+        // a login: the customer may have changed it since, and a stranger who saw an old request
+        // may replay it.
+        desk.confirm(&account, body.password).await?;
+    }
+    let (tokens, _) = desk.open(&account).await?;
+    Ok((StatusCode::CREATED, done, axum::Json(shape::SignupAnswer { account_id, tokens })))
+}
+
+/// Log in as a customer
+#[utoipa::path(post, path = "/login", tag = "accounts", request_body = shape::LoginRequest,
+    responses((status = 200, body = shape::LoginAnswer, description = "Logged in"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn login(
+    desk: LoginContext,
+    Json(body): Json<shape::LoginRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let account = desk.check(body).await?;
+    let (tokens, done) = desk.open(&account).await?;
+    Ok((done, axum::Json(shape::LoginAnswer { account_id: account.id, tokens })))
+}
+
+/// Log in as restaurant staff
+#[utoipa::path(post, path = "/restaurant/login", tag = "restaurants",
+    request_body = shape::LoginRequest,
+    responses((status = 200, body = shape::StaffLoginAnswer, description = "Logged in"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn staff_login(
+    State(reader): State<Reader>,
+    desk: LoginContext,
+    Json(body): Json<shape::LoginRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let account = desk.check(body).await?;
+    if account.staff.is_empty() {
+        return Err(desk.no_role(&account, "you do not work at a restaurant").await);
+    }
+    let restaurants = workplaces(&reader.view(), &account)?;
+    let (tokens, done) = desk.open(&account).await?;
+    let answer = shape::StaffLoginAnswer { account_id: account.id, tokens, restaurants };
+    Ok((done, axum::Json(answer)))
+}
+
+/// Log in as a courier
+#[utoipa::path(post, path = "/delivery/login", tag = "couriers", request_body = shape::LoginRequest,
+    responses((status = 200, body = shape::CourierLoginAnswer, description = "Logged in"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn courier_login(
+    State(reader): State<Reader>,
+    desk: LoginContext,
+    Json(body): Json<shape::LoginRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let account = desk.check(body).await?;
+    let courier = match account.courier {
+        Some(id) => reader.view().courier(id)?,
+        None => None,
+    };
+    let Some(courier) = courier else {
+        return Err(desk.no_role(&account, "you are not a courier").await);
+    };
+    let (tokens, done) = desk.open(&account).await?;
+    let answer = shape::CourierLoginAnswer {
+        account_id: account.id,
+        tokens,
+        courier_id: courier.id,
+        approved: courier.approved,
+        online: courier.online,
+    };
+    Ok((done, axum::Json(answer)))
+}
+
+/// Renew the tokens of a login with its refresh token
+///
+/// A refresh token works once. If the answer was lost, the same request gets it again for 30
+/// seconds.
+#[utoipa::path(post, path = "/token/refresh", tag = "accounts",
+    request_body = shape::RefreshRequest,
+    responses((status = 200, body = shape::Tokens, description = "New access and refresh tokens"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn refresh(
+    State(vault): State<Vault>,
+    State(passwords): State<Passwords>,
+    State(tokens): State<Tokens>,
+    log: Log,
+    reads: Reads,
+    Json(body): Json<shape::RefreshRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let wrong = || ApiError::new(Code::CredentialsWrong);
+    let (session_id, secret) = split_refresh(&body.refresh_token).ok_or_else(wrong)?;
+    // Checks the token on this replica first, so that invented tokens cost no log entry.
+    let look = async || {
+        let found = descent(&vault, &passwords, &reads, session_id, &secret).await?;
+        found.ok_or_else(wrong)
+    };
+    // The next secret is derived from this one, so a repeated request gets the same answer.
+    let next_secret = vault.digest(&secret).0;
+    let rotate = async |found: Descent| {
+        let command = Command::RotateSession(RotateSession {
+            session_id,
+            presented: hashed(&secret),
+            next: hashed(&next_secret),
+            ancestor_of: found.ancestor_of,
+        });
+        let done = log.propose(Actor::Anyone, command).await;
+        done.map_err(|fail| if fail.is(Code::SessionUnknown) { wrong() } else { fail })
+    };
+    let found = look().await?;
+    let done = match rotate(found).await {
+        // This replica was behind, and the token only seemed to be the newest. Reads again and
+        // reports it as an older one, which ends the login.
+        Err(fail) if fail.is(Code::CredentialsWrong) && found.ancestor_of.is_none() => {
+            reads.newest().await?;
+            rotate(look().await?).await?
+        }
+        done => done?,
+    };
+    let view = reads.after_write(done.index).await?.view;
+    let Some(session) = view.session(session_id)? else {
+        return Err(ApiError::new(Code::RefreshReused));
+    };
+    let account_id = session.account_id;
+    let level = Level::of(&view).unwrap_or(Level::ONE);
+    let access_token = tokens.sign(clock::now(), level, account_id, session_id, session.epoch);
+    let refresh_token = join_refresh(session_id, &next_secret);
+    let answer = shape::Tokens { access_token, refresh_token, expires_in: ACCESS_TOKEN_S };
+    Ok((done, axum::Json(answer)))
+}
+
+/// Log out on this device
+#[utoipa::path(post, path = "/logout", tag = "accounts", security(("bearer" = [])),
+    responses((status = 204, description = "Logged out"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn logout(caller: Caller, log: Log) -> ApiResult<impl IntoResponse> {
+    let command = Command::CloseSession(CloseSession { session_id: caller.session_id() });
+    let done = log.propose(caller.actor(), command).await?;
+    Ok((StatusCode::NO_CONTENT, done, ()))
+}
+
+/// Data of a new account, not yet encrypted.
+pub(super) struct NewAccount {
+    /// Email address or phone number in normalized form.
+    pub contact: String,
+    /// Digest of the contact, by which the account is found.
+    pub login: Digest,
+    /// Name of the person.
+    pub name: String,
+    /// Password hash as a PHC string. Empty for accounts that log in with one-time codes.
+    pub password: String,
+    /// Preferred language for notices.
+    pub locale: Option<String>,
+    /// Digest of the request. Equal for a repeated request.
+    pub request: Digest,
+}
+
+fn contact(contacts: &Contacts, body: &shape::SignupRequest) -> Result<Contact, ApiError> {
+    let (pointer, read) = match (&body.phone, &body.email) {
+        (Some(phone), None) => ("/phone", contacts.phone(phone)),
+        (None, Some(email)) => ("/email", contacts.mail(email)),
+        (Some(_), Some(_)) => {
+            return Err(ApiError::field(
+                Code::FieldInvalid,
+                "/email",
+                "send either phone or email, not both",
+            ));
+        }
+        (None, None) => {
+            return Err(ApiError::field(Code::FieldInvalid, "/phone", "send phone or email"));
+        }
+    };
+    read.map_err(|why| ApiError::field(Code::FieldInvalid, pointer, why.to_string()))
+}
+
+pub(super) fn password(pointer: &str, text: &str) -> Result<(), ApiError> {
+    match weakness(text) {
+        None => Ok(()),
+        Some(rule) => Err(ApiError::field(Code::FieldInvalid, pointer, rule)),
+    }
+}

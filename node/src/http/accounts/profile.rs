@@ -1,0 +1,104 @@
+//! The profile of the logged-in person: reading and changing it.
+
+use crate::http::orders::render::workplaces;
+use crate::http::request::auth::Person;
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params;
+use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use crate::http::request::titles::name;
+use crate::http::request::writing::Log;
+use api::accounts as shape;
+use api::codes::Code;
+use api::problem::Problem;
+use axum::extract::State;
+use axum::http::{HeaderMap, header};
+use axum::response::IntoResponse;
+use domain::Command;
+use domain::account::{Account, ChangeProfile, OwnCommand};
+use domain::ids::AccountId;
+use node_people::vault::Vault;
+use std::sync::Arc;
+use storage::CityView;
+
+/// Get my profile
+///
+/// Send the ETag as If-Match to `PATCH /v1/me`.
+#[utoipa::path(get, path = "/me", tag = "accounts", security(("bearer" = [])),
+    responses((status = 200, body = shape::Me, description = "The profile"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn show(
+    State(vault): State<Vault>,
+    person: Person,
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let account = account_of(&view, person.account.id)?;
+    let tag = [(header::ETAG, params::etag(account.revision))];
+    Ok((FdIndex(index), tag, axum::Json(render_profile(&vault, &view, &account)?)))
+}
+
+/// Change my profile
+///
+/// Fields that are not sent stay as they are. With If-Match the change applies only to the version
+/// that you read.
+#[utoipa::path(patch, path = "/me", tag = "accounts", security(("bearer" = [])),
+    params(("If-Match" = Option<String>, Header,
+        description = "ETag from your last GET; refused if the data has changed since")),
+    request_body = shape::MeChange,
+    responses((status = 200, body = shape::Me, description = "The changed profile"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn change(
+    State(vault): State<Vault>,
+    person: Person,
+    log: Log,
+    reads: Reads,
+    headers: HeaderMap,
+    Json(body): Json<shape::MeChange>,
+) -> ApiResult<impl IntoResponse> {
+    let if_revision = params::if_match(&headers)?;
+    let account_id = person.account.id;
+    let closed = match body.name {
+        None => None,
+        Some(said) => {
+            name("/name", &said)?;
+            // An unchanged name is not encrypted again, since the new ciphertext would look like a
+            // change.
+            let present = account_of(&reads.newest().await?.view, account_id)?;
+            match vault.open(account_id, &present.name).as_deref() == Some(&*said) {
+                true => None,
+                false => Some(vault.seal(account_id, &said)?),
+            }
+        }
+    };
+    let wish = ChangeProfile { account_id, name: closed, locale: body.locale, if_revision };
+    let command = Command::Own(Box::new(OwnCommand::Profile(wish)));
+    let done = log.propose(person.caller.actor(), command).await?;
+    let view = reads.after_write(done.index).await?.view;
+    let account = account_of(&view, account_id)?;
+    let tag = [(header::ETAG, params::etag(account.revision))];
+    Ok((tag, done, axum::Json(render_profile(&vault, &view, &account)?)))
+}
+
+fn account_of(view: &CityView, id: AccountId) -> ApiResult<Arc<Account>> {
+    view.account(id)?.ok_or_else(|| ApiError::new(Code::AccountUnknown))
+}
+
+/// Converts a person's profile to its form in the API, for showing it to that person.
+pub(super) fn render_profile(
+    vault: &Vault,
+    view: &CityView,
+    account: &Account,
+) -> ApiResult<shape::Me> {
+    let operator = account.operator.map(|role| format!("{role:?}").to_lowercase());
+    Ok(shape::Me {
+        account_id: account.id,
+        name: vault.open(account.id, &account.name),
+        contact: vault.open(account.id, &account.contact),
+        verified: account.verified_at.is_some(),
+        locale: account.locale.clone(),
+        courier_id: account.courier,
+        restaurants: workplaces(view, account)?,
+        operator,
+    })
+}

@@ -1,0 +1,46 @@
+//! Lists the routes for logins, and for a person's own account and data.
+
+use super::{addresses, codes, favourites, notices, people, profile, sessions};
+use crate::http::accounts;
+use crate::http::route_macro::routes;
+use crate::http::subject::SubjectRoutes;
+use utoipa_axum::router::OpenApiRouter;
+
+pub(crate) fn all() -> SubjectRoutes {
+    SubjectRoutes {
+        core: OpenApiRouter::new()
+            .routes(routes!(accounts::signup))
+            .routes(routes!(accounts::login))
+            .routes(routes!(accounts::staff_login))
+            .routes(routes!(accounts::courier_login)),
+        v1: OpenApiRouter::new()
+            .routes(routes!(accounts::refresh))
+            .routes(routes!(codes::ask))
+            .routes(routes!(codes::verify))
+            .routes(routes!(codes::guest))
+            .routes(routes!(codes::reset))
+            .routes(routes!(accounts::logout))
+            .routes(routes!(profile::show, profile::change, people::erase_own))
+            .routes(routes!(sessions::list))
+            .routes(routes!(sessions::end))
+            .routes(routes!(sessions::end_all))
+            .routes(routes!(sessions::put_password))
+            .routes(routes!(people::export_own, people::show_own))
+            .routes(routes!(addresses::list, addresses::add))
+            .routes(routes!(addresses::change, addresses::remove))
+            .routes(routes!(favourites::list))
+            .routes(routes!(favourites::put_restaurant, favourites::drop_restaurant))
+            .routes(routes!(favourites::put_dish, favourites::drop_dish))
+            .routes(routes!(notices::show, notices::put))
+            .routes(routes!(notices::devices, notices::add_device))
+            .routes(routes!(notices::drop_device))
+            .routes(routes!(notices::phone, notices::put_phone)),
+        admin: OpenApiRouter::new()
+            .routes(routes!(people::erase))
+            .routes(routes!(people::export))
+            .routes(routes!(notices::list))
+            .routes(routes!(notices::retry))
+            .routes(routes!(notices::outbox)),
+        ..SubjectRoutes::default()
+    }
+}

@@ -1,0 +1,123 @@
+//! Login sessions of a person: listing them, and ending one, all, or all but this one.
+
+use super::login::{LoginContext, hashed};
+use crate::http::request::auth::Person;
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params;
+use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use crate::http::request::writing::Log;
+use api::accounts as shape;
+use api::codes::Code;
+use api::problem::Problem;
+use api::wire::Time;
+use axum::extract::{Path, State};
+use axum::http::{StatusCode, header};
+use axum::response::IntoResponse;
+use domain::Command;
+use domain::account::{Account, CloseAllSessions, CloseSession, OwnCommand};
+use domain::ids::SessionId;
+use node_people::passwords::{Passwords, weakness};
+use node_people::tokens::Tokens;
+use node_people::vault::Vault;
+use storage::CityView;
+
+/// List my active logins on all devices
+#[utoipa::path(get, path = "/me/sessions", tag = "accounts", security(("bearer" = [])),
+    responses((status = 200, body = shape::Sessions, description = "The active logins"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn list(
+    State(vault): State<Vault>,
+    person: Person,
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let account =
+        view.account(person.account.id)?.ok_or_else(|| ApiError::new(Code::AccountUnknown))?;
+    let sessions = all_shown(&vault, &view, &account, Some(person.caller.session_id()))?;
+    Ok((FdIndex(index), axum::Json(shape::Sessions { sessions })))
+}
+
+/// Lists the active sessions of a person. `this_login` is the session that sent the request, if it
+/// is one of them.
+pub(super) fn all_shown(
+    vault: &Vault,
+    view: &CityView,
+    account: &Account,
+    this_login: Option<SessionId>,
+) -> ApiResult<Vec<shape::Session>> {
+    let going_on = view.sessions_of(account.id, account.epoch)?;
+    let shown = going_on.iter().map(|session| shape::Session {
+        session_id: session.id,
+        device: vault.open(account.id, &session.device).filter(|device| !device.is_empty()),
+        opened_at: Time(session.opened_at),
+        seen_at: session.seen_at.map(Time),
+        ends_at: Time(session.ends_at),
+        this_login: Some(session.id) == this_login,
+    });
+    Ok(shown.collect())
+}
+
+/// End one of my logins, for example on a lost phone
+///
+/// Its tokens are refused at once, on every node.
+#[utoipa::path(delete, path = "/me/sessions/{session_id}", tag = "accounts",
+    security(("bearer" = [])), params(("session_id" = String, Path,
+    description = "Login id, ses_..")),
+    responses((status = 204, description = "The login has ended"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn end(
+    person: Person,
+    log: Log,
+    Path(id): Path<String>,
+) -> ApiResult<impl IntoResponse> {
+    let session_id = params::id(&id, Code::SessionUnknown)?;
+    let command = Command::CloseSession(CloseSession { session_id });
+    let done = log.propose(person.caller.actor(), command).await?;
+    Ok((StatusCode::NO_CONTENT, done, ()))
+}
+
+/// Log out on all devices
+///
+/// Ends all of your logins, including this one.
+#[utoipa::path(post, path = "/logout/all", tag = "accounts", security(("bearer" = [])),
+    responses((status = 204, description = "All logins have ended"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn end_all(person: Person, log: Log) -> ApiResult<impl IntoResponse> {
+    let wish = CloseAllSessions { account_id: person.account.id };
+    let done = log
+        .propose(person.caller.actor(), Command::Own(Box::new(OwnCommand::CloseAllSessions(wish))))
+        .await?;
+    Ok((StatusCode::NO_CONTENT, done, ()))
+}
+
+/// Change my password
+///
+/// Ends all other logins. This one continues with the tokens in the answer.
+#[utoipa::path(put, path = "/me/password", tag = "accounts", security(("bearer" = [])),
+    request_body = shape::PasswordRequest,
+    responses((status = 200, body = shape::Tokens,
+        description = "Changed; new access and refresh tokens"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn put_password(
+    State(passwords): State<Passwords>,
+    person: Person,
+    desk: LoginContext,
+    Json(body): Json<shape::PasswordRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let shape::PasswordRequest { old, new } = body;
+    if let Some(rule) = weakness(&new) {
+        return Err(ApiError::field(Code::FieldInvalid, "/new", rule));
+    }
+    let before = hashed(person.account.password.as_bytes());
+    desk.confirm(&person.account, old).await?;
+    let password = passwords.hash(new).await?;
+    let (tokens, done) = desk.change_password(&person, before, password).await?;
+    Ok((done, axum::Json(tokens)))
+}
+
+/// Public keys of access tokens as a JWK set, for programs that validate tokens elsewhere.
+pub(crate) async fn jwks(State(tokens): State<Tokens>) -> impl IntoResponse {
+    let cached = (header::CACHE_CONTROL, "public, max-age=300");
+    ([(header::CONTENT_TYPE, "application/jwk-set+json"), cached], tokens.jwks().to_string())
+}

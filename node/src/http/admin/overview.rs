@@ -1,0 +1,263 @@
+//! Overview for operators: orders in progress, and problems that need somebody.
+
+use crate::http::orders::render;
+use crate::http::request::auth::Operator;
+use crate::http::request::error::ApiResult;
+use crate::http::request::params::{Paging, Params};
+use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use api::couriers::Courier;
+use api::overview::{AttentionItem, NeedKind, Overview, OverviewCounts};
+use api::problem::Problem;
+use api::wire::{Page, Time};
+use axum::extract::State;
+use axum::response::IntoResponse;
+use domain::claim::ClaimState;
+use domain::delivery::DeliveryStatus;
+use domain::fraud::{CaseAbout, CaseState};
+use domain::ids::CourierId;
+use domain::notice::NoticeState;
+use domain::order::{Fulfilment, Order, OrderState, PinKind};
+use domain::time::Timestamp;
+use geo_index::Couriers;
+use node_derived::lists::kitchens::Kitchens;
+use node_process::clock::{self, Clock};
+use serde::Deserialize;
+use std::sync::Arc;
+use storage::{CityView, Error, PAGE};
+
+/// Maximum number of problems that the operators' overview lists.
+const NEEDS: usize = 100;
+
+/// Count open orders and deliveries, and list problems that need an operator
+///
+/// The most urgent problem comes first, and each order is listed once.
+#[utoipa::path(get, path = "/overview", tag = "admin", security(("bearer" = [])),
+    responses((status = 200, body = Overview, description = "The overview"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn overview(
+    State(kitchens): State<Arc<Kitchens>>,
+    State(clock): State<Clock>,
+    _: Operator,
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let desk = OverviewSource { view: &view, kitchens: &kitchens, now: clock.now() };
+    Ok((FdIndex(index), axum::Json(desk.look()?)))
+}
+
+/// Data for one overview of the city.
+struct OverviewSource<'a> {
+    view: &'a CityView,
+    kitchens: &'a Kitchens,
+    /// Current time of the clock that stamps log entries.
+    now: Timestamp,
+}
+
+impl OverviewSource<'_> {
+    fn look(&self) -> Result<Overview, Error> {
+        let (mut counts, mut needs) = (OverviewCounts::default(), Vec::new());
+        (counts.restaurants_open, counts.restaurants_unapproved) =
+            self.kitchens.open_and_unapproved(self.now);
+        self.orders(&mut counts, &mut needs)?;
+        self.couriers(&mut counts)?;
+        self.queues(&mut counts, &mut needs)?;
+        needs.sort_by_key(|need| (need.kind, need.since.0));
+        needs.truncate(NEEDS);
+        Ok(Overview { counts, needs })
+    }
+
+    fn orders(
+        &self,
+        counts: &mut OverviewCounts,
+        needs: &mut Vec<AttentionItem>,
+    ) -> Result<(), Error> {
+        // Unpaid orders are left out, since nobody works on them yet.
+        let is_open = |state: &OrderState| !state.is_terminal() && *state != OrderState::Pending;
+        let open: Vec<OrderState> = OrderState::ALL.into_iter().filter(is_open).collect();
+        let mut before = None;
+        loop {
+            let page = self.view.orders(&open, before, PAGE)?;
+            counts.open_orders += page.orders.len();
+            for order in &page.orders {
+                counts.late_orders += usize::from(is_late(order, self.now));
+                needs.extend(self.need_of(order)?);
+            }
+            before = page.next;
+            if before.is_none() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// The most urgent problem of an order, if it has one.
+    fn need_of(&self, order: &Order) -> Result<Option<AttentionItem>, Error> {
+        let delivery = order.delivery_id.map(|id| self.view.delivery(id)).transpose()?.flatten();
+        let mut found = None;
+        if let Some(delivery) = &delivery {
+            let stepped_at = delivery.last_step_at.unwrap_or(order.placed_at);
+            let rides = matches!(
+                delivery.status,
+                DeliveryStatus::PickedUp { .. } | DeliveryStatus::AtDoor { .. }
+            );
+            let knows_pin = order.pins.door.is_none() || order.pins.tries_left(PinKind::Door) > 0;
+            // Operators are notified a while after the food is ready, and once for each courier
+            // search.
+            let missing = delivery.no_courier_at.is_some() && delivery.missing_at.is_none();
+            if let DeliveryStatus::Failed { reason, .. } = delivery.status {
+                found = Some((NeedKind::DeliveryFailed, stepped_at, Some(reason.name())));
+            } else if rides && !knows_pin {
+                found = Some((NeedKind::PinLocked, stepped_at, None));
+            } else if missing {
+                found = Some((NeedKind::CourierMissing, delivery.ready_at, None));
+            }
+        }
+        let silent = order.unanswered_at.map(|at| (NeedKind::KitchenSilent, at, None));
+        let late = is_late(order, self.now);
+        let late = late.then_some((NeedKind::OrderLate, order.promised.to, None));
+        Ok(found.or(silent).or(late).map(|(kind, since, detail)| AttentionItem {
+            delivery_id: order.delivery_id,
+            courier_id: delivery.and_then(|delivery| delivery.status.holder()),
+            detail: detail.map(str::to_owned),
+            ..self.about(kind, since, order)
+        }))
+    }
+
+    fn about(&self, kind: NeedKind, since: Timestamp, order: &Order) -> AttentionItem {
+        let restaurant = self.kitchens.get(order.restaurant_id);
+        AttentionItem {
+            order_id: Some(order.id),
+            number: Some(order.id.number()),
+            restaurant_id: Some(order.restaurant_id),
+            restaurant_name: restaurant.map(|restaurant| restaurant.profile.name.clone()),
+            ..bare(kind, since)
+        }
+    }
+
+    fn couriers(&self, counts: &mut OverviewCounts) -> Result<(), Error> {
+        each_courier(self.view, |courier| {
+            let is_free = courier.carrying.is_empty() && courier.offered.is_none();
+            counts.couriers_online += usize::from(courier.online);
+            counts.couriers_free += usize::from(courier.online && is_free);
+            counts.couriers_unapproved += usize::from(!courier.approved);
+        })
+    }
+
+    /// Counts and lists fraud cases, claims and failed messages that wait for an operator.
+    fn queues(
+        &self,
+        counts: &mut OverviewCounts,
+        needs: &mut Vec<AttentionItem>,
+    ) -> Result<(), Error> {
+        let cases = self.view.fraud_cases(Some(CaseState::Open), None, PAGE)?.cases;
+        counts.fraud_cases = cases.len();
+        for case in cases {
+            let CaseAbout::Order { order_id, .. } = case.about;
+            let Some(order) = self.view.order(order_id)? else { continue };
+            let need = self.about(NeedKind::FraudCase, case.opened_at, &order);
+            needs.push(AttentionItem { case_id: Some(case.id), ..need });
+        }
+        let claims = self.view.claims(&[ClaimState::Contested], None, PAGE)?.claims;
+        counts.claims = claims.len();
+        for claim in claims {
+            let Some(order) = self.view.order(claim.order_id)? else { continue };
+            let need = self.about(NeedKind::Claim, claim.made_at, &order);
+            needs.push(AttentionItem { claim_id: Some(claim.id), ..need });
+        }
+        let notices = self.view.notices(&[NoticeState::Failed], None, PAGE)?.notices;
+        counts.failed_notices = notices.len();
+        needs.extend(notices.into_iter().map(|notice| AttentionItem {
+            notice_id: Some(notice.id),
+            order_id: notice.about.order_id,
+            number: notice.about.order_id.map(|order_id| order_id.number()),
+            detail: notice.error.clone(),
+            ..bare(NeedKind::FailedNotice, notice.at)
+        }));
+        Ok(())
+    }
+}
+
+/// Whether an order is later than promised to its customer. Food that waits for the customer to
+/// pick it up is not late.
+fn is_late(order: &Order, now: Timestamp) -> bool {
+    let waits = order.fulfilment == Fulfilment::Pickup && order.status.state() == OrderState::Ready;
+    // Orders from early releases have no promised time.
+    let was_promised = order.promised.to > order.placed_at;
+    was_promised && now > order.promised.to && !waits
+}
+
+fn bare(kind: NeedKind, since: Timestamp) -> AttentionItem {
+    AttentionItem {
+        kind,
+        since: Time(since),
+        order_id: None,
+        number: None,
+        restaurant_id: None,
+        restaurant_name: None,
+        delivery_id: None,
+        courier_id: None,
+        claim_id: None,
+        case_id: None,
+        notice_id: None,
+        title: kind.title().to_owned(),
+        detail: None,
+    }
+}
+
+/// Query of the list of couriers. `?all=true` returns all of them at once instead of one page.
+#[derive(Debug, Deserialize)]
+pub(super) struct CouriersQuery {
+    #[serde(default)]
+    all: bool,
+}
+
+/// List all couriers, sorted by id
+#[utoipa::path(get, path = "/couriers", tag = "admin", security(("bearer" = [])),
+    params(("all" = Option<bool>, Query,
+        description = "Return all couriers in one answer, for a map"),
+        ("limit" = Option<u32>, Query,
+            description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
+        ("cursor" = Option<String>, Query,
+            description = "`next_cursor` of the previous page; the first page if absent")),
+    responses((status = 200, body = Page<Courier>, description = "One page"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn couriers(
+    State(couriers): State<Arc<Couriers>>,
+    _: Operator,
+    reads: Reads,
+    Params(CouriersQuery { all }): Params<CouriersQuery>,
+    Params(paging): Params<Paging>,
+) -> ApiResult<impl IntoResponse> {
+    let (after, limit) = (paging.id_cursor::<CourierId>()?, paging.limit()?);
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let now = clock::now();
+    let shown = |courier: &domain::courier::Courier| render::courier(&couriers, now, courier);
+    if all {
+        let mut data = Vec::new();
+        each_courier(&view, |courier| data.push(shown(courier)))?;
+        let page = Page { data, next_cursor: None, has_more: false };
+        return Ok((FdIndex(index), axum::Json(page)));
+    }
+    let mut found = view.couriers(after, limit + 1)?;
+    let has_more = found.len() > limit;
+    found.truncate(limit);
+    let next_cursor = found.last().filter(|_| has_more).map(|courier| courier.id.to_string());
+    let data = found.iter().map(|courier| shown(courier)).collect();
+    Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
+}
+
+fn each_courier(
+    view: &CityView,
+    mut look: impl FnMut(&domain::courier::Courier),
+) -> Result<(), Error> {
+    let mut after = None;
+    loop {
+        let found = view.couriers(after, PAGE)?;
+        for courier in &found {
+            look(courier);
+        }
+        after = found.last().filter(|_| found.len() == PAGE).map(|courier| courier.id);
+        if after.is_none() {
+            return Ok(());
+        }
+    }
+}

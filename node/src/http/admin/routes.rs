@@ -1,0 +1,47 @@
+//! Lists the routes for running the business: approvals, roles, bans, quality, audit and terms.
+
+use super::{audit, bans, fraud, lookup, overview, quality, roles, terms};
+use crate::http::admin;
+use crate::http::request::body_limits::large_body;
+use crate::http::route_macro::routes;
+use crate::http::subject::SubjectRoutes;
+use utoipa_axum::router::OpenApiRouter;
+
+pub(crate) fn all() -> SubjectRoutes {
+    SubjectRoutes {
+        v1: OpenApiRouter::new()
+            .routes(routes!(quality::of_restaurant))
+            .routes(routes!(quality::of_courier)),
+        admin: OpenApiRouter::new()
+            .routes(routes!(lookup::find))
+            .routes(routes!(roles::list))
+            .routes(routes!(roles::grant, roles::take))
+            .routes(routes!(fraud::cases))
+            .routes(routes!(fraud::decide))
+            .routes(routes!(fraud::rules, fraud::put_rules))
+            .routes(routes!(quality::list))
+            .routes(routes!(quality::show))
+            .routes(routes!(quality::act))
+            .routes(routes!(bans::list, bans::ban, bans::unban, bans::appeal))
+            .routes(routes!(admin::approve_restaurant))
+            .routes(routes!(admin::approve_courier))
+            .routes(routes!(admin::unassign))
+            .routes(routes!(admin::direct))
+            .routes(routes!(admin::offer))
+            .routes(routes!(admin::orders))
+            .routes(routes!(overview::overview))
+            .routes(routes!(overview::couriers))
+            .routes(routes!(admin::restaurants))
+            .routes(routes!(audit::list))
+            .routes(routes!(audit::find))
+            .routes(routes!(audit::head))
+            .routes(routes!(terms::zones, terms::put_zones))
+            .routes(routes!(terms::fees, terms::put_fees))
+            .routes(routes!(terms::taxes, terms::put_taxes))
+            .routes(routes!(terms::holidays, terms::put_holidays))
+            .routes(routes!(terms::settings, terms::put_settings))
+            .routes(routes!(terms::search_weights, terms::put_search_weights))
+            .merge(OpenApiRouter::new().routes(routes!(admin::bulk)).layer(large_body())),
+        ..SubjectRoutes::default()
+    }
+}

@@ -1,0 +1,299 @@
+//! Terms of the city, which operators set: zones, fees, taxes, holidays and time limits.
+//!
+//! Each section is replaced as a whole, and only if the client has seen the present version. A dry
+//! run calls `apply` and calculates the newest orders again, without writing to the log.
+
+mod convert;
+
+use crate::http::request::auth::{Operator, Writes};
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params::{self, Params, if_match};
+use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use crate::http::request::writing::Log;
+use api::codes::Code;
+use api::problem::Problem;
+use api::terms as shape;
+use api::wire::Time;
+use axum::extract::State;
+use axum::http::{HeaderMap, header};
+use axum::response::{IntoResponse, Response};
+use convert::{
+    parse_fees, parse_holidays, parse_settings, parse_taxes, parse_weights, parse_zones,
+    render_fees, render_holidays, render_settings, render_taxes, render_weights, render_zones,
+};
+use domain::city::{CityTerms, ScheduledValue, SetTerms, TermsSection, ZoneFound};
+use domain::money::Money;
+use domain::order::{Order, OrderTiming};
+use domain::pricing::{Terms, reprice};
+use domain::time::Timestamp;
+use domain::{Actor, Command, Proposal, Stamp, Verdict, Write};
+use geo_index::Area;
+use node_derived::lists::kitchens::Kitchens;
+use node_process::clock;
+use node_process::facts::CityFacts;
+use serde::Deserialize;
+use std::sync::Arc;
+use storage::CityView;
+
+/// Most orders that a dry run evaluates.
+const DRY_RUN_ORDERS: u64 = 1_000;
+/// Number of orders that a dry run reads at a time.
+const DRY_RUN_PAGE: usize = 100;
+
+/// Services and request data needed to change the city's terms, such as zones and fees.
+struct TermsContext {
+    facts: Arc<CityFacts>,
+    area: Area,
+    operator: Operator<Writes>,
+    log: Log,
+    reads: Reads,
+    headers: HeaderMap,
+    dry_run: bool,
+}
+
+/// Query parameter `?dry_run=`: shows the effect of a change of the city's terms without saving it.
+#[derive(Debug, Default, Deserialize)]
+pub(crate) struct DryRun {
+    #[serde(default)]
+    pub(crate) dry_run: bool,
+}
+
+macro_rules! sections {
+    ($($(#[doc = $doc:literal])* $show:ident $(#[doc = $put_doc:literal])* $put:ident
+        $path:literal $section:ident $shape:ident $parse:path, $render:path;)*) => {
+        $(
+            $(#[doc = $doc])*
+            #[utoipa::path(get, path = $path, tag = "admin", security(("bearer" = [])),
+                responses((status = 200, body = shape::TermsSection<shape::$shape>,
+                        description = "The current and the planned terms; ETag is the version"),
+                    (status = "default", body = Problem,
+                        description = "Error; `code` names the reason")))]
+            pub(super) async fn $show(_: Operator, reads: Reads) -> ApiResult<impl IntoResponse> {
+                let ReadSnapshot { view, index, .. } = reads.current().await?;
+                let terms = terms(&view)?;
+                let now = clock::now();
+                let (holds, planned) = parts(&terms.$section, now);
+                let answer = shape::TermsSection {
+                    version: terms.version,
+                    now: $render(holds, None),
+                    next: planned.map(|(from, next)| $render(next, Some(Time(from)))),
+                };
+                let tag = [(header::ETAG, params::etag(terms.version))];
+                Ok((FdIndex(index), tag, axum::Json(answer)))
+            }
+
+            $(#[doc = $put_doc])*
+            ///
+            /// With `effective_from` the change is planned for that time. Without it, the change
+            /// takes effect at once. Both replace a change that was planned before.
+            #[utoipa::path(put, path = $path, tag = "admin", security(("bearer" = [])),
+                params(("If-Match" = String, Header,
+                    description = "ETag from your last GET; refused if the data has changed since"),
+                    ("dry_run" = Option<bool>, Query,
+                        description = "Change nothing; show what the newest orders would cost")),
+                request_body = shape::$shape,
+                responses((status = 200, body = shape::TermsPut, description = "Replaced"),
+                    (status = "default", body = Problem,
+                        description = "Error; `code` names the reason")))]
+            pub(super) async fn $put(
+                State(facts): State<Arc<CityFacts>>,
+                State(kitchens): State<Arc<Kitchens>>,
+                operator: Operator<Writes>,
+                log: Log,
+                reads: Reads,
+                headers: HeaderMap,
+                Params(DryRun { dry_run }): Params<DryRun>,
+                Json(body): Json<shape::$shape>,
+            ) -> ApiResult<Response> {
+                let area = kitchens.area();
+                let asked = TermsContext { facts, area, operator, log, reads, headers, dry_run };
+                let from = body.effective_from.map(|time| time.0);
+                let before = terms(&asked.reads.newest().await?.view)?;
+                let section = $parse(&asked, &before, body)?;
+                put(asked, section, from).await
+            }
+        )*
+    };
+}
+
+sections! {
+    /// List delivery zones and their fees
+    zones
+    /// Replace all delivery zones
+    put_zones "/zones" zones Zones parse_zones, render_zones;
+    /// Get the fees for delivery, service, bags and small orders
+    fees
+    /// Replace the fees for delivery, service, bags and small orders
+    put_fees "/fees" fees Fees parse_fees, render_fees;
+    /// Get the city's tax rates
+    taxes
+    /// Replace the city's tax rates
+    put_taxes "/taxes" taxes Taxes parse_taxes, render_taxes;
+    /// List the city's holidays, on which restaurants can have other opening hours
+    holidays
+    /// Replace the list of the city's holidays
+    put_holidays "/holidays" holidays Holidays parse_holidays, render_holidays;
+    /// Get the city's time limits, commission and courier pay
+    settings
+    /// Replace the city's time limits, commission and courier pay
+    put_settings "/settings" rules Settings parse_settings, render_settings;
+    /// Get the weights by which searches rank their results
+    search_weights
+    /// Replace the weights by which searches rank their results, on all nodes
+    put_search_weights "/search/weights" search SearchWeights parse_weights, render_weights;
+}
+
+async fn put(
+    asked: TermsContext,
+    section: TermsSection,
+    from: Option<Timestamp>,
+) -> ApiResult<Response> {
+    let TermsContext { facts, area: _, operator, log, reads, headers, dry_run } = asked;
+    let seen = if_match(&headers)?.ok_or_else(|| ApiError::new(Code::IfMatchMissing))?;
+    let wish = SetTerms { if_version: Some(seen), effective_from: from, section };
+    let actor = operator.caller.actor();
+    if dry_run {
+        let ReadSnapshot { view, index, .. } = reads.newest().await?;
+        let tried = move || try_out(&facts, &view, index, actor, wish);
+        let tried = tokio::task::spawn_blocking(tried).await;
+        let answer =
+            tried.map_err(|error| ApiError::internal("trying new terms out", &error))??;
+        return Ok((FdIndex(index), axum::Json(answer)).into_response());
+    }
+    let done = log.propose(actor, Command::SetTerms(Box::new(wish))).await?;
+    let version = terms(&reads.after_write(done.index).await?.view)?.version;
+    let tag = [(header::ETAG, params::etag(version))];
+    let answer = axum::Json(shape::TermsPut { version, dry_run: None });
+    Ok((tag, done, answer).into_response())
+}
+
+/// Applies new terms without writing them, and calculates what the newest orders would have cost.
+fn try_out(
+    facts: &CityFacts,
+    view: &CityView,
+    index: u64,
+    actor: Actor,
+    wish: SetTerms,
+) -> ApiResult<shape::TermsPut> {
+    let unread = |error| ApiError::internal("trying new terms out", &error);
+    let level = domain::Level::of(view).map_err(unread)?;
+    let stamp = Stamp { index: index + 1, at: clock::now(), level };
+    let moment = wish.effective_from.unwrap_or(stamp.at).max(stamp.at);
+    let command = Command::SetTerms(Box::new(wish));
+    let proposal = Proposal { actor, request_id: String::new(), command };
+    let outcome = domain::apply(view, &stamp, proposal)
+        .map_err(|error| ApiError::internal("trying new terms out", &error))?;
+    if let Verdict::No(why) = outcome.verdict {
+        return Err(why.into());
+    }
+    let written = outcome
+        .writes
+        .into_iter()
+        .find_map(|write| if let Write::Terms(terms) = write { Some(terms) } else { None });
+    let terms = match written {
+        Some(terms) => terms,
+        None => terms(view)?,
+    };
+    let mut sum = DryRunTotals::default();
+    let mut cursor = None;
+    while sum.orders < DRY_RUN_ORDERS {
+        let page = view.orders(&[], cursor, DRY_RUN_PAGE)?;
+        for order in &page.orders {
+            sum.add(order, again(facts, view, &terms, (moment, level), order)?);
+        }
+        cursor = page.next;
+        if cursor.is_none() {
+            break;
+        }
+    }
+    let dry_run = Some(shape::DryRun {
+        orders: sum.orders,
+        not_deliverable: sum.not_deliverable,
+        dearer: sum.dearer,
+        cheaper: sum.cheaper,
+        before: facts.money(Money(sum.before)),
+        after: facts.money(Money(sum.after)),
+    });
+    Ok(shape::TermsPut { version: terms.version, dry_run })
+}
+
+/// Effect of proposed fees or taxes on recent orders: how many would cost more, cost less or be
+/// undeliverable, and their total before and after.
+#[derive(Default)]
+struct DryRunTotals {
+    orders: u64,
+    not_deliverable: u64,
+    dearer: u64,
+    cheaper: u64,
+    before: i64,
+    after: i64,
+}
+
+impl DryRunTotals {
+    fn add(&mut self, order: &Order, again: Option<Money>) {
+        self.orders += 1;
+        let Some(after) = again else {
+            self.not_deliverable += 1;
+            return;
+        };
+        let before = order.placed_receipt().total;
+        self.dearer += u64::from(after > before);
+        self.cheaper += u64::from(after < before);
+        // No overflow: a thousand orders of the highest amount are far below the limit.
+        self.before += before.0;
+        self.after += after.0;
+    }
+}
+
+/// Recomputes the total of an order under other delivery and tax terms, at a given moment and
+/// feature level. `None` if its address is outside their delivery zones.
+fn again(
+    facts: &CityFacts,
+    view: &CityView,
+    terms: &CityTerms,
+    (moment, level): (Timestamp, domain::Level),
+    order: &Order,
+) -> ApiResult<Option<Money>> {
+    let place = order.destination.as_ref().map(|destination| destination.position);
+    let zone = match place.map(|place| terms.zone_of(place, moment)) {
+        Some(ZoneFound::Outside) => return Ok(None),
+        Some(ZoneFound::Inside(zone)) => Some(zone),
+        Some(ZoneFound::NoZones) | None => None,
+    };
+    let restaurant = view.restaurant(order.restaurant_id)?;
+    let with = Terms {
+        level,
+        language: &facts.language,
+        time_zone: &facts.time_zone,
+        menu_version: order.receipt.menu_version,
+        terms_version: terms.version,
+        at: match order.when {
+            OrderTiming::Asap => order.placed_at,
+            OrderTiming::Slot { start } => start,
+        },
+        fulfilment: order.fulfilment,
+        distance_m: order.distance_m,
+        restaurant_fee: restaurant.map_or(Money::ZERO, |kitchen| kitchen.profile.delivery_fee),
+        zone,
+        fees: terms.fees.at(moment),
+        taxes: terms.taxes.at(moment),
+        coupon: None,
+    };
+    Ok(reprice(order.placed_receipt(), &with).map(|receipt| receipt.total))
+}
+
+/// Returns the city's zones, fees, taxes and time limits: as operators have set them, or else as at
+/// the city's founding.
+fn terms(view: &CityView) -> ApiResult<Arc<CityTerms>> {
+    let founded = view.city()?.ok_or_else(|| ApiError::from(domain::Rejection::CityUnknown))?;
+    let decided = view.terms()?;
+    Ok(decided.unwrap_or_else(|| Arc::new(CityTerms::founding(&founded))))
+}
+
+/// Returns the present value of one section of the city's terms, and the planned next value with
+/// its start time.
+fn parts<T>(section: &ScheduledValue<T>, now: Timestamp) -> (&T, Option<(Timestamp, &T)>) {
+    let planned = section.next.as_ref().filter(|(from, _)| *from > now);
+    (section.at(now), planned.map(|(from, next)| (*from, next)))
+}

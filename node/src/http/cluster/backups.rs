@@ -1,0 +1,90 @@
+//! State of the backup, and the opening of a restored city.
+
+use crate::http::request::auth::{AsKnown, FullAccess, Operator};
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::writing::Log;
+use api::backups::BackupStatus;
+use api::codes::Code;
+use api::problem::Problem;
+use api::wire::{Confirmation, Time};
+use axum::extract::State;
+use axum::response::IntoResponse;
+use domain::city::{Operate, RestoreCommand};
+use domain::time::Timestamp;
+use domain::{Command, Level};
+use node_process::backup_state::BackupState;
+use raft::CityHandle;
+
+/// Get the state of the backup
+///
+/// As known to the node that answers. Only the leader knows how far the log is.
+#[utoipa::path(get, path = "/cluster/backup", tag = "admin", security(("bearer" = [])),
+    responses((status = 200, body = BackupStatus, description = "The state of the backup"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn show(
+    State(city): State<CityHandle>,
+    State(backup): State<BackupState>,
+    _: AsKnown<Operator>,
+) -> axum::Json<BackupStatus> {
+    axum::Json(shown(&city, &backup))
+}
+
+/// Back up the whole state now
+///
+/// The node that answers uploads it. `making` is true until it has finished.
+#[utoipa::path(post, path = "/cluster/backup", tag = "admin", security(("bearer" = [])),
+    responses((status = 200, body = BackupStatus, description = "Started"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn make(
+    State(city): State<CityHandle>,
+    State(backup): State<BackupState>,
+    operator: Operator<FullAccess>,
+    log: Log,
+) -> ApiResult<axum::Json<BackupStatus>> {
+    if backup.known().configured {
+        let id = city.status().node_id;
+        log.note(&operator.caller, Operate::MakeSnapshot { id }).await?;
+        backup.want_base();
+    }
+    Ok(axum::Json(shown(&city, &backup)))
+}
+
+fn shown(city: &CityHandle, backup: &BackupState) -> BackupStatus {
+    let known = backup.known();
+    let making = known.is_making();
+    let mut problems: Vec<String> = known.problems.into_values().collect();
+    problems.dedup();
+    let time = |ms: i64| Time(Timestamp(ms));
+    BackupStatus {
+        node_id: city.status().node_id,
+        configured: known.configured,
+        shipped_at: known.shipped_ms.map(time),
+        shipped: known.shipped,
+        base_at: known.base.map(|(_, made_ms)| time(made_ms)),
+        base: known.base.map(|(index, _)| index),
+        keys_at: known.keys_ms.map(time),
+        making,
+        problem: (!problems.is_empty()).then(|| problems.join("; ")),
+    }
+}
+
+/// Open a city that was restored from a backup
+///
+/// Customers can order again, and everything that is due is done: deadlines, payments and messages.
+/// Nothing changes if the city is open.
+#[utoipa::path(post, path = "/cluster/open", tag = "admin", security(("bearer" = [])),
+    responses((status = 200, body = Confirmation, description = "The city is open"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn open(
+    State(city): State<CityHandle>,
+    operator: Operator<FullAccess>,
+    log: Log,
+) -> ApiResult<impl IntoResponse> {
+    if city.levels()?.city < Level::TWO {
+        let why = "this city was never restored from a backup, so it is open";
+        return Err(ApiError::because(Code::FeatureWaits, why));
+    }
+    let wish = Command::Restore(RestoreCommand::Open);
+    let done = log.propose(operator.caller.actor(), wish).await?;
+    Ok((done, axum::Json(Confirmation { index: done.index })))
+}

@@ -1,0 +1,255 @@
+//! Liveness and readiness of this node, and the state of the cluster.
+
+use super::members::{self, NodeQuery};
+use crate::http::request::auth::{AsKnown, FullAccess, Operator};
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params::Params;
+use crate::http::request::writing::Log;
+use crate::http::restaurants::search::DerivedIndex;
+use crate::http::{AppState, NodeParts};
+use api::admin as shape;
+use api::codes::Code;
+use api::metrics::Format;
+use api::problem::Problem;
+use axum::extract::{Path, State};
+use axum::http::{HeaderMap, StatusCode, header};
+use axum::response::IntoResponse;
+use data_encoding::HEXLOWER;
+use domain::city::Operate;
+use node_people::vault::{PeerTopic, Vault};
+use node_process::backup_state::BackupState;
+use node_process::facts::CityFacts;
+use raft::{CityHandle, Member, Role, Status};
+use std::sync::Arc;
+use std::time::Duration;
+
+/// Longest time to create a snapshot.
+const SNAPSHOT_WITHIN: Duration = Duration::from_secs(8);
+
+/// Check whether this node's process runs
+#[utoipa::path(get, path = "/health", tag = "health",
+    responses((status = 200, body = shape::Health, description = "The process runs")))]
+pub(super) async fn alive(
+    State(city): State<CityHandle>,
+    State(reached): State<DerivedIndex>,
+    State(vault): State<Vault>,
+    State(facts): State<Arc<CityFacts>>,
+    State(backup): State<BackupState>,
+) -> axum::Json<shape::Health> {
+    axum::Json(health(&city.status(), &reached, &vault, &facts, &backup))
+}
+
+/// Check whether this node can take requests
+#[utoipa::path(get, path = "/ready", tag = "health",
+    responses((status = 200, body = shape::Health, description = "Ready"),
+        (status = 503, body = shape::Health, description = "Not ready; `missing` says why")))]
+pub(super) async fn ready(
+    State(city): State<CityHandle>,
+    State(reached): State<DerivedIndex>,
+    State(vault): State<Vault>,
+    State(facts): State<Arc<CityFacts>>,
+    State(backup): State<BackupState>,
+) -> impl IntoResponse {
+    let health = health(&city.status(), &reached, &vault, &facts, &backup);
+    let status = if health.ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
+    (status, axum::Json(health))
+}
+
+fn health(
+    status: &Status,
+    reached: &DerivedIndex,
+    vault: &Vault,
+    facts: &CityFacts,
+    backup: &BackupState,
+) -> shape::Health {
+    let mut missing = status.problems();
+    missing.extend(vault.doubt());
+    let warm = *reached.borrow() > 0;
+    if !warm {
+        missing.push("the search index is being built".to_owned());
+    }
+    shape::Health {
+        ready: missing.is_empty(),
+        node_id: status.node_id,
+        leader_id: status.leader.as_ref().map(|leader| leader.id),
+        applied: status.applied,
+        confirmed: status.replica.decisions_confirmed,
+        search: if warm { "ready" } else { "warming" }.to_owned(),
+        missing,
+        test_only: facts.test_only.clone(),
+        warnings: [status.warnings(), backup.warnings()].concat(),
+        without_backup: backup.uncovered().map(str::to_owned),
+        members: status.members.iter().map(address).collect(),
+    }
+}
+
+fn address(member: &raft::MemberStatus) -> shape::MemberAddress {
+    let Member { id, http_addr, .. } = &member.member;
+    shape::MemberAddress { id: *id, http_addr: http_addr.clone() }
+}
+
+/// Get this node's metrics for Prometheus
+///
+/// In the OpenMetrics format if `Accept` asks for it, otherwise in the older text format.
+#[utoipa::path(get, path = "/metrics", tag = "health",
+    responses((status = 200, description = "Every metric", content(
+        (String = "application/openmetrics-text"), (String = "text/plain")))))]
+pub(super) async fn metrics(
+    State(parts): State<AppState>,
+    headers: HeaderMap,
+) -> impl IntoResponse {
+    let NodeParts { metrics, city, couriers, reached, vault, facts, backup, .. } = &*parts;
+    if let Ok(levels) = city.levels() {
+        metrics.levels(levels.city.0, levels.supported.0);
+    }
+    let accept = headers.get(header::ACCEPT).and_then(|accept| accept.to_str().ok());
+    let (format, status) = (Format::from_accept(accept), city.status());
+    let is_ready = health(&status, reached, vault, facts, backup).ready;
+    let text = format.write(metrics.text(&status, is_ready, couriers.len()));
+    ([(header::CONTENT_TYPE, format.content_type())], text)
+}
+
+/// Get a node's state, and its view of the city's other nodes
+#[utoipa::path(get, path = "/cluster", tag = "admin", security(("bearer" = [])),
+    params(("node" = Option<u64>, Query,
+        description = "Id of the node that reports; the node that gets the request if absent")),
+    responses((status = 200, body = shape::ClusterStatus, description = "The nodes"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn cluster(
+    State(parts): State<AppState>,
+    _: AsKnown<Operator>,
+    Params(of): Params<NodeQuery>,
+) -> ApiResult<axum::Json<shape::ClusterStatus>> {
+    Ok(axum::Json(match of.other(&parts)? {
+        Some(id) => members::ask(&parts, id, PeerTopic::Cluster).await?,
+        None => cluster_seen(&parts)?,
+    }))
+}
+
+/// State of the cluster as this node sees it.
+pub(super) fn cluster_seen(parts: &AppState) -> ApiResult<shape::ClusterStatus> {
+    let NodeParts { city, reader, couriers, facts, reached, .. } = &**parts;
+    let status = city.status();
+    let member = |member: &raft::MemberStatus| shape::Member {
+        id: member.member.id,
+        raft_addr: member.member.raft_addr.clone(),
+        http_addr: member.member.http_addr.clone(),
+        voter: member.voter,
+        lag: member.lag,
+    };
+    let newest = reader.view().audit_head()?;
+    let derived = *reached.borrow();
+    let levels = city.levels()?;
+    Ok(shape::ClusterStatus {
+        city: facts.slug.clone(),
+        city_number: facts.city_number.0,
+        node_id: status.node_id,
+        role: role(status.role).to_owned(),
+        term: status.term,
+        leader_id: status.leader.as_ref().map(|leader| leader.id),
+        last_log: status.last_log,
+        committed: status.committed,
+        applied: status.applied,
+        snapshot: status.snapshot,
+        purged: status.purged,
+        derived,
+        members: status.members.iter().map(member).collect(),
+        couriers: couriers.len(),
+        audit_head: newest.map(|hash| HEXLOWER.encode(&hash.0)),
+        level: Some(levels.city.0),
+        supported_level: Some(levels.supported.0),
+        closed: reader.view().city()?.is_some_and(|city| city.is_closed()),
+    })
+}
+
+fn role(role: Role) -> &'static str {
+    match role {
+        Role::Leader => "leader",
+        Role::Follower => "follower",
+        Role::Candidate => "candidate",
+        Role::Learner => "learner",
+        Role::Stopped => "stopped",
+    }
+}
+
+/// Add a node to the city
+///
+/// The new node must be running, without data, and have an id that was never used. The answer comes
+/// when the node is a full member.
+#[utoipa::path(post, path = "/cluster/nodes", tag = "admin", security(("bearer" = [])),
+    request_body = shape::AddNodeRequest,
+    responses((status = 200, description = "The node is a member"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn add_node(
+    State(city): State<CityHandle>,
+    operator: Operator<FullAccess>,
+    log: Log,
+    Json(body): Json<shape::AddNodeRequest>,
+) -> ApiResult<StatusCode> {
+    let shape::AddNodeRequest { id, raft_addr, http_addr } = body;
+    for (pointer, address) in [("/raft_addr", &raft_addr), ("/http_addr", &http_addr)] {
+        let port = address.rsplit_once(':').filter(|(host, _)| !host.is_empty());
+        if !port.is_some_and(|(_, port)| port.parse().is_ok_and(|port: u16| port > 0)) {
+            return Err(ApiError::field(Code::FieldInvalid, pointer, "must be host:port"));
+        }
+    }
+    let (raft, http) = (raft_addr.clone(), http_addr.clone());
+    let wish = Operate::AddNode { id, raft_addr: raft, http_addr: http };
+    log.note(&operator.caller, wish).await?;
+    city.add_node(Member { id, raft_addr, http_addr }).await?;
+    Ok(StatusCode::OK)
+}
+
+/// Remove a node from the city
+#[utoipa::path(delete, path = "/cluster/nodes/{id}", tag = "admin", security(("bearer" = [])),
+    params(("id" = u64, Path, description = "Id of the node, a number")),
+    responses((status = 200, description = "Removed"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn remove_node(
+    State(city): State<CityHandle>,
+    operator: Operator<FullAccess>,
+    log: Log,
+    Path(id): Path<String>,
+) -> ApiResult<StatusCode> {
+    let id = id.parse().map_err(|_| ApiError::new(Code::NodeUnknown))?;
+    if !city.status().members.iter().any(|member| member.member.id == id) {
+        return Err(ApiError::new(Code::NodeUnknown));
+    }
+    log.note(&operator.caller, Operate::RemoveNode { id }).await?;
+    city.remove_node(id).await?;
+    Ok(StatusCode::OK)
+}
+
+/// Make another node the leader, to which all changes are forwarded
+#[utoipa::path(post, path = "/cluster/transfer", tag = "admin", security(("bearer" = [])),
+    request_body = shape::TransferRequest,
+    responses((status = 200, description = "Another node leads"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn transfer(
+    State(city): State<CityHandle>,
+    operator: Operator<FullAccess>,
+    log: Log,
+    Json(body): Json<shape::TransferRequest>,
+) -> ApiResult<StatusCode> {
+    log.note(&operator.caller, Operate::TransferLeader { to: body.to }).await?;
+    city.transfer_leader(body.to).await?;
+    Ok(StatusCode::OK)
+}
+
+/// Take a snapshot of this node's data now
+///
+/// Older log entries can be deleted afterwards.
+#[utoipa::path(post, path = "/cluster/snapshot", tag = "admin", security(("bearer" = [])),
+    responses((status = 200, description = "Snapshot taken"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn snapshot(
+    State(city): State<CityHandle>,
+    operator: Operator<FullAccess>,
+    log: Log,
+) -> ApiResult<StatusCode> {
+    let id = city.status().node_id;
+    log.note(&operator.caller, Operate::MakeSnapshot { id }).await?;
+    city.snapshot(SNAPSHOT_WITHIN).await?;
+    Ok(StatusCode::OK)
+}

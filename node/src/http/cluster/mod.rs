@@ -1,0 +1,8 @@
+//! Routes about the nodes of the city: health, members, hashes, levels and backups.
+
+mod backups;
+pub(crate) mod hashes;
+mod health;
+mod levels;
+pub(crate) mod members;
+pub(super) mod routes;

@@ -1,0 +1,28 @@
+//! Lists the routes for probes and for managing the nodes.
+
+use super::{backups, hashes, health, levels};
+use crate::http::route_macro::routes;
+use crate::http::subject::SubjectRoutes;
+use utoipa_axum::router::OpenApiRouter;
+
+pub(crate) fn all() -> SubjectRoutes {
+    SubjectRoutes {
+        admin: OpenApiRouter::new()
+            .routes(routes!(health::cluster))
+            .routes(routes!(hashes::show, hashes::keep))
+            .routes(routes!(health::add_node))
+            .routes(routes!(health::remove_node))
+            .routes(routes!(health::transfer))
+            .routes(routes!(health::snapshot))
+            .routes(routes!(backups::show, backups::make))
+            .routes(routes!(backups::open))
+            .routes(routes!(levels::show))
+            .routes(routes!(levels::raise))
+            .routes(routes!(levels::hold)),
+        root: OpenApiRouter::new()
+            .routes(routes!(health::alive))
+            .routes(routes!(health::ready))
+            .routes(routes!(health::metrics)),
+        ..SubjectRoutes::default()
+    }
+}

@@ -1,0 +1,225 @@
+//! A courier's work: offers, current deliveries and reports of steps.
+
+use super::steps::{ReportedStep, Steps};
+use crate::http::orders::render;
+use crate::http::request::auth::CourierSelf;
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params;
+use crate::http::request::reading::{FdIndex, Reads};
+use api::codes::Code;
+use api::deliveries as shape;
+use api::orders::CourierStatusPatch;
+use api::problem::Problem;
+use api::wire::{Confirmation, Money, Time};
+use axum::extract::{Path, State};
+use axum::response::IntoResponse;
+use domain::city::{Rules, rules_at};
+use domain::delivery::{Delivery, DeliveryState, DeliveryStatus, ProofNeeded};
+use domain::ids::CourierId;
+use domain::position::Position;
+use node_derived::plans::PlanBoard;
+use node_people::vault::Vault;
+use node_process::clock;
+use node_process::facts::CityFacts;
+use std::sync::Arc;
+use storage::CityView;
+
+/// Distances in an offer are rounded up to a multiple of this, in metres. The exact address is only
+/// shown after the courier accepts.
+const ABOUT_M: u32 = 100;
+
+/// List my delivery offers and current deliveries as a courier
+#[utoipa::path(get, path = "/delivery/assignments", tag = "couriers",
+    security(("bearer" = [])),
+    responses((status = 200, body = shape::Assignments, description = "Offers and deliveries"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn assignments(
+    State(facts): State<Arc<CityFacts>>,
+    State(vault): State<Vault>,
+    State(plans): State<PlanBoard>,
+    courier: CourierSelf,
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
+    let read = reads.current().await?;
+    let answer = work_of(&read.view, &facts, &vault, &plans, courier.courier_id)?;
+    Ok((FdIndex(read.index), axum::Json(answer)))
+}
+
+/// Current offers and deliveries of a courier.
+pub(super) fn work_of(
+    view: &CityView,
+    facts: &CityFacts,
+    vault: &Vault,
+    plans: &PlanBoard,
+    courier_id: CourierId,
+) -> ApiResult<shape::Assignments> {
+    let unknown = || ApiError::new(Code::CourierUnknown);
+    let courier = view.courier(courier_id)?.ok_or_else(unknown)?;
+    let work = view.assignments(courier_id)?.ok_or_else(unknown)?;
+    let founded = view.city()?.ok_or_else(unknown)?;
+    let rules = rules_at(view, &founded, clock::now())
+        .map_err(|error| ApiError::internal("reading what couriers are paid", &error))?;
+    let told = |delivery: &Delivery| Terms::of(view, facts, &rules, delivery);
+    let offers = work.offered.iter().map(|it| offer(view, it, told(it)?));
+    let offers: Vec<Option<shape::Offer>> = offers.collect::<ApiResult<_>>()?;
+    let deliveries = work.carrying.iter().map(|it| assigned(view, vault, it, told(it)?));
+    Ok(shape::Assignments {
+        courier_id,
+        online: courier.online,
+        offers: offers.into_iter().flatten().collect(),
+        deliveries: deliveries.collect::<ApiResult<_>>()?,
+        wait_at: plans.waiting_place(view, courier_id)?,
+    })
+}
+
+/// Details of a delivery that a courier sees, apart from its addresses: pay, distance and required
+/// proof.
+struct Terms {
+    pay: Money,
+    distance_m: u32,
+    proof: Vec<ProofNeeded>,
+}
+
+impl Terms {
+    fn of(
+        view: &CityView,
+        facts: &CityFacts,
+        rules: &Rules,
+        delivery: &Delivery,
+    ) -> ApiResult<Self> {
+        let order =
+            view.order(delivery.order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
+        let (pay, proof) = (facts.money(order.courier_pay(rules)), order.proof_needed());
+        Ok(Self { pay, distance_m: order.distance_m, proof })
+    }
+}
+
+fn offer(view: &CityView, delivery: &Delivery, terms: Terms) -> ApiResult<Option<shape::Offer>> {
+    let DeliveryStatus::Offering { offer_id, expires_at, .. } = delivery.status else {
+        return Ok(None);
+    };
+    Ok(Some(shape::Offer {
+        offer_id,
+        delivery_id: delivery.id,
+        order_id: delivery.order_id,
+        expires_at: Time(expires_at),
+        fence: delivery.fence,
+        pickup: pickup(view, delivery)?,
+        // Only the approximate place. The address is shown after the courier accepts.
+        drop: shape::RouteStop {
+            kind: shape::StopKind::Drop,
+            point: about(delivery.drop).into(),
+            label: None,
+            door_note: None,
+            restaurant_id: None,
+        },
+        ready_at: Time(delivery.ready_at),
+        number: delivery.order_id.number(),
+        pay: Some(terms.pay),
+        distance_m: terms.distance_m.next_multiple_of(ABOUT_M),
+        proof: terms.proof,
+    }))
+}
+
+/// Blurs a delivery address to the centre of its grid square of about 300 m. The result is the same
+/// for each offer, so that repeated offers reveal no more than one.
+fn about(door: Position) -> Position {
+    const SIDE_E7: i32 = 30_000;
+    let middle = |e7: i32| e7 - e7.rem_euclid(SIDE_E7) + SIDE_E7 / 2;
+    Position { lat_e7: middle(door.lat_e7), lng_e7: middle(door.lng_e7) }
+}
+
+fn pickup(view: &CityView, delivery: &Delivery) -> ApiResult<shape::RouteStop> {
+    let restaurant = view.restaurant(delivery.restaurant_id)?;
+    let label = restaurant.map(|r| format!("{}, {}", r.profile.name, r.profile.address));
+    Ok(shape::RouteStop {
+        kind: shape::StopKind::Pickup,
+        point: delivery.pickup.into(),
+        label,
+        door_note: None,
+        restaurant_id: Some(delivery.restaurant_id),
+    })
+}
+
+fn assigned(
+    view: &CityView,
+    vault: &Vault,
+    delivery: &Delivery,
+    terms: Terms,
+) -> ApiResult<shape::AssignedDelivery> {
+    let state = delivery.status.state();
+    let before_pickup = matches!(state, DeliveryState::Assigned | DeliveryState::AtStore);
+    let mut stops = Vec::with_capacity(2);
+    if before_pickup {
+        stops.push(pickup(view, delivery)?);
+    }
+    let order = view.order(delivery.order_id)?;
+    let door = order.and_then(|order| render::address(vault, &order));
+    let (label, door_note) = door.map_or((None, None), |d| (Some(d.lines), d.door_note));
+    stops.push(shape::RouteStop {
+        kind: shape::StopKind::Drop,
+        point: delivery.drop.into(),
+        label,
+        door_note,
+        restaurant_id: None,
+    });
+    Ok(shape::AssignedDelivery {
+        delivery_id: delivery.id,
+        order_id: delivery.order_id,
+        state,
+        fence: delivery.fence,
+        ready_at: Time(delivery.ready_at),
+        stops,
+        number: delivery.order_id.number(),
+        pay: Some(terms.pay),
+        distance_m: terms.distance_m,
+        proof: terms.proof,
+    })
+}
+
+/// Accept or decline a delivery offer, or report a step such as the pickup
+///
+/// `proof_missing` names the proof that a step needs. A wrong PIN is answered with `pin_wrong`;
+/// after five wrong ones an operator has to help.
+#[utoipa::path(patch, path = "/delivery/{id}/order/{order_id}/status", tag = "couriers",
+    security(("bearer" = [])),
+    params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
+        ("order_id" = String, Path, description = "Order id, ord_..")),
+    request_body(content = CourierStatusPatch, example = json!({"status": "delivered", "fence": 1,
+        "event_id": "e-18", "proof": {"pin": "4711"}})),
+    responses((status = 200, body = Confirmation, description = "Recorded"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn patch_status(
+    steps: Steps,
+    Path(path): Path<(String, String)>,
+    Json(body): Json<CourierStatusPatch>,
+) -> ApiResult<impl IntoResponse> {
+    let word = ReportedStep {
+        order_id: params::id(&path.1, Code::OrderUnknown)?,
+        status: body.status,
+        fence: body.fence,
+        occurred_at: body.occurred_at.map(|time| time.0),
+        reason: body.reason,
+        event_id: body.event_id,
+        proof: body.proof,
+    };
+    let done = steps.take_down(word).await?;
+    Ok((done, axum::Json(Confirmation { index: done.index })))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn offer_shows_only_the_approximate_destination() {
+        let at = |lat, lng| Position::from_degrees(lat, lng).unwrap();
+        let door = at(43.5560, -5.9120);
+        let shown = about(door);
+        assert_ne!(shown, door);
+        assert!((shown.lat() - door.lat()).abs() <= 0.0015, "{shown:?}");
+        assert!((shown.lng() - door.lng()).abs() <= 0.0015, "{shown:?}");
+        assert_eq!(shown, about(at(43.5561, -5.9121)), "the neighbours'");
+    }
+}

@@ -1,0 +1,37 @@
+//! Lists the routes for couriers, their deliveries and directions.
+
+use super::{batch, courier_socket, deliveries, doorstep, fleet, nav, plans, trails};
+use crate::http::couriers;
+use crate::http::request::body_limits::picture_body;
+use crate::http::route_macro::routes;
+use crate::http::subject::SubjectRoutes;
+use utoipa_axum::router::OpenApiRouter;
+
+pub(crate) fn all() -> SubjectRoutes {
+    SubjectRoutes {
+        core: OpenApiRouter::new()
+            .routes(routes!(deliveries::assignments))
+            .routes(routes!(deliveries::patch_status)),
+        v1: OpenApiRouter::new()
+            .routes(routes!(fleet::live))
+            .routes(routes!(nav::route))
+            .routes(routes!(nav::table))
+            .routes(routes!(nav::nearest))
+            .routes(routes!(couriers::signup))
+            .routes(routes!(couriers::show))
+            .routes(routes!(couriers::online))
+            .routes(routes!(couriers::positions))
+            .routes(routes!(plans::route))
+            .routes(routes!(plans::rules))
+            .routes(routes!(courier_socket::of_courier))
+            .routes(routes!(doorstep::contact))
+            .routes(routes!(doorstep::shown))
+            .routes(routes!(batch::batch))
+            .merge(OpenApiRouter::new().routes(routes!(doorstep::proof)).layer(picture_body())),
+        admin: OpenApiRouter::new()
+            .routes(routes!(plans::why))
+            .routes(routes!(plans::list))
+            .routes(routes!(trails::show)),
+        ..SubjectRoutes::default()
+    }
+}

@@ -1,0 +1,356 @@
+//! Live events as server-sent events: of an order, of a restaurant, of a courier's work, or all
+//! that the caller may see.
+//!
+//! Events have the ids of the event feed. A client that sends the last one as `Last-Event-ID`, to
+//! any node, continues after it. Keep-alive messages contain an id too, so that a client with few
+//! events still advances in the feed. Courier positions have no id, and only the newest is sent.
+
+use super::stream_access::{LOOK_EVERY, StreamAccess};
+use super::{cursor, expired, types};
+use crate::http::orders::render::OrderAudience;
+use crate::http::orders::tracked;
+use crate::http::request::auth::{
+    AsKnown, Audience, CourierSelf, Person, Principal, Staff, viewer_at,
+};
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params::Params;
+use crate::http::request::reading::Reads;
+use api::codes::Code;
+use api::problem::Problem;
+use axum::body::Body;
+use axum::extract::{FromRef, FromRequestParts, Path, State};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, HeaderValue, header};
+use axum::response::{IntoResponse, Response};
+use bytes::{Bytes, BytesMut};
+use domain::order::Order;
+use domain::{Cursor, Viewer};
+use node_live::hub::{EventFilter, FeedFollower, FollowEnd, LiveHub, Seat, frame};
+use node_live::tracking::{CourierTracker, Tracking, next_position};
+use node_process::facts::CityFacts;
+use serde::Deserialize;
+use std::convert::Infallible;
+use std::sync::Arc;
+use std::time::Duration;
+use storage::Reader;
+use tokio::time::{Interval, MissedTickBehavior};
+
+/// Time after which browsers reconnect, in milliseconds.
+const AGAIN_MS: u64 = 1_000;
+/// Events that are already available are sent together, up to this many bytes.
+const TOGETHER_BYTES: usize = 32 << 10;
+
+/// Query parameters of a stream: the cursor at which it begins, and the event types.
+#[derive(Debug, Deserialize)]
+pub(super) struct StreamQuery {
+    after: Option<String>,
+    types: Option<String>,
+}
+
+/// Services that every stream needs.
+#[derive(Clone, Debug)]
+pub(crate) struct StreamContext {
+    pub live: LiveHub,
+    pub reader: Reader,
+    pub facts: Arc<CityFacts>,
+}
+
+impl<S> FromRequestParts<S> for StreamContext
+where
+    S: Send + Sync,
+    LiveHub: FromRef<S>,
+    Reader: FromRef<S>,
+    Arc<CityFacts>: FromRef<S>,
+{
+    type Rejection = Infallible;
+
+    async fn from_request_parts(_: &mut Parts, state: &S) -> Result<Self, Infallible> {
+        let (live, reader) = (LiveHub::from_ref(state), Reader::from_ref(state));
+        Ok(Self { live, reader, facts: Arc::from_ref(state) })
+    }
+}
+
+/// Follow events of the city, such as placed orders (server-sent events)
+///
+/// Sends the same events as `GET /v1/events`, after `Last-Event-ID` or `after`, otherwise from now
+/// on. An event `resync` means that those events are no longer kept, and says where to continue.
+#[utoipa::path(get, path = "/events/stream", tag = "events", security(("bearer" = [])),
+    params(("Last-Event-ID" = Option<String>, Header,
+        description = "Send events after this event id, such as 812.0"),
+        ("after" = Option<String>, Query,
+            description = "Same as Last-Event-ID, for clients that cannot set headers"),
+        ("types" = Option<String>, Query,
+            description = "Only these event types, such as order.placed,order.*; all if absent"),
+        ("restaurant_id" = Option<String>, Query,
+            description = "Only events of this restaurant, res_..; required for its staff")),
+    responses((status = 200, content_type = "text/event-stream", body = String,
+            description = "The events"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn all(
+    source: StreamContext,
+    audience: Audience,
+    headers: HeaderMap,
+    Params(start): Params<StreamQuery>,
+) -> ApiResult<Response> {
+    let Audience { caller, viewer } = audience;
+    let which = EventFilter { viewer, order: None, types: types(start.types.as_deref())? };
+    let after = start.place(&headers)?.unwrap_or_else(|| source.live.head());
+    Ok(Stream::new(&source, caller, which, after)?.response())
+}
+
+/// Follow an order's steps and its courier's position (server-sent events)
+///
+/// Sends the order's events that you may see, from the first or after `Last-Event-ID`. An event
+/// `position` shows where the courier is and has no id.
+#[utoipa::path(get, path = "/order/{order_id}/stream", tag = "orders",
+    security(("bearer" = [])),
+    params(("order_id" = String, Path, description = "Order id, ord_.."),
+        ("Last-Event-ID" = Option<String>, Header,
+            description = "Send events after this event id, such as 812.0"),
+        ("after" = Option<String>, Query,
+            description = "Same as Last-Event-ID, for clients that cannot set headers")),
+    responses((status = 200, content_type = "text/event-stream", body = String,
+            description = "The events"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn of_order(
+    source: StreamContext,
+    State(city): State<raft::CityHandle>,
+    State(tracking): State<Tracking>,
+    AsKnown(person): AsKnown<Person>,
+    headers: HeaderMap,
+    Params(start): Params<StreamQuery>,
+    Path(order_id): Path<String>,
+) -> ApiResult<Response> {
+    let reads = Reads::plain(city, source.reader.clone());
+    let (order, which, map) = followed(&source, &reads, &tracking, &person, &order_id).await?;
+    let after = match start.place(&headers)? {
+        Some(after) => after,
+        None => beginning(&source.reader, &order)?,
+    };
+    let mut stream = Stream::new(&source, Principal::Person(person.caller), which, after)?;
+    stream.map = map;
+    Ok(stream.response())
+}
+
+/// Follow a restaurant's orders and other events (server-sent events)
+///
+/// Sends events of its orders, menu and claims, after `Last-Event-ID` or `after`, otherwise from
+/// now on.
+#[utoipa::path(get, path = "/restaurant/{id}/stream", tag = "restaurants",
+    security(("bearer" = [])),
+    params(("id" = String, Path, description = "Restaurant id, res_.."),
+        ("Last-Event-ID" = Option<String>, Header,
+            description = "Send events after this event id, such as 812.0"),
+        ("after" = Option<String>, Query,
+            description = "Same as Last-Event-ID, for clients that cannot set headers")),
+    responses((status = 200, content_type = "text/event-stream", body = String,
+            description = "The events"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn of_restaurant(
+    source: StreamContext,
+    staff: Staff,
+    headers: HeaderMap,
+    Params(start): Params<StreamQuery>,
+) -> ApiResult<Response> {
+    let which = EventFilter::all_for(staff.viewer);
+    let after = start.place(&headers)?.unwrap_or_else(|| source.live.head());
+    Ok(Stream::new(&source, staff.caller, which, after)?.response())
+}
+
+/// Follow a courier's offers and deliveries (server-sent events)
+///
+/// Sends events of the courier's offers and deliveries, after `Last-Event-ID` or `after`, otherwise
+/// from now on.
+#[utoipa::path(get, path = "/delivery/{id}/stream", tag = "couriers", security(("bearer" = [])),
+    params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own"),
+        ("Last-Event-ID" = Option<String>, Header,
+            description = "Send events after this event id, such as 812.0"),
+        ("after" = Option<String>, Query,
+            description = "Same as Last-Event-ID, for clients that cannot set headers")),
+    responses((status = 200, content_type = "text/event-stream", body = String,
+            description = "The events"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn of_courier(
+    source: StreamContext,
+    courier: CourierSelf,
+    headers: HeaderMap,
+    Params(start): Params<StreamQuery>,
+) -> ApiResult<Response> {
+    let which = EventFilter::all_for(Viewer::Courier(courier.courier_id));
+    let after = start.place(&headers)?.unwrap_or_else(|| source.live.head());
+    Ok(Stream::new(&source, Principal::Person(courier.caller), which, after)?.response())
+}
+
+impl StreamQuery {
+    /// Cursor at which the stream begins. The header `Last-Event-ID` wins over `?after=`, since a
+    /// reconnecting client updates only the header.
+    pub(crate) fn place(&self, headers: &HeaderMap) -> ApiResult<Option<Cursor>> {
+        let header = headers.get("last-event-id").filter(|id| !id.is_empty());
+        match (header.map(|id| id.to_str()), &self.after) {
+            (Some(Ok(id)), _) => cursor("Last-Event-ID", id).map(Some),
+            (Some(Err(_)), _) => {
+                Err(ApiError::field(Code::ParamInvalid, "Last-Event-ID", "must be an event id"))
+            }
+            (None, Some(after)) => cursor("after", after).map(Some),
+            (None, None) => Ok(None),
+        }
+    }
+}
+
+/// Prepares the live tracking of an order. Returns the order, a filter for the events that this
+/// person may see, and the source of the courier's position if they may see it.
+pub(super) async fn followed(
+    source: &StreamContext,
+    reads: &Reads,
+    tracking: &Tracking,
+    person: &Person,
+    order_id: &str,
+) -> ApiResult<(Arc<Order>, EventFilter, Option<CourierTracker>)> {
+    let read = reads.tracking().await?;
+    let (order, eyes) = tracked(&read, &person.account, order_id)?;
+    let viewer = match eyes {
+        OrderAudience::Customer => Viewer::Person(order.customer_id, None),
+        OrderAudience::Operator => Viewer::Operator,
+        OrderAudience::Kitchen => viewer_at(&person.account, order.restaurant_id),
+        OrderAudience::Courier => Viewer::Person(person.account.id, person.account.courier),
+    };
+    // A courier does not get the position, since the delivery may pass to another courier.
+    let has_map = order.delivery_id.is_some() && eyes != OrderAudience::Courier;
+    let on_map =
+        has_map.then(|| CourierTracker::new(tracking, &source.reader, order.id, eyes.into()));
+    let which = EventFilter::of_order(viewer, order.id);
+    Ok((order, which, on_map))
+}
+
+/// Cursor before the first event of an order. If those events were already deleted, the oldest
+/// cursor of the feed.
+pub(super) fn beginning(reader: &Reader, order: &Order) -> ApiResult<Cursor> {
+    let placed = Cursor::after_entry(order.placed_index.saturating_sub(1));
+    Ok(placed.max(reader.view().feed_oldest()?))
+}
+
+/// One connected client. Events are only read when the client is ready for them, so a slow client
+/// uses no extra memory.
+struct Stream {
+    source: StreamContext,
+    follow: FeedFollower,
+    viewer: Viewer,
+    standing: StreamAccess,
+    map: Option<CourierTracker>,
+    beats: Interval,
+    state: Phase,
+    _seat: Seat,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Phase {
+    Opened,
+    Runs,
+    Over,
+}
+
+impl Stream {
+    fn new(
+        source: &StreamContext,
+        caller: Principal,
+        which: EventFilter,
+        after: Cursor,
+    ) -> ApiResult<Self> {
+        let StreamContext { live, reader, facts } = source;
+        let seat = live.seat(caller.account_id())?;
+        let viewer = which.viewer;
+        let standing = StreamAccess::new(live, reader, caller, viewer, which.order);
+        Ok(Self {
+            source: source.clone(),
+            follow: FeedFollower::new(live, reader, facts, which, after),
+            viewer,
+            standing,
+            map: None,
+            beats: every(LOOK_EVERY),
+            state: Phase::Opened,
+            _seat: seat,
+        })
+    }
+
+    fn response(self) -> Response {
+        let frames = futures_util::stream::unfold(self, |mut stream| async move {
+            let frame = stream.next().await?;
+            Some((Ok::<_, Infallible>(frame), stream))
+        });
+        let mut response = Body::from_stream(frames).into_response();
+        let headers = response.headers_mut();
+        let says = HeaderValue::from_static;
+        headers.insert(header::CONTENT_TYPE, says("text/event-stream"));
+        headers.insert(header::CACHE_CONTROL, says("no-cache"));
+        headers.insert("x-accel-buffering", says("no"));
+        response
+    }
+
+    /// Returns the next bytes. `None` at the end of the stream.
+    async fn next(&mut self) -> Option<Bytes> {
+        match self.state {
+            Phase::Opened => {
+                self.state = Phase::Runs;
+                return Some(format!("retry: {AGAIN_MS}\n\n").into());
+            }
+            Phase::Runs => {}
+            Phase::Over => return None,
+        }
+        let stop = self.source.live.stop.clone();
+        loop {
+            let look = tokio::select! {
+                () = stop.cancelled() => return None,
+                told = self.follow.next() => return self.tell(told),
+                () = self.standing.stirs() => false,
+                _ = self.beats.tick() => true,
+                seen = next_position(&mut self.map) => return Some(seen.frame()),
+            };
+            if let Err(why) = self.standing.look() {
+                return Some(self.end("end", None, why));
+            }
+            if look {
+                // The id is a cursor from which the client can continue.
+                return Some(format!(": alive\nid: {}\n\n", self.follow.passed()).into());
+            }
+        }
+    }
+
+    fn tell(&mut self, told: Result<Arc<node_live::hub::LiveEvent>, FollowEnd>) -> Option<Bytes> {
+        let told = match told {
+            Ok(told) => told,
+            Err(FollowEnd::Over) => return None,
+            Err(FollowEnd::Expired { oldest }) => {
+                let head = self.source.live.head();
+                let why = expired(oldest, head, self.viewer);
+                return Some(self.end("resync", Some(head), why));
+            }
+        };
+        let first = told.frame();
+        // Adds events that are already available. An error is returned by the next call.
+        let Ok(Some(mut told)) = self.follow.try_next() else { return Some(first) };
+        let mut together = BytesMut::from(first);
+        loop {
+            together.extend_from_slice(&told.frame());
+            if together.len() >= TOGETHER_BYTES {
+                return Some(together.freeze());
+            }
+            match self.follow.try_next() {
+                Ok(Some(next)) => told = next,
+                Ok(None) | Err(_) => return Some(together.freeze()),
+            }
+        }
+    }
+
+    fn end(&mut self, event: &str, id: Option<Cursor>, why: ApiError) -> Bytes {
+        self.state = Phase::Over;
+        let problem = why.problem("/v1/events/stream", "stream");
+        frame(id, event, &serde_json::to_string(&problem).unwrap_or_default())
+    }
+}
+
+/// Creates a timer whose first tick comes after one period.
+pub(crate) fn every(period: Duration) -> Interval {
+    let mut ticks = tokio::time::interval_at(tokio::time::Instant::now() + period, period);
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    ticks
+}

@@ -1,0 +1,503 @@
+//! Merges an uploaded file into the menu with one command. What the file does not contain stays:
+//! pictures, allergens, other languages and dishes that are not listed.
+
+use super::super::menu_input::MenuIds;
+use super::matching::{matched, name_keys};
+use super::shown;
+use super::sizes::GroupMerger;
+use crate::http::request::error::{ApiError, ApiResult};
+use api::menu_files as shape;
+use domain::ids::{CategoryId, DishId, RestaurantId};
+use domain::limits::NAME_LETTERS;
+use domain::menu::{Category, Dish, EditMenu, LocalizedText, PutMenu};
+use domain::money::Money;
+use domain::{Command, Rejection};
+use menu_files::{CellPosition, FileDish, MenuFile, Remark, name_key};
+use node_process::facts::CityFacts;
+use std::collections::{BTreeMap, BTreeSet};
+use storage::{CityView, MenuGraph};
+
+/// Result of merging an uploaded file into a menu: the command to propose, and the response to send
+/// if it succeeds.
+#[derive(Debug)]
+pub(super) struct MergePlan {
+    pub(super) command: Command,
+    pub(super) answer: shape::MenuFileTaken,
+    pub(super) places: Places,
+}
+
+/// Cell of the uploaded file from which each dish of the menu command comes.
+#[derive(Debug)]
+pub(super) struct Places(Vec<Option<CellPosition>>);
+
+impl Places {
+    /// Maps a JSON pointer into the menu command to the cell of the uploaded file where that dish
+    /// is. Also returns the name of the dish's field.
+    fn of<'a>(&self, pointer: &'a str) -> Option<(&CellPosition, &'a str)> {
+        let (number, member) = {
+            let dish = pointer.strip_prefix("/dishes/")?;
+            dish.split_once('/').unwrap_or((dish, ""))
+        };
+        Some((self.0.get(number.parse::<usize>().ok()?)?.as_ref()?, member))
+    }
+
+    /// Replaces the JSON pointers in an error with the addresses of cells in the uploaded file.
+    pub(super) fn named(&self, fail: ApiError) -> ApiError {
+        fail.repoint(|pointer| self.of(pointer).map(|(place, _)| place.address()))
+    }
+}
+
+impl MergePlan {
+    /// Converts a rejection to a remark about the file, if it concerns the menu.
+    pub(super) fn problem(&self, why: &Rejection) -> Option<shape::FileRemark> {
+        let Rejection::FieldInvalid { field, rule } = why else { return None };
+        let (place, what) = match self.places.of(field) {
+            Some((place, member)) => (Some(place.clone()), member),
+            None => (None, field.trim_start_matches('/')),
+        };
+        Some(shown(&Remark { place, text: format!("{what}: {rule}") }))
+    }
+}
+
+/// Compares a file with the menu of a restaurant.
+///
+/// # Errors
+/// The menu cannot be read.
+pub(super) fn plan(
+    facts: &CityFacts,
+    view: &CityView,
+    id: RestaurantId,
+    language: &str,
+    file: &MenuFile,
+) -> ApiResult<MergePlan> {
+    let graph = view.menu_graph(id)?;
+    let parts = MenuIds { city: facts.city_number, id };
+    let mut menu = MenuMerger::new(parts, language, graph.as_ref());
+    let matched = matched(graph.as_ref(), &file.dishes);
+    let mut dishes = Vec::with_capacity(file.dishes.len());
+    for (dish, before) in file.dishes.iter().zip(&matched) {
+        let change = menu.take(dish, before.as_deref());
+        dishes.push(told(facts, dish, change));
+    }
+    let count = |change| dishes.iter().filter(|dish| dish.change == change).count();
+    let is_unpriced =
+        |dish: &&shape::FileDish| dish.change == shape::FileChange::Added && dish.price.is_none();
+    let unpriced = dishes.iter().filter(is_unpriced).count();
+    let (added, changed, unchanged) = (
+        count(shape::FileChange::Added),
+        count(shape::FileChange::Changed),
+        count(shape::FileChange::Unchanged),
+    );
+    let on_menu = graph.as_ref().map_or(0, |graph| graph.dishes.len());
+    let mut notes: Vec<_> = file.notes.iter().chain(&menu.notes).map(shown).collect();
+    notes.extend(menu.missing.iter().map(|title| {
+        let text =
+            format!("the menu has no option group {title}: create it, then import the file again");
+        shown(&Remark { place: None, text })
+    }));
+    let version = graph.as_ref().map_or(0, |graph| graph.menu.version);
+    let answer = shape::MenuFileTaken {
+        saved: false,
+        version,
+        read_as: file.read_as.clone(),
+        added,
+        changed,
+        unchanged,
+        unpriced,
+        kept: on_menu.saturating_sub(changed + unchanged),
+        dishes,
+        problems: file.problems.iter().map(shown).collect(),
+        notes,
+    };
+    let (command, places) = menu.command(graph.as_ref(), version);
+    Ok(MergePlan { command, answer, places })
+}
+
+fn told(facts: &CityFacts, dish: &FileDish, change: shape::FileChange) -> shape::FileDish {
+    let sizes = dish.variations.iter();
+    let size = |size: &menu_files::Variation| shape::FileSize {
+        name: size.name.clone(),
+        price: facts.money(size.price),
+    };
+    shape::FileDish {
+        cell: dish.place.address(),
+        category: dish.category.clone(),
+        name: dish.name.clone(),
+        price: dish.price.map(|price| facts.money(price)),
+        sizes: sizes.map(size).collect(),
+        change,
+    }
+}
+
+/// Working copy of a menu into which an uploaded file is being merged.
+struct MenuMerger {
+    parts: MenuIds,
+    language: String,
+    categories: Vec<Category>,
+    /// For each dish, the index of its category in the menu.
+    category_of: BTreeMap<DishId, usize>,
+    /// Positions of categories by their titles in any language, and by their ids.
+    titles: BTreeMap<String, usize>,
+    ids: BTreeMap<CategoryId, usize>,
+    /// New and changed dishes, with their places in the file.
+    dishes: BTreeMap<DishId, (Dish, CellPosition)>,
+    /// Dish ids that are taken, so that a new dish gets a different one.
+    known: BTreeSet<DishId>,
+    questions: GroupMerger,
+    /// Titles of option groups that are in the file but not on the menu.
+    missing: BTreeSet<String>,
+    /// Remarks about single dishes.
+    notes: Vec<Remark>,
+    /// Whether the whole menu must be written, not only single dishes.
+    is_whole: bool,
+}
+
+impl MenuMerger {
+    fn new(parts: MenuIds, language: &str, graph: Option<&MenuGraph>) -> Self {
+        let categories = graph.map(|graph| graph.menu.categories.clone()).unwrap_or_default();
+        let (mut category_of, mut titles, mut ids) =
+            (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        for (place, category) in categories.iter().enumerate() {
+            category_of.extend(category.dish_ids.iter().map(|id| (*id, place)));
+            for title in name_keys(&category.title) {
+                titles.entry(title).or_insert(place);
+            }
+            ids.insert(category.id, place);
+        }
+        let known = graph.into_iter().flat_map(|graph| &graph.dishes).map(|dish| dish.id);
+        Self {
+            parts,
+            language: language.to_owned(),
+            categories,
+            category_of,
+            titles,
+            ids,
+            dishes: BTreeMap::new(),
+            known: known.collect(),
+            questions: GroupMerger::new(parts, language, graph),
+            missing: BTreeSet::new(),
+            notes: Vec::new(),
+            is_whole: graph.is_none(),
+        }
+    }
+
+    /// Merges a dish of the file into the matching dish of the menu, or adds it.
+    fn take(&mut self, file: &FileDish, before: Option<&Dish>) -> shape::FileChange {
+        let mut dish = before.cloned().unwrap_or_else(|| self.new_dish(file));
+        // If the dish was created from this name and renamed on the menu, the name on the menu
+        // stays.
+        if before.is_none() || dish.own_ref.as_ref() != Some(&file.name) {
+            self.rename(&mut dish, file);
+        }
+        if let Some(description) = &file.description {
+            set(&mut dish.description, &self.language, description);
+        }
+        let has_waited = dish.hidden && dish.price == Money::ZERO;
+        let asks_anew = self.questions.price(&mut dish, file);
+        let is_off = file.hidden == Some(true);
+        dish.hidden = match (has_waited, dish.price > Money::ZERO) {
+            // A dish without a price stays hidden. It is shown as soon as it gets one.
+            (true, false) => true,
+            (true, true) => is_off,
+            // The restaurant may have hidden the dish itself.
+            (false, _) => is_off || dish.hidden,
+        };
+        if dish.hidden && !has_waited && file.hidden == Some(false) {
+            let text = format!("{} is hidden on the menu: show it there to sell it", file.name);
+            self.notes.push(Remark { place: Some(file.place.clone()), text });
+        }
+        self.missing.extend(self.questions.attach(&mut dish, &file.groups));
+        let has_moved = self.place(dish.id, file.category.as_deref());
+        let is_same = before == Some(&dish);
+        let id = dish.id;
+        if !is_same {
+            self.dishes.insert(id, (dish, file.place.clone()));
+        }
+        match before {
+            None => shape::FileChange::Added,
+            Some(_) if is_same && !asks_anew && !has_moved => shape::FileChange::Unchanged,
+            Some(_) => shape::FileChange::Changed,
+        }
+    }
+
+    /// Renames a dish to its name in the file. Adds a remark, since the dish was matched only by
+    /// its id in the till system.
+    fn rename(&mut self, dish: &mut Dish, file: &FileDish) {
+        let old = dish.title.get(&self.language).cloned();
+        set(&mut dish.title, &self.language, &file.name);
+        let new = dish.title.get(&self.language);
+        if let Some(old) = old.filter(|old| new.is_some_and(|new| name_key(new) != name_key(old))) {
+            let text = format!(
+                "{old} is renamed to {}, because the menu has it under this key",
+                file.name
+            );
+            self.notes.push(Remark { place: Some(file.place.clone()), text });
+        }
+    }
+
+    /// Creates an empty dish whose id is derived from its till id or name, with a number added if
+    /// that id is taken.
+    fn new_dish(&mut self, file: &FileDish) -> Dish {
+        let own_ref = file.keys.first().unwrap_or(&file.name);
+        let short: String = own_ref.chars().take(NAME_LETTERS - 10).collect();
+        let numbered = (2..).map(|number| format!("{short} {number}"));
+        let mut refs = std::iter::once(own_ref.clone()).chain(numbered);
+        let is_free = |own_ref: &String| !self.known.contains(&self.parts.dish_id(own_ref));
+        let own_ref = refs.find(is_free).unwrap_or_default();
+        let id = self.parts.dish_id(&own_ref);
+        self.known.insert(id);
+        self.is_whole = true;
+        Dish {
+            id,
+            restaurant_id: self.parts.id,
+            own_ref: Some(own_ref),
+            title: LocalizedText::new(),
+            description: LocalizedText::new(),
+            price: file.price.unwrap_or_default(),
+            prices: Vec::new(),
+            tax_class: None,
+            image: None,
+            allergens: BTreeSet::new(),
+            diet: BTreeSet::new(),
+            calories: None,
+            alcohol: false,
+            min_age: 0,
+            windows: None,
+            category_windows: None,
+            option_group_ids: Vec::new(),
+            hidden: file.price.is_none(),
+            archived: false,
+        }
+    }
+
+    /// Moves a dish to the category with this title. Returns whether it was in another one before.
+    fn place(&mut self, id: DishId, title: Option<&str>) -> bool {
+        let now = self.category_of.get(&id).copied();
+        if title.is_none() && now.is_some() {
+            return false;
+        }
+        let place = self.category(title);
+        if now == Some(place) {
+            return false;
+        }
+        if let Some(now) = now {
+            self.categories[now].dish_ids.retain(|dish| *dish != id);
+        }
+        self.categories[place].dish_ids.push(id);
+        self.category_of.insert(id, place);
+        self.is_whole = true;
+        now.is_some()
+    }
+
+    /// Returns the category with this title, and creates it if needed. Dishes without a category
+    /// share one without a title.
+    fn category(&mut self, title: Option<&str>) -> usize {
+        let key = title.map(name_key).unwrap_or_default();
+        let id = self.parts.category_id(title.unwrap_or("more"));
+        // The id finds a category that an earlier file created, even if it was renamed since.
+        let found = self.ids.get(&id).or_else(|| self.titles.get(&key).filter(|_| title.is_some()));
+        if let Some(place) = found {
+            return *place;
+        }
+        let place = self.categories.len();
+        let title = title.map(|title| (self.language.clone(), title.to_owned()));
+        let category = Category {
+            id,
+            title: title.into_iter().collect(),
+            dish_ids: Vec::new(),
+            windows: None,
+        };
+        self.categories.push(category);
+        self.titles.insert(key, place);
+        self.ids.insert(id, place);
+        place
+    }
+
+    /// Returns the smallest command that produces the new menu.
+    fn command(mut self, graph: Option<&MenuGraph>, version: u64) -> (Command, Places) {
+        let (restaurant_id, if_version) = (self.parts.id, Some(version));
+        if !self.is_whole {
+            let (dishes, places) = self.dishes.into_values().unzip::<_, _, Vec<_>, Vec<_>>();
+            let wish = EditMenu {
+                restaurant_id,
+                if_version,
+                dishes,
+                option_groups: self.questions.take(true),
+                // This category is for new dishes only, and there are none here.
+                category_id: self.parts.category_id("more"),
+            };
+            let places = Places(places.into_iter().map(Some).collect());
+            return (Command::EditMenu(Box::new(wish)), places);
+        }
+        let (mut dishes, mut places) = (Vec::new(), Vec::new());
+        for before in graph.into_iter().flat_map(|graph| &graph.dishes) {
+            match self.dishes.remove(&before.id) {
+                Some((dish, place)) => {
+                    dishes.push(dish);
+                    places.push(Some(place));
+                }
+                None => {
+                    dishes.push(Dish::clone(before));
+                    places.push(None);
+                }
+            }
+        }
+        for (dish, place) in self.dishes.into_values() {
+            dishes.push(dish);
+            places.push(Some(place));
+        }
+        let option_groups = self.questions.take(false);
+        let categories = self.categories;
+        let wish = PutMenu { restaurant_id, if_version, categories, dishes, option_groups };
+        (Command::PutMenu(Box::new(wish)), Places(places))
+    }
+}
+
+/// Sets the translation for a language, unless some language already has exactly this text.
+fn set(words: &mut LocalizedText, language: &str, text: &str) {
+    if !words.values().any(|known| known == text) {
+        words.insert(language.to_owned(), text.to_owned());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::tests::{dish, file_dish, graph, parts};
+    use super::*;
+    use api::menu_files::FileChange::{Added, Changed, Unchanged};
+
+    /// Merges a file into a menu. Returns the change of each dish, the command, and the places in
+    /// the file.
+    fn taken(
+        graph: Option<&MenuGraph>,
+        file: &[FileDish],
+    ) -> (Vec<shape::FileChange>, Command, Places) {
+        let mut menu = MenuMerger::new(parts(), "en", graph);
+        let matched = matched(graph, file);
+        let changes =
+            file.iter().zip(&matched).map(|(dish, before)| menu.take(dish, before.as_deref()));
+        let changes = changes.collect();
+        let (command, places) = menu.command(graph, 7);
+        (changes, command, places)
+    }
+
+    fn put(command: Command) -> PutMenu {
+        if let Command::PutMenu(wish) = command { *wish } else { panic!("{command:?}") }
+    }
+
+    fn under(category: &str, dish: FileDish) -> FileDish {
+        FileDish { category: Some(category.to_owned()), ..dish }
+    }
+
+    #[test]
+    fn first_menu_file_creates_the_menu_and_a_repeat_changes_nothing() {
+        let file = [
+            under("Soups", file_dish("Soup", &[("", 500)])),
+            under("Soups", file_dish("Stew", &[("Small", 600), ("Large", 900)])),
+            under("Lunch", file_dish("Soup", &[("", 400)])),
+            file_dish("Water", &[("", 100)]),
+        ];
+        let (changes, command, _) = taken(None, &file);
+        assert_eq!(changes, [Added; 4]);
+        let wish = put(command);
+        let sizes: Vec<usize> =
+            wish.categories.iter().map(|category| category.dish_ids.len()).collect();
+        assert_eq!((sizes, wish.option_groups.len()), (vec![2, 1, 1], 1));
+        assert_eq!(wish.if_version, Some(7));
+
+        let menu = graph(wish.categories, wish.dishes, wish.option_groups);
+        let (changes, command, _) = taken(Some(&menu), &file);
+        assert_eq!(changes, [Unchanged; 4]);
+        let Command::EditMenu(wish) = command else { panic!("{command:?}") };
+        assert_eq!((wish.dishes.len(), wish.option_groups.len()), (0, 0));
+    }
+
+    #[test]
+    fn later_menu_file_changes_prices_and_keeps_missing_fields() {
+        let mut soup = dish("AAAA", 500);
+        soup.title = LocalizedText::from([
+            ("en".to_owned(), "Soup".to_owned()),
+            ("de".to_owned(), "Suppe".to_owned()),
+        ]);
+        soup.description = LocalizedText::from([("en".to_owned(), "Hot".to_owned())]);
+        soup.calories = Some(300);
+        let tea = dish("tea", 200);
+        let category = Category {
+            id: parts().category_id("all"),
+            title: LocalizedText::from([("en".to_owned(), "All".to_owned())]),
+            dish_ids: vec![soup.id, tea.id],
+            windows: None,
+        };
+        let menu = graph(vec![category], vec![soup.clone(), tea], Vec::new());
+        let mut file = file_dish("Soup", &[("", 550)]);
+        file.keys = vec!["AAAA".to_owned()];
+        let (changes, command, places) = taken(Some(&menu), std::slice::from_ref(&file));
+        assert_eq!(changes, [Changed]);
+        let Command::EditMenu(wish) = command else { panic!("{command:?}") };
+        assert_eq!(wish.dishes, [Dish { price: domain::money::Money(550), ..soup }]);
+        assert_eq!(
+            places.of("/dishes/0/price").map(|(place, what)| (place.row, what)),
+            Some((2, "price"))
+        );
+        assert_eq!(places.of("/categories/0"), None);
+
+        // A dish without a price in the file keeps its present price.
+        let open = FileDish { price: None, ..file.clone() };
+        assert_eq!(taken(Some(&menu), &[open]).0, [Unchanged]);
+
+        // A dish listed in another category is moved, and the rest stays.
+        let (changes, command, _) = taken(Some(&menu), &[under("Soups", file)]);
+        assert_eq!(changes, [Changed]);
+        let wish = put(command);
+        assert_eq!((wish.dishes.len(), wish.categories.len()), (2, 2));
+        assert_eq!(wish.categories[0].dish_ids.len(), 1);
+    }
+
+    #[test]
+    fn dish_without_a_price_is_hidden_until_it_has_one() {
+        let open = FileDish { price: None, ..file_dish("Tasting menu", &[("", 0)]) };
+        let (_, command, _) = taken(None, std::slice::from_ref(&open));
+        let wish = put(command);
+        assert_eq!((wish.dishes[0].price, wish.dishes[0].hidden), (Money::ZERO, true));
+
+        let menu = graph(wish.categories, wish.dishes, wish.option_groups);
+        assert_eq!(taken(Some(&menu), &[open]).0, [Unchanged]);
+        let priced = file_dish("Tasting menu", &[("", 4500)]);
+        let (changes, command, _) = taken(Some(&menu), &[priced]);
+        assert_eq!(changes, [Changed]);
+        let Command::EditMenu(wish) = command else { panic!("{command:?}") };
+        assert_eq!((wish.dishes[0].price, wish.dishes[0].hidden), (Money(4500), false));
+    }
+
+    #[test]
+    fn menu_import_keeps_a_name_changed_by_the_restaurant() {
+        let soup = file_dish("Soup", &[("", 500)]);
+        let wish = put(taken(None, std::slice::from_ref(&soup)).1);
+        let mut dishes = wish.dishes;
+        dishes[0].title = LocalizedText::from([("en".to_owned(), "Grandma's soup".to_owned())]);
+        let menu = graph(wish.categories, dishes, wish.option_groups);
+        assert_eq!(taken(Some(&menu), &[soup]).0, [Unchanged]);
+    }
+
+    #[test]
+    fn menu_import_keeps_a_dish_hidden_by_the_restaurant() {
+        let [mut wine, tea] = [dish("Wine", 900), dish("Tea", 200)];
+        wine.hidden = true;
+        let category = Category {
+            id: parts().category_id("all"),
+            title: LocalizedText::new(),
+            dish_ids: vec![wine.id, tea.id],
+            windows: None,
+        };
+        let menu = graph(vec![category], vec![wine, tea], Vec::new());
+        let said = |name: &str, price: i64, hidden: bool| FileDish {
+            hidden: Some(hidden),
+            ..file_dish(name, &[("", price)])
+        };
+        let file = [said("Wine", 950, false), said("Tea", 200, true)];
+        let (changes, command, _) = taken(Some(&menu), &file);
+        assert_eq!(changes, [Changed, Changed]);
+        let Command::EditMenu(wish) = command else { panic!("{command:?}") };
+        assert!(wish.dishes.iter().all(|dish| dish.hidden), "{wish:?}");
+    }
+}

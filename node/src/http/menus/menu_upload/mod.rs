@@ -1,0 +1,258 @@
+//! Imports menus from files of tills, delivery platforms and spreadsheet programs. For staff who
+//! manage a restaurant.
+//!
+//! A file is compared with the present menu and becomes one command, which is applied completely or
+//! not at all. Dishes that are not in the file stay. A dry run calls `apply` without writing to the
+//! log.
+
+mod matching;
+mod merge;
+mod sizes;
+#[cfg(test)]
+mod tests;
+
+use super::MERGES;
+use super::menu_input::MenuIds;
+use crate::http::request::auth::{MenuKeys, Staff};
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params::Params;
+use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use crate::http::request::writing::Log;
+use api::codes::Code;
+use api::menu_files as shape;
+use api::problem::Problem;
+use axum::body::Bytes;
+use axum::extract::{FromRequest, Request, State};
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use domain::ids::RestaurantId;
+use domain::limits::LOCALE_LETTERS;
+use domain::menu::EditMenu;
+use domain::{Actor, Command, Proposal, Rejection, Stamp, Verdict};
+use menu_files::{CellPosition, FileError, MenuFile, ReadOptions, Remark};
+use merge::MergePlan;
+use node_process::clock;
+use node_process::facts::CityFacts;
+use serde::Deserialize;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::Semaphore;
+
+/// Limits the number of files that are parsed at the same time. A workbook can need several hundred
+/// megabytes of memory.
+static TURNS: Semaphore = Semaphore::const_new(1);
+/// Longest time that a file waits to be parsed.
+const TURN_WITHIN: Duration = Duration::from_secs(4);
+
+/// Query of a menu import: dry run, whether to skip dishes with errors (`leave_out`), and the
+/// file's language, currency and sheet.
+#[derive(Clone, Debug, Default, Deserialize)]
+pub(super) struct UploadQuery {
+    #[serde(default)]
+    dry_run: bool,
+    #[serde(default)]
+    leave_out: bool,
+    language: Option<String>,
+    currency: Option<String>,
+    sheet: Option<String>,
+}
+
+/// Bytes of a file. The content type is ignored, since Windows reports a CSV file as an Excel file.
+#[derive(Debug)]
+pub(super) struct RawFile(Bytes);
+
+impl<S: Send + Sync> FromRequest<S> for RawFile {
+    type Rejection = ApiError;
+
+    async fn from_request(request: Request, state: &S) -> Result<Self, ApiError> {
+        let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
+        if kind.is_some_and(|kind| kind.trim_start().to_lowercase().starts_with("multipart/")) {
+            let rule = "send the file itself as the body, not a form with the file in it";
+            return Err(ApiError::because(Code::MediaTypeUnsupported, rule));
+        }
+        Bytes::from_request(request, state).await.map(Self).map_err(|refused| {
+            if refused.status() == StatusCode::PAYLOAD_TOO_LARGE {
+                let rule = format!(
+                    "a menu has at most {} MiB",
+                    crate::http::request::body_limits::FILE_BYTES >> 20
+                );
+                ApiError::because(Code::TooLarge, rule)
+            } else {
+                ApiError::because(Code::BodyMalformed, "the body is incomplete")
+            }
+        })
+    }
+}
+
+/// Import a menu from a CSV file or spreadsheet
+///
+/// Send the file as the body: CSV or other text with columns, `.xlsx`, `.xls` or `.ods`, up to 8
+/// MiB. Exports of tills, delivery platforms and spreadsheet programs are recognised. Existing
+/// dishes are updated, and dishes that are not in the file stay. New dishes without a price in the
+/// city's currency are added as hidden. If the file has errors nothing changes, and `errors` names
+/// each wrong cell. Importing the same file again changes nothing.
+#[utoipa::path(post, path = "/restaurant/{id}/menu/file", tag = "restaurants",
+    security(("bearer" = [])),
+    params(("id" = String, Path, description = "Restaurant id, res_.."),
+        ("dry_run" = Option<bool>, Query,
+            description = "Change nothing, and show what would change"),
+        ("leave_out" = Option<bool>, Query,
+            description = "Leave out dishes with errors and import the others"),
+        ("language" = Option<String>, Query,
+            description = "The file's language, such as `es`; the city's if absent"),
+        ("currency" = Option<String>, Query,
+            description = "The file's currency if not the city's; not converted"),
+        ("sheet" = Option<String>, Query,
+            description = "The sheet to read; all visible ones if absent")),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+    responses((status = 200, body = shape::MenuFileTaken, description = "The result of the import"),
+        (status = 413, body = Problem, description = "Too large"),
+        (status = 415, body = Problem, description = "Not a readable file"),
+        (status = 422, body = Problem, description = "`errors` names each wrong cell"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn take(
+    State(facts): State<Arc<CityFacts>>,
+    staff: Staff<MenuKeys>,
+    log: Log,
+    reads: Reads,
+    Params(asked): Params<UploadQuery>,
+    RawFile(bytes): RawFile,
+) -> ApiResult<Response> {
+    let (id, actor) = (staff.restaurant_id, staff.caller.actor());
+    let language = language(&facts, &asked)?;
+    // Checks permission before the file is parsed.
+    let may = try_out(&reads.newest().await?, actor.clone(), no_change(&facts, id))?;
+    may.map_err(ApiError::from)?;
+    let file = Arc::new(read(&facts, &language, &asked, bytes).await?);
+    let is_good = file.problems.is_empty() || (asked.leave_out && !file.dishes.is_empty());
+    if !asked.dry_run && !is_good {
+        return Err(refusal(&file.problems));
+    }
+    let mut last = ApiError::new(Code::VersionChanged);
+    for _ in 0..MERGES {
+        let now = reads.newest().await?;
+        let index = now.index;
+        let (facts, file, language) = (Arc::clone(&facts), Arc::clone(&file), language.clone());
+        let (actor, only_try) = (actor.clone(), asked.dry_run);
+        let planned = tokio::task::spawn_blocking(move || {
+            let mut plan = merge::plan(&facts, &now.view, id, &language, &file)?;
+            if only_try && let Err(why) = try_out(&now, actor, plan.command.clone())? {
+                let problem = plan.problem(&why).ok_or_else(|| ApiError::from(why))?;
+                plan.answer.problems.push(problem);
+            }
+            Ok::<MergePlan, ApiError>(plan)
+        });
+        let planned = planned.await.map_err(|error| ApiError::internal("comparing a menu", &error));
+        let MergePlan { command, mut answer, places } = planned??;
+        if asked.dry_run {
+            return Ok((FdIndex(index), axum::Json(answer)).into_response());
+        }
+        match log.decide(staff.caller.actor(), command).await? {
+            Ok(done) => {
+                let menu = reads.after_write(done.index).await?.view.menu(id)?;
+                answer.version = menu.map_or(0, |menu| menu.version);
+                answer.saved = true;
+                let tag = [(header::ETAG, format!("\"{}\"", answer.version))];
+                return Ok((done, tag, axum::Json(answer)).into_response());
+            }
+            // The menu changed in the meantime, so the file is compared again.
+            Err(why @ Rejection::VersionChanged { .. }) => last = ApiError::from(why),
+            Err(why) => return Err(places.named(ApiError::from(why))),
+        }
+    }
+    Err(last)
+}
+
+/// Language of the names and texts in the file.
+fn language(facts: &CityFacts, asked: &UploadQuery) -> ApiResult<String> {
+    let language = asked.language.as_deref().unwrap_or(&facts.language);
+    let is_tag = |c: char| c.is_ascii_alphanumeric() || c == '-';
+    if !(2..=LOCALE_LETTERS).contains(&language.len()) || !language.chars().all(is_tag) {
+        return Err(ApiError::field(Code::ParamInvalid, "language", "looks like es or pt-BR"));
+    }
+    Ok(language.to_owned())
+}
+
+/// Builds a menu edit that changes nothing, to check permission: it is rejected for people who may
+/// not edit the menu.
+fn no_change(facts: &CityFacts, id: RestaurantId) -> Command {
+    let parts = MenuIds { city: facts.city_number, id };
+    Command::EditMenu(Box::new(EditMenu {
+        restaurant_id: id,
+        if_version: None,
+        dishes: Vec::new(),
+        option_groups: Vec::new(),
+        category_id: parts.category_id("more"),
+    }))
+}
+
+/// Applies a command without writing it, and returns the result.
+fn try_out(now: &ReadSnapshot, actor: Actor, command: Command) -> ApiResult<Result<(), Rejection>> {
+    let failed = |error| ApiError::internal("trying a menu out", &error);
+    let level = domain::Level::of(&now.view).map_err(failed)?;
+    let stamp = Stamp { index: now.index + 1, at: clock::now(), level };
+    let proposal = Proposal { actor, request_id: String::new(), command };
+    Ok(match domain::apply(&now.view, &stamp, proposal).map_err(failed)?.verdict {
+        Verdict::Yes { .. } => Ok(()),
+        Verdict::No(why) => Err(why),
+    })
+}
+
+async fn read(
+    facts: &CityFacts,
+    language: &str,
+    asked: &UploadQuery,
+    bytes: Bytes,
+) -> ApiResult<MenuFile> {
+    let expected = ReadOptions {
+        currency: facts.currency.clone(),
+        file_currency: asked.currency.as_ref().map(|currency| currency.trim().to_uppercase()),
+        language: language.to_owned(),
+        sheet: asked.sheet.clone(),
+    };
+    let turn = tokio::time::timeout(TURN_WITHIN, TURNS.acquire()).await;
+    let Ok(Ok(turn)) = turn else {
+        let why = "other menus are being read";
+        return Err(ApiError::because(Code::Shedding, why).retry_after_ms(1_000));
+    };
+    let read = tokio::task::spawn_blocking(move || {
+        let read = menu_files::read(&bytes, &expected);
+        // Held until parsing ends, even if the client has disconnected.
+        drop(turn);
+        read
+    });
+    let read = read.await.map_err(|error| ApiError::internal("reading a menu", &error))?;
+    read.map_err(unreadable)
+}
+
+fn unreadable(error: FileError) -> ApiError {
+    let why = error.to_string();
+    match error {
+        FileError::NoTable { .. } | FileError::Damaged | FileError::Locked => {
+            ApiError::because(Code::MediaTypeUnsupported, why)
+        }
+        FileError::TooLarge { .. } => ApiError::because(Code::TooLarge, why),
+        FileError::NoHeadings => ApiError::fields(Code::FieldInvalid, vec![(String::new(), why)]),
+        FileError::SheetUnknown { .. } => ApiError::field(Code::ParamInvalid, "sheet", why),
+        FileError::CurrencyUnknown => ApiError::field(Code::ParamInvalid, "currency", why),
+    }
+}
+
+/// Builds an error that lists all problems of a menu file, each with its cell's address as the
+/// pointer.
+fn refusal(problems: &[Remark]) -> ApiError {
+    let wrong = problems.iter().map(|problem| {
+        let place = problem.place.as_ref();
+        let said = place.map_or_else(String::new, |place| format!("{place}: "));
+        (place.map(CellPosition::address).unwrap_or_default(), said + &problem.text)
+    });
+    ApiError::fields(Code::FieldInvalid, wrong.collect())
+}
+
+fn shown(remark: &Remark) -> shape::FileRemark {
+    shape::FileRemark {
+        cell: remark.place.as_ref().map(CellPosition::address),
+        place: remark.place.as_ref().map(ToString::to_string),
+        text: remark.text.clone(),
+    }
+}

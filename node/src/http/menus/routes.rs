@@ -1,0 +1,26 @@
+//! Lists the routes for menus and stock.
+
+use super::{menu_upload, stock};
+use crate::http::menus;
+use crate::http::request::body_limits::{file_body, large_body};
+use crate::http::route_macro::routes;
+use crate::http::subject::SubjectRoutes;
+use utoipa_axum::router::OpenApiRouter;
+
+pub(crate) fn all() -> SubjectRoutes {
+    SubjectRoutes {
+        core: OpenApiRouter::new()
+            .merge(OpenApiRouter::new().routes(routes!(menus::edit)).layer(large_body())),
+        v1: OpenApiRouter::new()
+            .routes(routes!(menus::show))
+            .routes(routes!(menus::remove))
+            .routes(routes!(stock::show, stock::patch))
+            .merge(
+                OpenApiRouter::new()
+                    .routes(routes!(menus::show_to_staff, menus::put, menus::patch))
+                    .layer(large_body()),
+            )
+            .merge(OpenApiRouter::new().routes(routes!(menu_upload::take)).layer(file_body())),
+        ..SubjectRoutes::default()
+    }
+}

@@ -1,0 +1,9 @@
+//! Layers around every handler. Begin with `frame.rs`. Nothing here imports a handler.
+
+pub(crate) mod brief_reads;
+mod compress;
+mod drain_body;
+pub(crate) mod frame;
+pub(crate) mod limits;
+mod long_reads;
+pub(crate) mod origins;

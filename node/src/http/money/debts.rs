@@ -1,0 +1,64 @@
+//! Debts of customers whose cash orders ended without payment.
+
+use crate::http::request::auth::{Operator, Writes};
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params;
+use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use crate::http::request::writing::Log;
+use api::admin as shape;
+use api::codes::Code;
+use api::problem::Problem;
+use api::wire::Confirmation;
+use axum::extract::{Path, State};
+use axum::response::IntoResponse;
+use domain::Command;
+use domain::account::ClearDebt;
+use domain::ids::AccountId;
+use domain::money::Money;
+use node_process::facts::CityFacts;
+use std::sync::Arc;
+
+/// Get a customer's debt from unpaid cash orders
+#[utoipa::path(get, path = "/accounts/{id}/tab", tag = "admin", security(("bearer" = [])),
+    params(("id" = String, Path, description = "Account id, acc_..")),
+    responses((status = 200, body = shape::CustomerDebt, description = "The open amounts"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn show(
+    State(facts): State<Arc<CityFacts>>,
+    _: Operator,
+    reads: Reads,
+    Path(id): Path<String>,
+) -> ApiResult<impl IntoResponse> {
+    let account_id: AccountId = params::id(&id, Code::AccountUnknown)?;
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    view.account(account_id)?.ok_or_else(|| ApiError::new(Code::AccountUnknown))?;
+    let tab = view.tab(account_id)?;
+    let answer = shape::CustomerDebt {
+        account_id,
+        debt: facts.money(tab.as_ref().map_or(Money::ZERO, |tab| tab.debt)),
+        charged_orders: tab.map_or(0, |tab| tab.charged_orders),
+    };
+    Ok((FdIndex(index), axum::Json(answer)))
+}
+
+/// Clear a customer's debt from cash orders after it was paid or waived
+///
+/// Afterwards the customer can pay in cash again.
+#[utoipa::path(post, path = "/accounts/{id}/clear-debt", tag = "admin",
+    security(("bearer" = [])), params(("id" = String, Path, description = "Account id, acc_..")),
+    request_body = shape::ClearDebtRequest,
+    responses((status = 200, body = Confirmation, description = "Cleared"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn clear(
+    operator: Operator<Writes>,
+    log: Log,
+    Path(id): Path<String>,
+    Json(body): Json<shape::ClearDebtRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let account_id = params::id(&id, Code::AccountUnknown)?;
+    let shape::ClearDebtRequest { debt, reason, how } = body;
+    let wish = ClearDebt { account_id, debt: Money(debt), reason, how };
+    let done = log.propose(operator.caller.actor(), Command::ClearDebt(wish)).await?;
+    Ok((done, axum::Json(Confirmation { index: done.index })))
+}

@@ -1,0 +1,360 @@
+//! The ledger for operators: entries, balances, payouts, and evidence for disputed payments.
+
+use super::reconcile::attempt;
+use crate::http::middleware::frame::Key;
+use crate::http::orders::render;
+use crate::http::request::auth::{Operator, Writes};
+use crate::http::request::body::KeyedJson;
+use crate::http::request::csv_table::{CsvChunk, Entries, wants_csv};
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::headers::KEY;
+use crate::http::request::params::{self, Params};
+use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use crate::http::request::writing::Log;
+use api::codes::Code;
+use api::money as shape;
+use api::problem::Problem;
+use api::wire::{Page, Time};
+use axum::extract::{Path, State};
+use axum::http::{HeaderMap, StatusCode};
+use axum::response::{IntoResponse, Response};
+use domain::Command;
+use domain::delivery::Delivery;
+use domain::ids::{CityNumber, OrderId, PaymentId, PayoutId};
+use domain::ledger::{Holder, LedgerEntry, MakePayout, Payee, Payout};
+use domain::money::Money;
+use domain::time::Timestamp;
+use node_process::facts::CityFacts;
+use serde::Deserialize;
+use std::sync::Arc;
+use storage::{CityView, LedgerPlace, PAGE};
+
+/// Query of the ledger's lists: filters by party (`holder`) and order, the page, and the format
+/// (JSON or CSV).
+#[derive(Debug, Default, Deserialize)]
+pub(super) struct LedgerQuery {
+    holder: Option<String>,
+    order_id: Option<String>,
+    cursor: Option<String>,
+    limit: Option<usize>,
+    format: Option<String>,
+}
+
+impl LedgerQuery {
+    fn limit(&self) -> ApiResult<usize> {
+        match self.limit {
+            None => Ok(PAGE / 2),
+            Some(limit) if (1..PAGE).contains(&limit) => Ok(limit),
+            Some(_) => Err(ApiError::field(Code::ParamInvalid, "limit", "must be from 1 to 199")),
+        }
+    }
+}
+
+/// List entries of the city's ledger (bookkeeping), oldest first
+///
+/// All entries, or only those of one holder or one order.
+#[utoipa::path(get, path = "/ledger", tag = "admin", security(("bearer" = [])),
+    params(("holder" = Option<String>, Query,
+        description = "Only entries of this holder, as in `postings`, such as bank"),
+        ("order_id" = Option<String>, Query, description = "Only entries of this order, ord_.."),
+        ("cursor" = Option<String>, Query,
+            description = "`next_cursor` of the previous page; the first page if absent"),
+        ("limit" = Option<usize>, Query,
+            description = "Rows per page, 1 to 199; 100 if absent, but all rows for CSV"),
+        ("format" = Option<String>, Query,
+            description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent")),
+    responses((status = 200, body = Page<shape::LedgerRow>, description = "The ledger entries"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn entries(
+    State(facts): State<Arc<CityFacts>>,
+    _: Operator,
+    reads: Reads,
+    headers: HeaderMap,
+    Params(asked): Params<LedgerQuery>,
+) -> ApiResult<Response> {
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let limit = asked.limit()?;
+    let csv = wants_csv(asked.format.as_deref(), &headers)?;
+    let mut entries = found(&view, &asked, limit + 1)?;
+    if csv && asked.limit.is_none() && asked.order_id.is_none() {
+        return Ok((FdIndex(index), whole_table(facts, &view, reads, &asked)?).into_response());
+    }
+    let has_more = asked.order_id.is_none() && entries.len() > limit;
+    if has_more {
+        entries.truncate(limit);
+    }
+    let next_cursor = entries.last().filter(|_| has_more).map(|entry| place_of(entry));
+    let data: Vec<_> = entries.iter().map(|entry| shown(&facts, entry)).collect();
+    if csv {
+        let mut table = CsvChunk::new(&HEAD);
+        data.iter().for_each(|row| add(&mut table, row));
+        return Ok((FdIndex(index), table).into_response());
+    }
+    Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })).into_response())
+}
+
+fn found(view: &CityView, asked: &LedgerQuery, limit: usize) -> ApiResult<Vec<Arc<LedgerEntry>>> {
+    let after = asked.cursor.as_deref().map(parse_place).transpose()?;
+    match (&asked.holder, &asked.order_id) {
+        (None, None) => Ok(view.ledger(after, limit)?),
+        (Some(holder), None) => {
+            let holder = parse_holder(holder)?;
+            let wrong =
+                || ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list");
+            let after = match after {
+                Some(place) => Some(view.ledger_entry(place)?.ok_or_else(wrong)?),
+                None => None,
+            };
+            Ok(view.ledger_of(holder, Timestamp(i64::MIN), after.as_deref(), limit)?)
+        }
+        (None, Some(order_id)) => {
+            let order_id: OrderId = params::id(order_id, Code::OrderUnknown)?;
+            Ok(view.ledger_of_order(order_id)?)
+        }
+        (Some(_), Some(_)) => Err(ApiError::field(
+            Code::ParamInvalid,
+            "holder",
+            "send either holder or order_id, not both",
+        )),
+    }
+}
+
+fn parse_holder(text: &str) -> ApiResult<Holder> {
+    let rule = "must be acc_.., res_.., cou_.., cash:cou_.., gateway, till, bank, platform, tax or \
+        disputed";
+    text.parse().map_err(|_| ApiError::field(Code::ParamInvalid, "holder", rule))
+}
+
+/// List the ledger balances of restaurants, couriers, customers and the platform
+///
+/// One balance for each restaurant, courier, customer and internal account with ledger entries.
+#[utoipa::path(get, path = "/balances", tag = "admin", security(("bearer" = [])),
+    params(("cursor" = Option<String>, Query,
+        description = "`next_cursor` of the previous page; the first page if absent"),
+        ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 199; 100 if absent")),
+    responses((status = 200, body = Page<shape::BalanceRow>, description = "Balances"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn balances(
+    State(facts): State<Arc<CityFacts>>,
+    _: Operator,
+    reads: Reads,
+    Params(asked): Params<LedgerQuery>,
+) -> ApiResult<impl IntoResponse> {
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let limit = asked.limit()?;
+    let wrong =
+        |_| ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list");
+    let after = asked.cursor.as_deref().map(str::parse::<Holder>).transpose().map_err(wrong)?;
+    let mut found = view.balances(after, limit + 1)?;
+    let has_more = found.len() > limit;
+    found.truncate(limit);
+    let next_cursor = found.last().filter(|_| has_more).map(|last| last.holder.to_string());
+    let row = |balance: &Arc<domain::ledger::Balance>| shape::BalanceRow {
+        holder: balance.holder.to_string(),
+        amount: facts.money(balance.amount),
+        entries: balance.entries,
+    };
+    let data = found.iter().map(row).collect();
+    Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
+}
+
+/// Record a payout of all earnings to a restaurant or courier
+///
+/// Covers all earnings that are not paid out yet, minus the cash that the payee holds. The city
+/// only records the payout: make the bank transfer yourself. Requires an Idempotency-Key, so that a
+/// repeated request does not record it twice.
+#[utoipa::path(post, path = "/payouts", tag = "admin", security(("bearer" = [])),
+    params(("Idempotency-Key" = String, Header,
+        description = "Any unique text, required; the same key is executed only once")),
+    request_body = shape::PayoutRequest,
+    responses((status = 201, body = shape::PayoutView, description = "The payout"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn pay(
+    State(city): State<CityNumber>,
+    State(facts): State<Arc<CityFacts>>,
+    operator: Operator<Writes>,
+    log: Log,
+    reads: Reads,
+    KeyedJson { body, key, request }: KeyedJson<shape::PayoutRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let key = Key::required(key)?;
+    let shape::PayoutRequest { payee, amount, reason } = body;
+    let payee = match payee.parse() {
+        Ok(Holder::Restaurant(id)) => Payee::Restaurant(id),
+        Ok(Holder::Courier(id)) => Payee::Courier(id),
+        Ok(
+            Holder::Gateway
+            | Holder::Till
+            | Holder::Bank
+            | Holder::Platform
+            | Holder::Tax
+            | Holder::Disputed
+            | Holder::Customer(_)
+            | Holder::CourierCash(_),
+        )
+        | Err(_) => {
+            return Err(ApiError::field(Code::FieldInvalid, "/payee", "must be res_.. or cou_.."));
+        }
+    };
+    let account_id = operator.caller.account_id();
+    let payout_id = PayoutId::derive(city, &[&account_id.0, key.text.as_bytes()]);
+    let wish = MakePayout { payout_id, payee, amount: Money(amount), reason, request };
+    let done = log.propose(operator.caller.actor(), Command::MakePayout(wish)).await?;
+    let view = reads.after_write(done.index).await?.view;
+    let payout = view.payout(payout_id)?.ok_or_else(|| ApiError::new(Code::Internal))?;
+    Ok((StatusCode::CREATED, [(KEY, key.text)], done, axum::Json(paid(&facts, &payout))))
+}
+
+/// List payouts to restaurants and couriers
+#[utoipa::path(get, path = "/payouts", tag = "admin", security(("bearer" = [])),
+    params(("cursor" = Option<String>, Query,
+        description = "`next_cursor` of the previous page; the first page if absent"),
+        ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 199; 100 if absent")),
+    responses((status = 200, body = Page<shape::PayoutView>, description = "The payouts, by id"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn payouts(
+    State(facts): State<Arc<CityFacts>>,
+    _: Operator,
+    reads: Reads,
+    Params(asked): Params<LedgerQuery>,
+) -> ApiResult<impl IntoResponse> {
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let limit = asked.limit()?;
+    let wrong =
+        |_| ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list");
+    let after = asked.cursor.as_deref().map(str::parse::<PayoutId>).transpose().map_err(wrong)?;
+    let mut found = view.payouts(after, limit + 1)?;
+    let has_more = found.len() > limit;
+    found.truncate(limit);
+    let next_cursor = found.last().filter(|_| has_more).map(|last| last.id.to_string());
+    let data = found.iter().map(|payout| paid(&facts, payout)).collect();
+    Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
+}
+
+/// Get evidence for the bank when a customer disputes a payment
+///
+/// Contains the receipt, the proof of delivery, the timeline and the ledger entries.
+#[utoipa::path(get, path = "/payments/{id}/evidence", tag = "admin", security(("bearer" = [])),
+    params(("id" = String, Path, description = "Payment id, pay_..")),
+    responses((status = 200, body = shape::Evidence, description = "The evidence"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn evidence(
+    State(facts): State<Arc<CityFacts>>,
+    _: Operator,
+    reads: Reads,
+    Path(id): Path<String>,
+) -> ApiResult<impl IntoResponse> {
+    let payment_id: PaymentId = params::id(&id, Code::PaymentUnknown)?;
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let payment = view.payment(payment_id)?.ok_or_else(|| ApiError::new(Code::PaymentUnknown))?;
+    let order = view.order(payment.order_id)?.ok_or_else(|| ApiError::new(Code::Internal))?;
+    let delivery = crate::http::orders::delivery_of(&view, &order)?;
+    let dispute = payment.dispute.as_ref();
+    let entries = view.ledger_of_order(order.id)?;
+    let answer = shape::Evidence {
+        payment: attempt(&facts, &payment),
+        dispute_id: dispute.map(|dispute| dispute.id.clone()),
+        disputed: dispute.map(|dispute| facts.money(dispute.amount)),
+        won: dispute.and_then(|dispute| dispute.closed).map(|closed| closed.won),
+        receipt: render::receipt(&facts, &order.receipt),
+        timeline: render::timeline(&order),
+        delivery_id: order.delivery_id,
+        proofs: delivery.as_deref().map(proofs).unwrap_or_default(),
+        contacts: delivery.map_or(0, |delivery| delivery.contacts.len()),
+        entries: entries.iter().map(|entry| shown(&facts, entry)).collect(),
+    };
+    Ok((FdIndex(index), axum::Json(answer)))
+}
+
+/// Names of the proofs of delivery that the courier provided.
+fn proofs(delivery: &Delivery) -> Vec<String> {
+    let proven = &delivery.proven;
+    let shown = [
+        (proven.pin, "pin"),
+        (proven.photo.is_some(), "photo"),
+        (proven.signature.is_some(), "signature"),
+        (proven.age_checked, "age_checked"),
+    ];
+    shown.iter().filter(|(there, _)| *there).map(|(_, name)| (*name).to_owned()).collect()
+}
+
+fn paid(facts: &CityFacts, payout: &Payout) -> shape::PayoutView {
+    shape::PayoutView {
+        payout_id: payout.id,
+        payee: payout.payee.holder().to_string(),
+        amount: facts.money(payout.amount),
+        cash: facts.money(payout.cash),
+        reason: payout.reason.clone(),
+        made_by: payout.made_by,
+        made_at: Time(payout.made_at),
+    }
+}
+
+fn shown(facts: &CityFacts, entry: &LedgerEntry) -> shape::LedgerRow {
+    let posting = |posting: &domain::ledger::Posting| shape::PostingView {
+        holder: posting.holder.to_string(),
+        kind: posting.kind,
+        amount: facts.money(posting.amount),
+    };
+    shape::LedgerRow {
+        place: place_of(entry),
+        at: Time(entry.at),
+        what: entry.what,
+        order_id: entry.order_id,
+        payment_id: entry.payment_id,
+        postings: entry.postings.iter().map(posting).collect(),
+    }
+}
+
+/// Returns the pagination cursor that points to a ledger entry.
+pub(super) fn place_of(entry: &LedgerEntry) -> String {
+    format!("{}.{}", entry.index, entry.number)
+}
+
+/// Parses a pagination cursor of the ledger.
+pub(super) fn parse_place(text: &str) -> ApiResult<LedgerPlace> {
+    let wrong = || ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list");
+    let (index, number) = text.split_once('.').ok_or_else(wrong)?;
+    Ok((index.parse().map_err(|_| wrong())?, number.parse().map_err(|_| wrong())?))
+}
+
+/// All ledger entries after a cursor as a CSV table, or all those of one holder.
+fn whole_table(
+    facts: Arc<CityFacts>,
+    view: &CityView,
+    reads: Reads,
+    asked: &LedgerQuery,
+) -> ApiResult<Response> {
+    let wrong = || ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list");
+    let after = match asked.cursor.as_deref().map(parse_place).transpose()? {
+        Some(place) => Some(view.ledger_entry(place)?.ok_or_else(wrong)?),
+        None => None,
+    };
+    let holder = asked.holder.as_deref().map(parse_holder).transpose()?;
+    let mut entries = Entries { reads, holder, since: Timestamp(i64::MIN), after };
+    Ok(CsvChunk::new(&HEAD).followed_by(move |table| {
+        let found = entries.next()?;
+        found.iter().for_each(|entry| add(table, &shown(&facts, entry)));
+        Ok(found.len() == PAGE)
+    }))
+}
+
+const HEAD: [&str; 9] =
+    ["place", "at", "what", "order_id", "payment_id", "holder", "kind", "amount", "currency"];
+
+fn add(table: &mut CsvChunk, row: &shape::LedgerRow) {
+    for posting in &row.postings {
+        let [amount, currency] = CsvChunk::money(&posting.amount);
+        table.row(&[
+            row.place.clone(),
+            row.at.0.to_string(),
+            CsvChunk::word(&row.what),
+            row.order_id.map(|id| id.to_string()).unwrap_or_default(),
+            row.payment_id.map(|id| id.to_string()).unwrap_or_default(),
+            posting.holder.clone(),
+            CsvChunk::word(&posting.kind),
+            amount,
+            currency,
+        ]);
+    }
+}

@@ -1,0 +1,158 @@
+//! Payments after an order was placed: retries with another card, and tips.
+
+mod coupons;
+mod debts;
+mod earnings;
+mod inbox;
+mod ledger;
+pub(crate) mod payment_methods;
+mod reconcile;
+pub(crate) mod refunds;
+pub(super) mod routes;
+
+use super::middleware::frame::Key;
+use super::request::auth::Person;
+use super::request::body::KeyedJson;
+use super::request::error::{ApiError, ApiResult};
+use super::request::headers::KEY;
+use super::request::marks::{Device, marks_of};
+use super::request::params;
+use super::request::reading::Reads;
+use super::request::writing::Log;
+use api::codes::Code;
+use api::money as shape;
+use api::problem::Problem;
+use api::wire::Time;
+use axum::extract::{Path, State};
+use axum::http::StatusCode;
+use axum::response::IntoResponse;
+use domain::Command;
+use domain::ids::{AccountId, CityNumber, OrderId, PaymentId};
+use domain::money::Money;
+use domain::payment::{Payment, PaymentStatus, Purpose, RetryPayment, TipOrder};
+use node_payments::gateways::{Gateway, public_word};
+use node_people::vault::Vault;
+use node_process::facts::CityFacts;
+use payment_methods::method;
+use std::sync::Arc;
+use storage::CityView;
+
+/// Pay with another payment method for an order that is not paid yet
+///
+/// One attempt runs at a time, until the time to pay is over. A card payment that waits for
+/// confirmation is cancelled.
+#[utoipa::path(post, path = "/order/{order_id}/payment", tag = "orders",
+    security(("bearer" = [])), params(("order_id" = String, Path, description = "Order id, ord_.."),
+        ("Fd-Device" = Option<String>, Header,
+            description = "Id that the app has chosen for this device, to detect fraud")),
+    request_body = shape::RetryRequest,
+    responses((status = 201, body = shape::PaymentView, description = "The payment was started"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn retry(
+    State(city): State<CityNumber>,
+    State(facts): State<Arc<CityFacts>>,
+    State(vault): State<Vault>,
+    person: Person,
+    device: Device,
+    log: Log,
+    reads: Reads,
+    Path(order_id): Path<String>,
+    KeyedJson { body, key, request }: KeyedJson<shape::RetryRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let order_id: OrderId = params::id(&order_id, Code::OrderUnknown)?;
+    let key = Key::or_drawn(key, &vault)?;
+    let method = method(&body.payment)?;
+    let payment_id = named(city, person.caller.account_id(), order_id, "attempt", &key);
+    let marks = marks_of(&vault, city, &person.account, &device, &method);
+    let wish = RetryPayment { order_id, payment_id, method, marks, request };
+    let done = log.propose(person.caller.actor(), Command::RetryPayment(wish)).await?;
+    let view = reads.after_write(done.index).await?.view;
+    let payment = view.payment(payment_id)?.ok_or_else(|| ApiError::new(Code::Internal))?;
+    let answer = axum::Json(render_payment(&facts, &payment));
+    Ok((StatusCode::CREATED, [(KEY, key.text)], done, answer))
+}
+
+/// Tip the courier or the kitchen after an order
+///
+/// Possible for a day after the order was completed. Requires an Idempotency-Key, so that a
+/// repeated request does not tip twice.
+#[utoipa::path(post, path = "/order/{order_id}/tip", tag = "orders",
+    security(("bearer" = [])), params(("order_id" = String, Path, description = "Order id, ord_.."),
+        ("Idempotency-Key" = String, Header,
+            description = "Any unique text, required; the same key is executed only once")),
+    request_body = shape::TipRequest,
+    responses((status = 201, body = shape::PaymentView, description = "The payment was started"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn tip(
+    State(city): State<CityNumber>,
+    State(facts): State<Arc<CityFacts>>,
+    State(gateway): State<Gateway>,
+    person: Person,
+    log: Log,
+    reads: Reads,
+    Path(order_id): Path<String>,
+    KeyedJson { body, key, request }: KeyedJson<shape::TipRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let order_id: OrderId = params::id(&order_id, Code::OrderUnknown)?;
+    let key = Key::required(key)?;
+    let method = method(&body.payment)?;
+    let payment_id = named(city, person.caller.account_id(), order_id, "tip", &key);
+    let (amount, to) = (Money(body.amount), body.to);
+    let smallest = gateway.smallest();
+    if amount > Money::ZERO && amount < smallest {
+        let rule = format!("must be at least {smallest}, the smallest amount for a card payment");
+        return Err(ApiError::field(Code::FieldInvalid, "/amount", rule));
+    }
+    let wish = TipOrder { payment_id, order_id, amount, to, method, request };
+    let done = log.propose(person.caller.actor(), Command::TipOrder(wish)).await?;
+    let view = reads.after_write(done.index).await?.view;
+    let payment = view.payment(payment_id)?.ok_or_else(|| ApiError::new(Code::Internal))?;
+    let answer = axum::Json(render_payment(&facts, &payment));
+    Ok((StatusCode::CREATED, [(KEY, key.text)], done, answer))
+}
+
+/// Adds the URLs where the customer confirms payments with their bank. If the URL is secret, it is
+/// requested from the gateway now, and only this customer gets it.
+pub(super) async fn confirmations(
+    gateway: &Gateway,
+    view: &CityView,
+    payments: Vec<&mut shape::PaymentView>,
+) -> ApiResult<()> {
+    for shown in payments {
+        if shown.state != PaymentStatus::ActionRequired {
+            continue;
+        }
+        if let Some(payment) = view.payment(shown.payment_id)? {
+            shown.action_url = gateway.action_url(&payment).await;
+        }
+    }
+    Ok(())
+}
+
+/// Derives the id of a payment from the order and the idempotency key.
+fn named(
+    city: CityNumber,
+    customer: AccountId,
+    order_id: OrderId,
+    what: &str,
+    key: &Key,
+) -> PaymentId {
+    let parts: [&[u8]; 4] = [&customer.0, &order_id.0, what.as_bytes(), key.text.as_bytes()];
+    PaymentId::derive(city, &parts)
+}
+
+/// Converts a payment for the customer, without the URL from [`confirmations`].
+pub(super) fn render_payment(facts: &CityFacts, payment: &Payment) -> shape::PaymentView {
+    shape::PaymentView {
+        payment_id: payment.id,
+        state: payment.status,
+        amount: facts.money(payment.amount),
+        tip_for: match payment.purpose {
+            Purpose::Order => None,
+            Purpose::Tip { to } => Some(to),
+        },
+        action_url: None,
+        decline: payment.decline.as_deref().map(|reason| public_word(reason).to_owned()),
+        created_at: Time(payment.created_at),
+    }
+}

@@ -1,0 +1,37 @@
+//! Lists the routes for payments, refunds, coupons and the ledger.
+
+use super::{coupons, debts, earnings, inbox, ledger, payment_methods, reconcile, refunds};
+use crate::http::money;
+use crate::http::route_macro::routes;
+use crate::http::subject::SubjectRoutes;
+use utoipa_axum::router::OpenApiRouter;
+
+pub(crate) fn all() -> SubjectRoutes {
+    SubjectRoutes {
+        v1: OpenApiRouter::new()
+            .routes(routes!(payment_methods::list, payment_methods::add))
+            .routes(routes!(payment_methods::remove))
+            .routes(routes!(payment_methods::prefer))
+            .routes(routes!(earnings::of_restaurant))
+            .routes(routes!(earnings::of_courier))
+            .routes(routes!(money::retry))
+            .routes(routes!(money::tip))
+            .routes(routes!(inbox::take)),
+        admin: OpenApiRouter::new()
+            .routes(routes!(refunds::make))
+            .routes(routes!(refunds::cancel))
+            .routes(routes!(coupons::make, coupons::list))
+            .routes(routes!(coupons::show, coupons::change))
+            .routes(routes!(ledger::entries))
+            .routes(routes!(ledger::balances))
+            .routes(routes!(ledger::payouts, ledger::pay))
+            .routes(routes!(ledger::evidence))
+            .routes(routes!(debts::show))
+            .routes(routes!(reconcile::unsettled))
+            .routes(routes!(reconcile::compare))
+            .routes(routes!(reconcile::show))
+            .routes(routes!(reconcile::retry))
+            .routes(routes!(debts::clear)),
+        ..SubjectRoutes::default()
+    }
+}

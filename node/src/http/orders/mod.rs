@@ -1,0 +1,441 @@
+//! A customer's orders: placing, following and listing them.
+
+mod basket_input;
+pub(crate) mod claims;
+pub(crate) mod endings;
+mod kitchen;
+mod quotes;
+mod ratings;
+pub(crate) mod render;
+pub(super) mod routes;
+mod substitutions;
+
+use super::accounts::addresses::note;
+use super::couriers::introduce;
+use super::middleware::frame::Key;
+use super::money;
+use super::money::payment_methods;
+use super::request::auth::{AsKnown, Person};
+use super::request::body::KeyedJson;
+use super::request::error::{ApiError, ApiResult};
+use super::request::headers::KEY;
+use super::request::marks::{Device, marks_of};
+use super::request::names;
+use super::request::params::{self, Paging, Params, order_page};
+use super::request::reading::{FdIndex, ReadSnapshot, Reads};
+use super::request::writing::{Log, WriteResult};
+use api::codes::Code;
+use api::orders as shape;
+use api::problem::Problem;
+use api::wire::{Page, Time};
+use axum::extract::{Path, State};
+use axum::http::StatusCode;
+use axum::response::IntoResponse;
+use basket_input::{BasketInput, convert_basket};
+use domain::account::Account;
+use domain::delivery::Delivery;
+use domain::ids::{CityNumber, OrderId, QuoteId, RestaurantId};
+use domain::money::Money;
+use domain::order::OrderState;
+use domain::order::{Order, OrderContent, PlaceOrder};
+use domain::position::Position;
+use domain::time::Timestamp;
+use domain::{Command, Rejection};
+use geo_index::haversine_m;
+use node_derived::eta::Eta;
+use node_derived::lists::kitchens::{Kitchens, metres};
+use node_live::tracking::Tracking;
+use node_payments::gateways::Gateway;
+use node_people::vault::Vault;
+use node_process::clock;
+use node_process::facts::CityFacts;
+use render::OrderAudience;
+use serde::Deserialize;
+use std::sync::Arc;
+use storage::CityView;
+
+/// Place an order
+///
+/// Send a quote, or a basket that is priced now, and a new or a saved address. Without a payment
+/// method the saved default is used. The payment starts after the answer: follow `links` for its
+/// result.
+#[utoipa::path(post, path = "/order", tag = "orders", security(("bearer" = [])),
+    params(("Idempotency-Key" = Option<String>, Header,
+        description = "Any unique text; a retry with the same key returns the same order"),
+        ("Fd-Device" = Option<String>, Header,
+            description = "Id that the app has chosen for this device, to detect fraud")),
+    request_body = shape::PlaceOrderRequest,
+    responses((status = 201, body = shape::OrderPlaced, description = "The placed order"),
+        (status = "default", body = Problem,
+            description = "Refused; nothing was ordered or charged")))]
+pub(super) async fn place(
+    desk: PlaceContext,
+    KeyedJson { body, key, request }: KeyedJson<shape::PlaceOrderRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let PlaceContext { person, device, log, reads, vault, city, facts, kitchens, eta } = desk;
+    let customer = person.account.id;
+    let key = key.or_else(|| body.quote_id.map(|quote| quote.to_string()));
+    let key = Key::or_drawn(key, &vault)?;
+    let order_id = OrderId::derive(city, &[&customer.0, key.text.as_bytes()]);
+    let mut saved = None;
+    if body.address_id.is_some() || body.payment.is_none() {
+        let view = reads.newest().await?.view;
+        // A repeated request gets the existing order, since the saved address or card may have been
+        // deleted in the meantime.
+        if let Some(order) = view.order(order_id)?.filter(|order| order.request == request) {
+            let done = WriteResult { index: order.placed_index, changed: false };
+            let answer = axum::Json(placed(&facts, &order));
+            return Ok((StatusCode::CREATED, [(KEY, key.text)], done, answer));
+        }
+        saved = view.belongings(customer)?;
+    }
+    let method =
+        payment_methods::chosen(&vault, customer, saved.as_deref(), body.payment.as_ref())?;
+    let marks = marks_of(&vault, city, &person.account, &device, &method);
+    let note = vault.seal(customer, note("/note", body.note.as_deref())?)?;
+    let (tip, expected_total) = (Money(body.tip.unwrap_or(0)), body.expected_total.map(Money));
+    let (contactless, pin_at_door) = (body.contactless, body.pin_at_door);
+    let goods = match said(body)? {
+        RequestedGoods::Quoted(quote) => OrderContent::Quote(quote),
+        RequestedGoods::Said(said) => {
+            let saved = saved.as_deref();
+            let wanted = convert_basket(&vault, &kitchens, &reads, customer, saved, said).await?;
+            OrderContent::Basket(eta.with_forecast(wanted, clock::now()))
+        }
+    };
+    let command = Command::PlaceOrder(Box::new(PlaceOrder {
+        order_id,
+        goods,
+        method,
+        tip,
+        note,
+        contactless,
+        pin_at_door,
+        pins: vault.draw_pins(order_id, customer)?,
+        expected_total,
+        marks,
+        request,
+    }));
+    let done = match log.decide(person.caller.actor(), command).await? {
+        Ok(done) => done,
+        Err(Rejection::PriceChanged { receipt }) => {
+            let receipt = serde_json::json!(render::receipt(&facts, &receipt));
+            return Err(ApiError::new(Code::PriceChanged).with("receipt", receipt));
+        }
+        Err(why) => return Err(why.into()),
+    };
+    let view = reads.after_write(done.index).await?.view;
+    let order = view.order(order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
+    let answer = axum::Json(placed(&facts, &order));
+    Ok((StatusCode::CREATED, [(KEY, key.text)], done, answer))
+}
+
+/// Services and caller data needed to place an order.
+#[derive(axum::extract::FromRequestParts)]
+#[from_request(state(crate::http::AppState))]
+pub(super) struct PlaceContext {
+    person: Person,
+    device: Device,
+    log: Log,
+    reads: Reads,
+    #[from_request(via(State))]
+    vault: Vault,
+    #[from_request(via(State))]
+    city: CityNumber,
+    #[from_request(via(State))]
+    facts: Arc<CityFacts>,
+    #[from_request(via(State))]
+    kitchens: Arc<Kitchens>,
+    #[from_request(via(State))]
+    eta: Arc<Eta>,
+}
+
+/// Content of an order request: a quote, or a basket.
+enum RequestedGoods {
+    Quoted(QuoteId),
+    Said(BasketInput),
+}
+
+/// Parses what is ordered: a quote or a basket. A quote already contains address, time and coupon,
+/// so a request with a quote must not have these fields.
+fn said(body: shape::PlaceOrderRequest) -> ApiResult<RequestedGoods> {
+    match (body.quote_id, body.restaurant_id, body.basket) {
+        (Some(quote), None, None)
+            if body.address.is_none()
+                && body.address_id.is_none()
+                && body.coupon_code.is_none()
+                && body.fulfilment.is_none()
+                && body.when.is_none() =>
+        {
+            Ok(RequestedGoods::Quoted(quote))
+        }
+        (None, Some(restaurant_id), Some(basket)) => Ok(RequestedGoods::Said(BasketInput {
+            restaurant_id,
+            basket,
+            address: body.address,
+            address_id: body.address_id,
+            fulfilment: body.fulfilment,
+            when: body.when,
+            coupon_code: body.coupon_code,
+        })),
+        _ => {
+            let rule = "send either quote_id, or restaurant_id and basket";
+            Err(ApiError::field(Code::FieldInvalid, "", rule))
+        }
+    }
+}
+
+/// Builds the response to placing an order. It only contains facts from the moment of placing, so
+/// that a repeated request gets the same response.
+fn placed(facts: &CityFacts, order: &Order) -> shape::OrderPlaced {
+    let state = if order.placed_as_pending { OrderState::Pending } else { OrderState::Placed };
+    shape::OrderPlaced {
+        order_id: order.id,
+        number: order.id.number(),
+        restaurant_id: order.restaurant_id,
+        state,
+        placed_at: Time(order.placed_at),
+        promised: Some(render::window(order.promised)),
+        receipt: render::receipt(facts, order.placed_receipt()),
+        index: order.placed_index,
+        links: render::links(order.id),
+    }
+}
+
+/// Get an order's status and expected time
+///
+/// While the city has no leader, the answer comes from this node's data and has `stale` set.
+#[utoipa::path(get, path = "/order/{order_id}/status", tag = "orders",
+    security(("bearer" = [])), params(("order_id" = String, Path,
+    description = "Order id, ord_..")),
+    responses((status = 200, body = shape::OrderStatus,
+        description = "Status of the order, payment and delivery"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn status(
+    State(eta): State<Arc<Eta>>,
+    State(tracking): State<Tracking>,
+    State(facts): State<Arc<CityFacts>>,
+    State(vault): State<Vault>,
+    State(gateway): State<Gateway>,
+    AsKnown(person): AsKnown<Person>,
+    reads: Reads,
+    Path(order_id): Path<String>,
+) -> ApiResult<impl IntoResponse> {
+    let read = reads.tracking().await?;
+    let (order, eyes) = tracked(&read, &person.account, &order_id)?;
+    let (index, stale) = (read.index, read.stale);
+    let mut answer = follow(&read.view, &tracking, &eta, &order, eyes, stale, clock::now())?;
+    if let Some(courier) = &mut answer.courier {
+        introduce(&read.view, &vault, courier)?;
+    }
+    if matches!(eyes, OrderAudience::Customer | OrderAudience::Operator) {
+        let payment = read.view.payment(order.payment_id)?;
+        answer.payment = payment.map(|payment| money::render_payment(&facts, &payment));
+    }
+    if eyes == OrderAudience::Customer {
+        money::confirmations(&gateway, &read.view, answer.payment.iter_mut().collect()).await?;
+    }
+    Ok((FdIndex(index), axum::Json(answer)))
+}
+
+/// Returns an order for tracking, and the caller's relation to it. If the order is unknown and this
+/// replica may be outdated, the error is `behind` and not `order_unknown`.
+pub(super) fn tracked(
+    read: &ReadSnapshot,
+    account: &Account,
+    order_id: &str,
+) -> ApiResult<(Arc<Order>, OrderAudience)> {
+    let id: OrderId = params::id(order_id, Code::OrderUnknown)?;
+    if read.stale && read.view.order(id)?.is_none() {
+        return Err(ApiError::new(Code::Behind));
+    }
+    visible(&read.view, account, order_id)
+}
+
+/// Builds the status of an order, with its expected time, for the people who track it.
+pub(super) fn follow(
+    view: &CityView,
+    tracking: &Tracking,
+    eta: &Eta,
+    order: &Order,
+    eyes: OrderAudience,
+    stale: bool,
+    now: Timestamp,
+) -> ApiResult<shape::OrderStatus> {
+    let payment = view.payment(order.payment_id)?.ok_or_else(|| ApiError::new(Code::Internal))?;
+    let delivery = delivery_of(view, order)?;
+    let delivery = delivery.as_deref();
+    let arrival = (!order.status.state().is_terminal()).then(|| {
+        let seen = delivery.and_then(|it| tracking.recent_position(it.status.holder()?, now));
+        eta.arrival(order, delivery, seen, now)
+    });
+    Ok(shape::OrderStatus {
+        order_id: order.id,
+        number: order.id.number(),
+        state: order.status.state(),
+        payment_state: payment.status,
+        payment: None,
+        delivery_state: delivery.map(|delivery| delivery.status.state()),
+        fulfilment: order.fulfilment,
+        promised: render::window(order.promised),
+        ready_at: order.ready_at.map(Time),
+        eta: delivery.and(arrival).map(|it| shape::EtaWindow { from: it.from, to: it.to }),
+        arrival,
+        courier: delivery.and_then(|delivery| tracking.on_map(delivery, eyes.into(), now)),
+        timeline: render::timeline(order),
+        revision: order.revision,
+        stale,
+    })
+}
+
+/// Delivery of an order. `None` if the customer picks it up.
+pub(super) fn delivery_of(view: &CityView, order: &Order) -> ApiResult<Option<Arc<Delivery>>> {
+    let Some(id) = order.delivery_id else { return Ok(None) };
+    match view.delivery(id)? {
+        Some(delivery) => Ok(Some(delivery)),
+        None => {
+            tracing::error!(%id, "an order lacks its delivery");
+            Err(ApiError::new(Code::Internal))
+        }
+    }
+}
+
+/// Get an order with its receipt, payments and timeline
+#[utoipa::path(get, path = "/order/{order_id}", tag = "orders", security(("bearer" = [])),
+    params(("order_id" = String, Path, description = "Order id, ord_..")),
+    responses((status = 200, body = shape::Order, description = "The order"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn show(
+    State(facts): State<Arc<CityFacts>>,
+    State(vault): State<Vault>,
+    State(gateway): State<Gateway>,
+    person: Person,
+    reads: Reads,
+    Path(order_id): Path<String>,
+) -> ApiResult<impl IntoResponse> {
+    let read = reads.current().await?;
+    let (order, eyes) = visible(&read.view, &person.account, &order_id)?;
+    let mut answer = render::order(&facts, &vault, &read.view, &order, eyes)?;
+    if eyes == OrderAudience::Customer {
+        money::confirmations(&gateway, &read.view, answer.payments.iter_mut().collect()).await?;
+    }
+    Ok((FdIndex(read.index), axum::Json(answer)))
+}
+
+/// List my orders, newest first
+#[utoipa::path(get, path = "/orders", tag = "orders", security(("bearer" = [])),
+    params(("limit" = Option<u32>, Query,
+        description = "Rows per page, 1 to 100; 20 if absent", minimum = 1, maximum = 100),
+        ("cursor" = Option<String>, Query,
+            description = "`next_cursor` of the previous page; the first page if absent")),
+    responses((status = 200, body = Page<shape::Order>, description = "One page"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn list(
+    State(facts): State<Arc<CityFacts>>,
+    State(vault): State<Vault>,
+    State(gateway): State<Gateway>,
+    person: Person,
+    reads: Reads,
+    Params(paging): Params<Paging>,
+) -> ApiResult<impl IntoResponse> {
+    let (cursor, limit) = (paging.order_cursor()?, paging.limit()?);
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let page = view.orders_of_customer(person.account.id, cursor, limit)?;
+    let render =
+        |order: Arc<Order>| render::order(&facts, &vault, &view, &order, OrderAudience::Customer);
+    let mut answer = order_page(page, render)?;
+    let payments = answer.data.iter_mut().flat_map(|order| &mut order.payments).collect();
+    money::confirmations(&gateway, &view, payments).await?;
+    Ok((FdIndex(index), axum::Json(answer)))
+}
+
+/// Returns the order in the path and the caller's relation to it. Unrelated people get
+/// `order_unknown`.
+pub(super) fn visible(
+    view: &CityView,
+    account: &Account,
+    order_id: &str,
+) -> ApiResult<(Arc<Order>, OrderAudience)> {
+    let unknown = || ApiError::new(Code::OrderUnknown);
+    let id: OrderId = params::id(order_id, Code::OrderUnknown)?;
+    let order = view.order(id)?.ok_or_else(unknown)?;
+    if order.customer_id == account.id {
+        return Ok((order, OrderAudience::Customer));
+    }
+    if account.operator.is_some() {
+        return Ok((order, OrderAudience::Operator));
+    }
+    // The kitchen sees no pending orders, nor orders that ended while they were pending.
+    if account.staff.contains_key(&order.restaurant_id) && order.came_to_the_kitchen() {
+        return Ok((order, OrderAudience::Kitchen));
+    }
+    let holder = match account.courier {
+        Some(courier) => {
+            let delivery = delivery_of(view, &order)?;
+            delivery.and_then(|delivery| delivery.status.holder()) == Some(courier)
+        }
+        None => false,
+    };
+    if holder { Ok((order, OrderAudience::Courier)) } else { Err(unknown()) }
+}
+
+/// Distance from a restaurant to an address, in metres. `None` if there is no such restaurant. The
+/// in-memory map is empty right after a start, so an unknown restaurant is looked up in the store.
+/// Otherwise it would seem to deliver everywhere.
+pub(super) async fn distance(
+    kitchens: &Kitchens,
+    reads: &Reads,
+    restaurant: RestaurantId,
+    to: Position,
+) -> ApiResult<Option<u32>> {
+    let restaurant = match kitchens.get(restaurant) {
+        Some(restaurant) => Some(restaurant),
+        None => reads.newest().await?.view.restaurant(restaurant)?,
+    };
+    let from = restaurant.map(|restaurant| restaurant.profile.position);
+    Ok(from.map(|from| metres(haversine_m(from, to))))
+}
+
+/// Filter by order state, for the lists of kitchens and operators.
+#[derive(Clone, Debug, Default, Deserialize)]
+pub(super) struct OrderStateQuery {
+    state: Option<String>,
+}
+
+impl OrderStateQuery {
+    /// Parses the states, which are separated by commas.
+    pub(super) fn states(&self) -> ApiResult<Vec<OrderState>> {
+        let Some(text) = &self.state else { return Ok(Vec::new()) };
+        let name =
+            |state: &OrderState| serde_json::to_value(state).ok()?.as_str().map(str::to_owned);
+        let parse = |word: &str| {
+            let word = word.trim();
+            serde_json::from_value(serde_json::Value::String(word.to_owned())).map_err(|_| {
+                let known: Vec<String> = OrderState::ALL.iter().filter_map(name).collect();
+                names::unknown("state", word, known.iter().map(String::as_str))
+            })
+        };
+        text.split(',').map(parse).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn unknown_order_state_is_rejected_with_a_suggestion() {
+        let states = |text: &str| OrderStateQuery { state: Some(text.to_owned()) }.states();
+        assert_eq!(states("placed, no_show").unwrap(), [OrderState::Placed, OrderState::NoShow]);
+        for (wrong, meant) in [
+            ("placd", "`placed`"),
+            ("ready,canceled", "`cancelled`"),
+            ("HandedOff", "`handed_off`"),
+            ("no-show", "`no_show`"),
+        ] {
+            let refused = states(wrong).unwrap_err().problem("", "");
+            assert!(refused.errors[0].detail.contains(meant), "{wrong}: {refused:?}");
+        }
+        assert!(states("eaten").is_err() && states("").is_err());
+    }
+}

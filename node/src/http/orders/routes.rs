@@ -1,0 +1,39 @@
+//! Lists the routes for orders, from the quote to claims and ratings.
+
+use super::{claims, endings, kitchen, quotes, ratings, substitutions};
+use crate::http::orders;
+use crate::http::route_macro::routes;
+use crate::http::subject::SubjectRoutes;
+use utoipa_axum::router::OpenApiRouter;
+
+pub(crate) fn all() -> SubjectRoutes {
+    SubjectRoutes {
+        core: OpenApiRouter::new()
+            .routes(routes!(orders::place))
+            .routes(routes!(orders::status))
+            .routes(routes!(ratings::rate))
+            .routes(routes!(kitchen::orders))
+            .routes(routes!(kitchen::patch_status)),
+        v1: OpenApiRouter::new()
+            .routes(routes!(quotes::make))
+            .routes(routes!(quotes::show))
+            .routes(routes!(orders::show))
+            .routes(routes!(orders::list))
+            .routes(routes!(endings::cancel))
+            .routes(routes!(endings::reorder))
+            .routes(routes!(substitutions::answer))
+            .routes(routes!(substitutions::propose))
+            .routes(routes!(substitutions::seen))
+            .routes(routes!(claims::make, claims::of_order))
+            .routes(routes!(claims::own))
+            .routes(routes!(claims::of_restaurant))
+            .routes(routes!(claims::answer))
+            .routes(routes!(ratings::rate_order))
+            .routes(routes!(ratings::rate_courier))
+            .routes(routes!(ratings::reviews))
+            .routes(routes!(ratings::reply))
+            .routes(routes!(kitchen::delay)),
+        admin: OpenApiRouter::new().routes(routes!(claims::all)).routes(routes!(claims::settle)),
+        ..SubjectRoutes::default()
+    }
+}

@@ -1,0 +1,117 @@
+//! Substitutions for missing dishes: the kitchen proposes, the customer answers. Also records that
+//! alerts were seen.
+
+use super::basket_input::lines;
+use super::render::{self, OrderAudience};
+use super::visible;
+use crate::http::request::auth::{OrderKeys, Person, Staff};
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params;
+use crate::http::request::reading::Reads;
+use crate::http::request::writing::Log;
+use api::codes::Code;
+use api::orders::Order as OrderShape;
+use api::problem::Problem;
+use api::substitutions as shape;
+use api::wire::Confirmation;
+use axum::extract::{Path, State};
+use axum::response::IntoResponse;
+use domain::Command;
+use domain::ids::OrderId;
+use domain::order::{
+    AnswerSubstitution, ItemChange, ProposeSubstitution, SeenOrder, SubstitutionAnswer,
+};
+use node_people::vault::Vault;
+use node_process::facts::CityFacts;
+use std::sync::Arc;
+
+/// Propose to a customer to replace or remove a sold-out dish
+///
+/// Offers the customer something else for one line of an order, at no higher price. One proposal
+/// can be open at a time. If the customer does not answer, the line's own `if_unavailable` applies.
+#[utoipa::path(post, path = "/restaurant/{id}/order/{order_id}/substitution",
+    tag = "restaurants", security(("bearer" = [])),
+    params(("id" = String, Path, description = "Restaurant id, res_.."),
+        ("order_id" = String, Path, description = "Order id, ord_..")),
+    request_body = shape::ProposeRequest,
+    responses((status = 200, body = OrderShape, description = "The order, with the proposal"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn propose(
+    State(facts): State<Arc<CityFacts>>,
+    State(vault): State<Vault>,
+    staff: Staff<OrderKeys>,
+    log: Log,
+    reads: Reads,
+    Path(path): Path<(String, String)>,
+    Json(body): Json<shape::ProposeRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let order_id: OrderId = params::id(&path.1, Code::OrderUnknown)?;
+    let instead = match body.instead {
+        shape::ItemChange::Remove => ItemChange::Remove,
+        shape::ItemChange::Fewer { quantity } => ItemChange::Fewer { quantity },
+        shape::ItemChange::Replace(line) => {
+            let line = lines(&vault, staff.caller.account_id(), vec![line])?.into_iter().next();
+            ItemChange::Replace(line.ok_or_else(|| ApiError::new(Code::Internal))?)
+        }
+    };
+    let restaurant_id = staff.restaurant_id;
+    let wish = ProposeSubstitution { order_id, restaurant_id, line: body.line, instead };
+    let command = Command::ProposeSubstitution(Box::new(wish));
+    let done = log.propose(staff.caller.actor(), command).await?;
+    let view = reads.after_write(done.index).await?.view;
+    let order = view.order(order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
+    Ok((done, axum::Json(render::order(&facts, &vault, &view, &order, OrderAudience::Kitchen)?)))
+}
+
+/// Answer the restaurant's proposal to replace or remove a sold-out dish
+///
+/// Accept it, reject it, remove the line, or cancel the whole order free of charge.
+#[utoipa::path(post, path = "/order/{order_id}/substitution", tag = "orders",
+    security(("bearer" = [])), params(("order_id" = String, Path,
+    description = "Order id, ord_..")),
+    request_body = shape::AnswerRequest,
+    responses((status = 200, body = OrderShape, description = "The changed order"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn answer(
+    State(facts): State<Arc<CityFacts>>,
+    State(vault): State<Vault>,
+    person: Person,
+    log: Log,
+    reads: Reads,
+    Path(order_id): Path<String>,
+    Json(body): Json<shape::AnswerRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let order_id: OrderId = params::id(&order_id, Code::OrderUnknown)?;
+    let shape::AnswerRequest { answer, revision } = body;
+    // Without the revision, a repeated acceptance could accept a newer proposal.
+    if answer == SubstitutionAnswer::Accept && revision.is_none() {
+        let rule = "must be the revision of the proposal that you accept";
+        return Err(ApiError::field(Code::FieldInvalid, "/revision", rule));
+    }
+    let wish = AnswerSubstitution { order_id, answer, revision };
+    let done = log.propose(person.caller.actor(), Command::AnswerSubstitution(wish)).await?;
+    let view = reads.after_write(done.index).await?.view;
+    let (order, eyes) = visible(&view, &person.account, &order_id.to_string())?;
+    Ok((done, axum::Json(render::order(&facts, &vault, &view, &order, eyes)?)))
+}
+
+/// Mark a new order as seen, which stops the alert on the restaurant's tablets
+///
+/// The order still has to be accepted or rejected.
+#[utoipa::path(post, path = "/restaurant/{id}/order/{order_id}/seen", tag = "restaurants",
+    security(("bearer" = [])),
+    params(("id" = String, Path, description = "Restaurant id, res_.."),
+        ("order_id" = String, Path, description = "Order id, ord_..")),
+    responses((status = 200, body = Confirmation, description = "Marked as seen"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn seen(
+    staff: Staff<OrderKeys>,
+    log: Log,
+    Path(path): Path<(String, String)>,
+) -> ApiResult<impl IntoResponse> {
+    let order_id: OrderId = params::id(&path.1, Code::OrderUnknown)?;
+    let wish = SeenOrder { order_id, restaurant_id: staff.restaurant_id };
+    let done = log.propose(staff.caller.actor(), Command::SeenOrder(wish)).await?;
+    Ok((done, axum::Json(Confirmation { index: done.index })))
+}

@@ -1,0 +1,189 @@
+//! CSV tables for spreadsheets. Rows are sent while they are read, so a table has no size limit.
+
+use super::error::{ApiError, ApiResult};
+use super::reading::Reads;
+use api::codes::Code;
+use api::wire::Money;
+use axum::body::{Body, Bytes};
+use axum::http::{HeaderMap, header};
+use axum::response::{IntoResponse, Response};
+use domain::ledger::{Holder, LedgerEntry};
+use domain::time::Timestamp;
+use futures_util::stream;
+use serde::Serialize;
+use std::io;
+use std::sync::Arc;
+use storage::{CityView, PAGE};
+
+/// Whether the client asks for CSV, with `?format=csv` or the `Accept` header.
+pub(crate) fn wants_csv(format: Option<&str>, headers: &HeaderMap) -> ApiResult<bool> {
+    match format {
+        Some("csv") => Ok(true),
+        Some("json") => Ok(false),
+        Some(_) => Err(ApiError::field(Code::ParamInvalid, "format", "must be json or csv")),
+        None => {
+            let accept = headers.get(header::ACCEPT).and_then(|accept| accept.to_str().ok());
+            Ok(accept.is_some_and(|accept| accept.trim().starts_with("text/csv")))
+        }
+    }
+}
+
+/// A part of a CSV table.
+#[derive(Debug, Default)]
+pub(crate) struct CsvChunk(String);
+
+impl CsvChunk {
+    pub(crate) fn new(head: &[&str]) -> Self {
+        Self(head.join(",") + "\r\n")
+    }
+
+    pub(crate) fn row(&mut self, cells: &[String]) {
+        let cells: Vec<_> = cells.iter().map(|cell| plain_cell(cell)).collect();
+        self.0 += &cells.join(",");
+        self.0 += "\r\n";
+    }
+
+    /// Name of an enum variant in JSON.
+    pub(crate) fn word(value: &impl Serialize) -> String {
+        let value = serde_json::to_value(value).ok();
+        value.and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
+    }
+
+    /// An amount and its currency as two cells: `41.09`, `EUR`.
+    pub(crate) fn money(money: &Money) -> [String; 2] {
+        [money.in_units(), money.currency.clone()]
+    }
+
+    /// Sends the table, followed by the rows that `more` adds. `more` returns whether there are
+    /// further rows. If it fails, the connection is closed, so that an incomplete table does not
+    /// look complete.
+    pub(crate) fn followed_by<F>(self, more: F) -> Response
+    where
+        F: FnMut(&mut Self) -> Result<bool, storage::Error> + Send + 'static,
+    {
+        let rows = stream::try_unfold(Some((self, more)), |left| async move {
+            let Some((mut table, mut more)) = left else { return Ok(None) };
+            let read = tokio::task::spawn_blocking(move || {
+                let is_more = more(&mut table)?;
+                Ok::<_, storage::Error>((table, is_more.then(|| (Self::default(), more))))
+            });
+            let (table, left) = read.await.map_err(io::Error::other)?.map_err(|error| {
+                tracing::error!(%error, "a table could not be written completely");
+                io::Error::other(error)
+            })?;
+            Ok::<_, io::Error>(Some((Bytes::from(table.0), left)))
+        });
+        csv(Body::from_stream(rows))
+    }
+}
+
+impl IntoResponse for CsvChunk {
+    fn into_response(self) -> Response {
+        csv(self.0)
+    }
+}
+
+/// Escapes a text so that a spreadsheet program neither runs it as a formula nor splits it. Numbers
+/// stay numbers, including negative ones.
+fn plain_cell(text: &str) -> String {
+    let computes = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
+    let mark = if computes && text.parse::<f64>().is_err() { "'" } else { "" };
+    if text.contains([',', '"', '\r', '\n']) {
+        return format!("\"{mark}{}\"", text.replace('"', "\"\""));
+    }
+    format!("{mark}{text}")
+}
+
+fn csv(body: impl IntoResponse) -> Response {
+    ([(header::CONTENT_TYPE, "text/csv; charset=utf-8")], body).into_response()
+}
+
+/// Reads the ledger page by page, from a given entry to its end.
+#[derive(Debug)]
+pub(crate) struct Entries {
+    pub(crate) reads: Reads,
+    /// Party, such as a restaurant or courier, whose ledger entries are read. `None` for all
+    /// entries.
+    pub(crate) holder: Option<Holder>,
+    pub(crate) since: Timestamp,
+    /// Last entry that was read, after which the next page begins.
+    pub(crate) after: Option<Arc<LedgerEntry>>,
+}
+
+impl Entries {
+    /// Returns the next entries. Fewer than [`PAGE`] if they are the last.
+    pub(crate) fn next(&mut self) -> Result<Vec<Arc<LedgerEntry>>, storage::Error> {
+        // Takes a new snapshot for each page. An old one would keep deleted data on the disk.
+        let view: CityView = self.reads.here();
+        let after = self.after.as_deref();
+        let found = match self.holder {
+            Some(holder) => view.ledger_of(holder, self.since, after, PAGE)?,
+            None => view.ledger(after.map(|entry| (entry.index, entry.number)), PAGE)?,
+        };
+        self.after = found.last().cloned().or(self.after.take());
+        Ok(found)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use http_body_util::BodyExt;
+
+    /// Streams a test CSV table of `pages` pages and returns its text. Reading the page `broken`
+    /// fails.
+    async fn pages(pages: u32, broken: Option<u32>) -> Result<String, axum::Error> {
+        let mut page = 0;
+        let table = CsvChunk::new(&["page"]).followed_by(move |table| {
+            page += 1;
+            if broken == Some(page) {
+                let source = io::Error::other("the disk");
+                return Err(storage::Error::Io { doing: "read the books", source });
+            }
+            table.row(&[page.to_string()]);
+            Ok(page < pages)
+        });
+        let whole = table.into_body().collect().await?.to_bytes();
+        Ok(String::from_utf8(whole.to_vec()).unwrap())
+    }
+
+    #[tokio::test]
+    async fn csv_table_contains_all_pages() {
+        let text = pages(1_150, None).await.unwrap();
+        assert_eq!(text.lines().count(), 1 + 1_150);
+        assert!(text.starts_with("page\r\n1\r\n") && text.ends_with("\r\n1150\r\n"));
+        assert_eq!(pages(1, None).await.unwrap(), "page\r\n1\r\n");
+    }
+
+    #[tokio::test]
+    async fn csv_table_with_a_failed_page_ends_with_an_error() {
+        assert!(pages(9, Some(5)).await.is_err());
+    }
+
+    #[test]
+    fn cells_that_look_like_formulas_are_escaped() {
+        let cases = [
+            ("=1+1", "'=1+1"),
+            ("@SUM(A1)", "'@SUM(A1)"),
+            ("+34 600", "'+34 600"),
+            ("-cmd|x", "'-cmd|x"),
+            ("=A1,B1", "\"'=A1,B1\""),
+            ("-1250", "-1250"),
+            ("-12.50", "-12.50"),
+            ("say \"hi\"", "\"say \"\"hi\"\"\""),
+            ("2026-03-02T18:30:00Z", "2026-03-02T18:30:00Z"),
+            ("", ""),
+        ];
+        for (text, expected) in cases {
+            assert_eq!(plain_cell(text), expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn amounts_have_the_decimals_of_their_currency() {
+        let money = |amount, currency: &str| Money { amount, currency: currency.to_owned() };
+        assert_eq!(CsvChunk::money(&money(4_109, "EUR")), ["41.09", "EUR"]);
+        assert_eq!(CsvChunk::money(&money(-5, "EUR")), ["-0.05", "EUR"]);
+        assert_eq!(CsvChunk::money(&money(1_200, "JPY")), ["1200", "JPY"]);
+    }
+}

@@ -1,0 +1,146 @@
+//! Writes commands of handlers to the log and returns the result.
+
+use super::auth::Caller;
+use super::error::ApiError;
+use super::headers::{FD_INDEX, REPLAYED, RequestId};
+use super::next_level::explained;
+use super::upload_quota::{UploadPermit, UploadQuota, UploadSize};
+use axum::extract::{FromRef, FromRequestParts};
+use axum::http::request::Parts;
+use axum::response::{IntoResponseParts, ResponseParts};
+use domain::city::Operate;
+use domain::ids::AccountId;
+use domain::time::Timestamp;
+use domain::{Actor, Command, Level, Proposal, Rejection, Verdict};
+use raft::CityHandle;
+use std::time::Duration;
+use storage::Reader;
+
+/// Longest wait for a write, including a change of leader. After that the result is unknown, and
+/// the client repeats the request.
+const VERDICT_WITHIN: Duration = Duration::from_secs(5);
+/// Size in bytes from which a command counts against the upload quota before it is proposed.
+/// Smaller ones are counted only when they are applied.
+const LARGE_BYTES: u64 = 64 << 10;
+
+/// Proposes commands for one request.
+#[derive(Clone, Debug)]
+pub(crate) struct Log {
+    city: CityHandle,
+    reader: Reader,
+    uncounted: UploadQuota,
+    request_id: RequestId,
+}
+
+/// Result of a successful write. Also sets the response headers about it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct WriteResult {
+    /// Index of the log entry.
+    pub index: u64,
+    /// False if the request was a repeat that changed nothing.
+    pub changed: bool,
+}
+
+impl IntoResponseParts for WriteResult {
+    type Error = std::convert::Infallible;
+
+    fn into_response_parts(self, mut parts: ResponseParts) -> Result<ResponseParts, Self::Error> {
+        parts.headers_mut().insert(FD_INDEX, self.index.into());
+        if !self.changed {
+            let yes = axum::http::HeaderValue::from_static("true");
+            parts.headers_mut().insert(REPLAYED, yes);
+        }
+        Ok(parts)
+    }
+}
+
+impl<S> FromRequestParts<S> for Log
+where
+    S: Send + Sync,
+    CityHandle: FromRef<S>,
+    Reader: FromRef<S>,
+    UploadQuota: FromRef<S>,
+{
+    type Rejection = ApiError;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
+        let Ok(request_id) = RequestId::from_request_parts(parts, state).await;
+        let (city, reader) = (CityHandle::from_ref(state), Reader::from_ref(state));
+        Ok(Self { city, reader, uncounted: UploadQuota::from_ref(state), request_id })
+    }
+}
+
+impl Log {
+    /// Proposes a command and waits for the result.
+    ///
+    /// # Errors
+    /// The error code of the rejection; `no_leader` or `shedding` if nothing was written;
+    /// `verdict_unknown` if the result is unknown.
+    pub(crate) async fn propose(
+        &self,
+        actor: Actor,
+        command: Command,
+    ) -> Result<WriteResult, ApiError> {
+        self.decide(actor, command).await?.map_err(ApiError::from)
+    }
+
+    /// Counts an upload against the account's daily quota before it is processed.
+    ///
+    /// # Errors
+    /// `rate_limited` if it exceeds the daily limit of the account.
+    pub(crate) fn bring(
+        &self,
+        account_id: AccountId,
+        brings: UploadSize,
+    ) -> Result<UploadPermit, ApiError> {
+        let at = Timestamp(self.city.now_ms());
+        self.uncounted.begin(&self.reader.view(), account_id, at, brings)
+    }
+
+    /// Records an operator's action on the cluster in the audit chain. Must be called before the
+    /// action.
+    ///
+    /// # Errors
+    /// The operator lacks permission, or the result is unknown. The action must not be done then.
+    pub(crate) async fn note(&self, caller: &Caller, wish: Operate) -> Result<(), ApiError> {
+        if self.city.levels()?.city < Level::TWO {
+            // Older nodes cannot read this entry, and operators must still be able to replace them.
+            let who = caller.account_id();
+            tracing::warn!(%who, ?wish,
+                "an operator's action is not recorded: the audit chain supports this from \
+                 feature level 2 on");
+            return Ok(());
+        }
+        self.propose(caller.actor(), Command::Operate(wish)).await.map(drop)
+    }
+
+    /// Proposes a command like [`Self::propose`], for handlers that treat some rejections
+    /// separately.
+    ///
+    /// # Errors
+    /// The outer error means that there is no result. The inner one is the rejection.
+    pub(crate) async fn decide(
+        &self,
+        actor: Actor,
+        command: Command,
+    ) -> Result<Result<WriteResult, Rejection>, ApiError> {
+        let by = match &actor {
+            Actor::Account { account_id, .. } | Actor::Key { account_id, .. } => Some(*account_id),
+            Actor::Anyone | Actor::System => None,
+        };
+        let brings = UploadSize { bytes: command.bytes(), ..UploadSize::default() };
+        let by = by.filter(|_| brings.bytes >= LARGE_BYTES);
+        let bringing = by.map(|account_id| self.bring(account_id, brings)).transpose()?;
+        let request_id = self.request_id.0.to_string();
+        let proposal = Proposal { actor, request_id, command };
+        let applied = self.city.propose(&proposal, VERDICT_WITHIN).await;
+        let applied = applied.map_err(|error| explained(&self.city, error))?;
+        Ok(match applied.verdict {
+            Verdict::Yes { changed, index } => {
+                bringing.into_iter().for_each(UploadPermit::commit);
+                Ok(WriteResult { index, changed })
+            }
+            Verdict::No(why) => Err(why),
+        })
+    }
+}

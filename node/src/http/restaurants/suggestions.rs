@@ -1,0 +1,50 @@
+//! Suggests search texts while the customer types.
+
+use super::filters::FilterQuery;
+use super::search::{DerivedIndex, SearchParams, warm};
+use crate::http::request::error::ApiResult;
+use crate::http::request::params::{self, Params};
+use api::choices;
+use api::problem::Problem;
+use api::search as shape;
+use axum::extract::State;
+use axum::response::IntoResponse;
+use node_derived::lists::kitchens::Kitchens;
+use search::{MenuIndex, Worth};
+use std::sync::Arc;
+
+/// Suggest search texts while the customer types
+///
+/// Only texts with results at this place are suggested, those of open restaurants first. If
+/// nothing begins with a text of three or more letters, one typing mistake is corrected.
+#[utoipa::path(get, path = "/autocomplete", tag = "browse",
+    params(("q" = String, Query, description = "Text typed so far"),
+        ("lat" = f64, Query, description = "Latitude in degrees", minimum = -90, maximum = 90),
+        ("lng" = f64, Query, description = "Longitude in degrees", minimum = -180, maximum = 180),
+        ("fulfilment" = Option<choices::Fulfilment>, Query,
+            description = "Delivery or pickup; delivery if absent"),
+        ("open_now" = Option<bool>, Query,
+            description = "Only texts with results that can be ordered now"),
+        ("limit" = Option<u32>, Query,
+            description = "Number of results, 1 to 20; 20 if absent", minimum = 1, maximum = 20)),
+    responses((status = 200, body = shape::Suggestions, description = "Suggested search texts"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn autocomplete(
+    State(index): State<MenuIndex>,
+    State(kitchens): State<Arc<Kitchens>>,
+    State(reached): State<DerivedIndex>,
+    Params(asked): Params<SearchParams>,
+    Params(wishes): Params<FilterQuery>,
+) -> ApiResult<impl IntoResponse> {
+    let limit = params::limit(asked.limit)?.min(search::MAX_SUGGESTIONS);
+    let (question, filters) = (wishes.question(asked.lat, asked.lng)?, wishes.filters()?);
+    warm(&reached)?;
+    let door = kitchens.door(question, &filters);
+    let worth = |number| match door.standing(number, None) {
+        standing if standing.fails == 0 && filters.fit_one_of(standing.dishes) => standing.worth,
+        _ => Worth::Nothing,
+    };
+    let suggestions = index.suggest(&asked.q, limit, &worth);
+    let suggestions = suggestions.into_iter().map(|suggestion| suggestion.text).collect();
+    Ok(axum::Json(shape::Suggestions { suggestions }))
+}

@@ -1,0 +1,75 @@
+//! Facts about the city that apps load first.
+
+use crate::http::middleware::origins::NodeUrls;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::headers::is_known;
+use api::city as shape;
+use api::problem::Problem;
+use axum::extract::State;
+use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use data_encoding::HEXLOWER;
+use node_derived::maps::{CityMap, MapFacts};
+use sha2::{Digest as _, Sha256};
+use std::sync::Arc;
+
+/// The city as apps see it, with its current nodes.
+#[derive(Clone, Debug)]
+pub(crate) struct CityDescription {
+    /// Facts that do not change while the node runs.
+    city: Arc<shape::CityInfo>,
+    /// URLs of the nodes.
+    pub(crate) nodes: NodeUrls,
+}
+
+impl CityDescription {
+    /// Creates the city's description from its fixed facts. The nodes and the map are added for
+    /// each request.
+    pub(crate) fn new(city: shape::CityInfo, nodes: NodeUrls) -> Self {
+        Self { city: Arc::new(city), nodes }
+    }
+
+    fn now(&self, map: &CityMap) -> shape::CityInfo {
+        let mut city = shape::CityInfo::clone(&self.city);
+        city.nodes = self.nodes.all();
+        if let Some(MapFacts { hash, levels, attribution, bounds }) = map.map_facts() {
+            city.map = Some(shape::CityMap { hash, levels: levels.to_vec(), attribution });
+            let city_map::Bounds { west, south, east, north } = bounds;
+            city.bounds = shape::CityBounds { west, south, east, north };
+        }
+        city
+    }
+}
+
+/// Get the city's name, currency, languages and other public data
+///
+/// Its name, currency, time zone, languages and location, its payment provider, and the addresses
+/// of its nodes. Any node answers any request. Cache it for a minute.
+#[utoipa::path(get, path = "/city", tag = "browse",
+    params(("If-None-Match" = Option<String>, Header,
+        description = "ETag of your copy; if it is current, the answer is 304 without a body")),
+    responses((status = 200, body = shape::CityInfo,
+            description = "The city; ETag names its content",
+            headers(("ETag" = String))),
+        (status = 304, description = "Your copy is current"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn show(
+    State(about): State<CityDescription>,
+    State(map): State<CityMap>,
+    headers: HeaderMap,
+) -> ApiResult<Response> {
+    let body = serde_json::to_vec(&about.now(&map))
+        .map_err(|error| ApiError::internal("telling of the city", &error))?;
+    let content = Sha256::digest(&body);
+    let tag = format!("\"{}\"", HEXLOWER.encode(content.get(..8).unwrap_or_default()));
+    let minute = "public, max-age=60".to_owned();
+    let mut answer = [(header::CACHE_CONTROL, minute), (header::ETAG, tag.clone())].into_response();
+    if is_known(&headers, &tag) {
+        *answer.status_mut() = StatusCode::NOT_MODIFIED;
+        return Ok(answer);
+    }
+    let kind = HeaderValue::from_static("application/json");
+    answer.headers_mut().insert(header::CONTENT_TYPE, kind);
+    *answer.body_mut() = body.into();
+    Ok(answer)
+}

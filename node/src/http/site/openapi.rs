@@ -1,0 +1,152 @@
+//! The API document, generated from the routes, and the pages that show it.
+
+use super::examples;
+use api::codes;
+use api::version::VERSION;
+use axum::Router;
+use axum::http::header;
+use axum::response::{Html, IntoResponse};
+use axum::routing::get;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+use utoipa::OpenApi;
+use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
+
+const DOCS_PAGE: &str = include_str!("../../../../web/docs.html");
+
+#[derive(OpenApi)]
+#[openapi(
+    info(
+        title = "fd: food delivery for a city",
+        description =
+            "Send requests to any node of the city. Amounts are integers in minor units (cents); \
+             times are RFC 3339 in UTC. Every error is a problem document (RFC 9457) with a \
+             stable `code`. To retry a POST safely, send an Idempotency-Key: the same request \
+             with the same key, at any node, is executed only once.",
+        license(name = "MIT OR Apache-2.0", identifier = "MIT OR Apache-2.0")
+    ),
+    // Shapes of parameters come here by hand: the routes collect those of bodies alone.
+    components(schemas(api::problem::Problem, api::deliveries::ProofKind))
+)]
+struct Document;
+
+/// General part of the document, to which the routers add their routes.
+pub(crate) fn document() -> utoipa::openapi::OpenApi {
+    let mut document = Document::openapi();
+    document.info.version = VERSION.to_owned();
+    let bearer = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).bearer_format("JWT").build();
+    let components = document.components.get_or_insert_default();
+    components.schemas.extend(api::choices::schemas());
+    components.add_security_scheme("bearer", SecurityScheme::Http(bearer));
+    document
+}
+
+/// The document as JSON, with an example for every body.
+pub(crate) fn with_examples(document: &utoipa::openapi::OpenApi) -> String {
+    // Serialization cannot fail for this plain data. If it ever does, the routes still work.
+    let mut json = serde_json::to_value(document).unwrap_or_default();
+    json["components"]["schemas"]["EventData"] = api::events::data();
+    open_what_is_part_of_more(&mut json);
+    name_operations(&mut json);
+    examples::add(&mut json);
+    json.to_string()
+}
+
+/// Gives each operation a unique id, such as `get_v1_order_order_id_status`, after which client
+/// generators name functions. The default is the name of the handler, and many are called `show`.
+fn name_operations(json: &mut Value) {
+    let paths = json.get_mut("paths").and_then(Value::as_object_mut);
+    for (path, item) in paths.into_iter().flatten() {
+        let words = path.split(|c: char| !c.is_ascii_alphanumeric());
+        let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
+        for (method, operation) in item.as_object_mut().into_iter().flatten() {
+            operation["operationId"] = format!("{method}_{}", words.join("_")).into();
+        }
+    }
+}
+
+/// Copies the fields of each schema with `additionalProperties: false` into the larger schemas that
+/// include it. A plain reference to it would reject the larger schema's own fields.
+fn open_what_is_part_of_more(json: &mut Value) {
+    const SCHEMAS: &str = "#/components/schemas/";
+    let Some(schemas) = json.pointer_mut("/components/schemas").and_then(Value::as_object_mut)
+    else {
+        return;
+    };
+    let closed: BTreeMap<String, Value> = schemas
+        .iter()
+        .filter(|(_, schema)| schema["additionalProperties"] == false)
+        .map(|(name, schema)| (format!("{SCHEMAS}{name}"), schema.clone()))
+        .collect();
+    // Searches all schemas, since the rows of a page contain copies.
+    schemas.values_mut().for_each(|schema| open_in(schema, &closed));
+}
+
+fn open_in(schema: &mut Value, closed: &BTreeMap<String, Value>) {
+    let parts = schema.get_mut("allOf").and_then(Value::as_array_mut);
+    for part in parts.into_iter().flatten() {
+        let named = part.get("$ref").and_then(Value::as_str);
+        let Some(mut own) = named.and_then(|name| closed.get(name)).cloned() else { continue };
+        if let Some(members) = own.as_object_mut() {
+            members.remove("additionalProperties");
+        }
+        *part = own;
+    }
+    match schema {
+        Value::Object(members) => members.values_mut().for_each(|it| open_in(it, closed)),
+        Value::Array(all) => all.iter_mut().for_each(|it| open_in(it, closed)),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+    }
+}
+
+/// Routes of the document: `/openapi.json`, `/docs` and `/docs/errors/{code}`.
+pub(crate) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
+    // Made at the first request, so that the node starts sooner.
+    static JSON: LazyLock<String> = LazyLock::new(crate::http::document);
+    let json = async || ([(header::CONTENT_TYPE, "application/json")], JSON.as_str());
+    Router::new()
+        .route("/openapi.json", get(json))
+        .route("/docs", get(|| async { Html(DOCS_PAGE) }))
+        .route("/docs/errors/{code}", get(error_page))
+}
+
+async fn error_page(axum::extract::Path(code): axum::extract::Path<String>) -> impl IntoResponse {
+    let Some(code) = codes::Code::from_text(&code) else {
+        return crate::http::request::error::ApiError::new(codes::Code::RouteUnknown)
+            .into_response();
+    };
+    let again = if code.retryable() { "may succeed" } else { "does not help" };
+    let page = format!(
+        "<!doctype html><html lang=en><meta charset=utf-8><title>{code}</title>\
+         <body style='font:16px/1.5 system-ui;max-width:40rem;margin:3rem auto;padding:0 1rem'>\
+         <h1>{code}</h1><p>HTTP {}. {}.</p><p>{}</p><p>Repeating the same request {again}.</p>",
+        code.status(),
+        code.title(),
+        code.next_step(),
+    );
+    Html(page).into_response()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn schema_that_forbids_extra_fields_is_inlined_where_another_schema_extends_it() {
+        let terms =
+            json!({"type": "object", "properties": {"a": {}}, "additionalProperties": false});
+        let part = json!({"$ref": "#/components/schemas/Terms"});
+        let whole = json!({"allOf": [part, {"type": "object", "properties": {"b": {}}}]});
+        let page = json!({"properties": {"data": {"type": "array", "items": whole}}});
+        let mut document =
+            json!({"components": {"schemas": {"Terms": terms, "Whole": whole, "Page": page}}});
+        open_what_is_part_of_more(&mut document);
+        let schemas = &document["components"]["schemas"];
+        assert_eq!(schemas["Terms"], terms);
+        let part = json!({"type": "object", "properties": {"a": {}}});
+        assert_eq!(schemas["Whole"]["allOf"][0], part);
+        assert_eq!(schemas["Page"]["properties"]["data"]["items"]["allOf"][0], part);
+    }
+}

@@ -1,0 +1,110 @@
+//! The parts of a node that request handlers can use.
+
+use crate::http::{BriefReads, CityDescription, Hosting, Limits, SavedStateHash, UploadQuota};
+use axum::extract::FromRef;
+use domain::ids::CityNumber;
+use geo_index::Couriers;
+use node_derived::eta::Eta;
+use node_derived::lists::kitchens::Kitchens;
+use node_derived::maps::CityMap;
+use node_derived::names::Names;
+use node_derived::plans::PlanBoard;
+use node_live::hub::LiveHub;
+use node_live::pings::Pings;
+use node_live::roads::CityRoads;
+use node_live::tracking::Tracking;
+use node_outbound::notices::Providers;
+use node_outbound::webhooks::Sender;
+use node_payments::gateways::Gateway;
+use node_people::contacts::Contacts;
+use node_people::passwords::Passwords;
+use node_people::pictures::Pictures;
+use node_people::tokens::Tokens;
+use node_people::vault::Vault;
+use node_process::backup_state::BackupState;
+use node_process::clock::Clock;
+use node_process::facts::CityFacts;
+use node_process::metrics::Metrics;
+use node_process::threads::LongReads;
+use raft::CityHandle;
+use search::MenuIndex;
+use std::borrow::Borrow;
+use std::ops::Deref;
+use std::sync::Arc;
+use storage::Reader;
+use tokio::sync::watch;
+
+/// Everything that request handlers can use. A handler lists the fields of [`NodeParts`] that it
+/// needs as its parameters. Each request clones the state several times, so it is one pointer.
+///
+/// The parts are behind a trait object. Otherwise the compiler proves many times for each route
+/// that all of them are `Send`, which takes a third of this crate's build.
+#[derive(Clone)]
+pub(crate) struct AppState(Arc<dyn Borrow<NodeParts> + Send + Sync>);
+
+impl AppState {
+    pub(crate) fn new(parts: NodeParts) -> Self {
+        Self(Arc::new(parts))
+    }
+}
+
+impl Deref for AppState {
+    type Target = NodeParts;
+
+    fn deref(&self) -> &NodeParts {
+        (*self.0).borrow()
+    }
+}
+
+/// Defines [`NodeParts`], and lets handlers extract each of its fields from an [`AppState`].
+macro_rules! node_parts {
+    ($(pub $name:ident: $part:ty,)*) => {
+        /// The parts of a running node. Each is cheap to clone.
+        pub(crate) struct NodeParts {
+            $(pub $name: $part,)*
+        }
+
+        $(impl FromRef<AppState> for $part {
+            fn from_ref(state: &AppState) -> Self {
+                Clone::clone(&state.$name)
+            }
+        })*
+    };
+}
+
+node_parts! {
+    pub city: CityHandle,
+    pub reader: Reader,
+    pub number: CityNumber,
+    pub facts: Arc<CityFacts>,
+    pub about: CityDescription,
+    pub vault: Vault,
+    pub contacts: Contacts,
+    pub tokens: Tokens,
+    pub passwords: Passwords,
+    pub limits: Limits,
+    pub uncounted: UploadQuota,
+    pub kitchens: Arc<Kitchens>,
+    pub eta: Arc<Eta>,
+    pub couriers: Arc<Couriers>,
+    pub menus: MenuIndex,
+    pub map: CityMap,
+    pub roads: CityRoads,
+    pub names: Names,
+    pub reached: watch::Receiver<u64>,
+    pub pings: Pings,
+    pub tracking: Tracking,
+    pub plans: PlanBoard,
+    pub pictures: Pictures,
+    pub webhooks: Sender,
+    pub live: LiveHub,
+    pub providers: Providers,
+    pub gateway: Gateway,
+    pub clock: Clock,
+    pub metrics: Metrics,
+    pub kept_hash: SavedStateHash,
+    pub long_reads: LongReads,
+    pub brief_reads: BriefReads,
+    pub hosting: Arc<Hosting>,
+    pub backup: BackupState,
+}

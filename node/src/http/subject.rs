@@ -1,0 +1,26 @@
+//! The routes of one subject, and the prefixes under which they are served.
+
+use super::AppState;
+use utoipa_axum::router::OpenApiRouter;
+
+/// Documented routes of one subject, such as orders.
+#[derive(Default)]
+pub(crate) struct SubjectRoutes {
+    /// Routes that the product's original specification requires, with exactly its paths. Served at
+    /// the root and under `/v1`.
+    pub core: OpenApiRouter<AppState>,
+    /// Routes under `/v1` only.
+    pub v1: OpenApiRouter<AppState>,
+    /// Routes for operators, under `/v1/admin`.
+    pub admin: OpenApiRouter<AppState>,
+    /// Routes without a version, such as probes and map tiles.
+    pub root: OpenApiRouter<AppState>,
+}
+
+impl SubjectRoutes {
+    /// Returns all these routes with their whole paths.
+    pub(super) fn with_prefixes(self) -> OpenApiRouter<AppState> {
+        let Self { core, v1, admin, root } = self;
+        root.merge(core.clone()).nest("/v1", core.merge(v1)).nest("/v1/admin", admin)
+    }
+}
