@@ -5,6 +5,7 @@
 //! becomes a part of their addresses, such as `/assets/0123456789abcdef/customer.js`, so that
 //! browsers may cache them for good.
 
+use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 use std::error::Error;
 use std::fmt::Write as _;
@@ -116,7 +117,7 @@ fn name_of(files: &[(String, Vec<u8>)]) -> String {
         hash.update(format!("{name}\0{}\0", bytes.len()));
         hash.update(bytes);
     }
-    hash.finalize().iter().take(NAME_BYTES).map(|byte| format!("{byte:02x}")).collect()
+    HEXLOWER.encode(&hash.finalize()[..NAME_BYTES])
 }
 
 /// Returns the media type of a file, and whether it is a text file. Text files are compressed.

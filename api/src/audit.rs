@@ -2,6 +2,7 @@
 //! chain.
 
 use crate::wire::Time;
+use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
 use domain::Actor;
 use domain::audit::{self, AuditVerdict};
 use domain::ids::{AccountId, ApiKeyId, RestaurantId, SessionId};
@@ -190,23 +191,11 @@ impl TryFrom<&AuditEntry> for audit::AuditEntry {
 
 /// Formats a digest as hexadecimal text.
 pub fn hex(digest: &Digest) -> String {
-    use std::fmt::Write;
-    digest.0.iter().fold(String::with_capacity(64), |mut text, byte| {
-        // Writing to a string does not fail.
-        let _ = write!(text, "{byte:02x}");
-        text
-    })
+    HEXLOWER.encode(&digest.0)
 }
 
 fn unhex(text: &str) -> Option<Digest> {
-    let mut bytes = [0; 32];
-    if text.len() != 64 || !text.is_ascii() {
-        return None;
-    }
-    for (place, byte) in bytes.iter_mut().enumerate() {
-        *byte = u8::from_str_radix(text.get(place * 2..place * 2 + 2)?, 16).ok()?;
-    }
-    Some(Digest(bytes))
+    HEXLOWER_PERMISSIVE.decode(text.as_bytes()).ok()?.try_into().ok().map(Digest)
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@
 //! The name of the object is authenticated, so an object that was moved to another name is refused.
 
 use crate::error::Error;
+use data_encoding::HEXLOWER;
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::digest::{SHA256, digest};
 use ring::hmac;
@@ -42,11 +43,7 @@ impl fmt::Debug for Keys {
 
 /// Returns the SHA-256 of some bytes in hexadecimal digits.
 pub fn hash_of(bytes: &[u8]) -> String {
-    hex(digest(&SHA256, bytes).as_ref())
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    HEXLOWER.encode(digest(&SHA256, bytes).as_ref())
 }
 
 impl Keys {
@@ -173,14 +170,14 @@ mod tests {
     #[test]
     fn golden_bytes() {
         let sealed = Keys::new(&[[1; 32]]).seal_with("city", b"marisol".to_vec(), &[7; 44]);
-        let lines: Vec<String> = sealed.chunks(36).map(hex).collect();
+        let lines: Vec<String> = sealed.chunks(36).map(|bytes| HEXLOWER.encode(bytes)).collect();
         expect_test::expect![[r#"
             66646231b21f7037a6fb18a50707070707070707070707078af4eda308a9b6a61e9d0337
             a1c760cda0ae86de636c085e0c2534bae11355aae9ef49ab9501ae3b8baedfe2dfb3b039
             0cb9d6db88fd6703ef2d06dc19871deb589ad29d9e423b"#]]
         .assert_eq(&lines.join("\n"));
         assert_eq!(Keys::new(&[[1; 32]]).open("city", &sealed).unwrap(), b"marisol");
-        let of_city = hex(&Keys::of_city(&[7; 32]));
+        let of_city = HEXLOWER.encode(&Keys::of_city(&[7; 32]));
         assert_eq!(of_city, "2254c8615d67e58f9dc0f8b8ef7cfc38473a93825f6900074e2cb771a03b9374");
     }
 }

@@ -16,6 +16,7 @@ use crate::gazetteer::Gazetteer;
 use crate::places::{AddressNotation, Places};
 use crate::plane::{Bounds, Tile};
 use bytes::Bytes;
+use data_encoding::HEXLOWER;
 use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
@@ -83,7 +84,7 @@ pub(crate) fn write(
 }
 
 fn name(hash: &[u8; 32]) -> String {
-    hash[..NAME_BYTES].iter().map(|byte| format!("{byte:02x}")).collect()
+    HEXLOWER.encode(&hash[..NAME_BYTES])
 }
 
 fn packed(bytes: &[u8]) -> Vec<u8> {

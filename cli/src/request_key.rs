@@ -1,6 +1,6 @@
 //! Idempotency keys for requests that move money or create something.
 
-use crate::output::hex;
+use data_encoding::HEXLOWER;
 use ring::digest::{SHA256, digest};
 use serde::Serialize;
 use std::fmt::Display;
@@ -17,7 +17,7 @@ pub(crate) fn derived(
 ) -> anyhow::Result<String> {
     let body = serde_json::to_string(body)?;
     let told = format!("fdctl {what} {about} {body}");
-    Ok(hex(digest(&SHA256, told.as_bytes()).as_ref()))
+    Ok(HEXLOWER.encode(digest(&SHA256, told.as_bytes()).as_ref()))
 }
 
 #[cfg(test)]

@@ -14,6 +14,8 @@ use domain::position::Position;
 use domain::time::Timestamp;
 use geo_index::{Area, CourierSlot, Couriers, GeoError, Ping, PingOrigin, Stamp};
 use parking_lot::Mutex;
+use rand_pcg::Pcg64;
+use rand_pcg::rand_core::{Rng, SeedableRng};
 use std::f64::consts::TAU;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -28,13 +30,12 @@ const BATCH: usize = 512;
 const COMPARE_EVERY: Duration = Duration::from_millis(50);
 
 /// Pseudo-random numbers that are the same in each run.
-struct Random(u64);
+struct Random(Pcg64);
 
 impl Random {
     /// Returns a number from 0 to 1.
     fn unit(&mut self) -> f64 {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-        (self.0 >> 11) as f64 / (1u64 << 53) as f64
+        (self.0.next_u64() >> 11) as f64 / (1u64 << 53) as f64
     }
 
     /// Returns a place in metres east and north of the centre.
@@ -68,7 +69,7 @@ struct Traffic {
 
 impl Traffic {
     fn new(index: &Couriers) -> Result<Self, GeoError> {
-        let (mut random, mut movers) = (Random(1), Vec::new());
+        let (mut random, mut movers) = (Random(Pcg64::seed_from_u64(1)), Vec::new());
         for number in 0..COURIERS as u128 {
             let (speed, (east, north)) =
                 (3.0 + 12.0 * random.unit(), (TAU * random.unit()).sin_cos());
@@ -162,7 +163,8 @@ impl Run {
     /// Searches until the time is over. Returns the time of each search, and for each comparison
     /// whether the answers were equal.
     fn keep_searching(&self, lasts: Duration) -> (Vec<Duration>, Vec<bool>) {
-        let (mut random, mut times, mut equal) = (Random(2), Vec::new(), Vec::new());
+        let (mut random, mut times, mut equal) =
+            (Random(Pcg64::seed_from_u64(2)), Vec::new(), Vec::new());
         let search = |place| self.index.nearest(place, NEAREST, Timestamp(0), |_| true);
         let mut compared = Instant::now();
         while self.began.elapsed() < lasts {

@@ -214,6 +214,7 @@ pub fn read_entry(bytes: Vec<u8>) -> io::Result<LogEntry> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use data_encoding::HEXLOWER;
     use expect_test::{Expect, expect};
     use std::collections::BTreeSet;
 
@@ -231,7 +232,7 @@ mod tests {
     }
 
     fn hex(bytes: &[u8]) -> String {
-        let line = |bytes: &[u8]| bytes.iter().map(|b| format!("{b:02x}")).collect::<String>();
+        let line = |bytes: &[u8]| HEXLOWER.encode(bytes);
         bytes.chunks(32).map(line).collect::<Vec<_>>().join("\n")
     }
 

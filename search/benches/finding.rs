@@ -1,6 +1,8 @@
 //! Measures searches in a city of 5,000 restaurants and 120,000 dishes: the first time after a
 //! change of a menu, and again from the cache.
 
+use rand_pcg::Pcg64;
+use rand_pcg::rand_core::{Rng, SeedableRng};
 use std::hint::black_box;
 
 use criterion::{Criterion, criterion_group, criterion_main};
@@ -17,13 +19,11 @@ const DISHES: u32 = 24;
 const WORDS: u32 = 600;
 
 /// Pseudorandom numbers with a fixed seed.
-struct Dice(u64);
+struct Dice(Pcg64);
 
 impl Dice {
     fn below(&mut self, end: u32) -> u32 {
-        self.0 =
-            self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        ((self.0 >> 33) % u64::from(end)) as u32
+        ((self.0.next_u64() >> 33) % u64::from(end)) as u32
     }
 
     /// Returns a pronounceable made-up word. Some words are chosen much more often than others.
@@ -45,7 +45,7 @@ fn word(number: u32) -> String {
 fn city(cache_bytes: u64) -> MenuIndex {
     let settings = Settings { cache_bytes, ..Settings::default() };
     let (index, mut writer) = MenuIndex::in_memory(settings).expect("the settings are in bounds");
-    let mut dice = Dice(7);
+    let mut dice = Dice(Pcg64::seed_from_u64(7));
     for number in 0..RESTAURANTS {
         let dishes = (0..DISHES).map(|number| DishDoc {
             number,

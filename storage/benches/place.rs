@@ -25,6 +25,8 @@ use domain::slot::Capacity;
 use domain::stock::{Stock, StockTarget, Supply};
 use domain::time::Timestamp;
 use domain::{Actor, Command, Outcome, Proposal, Stamp, Verdict, Write};
+use rand_pcg::Pcg64;
+use rand_pcg::rand_core::{Rng, SeedableRng};
 use std::time::Duration;
 use storage::{AuditedProposal, Settings, Writer};
 
@@ -82,7 +84,7 @@ struct PlaceBench {
     writer: Writer,
     index: u64,
     /// State of the random number generator.
-    seed: u64,
+    random: Pcg64,
     // Must be the last field, so that the directory is removed after the databases are closed.
     _dir: tempfile::TempDir,
 }
@@ -214,7 +216,7 @@ impl PlaceBench {
     fn new() -> Self {
         let dir = tempfile::tempdir().unwrap();
         let (writer, _reader) = storage::open(dir.path(), &Settings::default()).unwrap();
-        let mut city = Self { writer, index: 0, seed: 1, _dir: dir };
+        let mut city = Self { writer, index: 0, random: Pcg64::seed_from_u64(1), _dir: dir };
         city.put(vec![Write::City(samples::city().into()), Write::Coupon(coupon().into())]);
         for first in (0..CUSTOMERS).step_by(2_000) {
             let accounts = (first..first + 2_000).map(|n| Write::Account(account(n).into()));
@@ -265,12 +267,7 @@ impl PlaceBench {
     }
 
     fn pick(&mut self, below: u64) -> u64 {
-        // SplitMix64: spreads the numbers well, and gives the same ones in each run.
-        self.seed = self.seed.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut mixed = self.seed;
-        mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (mixed ^ (mixed >> 31)) % below
+        self.random.next_u64() % below
     }
 
     fn place_of(&mut self, crowd: OrderSpread) -> u64 {

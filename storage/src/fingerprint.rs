@@ -142,6 +142,7 @@ mod tests {
     use super::*;
     use crate::engine::RowChanges;
     use crate::{Settings, open};
+    use data_encoding::HEXLOWER;
     use std::collections::BTreeSet;
 
     fn fingerprint_of(positions: &[&str]) -> [u8; 32] {
@@ -187,7 +188,7 @@ mod tests {
     /// The hashes must equal those of the first release for the same states.
     #[test]
     fn golden_hashes_of_the_first_release_do_not_change() {
-        let hex = |hash: [u8; 32]| hash.map(|byte| format!("{byte:02x}")).concat();
+        let hex = |hash: [u8; 32]| HEXLOWER.encode(&hash);
         expect_test::expect!["8068fe5abf9ffda2ed7d68bdbe65ac34a177566e0022d2b958cb96d8a0db923e"]
             .assert_eq(&hex(fingerprint_of(&[])));
         expect_test::expect!["050eaed63bdc8d96509ae41c19f0c3379eaf543069f7e8a040b94da1ccde37ec"]

@@ -119,13 +119,12 @@ fn decode(bytes: &[u8; BYTES]) -> Result<LogExtent, Error> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use data_encoding::HEXLOWER;
 
     #[test]
     fn golden_bytes_of_the_file_with_the_confirmed_log_end_do_not_change() {
         let bytes = encode(LogExtent { end: 0x0102, votes: 3 });
-        let lines = bytes
-            .chunks(32)
-            .map(|line| line.iter().map(|byte| format!("{byte:02x}")).collect::<String>() + "\n");
+        let lines = bytes.chunks(32).map(|line| HEXLOWER.encode(line) + "\n");
         let text: String = lines.collect();
         expect_test::expect![[r#"
             66646d6b01000000000000000000010200000000000000030000000000000000

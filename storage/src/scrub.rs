@@ -90,6 +90,8 @@ impl Writer {
 mod tests {
     use super::*;
     use crate::{Settings, open};
+    use rand_pcg::Pcg64;
+    use rand_pcg::rand_core::{Rng, SeedableRng};
     use std::fs;
     use std::os::unix::fs::FileExt;
     use std::path::{Path, PathBuf};
@@ -107,13 +109,10 @@ mod tests {
     /// Creates a state in files, with data that cannot be compressed.
     fn fill(dir: &Path) -> u64 {
         let (writer, _reader) = open(dir, &Settings::default()).unwrap();
-        let mut lot: u32 = 7;
+        let mut random = Pcg64::seed_from_u64(7);
         for row in 0..40_u32 {
-            let noise = (0..5_000).map(|_| {
-                lot = lot.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-                (lot >> 24) as u8
-            });
-            let noise: Vec<u8> = noise.collect();
+            let mut noise = vec![0; 5_000];
+            random.fill_bytes(&mut noise);
             let mut changes = crate::engine::RowChanges::default();
             changes.put(Column::Images, row.to_be_bytes(), noise);
             writer.reader.live.state().write(&changes).unwrap();

@@ -1,9 +1,9 @@
 //! Files with stored logins, one for each city and person. Several commands can use them at the
 //! same time.
 
-use crate::output::hex;
 use anyhow::Context;
 use api::accounts::Tokens;
+use data_encoding::HEXLOWER;
 use ring::digest::{SHA256, digest};
 use ring::pbkdf2::{PBKDF2_HMAC_SHA256, derive};
 use ring::rand::{SecureRandom, SystemRandom};
@@ -51,7 +51,7 @@ impl Password {
         let mut salt = [0; 16];
         let drawn = SystemRandom::new().fill(&mut salt);
         drawn.ok().context("the system provides no random numbers")?;
-        let salt = hex(&salt);
+        let salt = HEXLOWER.encode(&salt);
         Ok(Self { hash: hashed(&salt, password), salt })
     }
 
@@ -63,7 +63,7 @@ impl Password {
 fn hashed(salt: &str, password: &str) -> String {
     let mut hash = [0; 32];
     derive(PBKDF2_HMAC_SHA256, ROUNDS, salt.as_bytes(), password.as_bytes(), &mut hash);
-    hex(&hash)
+    HEXLOWER.encode(&hash)
 }
 
 impl StoredLogin {
@@ -116,7 +116,7 @@ pub(super) fn file_for(urls: &[String], login: &str, without_password: bool) -> 
     let mut urls = urls.to_vec();
     urls.sort();
     let about = format!("{}\n{login}\n{without_password}", urls.join(" "));
-    let name = hex(&digest(&SHA256, about.as_bytes()).as_ref()[..8]);
+    let name = HEXLOWER.encode(&digest(&SHA256, about.as_bytes()).as_ref()[..8]);
     Some(folder()?.join(format!("login-{name}.json")))
 }
 

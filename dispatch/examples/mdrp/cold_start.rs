@@ -9,6 +9,8 @@ use dispatch::planner::{
 use domain::courier::Vehicle;
 use domain::ids::{CourierId, DeliveryId};
 use domain::position::Position;
+use rand_pcg::Pcg64;
+use rand_pcg::rand_core::{Rng, SeedableRng};
 use std::collections::BTreeSet;
 
 /// Number of times that a new planner starts.
@@ -58,13 +60,8 @@ pub fn measure([jobs, couriers]: [usize; 2]) -> String {
 /// Generates a city in which each delivery has a restaurant of its own, which is the slowest case.
 /// Food is ready within 25 minutes, and a third of the couriers are busy for up to 20.
 fn city(seed: u64, jobs: usize, couriers: usize) -> (Snapshot, StraightLines) {
-    let mut state = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1;
-    let mut below = |end: u64| {
-        state ^= state << 13;
-        state ^= state >> 7;
-        state ^= state << 17;
-        ((state >> 16) % end) as i32
-    };
+    let mut random = Pcg64::seed_from_u64(seed);
+    let mut below = |end: u64| (random.next_u64() % end) as i32;
     let mut lines = StraightLines::default();
     let mut place = |[north, east]: [i32; 2]| -> PlaceId {
         lines.place(Position { lat_e7: 410_000_000 + north, lng_e7: -87_000_000 + east })

@@ -10,17 +10,14 @@ use crate::settings;
 use crate::solution::Solution;
 use crate::{Arguments, cold_start, run};
 use clap::Parser;
+use rand_pcg::Pcg64;
+use rand_pcg::rand_core::{Rng, SeedableRng};
 use std::fmt::Write;
 
 /// Generates a small instance with orders over three hours and couriers in two shifts.
 fn instance(seed: u64) -> InstanceFiles {
-    let mut state = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1;
-    let mut below = |end: u64| {
-        state ^= state << 13;
-        state ^= state >> 7;
-        state ^= state << 17;
-        (state >> 16) % end
-    };
+    let mut random = Pcg64::seed_from_u64(seed);
+    let mut below = |end: u64| random.next_u64() % end;
     let mut restaurants = "restaurant\tx\ty\n".to_owned();
     for number in 1..=8 {
         writeln!(restaurants, "r{number}\t{}\t{}", below(6_000), below(6_000)).unwrap();

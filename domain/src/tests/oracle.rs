@@ -19,6 +19,8 @@ use crate::sealed::Sealed;
 use crate::time::Timestamp;
 use crate::{BasketProblem, Rejection};
 use proptest::prelude::*;
+use rand_pcg::Pcg64;
+use rand_pcg::rand_core::{Rng, SeedableRng};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -661,10 +663,10 @@ proptest! {
         let Ok(receipt) = case.priced() else { return Ok(()) };
         let mut left: Vec<u32> = receipt.lines.iter().map(|line| line.quantity).collect();
         let mut before: Vec<ClaimLine> = Vec::new();
-        let (mut pick, mut back, mut alone) = (order, 0, 0);
+        let (mut random, mut back, mut alone) = (Pcg64::seed_from_u64(order), 0, 0);
         while left.iter().any(|left| *left > 0) {
             // Picks a random line and quantity.
-            pick = pick.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695);
+            let pick = random.next_u64();
             let place = usize::try_from(pick >> 33).unwrap() % left.len();
             if left[place] == 0 {
                 continue;

@@ -31,6 +31,7 @@ pub use plan::{Scenario, SimulatedFault, SimulationPlan};
 use crate::history::History;
 use crate::random::Random;
 use anyhow::{Context, Result};
+use data_encoding::HEXLOWER;
 use disk::Disk;
 use domain::level::RaiseLevel;
 use domain::mutant::plant;
@@ -352,7 +353,7 @@ fn report(
         faults: faults.into_iter().map(|(what, count)| (what.to_owned(), count)).collect(),
         simulated_ms: millis(simulated),
         took_ms: millis(took),
-        digest: digest.finalize().iter().map(|byte| format!("{byte:02x}")).collect(),
+        digest: HEXLOWER.encode(&digest.finalize()),
     }
 }
 

@@ -4,6 +4,7 @@
 //! Stripe defined this form, and the simulated gateway `fdsandbox` uses it too. The signature
 //! includes the time, so that nobody can send an old webhook again.
 
+use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
 use ring::hmac;
 
 /// Maximum difference between the time in a signature and the present time, in seconds.
@@ -29,7 +30,7 @@ pub enum SignatureError {
 /// Creates the header with the signature of a body that is sent at this time.
 pub fn sign(secret: &[u8], at_s: i64, body: &[u8]) -> String {
     let tag = hmac::sign(&key(secret), &signed(at_s, body));
-    let hex: String = tag.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
+    let hex = HEXLOWER.encode(tag.as_ref());
     format!("t={at_s},v1={hex}")
 }
 
@@ -56,8 +57,8 @@ pub fn verify(
     }
     let (key, signed) = (key(secret), signed(at, body));
     let fits = |hex: &str| {
-        let tag = bytes_of(hex);
-        tag.is_some_and(|tag| hmac::verify(&key, &signed, &tag).is_ok())
+        let tag = HEXLOWER_PERMISSIVE.decode(hex.as_bytes());
+        tag.is_ok_and(|tag| hmac::verify(&key, &signed, &tag).is_ok())
     };
     tags.iter().any(|(_, hex)| fits(hex)).then_some(()).ok_or(SignatureError::Mismatch)
 }
@@ -68,13 +69,6 @@ fn key(secret: &[u8]) -> hmac::Key {
 
 fn signed(at_s: i64, body: &[u8]) -> Vec<u8> {
     [format!("{at_s}.").as_bytes(), body].concat()
-}
-
-fn bytes_of(hex: &str) -> Option<Vec<u8>> {
-    if !hex.is_ascii() || hex.len() != 64 {
-        return None;
-    }
-    (0..32).map(|at| u8::from_str_radix(&hex[2 * at..2 * at + 2], 16).ok()).collect()
 }
 
 #[cfg(test)]

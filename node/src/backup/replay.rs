@@ -2,6 +2,7 @@
 
 use anyhow::{Context, ensure};
 use archive::{Archive, BaseBackup};
+use data_encoding::HEXLOWER;
 use futures_util::StreamExt;
 use raft::{Replay, ReplayLimit};
 use std::fs;
@@ -106,5 +107,5 @@ pub(super) async fn go_on(
 /// If the disk cannot be read.
 pub(super) fn hash(replay: &Replay) -> anyhow::Result<String> {
     let hash = replay.reader().view().fingerprint()?;
-    Ok(hash.0.iter().map(|byte| format!("{byte:02x}")).collect())
+    Ok(HEXLOWER.encode(&hash.0))
 }

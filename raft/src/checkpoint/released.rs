@@ -152,7 +152,7 @@ fn needs_the_same_levels(folder: &Folder, log: &LogDb) {
 }
 
 fn hex(bytes: [u8; 32]) -> String {
-    bytes.map(|byte| format!("{byte:02x}")).concat()
+    data_encoding::HEXLOWER.encode(&bytes)
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -8,14 +8,15 @@ use crate::snap::{ArcPoint, Snap};
 use crate::{Extract, Leg, Maneuver, Source, TravelTimes};
 use domain::courier::Vehicle;
 use domain::position::Position;
+use rand_pcg::Pcg64;
+use rand_pcg::rand_core::{Rng, SeedableRng};
 
 /// Repeatable random numbers.
-struct Dice(u64);
+struct Dice(Pcg64);
 
 impl Dice {
     fn below(&mut self, limit: usize) -> usize {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-        (self.0 >> 33) as usize % limit
+        (self.0.next_u64() >> 33) as usize % limit
     }
 }
 
@@ -127,7 +128,7 @@ fn check_trips(times: &TravelTimes, places: &[Position], vehicle: Vehicle) {
 #[test]
 fn tables_and_routes_equal_dijkstra_on_random_maps() {
     for seed in 0..12 {
-        let mut dice = Dice(seed);
+        let mut dice = Dice(Pcg64::seed_from_u64(seed));
         let town = random_town(&mut dice);
         let mut spot = || (150 + dice.below(400) as i32, 150 + dice.below(400) as i32);
         let places = [spot(), spot(), spot(), spot(), (300, 300)].map(|spot| town.at(spot));

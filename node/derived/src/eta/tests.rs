@@ -7,20 +7,19 @@ use domain::script::Script;
 use domain::time::MINUTE_MS;
 use geo_index::{Area, MAX_HALF_SIDE_M};
 use model::LEARNT_FROM;
+use rand_pcg::Pcg64;
+use rand_pcg::rand_core::{Rng, SeedableRng};
 
 const MINUTE: f64 = MINUTE_MS as f64;
 const RESTAURANTS: u8 = 30;
 
-/// Seeded random numbers (SplitMix64).
-struct Dice(u64);
+/// Seeded random numbers.
+struct Dice(Pcg64);
 
 impl Dice {
     /// A number between 0 and 1.
     fn even(&mut self) -> f64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (((mixed ^ (mixed >> 31)) >> 11) as f64 + 0.5) / (1_u64 << 53) as f64
+        ((self.0.next_u64() >> 11) as f64 + 0.5) / (1_u64 << 53) as f64
     }
 
     fn below(&mut self, count: u8) -> u8 {
@@ -109,7 +108,7 @@ struct Errors {
 /// Estimates each order before learning from it, at placing, acceptance and pickup. The first
 /// 2,000 of the orders are not scored.
 fn play(seed: u64, mut next: impl FnMut(&mut Dice) -> (OrderFacts, StepTimes)) -> [Errors; 3] {
-    let (mut dice, mut model) = (Dice(seed), Model::default());
+    let (mut dice, mut model) = (Dice(Pcg64::seed_from_u64(seed)), Model::default());
     let mut all: [Errors; 3] = Default::default();
     for number in 0..5_000 {
         let (facts, steps) = next(&mut dice);
@@ -213,7 +212,7 @@ fn with_real_world_durations_60_percent_of_orders_arrive_in_the_estimated_range(
 
 /// Creates statistics from 300 orders of restaurant 1, each ready after about 20 minutes.
 fn steady_kitchen() -> Model {
-    let (mut dice, mut model) = (Dice(7), Model::default());
+    let (mut dice, mut model) = (Dice(Pcg64::seed_from_u64(7)), Model::default());
     (0..300).for_each(|_| model.learn(&usual(1), &ready_after(20.0 * dice.factor(0.15))));
     model
 }
@@ -278,7 +277,7 @@ fn preparation_estimate_does_not_rise_if_food_is_reported_ready_only_when_a_late
 
 #[test]
 fn time_in_restaurant_lists_matches_the_full_estimate_for_an_average_order() {
-    let (mut dice, mut model) = (Dice(5), Model::default());
+    let (mut dice, mut model) = (Dice(Pcg64::seed_from_u64(5)), Model::default());
     for _ in 0..500 {
         let (facts, steps) = delivery(&mut dice);
         model.learn(&facts, &steps);
@@ -296,7 +295,7 @@ fn time_in_restaurant_lists_matches_the_full_estimate_for_an_average_order() {
 
 #[test]
 fn absurd_order_timestamps_still_give_finite_early_likely_and_late_estimates_in_order() {
-    let (mut dice, mut model) = (Dice(9), Model::default());
+    let (mut dice, mut model) = (Dice(Pcg64::seed_from_u64(9)), Model::default());
     for _ in 0..2_000 {
         let (facts, _) = delivery(&mut dice);
         let mut any =

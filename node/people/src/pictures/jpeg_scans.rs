@@ -3,6 +3,8 @@
 //! Programs that save an interrupted download add the end marker, and decoders then fill the rest
 //! with grey. The format stores no length of the data. So this module follows the Huffman codes of
 //! every block, without computing any pixel.
+//!
+//! The strict mode of `zune-jpeg` cannot replace this: it accepts many cut progressive pictures.
 
 /// Index of the last of the 64 coefficients in a JPEG block of 8 by 8 pixels.
 const LAST: u32 = 63;

@@ -265,6 +265,7 @@ fn check_of(slot: &[u8]) -> [u8; 4] {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use data_encoding::HEXLOWER;
 
     fn wrapped(fill: u8) -> WrappedKey {
         WrappedKey { by: [fill; 8], nonce: [fill; 12], body: vec![fill; WRAPPED_BYTES] }
@@ -324,7 +325,7 @@ mod tests {
         slots.destroy(KeyName([2; 16])).unwrap();
         drop(slots);
         let mut bytes = std::fs::read(&path).unwrap();
-        let line = |line: &[u8]| line.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
+        let line = |line: &[u8]| HEXLOWER.encode(line);
         let lines: Vec<String> = bytes.chunks(32).map(line).collect();
         expect_test::expect![[r#"
             66646b310100000001010101010101010101010101010101aaaaaaaaaaaaaaaa

@@ -253,7 +253,7 @@ pub(super) fn command_names() -> BTreeSet<String> {
 }
 
 fn hex(hash: Digest) -> String {
-    hash.0.map(|byte| format!("{byte:02x}")).concat()
+    data_encoding::HEXLOWER.encode(&hash.0)
 }
 
 /// Replaces the newest state with an earlier one, as after a power failure before the data was on

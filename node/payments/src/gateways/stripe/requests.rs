@@ -12,6 +12,7 @@
 
 use super::super::rate_limit::RateLimiter;
 use super::super::{CALL_WITHIN, GatewayResponse, NoAnswer, fetch, http_client};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use quick_cache::sync::Cache;
 use reqwest::RequestBuilder;
 use serde_json::Value;
@@ -222,16 +223,9 @@ fn form_text(pairs: &[(&str, &str)]) -> String {
 
 /// Percent-encodes a text for a URL or a form.
 pub(super) fn escaped(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        match byte {
-            b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b'~' => {
-                out.push(char::from(byte));
-            }
-            _ => out.push_str(&format!("%{byte:02X}")),
-        }
-    }
-    out
+    const ESCAPED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
+    utf8_percent_encode(text, ESCAPED).to_string()
 }
 
 #[cfg(test)]
