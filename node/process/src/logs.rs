@@ -1,6 +1,8 @@
 //! Sets up the log output of the node. Repeated warnings of the Raft library openraft are written
 //! once.
 
+mod moved;
+
 use anyhow::Context as _;
 use cluster_config::{Log, LogFormat};
 use parking_lot::Mutex;
@@ -20,7 +22,7 @@ const QUIET: Duration = Duration::from_secs(600);
 /// # Errors
 /// If `log.level` is not a valid filter.
 pub fn begin(log: &Log) -> anyhow::Result<()> {
-    let filter = EnvFilter::try_new(&log.level).context("log.level")?;
+    let filter = EnvFilter::try_new(moved::with_present_paths(&log.level)).context("log.level")?;
     let logs = registry().with(filter).with(RepeatFilter::default());
     let lines =
         fmt::layer().with_ansi(std::io::stderr().is_terminal()).with_writer(std::io::stderr);
