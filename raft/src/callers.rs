@@ -5,7 +5,7 @@
 //! node must also be the process that answers at that node's address.
 
 use crate::city::Node;
-use crate::member::Member;
+use crate::membership::member::Member;
 use crate::world;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;

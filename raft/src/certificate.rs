@@ -3,8 +3,8 @@
 //! Open connections outlive the certificate, but no new ones can be made. So the node works until a
 //! connection breaks, and operators must be warned long before.
 
+use crate::peers::transport::certificate_name;
 use crate::settings::Tls;
-use crate::transport::certificate_name;
 use domain::time::Timestamp;
 use rustls::client::WebPkiServerVerifier;
 use rustls::client::danger::ServerCertVerifier;

@@ -5,9 +5,9 @@
 use crate::certificate::{self, CertificateStatus};
 use crate::city::Node;
 use crate::disk::{self, DiskStatus};
-use crate::leader_loss::LeaderLoss;
-use crate::other_city::OtherCity;
-use crate::peer_monitor::PeerMonitor;
+use crate::membership::other_city::OtherCity;
+use crate::peers::leader_loss::LeaderLoss;
+use crate::peers::peer_monitor::PeerMonitor;
 use crate::settings::Settings;
 use crate::status::LeaderContacts;
 use parking_lot::Mutex;

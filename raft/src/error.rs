@@ -1,7 +1,7 @@
 //! Errors, grouped by what the caller may do next. "Did not happen" and "may have happened" are
 //! always separate.
 
-use crate::member::Member;
+use crate::membership::member::Member;
 use domain::Level;
 
 /// Reason for which a proposal has no verdict.

@@ -8,8 +8,8 @@
 
 use crate::city::{CityHandle, Node};
 use crate::error::{MembershipError, Refusal, StartError};
-use crate::hello::Hello;
-use crate::member::Member;
+use crate::membership::member::Member;
+use crate::peers::hello::Hello;
 use crate::state_machine::StateMachine;
 use domain::{Actor, Command, Level, Proposal};
 use futures_util::future::join_all;

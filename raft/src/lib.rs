@@ -4,87 +4,59 @@
 //! tonic, and openraft's own encoding is never stored or sent. So the library can be replaced
 //! (docs/adr/0002-openraft.md). This crate and `storage` exchange only indexes, bytes and paths.
 //!
-//! Start reading with `state_machine.rs` (applies the log), then `propose.rs` (appends to it),
-//! `log_store.rs` and `snapshot.rs` (data on disk), `network.rs` and `server.rs` (client and server
-//! of a connection).
+//! Start reading with `state_machine.rs` (applies the log), then `write/propose.rs` (appends to
+//! it), `log_store.rs` and `recovery/snapshot.rs` (data on disk), and `peers` (connections).
 
-mod append;
-mod backup_source;
 mod callers;
 mod certificate;
-mod checkpoint;
 mod city;
 mod clock;
-mod compare;
 mod condition;
-mod damage;
-mod datagrams;
 mod disk;
 mod error;
-mod forward;
-mod founding;
-mod gate;
-mod gather;
-mod heartbeats;
-mod hello;
-mod identity;
-mod leader_loss;
 mod levels;
 mod log_store;
-mod member;
-mod members;
-mod network;
+mod membership;
 mod openraft_config;
 #[cfg(test)]
 mod openraft_tests;
-mod other_city;
-mod own_address;
-mod peer_monitor;
+mod peers;
 mod progress;
-mod propose;
-mod questions;
 mod read;
-mod repair;
-mod replay;
-mod restoring;
-mod salvage;
-mod server;
+mod recovery;
 mod settings;
-mod snapshot;
-mod snapshot_turns;
 mod state_machine;
 mod status;
 #[cfg(test)]
 mod suite;
 mod timers;
-mod transfer;
-mod transport;
 mod types;
 mod view_requests;
 mod wire;
 mod world;
+mod write;
 
-pub use backup_source::CommittedEntries;
+pub use crate::membership::identity::incarnation_after;
+pub use crate::membership::member::{Leadership, Member};
+pub use crate::peers::datagrams::DATAGRAM_BYTES;
+pub use crate::peers::heartbeats::HeartbeatCounts;
+pub use crate::peers::hello::{FIRST_LEVEL, Hello};
+pub use crate::peers::questions::{PeerQuestion, QUESTION_BYTES};
+pub use crate::recovery::backup_source::CommittedEntries;
+pub use crate::recovery::compare::{Difference, ReplicaStatus, Subject};
+pub use crate::recovery::replay::{Replay, ReplayLimit, RestoredCity};
+pub use crate::recovery::restoring::restore;
+pub use crate::recovery::salvage::copy_newest_snapshot;
+pub use crate::write::propose::AppliedProposal;
 pub use certificate::CertificateStatus;
 pub use city::CityHandle;
 pub use clock::ClockStatus;
-pub use compare::{Difference, ReplicaStatus, Subject};
-pub use datagrams::DATAGRAM_BYTES;
 pub use disk::DiskStatus;
 pub use error::{MembershipError, ProposeError, ReadError, Refusal, StartError, UnknownCause};
-pub use heartbeats::HeartbeatCounts;
-pub use hello::{FIRST_LEVEL, Hello};
-pub use identity::incarnation_after;
 pub use levels::{Levels, MemberLevel, NextLevel};
 #[cfg(feature = "simulation")]
 pub use log_store::stored_vote;
-pub use member::{Leadership, Member};
-pub use propose::AppliedProposal;
-pub use questions::{PeerQuestion, QUESTION_BYTES};
 pub use read::reflected;
-pub use replay::{Replay, ReplayLimit, RestoredCity};
-pub use restoring::restore;
-pub use salvage::copy_newest_snapshot;
 pub use settings::*;
 pub use status::{MemberStatus, Role, Status};
 #[cfg(feature = "simulation")]

@@ -2,14 +2,14 @@
 
 use crate::city::CityHandle;
 use crate::error::MembershipError;
-use crate::identity::Folder;
 use crate::log_store::LogStore;
-use crate::member::Member;
-use crate::members::Action;
-use crate::propose::is_passing;
+use crate::membership::identity::Folder;
+use crate::membership::member::Member;
+use crate::membership::members::Action;
 use crate::settings::{Limits, Settings, Snapshots, Timings, WallClock};
 use crate::types::{Entry, Membership, Vote};
 use crate::wire::{self, proto};
+use crate::write::propose::is_passing;
 use openraft::entry::RaftEntry;
 use openraft::errors::{ClientWriteError, RaftError, UncommittedLeaderLog};
 use openraft::raft::{AppendEntriesRequest, TransferLeaderRequest};

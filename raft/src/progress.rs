@@ -1,6 +1,6 @@
 //! Progress of this replica in applying the log, and the tasks that wait for it.
 
-use crate::compare::Checksums;
+use crate::recovery::compare::Checksums;
 use crate::view_requests::ViewRequests;
 use parking_lot::Mutex;
 use std::cmp::Reverse;

@@ -6,8 +6,8 @@
 
 use crate::city::Node;
 use crate::error::{ReadError, Refusal};
-use crate::propose::{read_refusal, why_forward, write_refusal};
 use crate::wire::{self, proto};
+use crate::write::propose::{read_refusal, why_forward, write_refusal};
 use domain::mutant::{Mutant, is_planted};
 use openraft::ReadPolicy;
 use openraft::errors::{LinearizableReadError, RaftError};

@@ -5,14 +5,14 @@
 //! cannot be read or decided stops this node. If it were skipped, this replica would silently
 //! differ from the others. A rejection by the domain is a normal answer.
 
-use crate::checkpoint::{SnapshotBuilder, as_openraft};
 use crate::clock::Clock;
-use crate::compare::data;
 use crate::levels::check_entry;
-use crate::members::highest_node;
+use crate::membership::members::highest_node;
 use crate::progress::Progress;
+use crate::recovery::checkpoint::{SnapshotBuilder, as_openraft};
+use crate::recovery::compare::data;
+use crate::recovery::snapshot::{SnapshotDir, SnapshotStore};
 use crate::settings::APPLY_CHUNK;
-use crate::snapshot::{SnapshotDir, SnapshotStore};
 use crate::types::{EntryAnswer, LogId, SnapshotMeta, StoredMembership, TypeConfig};
 use crate::wire::{self, proto};
 use crate::world::blocking;

@@ -3,10 +3,10 @@
 use crate::certificate::CertificateStatus;
 use crate::city::Node;
 use crate::clock::ClockStatus;
-use crate::compare::ReplicaStatus;
 use crate::disk::DiskStatus;
-use crate::heartbeats::HeartbeatCounts;
-use crate::member::Member;
+use crate::membership::member::Member;
+use crate::peers::heartbeats::HeartbeatCounts;
+use crate::recovery::compare::ReplicaStatus;
 use openraft::ServerState;
 use openraft::async_runtime::WatchReceiver;
 use parking_lot::Mutex;

@@ -1,8 +1,8 @@
 //! Background tasks of a node: they publish the current leader, flush the state and make snapshots.
 
 use crate::city::Node;
-use crate::member::{Leadership, Member};
-use crate::members::CATCH_UP;
+use crate::membership::member::{Leadership, Member};
+use crate::membership::members::CATCH_UP;
 use openraft::ServerState;
 use openraft::async_runtime::WatchReceiver;
 use std::sync::Arc;

@@ -6,11 +6,11 @@
 
 use crate::city::Node;
 use crate::error::UnknownCause;
-use crate::gather::Gatherer;
-use crate::propose::{ProposeResult, QueuedProposal, applied, not_written, unknown};
 use crate::settings::GROUP_WAIT;
 use crate::types::{Command, TypeConfig};
 use crate::world;
+use crate::write::gather::Gatherer;
+use crate::write::propose::{ProposeResult, QueuedProposal, applied, not_written, unknown};
 use futures_util::StreamExt;
 use futures_util::stream::BoxStream;
 use openraft::errors::Fatal;

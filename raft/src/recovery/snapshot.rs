@@ -2,8 +2,8 @@
 //! manifest. Two are kept: the newest one is sent to nodes that need it, and the one before may
 //! still be on its way to a node.
 
+use crate::recovery::snapshot_turns::SnapshotTurns;
 use crate::settings::SNAPSHOT_FILES;
-use crate::snapshot_turns::SnapshotTurns;
 use crate::types::{LogId, SnapshotMeta};
 use crate::wire::{self, proto};
 use parking_lot::Mutex;

@@ -17,7 +17,7 @@ mod status;
 pub use status::{Difference, ReplicaStatus, Subject};
 
 use crate::city::Node;
-use crate::repair::{self, Marker};
+use crate::recovery::repair::{self, Marker};
 use crate::wire::proto;
 use data::Data;
 use decisions::Decisions;

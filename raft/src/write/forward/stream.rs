@@ -4,8 +4,8 @@
 //! costs one write. While the stream is not open, each message is a call. So a leader without this
 //! stream, such as release 0.1, still gets them, and a failed connection still means "not sent".
 
+use crate::peers::transport::Client;
 use crate::settings::FORWARDS_IN_FLIGHT;
-use crate::transport::Client;
 use crate::wire::proto::{ProposeRequest, ProposeResponse};
 use crate::world;
 use futures_util::FutureExt;

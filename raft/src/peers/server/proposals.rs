@@ -3,11 +3,11 @@
 use super::{Certificates, Server, stopped};
 use crate::city::stopping;
 use crate::error::Refusal;
-use crate::propose::{refused, write_answer};
 use crate::settings::{FORWARD_PROPOSALS, FORWARDS_IN_FLIGHT};
 use crate::wire::MalformedMessage;
 use crate::wire::proto::{ProposeRequest, ProposeResponse};
 use crate::world;
+use crate::write::propose::{refused, write_answer};
 use futures_util::StreamExt;
 use futures_util::stream::BoxStream;
 use std::time::Duration;

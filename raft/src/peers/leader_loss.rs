@@ -8,8 +8,8 @@
 //! reaches, because those nodes reject the pre-vote. No read or write relies on the lease.
 
 use crate::city::Node;
-use crate::member::Member;
-use crate::transport::was_refused;
+use crate::membership::member::Member;
+use crate::peers::transport::was_refused;
 use crate::types::{TypeConfig, Vote};
 use crate::wire::proto;
 use openraft::async_runtime::WatchReceiver;

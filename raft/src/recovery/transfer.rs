@@ -2,9 +2,9 @@
 //! the manifest.
 
 use crate::disk;
+use crate::peers::transport::Client;
+use crate::recovery::snapshot::{self, SnapshotDir, SnapshotStore};
 use crate::settings::{SNAPSHOT_CHUNK_BYTES, SNAPSHOT_FILES};
-use crate::snapshot::{self, SnapshotDir, SnapshotStore};
-use crate::transport::Client;
 use crate::types::{SnapshotMeta, Vote};
 use crate::wire::{self, proto};
 use crate::world::{self, blocking};

@@ -7,12 +7,12 @@ mod stream;
 
 use crate::city::Node;
 use crate::error::{Refusal, UnknownCause};
-use crate::member::{Leadership, Member};
-use crate::propose::{ProposeResult, QueuedProposal, read_answer, refused, unknown};
+use crate::membership::member::{Leadership, Member};
+use crate::peers::transport::was_not_sent;
 use crate::settings::{FORWARD_BYTES, FORWARD_PROPOSALS, FORWARD_WAIT, FORWARDS_IN_FLIGHT};
-use crate::transport::was_not_sent;
 use crate::wire::proto;
 use crate::world;
+use crate::write::propose::{ProposeResult, QueuedProposal, read_answer, refused, unknown};
 use std::sync::Arc;
 use stream::{Call, LeaderStream};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};

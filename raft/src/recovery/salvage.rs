@@ -1,7 +1,7 @@
 //! Copies a snapshot out of a data folder, whose log and state may be lost or damaged.
 
-use crate::repair;
-use crate::snapshot::{self, SnapshotDir};
+use crate::recovery::repair;
+use crate::recovery::snapshot::{self, SnapshotDir};
 use std::path::Path;
 use std::{fs, io};
 

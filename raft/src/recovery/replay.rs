@@ -1,13 +1,14 @@
 //! Restores a state from a backup: opens its snapshot (base) and applies the log after it, with the
 //! code that every node uses. No node is running.
 
-use crate::backup_source::time_of;
 use crate::log_store::LogStore;
-use crate::member::Member;
+use crate::membership::identity;
+use crate::membership::member::Member;
+use crate::recovery::backup_source::time_of;
 use crate::settings::{APPLY_CHUNK, WallClock};
 use crate::state_machine::StateMachine;
 use crate::types::{CityNode, Command, Entry, LogId, Membership, TypeConfig};
-use crate::{identity, wire, world};
+use crate::{wire, world};
 use domain::{Actor, Level, Proposal};
 use openraft::alias::{EntryOf, LogIdOf, VoteOf};
 use openraft::entry::RaftEntry;

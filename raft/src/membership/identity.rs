@@ -9,8 +9,8 @@
 //! | `incarnation` | number of the last restore of the city; missing means never         |
 
 use crate::error::StartError;
+use crate::recovery::snapshot::sync_dir;
 use crate::settings::{Settings, WallClock};
-use crate::snapshot::sync_dir;
 use crate::wire::proto;
 use parking_lot::RwLock;
 use std::fs::{self, File};

@@ -5,7 +5,7 @@
 
 use crate::city::Node;
 use crate::error::{ProposeError, Refusal, UnknownCause};
-use crate::member::Member;
+use crate::membership::member::Member;
 use crate::settings::PROPOSAL_BYTES;
 use crate::types::{Command, EntryAnswer, TypeConfig};
 use crate::wire::proto;

@@ -1,8 +1,8 @@
 //! Tests of the stream against a real leader and against mock leaders, over real sockets.
 
 use super::*;
-use crate::propose::read_answer;
-use crate::transport::{Links, was_not_sent};
+use crate::peers::transport::{Links, was_not_sent};
+use crate::write::propose::read_answer;
 use crate::{CityHandle, Limits, Member, Settings, Snapshots, Timings, WallClock};
 use domain::city::TrimFeed;
 use domain::{Actor, Command, Level, Proposal};

@@ -9,9 +9,9 @@
 
 use crate::city::Node;
 use crate::error::{MembershipError, Refusal};
-use crate::hello::Hello;
-use crate::identity::Founder;
-use crate::member::Member;
+use crate::membership::identity::Founder;
+use crate::membership::member::Member;
+use crate::peers::hello::Hello;
 use crate::types::CityNode;
 use crate::wire::proto;
 use crate::world;

@@ -9,14 +9,14 @@
 
 use crate::city::{CityHandle, Node};
 use crate::error::StartError;
-use crate::identity::{self, Folder};
 use crate::log_store::LogStore;
-use crate::network::Peers;
-use crate::own_address;
+use crate::membership::identity::{self, Folder};
+use crate::membership::own_address;
+use crate::peers::network::Peers;
+use crate::recovery::snapshot::{self, StoredSnapshot};
+use crate::recovery::transfer::{self, SnapshotSender};
 use crate::settings::Settings;
-use crate::snapshot::{self, StoredSnapshot};
 use crate::state_machine::StateMachine;
-use crate::transfer::{self, SnapshotSender};
 use crate::wire::{MalformedMessage, proto};
 use crate::world::blocking;
 use futures_util::StreamExt;

@@ -2,8 +2,8 @@
 //! lead. They are asked every few seconds, together with their level (`levels.rs`).
 
 use crate::city::Node;
-use crate::hello::Hello;
-use crate::member::Member;
+use crate::membership::member::Member;
+use crate::peers::hello::Hello;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -4,11 +4,11 @@
 mod proposals;
 
 use crate::city::Node;
-use crate::identity::Folder;
-use crate::members::{read_action, write_done};
+use crate::membership::identity::Folder;
+use crate::membership::members::{read_action, write_done};
+use crate::peers::transport::is_certificate_of;
+use crate::recovery::transfer;
 use crate::settings::{MESSAGE_BYTES, Settings};
-use crate::transfer;
-use crate::transport::is_certificate_of;
 use crate::types::{LogId, TypeConfig, Vote};
 use crate::wire::proto::raft_peer_server::{RaftPeer, RaftPeerServer};
 use crate::wire::{self, MalformedMessage, proto};

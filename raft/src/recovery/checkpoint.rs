@@ -2,9 +2,9 @@
 //! another node.
 
 use crate::log_store::LogStore;
+use crate::recovery::snapshot::{SnapshotDir, SnapshotStore, StoredSnapshot};
+use crate::recovery::snapshot_turns::BuildGuard;
 use crate::settings::FREE_DISK_BYTES;
-use crate::snapshot::{SnapshotDir, SnapshotStore, StoredSnapshot};
-use crate::snapshot_turns::BuildGuard;
 use crate::state_machine::StateMachine;
 use crate::types::{LogId, SnapshotMeta, StoredMembership, TypeConfig};
 use crate::wire::{self, proto};

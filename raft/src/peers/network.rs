@@ -1,14 +1,14 @@
 //! Client side of the connections to other nodes: implements openraft's network traits over gRPC.
 //! Appends are always sent as a stream.
 
-use crate::heartbeats::Heartbeats;
-use crate::identity::Folder;
 use crate::levels::Programs;
 use crate::log_store::{FirstKeptIndex, LogStore};
+use crate::membership::identity::Folder;
+use crate::peers::heartbeats::Heartbeats;
+use crate::peers::transport::{Links, was_not_sent};
+use crate::recovery::snapshot::{SnapshotDir, SnapshotStore};
 use crate::settings::Settings;
-use crate::snapshot::{SnapshotDir, SnapshotStore};
 use crate::state_machine::StateMachine;
-use crate::transport::{Links, was_not_sent};
 use crate::types::{CityNode, TypeConfig, Vote};
 use crate::wire::{self, proto};
 use crate::world::promised;
@@ -448,7 +448,8 @@ impl NetSnapshot<TypeConfig> for Peer {
             manifest: Some((*snapshot.snapshot.manifest).clone()),
         };
         let rate = self.peers.settings.snapshots.send_bytes_per_second;
-        let sending = crate::transfer::SnapshotSender::start(begin, snapshot.snapshot, rate);
+        let sending =
+            crate::recovery::transfer::SnapshotSender::start(begin, snapshot.snapshot, rate);
         tokio::select! {
             closed = &mut cancel => Err(StreamingError::Closed(closed)),
             answer = sending.finish(client, option.hard_ttl()) => match answer {

@@ -6,11 +6,11 @@
 
 use crate::city::Node;
 use crate::error::{MembershipError, Refusal};
-use crate::member::Member;
-use crate::propose::{is_passing, read_refusal, why_forward, write_refusal};
+use crate::membership::member::Member;
 use crate::types::{CityNode, StoredMembership, TypeConfig};
 use crate::wire::{self, proto};
 use crate::world;
+use crate::write::propose::{is_passing, read_refusal, why_forward, write_refusal};
 use futures_util::future::join_all;
 use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ChangeMembershipError, ClientWriteError, RaftError};
@@ -389,7 +389,7 @@ impl Node {
         let request = proto::OperateRequest { route, action: Some(action) };
         match links.urgent.operate(request).await {
             Ok(response) => read_done(response.into_inner()),
-            Err(status) if crate::transport::was_not_sent(&status) => {
+            Err(status) if crate::peers::transport::was_not_sent(&status) => {
                 Err(self.not_changed(Refusal::NoLeader))
             }
             Err(status) => Err(MembershipError::Unknown(status.to_string())),

@@ -1,10 +1,10 @@
 //! `Hello`: asks another node about its program and its data before relying on it.
 
 use crate::city::Node;
-use crate::founding::Participation;
-use crate::identity::Founder;
-use crate::member::Member;
-use crate::transport::Links;
+use crate::membership::founding::Participation;
+use crate::membership::identity::Founder;
+use crate::membership::member::Member;
+use crate::peers::transport::Links;
 use crate::wire::proto;
 use std::sync::atomic::Ordering;
 use std::time::Duration;

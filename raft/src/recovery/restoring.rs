@@ -1,10 +1,10 @@
 //! Prepares the folder of a stopped node as the start of a restored city.
 
-use crate::identity;
 use crate::log_store::LogStore;
-use crate::member::Member;
-use crate::own_address;
-use crate::repair;
+use crate::membership::identity;
+use crate::membership::member::Member;
+use crate::membership::own_address;
+use crate::recovery::repair;
 use crate::settings::WallClock;
 use crate::state_machine::StateMachine;
 use crate::types::{CityNode, Membership, TypeConfig};

@@ -4,12 +4,12 @@
 //! elsewhere, it would otherwise call the nodes of that city and change its data.
 
 use crate::error::StartError;
-use crate::hello;
-use crate::identity::Folder;
 use crate::log_store::LogStore;
+use crate::membership::identity::Folder;
+use crate::peers::hello;
+use crate::peers::transport::Links;
 use crate::settings::Settings;
 use crate::state_machine::StateMachine;
-use crate::transport::Links;
 use crate::types::CityNode;
 use crate::wire::proto;
 use openraft::StorageHelper;
