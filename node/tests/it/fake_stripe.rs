@@ -4,8 +4,8 @@
 
 mod objects;
 
-use crate::gateways::payment_of;
 use crate::http::{Api, send};
+use crate::money::gateways::payment_of;
 use axum::Json;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri};

@@ -2,8 +2,8 @@
 
 use super::folder::{Folder, ReleasedNode, config, unpack};
 use super::{people, same_answers, takes_an_order, write};
-use crate::backup::{BACKUP, fdnode};
 use crate::city::until;
+use crate::cluster::backup::{BACKUP, fdnode};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;

@@ -1,0 +1,7 @@
+//! Tests of logins, personal data and messages to people.
+
+pub(crate) mod codes;
+mod notices;
+mod own_data;
+mod sessions;
+pub(crate) mod vault;

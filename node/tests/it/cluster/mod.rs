@@ -1,0 +1,12 @@
+//! Tests of nodes: starts, probes, upgrades, backups and restores.
+
+mod alerts;
+pub(crate) mod backup;
+mod files;
+mod first_start;
+mod key_check;
+mod levels;
+mod probes;
+mod restart;
+mod restores;
+mod secrets;

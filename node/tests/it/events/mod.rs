@@ -1,0 +1,6 @@
+//! Tests of the event feed, webhooks, NATS and API keys.
+
+mod feed;
+mod keys;
+mod sinks;
+mod webhooks;

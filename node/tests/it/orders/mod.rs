@@ -1,0 +1,8 @@
+//! Tests of orders, from their price to claims.
+
+pub(crate) mod after_order;
+mod arrival_times;
+mod pickup;
+mod prices;
+mod regressions;
+pub(crate) mod walks;

@@ -1,0 +1,7 @@
+//! Tests of the web apps, the map and the API document.
+
+mod apps;
+mod apps_api;
+mod map;
+mod openapi;
+mod tour;
