@@ -213,7 +213,7 @@ tests:
               summary: 'The certificate of n1 ends within a week'
               description: >-
                 Replace the files of `tls.certificate` and `tls.key`, then restart the node. The
-                section "Certificates" of docs/keys.md has all steps.
+                section "Certificates" of docs/operate/keys.md has all steps.
       - eval_time: 5400s
         alertname: FdCertificateEnds
         exp_alerts: []

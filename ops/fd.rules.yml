@@ -111,7 +111,7 @@ groups:
           summary: 'The certificate of {{ $labels.instance }} ends within a week'
           description: >-
             Replace the files of `tls.certificate` and `tls.key`, then restart the node. The
-            section "Certificates" of docs/keys.md has all steps.
+            section "Certificates" of docs/operate/keys.md has all steps.
       - alert: FdPaymentsWait
         expr: 'fd_outbox_oldest_seconds > 600'
         for: 1m

@@ -1,5 +1,5 @@
 //! Frames of the WebSocket subprotocol `fd.ping.v1`, in which apps and fleets report the positions
-//! of couriers. `docs/positions.md` describes their bytes.
+//! of couriers. `docs/api/positions.md` describes their bytes.
 //!
 //! All numbers are little-endian. Decoding borrows the frame and allocates nothing.
 

@@ -50,8 +50,8 @@ pub fn from_extract(
     Ok(extract::read(path, part, progress)?.finish())
 }
 
-/// Makes a map from GeoJSON, for cities that were drawn by hand. `docs/map.md` describes the
-/// format.
+/// Makes a map from GeoJSON, for cities that were drawn by hand. `docs/operate/map.md` describes
+/// the format.
 ///
 /// # Errors
 /// If the drawing contains a mistake.

@@ -54,7 +54,7 @@ pub(crate) enum Command {
         #[arg(long, value_name = "DIR")]
         scratch: Option<PathBuf>,
     },
-    /// Restore the city into the data folder of one node; docs/backup.md has all steps
+    /// Restore the city into the data folder of one node; docs/operate/backup.md has all steps
     Restore {
         #[command(flatten)]
         of: Offline,

@@ -20,12 +20,13 @@ const STEPS: f64 = 1_000.0;
 pub(crate) enum Command {
     /// Create a map with address search from an OpenStreetMap extract
     ///
-    /// Copy the map to each node and set `[map] file` in its configuration. docs/map.md explains
-    /// where to get extracts.
+    /// Copy the map to each node and set `[map] file` in its configuration. docs/operate/map.md
+    /// explains where to get extracts.
     Make(MakeMapArgs),
     /// Prepare the roads of an OpenStreetMap extract for travel times and routes
     ///
-    /// Copy the file to each node and set `[map] roads` in its configuration. See docs/roads.md.
+    /// Copy the file to each node and set `[map] roads` in its configuration. See
+    /// docs/operate/roads.md.
     #[command(visible_alias = "build")]
     Roads(prepare_roads::RoadsArgs),
 }

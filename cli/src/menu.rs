@@ -20,7 +20,7 @@ pub(crate) enum Command {
     /// Import a menu from a CSV file or spreadsheet; a file with errors changes nothing
     ///
     /// Existing dishes are updated, and dishes that are not in the file stay. Importing the same
-    /// file again changes nothing. docs/menu-files.md describes the supported formats.
+    /// file again changes nothing. docs/use/menu-files.md describes the supported formats.
     Import(Import),
 }
 

@@ -17,7 +17,7 @@ const NEXT_STEPS: &str = "Now empty the data folders of all other nodes (keep `v
 
 /// Restores the city from its backup, from a snapshot, or from the data folder of one stopped node.
 ///
-/// From a backup (docs/backup.md has all steps):
+/// From a backup (docs/operate/backup.md has all steps):
 ///
 ///   fdnode restore --config FILE [--at TIME | --index ENTRY]
 ///

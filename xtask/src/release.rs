@@ -28,7 +28,7 @@ pub(crate) fn release(args: &[&str]) -> Result<()> {
 
 fn fill(folder: &Path) -> Result<()> {
     fs::write(folder.join("stored.txt"), stored::list(&Tree::read()?))?;
-    fs::copy(run::root()?.join("docs/tour.md"), folder.join("tour.md"))?;
+    fs::copy(run::root()?.join("docs/api/tour.md"), folder.join("tour.md"))?;
     // The whole workspace, so that no dependency is built again with other features (build.rs).
     let mut command = prepare::prepare()?.cargo(&["test", "--workspace", "--test", "it"]);
     command.args(["released::write", "--", "--ignored", "--nocapture"]);

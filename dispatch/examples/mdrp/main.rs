@@ -1,6 +1,6 @@
 //! Runs the product's planner on public instances of the Meal Delivery Routing Problem, and
 //! compares the results with published ones. The planner learns of each order only when it is
-//! placed. See docs/dispatch-benchmark.md.
+//! placed. See docs/reference/dispatch-benchmark.md.
 #![allow(clippy::disallowed_types, reason = "it measures how long the planner takes")]
 #![allow(unreachable_pub, reason = "a program, not a library")]
 

@@ -64,7 +64,7 @@ impl DrillRun {
     }
 
     /// Kills all nodes at once, deletes their data folders, and restores the cluster as described
-    /// in `docs/backup.md`.
+    /// in `docs/operate/backup.md`.
     ///
     /// # Errors
     /// If a step fails.

@@ -156,7 +156,7 @@ fn trusting(signer: &Arc<Authority>, trusted: &str) -> Box<dyn Fn(u64) -> Option
     })
 }
 
-/// Follows docs/keys.md: both authorities are trusted while the certificates are replaced.
+/// Follows docs/operate/keys.md: both authorities are trusted while the certificates are replaced.
 #[tokio::test(flavor = "multi_thread")]
 async fn authority_can_be_replaced_while_the_city_runs() {
     let (old, new) = (Arc::new(Authority::new()), Arc::new(Authority::new()));

@@ -1,5 +1,5 @@
-//! Interprets search texts and menus. The words are in `search/meaning`, and `docs/search-words.md`
-//! explains how to edit them.
+//! Interprets search texts and menus. The words are in `search/meaning`, and
+//! `docs/develop/search-words.md` explains how to edit them.
 //!
 //! - [`understand`] reads a query. [`Meaning`] has the wanted concepts, the filters, and the words
 //!   that stay plain text.

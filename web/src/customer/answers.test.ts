@@ -65,7 +65,7 @@ const WORDS_ONLY = [
 ];
 
 test("every error code of an order has an answer on the page", () => {
-  const page = readFileSync("../docs/error-codes.md", "utf8");
+  const page = readFileSync("../docs/reference/error-codes.md", "utf8");
   const codes = [
     "restaurant_closed",
     "restaurant_paused",

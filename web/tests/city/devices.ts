@@ -1,6 +1,6 @@
 /**
  * Devices of the people in a running city. Each has its own browser profile.
- * `node/tests/it/apps.rs` starts the city and passes the addresses of its nodes and the logins.
+ * `node/tests/it/site/apps.rs` starts the city and passes the addresses of its nodes and the logins.
  */
 
 import assert from "node:assert/strict";

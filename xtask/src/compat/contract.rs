@@ -25,7 +25,7 @@ pub(crate) struct Contract {
     /// Full text of the reference configuration file of the directory service, which lists the
     /// cities.
     pub(crate) directory: String,
-    /// Full text of `docs/tour.md`, the introductory tour with its commands.
+    /// Full text of `docs/api/tour.md`, the introductory tour with its commands.
     tour: String,
 }
 
@@ -66,7 +66,7 @@ impl Contract {
             events: lists::events(&text("domain/src/event.rs")?),
             node: text("cluster-config/reference.toml")?,
             directory: text("cluster-config/directory.toml")?,
-            tour: text("docs/tour.md")?,
+            tour: text("docs/api/tour.md")?,
         })
     }
 

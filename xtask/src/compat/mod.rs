@@ -1,5 +1,5 @@
 //! `cargo xtask compat`: checks that programs for the newest release work with today's version.
-//! `docs/compatibility.md` contains the rules.
+//! `docs/develop/compatibility.md` contains the rules.
 
 mod breaks;
 mod command_line;

@@ -1,4 +1,5 @@
-//! Tests each row of the table in `docs/compatibility.md` in both directions, with small documents.
+//! Tests each row of the table in `docs/develop/compatibility.md` in both directions, with small
+//! documents.
 
 use super::*;
 use serde_json::json;

@@ -19,7 +19,7 @@ const RULES: &[Rule] = &[
         what: "error code",
         defined_in: &["api/src/codes.rs"],
         names: codes,
-        documented_in: Some("docs/error-codes.md"),
+        documented_in: Some("docs/reference/error-codes.md"),
     },
     Rule {
         what: "config key",
@@ -97,9 +97,9 @@ mod tests {
     fn error_code_without_documentation_is_found() {
         let tree = Tree::of(&[
             ("api/src/codes.rs", "A \"order_unknown\" 404 false\nB \"banned\" 403 false\n"),
-            ("docs/error-codes.md", "## `order_unknown`\n"),
+            ("docs/reference/error-codes.md", "## `order_unknown`\n"),
         ]);
-        assert_eq!(check(&tree), ["docs/error-codes.md: error code `banned` is not documented"]);
+        assert_eq!(check(&tree), ["docs/reference/error-codes.md: error code `banned` is not documented"]);
     }
 
     #[test]

@@ -1,5 +1,5 @@
 //! Follows couriers by their positions: shows them to those who wait for an order, keeps trails,
-//! detects arrivals and scores signs of faked positions. See docs/tracking.md.
+//! detects arrivals and scores signs of faked positions. See docs/concepts/tracking.md.
 //!
 //! Every node passes each new position to [`Tracking::moved`], which locks only that courier's
 //! entry and reads no database. One task (`keeper.rs`) copies the deliveries of couriers into these

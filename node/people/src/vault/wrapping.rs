@@ -1,6 +1,6 @@
 //! Encrypts (wraps) the encryption keys of people with the keys in `secrets.vault_keys`. The first
 //! one of these encrypts and all decrypt, so that a new one can be introduced on one node after
-//! another (docs/keys.md).
+//! another (docs/operate/keys.md).
 
 use super::city::NoRandomness;
 use domain::sealed::KeyName;

@@ -351,7 +351,7 @@ async fn feed_cursor_whose_events_were_already_deleted_is_rejected() {
     city.end().await;
 }
 
-/// `docs/events.md` must list the same events as the source code.
+/// `docs/reference/events.md` must list the same events as the source code.
 #[test]
 fn documentation_of_events_lists_the_same_events_as_the_source_code() {
     let mut page = "# Events
@@ -380,5 +380,5 @@ milliseconds since 1970 there, and amounts minor units of the city's currency.
         let data: Vec<_> = kind.fields.iter().map(|it| format!("`{}`", it.name)).collect();
         page += &format!("| `{}` | {told} | {} |\n", kind.name, data.join(", "));
     }
-    expect_test::expect_file!["../../../../docs/events.md"].assert_eq(&page);
+    expect_test::expect_file!["../../../../docs/reference/events.md"].assert_eq(&page);
 }

@@ -1,8 +1,8 @@
 //! Tests that this version can open the data of released ones and continue with it.
 //!
 //! Each folder of `released/` was written by the version in its name. `raft` compares the state
-//! at many entries of its log (`raft/src/checkpoint/released.rs`). Here a whole node starts with
-//! the data. `docs/compatibility.md` explains what to do if this test fails.
+//! at many entries of its log (`raft/src/recovery/checkpoint/released.rs`). Here a whole node starts with
+//! the data. `docs/develop/compatibility.md` explains what to do if this test fails.
 
 mod backup;
 mod folder;
@@ -20,7 +20,7 @@ use reqwest::Method;
 use serde_json::Value;
 
 const HELP: &str =
-    "a program written for a released version would break: see docs/compatibility.md";
+    "a program written for a released version would break: see docs/develop/compatibility.md";
 
 /// Values that were wrong in the answers of a released version and are corrected now: its level,
 /// the route, the field, and the reason why it has another value.

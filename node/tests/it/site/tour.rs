@@ -1,4 +1,4 @@
-//! Runs the commands in `docs/tour.md`, an introduction for new users, as a reader would: with
+//! Runs the commands in `docs/api/tour.md`, an introduction for new users, as a reader would: with
 //! bash, curl and three nodes.
 
 use crate::city::{FOUNDER, FOUNDER_PASSWORD, PATIENCE, TestCity};
@@ -9,7 +9,7 @@ use axum::http::{HeaderMap, Method, StatusCode, Uri, header};
 use expect_test::expect;
 use tokio::process::Command;
 
-const PAGE: &str = include_str!("../../../../docs/tour.md");
+const PAGE: &str = include_str!("../../../../docs/api/tour.md");
 /// Folder whose subfolders have the introduction of each release. Its commands must still work.
 const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../released");
 

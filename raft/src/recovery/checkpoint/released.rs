@@ -3,7 +3,7 @@
 //! Each folder of `released/` contains the state at one entry, and the whole log up to a later one
 //! with every kind of command. `expected.json` describes both states as the released version
 //! computed them, and from level 2 on has hashes of the states between. If a rule decides an old
-//! entry differently, or a record has other bytes, a hash differs. docs/compatibility.md says what
+//! entry differently, or a record has other bytes, a hash differs. docs/develop/compatibility.md says what
 //! to do then.
 
 use super::*;
@@ -19,7 +19,7 @@ use tempfile::TempDir;
 const HELP: &str = "\
 this version decides or stores something otherwise than the released one did, so that nodes of both \
 would differ, and old data would change. Put the old behaviour back. Is the new one meant? Then it \
-begins with a new level, and entries below that level keep the old one. docs/compatibility.md, \
+begins with a new level, and entries below that level keep the old one. docs/develop/compatibility.md, \
 \"When a check fails\", says how.";
 
 /// Unpacked folder of a released version.

@@ -2,7 +2,7 @@
 //!
 //! `released/level-N/stored.txt` lists the names of each release. If a name is removed or changed,
 //! old data cannot be read. A new field must not change the stored bytes while it is unused.
-//! `docs/compatibility.md` explains the rules.
+//! `docs/develop/compatibility.md` explains the rules.
 
 mod renamed;
 mod types;
