@@ -508,6 +508,7 @@ mod tests {
 
     #[test]
     fn documentation_of_codes_is_up_to_date() {
-        expect_test::expect_file!["../../docs/reference/error-codes.md"].assert_eq(&documentation());
+        expect_test::expect_file!["../../docs/reference/error-codes.md"]
+            .assert_eq(&documentation());
     }
 }

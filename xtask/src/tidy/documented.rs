@@ -99,7 +99,10 @@ mod tests {
             ("api/src/codes.rs", "A \"order_unknown\" 404 false\nB \"banned\" 403 false\n"),
             ("docs/reference/error-codes.md", "## `order_unknown`\n"),
         ]);
-        assert_eq!(check(&tree), ["docs/reference/error-codes.md: error code `banned` is not documented"]);
+        assert_eq!(
+            check(&tree),
+            ["docs/reference/error-codes.md: error code `banned` is not documented"]
+        );
     }
 
     #[test]

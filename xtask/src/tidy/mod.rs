@@ -16,6 +16,7 @@ mod module_docs;
 mod names;
 mod openings;
 mod owners;
+mod paths;
 mod places;
 mod sleeps;
 pub(crate) mod source;
@@ -30,7 +31,7 @@ use tree::Tree;
 pub(crate) fn run() -> Result<()> {
     let tree = Tree::read()?;
     let members = Metadata::members_only()?.members();
-    let checks: [(&str, Vec<String>); 15] = [
+    let checks: [(&str, Vec<String>); 16] = [
         ("layers", layers::check(&members)),
         ("cycles", cycles::check(&tree)),
         ("folders", folders::check(&tree)),
@@ -42,6 +43,7 @@ pub(crate) fn run() -> Result<()> {
         ("length", length::check(&tree)),
         ("functions", functions::check(&tree)),
         ("sleeps", sleeps::check(&tree)),
+        ("paths", paths::check(&tree)),
         ("places", places::check(&tree)),
         ("documented", documented::check(&tree)),
         ("stored names", stored::check(&tree)),
