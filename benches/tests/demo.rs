@@ -56,6 +56,21 @@ fn no_order_is_missing_after_leaders_are_killed() {
 }
 
 #[test]
+fn city_with_one_restaurant_completes_orders() {
+    let (data, files) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let sample = include_str!("../../cluster-config/cities/marisol.ndjson");
+    let city = files.path().join("village.ndjson");
+    std::fs::write(&city, sample.lines().next().unwrap()).unwrap();
+    let mut demo = demo(data.path(), &["--minutes", "3", "--city", city.to_str().unwrap()]);
+    let mut said = BufReader::new(demo.stdout.take().unwrap()).lines().map_while(Result::ok);
+    let has_completed = said.any(|line| line.contains("  completed "));
+    kill_process(Pid::from_child(&demo), Signal::INT).unwrap();
+    let rest: Vec<_> = said.collect();
+    let (fine, errors) = finish(demo);
+    assert!(has_completed && fine, "{rest:?} {errors}");
+}
+
+#[test]
 fn ctrl_c_checks_orders_and_stops_all_processes() {
     let data = tempfile::tempdir().unwrap();
     let mut demo = demo(data.path(), &["--minutes", "3"]);

@@ -172,9 +172,7 @@ async fn browse(
     let page: Page<RestaurantSummary> = world.read("browse", person, ask).await?;
     world.figures.browsed(asked.elapsed());
     let mut found = page.data;
-    if found.len() > 1 {
-        found.retain(|restaurant| restaurant.restaurant_id != world.by_hand);
-    }
+    found.retain(|restaurant| Some(restaurant.restaurant_id) != world.by_hand);
     Ok(random.pick(&found).cloned())
 }
 

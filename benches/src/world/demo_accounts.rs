@@ -45,6 +45,8 @@ pub struct DemoRestaurant {
     pub place: RestaurantLocation,
     /// Name of the restaurant.
     pub name: String,
+    /// Whether simulated people order and cook there too, because it is the city's only one.
+    pub is_shared: bool,
 }
 
 /// Accounts for the user.
@@ -72,7 +74,7 @@ pub async fn choose(
     let name = restaurant.summary.name.clone();
     let by_hand = Restaurant { auto_accept: false, ..restaurant };
     hours::put(nodes, operator, vec![hours::around_the_clock(place.id, by_hand)]).await?;
-    Ok(DemoRestaurant { place, name })
+    Ok(DemoRestaurant { place, name, is_shared: among.len() == 1 })
 }
 
 /// Restaurant with the greatest distance to its nearest neighbour. `None` if there is no
@@ -130,6 +132,11 @@ impl DemoAccounts {
             text += &format!("  {:<10} {address:<32} {login}\n", app.name());
         }
         let name = &self.kitchen.name;
+        if self.kitchen.is_shared {
+            return format!(
+                "{text}{name} is the only restaurant, so simulated cooks work there.\n"
+            );
+        }
         text += &format!(
             "Order at {name}: you accept it in the kitchen, and once you are on shift as a \
              courier you carry it.\nEverywhere else the city cooks and carries by itself.\n"

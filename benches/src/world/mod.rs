@@ -82,8 +82,9 @@ pub struct World {
     pub cooks: Vec<Cook>,
     /// Locations of the restaurants.
     pub restaurants: Vec<RestaurantLocation>,
-    /// Restaurant that the user of the demo runs by hand. Simulated people do not use it.
-    pub by_hand: RestaurantId,
+    /// Restaurant that the user of the demo runs by hand. Simulated people do not use it. `None` if
+    /// the city has no other one.
+    pub by_hand: Option<RestaurantId>,
     /// Number of restaurants that are open around the clock only for the demo.
     pub woken: usize,
     /// Restaurants that have staff.

@@ -51,6 +51,7 @@ pub async fn settle(
     let centre = founding.centre;
     let (restaurants, woken) = hours::kitchens_that_cook(&nodes, &operator, centre).await?;
     let kitchen = demo_accounts::choose(&nodes, &operator, &restaurants).await?;
+    let by_hand = (!kitchen.is_shared).then_some(kitchen.place.id);
     let nodes = Arc::new(nodes);
     let customers = sign_up(&nodes, "customer", 1, plan.customers).await?;
     let customers = customers.into_iter().map(|(person, _)| Customer { person }).collect();
@@ -70,9 +71,9 @@ pub async fn settle(
         customers,
         cooks,
         restaurants,
-        by_hand: kitchen.place.id,
+        by_hand,
         woken,
-        staffed: parking_lot::Mutex::new([kitchen.place.id].into()),
+        staffed: parking_lot::Mutex::new(by_hand.into_iter().collect()),
         closing: tokio::sync::watch::Sender::new(false),
     });
     operators::open(&world).await;
