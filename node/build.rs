@@ -1,5 +1,5 @@
 //! Embeds the web apps into `fdnode`: every file of `web/dist`, with compressed copies.
-//! `src/http/apps.rs` includes the generated table of these files.
+//! `src/http/site/apps.rs` includes the generated table of these files.
 //!
 //! `web/dist` is committed, so the build needs neither Node.js nor a network. A hash over all files
 //! becomes a part of their addresses, such as `/assets/0123456789abcdef/customer.js`, so that

@@ -1,7 +1,7 @@
-//! `fdnode`: one node of a city. Contains the HTTP API, the tasks that only the leader runs, and
-//! the data that each node keeps in memory for lists and searches.
+//! `fdnode`: one node of a city. Contains the HTTP API and the backup. The other parts of a node
+//! are the crates `node-*` in the folders beside `src`.
 //!
-//! Begin with `node.rs`, which connects the parts, and `http/mod.rs`, which lists all routes. The
+//! Begin with `node.rs`, which connects the parts, and `http/mod.rs`, which joins all routes. The
 //! handler of a request either proposes a change with `raft::CityHandle::propose` or reads from the
 //! database with `storage`.
 

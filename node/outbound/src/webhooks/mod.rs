@@ -1,7 +1,7 @@
 //! Sends requests to webhooks. Contains the requests' content and signature, and the check whether
 //! their address is allowed.
 //!
-//! `leader/webhooks.rs` decides when they are sent.
+//! `node/leader/src/webhooks.rs` decides when they are sent.
 
 mod guard;
 mod sender;

@@ -29,6 +29,7 @@ const MOVED: &[(&str, &str)] = &[
     ("node::threads", "node_process::threads"),
     ("node::tracking", "node_live::tracking"),
     ("node::vault", "node_people::vault"),
+    ("node::vault::peers", "node::peers"),
     ("node::webhooks", "node_outbound::webhooks"),
     ("raft::compare", "raft::recovery::compare"),
     ("raft::damage", "raft::recovery::damage"),
