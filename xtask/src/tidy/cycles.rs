@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::imports::imports;
+use super::imports::{imports, origin};
 use super::tree::Tree;
 
 /// Lower folders of `node/src/http`, each with all the names of `http` that it may use.
@@ -24,6 +24,7 @@ pub(crate) fn check(tree: &Tree) -> Vec<String> {
         let Some((folder, inside)) = file.path.split_once("/src/") else { continue };
         let module = inside.trim_end_matches(".rs").trim_end_matches("/mod");
         let module: Vec<&str> = module.split('/').collect();
+        let root = tree.get(&format!("{folder}/src/lib.rs"));
         let edges = crates.entry(folder).or_default().entry(module[0]).or_default();
         for import in imports(file, &module) {
             let place = format!("{}:{}", file.path, import.line);
@@ -31,7 +32,12 @@ pub(crate) fn check(tree: &Tree) -> Vec<String> {
                 let (lower, path) = (module[1], import.path.join("::"));
                 violations.push(format!("{place}: `{lower}` may not use `{path}`: move it down"));
             }
-            if let Some(to) = import.path.first().filter(|to| **to != module[0]) {
+            let Some(name) = import.path.first() else {
+                violations.push(format!("{place}: imports the whole crate: name what it needs"));
+                continue;
+            };
+            let to = root.and_then(|root| origin(root, name)).unwrap_or(name);
+            if to != module[0] {
                 edges.entry(to).or_insert(place);
             }
         }
@@ -86,6 +92,18 @@ mod tests {
             (node/live/src/b/mod.rs:1), `c` uses `a` (node/live/src/c/deep.rs:2): pass the part \
             as an argument, or move the shared type down";
         assert_eq!(check(&Tree::of(&files)), [expected]);
+    }
+
+    #[test]
+    fn root_of_a_crate_hides_no_cycle() {
+        for text in ["use crate::Node;", "use crate::Renamed;", "use super::*;"] {
+            let files = [
+                ("node/src/lib.rs", "mod b;\npub use a::Node;\nuse crate::a::{A as Renamed, b};"),
+                ("node/src/a.rs", "use crate::b;"),
+                ("node/src/b.rs", text),
+            ];
+            assert_eq!(check(&Tree::of(&files)).len(), 1, "{text}");
+        }
     }
 
     #[test]

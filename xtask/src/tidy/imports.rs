@@ -28,6 +28,22 @@ pub(super) fn imports<'a>(file: &'a Source, module: &[&'a str]) -> Vec<Import<'a
     found
 }
 
+/// Returns the module from which the root of a crate imports a name. `None` if the name is the
+/// root's own.
+pub(super) fn origin<'a>(root: &'a Source, name: &str) -> Option<&'a str> {
+    if root.code.contains(&format!("mod {name};")) {
+        return None;
+    }
+    words(&root.code, "use").find_map(|at| {
+        let (tree, _) = root.code[at + "use".len()..].split_once(';')?;
+        words(tree, name).next()?;
+        let mut paths = Vec::new();
+        read_paths(tree, Vec::new(), &mut paths);
+        let path = paths.iter().find(|path| path.last() == Some(&name)).or(paths.first())?;
+        path.first().copied()
+    })
+}
+
 /// Returns the names of the `mod name { .. }` blocks around a position, from the outside in.
 fn inline_modules(code: &str, at: usize) -> impl Iterator<Item = &str> {
     words(&code[..at], "mod").filter_map(move |start| {
