@@ -6,6 +6,7 @@ use std::time::SystemTime;
 use anyhow::{Context, Result};
 
 use crate::build::{self, LINTS, OPTIMIZED, Profile};
+use crate::skips::{self, Skip};
 use crate::{compat, peers, prepare, run, simulate, started, testing, tidy, web};
 
 /// `cargo xtask check`: runs all checks that need no build. It never changes the checkout.
@@ -30,9 +31,10 @@ const CLIPPY: &[&str] = &["clippy", "--workspace", "--all-targets"];
 /// Runs `cargo deny`. It checks licences, sources and duplicates of dependencies without a network.
 /// Security advisories need a database that was downloaded before.
 fn deny() -> Result<()> {
+    let skip =
+        |name: &str, why: &str| skips::report(&[Skip { name: name.into(), why: why.into() }]);
     if !run::works(&run::cargo_path(), &["deny", "--version"]) {
-        eprintln!("xtask: skipped `cargo deny`, it is not installed");
-        return Ok(());
+        return skip("cargo deny", "it is not installed");
     }
     let mut args = vec!["deny", "--offline", "check", "bans", "licenses", "sources"];
     let home = std::env::var("CARGO_HOME")
@@ -45,7 +47,7 @@ fn deny() -> Result<()> {
     if fetched {
         args.push("advisories");
     } else {
-        eprintln!("xtask: skipped the advisories, run `cargo deny fetch` once for them");
+        skip("security advisories", "run `cargo deny fetch` once")?;
     }
     run::check(&mut run::cargo(&args))
 }

@@ -6,7 +6,7 @@ use crate::run;
 
 const NO_EXTRACT: &str = "extracts of OpenStreetMap are too large for the repository";
 
-/// Tests that CI cannot run, by the name of their function, each with the reason.
+/// Checks and test functions that CI cannot run, each with the reason.
 const EXPECTED_IN_CI: &[(&str, &str)] = &[
     ("real_extracts_are_converted_to_maps", NO_EXTRACT),
     ("real_extracts_convert_to_restaurants", NO_EXTRACT),
@@ -16,6 +16,8 @@ const EXPECTED_IN_CI: &[(&str, &str)] = &[
         "its tables are not in the repository",
     ),
     ("data_folder_of_this_release_is_written", "it writes a release"),
+    ("cargo deny", "it takes minutes to compile; run it before a release"),
+    ("security advisories", "their database needs the internet"),
 ];
 
 /// Test or check that could not run.
