@@ -2,8 +2,6 @@
 //! search's own rules for typos.
 
 use crate::judge::Question;
-use rand_pcg::Pcg64;
-use rand_pcg::rand_core::{Rng, SeedableRng};
 
 const SEED: u64 = 20_260_317;
 /// Minimum length of a word that gets a typo.
@@ -12,7 +10,7 @@ const TWO_TYPOS: usize = 9;
 const HALF: std::ops::RangeInclusive<usize> = 7..=11;
 
 pub(crate) fn of(questions: &[Question]) -> Vec<Question> {
-    let mut random = Random(Pcg64::seed_from_u64(SEED));
+    let mut random = Random(SEED);
     let mut variants = Vec::new();
     let asks_for_a_dish = |question: &&Question| {
         question.text.is_ascii()
@@ -52,11 +50,15 @@ fn mistyped(text: &str, random: &mut Random) -> String {
     letters.into_iter().collect()
 }
 
-/// Seeded generator. It gives the same numbers on every machine.
-struct Random(Pcg64);
+/// Xorshift generator. It gives the same numbers on every machine. The minimum shares of right
+/// answers hold for the typos of this sequence; other typos give slightly other shares.
+struct Random(u64);
 
 impl Random {
     fn below(&mut self, end: usize) -> usize {
-        (self.0.next_u64() % end as u64) as usize
+        self.0 ^= self.0 << 13;
+        self.0 ^= self.0 >> 7;
+        self.0 ^= self.0 << 17;
+        (self.0 % end as u64) as usize
     }
 }
