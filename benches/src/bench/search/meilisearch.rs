@@ -88,7 +88,7 @@ fn start() -> Result<(TempDir, Process, SocketAddr)> {
     let cache = set("XDG_CACHE_HOME").map(PathBuf::from);
     let cache = cache.or_else(|| Some(PathBuf::from(set("HOME")?).join(".cache")));
     let path = cache.context("neither XDG_CACHE_HOME nor HOME is set")?.join(PROGRAM);
-    ensure!(path.is_file(), "it is not installed: see docs/reference/figures.md");
+    ensure!(path.is_file(), "it is not installed: see docs/develop/benchmarks.md");
     let folder = tempfile::Builder::new().prefix("fd-meilisearch-").tempdir()?;
     // The port is free again when the listener is dropped.
     let address = TcpListener::bind(("127.0.0.1", 0))?.local_addr()?;
