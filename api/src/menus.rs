@@ -70,6 +70,14 @@ pub struct Dish {
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     #[schema(value_type = Vec<choices::Allergen>, example = json!(["gluten", "soybeans"]))]
     pub allergens: BTreeSet<Allergen>,
+    /// Whether the restaurant states that the dish has no allergen. Without this and without
+    /// `allergens`, nothing is stated: the dish may contain any.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_allergens: bool,
+    /// Other allergens that the menu's words name, such as `nuts` for "cashew". Warn of them.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    #[schema(value_type = Vec<choices::Allergen>, example = json!(["nuts"]))]
+    pub named_allergens: BTreeSet<Allergen>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     #[schema(value_type = Vec<choices::Diet>, example = json!(["vegan"]))]
     pub diet: BTreeSet<Diet>,
@@ -141,7 +149,22 @@ pub struct DishOption {
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     #[schema(value_type = Vec<choices::Allergen>, example = json!(["eggs"]))]
     pub allergens: BTreeSet<Allergen>,
-    /// Dish whose stock the option uses, if any.
+    /// Whether the restaurant states that the option has no allergen. Without this and without
+    /// `allergens`, nothing is stated: the option may contain any.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_allergens: bool,
+    /// Whether the allergens are stated. If not, there may be others than those listed. An option
+    /// that stands for a dish has the allergens and the statement of that dish.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub allergens_stated: bool,
+    /// Other allergens that the menu's words name, such as `nuts` for "cashew". Warn of them.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    #[schema(value_type = Vec<choices::Allergen>, example = json!(["nuts"]))]
+    pub named_allergens: BTreeSet<Allergen>,
+    /// Minimum age of the customer; 0 for none.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub min_age: u8,
+    /// Dish whose stock, allergens, age and tax class the option has.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub dish_id: Option<DishId>,
@@ -242,6 +265,10 @@ pub struct DishInput {
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     #[schema(value_type = Vec<choices::Allergen>, example = json!(["gluten", "soybeans"]))]
     pub allergens: BTreeSet<Allergen>,
+    /// States that the dish has no allergen; ignored if `allergens` lists some. An empty list
+    /// alone means "not stated", which passes no allergen filter.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_allergens: bool,
     /// Diets that the dish is suitable for.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     #[schema(value_type = Vec<choices::Diet>, example = json!(["vegan"]))]
@@ -252,7 +279,7 @@ pub struct DishInput {
     /// Whether the dish contains alcohol.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub alcohol: bool,
-    /// Minimum age of the customer; 0 for none.
+    /// Minimum age of the customer; 0 for none, or for 18 if the dish contains alcohol.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[schema(maximum = 99)]
     pub min_age: u8,
@@ -334,7 +361,11 @@ pub struct OptionInput {
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     #[schema(value_type = Vec<choices::Allergen>, example = json!(["eggs"]))]
     pub allergens: BTreeSet<Allergen>,
-    /// `ref` or id of the dish whose stock the option uses, if any.
+    /// States that the option has no allergen; ignored if `allergens` lists some. An empty list
+    /// alone means "not stated", which passes no allergen filter.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_allergens: bool,
+    /// `ref` or id of the dish whose stock, allergens, age and tax class the option has.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "gyoza")]
     pub dish: Option<String>,
@@ -350,6 +381,7 @@ impl Default for OptionInput {
             max_quantity: one(),
             default: false,
             allergens: BTreeSet::new(),
+            no_allergens: false,
             dish: None,
         }
     }
@@ -398,6 +430,9 @@ pub struct DishEdit {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Vec<choices::Allergen>>)]
     pub allergens: Option<BTreeSet<Allergen>>,
+    /// States that the dish has no allergen. To replace a list, also send `"allergens": []`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub no_allergens: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Vec<choices::Diet>>)]
     pub diet: Option<BTreeSet<Diet>>,

@@ -3,7 +3,7 @@
 use crate::choices;
 use crate::orders::{Address, EtaWindow, OrderTiming, Receipt};
 use crate::wire::Time;
-use domain::ids::{AddressId, DishId, OptionId, QuoteId, RestaurantId};
+use domain::ids::{AddressId, DishId, OptionGroupId, OptionId, QuoteId, RestaurantId};
 use domain::order::Fulfilment;
 use domain::pricing::IfUnavailable;
 use serde::{Deserialize, Serialize};
@@ -21,6 +21,11 @@ pub struct BasketLine {
     pub quantity: u32,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub options: Vec<BasketOption>,
+    /// Ids of option groups from which nothing is wanted. Any other group without a chosen option
+    /// gets its default options.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<String>, example = json!([]))]
+    pub none_of: Vec<OptionGroupId>,
     /// Note for the restaurant.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "no onions")]

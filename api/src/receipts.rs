@@ -3,6 +3,7 @@
 use crate::choices;
 use crate::wire::Money;
 use domain::ids::{CouponId, DishId, OptionId, ZoneId};
+use domain::menu::Allergen;
 use domain::pricing::IfUnavailable;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -96,6 +97,17 @@ pub struct ReceiptLine {
     #[serde(default)]
     #[schema(value_type = choices::IfUnavailable)]
     pub if_unavailable: IfUnavailable,
+    /// Allergens that the restaurant declares for the dish and its options.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<choices::Allergen>, example = json!(["eggs"]))]
+    pub allergens: Vec<Allergen>,
+    /// Whether the allergens of the dish and of all its options are stated. If not, there may be
+    /// others than those listed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub allergens_stated: bool,
+    /// Minimum age of the customer; 0 for none.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub min_age: u32,
 }
 
 /// A chosen option.

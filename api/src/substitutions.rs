@@ -54,8 +54,9 @@ pub struct Substitution {
     /// The new line of the receipt; absent if the line would be removed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub instead: Option<ReceiptLine>,
-    /// Allergens that the original dish did not have. Such a substitution is never accepted
-    /// automatically.
+    /// Allergens that the original dish did not declare, and the new one declares or names. Such a
+    /// substitution is never accepted automatically, nor is one without `allergens_stated` or with
+    /// a higher `min_age`.
     #[schema(value_type = Vec<choices::Allergen>, example = json!(["milk"]))]
     pub new_allergens: Vec<Allergen>,
     /// When it was proposed.
@@ -73,6 +74,23 @@ pub struct Reorder {
     pub quote: Quote,
     /// Dishes that have changed since the original order.
     pub changes: Vec<DishChange>,
+    /// Lines of the quote that may contain allergens which the original order did not declare.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub allergen_warnings: Vec<AllergenWarning>,
+}
+
+/// A reordered dish with further allergens, or whose allergens are no longer stated.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct AllergenWarning {
+    #[schema(value_type = String)]
+    pub dish_id: DishId,
+    #[schema(example = "Tonkotsu ramen")]
+    pub title: String,
+    /// Allergens that the menu declares or names now, and the original order did not declare.
+    #[schema(value_type = Vec<choices::Allergen>, example = json!(["milk"]))]
+    pub new_allergens: Vec<Allergen>,
+    /// Whether the allergens of the dish and of all its options are stated now.
+    pub allergens_stated: bool,
 }
 
 /// A dish that has changed since the original order.

@@ -39,6 +39,7 @@ fn proposal(city: &MemoryCity, like: &Order, order_id: OrderId, tip: i64) -> Pro
             .collect(),
         note: Sealed::default(),
         if_unavailable: IfUnavailable::default(),
+        none_of: Vec::new(),
     });
     let payment = &city.payments[&like.payment_id];
     let command = Command::PlaceOrder(Box::new(PlaceOrder {

@@ -52,17 +52,18 @@ macro_rules! since {
 since! {
     Command {
         ONE: FoundCity SignUp RotateSession CloseSession BanAccount UnbanAccount
-            ApproveRestaurant PutMenu EditMenu SignUpCourier ApproveCourier
+            ApproveRestaurant SignUpCourier ApproveCourier
             SetCourierOnline AcceptOrder RejectOrder StartOrder DelayOrder
             ReadyOrder CancelOrder RecordGatewayAnswer RecordGatewayEvent RetryPayment
             TipOrder MakePayout OfferDelivery TakeOffer DeclineOffer DropDelivery
             UnassignDelivery AdvanceDelivery FailDelivery RateOrder TrimFeed ClearDebt
             SetAvailability SetCapacity SetStock PutImage SeenOrder HandOverOrder
-            NoShowOrder ProposeSubstitution AnswerSubstitution RefundOrder MakeClaim AnswerClaim
+            NoShowOrder AnswerSubstitution RefundOrder MakeClaim AnswerClaim
             SettleClaim ReplyRating LogContact AttachProof DirectDelivery;
         TWO: Operate Restore Dispatch Tracking;
         [Own Attempt Access Hours Webhook Notice Moderation Fraud FireDeadline RaiseLevel
-            OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder]
+            OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder
+            PutMenu EditMenu ProposeSubstitution]
     }
     OwnCommand { ONE: CloseAllSessions Export Profile Belongings; [SetPassword Erase] }
     AttemptCommand { [CountWrongPassword SendCode UseCode] }

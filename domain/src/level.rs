@@ -32,8 +32,10 @@ impl Level {
     pub const ONE: Self = Self(1);
     /// Feature level 2. Adds the command that raises the city's feature level.
     pub const TWO: Self = Self(2);
+    /// Feature level 3. It is not released, and takes every new command, field and rule.
+    pub const THREE: Self = Self(3);
     /// The newest level that this program supports.
-    pub const NEWEST: Self = Self::TWO;
+    pub const NEWEST: Self = Self::THREE;
 
     /// Current feature level of the city.
     ///

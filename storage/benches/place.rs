@@ -291,6 +291,7 @@ impl PlaceBench {
                 .collect(),
             note: Sealed::default(),
             if_unavailable: IfUnavailable::Remove,
+            none_of: Vec::new(),
         };
         let sealed = |length: usize| Sealed(vec![b's'; length]);
         let pin = || Some(Pin { digest: Digest([9; 32]), sealed: sealed(35) });

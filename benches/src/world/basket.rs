@@ -29,6 +29,7 @@ pub fn choose(menu: &Menu, minimum: i64, random: &mut Random) -> Option<Vec<Bask
             options,
             note: None,
             if_unavailable: None,
+            none_of: Vec::new(),
         });
     }
     let line = lines.first_mut()?;

@@ -8,6 +8,7 @@ use crate::city::Taxes;
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::{CategoryId, RestaurantId};
+use crate::level::Level;
 use crate::limits::{MENU_CATEGORIES, MENU_DISHES, MENU_GROUPS};
 use crate::outcome::{Changes, Outcome, Stop};
 use crate::rejection::Rejection;
@@ -29,6 +30,12 @@ pub struct EditMenu {
     pub option_groups: Vec<OptionGroup>,
     /// Category for new dishes. Created without a title if it does not exist.
     pub category_id: CategoryId,
+}
+
+impl EditMenu {
+    pub(crate) fn since(&self) -> Level {
+        super::contents::level_of(&self.dishes, &self.option_groups)
+    }
 }
 
 pub(crate) fn edit_menu(

@@ -1,10 +1,12 @@
 //! Menus: categories, dishes and option groups, each a record of its own.
 
 mod check;
+mod contents;
 pub(crate) mod edit;
 mod on_sale;
 pub(crate) mod put;
 
+pub use contents::Contents;
 pub use edit::EditMenu;
 pub use put::PutMenu;
 
@@ -62,8 +64,13 @@ pub struct Dish {
     pub tax_class: Option<String>,
     #[serde(default)]
     pub image: Option<ImageHash>,
+    /// Allergens that the restaurant declares. If there are none, see `no_allergens`.
     #[serde(default)]
     pub allergens: BTreeSet<Allergen>,
+    /// Whether the restaurant states that the dish has no allergen. Without this, an empty list
+    /// means that nothing is stated.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_allergens: bool,
     /// Diets that the dish is suitable for.
     #[serde(default)]
     pub diet: BTreeSet<Diet>,
@@ -122,8 +129,11 @@ pub struct DishOption {
     pub default: bool,
     #[serde(default)]
     pub allergens: BTreeSet<Allergen>,
-    /// The dish of this menu that the option stands for. The option uses that dish's stock, but not
-    /// its price.
+    /// Whether the restaurant states that the option adds no allergen.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_allergens: bool,
+    /// The dish of this menu that the option stands for. The option has that dish's stock,
+    /// allergens, minimum age and tax class, but not its price.
     #[serde(default)]
     pub dish_id: Option<DishId>,
 }

@@ -56,6 +56,7 @@ mod tests {
             max_quantity,
             default: false,
             allergens: BTreeSet::new(),
+            no_allergens: false,
             dish_id: None,
         }
     }

@@ -35,6 +35,10 @@ pub struct PutMenu {
 }
 
 impl PutMenu {
+    pub(crate) fn since(&self) -> Level {
+        super::contents::level_of(&self.dishes, &self.option_groups)
+    }
+
     /// Checks the menu before it is proposed. Returns the rejection, or `None` if it is valid. Does
     /// not check permissions or the restaurant.
     ///

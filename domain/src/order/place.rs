@@ -101,7 +101,8 @@ impl PlaceOrder {
 impl OrderRequest {
     /// Lowest feature level of a command with this request.
     pub(crate) fn since(&self) -> Level {
-        if self.forecast.is_some() { Level::TWO } else { Level::ONE }
+        let own = if self.forecast.is_some() { Level::TWO } else { Level::ONE };
+        self.basket.iter().map(BasketLine::since).fold(own, Level::max)
     }
 
     /// Queue and busy mode of the kitchen, to store in the order. `None` without a forecast, or if

@@ -20,6 +20,7 @@ use crate::stock::StockTarget;
 use crate::stock::hold::{MissingStock, StockReservation, portions, reserve};
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// A checked and priced basket with its reservations. The price excludes the tip.
@@ -230,7 +231,8 @@ fn is_on_menu(dish: &Dish) -> bool {
     !dish.archived && !dish.hidden
 }
 
-/// Loads the dishes that the basket names, and their option groups.
+/// Loads the dishes that the basket names, their option groups, and the dishes that chosen or
+/// preselected options stand for.
 pub(crate) fn on_sale(
     city: &impl View,
     restaurant_id: crate::ids::RestaurantId,
@@ -253,6 +255,13 @@ pub(crate) fn on_sale(
             }
         }
         found.dishes.insert(line.dish_id, dish);
+    }
+    let chosen = basket.iter().take(BASKET_LINES).flat_map(|line| &line.options);
+    let chosen: BTreeSet<_> = chosen.map(|option| option.option_id).collect();
+    let options = found.groups.values().flat_map(|group| &group.options);
+    for id in options.filter(|it| it.default || chosen.contains(&it.id)).filter_map(|it| it.dish_id)
+    {
+        found.dishes.extend(city.dish(restaurant_id, id)?.map(|dish| (id, dish)));
     }
     Ok(found)
 }

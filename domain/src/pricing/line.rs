@@ -4,11 +4,11 @@ use super::rounding::bounded;
 use super::{BasketLine, OnSale, ReceiptLine, ReceiptOption, Terms};
 use crate::city::STANDARD;
 use crate::ids::OptionId;
-use crate::limits::{LINE_OPTIONS, LINE_QUANTITY};
-use crate::menu::{Allergen, Dish, DishOption, LocalizedText, OptionGroup};
+use crate::level::Level;
+use crate::limits::{DISH_GROUPS, LINE_OPTIONS, LINE_QUANTITY};
+use crate::menu::{Contents, Dish, DishOption, LocalizedText, OptionGroup};
 use crate::money::Money;
 use crate::rejection::BasketProblem;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Price of the line without discount and tax.
@@ -35,7 +35,7 @@ pub(super) fn price_line(
     }
     let total =
         bounded(unit.checked_mul(wanted.quantity.into())).ok_or(BasketProblem::AmountTooLarge)?;
-    let allergens = allergens(&options, dish, on_sale);
+    let contents = contents(&options, dish, on_sale, terms.level);
     // A removed tax class is treated as standard, and the receipt shows that.
     let class = dish.tax_class.as_ref().filter(|class| terms.taxes.classes.contains_key(*class));
     Ok(ReceiptLine {
@@ -51,17 +51,23 @@ pub(super) fn price_line(
         tax: Money::ZERO,
         note: wanted.note.clone(),
         if_unavailable: wanted.if_unavailable,
-        allergens,
-        min_age: dish.min_age,
+        allergens: contents.allergens,
+        allergens_stated: contents.is_stated,
+        min_age: contents.min_age,
     })
 }
 
-/// Allergens of a dish and of its chosen options.
-fn allergens(options: &[ReceiptOption], dish: &Dish, on_sale: &OnSale) -> BTreeSet<Allergen> {
-    let is_chosen = |id| options.iter().any(|chosen| chosen.option_id == id);
-    let all = groups(dish, on_sale).flat_map(|group| &group.options);
-    let chosen = all.filter(|option| is_chosen(option.id)).flat_map(|option| &option.allergens);
-    dish.allergens.iter().chain(chosen).copied().collect()
+/// Allergens and minimum age of a dish with its chosen options.
+fn contents(options: &[ReceiptOption], dish: &Dish, on_sale: &OnSale, level: Level) -> Contents {
+    let is_chosen = |it: &&DishOption| options.iter().any(|chosen| chosen.option_id == it.id);
+    let chosen = groups(dish, on_sale).flat_map(|group| &group.options).filter(is_chosen);
+    if level < Level::THREE {
+        let all = dish.allergens.iter().chain(chosen.flat_map(|option| &option.allergens));
+        let allergens = all.copied().collect();
+        return Contents { allergens, is_stated: false, min_age: dish.min_age };
+    }
+    let dish_of = |option: &DishOption| on_sale.dishes.get(&option.dish_id?).map(Arc::as_ref);
+    chosen.map(|option| option.contents(dish_of(option))).fold(dish.contents(), Contents::with)
 }
 
 /// An option group with the chosen options.
@@ -79,7 +85,7 @@ fn choose(
     on_sale: &OnSale,
     terms: &Terms<'_>,
 ) -> Result<Vec<ReceiptOption>, BasketProblem> {
-    if wanted.options.len() > LINE_OPTIONS {
+    if wanted.options.len() > LINE_OPTIONS || wanted.none_of.len() > DISH_GROUPS {
         return Err(BasketProblem::OptionCount);
     }
     let mut answers: Vec<ChosenOptions<'_>> = groups(dish, on_sale)
@@ -100,8 +106,14 @@ fn choose(
         }
         answered.add(option, want.quantity, terms, &mut chosen);
     }
+    for refused in &wanted.none_of {
+        let answered = answers.iter().find(|answered| answered.group.id == *refused);
+        if !answered.ok_or(BasketProblem::OptionUnknown)?.chosen.is_empty() {
+            return Err(BasketProblem::OptionCount);
+        }
+    }
     for answered in &mut answers {
-        if answered.chosen.is_empty() {
+        if answered.chosen.is_empty() && !wanted.none_of.contains(&answered.group.id) {
             for option in answered.group.options.iter().filter(|option| option.default) {
                 answered.add(option, 1, terms, &mut chosen);
             }

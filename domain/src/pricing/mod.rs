@@ -38,6 +38,16 @@ pub struct BasketLine {
     /// The customer's preference in case the item is missing.
     #[serde(default)]
     pub if_unavailable: IfUnavailable,
+    /// Option groups from which the customer wants nothing, not even the preselected options.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub none_of: Vec<OptionGroupId>,
+}
+
+impl BasketLine {
+    /// Lowest feature level of a command with this line.
+    pub(crate) fn since(&self) -> Level {
+        if self.none_of.is_empty() { Level::ONE } else { Level::THREE }
+    }
 }
 
 /// The customer's preference for a missing item if they do not answer.
@@ -147,6 +157,9 @@ pub struct ReceiptLine {
     pub if_unavailable: IfUnavailable,
     #[serde(default)]
     pub allergens: BTreeSet<Allergen>,
+    /// Whether the allergens of the dish and of all its chosen options are stated.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub allergens_stated: bool,
     /// Minimum age of the customer in years.
     #[serde(default)]
     pub min_age: u8,
@@ -171,9 +184,9 @@ pub struct ReceiptOption {
 /// The part of the menu that a basket needs.
 #[derive(Clone, Debug, Default)]
 pub struct OnSale {
-    /// Dishes of the basket, including archived and hidden ones.
+    /// Dishes of the basket and those that its options stand for, also archived and hidden ones.
     pub dishes: BTreeMap<DishId, Arc<Dish>>,
-    /// All option groups of these dishes.
+    /// All option groups of the basket's dishes.
     pub groups: BTreeMap<OptionGroupId, Arc<OptionGroup>>,
 }
 

@@ -34,6 +34,7 @@ impl Script {
                     restaurant_id,
                     line: line.unwrap_or(0),
                     instead: self.instead(words),
+                    named_allergens: words.get("names").and_then(allergen).into_iter().collect(),
                 };
                 ("r1", Command::ProposeSubstitution(Box::new(wish)))
             }
@@ -148,17 +149,15 @@ impl Script {
     }
 
     fn with_allergens(&mut self, words: &ScriptLine<'_>) -> EditMenu {
-        let found = [("Milk", Allergen::Milk), ("Nuts", Allergen::Nuts), ("Fish", Allergen::Fish)];
-        let of = |text: &str| found.iter().find(|(name, _)| *name == text).map(|(_, it)| *it);
         let plain = self.menu(words.subject, &[]);
         let mut dishes = Vec::new();
         for pair in &words.list {
-            let (name, allergen) = pair.split_once(' ').unwrap_or((pair, ""));
+            let (name, stated) = pair.split_once(' ').unwrap_or((pair, ""));
             let dish_id = self.dish_id(name);
             let mut dish = plain.dishes.iter().find(|dish| dish.id == dish_id).cloned();
             let dish = dish.take().unwrap_or_else(|| words.wrong("dish"));
-            let allergens = of(allergen).into_iter().collect();
-            dishes.push(crate::menu::Dish { allergens, ..dish });
+            let allergens = allergen(stated).into_iter().collect();
+            dishes.push(crate::menu::Dish { allergens, no_allergens: stated == "none", ..dish });
         }
         let category_id = self.category_id("all");
         let option_groups = plain.option_groups;
@@ -230,4 +229,9 @@ fn fault(words: &ScriptLine<'_>) -> Fault {
         ("courier", Fault::Courier),
     ];
     words.choose(&faults).unwrap_or(Fault::Platform)
+}
+
+fn allergen(name: &str) -> Option<Allergen> {
+    let known = [("Milk", Allergen::Milk), ("Nuts", Allergen::Nuts), ("Fish", Allergen::Fish)];
+    known.into_iter().find(|(known, _)| *known == name).map(|(_, allergen)| allergen)
 }

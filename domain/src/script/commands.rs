@@ -345,6 +345,7 @@ impl Script {
                 max_quantity: 1,
                 default: false,
                 allergens: BTreeSet::new(),
+                no_allergens: false,
                 dish_id: None,
             }],
             archived: false,
@@ -362,6 +363,7 @@ impl Script {
                 tax_class: None,
                 image: None,
                 allergens: BTreeSet::new(),
+                no_allergens: false,
                 diet: BTreeSet::new(),
                 calories: None,
                 alcohol: false,
@@ -406,6 +408,7 @@ impl Script {
                 options,
                 note: sealed(""),
                 if_unavailable: super::after_order::preference(words),
+                none_of: Vec::new(),
             });
         }
         basket

@@ -84,6 +84,7 @@ impl Script {
             max_quantity: 3,
             default: false,
             allergens: BTreeSet::new(),
+            no_allergens: false,
             dish_id: Some(dish_id),
         };
         let (gyoza, tea) = (self.dish_id("gyoza"), self.dish_id("tea"));

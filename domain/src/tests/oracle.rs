@@ -347,6 +347,7 @@ impl PriceCase {
             options,
             note: Sealed::default(),
             if_unavailable: Default::default(),
+            none_of: Vec::new(),
         }
     }
 
@@ -376,6 +377,7 @@ impl PriceCase {
             max_quantity: 99,
             default: *default,
             allergens: BTreeSet::new(),
+            no_allergens: false,
             dish_id: None,
         };
         let group = OptionGroup {
@@ -443,6 +445,7 @@ pub(super) fn dish(place: usize) -> Dish {
         tax_class: None,
         image: None,
         allergens: BTreeSet::new(),
+        no_allergens: false,
         diet: BTreeSet::new(),
         calories: None,
         alcohol: false,

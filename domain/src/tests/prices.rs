@@ -45,6 +45,7 @@ fn shop(prices: &[i64], options: &[i64]) -> PriceSetup {
         max_quantity: 2,
         default: false,
         allergens: BTreeSet::new(),
+        no_allergens: false,
         dish_id: None,
     };
     let dish = |(place, price): (usize, &i64)| Dish {
@@ -93,6 +94,7 @@ fn wanted(lines: &[TestLine<'_>]) -> Vec<BasketLine> {
             .collect(),
         note: Sealed::default(),
         if_unavailable: IfUnavailable::default(),
+        none_of: Vec::new(),
     };
     lines.iter().map(line).collect()
 }

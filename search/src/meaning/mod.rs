@@ -8,6 +8,7 @@
 //!
 //! All functions here are pure. They use data that is read once, and do not depend on the index.
 
+mod allergens;
 mod amount;
 mod concept;
 mod data;
@@ -21,6 +22,7 @@ mod say;
 mod tokens;
 mod understand;
 
+pub use allergens::{allergens_named_by_dish, allergens_named_by_option};
 pub use concept::{Concept, Concepts};
 pub use data::Kind;
 pub use describe::{concepts_of, concepts_of_restaurant, diet_in_words};

@@ -1,6 +1,6 @@
 //! Answers substitution proposals, by the customer or by default.
 
-use super::{ProposalAnswer, Substitution, SubstitutionAnswer};
+use super::{ItemChange, ProposalAnswer, Substitution, SubstitutionAnswer};
 use crate::account::OperatorRole;
 use crate::authority::{is_operator, person};
 use crate::coupon::CouponHold;
@@ -8,6 +8,7 @@ use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::OrderId;
+use crate::level::Level;
 use crate::money::Money;
 use crate::order::cancel::situation;
 use crate::order::case::OrderCase;
@@ -76,17 +77,24 @@ pub(crate) fn end_unanswered_proposal(
     let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::NotDue)?;
     let open = case.order().substitution.as_deref();
     let open = open.filter(|open| open.answer_by == deadline.due_at).ok_or(Rejection::NotDue)?;
-    let answer = preference(&case.order().receipt, open);
+    let answer = preference(&case.order().receipt, open, stamp.level);
     case.answer(city, answer)?;
     Ok(case.yes())
 }
 
-/// The customer's preference for the item. A substitute with new allergens is never accepted by
-/// default.
-fn preference(receipt: &Receipt, open: &Substitution) -> SubstitutionAnswer {
+/// The customer's preference for the item. A substitute is never accepted by default if it has new
+/// allergens, if its allergens are not stated, or if it needs a higher age.
+fn preference(receipt: &Receipt, open: &Substitution, level: Level) -> SubstitutionAnswer {
     let line = usize::try_from(open.line).ok().and_then(|place| receipt.lines.get(place));
+    let needs_answer = match (&open.instead, &open.priced, line) {
+        (ItemChange::Replace(_), Some(new), Some(old)) if level >= Level::THREE => {
+            !new.allergens_stated || new.min_age > old.min_age
+        }
+        _ => false,
+    };
+    let is_safe = open.new_allergens.is_empty() && !needs_answer;
     match line.map(|line| line.if_unavailable).unwrap_or_default() {
-        IfUnavailable::Substitute if open.new_allergens.is_empty() => SubstitutionAnswer::Accept,
+        IfUnavailable::Substitute if is_safe => SubstitutionAnswer::Accept,
         IfUnavailable::Substitute | IfUnavailable::Remove => SubstitutionAnswer::CancelLine,
         IfUnavailable::CancelOrder => SubstitutionAnswer::CancelOrder,
     }

@@ -8,6 +8,7 @@ use crate::event::Event;
 use crate::field;
 use crate::ids::{OrderId, RestaurantId};
 use crate::level::Level;
+use crate::menu::Allergen;
 use crate::order::case::OrderCase;
 use crate::order::kitchen::order_of_kitchen;
 use crate::order::sale::on_sale;
@@ -30,6 +31,19 @@ pub struct ProposeSubstitution {
     /// Position of the item on the receipt, from 0.
     pub line: u32,
     pub instead: ItemChange,
+    /// Allergens that the menu's words name for the substitute, whatever the restaurant declares.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub named_allergens: BTreeSet<Allergen>,
+}
+
+impl ProposeSubstitution {
+    pub(crate) fn since(&self) -> Level {
+        match &self.instead {
+            _ if !self.named_allergens.is_empty() => Level::THREE,
+            ItemChange::Replace(line) => line.since(),
+            ItemChange::Remove | ItemChange::Fewer { .. } => Level::ONE,
+        }
+    }
 }
 
 pub(crate) fn propose_substitution(
@@ -38,7 +52,7 @@ pub(crate) fn propose_substitution(
     actor: &Actor,
     command: ProposeSubstitution,
 ) -> Result<Outcome, Stop> {
-    let ProposeSubstitution { order_id, restaurant_id, line, instead } = command;
+    let ProposeSubstitution { order_id, restaurant_id, line, instead, named_allergens } = command;
     let mut case = order_of_kitchen(city, stamp, actor, restaurant_id, order_id)?;
     let status = case.order().status;
     match status {
@@ -68,7 +82,7 @@ pub(crate) fn propose_substitution(
         case.change_stock(city, hold.target, |stock| stock.reserve(hold.quantity))?;
     }
     let answer_by = case.at().plus_ms(case.rules().substitution_ms);
-    let new_allergens = new_allergens(case.order(), line, priced.as_ref());
+    let new_allergens = new_allergens(case.order(), line, priced.as_ref(), &named_allergens);
     let proposed_at = case.at();
     let open = Substitution { line, instead, priced, new_allergens, holds, proposed_at, answer_by };
     case.order_mut().substitution = Some(Box::new(open));
@@ -170,11 +184,10 @@ fn new_allergens(
     order: &Order,
     line: u32,
     priced: Option<&ReceiptLine>,
-) -> BTreeSet<crate::menu::Allergen> {
+    named: &BTreeSet<Allergen>,
+) -> BTreeSet<Allergen> {
     match (line_of(&order.receipt, line), priced) {
-        (Some(before), Some(priced)) => {
-            priced.allergens.difference(&before.allergens).copied().collect()
-        }
+        (Some(before), Some(priced)) => &(&priced.allergens | named) - &before.allergens,
         (None, _) | (Some(_), None) => BTreeSet::new(),
     }
 }

@@ -103,6 +103,7 @@ impl MenuIds {
             prices,
             tax_class: dish.tax_class,
             image: dish.image.map(|hash| image(&hash, &format!("{at}/image"))).transpose()?,
+            no_allergens: dish.no_allergens && dish.allergens.is_empty(),
             allergens: dish.allergens,
             diet: dish.diet,
             calories: dish.calories,
@@ -154,6 +155,7 @@ impl MenuIds {
             price: Money(option.price),
             max_quantity: option.max_quantity,
             default: option.default,
+            no_allergens: option.no_allergens && option.allergens.is_empty(),
             allergens: option.allergens,
             dish_id: option.dish.map(|name| self.dish_id(&name)),
         })
@@ -177,6 +179,7 @@ pub(super) fn dish_again(dish: &Dish) -> shape::DishInput {
         tax_class: dish.tax_class.clone(),
         image: dish.image.map(|hash| hash.to_string()),
         allergens: dish.allergens.clone(),
+        no_allergens: dish.no_allergens,
         diet: dish.diet.clone(),
         calories: dish.calories,
         alcohol: dish.alcohol,
@@ -210,6 +213,7 @@ pub(super) fn option_again(option: &DishOption) -> shape::OptionInput {
         max_quantity: option.max_quantity,
         default: option.default,
         allergens: option.allergens.clone(),
+        no_allergens: option.no_allergens,
         dish: option.dish_id.map(|id| id.to_string()),
     }
 }

@@ -4,12 +4,13 @@ use api::images::Picture;
 use api::menus as shape;
 use api::restaurants::Hours;
 use axum::http::{HeaderMap, header};
-use domain::ids::OptionGroupId;
+use domain::ids::{DishId, OptionGroupId};
 use domain::menu::{Category, ContextPrice, Dish, DishOption, LocalizedText, OptionGroup};
 use domain::stock::{Stock, StockTarget, Supply};
 use domain::time::Timestamp;
 use node_derived::lists::cards::shown;
 use node_process::facts::CityFacts;
+use search::meaning::{allergens_named_by_dish, allergens_named_by_option};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -124,12 +125,13 @@ impl MenuView<'_> {
             windows: category.windows.as_ref().map(Hours::of),
         };
         let groups = graph.option_groups.iter().filter(|group| !group.archived);
+        let by_id = graph.dishes.iter().map(|dish| (dish.id, dish.as_ref())).collect();
         shape::Menu {
             restaurant_id: graph.menu.restaurant_id,
             version: graph.menu.version,
             categories: graph.menu.categories.iter().map(category).collect(),
             dishes,
-            option_groups: groups.map(|group| self.group(group)).collect(),
+            option_groups: groups.map(|group| self.group(group, &by_id)).collect(),
         }
     }
 
@@ -170,6 +172,7 @@ impl MenuView<'_> {
         let stock = self.stock(StockTarget::Dish(dish.id));
         let sold_now = dish.is_sold_at(self.at, &self.facts.time_zone)
             && !dish.option_group_ids.iter().any(|id| sold_out.contains(id));
+        let contents = dish.contents();
         shape::Dish {
             dish_id: dish.id,
             own_ref: dish.own_ref.clone(),
@@ -179,11 +182,13 @@ impl MenuView<'_> {
             prices_by: dish.prices.iter().map(price).collect(),
             tax_class: dish.tax_class.clone(),
             image: dish.image.map(Picture::of),
-            allergens: dish.allergens.clone(),
+            no_allergens: contents.has_no_allergens(),
+            named_allergens: &allergens_named_by_dish(dish) - &contents.allergens,
+            allergens: contents.allergens,
             diet: dish.diet.clone(),
             calories: dish.calories,
             alcohol: dish.alcohol,
-            min_age: dish.min_age,
+            min_age: contents.min_age,
             windows: dish.windows.as_ref().map(Hours::of),
             available_now: sold_now && !dish.hidden && is_there(&stock),
             stock,
@@ -192,17 +197,28 @@ impl MenuView<'_> {
         }
     }
 
-    fn group(&self, group: &OptionGroup) -> shape::OptionGroup {
-        let option = |option: &DishOption| shape::DishOption {
+    /// Converts an option to its form in the API. `dish` is the one that it stands for.
+    fn option(&self, option: &DishOption, dish: Option<&Dish>) -> shape::DishOption {
+        let contents = option.contents(dish);
+        shape::DishOption {
             option_id: option.id,
             title: self.words(&option.title),
             price: self.facts.money(option.price),
             max_quantity: option.max_quantity,
             default: option.default,
-            allergens: option.allergens.clone(),
+            no_allergens: contents.has_no_allergens(),
+            allergens_stated: contents.is_stated,
+            named_allergens: &allergens_named_by_option(option, dish) - &contents.allergens,
+            min_age: contents.min_age,
+            allergens: contents.allergens,
             dish_id: option.dish_id,
             stock: self.stock_of_option(option),
-        };
+        }
+    }
+
+    fn group(&self, group: &OptionGroup, dishes: &BTreeMap<DishId, &Dish>) -> shape::OptionGroup {
+        let option =
+            |it: &DishOption| self.option(it, it.dish_id.and_then(|id| dishes.get(&id).copied()));
         let hidden = |option: &DishOption| self.is_hidden(StockTarget::Option(option.id));
         let shown =
             group.options.iter().filter(|it| self.reader == MenuAudience::Staff || !hidden(it));

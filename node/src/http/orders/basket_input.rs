@@ -91,6 +91,7 @@ pub(super) fn lines(
                 words => vault.seal(customer, words)?,
             },
             if_unavailable: line.if_unavailable.unwrap_or_default(),
+            none_of: line.none_of,
         });
     }
     Ok(lines)

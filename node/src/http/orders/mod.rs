@@ -4,9 +4,11 @@ mod basket_input;
 pub(crate) mod claims;
 pub(crate) mod endings;
 mod kitchen;
+mod menu_line;
 mod quotes;
 mod ratings;
 pub(crate) mod render;
+mod reorder;
 pub(super) mod routes;
 mod substitutions;
 

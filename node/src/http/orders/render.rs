@@ -183,6 +183,9 @@ fn receipt_line(facts: &CityFacts, line: &domain::pricing::ReceiptLine) -> order
         tax: facts.money(line.tax),
         note: None,
         if_unavailable: line.if_unavailable,
+        allergens: line.allergens.iter().copied().collect(),
+        allergens_stated: line.allergens_stated,
+        min_age: line.min_age.into(),
     }
 }
 

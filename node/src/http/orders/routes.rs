@@ -1,6 +1,6 @@
 //! Lists the routes for orders, from the quote to claims and ratings.
 
-use super::{claims, endings, kitchen, quotes, ratings, substitutions};
+use super::{claims, endings, kitchen, quotes, ratings, reorder, substitutions};
 use crate::http::orders;
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
@@ -20,7 +20,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(orders::show))
             .routes(routes!(orders::list))
             .routes(routes!(endings::cancel))
-            .routes(routes!(endings::reorder))
+            .routes(routes!(reorder::reorder))
             .routes(routes!(substitutions::answer))
             .routes(routes!(substitutions::propose))
             .routes(routes!(substitutions::seen))

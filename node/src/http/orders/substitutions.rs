@@ -2,6 +2,7 @@
 //! alerts were seen.
 
 use super::basket_input::lines;
+use super::menu_line::MenuLine;
 use super::render::{self, OrderAudience};
 use super::visible;
 use crate::http::request::auth::{OrderKeys, Person, Staff};
@@ -17,13 +18,14 @@ use api::substitutions as shape;
 use api::wire::Confirmation;
 use axum::extract::{Path, State};
 use axum::response::IntoResponse;
-use domain::Command;
 use domain::ids::OrderId;
 use domain::order::{
     AnswerSubstitution, ItemChange, ProposeSubstitution, SeenOrder, SubstitutionAnswer,
 };
+use domain::{Command, Level};
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Propose to a customer to replace or remove a sold-out dish
@@ -56,7 +58,17 @@ pub(super) async fn propose(
         }
     };
     let restaurant_id = staff.restaurant_id;
-    let wish = ProposeSubstitution { order_id, restaurant_id, line: body.line, instead };
+    let mut named_allergens = BTreeSet::new();
+    if let ItemChange::Replace(line) = &instead {
+        let view = reads.newest().await?.view;
+        if view.level()?.is_some_and(|raised| raised.level >= Level::THREE)
+            && let Some(on_menu) = MenuLine::read(&view, restaurant_id, line.dish_id)?
+        {
+            named_allergens = on_menu.named_allergens(&view, line)?;
+        }
+    }
+    let line = body.line;
+    let wish = ProposeSubstitution { order_id, restaurant_id, line, instead, named_allergens };
     let command = Command::ProposeSubstitution(Box::new(wish));
     let done = log.propose(staff.caller.actor(), command).await?;
     let view = reads.after_write(done.index).await?.view;

@@ -6,6 +6,7 @@
 
 mod backup;
 mod folder;
+mod level_three;
 mod level_two;
 mod logins;
 mod people;

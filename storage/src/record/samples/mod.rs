@@ -280,6 +280,7 @@ pub(crate) fn dish() -> Dish {
         tax_class: Some("food".to_owned()),
         image: Some(picture()),
         allergens: [Allergen::Gluten, Allergen::Eggs].into(),
+        no_allergens: false,
         diet: [Diet::Halal].into(),
         calories: Some(780),
         alcohol: true,
@@ -306,6 +307,7 @@ pub(crate) fn option_group() -> OptionGroup {
             price: Money(100),
             max_quantity: 2,
             default: true,
+            no_allergens: false,
             allergens: [Allergen::Eggs].into(),
             dish_id: Some(DishId(id(b'e'))),
         }],
@@ -336,6 +338,7 @@ fn receipt() -> Receipt {
             note: Sealed(b"hot".to_vec()),
             if_unavailable: IfUnavailable::Substitute,
             allergens: [Allergen::Eggs].into(),
+            allergens_stated: false,
             min_age: 18,
         }],
         dishes: Money(2_700),
@@ -380,6 +383,7 @@ fn basket_line() -> BasketLine {
         options: vec![BasketOption { option_id: OptionId(id(b'o')), quantity: 1 }],
         note: Sealed(b"hot".to_vec()),
         if_unavailable: IfUnavailable::Substitute,
+        none_of: Vec::new(),
     }
 }
 

@@ -258,6 +258,7 @@ impl MenuMerger {
             tax_class: None,
             image: None,
             allergens: BTreeSet::new(),
+            no_allergens: false,
             diet: BTreeSet::new(),
             calories: None,
             alcohol: false,

@@ -156,6 +156,7 @@ impl GroupMerger {
                     max_quantity: 1,
                     default: false,
                     allergens: BTreeSet::new(),
+                    no_allergens: false,
                     dish_id: None,
                 }),
             }

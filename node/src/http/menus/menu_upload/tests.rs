@@ -26,6 +26,7 @@ pub(super) fn dish(own_ref: &str, price: i64) -> Dish {
         tax_class: None,
         image: None,
         allergens: BTreeSet::new(),
+        no_allergens: false,
         diet: BTreeSet::new(),
         calories: None,
         alcohol: false,

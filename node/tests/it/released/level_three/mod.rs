@@ -1,0 +1,15 @@
+//! Commands, fields and rules that began with level 3, by subject.
+
+mod keys;
+mod menus;
+mod money;
+mod payments;
+
+use super::scene::Scene;
+
+pub(super) fn tell(scene: &mut Scene<'_>) {
+    menus::tell(scene);
+    money::tell(scene);
+    payments::tell(scene);
+    keys::tell(scene);
+}
