@@ -28,6 +28,8 @@ pub const UPLOAD_BYTES: usize = 8 << 20;
 const PIXELS: u64 = 25_000_000;
 /// Maximum width and height of an uploaded picture, in pixels.
 const SIDE: u32 = 16_384;
+/// Maximum width and height of a stored picture, in pixels.
+const STORED_SIDE: u32 = 1_280;
 /// Maximum memory for decoding one picture, in bytes.
 const UNPACKED_BYTES: u64 = 160 << 20;
 /// Maximum number of pictures that are decoded at the same time.
@@ -245,8 +247,11 @@ fn refusal(error: ImageError) -> PictureError {
 }
 
 /// Scales a picture to all widths, from narrow to wide. Each is made from the next wider one, and
-/// none is wider than the original.
-fn widths(picture: DynamicImage) -> Vec<RgbImage> {
+/// none is wider than the original or higher than [`STORED_SIDE`].
+fn widths(mut picture: DynamicImage) -> Vec<RgbImage> {
+    if picture.height() > STORED_SIDE {
+        picture = picture.resize(STORED_SIDE, STORED_SIDE, FilterType::CatmullRom);
+    }
     let mut made: Vec<RgbImage> = Vec::with_capacity(api::images::WIDTHS.len());
     let own = picture.width();
     let mut wanted: Vec<u32> = api::images::WIDTHS.into_iter().filter(|w| *w < own).collect();

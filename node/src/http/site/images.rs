@@ -76,9 +76,9 @@ impl From<PictureError> for ApiError {
 /// Upload a picture for a menu, a restaurant or a claim
 ///
 /// JPEG, PNG or WebP in the body, up to 8 MiB and 25 million pixels. It is turned upright, its
-/// metadata is removed, and it is stored in widths of 320, 640 and 1280 pixels. The same picture
-/// gets the same name. A private picture belongs to a claim and is shown only to the people
-/// involved, never under `/img`. Upload a proof of delivery with `POST
+/// metadata is removed, and it is stored in widths of 320, 640 and 1280 pixels, at most 1280
+/// high. The same picture gets the same name. A private picture belongs to a claim and is shown
+/// only to the people involved, never under `/img`. Upload a proof of delivery with `POST
 /// /v1/delivery/{id}/order/{order_id}/proof` instead.
 #[utoipa::path(post, path = "/images", tag = "images", security(("bearer" = [])),
     params(("private" = Option<bool>, Query,

@@ -346,3 +346,25 @@ async fn pictures_are_the_same_on_every_node_and_private_ones_need_permission() 
     }
     city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn stored_picture_is_bounded_on_its_longer_side() {
+    let city = TestCity::start().await;
+    let founder = city.founder().await;
+    let api = city.by(1, &founder);
+    // The first has the shape of 1500 x 16000, with fewer pixels to decode.
+    let cases = [
+        ((375, 4_000), (120, 1_280)),
+        ((1, 16_000), (1, 1_280)),
+        ((16_000, 25), (1_280, 2)),
+        ((400, 1_600), (320, 1_280)),
+        ((100, 1_280), (100, 1_280)),
+    ];
+    for ((width, height), stored) in cases {
+        let picture = upload(&api, "", "image/jpeg", jpeg(width, height)).await.ok(201);
+        let path = format!("/v1/images/{}", picture["hash"].as_str().unwrap());
+        let file = image::load_from_memory(&api.get(&path).await.body).unwrap();
+        assert_eq!((file.width(), file.height()), stored, "{width} x {height}");
+    }
+    city.end().await;
+}
