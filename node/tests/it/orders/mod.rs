@@ -2,6 +2,7 @@
 
 pub(crate) mod after_order;
 mod arrival_times;
+mod contents;
 mod pickup;
 mod prices;
 mod regressions;
