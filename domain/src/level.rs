@@ -70,6 +70,16 @@ pub struct CityLevel {
     pub level: Level,
     /// Log index of the entry that raised the level last.
     pub revision: u64,
+    /// Log index of the entry that raised the level to 2. `None` until it is raised again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub two_since: Option<u64>,
+}
+
+impl CityLevel {
+    /// Log index of the entry that raised the level to 2.
+    pub fn reached_two_at(&self) -> u64 {
+        self.two_since.unwrap_or(self.revision)
+    }
 }
 
 /// Raises the level of the city by one. It can never be lowered, because older programs cannot read
@@ -99,7 +109,12 @@ pub(crate) fn raise_level(
     }
     // `Command::since` has rejected commands that raise it by more than one.
     let mut changes = Changes::new(stamp);
-    changes.write(Write::Level(Arc::new(CityLevel { level: to, revision: stamp.index })));
+    let two_since = city.level()?.map(|before| before.reached_two_at());
+    changes.write(Write::Level(Arc::new(CityLevel {
+        level: to,
+        revision: stamp.index,
+        two_since,
+    })));
     Ok(changes.yes())
 }
 
@@ -131,6 +146,7 @@ mod tests {
         assert_eq!(raise(&mut city, Actor::System, 1), repeat);
         assert_eq!(raise(&mut city, Actor::System, 3), Verdict::Yes { changed: true, index: 6 });
         assert_eq!(Level::of(&city).unwrap(), Level(3));
+        assert_eq!(city.level.as_ref().unwrap().reached_two_at(), 3);
     }
 
     #[test]

@@ -73,7 +73,8 @@ pub struct MemoryCity {
 impl MemoryCity {
     /// Creates an empty city at this feature level.
     pub fn of_level(level: Level) -> Self {
-        let raised = (level > Level::ONE).then(|| Arc::new(CityLevel { level, revision: 0 }));
+        let raised = (level > Level::ONE)
+            .then(|| Arc::new(CityLevel { level, revision: 0, two_since: None }));
         Self { level: raised, ..Self::default() }
     }
 

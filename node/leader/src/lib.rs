@@ -101,7 +101,9 @@ impl LeaderContext {
     /// feature level 2 have no number in their id, even if they are sent again.
     fn names_city(&self, event: Cursor) -> bool {
         let raised = self.reader.view().level().ok().flatten();
-        raised.is_some_and(|raised| message_ids::names_city(raised.level, raised.revision, event))
+        raised.is_some_and(|raised| {
+            message_ids::names_city(raised.level, raised.reached_two_at(), event)
+        })
     }
 
     /// Id of an event for webhooks. It is the same if the event is sent again.

@@ -4,9 +4,9 @@ use domain::ids::CityNumber;
 use domain::{Cursor, Level};
 
 /// Returns whether the id of an event contains the city's number: true for events after the upgrade
-/// to feature level 2. The city has had `level` since the log entry `since`.
+/// to feature level 2, which was the log entry `since`. `level` is the present one.
 pub(super) fn names_city(level: Level, since: u64, event: Cursor) -> bool {
-    level > Level::TWO || (level == Level::TWO && event.index > since)
+    level >= Level::TWO && event.index > since
 }
 
 /// Value of the header `webhook-id`.
@@ -37,6 +37,7 @@ mod tests {
     fn event_from_before_feature_level_2_keeps_its_id_without_the_city_number() {
         let is_named = |level, index| names_city(level, 100, Cursor { index, number: 0 });
         assert_eq!([99, 100, 101].map(|index| is_named(Level::TWO, index)), [false, false, true]);
+        assert_eq!([99, 101].map(|index| is_named(Level::THREE, index)), [false, true]);
         assert!(!is_named(Level::ONE, 101), "an older leader would send it without the city");
     }
 }

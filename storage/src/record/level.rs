@@ -26,6 +26,6 @@ mod tests {
         expect_test::expect![[r#"
             \01\01\82\a5level\02\a8revision,
         "#]]
-        .assert_eq(&round_trip(&CityLevel { level: Level::TWO, revision: 44 }));
+        .assert_eq(&round_trip(&CityLevel { level: Level::TWO, revision: 44, two_since: None }));
     }
 }
