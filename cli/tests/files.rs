@@ -117,6 +117,28 @@ fn sample_city_is_imported_completely() {
 }
 
 #[test]
+fn sample_menus_state_no_allergens_only_from_level_three() {
+    for level in [None, Some(2), Some(3)] {
+        let mut status = cluster();
+        status["level"] = json!(level);
+        let city = PlayedCity::start(move |_, request| match request.route().as_str() {
+            "GET /v1/admin/cluster" => FakeResponse::new(200, &status),
+            _ => bulk(request, "nobody"),
+        });
+        assert_exit(&run(&city, &["restaurant", "import", "--sample"]), 0);
+        for item in items(&city) {
+            let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
+            let groups = list(&item["menu"]["option_groups"]);
+            let options = groups.iter().flat_map(|group| list(&group["options"]));
+            for food in options.chain(list(&item["menu"]["dishes"])) {
+                let states_none = level == Some(3) && food["allergens"].is_null();
+                assert_eq!(food.get("no_allergens"), states_none.then_some(&json!(true)), "{food}");
+            }
+        }
+    }
+}
+
+#[test]
 fn import_lists_rejected_restaurants() {
     let city = city_without("Burger Kraken");
     let output = run(&city, &["restaurant", "import", &sample_city()]);

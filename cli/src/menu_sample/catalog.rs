@@ -20,8 +20,8 @@ pub(crate) struct DishChoice {
     pub(crate) title: String,
     pub(crate) min: u32,
     pub(crate) max: u32,
-    /// Options and their surcharge, in hundredths of the currency's unit.
-    pub(crate) options: Vec<(String, i64)>,
+    /// Options with their surcharge, in hundredths of the currency's unit, and their allergens.
+    pub(crate) options: Vec<(String, i64, BTreeSet<Allergen>)>,
 }
 
 /// Dishes of one cuisine.
@@ -128,8 +128,9 @@ fn take(book: &mut DishCatalog, place: &mut ParserPosition, line: &str) -> Optio
     } else {
         let fields: Vec<&str> = line.split(" | ").collect();
         match (&*place, fields.as_slice()) {
-            (ParserPosition::Choice(name), [title, price]) => {
-                let option = ((*title).to_owned(), price.parse().ok()?);
+            (ParserPosition::Choice(name), [title, price, rest @ ..]) => {
+                let (_, allergens) = labels(&rest.join(" "))?;
+                let option = ((*title).to_owned(), price.parse().ok()?, allergens);
                 book.choices.get_mut(name)?.options.push(option);
             }
             (ParserPosition::Cuisine, [title, description, price, rest @ ..]) => {

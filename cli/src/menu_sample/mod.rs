@@ -50,6 +50,13 @@ pub(crate) fn menu(id: RestaurantId, cuisines: &[String], price_percent: u32) ->
     }
 }
 
+/// Turns "no allergens" into "not stated", for a city below level 3, which cannot store the former.
+pub(crate) fn remove_no_allergens(menu: &mut MenuInput) {
+    menu.dishes.iter_mut().for_each(|dish| dish.no_allergens = false);
+    let options = menu.option_groups.iter_mut().flat_map(|group| &mut group.options);
+    options.for_each(|option| option.no_allergens = false);
+}
+
 /// Whether the catalog has dishes for this cuisine. If not, the sample menu gets generic dishes.
 #[cfg(test)]
 pub(crate) fn knows(cuisine: &str) -> bool {
@@ -152,6 +159,7 @@ impl MenuDraft {
             option_groups: choices.to_vec(),
             diet: dish.diets.clone(),
             allergens: dish.allergens.clone(),
+            no_allergens: dish.allergens.is_empty(),
             ..DishInput::default()
         });
         own_ref
@@ -164,10 +172,12 @@ impl MenuDraft {
         let DishChoice { title, min, max, options } = &book().choices[name];
         let options = options
             .iter()
-            .map(|(title, price)| OptionInput {
+            .map(|(title, price, allergens)| OptionInput {
                 own_ref: Some(key(title)),
                 title: words(title),
                 price: self.price(*price),
+                allergens: allergens.clone(),
+                no_allergens: allergens.is_empty(),
                 ..OptionInput::default()
             })
             .collect();

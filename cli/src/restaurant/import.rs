@@ -12,13 +12,16 @@ use super::upload::{Accepted, ImportResult, Receiver};
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::files;
+use crate::menu_sample;
 use crate::osm::duplicates::MergedDuplicate;
 use crate::osm::profile::Skip;
 use anyhow::Context;
+use api::admin::ClusterStatus;
 use api::hours::ClosingRequest;
 use api::menus::MenuInput;
 use api::restaurants::Profile;
 use api::texts::{escape_for_terminal, shown_lines};
+use domain::Level;
 use domain::ids::{CityNumber, RestaurantId};
 use domain::position::Position;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -178,14 +181,14 @@ impl Import {
             }
             Err(error) => return Err(error),
         };
-        let number = city.as_ref().map(|(_, number, _)| *number);
+        let number = city.as_ref().map(|(_, status)| CityNumber(status.city_number));
         let mut summary = Summary { dry_run: self.dry_run, ..Summary::default() };
-        let entries = match &self.file {
+        let mut entries = match &self.file {
             // Ids start with the number of the city. Without a city they are not shown, so any
             // number will do.
             Some(ImportSource::Map(path)) => {
                 let known = match &city {
-                    Some((city, _, slug)) => CitySettings::of(city, slug).await?,
+                    Some((city, status)) => CitySettings::of(city, &status.city).await?,
                     None => CitySettings::default(),
                 };
                 self.read_map(path, number.unwrap_or(CityNumber(1)), &known, &mut summary)?
@@ -203,7 +206,11 @@ impl Import {
         summary.dishes = entries.iter().map(|entry| entry.menu.dishes.len()).sum();
         let sent = match city {
             None => Ok(()),
-            Some((city, ..)) => {
+            Some((city, status)) => {
+                if status.level.is_none_or(|level| Level(level) < Level::THREE) {
+                    let samples = entries.iter_mut().filter(|entry| entry.profile.sample);
+                    samples.for_each(|entry| menu_sample::remove_no_allergens(&mut entry.menu));
+                }
                 let bar = bar("sending", entries.len() as u64);
                 let receiver = Receiver { city: Arc::new(city), dry_run: self.dry_run };
                 let tell = |outcome| {
@@ -257,12 +264,11 @@ impl Import {
     }
 }
 
-/// Connects to the city. Returns the client, the city's number (the prefix of its ids), and its
-/// short name.
-async fn open(global: &GlobalOptions) -> anyhow::Result<(CityClient, CityNumber, String)> {
+/// Connects to the city. Returns the client and the city's status.
+async fn open(global: &GlobalOptions) -> anyhow::Result<(CityClient, ClusterStatus)> {
     let city = CityClient::open(global).await?;
     let status = city.cluster().await?;
-    Ok((city, CityNumber(status.city_number), status.city))
+    Ok((city, status))
 }
 
 /// Creates a progress bar, which is shown on stderr if that is a terminal.
