@@ -6,6 +6,22 @@
 use domain::menu::{Allergen, Diet};
 use domain::money::Money;
 
+/// Maximum number of variants of a dish whose allergens are kept. Leaving out others can hide a
+/// safe dish, but never shows an unsafe one.
+const VARIANTS: usize = 6;
+
+/// Allergens that no dish of a diet has.
+pub(crate) fn allergens_against(diet: Diet) -> &'static [Allergen] {
+    use Allergen::{Crustaceans, Eggs, Fish, Gluten, Milk, Molluscs};
+    match diet {
+        Diet::Vegan => &[Milk, Eggs, Fish, Crustaceans, Molluscs],
+        Diet::Vegetarian => &[Fish, Crustaceans, Molluscs],
+        Diet::Kosher => &[Crustaceans, Molluscs],
+        Diet::GlutenFree => &[Gluten],
+        Diet::Halal | Diet::LactoseFree | Diet::LowSugar | Diet::Organic => &[],
+    }
+}
+
 /// Set of diets that a dish is suitable for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Diets(u16);
@@ -14,13 +30,34 @@ impl Diets {
     /// Diets of a dish as declared on the menu. A vegan dish also counts as vegetarian and as
     /// free of lactose, even if the menu does not declare it.
     pub fn of_dish<'a>(diets: impl IntoIterator<Item = &'a Diet>) -> Self {
-        let said: Self = diets.into_iter().copied().collect();
-        let vegan = Self::from_iter([Diet::Vegan]);
-        if said.has_all(vegan) {
-            Self(said.0 | Self::from_iter([Diet::Vegetarian, Diet::LactoseFree]).0)
-        } else {
-            said
+        diets.into_iter().copied().collect::<Self>().with_implied()
+    }
+
+    pub(crate) fn with_implied(self) -> Self {
+        match self.has(Diet::Vegan) {
+            true => self.and(Self::from_iter([Diet::Vegetarian, Diet::LactoseFree])),
+            false => self,
         }
+    }
+
+    /// Diets that a dish still suits with options that have these allergens.
+    #[must_use]
+    pub fn after_adding(self, added: Allergens) -> Self {
+        self.filter(|diet| {
+            let milk = (diet == Diet::LactoseFree).then_some(Allergen::Milk);
+            !added.has_any(allergens_against(diet).iter().copied().chain(milk).collect())
+        })
+    }
+
+    pub(crate) fn filter(self, keeps: impl Fn(Diet) -> bool) -> Self {
+        use Diet::{GlutenFree, Halal, Kosher, LactoseFree, LowSugar, Organic, Vegan, Vegetarian};
+        let all = [Vegan, Vegetarian, Halal, Kosher, GlutenFree, LactoseFree, LowSugar, Organic];
+        all.into_iter().filter(|diet| self.has(*diet) && keeps(*diet)).collect()
+    }
+
+    /// Whether the set contains a diet.
+    pub fn has(self, diet: Diet) -> bool {
+        self.0 & (1 << diet as u16) != 0
     }
 
     /// Whether the set is empty.
@@ -46,34 +83,61 @@ impl FromIterator<Diet> for Diets {
     }
 }
 
-/// Set of allergens.
+/// Set of allergens. A dish with required choices has one set for each way to order it: with either
+/// cheese or nuts, it suits people who avoid one of them, but not those who avoid both.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Allergens(u16);
+pub struct Allergens([u16; VARIANTS]);
 
 impl Allergens {
-    /// Value for a dish whose menu declares no allergens. It may contain any of them.
-    pub const UNKNOWN: Self = Self(u16::MAX);
+    /// Value for a dish whose allergens are not stated. It may contain any of them.
+    pub const UNKNOWN: Self = Self([u16::MAX; VARIANTS]);
 
     /// Whether the set is empty.
     pub fn is_empty(self) -> bool {
-        self.0 == 0
+        self.0[0] == 0
     }
 
-    /// Whether both sets have an allergen in common.
+    /// Whether every variant has one of the allergens of a plain set.
     pub fn has_any(self, others: Self) -> bool {
-        self.0 & others.0 != 0
+        self.0.iter().all(|variant| variant & others.0[0] != 0)
     }
 
     /// Union of both sets.
     #[must_use]
     pub fn and(self, others: Self) -> Self {
-        Self(self.0 | others.0)
+        Self::smallest(self.variants().flat_map(|own| others.variants().map(move |it| own | it)))
+    }
+
+    /// Allergens of a choice between two foods.
+    #[must_use]
+    pub fn or(self, others: Self) -> Self {
+        Self::smallest(self.variants().chain(others.variants()))
+    }
+
+    /// Distinct variants. Unused places repeat the first one.
+    fn variants(self) -> impl Iterator<Item = u16> {
+        let first = self.0[0];
+        std::iter::once(first).chain(self.0.into_iter().filter(move |it| *it != first))
+    }
+
+    /// Keeps the variants with the fewest allergens, and none that only adds to another.
+    fn smallest(variants: impl Iterator<Item = u16>) -> Self {
+        let mut variants: Vec<u16> = variants.collect();
+        variants.sort_unstable_by_key(|it| (it.count_ones(), *it));
+        let (mut kept, mut count) = ([variants[0]; VARIANTS], 1);
+        for variant in variants {
+            if count < VARIANTS && kept.iter().all(|smaller| smaller & !variant != 0) {
+                kept[count] = variant;
+                count += 1;
+            }
+        }
+        Self(kept)
     }
 }
 
 impl FromIterator<Allergen> for Allergens {
     fn from_iter<T: IntoIterator<Item = Allergen>>(allergens: T) -> Self {
-        Self(allergens.into_iter().fold(0, |bits, allergen| bits | (1 << allergen as u16)))
+        Self([allergens.into_iter().fold(0, |bits, it| bits | (1 << it as u16)); VARIANTS])
     }
 }
 

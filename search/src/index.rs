@@ -6,6 +6,7 @@ use crate::combine::combine;
 use crate::error::SearchError;
 use crate::expand::{Expander, Expansion, Lookup, Step};
 use crate::ladder::{Ladder, Outcome, RARE_DOCUMENTS};
+use crate::meaning::READ_LETTERS;
 use crate::query::{
     Answer, DishHit, Hit, MAX_DEPTH, MAX_PAGE, Query, Section, Weights, WordMeaning, Worth,
 };
@@ -13,7 +14,7 @@ use crate::rank::Best;
 use crate::reading::Reading;
 use crate::schema::{DishFields, RestaurantFields};
 use crate::suggest::{Phrases, Suggestion};
-use crate::text::{MAX_LETTERS, question};
+use crate::text::question;
 use arc_swap::ArcSwap;
 use quick_cache::sync::Cache;
 use std::sync::Arc;
@@ -268,6 +269,17 @@ impl MenuIndex {
         limit: usize,
         worth: &dyn Fn(u32) -> Worth,
     ) -> Vec<Suggestion> {
+        self.suggest_by_dish(typed, limit, &|restaurant, _| worth(restaurant))
+    }
+
+    /// Suggests phrases like [`Self::suggest`]. For the title of a dish, `worth` also gets the
+    /// number of that dish, so that it can apply filters.
+    pub fn suggest_by_dish(
+        &self,
+        typed: &str,
+        limit: usize,
+        worth: &dyn Fn(u32, Option<u32>) -> Worth,
+    ) -> Vec<Suggestion> {
         self.shared.phrases.load().suggest(&question(typed), limit, worth)
     }
 }
@@ -409,6 +421,6 @@ fn key(section: Section, lookup: &Lookup<'_>, version: u64) -> Vec<u8> {
 
 /// Creates the cache key of a search text, from the part of the text that is read.
 fn reading_key(text: &str, currency: &str) -> String {
-    let read = text.char_indices().nth(MAX_LETTERS).map_or(text, |(end, _)| &text[..end]);
+    let read = text.char_indices().nth(READ_LETTERS).map_or(text, |(end, _)| &text[..end]);
     [currency, " ", read].concat()
 }

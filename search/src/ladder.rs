@@ -4,6 +4,7 @@
 use crate::collect::Matches;
 use crate::error::SearchError;
 use crate::expand::{Lookup, Step};
+use crate::filters::{Diets, Filters};
 use crate::index::{Access, VersionedWeights};
 use crate::meaning::{Concept, How, Kind};
 use crate::query::{Elsewhere, Order, Query, Rung, Section};
@@ -251,6 +252,7 @@ impl<'a, 'q> Ladder<'a, 'q> {
                 section: Section::Dishes,
                 query,
                 filters: query.filters,
+                claimed: Diets::default(),
                 locations: self.view.locations,
                 by_typo: false,
                 needed: Some(SHORT_LIST),
@@ -293,11 +295,17 @@ impl<'a, 'q> Ladder<'a, 'q> {
         let restaurants = self.view.matches(Section::Restaurants, &lookup, self.weights)?;
         let dishes = self.view.matches(Section::Dishes, &lookup, self.weights)?;
         let by_typo = matches!(step, Step::RareTypos | Step::AllTypos);
-        let filters = if step == Step::WholeName { query.name_filters } else { query.filters };
+        // A name such as "Nut free brownie" does not prove that an allergen is absent.
+        let of_names = Filters { without: query.filters.without, ..query.name_filters.clone() };
+        let (filters, claimed) = match step == Step::WholeName {
+            true => (&of_names, query.reading.title_diets),
+            false => (query.filters, Diets::default()),
+        };
         // All names count, because the next step would give the other ones a different score.
         let needed = (step != Step::WholeName && !query.count).then_some(self.needed);
         let (locations, seen) = (self.view.locations, self.seen);
-        let pass = |section| Pass { section, query, filters, locations, by_typo, needed, seen };
+        let pass =
+            |section| Pass { section, query, filters, claimed, locations, by_typo, needed, seen };
         // A pizzeria that sells vegan water is no result for "vegan pizza", so only dishes are.
         let only_dishes =
             step != Step::WholeName && !terms.is_empty() && query.reading.filters_dishes();

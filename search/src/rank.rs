@@ -2,7 +2,7 @@
 //! promising ones first, and stops when the others cannot reach the page.
 
 use crate::collect::{Location, Matched, MatchedDish, Matches};
-use crate::filters::{DishFacts, Filters};
+use crate::filters::{Diets, DishFacts, Filters};
 use crate::query::{DishState, Order, Query, Section, Standing, Worth};
 use domain::ids::RestaurantId;
 use domain::money::Money;
@@ -68,6 +68,8 @@ pub(crate) struct Pass<'a, 'q> {
     pub(crate) query: &'a Query<'q>,
     /// Filters that dishes must match.
     pub(crate) filters: &'a Filters,
+    /// Diets that the matching titles claim. A dish whose data contradict its title is left out.
+    pub(crate) claimed: Diets,
     /// Ids and places of the restaurants by their numbers.
     pub(crate) locations: &'a [Location],
     /// True if these matches were found by correcting typos in the query.
@@ -256,8 +258,9 @@ impl Pass<'_, '_> {
             (it.text < weak_below, !it.state.sold, by_price.then_some(it.state.price))
         };
         let (mut best, mut count): (Option<Choice>, u32) = (None, 0);
+        let fits = |it: &&DishFacts| filters.fit(it) && it.diets.has_all(self.claimed);
         for dish in matches {
-            let Some(fact) = facts.get(dish.number as usize).filter(|it| filters.fit(it)) else {
+            let Some(fact) = facts.get(dish.number as usize).filter(fits) else {
                 continue;
             };
             // The state of a dish with hours needs the calendar, so it is read only if it matters.

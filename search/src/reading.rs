@@ -3,7 +3,9 @@
 
 use crate::filters::{Allergens, Diets, Filters};
 use crate::meaning::{Concept, Filter, How, Kind, Meaning, Part, Sense, Sort, understand};
-use crate::text::{MAX_LETTERS, MAX_WORDS, question};
+use crate::meaning::{READ_LETTERS, diets_of_title};
+use crate::text::{MAX_WORDS, question};
+use domain::menu::Allergen;
 use domain::money::Money;
 use domain::order::Fulfilment;
 
@@ -22,6 +24,8 @@ pub struct Reading {
     pub(crate) terms: Vec<Term>,
     /// Chain of restaurants that the text names. Its words are plain terms.
     pub(crate) brand: Option<Concept>,
+    /// Diets that a dish with the text as its title claims to suit.
+    pub(crate) title_diets: Diets,
     meaning: Meaning,
 }
 
@@ -108,10 +112,10 @@ impl Term {
 }
 
 impl Reading {
-    /// Interprets a text for a city with this currency. At most [`MAX_LETTERS`] characters are
+    /// Interprets a text for a city with this currency. At most 300 characters are
     /// read. There is no query syntax.
     pub fn of(text: &str, currency: &str) -> Self {
-        let text = text.char_indices().nth(MAX_LETTERS).map_or(text, |(end, _)| &text[..end]);
+        let text = text.char_indices().nth(READ_LETTERS).map_or(text, |(end, _)| &text[..end]);
         let meaning = understand(text, &[], currency);
         let mut terms = Vec::new();
         for (place, word) in meaning.words.iter().enumerate() {
@@ -136,7 +140,12 @@ impl Reading {
         let mut senses = meaning.parts.iter().filter_map(|part| part.senses.first());
         let is_clear = |it: &Sense| it.how != How::Begun || text.len() >= MIN_BEGUN_BRAND;
         let brand = senses.find(|it| it.concept.kind() == Kind::Brand && is_clear(it));
-        Self { text: text.to_lowercase(), terms, brand: brand.map(|it| it.concept), meaning }
+        let brand = brand.map(|it| it.concept);
+        let title_diets = match meaning.filters.is_empty() {
+            true => Diets::default(),
+            false => diets_of_title(text),
+        };
+        Self { text: text.to_lowercase(), terms, brand, title_diets, meaning }
     }
 
     /// All words of the text, normalised.
@@ -165,15 +174,16 @@ impl Reading {
 
     /// Whether the text asks for any food: it has only filters or words such as "hungry".
     pub(crate) fn asks_for_anything(&self) -> bool {
-        self.terms.is_empty() && self.meaning.unclear.is_empty() && !self.words().is_empty()
+        let is_clear = self.meaning.unclear.is_empty() || self.filters_dishes();
+        self.terms.is_empty() && is_clear && !self.words().is_empty()
     }
 
     pub(crate) fn filters(&self) -> impl Iterator<Item = Filter> {
-        self.meaning.filters.iter().map(|(filter, _)| *filter)
+        self.meaning.filters.iter().chain(&self.meaning.guessed).map(|(filter, _)| *filter)
     }
 
     /// Whether the text has a filter for dishes, such as "vegan" or "under 10 euros".
-    pub(crate) fn filters_dishes(&self) -> bool {
+    pub fn filters_dishes(&self) -> bool {
         self.filters().any(|filter| match filter {
             Filter::Diet(_)
             | Filter::FreeOf(_)
@@ -200,8 +210,14 @@ impl Reading {
     pub(crate) fn ignored(&self, applied: &Filters) -> Vec<String> {
         let offers = self.meaning.filters.iter().filter(|(filter, _)| !applies(*filter, applied));
         let offers = offers.flat_map(|(_, words)| words.clone());
-        let places = self.meaning.unclear.iter().copied().chain(offers);
-        places.filter_map(|place| self.words().get(place).cloned()).collect()
+        let is_guessed = |place: &usize| self.meaning.guessed.iter().any(|it| it.1.contains(place));
+        let places =
+            self.meaning.unclear.iter().copied().filter(|it| !is_guessed(it)).chain(offers);
+        // The rest of a text that reaches a limit may have had an exclusion.
+        let is_cut = self.words().len() >= crate::meaning::MAX_WORDS
+            || self.text.chars().count() >= READ_LETTERS;
+        let words = places.filter_map(|place| self.words().get(place).cloned());
+        words.chain(is_cut.then(|| "…".to_owned())).collect()
     }
 
     /// Sort order that the text asks for, as in "cheap pizza". `None` if it asks for none.
@@ -228,7 +244,10 @@ impl Reading {
             match filter {
                 Filter::Diet(diet) => filters.diets = filters.diets.and(Diets::from_iter([diet])),
                 Filter::FreeOf(allergen) => {
-                    filters.without = filters.without.and(Allergens::from_iter([allergen]));
+                    // In everyday speech peanuts are nuts.
+                    let peanuts = (allergen == Allergen::Nuts).then_some(Allergen::Peanuts);
+                    let avoided: Allergens = peanuts.into_iter().chain([allergen]).collect();
+                    filters.without = filters.without.and(avoided);
                 }
                 Filter::UpTo(price) => lower(&mut filters.highest_price, price),
                 Filter::Minutes(minutes) => lower(&mut filters.longest_minutes, minutes.into()),

@@ -57,7 +57,8 @@ pub struct Suggestion {
 pub(crate) struct PhraseBook {
     phrases: Vec<Phrase>,
     by_text: HashMap<(PhraseKind, String), u32>,
-    by_restaurant: HashMap<u32, BTreeSet<u32>>,
+    /// Numbers of each restaurant's phrases, with those of their dishes.
+    by_restaurant: HashMap<u32, Vec<(u32, Option<u32>)>>,
 }
 
 #[derive(Debug)]
@@ -67,30 +68,35 @@ struct Phrase {
     text: String,
     /// Text on the first menu that contains the phrase.
     shown: String,
-    restaurants: BTreeSet<u32>,
+    sources: BTreeSet<Source>,
 }
+
+/// Number of a restaurant with a phrase, and that of the dish if the phrase is its title.
+type Source = (u32, Option<u32>);
 
 impl PhraseBook {
     pub(crate) fn replace(&mut self, restaurant: &RestaurantDoc) {
         let of = restaurant.number;
         self.remove(of);
-        self.add(of, PhraseKind::Restaurant, &restaurant.name);
+        self.add((of, None), PhraseKind::Restaurant, &restaurant.name);
         for cuisine in &restaurant.cuisines {
-            self.add(of, PhraseKind::Cuisine, &cuisine.replace('_', " "));
+            self.add((of, None), PhraseKind::Cuisine, &cuisine.replace('_', " "));
         }
-        for name in restaurant.dishes.iter().take(MAX_DISHES).flat_map(|dish| dish.name.lines()) {
-            self.add(of, PhraseKind::Dish, name);
+        for dish in restaurant.dishes.iter().take(MAX_DISHES) {
+            for name in dish.name.lines() {
+                self.add((of, Some(dish.number)), PhraseKind::Dish, name);
+            }
         }
     }
 
     /// Removes the phrases of a restaurant, by its number.
     pub(crate) fn remove(&mut self, number: u32) {
-        for phrase in self.by_restaurant.remove(&number).unwrap_or_default() {
-            self.phrases[phrase as usize].restaurants.remove(&number);
+        for (phrase, dish) in self.by_restaurant.remove(&number).unwrap_or_default() {
+            self.phrases[phrase as usize].sources.remove(&(number, dish));
         }
     }
 
-    fn add(&mut self, restaurant: u32, kind: PhraseKind, shown: &str) {
+    fn add(&mut self, (restaurant, dish): Source, kind: PhraseKind, shown: &str) {
         let text = indexed(shown, MAX_NAME_LETTERS);
         if text.is_empty() {
             return;
@@ -99,22 +105,24 @@ impl PhraseBook {
         let number = *self.by_text.entry((kind, text.clone())).or_insert(next);
         if number == next {
             let shown = shown.trim().to_owned();
-            self.phrases.push(Phrase { kind, text, shown, restaurants: BTreeSet::new() });
+            self.phrases.push(Phrase { kind, text, shown, sources: BTreeSet::new() });
         }
-        self.phrases[number as usize].restaurants.insert(restaurant);
-        self.by_restaurant.entry(restaurant).or_default().insert(number);
+        self.phrases[number as usize].sources.insert((restaurant, dish));
+        self.by_restaurant.entry(restaurant).or_default().push((number, dish));
     }
 
     /// Creates the sorted list of all phrases that at least one restaurant has.
     pub(crate) fn phrases(&self) -> Phrases {
         let mut entries = Vec::new();
         let mut starts = Vec::new();
-        for phrase in self.phrases.iter().filter(|phrase| !phrase.restaurants.is_empty()) {
+        for phrase in self.phrases.iter().filter(|phrase| !phrase.sources.is_empty()) {
+            let sources: Vec<Source> = phrase.sources.iter().copied().collect();
             let entry = Entry {
                 kind: phrase.kind,
                 text: phrase.text.clone(),
                 shown: phrase.shown.clone(),
-                restaurants: phrase.restaurants.iter().copied().collect(),
+                restaurants: sources.chunk_by(|one, next| one.0 == next.0).count() as u32,
+                sources,
             };
             let number = entries.len() as u32;
             let words = entry.text.match_indices(' ').map(|(space, _)| space + 1);
@@ -142,8 +150,9 @@ struct Entry {
     kind: PhraseKind,
     text: String,
     shown: String,
-    /// Numbers of the restaurants that have this phrase.
-    restaurants: Vec<u32>,
+    /// Number of restaurants that have this phrase.
+    restaurants: u32,
+    sources: Vec<Source>,
 }
 
 /// Position in a phrase at which one of its words begins. Typed text can match from there on.
@@ -159,7 +168,7 @@ impl Start {
     }
 
     fn rank(self, entries: &[Entry]) -> u32 {
-        let restaurants = entries[self.phrase as usize].restaurants.len() as u32;
+        let restaurants = entries[self.phrase as usize].restaurants;
         if self.at == 0 { restaurants.saturating_mul(FIRST_WORD_FACTOR) } else { restaurants }
     }
 }
@@ -169,7 +178,7 @@ impl Phrases {
         &self,
         words: &[String],
         limit: usize,
-        worth: &dyn Fn(u32) -> Worth,
+        worth: &dyn Fn(u32, Option<u32>) -> Worth,
     ) -> Vec<Suggestion> {
         let limit = limit.min(MAX_SUGGESTIONS);
         let typed = words.join(" ");
@@ -228,7 +237,7 @@ impl Phrases {
         &self,
         ranges: impl Iterator<Item = Range<usize>>,
         limit: usize,
-        worth: &dyn Fn(u32) -> Worth,
+        worth: &dyn Fn(u32, Option<u32>) -> Worth,
     ) -> Vec<Suggestion> {
         let mut seen = BTreeSet::new();
         let best = self.ranks.best(ranges).filter_map(|place| {
@@ -256,10 +265,10 @@ impl Phrases {
 
 impl Entry {
     /// Best availability among the restaurants with this phrase.
-    fn worth(&self, worth: &dyn Fn(u32) -> Worth) -> Worth {
+    fn worth(&self, worth: &dyn Fn(u32, Option<u32>) -> Worth) -> Worth {
         let mut best = Worth::Nothing;
-        for (asked, restaurant) in self.restaurants.iter().enumerate() {
-            match worth(*restaurant) {
+        for (asked, (restaurant, dish)) in self.sources.iter().enumerate() {
+            match worth(*restaurant, *dish) {
                 now @ Worth::Now(_) => return now,
                 later @ Worth::Later(_) => best = later,
                 Worth::Nothing => {}
@@ -272,8 +281,7 @@ impl Entry {
     }
 
     fn suggestion(&self) -> Suggestion {
-        let restaurants = self.restaurants.len() as u32;
-        Suggestion { text: self.shown.clone(), kind: self.kind, restaurants }
+        Suggestion { text: self.shown.clone(), kind: self.kind, restaurants: self.restaurants }
     }
 }
 

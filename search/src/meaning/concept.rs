@@ -2,8 +2,6 @@
 
 use super::data::Kind;
 use super::lexicon::{LEXICON, Record};
-use domain::menu::Allergen;
-use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 /// Dish, cuisine, ingredient or wish from the data files in `search/meaning`. Its number is valid
@@ -148,6 +146,12 @@ impl Concept {
         self.record().reach.iter().any(|(concept, worth)| *concept == family.0 && *worth >= 1.0)
     }
 
+    /// Returns whether the concept is an allergen, or an ingredient that a diet avoids.
+    pub(super) fn is_avoided(self) -> bool {
+        let record = self.record();
+        record.allergen.is_some() || record.without.is_some() && record.kind == Kind::Ingredient
+    }
+
     pub(super) fn record(self) -> &'static Record {
         &LEXICON.records[self.0 as usize]
     }
@@ -159,7 +163,6 @@ impl Concept {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Concepts {
     pub(super) found: Vec<(Concept, f32)>,
-    pub(super) brings: BTreeSet<Allergen>,
 }
 
 impl Concepts {
@@ -172,13 +175,6 @@ impl Concepts {
     /// All concepts of the dish with their values.
     pub fn iter(&self) -> impl Iterator<Item = (Concept, f32)> {
         self.found.iter().copied()
-    }
-
-    /// Allergens of the ingredients that the menu names, in addition to those that the restaurant
-    /// declares. A dish counts as free of an allergen only if it is in neither list. An empty set
-    /// does not prove that there are none.
-    pub fn allergens(&self) -> &BTreeSet<Allergen> {
-        &self.brings
     }
 
     /// Adds a concept with its families, cuisines and ingredients. If the dish already has one of

@@ -117,6 +117,7 @@ pub(super) struct Grammar {
     pub(super) or: String,
     pub(super) without: String,
     pub(super) free: String,
+    pub(super) towards: String,
     pub(super) fillers: String,
     pub(super) up_to: String,
     pub(super) over: String,

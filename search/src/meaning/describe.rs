@@ -14,7 +14,7 @@ use std::sync::LazyLock;
 /// Maximum number of words that are read from the title of a dish or of a category.
 const TITLE_WORDS: usize = 24;
 /// Maximum number of words that are read from the description of a dish.
-const DESCRIPTION_WORDS: usize = 60;
+const DESCRIPTION_WORDS: usize = 1_000;
 
 /// Weights of the concepts of a dish, depending on where the menu names them. The dish itself has
 /// the weight 1.
@@ -74,6 +74,7 @@ struct Families {
     anywhere: Vec<Concept>,
     /// Ingredients that no vegetarian dish has.
     animals: Vec<Concept>,
+    pork: Concept,
     pizza: Concept,
     cheese: Concept,
     /// Concepts that tell that a pizza has no cheese.
@@ -96,6 +97,7 @@ static FAMILIES: LazyLock<Families> = LazyLock::new(|| {
         anywhere: all("regional fine_dining"),
         starter: all("starter")[0],
         animals: all("meat fish crustaceans molluscs"),
+        pork: all("pork")[0],
         pizza: all("pizza")[0],
         cheese: all("cheese")[0],
         without_cheese: all("vegan marinara pizza_marinara"),
@@ -178,47 +180,29 @@ pub fn concepts_of<S: AsRef<str>>(
             concepts.add_alone(*meal, worth::MAIN_MEAL);
         }
     }
-    let named = [&title, &category, &description].into_iter().flat_map(|read| &read.found);
-    concepts.brings = named.flat_map(|found| LEXICON.brings(found.concept.0)).collect();
+    // "Without pork" must also exclude a sandwich "with pulled pork".
+    let named = title.found.iter().chain(&description.found).map(|found| found.concept);
+    for (part, _) in named.filter(|it| it.kind() == Kind::Dish).flat_map(|it| &it.record().reach) {
+        if Concept(*part).kind() == Kind::Ingredient {
+            concepts.add_alone(Concept(*part), worth::USUAL);
+        }
+    }
     concepts
 }
 
-/// Returns the diet that a menu states for a dish in words: vegan or vegetarian. The word must be
-/// in the main part of the title or category, or stand alone in the description, so "with vegan
-/// mayonnaise" does not count. `None` if no diet is stated.
-///
-/// ```
-/// use domain::menu::Diet;
-/// use search::meaning::diet_in_words;
-///
-/// assert_eq!(diet_in_words("Chickpea burger", "Vegan, with avocado", ""), Some(Diet::Vegan));
-/// assert_eq!(diet_in_words("Burger with vegan mayo", "Also vegan on request", ""), None);
-/// assert_eq!(diet_in_words("Vegetarian", "Courgette", "Pizza"), Some(Diet::Vegetarian));
-/// ```
-pub fn diet_in_words(title: &str, description: &str, category: &str) -> Option<Diet> {
-    // Most menus have no such word, and reading them would take much longer than this check.
-    let may_have = |text: &&str| {
-        let text = text.to_lowercase();
-        text.contains("veg") || text.contains("vég")
+/// Returns whether a text of a menu names meat or fish that a diet forbids.
+pub(super) fn names_food_against(diet: Diet, text: &str) -> bool {
+    let forbidden = match diet {
+        Diet::Vegan | Diet::Vegetarian => FAMILIES.animals.as_slice(),
+        Diet::Halal | Diet::Kosher => std::slice::from_ref(&FAMILIES.pork),
+        Diet::GlutenFree | Diet::LactoseFree | Diet::LowSugar | Diet::Organic => return false,
     };
-    let stated = |text: &MenuText| {
-        let diets = text.found.iter().filter(|found| !found.beside);
-        let mut diets = diets.filter_map(|found| found.concept.diet());
-        diets.find(|diet| matches!(diet, Diet::Vegan | Diet::Vegetarian))
-    };
-    let read = |text: &str| MenuText::new(text, TITLE_WORDS);
-    let in_title = || title.lines().filter(may_have).find_map(|title| stated(&read(title)));
-    let alone = description.split([',', '.', ';', '(', ')', '\n']).filter(may_have);
-    let mut alone = alone.filter(|phrase| phrase.split_whitespace().count() == 1);
-    let in_category = || {
-        let texts = category.lines().filter(may_have).map(read);
-        let diet = texts.filter(|text| !text.is_list).find_map(|text| stated(&text))?;
-        // "Vegetarian options" may list dishes that are only available without their meat.
-        let mut named = read(title).found.into_iter().chain(read(description).found);
-        let is_animal = |concept: Concept| FAMILIES.animals.iter().any(|it| concept.is(*it));
-        (!named.any(|found| is_animal(found.concept))).then_some(diet)
-    };
-    in_title().or_else(|| alone.find_map(|phrase| stated(&read(phrase)))).or_else(in_category)
+    // The first word counts by itself too, since "chicken curry" is the name of a dish.
+    let texts = std::iter::once(text).chain(text.split_whitespace().take(1));
+    let found = texts.flat_map(|text| MenuText::new(text, DESCRIPTION_WORDS).found);
+    let ingredients = found.map(|it| it.concept).filter(|it| it.kind() == Kind::Ingredient);
+    let mut parts = ingredients.flat_map(|it| &it.record().reach);
+    parts.any(|(part, _)| forbidden.contains(&Concept(*part)))
 }
 
 /// Concepts of a restaurant by its cuisines, for searches for restaurants.

@@ -24,11 +24,12 @@ pub(super) enum Small {
     Undecided = 8192,
     Anything = 16_384,
     But = 32_768,
+    Towards = 65_536,
 }
 
 #[derive(Debug)]
 pub(super) struct Words {
-    small: HashMap<String, u16>,
+    small: HashMap<String, u32>,
     numbers: HashMap<String, u32>,
     currencies: HashMap<String, Vec<String>>,
     places: HashSet<String>,
@@ -49,6 +50,7 @@ impl Words {
             (&grammar.or, Small::Or),
             (&grammar.without, Small::Without),
             (&grammar.free, Small::Free),
+            (&grammar.towards, Small::Towards),
             (&grammar.fillers, Small::Filler),
             (&grammar.up_to, Small::UpTo),
             (&grammar.over, Small::Over),
@@ -61,7 +63,7 @@ impl Words {
             (&grammar.but, Small::But),
         ] {
             for word in list.split_whitespace() {
-                *words.small.entry(word.to_owned()).or_default() |= role as u16;
+                *words.small.entry(word.to_owned()).or_default() |= role as u32;
             }
         }
         for (number, list) in &grammar.numbers {
@@ -83,7 +85,7 @@ impl Words {
 
     /// Whether the text, which can be a part of a longer word, has this role.
     pub(super) fn has(&self, text: &str, role: Small) -> bool {
-        self.small.get(text).is_some_and(|roles| roles & role as u16 != 0)
+        self.small.get(text).is_some_and(|roles| roles & role as u32 != 0)
     }
 
     /// Whether the word has any grammatical role or names a currency. Such words are never

@@ -9,7 +9,7 @@ const MIN_ONE_TYPO: usize = 4;
 /// Minimum length of a word in which two typos are corrected.
 const MIN_TWO_TYPOS: usize = 7;
 /// Cost of a wrong letter.
-const LETTER: u32 = 10;
+pub(super) const LETTER: u32 = 10;
 /// Cost of a common mistake: "piza", "chiken", "hamburgueza", "spageti".
 const LIKELY: u32 = 6;
 /// Cost of a word that is written as it sounds: "kapuzino", "elado".
@@ -62,6 +62,17 @@ pub(crate) fn corrections(typed: &str) -> Vec<&'static str> {
 /// Whether a normalised word is part of the name of a concept.
 pub(crate) fn is_known_word(word: &str) -> bool {
     LEXICON.words.contains_key(word)
+}
+
+/// Cost of correcting a typed word to a known one with the same first letter. Words of three
+/// letters count too. `None` if they differ too much.
+pub(super) fn typo_cost(typed: &str, known: &str) -> Option<u32> {
+    let (typed, known) = (typed.as_bytes(), known.as_bytes());
+    let typos = if typed.len() < MIN_TWO_TYPOS { 1 } else { 2 };
+    let may_be = [typed, known].iter().all(|it| (MIN_ONE_TYPO - 1..=LONGEST).contains(&it.len()))
+        && typed[0] == known[0]
+        && typed.len().abs_diff(known.len()) <= typos as usize;
+    may_be.then(|| distance(typed, known, typos * LETTER)).flatten()
 }
 
 /// Number of typos that the cost of a correction stands for.

@@ -33,6 +33,9 @@ impl Meaning {
             .collect();
         let filters = self.filters.iter().filter(|(filter, _)| applies(*filter));
         said.extend(filters.map(|(filter, _)| filter.said(language, currency)));
+        let guessed = self.guessed.iter().map(|(filter, _)| filter.said(language, currency) + "?");
+        said.extend(guessed);
+        said.dedup();
         said.extend(self.sort.map(|sort| sort.said(language).to_owned()));
         said.join(", ")
     }

@@ -221,15 +221,6 @@ fn concepts_of_dish_come_from_its_title_category_and_cuisine() {
 }
 
 #[test]
-fn ingredients_named_on_menu_add_their_allergens() {
-    let none: [&str; 0] = [];
-    let satay = concepts_of("Chicken Satay", "", "", &none);
-    assert!(satay.allergens().contains(&Allergen::Peanuts));
-    let toast = concepts_of("Toast", "with cheddar", "", &none);
-    assert!(toast.allergens().contains(&Allergen::Milk));
-}
-
-#[test]
 fn empty_huge_or_symbol_only_query_has_no_filters_and_a_limited_word_count() {
     let long = ["a".repeat(10_000), "pizza ".repeat(900)];
     let long = long.iter().map(String::as_str);

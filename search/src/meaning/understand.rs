@@ -1,6 +1,10 @@
 //! Interprets a search text: concepts, filters and sort order.
 
 mod exclude;
+mod markers;
+mod negation;
+
+pub use markers::may_exclude;
 
 use super::amount::{Amount, amount};
 use super::concept::Concept;
@@ -15,9 +19,10 @@ use domain::money::Money;
 use std::ops::Range;
 
 /// Maximum number of words of a search text that are read.
-pub const MAX_WORDS: usize = 16;
-/// Maximum number of characters of a search text that are read.
-const MAX_LETTERS: usize = 200;
+pub const MAX_WORDS: usize = 64;
+/// Maximum number of characters of a search text that are read. An allergy often comes at the end
+/// of a long sentence.
+pub(crate) const READ_LETTERS: usize = 300;
 /// Maximum number of meanings for one part of a text.
 const MAX_SENSES: usize = 8;
 
@@ -27,8 +32,8 @@ const FOREIGN: f32 = 0.6;
 const FOREIGN_GUESS: f32 = 0.7;
 
 /// Possible meaning of a search text. Any text may also be a name: a search by [`Meaning::words`]
-/// finds a restaurant called "Vegan Planet". No filter applies to restaurants that are found by
-/// name.
+/// finds a restaurant called "Vegan Planet". Of its filters, only those for allergens apply to
+/// restaurants that are found by name.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Meaning {
     /// All words in their order, normalised as in the index.
@@ -44,6 +49,9 @@ pub struct Meaning {
     /// Positions of words after "without" whose meaning is unknown. They are not searched, and the
     /// user should be told that they were not understood.
     pub unclear: Vec<usize>,
+    /// Exclusions that unclear words probably mean, as in "without nust". They apply as a
+    /// precaution, and are shown as guesses.
+    pub guessed: Vec<(Filter, Range<usize>)>,
 }
 
 /// Part of a text with its possible meanings.
@@ -71,7 +79,7 @@ pub struct Sense {
     pub how: How,
 }
 
-/// Filter that hides results. It is never guessed from a typo or an incomplete word.
+/// Filter that hides results. Only exclusions are guessed from a typo or an incomplete word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Filter {
     /// The dish is declared suitable for this diet.
@@ -115,8 +123,8 @@ pub enum Sort {
 /// assert_eq!(meaning.said("en", "EUR"), "burger, vegan, up to 10.00 EUR");
 /// ```
 pub fn understand(text: &str, languages: &[&str], currency: &str) -> Meaning {
-    let cut = text.char_indices().nth(MAX_LETTERS).map_or(text, |(end, _)| &text[..end]);
-    let tokens = take_apart(&LEXICON, tokens(cut, MAX_WORDS), Guess::Yes);
+    let cut = text.char_indices().nth(READ_LETTERS).map_or(text, |(end, _)| &text[..end]);
+    let tokens = take_apart(&LEXICON, markers::corrected(tokens(cut, MAX_WORDS)), Guess::Yes);
     let mut languages = Languages::of(languages);
     if languages.0 == 0 {
         languages = Languages::ALL;
@@ -144,6 +152,7 @@ pub fn understand(text: &str, languages: &[&str], currency: &str) -> Meaning {
     while at < tokens.len() {
         at = reader.read(at);
     }
+    reader.report_unused_allergy();
     let mut meaning = reader.meaning;
     if !meaning.parts.is_empty() || !meaning.filters.is_empty() {
         // The number of "2 pizzas" is an amount. That of "Saigon 9" is part of a name.
@@ -238,6 +247,7 @@ impl QueryReader<'_> {
         if let Some(amount) = self.amount.as_ref().filter(|amount| at < amount.start) {
             names.retain(|name| name.to <= amount.start);
         }
+        names.retain(|name| !self.hides_exclusion(name));
         // A small word alone is never treated as a typo.
         if self.lexicon.small.knows(&self.tokens[at]) {
             names.retain(|name| name.exact || name.to > at + 1 && name.how != How::Begun);
@@ -274,12 +284,12 @@ impl QueryReader<'_> {
     fn ask(&mut self, name: &Name) -> bool {
         let asked = self.lexicon.records[name.concept as usize].asked;
         let Some(asked) = asked.filter(|_| is_written(name)) else { return false };
-        self.add_wish(asked, self.written(name.from..name.to));
+        self.add_wish(wish(asked), self.written(name.from..name.to));
         true
     }
 
-    fn add_wish(&mut self, asked: Condition, words: Range<usize>) {
-        match wish(asked) {
+    fn add_wish(&mut self, wish: Wish, words: Range<usize>) {
+        match wish {
             Wish::Filter(filter) => self.add_filter(filter, words),
             Wish::Sort(sort) => self.meaning.sort = self.meaning.sort.or(Some(sort)),
         }

@@ -2,15 +2,15 @@
 //! nothing from the database. Only directly after a change of menu or stock, it reads the dishes
 //! there.
 
+use super::suitability::Suitability;
 use api::images::Picture;
 use api::stock::Stock as StockShown;
 use domain::ids::DishId;
-use domain::menu::{Allergen, Dish, LocalizedText, OptionGroup};
+use domain::menu::{Dish, LocalizedText, OptionGroup};
 use domain::money::Money;
 use domain::order::Fulfilment;
 use domain::stock::{Stock, StockTarget, Supply};
 use domain::time::Timestamp;
-use search::meaning::diet_in_words;
 use search::{Allergens, Diets, DishFacts};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -93,7 +93,7 @@ impl Cards {
         let groups: BTreeMap<_, _> = groups.map(|group| (group.id, group)).collect();
         let stocks: BTreeMap<_, _> =
             stocks.iter().map(|stock| (stock.target, Arc::clone(stock))).collect();
-        let says_allergens = dishes.iter().any(|dish| !dish.allergens.is_empty());
+        let suitability = Suitability::new(menu, &stocks);
         let nothing = DishFacts {
             price: Money::ZERO,
             diets: Diets::default(),
@@ -107,7 +107,6 @@ impl Cards {
             numbers,
             varies: false,
         };
-        let categories = categories(menu);
         for dish in dishes.iter().filter(|dish| !dish.hidden && !dish.archived) {
             let asked = dish.option_group_ids.iter().filter_map(|id| groups.get(id).copied());
             let questions = obligatory(asked.cloned());
@@ -118,12 +117,8 @@ impl Cards {
             let Some(number) = cards.number(dish.id).filter(|_| !depending.is_hidden()) else {
                 continue;
             };
-            let allergens = match says_allergens {
-                true => allergens(dish, &depending.questions),
-                false => Allergens::UNKNOWN,
-            };
+            let (diets, allergens) = suitability.of(dish);
             let lowest = dish.prices.iter().map(|other| other.price).fold(dish.price, Money::min);
-            let diets = diets(dish, categories.get(&dish.id).copied());
             let varies = depending.matters();
             cards.facts[number as usize] =
                 DishFacts { price: lowest, diets, allergens, visible: true, varies };
@@ -244,28 +239,6 @@ pub(crate) fn categories(menu: Option<&MenuGraph>) -> HashMap<DishId, &Localized
 /// Joins the translations of a text, one on each line, since people search in any language.
 pub(crate) fn all_words(words: &LocalizedText) -> String {
     words.values().map(String::as_str).collect::<Vec<_>>().join("\n")
-}
-
-/// Diets that a dish declares. If it declares none, its texts may state one, as in "Vegan ramen".
-fn diets(dish: &Dish, category: Option<&LocalizedText>) -> Diets {
-    if !dish.diet.is_empty() {
-        return Diets::of_dish(&dish.diet);
-    }
-    let category = category.map(all_words).unwrap_or_default();
-    let stated = diet_in_words(&all_words(&dish.title), &all_words(&dish.description), &category);
-    Diets::of_dish(&stated)
-}
-
-/// Allergens that a dish contains whichever options are chosen. Allergens of a required option
-/// group count if all of its options have them.
-fn allergens(dish: &Dish, questions: &[Arc<OptionGroup>]) -> Allergens {
-    let mut all: BTreeSet<Allergen> = dish.allergens.clone();
-    for question in questions {
-        let mut answers = question.options.iter().map(|option| &option.allergens);
-        let first = answers.next().cloned().unwrap_or_default();
-        all.extend(answers.fold(first, |common, other| &common & other));
-    }
-    all.into_iter().collect()
 }
 
 /// Serializes the part of a dish that is the same for every reader, as members of a JSON object.

@@ -8,5 +8,6 @@ pub mod opening;
 pub(crate) mod pace;
 pub mod pieces;
 pub mod stars;
+pub mod suitability;
 mod table;
 pub mod trip;

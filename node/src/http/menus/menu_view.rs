@@ -10,7 +10,7 @@ use domain::stock::{Stock, StockTarget, Supply};
 use domain::time::Timestamp;
 use node_derived::lists::cards::shown;
 use node_process::facts::CityFacts;
-use search::meaning::{allergens_named_by_dish, allergens_named_by_option};
+use search::meaning::MenuWording;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -116,7 +116,9 @@ impl MenuView<'_> {
         };
         let sold_out = graph.option_groups.iter().filter(|group| !group.can_be_answered(left));
         let sold_out: BTreeSet<_> = sold_out.map(|group| group.id).collect();
-        let dishes: Vec<shape::Dish> = dishes.map(|dish| self.dish(dish, &sold_out)).collect();
+        let wording = MenuWording::new(&graph.menu.categories);
+        let dishes: Vec<shape::Dish> =
+            dishes.map(|dish| self.dish(dish, &sold_out, &wording)).collect();
         let shown: BTreeSet<_> = dishes.iter().map(|dish| dish.dish_id).collect();
         let category = |category: &Category| shape::Category {
             category_id: category.id,
@@ -131,7 +133,7 @@ impl MenuView<'_> {
             version: graph.menu.version,
             categories: graph.menu.categories.iter().map(category).collect(),
             dishes,
-            option_groups: groups.map(|group| self.group(group, &by_id)).collect(),
+            option_groups: groups.map(|group| self.group(group, &by_id, &wording)).collect(),
         }
     }
 
@@ -162,7 +164,12 @@ impl MenuView<'_> {
 
     /// Converts a dish to its form in the API. `sold_out` are required option groups without an
     /// available option.
-    fn dish(&self, dish: &Dish, sold_out: &BTreeSet<OptionGroupId>) -> shape::Dish {
+    fn dish(
+        &self,
+        dish: &Dish,
+        sold_out: &BTreeSet<OptionGroupId>,
+        wording: &MenuWording,
+    ) -> shape::Dish {
         let money = |amount| self.facts.money(amount);
         let price = |price: &ContextPrice| shape::PriceBy {
             fulfilment: price.fulfilment,
@@ -173,6 +180,12 @@ impl MenuView<'_> {
         let sold_now = dish.is_sold_at(self.at, &self.facts.time_zone)
             && !dish.option_group_ids.iter().any(|id| sold_out.contains(id));
         let contents = dish.contents();
+        let mut diet = dish.diet.clone();
+        // Staff see what they entered, so that they can correct a contradiction.
+        if self.reader == MenuAudience::Customer && !diet.is_empty() {
+            let suited = wording.diets(dish);
+            diet.retain(|it| suited.has(*it));
+        }
         shape::Dish {
             dish_id: dish.id,
             own_ref: dish.own_ref.clone(),
@@ -183,9 +196,9 @@ impl MenuView<'_> {
             tax_class: dish.tax_class.clone(),
             image: dish.image.map(Picture::of),
             no_allergens: contents.has_no_allergens(),
-            named_allergens: &allergens_named_by_dish(dish) - &contents.allergens,
+            named_allergens: &wording.named_by_dish(dish) - &contents.allergens,
             allergens: contents.allergens,
-            diet: dish.diet.clone(),
+            diet,
             calories: dish.calories,
             alcohol: dish.alcohol,
             min_age: contents.min_age,
@@ -198,7 +211,12 @@ impl MenuView<'_> {
     }
 
     /// Converts an option to its form in the API. `dish` is the one that it stands for.
-    fn option(&self, option: &DishOption, dish: Option<&Dish>) -> shape::DishOption {
+    fn option(
+        &self,
+        option: &DishOption,
+        dish: Option<&Dish>,
+        wording: &MenuWording,
+    ) -> shape::DishOption {
         let contents = option.contents(dish);
         shape::DishOption {
             option_id: option.id,
@@ -208,7 +226,7 @@ impl MenuView<'_> {
             default: option.default,
             no_allergens: contents.has_no_allergens(),
             allergens_stated: contents.is_stated,
-            named_allergens: &allergens_named_by_option(option, dish) - &contents.allergens,
+            named_allergens: &wording.named_by_option(option, dish) - &contents.allergens,
             min_age: contents.min_age,
             allergens: contents.allergens,
             dish_id: option.dish_id,
@@ -216,9 +234,15 @@ impl MenuView<'_> {
         }
     }
 
-    fn group(&self, group: &OptionGroup, dishes: &BTreeMap<DishId, &Dish>) -> shape::OptionGroup {
-        let option =
-            |it: &DishOption| self.option(it, it.dish_id.and_then(|id| dishes.get(&id).copied()));
+    fn group(
+        &self,
+        group: &OptionGroup,
+        dishes: &BTreeMap<DishId, &Dish>,
+        wording: &MenuWording,
+    ) -> shape::OptionGroup {
+        let option = |it: &DishOption| {
+            self.option(it, it.dish_id.and_then(|id| dishes.get(&id).copied()), wording)
+        };
         let hidden = |option: &DishOption| self.is_hidden(StockTarget::Option(option.id));
         let shown =
             group.options.iter().filter(|it| self.reader == MenuAudience::Staff || !hidden(it));

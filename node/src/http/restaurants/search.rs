@@ -20,8 +20,9 @@ use node_derived::lists::cards::{DishNow, VaryingDish, obligatory, targets, text
 use node_derived::lists::door::{Door, Effort, Listing, Occasion, Sorting};
 use node_derived::lists::kitchens::Kitchens;
 use node_derived::lists::pieces::{write_card, write_flag, write_money, write_name, write_number};
+use node_derived::lists::suitability::possible;
 use node_process::facts::CityFacts;
-use search::meaning::Sort;
+use search::meaning::{Sort, allergens_named_by_dish};
 use search::{DishHit, Filters, Horizon, MenuIndex, Order, Query, Reading, Rung, Section, Worth};
 use serde::Deserialize;
 use serde_json::json;
@@ -251,6 +252,7 @@ impl<'a> SearchContext<'a> {
         if is_first
             && found.restaurants_found + found.dishes_found == 0
             && !self.request.filters.ask_for_dishes()
+            && !reading.filters_dishes()
             && let Some((name, instead)) = self.same_cuisine(&found.elsewhere, offset, limit)?
         {
             (cuisine, found) = (Some(name), search::Answer { rung: Rung::Similar, ..instead });
@@ -335,7 +337,7 @@ impl<'a> SearchContext<'a> {
         Ok(())
     }
 
-    /// Reads a dish from the store. `None` if it is hidden or archived by now.
+    /// Reads a dish from the store. `None` if it is hidden, archived or unsafe by now.
     fn read(
         &self,
         seen: &Listing<'_>,
@@ -348,6 +350,10 @@ impl<'a> SearchContext<'a> {
         let Some(dish_id) = dish_id else { return Ok(None) };
         let dish = view.dish(id, dish_id)?.filter(|dish| !dish.hidden && !dish.archived);
         let Some(dish) = dish else { return Ok(None) };
+        let allergens = possible(&dish.contents(), &allergens_named_by_dish(&dish));
+        if allergens.has_any(self.request.filters.without) {
+            return Ok(None);
+        }
         let mut groups = Vec::new();
         for group in &dish.option_group_ids {
             groups.extend(view.option_group(id, *group)?);
@@ -400,7 +406,14 @@ impl<'a> SearchContext<'a> {
         let question = Occasion { fulfilment: Fulfilment::Pickup, ..self.door.question() };
         let anything = Filters::default();
         let door = self.kitchens.door(question, &anything);
-        let numbers = elsewhere.restaurants.iter().chain(&elsewhere.with_dish);
+        let Filters { diets, without, .. } = self.request.filters;
+        let needs = Filters { diets, without, ..Filters::default() };
+        // The dishes matched only by their words, so they may not suit the customer.
+        let with_dish = elsewhere.with_dish.iter().filter(|_| !needs.ask_for_dishes());
+        let numbers = elsewhere.restaurants.iter().chain(with_dish).filter(|number| {
+            let cards = door.kitchen(**number).and_then(|kitchen| kitchen.cards_so_far());
+            needs.fit_one_of(cards.map_or(&[], |cards| cards.facts()))
+        });
         // A restaurant that is available here has no dish that passes the filters.
         let numbers = numbers.filter(|number| {
             let standing = self.door.standing(**number, None);

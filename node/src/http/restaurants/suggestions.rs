@@ -10,7 +10,9 @@ use api::search as shape;
 use axum::extract::State;
 use axum::response::IntoResponse;
 use node_derived::lists::kitchens::Kitchens;
-use search::{MenuIndex, Worth};
+use node_process::facts::CityFacts;
+use search::meaning::may_exclude;
+use search::{MenuIndex, Standing, Worth};
 use std::sync::Arc;
 
 /// Suggest search texts while the customer types
@@ -25,6 +27,10 @@ use std::sync::Arc;
             description = "Delivery or pickup; delivery if absent"),
         ("open_now" = Option<bool>, Query,
             description = "Only texts with results that can be ordered now"),
+        ("diet" = Option<String>, Query,
+            description = "Only dishes that fit all of these diets, such as vegan,gluten_free"),
+        ("without" = Option<String>, Query,
+            description = "Only dishes that contain none of these allergens, such as nuts,milk"),
         ("limit" = Option<u32>, Query,
             description = "Number of results, 1 to 20; 20 if absent", minimum = 1, maximum = 20)),
     responses((status = 200, body = shape::Suggestions, description = "Suggested search texts"),
@@ -32,19 +38,27 @@ use std::sync::Arc;
 pub(super) async fn autocomplete(
     State(index): State<MenuIndex>,
     State(kitchens): State<Arc<Kitchens>>,
+    State(facts): State<Arc<CityFacts>>,
     State(reached): State<DerivedIndex>,
     Params(asked): Params<SearchParams>,
     Params(wishes): Params<FilterQuery>,
 ) -> ApiResult<impl IntoResponse> {
     let limit = params::limit(asked.limit)?.min(search::MAX_SUGGESTIONS);
-    let (question, filters) = (wishes.question(asked.lat, asked.lng)?, wishes.filters()?);
+    let (question, mut filters) = (wishes.question(asked.lat, asked.lng)?, wishes.filters()?);
     warm(&reached)?;
+    if may_exclude(&asked.q) {
+        let mut typed = filters.clone();
+        index.reading(&asked.q, &facts.currency).narrow(&mut typed);
+        filters.without = typed.without;
+    }
     let door = kitchens.door(question, &filters);
-    let worth = |number| match door.standing(number, None) {
-        standing if standing.fails == 0 && filters.fit_one_of(standing.dishes) => standing.worth,
-        _ => Worth::Nothing,
+    let worth = |restaurant, dish: Option<u32>| {
+        let Standing { worth, dishes, fails } = door.standing(restaurant, None);
+        let only = |dish: u32| dishes.get(dish as usize..=dish as usize).unwrap_or_default();
+        let fits = fails == 0 && filters.fit_one_of(dish.map_or(dishes, only));
+        if fits { worth } else { Worth::Nothing }
     };
-    let suggestions = index.suggest(&asked.q, limit, &worth);
+    let suggestions = index.suggest_by_dish(&asked.q, limit, &worth);
     let suggestions = suggestions.into_iter().map(|suggestion| suggestion.text).collect();
     Ok(axum::Json(shape::Suggestions { suggestions }))
 }

@@ -133,13 +133,12 @@ impl Restaurant {
 
     /// Dishes that customers see and that pass the filters.
     fn dishes(&self, request: &Request) -> impl Iterator<Item = &Dish> {
-        let states_allergens = self.dishes.iter().any(|dish| !dish.allergens.is_empty());
         self.dishes.iter().filter(move |dish| {
             dish.stock != "hidden"
                 && request.diet.is_none_or(|diet| dish.diets.contains(&diet))
                 && request
                     .without
-                    .is_none_or(|it| states_allergens && !dish.allergens.contains(&it))
+                    .is_none_or(|it| !dish.allergens.is_empty() && !dish.allergens.contains(&it))
                 && request.max_price.is_none_or(|most| dish.price <= most)
         })
     }
