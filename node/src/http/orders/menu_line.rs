@@ -4,7 +4,7 @@ use crate::http::request::error::ApiResult;
 use domain::ids::{DishId, OptionGroupId, OptionId, RestaurantId};
 use domain::menu::{Allergen, Dish, OptionGroup};
 use domain::pricing::BasketLine;
-use search::meaning::{allergens_named_by_dish, allergens_named_by_option};
+use search::meaning::MenuWording;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use storage::CityView;
@@ -44,14 +44,16 @@ impl MenuLine {
         view: &CityView,
         line: &BasketLine,
     ) -> ApiResult<BTreeSet<Allergen>> {
-        let mut named = allergens_named_by_dish(&self.dish);
+        let menu = view.menu(self.dish.restaurant_id)?;
+        let wording = MenuWording::new(menu.as_ref().map_or(&[], |menu| &menu.categories));
+        let mut named = wording.named_by_dish(&self.dish);
         for group in &self.groups {
             let defaults = adds_defaults(group, line);
             let all = group.options.iter();
             for option in all.filter(|it| (defaults && it.default) || is_chosen(it.id, line)) {
                 let dish = option.dish_id.map(|id| view.dish(group.restaurant_id, id));
                 let dish = dish.transpose()?.flatten();
-                named.extend(allergens_named_by_option(option, dish.as_deref()));
+                named.extend(wording.named_by_option(option, dish.as_deref()));
             }
         }
         Ok(named)
