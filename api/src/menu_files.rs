@@ -1,7 +1,10 @@
 //! Menu files: the result of reading a file, and of its import.
 
+use crate::choices;
 use crate::wire::Money;
+use domain::menu::{Allergen, Diet};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use utoipa::ToSchema;
 
 /// Answer to `POST /v1/restaurant/{id}/menu/file`.
@@ -31,15 +34,24 @@ pub struct MenuFileTaken {
     /// Number of dishes that are on the menu and not in the file. They stay.
     #[schema(example = 3)]
     pub kept: usize,
+    /// Number of the file's dishes whose allergens are not stated after the import, for the dish or
+    /// for one of its sizes.
+    #[serde(default)]
+    #[schema(example = 12)]
+    pub unstated: usize,
+    /// Headings of the columns that have values and were not read.
+    #[serde(default)]
+    #[schema(example = json!(["Barcode", "Takeaway price"]))]
+    pub unread_columns: Vec<String>,
     /// All dishes of the file, in its order.
     pub dishes: Vec<FileDish>,
     /// Errors in the file. Unless the request sets `leave_out`, a file with errors changes nothing.
     pub problems: Vec<FileRemark>,
-    /// Notes, for example about columns that were ignored.
+    /// Notes, for example about columns that were ignored. Warnings come first.
     pub notes: Vec<FileRemark>,
 }
 
-/// A dish in the file.
+/// A dish in the file. Allergens, diets, age and tax class are those that it has after the import.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct FileDish {
     /// Cell in the spreadsheet, such as D7.
@@ -58,14 +70,46 @@ pub struct FileDish {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub sizes: Vec<FileSize>,
     pub change: FileChange,
+    /// Whether the dish is neither shown nor sold after the import.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub hidden: bool,
+    /// Declared allergens. Without these and without `no_allergens`, nothing is stated.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    #[schema(value_type = Vec<choices::Allergen>, example = json!(["gluten", "soybeans"]))]
+    pub allergens: BTreeSet<Allergen>,
+    /// Whether the restaurant states that there is no allergen.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_allergens: bool,
+    /// Diets that the dish is suitable for.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    #[schema(value_type = Vec<choices::Diet>, example = json!(["vegan"]))]
+    pub diet: BTreeSet<Diet>,
+    /// Whether the dish contains alcohol.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub alcohol: bool,
+    /// Minimum age of the customer; absent for none.
+    #[schema(example = 18)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub min_age: Option<u8>,
+    /// Tax class; absent if neither file nor menu names one, so that `standard` applies.
+    #[schema(example = "food")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax_class: Option<String>,
 }
 
-/// A size of a dish, with its full price.
+/// A size of a dish, with its full price and all its allergens.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct FileSize {
     #[schema(example = "Large")]
     pub name: String,
     pub price: Money,
+    /// Declared allergens. Without these and without `no_allergens`, nothing is stated.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    #[schema(value_type = Vec<choices::Allergen>, example = json!(["gluten", "soybeans"]))]
+    pub allergens: BTreeSet<Allergen>,
+    /// Whether the restaurant states that there is no allergen.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_allergens: bool,
 }
 
 /// Effect of an import on a dish.
@@ -91,4 +135,7 @@ pub struct FileRemark {
     /// Explanation of the problem, and how to correct it.
     #[schema(example = "\"soon\" is no price; write an amount, as in 12.50")]
     pub text: String,
+    /// Whether this note is about price, safety or availability. Show it before an import.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub warning: bool,
 }

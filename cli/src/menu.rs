@@ -8,9 +8,11 @@ use crate::output::{amount, facts, name, or_dash, table};
 use anyhow::{Context, bail};
 use api::accounts::Me;
 use api::client::ApiCall;
-use api::menu_files::{FileChange, FileRemark, MenuFileTaken};
+use api::menu_files::{FileChange, FileDish, FileRemark, MenuFileTaken};
 use domain::ids::RestaurantId;
+use domain::menu::Allergen;
 use domain::money::Currency;
+use std::collections::BTreeSet;
 use std::io::Read;
 use std::path::PathBuf;
 
@@ -139,14 +141,38 @@ fn preview(taken: &MenuFileTaken) -> String {
         let price = or_dash(dish.price.as_ref().map(amount));
         [
             dish.cell.clone(),
-            name(&dish.change),
+            name(&dish.change) + if dish.hidden { ", hidden" } else { "" },
             or_dash(dish.category.as_ref()),
             dish.name.clone(),
             if sizes.is_empty() { price } else { sizes.join(", ") },
+            allergens(dish),
+            or_dash(names(&dish.diet)),
+            or_dash(dish.min_age),
+            or_dash(dish.tax_class.as_ref()),
         ]
     });
-    let dishes = table(["cell", "is", "category", "dish", "price"], rows);
+    let dishes =
+        table(["cell", "is", "category", "dish", "price", "allergens", "diet", "age", "tax"], rows);
     format!("{dishes}\n{}{}", summary(taken), remarks(taken))
+}
+
+/// Allergens of a dish, or of each size if they differ.
+fn allergens(dish: &FileDish) -> String {
+    let text = |listed: &BTreeSet<Allergen>, is_none: bool| {
+        names(listed).unwrap_or_else(|| if is_none { "none" } else { "not stated" }.to_owned())
+    };
+    let own = text(&dish.allergens, dish.no_allergens);
+    let sizes =
+        dish.sizes.iter().map(|size| (&size.name, text(&size.allergens, size.no_allergens)));
+    if sizes.clone().all(|(_, allergens)| allergens == own) {
+        return own;
+    }
+    sizes.map(|(size, allergens)| format!("{size}: {allergens}")).collect::<Vec<_>>().join("; ")
+}
+
+/// Joins the names of values. `None` if there are none.
+fn names(all: &BTreeSet<impl serde::Serialize>) -> Option<String> {
+    (!all.is_empty()).then(|| all.iter().map(name).collect::<Vec<_>>().join(", "))
 }
 
 fn summary(taken: &MenuFileTaken) -> String {
@@ -154,7 +180,7 @@ fn summary(taken: &MenuFileTaken) -> String {
         0 => String::new(),
         many => format!(", {many} of them hidden because they have no price"),
     };
-    facts(vec![
+    let mut lines = vec![
         ("read as", taken.read_as.clone()),
         ("new", format!("{}{unpriced}", taken.added)),
         ("changed", taken.changed.to_string()),
@@ -164,20 +190,23 @@ fn summary(taken: &MenuFileTaken) -> String {
             "menu",
             if taken.saved { format!("version {}", taken.version) } else { or_dash(None::<u8>) },
         ),
-    ])
+    ];
+    if taken.unstated > 0 {
+        let (unstated, all) = (taken.unstated, taken.dishes.len());
+        lines.push(("allergens", format!("not stated for {unstated} of {all} dishes")));
+    }
+    facts(lines)
 }
 
 fn remarks(taken: &MenuFileTaken) -> String {
-    let rows = |remarks: &[FileRemark]| {
-        let row = |remark: &FileRemark| [or_dash(remark.cell.as_ref()), remark.text.clone()];
-        remarks.iter().map(row).collect::<Vec<_>>()
-    };
+    let (warnings, notes): (Vec<_>, Vec<_>) = taken.notes.iter().partition(|note| note.warning);
+    let errors = taken.problems.iter().collect();
+    let row = |remark: &FileRemark| [or_dash(remark.cell.as_ref()), remark.text.clone()];
     let mut told = String::new();
-    if !taken.notes.is_empty() {
-        told += &format!("\n{}", table(["cell", "notes"], rows(&taken.notes)));
-    }
-    if !taken.problems.is_empty() {
-        told += &format!("\n{}", table(["cell", "errors"], rows(&taken.problems)));
+    for (title, remarks) in [("notes", notes), ("warnings", warnings), ("errors", errors)] {
+        if !remarks.is_empty() {
+            told += &format!("\n{}", table(["cell", title], remarks.into_iter().map(row)));
+        }
     }
     told
 }

@@ -1,6 +1,11 @@
 //! Cells as they are read from a file, and their places.
 
+use crate::text::printable;
+use domain::limits::NAME_LETTERS;
 use std::fmt;
+
+/// Number of letters of a cell that are looked at. No valid text is that long, even with markup.
+const CELL_LETTERS: usize = 100_000;
 
 /// Content of a cell.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -23,6 +28,15 @@ impl Cell {
     pub(crate) fn text(text: impl Into<String>) -> Self {
         let text = text.into();
         if text.trim().is_empty() { Self::Empty } else { Self::Text(text) }
+    }
+
+    /// Beginning of the text or number on one line, for messages and for looking up words.
+    pub(crate) fn shown(&self) -> String {
+        match self {
+            Self::Text(text) => printable(beginning(text, NAME_LETTERS)),
+            Self::Number(number) => number.to_string(),
+            Self::Empty | Self::Date | Self::Formula | Self::Error => String::new(),
+        }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -58,6 +72,24 @@ pub(crate) struct Sheet {
     /// Whether the cells of the file are separated by commas. A price with a decimal comma can then
     /// be split into two cells.
     pub(crate) has_commas: bool,
+}
+
+impl Sheet {
+    /// Cuts overlong cells, which limits the work for each.
+    pub(crate) fn shorten(&mut self) {
+        for cell in self.rows.iter_mut().flat_map(|row| &mut row.cells) {
+            if let Cell::Text(text) = cell
+                && text.len() > CELL_LETTERS
+            {
+                text.truncate(beginning(text, CELL_LETTERS).len());
+            }
+        }
+    }
+}
+
+/// Returns the first letters of a text.
+pub(crate) fn beginning(text: &str, letters: usize) -> &str {
+    text.char_indices().nth(letters).map_or(text, |(end, _)| &text[..end])
 }
 
 /// Place of a row or a cell in a file.

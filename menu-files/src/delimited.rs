@@ -1,7 +1,7 @@
 //! Reads text files whose cells are separated by commas, semicolons, tabs or vertical bars.
 
 use crate::FileError;
-use crate::cells::{Cell, Row, Sheet};
+use crate::cells::{Cell, Row, Sheet, beginning};
 use crate::headings;
 use crate::size_limits::{COLUMNS, ROWS, too_many_cells};
 use csv::ReaderBuilder;
@@ -11,6 +11,8 @@ const DELIMITERS: [(u8, &str); 4] =
     [(b',', "commas"), (b';', "semicolons"), (b'\t', "tabs"), (b'|', "bars")];
 /// Number of rows that are read to detect the delimiter.
 const SAMPLE: usize = headings::WITHIN + 10;
+/// Number of letters that are read to detect the delimiter.
+const SAMPLE_LETTERS: usize = 200_000;
 
 /// Table that was read from a text file.
 #[derive(Debug)]
@@ -31,7 +33,7 @@ pub(crate) fn read(text: &str) -> Result<Delimited, FileError> {
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let (sign, text) = said(&text);
     let known = |sign| DELIMITERS.into_iter().find(|(delimiter, _)| Some(*delimiter) == sign);
-    let (delimiter, name) = known(sign).unwrap_or_else(|| best(text));
+    let (delimiter, name) = known(sign).unwrap_or_else(|| best(beginning(text, SAMPLE_LETTERS)));
     let open = open(text, delimiter);
     let known = open.map_or(text, |(_, place)| &text[..place]);
     let rows = rows(known, delimiter, ROWS + 1);
@@ -84,7 +86,7 @@ fn closed(bytes: &[u8], mut at: usize) -> Option<usize> {
 /// Excel does not count it as a row.
 fn said(text: &str) -> (Option<u8>, &str) {
     let (first, rest) = text.split_once('\n').unwrap_or((text, ""));
-    let sign = first.trim_matches('"').to_lowercase();
+    let sign = beginning(first.trim_matches('"'), "sep=;".len()).to_lowercase();
     match sign.strip_prefix("sep=").map(str::as_bytes) {
         Some([sign, ..]) => (Some(*sign), rest),
         Some([]) | None => (None, text),
@@ -96,7 +98,7 @@ fn said(text: &str) -> (Option<u8>, &str) {
 fn best(text: &str) -> (u8, &'static str) {
     let score = |delimiter| {
         let rows = rows(text, delimiter, SAMPLE);
-        let known = headings::find(&rows).map_or(0, |columns| columns.known());
+        let known = headings::find(&rows, true).map_or(0, |columns| columns.known());
         let cells: usize = rows.iter().map(|row| row.cells.len()).sum();
         (known, cells)
     };
@@ -121,8 +123,9 @@ fn rows(text: &str, delimiter: u8, most: usize) -> Vec<Row> {
         let skipped = before.iter().take_while(|byte| **byte == b'\n').count();
         number += 1 + u32::try_from(skipped).unwrap_or(0);
         // A short text can contain millions of empty cells, so cells beyond the limit are dropped.
-        // The first one that is not empty is kept, to detect that there are too many columns.
-        let beyond = record.iter().skip(COLUMNS).find(|cell| !cell.trim().is_empty());
+        // Their text is kept as one cell, to detect that there are too many columns.
+        let beyond = record.range(COLUMNS).map(|cell| record.as_slice()[cell.start..].trim());
+        let beyond = beyond.filter(|rest| !rest.is_empty());
         let cells = record.iter().take(COLUMNS).chain(beyond);
         let cells: Vec<Cell> = cells.map(Cell::text).collect();
         if cells.iter().any(|cell| !cell.is_empty()) {

@@ -3,11 +3,12 @@
 use crate::cells::CellPosition;
 use crate::currency::Currency;
 use crate::price::Price;
-use crate::text::same_name;
-use crate::{FileDish, Remark, Variation};
+use crate::tax::RowTax;
+use crate::text::{name_key, same_name};
+use crate::{FileContents, FileDish, Remark, Variation, diet_names};
 use domain::limits::GROUP_OPTIONS;
 use domain::money::Money;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 /// Numbers by which spreadsheet programs store the days from 2000 to 2049.
@@ -23,7 +24,7 @@ const WITHOUT: &str = "what is new to the menu stays hidden until you give it a 
     and other dishes keep theirs";
 
 /// A dish, collected from all its rows.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct DishDraft {
     pub(crate) place: CellPosition,
     pub(crate) keys: Vec<String>,
@@ -31,7 +32,12 @@ pub(crate) struct DishDraft {
     pub(crate) description: Option<String>,
     pub(crate) category: Option<String>,
     pub(crate) question: Option<String>,
-    pub(crate) hidden: Option<bool>,
+    /// Text that all its rows share in the file of a till.
+    pub(crate) handle: Option<String>,
+    /// First row, if it has neither a size nor a price. Its statements apply to all sizes.
+    pub(crate) head: Option<Size>,
+    /// Whether it is a mistake if no row with a price follows `head`.
+    pub(crate) needs_price: bool,
     pub(crate) groups: Vec<String>,
     pub(crate) sizes: Vec<Size>,
     /// Whether any of its rows has a problem.
@@ -39,11 +45,15 @@ pub(crate) struct DishDraft {
 }
 
 /// A size of a dish, as read from one row.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Size {
     pub(crate) place: CellPosition,
     pub(crate) name: String,
     pub(crate) price: Price,
+    /// Whether the row is off sale (`true`) or on sale (`false`).
+    pub(crate) hidden: Option<bool>,
+    pub(crate) contents: FileContents,
+    pub(crate) tax: Option<RowTax>,
 }
 
 impl Size {
@@ -51,8 +61,24 @@ impl Size {
     fn amount(&self) -> Option<Money> {
         match self.price {
             Price::Amount(amount) => Some(amount),
-            Price::Foreign(_) | Price::Open => None,
+            Price::Foreign(_) | Price::Open | Price::ByWeight => None,
         }
+    }
+
+    fn is_off(&self) -> bool {
+        self.hidden == Some(true) || self.price == Price::ByWeight
+    }
+
+    /// Adds the statements of the row that is about the whole dish.
+    fn inherit(&mut self, head: &Self) {
+        self.hidden = self.hidden.max(head.hidden);
+        let (own, all) = (&mut self.contents, &head.contents);
+        own.allergens.extend(&all.allergens);
+        own.traces.extend(&all.traces);
+        own.absent.extend(&all.absent);
+        own.diet = all.diet.clone().into_iter().chain(own.diet.clone()).collect();
+        own.alcohol = own.alcohol.max(all.alcohol);
+        own.min_age = own.min_age.max(all.min_age);
     }
 }
 
@@ -64,10 +90,47 @@ impl DishDraft {
         self.sizes.len() > GROUP_OPTIONS || self.sizes.iter().all(is_new)
     }
 
+    /// Sizes that go on the menu: those on sale, or all if the whole dish is hidden.
+    fn listed(&self) -> impl Iterator<Item = &Size> {
+        let is_hidden = self.sizes.iter().all(Size::is_off);
+        self.sizes.iter().filter(move |size| is_hidden || !size.is_off())
+    }
+
+    fn contents(&self) -> FileContents {
+        let mut all = self.listed().map(|size| &size.contents);
+        let first = all.next().cloned().unwrap_or_default();
+        all.fold(first, FileContents::either)
+    }
+
+    /// Warnings about values that a menu cannot hold.
+    pub(crate) fn warnings(&self) -> Vec<Remark> {
+        let (name, mut texts) = (&self.name, Vec::new());
+        if self.sizes.iter().any(|size| size.price == Price::ByWeight) {
+            texts.push(format!(
+                "{name} has a price by weight, which is not sold; write the price of a portion"
+            ));
+        }
+        let rates: BTreeSet<_> = self.listed().filter_map(|size| size.tax.as_ref()?.rate).collect();
+        if rates.len() > 1 {
+            texts.push(format!(
+                "the sizes of {name} differ in tax, and all get that of the first; make \
+                 them two dishes"
+            ));
+        }
+        let common = self.contents().diet;
+        let diets = self.listed().flat_map(|size| &size.contents.diet);
+        let lost = diets.filter(|(diet, suits)| **suits && common.get(diet) != Some(&true));
+        let lost = diet_names(&lost.map(|(diet, _)| *diet).collect());
+        if !lost.is_empty() {
+            texts.push(format!("{lost} was not read for {name}, because not every size says so"));
+        }
+        texts.into_iter().map(|text| Remark { place: Some(self.place.clone()), text }).collect()
+    }
+
     /// Price of the dish, or of its cheapest size. `None` if all prices are 0: tills write 0 if the
     /// price depends on options, and no dish must become free by mistake.
     fn price(&self) -> Option<Money> {
-        let amounts = || self.sizes.iter().filter_map(Size::amount);
+        let amounts = || self.listed().filter_map(Size::amount);
         amounts().min().filter(|_| amounts().any(|amount| amount > Money::ZERO))
     }
 
@@ -85,15 +148,27 @@ impl DishDraft {
                     format!("{name} has no price as {}, which was left out", size.name)
                 }
                 (Price::Open, false) => format!("{name} has no amount for a price: {WITHOUT}"),
-                (Price::Foreign(_), false) => return None,
+                (Price::Foreign(_), false) | (Price::ByWeight, _) => return None,
             };
             Some(Remark { place: Some(size.place.clone()), text })
         };
-        self.sizes.iter().filter_map(said).collect()
+        self.listed().filter_map(said).collect()
     }
 
-    /// Checks that all sizes have different names.
+    /// Completes the sizes. Checks that there is one, and that all have different names.
     pub(crate) fn check(&mut self) -> Vec<Remark> {
+        if let Some(head) = self.head.take() {
+            self.sizes.iter_mut().for_each(|size| size.inherit(&head));
+            if self.sizes.is_empty() && self.needs_price {
+                self.is_broken = true;
+                return vec![Remark {
+                    place: Some(head.place),
+                    text: "the price is missing".to_owned(),
+                }];
+            } else if self.sizes.is_empty() {
+                self.sizes.push(head);
+            }
+        }
         if self.sizes.len() < 2 {
             return Vec::new();
         }
@@ -102,9 +177,9 @@ impl DishDraft {
             let text = format!("{} has more than {GROUP_OPTIONS} sizes", self.name);
             return vec![Remark { place: Some(self.place.clone()), text }];
         }
-        let mut problems = Vec::new();
-        for (number, size) in self.sizes.iter().enumerate() {
-            let known = self.sizes[..number].iter().any(|known| same_name(&known.name, &size.name));
+        let (mut problems, mut names) = (Vec::new(), BTreeSet::new());
+        for size in &self.sizes {
+            let known = !names.insert(name_key(&size.name));
             let name = &self.name;
             let text = match size.name.as_str() {
                 "" => format!("{name} has several prices, and no word says for what this one is"),
@@ -123,11 +198,28 @@ impl DishDraft {
             return None;
         }
         let price = self.price();
-        let sizes = self.sizes.into_iter().filter(|_| price.is_some());
-        let named = |size: Size| Some(Variation { price: size.amount()?, name: size.name });
+        let sizes = self.listed().filter(|_| price.is_some());
+        let named = |size: &Size| {
+            Some(Variation {
+                price: size.amount()?,
+                name: size.name.clone(),
+                contents: size.contents.clone(),
+            })
+        };
         let mut variations: Vec<Variation> = sizes.filter_map(named).collect();
-        let only = if variations.len() == 1 { variations.pop() } else { None };
+        let is_hidden = self.sizes.iter().all(Size::is_off);
+        let off_sale = self.sizes.iter().filter(|size| !is_hidden && size.is_off());
+        let off_sale: Vec<String> = off_sale.map(|size| size.name.clone()).collect();
+        // Customers must see which size is left.
+        let only =
+            if variations.len() == 1 && off_sale.is_empty() { variations.pop() } else { None };
+        let hidden =
+            if is_hidden { Some(true) } else { self.listed().find_map(|size| size.hidden) };
+        let tax = self.listed().find_map(|size| size.tax.clone());
         Some(FileDish {
+            contents: self.contents(),
+            tax_classes: tax.map(|tax| tax.classes).unwrap_or_default(),
+            off_sale,
             place: self.place,
             keys: self.keys,
             name: self.name,
@@ -137,9 +229,33 @@ impl DishDraft {
             size: only.map(|size| size.name).filter(|name| !name.is_empty()),
             variations,
             question: self.question,
-            hidden: self.hidden,
+            hidden,
             groups: self.groups,
         })
+    }
+}
+
+/// Names a dish or its sizes if they are not for sale.
+pub(crate) fn off_sale(dish: &FileDish) -> Option<Remark> {
+    let text = match dish.off_sale.join(", ") {
+        _ if dish.hidden == Some(true) => format!("{} is not for sale, and is hidden", dish.name),
+        sizes if sizes.is_empty() => return None,
+        sizes => format!("{} is not for sale as {sizes}, which is left out", dish.name),
+    };
+    Some(Remark { place: Some(dish.place.clone()), text })
+}
+
+/// Leaves out dishes with sizes that a refused row may belong to, because it has their name.
+pub(crate) fn leave_out_whole(items: &mut [DishDraft]) {
+    let key = |item: &DishDraft, category: Option<&str>| {
+        (name_key(&item.name), item.handle.clone(), category.map(name_key))
+    };
+    let broken = items.iter().filter(|item| item.is_broken);
+    let broken: BTreeSet<_> = broken.map(|item| key(item, item.category.as_deref())).collect();
+    for item in items.iter_mut().filter(|item| item.sizes.iter().any(|size| !size.name.is_empty()))
+    {
+        let keys = [key(item, item.category.as_deref()), key(item, None)];
+        item.is_broken |= keys.iter().any(|key| broken.contains(key));
     }
 }
 

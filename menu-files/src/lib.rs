@@ -11,28 +11,38 @@
 //! column. This crate does not know the existing menu, so the caller compares the dishes with it.
 
 mod cells;
+mod contents;
 mod currency;
 mod delimited;
 mod dishes;
 mod encoding;
 mod headings;
 mod item;
+mod markup;
 mod price;
 mod records;
 mod repeats;
+mod sale;
 mod size_limits;
+mod tax;
 mod text;
+mod unread;
+mod words;
 mod workbook;
 
 #[cfg(test)]
 mod tests;
 
 pub use cells::CellPosition;
-pub use text::name_key;
+pub use contents::{FileContents, allergen_names, diet_names};
+pub use text::{bare, name_key};
 
 use currency::Currency;
 use delimited::Delimited;
+use domain::city::Taxes;
 use domain::money::Money;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Information about the city and the file that is needed to read the file.
 #[derive(Clone, Debug)]
@@ -46,6 +56,17 @@ pub struct ReadOptions {
     pub language: String,
     /// Name of the only sheet to read. If `None`, all visible sheets with a menu are read.
     pub sheet: Option<String>,
+    /// Tax rules of the city. They decide between prices with and without tax.
+    pub taxes: Taxes,
+    /// Set by another thread to end the reading with [`FileError::Cancelled`].
+    pub cancelled: Arc<AtomicBool>,
+}
+
+impl ReadOptions {
+    /// Fails if the reading was cancelled.
+    fn go_on(&self) -> Result<(), FileError> {
+        if self.cancelled.load(Ordering::Relaxed) { Err(FileError::Cancelled) } else { Ok(()) }
+    }
 }
 
 /// Menu that was read from a file.
@@ -59,10 +80,14 @@ pub struct MenuFile {
     pub problems: Vec<Remark>,
     /// Notes about the file, for example columns that were not read and repeated dishes.
     pub notes: Vec<Remark>,
+    /// Notes about price, safety or availability that the owner should check before an import.
+    pub warnings: Vec<Remark>,
+    /// Headings of the columns that have values and were not read.
+    pub unread_columns: Vec<String>,
 }
 
 /// A dish that was read from a file. Values that are not in the file are `None` or empty.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FileDish {
     /// First row of the dish.
     pub place: CellPosition,
@@ -79,14 +104,20 @@ pub struct FileDish {
     pub price: Option<Money>,
     /// Name of the dish's only size, if the file contains it.
     pub size: Option<String>,
-    /// Variations, for example small and large. Empty if there is only one.
+    /// Variations, for example small and large. Empty if the file has only one.
     pub variations: Vec<Variation>,
+    /// Names of variations that are not for sale, while others are.
+    pub off_sale: Vec<String>,
     /// Title of the choice between the variations, for example `Size`.
     pub question: Option<String>,
     /// Whether the dish is hidden (`true`) or on sale (`false`).
     pub hidden: Option<bool>,
     /// Titles of its option groups.
     pub groups: Vec<String>,
+    /// Allergens, diets and age that are safe to assume for every variation.
+    pub contents: FileContents,
+    /// Tax classes of the city that fit the file's rate, the most likely one first.
+    pub tax_classes: Vec<String>,
 }
 
 /// One of several variations of a dish.
@@ -96,6 +127,8 @@ pub struct Variation {
     pub name: String,
     /// Full price, not a surcharge.
     pub price: Money,
+    /// Statements in the row of this variation.
+    pub contents: FileContents,
 }
 
 /// A mistake or note about a file or one of its cells.
@@ -145,6 +178,9 @@ pub enum FileError {
     /// The currency of the city is unknown.
     #[error("a currency is three capital letters, as in EUR")]
     CurrencyUnknown,
+    /// The caller no longer waits for the result.
+    #[error("reading the file was cancelled")]
+    Cancelled,
 }
 
 /// Reads a menu.
@@ -154,17 +190,19 @@ pub enum FileError {
 pub fn read(bytes: &[u8], expected: &ReadOptions) -> Result<MenuFile, FileError> {
     let currency = Currency::new(&expected.currency, expected.file_currency.as_deref())?;
     if workbook::is_one(bytes) {
-        let (read_as, sheets, notes) = workbook::read(bytes, expected.sheet.as_deref())?;
+        let (read_as, sheets, notes) = workbook::read(bytes, expected)?;
         return dishes::read(
             MenuFile { read_as, notes, ..MenuFile::default() },
-            &sheets,
+            sheets,
             &currency,
+            expected,
         );
     }
     if let Some(what) = encoding::no_text(bytes) {
         return Err(FileError::NoTable { what });
     }
     let decoded = encoding::decode(bytes, &expected.language);
+    expected.go_on()?;
     let Delimited { sheet, delimiter, open } = delimited::read(&decoded.text)?;
     let read_as = format!("text in {}, with {delimiter}", decoded.encoding);
     let mut file = MenuFile { read_as, ..MenuFile::default() };
@@ -173,9 +211,9 @@ pub fn read(bytes: &[u8], expected: &ReadOptions) -> Result<MenuFile, FileError>
             this row nor those below can be read; take the mark out, or write it twice";
         let place = Some(CellPosition { row, ..CellPosition::default() });
         file.problems.push(Remark { place, text: text.to_owned() });
-        if headings::find(&sheet.rows).is_none() {
+        if headings::find(&sheet.rows, true).is_none() {
             return Ok(file);
         }
     }
-    dishes::read(file, &[sheet], &currency)
+    dishes::read(file, vec![sheet], &currency, expected)
 }

@@ -57,6 +57,8 @@ pub(crate) enum Price {
     Foreign(String),
     /// The price has no fixed amount, because it is entered at the counter.
     Open,
+    /// The amount is for a weight, and not for a portion.
+    ByWeight,
 }
 
 /// Decimal sign of the prices in a column. `None` if they are ambiguous or differ.
@@ -309,7 +311,9 @@ mod tests {
     fn said(cell: &Cell, sign: Option<char>, city: &str) -> Result<i64, String> {
         match read(cell, sign, &Currency::new(city, None).unwrap())? {
             Price::Amount(price) => Ok(price.0),
-            other @ (Price::Foreign(_) | Price::Open) => Err(format!("{other:?}")),
+            other @ (Price::Foreign(_) | Price::Open | Price::ByWeight) => {
+                Err(format!("{other:?}"))
+            }
         }
     }
 

@@ -3,7 +3,7 @@
 
 use crate::cells::CellPosition;
 use crate::text::{bare, name_key};
-use crate::{FileDish, MenuFile, Remark};
+use crate::{FileContents, FileDish, FileError, MenuFile, ReadOptions, Remark};
 use std::collections::BTreeMap;
 
 /// Categories that delivery platforms create automatically, such as "popular". They are not part of
@@ -38,12 +38,17 @@ struct UniqueDish {
     is_doubtful: bool,
 }
 
-/// Joins equal dishes, and reports those with the same name and different prices.
-pub(crate) fn join(file: &mut MenuFile) {
+/// Joins equal dishes, and reports those with the same name and different prices or contents.
+///
+/// # Errors
+/// If the reading was cancelled.
+pub(crate) fn join(file: &mut MenuFile, options: &ReadOptions) -> Result<(), FileError> {
+    drop_drafts(file);
     drop_shared_keys(&mut file.dishes);
     let mut all: Vec<UniqueDish> = Vec::with_capacity(file.dishes.len());
     let mut by_name: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for dish in std::mem::take(&mut file.dishes) {
+        options.go_on()?;
         let dish = UniqueDish::new(dish);
         let named = by_name.entry(name_key(&dish.dish.name)).or_default();
         let found = named.iter().find_map(|at| Some((*at, judge(&all[*at], &dish)?)));
@@ -58,15 +63,41 @@ pub(crate) fn join(file: &mut MenuFile) {
                 file.notes.push(remark(place, &known.dish, "is in the menu once"));
                 known.add(dish);
             }
-            RowComparison::Contradicts => {
-                let why = "has another price there; give them different names, or remove one";
-                file.problems.push(remark(place, &known.dish, why));
+            RowComparison::Contradicts(what) => {
+                let why = format!("has {what} there; give them different names, or remove one");
+                file.problems.push(remark(place, &known.dish, &why));
                 known.is_doubtful = true;
             }
         }
     }
     let sure = all.into_iter().filter(|kept| !kept.is_doubtful);
     file.dishes = sure.map(|kept| kept.dish).collect();
+    Ok(())
+}
+
+/// Removes dishes that are not for sale if the file also has them on sale. Nothing of such a draft
+/// reaches the live dish.
+fn drop_drafts(file: &mut MenuFile) {
+    let key = |dish: &FileDish| (name_key(&dish.name), dish.category.as_deref().map(name_key));
+    let live = file.dishes.iter().filter(|dish| dish.hidden != Some(true));
+    let live: BTreeMap<_, _> = live.map(|dish| (key(dish), dish.place.clone())).collect();
+    file.dishes.retain(|dish| {
+        if dish.hidden != Some(true) {
+            return true;
+        }
+        let (name, category) = key(dish);
+        // A dish without a category sorts first, and is the same as any other of its name.
+        let first = live.range((name.clone(), None)..).next();
+        let first = first
+            .filter(|((other, own), _)| *other == name && (own.is_none() || category.is_none()));
+        let Some(place) = first.map(|(_, place)| place).or_else(|| live.get(&(name, category)))
+        else {
+            return true;
+        };
+        let text = format!("{} is not for sale here, so only {place} is read", dish.name);
+        file.notes.push(Remark { place: Some(dish.place.clone()), text });
+        false
+    });
 }
 
 /// Removes ids that belong to several dishes, because they identify none of them.
@@ -90,7 +121,8 @@ fn drop_shared_keys(dishes: &mut [FileDish]) {
 /// Result of comparing two rows with the same name.
 enum RowComparison {
     Same,
-    Contradicts,
+    /// The rows differ, in the way that the text names.
+    Contradicts(&'static str),
 }
 
 /// Compares two dishes with the same name. `None` if they are different dishes, for example the
@@ -98,8 +130,10 @@ enum RowComparison {
 fn judge(one: &UniqueDish, other: &UniqueDish) -> Option<RowComparison> {
     let (first, second) = (&one.dish, &other.dish);
     let is_open = first.price.is_none() || second.price.is_none();
-    let same_price =
-        is_open || (first.price == second.price && first.variations == second.variations);
+    let sizes =
+        [first, second].map(|dish| dish.variations.iter().map(|size| (&size.name, size.price)));
+    let [sizes, other_sizes] = sizes;
+    let same_price = is_open || (first.price == second.price && sizes.eq(other_sizes));
     let same_list = match (&one.category, &other.category) {
         (Some(one), Some(other)) => one == other,
         _ => true,
@@ -107,12 +141,17 @@ fn judge(one: &UniqueDish, other: &UniqueDish) -> Option<RowComparison> {
     let same_key = second.keys.iter().any(|own| first.keys.contains(own));
     let other_key = !same_key && !first.keys.is_empty() && !second.keys.is_empty();
     let is_repeated = one.is_pick || other.is_pick;
+    let is_silent = [first, second].iter().any(|dish| dish.contents == FileContents::default());
+    let same_contents =
+        first.contents == second.contents && (is_open || first.variations == second.variations);
     match (same_price, same_list) {
+        (true, _) if !same_contents && (other_key || !is_silent) => (same_list && !other_key)
+            .then_some(RowComparison::Contradicts("other allergens or diets")),
         (true, _) if same_key || is_repeated => Some(RowComparison::Same),
         // Different ids in the till mean different dishes.
         _ if other_key => None,
         (true, true) => Some(RowComparison::Same),
-        (false, true) => Some(RowComparison::Contradicts),
+        (false, true) => Some(RowComparison::Contradicts("another price")),
         (_, false) => None,
     }
 }
@@ -132,12 +171,20 @@ impl UniqueDish {
             self.dish.category = other.dish.category.take();
         }
         let (kept, dish) = (&mut self.dish, other.dish);
-        if kept.price.is_none() {
+        let is_silent = kept.contents == FileContents::default();
+        if kept.price.is_none() || (is_silent && dish.price.is_some()) {
             (kept.price, kept.size, kept.variations) = (dish.price, dish.size, dish.variations);
+            kept.off_sale.extend(dish.off_sale);
+        }
+        if is_silent {
+            kept.contents = dish.contents;
+        }
+        if kept.tax_classes.is_empty() {
+            kept.tax_classes = dish.tax_classes;
         }
         kept.description = kept.description.take().or(dish.description);
         kept.question = kept.question.take().or(dish.question);
-        kept.hidden = kept.hidden.or(dish.hidden);
+        kept.hidden = kept.hidden.into_iter().chain(dish.hidden).min();
         for group in dish.groups {
             if !kept.groups.contains(&group) {
                 kept.groups.push(group);

@@ -1,6 +1,7 @@
 //! Cleans the texts of cells. Characters that a program added are removed, but the restaurant's own
 //! text does not change.
 
+use crate::markup::without_tags;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
@@ -26,10 +27,11 @@ pub(crate) fn lines(text: &str) -> String {
     lines.join("\n")
 }
 
-/// Normalizes letters, removes invisible characters and replaces entities such as `&amp;`.
+/// Normalizes letters, removes markup and invisible characters, and replaces entities.
 fn plain(text: &str) -> String {
     // Some exports escape a text that is escaped already, as in `&amp;amp;`.
-    without_entities(&without_entities(text)).nfc().filter(|c| !is_invisible(*c)).collect()
+    let text = without_tags(without_entities(&without_entities(&without_tags(text.to_owned()))));
+    if text.is_ascii() { text } else { text.nfc().filter(|c| !is_invisible(*c)).collect() }
 }
 
 /// Replaces HTML entities, which delivery platforms write for `&`, `'` and accents. Unknown ones
@@ -86,9 +88,14 @@ pub(crate) fn same_name(one: &str, other: &str) -> bool {
     name_key(one) == name_key(other)
 }
 
-/// Normalizes a heading for comparisons: removes accents and punctuation, and converts it to lower
+/// Normalizes a text for comparisons: removes accents and punctuation, and converts it to lower
 /// case.
-pub(crate) fn bare(text: &str) -> String {
+pub fn bare(text: &str) -> String {
+    if text.is_ascii() {
+        let words =
+            text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+        return words.collect::<Vec<_>>().join(" ").to_ascii_lowercase();
+    }
     let mut bare = String::with_capacity(text.len());
     for c in text.nfkd().filter(|c| !is_combining_mark(*c)).flat_map(char::to_lowercase) {
         match c {
@@ -123,7 +130,7 @@ mod tests {
             ("Cafe\u{301}\u{200b}", "Café"),
             ("\u{200e}\u{202a}Soup\u{202c}", "Soup"),
             ("=1+1", "=1+1"),
-            ("<b>Soup</b>", "<b>Soup</b>"),
+            ("<b>Soup</b>", "Soup"),
             ("'t Haantje", "'t Haantje"),
             ("&", "&"),
         ];

@@ -5,7 +5,7 @@ use crate::cells::{Cell, Row, Sheet};
 use crate::records;
 use crate::size_limits::{self, COLUMNS, ROWS, SHEETS, SizeBudget};
 use crate::text::{printable, same_name};
-use crate::{FileError, Remark};
+use crate::{FileError, ReadOptions, Remark};
 use calamine::{DataType, Dimensions, Ods, Reader, SheetType, SheetVisible, Xls, Xlsx};
 use std::collections::BTreeMap;
 use std::io::Cursor;
@@ -24,17 +24,18 @@ pub(crate) fn is_one(bytes: &[u8]) -> bool {
 type Bytes<'a> = Cursor<&'a [u8]>;
 type ParsedWorkbook = (String, Vec<Sheet>, Vec<Remark>);
 
-/// Reads the visible sheets, or only the `wanted` one.
+/// Reads the visible sheets, or only the one that the options name.
 ///
 /// # Errors
 /// If the workbook cannot be read or is too large.
-pub(crate) fn read(bytes: &[u8], wanted: Option<&str>) -> Result<ParsedWorkbook, FileError> {
+pub(crate) fn read(bytes: &[u8], options: &ReadOptions) -> Result<ParsedWorkbook, FileError> {
     let kind = kind(bytes)?;
+    options.go_on()?;
     // The library may panic on damaged files.
     let read = catch_unwind(AssertUnwindSafe(|| match kind {
-        "xlsx" => of_xlsx(bytes, wanted),
-        "ods" => of_ranges::<Ods<Bytes<'_>>>(bytes, wanted, |_, _| Vec::new()),
-        _ => of_ranges::<Xls<Bytes<'_>>>(bytes, wanted, |book, name| {
+        "xlsx" => of_xlsx(bytes, options),
+        "ods" => of_ranges::<Ods<Bytes<'_>>>(bytes, options, |_, _| Vec::new()),
+        _ => of_ranges::<Xls<Bytes<'_>>>(bytes, options, |book, name| {
             book.merge_cells_by_sheet_name(name).unwrap_or_default()
         }),
     }));
@@ -101,15 +102,16 @@ struct CellGrid(BTreeMap<u32, BTreeMap<usize, Cell>>);
 
 /// Reads an `.xlsx` cell by cell. Reading whole sheets would use up all memory if two cells are far
 /// apart.
-fn of_xlsx(bytes: &[u8], wanted: Option<&str>) -> Result<(Vec<Sheet>, Vec<Remark>), FileError> {
+fn of_xlsx(bytes: &[u8], options: &ReadOptions) -> Result<(Vec<Sheet>, Vec<Remark>), FileError> {
     let damaged = |_| FileError::Damaged;
     let mut book = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
-    let (names, notes) = chosen(book.sheets_metadata(), wanted)?;
+    let (names, notes) = chosen(book.sheets_metadata(), options.sheet.as_deref())?;
     let (mut sheets, mut room) = (Vec::with_capacity(names.len()), SizeBudget::new());
     for name in names {
         let mut found = CellGrid::default();
         let mut cells = book.worksheet_cells_reader(&name).map_err(damaged)?;
         while let Some(cell) = cells.next_cell_with_formula_metadata().map_err(damaged)? {
+            options.go_on()?;
             let value = value(&cell.value, cell.formula.is_some());
             found.put(cell.pos, value, &mut room)?;
         }
@@ -124,17 +126,18 @@ fn of_xlsx(bytes: &[u8], wanted: Option<&str>) -> Result<(Vec<Sheet>, Vec<Remark
 /// Reads `.xls` and `.ods` files, whose sheets the library can only read as a whole.
 fn of_ranges<'a, B: Reader<Bytes<'a>>>(
     bytes: &'a [u8],
-    wanted: Option<&str>,
+    options: &ReadOptions,
     merged: impl Fn(&B, &str) -> Vec<Dimensions>,
 ) -> Result<(Vec<Sheet>, Vec<Remark>), FileError> {
     let mut book = B::new(Cursor::new(bytes)).map_err(|_| FileError::Damaged)?;
-    let (names, notes) = chosen(book.sheets_metadata(), wanted)?;
+    let (names, notes) = chosen(book.sheets_metadata(), options.sheet.as_deref())?;
     let (mut sheets, mut room) = (Vec::with_capacity(names.len()), SizeBudget::new());
     for name in names {
         let range = book.worksheet_range(&name).map_err(|_| FileError::Damaged)?;
         let (top, left) = range.start().unwrap_or_default();
         let mut found = CellGrid::default();
         for (row, column, cell) in range.used_cells() {
+            options.go_on()?;
             let at = |from: u32, to: usize| from.saturating_add(u32::try_from(to).unwrap_or(0));
             found.put((at(top, row), at(left, column)), value(cell, false), &mut room)?;
         }

@@ -1,11 +1,14 @@
 //! Tests with whole files in the formats of many programs.
 
+mod columns;
 mod random;
 mod texts;
 mod workbooks;
 
 use crate::{CellPosition, FileDish, FileError, MenuFile, ReadOptions, Remark, read};
+use domain::city::Taxes;
 use std::io::{Cursor, Write};
+use std::sync::Arc;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
@@ -16,6 +19,12 @@ fn expected(currency: &str, language: &str) -> ReadOptions {
         file_currency: None,
         language: language.to_owned(),
         sheet: None,
+        taxes: Taxes {
+            included: true,
+            classes: [("standard".to_owned(), 210_000), ("reduced".to_owned(), 100_000)].into(),
+            fees_class: "standard".to_owned(),
+        },
+        cancelled: Arc::default(),
     }
 }
 

@@ -79,7 +79,7 @@ fn excel_cells_are_read_by_their_type() {
             &["", "Croquetas", &whole],
             &["", "Pan", "1,50 €"],
             &["", "Fecha", r#"<c r="@" s="1"><v>46154</v></c>"#],
-            &["", "Suma", r#"<c r="@"><f>2*3</f><v>6</v></c>"#],
+            &["", "Surtido", r#"<c r="@"><f>2*3</f><v>6</v></c>"#],
             &["", "Nadie", r#"<c r="@"><f>2*3</f></c>"#],
             &["", "Error", r#"<c r="@" t="e"><v>#REF!</v></c>"#],
         ],
@@ -93,7 +93,7 @@ fn excel_cells_are_read_by_their_type() {
         "Entrantes: Jamón 1250",
         "Entrantes: Croquetas 700",
         "Entrantes: Pan 150",
-        "Entrantes: Suma 600",
+        "Entrantes: Surtido 600",
     ];
     assert_eq!(shown(&file.dishes), dishes);
     assert_eq!(file.read_as, "xlsx workbook, sheets: Hoja1");

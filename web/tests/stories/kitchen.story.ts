@@ -169,6 +169,10 @@ test("sold-out dish is shown on every tablet, and a menu can be imported from a 
   const file = { name: "carta.csv", mimeType: "text/csv", buffer: Buffer.from("Plato;Precio") };
   await one.locator("input[type=file]").setInputFiles(file);
   await one.getByText("2 cells need a correction").waitFor();
+  await one.getByText("4 dishes have no allergen statement").waitFor();
+  await one.getByText(/columns were not read: .?Precio terraza/).waitFor();
+  await one.getByText("may be about prices").waitFor();
+  await one.getByRole("row", { name: /Cerveza.*Vegan.*18.*drinks.*gluten.*Not stated/ }).waitFor();
   await one.getByRole("button", { name: /valid dishes/ }).click();
   await one.getByRole("heading", { name: "Menu", exact: true }).waitFor();
 });

@@ -1,6 +1,7 @@
 //! Tests how restaurants read, replace and change their menus by the API, and the pictures of
 //! dishes.
 
+mod file_columns;
 mod menu_files;
 mod stock;
 

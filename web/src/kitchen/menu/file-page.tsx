@@ -8,7 +8,7 @@ import { useRef } from "preact/hooks";
 import { money } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
-import type { FileDish, FileRemark, MenuFileTaken } from "../../core/schema.ts";
+import type { FileDish, FileRemark, FileSize, MenuFileTaken } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -20,6 +20,7 @@ import { into } from "../into.ts";
 import { Select } from "../manage/select.tsx";
 import { pages } from "../pages.ts";
 import { here } from "../shift/tablet.ts";
+import { allergen, diet } from "./allergens.ts";
 import { languages, writing } from "./language.ts";
 import { menu } from "./menu.ts";
 import "./file-page.css";
@@ -146,7 +147,8 @@ const Choose = (props: { name?: string; onChoose: (file: File) => Promise<void> 
 };
 
 const Preview = ({ found, onTake }: { found: MenuFileTaken; onTake: () => Promise<void> }) => {
-  const { added, changed, unchanged, kept, unpriced, problems, notes, dishes } = found;
+  const { added, changed, unchanged, kept, unpriced, problems, dishes } = found;
+  const notes = found.notes.filter((note) => !note.warning);
   const count = added + changed;
   return (
     <section class="stack" aria-label={m("preview")}>
@@ -164,6 +166,7 @@ const Preview = ({ found, onTake }: { found: MenuFileTaken; onTake: () => Promis
           <Remarks all={problems} />
         </div>
       )}
+      <Warnings found={found} />
       {unpriced > 0 && <p>{m("file_unpriced", { count: unpriced })}</p>}
       {notes.length > 0 && (
         <details class="remarks">
@@ -182,6 +185,52 @@ const Preview = ({ found, onTake }: { found: MenuFileTaken; onTake: () => Promis
     </section>
   );
 };
+
+/** Facts about price, safety and availability. Unlike notes, they are never folded away. */
+const Warnings = ({ found }: { found: MenuFileTaken }) => {
+  const { unstated = 0, unread_columns: unread = [] } = found;
+  const warnings = found.notes.filter((note) => note.warning);
+  const hidden = found.dishes.filter((dish) => dish.hidden).length;
+  if (unstated + unread.length + warnings.length + hidden === 0) return null;
+  return (
+    <div class="remarks stack">
+      <h3>{m("file_check")}</h3>
+      {unstated > 0 && <p>{m("file_unstated", { count: unstated })}</p>}
+      {hidden > 0 && <p>{m("file_hidden", { count: hidden })}</p>}
+      {unread.length > 0 && <p>{m("file_unread", { columns: unread.join(", ") })}</p>}
+      {warnings.length > 0 && <Remarks all={warnings} />}
+    </div>
+  );
+};
+
+const allergensOf = ({ allergens, no_allergens: isNone }: FileDish | FileSize): string =>
+  allergens?.map(allergen).join(", ") || (isNone ? m("file_none") : m("file_not_stated"));
+
+/** Allergens of a dish, and of each size that has others. */
+const Allergens = ({ dish }: { dish: FileDish }) => (
+  <>
+    {allergensOf(dish)}
+    {dish.sizes
+      ?.filter((size) => allergensOf(size) !== allergensOf(dish))
+      .map((size) => (
+        <p key={size.name}>
+          <bdi>{size.name}</bdi>: {allergensOf(size)}
+        </p>
+      ))}
+  </>
+);
+
+/** Diets, minimum age and tax class of a dish, and whether it is hidden. */
+const Labels = ({ dish }: { dish: FileDish }) => (
+  <p class="side wrap">
+    {dish.hidden && <Badge kind="warm">{m("file_is_hidden")}</Badge>}
+    {dish.diet?.map((name) => (
+      <Badge key={name}>{diet(name)}</Badge>
+    ))}
+    {dish.min_age && <Badge>{m("file_age", { age: dish.min_age })}</Badge>}
+    {dish.tax_class && <Badge>{m("file_tax", { name: dish.tax_class })}</Badge>}
+  </p>
+);
 
 const Remarks = ({ all }: { all: FileRemark[] }) => (
   <ul>
@@ -203,6 +252,7 @@ const Dishes = ({ all }: { all: FileDish[] }) => (
           <th scope="col">{m("name")}</th>
           <th scope="col">{m("category")}</th>
           <th scope="col">{m("price")}</th>
+          <th scope="col">{m("allergens")}</th>
           <th scope="col">{m("what_happens")}</th>
         </tr>
       </thead>
@@ -217,11 +267,15 @@ const Dishes = ({ all }: { all: FileDish[] }) => (
                   <bdi>{name}</bdi> {money(price)}
                 </p>
               ))}
+              <Labels dish={dish} />
             </td>
             <td>
               <bdi>{dish.category}</bdi>
             </td>
             <td class="number">{dish.price ? money(dish.price) : m("no_price")}</td>
+            <td>
+              <Allergens dish={dish} />
+            </td>
             <td>
               <Badge kind={BADGES[dish.change]}>{m(`file_is_${dish.change}`)}</Badge>
             </td>

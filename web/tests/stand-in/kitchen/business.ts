@@ -130,12 +130,18 @@ export const madeFile = (): MenuFileTaken => {
     unchanged: 9,
     kept: 3,
     unpriced: 1,
+    unstated: 4,
+    unread_columns: ["Precio terraza"],
     dishes: [
       dish("A4", "Tonkotsu ramen", 1290, "changed"),
       dish("A5", "Tantanmen", 1320, "added"),
       {
         ...dish("A6", "Cerveza de grifo", 250, "added"),
         category: "Bebidas",
+        allergens: ["gluten"],
+        diet: ["vegan"],
+        min_age: 18,
+        tax_class: "drinks",
         sizes: [
           { name: "Caña", price: EUR(250) },
           { name: "Pinta", price: EUR(450) },
@@ -156,6 +162,7 @@ export const madeFile = (): MenuFileTaken => {
         text: "a date: the spreadsheet program has made it of 12.5. Format the column as text",
       },
     ],
-    notes: [{ cell: "F1", text: "the column “IVA” was not read" }],
+    notes: [
+      { cell: "E1", text: "the column Precio terraza may be about prices", warning: true },{ cell: "F1", text: "the column “IVA” was not read" }],
   };
 };

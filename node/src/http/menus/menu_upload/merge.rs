@@ -2,19 +2,20 @@
 //! pictures, allergens, other languages and dishes that are not listed.
 
 use super::super::menu_input::MenuIds;
-use super::matching::{matched, name_keys};
-use super::shown;
+use super::matching::{is_row_number, matched, name_keys, shares_a_word};
 use super::sizes::GroupMerger;
+use super::{contents, shown};
 use crate::http::request::error::{ApiError, ApiResult};
 use api::menu_files as shape;
 use domain::ids::{CategoryId, DishId, RestaurantId};
 use domain::limits::NAME_LETTERS;
-use domain::menu::{Category, Dish, EditMenu, LocalizedText, PutMenu};
+use domain::menu::{Category, Contents, Dish, EditMenu, LocalizedText, PutMenu};
 use domain::money::Money;
-use domain::{Command, Rejection};
-use menu_files::{CellPosition, FileDish, MenuFile, Remark, name_key};
+use domain::{Command, Level, Rejection};
+use menu_files::{CellPosition, FileDish, FileError, MenuFile, Remark, bare, name_key};
 use node_process::facts::CityFacts;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicBool, Ordering};
 use storage::{CityView, MenuGraph};
 
 /// Result of merging an uploaded file into a menu: the command to propose, and the response to send
@@ -62,22 +63,31 @@ impl MergePlan {
 /// Compares a file with the menu of a restaurant.
 ///
 /// # Errors
-/// The menu cannot be read.
+/// The menu cannot be read, or the request has ended.
 pub(super) fn plan(
     facts: &CityFacts,
     view: &CityView,
     id: RestaurantId,
     language: &str,
     file: &MenuFile,
+    cancelled: &AtomicBool,
 ) -> ApiResult<MergePlan> {
     let graph = view.menu_graph(id)?;
     let parts = MenuIds { city: facts.city_number, id };
     let mut menu = MenuMerger::new(parts, language, graph.as_ref());
-    let matched = matched(graph.as_ref(), &file.dishes);
-    let mut dishes = Vec::with_capacity(file.dishes.len());
+    let level = Level::of(view).map_err(|error| ApiError::internal("comparing a menu", &error))?;
+    menu.questions.allergens.is_none_unsupported = level < Level::THREE;
+    let matched = matched(graph.as_ref(), &file.dishes, language);
+    let (mut dishes, mut unstated) = (Vec::with_capacity(file.dishes.len()), 0);
     for (dish, before) in file.dishes.iter().zip(&matched) {
-        let change = menu.take(dish, before.as_deref());
-        dishes.push(told(facts, dish, change));
+        if cancelled.load(Ordering::Relaxed) {
+            return Err(super::unreadable(FileError::Cancelled));
+        }
+        let (change, after) = menu.take(dish, before.as_deref());
+        let sizes = menu.questions.contents(&after, dish);
+        let is_stated = after.contents().is_stated && sizes.values().all(|size| size.is_stated);
+        unstated += usize::from(!is_stated);
+        dishes.push(told(facts, dish, change, after, &sizes));
     }
     let count = |change| dishes.iter().filter(|dish| dish.change == change).count();
     let is_unpriced =
@@ -89,12 +99,6 @@ pub(super) fn plan(
         count(shape::FileChange::Unchanged),
     );
     let on_menu = graph.as_ref().map_or(0, |graph| graph.dishes.len());
-    let mut notes: Vec<_> = file.notes.iter().chain(&menu.notes).map(shown).collect();
-    notes.extend(menu.missing.iter().map(|title| {
-        let text =
-            format!("the menu has no option group {title}: create it, then import the file again");
-        shown(&Remark { place: None, text })
-    }));
     let version = graph.as_ref().map_or(0, |graph| graph.menu.version);
     let answer = shape::MenuFileTaken {
         saved: false,
@@ -107,18 +111,33 @@ pub(super) fn plan(
         kept: on_menu.saturating_sub(changed + unchanged),
         dishes,
         problems: file.problems.iter().map(shown).collect(),
-        notes,
+        notes: menu.remarks(file),
+        unstated,
+        unread_columns: file.unread_columns.clone(),
     };
     let (command, places) = menu.command(graph.as_ref(), version);
     Ok(MergePlan { command, answer, places })
 }
 
-fn told(facts: &CityFacts, dish: &FileDish, change: shape::FileChange) -> shape::FileDish {
+/// Describes a dish of the file. `after` and `contents` are the merged dish and its sizes.
+fn told(
+    facts: &CityFacts,
+    dish: &FileDish,
+    change: shape::FileChange,
+    after: Dish,
+    contents: &BTreeMap<String, Contents>,
+) -> shape::FileDish {
     let sizes = dish.variations.iter();
-    let size = |size: &menu_files::Variation| shape::FileSize {
-        name: size.name.clone(),
-        price: facts.money(size.price),
+    let size = |size: &menu_files::Variation| {
+        let stated = contents.get(&name_key(&size.name)).filter(|contents| contents.is_stated);
+        shape::FileSize {
+            name: size.name.clone(),
+            price: facts.money(size.price),
+            allergens: stated.map(|contents| contents.allergens.clone()).unwrap_or_default(),
+            no_allergens: stated.is_some_and(Contents::has_no_allergens),
+        }
     };
+    let own = after.contents();
     shape::FileDish {
         cell: dish.place.address(),
         category: dish.category.clone(),
@@ -126,6 +145,13 @@ fn told(facts: &CityFacts, dish: &FileDish, change: shape::FileChange) -> shape:
         price: dish.price.map(|price| facts.money(price)),
         sizes: sizes.map(size).collect(),
         change,
+        hidden: after.hidden,
+        no_allergens: own.has_no_allergens(),
+        allergens: own.allergens,
+        diet: after.diet,
+        alcohol: after.alcohol,
+        min_age: Some(own.min_age).filter(|age| *age > 0),
+        tax_class: after.tax_class.or_else(|| dish.tax_classes.first().cloned()),
     }
 }
 
@@ -148,6 +174,8 @@ struct MenuMerger {
     missing: BTreeSet<String>,
     /// Remarks about single dishes.
     notes: Vec<Remark>,
+    /// Remarks about allergens, diets and age.
+    warnings: Vec<Remark>,
     /// Whether the whole menu must be written, not only single dishes.
     is_whole: bool,
 }
@@ -177,12 +205,36 @@ impl MenuMerger {
             questions: GroupMerger::new(parts, language, graph),
             missing: BTreeSet::new(),
             notes: Vec::new(),
+            warnings: Vec::new(),
             is_whole: graph.is_none(),
         }
     }
 
+    /// All notes about the file and the merge, with the warnings first.
+    fn remarks(&self, file: &MenuFile) -> Vec<shape::FileRemark> {
+        let level = self.questions.allergens.has_dropped_none.then(|| {
+            let text = "\"no allergens\" needs feature level 3, so such dishes count as not \
+                stated: import the file again when the city's nodes are upgraded";
+            Remark { place: None, text: text.to_owned() }
+        });
+        let warnings = level.iter().chain(&file.warnings).chain(&self.warnings);
+        let warnings = warnings.map(|remark| shape::FileRemark { warning: true, ..shown(remark) });
+        let missing = self.missing.iter().map(|title| {
+            let text = format!(
+                "the menu has no option group {title}: create it, then import the file again"
+            );
+            shown(&Remark { place: None, text })
+        });
+        warnings.chain(file.notes.iter().chain(&self.notes).map(shown)).chain(missing).collect()
+    }
+
+    fn warn(&mut self, file: &FileDish, texts: impl IntoIterator<Item = String>) {
+        let remark = |text| Remark { place: Some(file.place.clone()), text };
+        self.warnings.extend(texts.into_iter().map(remark));
+    }
+
     /// Merges a dish of the file into the matching dish of the menu, or adds it.
-    fn take(&mut self, file: &FileDish, before: Option<&Dish>) -> shape::FileChange {
+    fn take(&mut self, file: &FileDish, before: Option<&Dish>) -> (shape::FileChange, Dish) {
         let mut dish = before.cloned().unwrap_or_else(|| self.new_dish(file));
         // If the dish was created from this name and renamed on the menu, the name on the menu
         // stays.
@@ -193,7 +245,13 @@ impl MenuMerger {
             set(&mut dish.description, &self.language, description);
         }
         let has_waited = dish.hidden && dish.price == Money::ZERO;
-        let asks_anew = self.questions.price(&mut dish, file);
+        let asks_anew = self.questions.merge(&mut dish, file);
+        let mut warnings = self.questions.allergens.warnings(&dish, &file.name);
+        let is_partial = self.questions.has_more_sizes(&dish, file);
+        warnings.extend(contents::set_diet(&mut dish, file, is_partial));
+        warnings.extend(contents::set_age(&mut dish, file));
+        self.warn(file, warnings);
+        contents::set_tax_class(&mut dish, file);
         let is_off = file.hidden == Some(true);
         dish.hidden = match (has_waited, dish.price > Money::ZERO) {
             // A dish without a price stays hidden. It is shown as soon as it gets one.
@@ -208,22 +266,45 @@ impl MenuMerger {
         }
         self.missing.extend(self.questions.attach(&mut dish, &file.groups));
         let has_moved = self.place(dish.id, file.category.as_deref());
+        if has_moved && !file.contents.is_stated() && before.is_some_and(contents::has_statements) {
+            let text = format!(
+                "{} moves to another category: check that its allergens and diets still apply",
+                file.name
+            );
+            self.warn(file, [text]);
+        }
         let is_same = before == Some(&dish);
         let id = dish.id;
         if !is_same {
-            self.dishes.insert(id, (dish, file.place.clone()));
+            self.dishes.insert(id, (dish.clone(), file.place.clone()));
         }
-        match before {
+        let change = match before {
             None => shape::FileChange::Added,
             Some(_) if is_same && !asks_anew && !has_moved => shape::FileChange::Unchanged,
             Some(_) => shape::FileChange::Changed,
-        }
+        };
+        (change, dish)
     }
 
     /// Renames a dish to its name in the file. Adds a remark, since the dish was matched only by
-    /// its id in the till system.
+    /// its id in the till system. Ids are reused, so it loses its allergens and diets.
     fn rename(&mut self, dish: &mut Dish, file: &FileDish) {
         let old = dish.title.get(&self.language).cloned();
+        let name = bare(&file.name);
+        let is_same =
+            dish.title.is_empty() || dish.title.values().any(|it| bare(&name_key(it)) == name);
+        // A file in a new language translates the dish, if a real key and the price agree.
+        let is_translated = old.is_none()
+            && file.price == Some(dish.price)
+            && !file.keys.iter().all(|key| is_row_number(key));
+        if !is_same && !is_translated {
+            self.warn(file, contents::forget(dish, &file.name));
+            self.questions.forget_allergens(dish);
+            if old.is_some() && !shares_a_word(dish, &file.name) {
+                // The old texts may name a diet, too.
+                (dish.title, dish.description) = Default::default();
+            }
+        }
         set(&mut dish.title, &self.language, &file.name);
         let new = dish.title.get(&self.language);
         if let Some(old) = old.filter(|old| new.is_some_and(|new| name_key(new) != name_key(old))) {
@@ -374,9 +455,9 @@ mod tests {
         file: &[FileDish],
     ) -> (Vec<shape::FileChange>, Command, Places) {
         let mut menu = MenuMerger::new(parts(), "en", graph);
-        let matched = matched(graph, file);
+        let matched = matched(graph, file, "en");
         let changes =
-            file.iter().zip(&matched).map(|(dish, before)| menu.take(dish, before.as_deref()));
+            file.iter().zip(&matched).map(|(dish, before)| menu.take(dish, before.as_deref()).0);
         let changes = changes.collect();
         let (command, places) = menu.command(graph, 7);
         (changes, command, places)

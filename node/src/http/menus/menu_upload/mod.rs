@@ -5,6 +5,7 @@
 //! not at all. Dishes that are not in the file stay. A dry run calls `apply` without writing to the
 //! log.
 
+mod contents;
 mod matching;
 mod merge;
 mod sizes;
@@ -25,6 +26,7 @@ use axum::body::Bytes;
 use axum::extract::{FromRequest, Request, State};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use domain::city::{Taxes, terms_of};
 use domain::ids::RestaurantId;
 use domain::limits::LOCALE_LETTERS;
 use domain::menu::EditMenu;
@@ -35,6 +37,7 @@ use node_process::clock;
 use node_process::facts::CityFacts;
 use serde::Deserialize;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::sync::Semaphore;
 
@@ -55,6 +58,16 @@ pub(super) struct UploadQuery {
     language: Option<String>,
     currency: Option<String>,
     sheet: Option<String>,
+}
+
+/// Stops the work on other threads when a request ends, by its deadline or a closed connection.
+#[derive(Debug, Default)]
+struct CancelOnDrop(Arc<AtomicBool>);
+
+impl Drop for CancelOnDrop {
+    fn drop(&mut self) {
+        self.0.store(true, Ordering::Relaxed);
+    }
 }
 
 /// Bytes of a file. The content type is ignored, since Windows reports a CSV file as an Excel file.
@@ -123,7 +136,16 @@ pub(super) async fn take(
     // Checks permission before the file is parsed.
     let may = try_out(&reads.newest().await?, actor.clone(), no_change(&facts, id))?;
     may.map_err(ApiError::from)?;
-    let file = Arc::new(read(&facts, &language, &asked, bytes).await?);
+    let request = CancelOnDrop::default();
+    let expected = ReadOptions {
+        currency: facts.currency.clone(),
+        file_currency: asked.currency.as_ref().map(|currency| currency.trim().to_uppercase()),
+        language: language.clone(),
+        sheet: asked.sheet.clone(),
+        taxes: taxes(&reads.newest().await?)?,
+        cancelled: Arc::clone(&request.0),
+    };
+    let file = Arc::new(read(expected, bytes).await?);
     let is_good = file.problems.is_empty() || (asked.leave_out && !file.dishes.is_empty());
     if !asked.dry_run && !is_good {
         return Err(refusal(&file.problems));
@@ -133,9 +155,9 @@ pub(super) async fn take(
         let now = reads.newest().await?;
         let index = now.index;
         let (facts, file, language) = (Arc::clone(&facts), Arc::clone(&file), language.clone());
-        let (actor, only_try) = (actor.clone(), asked.dry_run);
+        let (actor, only_try, cancelled) = (actor.clone(), asked.dry_run, Arc::clone(&request.0));
         let planned = tokio::task::spawn_blocking(move || {
-            let mut plan = merge::plan(&facts, &now.view, id, &language, &file)?;
+            let mut plan = merge::plan(&facts, &now.view, id, &language, &file, &cancelled)?;
             if only_try && let Err(why) = try_out(&now, actor, plan.command.clone())? {
                 let problem = plan.problem(&why).ok_or_else(|| ApiError::from(why))?;
                 plan.answer.problems.push(problem);
@@ -198,18 +220,15 @@ fn try_out(now: &ReadSnapshot, actor: Actor, command: Command) -> ApiResult<Resu
     })
 }
 
-async fn read(
-    facts: &CityFacts,
-    language: &str,
-    asked: &UploadQuery,
-    bytes: Bytes,
-) -> ApiResult<MenuFile> {
-    let expected = ReadOptions {
-        currency: facts.currency.clone(),
-        file_currency: asked.currency.as_ref().map(|currency| currency.trim().to_uppercase()),
-        language: language.to_owned(),
-        sheet: asked.sheet.clone(),
-    };
+/// Present tax rules of the city.
+fn taxes(now: &ReadSnapshot) -> ApiResult<Taxes> {
+    let founded = now.view.city()?.ok_or_else(|| ApiError::from(Rejection::CityUnknown))?;
+    let terms = terms_of(&now.view, &founded);
+    let terms = terms.map_err(|error| ApiError::internal("reading taxes", &error))?;
+    Ok(terms.taxes.at(clock::now()).clone())
+}
+
+async fn read(expected: ReadOptions, bytes: Bytes) -> ApiResult<MenuFile> {
     let turn = tokio::time::timeout(TURN_WITHIN, TURNS.acquire()).await;
     let Ok(Ok(turn)) = turn else {
         let why = "other menus are being read";
@@ -217,7 +236,7 @@ async fn read(
     };
     let read = tokio::task::spawn_blocking(move || {
         let read = menu_files::read(&bytes, &expected);
-        // Held until parsing ends, even if the client has disconnected.
+        // Held until parsing has stopped, so that two files are never in memory.
         drop(turn);
         read
     });
@@ -235,6 +254,7 @@ fn unreadable(error: FileError) -> ApiError {
         FileError::NoHeadings => ApiError::fields(Code::FieldInvalid, vec![(String::new(), why)]),
         FileError::SheetUnknown { .. } => ApiError::field(Code::ParamInvalid, "sheet", why),
         FileError::CurrencyUnknown => ApiError::field(Code::ParamInvalid, "currency", why),
+        FileError::Cancelled => ApiError::because(Code::Shedding, why),
     }
 }
 
@@ -254,5 +274,6 @@ fn shown(remark: &Remark) -> shape::FileRemark {
         cell: remark.place.as_ref().map(CellPosition::address),
         place: remark.place.as_ref().map(ToString::to_string),
         text: remark.text.clone(),
+        warning: false,
     }
 }

@@ -2,9 +2,10 @@
 //! the cheapest size, and each option adds the difference.
 
 use super::super::menu_input::MenuIds;
+use super::contents::{AllergenWriter, of_size};
 use super::matching::name_keys;
 use domain::ids::{OptionGroupId, OptionId};
-use domain::menu::{Dish, DishOption, LocalizedText, OptionGroup};
+use domain::menu::{Contents, Dish, DishOption, LocalizedText, OptionGroup};
 use domain::money::Money;
 use menu_files::{FileDish, Variation, name_key};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,6 +22,7 @@ pub(super) struct GroupMerger {
     shared: BTreeSet<OptionGroupId>,
     /// New and changed option groups.
     changed: BTreeSet<OptionGroupId>,
+    pub(super) allergens: AllergenWriter,
 }
 
 impl GroupMerger {
@@ -43,6 +45,7 @@ impl GroupMerger {
             titles,
             shared,
             changed: BTreeSet::new(),
+            allergens: AllergenWriter::default(),
         }
     }
 
@@ -67,28 +70,81 @@ impl GroupMerger {
         missing
     }
 
-    /// Sets the prices of a dish. Sizes that are not in the file keep their prices, and so does a
-    /// dish without a price there. Returns whether an option group changed.
-    pub(super) fn price(&mut self, dish: &mut Dish, file: &FileDish) -> bool {
-        let Some(price) = file.price else { return false };
-        let own = self.parts.group_id(&format!("{} sizes", dish.id));
+    /// Id of the option group that imports create for the sizes of a dish.
+    fn own_id(&self, dish: &Dish) -> OptionGroupId {
+        self.parts.group_id(&format!("{} sizes", dish.id))
+    }
+
+    /// Options that are the sizes of a merged dish.
+    fn sizes(&self, dish: &Dish, file: &FileDish) -> &[DishOption] {
+        let id = self.place(dish, file).map(|place| dish.option_group_ids[place]);
+        id.and_then(|id| self.groups.get(&id)).map_or(&[], |group| &group.options)
+    }
+
+    /// Whether the file names some sizes of a merged dish, but not all.
+    pub(super) fn has_more_sizes(&self, dish: &Dish, file: &FileDish) -> bool {
+        let named = file.variations.len() + usize::from(file.size.is_some());
+        named > 0 && self.sizes(dish, file).len() > named
+    }
+
+    /// Contents of a merged dish in each of its sizes, by the normalized names of the sizes.
+    pub(super) fn contents(&self, dish: &Dish, file: &FileDish) -> BTreeMap<String, Contents> {
+        let sizes = self.sizes(dish, file).iter();
+        sizes
+            .flat_map(|size| name_keys(&size.title).map(move |name| (name, of_size(dish, size))))
+            .collect()
+    }
+
+    /// Removes the allergens of the sizes that an earlier file gave to a dish.
+    pub(super) fn forget_allergens(&mut self, dish: &Dish) {
+        let own = self.own_id(dish);
+        let Some(group) = self.groups.get_mut(&own).filter(|_| !self.shared.contains(&own)) else {
+            return;
+        };
+        for option in &mut group.options {
+            (option.allergens, option.no_allergens) = (BTreeSet::new(), false);
+        }
+        self.changed.insert(own);
+    }
+
+    /// Sets the prices and allergens of a dish and its sizes. Sizes that are not in the file keep
+    /// their prices, and so does a dish without a price there. Returns whether an option group
+    /// changed.
+    pub(super) fn merge(&mut self, dish: &mut Dish, file: &FileDish) -> bool {
+        let own = self.own_id(dish);
         let mut sizes = file.variations.clone();
         if sizes.is_empty() && dish.option_group_ids.contains(&own) {
             // The file has only one size left, but the menu still has the others.
-            sizes.extend(file.size.clone().map(|name| Variation { name, price }));
+            let (only, contents) = (file.size.clone().zip(file.price), file.contents.clone());
+            sizes.extend(only.map(|(name, price)| Variation { name, price, contents }));
         }
         if sizes.is_empty() {
-            dish.price = price;
+            dish.price = file.price.unwrap_or(dish.price);
+            self.allergens.of_dish(dish, &file.contents);
             return false;
         }
-        let place = self.place(dish, own, &sizes);
+        let place = self.place(dish, file);
         let before = place.and_then(|place| self.groups.get(&dish.option_group_ids[place]));
         let mut group = match before {
             Some(group) => group.clone(),
             None => self.question(own, file),
         };
         let old_price = dish.price;
+        let off_sale: BTreeSet<String> = file.off_sale.iter().map(|name| name_key(name)).collect();
+        group
+            .options
+            .retain(|option| !name_keys(&option.title).any(|name| off_sale.contains(&name)));
         dish.price = self.answers(&mut group, old_price, &sizes);
+        if let [only] = group.options.as_mut_slice() {
+            only.default = true;
+        }
+        let rows: BTreeMap<_, _> =
+            sizes.into_iter().map(|size| (name_key(&size.name), size.contents)).collect();
+        let row = |option: &DishOption| {
+            name_keys(&option.title).find_map(|name| rows.get(&name).cloned()).unwrap_or_default()
+        };
+        let rows: Vec<_> = group.options.iter().map(row).collect();
+        self.allergens.of_sizes(dish, &mut group, &rows);
         if before == Some(&group) {
             return false;
         }
@@ -109,15 +165,18 @@ impl GroupMerger {
     }
 
     /// Position of the option group with the sizes of a dish: the one created for it, or one that
-    /// contains at least two of the sizes. One match is not enough, since a sauce can be small too.
-    fn place(&self, dish: &Dish, own: OptionGroupId, sizes: &[Variation]) -> Option<usize> {
-        let sizes: BTreeSet<String> = sizes.iter().map(|size| name_key(&size.name)).collect();
+    /// has two of the sizes or nothing else. One match among others is not enough, since a sauce
+    /// can be small too.
+    fn place(&self, dish: &Dish, file: &FileDish) -> Option<usize> {
+        let own = self.own_id(dish);
+        let sizes = file.variations.iter().map(|size| &size.name).chain(&file.off_sale);
+        let sizes: BTreeSet<String> = sizes.map(|name| name_key(name)).collect();
         let is_size =
             |option: &&DishOption| name_keys(&option.title).any(|name| sizes.contains(&name));
         let knows_several = |id: &OptionGroupId| {
             let Some(group) = self.groups.get(id) else { return false };
             let known = group.options.iter().filter(is_size).count();
-            (group.min, group.max) == (1, 1) && known > 1
+            (group.min, group.max) == (1, 1) && (known > 1 || known == group.options.len())
         };
         let ids = &dish.option_group_ids;
         ids.iter().position(|id| *id == own).or_else(|| ids.iter().position(knows_several))
@@ -144,7 +203,7 @@ impl GroupMerger {
         for option in &mut group.options {
             option.price = Money(old_price.0.saturating_add(option.price.0));
         }
-        for Variation { name, price } in sizes {
+        for Variation { name, price, .. } in sizes {
             let key = name_key(name);
             let mut options = group.options.iter_mut();
             match options.find(|option| name_keys(&option.title).any(|name| name == key)) {
@@ -201,16 +260,16 @@ mod tests {
         let mut questions = GroupMerger::new(parts(), "en", None);
         let mut soup = dish("soup", 0);
         let first = file_dish("Soup", &[("Small", 595), ("Large", 795)]);
-        assert!(questions.price(&mut soup, &first));
+        assert!(questions.merge(&mut soup, &first));
         let id = soup.option_group_ids[0];
         assert_eq!(soup.price, Money(595));
         let told = [("Small".to_owned(), 0), ("Large".to_owned(), 200)];
         assert_eq!(options(&questions.groups[&id]), told);
-        assert!(!questions.price(&mut soup, &first), "the same again is the same");
+        assert!(!questions.merge(&mut soup, &first), "the same again is the same");
 
         // The small size is missing in the second file and keeps its price.
         let next = file_dish("Soup", &[("large", 850), ("Huge", 550)]);
-        assert!(questions.price(&mut soup, &next));
+        assert!(questions.merge(&mut soup, &next));
         assert_eq!((soup.price, soup.option_group_ids.len()), (Money(550), 1));
         let told = [("Small".to_owned(), 45), ("Large".to_owned(), 300), ("Huge".to_owned(), 0)];
         assert_eq!(options(&questions.groups[&id]), told);
@@ -220,20 +279,20 @@ mod tests {
     fn price_change_of_one_dish_keeps_a_shared_option_group() {
         let mut questions = GroupMerger::new(parts(), "en", None);
         let (mut soup, mut stew) = (dish("soup", 0), dish("stew", 0));
-        questions.price(&mut soup, &file_dish("Soup", &[("Small", 500), ("Large", 700)]));
+        questions.merge(&mut soup, &file_dish("Soup", &[("Small", 500), ("Large", 700)]));
         stew.option_group_ids = soup.option_group_ids.clone();
         stew.price = Money(500);
         let shared = soup.option_group_ids[0];
         questions.shared.insert(shared);
         assert!(
-            !questions.price(&mut stew, &file_dish("Stew", &[("Small", 900), ("Large", 1100)]))
+            !questions.merge(&mut stew, &file_dish("Stew", &[("Small", 900), ("Large", 1100)]))
         );
         assert_eq!(
             (stew.price, stew.option_group_ids[0]),
             (Money(900), shared),
             "200 more as well"
         );
-        assert!(questions.price(&mut stew, &file_dish("Stew", &[("Small", 900), ("Large", 1300)])));
+        assert!(questions.merge(&mut stew, &file_dish("Stew", &[("Small", 900), ("Large", 1300)])));
         assert_ne!(stew.option_group_ids[0], shared);
         assert_eq!(options(&questions.groups[&shared])[1].1, 200);
         assert_eq!(options(&questions.groups[&stew.option_group_ids[0]])[1].1, 400);
@@ -243,15 +302,15 @@ mod tests {
     fn upload_that_lists_one_size_of_a_dish_changes_only_that_size() {
         let mut questions = GroupMerger::new(parts(), "en", None);
         let mut soup = dish("soup", 0);
-        questions.price(&mut soup, &file_dish("Soup", &[("Small", 500), ("Large", 700)]));
+        questions.merge(&mut soup, &file_dish("Soup", &[("Small", 500), ("Large", 700)]));
         let id = soup.option_group_ids[0];
-        assert!(questions.price(&mut soup, &file_dish("Soup", &[("Large", 800)])));
+        assert!(questions.merge(&mut soup, &file_dish("Soup", &[("Large", 800)])));
         let told = [("Small".to_owned(), 0), ("Large".to_owned(), 300)];
         assert_eq!((soup.price, options(&questions.groups[&id])), (Money(500), told.to_vec()));
 
         // A dish without a price in the file keeps its price.
         let open = FileDish { price: None, ..file_dish("Soup", &[("Large", 0)]) };
-        assert!(!questions.price(&mut soup, &open));
+        assert!(!questions.merge(&mut soup, &open));
         assert_eq!(soup.price, Money(500));
     }
 
@@ -259,10 +318,10 @@ mod tests {
     fn uploaded_sizes_do_not_overwrite_an_option_group_with_only_one_matching_option() {
         let mut questions = GroupMerger::new(parts(), "en", None);
         let (mut stew, mut soup) = (dish("stew", 0), dish("soup", 500));
-        questions.price(&mut stew, &file_dish("Stew", &[("Regular", 500), ("Hot", 500)]));
+        questions.merge(&mut stew, &file_dish("Stew", &[("Regular", 500), ("Hot", 500)]));
         let heat = stew.option_group_ids[0];
         soup.option_group_ids = vec![heat];
-        questions.price(&mut soup, &file_dish("Soup", &[("Regular", 500), ("Large", 700)]));
+        questions.merge(&mut soup, &file_dish("Soup", &[("Regular", 500), ("Large", 700)]));
         assert_eq!(soup.option_group_ids.len(), 2);
         let told = [("Regular".to_owned(), 0), ("Hot".to_owned(), 0)];
         assert_eq!(options(&questions.groups[&heat]), told);

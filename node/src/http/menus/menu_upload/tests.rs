@@ -4,7 +4,7 @@ use crate::http::menus::menu_input::MenuIds;
 use domain::ids::{CityNumber, RestaurantId};
 use domain::menu::{Category, Dish, LocalizedText, Menu, OptionGroup};
 use domain::money::Money;
-use menu_files::{CellPosition, FileDish, Variation};
+use menu_files::{CellPosition, FileContents, FileDish, Variation};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use storage::MenuGraph;
@@ -44,8 +44,11 @@ pub(super) fn file_dish(name: &str, sizes: &[(&str, i64)]) -> FileDish {
     let cheapest = sizes.iter().map(|(_, price)| Money(*price)).min().unwrap_or_default();
     let only = if let [(name, _)] = sizes { Some(*name) } else { None };
     let sizes = sizes.iter().filter(|_| sizes.len() > 1);
-    let size =
-        |(name, price): &(&str, i64)| Variation { name: (*name).to_owned(), price: Money(*price) };
+    let size = |(name, price): &(&str, i64)| Variation {
+        name: (*name).to_owned(),
+        price: Money(*price),
+        contents: FileContents::default(),
+    };
     FileDish {
         place: CellPosition { row: 2, ..CellPosition::default() },
         keys: Vec::new(),
@@ -55,9 +58,7 @@ pub(super) fn file_dish(name: &str, sizes: &[(&str, i64)]) -> FileDish {
         price: Some(cheapest),
         size: only.filter(|name| !name.is_empty()).map(str::to_owned),
         variations: sizes.map(size).collect(),
-        question: None,
-        hidden: None,
-        groups: Vec::new(),
+        ..FileDish::default()
     }
 }
 

@@ -104,6 +104,21 @@ export const de: Translation<typeof en> = {
   file_changed: { one: "Ein geändertes Gericht", other: "{count} geänderte Gerichte" },
   file_unchanged: "{count} unverändert",
   file_kept: "{count} nicht in der Datei, bleiben auf der Karte",
+  file_check: "Vor dem Import prüfen",
+  file_unstated: {
+    one: "Bei einem Gericht fehlt die Allergenangabe. Allergenfilter blenden es aus.",
+    other: "Bei {count} Gerichten fehlt die Allergenangabe. Allergenfilter blenden sie aus.",
+  },
+  file_hidden: {
+    one: "Ein Gericht wird ausgeblendet.",
+    other: "{count} Gerichte werden ausgeblendet.",
+  },
+  file_unread: "Diese Spalten wurden nicht gelesen: {columns}",
+  file_none: "Keine",
+  file_not_stated: "Nicht angegeben",
+  file_is_hidden: "Ausgeblendet",
+  file_age: "Ab {age} Jahren",
+  file_tax: "Steuer: {name}",
   file_unpriced: {
     one: "Ein neues Gericht hat in der Datei keinen Preis. Es bleibt versteckt, bis Sie einen eingeben.",
     other:

@@ -101,6 +101,21 @@ export const en = {
   file_changed: { one: "One changed dish", other: "{count} changed dishes" },
   file_unchanged: "{count} unchanged",
   file_kept: "{count} not in the file, kept on the menu",
+  file_check: "Check before you import",
+  file_unstated: {
+    one: "One dish has no allergen statement. Allergen filters leave it out.",
+    other: "{count} dishes have no allergen statement. Allergen filters leave them out.",
+  },
+  file_hidden: {
+    one: "One dish will be hidden.",
+    other: "{count} dishes will be hidden.",
+  },
+  file_unread: "These columns were not read: {columns}",
+  file_none: "None",
+  file_not_stated: "Not stated",
+  file_is_hidden: "Hidden",
+  file_age: "From age {age}",
+  file_tax: "Tax: {name}",
   file_unpriced: {
     one: "One new dish has no price in the file. It stays hidden until you enter one.",
     other: "{count} new dishes have no price in the file. They stay hidden until you enter one.",

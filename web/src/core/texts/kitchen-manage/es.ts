@@ -103,6 +103,21 @@ export const es: Translation<typeof en> = {
   file_changed: { one: "Un plato cambiado", other: "{count} platos cambiados" },
   file_unchanged: "{count} sin cambios",
   file_kept: "{count} no están en el archivo y siguen en la carta",
+  file_check: "Revise antes de importar",
+  file_unstated: {
+    one: "Un plato no indica sus alérgenos. Los filtros de alérgenos lo excluyen.",
+    other: "{count} platos no indican sus alérgenos. Los filtros de alérgenos los excluyen.",
+  },
+  file_hidden: {
+    one: "Un plato quedará oculto.",
+    other: "{count} platos quedarán ocultos.",
+  },
+  file_unread: "No se han leído estas columnas: {columns}",
+  file_none: "Ninguno",
+  file_not_stated: "Sin indicar",
+  file_is_hidden: "Oculto",
+  file_age: "Desde {age} años",
+  file_tax: "Impuesto: {name}",
   file_unpriced: {
     one: "Un plato nuevo no tiene precio en el archivo. Queda oculto hasta que le ponga uno.",
     other:

@@ -99,6 +99,21 @@ export const fr: Translation<typeof en> = {
   file_changed: { one: "Un plat modifié", other: "{count} plats modifiés" },
   file_unchanged: "{count} inchangés",
   file_kept: "{count} absents du fichier, conservés à la carte",
+  file_check: "À vérifier avant l’import",
+  file_unstated: {
+    one: "Un plat n’indique pas ses allergènes. Les filtres d’allergènes l’excluent.",
+    other: "{count} plats n’indiquent pas leurs allergènes. Les filtres d’allergènes les excluent.",
+  },
+  file_hidden: {
+    one: "Un plat sera masqué.",
+    other: "{count} plats seront masqués.",
+  },
+  file_unread: "Ces colonnes n’ont pas été lues : {columns}",
+  file_none: "Aucun",
+  file_not_stated: "Non indiqués",
+  file_is_hidden: "Masqué",
+  file_age: "Dès {age} ans",
+  file_tax: "Taxe : {name}",
   file_unpriced: {
     one: "Un nouveau plat n’a pas de prix dans le fichier. Il reste masqué jusqu’à ce que vous lui en donniez un.",
     other:

@@ -102,6 +102,21 @@ export const pt: Translation<typeof en> = {
   file_changed: { one: "Um prato alterado", other: "{count} pratos alterados" },
   file_unchanged: "{count} sem alterações",
   file_kept: "{count} não estão no ficheiro e continuam na ementa",
+  file_check: "Verifique antes de importar",
+  file_unstated: {
+    one: "Um prato não indica os alergénios. Os filtros de alergénios excluem-no.",
+    other: "{count} pratos não indicam os alergénios. Os filtros de alergénios excluem-nos.",
+  },
+  file_hidden: {
+    one: "Um prato ficará oculto.",
+    other: "{count} pratos ficarão ocultos.",
+  },
+  file_unread: "Estas colunas não foram lidas: {columns}",
+  file_none: "Nenhum",
+  file_not_stated: "Não indicados",
+  file_is_hidden: "Oculto",
+  file_age: "A partir dos {age} anos",
+  file_tax: "Imposto: {name}",
   file_unpriced: {
     one: "Um prato novo não tem preço no ficheiro. Fica oculto até lhe dar um.",
     other: "{count} pratos novos não têm preço no ficheiro. Ficam ocultos até lhes dar um.",

@@ -4,26 +4,24 @@
 //! a row of its own, or in every row. A dish in several sizes has one row for each size, and its
 //! name and description may be only in the first one.
 
+mod rows;
+mod titles;
+
 use crate::cells::{Cell, CellPosition, Row, Sheet, letters};
+use crate::contents::{self, ContentsColumn, names_allergen, names_diet};
 use crate::currency::Currency;
 use crate::headings::{self, ColumnKind, Columns};
-use crate::item::{DishDraft, Size};
+use crate::item::DishDraft;
 use crate::text::{bare, line, lines, name_key, same_name, wrong};
-use crate::{FileError, MenuFile, Remark, item, price, repeats};
+use crate::words::{list, yes_or_no};
+use crate::{FileError, MenuFile, ReadOptions, Remark, item, price, repeats, unread};
+use domain::city::Taxes;
 use domain::limits::{MENU_CATEGORIES, MENU_DISHES, NAME_LETTERS, TEXT_LETTERS};
 use std::collections::{BTreeMap, BTreeSet};
+use titles::alone;
 
-/// Words that show that a text below a menu is a remark and not the title of a category. They have
-/// no accents.
-const REMARKS: [&str; 16] = [
-    "mwst", "ust", "iva", "tva", "vat", "btw", "kdv", "ttc", "dph", "pdv", "preise", "precios",
-    "prices", "precos", "prezzi", "fiyatlar",
-];
-/// Words for yes and no, without accents. Excel writes "true" and "false" in its own language.
-const YES: &str = "y yes true 1 x ja oui si sim evet tak ano igen da wahr vrai verdadero \
-    verdadeiro vero waar prawda pravda igaz dogru sant sand истина";
-const NO: &str = "n no false 0 nein non nao hayir nie ne nem nu nee falsch faux falso onwaar \
-    falsz nepravda hamis yanlis falskt falsk usann fals ложь";
+/// Minimum length of the id that a till adds to the title of a category.
+const CATEGORY_ID_LETTERS: usize = 12;
 
 /// Reads the dishes of all sheets and adds them to the result `file`.
 ///
@@ -31,30 +29,46 @@ const NO: &str = "n no false 0 nein non nao hayir nie ne nem nu nee falsch faux 
 /// If no sheet has headings, or there are more dishes than a menu can have.
 pub(crate) fn read(
     mut file: MenuFile,
-    sheets: &[Sheet],
+    mut sheets: Vec<Sheet>,
     currency: &Currency,
+    options: &ReadOptions,
 ) -> Result<MenuFile, FileError> {
-    let named = sheets.iter().map(|sheet| (sheet, headings::find(&sheet.rows)));
+    sheets.iter_mut().for_each(Sheet::shorten);
+    let named = sheets.iter().take_while(|_| options.go_on().is_ok());
+    let named = named.map(|sheet| (sheet, headings::find(&sheet.rows, options.taxes.included)));
     let (menus, others): (Vec<_>, Vec<_>) = named.partition(|(_, columns)| columns.is_some());
+    options.go_on()?;
     if menus.is_empty() {
         return Err(FileError::NoHeadings);
     }
     let others = others.iter().filter(|(sheet, _)| !sheet.rows.is_empty());
     for name in others.filter_map(|(sheet, _)| sheet.name.as_ref()) {
         let text = format!("the sheet {name} names no dishes with prices and was not read");
-        file.notes.push(Remark { place: None, text });
+        let matters = unread::subject(name, &[]).is_some();
+        let remarks = if matters { &mut file.warnings } else { &mut file.notes };
+        remarks.push(Remark { place: None, text });
     }
     let several = menus.len() > 1;
     for (sheet, columns) in menus {
-        let Some(columns) = columns else { continue };
+        let Some(mut columns) = columns else { continue };
+        let (headings, body) = (&sheet.rows[columns.row], &sheet.rows[columns.row + 1..]);
+        columns.check_against(body, options)?;
+        let mut rows: Vec<&Row> = body.iter().collect();
+        if let Some(parent) = columns.get(ColumnKind::Parent) {
+            // A variation can stand above its dish.
+            rows.sort_by_key(|row| !row.cell(parent).is_empty());
+        }
         let name = sheet.name.as_ref().filter(|_| several);
-        let mut table = DishTable::new(name.cloned(), columns, sheet, currency);
-        for row in &sheet.rows[table.columns.row + 1..] {
-            table.row(row);
+        let mut table = DishTable::new(name.cloned(), columns, sheet, currency, &options.taxes);
+        table.report_columns(headings, body, &mut file, options)?;
+        for (at, row) in rows.iter().enumerate() {
+            options.go_on()?;
+            table.row(row, &rows[at + 1..]);
         }
         table.end(&mut file);
     }
-    repeats::join(&mut file);
+    repeats::join(&mut file, options)?;
+    file.notes.extend(file.dishes.iter().filter_map(item::off_sale));
     let categories = file.dishes.iter().filter_map(|dish| dish.category.as_deref().map(name_key));
     let categories = categories.collect::<BTreeSet<_>>().len();
     if file.dishes.len() > MENU_DISHES || categories > MENU_CATEGORIES {
@@ -77,6 +91,9 @@ struct DishTable<'a> {
     is_text: bool,
     columns: Columns,
     currency: &'a Currency,
+    taxes: &'a Taxes,
+    /// Taxes that fit no class of the city and were reported.
+    unknown_taxes: BTreeSet<String>,
     /// Decimal sign of the prices in this table. `None` if it is unknown.
     sign: Option<char>,
     /// Whether a decimal comma has split all prices into two cells, as in `12,50` without quotation
@@ -90,17 +107,34 @@ struct DishTable<'a> {
     titles: Vec<String>,
     /// Row that was read as a title and has no dish below it yet.
     title: Option<CellPosition>,
+    /// Whether the table writes a category in each of its rows, so that an empty cell means none.
+    repeats_categories: bool,
+    /// Column about contents whose heading differs in the present part of the table.
+    moved_column: Option<usize>,
+    /// Whether the previous row was an extra. Its sizes are left out with it.
+    is_in_extra: bool,
     items: Vec<DishDraft>,
+    /// First row of each dish.
+    first_rows: Vec<&'a Row>,
+    /// Index of each dish by the texts with which other rows refer to it.
+    handles: BTreeMap<String, usize>,
     /// Index of the last dish with each name.
     names: BTreeMap<String, usize>,
     /// Index of the dish in the previous row.
     last: Option<usize>,
     problems: Vec<Remark>,
     notes: Vec<Remark>,
+    warnings: Vec<Remark>,
 }
 
 impl<'a> DishTable<'a> {
-    fn new(sheet: Option<String>, columns: Columns, cells: &Sheet, currency: &'a Currency) -> Self {
+    fn new(
+        sheet: Option<String>,
+        columns: Columns,
+        cells: &Sheet,
+        currency: &'a Currency,
+        taxes: &'a Taxes,
+    ) -> Self {
         let prices = columns.get(ColumnKind::Price).unwrap_or(0);
         let sign = price::decimal_sign(cells.rows.iter().map(|row| row.cell(prices)));
         let unread = columns.unread();
@@ -133,7 +167,70 @@ impl<'a> DishTable<'a> {
             last: None,
             problems: Vec::new(),
             notes,
+            warnings: Vec::new(),
+            taxes,
+            unknown_taxes: BTreeSet::new(),
+            repeats_categories: false,
+            moved_column: None,
+            is_in_extra: false,
+            first_rows: Vec::new(),
+            handles: BTreeMap::new(),
         }
+    }
+
+    /// Reports columns whose values are lost or changed.
+    fn report_columns(
+        &self,
+        headings: &Row,
+        body: &[Row],
+        file: &mut MenuFile,
+        options: &ReadOptions,
+    ) -> Result<(), FileError> {
+        let columns = &self.columns;
+        let mut warn = |column, text| {
+            file.warnings.push(Remark { place: Some(self.place(headings, column)), text });
+        };
+        for column in 0..body.iter().map(|row| row.cells.len()).max().unwrap_or(0) {
+            options.go_on()?;
+            let cells = unread::filled(body, column);
+            // Shops also keep allergens in an attribute, of which only sizes are read.
+            let is_contents = |cell: &&Cell| list("about safety").is_part_of(&bare(&cell.shown()));
+            let is_attribute =
+                columns.get(ColumnKind::Question) == Some(column) && cells.iter().any(is_contents);
+            let heading = columns.headings.get(column).filter(|heading| !heading.is_empty());
+            // Titles of categories can have a column without a heading.
+            let is_title = |row: &Row| row.cell(column).is_empty() || row.used().count() == 1;
+            let has_titles =
+                heading.is_none() && self.is_title_column(column) && body.iter().all(is_title);
+            if cells.is_empty() || has_titles || (columns.is_read(column) && !is_attribute) {
+                continue;
+            }
+            let heading = heading.cloned().unwrap_or_else(|| letters(column));
+            if let Some(subject) = unread::subject(&heading, &cells) {
+                let advice = "check the dishes on the menu";
+                warn(
+                    Some(column),
+                    format!(
+                        "the column {heading} was not read, but may be about {subject}: {advice}"
+                    ),
+                );
+            }
+            if !file.unread_columns.contains(&heading) {
+                file.unread_columns.push(heading);
+            }
+        }
+        if let Some(text) = contents::missing_columns(&columns.contents) {
+            warn(None, text);
+        }
+        if columns.converts_tax {
+            let text = if self.taxes.included {
+                "tax is added to these prices, because prices in this city include it"
+            } else {
+                "tax is taken out of these prices, because this city adds it to each order"
+            };
+            warn(columns.get(ColumnKind::Price), text.to_owned());
+        }
+        Ok(())
     }
 
     fn place(&self, row: &Row, column: Option<usize>) -> CellPosition {
@@ -151,45 +248,27 @@ impl<'a> DishTable<'a> {
         self.problems.push(Remark { place, text: text.into() });
     }
 
-    fn row(&mut self, row: &Row) {
-        if self.columns.are_named_in(row) || self.is_title(row) {
-            return;
-        }
-        if let Some(column) = self.surplus(row) {
-            let why = "this row has more cells than there are columns; a text or a price with a \
-                comma in it needs quotation marks here, as in \"12,50\"";
-            self.problem(row, Some(column), why);
-            self.last = None;
-            return;
-        }
-        // Text only in columns that are not read is a remark.
-        if !row.used().any(|(column, _)| self.columns.is_read(column)) {
-            return;
-        }
-        let before = self.problems.len();
-        let name = self.text(row, ColumnKind::Name, NAME_LETTERS);
-        let size = self.text(row, ColumnKind::Variation, NAME_LETTERS);
-        let size = size.map(|size| self.columns.variation(row, size));
-        let known = self.known(row, name.as_deref(), size.as_deref());
-        if name.is_none() && known.is_none() && self.problems.len() == before {
-            self.problem(row, self.columns.get(ColumnKind::Name), "the name is missing");
-        }
-        let at = known.unwrap_or_else(|| self.add(row, name.unwrap_or_default()));
-        let prices = self.columns.prices(row, size).into_iter();
-        let sizes: Vec<_> = prices.filter_map(|(at, size)| self.size(row, at, size)).collect();
-        let key = self.key(row);
-        let is_broken = self.problems.len() > before;
-        let item = &mut self.items[at];
-        item.keys.extend(key);
-        item.sizes.extend(sizes);
-        item.is_broken |= is_broken;
-        self.last = Some(at);
-    }
-
     /// Finds the cell that shows that a comma without quotation marks has added a cell to the row:
-    /// a number beyond the last column, or the second half of a price.
+    /// a number beyond the last column, the second half of a price, or the rest of a list.
     fn surplus(&self, row: &Row) -> Option<usize> {
         let width = self.columns.headings.len();
+        // The rest of a list such as `milk,eggs` lands in the cells after it.
+        let lists =
+            self.columns.contents.iter().filter(|(_, kind)| {
+                matches!(kind, ContentsColumn::Allergens | ContentsColumn::Traces)
+            });
+        for (column, _) in lists.filter(|(column, _)| !row.cell(*column).is_empty()) {
+            let has_heading =
+                self.columns.headings.get(column + 1).is_some_and(|it| !it.is_empty());
+            let is_long = self.is_text && row.cells.len() > width;
+            let is_over = is_long && row.used().any(|(column, _)| column >= width);
+            if is_over
+                || ((is_long || !has_heading)
+                    && names_allergen(&bare(&row.cell(column + 1).shown())))
+            {
+                return Some(*column);
+            }
+        }
         if !self.is_text || row.cells.len() <= width {
             return None;
         }
@@ -198,19 +277,6 @@ impl<'a> DishTable<'a> {
         let number = beyond.find(|(_, cell)| matches!(cell, Cell::Text(text) if has_digit(text)));
         let price = self.columns.get(ColumnKind::Price)?;
         number.map(|(column, _)| column).or(cents(row, price).map(|_| price))
-    }
-
-    /// Finds the dish to which a row adds a size. `None` if the row begins a new dish.
-    fn known(&self, row: &Row, name: Option<&str>, size: Option<&str>) -> Option<usize> {
-        let Some(name) = name else {
-            let is_unnamed = row.cell(self.columns.get(ColumnKind::Name)?).is_empty();
-            return self
-                .last
-                .filter(|_| is_unnamed && self.columns.get(ColumnKind::Variation).is_some());
-        };
-        let at = *self.names.get(&name_key(name))?;
-        let item = &self.items[at];
-        (item.goes_on(size?) && self.is_under(row, item)).then_some(at)
     }
 
     /// Whether a row has the same category as the dish `item`, so that it can continue that dish.
@@ -223,62 +289,8 @@ impl<'a> DishTable<'a> {
         });
         match (own.as_ref().or(self.category.as_ref()), &item.category) {
             (Some(now), Some(then)) => same_name(now, then),
-            (Some(_), None) => false,
+            (Some(_), None) => item.is_broken,
             (None, _) => true,
-        }
-    }
-
-    fn add(&mut self, row: &Row, name: String) -> usize {
-        let at = self.items.len();
-        self.names.insert(name_key(&name), at);
-        let item = self.item(row, name);
-        self.items.push(item);
-        at
-    }
-
-    /// Reads a row with a single text as the title of a category, if it can be one. Returns whether
-    /// the row needs no further processing.
-    fn is_title(&mut self, row: &Row) -> bool {
-        let Some((column, text)) = alone(row) else { return false };
-        if is_remark(&text) {
-            let place = Some(self.place(row, None));
-            let text = "the row was left out: it is a remark, and no dish".to_owned();
-            self.notes.push(Remark { place, text });
-            return true;
-        }
-        let is_text = text.chars().count() <= NAME_LETTERS && wrong(&text).is_none();
-        if !is_text || !self.can_be_title(column) {
-            return false;
-        }
-        if self.columns.get(ColumnKind::Category).is_none() {
-            self.only_title();
-            self.title = Some(self.place(row, Some(column)));
-            self.titles.push(text.clone());
-        }
-        self.category = Some(text);
-        self.last = None;
-        true
-    }
-
-    /// Whether a row whose only text is in this column can be the title of a category. In a table
-    /// that begins without a title, such a row is a dish whose price is missing.
-    fn can_be_title(&self, column: usize) -> bool {
-        if let Some(categories) = self.columns.get(ColumnKind::Category) {
-            return column == categories;
-        }
-        let names = self.columns.get(ColumnKind::Name);
-        let is_there =
-            Some(column) == names || (Some(column) < names && !self.columns.is_read(column));
-        is_there && (self.has_parts || self.items.is_empty() || !self.titles.is_empty())
-    }
-
-    /// Reports a title that has no dishes below it, because it may be a dish whose price is
-    /// missing.
-    fn only_title(&mut self) {
-        if let Some(place) = self.title.take() {
-            self.titles.pop();
-            let text = "there is no price, and no dish below that it could be the title of";
-            self.problems.push(Remark { place: Some(place), text: text.to_owned() });
         }
     }
 
@@ -288,23 +300,15 @@ impl<'a> DishTable<'a> {
         let description = self.text(row, ColumnKind::Description, TEXT_LETTERS);
         let question = self.text(row, ColumnKind::Question, NAME_LETTERS);
         let groups = self.columns.groups.iter();
-        let groups = groups.filter(|(column, _)| said(row.cell(*column)) == Some(true));
-        let of = |kind| self.columns.get(kind).and_then(|column| said(row.cell(column)));
-        let hidden = match (of(ColumnKind::Archived), of(ColumnKind::Available)) {
-            (Some(true), _) => Some(true),
-            (_, available) => available.map(|available| !available),
-        };
+        let groups = groups.filter(|(column, _)| yes_or_no(row.cell(*column)) == Some(true));
         DishDraft {
             place: self.place(row, self.columns.get(ColumnKind::Name)),
-            keys: Vec::new(),
             name,
             description,
             category,
             question,
-            hidden,
             groups: groups.map(|(_, title)| title.clone()).collect(),
-            sizes: Vec::new(),
-            is_broken: false,
+            ..DishDraft::default()
         }
     }
 
@@ -314,41 +318,35 @@ impl<'a> DishTable<'a> {
         if self.columns.get(ColumnKind::Category).is_none() {
             return self.category.clone();
         }
-        let own = self.text(row, ColumnKind::Category, NAME_LETTERS);
-        if self.columns.is_till {
-            return own.map(|own| self.own_category(own));
+        // A till's list of categories with their ids is longer than the title that it yields.
+        let letters = if self.columns.is_till { TEXT_LETTERS } else { NAME_LETTERS };
+        let own = self.text(row, ColumnKind::Category, letters);
+        let own = own.map(|own| self.own_category(own));
+        if own.as_ref().is_some_and(|own| own.chars().count() > NAME_LETTERS) {
+            let why = format!("the text has more than {NAME_LETTERS} letters");
+            self.problem(row, self.columns.get(ColumnKind::Category), why);
+        }
+        self.repeats_categories |= self.last.is_some() && own.is_some() && own == self.category;
+        if self.columns.is_till
+            || (own.is_none() && self.repeats_categories && self.is_under_diet())
+        {
+            return own;
         }
         self.category = own.or(self.category.take());
         self.category.clone()
+    }
+
+    /// Whether the category of the rows above names a diet. Search applies that to its dishes.
+    fn is_under_diet(&self) -> bool {
+        self.category.as_deref().is_some_and(|category| names_diet(&bare(category)))
     }
 
     /// Category that a text names. In files of till systems, the text can be a list of categories.
     fn own_category(&self, text: String) -> String {
         let column = self.columns.get(ColumnKind::Category).filter(|_| self.columns.is_till);
         let heading = column.and_then(|column| self.columns.headings.get(column));
-        let is_list = heading.is_some_and(|heading| bare(heading) == "categories");
-        if is_list { first_category(&text) } else { text }
-    }
-
-    fn size(&mut self, row: &Row, column: usize, name: Option<String>) -> Option<Size> {
-        if let Some(cents) = cents(row, column).filter(|_| self.has_halves) {
-            let why = format!(
-                "the price can go on with the {cents} in the next cell: if it does, it needs \
-                 quotation marks, as in \"12,50\"; if not, write it with its decimals, as in 12.00"
-            );
-            self.problem(row, Some(column), why);
-            return None;
-        }
-        match price::read(row.cell(column), self.sign, self.currency) {
-            Ok(price) => {
-                let name = name.unwrap_or_default();
-                Some(Size { place: self.place(row, Some(column)), name, price })
-            }
-            Err(why) => {
-                self.problem(row, Some(column), why);
-                None
-            }
-        }
+        let is_list = heading.is_some_and(|heading| list("categories").has(&bare(heading)));
+        without_id(&if is_list { first_category(&text) } else { text }).to_owned()
     }
 
     /// Id of the dish in the till system. `None` if a spreadsheet program has rounded it.
@@ -365,10 +363,18 @@ impl<'a> DishTable<'a> {
 
     /// Reads a text. Records a problem if it is invalid.
     fn text(&mut self, row: &Row, kind: ColumnKind, letters: usize) -> Option<String> {
-        let column = self.columns.get(kind)?;
+        self.text_at(row, self.columns.get(kind)?, letters)
+    }
+
+    fn text_at(&mut self, row: &Row, column: usize, letters: usize) -> Option<String> {
+        let has_lines = self.columns.get(ColumnKind::Description) == Some(column);
         let text = match row.cell(column) {
             Cell::Empty => return None,
-            Cell::Text(text) if kind == ColumnKind::Description => lines(text),
+            // WooCommerce writes a line break as a backslash and an n.
+            Cell::Text(text) if has_lines && self.columns.is_till => {
+                lines(&text.replace("\\n", "\n"))
+            }
+            Cell::Text(text) if has_lines => lines(text),
             Cell::Text(text) => line(text),
             Cell::Number(number) => number.to_string(),
             Cell::Date => {
@@ -399,6 +405,7 @@ impl<'a> DishTable<'a> {
             self.problems.extend(item.check());
         }
         self.problems.extend(item::check_dates(&mut self.items, self.currency));
+        item::leave_out_whole(&mut self.items);
         if !self.titles.is_empty() {
             let titles = self.titles.join(", ");
             let text = format!("rows without a price that were taken for titles: {titles}");
@@ -406,9 +413,11 @@ impl<'a> DishTable<'a> {
         }
         self.notes.extend(item::foreign(&self.items, self.currency));
         let good = self.items.iter().filter(|item| !item.is_broken);
+        self.warnings.extend(good.clone().flat_map(DishDraft::warnings));
         self.notes.extend(good.flat_map(DishDraft::notes));
         self.problems.sort_by_key(|problem| problem.place.as_ref().map(|place| place.row));
         file.problems.append(&mut self.problems);
+        file.warnings.append(&mut self.warnings);
         file.notes.append(&mut self.notes);
         file.dishes.extend(self.items.into_iter().filter_map(DishDraft::done));
     }
@@ -425,48 +434,36 @@ fn cents(row: &Row, price: usize) -> Option<&str> {
 }
 
 /// Whether a decimal comma may have split all prices into two cells: each price is followed by two
-/// digits that are not a tax, or by three digits if the currency has no decimals.
+/// digits that are not a tax or an age, or by three if the currency has no decimals.
 fn has_halves(columns: &Columns, rows: &[Row], currency: &Currency) -> bool {
     let Some(price) = columns.get(ColumnKind::Price) else { return false };
     let next = columns.headings.get(price + 1).map(|heading| bare(heading)).unwrap_or_default();
-    let is_tax = next.split(' ').any(|word| word == "tax" || REMARKS.contains(&word));
+    let is_number = ["tax", "price", "age", "alcohol"].iter().any(|words| list(words).is_in(&next));
     let mut priced = rows[columns.row + 1..].iter().filter(|row| !row.cell(price).is_empty());
     let digits = if currency.decimals == 0 { 3 } else { 2 };
     let is_half = |row: &Row| cents(row, price).is_some_and(|cents| cents.len() == digits);
-    !is_tax && !next.is_empty() && columns.sizes.is_empty() && priced.all(is_half)
+    !is_number && !next.is_empty() && columns.sizes.is_empty() && priced.all(is_half)
 }
 
-/// Returns the text and column of a row that has only one text. `None` for other rows.
-fn alone(row: &Row) -> Option<(usize, String)> {
-    let mut used = row.used();
-    let (Some((column, Cell::Text(text))), None) = (used.next(), used.next()) else { return None };
-    Some((column, line(text)))
-}
-
-/// Whether a text is a remark about the menu, for example about taxes or allergens.
-fn is_remark(text: &str) -> bool {
-    let is_sign = |word: &str| {
-        REMARKS.contains(&word) || word.starts_with("allerg") || word.starts_with("alerg")
+/// Removes the id that Square adds in brackets to the title of a category.
+fn without_id(title: &str) -> &str {
+    let is_id = |id: &str| {
+        let is_code = id.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
+        let is_word =
+            id.len() < 2 * CATEGORY_ID_LETTERS && !id.contains(|c: char| c.is_ascii_digit());
+        id.len() >= CATEGORY_ID_LETTERS && is_code && !is_word
     };
-    text.starts_with('*') || bare(text).split(' ').any(is_sign)
-}
-
-/// Reads yes or no. `None` if the cell contains neither.
-fn said(cell: &Cell) -> Option<bool> {
-    let word = match cell {
-        Cell::Text(text) => bare(text),
-        Cell::Number(number) => number.to_string(),
-        Cell::Empty | Cell::Date | Cell::Formula | Cell::Error => return None,
-    };
-    let is_one_of = |words: &str| words.split(' ').any(|one| one == word);
-    if is_one_of(YES) { Some(true) } else { is_one_of(NO).then_some(false) }
+    let parts = title.strip_suffix(')').and_then(|title| title.rsplit_once(" ("));
+    parts.filter(|(_, id)| is_id(id)).map_or(title, |(title, _)| title)
 }
 
 /// Selects the category of a dish from a list such as `Soups > Daily, Soups`, which till systems
 /// write. It is the first one without a parent, or else the last level of the first one.
 fn first_category(list: &str) -> String {
+    // A comma within a title has a backslash before it. It is set aside as a line break.
+    let list = list.replace("\\,", "\n");
     let all: Vec<&str> = list.split(',').map(str::trim).filter(|one| !one.is_empty()).collect();
     let top = all.iter().find(|category| !category.contains('>'));
-    let first = top.or(all.first()).copied().unwrap_or(list);
-    first.rsplit('>').next().unwrap_or(first).trim().to_owned()
+    let first = top.or(all.first()).copied().unwrap_or(&list);
+    first.rsplit('>').next().unwrap_or(first).trim().replace('\n', ",")
 }
