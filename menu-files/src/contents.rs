@@ -146,7 +146,8 @@ impl ContentsColumn {
         let whole = bare(heading);
         let plain = [("diets", Self::Diets), ("alcohol", Self::Alcohol), ("age", Self::Age)];
         if let Some((_, column)) = plain.into_iter().find(|(name, _)| list(name).has(&whole)) {
-            return Some(column);
+            // `18+` is an age, but `18"` is the size of a pizza.
+            return (whole != "18" || heading.contains('+')).then_some(column);
         }
         let diet = list("diet fillers").remove_from(&whole).unwrap_or_else(|| whole.clone());
         if let Some(diet) = meanings(&DIETS, &diet).pop_first() {

@@ -5,6 +5,7 @@ use crate::cells::Cell;
 use crate::text::bare;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
+use unicode_normalization::UnicodeNormalization;
 
 /// Maximum number of words of a phrase that is found inside a longer text.
 pub(crate) const PHRASE_WORDS: usize = 4;
@@ -85,6 +86,7 @@ pub(crate) fn yes_or_no(cell: &Cell) -> Option<bool> {
 
 /// Reads the only number in a text, such as 5.5 in `TVA 5,5 %`. `None` if there are several.
 pub(crate) fn only_number(text: &str) -> Option<f64> {
+    let text: String = text.nfkc().collect();
     let is_digit = |c: char| c.is_ascii_digit();
     text[text.find(is_digit)?..=text.rfind(is_digit)?].replace(',', ".").parse().ok()
 }

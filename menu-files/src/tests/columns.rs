@@ -97,6 +97,20 @@ fn allergens_are_read_from_charts_and_from_several_columns() {
 }
 
 #[test]
+fn minimum_age_is_told_from_other_numbers() {
+    for (heading, cell, age) in [
+        ("Min. age", "21+", Some(21)),
+        ("年齢制限", "２０", Some(20)),
+        ("18+", "x", Some(18)),
+        ("18\"", "20.00", None),
+        ("Age", "12 years", None),
+    ] {
+        let file = of(&format!("Name;Price;{heading}\nWhisky;5.00;{cell}\n"));
+        assert_eq!(file.dishes[0].contents.min_age, age, "{heading}");
+    }
+}
+
+#[test]
 fn rows_that_disagree_about_allergens_are_refused() {
     let file = of("Name;Price;Allergens\nSoup;5;none\nSoup;5;milk\n");
     assert_problems(&file, &[("A3", "other allergens")]);

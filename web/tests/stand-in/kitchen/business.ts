@@ -163,6 +163,8 @@ export const madeFile = (): MenuFileTaken => {
       },
     ],
     notes: [
-      { cell: "E1", text: "the column Precio terraza may be about prices", warning: true },{ cell: "F1", text: "the column “IVA” was not read" }],
+      { cell: "E1", text: "the column Precio terraza may be about prices", warning: true },
+      { cell: "F1", text: "the column “IVA” was not read" },
+    ],
   };
 };
