@@ -1,7 +1,7 @@
 //! List of all streets with their houses, and of other places. The search for addresses uses it,
 //! and the map file contains it.
 
-use crate::tags::{Address, ElementNames, SearchableKind, SettlementSize};
+use crate::tags::{Address, ElementNames, SearchableKind, SettlementSize, add_names};
 use domain::position::Position;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -108,9 +108,7 @@ impl CollectedPlaces {
         match sought {
             SearchableKind::Street => {
                 let street = self.streets.entry(name.text).or_default();
-                if street.others.is_empty() {
-                    street.others = name.others;
-                }
+                add_names(&mut street.others, &name.others);
                 street.lines.push(line.to_vec());
             }
             SearchableKind::Spot => self.spots.push((name, at)),

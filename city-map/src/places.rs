@@ -1,29 +1,30 @@
 //! Search for addresses, streets and places, by text and by position.
+//!
+//! A typed address is split into `tokens`, in which the `names` of the map are found. Each name
+//! gives a `reading` of the remaining text, whose `numbers` are looked up among the `houses`.
+
+mod cost;
+#[cfg(test)]
+mod every_house_tests;
+mod houses;
+mod names;
+mod numbers;
+mod reading;
+mod tokens;
+#[cfg(test)]
+mod typed_tests;
+mod vocabulary;
 
 use crate::gazetteer::{EntryKind, Gazetteer, GazetteerEntry, HouseNumber, metres};
 use crate::grid::Grid;
 use crate::word_index::WordIndex;
 use domain::position::Position;
+use names::NameIndex;
+use numbers::AddressText;
+use std::collections::{BTreeMap, HashSet};
+use tokens::Token;
+use vocabulary::{Vocabulary, with_two_letters};
 
-/// Maximum number of letters of a query that are read.
-const LETTERS: usize = 120;
-/// Maximum number of words of a query that are read. The words that match are stored as the 8 bits
-/// of a byte.
-const WORDS: usize = 8;
-/// Minimum length of words in which typing errors are corrected. Too many words are similar to
-/// "sol".
-const SLIP_LETTERS: usize = 4;
-/// Maximum number of results that are checked in detail, for example for house numbers.
-const LOOKED_AT: usize = 200;
-/// Threshold for common words such as "street": a word that occurs in more than 1 / `TELLING_PART`
-/// of all names cannot identify a street.
-const TELLING_PART: usize = 50;
-/// Number of names up to which a word always counts as rare enough to identify a street. This
-/// matters in a village with few streets.
-const TELLING: usize = 3;
-/// If the map does not have a house number, the house with the nearest one is used. This is the
-/// maximum difference between the numbers.
-const NUMBERS_APART: u32 = 50;
 /// Countries where the number is written before the street.
 const NUMBER_FIRST: [&str; 17] = [
     "AU", "CA", "FR", "GB", "IE", "IN", "LU", "MA", "MC", "MY", "NZ", "PH", "SG", "TN", "US", "VN",
@@ -77,76 +78,58 @@ pub struct PlaceMatch {
 pub struct Places {
     customs: AddressNotation,
     gazetteer: Gazetteer,
-    /// Number of words in the name of each street or place.
-    lengths: Vec<usize>,
-    names: WordIndex,
+    vocabulary: Vocabulary,
+    names: NameIndex,
     areas: WordIndex,
     grid: Grid,
 }
 
-/// A street or place that matches a search query.
+/// A house, street or place that matches a search query.
 #[derive(Clone, Copy, Debug)]
 struct EntryHit<'a> {
-    entry: &'a GazetteerEntry,
-    /// Difference between the query and the name. It is 0 if both are equal.
+    entry: usize,
     cost: u32,
-    metres: u32,
-    /// Bit mask of the query's words that can only be house numbers.
-    numbers: u8,
-    /// House with the number from the query.
+    /// Number of unknown words and typing errors.
+    doubts: u32,
     house: Option<&'a HouseNumber>,
-    /// Position of the matching house, or else the middle of the street or place.
     position: Position,
-}
-
-impl EntryHit<'_> {
-    /// Sorts the results. The best ones have the lowest key.
-    fn key(&self) -> (u32, bool, u32) {
-        (self.cost, self.house.is_none(), self.metres)
-    }
-}
-
-/// Words of a query that an entry matches so far.
-#[derive(Clone, Copy, Default)]
-struct MatchedWords {
-    words: u8,
-    cost: u8,
 }
 
 impl Places {
     pub(crate) fn new(gazetteer: Gazetteer, customs: AddressNotation) -> Self {
         let Gazetteer { areas, entries } = &gazetteer;
-        let normal = |text: &str| (customs.normalise)(text);
-        let named: Vec<String> = entries.iter().map(|entry| normal(&entry.name)).collect();
-        let others: Vec<String> = entries.iter().map(|entry| normal(&entry.others)).collect();
-        let around: Vec<String> = areas.iter().map(|area| normal(area)).collect();
-        let lengths = named.iter().map(|name| name.split(' ').count()).collect();
-        let names = numbered(&named).chain(numbered(&others));
-        let (names, areas) = (WordIndex::of(names), WordIndex::of(numbered(&around)));
-        let grid = Grid::of(entries);
-        Self { customs, lengths, names, areas, grid, gazetteer }
+        let vocabulary = Vocabulary::new(customs.normalise);
+        let towns = entries.iter().filter(|entry| entry.kind == EntryKind::Settled);
+        let others: BTreeMap<_, _> = towns.map(|town| (&*town.name, &*town.others)).collect();
+        let mut words = Vec::new();
+        for (number, area) in (0..).zip(areas) {
+            let spelled = with_two_letters(area);
+            let others = area.split(", ").filter_map(|town| others.get(town));
+            let texts =
+                others.flat_map(|it| it.split(';')).chain([&**area]).chain(spelled.as_deref());
+            let all = texts.flat_map(|text| tokens::split(text, &vocabulary));
+            words.extend(all.map(|token| (number, token.text)));
+        }
+        let areas = WordIndex::of(words.iter().map(|(number, word)| (*number, word.as_str())));
+        let (names, grid) = (NameIndex::new(entries, &vocabulary), Grid::of(entries));
+        Self { customs, vocabulary, names, areas, grid, gazetteer }
     }
 
     /// Finds what a user may mean with a text that can be incomplete. The best results come first,
     /// and of equally good ones the nearest.
     pub fn find(&self, typed: &str, near: Position, limit: usize) -> Vec<PlaceMatch> {
-        let mut words = self.question(typed);
-        while !words.is_empty() {
-            for slips in [false, true] {
-                let mut hits = self.hits(&words, near, slips);
-                if !hits.is_empty() {
-                    hits.truncate(limit);
-                    return hits.into_iter().map(|hit| self.shown(hit)).collect();
-                }
-            }
-            // The last words can be a floor or a country, which the map does not contain. They are
-            // dropped as long as another word identifies a street.
-            words.pop();
-            if !words.iter().any(|word| self.tells(word)) {
-                break;
-            }
+        let typed = tokens::split(typed, &self.vocabulary);
+        let mut hits = self.hits(&typed, near, false);
+        if hits.first().is_none_or(|best| best.doubts > 0) {
+            hits = self.hits(&typed, near, true);
         }
-        Vec::new()
+        let Some(best) = hits.first().copied() else { return Vec::new() };
+        let mut listed = HashSet::new();
+        let close = hits.into_iter().filter(|hit| {
+            let margin = if hit.doubts > best.doubts { cost::NO_HOUSE } else { cost::TOO_FAR };
+            hit.cost < best.cost + margin && listed.insert((hit.entry, hit.house.map(|it| &it.0)))
+        });
+        close.take(limit).map(|hit| self.shown(hit)).collect()
     }
 
     /// Finds up to `limit` addresses, streets and places near a position, nearest first.
@@ -160,102 +143,63 @@ impl Places {
         found.collect()
     }
 
-    /// Splits a query into words. A letter after a number belongs to it: `12 A` becomes `12a`.
-    fn question(&self, typed: &str) -> Vec<String> {
-        let cut: String = typed.chars().take(LETTERS).collect();
-        let mut words: Vec<String> = Vec::new();
-        for word in (self.customs.normalise)(&cut).split(' ').filter(|word| !word.is_empty()) {
-            let is_letter = word.chars().count() == 1 && word.chars().all(char::is_alphabetic);
-            let behind = words.len() > 1;
-            match words.last_mut().filter(|last| behind && is_letter && is_digits(last)) {
-                Some(number) => number.push_str(word),
-                None => words.push(word.to_owned()),
-            }
+    /// Returns for each area the set of tokens that occur in its name.
+    fn typed_areas(&self, typed: &[Token]) -> Vec<u32> {
+        let mut areas = vec![0; self.gazetteer.areas.len()];
+        for (at, token) in typed.iter().enumerate() {
+            let words = match token.number.is_none() && (token.has_dot || at + 1 == typed.len()) {
+                true => self.areas.begin_with(&token.text),
+                false => self.areas.exactly(&token.text),
+            };
+            self.areas.numbers(words).iter().for_each(|area| areas[*area as usize] |= 1 << at);
         }
-        words.truncate(WORDS);
-        words
+        areas
     }
 
-    /// Whether a word is rare enough to identify a street or place.
-    fn tells(&self, word: &str) -> bool {
-        let having = self.names.begin_with(word).map(|word| self.names.numbers(word).len());
-        let having: usize = having.sum();
-        let most = TELLING.max(self.gazetteer.entries.len() / TELLING_PART);
-        !is_number(word) && (1..=most).contains(&having)
-    }
-
-    /// Finds the words of the map that a typed word can mean. Each has a cost, which is 0 for the
-    /// same word.
-    fn meant(words: &WordIndex, typed: &str, slips: bool) -> Vec<(u8, usize)> {
-        let exact = words.exactly(typed);
-        let mut meant: Vec<_> = exact.into_iter().map(|word| (0, word)).collect();
-        // Numbers must match completely: 12 does not mean a street with 125 in its name.
-        if !is_number(typed) {
-            meant.extend(words.begin_with(typed).map(|word| (1, word)));
-            if slips && typed.chars().count() >= SLIP_LETTERS {
-                meant.extend(words.nearly(typed).into_iter().map(|word| (3, word)));
+    /// Lists the results of the best reading for each street or place, the best first.
+    fn hits(&self, typed: &[Token], near: Position, slips: bool) -> Vec<EntryHit<'_>> {
+        let entries = &self.gazetteer.entries;
+        let middle = |entry: usize| entries[entry].points.first().map_or(near, |at| (*at).into());
+        let far = |entry: usize| metres(near, middle(entry)) as u32;
+        let (areas, number_first) = (self.typed_areas(typed), self.customs.number_first);
+        let (mut readings, mut towns) = (Vec::new(), BTreeMap::new());
+        for name in self.names.find(typed, &self.vocabulary, slips, far) {
+            let entry = &entries[name.entry];
+            let town = *towns.entry(name.entry).or_insert_with(|| {
+                let own = areas[entry.area as usize];
+                entry.houses.iter().fold(own, |all, house| all | areas[house.2 as usize])
+            });
+            let text = AddressText { typed, name: name.tokens.clone(), number_first };
+            let reading = reading::read(&text, &name, entry.kind, town);
+            readings.extend(reading.map(|reading| (name.entry, text, reading)));
+        }
+        readings.sort_by_key(|(entry, _, reading)| (*entry, reading.cost));
+        readings.dedup_by_key(|(entry, ..)| *entry);
+        let mut hits = Vec::new();
+        for (entry, text, reading) in readings {
+            let choice =
+                houses::choose(&entries[entry].houses, &text, &reading.houses, &self.vocabulary);
+            let mut add = |cost, house, position| {
+                let (cost, doubts) = (reading.cost + cost, reading.doubts);
+                hits.push(EntryHit { entry, cost, doubts, house, position });
+            };
+            for (cost, house) in choice.houses {
+                add(cost, Some(house), house.1.into());
+            }
+            if !choice.is_found || reading.may_be_other {
+                let cost = if reading.houses.is_empty() { 0 } else { cost::NO_HOUSE };
+                add(cost, None, choice.neighbour.map_or(middle(entry), |house| house.1.into()));
             }
         }
-        meant
-    }
-
-    /// Finds the streets and places whose name, quarter or town contains all words of the query. A
-    /// number in the query may also be a house number.
-    fn hits(&self, words: &[String], near: Position, slips: bool) -> Vec<EntryHit<'_>> {
-        let Gazetteer { areas, entries } = &self.gazetteer;
-        let mut seen = vec![MatchedWords::default(); entries.len()];
-        let mut around = vec![0_u8; areas.len()];
-        let (mut found, mut all, mut numbers) = (Vec::new(), 0_u8, 0_u8);
-        for (place, typed) in words.iter().enumerate() {
-            let bit = 1_u8 << place;
-            all |= bit;
-            if is_number(typed) {
-                numbers |= bit;
-                // In "Rua 31 de Janeiro 31" the second number is the house number.
-                if words[..place].contains(typed) {
-                    continue;
-                }
-            }
-            for (cost, word) in Self::meant(&self.names, typed, slips) {
-                for number in self.names.numbers(word) {
-                    let it = &mut seen[*number as usize];
-                    if it.words == 0 {
-                        found.push(*number as usize);
-                    }
-                    // The matches with the lowest cost come first.
-                    if it.words & bit == 0 {
-                        it.words |= bit;
-                        it.cost += cost;
-                    }
-                }
-            }
-            for (_, word) in Self::meant(&self.areas, typed, false) {
-                self.areas.numbers(word).iter().for_each(|area| around[*area as usize] |= bit);
-            }
-        }
-        let hits = found.into_iter().filter_map(|number| {
-            let (entry, MatchedWords { words, cost }) = (&entries[number], seen[number]);
-            // Words that are not in the name: a part of the town, or a house number.
-            let (others, around) = (all & !words, around[entry.area as usize]);
-            let position = entry.points.first().map(|at| Position::from(*at))?;
-            let is_whole = words.count_ones() as usize >= self.lengths[number];
-            let in_town = (others & around).count_ones();
-            (others & !around & !numbers == 0).then_some(EntryHit {
-                entry,
-                cost: u32::from(cost) + u32::from(!is_whole) + in_town,
-                metres: metres(near, position) as u32,
-                numbers: others & !around & numbers,
-                house: None,
-                position,
-            })
-        });
-        ordered(hits.collect(), words)
+        hits.sort_by_cached_key(|hit| (hit.cost, hit.house.is_none(), far(hit.entry)));
+        hits
     }
 
     fn shown(&self, hit: EntryHit<'_>) -> PlaceMatch {
+        let entry = &self.gazetteer.entries[hit.entry];
         match hit.house {
-            Some(house) => self.address(hit.entry, house),
-            None => self.found(hit.entry, hit.position),
+            Some(house) => self.address(entry, house),
+            None => self.found(entry, hit.position),
         }
     }
 
@@ -283,64 +227,6 @@ impl Places {
     fn area(&self, number: u32) -> String {
         self.gazetteer.areas.get(number as usize).cloned().unwrap_or_default()
     }
-}
-
-/// Sorts the results, the best first, and finds the houses with the numbers from the query.
-fn ordered<'a>(mut hits: Vec<EntryHit<'a>>, words: &[String]) -> Vec<EntryHit<'a>> {
-    if hits.len() > LOOKED_AT {
-        hits.select_nth_unstable_by_key(LOOKED_AT, EntryHit::key);
-        hits.truncate(LOOKED_AT);
-    }
-    for hit in &mut hits {
-        let asked = words.iter().enumerate().filter(|(place, _)| hit.numbers & (1 << place) != 0);
-        let asked: Vec<&str> = asked.map(|(_, word)| word.as_str()).collect();
-        let houses: &'a [HouseNumber] = &hit.entry.houses;
-        // A postcode can be before or after the house number.
-        let is_asked =
-            |house: &&HouseNumber| asked.iter().any(|typed| is_that_number(&house.0, typed));
-        hit.house = houses.iter().find(is_asked);
-        if hit.house.is_none()
-            && let Some(house) = asked.iter().find_map(|typed| next_number(houses, typed))
-        {
-            hit.position = house.1.into();
-        }
-    }
-    hits.sort_by_key(EntryHit::key);
-    hits
-}
-
-fn numbered(names: &[String]) -> impl Iterator<Item = (u32, &str)> {
-    (0..).zip(names.iter().map(String::as_str))
-}
-
-fn is_number(word: &str) -> bool {
-    word.starts_with(char::is_numeric)
-}
-
-fn is_digits(word: &str) -> bool {
-    word.chars().all(char::is_numeric)
-}
-
-/// Whether a typed number matches a house number: `12a` matches `12 A`, and `12` matches `12-14`.
-fn is_that_number(written: &str, typed: &str) -> bool {
-    let mut written = written.chars().filter(|letter| *letter != ' ').flat_map(char::to_lowercase);
-    typed.chars().all(|letter| written.next() == Some(letter))
-        && written.next().is_none_or(|next| !next.is_alphanumeric())
-}
-
-/// Finds the house with the nearest number, if the map does not have the one from the query.
-fn next_number<'a>(houses: &'a [HouseNumber], typed: &str) -> Option<&'a HouseNumber> {
-    let typed = digits(typed)?;
-    let apart = |house: &HouseNumber| digits(&house.0).map(|number| number.abs_diff(typed));
-    let near = houses.iter().filter_map(|house| Some((apart(house)?, house)));
-    let near = near.filter(|(apart, _)| *apart <= NUMBERS_APART);
-    near.min_by_key(|(apart, _)| *apart).map(|(_, house)| house)
-}
-
-/// Number at the beginning of a text.
-fn digits(text: &str) -> Option<u32> {
-    let end = text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len());
-    text[..end].parse().ok()
 }
 
 #[cfg(test)]
@@ -441,7 +327,7 @@ mod tests {
 
     #[test]
     fn missing_house_number_is_replaced_by_the_nearest_one() {
-        let found = porto(false).find("rua do sol 22", at(41.15, -8.61), 1).remove(0);
+        let found = porto(false).find("rua do sol 26", at(41.15, -8.61), 1).remove(0);
         assert_eq!((found.kind, found.position), (MatchKind::Street, at(41.1507, -8.605)));
         let far = porto(false).find("rua do sol 4000", at(41.15, -8.61), 1).remove(0);
         assert_eq!((far.kind, &*far.label), (MatchKind::Street, "Rua do Sol"));

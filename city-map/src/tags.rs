@@ -111,7 +111,7 @@ pub(crate) struct Address {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ElementNames {
     pub(crate) text: String,
-    /// Other names. They are found, but never shown.
+    /// Other names, separated by semicolons. They are found, but never shown.
     pub(crate) others: String,
 }
 
@@ -206,8 +206,9 @@ const SPOTS: &[(&str, &[&str])] = &[
     ("natural", &["beach"]),
     ("landuse", &["cemetery"]),
 ];
-/// Tags that contain other names of an element.
-const OTHER_NAMES: [&str; 5] = ["alt_name", "short_name", "official_name", "int_name", "name:en"];
+/// Tags that contain names of an element. Each can be followed by a language, as in `name:eu`.
+const NAMES: [&str; 7] =
+    ["name", "alt_name", "short_name", "official_name", "int_name", "loc_name", "old_name"];
 
 impl TagMeaning {
     pub(crate) fn of(tags: &Tags<'_>) -> Self {
@@ -295,9 +296,27 @@ fn sought(tags: &Tags<'_>) -> Option<SearchableKind> {
 
 fn name(tags: &Tags<'_>) -> Option<Box<ElementNames>> {
     let text = tags.get("name")?;
-    let others = OTHER_NAMES.iter().filter_map(|key| tags.get(key)).filter(|other| *other != text);
-    let others = others.collect::<Vec<_>>().join(" ");
+    let mut others = String::new();
+    for (_, other) in tags.0.iter().filter(|(key, other)| is_name(key) && other.trim() != text) {
+        add_names(&mut others, other);
+    }
     Some(Box::new(ElementNames { text: text.to_owned(), others }))
+}
+
+/// Whether a tag contains a name: `name:sr-Latn` does, `name:etymology` does not.
+fn is_name(key: &str) -> bool {
+    let (key, language) = key.split_once(':').unwrap_or((key, ""));
+    NAMES.contains(&key) && language.find(['-', '_']).unwrap_or(language.len()) <= 3
+}
+
+/// Adds the names that a list lacks. Both lists are separated by semicolons.
+pub(crate) fn add_names(list: &mut String, more: &str) {
+    for name in more.split(';').map(str::trim).filter(|name| !name.is_empty()) {
+        if !list.split(';').any(|known| known == name) {
+            list.push_str(if list.is_empty() { "" } else { ";" });
+            list.push_str(name);
+        }
+    }
 }
 
 fn address(tags: &Tags<'_>) -> Option<Box<Address>> {

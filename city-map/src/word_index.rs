@@ -35,15 +35,25 @@ impl WordIndex {
         all
     }
 
-    /// Returns the ids of the names that contain the word at position `word`.
-    pub(crate) fn numbers(&self, word: usize) -> &[u32] {
-        let start = word.checked_sub(1).map_or(0, |before| self.ends[before]);
-        &self.numbers[start..self.ends[word]]
+    /// Returns the ids of the names that contain the words at these positions.
+    pub(crate) fn numbers(&self, words: Range<usize>) -> &[u32] {
+        let start = |word: usize| word.checked_sub(1).map_or(0, |before| self.ends[before]);
+        &self.numbers[start(words.start)..start(words.end)]
     }
 
-    /// Finds a word and returns its position in the list. `None` if it is not there.
-    pub(crate) fn exactly(&self, typed: &str) -> Option<usize> {
-        self.words.binary_search_by(|word| (**word).cmp(typed)).ok()
+    /// Finds the position of a word in the list. The range is empty if it is not there.
+    pub(crate) fn exactly(&self, typed: &str) -> Range<usize> {
+        self.words.binary_search_by(|word| (**word).cmp(typed)).map_or(0..0, |at| at..at + 1)
+    }
+
+    /// All words that give `typed` when inner letters are left out: "martinez" for "mtez".
+    pub(crate) fn contracted_to(&self, typed: &str) -> impl Iterator<Item = usize> {
+        let second = typed.char_indices().nth(1);
+        second.map_or(0..0, |(at, _)| self.begin_with(&typed[..at])).filter(move |word| {
+            let mut own = self.words[*word].chars();
+            own.clone().next_back() == typed.chars().next_back()
+                && typed.chars().all(|letter| own.any(|it| it == letter))
+        })
     }
 
     /// All words with this beginning.
@@ -160,13 +170,12 @@ mod tests {
     #[test]
     fn looking_up_a_word_returns_all_names_that_contain_it() {
         let words = WordIndex::of([(0, "rua do sol"), (1, "rua do porto"), (2, "porto"), (3, "")]);
-        let of = |word: &str| words.exactly(word).map(|word| words.numbers(word).to_vec());
-        assert_eq!(of("rua"), Some(vec![0, 1]));
-        assert_eq!(of("porto"), Some(vec![1, 2]));
-        assert_eq!(of("sol"), Some(vec![0]));
-        assert_eq!(of("po"), None);
-        let begin: Vec<_> = words.begin_with("po").flat_map(|word| words.numbers(word)).collect();
-        assert_eq!(begin, [&1, &2]);
+        let of = |word: &str| words.numbers(words.exactly(word));
+        assert_eq!(of("rua"), [0, 1]);
+        assert_eq!(of("porto"), [1, 2]);
+        assert_eq!(of("sol"), [0]);
+        assert!(of("po").is_empty());
+        assert_eq!(words.numbers(words.begin_with("po")), [1, 2]);
         assert_eq!(words.begin_with("").len(), 4);
         assert!(words.begin_with("z").is_empty() && words.begin_with("solar").is_empty());
     }

@@ -8,6 +8,7 @@ const NO_EXTRACT: &str = "extracts of OpenStreetMap are too large for the reposi
 
 /// Checks and test functions that CI cannot run, each with the reason.
 const EXPECTED_IN_CI: &[(&str, &str)] = &[
+    ("every_house_of_the_centre_of_porto_is_found_in_every_form", NO_EXTRACT),
     ("real_extracts_are_converted_to_maps", NO_EXTRACT),
     ("real_extracts_convert_to_restaurants", NO_EXTRACT),
     ("tables_and_routes_equal_dijkstra_in_the_centre_of_porto", NO_EXTRACT),

@@ -70,6 +70,7 @@ const SLOW: &[(&str, &[Pattern])] = &[
     (
         "with real maps from FD_OSM_DIR",
         &[
+            Named("city-map", "every_house_of_the_centre_of_porto_is_found_in_every_form"),
             Named("city-map", "real_extracts_are_converted_to_maps"),
             Named("cli", "real_extracts_convert_to_restaurants"),
             Named("roads", "tables_and_routes_equal_dijkstra_in_the_centre_of_porto"),

@@ -89,6 +89,8 @@ pub(super) struct PlacesQuery {
 ///
 /// For suggestions while the customer types. The beginning of a word is enough; case, accents, word
 /// order and one typing error are ignored. Among equally good results the nearest comes first.
+/// The text may have short forms, a floor, a postcode and a town. If it can mean two houses, both
+/// are listed. If the map lacks the house, the result is its street.
 #[utoipa::path(get, path = "/places", tag = "browse",
     params(("q" = String, Query, description = "Text typed so far, such as Calle Mayor 1"),
         ("lat" = Option<f64>, Query, description = "Latitude in degrees; the city centre if absent",

@@ -5,3 +5,4 @@ mod apps_api;
 mod map;
 mod openapi;
 mod tour;
+mod typed_addresses;
