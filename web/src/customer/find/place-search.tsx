@@ -13,16 +13,18 @@ import { Field, useText } from "../../ui/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import type { Door } from "../wish.ts";
+import { typedRest } from "./typed-rest.ts";
 
 const REST_MS = 200;
 const LEAST_LETTERS = 3;
 const LIMIT = 6;
 const POSITION_MS = 15_000;
 
-const doorAt = ({ label, position, kind }: PlaceFound): Door => ({
-  street: label,
-  point: position,
-  lacksNumber: kind === "street" || undefined,
+const doorAt = (place: PlaceFound, typed: string): Door => ({
+  street: place.label,
+  point: place.position,
+  lacksNumber: place.kind === "street" || undefined,
+  unit: typedRest(typed, place) || undefined,
 });
 
 const positionOfDevice = (): Promise<Point> =>
@@ -59,7 +61,10 @@ const usePlaces = () => {
 export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) => {
   const text = useText();
   const { found, problem, ask } = usePlaces();
+  /** Text that the results are for. Empty if they are for the position of the device. */
+  const typed = useRef("");
   const search = (q: string) => {
+    typed.current = q;
     if (q.trim().length < LEAST_LETTERS) {
       found.value = undefined;
       return;
@@ -74,6 +79,7 @@ export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) =>
   };
   const locate = () =>
     ask(async (signal) => {
+      typed.current = "";
       const query = await positionOfDevice();
       const { data } = await call("GET /v1/places/near", { query, signal });
       // If the city has no address search, customers write their address before they pay.
@@ -103,11 +109,11 @@ export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) =>
         <Rows>
           {places.map((place) => (
             <Row
-              key={`${place.label}${place.detail}`}
+              key={`${place.label}${place.detail}${place.position.lat}`}
               picture={<Icon name="place" />}
               title={<bdi>{place.label}</bdi>}
               detail={place.detail && <bdi>{place.detail}</bdi>}
-              onPress={() => onChoose(doorAt(place))}
+              onPress={() => onChoose(doorAt(place, typed.current))}
             />
           ))}
         </Rows>

@@ -70,9 +70,10 @@ export const AddressesPage = () => {
 };
 
 /** Shows the street, or the search for one. */
-const Place = ({ of }: { of: Signal<Door | undefined> }) => {
+const Place = ({ of, unit }: { of: Signal<Door | undefined>; unit: Signal<string> }) => {
   const choose = (door: Door | undefined) => {
     of.value = door;
+    unit.value = door?.unit ?? "";
   };
   if (!of.value) return <PlaceSearch onChoose={choose} />;
   return (
@@ -95,6 +96,7 @@ const Edit = ({ door, onClose }: { door: Door | undefined; onClose: () => void }
   const problem = useSignal<string | undefined>();
   const { value } = place;
   const id = door?.address_id;
+  const isWhole = value && !(value.lacksNumber && !unit.value.trim());
   const save = async () => {
     if (!value) return;
     const body = {
@@ -132,14 +134,20 @@ const Edit = ({ door, onClose }: { door: Door | undefined; onClose: () => void }
               {t("delete")}
             </Button>
           )}
-          <Button kind="main" wide disabled={!value} onPress={save}>
+          <Button kind="main" wide disabled={!isWhole} onPress={save}>
             {t("save")}
           </Button>
         </>
       }
     >
-      <Place of={place} />
-      {value && !id && <Field label={t("floor")} optional value={unit} />}
+      <Place of={place} unit={unit} />
+      {value && !value.address_id && (
+        <Field
+          label={value.lacksNumber ? t("number_and_floor") : t("floor")}
+          optional={!value.lacksNumber}
+          value={unit}
+        />
+      )}
       <Field label={t("address_name")} optional placeholder={t("address_names")} value={label} />
       <Field label={t("door_note")} optional value={note} maxLength={300} />
       {problem.value && (

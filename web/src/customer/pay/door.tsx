@@ -118,6 +118,10 @@ const Spot = ({ door }: { door: Door }) => {
 const DoorFields = ({ door, contactless, pin, asked }: DoorPart & { door: Door }) => {
   const unit = useText(door.unit ?? "");
   const note = useText(door.note ?? "");
+  useEffect(() => {
+    // Another house of the same street was chosen.
+    unit.value = wish().door?.unit ?? "";
+  }, [door.unit]);
   const isLacking = door.lacksNumber && !unit.value.trim();
   // A saved address is sent unchanged. If the customer edits it, it is sent as a new one.
   const change = (words: Partial<Door>) =>

@@ -30,6 +30,7 @@ export const de: Translation<typeof en> = {
   no_addresses_hint: "Speichern Sie Ihre Privat- oder Arbeitsadresse, um schneller zu bestellen.",
   address_name: "Name der Adresse",
   address_names: "Zum Beispiel „Zuhause“ oder „Arbeit“",
+  number_and_floor: "Hausnummer und Etage",
   floor: "Etage, Wohnung oder Firma",
   door_note: "Hinweis für den Kurier",
   cards: "Karten",

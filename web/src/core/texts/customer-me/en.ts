@@ -32,6 +32,7 @@ export const en = {
   no_addresses_hint: "Save your home or work address to order faster.",
   address_name: "Name of the address",
   address_names: "For example “Home” or “Work”",
+  number_and_floor: "House number and floor",
   floor: "Floor, flat or company",
   door_note: "Note for the courier",
   // Cards.

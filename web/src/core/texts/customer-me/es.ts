@@ -30,6 +30,7 @@ export const es: Translation<typeof en> = {
   no_addresses_hint: "Guarde la dirección de su casa o del trabajo para pedir más rápido.",
   address_name: "Nombre de la dirección",
   address_names: "Por ejemplo, «Casa» o «Trabajo»",
+  number_and_floor: "Número y piso",
   floor: "Piso, puerta o empresa",
   door_note: "Nota para el repartidor",
   cards: "Tarjetas",

@@ -31,6 +31,7 @@ export const fr: Translation<typeof en> = {
     "Enregistrez l’adresse de votre domicile ou de votre travail pour commander plus vite.",
   address_name: "Nom de l’adresse",
   address_names: "Par exemple « Maison » ou « Travail »",
+  number_and_floor: "Numéro et étage",
   floor: "Étage, appartement ou société",
   door_note: "Mot pour le livreur",
   cards: "Cartes",

@@ -30,6 +30,7 @@ export const pt: Translation<typeof en> = {
   no_addresses_hint: "Guarde a morada de casa ou do trabalho para encomendar mais depressa.",
   address_name: "Nome da morada",
   address_names: "Por exemplo, «Casa» ou «Trabalho»",
+  number_and_floor: "Número e andar",
   floor: "Andar, porta ou empresa",
   door_note: "Nota para o estafeta",
   cards: "Cartões",

@@ -1,0 +1,38 @@
+/** Tests in a browser that the customer app keeps a house number that the map lacks. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { customerPart } from "../stand-in/customer.ts";
+import { openApps, skip } from "./opened.ts";
+import { returns } from "./returns.ts";
+
+test("typed house number is kept if the map has only the street", { skip }, async (t) => {
+  const parts = [customerPart({ step_ms: 3_600_000 })];
+  const { open, context } = await openApps(t, parts, { serviceWorkers: "block" });
+  const position = { lat: 43.549, lng: -5.918 };
+  const data = [{ label: "Avenida de la Paz", detail: "Marisol", kind: "street", position }];
+  await context.route(/v1\/places\?/, (route) => route.fulfill({ json: { data } }));
+  const page = await open("/app/");
+  const choose = async (typed: string) => {
+    await page.getByLabel(/^Street and number/).fill(typed);
+    await page.getByRole("button", { name: /^Avenida de la Paz\s*Marisol/ }).click();
+  };
+  const number = page.getByLabel("House number and floor");
+  await returns(page);
+  await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
+  for (const house of ["41, 3", "43"]) {
+    await page.getByRole("button", { name: "Change", exact: true }).first().click();
+    const lines = `Avenida de la Paz, ${house}`;
+    const quote = page.waitForRequest((request) => request.postData()?.includes(lines) ?? false);
+    await choose(`Avda. de la Paz ${house}`);
+    await quote;
+    assert.equal(await number.inputValue(), house);
+  }
+
+  await page.goto(`${new URL(page.url()).origin}/app/me/addresses`);
+  await page.getByRole("button", { name: "Add an address" }).click();
+  await choose("Avenida de la Paz nº 45");
+  assert.equal(await number.inputValue(), "45");
+  await number.fill("");
+  assert.ok(await page.getByRole("button", { name: "Save", exact: true }).isDisabled());
+});
