@@ -2,6 +2,7 @@
 
 use crate::amount::TypedAmount;
 use crate::ban::BANS;
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{Columns, amount, facts, or_dash};
@@ -181,7 +182,7 @@ const PEOPLE: Columns<AccountRow, 3> =
 
 fn line(person: &AccountRow) -> [String; 3] {
     let AccountRow { account_id, name, created_at } = person;
-    [account_id.to_string(), or_dash(name.as_ref()), created_at.0.to_string()]
+    [account_id.to_string(), or_dash(name.as_ref()), local(*created_at)]
 }
 
 fn owed(tab: &CustomerDebt) -> String {

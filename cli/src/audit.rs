@@ -1,5 +1,6 @@
 //! `fdctl audit`: shows, exports and verifies the audit chain.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::listing::{Listing, RowLimit};
@@ -291,7 +292,7 @@ const COLUMNS: Columns<AuditEntry, 7> = Columns {
 fn line(entry: &AuditEntry) -> [String; 7] {
     [
         entry.index.to_string(),
-        entry.at.0.to_string(),
+        local(entry.at),
         entry.actor.clone(),
         entry.command.clone(),
         or_dash(entry.subject.as_deref()),

@@ -3,6 +3,7 @@
 //! `status` and `create` ask a running city. All other commands run `fdnode`, which can read a
 //! backup without a city.
 
+use crate::city_time::{in_message, local};
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{facts, or_dash};
@@ -12,6 +13,7 @@ use api::client::{ApiCall, CallError, Client};
 use api::wire::Time;
 use std::ffi::OsString;
 use std::path::PathBuf;
+use std::process::Stdio;
 use std::time::Duration;
 use tokio::process::Command as Process;
 use tokio::time::{Instant, MissedTickBehavior, interval};
@@ -120,9 +122,9 @@ fn shown(status: &BackupStatus) -> String {
     if !status.configured {
         return NO_PLACE.to_owned() + "\n";
     }
-    let time = |at: Option<Time>| or_dash(at.map(|at| at.0));
+    let time = |at: Option<Time>| or_dash(at.map(local));
     let log = match status.shipped_at {
-        Some(at) => format!("up to {}, entry {}", at.0, or_dash(status.shipped)),
+        Some(at) => format!("up to {}, entry {}", local(at), or_dash(status.shipped)),
         None => "uploaded by the leader; `fdctl doctor` checks all nodes".to_owned(),
     };
     facts(vec![
@@ -182,7 +184,7 @@ fn option(name: &str, value: Option<impl Into<OsString>>) -> Vec<OsString> {
     value.map_or_else(Vec::new, |value| vec![name.into(), value.into()])
 }
 
-/// Runs `fdnode`, which prints the result.
+/// Runs `fdnode`, and prints its result with the times of the city.
 async fn fdnode(
     noun: &str,
     words: &[OsString],
@@ -196,10 +198,14 @@ async fn fdnode(
     if global.is_json() && noun == "backup" {
         process.arg("--json");
     }
-    let ended = process.status().await.with_context(|| {
+    let running = process.stdout(Stdio::piped()).spawn().with_context(|| {
         format!("{} cannot be started: run this on the machine of a node", program.display())
     })?;
-    Ok(if ended.success() { Exit::Yes } else { Exit::No })
+    let ended = running.wait_with_output().await?;
+    let config = cluster_config::Config::load(&of.config).ok().filter(|_| !global.is_json());
+    let zone = config.as_ref().map(|config| config.city.time_zone.as_str());
+    global.output().write(&in_message(&String::from_utf8_lossy(&ended.stdout), || zone))?;
+    Ok(if ended.status.success() { Exit::Yes } else { Exit::No })
 }
 
 /// Path of the `fdnode` that was installed together with this program.

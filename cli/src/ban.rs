@@ -1,5 +1,6 @@
 //! `fdctl ban`: bans accounts, restaurants, couriers, devices and cards.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::listing::Listing;
@@ -103,7 +104,7 @@ fn line(ban: &Ban) -> [String; 5] {
     [
         name(&ban.kind),
         ban.subject.clone(),
-        or_dash(ban.expires_at.map(|until| until.0)),
+        or_dash(ban.expires_at.map(local)),
         ban.reason.clone(),
         or_dash(ban.appeal.clone()),
     ]

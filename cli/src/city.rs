@@ -5,6 +5,7 @@ mod status;
 
 pub(crate) use status::{NodeHealth, node_health};
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{or_dash, table};
@@ -93,7 +94,7 @@ fn level_shown(level: &CityLevel) -> String {
             if member.answers { "yes" } else { "no" }.to_owned(),
         ]
     });
-    let rises_at = level.rises_at.map(|at| format!(", until {}", at.0)).unwrap_or_default();
+    let rises_at = level.rises_at.map(|at| format!(", until {}", local(at))).unwrap_or_default();
     format!(
         "The city is at feature level {}. The next level waits for {}{rises_at}.\n\n{}",
         level.level,

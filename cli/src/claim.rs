@@ -1,6 +1,7 @@
 //! `fdctl claim`: lists and settles complaints about orders.
 
 use crate::amount::TypedAmount;
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::listing::Listing;
@@ -114,11 +115,11 @@ fn line(claim: &Claim) -> [String; 9] {
     [
         claim.claim_id.to_string(),
         claim.order_id.to_string(),
-        claim.made_at.0.to_string(),
+        local(claim.made_at),
         name(&claim.kind),
         amount(&claim.asked),
         name(&claim.state),
-        or_dash(claim.answer_by.map(|at| at.0)),
+        or_dash(claim.answer_by.map(local)),
         or_dash(claim.amount.as_ref().map(amount)),
         or_dash(claim.fault.as_ref().map(name)),
     ]
@@ -129,7 +130,7 @@ fn shown(claim: &Claim) -> String {
         ("claim", claim.claim_id.to_string()),
         ("order", claim.order_id.to_string()),
         ("restaurant", claim.restaurant_id.to_string()),
-        ("made", claim.made_at.0.to_string()),
+        ("made", local(claim.made_at)),
         ("kind", name(&claim.kind)),
     ];
     if !claim.lines.is_empty() {
@@ -145,7 +146,7 @@ fn shown(claim: &Claim) -> String {
     known.extend(text(&claim.answer).map(|text| ("kitchen", text)));
     known.push(("asks for", amount(&claim.asked)));
     known.push(("state", name(&claim.state)));
-    known.extend(claim.answer_by.map(|at| ("answer by", at.0.to_string())));
+    known.extend(claim.answer_by.map(|at| ("answer by", local(at))));
     known.extend(text(&claim.decision).map(|text| ("decision", text)));
     known.extend(claim.amount.as_ref().map(|money| ("gets", amount(money))));
     known.extend(claim.fault.as_ref().map(|fault| ("fault", name(fault))));

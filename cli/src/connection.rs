@@ -121,6 +121,7 @@ impl CityClient {
         let access = Access::new(urls.clone(), global.timeout(), global.passing.clone());
         let token = access.token(&client, None).await?;
         client.set_token(Some(token));
+        crate::city_time::set_city(global, &client);
         Ok(Self { client, addresses: urls.len(), access })
     }
 

@@ -1,5 +1,6 @@
 //! `fdctl coupon`: manages discount codes.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::files;
@@ -92,7 +93,7 @@ fn line(coupon: &Coupon) -> [String; 8] {
         coupon.coupon_id.to_string(),
         terms.code.clone(),
         gives(terms.gives, &coupon.spent.currency),
-        or_dash(terms.until.map(|until| until.0)),
+        or_dash(terms.until.map(local)),
         format!("{}/{}", coupon.used, or_dash(terms.total)),
         amount(&coupon.spent),
         name(&terms.payer),

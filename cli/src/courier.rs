@@ -1,5 +1,6 @@
 //! `fdctl courier`: lists and approves couriers, and shows their routes, plans and trails.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::listing::Listing;
@@ -66,7 +67,7 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let trail: Trail = city.get(&format!("/v1/admin/order/{order}/trail"), &[]).await?;
             let courier = or_dash(trail.courier_id);
             let lines = trail.points.iter();
-            let lines = lines.map(|it| [courier.clone(), it.at.0.to_string(), place(it.point)]);
+            let lines = lines.map(|it| [courier.clone(), local(it.at), place(it.point)]);
             global.output().value(&trail, || table(["courier", "at", "place"], lines))?;
             if trail.points.is_empty() {
                 eprintln!("{order} has no trail");
@@ -112,7 +113,7 @@ const PLANS: Columns<CourierPlan, 6> = Columns {
 fn stop_line(courier: CourierId, stop: &PlanStop) -> [String; 6] {
     [
         courier.to_string(),
-        stop.at.0.to_string(),
+        local(stop.at),
         name(&stop.kind),
         stop.order_id.to_string(),
         place(stop.point),

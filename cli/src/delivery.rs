@@ -1,5 +1,6 @@
 //! `fdctl delivery`: lets operators reassign a delivery that is stuck.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{facts, name, or_dash, table};
@@ -102,14 +103,14 @@ fn reasons(why: &CourierReasons) -> String {
         ("state", name(&why.state)),
         ("courier", or_dash(why.courier_id)),
         ("reasons", why.note.clone().unwrap_or_else(|| format!("of the {}", name(&why.source)))),
-        ("compared at", or_dash(why.at.map(|at| at.0))),
+        ("compared at", or_dash(why.at.map(local))),
     ]);
     if why.candidates.is_empty() {
         return head;
     }
     let rows = why.candidates.iter().map(|it| {
         let dearer = or_dash(it.dearer_by_s.map(|seconds| format!("{seconds} s")));
-        [it.courier_id.to_string(), name(&it.verdict), dearer, it.door_at.0.to_string()]
+        [it.courier_id.to_string(), name(&it.verdict), dearer, local(it.door_at)]
     });
     head + "\n" + &table(["courier", "verdict", "dearer by", "at the door"], rows)
 }

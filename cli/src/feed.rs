@@ -1,5 +1,6 @@
 //! `fdctl feed`: prints the events of the city in order.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::listing::RowLimit;
@@ -136,6 +137,6 @@ fn print(output: Output, events: &[Event]) -> anyhow::Result<bool> {
     output.lines(events, |event| {
         let subject = event.subject.as_deref().unwrap_or("-");
         let Event { id, at, kind, .. } = event;
-        format!("{id:<12} {}  {kind:<28} {subject}", at.0)
+        format!("{id:<12} {}  {kind:<28} {subject}", local(*at))
     })
 }

@@ -1,5 +1,6 @@
 //! `fdctl fraud`: reviews suspicious orders, and changes the rules that detect them.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::files;
@@ -105,7 +106,7 @@ fn line(case: &FraudCase) -> [String; 7] {
     [
         case.case_id.to_string(),
         name(&case.state),
-        or_dash(case.decide_by.map(|until| until.0)),
+        or_dash(case.decide_by.map(local)),
         case.account_id.to_string(),
         amount(&case.total),
         case.points.to_string(),

@@ -1,5 +1,6 @@
 //! `fdctl key`: manages API keys for programs.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{name, or_dash, table};
@@ -95,8 +96,8 @@ fn listed(keys: &[Key]) -> String {
             key.label.clone(),
             scopes.join(", "),
             or_dash(key.restaurant_id),
-            key.made_at.0.to_string(),
-            or_dash(key.expires_at.map(|until| until.0)),
+            local(key.made_at),
+            or_dash(key.expires_at.map(local)),
         ]
     });
     table(["KEY", "LABEL", "OPENS", "RESTAURANT", "SINCE", "UNTIL"], rows)

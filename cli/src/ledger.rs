@@ -1,6 +1,7 @@
 //! `fdctl ledger`: shows ledger entries and balances, and makes payouts.
 
 use crate::amount::TypedAmount;
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::listing::Listing;
@@ -103,7 +104,7 @@ const ENTRIES: Columns<LedgerRow, 7> = Columns {
 fn entry(row: &LedgerRow, posting: &PostingView) -> [String; 7] {
     [
         row.place.clone(),
-        row.at.0.to_string(),
+        local(row.at),
         name(&row.what),
         or_dash(row.order_id),
         posting.holder.clone(),
@@ -125,7 +126,7 @@ const PAYOUT: Columns<PayoutView, 6> = Columns {
 fn payout(row: &PayoutView) -> [String; 6] {
     [
         row.payout_id.to_string(),
-        row.made_at.0.to_string(),
+        local(row.made_at),
         row.payee.clone(),
         amount(&row.amount),
         amount(&row.cash),
@@ -139,7 +140,7 @@ fn paid(payout: &PayoutView) -> String {
         ("payee", payout.payee.clone()),
         ("amount", amount(&payout.amount)),
         ("cash kept", amount(&payout.cash)),
-        ("made", payout.made_at.0.to_string()),
+        ("made", local(payout.made_at)),
         ("by", payout.made_by.to_string()),
     ])
 }

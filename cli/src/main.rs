@@ -11,6 +11,7 @@ mod audit;
 mod backup;
 mod ban;
 mod city;
+mod city_time;
 mod claim;
 mod command_tree;
 mod config;
@@ -162,7 +163,11 @@ fn main() -> ExitCode {
     let exit = match run(noun, &global) {
         Ok(exit) => exit,
         Err(error) => {
-            eprintln!("fdctl: {}", shown_lines(&format!("{error:#}")));
+            let mut message = format!("{error:#}");
+            if error.is::<api::client::CallError>() {
+                message = city_time::in_message(&message, city_time::zone);
+            }
+            eprintln!("fdctl: {}", shown_lines(&message));
             if let Some(advice) = exit::advice(&error) {
                 eprintln!("{advice}");
             }

@@ -1,5 +1,6 @@
 //! `fdctl notice`: lists and retries messages that are waiting or could not be sent.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::listing::Listing;
@@ -73,9 +74,9 @@ fn line(notice: &Notice) -> [String; 9] {
         notice.kind.clone(),
         name(&notice.channel),
         notice.recipient.clone(),
-        notice.at.0.to_string(),
+        local(notice.at),
         notice.tries.to_string(),
-        or_dash(notice.next_at.map(|at| at.0)),
+        or_dash(notice.next_at.map(local)),
         or_dash(notice.error.as_deref()),
     ]
 }

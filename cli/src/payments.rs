@@ -1,5 +1,6 @@
 //! `fdctl payments`: shows payments, and compares them with the records of the payment gateway.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::order;
@@ -98,7 +99,7 @@ fn listed(open: &[Attempt]) -> String {
     let rows = open.iter().map(|payment| {
         [
             payment.payment_id.to_string(),
-            payment.created_at.0.to_string(),
+            local(payment.created_at),
             name(&payment.state),
             amount(&payment.amount),
             amount(&payment.refunding),

@@ -1,6 +1,7 @@
 //! `fdctl quality`: shows quality scores of restaurants and couriers, and takes measures such as a
 //! warning or a pause.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::listing::Listing;
@@ -104,7 +105,7 @@ fn measure(one: &Quality) -> String {
     let Some(measure) = &one.measure else { return "-".to_owned() };
     let by = if measure.by_score { "by score" } else { "by hand" };
     match measure.until {
-        Some(until) => format!("{} {by} until {}", name(&measure.action), until.0),
+        Some(until) => format!("{} {by} until {}", name(&measure.action), local(until)),
         None => format!("{} {by}", name(&measure.action)),
     }
 }

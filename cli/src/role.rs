@@ -1,5 +1,6 @@
 //! `fdctl role`: manages the roles of operators.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{name, or_dash, table};
@@ -79,7 +80,7 @@ fn listed(roles: &[Role]) -> String {
             role.account_id.to_string(),
             name(&role.role),
             if role.holds { "holds" } else { "waits" }.to_owned(),
-            or_dash(role.until.map(|until| until.0)),
+            or_dash(role.until.map(local)),
             role.by.to_string(),
             role.reason.clone(),
         ]

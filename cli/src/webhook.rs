@@ -1,5 +1,6 @@
 //! `fdctl webhook`: manages webhooks, which send events to other programs.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{facts, name, or_dash, table};
@@ -180,7 +181,7 @@ fn listed(all: &[Webhook]) -> String {
             webhook.cursor.to_string(),
             webhook.delivered.to_string(),
             or_dash(webhook.failing.map(|failing| failing.attempts)),
-            or_dash(webhook.last_success_at.map(|at| at.0)),
+            or_dash(webhook.last_success_at.map(local)),
             webhook.url.clone(),
         ]
     });
@@ -188,9 +189,9 @@ fn listed(all: &[Webhook]) -> String {
 }
 
 fn whole(webhook: &Webhook) -> String {
-    let off = webhook.off.map(|off| format!(" since {} ({})", off.at.0, name(&off.why)));
+    let off = webhook.off.map(|off| format!(" since {} ({})", local(off.at), name(&off.why)));
     let failing = webhook.failing.map(|failing| {
-        let (event, tries, next) = (failing.event, failing.attempts, failing.next_at.0);
+        let (event, tries, next) = (failing.event, failing.attempts, local(failing.next_at));
         format!("{event}, {tries} attempts, the next at {next}")
     });
     let types = match webhook.types.is_empty() {
@@ -209,8 +210,8 @@ fn whole(webhook: &Webhook) -> String {
         ("failures", webhook.failed.to_string()),
         ("given up", webhook.given_up.to_string()),
         ("gaps", webhook.gaps.to_string()),
-        ("last taken", or_dash(webhook.last_success_at.map(|at| at.0))),
-        ("old secret", or_dash(webhook.old_secret_until.map(|at| at.0))),
+        ("last taken", or_dash(webhook.last_success_at.map(local))),
+        ("old secret", or_dash(webhook.old_secret_until.map(local))),
         ("version", webhook.version.to_string()),
     ])
 }
@@ -220,7 +221,7 @@ fn attempts(all: &[WebhookAttempt]) -> String {
         let answer = attempt.status.map(|status| status.to_string());
         [
             or_dash(attempt.event),
-            attempt.at.0.to_string(),
+            local(attempt.at),
             format!("{} ms", attempt.took_ms),
             answer.or(attempt.problem.clone()).unwrap_or_default(),
             if attempt.taken { "yes" } else { "no" }.to_owned(),

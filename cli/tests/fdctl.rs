@@ -782,7 +782,8 @@ fn api_key_is_created_listed_and_revoked() {
     assert!(text(&listed.stdout).contains("orders, stock"), "{}", text(&listed.stdout));
     let of = "res_0004hnq5w1k60vy4q8d3j2m7zc";
     assert_exit(&run(&city, &["key", "revoke", key, "--restaurant", of]), 0);
-    let asked = city.requests();
+    let mut asked = city.requests();
+    asked.retain(|request| request.path != "/v1/city");
     assert_eq!(asked[0].json(), json!({"label": "till", "scopes": ["orders", "stock"]}));
     assert!(asked[0].header("idempotency-key").is_some(), "a lost answer makes no second key");
     assert_eq!(asked[2].path, format!("/v1/keys/{key}?restaurant_id={of}"));

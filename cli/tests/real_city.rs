@@ -41,7 +41,7 @@ fn yes(output: &Output) -> String {
 /// test, since several can run at once. Tests of other crates use other ports.
 fn base_port(test: u16) -> u16 {
     let free = |port: u16| TcpListener::bind(("127.0.0.1", port)).is_ok();
-    let first = 14_000 + test * 500 + (std::process::id() % 400) as u16;
+    let first = 14_000 + test * 250 + (std::process::id() % 150) as u16;
     (first..first + 90).find(|port| free(port + 1) && free(port + 1_001)).unwrap()
 }
 
@@ -103,6 +103,29 @@ impl SingleNodeCity {
 }
 
 #[test]
+fn people_see_the_time_of_the_city_and_scripts_get_utc() {
+    let ends = ["2036-10-25T22:30:00.000Z", "2036-10-26T01:30:00.000Z"];
+    for (zone, shown) in [
+        // Daylight saving time ends between the two.
+        ("Europe/Madrid", ["26T00:30:00.000+02:00", "26T02:30:00.000+01:00"]),
+        ("America/New_York", ["25T18:30:00.000-04:00", "25T21:30:00.000-04:00"]),
+        ("Asia/Kathmandu", ["26T04:15:00.000+05:45", "26T07:15:00.000+05:45"]),
+        ("Pacific/Auckland", ["26T11:30:00.000+13:00", "26T14:30:00.000+13:00"]),
+    ] {
+        let Some(city) = SingleNodeCity::new(3) else { return };
+        let config = std::fs::read_to_string(&city.config).unwrap();
+        std::fs::write(&city.config, config.replace("Europe/Madrid", zone)).unwrap();
+        let _node = city.start();
+        for (end, shown) in ends.into_iter().zip(shown) {
+            yes(&city.fdctl(&["key", "add", "till", "--scopes", "orders", "--until", end]));
+            let list = yes(&city.fdctl(&["key", "list"]));
+            assert!(list.contains(&format!("2036-10-{shown}")), "{zone}: {list}");
+            assert!(yes(&city.fdctl(&["key", "list", "--json"])).contains(end));
+        }
+    }
+}
+
+#[test]
 fn new_city_of_one_node_accepts_logins_and_reports_its_status() {
     let Some(city) = SingleNodeCity::new(0) else { return };
     let _node = city.start();
@@ -141,6 +164,7 @@ fn city_is_backed_up_and_restored_with_fdctl() {
 
     let said = yes(&city.fdctl(&["backup", "verify", "--config", config]));
     assert!(said.contains("Can be restored: "), "{said}");
+    assert!(said.contains("+01:00 to ") || said.contains("+02:00 to "), "{said}");
     let data = cluster_config::Config::load(&city.config).unwrap().node.data_dir;
     std::fs::remove_dir_all(data).unwrap();
     let from = copy.to_str().unwrap();

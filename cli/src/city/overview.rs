@@ -1,5 +1,6 @@
 //! `fdctl city overview`: counts of current orders and couriers, and tasks for operators.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{facts, name, or_dash, table};
@@ -58,7 +59,7 @@ fn row(need: &AttentionItem) -> [String; 6] {
         need.order_id.map(|id| id.to_string()),
     ];
     [
-        need.since.0.to_string(),
+        local(need.since),
         name(&need.kind),
         or_dash(need.number.as_ref()),
         or_dash(need.restaurant_name.as_ref()),

@@ -3,6 +3,7 @@
 mod cancel;
 mod refund;
 
+use crate::city_time::local;
 use crate::claim;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
@@ -105,7 +106,7 @@ const COLUMNS: Columns<Order, 8> = Columns {
 fn row(order: &Order) -> [String; 8] {
     [
         order.order_id.to_string(),
-        order.placed_at.0.to_string(),
+        local(order.placed_at),
         name(&order.state),
         name(&order.payment_state),
         name(&order.fulfilment),
@@ -132,7 +133,7 @@ fn shown(order: &Order) -> String {
     for step in &order.timeline {
         let after = step.at.0.ms_since(start) / 1_000;
         let clock = format!("+{:02}:{:02}", after / 60, after % 60);
-        out.push_str(&format!("  {}  {clock:>8}  {}\n", step.at.0, step.what));
+        out.push_str(&format!("  {}  {clock:>8}  {}\n", local(step.at), step.what));
     }
     out
 }
@@ -152,14 +153,14 @@ fn known(order: &Order) -> Vec<(&'static str, String)> {
     }
     match order.when {
         OrderTiming::Asap => {}
-        OrderTiming::Slot(start) => known.push(("slot", start.0.to_string())),
+        OrderTiming::Slot(start) => known.push(("slot", local(start))),
     }
     let promised = &order.promised;
-    known.push(("promised", format!("{} to {}", promised.from.0, promised.to.0)));
+    known.push(("promised", format!("{} to {}", local(promised.from), local(promised.to))));
     known.extend(order.account_id.map(|account| ("customer", account.to_string())));
     known.extend(order.courier_id.map(|courier| ("courier", courier.to_string())));
-    known.extend(order.accept_by.map(|at| ("accept by", at.0.to_string())));
-    known.extend(order.ready_at.map(|at| ("ready at", at.0.to_string())));
+    known.extend(order.accept_by.map(|at| ("accept by", local(at))));
+    known.extend(order.ready_at.map(|at| ("ready at", local(at))));
     known.extend(order.reject_reason.as_ref().map(|reason| ("rejected", name(reason))));
     known.extend(order.cancel_reason.as_ref().map(|reason| ("cancelled", name(reason))));
     known.extend(order.fault.as_ref().map(|fault| ("fault", name(fault))));

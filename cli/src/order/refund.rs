@@ -1,6 +1,7 @@
 //! `fdctl order refund`: refunds an order. Repeating the command does not refund it twice.
 
 use crate::amount::TypedAmount;
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{amount, name, table};
@@ -74,7 +75,7 @@ pub(super) fn listed(refunds: &[api::refunds::Refund]) -> String {
     let rows = refunds.iter().map(|refund| {
         [
             refund.refund_id.to_string(),
-            refund.made_at.0.to_string(),
+            local(refund.made_at),
             amount(&refund.amount),
             name(&refund.state),
             name(&refund.fault),

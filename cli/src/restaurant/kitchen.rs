@@ -3,6 +3,7 @@
 
 use super::hours::restaurant;
 use crate::amount::TypedAmount;
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{facts, name};
@@ -124,12 +125,12 @@ impl Bounds {
 fn shown(now: &CurrentAvailability) -> String {
     let mut known = vec![("delivery", in_words(&now.delivery)), ("pickup", in_words(&now.pickup))];
     known.extend(now.busy_minutes.map(|minutes| ("busy", format!("{minutes} minutes more"))));
-    known.extend(now.paused_until.map(|until| ("paused", format!("until {}", until.0))));
+    known.extend(now.paused_until.map(|until| ("paused", format!("until {}", local(until)))));
     facts(known)
 }
 
 fn in_words(state: &OpenState) -> String {
-    let until = state.until.map(|until| format!(" until {}", until.0)).unwrap_or_default();
+    let until = state.until.map(|until| format!(" until {}", local(until))).unwrap_or_default();
     match state.reason {
         None => format!("open{until}"),
         Some(why) => format!("{}{until}", name(&why)),

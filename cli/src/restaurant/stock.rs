@@ -1,5 +1,6 @@
 //! `fdctl restaurant stock`: shows which dishes are in stock, and changes it.
 
+use crate::city_time::local;
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::output::{name, or_dash, table};
@@ -96,7 +97,7 @@ fn listed(stock: &StockList) -> String {
             any_language(title),
             name(&stock.state),
             or_dash(stock.left),
-            or_dash(stock.until.map(|until| until.0)),
+            or_dash(stock.until.map(local)),
             reserved.to_string(),
             sold.to_string(),
         ]
