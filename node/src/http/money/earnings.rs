@@ -209,20 +209,21 @@ fn table(
     let to = period.to.map_or(Timestamp(i64::MAX), |to| to.0);
     let after = period.after(view)?;
     let mut entries = Entries { reads, holder: Some(holder), since, after };
-    let head = CsvChunk::new(&["at", "what", "order_id", "kind", "amount", "currency"]);
-    Ok(head.followed_by(move |table| {
+    let head = ["at", "what", "order_id", "kind", "amount", "currency", "local_date", "local_time"];
+    Ok(CsvChunk::new(&head).followed_by(move |table| {
         let found = entries.next()?;
         let within = found.iter().position(|entry| entry.at >= to).unwrap_or(found.len());
-        found[..within].iter().for_each(|entry| add(table, &row(&facts, entry, holder)));
+        found[..within].iter().for_each(|entry| add(table, &facts, &row(&facts, entry, holder)));
         Ok(within == PAGE)
     }))
 }
 
-fn add(table: &mut CsvChunk, row: &shape::EarningsRow) {
+fn add(table: &mut CsvChunk, facts: &CityFacts, row: &shape::EarningsRow) {
     for part in &row.parts {
         let order = row.order_id.map(|id| id.to_string()).unwrap_or_default();
         let (what, kind) = (CsvChunk::word(&row.what), CsvChunk::word(&part.kind));
         let [amount, currency] = CsvChunk::money(&part.amount);
-        table.row(&[row.at.0.to_string(), what, order, kind, amount, currency]);
+        let [date, time] = CsvChunk::local(row.at.0, &facts.time_zone);
+        table.row(&[row.at.0.to_string(), what, order, kind, amount, currency, date, time]);
     }
 }

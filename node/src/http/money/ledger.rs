@@ -87,7 +87,7 @@ pub(super) async fn entries(
     let data: Vec<_> = entries.iter().map(|entry| shown(&facts, entry)).collect();
     if csv {
         let mut table = CsvChunk::new(&HEAD);
-        data.iter().for_each(|row| add(&mut table, row));
+        data.iter().for_each(|row| add(&mut table, &facts, row));
         return Ok((FdIndex(index), table).into_response());
     }
     Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })).into_response())
@@ -334,17 +334,29 @@ fn whole_table(
     let mut entries = Entries { reads, holder, since: Timestamp(i64::MIN), after };
     Ok(CsvChunk::new(&HEAD).followed_by(move |table| {
         let found = entries.next()?;
-        found.iter().for_each(|entry| add(table, &shown(&facts, entry)));
+        found.iter().for_each(|entry| add(table, &facts, &shown(&facts, entry)));
         Ok(found.len() == PAGE)
     }))
 }
 
-const HEAD: [&str; 9] =
-    ["place", "at", "what", "order_id", "payment_id", "holder", "kind", "amount", "currency"];
+const HEAD: [&str; 11] = [
+    "place",
+    "at",
+    "what",
+    "order_id",
+    "payment_id",
+    "holder",
+    "kind",
+    "amount",
+    "currency",
+    "local_date",
+    "local_time",
+];
 
-fn add(table: &mut CsvChunk, row: &shape::LedgerRow) {
+fn add(table: &mut CsvChunk, facts: &CityFacts, row: &shape::LedgerRow) {
     for posting in &row.postings {
         let [amount, currency] = CsvChunk::money(&posting.amount);
+        let [date, time] = CsvChunk::local(row.at.0, &facts.time_zone);
         table.row(&[
             row.place.clone(),
             row.at.0.to_string(),
@@ -355,6 +367,8 @@ fn add(table: &mut CsvChunk, row: &shape::LedgerRow) {
             CsvChunk::word(&posting.kind),
             amount,
             currency,
+            date,
+            time,
         ]);
     }
 }

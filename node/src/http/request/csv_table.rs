@@ -7,8 +7,9 @@ use api::wire::Money;
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use domain::calendar::{LocalDate, local_minute};
 use domain::ledger::{Holder, LedgerEntry};
-use domain::time::Timestamp;
+use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
 use futures_util::stream;
 use serde::Serialize;
 use std::io;
@@ -52,6 +53,14 @@ impl CsvChunk {
     /// An amount and its currency as two cells: `41.09`, `EUR`.
     pub(crate) fn money(money: &Money) -> [String; 2] {
         [money.in_units(), money.currency.clone()]
+    }
+
+    /// Date and time in an IANA time zone as two cells: `2026-03-02`, `00:30:00`.
+    pub(crate) fn local(at: Timestamp, time_zone: &str) -> [String; 2] {
+        let date = LocalDate::of(at, time_zone).map(String::from).unwrap_or_default();
+        let minute = local_minute(at, time_zone);
+        let second = at.0.rem_euclid(MINUTE_MS) / SECOND_MS;
+        [date, format!("{:02}:{:02}:{second:02}", minute / 60, minute % 60)]
     }
 
     /// Sends the table, followed by the rows that `more` adds. `more` returns whether there are
@@ -176,6 +185,19 @@ mod tests {
         ];
         for (text, expected) in cases {
             assert_eq!(plain_cell(text), expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn local_cells_follow_the_clocks_of_the_city() {
+        for (zone, utc, expected) in [
+            ("Europe/Madrid", "2026-03-29T00:59:59.9Z", ["2026-03-29", "01:59:59"]),
+            ("Europe/Madrid", "2026-03-29T01:00:00Z", ["2026-03-29", "03:00:00"]),
+            ("America/Sao_Paulo", "2026-01-01T01:00:07Z", ["2025-12-31", "22:00:07"]),
+            ("Asia/Kolkata", "2026-02-28T19:00:00Z", ["2026-03-01", "00:30:00"]),
+            ("Pacific/Auckland", "2026-06-30T12:00:00Z", ["2026-07-01", "00:00:00"]),
+        ] {
+            assert_eq!(CsvChunk::local(utc.parse().unwrap(), zone), expected);
         }
     }
 

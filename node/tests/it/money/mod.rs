@@ -3,6 +3,7 @@
 
 mod cards;
 pub(crate) mod gateways;
+mod local_times;
 mod sandbox;
 mod stripe;
 
@@ -123,7 +124,7 @@ async fn order_with_a_declined_card_is_hidden_from_the_restaurant_until_another_
     assert_eq!(table.text().lines().count(), 1 + postings, "{}", table.text());
     let path = format!("/v1/restaurant/{}/earnings?format=csv", kitchen.id);
     let table = desk.get(&path).await.text();
-    assert!(table.contains(",tip,1.50,EUR\r\n"), "{table}");
+    assert!(table.contains(",tip,1.50,EUR,"), "{table}");
 
     let owed = earnings["balance"]["amount"].as_i64().unwrap();
     let payout = |amount: i64| json!({"payee": kitchen.id, "amount": amount, "reason": "week 1"});
