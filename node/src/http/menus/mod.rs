@@ -8,6 +8,7 @@ mod menu_upload;
 mod menu_view;
 pub(super) mod routes;
 mod stock;
+mod taxes;
 
 use super::request::auth::{MenuKeys, Staff};
 use super::request::body::{Json, RawJson};

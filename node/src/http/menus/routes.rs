@@ -1,6 +1,6 @@
 //! Lists the routes for menus and stock.
 
-use super::{menu_upload, stock};
+use super::{menu_upload, stock, taxes};
 use crate::http::menus;
 use crate::http::request::body_limits::{file_body, large_body};
 use crate::http::route_macro::routes;
@@ -15,6 +15,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(menus::show))
             .routes(routes!(menus::remove))
             .routes(routes!(stock::show, stock::patch))
+            .routes(routes!(taxes::show))
             .merge(
                 OpenApiRouter::new()
                     .routes(routes!(menus::show_to_staff, menus::put, menus::patch))

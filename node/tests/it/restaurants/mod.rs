@@ -6,3 +6,4 @@ mod calendar;
 mod finding_scan;
 mod imports;
 mod search_results;
+mod tax_classes;
