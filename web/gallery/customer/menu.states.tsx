@@ -1,3 +1,5 @@
+import { untracked } from "@preact/signals";
+import { avoid } from "../../src/customer/avoid.ts";
 import { DishSheet } from "../../src/customer/menu/dish-sheet.tsx";
 import { menuOf } from "../../tests/stand-in/customer/menus.ts";
 import type { States } from "../states.ts";
@@ -23,6 +25,10 @@ const states: States = {
     ),
     closed: () => <Stage path="r/res_8" wish={HOME} />,
     dish: () => <Dish id="dsh_tonkotsu" />,
+    "dish with an avoided allergen": () => {
+      untracked(() => avoid({ allergens: ["eggs"] }));
+      return <Dish id="dsh_tonkotsu" />;
+    },
     "dish with a minimum age": () => <Dish id="dsh_beer" />,
     "dish sold out": () => <Dish id="dsh_shoyu" />,
   },

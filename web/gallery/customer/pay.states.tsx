@@ -46,6 +46,7 @@ const states: States = {
       <main class="gallery">
         <h1>Price changed</h1>
         <Summary
+          contents={[]}
           id="res_1"
           pricing={dearer}
           tip={0}

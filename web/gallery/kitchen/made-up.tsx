@@ -22,7 +22,7 @@ import {
   madeStaff,
 } from "../../tests/stand-in/kitchen/business.ts";
 import { madeRestaurant } from "../../tests/stand-in/kitchen/house.ts";
-import { madeMenu, madeStock } from "../../tests/stand-in/kitchen/menu.ts";
+import { madeMenu, madeStock, madeTaxes } from "../../tests/stand-in/kitchen/menu.ts";
 import { fridayOrders } from "../../tests/stand-in/kitchen/orders.ts";
 
 /** Replaces the browser's audio, which starts only after a tap on the page. */
@@ -47,6 +47,7 @@ const ANSWERS: Record<string, () => unknown> = {
   "/quality": madeQuality,
   "/reviews": () => ({ rating: 4.6, rating_count: 318, data: madeReviews(), has_more: false }),
   "/staff": () => ({ data: madeStaff() }),
+  "/taxes": madeTaxes,
   "/ord_0004hnq5w1k60vy4q8d3j2r9td": () => fridayOrders()[2],
 };
 const answer = async (address: RequestInfo | URL): Promise<Response> => {

@@ -4,6 +4,9 @@ import { DetailSheet } from "../../src/kitchen/board/detail-sheet.tsx";
 import { HandOverSheet } from "../../src/kitchen/board/hand-over-sheet.tsx";
 import { RejectSheet } from "../../src/kitchen/board/reject-sheet.tsx";
 import { ReplaceSheet } from "../../src/kitchen/board/replace-sheet.tsx";
+import { DishSheet } from "../../src/kitchen/menu/dish-sheet.tsx";
+import { QuestionSheet } from "../../src/kitchen/menu/question-sheet.tsx";
+import { ReviewSheet, stepsOf } from "../../src/kitchen/menu/review.tsx";
 import { sold } from "../../src/kitchen/menu/sold.ts";
 import { BusySheet, PauseSheet } from "../../src/kitchen/shift/how-it-is-sheet.tsx";
 import { madeMenu } from "../../tests/stand-in/kitchen/menu.ts";
@@ -22,6 +25,8 @@ const cooking = () =>
       [1, "Karaage", 790],
     ],
   });
+
+const menu = madeMenu();
 
 const states: States = {
   title: "Kitchen sheet",
@@ -44,6 +49,18 @@ const states: States = {
       return over(
         <ReplaceSheet order={madeOrder("M3XA", { state: "accepted" })} onClose={nothing} />,
       );
+    },
+    "hand over alcohol": () => {
+      const order = { ...madeOrder("P4VE", { state: "ready" }), fulfilment: "pickup" as const };
+      for (const line of order.receipt.lines) line.min_age = 18;
+      return over(<HandOverSheet order={order} onClose={nothing} />);
+    },
+    dish: () => over(<DishSheet menu={menu} dish={menu.dishes.at(-1)} onClose={nothing} />),
+    options: () =>
+      over(<QuestionSheet menu={menu} group={menu.option_groups[0]} onClose={nothing} />),
+    allergens: () => {
+      const step = stepsOf(menu, "missing")[1];
+      return over(step && <ReviewSheet step={step} left={2} onNext={nothing} onClose={nothing} />);
     },
     busy: () => over(<BusySheet onClose={nothing} />),
     pause: () => over(<PauseSheet onClose={nothing} />),

@@ -93,6 +93,13 @@ export const count = (value: number, digits = 0): string =>
 export const percent = (share: number): string =>
   once((tag) => new Intl.NumberFormat(tag, { style: "percent" }), "percent").format(share);
 
+/** Formats a tax rate exactly: "5.5%" for 55,000 millionths. */
+export const taxRate = (millionths: number): string =>
+  once(
+    (tag) => new Intl.NumberFormat(tag, { style: "percent", maximumFractionDigits: 4 }),
+    "tax rate",
+  ).format(millionths / 1_000_000);
+
 const times = (name: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>
   once(
     (tag) => new Intl.DateTimeFormat(tag, { ...options, timeZone: zone.value }),

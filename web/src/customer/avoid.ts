@@ -1,11 +1,10 @@
 /**
  * Allergens and diets that the customer has chosen. They are stored on the device and apply to
- * every menu.
+ * every menu. The allergens also filter lists and searches.
  */
 
 import { signal } from "@preact/signals";
 import { small } from "../core/device.ts";
-import type { Dish } from "../core/schema.ts";
 
 export type Avoided = {
   /** Allergens that a dish must not contain. */
@@ -30,12 +29,3 @@ export const avoid = (change: Partial<Avoided>) => {
 };
 
 export const countAvoided = (): number => kept.value.allergens.length + kept.value.diets.length;
-
-/** Whether a dish suits the customer, according to the information from the restaurant. */
-export const isFit = ({ allergens = [], diet = [] }: Dish): boolean => {
-  const { value } = kept;
-  return (
-    !allergens.some((one) => value.allergens.includes(one)) &&
-    value.diets.every((one) => diet.some((fit) => fit === one))
-  );
-};

@@ -1,9 +1,10 @@
 /** Prepares a menu for display: texts in the user's language, availability, and prices. */
 
 import { language } from "../core/language.ts";
-import type { BasketLine, Dish, Menu, Stock } from "../core/schema.ts";
+import { groupsOf, isThere } from "../core/options.ts";
+import type { BasketLine, Dish, Menu } from "../core/schema.ts";
 import { isWithin } from "./hours.ts";
-import { type Chosen, groupsOf, unitOf } from "./prices.ts";
+import { type Chosen, unitOf } from "./prices.ts";
 import type { Fulfilment } from "./wish.ts";
 
 type Words = Record<string, string>;
@@ -11,10 +12,6 @@ type Words = Record<string, string>;
 /** Text in the user's language, or else in any other. */
 export const inWords = (words: Words | undefined): string =>
   words?.[language.value] ?? Object.values(words ?? {})[0] ?? "";
-
-/** Whether a dish or option is available. */
-export const isThere = (stock: Stock | undefined): boolean =>
-  stock?.state !== "out_of_stock" && stock?.state !== "hidden" && stock?.left !== 0;
 
 /** Reason why a dish cannot be ordered for this time. `undefined` if it can. */
 export const whyNot = (menu: Menu, dish: Dish, at: number): "sold_out" | "not_then" | undefined => {

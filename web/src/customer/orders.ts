@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import { CallError } from "../core/call-error.ts";
 import { now } from "../core/clock.ts";
 import { answer, call } from "../core/nodes.ts";
-import type { BasketLine, Change, Order, Page_Order } from "../core/schema.ts";
+import type { BasketLine, Change, Order, Page_Order, Reorder } from "../core/schema.ts";
 import { account } from "../core/session.ts";
 import { type Content, contentOf } from "../core/store.ts";
 import { t } from "../core/texts/customer/index.ts";
@@ -47,14 +47,16 @@ export const openPlaced = (restaurant_id: string, order_id: string) => {
   pages.go(pages.to("order", { id: order_id }), "replace");
 };
 
-const changed = signal<{ restaurant_id: string; at: number; changes: Change[] } | undefined>();
+type Differences = Pick<Reorder, "changes" | "allergen_warnings">;
+
+const changed = signal<(Differences & { restaurant_id: string; at: number }) | undefined>();
 const SHOWN_MS = 10 * 60_000;
 
 /** Differences between a repeated order and the earlier one, such as missing dishes. */
-export const changesAt = (restaurant_id: string): Change[] => {
+export const changesAt = (restaurant_id: string): Differences => {
   const { value } = changed;
   const isFresh = value?.restaurant_id === restaurant_id && now() - value.at < SHOWN_MS;
-  return isFresh ? value.changes : [];
+  return isFresh ? value : { changes: [] };
 };
 
 /**
@@ -63,7 +65,7 @@ export const changesAt = (restaurant_id: string): Change[] => {
  */
 export const orderAgain = async (order: Order): Promise<void> => {
   const { restaurant_id } = order;
-  const changes = await whatChanged(order.order_id);
+  const { changes, allergen_warnings } = await whatChanged(order.order_id);
   const gone = changes.filter(({ what }) => what !== "price").map(({ dish_id }) => dish_id);
   const before = (order.first_receipt ?? order.receipt).lines;
   const lines: BasketLine[] = before
@@ -76,7 +78,7 @@ export const orderAgain = async (order: Order): Promise<void> => {
       if_unavailable: line.if_unavailable,
     }));
   putLines(restaurant_id, order.restaurant_name ?? "", lines);
-  changed.value = { restaurant_id, at: now(), changes };
+  changed.value = { restaurant_id, at: now(), changes, allergen_warnings };
   pages.go(pages.to(lines.length > 0 ? "pay" : "menu", { id: restaurant_id }));
 };
 
@@ -84,12 +86,12 @@ export const orderAgain = async (order: Order): Promise<void> => {
  * Returns what has changed since the earlier order. If the server rejects the order completely, the
  * payment page explains why.
  */
-const whatChanged = async (order_id: string): Promise<Change[]> => {
+const whatChanged = async (order_id: string): Promise<Differences> => {
   try {
-    return (await call("POST /v1/order/{order_id}/reorder", { path: { order_id } })).changes;
+    return await call("POST /v1/order/{order_id}/reorder", { path: { order_id } });
   } catch (error) {
     if (!(error instanceof CallError && error.failure.kind === "refused")) throw error;
     const { changes } = error.failure.problem;
-    return Array.isArray(changes) ? (changes as Change[]) : [];
+    return { changes: Array.isArray(changes) ? (changes as Change[]) : [] };
   }
 };

@@ -3,6 +3,7 @@
  * quote.
  */
 
+import { groupsOf } from "../core/options.ts";
 import type { Dish, Menu, OptionGroup } from "../core/schema.ts";
 import { isWithin } from "./hours.ts";
 import type { Fulfilment } from "./wish.ts";
@@ -33,12 +34,6 @@ export const addedBy = (group: OptionGroup, chosen: Chosen[]): number => {
   const paid = prices.sort((a, b) => a - b).slice(group.free ?? 0);
   return paid.reduce((sum, price) => sum + price, 0);
 };
-
-/** Option groups of a dish, in the order of the menu. */
-export const groupsOf = (menu: Menu, dish: Dish): OptionGroup[] =>
-  dish.option_group_ids.flatMap(
-    (id) => menu.option_groups.find((group) => group.option_group_id === id) ?? [],
-  );
 
 /** Price of one dish with its chosen options. */
 export const unitOf = (

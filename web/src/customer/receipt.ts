@@ -1,7 +1,7 @@
 /** Lines of a receipt. Fees of 0 are left out. */
 
 import type { ComponentProps } from "preact";
-import { percent } from "../core/format.ts";
+import { taxRate } from "../core/format.ts";
 import type { Receipt as Bill, Money } from "../core/schema.ts";
 import { t } from "../core/texts/customer-order/index.ts";
 import type { Receipt } from "../ui/money.tsx";
@@ -43,6 +43,6 @@ export const taxesOf = (bill: Bill): Lines =>
   bill.taxes
     .filter(({ tax }) => tax.amount !== 0)
     .map(({ millionths, tax }) => ({
-      text: t("tax", { rate: percent(millionths / 1_000_000) }),
+      text: t("tax", { rate: taxRate(millionths) }),
       amount: tax,
     }));

@@ -8,8 +8,9 @@ import { Shown } from "../../start/shown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { wish, wishFor } from "../wish.ts";
-import { chosen, clearFilters, isFiltered, LIKED, queryAt } from "./chosen.ts";
+import { chosen, countChosen, isFiltered, LIKED, queryAt } from "./chosen.ts";
 import { Liked } from "./liked.tsx";
+import { NoMatch } from "./no-match.tsx";
 import { RestaurantRow } from "./restaurant-row.tsx";
 
 const LIMIT = 30;
@@ -77,10 +78,7 @@ const List = ({ of }: { of: RestaurantSummary[] }) => (
 /** Shown if no restaurant was found. Suggests fewer filters, pickup, or another address. */
 const Nobody = () => {
   const { fulfilment } = wish();
-  if (isFiltered()) {
-    const action = <Button onPress={clearFilters}>{t("no_filters")}</Button>;
-    return <Empty icon="settings" title={t("nobody_like_this")} action={action} />;
-  }
+  if (isFiltered() || countChosen() > 0) return <NoMatch />;
   const pickUp = <Button onPress={() => wishFor({ fulfilment: "pickup" })}>{t("pick_up")}</Button>;
   return (
     <Empty

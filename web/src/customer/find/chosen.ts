@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { Point } from "../../core/schema.ts";
+import { avoided } from "../avoid.ts";
 import { wish } from "../wish.ts";
 
 /** Value of `cuisine` that shows the favourite restaurants. */
@@ -23,8 +24,6 @@ export type Chosen = {
   /** Price levels from "1" (cheap) to "4". */
   levels?: string[];
   diets?: string[];
-  /** Allergens that a dish must not contain. */
-  without?: string[];
 };
 
 export const chosen = signal<Chosen>({});
@@ -33,6 +32,7 @@ export const choose = (change: Chosen) => {
   chosen.value = { ...chosen.value, ...change };
 };
 
+/** Removes the filters. Allergens stay, because the warnings in menus depend on them. */
 export const clearFilters = () => {
   chosen.value = {};
 };
@@ -40,10 +40,11 @@ export const clearFilters = () => {
 /** Number of choices in the dialog. The cuisine is not one of them. */
 export const countChosen = (): number => {
   const { cuisine: _, ...others } = chosen.value;
-  return Object.values(others).flat().filter(Boolean).length;
+  return Object.values(others).flat().filter(Boolean).length + avoided().allergens.length;
 };
 
-export const isFiltered = (): boolean => countChosen() > 0 || chosen.value.cuisine !== undefined;
+/** Whether there is a filter that {@link clearFilters} removes. */
+export const isFiltered = (): boolean => Object.values(chosen.value).flat().some(Boolean);
 
 /** Parameters of a list or search at this position. */
 export const queryAt = (point: Point) => {
@@ -65,6 +66,6 @@ export const queryAt = (point: Point) => {
     min_rating,
     price_level: joined(lists.levels),
     diet: joined(lists.diets),
-    without: joined(lists.without),
+    without: joined(avoided().allergens),
   };
 };

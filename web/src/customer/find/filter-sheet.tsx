@@ -1,6 +1,7 @@
 /** Dialog with the sort order and all filters except the cuisine. */
 
 import { useEffect } from "preact/hooks";
+import { ALLERGENS } from "../../core/contents.ts";
 import { amountOf, count, decimalsOf, inCurrency, minutes } from "../../core/format.ts";
 import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
@@ -8,7 +9,8 @@ import { Button } from "../../ui/button.tsx";
 import { AnyOf, OneOf, Switch } from "../../ui/choice.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
-import { ALLERGENS, DIETS } from "../menu/allergens.ts";
+import { avoid, avoided } from "../avoid.ts";
+import { DIETS } from "../menu/allergens.ts";
 import { wish } from "../wish.ts";
 import { choose, chosen, clearFilters } from "./chosen.ts";
 import "./filter-sheet.css";
@@ -83,7 +85,7 @@ type FilterSheet = {
 };
 
 export const FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }: FilterSheet) => {
-  const { open = false, free = false, levels = [], diets = [], without = [] } = chosen.value;
+  const { open = false, free = false, levels = [], diets = [] } = chosen.value;
   const { offers = false } = chosen.value;
   return (
     <Sheet
@@ -146,9 +148,9 @@ export const FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }: Filter
           chips
           label={t("without")}
           hint={t("without_hint")}
-          values={without}
+          values={avoided().allergens}
           options={ALLERGENS.map((value) => ({ value, text: t(`has_${value}`) }))}
-          onChange={(values) => choose({ without: values })}
+          onChange={(values) => avoid({ allergens: values })}
         />
       </div>
     </Sheet>

@@ -11,7 +11,8 @@ import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { pages } from "../pages.ts";
 import { wish, wishFor } from "../wish.ts";
-import { clearFilters, isFiltered, queryAt } from "./chosen.ts";
+import { countChosen, isFiltered, queryAt } from "./chosen.ts";
+import { NoMatch } from "./no-match.tsx";
 import { cuisineName, RestaurantRow } from "./restaurant-row.tsx";
 
 const LIMIT = 20;
@@ -48,7 +49,9 @@ const Results = ({ words, found, next }: Results) => {
   return (
     <>
       <Hints found={found} />
-      {restaurants.length + dishes.length === 0 && <Nothing words={words} elsewhere={elsewhere} />}
+      {restaurants.length + dishes.length === 0 && (
+        <Nothing words={words} elsewhere={elsewhere} hasWishes={Boolean(found.understood)} />
+      )}
       {restaurants.length > 0 && <Restaurants title={t("restaurants")} of={restaurants} />}
       <Dishes title={t("dishes")} of={dishes} />
       <Dishes title={t("similar_dishes")} of={all.flatMap((page) => page.similar_dishes ?? [])} />
@@ -81,12 +84,16 @@ const Hints = ({ found }: { found: SearchAnswer }) => {
   );
 };
 
+type Nothing = {
+  words: string;
+  elsewhere: RestaurantSummary[];
+  /** Whether the words contain filters, such as "without nuts". */
+  hasWishes: boolean;
+};
+
 /** Shown without results. Suggests fewer filters, pickup, or other words. */
-const Nothing = ({ words, elsewhere }: { words: string; elsewhere: RestaurantSummary[] }) => {
-  if (isFiltered()) {
-    const action = <Button onPress={clearFilters}>{first("no_filters")}</Button>;
-    return <Empty icon="settings" title={first("nobody_like_this")} action={action} />;
-  }
+const Nothing = ({ words, elsewhere, hasWishes }: Nothing) => {
+  if (isFiltered() || countChosen() > 0) return <NoMatch />;
   if (elsewhere.length > 0 && wish().fulfilment === "delivery") {
     const pickUp = () => wishFor({ fulfilment: "pickup" });
     const action = <Button onPress={pickUp}>{first("pick_up")}</Button>;
@@ -99,7 +106,7 @@ const Nothing = ({ words, elsewhere }: { words: string; elsewhere: RestaurantSum
   const action = <Button onPress={() => pages.go(pages.to("find"))}>{t("show_all")}</Button>;
   return (
     <Empty icon="search" title={t("nothing_found", { words })} action={action}>
-      {t("nothing_found_hint")}
+      {t("nothing_found_hint")} {hasWishes && first("only_stated")}
     </Empty>
   );
 };

@@ -11,24 +11,6 @@ export const DIETS = [
   "lactose_free",
 ] as const;
 
-/** The 14 allergens that must be declared in the EU. */
-export const ALLERGENS = [
-  "gluten",
-  "crustaceans",
-  "eggs",
-  "fish",
-  "peanuts",
-  "soybeans",
-  "milk",
-  "nuts",
-  "celery",
-  "mustard",
-  "sesame",
-  "sulphites",
-  "lupin",
-  "molluscs",
-] as const;
-
 /** Translates allergens. One that this version does not know keeps its name from the API. */
 export const allergenWords = (names: string[]): string[] =>
   names.map((name) => t.find(`has_${name}`) ?? name.replaceAll("_", " "));

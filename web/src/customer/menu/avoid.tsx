@@ -1,12 +1,13 @@
 /** Dialog for allergens and diets. The menu then hides dishes that do not suit the customer. */
 
 import { useSignal } from "@preact/signals";
+import { ALLERGENS } from "../../core/contents.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { AnyOf } from "../../ui/choice.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { avoid, avoided, countAvoided } from "../avoid.ts";
-import { ALLERGENS, DIETS } from "./allergens.ts";
+import { DIETS } from "./allergens.ts";
 
 export const Avoid = () => {
   const isOpen = useSignal(false);

@@ -13,6 +13,8 @@ import { shownLines, sumOf } from "../menus.ts";
 import { pages } from "../pages.ts";
 import { menuOf, restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
+import { ContentsNote } from "./contents-note.tsx";
+import { contentsOfLine } from "./fit.ts";
 
 export const BasketBar = ({ id }: { id: string }) => {
   const menu = menuOf(id).value;
@@ -37,6 +39,7 @@ export const BasketBar = ({ id }: { id: string }) => {
               <span class="grow">
                 <bdi>{title || t("gone")}</bdi>
                 {options && <bdi class="soft small detail">{options}</bdi>}
+                <ContentsNote of={contentsOfLine(menu, line)} />
                 <span class="number small detail">{money(inCurrency(total ?? 0))}</span>
               </span>
               <Stepper

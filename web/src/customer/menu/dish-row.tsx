@@ -1,16 +1,21 @@
-/** Dish on the menu. A tap adds it to the basket, or opens a dialog if the dish has options. */
+/** Dish on the menu. A tap adds it to the basket, or opens a dialog for options and warnings. */
 
+import { contentsOf } from "../../core/contents.ts";
 import { inCurrency, money } from "../../core/format.ts";
+import { groupsOf } from "../../core/options.ts";
 import type { Dish, Menu } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { Badge, Count } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { announce } from "../../ui/toast.tsx";
+import { avoided } from "../avoid.ts";
 import { countOf, linesOf, putLine } from "../baskets.ts";
 import { inWords, whyNot } from "../menus.ts";
 import { sourceOf } from "../pictures.ts";
-import { groupsOf, priceOf } from "../prices.ts";
+import { priceOf } from "../prices.ts";
 import { wantedAt, wish } from "../wish.ts";
+import { Caution, ContentsNote, isRisky } from "./contents-note.tsx";
+import { hasRiskyOptions } from "./fit.ts";
 
 type Shown = {
   menu: Menu;
@@ -31,7 +36,8 @@ export const DishRow = ({ menu, dish, name, onOpen }: Shown) => {
   const source = sourceOf(dish.image, 320);
   const lines = linesOf(menu.restaurant_id).filter((line) => line.dish_id === dish.dish_id);
   const count = countOf(lines);
-  const asks = groupsOf(menu, dish).length > 0 || (dish.min_age ?? 0) > 0;
+  const contents = contentsOf(dish);
+  const asks = groupsOf(menu, dish).length > 0 || contents.age > 0 || isRisky(contents);
   const add = () => {
     if (asks) return onOpen();
     putLine(menu.restaurant_id, name, { dish_id: dish.dish_id, quantity: 1 });
@@ -43,6 +49,10 @@ export const DishRow = ({ menu, dish, name, onOpen }: Shown) => {
         <span class="grow">
           <bdi class="title">{title}</bdi>
           {words && <bdi class="words soft">{words}</bdi>}
+          <ContentsNote of={contents} />
+          {!isRisky(contents) && hasRiskyOptions(menu, dish, avoided().allergens) && (
+            <Caution text={t("risky_options")} />
+          )}
           <span class="facts">
             <span class="number strong">
               {money(inCurrency(priceOf(dish, wish().fulfilment, wantedAt())))}

@@ -2,7 +2,9 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
-import { inCurrency, list, money } from "../../core/format.ts";
+import type { Contents } from "../../core/contents.ts";
+import { inCurrency, money } from "../../core/format.ts";
+import { groupsOf } from "../../core/options.ts";
 import type { BasketLine, Dish, IfUnavailable, Menu, OptionGroup } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { Badge } from "../../ui/badge.tsx";
@@ -15,9 +17,10 @@ import { Stepper } from "../../ui/stepper.tsx";
 import { MOST_OF_ONE, putLine } from "../baskets.ts";
 import { inWords, whyNot } from "../menus.ts";
 import { sourceOf } from "../pictures.ts";
-import { type Chosen, groupsOf, unitOf } from "../prices.ts";
+import { type Chosen, unitOf } from "../prices.ts";
 import { wantedAt, wish } from "../wish.ts";
-import { allergenWords } from "./allergens.ts";
+import { ContentsNote, isRisky, RiskWarning } from "./contents-note.tsx";
+import { contentsOfLine, dietsOf } from "./fit.ts";
 import { defaultsOf, isAnswered, Question } from "./question.tsx";
 
 const NOTE_LETTERS = 200;
@@ -33,37 +36,27 @@ type Shown = {
   place?: number;
 };
 
-/** Description of a dish, with its allergens, calories, diets and minimum age. */
-const Facts = ({ dish }: { dish: Dish }) => {
-  const allergens = allergenWords(dish.allergens ?? []);
-  return (
-    <>
-      {inWords(dish.description) && (
-        <p class="soft">
-          <bdi>{inWords(dish.description)}</bdi>
-        </p>
-      )}
-      <p class="small">
-        {allergens.length > 0
-          ? t("contains", { allergens: list(allergens) })
-          : t("contains_nothing")}
-        {dish.calories ? ` ${t("calories", { count: dish.calories })}` : ""}
+/** Description, calories and diets of a dish. `contents` include the chosen options. */
+const Facts = ({ dish, contents }: { dish: Dish; contents: Contents }) => (
+  <>
+    {inWords(dish.description) && (
+      <p class="soft">
+        <bdi>{inWords(dish.description)}</bdi>
       </p>
-      <p class="side wrap badges">
-        {(dish.diet ?? []).map((name) => (
-          <Badge key={name} kind="good">
-            {t.find(name) ?? name}
-          </Badge>
-        ))}
-        {dish.min_age ? (
-          <Badge kind="warm" icon="shield">
-            {t("from_age", { age: dish.min_age })}
-          </Badge>
-        ) : null}
-      </p>
-    </>
-  );
-};
+    )}
+    <p class="small">
+      <ContentsNote of={contents} />
+      {dish.calories ? t("calories", { count: dish.calories }) : null}
+    </p>
+    <p class="side wrap badges">
+      {dietsOf(dish, contents).map((name) => (
+        <Badge key={name} kind="good">
+          {t.find(name) ?? name}
+        </Badge>
+      ))}
+    </p>
+  </>
+);
 
 /** Fields for a note to the restaurant, and for what it should do if the dish is sold out. */
 const Wishes = ({ note, instead }: { note: Signal<string>; instead: Signal<IfUnavailable> }) => (
@@ -111,6 +104,8 @@ export const DishSheet = ({ menu, dish, name, onClose, line, place }: Shown) => 
   const why = whyNot(menu, dish, wantedAt());
   const unit = unitOf(menu, dish, chosen.value, wish().fulfilment, wantedAt());
   const price = money(inCurrency(unit * quantity.value));
+  const contents = contentsOfLine(menu, { dish_id: dish.dish_id, options: chosen.value });
+  const adding = isRisky(contents) ? "add_anyway" : "add_for";
 
   const add = () => {
     const open = questions.find((group) => !isAnswered(group, chosen.value));
@@ -129,20 +124,23 @@ export const DishSheet = ({ menu, dish, name, onClose, line, place }: Shown) => 
   const foot = why ? (
     <p class="strong grow">{t(why)}</p>
   ) : (
-    <>
-      <Stepper
-        name={inWords(dish.title)}
-        value={quantity.value}
-        least={1}
-        most={MOST_OF_ONE}
-        onChange={(value) => {
-          quantity.value = value;
-        }}
-      />
-      <Button kind="main" wide large onPress={add}>
-        {line ? t("change_for", { price }) : t("add_for", { price })}
-      </Button>
-    </>
+    <div class="stack grow">
+      <RiskWarning of={[contents]} />
+      <div class="side">
+        <Stepper
+          name={inWords(dish.title)}
+          value={quantity.value}
+          least={1}
+          most={MOST_OF_ONE}
+          onChange={(value) => {
+            quantity.value = value;
+          }}
+        />
+        <Button kind="main" wide large onPress={add}>
+          {t(line ? "change_for" : adding, { price })}
+        </Button>
+      </div>
+    </div>
   );
   return (
     <Sheet
@@ -152,7 +150,7 @@ export const DishSheet = ({ menu, dish, name, onClose, line, place }: Shown) => 
       head={dish.image && <Picture src={sourceOf(dish.image, 640)} size="wide" />}
     >
       <div ref={body} class="stack dish-sheet">
-        <Facts dish={dish} />
+        <Facts dish={dish} contents={contents} />
         {questions.map((group) => (
           <Question
             key={group.option_group_id}

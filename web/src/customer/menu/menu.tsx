@@ -2,12 +2,13 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { contentsOf } from "../../core/contents.ts";
 import type { Dish, Menu, Restaurant } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { Shown } from "../../start/shown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { isFit } from "../avoid.ts";
+import { avoided } from "../avoid.ts";
 import { inWords } from "../menus.ts";
 import { pages } from "../pages.ts";
 import { menuName, readMenu, readRestaurant, restaurantName, restaurantOf } from "../restaurant.ts";
@@ -16,6 +17,7 @@ import { BasketBar } from "./basket-bar.tsx";
 import { CategoryBar, sectionId } from "./category-bar.tsx";
 import { DishRow } from "./dish-row.tsx";
 import { DishSheet } from "./dish-sheet.tsx";
+import { isFit } from "./fit.ts";
 import "./menu.css";
 
 export const MenuPage = ({ id }: { id: string }) => (
@@ -57,11 +59,15 @@ const Dishes = ({ menu }: { menu: Menu }) => {
   const showAll = useSignal(false);
   const all = sectionsOf(menu);
   const shown = all
-    .map((section) => ({ ...section, dishes: section.dishes.filter(isFit) }))
+    .map((section) => ({
+      ...section,
+      dishes: section.dishes.filter((one) => isFit(menu, one, avoided())),
+    }))
     .filter(({ dishes }) => dishes.length > 0);
   const sections = showAll.value ? all : shown;
   const count = (of: typeof all) => of.reduce((sum, { dishes }) => sum + dishes.length, 0);
   const hidden = count(all) - count(shown);
+  const lacksStatements = avoided().allergens.length > 0 && !contentsOf(...menu.dishes).isStated;
   const dish = menu.dishes.find(({ dish_id }) => dish_id === open.value);
   const name = restaurantOf(menu.restaurant_id).value?.name ?? "";
   useEffect(() => {
@@ -73,7 +79,10 @@ const Dishes = ({ menu }: { menu: Menu }) => {
       <CategoryBar sections={sections} />
       {hidden > 0 && (
         <p class="side left-out" role="status">
-          <span class="grow">{t("dishes_left_out", { count: hidden })}</span>
+          <span class="grow">
+            {t("dishes_left_out", { count: hidden })}
+            {lacksStatements && <span class="small detail">{t("not_stated_left_out")}</span>}
+          </span>
           <Button
             kind="quiet"
             onPress={() => {

@@ -3,30 +3,29 @@
  * once.
  */
 
-import { inCurrency, list, money } from "../../core/format.ts";
+import { contentsOf } from "../../core/contents.ts";
+import { inCurrency, money } from "../../core/format.ts";
+import { isThere, preselected } from "../../core/options.ts";
 import type { DishOption, OptionGroup } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { AnyOf, OneOf, type Option } from "../../ui/choice.tsx";
 import { Stepper } from "../../ui/stepper.tsx";
-import { inWords, isThere } from "../menus.ts";
+import { inWords } from "../menus.ts";
 import type { Chosen } from "../prices.ts";
-import { allergenWords } from "./allergens.ts";
+import { ContentsNote } from "./contents-note.tsx";
 
 /** Options that are selected by default. */
-export const defaultsOf = ({ options }: OptionGroup): Chosen[] =>
-  options
-    .filter((option) => option.default && isThere(option.stock))
-    .map(({ option_id }) => ({ option_id, quantity: 1 }));
+export const defaultsOf = (group: OptionGroup): Chosen[] =>
+  preselected(group).map(({ option_id }) => ({ option_id, quantity: 1 }));
 
 const unitsOf = ({ options }: OptionGroup, chosen: Chosen[]): number =>
   chosen
     .filter(({ option_id: id }) => options.some((option) => option.option_id === id))
     .reduce((sum, { quantity }) => sum + (quantity ?? 1), 0);
 
-/**
- * Whether the group has default options. The server selects them again if the order contains none
- * of the group.
- */
+/** Value of the choice that refuses a preselected option. */
+const NONE = "";
+
 const hasDefaults = ({ options }: OptionGroup): boolean => options.some((option) => option.default);
 
 export const isAnswered = (group: OptionGroup, chosen: Chosen[]): boolean => {
@@ -42,14 +41,12 @@ const hintOf = ({ min, max, free = 0 }: OptionGroup): string => {
 };
 
 const shown = (option: DishOption): Option<string> => {
-  const allergens = allergenWords(option.allergens ?? []);
   const isGone = !isThere(option.stock);
-  const detail = isGone ? t("sold_out") : allergens.length > 0 && list(allergens);
   const { amount } = option.price;
   return {
     value: option.option_id,
     text: <bdi>{inWords(option.title)}</bdi>,
-    detail: detail || undefined,
+    detail: isGone ? t("sold_out") : <ContentsNote isOption of={contentsOf(option)} />,
     end: amount > 0 ? `+ ${money(inCurrency(amount))}` : undefined,
     disabled: isGone,
   };
@@ -75,20 +72,21 @@ export const Question = ({ group, chosen, isAsked, onChange }: Asked) => {
   };
   const take = (ids: string[]) =>
     onChange([...others, ...ids.map((option_id) => ({ option_id, quantity: 1 }))]);
+  const refusal = group.min === 0 ? [{ value: NONE, text: t("none_of_these") }] : [];
   const isCounted = group.options.some((option) => (option.max_quantity ?? 1) > 1);
   return (
     <div data-group={group.option_group_id} class="question">
       {isCounted ? (
         <Counted group={group} chosen={chosen} onChange={onChange} problem={common.problem} />
       ) : group.max === 1 && (group.min === 1 || hasDefaults(group)) ? (
-        <OneOf {...common} value={values[0]} onChange={(id) => take([id])} />
-      ) : (
-        <AnyOf
+        <OneOf
           {...common}
-          values={values}
-          most={group.max}
-          onChange={(ids) => take(ids.length === 0 && hasDefaults(group) ? values : ids)}
+          options={[...common.options, ...refusal]}
+          value={values[0] ?? NONE}
+          onChange={(id) => take(id === NONE ? [] : [id])}
         />
+      ) : (
+        <AnyOf {...common} values={values} most={group.max} onChange={take} />
       )}
     </div>
   );

@@ -4,23 +4,42 @@
  */
 
 import { useSignal } from "@preact/signals";
+import { type Contents, contentsOf } from "../../core/contents.ts";
 import { list, money } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
-import type { Order, Substitution } from "../../core/schema.ts";
+import type { Menu, Order, Substitution } from "../../core/schema.ts";
+import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { Countdown } from "../../ui/countdown.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { allergenWords } from "../menu/allergens.ts";
+import { ContentsNote, isRisky, RiskWarning } from "../menu/contents-note.tsx";
+import { contentsOfLine } from "../menu/fit.ts";
+import { menuName, readMenu } from "../restaurant.ts";
 
 type Proposal = { order: Order; proposal: Substitution; onChange: () => Promise<void> };
 type Answer = "accept" | "cancel_line" | "cancel_order";
+
+/** Contents of the proposed line. The menu adds the allergens that its words name. */
+const useContents = (
+  id: string,
+  { instead, new_allergens: added }: Substitution,
+): Contents | undefined => {
+  const menu = useContent<Menu>(menuName(id), readMenu(id)).value;
+  if (!instead) return undefined;
+  const contents = menu ? contentsOfLine(menu, instead, instead) : contentsOf(instead);
+  const named = added.filter((one) => !contents.declared.includes(one));
+  return { ...contents, named: [...new Set([...contents.named, ...named])] };
+};
 
 export const Proposal = ({ order, proposal, onChange }: Proposal) => {
   const problem = useSignal<string | undefined>();
   const { line, instead, new_allergens: allergens, answer_by: until, revision } = proposal;
   const before = order.receipt.lines[line];
+  const contents = useContents(order.restaurant_id, proposal);
+  const isAdvised = contents && !isRisky(contents);
   const answer = (answer: Answer) => async () => {
     try {
       await call("POST /v1/order/{order_id}/substitution", {
@@ -47,6 +66,8 @@ export const Proposal = ({ order, proposal, onChange }: Proposal) => {
             {instead.quantity} × <bdi>{instead.title}</bdi>
           </b>{" "}
           · {money(instead.total)}
+          <bdi class="small detail">{instead.options.map(({ title }) => title).join(", ")}</bdi>
+          {contents && <ContentsNote of={contents} />}
         </p>
       )}
       {allergens.length > 0 && (
@@ -55,6 +76,7 @@ export const Proposal = ({ order, proposal, onChange }: Proposal) => {
           {t("new_allergens", { allergens: list(allergenWords(allergens)) })}
         </p>
       )}
+      {contents && <RiskWarning of={[contents]} />}
       {problem.value && (
         <p class="problem" role="alert">
           {problem.value}
@@ -62,11 +84,11 @@ export const Proposal = ({ order, proposal, onChange }: Proposal) => {
       )}
       <div class="stack">
         {instead && (
-          <Button kind="main" wide onPress={answer("accept")}>
+          <Button kind={isAdvised ? "main" : "plain"} wide onPress={answer("accept")}>
             {t("take_it")}
           </Button>
         )}
-        <Button kind={instead ? "plain" : "main"} wide onPress={answer("cancel_line")}>
+        <Button kind={isAdvised ? "plain" : "main"} wide onPress={answer("cancel_line")}>
           {t("leave_it_out", { amount: before ? money(before.total) : "" })}
         </Button>
         <Button kind="quiet" wide onPress={answer("cancel_order")}>

@@ -3,14 +3,18 @@
  */
 
 import { useSignal } from "@preact/signals";
-import { inCurrency, money } from "../../core/format.ts";
+import type { Contents } from "../../core/contents.ts";
+import { inCurrency, list, money } from "../../core/format.ts";
 import type { Menu, Money, ReceiptLine } from "../../core/schema.ts";
+import { t as menuText } from "../../core/texts/customer-menu/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Stepper } from "../../ui/stepper.tsx";
 import type { Answer, LineTrouble } from "../answers.ts";
 import { linesOf, MOST_OF_ONE, putLines, setQuantity } from "../baskets.ts";
+import { allergenWords } from "../menu/allergens.ts";
+import { ContentsNote } from "../menu/contents-note.tsx";
 import { DishSheet } from "../menu/dish-sheet.tsx";
 import { type ShownLine, shownLines, whyNot } from "../menus.ts";
 import { changesAt } from "../orders.ts";
@@ -25,6 +29,8 @@ type Lines = {
   problem: string | undefined;
   /** Lines with the prices of the server. */
   priced: ReceiptLine[] | undefined;
+  /** Allergens and age of each line. */
+  contents: Contents[];
 };
 
 /** Explains why a line cannot be ordered. */
@@ -35,7 +41,7 @@ const troubleOf = (menu: Menu, { line }: ShownLine, trouble: LineTrouble): strin
   return whyNot(menu, dish, wantedAt()) === "not_then" ? t("line_not_then") : t("line_options");
 };
 
-export const Lines = ({ id, answer, problem, priced }: Lines) => {
+export const Lines = ({ id, answer, problem, priced, contents }: Lines) => {
   const open = useSignal<number | undefined>();
   const menu = menuOf(id).value;
   const name = restaurantOf(id).value?.name ?? "";
@@ -73,6 +79,7 @@ export const Lines = ({ id, answer, problem, priced }: Lines) => {
             <Line
               key={`${one.line.dish_id}${place}`}
               shown={one}
+              contents={contents[place]}
               trouble={trouble && troubleOf(menu, one, trouble)}
               total={priced?.[place]?.total ?? inCurrency(one.total ?? 0)}
               onQuantity={(quantity) => setQuantity(id, place, quantity)}
@@ -101,19 +108,21 @@ export const Lines = ({ id, answer, problem, priced }: Lines) => {
 
 type Line = {
   shown: ShownLine;
+  contents: Contents | undefined;
   trouble: string | undefined;
   total: Money;
   onQuantity: (quantity: number) => void;
   onOpen: () => void;
 };
 
-const Line = ({ shown, trouble, total, onQuantity, onOpen }: Line) => {
+const Line = ({ shown, contents, trouble, total, onQuantity, onOpen }: Line) => {
   const { line, title, options } = shown;
   return (
     <li class={trouble ? "line asks" : "line"}>
       <button type="button" class="open" onClick={onOpen}>
         <bdi class="strong">{title || t("line_gone")}</bdi>
         {options && <bdi class="soft small detail">{options}</bdi>}
+        {contents && <ContentsNote of={contents} />}
         {line.note && (
           <span class="small detail">
             <Icon name="note" /> <bdi>{line.note}</bdi>
@@ -129,10 +138,18 @@ const Line = ({ shown, trouble, total, onQuantity, onOpen }: Line) => {
 
 /** Lists the changes since the earlier order, if the customer repeats one. */
 const Changes = ({ id }: { id: string }) => {
-  const changes = changesAt(id);
-  if (changes.length === 0) return null;
+  const { changes, allergen_warnings: warnings = [] } = changesAt(id);
+  if (changes.length + warnings.length === 0) return null;
   return (
     <ul class="changes small" role="status">
+      {warnings.map(({ title: dish, new_allergens: added, allergens_stated: isStated }, place) => (
+        <li key={place} class="strong">
+          <Icon name="alert" />{" "}
+          {added.length > 0 &&
+            menuText("new_since", { dish, allergens: list(allergenWords(added)) })}{" "}
+          {!isStated && menuText("not_stated_now", { dish })}
+        </li>
+      ))}
       {changes.map(({ dish_id, title, what, was, now }) => (
         <li key={dish_id}>
           {what === "price" && now

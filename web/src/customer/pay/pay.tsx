@@ -4,6 +4,8 @@
  */
 
 import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { withRefusals } from "../../core/options.ts";
 import { explain, explainProblem } from "../../core/problems.ts";
 import type { Menu, QuoteRequest, Restaurant } from "../../core/schema.ts";
 import { account, needLogin } from "../../core/session.ts";
@@ -15,8 +17,16 @@ import { Field, useText } from "../../ui/field.tsx";
 import { answerTo } from "../answers.ts";
 import { isChecking } from "../attempt.ts";
 import { linesOf } from "../baskets.ts";
+import { contentsOfLine } from "../menu/fit.ts";
 import { pages } from "../pages.ts";
-import { menuName, readMenu, readRestaurant, restaurantName, restaurantOf } from "../restaurant.ts";
+import {
+  menuName,
+  menuOf,
+  readMenu,
+  readRestaurant,
+  restaurantName,
+  restaurantOf,
+} from "../restaurant.ts";
 import { addressOf, type Door, whenOf, wish } from "../wish.ts";
 import { DoorPart } from "./door.tsx";
 import { CouponPart, TipChoice } from "./extras.tsx";
@@ -33,7 +43,7 @@ export const PayPage = ({ id }: { id: string }) => (
   <Shown<Restaurant> key={restaurantName(id)} name={restaurantName(id)} read={readRestaurant(id)}>
     {() => (
       <Shown<Menu> name={menuName(id)} read={readMenu(id)}>
-        {() => <Pay id={id} />}
+        {(menu) => <Pay id={id} menu={menu} />}
       </Shown>
     )}
   </Shown>
@@ -43,17 +53,17 @@ const hasDoor = (door: Door | undefined): door is Door =>
   door !== undefined && !(door.lacksNumber && !door.unit?.trim());
 
 /** Data for which the price is calculated. `undefined` if the address is missing. */
-const questionOf = (id: string, coupon: string): QuoteRequest | undefined => {
+const questionOf = (id: string, menu: Menu, coupon: string): QuoteRequest | undefined => {
   const now = wish();
   const { door, fulfilment } = now;
-  const basket = linesOf(id);
+  const basket = linesOf(id).map((line) => withRefusals(menu, line));
   if (basket.length === 0 || (fulfilment === "delivery" && !hasDoor(door))) return undefined;
   const address = fulfilment === "delivery" && door ? addressOf(door) : undefined;
   const coupon_code = coupon || undefined;
   return { restaurant_id: id, basket, address, fulfilment, when: whenOf(now), coupon_code };
 };
 
-const Pay = ({ id }: { id: string }) => {
+const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   const coupon = useSignal("");
   const tip = useSignal(0);
   const contactless = useSignal(false);
@@ -61,7 +71,7 @@ const Pay = ({ id }: { id: string }) => {
   const asked = useSignal(0);
   const note = useText();
   const said: Said = { coupon, tip, note, contactless, pin };
-  const pricing = usePricing(questionOf(id, coupon.value));
+  const pricing = usePricing(questionOf(id, menu, coupon.value));
   const wallet = useWallet({ cash: true });
   const { fulfilment, door } = wish();
   const problem = pricing.refused.value;
@@ -69,8 +79,15 @@ const Pay = ({ id }: { id: string }) => {
   const words = problem && explainProblem(problem).text;
   const quote = pricing.quote.value;
   const isMissingDoor = fulfilment === "delivery" && !hasDoor(door);
+  // Warnings and refused extras come from the menu, so it must be as new as the server's answer.
+  const isMenuOld = (quote?.receipt.menu_version ?? 0) > menu.version || answer?.about === "lines";
+  useEffect(() => {
+    if (isMenuOld) void menuOf(id).refresh(readMenu(id));
+  }, [isMenuOld, quote]);
   if (isChecking.value) return <Checking />;
   if (linesOf(id).length === 0) return <NothingThere id={id} />;
+  const priced = pricing.isCurrent ? quote?.receipt.lines : undefined;
+  const contents = linesOf(id).map((line, place) => contentsOfLine(menu, line, priced?.[place]));
   const part = { id, answer, problem: words, quote };
   const goOn = async () => {
     if (isMissingDoor) asked.value++;
@@ -81,7 +98,7 @@ const Pay = ({ id }: { id: string }) => {
   return (
     <div class="pay column">
       <div class="stack">
-        <Lines {...part} priced={quote?.receipt.lines} />
+        <Lines {...part} priced={quote?.receipt.lines} contents={contents} />
         <DoorPart {...part} contactless={contactless} pin={pin} asked={asked} />
         <TimePart {...part} />
         {account.value ? (
@@ -106,6 +123,7 @@ const Pay = ({ id }: { id: string }) => {
       <Summary
         id={id}
         pricing={pricing}
+        contents={contents}
         tip={fulfilment === "delivery" ? tip.value : 0}
         problem={answer?.about === "nothing" ? words : undefined}
         lost={pricing.lost.value ? explain(pricing.lost.value).text : undefined}

@@ -1,5 +1,6 @@
 /** Fees, total price, and the button for ordering. They are always visible. */
 
+import type { Contents } from "../../core/contents.ts";
 import { inCurrency, money } from "../../core/format.ts";
 import { account } from "../../core/session.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
@@ -7,6 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { linesOf } from "../baskets.ts";
+import { RiskWarning } from "../menu/contents-note.tsx";
 import { shownLines, sumOf } from "../menus.ts";
 import { feesOf } from "../receipt.ts";
 import { menuOf, restaurantOf } from "../restaurant.ts";
@@ -16,6 +18,8 @@ import type { Pricing } from "./pricing.ts";
 type Summary = {
   id: string;
   pricing: Pricing;
+  /** Allergens and age of each line. */
+  contents: Contents[];
   tip: number;
   /** Error that is about no other section of the page. */
   problem: string | undefined;
@@ -78,6 +82,7 @@ export const Summary = (props: Summary) => {
         {!account.value && <p class="soft small">{t("total_later")}</p>}
       </div>
       <div class="act stack">
+        <RiskWarning of={props.contents} />
         {was && quote && (
           <p class="changed strong" role="status">
             <Icon name="alert" />

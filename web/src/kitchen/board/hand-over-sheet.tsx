@@ -5,17 +5,22 @@ import { money } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { Button } from "../../ui/button.tsx";
+import { Switch } from "../../ui/choice.tsx";
 import { PinPad } from "../../ui/pin-pad.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
+import { into } from "../into.ts";
 import { say } from "./orders.ts";
+import { Problem } from "./problem.tsx";
 import { Dishes } from "./ticket.tsx";
-import { numberOf } from "./view.ts";
+import { ageToCheck, numberOf } from "./view.ts";
 
 const DIGITS = 6;
 
 export const HandOverSheet = ({ order, onClose }: { order: Order; onClose: () => void }) => {
   const pin = useSignal("");
   const problem = useSignal<string | undefined>();
+  const age = ageToCheck(order);
+  const isAgeChecked = useSignal(false);
   const close = async (status: "handed_over" | "no_show") => {
     const said = status === "handed_over" ? { status, pin: pin.value } : { status };
     problem.value = await say(order, said);
@@ -38,18 +43,32 @@ export const HandOverSheet = ({ order, onClose }: { order: Order; onClose: () =>
           {t("to_pay")} <b class="number">{money(order.receipt.total)}</b>
         </p>
       )}
-      <p class="strong">{t("ask_for_pin")}</p>
-      <PinPad
-        label={t("ask_for_pin")}
-        length={DIGITS}
-        value={pin.value}
-        problem={problem.value}
-        onChange={(value) => {
-          pin.value = value;
-          problem.value = undefined;
-        }}
-        onDone={() => void close("handed_over")}
-      />
+      {age > 0 && (
+        <Switch
+          label={t("age_checked", { age })}
+          detail={t("age_hint")}
+          on={isAgeChecked.value}
+          onChange={into(isAgeChecked)}
+        />
+      )}
+      {age > 0 && !isAgeChecked.value ? (
+        <Problem text={problem.value} />
+      ) : (
+        <>
+          <p class="strong">{t("ask_for_pin")}</p>
+          <PinPad
+            label={t("ask_for_pin")}
+            length={DIGITS}
+            value={pin.value}
+            problem={problem.value}
+            onChange={(value) => {
+              pin.value = value;
+              problem.value = undefined;
+            }}
+            onDone={() => void close("handed_over")}
+          />
+        </>
+      )}
     </Sheet>
   );
 };

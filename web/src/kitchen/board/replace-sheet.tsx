@@ -2,7 +2,9 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { contentsOf } from "../../core/contents.ts";
 import { list, money } from "../../core/format.ts";
+import { partsOf, withRefusals } from "../../core/options.ts";
 import { explain } from "../../core/problems.ts";
 import type { Dish, Instead, Menu, Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
@@ -13,7 +15,7 @@ import { Loaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { into } from "../into.ts";
-import { allergen } from "../menu/allergens.ts";
+import { allergen, contentsWords } from "../menu/allergens.ts";
 import { firstAnswers, newAllergens, questions, sold, substitutes } from "../menu/sold.ts";
 import { named } from "../words.ts";
 import { propose } from "./orders.ts";
@@ -128,6 +130,7 @@ const Substitutes = (props: { dishes: Dish[]; onChoose: (dish: Dish) => void }) 
           <Row
             key={dish.dish_id}
             title={<bdi>{named(dish.title)}</bdi>}
+            detail={contentsWords(contentsOf(dish))}
             end={<span class="number">{money(dish.price)}</span>}
             onPress={() => props.onChoose(dish)}
           />
@@ -143,16 +146,19 @@ type Choice = Omit<Offering, "isOnly"> & { menu: Menu; dish: Dish };
 const Chosen = ({ menu, line, dish, onOffer }: Choice) => {
   const asked = questions(menu, dish);
   const answers = useSignal(firstAnswers(asked));
-  const added = newAllergens(menu, line, dish);
-  const offer = () => {
-    const options = answers.value.map((option_id) => ({ option_id }));
-    return onOffer({ replace: { dish_id: dish.dish_id, quantity: line.quantity, options } });
-  };
+  const replace = withRefusals(menu, {
+    dish_id: dish.dish_id,
+    quantity: line.quantity,
+    options: answers.value.map((option_id) => ({ option_id })),
+  });
+  const contents = contentsOf(...partsOf(menu, replace));
+  const added = newAllergens(line, contents);
   return (
     <>
       <p class="strong">
         <bdi>{`${line.quantity}× ${named(dish.title)}`}</bdi>
       </p>
+      <p role="status">{contentsWords(contents)}</p>
       {added.length > 0 && (
         <Note urgent text={t("contains_new", { allergens: list(added.map(allergen)) })} />
       )}
@@ -165,6 +171,7 @@ const Chosen = ({ menu, line, dish, onOffer }: Choice) => {
           options={options.map((option) => ({
             value: option.option_id,
             text: <bdi>{named(option.title)}</bdi>,
+            detail: contentsWords(contentsOf(option)),
             disabled: option.stock?.state === "out_of_stock",
           }))}
           onChange={(values) => {
@@ -175,7 +182,7 @@ const Chosen = ({ menu, line, dish, onOffer }: Choice) => {
           }}
         />
       ))}
-      <Button kind="main" large wide onPress={offer}>
+      <Button kind="main" large wide onPress={() => onOffer({ replace })}>
         {t("propose")}
       </Button>
       <p class="soft small">{t("propose_hint")}</p>

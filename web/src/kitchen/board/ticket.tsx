@@ -7,7 +7,7 @@ import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { second } from "../shift/clock.ts";
-import { isAllergy, minutesTo, numberOf } from "./view.ts";
+import { ageToCheck, isAllergy, minutesTo, numberOf } from "./view.ts";
 import "./ticket.css";
 
 type Ticket = {
@@ -34,6 +34,7 @@ export const Ticket = ({ order, way, end, look, place, onTouch, onOpen, children
   const number = numberOf(order);
   const note = order.note ?? "";
   const isUrgent = isAllergy(note);
+  const age = ageToCheck(order);
   return (
     <article
       class={`ticket ${look ?? ""}`}
@@ -61,6 +62,7 @@ export const Ticket = ({ order, way, end, look, place, onTouch, onOpen, children
           {isUrgent && <Note text={note} />}
           <Dishes lines={order.receipt.lines} />
           {note && !isUrgent && <Note text={note} />}
+          {age > 0 && <Note urgent={false} text={t("check_age", { age })} />}
         </div>
         {children && <footer>{children}</footer>}
       </div>

@@ -2,6 +2,7 @@
  * Rules of the order page as pure functions, without user interface and network. Each has a test.
  */
 
+import { contentsOf } from "../../core/contents.ts";
 import type { Order } from "../../core/schema.ts";
 
 /** Minutes that can be chosen when an order is accepted. */
@@ -99,3 +100,7 @@ export const numberOf = (order: { order_id: string; number?: string }): string =
 /** Total number of dishes in an order. */
 export const dishesIn = (order: Order): number =>
   order.receipt.lines.reduce((sum, { quantity }) => sum + quantity, 0);
+
+/** Age that the restaurant checks at a pickup, or 0. For a delivery the courier checks it. */
+export const ageToCheck = ({ fulfilment, receipt }: Order): number =>
+  fulfilment === "pickup" ? contentsOf(...receipt.lines).age : 0;

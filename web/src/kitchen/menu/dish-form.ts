@@ -1,16 +1,14 @@
 /** State of the form for a dish, and the conversion to the dish that is sent. */
 
-import { type Signal, useSignal } from "@preact/signals";
+import { useSignal } from "@preact/signals";
 import { call } from "../../core/nodes.ts";
-import type { Allergen, Diet, Dish, DishInput, Menu } from "../../core/schema.ts";
+import type { Diet, Dish, DishInput, Menu } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { useText } from "../../ui/field.tsx";
 import { read, typed } from "../manage/amount.ts";
-import { keyOf, writtenOf } from "./edit.ts";
+import { keyOf, type Statement, writtenOf } from "./edit.ts";
 import { rewritten, written } from "./language.ts";
 import { newKey } from "./new-key.ts";
-
-const ADULT = 18;
 
 /** Creates the state of the form. Each field is a signal that exists as long as the dialog. */
 export const useDishForm = (dish: Dish | undefined) => ({
@@ -19,11 +17,14 @@ export const useDishForm = (dish: Dish | undefined) => ({
   price: useText(dish ? typed(dish.price.amount) : ""),
   photo: useSignal<Blob | undefined>(),
   keepsPicture: useSignal(Boolean(dish?.image)),
-  allergens: useSignal<Allergen[]>(dish?.allergens ?? []),
+  /** `undefined` until the user changes it, so that a colleague's newer statement is kept. */
+  statement: useSignal<Statement | undefined>(),
   diet: useSignal<Diet[]>(dish?.diet ?? []),
   questions: useSignal(dish?.option_group_ids ?? []),
   isHidden: useSignal(dish?.hidden ?? false),
   hasAlcohol: useSignal(dish?.alcohol ?? false),
+  age: useSignal(dish?.min_age ?? 0),
+  taxClass: useSignal(dish?.tax_class),
   wrong: useSignal<Wrong>({}),
 });
 export type DishForm = ReturnType<typeof useDishForm>;
@@ -33,7 +34,7 @@ export type Wrong = { title?: string; price?: string; all?: string };
 export const before = (menu: Menu, dish: Dish | undefined): DishInput | undefined =>
   writtenOf(menu).dishes.find((one) => keyOf(one) === dish?.dish_id);
 
-/** Converts the form to a dish. `undefined` if something is missing. `wrong` then explains it. */
+/** Returns the fields of the form. `undefined` if something is missing, which `wrong` explains. */
 export const dishOf = async (
   form: DishForm,
   menu: Menu,
@@ -49,17 +50,18 @@ export const dishOf = async (
   if (!hasName || price === undefined) return undefined;
   const known = before(menu, dish);
   return {
-    ...(known ?? { ref: newKey() }),
+    ...(known ? { dish_id: known.dish_id } : { ref: newKey() }),
     title,
     description: rewritten(dish?.description, form.description.value),
     price,
     image: await pictureOf(form, known),
-    allergens: form.allergens.value,
+    ...form.statement.value,
     diet: form.diet.value,
     option_groups: form.questions.value,
     hidden: form.isHidden.value,
     alcohol: form.hasAlcohol.value,
-    min_age: ageOf(form.hasAlcohol, known),
+    min_age: form.age.value,
+    tax_class: form.taxClass.value,
   };
 };
 
@@ -70,14 +72,4 @@ export const dishOf = async (
 const pictureOf = async ({ photo, keepsPicture }: DishForm, known: DishInput | undefined) => {
   if (photo.value) return (await call("POST /v1/images", { body: photo.value })).hash;
   return keepsPicture.value ? known?.image : null;
-};
-
-/**
- * Minimum age for ordering the dish. Alcohol requires adults. Without alcohol, an age that was set
- * for another reason does not change.
- */
-const ageOf = (hasAlcohol: Signal<boolean>, known: DishInput | undefined): number => {
-  const age = known?.min_age ?? 0;
-  if (hasAlcohol.value) return Math.max(age, ADULT);
-  return known?.alcohol ? 0 : age;
 };

@@ -1,6 +1,8 @@
-/** Dialog for a dish: texts, price, allergens and options. */
+/** Dialog for a dish: texts, price, tax class, allergens, age and options. */
 
 import { type Signal, useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { list, taxRate } from "../../core/format.ts";
 import { addressOf } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
 import type { Category, Dish, Menu } from "../../core/schema.ts";
@@ -16,10 +18,17 @@ import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
 import { Select } from "../manage/select.tsx";
 import { named } from "../words.ts";
-import { ALLERGENS, allergen, DIETS, diet } from "./allergens.ts";
+import { DIETS, diet } from "./allergens.ts";
 import { before, type DishForm, dishOf, useDishForm } from "./dish-form.ts";
 import { dropDish, putDish } from "./edit.ts";
-import { change } from "./menu.ts";
+import { change, taxes } from "./menu.ts";
+import { StatementField } from "./statement-field.tsx";
+
+/** Tax class of dishes that name none. */
+const STANDARD = "standard";
+/** Minimum age that is proposed for alcohol. */
+const ADULT = 18;
+const AGES = [16, 17, ADULT, 19, 20, 21, 25];
 
 type DishProps = { menu: Menu; dish?: Dish; category?: Category; onClose: () => void };
 
@@ -46,6 +55,10 @@ export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
     const text = m("dish_removed", { name: named(it.title) });
     toast({ text, action: { text: m("undo"), onPress: undo } });
   };
+  // Without their dish, these options would lose its allergens, age and tax class.
+  const usedBy = menu.option_groups
+    .filter(({ options }) => dish && options.some((one) => one.dish_id === dish.dish_id))
+    .map(({ title }) => named(title));
   return (
     <Sheet
       aside
@@ -68,11 +81,13 @@ export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
         }))}
         onChange={into(place)}
       />
+      <TaxClass form={form} />
       <Pictured form={form} dish={dish} />
       {menu.option_groups.length > 0 && <Questions menu={menu} chosen={form.questions} />}
-      <Facts form={form} />
+      <Facts form={form} dish={menu.dishes.find((one) => one.dish_id === dish?.dish_id)} />
+      {usedBy.length > 0 && <p class="soft">{m("dish_is_option", { names: list(usedBy) })}</p>}
       {dish && (
-        <Button kind="bad" onPress={() => drop(dish)}>
+        <Button kind="bad" disabled={usedBy.length > 0} onPress={() => drop(dish)}>
           {m("remove_dish")}
         </Button>
       )}
@@ -129,19 +144,62 @@ const Questions = ({ menu, chosen }: { menu: Menu; chosen: Signal<string[]> }) =
   />
 );
 
-/** Fields for allergens and diets, and a switch that hides the dish. */
-const Facts = ({ form }: { form: DishForm }) => (
-  <>
-    <div class="wrapped">
-      <AnyOf
-        chips
-        label={m("allergens")}
-        hint={m("allergens_hint")}
-        values={form.allergens.value}
-        options={ALLERGENS.map((value) => ({ value, text: allergen(value) }))}
-        onChange={into(form.allergens)}
+const TaxClass = ({ form: { taxClass } }: Part) => {
+  useEffect(() => void taxes.refresh(), []);
+  const classes = taxes.content().value?.classes;
+  if (!classes) return null;
+  return (
+    <Select
+      label={m("tax_class")}
+      value={Object.keys(classes).find((name) => name === taxClass.value) ?? STANDARD}
+      options={Object.entries(classes).map(([value, rate]) => ({
+        value,
+        text: `${value === STANDARD ? m("tax_standard") : value} · ${taxRate(rate)}`,
+      }))}
+      onChange={(value) => {
+        taxClass.value = value;
+      }}
+    />
+  );
+};
+
+/** Fields for alcohol and the minimum age. Alcohol always has an age. */
+const Age = ({ form: { hasAlcohol, age } }: Part) => {
+  const ages = [...new Set([...(hasAlcohol.value ? [] : [0]), ...AGES, age.value])];
+  return (
+    <>
+      <Switch
+        label={m("alcohol")}
+        detail={m("alcohol_hint")}
+        on={hasAlcohol.value}
+        onChange={(on) => {
+          hasAlcohol.value = on;
+          age.value = on ? age.value || ADULT : 0;
+        }}
       />
-    </div>
+      <Select
+        label={m("min_age")}
+        value={`${age.value}`}
+        options={ages
+          .sort((a, b) => a - b)
+          .map((years) => ({ value: `${years}`, text: years > 0 ? `${years}` : m("any_age") }))}
+        onChange={(value) => {
+          age.value = Number(value);
+        }}
+      />
+    </>
+  );
+};
+
+/** Fields for allergens, diets and age, and a switch that hides the dish. */
+const Facts = ({ form, dish }: Part) => (
+  <>
+    <StatementField
+      label={m("allergens")}
+      value={form.statement.value ?? dish ?? {}}
+      named={dish?.named_allergens}
+      onChange={into(form.statement)}
+    />
     <div class="wrapped">
       <AnyOf
         chips
@@ -151,12 +209,7 @@ const Facts = ({ form }: { form: DishForm }) => (
         onChange={into(form.diet)}
       />
     </div>
-    <Switch
-      label={m("alcohol")}
-      detail={m("alcohol_hint")}
-      on={form.hasAlcohol.value}
-      onChange={into(form.hasAlcohol)}
-    />
+    <Age form={form} />
     <Switch
       label={m("hide")}
       detail={m("hide_hint")}

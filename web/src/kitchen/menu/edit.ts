@@ -6,19 +6,39 @@
 
 import type {
   CategoryInput,
+  Dish,
   DishInput,
+  DishOption,
   Menu,
   MenuInput,
   OptionGroupInput,
+  OptionInput,
 } from "../../core/schema.ts";
 
 export type Edit = (menu: MenuInput) => MenuInput;
+
+/** The restaurant's word on allergens. Without a list and without `no_allergens` there is none. */
+export type Statement = Pick<DishInput, "allergens" | "no_allergens">;
+
+/**
+ * Converts an option to the format in which it is sent. The API shows it together with the dish
+ * that it stands for. That dish's allergens are left out, so that the option follows their changes.
+ */
+export const writtenOption = (menu: Menu, option: DishOption): OptionInput => {
+  const { stock, allergens_stated, named_allergens, min_age, dish_id: dish, ...same } = option;
+  const own = { ...same, price: option.price.amount };
+  if (!dish) return own;
+  const ofDish = menu.dishes.find(({ dish_id: id }) => id === dish)?.allergens ?? [];
+  const allergens = option.allergens?.filter((one) => !ofDish.includes(one));
+  return { ...own, dish, allergens, no_allergens: false };
+};
 
 /** Converts a menu from the API to the format in which it is sent. */
 export const writtenOf = (menu: Menu): MenuInput => ({
   categories: menu.categories.map(({ dish_ids: dishes, ...category }) => ({ ...category, dishes })),
   dishes: menu.dishes.map((dish) => {
-    const { available_now: _, stock: __, option_group_ids, image, prices_by, ...same } = dish;
+    const { available_now, stock, named_allergens, option_group_ids, image, prices_by, ...same } =
+      dish;
     return {
       ...same,
       price: dish.price.amount,
@@ -29,13 +49,16 @@ export const writtenOf = (menu: Menu): MenuInput => ({
   }),
   option_groups: menu.option_groups.map((group) => ({
     ...group,
-    options: group.options.map(({ stock: _, dish_id: dish, ...option }) => ({
-      ...option,
-      price: option.price.amount,
-      dish,
-    })),
+    options: group.options.map((option) => writtenOption(menu, option)),
   })),
 });
+
+/** Dishes in the order of the categories. Those without a category come last. */
+export const dishesInOrder = ({ categories, dishes }: Menu): Dish[] => {
+  const byId = new Map(dishes.map((dish) => [dish.dish_id, dish]));
+  const listed = categories.flatMap(({ dish_ids: ids }) => ids.flatMap((id) => byId.get(id) ?? []));
+  return [...new Set([...listed, ...dishes])];
+};
 
 /** Key of a part of the menu: its id, or a temporary key if it is new. */
 export const keyOf = (part: DishInput | CategoryInput | OptionGroupInput): string => {
@@ -49,7 +72,7 @@ const replaced = <T extends DishInput | CategoryInput | OptionGroupInput>(all: T
     ? all.map((other) => (keyOf(other) === keyOf(one) ? one : other))
     : [...all, one];
 
-/** Adds a dish to a category, or replaces the dish if it exists. */
+/** Adds a dish to a category, or changes the given fields if the dish exists. */
 export const putDish =
   (dish: DishInput, category: string): Edit =>
   (menu) => {
@@ -59,19 +82,37 @@ export const putDish =
       if (keyOf(one) === category) return isIn ? one : { ...one, dishes: [...one.dishes, key] };
       return isIn ? { ...one, dishes: one.dishes.filter((other) => other !== key) } : one;
     });
-    return { ...menu, categories, dishes: replaced(menu.dishes, dish) };
+    const known = menu.dishes.find((one) => keyOf(one) === key);
+    return { ...menu, categories, dishes: replaced(menu.dishes, { ...known, ...dish }) };
   };
 
-/** Removes a dish from the menu. Options that referred to the dish become normal options. */
+/** Sets the allergens of dishes and options, by their ids. */
+export const putStatements =
+  (statements: Record<string, Statement>): Edit =>
+  (menu) => ({
+    ...menu,
+    dishes: menu.dishes.map((dish) => ({ ...dish, ...statements[keyOf(dish)] })),
+    option_groups: menu.option_groups?.map((group) => ({
+      ...group,
+      options: group.options.map((one) => ({ ...one, ...statements[one.option_id ?? ""] })),
+    })),
+  });
+
+/** Removes tax classes that the city no longer has. Such dishes are already taxed as standard. */
+export const keepTaxClasses =
+  (classes: string[]): Edit =>
+  (menu) => ({
+    ...menu,
+    dishes: menu.dishes.map((dish) =>
+      classes.includes(dish.tax_class ?? "") ? dish : { ...dish, tax_class: undefined },
+    ),
+  });
+
+/** Removes a dish from the menu. The server rejects this while an option stands for the dish. */
 export const dropDish =
   (key: string): Edit =>
   (menu) => ({
-    option_groups: menu.option_groups?.map((group) => ({
-      ...group,
-      options: group.options.map((option) =>
-        option.dish === key ? { ...option, dish: undefined } : option,
-      ),
-    })),
+    ...menu,
     dishes: menu.dishes.filter((dish) => keyOf(dish) !== key),
     categories: menu.categories.map((category) => ({
       ...category,
@@ -91,9 +132,18 @@ export const dropCategory =
     categories: menu.categories.filter((one) => keyOf(one) !== key || one.dishes.length > 0),
   });
 
+/** Adds or replaces an option group. Its options keep the fields that are not given. */
 export const putGroup =
   (group: OptionGroupInput): Edit =>
-  (menu) => ({ ...menu, option_groups: replaced(menu.option_groups ?? [], group) });
+  (menu) => {
+    const groups = menu.option_groups ?? [];
+    const known = groups.find((one) => keyOf(one) === keyOf(group))?.options;
+    const options = group.options.map((option) => ({
+      ...known?.find(({ option_id: id }) => id && id === option.option_id),
+      ...option,
+    }));
+    return { ...menu, option_groups: replaced(groups, { ...group, options }) };
+  };
 
 /** Removes an option group, also from the dishes that use it. */
 export const dropGroup =

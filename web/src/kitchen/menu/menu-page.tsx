@@ -23,6 +23,7 @@ import { DishSheet } from "./dish-sheet.tsx";
 import { type Edit, moveCategory, moveDish } from "./edit.ts";
 import { languages, write, writing } from "./language.ts";
 import { change, menu } from "./menu.ts";
+import { FlawBadge, Review } from "./review.tsx";
 import "./menu-page.css";
 
 export const MenuPage = () => {
@@ -80,6 +81,7 @@ const Sections = ({ menu: known }: { menu: Menu }) => {
           {m("menu_empty_hint")}
         </Empty>
       )}
+      <Review menu={known} />
       {languages().length > 1 && !isEmpty && (
         <Select label={m("texts_in")} value={writing()} options={languages()} onChange={write} />
       )}
@@ -154,7 +156,11 @@ const DishRow = (props: { dish: Dish; isSorting: boolean; onOpen: () => void }) 
           cuisines={[name, ...(house.content().value?.cuisines ?? [])]}
         />
       }
-      title={<bdi>{name}</bdi>}
+      title={
+        <>
+          <bdi>{name}</bdi> <FlawBadge of={[dish]} />
+        </>
+      }
       detail={<bdi>{named(dish.description)}</bdi>}
       end={
         isSorting ? (

@@ -3,10 +3,10 @@
 import { isRefused } from "../../core/call-error.ts";
 import { answer, call, type Done } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
-import type { Menu } from "../../core/schema.ts";
+import type { Menu, MenuInput, Taxes } from "../../core/schema.ts";
 import { followed } from "../shift/followed.ts";
 import { here } from "../shift/tablet.ts";
-import { type Edit, writtenOf } from "./edit.ts";
+import { type Edit, keepTaxClasses, writtenOf } from "./edit.ts";
 
 /** Header that requests the texts in all languages. */
 const EVERY_LANGUAGE = { "Accept-Language": "*" };
@@ -29,6 +29,25 @@ const read = async (known: { "If-None-Match"?: string }): Promise<Done<Menu>> =>
 
 export const menu = followed<Menu>(() => `menu/${here().id}`, read);
 
+/** Tax classes of the city. */
+export const taxes = followed<Taxes>(
+  () => "taxes",
+  () => answer("GET /v1/restaurant/{id}/taxes", { path: here() }),
+);
+
+/** Replaces the menu. A tax class that the city has deleted would block every change of it. */
+const save = async (version: number, body: MenuInput) => {
+  const asked = { path: here(), headers: { "If-Match": `"${version}"` } };
+  try {
+    await call("PUT /v1/restaurant/{id}/menu", { ...asked, body });
+  } catch (error) {
+    if (!Object.keys(explain(error).fields).some((at) => at.endsWith("/tax_class"))) throw error;
+    const { classes } = await call("GET /v1/restaurant/{id}/taxes", { path: here() });
+    const mended = keepTaxClasses(Object.keys(classes))(body);
+    await call("PUT /v1/restaurant/{id}/menu", { ...asked, body: mended });
+  }
+};
+
 /**
  * Applies a change to the current menu and saves it. Returns the error message if it was rejected.
  */
@@ -37,11 +56,7 @@ export const change = async (edit: Edit): Promise<string | undefined> => {
     const { value, error } = menu.content();
     if (!value) return explain(error).text;
     try {
-      await call("PUT /v1/restaurant/{id}/menu", {
-        path: here(),
-        headers: { "If-Match": `"${value.version}"` },
-        body: edit(writtenOf(value)),
-      });
+      await save(value.version, edit(writtenOf(value)));
       await menu.refresh();
       return undefined;
     } catch (refused) {

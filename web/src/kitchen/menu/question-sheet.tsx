@@ -1,7 +1,7 @@
-/** Dialog for an option group: the options, their prices, and how many can be chosen. */
+/** Dialog for an option group: options with prices and allergens, and how many can be chosen. */
 
 import { type Signal, useSignal } from "@preact/signals";
-import type { OptionGroup, OptionInput } from "../../core/schema.ts";
+import type { Allergen, Menu, OptionGroup, OptionInput } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { Switch } from "../../ui/choice.tsx";
@@ -12,28 +12,40 @@ import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
 import { read, typed } from "../manage/amount.ts";
 import { named, type Words } from "../words.ts";
-import { dropGroup, moved, putGroup } from "./edit.ts";
+import { dropGroup, moved, putGroup, writtenOption } from "./edit.ts";
 import { rewritten, written } from "./language.ts";
 import { change } from "./menu.ts";
 import { newKey } from "./new-key.ts";
+import { type Facts, OptionFacts } from "./option-facts.tsx";
 
 /** Option that is being edited in the dialog. */
-type Answer = { key: string; name: string; price: string; before?: OptionInput };
+type Answer = {
+  key: string;
+  name: string;
+  price: string;
+  before?: OptionInput;
+  /** Fields that the user has changed. Only these are saved, so a colleague's changes are kept. */
+  facts?: Facts;
+  suggested?: Allergen[];
+};
 
-const answersOf = (group: OptionGroup | undefined): Answer[] =>
-  (group?.options ?? []).map(({ stock: _, dish_id: dish, ...option }) => ({
+const answersOf = (menu: Menu, group: OptionGroup): Answer[] =>
+  group.options.map((option) => ({
     key: option.option_id,
     name: written(option.title),
     price: typed(option.price.amount),
-    before: { ...option, price: option.price.amount, dish },
+    before: writtenOption(menu, option),
+    suggested: option.named_allergens,
   }));
+
+const factsOf = ({ before, facts }: Answer): Facts => ({ ...before, ...facts });
 
 const nothing = (): Answer => ({ key: newKey(), name: "", price: typed(0) });
 
-export const QuestionSheet = (props: { group?: OptionGroup; onClose: () => void }) => {
-  const { group, onClose } = props;
+export const QuestionSheet = (props: { menu: Menu; group?: OptionGroup; onClose: () => void }) => {
+  const { menu, group, onClose } = props;
   const title = useText(written(group?.title));
-  const answers = useSignal(group ? answersOf(group) : [nothing(), nothing()]);
+  const answers = useSignal(group ? answersOf(menu, group) : [nothing(), nothing()]);
   const isNeeded = useSignal((group?.min ?? 0) > 0);
   const most = useSignal(group?.max ?? 1);
   const problem = useSignal<string | undefined>();
@@ -51,6 +63,10 @@ export const QuestionSheet = (props: { group?: OptionGroup; onClose: () => void 
     const numbers = { min, max, free: Math.min(group?.free ?? 0, max) };
     const key = group ? { option_group_id: group.option_group_id } : { ref: newKey() };
     const answered = options.flatMap((option) => option ?? []);
+    if (answers.value.filter((answer) => factsOf(answer).default).length > max) {
+      problem.value = m("too_many_preselected");
+      return;
+    }
     problem.value = await change(putGroup({ ...key, ...numbers, title: words, options: answered }));
     if (!problem.value) onClose();
   };
@@ -77,7 +93,7 @@ export const QuestionSheet = (props: { group?: OptionGroup; onClose: () => void 
         <span class="grow strong">{m("at_most")}</span>
         <Stepper name={m("at_most")} least={1} value={most.value} onChange={into(most)} />
       </div>
-      <Answers answers={answers} />
+      <Answers menu={menu} answers={answers} />
       {group && (
         <Button kind="bad" onPress={drop}>
           {m("remove_question")}
@@ -87,7 +103,7 @@ export const QuestionSheet = (props: { group?: OptionGroup; onClose: () => void 
   );
 };
 
-const Answers = ({ answers }: { answers: Signal<Answer[]> }) => {
+const Answers = ({ menu, answers }: { menu: Menu; answers: Signal<Answer[]> }) => {
   const put = (place: number, changed: Partial<Answer>) => {
     answers.value = answers.value.map((one, at) => (at === place ? { ...one, ...changed } : one));
   };
@@ -107,6 +123,7 @@ const Answers = ({ answers }: { answers: Signal<Answer[]> }) => {
         {answers.value.map((answer, place) => (
           <AnswerRow
             key={answer.key}
+            menu={menu}
             answer={answer}
             onChange={(changed) => put(place, changed)}
             onUp={place > 0 ? up(place) : undefined}
@@ -122,21 +139,22 @@ const Answers = ({ answers }: { answers: Signal<Answer[]> }) => {
 };
 
 /** Converts an option for sending. `undefined` if its name or price is missing. */
-const optionOf = ({ key, name, price, before }: Answer): OptionInput | undefined => {
+const optionOf = ({ key, name, price, before, facts }: Answer): OptionInput | undefined => {
   const title: Words = rewritten(before?.title, name);
   const amount = read(price);
   if (Object.keys(title).length === 0 || amount === undefined) return undefined;
-  return { ...(before ?? { ref: key }), title, price: amount };
+  return { ...(before ? { option_id: key } : { ref: key }), ...facts, title, price: amount };
 };
 
 type AnswerProps = {
+  menu: Menu;
   answer: Answer;
   onChange: (changed: Partial<Answer>) => void;
   onUp?: () => void;
   onDrop: () => void;
 };
 
-const AnswerRow = ({ answer, onChange, onUp, onDrop }: AnswerProps) => {
+const AnswerRow = ({ menu, answer, onChange, onUp, onDrop }: AnswerProps) => {
   const name = useText(answer.name);
   const price = useText(answer.price);
   return (
@@ -155,6 +173,12 @@ const AnswerRow = ({ answer, onChange, onUp, onDrop }: AnswerProps) => {
         onPress={() => onUp?.()}
       />
       <Button icon="close" label={m("remove_answer", { name: answer.name })} onPress={onDrop} />
+      <OptionFacts
+        menu={menu}
+        facts={factsOf(answer)}
+        suggested={answer.suggested}
+        onChange={(facts) => onChange({ facts: { ...answer.facts, ...facts } })}
+      />
     </li>
   );
 };

@@ -12,6 +12,7 @@ import { Row, Rows } from "../../ui/row.tsx";
 import { named } from "../words.ts";
 import { menu } from "./menu.ts";
 import { QuestionSheet } from "./question-sheet.tsx";
+import { FlawBadge, Review } from "./review.tsx";
 import "./menu-page.css";
 
 export const QuestionsPage = () => {
@@ -49,11 +50,16 @@ const Questions = ({ menu: known }: { menu: Menu }) => {
       ) : (
         <>
           <div class="side">{add}</div>
+          <Review menu={known} />
           <Rows>
             {groups.map((group) => (
               <Row
                 key={group.option_group_id}
-                title={<bdi>{named(group.title)}</bdi>}
+                title={
+                  <>
+                    <bdi>{named(group.title)}</bdi> <FlawBadge of={group.options} />
+                  </>
+                }
                 detail={<bdi>{group.options.map((option) => named(option.title)).join(", ")}</bdi>}
                 end={<span class="soft">{m("dishes", { count: dishesWith(known, group) })}</span>}
                 onPress={open(group)}
@@ -64,6 +70,7 @@ const Questions = ({ menu: known }: { menu: Menu }) => {
       )}
       {opened.value && (
         <QuestionSheet
+          menu={known}
           group={opened.value.group}
           onClose={() => {
             opened.value = undefined;

@@ -1,6 +1,8 @@
 /** Menu as customers see it. It is used to find replacements for missing dishes. */
 
+import type { Contents } from "../../core/contents.ts";
 import { answer } from "../../core/nodes.ts";
+import { groupsOf, isThere, preselected } from "../../core/options.ts";
 import type { Dish, Menu, OptionGroup, ReceiptLine } from "../../core/schema.ts";
 import { followed } from "../shift/followed.ts";
 import { here } from "../shift/tablet.ts";
@@ -14,30 +16,28 @@ export const sold = followed<Menu>(
 export const substitutes = (menu: Menu, line: ReceiptLine): Dish[] => {
   const most = line.total.amount / line.quantity;
   return menu.dishes.filter(
-    ({ dish_id: id, price, available_now: isThere }) =>
-      isThere && price.amount <= most && id !== line.dish_id,
+    ({ dish_id: id, price, available_now: isSold }) =>
+      isSold && price.amount <= most && id !== line.dish_id,
   );
 };
 
-/** Required option groups of a dish. */
+/** Option groups of a dish that are required or have preselected options. */
 export const questions = (menu: Menu, dish: Dish): OptionGroup[] =>
-  menu.option_groups.filter(
-    ({ option_group_id: id, min }) => min > 0 && dish.option_group_ids.includes(id),
-  );
+  groupsOf(menu, dish).filter(({ min, options }) => min > 0 || options.some((one) => one.default));
 
-/** First available option of each group. They are selected by default. */
+/** Preselected options of each group, and as many others as the group requires. */
 export const firstAnswers = (groups: OptionGroup[]): string[] =>
-  groups.flatMap(({ min, options }) => {
-    const there = options.filter(({ stock }) => stock?.state !== "out_of_stock");
-    const sorted = [...there].sort((one, other) => Number(other.default) - Number(one.default));
-    return sorted.slice(0, min).map(({ option_id: id }) => id);
+  groups.flatMap((group) => {
+    const first = preselected(group);
+    const others = group.options.filter((one) => !one.default && isThere(one.stock));
+    return [...first, ...others]
+      .slice(0, Math.max(group.min, first.length))
+      .map((one) => one.option_id);
   });
 
 /**
  * Allergens of the replacement that the original dish does not have. The customer must agree to
  * them.
  */
-export const newAllergens = (menu: Menu, line: ReceiptLine, dish: Dish): string[] => {
-  const before = menu.dishes.find(({ dish_id: id }) => id === line.dish_id)?.allergens ?? [];
-  return (dish.allergens ?? []).filter((one) => !before.includes(one));
-};
+export const newAllergens = (line: ReceiptLine, { declared, named }: Contents): string[] =>
+  [...declared, ...named].filter((one) => !line.allergens?.includes(one));

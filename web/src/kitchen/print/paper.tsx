@@ -3,11 +3,12 @@
 import { day, money, time } from "../../core/format.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
-import { isAllergy, numberOf } from "../board/view.ts";
+import { ageToCheck, isAllergy, numberOf } from "../board/view.ts";
 import "./paper.css";
 
 export const Paper = ({ order }: { order: Order }) => {
   const { receipt, note, ready_at: ready, when } = order;
+  const age = ageToCheck(order);
   const isCash = order.payment_state === "cash_due" && order.fulfilment === "pickup";
   return (
     <>
@@ -30,6 +31,7 @@ export const Paper = ({ order }: { order: Order }) => {
           <Line key={at} line={line} />
         ))}
       </ul>
+      {age > 0 && <p class="framed">{t("check_age", { age })}</p>}
       {isCash && (
         <p class="cash">
           {t("to_pay")} <b>{money(receipt.total)}</b>

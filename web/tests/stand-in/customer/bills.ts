@@ -1,8 +1,10 @@
 /** Calculates prices in the fake city, and rejects invalid orders. */
 
+import { contentsOf } from "../../../src/core/contents.ts";
+import { groupsOf, partsOf } from "../../../src/core/options.ts";
 import type { QuoteRequest, Receipt, ReceiptLine } from "../../../src/core/schema.ts";
 import { inWords } from "../../../src/customer/menus.ts";
-import { groupsOf, unitOf } from "../../../src/customer/prices.ts";
+import { unitOf } from "../../../src/customer/prices.ts";
 import { refuse } from "../server.ts";
 import { menuOf } from "./menus.ts";
 import { eur, inMinutes, restaurantOf } from "./restaurants.ts";
@@ -25,6 +27,7 @@ const lineOf = (request: QuoteRequest, at: number): ReceiptLine => {
   const all = groupsOf(menu, dish).flatMap((group) => group.options);
   const unit = unitOf(menu, dish, options, "delivery", Date.now());
   const total = unit * (line.quantity ?? 1);
+  const contents = contentsOf(...partsOf(menu, line));
   return {
     dish_id: dish.dish_id,
     title: inWords(dish.title),
@@ -35,6 +38,9 @@ const lineOf = (request: QuoteRequest, at: number): ReceiptLine => {
     tax: eur(taxIn(total)),
     tax_class: "food",
     tax_millionths: TAX,
+    allergens: contents.declared,
+    allergens_stated: contents.isStated,
+    min_age: contents.age,
     note: line.note,
     if_unavailable: line.if_unavailable ?? "remove",
     options: options.flatMap(({ option_id, quantity = 1 }) => {

@@ -24,7 +24,15 @@ const option = (
   title: Record<string, string>,
   price: number,
   more: Partial<DishOption> = {},
-): DishOption => ({ option_id: id, title, price: eur(price), max_quantity: 1, ...more });
+): DishOption => ({
+  option_id: id,
+  title,
+  price: eur(price),
+  max_quantity: 1,
+  allergens_stated: true,
+  no_allergens: !more.allergens,
+  ...more,
+});
 
 const groups: OptionGroup[] = [
   {
@@ -44,7 +52,10 @@ const groups: OptionGroup[] = [
     max: 4,
     options: [
       option("opt_egg", words("Huevo", "Egg"), 150, { max_quantity: 3, allergens: ["eggs"] }),
-      option("opt_nori", words("Alga nori", "Nori"), 100),
+      option("opt_nori", words("Alga nori", "Nori"), 100, {
+        allergens_stated: false,
+        no_allergens: false,
+      }),
       option("opt_corn", words("Maíz", "Sweetcorn"), 100, { stock: { state: "out_of_stock" } }),
     ],
   },
@@ -97,7 +108,7 @@ const dishes: Dish[] = [
   }),
   dish("dsh_karaage", words("Karaage de pollo de corral con mayonesa de yuzu y lima"), {
     price_cents: 790,
-    allergens: ["gluten", "eggs"],
+    named_allergens: ["eggs"],
   }),
   dish("dsh_mochi", words("Mochi de té verde", "Green tea mochi"), {
     price_cents: 420,
@@ -105,7 +116,11 @@ const dishes: Dish[] = [
     allergens: ["milk"],
     stock: { state: "quantity", left: 3 },
   }),
-  dish("dsh_tea", words("Té verde frío", "Iced green tea"), { price_cents: 280, diet: ["vegan"] }),
+  dish("dsh_tea", words("Té verde frío", "Iced green tea"), {
+    price_cents: 280,
+    no_allergens: true,
+    diet: ["vegan"],
+  }),
   dish("dsh_beer", words("Cerveza Asahi, 33 cl", "Asahi beer, 33 cl"), {
     price_cents: 350,
     alcohol: true,

@@ -18,6 +18,7 @@ import {
   madeReviews,
   madeStaff,
 } from "./business.ts";
+import { madeTaxes } from "./menu.ts";
 
 /** Data that several parts of the fake server change. */
 export type Known = {
@@ -52,8 +53,10 @@ const shownOf = (before: Menu, written: MenuInput): Menu => {
       ...group,
       min: group.min ?? 0,
       option_group_id: option_group_id ?? ref ?? "",
-      options: group.options.map(({ ref: key, option_id, dish: _, ...option }) => ({
+      options: group.options.map(({ ref: key, option_id, dish, ...option }) => ({
         ...option,
+        dish_id: dish,
+        allergens_stated: Boolean(option.no_allergens || option.allergens?.length),
         option_id: option_id ?? key ?? "",
         price: EUR(option.price),
       })),
@@ -78,6 +81,7 @@ export const managePart = ({ house, menu, tell }: Known): Part => {
       saved: query.dry_run !== "true",
     }),
     "GET /v1/restaurant/{id}/menu": () => menu,
+    "GET /v1/restaurant/{id}/taxes": madeTaxes,
     "PUT /v1/restaurant/{id}/menu": ({ body, headers }) => {
       if (headers["if-match"] !== `"${menu.version}"`) throw refuse(412, "version_changed");
       Object.assign(menu, shownOf(menu, body));

@@ -1,6 +1,13 @@
 /** Menu of the fake restaurant, with the availability of its dishes. */
 
-import type { Category, Dish, Menu, OptionGroup, StockLine } from "../../../src/core/schema.ts";
+import type {
+  Category,
+  Dish,
+  Menu,
+  OptionGroup,
+  StockLine,
+  Taxes,
+} from "../../../src/core/schema.ts";
 
 const EUR = (amount: number) => ({ amount, currency: "EUR" });
 
@@ -39,8 +46,8 @@ const CARD: Record<string, Wish[]> = {
     ["Dorayaki", 420, { allergens: ["gluten", "eggs"], hidden: true }],
   ],
   Bebidas: [
-    ["Té verde", 220],
-    ["Cerveza Asahi", 350, { alcohol: true, min_age: 18 }],
+    ["Té verde", 220, { no_allergens: true }],
+    ["Cerveza Asahi", 350, { alcohol: true, min_age: 18, named_allergens: ["gluten"] }],
   ],
 };
 
@@ -77,6 +84,11 @@ const group = (
     default: at === 0 && min > 0,
     stock: { state: "in_stock" },
   })),
+});
+
+export const madeTaxes = (): Taxes => ({
+  included: true,
+  classes: { food: 100_000, standard: 210_000 },
 });
 
 export const madeMenu = (): Menu => ({

@@ -63,6 +63,7 @@ export const de: Translation<typeof en> = {
   nobody_here_hint: "Versuchen Sie eine andere Adresse oder Zeit, oder wählen Sie Abholung.",
   pick_up: "Zu Abholung wechseln",
   nobody_like_this: "Keine Restaurants passen zu Ihren Filtern",
+  only_stated: "Allergenfilter lassen Gerichte ohne Angaben zu Allergenen weg.",
   filters: "Filter",
   filters_chosen: { one: "Filter, einer ausgewählt", other: "Filter, {count} ausgewählt" },
   no_filters: "Zurücksetzen",

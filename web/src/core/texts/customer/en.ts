@@ -63,6 +63,7 @@ export const en = {
   nobody_here_hint: "Try another address or time, or choose pickup.",
   pick_up: "Switch to pickup",
   nobody_like_this: "No restaurants match your filters",
+  only_stated: "Allergen filters leave out dishes whose allergens are not stated.",
   // Filters for restaurants.
   filters: "Filters",
   filters_chosen: { one: "Filters, one selected", other: "Filters, {count} selected" },

@@ -62,6 +62,7 @@ export const es: Translation<typeof en> = {
   nobody_here_hint: "Pruebe con otra dirección u otra hora, o elija la recogida.",
   pick_up: "Cambiar a recogida",
   nobody_like_this: "Ningún restaurante coincide con sus filtros",
+  only_stated: "Los filtros de alérgenos omiten los platos sin información sobre alérgenos.",
   filters: "Filtros",
   filters_chosen: { one: "Filtros, uno seleccionado", other: "Filtros, {count} seleccionados" },
   no_filters: "Quitar filtros",

@@ -61,6 +61,8 @@ export const fr: Translation<typeof en> = {
   nobody_here_hint: "Essayez une autre adresse ou une autre heure, ou choisissez le retrait.",
   pick_up: "Passer au retrait",
   nobody_like_this: "Aucun restaurant ne correspond à vos filtres",
+  only_stated:
+    "Les filtres d’allergènes écartent les plats dont les allergènes ne sont pas indiqués.",
   filters: "Filtres",
   filters_chosen: { one: "Filtres, un sélectionné", other: "Filtres, {count} sélectionnés" },
   no_filters: "Réinitialiser",

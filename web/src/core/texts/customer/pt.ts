@@ -61,6 +61,7 @@ export const pt: Translation<typeof en> = {
   nobody_here_hint: "Tente outra morada ou outra hora, ou escolha a recolha.",
   pick_up: "Mudar para recolha",
   nobody_like_this: "Nenhum restaurante corresponde aos filtros",
+  only_stated: "Os filtros de alergénios omitem os pratos sem informação sobre alergénios.",
   filters: "Filtros",
   filters_chosen: { one: "Filtros, um selecionado", other: "Filtros, {count} selecionados" },
   no_filters: "Limpar",

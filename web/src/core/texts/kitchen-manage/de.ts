@@ -60,6 +60,21 @@ export const de: Translation<typeof en> = {
   remove_picture: "Bild entfernen",
   allergens: "Allergene",
   allergens_hint: "Wählen Sie alle aus. Kunden mit Allergien verlassen sich darauf.",
+  not_stated: "Keine Angabe",
+  no_allergens: "Ohne Allergene",
+  named_not_declared:
+    "Der Text deutet auf {allergens} hin, daher werden Kunden gewarnt. Wählen Sie aus, was zutrifft, oder ändern Sie den Text.",
+  allergens_missing: "Allergene offen",
+  allergens_doubtful: "Allergene prüfen",
+  count_missing:
+    "Gerichte und Optionen ohne Angaben zu Allergenen: {count}. Kunden mit Allergien finden sie nicht.",
+  count_doubtful:
+    "Gerichte und Optionen, deren Text auf ein nicht ausgewähltes Allergen hindeutet: {count}.",
+  review_missing: "Allergene angeben",
+  review_doubtful: "Jetzt prüfen",
+  review_left: "Noch offen: {count}",
+  review_skip: "Später",
+  none_in_all: "Ohne Allergene: {names}",
   diets: "Geeignet für",
   diet_vegan: "Vegan",
   diet_vegetarian: "Vegetarisch",
@@ -70,7 +85,13 @@ export const de: Translation<typeof en> = {
   diet_low_sugar: "Wenig Zucker",
   diet_organic: "Bio",
   alcohol: "Enthält Alkohol",
-  alcohol_hint: "Der Kurier prüft das Alter des Kunden.",
+  alcohol_hint: "Der Kurier prüft das Alter des Kunden. Bei Abholung prüfen Sie es.",
+  min_age: "Mindestalter",
+  any_age: "Keines",
+  tax_class: "Steuersatz",
+  tax_standard: "Regelsatz",
+  dish_is_option:
+    "Dieses Gericht ist eine Option in {names}. Entfernen Sie zuerst diese Option, oder verstecken Sie das Gericht.",
   hide: "Gericht verstecken",
   hide_hint: "Kunden sehen es nicht. Nur für heute: „Ausverkauft“ verwenden.",
   remove_dish: "Von der Karte nehmen",
@@ -89,6 +110,13 @@ export const de: Translation<typeof en> = {
   add_answer: "Option hinzufügen",
   remove_answer: "Option {name} entfernen",
   costs_more: "Aufpreis",
+  preselected: "Vorausgewählt",
+  too_many_preselected: "Wählen Sie weniger Optionen vor, oder erlauben Sie mehr.",
+  stands_for: "Entspricht dem Gericht",
+  no_dish: "Kein Gericht",
+  stands_for_hint:
+    "Die Option hat dann Allergene, Mindestalter, Steuersatz und Bestand dieses Gerichts. Nutzen Sie das für Alkohol.",
+  further_allergens: "Allergene zusätzlich zu denen des Gerichts",
   question_incomplete:
     "Geben Sie einen Namen für die Gruppe und jede Option ein, und einen Preis für jede Option.",
   file_hint:

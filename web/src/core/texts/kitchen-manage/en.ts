@@ -56,6 +56,21 @@ export const en = {
   remove_picture: "Remove the picture",
   allergens: "Allergens",
   allergens_hint: "Select all of them. Customers with allergies rely on this.",
+  not_stated: "Not stated",
+  no_allergens: "No allergens",
+  named_not_declared:
+    "The text suggests {allergens}, so customers are warned. Select what applies, or change the text.",
+  allergens_missing: "Allergens not stated",
+  allergens_doubtful: "Check allergens",
+  count_missing:
+    "Dishes and options whose allergens are not stated: {count}. Customers with allergies do not find them.",
+  count_doubtful:
+    "Dishes and options whose text suggests an allergen that you have not selected: {count}.",
+  review_missing: "State allergens",
+  review_doubtful: "Check them",
+  review_left: "Still to do: {count}",
+  review_skip: "Later",
+  none_in_all: "No allergens in: {names}",
   diets: "Suitable for",
   diet_vegan: "Vegan",
   diet_vegetarian: "Vegetarian",
@@ -66,7 +81,13 @@ export const en = {
   diet_low_sugar: "Low sugar",
   diet_organic: "Organic",
   alcohol: "Contains alcohol",
-  alcohol_hint: "The courier checks the customer’s age.",
+  alcohol_hint: "The courier checks the customer’s age. At a pickup, you do.",
+  min_age: "Minimum age",
+  any_age: "None",
+  tax_class: "Tax class",
+  tax_standard: "Standard",
+  dish_is_option:
+    "This dish is an option in {names}. To remove it, remove that option first. You can also hide the dish.",
   hide: "Hide the dish",
   hide_hint: "Customers cannot see it. For today only, use “Sold out”.",
   remove_dish: "Remove from the menu",
@@ -86,6 +107,13 @@ export const en = {
   add_answer: "Add an option",
   remove_answer: "Remove the option {name}",
   costs_more: "Extra price",
+  preselected: "Preselected",
+  too_many_preselected: "Preselect fewer options, or allow more choices.",
+  stands_for: "Same as the dish",
+  no_dish: "No dish",
+  stands_for_hint:
+    "The option then has the allergens, minimum age, tax class and stock of that dish. Use this for alcohol.",
+  further_allergens: "Allergens besides those of the dish",
   question_incomplete: "Enter a name for the group and each option, and a price for each option.",
   // A menu from a file.
   file_hint:

@@ -109,6 +109,9 @@ export const en = {
   out_until_morning: "Customers cannot order it until tomorrow morning.",
   hand_over_order: "Hand over order {number}",
   ask_for_pin: "Ask the customer for the six-digit code in their app",
+  check_age: "Check ID: {age} or older",
+  age_checked: "ID checked: {age} or older",
+  age_hint: "Otherwise do not hand the order over.",
   nobody_came: "Not collected",
   to_pay: "To pay:",
   // Replacements for missing dishes.
@@ -120,6 +123,12 @@ export const en = {
   another_dish: "Another dish",
   no_substitute: "No dish at this price or less",
   contains_new: "This dish contains {allergens}. The customer will be asked.",
+  contains: "Contains {allergens}.",
+  contains_nothing: "No allergens.",
+  not_stated: "Allergens not stated.",
+  partly_stated: "There may be other allergens.",
+  text_names: "The text suggests {allergens}.",
+  from_age: "Ages {age} and over.",
   propose: "Ask the customer",
   // The ticket.
   placed_at: "ordered at",

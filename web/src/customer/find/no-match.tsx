@@ -1,0 +1,17 @@
+/** Shown if the filters or the customer's allergens leave no result. */
+
+import { t } from "../../core/texts/customer/index.ts";
+import { Button } from "../../ui/button.tsx";
+import { Empty } from "../../ui/empty.tsx";
+import { avoided } from "../avoid.ts";
+import { clearFilters, isFiltered } from "./chosen.ts";
+
+export const NoMatch = () => (
+  <Empty
+    icon="settings"
+    title={t("nobody_like_this")}
+    action={isFiltered() && <Button onPress={clearFilters}>{t("no_filters")}</Button>}
+  >
+    {avoided().allergens.length > 0 && t("only_stated")}
+  </Empty>
+);
