@@ -4,10 +4,11 @@
  */
 
 import assert from "node:assert/strict";
-import { after, afterEach, before, describe, test } from "node:test";
+import { after, afterEach, before, describe } from "node:test";
 import type { Page } from "playwright-core";
 import { rings } from "../bells.ts";
 import { type City, Devices, MARKUP, PHONE, skip, toldCity } from "./devices.ts";
+import { inTurn } from "./in-turn.ts";
 import {
   backToOrders,
   chooseAgain,
@@ -66,15 +67,7 @@ describe("several people use a running city", { skip }, () => {
     assert.deepEqual(devices.complaints, []);
   });
 
-  let hasFailed = false;
-  /** Defines a test that continues where the previous one ended. After a failure it is skipped. */
-  const story = (name: string, run: () => Promise<void>) =>
-    test(name, async (t) => {
-      if (hasFailed) return t.skip("an earlier story has failed");
-      hasFailed = true;
-      await run();
-      hasFailed = false;
-    });
+  const story = inTurn();
 
   story("new customer orders a dish, which is cooked, delivered and rated", async () => {
     await findRamen(customer);
