@@ -3,7 +3,7 @@
 use crate::error::Error;
 use crate::sealing::Keys;
 use crate::store::{BackupStore, Destination, ListedObject};
-use crate::{base, blocking, head, now_ms, segment};
+use crate::{base, blocking, head, now_ms, receipt, segment};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
@@ -94,6 +94,28 @@ impl Archive {
         self.check_owner(&self.owner().await?, city)
     }
 
+    /// Checks that this location still belongs to `city`, and assigns it again if that record is
+    /// missing or damaged. Returns the loss, if there was one.
+    ///
+    /// # Errors
+    /// As [`Self::claim`].
+    pub async fn renew_claim(&self, city: &Owner) -> Result<Option<Error>, Error> {
+        match self.owner().await {
+            Ok(found) => self.check_owner(&found, city).map(|()| None),
+            Err(lost @ Error::Missing { .. }) => self.claim(city).await.map(|()| Some(lost)),
+            Err(lost @ Error::Damaged { .. }) => {
+                self.replace(CITY, head::write(&self.release, city, &[])).await?;
+                Ok(Some(lost))
+            }
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Whether an answer so far has shown that this is a bucket which keeps deleted objects.
+    pub fn keeps_versions(&self) -> bool {
+        self.place.keeps_versions()
+    }
+
     fn check_owner(&self, found: &Owner, wanted: &Owner) -> Result<(), Error> {
         if found == wanted {
             return Ok(());
@@ -118,9 +140,9 @@ impl Archive {
     /// The backup location does not answer.
     pub async fn incarnations(&self) -> Result<Vec<u64>, Error> {
         let folders = self.place.folders().await?;
-        let mut found: Vec<u64> = folders.iter().filter_map(|name| name.parse().ok()).collect();
-        found.sort_unstable();
-        Ok(found)
+        let mut found = self.opened_by_receipt().await?;
+        found.extend(folders.iter().filter_map(|name| name.parse::<u64>().ok()));
+        Ok(Vec::from_iter(found))
     }
 
     /// Records that this incarnation of the city takes orders. Restores ignore incarnations without
@@ -129,8 +151,13 @@ impl Archive {
     /// # Errors
     /// The backup location does not answer.
     pub async fn mark_open(&self, incarnation: u64) -> Result<(), Error> {
-        let plain = head::write(&self.release, &EmptyObject {}, &[]);
-        self.create(&open_name(incarnation), plain).await.map(drop)
+        self.put_flag(&open_name(incarnation)).await?;
+        self.put_flag(&receipt::of_open(incarnation)).await
+    }
+
+    /// Writes an object of which only the name counts.
+    pub(crate) async fn put_flag(&self, name: &str) -> Result<(), Error> {
+        self.create(name, head::write(&self.release, &EmptyObject {}, &[])).await.map(drop)
     }
 
     /// Returns the incarnations of the city that have taken orders, the oldest first. Each restore
@@ -139,13 +166,13 @@ impl Archive {
     /// # Errors
     /// The backup location does not answer.
     pub async fn opened(&self) -> Result<Vec<u64>, Error> {
-        let mut opened = Vec::new();
+        let mut opened = self.opened_by_receipt().await?;
         for incarnation in self.incarnations().await? {
             if self.place.read(&open_name(incarnation)).await?.is_some() {
-                opened.push(incarnation);
+                opened.insert(incarnation);
             }
         }
-        Ok(opened)
+        Ok(Vec::from_iter(opened))
     }
 
     /// Checks before a restored city writes that the original one has stopped. `restored_ms` is the
@@ -182,8 +209,13 @@ impl Archive {
         self.place.create(name, sealed).await
     }
 
+    /// Encrypts and writes an object, even if it exists.
+    pub(crate) async fn replace(&self, name: &str, plain: Vec<u8>) -> Result<(), Error> {
+        self.place.write_named(name, self.sealed(name, plain).await?).await
+    }
+
     /// Encrypts an object.
-    pub(crate) async fn sealed(&self, name: &str, plain: Vec<u8>) -> Result<Vec<u8>, Error> {
+    async fn sealed(&self, name: &str, plain: Vec<u8>) -> Result<Vec<u8>, Error> {
         let (keys, owned) = (Arc::clone(&self.keys), name.to_owned());
         blocking(name, move || keys.seal(&owned, plain)).await?
     }

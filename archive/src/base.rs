@@ -84,7 +84,11 @@ impl Archive {
         // Only parts of the newest base are skipped, since a prune may be deleting others.
         let mut known = BTreeSet::new();
         if let Some(before) = self.bases(incarnation).await?.pop() {
-            known.extend(self.base(incarnation, before).await?.parts().cloned());
+            match self.base(incarnation, before).await {
+                Ok(before) => known.extend(before.parts().cloned()),
+                Err(error) if error.may_pass() => return Err(error),
+                Err(_) => {}
+            }
             let stored = self.stored_parts().await?;
             known.retain(|part| stored.contains(&stored_part(part)));
         }
@@ -94,15 +98,49 @@ impl Archive {
             base.files.push(File { name: name.clone(), parts });
         }
         // An upload may take longer than a day, after which a prune deletes unused parts.
-        let stored = self.stored_parts().await?;
-        if let Some(part) = base.parts().find(|part| !stored.contains(&stored_part(part))) {
-            return Err(Error::Missing { what: part_name(part) });
-        }
+        self.check_parts(&base).await?;
         // Written last, so that an existing base is complete. If there is one of the same entry, it
-        // has the same state.
-        let name = name(incarnation, base.index);
-        self.create(&name, head::write(&self.release, &base, &[])).await?;
+        // has the same state, and stays unless it has lost something.
+        let (name, plain) = (name(incarnation, base.index), head::write(&self.release, &base, &[]));
+        if !self.create(&name, plain.clone()).await?
+            && self.whole_base(incarnation, base.index).await.is_err_and(|it| it.is_loss())
+        {
+            self.replace(&name, plain).await?;
+        }
+        self.put_receipt(&folder(incarnation), base.index, base.index).await?;
         Ok(sent)
+    }
+
+    /// Reads the newest base that an incarnation has written, and checks the names and lengths of
+    /// its chunks. `known` is the index of a base that the caller has seen. `None` if there never
+    /// was one.
+    ///
+    /// # Errors
+    /// `Missing` or `Damaged` if it cannot be restored, or the backup location does not answer.
+    pub async fn newest_base(
+        &self,
+        incarnation: u64,
+        known: Option<u64>,
+    ) -> Result<Option<BaseBackup>, Error> {
+        let written = self.receipts(&folder(incarnation), 0).await?.pop().map(|it| it.last);
+        match self.bases(incarnation).await?.pop().max(written).max(known) {
+            Some(index) => self.whole_base(incarnation, index).await.map(Some),
+            None => Ok(None),
+        }
+    }
+
+    async fn whole_base(&self, incarnation: u64, index: u64) -> Result<BaseBackup, Error> {
+        let base = self.base(incarnation, index).await?;
+        self.check_parts(&base).await?;
+        Ok(base)
+    }
+
+    async fn check_parts(&self, base: &BaseBackup) -> Result<(), Error> {
+        let stored = self.stored_parts().await?;
+        match base.parts().find(|part| !stored.contains(&stored_part(part))) {
+            Some(part) => Err(Error::Missing { what: part_name(part) }),
+            None => Ok(()),
+        }
     }
 
     async fn put_file(
@@ -125,9 +163,7 @@ impl Archive {
             let (sha256, bytes) = hashed.await?;
             let part = FileChunk { sha256, size };
             if known.insert(part.clone()) {
-                let name = part_name(&part);
-                let sealed = self.sealed(&name, bytes).await?;
-                self.place.write_named(&name, sealed).await?;
+                self.replace(&part_name(&part), bytes).await?;
                 *sent += size;
             }
             parts.push(part);

@@ -1,7 +1,7 @@
 //! Copies the newest base backup and the log after it to another backup location, for transport or
 //! for a trial restore.
 
-use crate::archive::{Archive, open_name};
+use crate::archive::Archive;
 use crate::base::{self, part_name};
 use crate::error::Error;
 use crate::segment;
@@ -32,6 +32,10 @@ impl Archive {
         }
         let (of, index) = newest.ok_or_else(|| Error::Missing { what: "base".to_owned() })?;
         let base = self.base(of, index).await?;
+        if let Some(lost) = self.vanished(of, index + 1).await?.pop() {
+            return Err(Error::Missing { what: lost.object });
+        }
+        let end = self.receipts(&segment::folder(of), index + 1).await?.pop();
         for part in base.parts() {
             self.copy_one(to, &part_name(part)).await?;
         }
@@ -40,9 +44,12 @@ impl Archive {
         for first in &firsts[from..] {
             self.copy_one(to, &segment::name(of, *first)).await?;
         }
+        if let Some(end) = end {
+            to.put_receipt(&segment::folder(of), end.first, end.last).await?;
+        }
         // Written last, so that an incomplete copy contains nothing that can be restored.
         self.copy_one(to, &base::name(of, index)).await?;
-        self.copy_one(to, &open_name(of)).await?;
+        to.mark_open(of).await?;
         Ok(CopyReport { base: index, segments: firsts.len() - from, bytes: base.size() })
     }
 

@@ -116,6 +116,11 @@ impl Error {
         Self::Damaged { what: what.to_owned(), why: why.to_string() }
     }
 
+    /// Whether an object is missing or damaged.
+    pub fn is_loss(&self) -> bool {
+        matches!(self, Self::Missing { .. } | Self::Damaged { .. })
+    }
+
     /// Whether the same request may succeed later.
     pub fn may_pass(&self) -> bool {
         matches!(self, Self::Io { .. })

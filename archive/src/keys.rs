@@ -6,12 +6,15 @@ use crate::archive::{Archive, numbered};
 use crate::error::Error;
 use crate::store::ListedObject;
 use crate::{head, now_ms};
+use futures_util::StreamExt;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const FOLDER: &str = "keys";
 const CHANGES: &str = "new";
 const ALL: &str = "all";
+/// Number of copies that are read at once.
+const AT_ONCE: usize = 16;
 
 /// Kind of a copy of encryption keys: whether it completes a full copy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,14 +102,68 @@ impl Archive {
     ) -> Result<usize, Error> {
         let mut count = 0;
         for listed in needed(self.place.list(FOLDER, None).await?) {
-            let bytes = self.read(&listed.name).await?;
-            let (of, slots): (KeyCopyOwner, _) = head::read(&listed.name, &bytes)?;
+            let (of, slots) = self.key_copy(&listed.name).await?;
             if incarnations.contains(&of.incarnation) {
-                take(slots);
+                take(&slots);
                 count += 1;
             }
         }
         Ok(count)
+    }
+
+    /// Reads like [`Self::newest_keys`], but also older copies: a node that had lost keys has made
+    /// its last full copy without them. Copies that cannot be read are skipped, since other nodes
+    /// have the same keys. Returns the problems of the newest copies, in words.
+    ///
+    /// # Errors
+    /// The backup location does not answer.
+    pub async fn all_keys(
+        &self,
+        incarnations: &[u64],
+        mut take: impl FnMut(&[u8]),
+    ) -> Result<Vec<String>, Error> {
+        let mut all = self.place.list(FOLDER, None).await?;
+        let starts: Vec<_> = incarnations.iter().map(|of| format!("{FOLDER}/{of}-")).collect();
+        all.retain(|it| parsed(it).is_some() && starts.iter().any(|of| it.name.starts_with(of)));
+        let mut problems = Vec::new();
+        if complete_from(&all).is_empty() {
+            problems.push(format!("{FOLDER}/ has no full copy of the keys of people"));
+        }
+        let names: Vec<String> = all.iter().map(|it| it.name.clone()).collect();
+        let newest: BTreeSet<String> = needed(all).into_iter().map(|it| it.name).collect();
+        let read = futures_util::stream::iter(names)
+            .map(|name| async move { (self.key_copy(&name).await, name) });
+        let mut read = read.buffered(AT_ONCE);
+        while let Some((copy, name)) = read.next().await {
+            match copy {
+                Ok((_, slots)) => take(&slots),
+                Err(error) if error.may_pass() => return Err(error),
+                Err(error) if newest.contains(&name) => problems.push(error.to_string()),
+                Err(_) => {}
+            }
+        }
+        Ok(problems)
+    }
+
+    async fn key_copy(&self, name: &str) -> Result<(KeyCopyOwner, Vec<u8>), Error> {
+        let bytes = self.read(name).await?;
+        let (of, slots) = head::read(name, &bytes)?;
+        Ok((of, slots.to_vec()))
+    }
+
+    /// Checks that a node's copies with these times, in ascending order, still exist.
+    ///
+    /// # Errors
+    /// `Missing`, or the backup location does not answer.
+    pub async fn check_keys_of(&self, of: KeyCopyOwner, times: &[u64]) -> Result<(), Error> {
+        let folder = of.folder();
+        let after = times.first().map(|first| numbered(&folder, *first));
+        let listed = self.place.list(&folder, after.as_deref()).await?;
+        let stored: BTreeSet<u64> = listed.iter().filter_map(parsed).map(|(_, at, _)| at).collect();
+        match times.iter().find(|at| !stored.contains(at)) {
+            Some(at) => Err(Error::Missing { what: numbered(&folder, *at) }),
+            None => Ok(()),
+        }
     }
 }
 

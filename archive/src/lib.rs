@@ -9,23 +9,26 @@
 //! <incarnation>/base/<index>   the whole state after one log entry: its files and their parts
 //! <incarnation>/log/<index>    a segment: log entries from this one on
 //! files/<sha256>               parts of files, shared by all bases
+//! receipts/                    proof that a base, a segment or `open` was written (receipt.rs)
 //! keys/<incarnation>-<node>/   encrypted keys of people, in a place of their own:
 //!   <time>-new                 some keys
 //!   <time>-all-<t>             the last part of a copy of all keys that began at the time `t`
 //! ```
 //!
 //! Every object is encrypted (sealing.rs). Most begin with a line that names the format and the
-//! release, so that an older program can say which release it needs (head.rs). Bases and segments
+//! release, so that an older program can say which release it needs (head.rs). Segments
 //! are written once and never replaced: if two nodes believe that they lead, one of them finds the
 //! segment of the other. A base is written after its files, so it is complete as soon as it exists.
 
 mod archive;
 mod base;
 mod copy;
+mod credentials;
 mod error;
 mod head;
 mod keys;
 mod prune;
+mod receipt;
 mod sealing;
 mod segment;
 mod store;
@@ -38,6 +41,7 @@ pub use copy::CopyReport;
 pub use error::Error;
 pub use keys::{KeyCopyKind, KeyCopyOwner};
 pub use prune::{KEYS_DAYS, PruneReport};
+pub use receipt::Receipt;
 pub use sealing::{Keys, hash_of};
 pub use segment::{Segment, StoredSegment};
 pub use store::Destination;

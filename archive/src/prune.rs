@@ -5,7 +5,7 @@ use crate::archive::{Archive, open_name};
 use crate::base::{self, FILES, part_name};
 use crate::error::Error;
 use crate::store::ListedObject;
-use crate::{keys, now_ms, segment};
+use crate::{keys, now_ms, receipt, segment};
 use serde::Serialize;
 use std::collections::BTreeSet;
 
@@ -53,6 +53,9 @@ impl Archive {
                 true => bases.len(),
                 false => bases.iter().rposition(|base| base.at_ms <= oldest_ms).unwrap_or(0),
             };
+            let kept = bases.get(first).map_or(if is_over { u64::MAX } else { 0 }, |it| it.index);
+            let indexes: Vec<u64> = bases[..first].iter().map(|base| base.index).collect();
+            self.prune_receipts(&base::folder(of), &indexes, kept, oldest_ms).await?;
             for base in &bases[..first] {
                 self.place.remove(&base::name(of, base.index)).await?;
                 pruned.bases += 1;
@@ -64,11 +67,13 @@ impl Archive {
                 None if is_over => firsts.len(),
                 None => 0, // no base was made yet
             };
+            self.prune_receipts(&segment::folder(of), &firsts[..gone], kept, oldest_ms).await?;
             for first in &firsts[..gone] {
                 self.place.remove(&segment::name(of, *first)).await?;
                 pruned.segments += 1;
             }
             if is_over {
+                self.place.remove(&receipt::of_open(of)).await?;
                 self.place.remove(&open_name(of)).await?;
             }
         }
@@ -81,6 +86,24 @@ impl Archive {
             pruned.files += 1;
         }
         Ok(pruned)
+    }
+
+    /// Deletes the receipts of the objects `going`, in ascending order, and old receipts of objects
+    /// before the entry `kept`, which have vanished earlier.
+    async fn prune_receipts(
+        &self,
+        folder: &str,
+        going: &[u64],
+        kept: u64,
+        oldest_ms: i64,
+    ) -> Result<(), Error> {
+        for receipt in self.receipts(folder, 0).await? {
+            let has_expired = receipt.last < kept && receipt.stored.written_ms < oldest_ms;
+            if has_expired || going.binary_search(&receipt.first).is_ok() {
+                self.place.remove(&receipt.stored.name).await?;
+            }
+        }
+        Ok(())
     }
 
     /// Deletes copies of people's keys that are older than [`KEYS_DAYS`], unless no node has a

@@ -98,12 +98,17 @@ impl Archive {
         segment: Segment,
     ) -> Result<Option<String>, Error> {
         let (name, release) = (name(incarnation, segment.first), Arc::clone(&self.release));
+        let (first, last) = (segment.first, segment.end().saturating_sub(1));
         let packed = blocking(&name, move || {
             let bytes = segment.to_bytes(&release);
             (hash_of(&bytes), bytes)
         });
         let (hash, bytes) = packed.await?;
-        Ok(self.create(&name, bytes).await?.then_some(hash))
+        if !self.create(&name, bytes).await? {
+            return Ok(None);
+        }
+        self.put_receipt(&folder(incarnation), first, last).await?;
+        Ok(Some(hash))
     }
 
     /// Returns the first log index of each segment of one incarnation of the city, in ascending

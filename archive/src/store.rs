@@ -1,6 +1,7 @@
 //! Backup locations: a folder, a bucket or one `.tar`. Objects are created, read, listed and
 //! removed by name.
 
+use crate::credentials;
 use crate::error::Error;
 use crate::tar_file::TarFile;
 use bytes::Bytes;
@@ -18,6 +19,7 @@ use std::io::ErrorKind;
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 /// Time for which a failed request is repeated.
@@ -65,7 +67,8 @@ pub(crate) struct ListedObject {
 /// An opened backup location: a folder, a tar file or an S3 bucket. Cheap to clone.
 #[derive(Clone, Debug)]
 pub(crate) enum BackupStore {
-    Bucket(Arc<dyn ObjectStore>),
+    /// The flag is set once the bucket has named the version of an object.
+    Bucket(Arc<dyn ObjectStore>, Arc<AtomicBool>),
     Folder(PathBuf, Arc<dyn ObjectStore>),
     Tar(Arc<TarFile>),
 }
@@ -77,7 +80,7 @@ impl BackupStore {
             let (bucket, prefix) = bucket.split_once('/').unwrap_or((bucket, ""));
             let store = bucket_of(at, bucket).map_err(wrong)?;
             let prefix = ObjectPath::parse(prefix).map_err(|error| wrong(error.to_string()))?;
-            return Ok(Self::Bucket(Arc::new(PrefixStore::new(store, prefix))));
+            return Ok(Self::Bucket(Arc::new(PrefixStore::new(store, prefix)), Arc::default()));
         }
         let path = Path::new(&at.to);
         if is_tar(path) {
@@ -111,7 +114,7 @@ impl BackupStore {
     /// The store of a folder or bucket. `None` for a `.tar`.
     fn store(&self) -> Option<&Arc<dyn ObjectStore>> {
         match self {
-            Self::Bucket(store) | Self::Folder(_, store) => Some(store),
+            Self::Bucket(store, _) | Self::Folder(_, store) => Some(store),
             Self::Tar(_) => None,
         }
     }
@@ -121,8 +124,21 @@ impl BackupStore {
     fn check(&self) -> Result<(), Error> {
         match self {
             Self::Folder(path, _) => check_folder(path),
-            Self::Bucket(_) | Self::Tar(_) => Ok(()),
+            Self::Bucket(..) | Self::Tar(_) => Ok(()),
         }
+    }
+
+    /// Notes the version in an answer. Objects that were written without versioning have `null`.
+    fn saw(&self, version: Option<&str>) {
+        if let Self::Bucket(_, has_versions) = self
+            && version.is_some_and(|version| !["", "null"].contains(&version))
+        {
+            has_versions.store(true, Ordering::Relaxed);
+        }
+    }
+
+    pub(crate) fn keeps_versions(&self) -> bool {
+        matches!(self, Self::Bucket(_, has_versions) if has_versions.load(Ordering::Relaxed))
     }
 
     /// Writes an object that does not exist. Returns false if it exists, and leaves it unchanged.
@@ -131,13 +147,16 @@ impl BackupStore {
         crash::point(name)?;
         self.check()?;
         let store = match self {
-            Self::Bucket(store) | Self::Folder(_, store) => store,
+            Self::Bucket(store, _) | Self::Folder(_, store) => store,
             Self::Tar(file) => return file.create(name, bytes).await,
         };
         let options = PutOptions { mode: PutMode::Create, ..PutOptions::default() };
         let (at, bytes) = (ObjectPath::from(name), PutPayload::from(bytes));
         match store.put_opts(&at, bytes, options).await {
-            Ok(_) => Ok(true),
+            Ok(put) => {
+                self.saw(put.version.as_deref());
+                Ok(true)
+            }
             Err(
                 object_store::Error::AlreadyExists { .. }
                 | object_store::Error::Precondition { .. },
@@ -146,14 +165,14 @@ impl BackupStore {
         }
     }
 
-    /// Writes an object whose name is the hash of its content. An existing one is written again, so
-    /// that a prune does not delete it as an old, unused one.
+    /// Writes an object whose name determines what it says. An existing one is written again: it
+    /// may be damaged, and a prune must not delete it as an old, unused one.
     pub(crate) async fn write_named(&self, name: &str, bytes: Vec<u8>) -> Result<(), Error> {
         #[cfg(test)]
         crash::point(name)?;
         self.check()?;
         match self {
-            Self::Bucket(store) | Self::Folder(_, store) => {
+            Self::Bucket(store, _) | Self::Folder(_, store) => {
                 let put = store.put(&ObjectPath::from(name), PutPayload::from(bytes)).await;
                 put.map(drop).map_err(Error::io("write", name))
             }
@@ -165,11 +184,14 @@ impl BackupStore {
     pub(crate) async fn read(&self, name: &str) -> Result<Option<Bytes>, Error> {
         self.check()?;
         let store = match self {
-            Self::Bucket(store) | Self::Folder(_, store) => store,
+            Self::Bucket(store, _) | Self::Folder(_, store) => store,
             Self::Tar(file) => return file.read(name).await,
         };
         let found = match store.get(&ObjectPath::from(name)).await {
-            Ok(found) => found.bytes().await,
+            Ok(found) => {
+                self.saw(found.meta.version.as_deref());
+                found.bytes().await
+            }
             Err(error) => Err(error),
         };
         match found {
@@ -187,7 +209,7 @@ impl BackupStore {
     ) -> Result<Vec<ListedObject>, Error> {
         self.check()?;
         let store = match self {
-            Self::Bucket(store) | Self::Folder(_, store) => store,
+            Self::Bucket(store, _) | Self::Folder(_, store) => store,
             Self::Tar(file) => return Ok(file.list(folder, after)),
         };
         let prefix = ObjectPath::from(folder);
@@ -210,7 +232,7 @@ impl BackupStore {
     pub(crate) async fn folders(&self) -> Result<Vec<String>, Error> {
         self.check()?;
         match self {
-            Self::Bucket(store) | Self::Folder(_, store) => {
+            Self::Bucket(store, _) | Self::Folder(_, store) => {
                 let found = store.list_with_delimiter(None).await;
                 let found = found.map_err(Error::io("list", "the backup"))?;
                 Ok(found.common_prefixes.iter().map(ToString::to_string).collect())
@@ -258,16 +280,18 @@ fn bucket_of(at: &Destination, bucket: &str) -> Result<Arc<dyn ObjectStore>, Str
     };
     let timeout = AmazonS3ConfigKey::Client(ClientConfigKey::Timeout);
     builder = builder.with_config(timeout, ANSWER_WITHIN);
-    for line in at.credentials.iter().flat_map(|text| text.lines()).map(str::trim) {
-        if line.is_empty() || line.starts_with(['#', '[']) {
-            continue;
+    // A bucket with Object Lock refuses writes without a checksum. Some older stores refuse one.
+    let mut checksum = builder.get_config_value(&AmazonS3ConfigKey::Checksum);
+    for (key, value) in credentials::settings(at.credentials.as_deref().unwrap_or_default())? {
+        if key == AmazonS3ConfigKey::Checksum {
+            checksum = Some(value.to_owned());
+        } else {
+            builder = builder.with_config(key, value);
         }
-        let named = line.split_once('=').and_then(|(name, value)| {
-            Some((name.trim().parse::<AmazonS3ConfigKey>().ok()?, value.trim()))
-        });
-        // The error must not contain the line, which may be a secret.
-        let (key, value) = named.ok_or("its credentials have a line that is not `name = value`")?;
-        builder = builder.with_config(key, value);
+    }
+    let checksum = checksum.as_deref().unwrap_or("sha256");
+    if checksum != "none" {
+        builder = builder.with_config(AmazonS3ConfigKey::Checksum, checksum);
     }
     if builder.get_config_value(&AmazonS3ConfigKey::Region).is_none() || at.region.is_some() {
         builder = builder.with_region(at.region.as_deref().unwrap_or(REGION));

@@ -56,11 +56,13 @@ impl Archive {
     /// The backup location does not answer. Missing and damaged objects are part of the result.
     pub async fn verify(&self, depth: Depth) -> Result<VerifyReport, Error> {
         let mut found = VerifyReport::default();
-        let stored = self.stored_parts().await?;
         let mut read = BTreeSet::new();
         for of in self.incarnations().await? {
             let mut bases = Vec::new();
-            for index in self.bases(of).await? {
+            // Listed before their chunks, since a node may be adding a base.
+            let indexes = self.bases(of).await?;
+            let stored = self.stored_parts().await?;
+            for index in indexes {
                 found.bases += 1;
                 let base = match self.base(of, index).await {
                     Err(error) if error.may_pass() => return Err(error),
@@ -88,6 +90,8 @@ impl Archive {
                 }
             }
             self.verify_log(of, &bases, &mut found).await?;
+            let vanished = self.vanished(of, 0).await?;
+            found.problems.extend(vanished.iter().map(|it| format!("{} is missing", it.object)));
         }
         Ok(found)
     }
@@ -224,7 +228,10 @@ mod tests {
         let log = dir.path().join("backup/0/log");
         fs::remove_file(log.join(format!("{:020}", 5))).unwrap();
         let found = archive.verify(Depth::Files).await.unwrap();
-        assert_eq!(found.problems, ["the log from entry 5 to 11 is missing"]);
+        assert_eq!(
+            found.problems,
+            ["the log from entry 5 to 11 is missing", "0/log/00000000000000000005 is missing"]
+        );
         assert_eq!(spans(&found), [(2, 4)]);
     }
 
@@ -306,6 +313,6 @@ mod tests {
             assert_eq!(found.problems, [] as [&str; 0], "after {writes} objects and a new leader");
             assert_eq!(found.spans.last().unwrap().last_index, next + 3);
         }
-        assert_eq!(crashes, 9, "four segments, two bases, three parts");
+        assert_eq!(crashes, 15, "four segments, two bases, their receipts, three parts");
     }
 }
