@@ -459,6 +459,45 @@ tests:
       - eval_time: 87300s
         alertname: FdBackupGap
         exp_alerts: []
+  - name: FdBackupLost
+    interval: 60s
+    input_series:
+      - series: 'fd_backup_losses_total{city="a",instance="n1"}'
+        values: '0x5 1x1460'
+    alert_rule_test:
+      - eval_time: 600s
+        alertname: FdBackupLost
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a has lost objects of its backup'
+              description: >-
+                Nodes write new ones. Find out what deletes them, and run `fdctl backup verify
+                --full`.
+      - eval_time: 87300s
+        alertname: FdBackupLost
+        exp_alerts: []
+  - name: FdPeopleWithoutKey
+    interval: 60s
+    input_series:
+      - series: 'fd_people_without_key{city="a",instance="n1"}'
+        values: '3x10 0x10'
+    alert_rule_test:
+      - eval_time: 480s
+        alertname: FdPeopleWithoutKey
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'page'
+            exp_annotations:
+              summary: 'a has 3 people without their key'
+              description: >-
+                They cannot order. `fdctl doctor` says what to do.
+      - eval_time: 900s
+        alertname: FdPeopleWithoutKey
+        exp_alerts: []
   - name: FdKeysBackupOld
     interval: 60s
     input_series:

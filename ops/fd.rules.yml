@@ -224,6 +224,24 @@ groups:
           description: >-
             The backup could not be written for too long. `fdctl backup verify` shows the
             moments that can be restored.
+      - alert: FdBackupLost
+        expr: 'sum by (city) (increase(fd_backup_losses_total[1d])) > 0'
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.city }} has lost objects of its backup'
+          description: >-
+            Nodes write new ones. Find out what deletes them, and run `fdctl backup verify
+            --full`.
+      - alert: FdPeopleWithoutKey
+        expr: 'max by (city) (fd_people_without_key) > 0'
+        for: 5m
+        labels:
+          severity: page
+        annotations:
+          summary: '{{ $labels.city }} has {{ $value }} people without their key'
+          description: >-
+            They cannot order. `fdctl doctor` says what to do.
       - alert: FdKeysBackupOld
         expr: >-
           count by (city) (fd_backup_shipped_time_seconds) unless max by (city)

@@ -32,4 +32,28 @@ pub struct BackupStatus {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "the log cannot be uploaded: the bucket does not answer")]
     pub problem: Option<String>,
+    /// Findings that do not stop the backup, in words: objects that have vanished from it in the
+    /// last day, and buckets that keep deleted objects.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
+}
+
+/// Request body of `POST /v1/admin/cluster/lost-keys`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct LostKeysRequest {
+    /// Cause of the loss. It is recorded in the audit chain.
+    #[schema(example = "restored without the keys on 2026-03-02")]
+    pub reason: String,
+}
+
+/// Answer to `POST /v1/admin/cluster/lost-keys`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ReplacedKeys {
+    /// Number of people who got a new key.
+    pub replaced: usize,
+    /// Number of people who were erased again, because an erasure had destroyed their key.
+    pub erased: usize,
+    /// Number of people whose key the answering node still lacks.
+    pub left: usize,
 }

@@ -8,6 +8,7 @@ use crate::exit::Exit;
 use crate::output::{Columns, amount, facts, or_dash};
 use crate::word::word;
 use api::admin::{ClearDebtRequest, CustomerDebt};
+use api::backups::{LostKeysRequest, ReplacedKeys};
 use api::bans::{BanRequest, UnbanRequest};
 use api::people::{Archive, ErasureReceipt, PersonRequest};
 use api::wire::{Confirmation, Time};
@@ -42,6 +43,18 @@ pub(crate) enum Command {
         #[arg(long)]
         reason: String,
         /// Confirm the erasure, which cannot be undone
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Give new encryption keys to people whose key is lost, so that they can order again
+    ///
+    /// `fdctl doctor` counts them. They are logged out, and their names, saved addresses and saved
+    /// cards are removed. All nodes must run: a key that a node or the backup has is not replaced.
+    ReplaceLostKeys {
+        /// Cause of the loss, recorded in the audit chain
+        #[arg(long)]
+        reason: String,
+        /// Confirm that no copy of the keys is left; this cannot be undone
         #[arg(long)]
         yes: bool,
     },
@@ -121,6 +134,36 @@ async fn find(city: &CityClient, text: &str) -> anyhow::Result<Vec<AccountRow>> 
     }
 }
 
+/// Replaces lost keys until none is left, or a request changes nothing.
+async fn replace_lost_keys(
+    city: &CityClient,
+    reason: String,
+    global: &GlobalOptions,
+) -> anyhow::Result<()> {
+    let (body, mut all) = (LostKeysRequest { reason }, ReplacedKeys::default());
+    loop {
+        let ReplacedKeys { replaced, erased, left } =
+            city.post_for("/v1/admin/cluster/lost-keys", &body).await?;
+        all = ReplacedKeys { replaced: all.replaced + replaced, erased: all.erased + erased, left };
+        if left == 0 || replaced + erased == 0 {
+            break;
+        }
+        eprintln!("{left} people are left");
+    }
+    global.output().value(&all, || {
+        facts(vec![
+            ("new keys", all.replaced.to_string()),
+            ("erased again", all.erased.to_string()),
+        ])
+    })?;
+    anyhow::ensure!(
+        all.left == 0,
+        "the node still lacks {} keys, but other nodes have some of them: try again in a minute",
+        all.left
+    );
+    Ok(())
+}
+
 /// Runs a command of `fdctl account`.
 ///
 /// # Errors
@@ -166,6 +209,13 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
                 "the encryption key is destroyed on nodes {destroyed_at:?}; the other nodes follow"
             );
             global.output().document(&proof)?;
+        }
+        Command::ReplaceLostKeys { reason, yes } => {
+            anyhow::ensure!(
+                yes,
+                "no key was replaced: this cannot be undone. Add --yes to confirm"
+            );
+            replace_lost_keys(&city, reason, global).await?;
         }
         Command::Unban { id, reason } => {
             let about = UnbanRequest::about(BanSubject::Account(id));

@@ -44,9 +44,12 @@ pub(crate) enum Command {
     Verify {
         #[command(flatten)]
         of: Offline,
-        /// Read the content of every backed-up file too, and not only the city's log of changes
+        /// Also read every file, and check in a temporary folder that each person has their key
         #[arg(long)]
         full: bool,
+        /// Folder for --full, which must not exist; it needs as much space as a node's data
+        #[arg(long, value_name = "DIR", requires = "full")]
+        scratch: Option<PathBuf>,
     },
     /// Test a restore in a temporary folder, and compare the result with the city's state
     Drill {
@@ -69,6 +72,9 @@ pub(crate) enum Command {
         /// Restore the city as it was after this log entry
         #[arg(long, value_name = "ENTRY")]
         index: Option<u64>,
+        /// Restore even if backup.vault lacks keys of people, whose names and addresses are lost
+        #[arg(long)]
+        without_keys: bool,
     },
     /// Delete what is older than backup.keep_days
     Prune(Offline),
@@ -92,8 +98,8 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         Command::Status => status(global).await,
         Command::Create { to, config } => create(global, to.zip(config)).await,
         Command::List(of) => fdnode("backup", &["list".into()], &of, global).await,
-        Command::Verify { of, full } => {
-            let mut words: Vec<OsString> = vec!["verify".into()];
+        Command::Verify { of, full, scratch } => {
+            let mut words = [vec!["verify".into()], option("--scratch", scratch)].concat();
             if full {
                 words.push("--full".into());
             }
@@ -103,9 +109,10 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let scratch = option("--scratch", scratch);
             fdnode("backup", &[vec!["drill".into()], scratch].concat(), &of, global).await
         }
-        Command::Restore { of, to, at, index } => {
+        Command::Restore { of, to, at, index, without_keys } => {
             let index = index.map(|index| index.to_string());
-            let words = [option("--to", to), option("--at", at), option("--index", index)];
+            let keys = Vec::from_iter(without_keys.then(|| "--without-keys".into()));
+            let words = [option("--to", to), option("--at", at), option("--index", index), keys];
             fdnode("restore", &words.concat(), &of, global).await
         }
         Command::Prune(of) => fdnode("backup", &["prune".into()], &of, global).await,
@@ -127,13 +134,15 @@ fn shown(status: &BackupStatus) -> String {
         Some(at) => format!("up to {}, entry {}", local(at), or_dash(status.shipped)),
         None => "uploaded by the leader; `fdctl doctor` checks all nodes".to_owned(),
     };
-    facts(vec![
+    let mut rows = vec![
         ("node", status.node_id.to_string()),
         ("log", log),
         ("state", format!("of {}, entry {}", time(status.base_at), or_dash(status.base))),
         ("people's keys", format!("of {}", time(status.keys_at))),
         ("problem", or_dash(status.problem.as_ref())),
-    ])
+    ];
+    rows.extend(status.warnings.iter().map(|warning| ("warning", warning.clone())));
+    facts(rows)
 }
 
 const NO_PLACE: &str = "There is no backup: set a place in `backup.to` in the configuration of \
@@ -171,6 +180,7 @@ async fn create(global: &GlobalOptions, copy: Option<(String, PathBuf)>) -> anyh
         bail!("node {id} could not back up the state: {problem}");
     }
     eprintln!("the backup has the whole state at entry {}", or_dash(seen.base));
+    seen.warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
     match copy {
         Some((to, config)) => {
             let of = Offline { config, from: None };

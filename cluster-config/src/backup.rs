@@ -24,6 +24,9 @@ pub struct Backup {
     pub base_every_entries: u64,
     /// Days for which the city can be restored to any moment.
     pub keep_days: u32,
+    /// Whether the buckets have a rule that deletes old versions of objects.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub old_versions_expire: bool,
     /// Destination for backups of the encryption keys that protect each person's data.
     #[serde(skip_serializing_if = "BackupLocation::is_nowhere")]
     pub vault: BackupLocation,
@@ -111,6 +114,7 @@ impl Backup {
             s.checked("base_every_entries", |entries| *entries >= 1, "must be at least 1");
         let keep_days =
             s.checked("keep_days", |days| (1..=3_650).contains(days), "must be 1 to 3650 days");
+        let old_versions_expire = s.optional("old_versions_expire").unwrap_or(false);
         let vault = s.section("vault", |s| Some(BackupLocation::read(s)));
         if vault.as_ref().is_some_and(|vault| vault.to.is_some()) {
             if place.to.is_none() {
@@ -126,6 +130,7 @@ impl Backup {
             base_every_h: base_every_h?,
             base_every_entries: base_every_entries?,
             keep_days: keep_days?,
+            old_versions_expire,
             vault: vault?,
         })
     }

@@ -288,6 +288,7 @@ impl Command {
             Self::Moderation(c) => c.reason(),
             Self::Fraud(c) => c.reason(),
             Self::Access(c) => c.reason(),
+            Self::Restore(c) => c.reason(),
             any_of! {
                 FoundCity SignUp OpenSession RotateSession CloseSession Attempt PutRestaurant
                 ApproveRestaurant PutMenu EditMenu SignUpCourier ApproveCourier SetCourierOnline
@@ -297,7 +298,7 @@ impl Command {
                 SetTerms TrimFeed SetAvailability Hours SetCapacity SetStock PutCoupon PutImage
                 Webhook Notice SeenOrder HandOverOrder NoShowOrder ProposeSubstitution
                 AnswerSubstitution MakeClaim AnswerClaim ReplyRating LogContact AttachProof
-                FireDeadline RaiseLevel Operate Restore Dispatch Tracking
+                FireDeadline RaiseLevel Operate Dispatch Tracking
             } => None,
         }
     }

@@ -21,6 +21,7 @@
 
 use crate::access::AccessCommand;
 use crate::account::{AttemptCommand, OwnCommand};
+use crate::city::RestoreCommand;
 use crate::command::Command;
 use crate::deadline::{Deadline, Due};
 use crate::fraud::FraudCommand;
@@ -60,8 +61,8 @@ since! {
             SetAvailability SetCapacity SetStock PutImage SeenOrder HandOverOrder
             NoShowOrder AnswerSubstitution RefundOrder MakeClaim AnswerClaim
             SettleClaim ReplyRating LogContact AttachProof DirectDelivery;
-        TWO: Operate Restore Dispatch Tracking;
-        [Own Attempt Access Hours Webhook Notice Moderation Fraud FireDeadline RaiseLevel
+        TWO: Operate Dispatch Tracking;
+        [Own Attempt Access Hours Webhook Notice Moderation Fraud FireDeadline RaiseLevel Restore
             OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder
             PutMenu EditMenu ProposeSubstitution]
     }
@@ -70,6 +71,7 @@ since! {
     AccessCommand { ONE: Staff; TWO: Find; [Key Role] }
     KeyCommand { ONE: Revoke; [Make] }
     RoleCommand { ONE: Grant Take; }
+    RestoreCommand { TWO: Begin EraseAgain Open; THREE: ReplaceLostKey RecoverContact; }
     HoursCommand { ONE: Set PutDated DropDated; }
     WebhookCommand { ONE: Put Change Rotate Drop Replay Record; TWO: End; }
     NoticeCommand { ONE: Prefer PutDevice DropDevice Phone Record Retry; }

@@ -110,7 +110,13 @@ names! {
         ReadTrail "read_trail";
         Quarantine "set_quarantine";
     }
-    RestoreCommand { Begin "restore_city"; EraseAgain "erase_again"; Open "open_city"; }
+    RestoreCommand {
+        Begin "restore_city";
+        EraseAgain "erase_again";
+        Open "open_city";
+        ReplaceLostKey "replace_lost_key";
+        RecoverContact "recover_contact";
+    }
 }
 
 impl ChangeBelongings {

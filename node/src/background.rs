@@ -95,6 +95,7 @@ pub(crate) fn back_up(
         people: parts.vault.people().clone(),
         metrics: parts.metrics.clone(),
         state: parts.backup.clone(),
+        reached: parts.reached.clone(),
         long_reads: parts.long_reads.clone(),
     };
     Backup::new(config, city_key, of)

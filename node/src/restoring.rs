@@ -72,6 +72,9 @@ pub struct Restore {
     /// Restore the city as it was after this log entry.
     #[arg(long, value_name = "ENTRY")]
     index: Option<u64>,
+    /// Restore even if `backup.vault` lacks keys of people, whose names and addresses are lost.
+    #[arg(long, conflicts_with_all = ["from_node", "from_snapshot"])]
+    without_keys: bool,
 }
 
 impl Restore {
@@ -124,7 +127,8 @@ impl Restore {
         write!(
             io::stdout().lock(),
             "{} has the city as it was at {at}, after entry {index}. It is closed.\nPeople who \
-             were erased since then must be erased again.\n{NEXT_STEPS}",
+             were erased since then must be erased again, unless `vault` shows that their key was \
+             destroyed.\n{NEXT_STEPS}",
             dir.display()
         )
         .context("writing to stdout")
@@ -133,7 +137,13 @@ impl Restore {
     async fn run_from_backup(&self) -> anyhow::Result<()> {
         let config = self.config()?;
         let Self { from, to, at, index, .. } = self;
-        let wish = FromBackup { from: from.clone(), to: to.clone(), at: *at, index: *index };
+        let wish = FromBackup {
+            from: from.clone(),
+            to: to.clone(),
+            at: *at,
+            index: *index,
+            without_keys: self.without_keys,
+        };
         let restored = Box::pin(wish.run(&config)).await?;
         write!(io::stdout().lock(), "{}", in_words(&restored)).context("writing to stdout")
     }
@@ -141,7 +151,7 @@ impl Restore {
 
 /// Describes the result and the next steps.
 fn in_words(restored: &RestoreReport) -> String {
-    let RestoreReport { dir, index, at, hash, incarnation, erased, not_erased, keys } = restored;
+    let RestoreReport { dir, index, at, hash, incarnation, erased, not_erased, notes } = restored;
     let mut text = format!(
         "{} has the city as it was at {at}, after entry {index}. It is closed, and begins \
          incarnation {incarnation}.\n",
@@ -159,9 +169,6 @@ fn in_words(restored: &RestoreReport) -> String {
              else that role, then erase this account again.\n"
         );
     }
-    if !keys {
-        text += "The backup has no keys of people (backup.vault). Names and addresses can only be \
-                 read if a node still has its `vault` folder.\n";
-    }
+    text.extend(notes.iter().map(|note| format!("{note}\n")));
     text + NEXT_STEPS
 }

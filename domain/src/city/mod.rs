@@ -1,6 +1,7 @@
 //! The city: its record, and the rules that operators can change.
 
 pub(crate) mod founding;
+pub(crate) mod lost_key;
 pub(crate) mod operate;
 pub(crate) mod restore;
 pub(crate) mod search_weights;
@@ -9,6 +10,7 @@ pub(crate) mod terms;
 pub(crate) mod trim_feed;
 
 pub use founding::FoundCity;
+pub use lost_key::{RecoverContact, ReplaceLostKey};
 pub use operate::Operate;
 pub use restore::{LastRestore, RestoreCommand};
 pub use search_weights::SearchWeights;

@@ -1,6 +1,7 @@
 //! Restoring a city from a backup. The restored city is closed until an operator opens it: its
 //! orders, messages and payments are old, and the people in them are real.
 
+use super::lost_key::{RecoverContact, ReplaceLostKey, recover_contact, replace_lost_key};
 use crate::account::erase::erase;
 use crate::account::{AttemptCommand, OperatorRole};
 use crate::authority::{require_operator, require_system};
@@ -45,6 +46,8 @@ pub enum RestoreCommand {
     },
     /// Opens the city. Requires the full operator role.
     Open,
+    ReplaceLostKey(ReplaceLostKey),
+    RecoverContact(RecoverContact),
 }
 
 impl RestoreCommand {
@@ -52,7 +55,19 @@ impl RestoreCommand {
     pub fn subject(&self) -> Option<String> {
         match self {
             Self::EraseAgain { account_id } => Some(account_id.to_string()),
+            Self::ReplaceLostKey(c) => Some(c.account_id.to_string()),
+            Self::RecoverContact(c) => Some(c.account_id.to_string()),
             Self::Begin { .. } | Self::Open => None,
+        }
+    }
+
+    /// Reason given by an operator, for the audit chain.
+    pub fn reason(&self) -> Option<&str> {
+        match self {
+            Self::ReplaceLostKey(c) => Some(&c.reason),
+            Self::Begin { .. } | Self::EraseAgain { .. } | Self::Open | Self::RecoverContact(_) => {
+                None
+            }
         }
     }
 }
@@ -67,6 +82,8 @@ pub(crate) fn apply_restore(
         RestoreCommand::Begin { kept } => begin(city, stamp, actor, *kept),
         RestoreCommand::EraseAgain { account_id } => erase_again(city, stamp, actor, *account_id),
         RestoreCommand::Open => open(city, stamp, actor),
+        RestoreCommand::ReplaceLostKey(wish) => replace_lost_key(city, stamp, actor, wish),
+        RestoreCommand::RecoverContact(wish) => recover_contact(city, stamp, actor, wish),
     }
 }
 

@@ -281,17 +281,14 @@ impl Follower {
                 }
                 Ok(())
             }
-            Event::AccountSignedUp { account_id } => {
+            // An account that gets a new key loses its name.
+            Event::AccountSignedUp { account_id } | Event::AccountRenamed { account_id } => {
                 self.names.changed(*account_id);
                 self.person(*account_id, People::welcome)
             }
             Event::AccountErased { account_id } => {
                 self.names.changed(*account_id);
                 self.person(*account_id, People::part_with)
-            }
-            Event::AccountRenamed { account_id } => {
-                self.names.changed(*account_id);
-                Ok(())
             }
             Event::CourierWentOffline { courier_id } => {
                 self.couriers.forget(*courier_id);

@@ -1,9 +1,24 @@
 //! State of the backup as this node knows it, for metrics and operators.
 
 use parking_lot::Mutex;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 use tokio::sync::Notify;
+
+/// Time for which operators are warned after objects have vanished from the backup.
+const LOSS_SHOWN: Duration = Duration::from_secs(24 * 3_600);
+const LOSS: &str = "objects have vanished from the backup in the last day, and nodes have written \
+    new ones. Find out what deletes them; `fdctl backup verify --full` shows what can be restored";
+
+/// Warns that the bucket in a setting, such as `backup.vault`, keeps deleted objects.
+pub fn versions_warning(setting: &str) -> String {
+    format!(
+        "the bucket of {setting} keeps old versions of deleted objects, so data of erased people \
+         stays. Give it a rule that expires noncurrent versions, then set \
+         backup.old_versions_expire = true"
+    )
+}
 
 /// State of the backup. Cheap to clone.
 #[derive(Clone, Debug, Default)]
@@ -52,6 +67,12 @@ pub struct BackupProgress {
     answered: u64,
     /// Current error message of each part of the backup that is failing.
     pub problems: BTreeMap<BackupPart, String>,
+    /// Time at which this node last found that an object has vanished.
+    pub lost_at: Option<Instant>,
+    /// Settings whose bucket keeps deleted objects.
+    pub versioned: BTreeSet<&'static str>,
+    /// Whether this node has searched the backup for the keys of people that it lacks.
+    pub keys_searched: bool,
 }
 
 impl BackupState {
@@ -75,7 +96,8 @@ impl BackupState {
         let warning = |part: &BackupPart| {
             format!("{}: `fdctl backup status` at this node names the cause", part.failure())
         };
-        self.known.lock().problems.keys().map(warning).collect()
+        let known = self.known.lock();
+        known.problems.keys().map(warning).chain(known.warnings()).collect()
     }
 
     /// Asks this node to make a full backup now.
@@ -111,6 +133,12 @@ impl BackupState {
 }
 
 impl BackupProgress {
+    /// Describes the findings that do not stop the backup.
+    pub fn warnings(&self) -> Vec<String> {
+        let lost = self.lost_at.filter(|at| at.elapsed() < LOSS_SHOWN).map(|_| LOSS.to_owned());
+        lost.into_iter().chain(self.versioned.iter().copied().map(versions_warning)).collect()
+    }
+
     /// Number of full backups requested so far. `None` if all requests are finished.
     pub fn asked(&self) -> Option<u64> {
         self.is_making().then_some(self.asked)

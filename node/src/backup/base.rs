@@ -2,7 +2,7 @@
 //! it. The files are those of a snapshot, which the node makes anyway.
 
 use super::replay::BESIDE_NODE;
-use super::{Backup, BackupPart, ticks};
+use super::{Backup, BackupPart, TO, keys, ticks};
 use anyhow::{Context, bail, ensure};
 use archive::{Archive, BaseBackup};
 use node_process::clock;
@@ -12,8 +12,6 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// Interval at which a node checks whether the next full backup is due.
-const LOOK: Duration = Duration::from_secs(60);
 /// Delay between the turns of two nodes to make a due full backup. A node makes it only if the
 /// nodes before it have not.
 const PATIENCE: Duration = Duration::from_secs(5 * 60);
@@ -37,13 +35,18 @@ pub(super) async fn run(backup: &Backup) {
             _ = ticks.tick() => {}
         }
         let asked = backup.of.state.known().asked();
-        let is_early = looked.is_some_and(|looked| looked.elapsed() < LOOK);
+        let is_early = looked.is_some_and(|looked| looked.elapsed() < backup.check_every());
         if is_early && (has_failed || !lacks_base(backup)) && asked.is_none() {
             continue;
         }
         looked = Some(Instant::now());
         let made = async {
+            backup.check_place(&archive, TO).await?;
             let newest = newest(backup, &archive).await?;
+            if let Some(base) = newest.as_ref().filter(|_| asked.is_none()) {
+                backup.mark_open(&archive, &mut false).await?;
+                check_log(backup, &archive, base).await?;
+            }
             lacks_since = lacks_base(backup).then(|| lacks_since.unwrap_or_else(|| clock::now().0));
             if asked.is_some() || is_due(backup, newest.as_ref(), lacks_since) {
                 make(backup, &archive).await?;
@@ -58,17 +61,40 @@ pub(super) async fn run(backup: &Backup) {
             Err(error) => backup.failed(BackupPart::Base, error.as_ref()),
         }
         if let Some(asked) = asked {
+            keys::upload_all(backup).await;
             backup.of.state.answer(asked);
         }
     }
 }
 
+/// Returns the newest full backup. `None` if there is none, or if it has lost something.
 async fn newest(backup: &Backup, archive: &Archive) -> anyhow::Result<Option<BaseBackup>> {
-    let incarnation = backup.of.city.incarnation();
-    let Some(index) = archive.bases(incarnation).await?.pop() else { return Ok(None) };
-    let base = archive.base(incarnation, index).await?;
-    backup.of.state.note(|known| known.base = Some((index, base.made_ms)));
-    Ok(Some(base))
+    let known = backup.of.state.known();
+    let seen = known.base.map(|(index, _)| index);
+    let base = match archive.newest_base(backup.of.city.incarnation(), seen).await {
+        Err(error) if error.is_loss() => {
+            // Reported once, although it is found until some node has made the next one.
+            if seen.is_some() || known.lost_at.is_none() {
+                backup.lost(TO, &error);
+            }
+            None
+        }
+        found => found?,
+    };
+    backup.of.state.note(|known| known.base = base.as_ref().map(|it| (it.index, it.made_ms)));
+    Ok(base)
+}
+
+/// Requests a full backup if the log after the newest one has lost a segment. Only the leader
+/// checks it.
+async fn check_log(backup: &Backup, archive: &Archive, base: &BaseBackup) -> anyhow::Result<()> {
+    let city = &backup.of.city;
+    let leads = city.leadership().borrow().leads;
+    if leads && let Some(lost) = archive.vanished(city.incarnation(), base.index + 1).await?.pop() {
+        backup.lost(TO, &archive::Error::Missing { what: lost.object });
+        backup.of.state.want_base();
+    }
+    Ok(())
 }
 
 /// Returns true if this node knows no full backup, or only one that too many entries follow.

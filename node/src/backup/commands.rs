@@ -1,15 +1,20 @@
 //! Implements `fdnode backup`, which reads a backup without a running node. `fdctl backup` runs it.
 
-use super::{drill, places};
-use anyhow::{Context, bail};
+use super::key_census::open_vault;
+use super::replay::in_scratch;
+use super::verify::Verification;
+use super::{TO, VAULT, drill, places};
+use anyhow::Context;
 use api::version::VERSION;
 use api::wire::Time;
-use archive::{Archive, CopyReport, Depth, Destination, Keys, PruneReport, RestorableRange};
+use archive::{Archive, CopyReport, Destination, Keys, PruneReport};
 use clap::{Args, Subcommand};
 use cluster_config::Config;
 use domain::time::Timestamp;
-use node_process::secrets;
+use node_process::backup_state::versions_warning;
+use node_process::{clock, secrets};
 use serde::Serialize;
+use std::fs;
 use std::io::{self, Write};
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -37,9 +42,12 @@ enum BackupAction {
     List,
     /// Check that the backup is complete, and show the moments that can be restored
     Verify {
-        /// Read every file of the backup, not only its log entries
+        /// Also read every file, and check in a temporary folder that each person has their key
         #[arg(long)]
         full: bool,
+        /// Folder for --full, which must not exist. It needs as much space as the data of a node
+        #[arg(long, value_name = "DIR", requires = "full")]
+        scratch: Option<PathBuf>,
     },
     /// Test a restore in a temporary folder, and compare the result with the newest copy of the
     /// state
@@ -84,17 +92,27 @@ impl BackupCommand {
         owner.with_context(|| format!("{} has no backup that can be read", from.to))?;
         match self.what {
             BackupAction::List => list(&archive, self.json).await,
-            BackupAction::Verify { full } => verify(&archive, full, self.json).await,
+            BackupAction::Verify { full, scratch } => {
+                let scratch = full.then(|| scratch.unwrap_or_else(|| free_folder(&config)));
+                let checked = Box::pin(Verification::of(&archive, &config, scratch.as_deref()));
+                let found = match &scratch {
+                    Some(scratch) => in_scratch(scratch, checked).await?,
+                    None => checked.await?,
+                };
+                print(self.json, &found, &found.in_words())?;
+                found.verdict()
+            }
             BackupAction::Drill { scratch } => {
-                let beside = config.node.data_dir.with_extension("drill");
-                let drilled = drill::run(&archive, &scratch.unwrap_or(beside)).await?;
+                let scratch = scratch.unwrap_or(config.node.data_dir.with_extension("drill"));
+                let drilled = Box::pin(drill::run(&archive, &config, &scratch));
+                let drilled = in_scratch(&scratch, drilled).await?;
                 print(self.json, &drilled, &drilled.to_string())
             }
             BackupAction::Copy { to } => {
                 let to = places::named(&config, Some(&to))?;
                 copy(&archive, &to, keys, self.json).await
             }
-            BackupAction::Prune => prune(&archive, &config, keys, self.json).await,
+            BackupAction::Prune => prune(&archive, &config, self.json).await,
         }
     }
 }
@@ -118,26 +136,13 @@ async fn list(archive: &Archive, json: bool) -> anyhow::Result<()> {
     print(json, &all, text.trim_end())
 }
 
-async fn verify(archive: &Archive, full: bool, json: bool) -> anyhow::Result<()> {
-    let depth = if full { Depth::Bytes } else { Depth::Files };
-    let found = archive.verify(depth).await?;
-    let span = |span: &RestorableRange| {
-        let (from, to) = (Timestamp(span.first_ms), Timestamp(span.last_ms));
-        let RestorableRange { first_index, last_index, .. } = span;
-        format!("Can be restored: {from} to {to}, entries {first_index} to {last_index}")
-    };
-    let mut text: Vec<String> = found.spans.iter().map(span).collect();
-    text.push(format!("Copies of the state: {}, log segments: {}", found.bases, found.segments));
-    text.extend(found.problems.iter().map(|problem| format!("Problem: {problem}")));
-    print(json, &found, &text.join("\n"))?;
-    match (found.problems.len(), found.spans.is_empty()) {
-        (0, false) => Ok(()),
-        (0, true) => bail!("the backup has no copy of the state yet, so nothing can be restored"),
-        (count, _) => bail!(
-            "the backup is incomplete: problems found: {count}. Delete damaged objects under \
-             files/, then run `fdctl backup create`, so that the city can be restored from now on"
-        ),
-    }
+/// Returns the path for a temporary folder: beside the data folder if this user may write there,
+/// and otherwise among the system's temporary files.
+fn free_folder(config: &Config) -> PathBuf {
+    let name = format!("fd-verify-{}-{}", std::process::id(), clock::now().0);
+    let beside = config.node.data_dir.with_file_name(&name);
+    let is_allowed = fs::create_dir(&beside).and_then(|()| fs::remove_dir(&beside)).is_ok();
+    if is_allowed { beside } else { std::env::temp_dir().join(name) }
 }
 
 async fn copy(
@@ -155,15 +160,20 @@ async fn copy(
     print(json, &copied, &text)
 }
 
-async fn prune(
-    archive: &Archive,
-    config: &Config,
-    keys: Arc<Keys>,
-    json: bool,
-) -> anyhow::Result<()> {
+async fn prune(archive: &Archive, config: &Config, json: bool) -> anyhow::Result<()> {
+    let warn = |place: &Archive, setting| {
+        if place.keeps_versions() && !config.backup.old_versions_expire {
+            eprintln!("Warning: {}", versions_warning(setting));
+        }
+    };
     let mut pruned = archive.prune(config.backup.keep_days).await?;
-    if let Some(at) = places::destination(&config.backup.vault)? {
-        pruned.keys = Archive::open(&at, keys, VERSION)?.prune_keys().await?.keys;
+    warn(archive, TO);
+    if let Some(vault) = open_vault(config)? {
+        pruned.keys = vault.prune_keys().await?.keys;
+        // Lists and deletions do not show versions, but a read does.
+        if vault.owner().await.is_ok() {
+            warn(&vault, VAULT);
+        }
     }
     let PruneReport { bases, segments, files, keys } = pruned;
     let text = format!(

@@ -1,13 +1,15 @@
 //! Tests a restore: replaying the log on one full backup must give the same state as the next full
 //! backup. It needs no running city, and deletes everything afterwards.
 
+use super::key_census::{KeyCensus, NO_VAULT, read_vault, usable};
 use super::replay;
-use anyhow::ensure;
+use anyhow::{bail, ensure};
 use archive::{Archive, Error};
+use cluster_config::Config;
+use node_people::vault::MergedKeys;
 use raft::ReplayLimit;
 use serde::Serialize;
 use std::fmt;
-use std::fs;
 use std::path::Path;
 use std::time::Instant;
 
@@ -25,11 +27,13 @@ pub(super) struct DrillReport {
     compared: bool,
     /// Duration in seconds.
     seconds: u64,
+    /// Number of people whose key is not in the backup. 0 if `backup.vault` is configured.
+    people_without_key: usize,
 }
 
 impl fmt::Display for DrillReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { from_index, to_index, state_hash, compared, seconds } = self;
+        let Self { from_index, to_index, state_hash, compared, seconds, people_without_key } = self;
         write!(
             f,
             "The city can be restored: entries {from_index} to {to_index} took {seconds} s. The \
@@ -41,31 +45,28 @@ impl fmt::Display for DrillReport {
                 f,
                 ".\nThe backup has only one copy of the state, so the log could not be checked."
             ),
+        }?;
+        if *people_without_key > 0 {
+            write!(f, "\nPeople without their key: {people_without_key}. {NO_VAULT}")?;
         }
+        Ok(())
     }
 }
 
-/// Restores into `scratch`, a folder that does not exist yet and is deleted afterwards.
+/// Restores into the new folder `scratch`.
 ///
 /// # Errors
-/// If the backup is damaged, or gives another state than it should.
-pub(super) async fn run(archive: &Archive, scratch: &Path) -> anyhow::Result<DrillReport> {
-    ensure!(!scratch.exists(), "{} exists already: delete it first", scratch.display());
-    let drilled = drill(archive, scratch).await;
-    // If this fails, the next test reports it.
-    let _ = fs::remove_dir_all(scratch);
-    drilled
-}
-
-async fn drill(archive: &Archive, scratch: &Path) -> anyhow::Result<DrillReport> {
+/// If the backup is damaged, gives another state than it should, or lacks keys of people.
+pub(super) async fn run(
+    archive: &Archive,
+    config: &Config,
+    scratch: &Path,
+) -> anyhow::Result<DrillReport> {
     let began = Instant::now();
     let missing = || Error::Missing { what: "copy of the state".to_owned() };
-    let mut found = None;
-    for of in archive.opened().await? {
-        let bases = archive.bases(of).await?;
-        found = (!bases.is_empty()).then_some((of, bases)).or(found);
-    }
-    let (of, bases) = found.ok_or_else(missing)?;
+    let opened = archive.opened().await?;
+    let of = *opened.last().ok_or_else(missing)?;
+    let bases = archive.bases(of).await?;
     let (first, next) = match *bases.as_slice() {
         [.., first, next] => (first, Some(next)),
         [only] => (only, None),
@@ -93,6 +94,20 @@ async fn drill(archive: &Archive, scratch: &Path) -> anyhow::Result<DrillReport>
              with `fdctl backup create`, and report this to the developers"
         );
     }
-    let seconds = began.elapsed().as_secs();
-    Ok(DrillReport { from_index: first, to_index, state_hash, compared: next.is_some(), seconds })
+    replay::go_on(archive, of, &replay, ReplayLimit::End).await?;
+    let mut keys = usable(config, MergedKeys::default())?;
+    read_vault(config, &opened, &mut keys).await?;
+    let census = KeyCensus::of(&replay, &keys)?;
+    if let Some(problem) = census.problem().filter(|_| config.backup.vault.to.is_some()) {
+        bail!("{problem}. `fdctl backup create` uploads all keys of a running city again");
+    }
+    let (seconds, people_without_key) = (began.elapsed().as_secs(), census.missing.len());
+    Ok(DrillReport {
+        from_index: first,
+        to_index,
+        state_hash,
+        compared: next.is_some(),
+        seconds,
+        people_without_key,
+    })
 }

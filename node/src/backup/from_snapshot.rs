@@ -1,16 +1,15 @@
 //! Restores a city from a snapshot of one of its nodes, when neither a backup nor a usable data
 //! folder is left.
 
+use super::key_census::KeyCensus;
 use super::replay;
-use super::restore::{commands, fill, members, put_keys};
+use super::restore::{commands, fill, keys_in, members, put_keys};
 use crate::settings;
 use anyhow::{Context, ensure};
 use cluster_config::Config;
 use domain::time::Timestamp;
-use node_people::vault::MergedKeys;
 use raft::RestoredCity;
 use std::fs;
-use std::io::ErrorKind;
 use std::path::Path;
 
 /// Folder for the files of the snapshot until they are opened.
@@ -46,21 +45,18 @@ async fn restore(config: &Config, from: &Path, dir: &Path) -> anyhow::Result<(u6
         city.name,
         config.city.name
     );
+    let key_file = settings::vault_file_in(config, dir);
+    let people = keys_in(&[&from.join(KEYS), &key_file])?;
+    let erased = KeyCensus::of(&replay, &people)?.destroyed;
     let founds = RestoredCity {
         city_id: config.city.slug.clone(),
         node_id: config.node.id,
         incarnation: raft::incarnation_after(0),
         newest_index: index,
         members,
-        commands: commands(&replay, index, &[])?,
+        commands: commands(&replay, index, &erased)?,
     };
     replay.found(founds).await?;
-    let (mut people, keys) = (MergedKeys::default(), from.join(KEYS));
-    match fs::read(&keys) {
-        Ok(bytes) => people.add(&bytes),
-        Err(error) if error.kind() == ErrorKind::NotFound => {}
-        Err(error) => return Err(error).with_context(|| keys.display().to_string()),
-    }
-    put_keys(&settings::vault_file_in(config, dir), people)?;
+    put_keys(&key_file, &people)?;
     Ok((index, at))
 }

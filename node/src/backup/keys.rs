@@ -1,15 +1,55 @@
 //! Uploads people's encrypted keys to a backup location of their own. Every node does that, so that
 //! a single node's copy is enough for a restore.
 
-use super::{Backup, BackupPart, ticks};
+use super::{Backup, BackupPart, VAULT, ticks};
 use anyhow::Context;
+use api::version::VERSION;
 use archive::{Archive, KeyCopyKind, KeyCopyOwner};
 use node_process::clock;
+use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::Instant;
+use tokio::sync::watch;
+use tokio::time::{Instant, timeout};
 
 /// Interval at which all keys are uploaded again, so that older copies can be deleted.
 const ALL_EVERY: Duration = Duration::from_secs(7 * 24 * 3_600);
+/// Longest time for which the upload of the log waits for that of new keys.
+const CHANGES_WITHIN: Duration = Duration::from_secs(3);
+/// Longest time for which a requested full backup waits for the upload of all keys.
+const ALL_WITHIN: Duration = Duration::from_secs(10 * 60);
+const READING: &str = "reading the keys of people";
+
+/// Uploads of keys that the other tasks of the backup wait for. They are numbered from 1.
+#[derive(Clone, Default)]
+pub(super) struct KeyUploads {
+    /// Numbers of the last request, and of the last request for all keys.
+    asked: watch::Sender<(u64, u64)>,
+    /// Number of the last request that was tried.
+    tried: watch::Sender<u64>,
+}
+
+/// Uploads the keys that have changed, and waits briefly for it.
+pub(super) async fn upload_changes(backup: &Backup) {
+    request(backup, false, CHANGES_WITHIN).await;
+}
+
+/// Uploads all keys, and waits for it.
+pub(super) async fn upload_all(backup: &Backup) {
+    request(backup, true, ALL_WITHIN).await;
+}
+
+async fn request(backup: &Backup, all: bool, within: Duration) {
+    let (KeyUploads { asked, tried }, mut number) = (&backup.key_uploads, 0);
+    asked.send_modify(|(last, last_of_all)| {
+        number = *last + 1;
+        (*last, *last_of_all) = (number, if all { number } else { *last_of_all });
+    });
+    let fails = backup.of.state.known().problems.contains_key(&BackupPart::Keys);
+    if backup.keys_to.is_some() && !fails {
+        // The task of the keys reports its own failures.
+        let _ = timeout(within, tried.subscribe().wait_for(|tried| *tried >= number)).await;
+    }
+}
 
 /// Keeps the backup of people's encryption keys up to date. Never returns, unless no location is
 /// configured for it.
@@ -22,86 +62,128 @@ pub(super) async fn run(backup: &Backup) {
         return;
     };
     let archive = backup.claimed(BackupPart::Keys, to).await;
-    let mut ticks = ticks(backup.every);
-    let (mut before, mut newest_all): (Option<u64>, Option<Instant>) = (None, None);
+    let city = &backup.of.city;
+    let of = KeyCopyOwner { incarnation: city.incarnation(), node: city.status().node_id };
+    // Changes from before the start of this node are not recorded, so it begins with all keys.
+    let (times, checked_at) = (Vec::new(), Instant::now());
+    let mut copies = OwnCopies { backup, archive, of, times, all_at: None, checked_at };
+    let (mut ticks, mut asked) = (ticks(backup.every), backup.key_uploads.asked.subscribe());
     loop {
-        ticks.tick().await;
-        // Changes from before the start of this node are not recorded, so it begins with all keys.
-        let all = newest_all.is_none_or(|at| at.elapsed() >= ALL_EVERY);
-        let written = async {
-            let city = &backup.of.city;
-            let of = KeyCopyOwner { incarnation: city.incarnation(), node: city.status().node_id };
-            let mut last = match before {
-                Some(before) => before,
-                None => archive.newest_keys_of(of).await?,
-            };
-            let written = match all {
-                true => write_all(backup, &archive, of, &mut last).await,
-                false => write_changes(backup, &archive, of, &mut last).await,
-            };
-            before = Some(last);
-            written
-        };
-        match written.await {
+        tokio::select! {
+            _ = ticks.tick() => {}
+            _ = asked.changed() => {}
+        }
+        let (last, last_of_all) = *asked.borrow_and_update();
+        if last_of_all > *backup.key_uploads.tried.borrow() {
+            copies.all_at = None;
+        }
+        match copies.update().await {
             Ok(()) => {
                 backup.works(BackupPart::Keys);
-                if all {
-                    newest_all = Some(Instant::now());
-                }
                 backup.of.state.note(|known| known.keys_ms = Some(clock::now().0));
             }
             Err(error) => backup.failed(BackupPart::Keys, error.as_ref()),
         }
+        backup.key_uploads.tried.send_replace(last);
     }
 }
 
-/// Uploads all keys in several parts. `last` is the time of the last copy.
-async fn write_all(
-    backup: &Backup,
-    archive: &Archive,
+/// The copies of keys that this node has written.
+struct OwnCopies<'a> {
+    backup: &'a Backup,
+    archive: Archive,
     of: KeyCopyOwner,
-    last: &mut u64,
-) -> anyhow::Result<()> {
-    backup.of.people.record_changes();
-    let (mut place, mut from) = (Some(0), None);
-    while let Some(begin) = place {
-        let people = backup.of.people.clone();
-        let read = tokio::task::spawn_blocking(move || people.slots_from(begin)).await;
-        let (slots, next) = read.context(READING)?.context(READING)?;
-        let part = match next {
-            Some(_) => KeyCopyKind::Partial,
-            None => KeyCopyKind::Last { from },
+    /// Times of the parts of the last full copy, and of all copies since.
+    times: Vec<u64>,
+    /// Time of the last full copy. `None` if one is needed.
+    all_at: Option<Instant>,
+    /// Time at which all of `times` were last found in the backup.
+    checked_at: Instant,
+}
+
+impl OwnCopies<'_> {
+    async fn update(&mut self) -> anyhow::Result<()> {
+        let was_emptied = self.backup.check_place(&self.archive, VAULT).await?;
+        if was_emptied || self.has_lost_copy().await? {
+            self.all_at = None;
+        }
+        match self.all_at.is_none_or(|at| at.elapsed() >= ALL_EVERY) {
+            true => self.write_all().await?,
+            false => self.write_changes().await?,
+        }
+        self.search_missing().await
+    }
+
+    async fn has_lost_copy(&mut self) -> anyhow::Result<bool> {
+        if self.all_at.is_none() || self.checked_at.elapsed() < self.backup.check_every() {
+            return Ok(false);
+        }
+        let lost = match self.archive.check_keys_of(self.of, &self.times).await {
+            Err(error) if !error.is_loss() => return Err(error.into()),
+            checked => checked.err(),
         };
-        *last = archive.put_keys(of, *last, &slots, part).await?;
-        from.get_or_insert(*last);
-        place = next;
+        self.checked_at = Instant::now();
+        Ok(lost.inspect(|error| self.backup.lost(VAULT, error)).is_some())
     }
-    Ok(())
-}
 
-/// Uploads the keys that were added or deleted since the last copy.
-async fn write_changes(
-    backup: &Backup,
-    archive: &Archive,
-    of: KeyCopyOwner,
-    last: &mut u64,
-) -> anyhow::Result<()> {
-    let people = backup.of.people.clone();
-    let read = tokio::task::spawn_blocking(move || people.changed_slots()).await;
-    let (slots, names) = read.context(READING)?.context(READING)?;
-    if names.is_empty() {
-        return Ok(());
+    /// Uploads all keys in several parts.
+    async fn write_all(&mut self) -> anyhow::Result<()> {
+        self.times.clear();
+        self.all_at = None;
+        self.backup.of.people.record_changes();
+        let mut place = Some(0);
+        while let Some(begin) = place {
+            let people = self.backup.of.people.clone();
+            let read = tokio::task::spawn_blocking(move || people.slots_from(begin)).await;
+            let (slots, next) = read.context(READING)?.context(READING)?;
+            let part = match next {
+                Some(_) => KeyCopyKind::Partial,
+                None => KeyCopyKind::Last { from: self.times.first().copied() },
+            };
+            self.write(&slots, part).await?;
+            place = next;
+        }
+        self.all_at = Some(Instant::now());
+        Ok(())
     }
-    match archive.put_keys(of, *last, &slots, KeyCopyKind::Partial).await {
-        Ok(at) => {
-            *last = at;
-            Ok(())
+
+    /// Uploads the keys that were added or deleted since the last copy.
+    async fn write_changes(&mut self) -> anyhow::Result<()> {
+        let people = self.backup.of.people.clone();
+        let read = tokio::task::spawn_blocking(move || people.changed_slots()).await;
+        let (slots, names) = read.context(READING)?.context(READING)?;
+        if names.is_empty() {
+            return Ok(());
         }
-        Err(error) => {
-            backup.of.people.slots_changed(names);
-            Err(error.into())
+        let written = self.write(&slots, KeyCopyKind::Partial).await;
+        written.inspect_err(|_| self.backup.of.people.slots_changed(names))
+    }
+
+    async fn write(&mut self, slots: &[u8], part: KeyCopyKind) -> anyhow::Result<()> {
+        let before = match self.times.last() {
+            Some(before) => *before,
+            None => self.archive.newest_keys_of(self.of).await?,
+        };
+        self.times.push(self.archive.put_keys(self.of, before, slots, part).await?);
+        Ok(())
+    }
+
+    /// Searches the backup, once, for keys that neither this node nor the others have.
+    async fn search_missing(&self) -> anyhow::Result<()> {
+        let Backup { of, to, keys, .. } = self.backup;
+        // While a node starts, it is still finding out which keys it lacks.
+        let lacks = *of.reached.borrow() > 0 && of.people.without_key() > 0;
+        if lacks && !of.state.known().keys_searched {
+            let mut opened = Archive::open(to, Arc::clone(keys), VERSION)?.opened().await?;
+            opened.push(self.of.incarnation);
+            let (people, mut copies) = (of.people.clone(), of.people.merged());
+            for problem in self.archive.all_keys(&opened, |copy| copies.add(copy)).await? {
+                tracing::warn!("{VAULT}: {problem}");
+            }
+            let found = tokio::task::spawn_blocking(move || people.recover(&copies)).await??;
+            tracing::info!(found, "{VAULT} was searched for missing keys of people");
         }
+        of.state.note(|known| known.keys_searched = lacks);
+        Ok(())
     }
 }
-
-const READING: &str = "reading the keys of people";

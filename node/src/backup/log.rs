@@ -1,7 +1,7 @@
 //! Uploads the Raft log to the backup every few seconds, on the leader. The other nodes check from
 //! time to time how far the upload is and keep all later entries, since each may lead next.
 
-use super::{Backup, BackupPart, ticks};
+use super::{Backup, BackupPart, TO, keys, ticks};
 use anyhow::{Context, ensure};
 use archive::{Archive, Segment};
 use node_process::clock;
@@ -94,7 +94,9 @@ async fn ship(
     is_marked: &mut bool,
 ) -> anyhow::Result<bool> {
     let (city, began) = (&backup.of.city, clock::now());
-    loop {
+    // Later entries wait for the next upload: a busy city always has some.
+    let last = city.applied();
+    while end.next <= last {
         let logged = city.logged(end.next, SEGMENT_BYTES).await;
         let Some(logged) = logged.context("reading the log of this node")? else { break };
         let CommittedEntries { first, times_ms, entries } = logged;
@@ -111,6 +113,8 @@ async fn ship(
         }
         // Before the entries, which would be ignored without the mark.
         backup.mark_open(archive, is_marked).await?;
+        // Before the entries too, so that the backup has no account without its key.
+        keys::upload_changes(backup).await;
         let previous = end.hash.clone().filter(|_| !is_gap);
         let segment = Segment { first, times_ms, previous, entries };
         let next = segment.end();
@@ -120,6 +124,7 @@ async fn ship(
         *end = LogEnd { next, hash: Some(hash) };
         city.keep_log_from(next);
     }
+    backup.check_versions(archive, TO);
     backup.of.state.note(|known| {
         known.shipped_ms = Some(began.0);
         known.shipped = end.next.checked_sub(1);

@@ -6,11 +6,14 @@ mod base;
 mod commands;
 mod drill;
 mod from_snapshot;
+mod key_census;
 mod keys;
+mod later;
 mod log;
 mod places;
 mod replay;
 mod restore;
+mod verify;
 
 pub use commands::BackupCommand;
 pub(crate) use from_snapshot::from_snapshot;
@@ -21,20 +24,27 @@ use api::version::VERSION;
 use archive::{Archive, Destination, Keys, Owner};
 use cluster_config::Config;
 use node_people::vault::People;
-use node_process::backup_state::BackupState;
+use node_process::backup_state::{BackupState, versions_warning};
 use node_process::metrics::Metrics;
 use node_process::threads::LongReads;
 use raft::CityHandle;
 use std::path::PathBuf;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use storage::Reader;
 use tokio::time::{Interval, MissedTickBehavior, interval};
 use tokio_util::sync::CancellationToken;
 
+/// Names of the two places in the configuration.
+const TO: &str = "backup.to";
+const VAULT: &str = "backup.vault";
 /// Timeout for checking that the backup holds no city, before a new city is created. The node then
 /// tries again.
 const LOOK_WITHIN: Duration = Duration::from_secs(10);
+/// Longest interval at which a node checks that the backup still has what was written.
+const CHECK_EVERY: Duration = Duration::from_secs(60);
+/// Number of upload intervals between two such checks, if that is sooner.
+const UPLOADS_PER_CHECK: u32 = 6;
 
 /// Settings, keys and locations that the backup tasks share.
 #[derive(Clone)]
@@ -47,6 +57,8 @@ pub(crate) struct Backup {
     every: Duration,
     base_every: Duration,
     base_every_entries: u64,
+    old_versions_expire: bool,
+    key_uploads: keys::KeyUploads,
     /// Data folder of this node, in which a snapshot's files are linked while a full backup is
     /// made.
     data_dir: PathBuf,
@@ -61,6 +73,8 @@ pub(crate) struct BackupContext {
     pub(crate) metrics: Metrics,
     pub(crate) state: BackupState,
     pub(crate) long_reads: LongReads,
+    /// Last log entry that derived data includes. 0 while the node starts.
+    pub(crate) reached: tokio::sync::watch::Receiver<u64>,
 }
 
 impl Backup {
@@ -89,6 +103,8 @@ impl Backup {
             every: Duration::from_secs(config.backup.every_s.into()),
             base_every: Duration::from_secs(u64::from(config.backup.base_every_h) * 3_600),
             base_every_entries: config.backup.base_every_entries,
+            old_versions_expire: config.backup.old_versions_expire,
+            key_uploads: keys::KeyUploads::default(),
             data_dir: config.node.data_dir.clone(),
         }))
     }
@@ -191,6 +207,36 @@ impl Backup {
             *is_marked = true;
         }
         Ok(())
+    }
+
+    fn check_every(&self) -> Duration {
+        CHECK_EVERY.min(self.every * UPLOADS_PER_CHECK)
+    }
+
+    /// Checks the place that the configuration names in `setting`, and claims it again if it was
+    /// emptied. Returns whether it was.
+    async fn check_place(&self, archive: &Archive, setting: &'static str) -> anyhow::Result<bool> {
+        let lost = archive.renew_claim(&self.owner).await?;
+        self.check_versions(archive, setting);
+        Ok(lost.inspect(|error| self.lost(setting, error)).is_some())
+    }
+
+    /// Warns if a bucket has turned out to keep deleted objects.
+    fn check_versions(&self, archive: &Archive, setting: &'static str) {
+        if archive.keeps_versions() && !self.old_versions_expire {
+            self.of.state.note(|known| {
+                if known.versioned.insert(setting) {
+                    tracing::warn!("{}", versions_warning(setting));
+                }
+            });
+        }
+    }
+
+    /// Records that an object has vanished from the place in `setting`, or is damaged.
+    fn lost(&self, setting: &str, error: &archive::Error) {
+        tracing::error!("{setting} has lost an object: {error}. A new copy is written");
+        self.of.metrics.backup_lost();
+        self.of.state.note(|known| known.lost_at = Some(Instant::now()));
     }
 
     /// Records that a part of the backup has failed. Writes a log message if the error is new.

@@ -1,6 +1,6 @@
 //! Restores a state from the backup: loads a full backup and replays the log entries after it.
 
-use anyhow::{Context, ensure};
+use anyhow::{Context, anyhow, bail, ensure};
 use archive::{Archive, BaseBackup};
 use data_encoding::HEXLOWER;
 use futures_util::StreamExt;
@@ -19,6 +19,7 @@ pub(super) const BESIDE_NODE: storage::Settings =
 /// Start of the error message for a backup whose log is damaged.
 const CHOOSE: &str = "the log in the backup is incomplete: `fdctl backup verify` shows the entries \
     up to which the city can be restored, choose one with --index";
+const EARLIER: &str = "If `fdctl backup verify` shows an earlier entry, choose it with --index";
 /// Folder that holds the downloaded files of a full backup until they are opened.
 const FETCHED: &str = "restore-files";
 
@@ -49,7 +50,11 @@ pub(super) async fn of_base(
     storage::private_folder(dir).with_context(|| dir.display().to_string())?;
     let files = dir.join(FETCHED);
     fs::create_dir(&files).with_context(|| files.display().to_string())?;
-    archive.fetch_base(base, &files).await?;
+    if let Err(error) = archive.fetch_base(base, &files).await {
+        // Another base may be tried next.
+        fs::remove_dir_all(&files).with_context(|| files.display().to_string())?;
+        return Err(error.into());
+    }
     let replay = begin(dir, &files, &ALONE).await?;
     fs::remove_dir_all(&files).with_context(|| files.display().to_string())?;
     ensure!(
@@ -59,6 +64,45 @@ pub(super) async fn of_base(
         replay.applied()
     );
     Ok(replay)
+}
+
+/// Opens the last full backup before a moment in the new folder `dir`, and returns it with its
+/// incarnation. If it is damaged, an older one of the same incarnation is used.
+///
+/// # Errors
+/// If none of the incarnations `opened` has an intact one, or the disk cannot be written.
+pub(super) async fn before(
+    archive: &Archive,
+    opened: &[u64],
+    until: ReplayLimit,
+    dir: &Path,
+) -> anyhow::Result<(u64, Replay)> {
+    for of in opened.iter().copied().rev() {
+        let mut damage = None;
+        for index in archive.bases(of).await?.into_iter().rev() {
+            if matches!(until, ReplayLimit::Index(wanted) if index > wanted) {
+                continue;
+            }
+            let fetched = match archive.base(of, index).await {
+                Ok(base) if matches!(until, ReplayLimit::Time(ms) if base.at_ms > ms) => continue,
+                Ok(base) => of_base(archive, &base, dir).await,
+                Err(error) => Err(error.into()),
+            };
+            match fetched {
+                Err(error) if error.downcast_ref().is_some_and(archive::Error::is_loss) => {
+                    eprintln!("The state at entry {index} is passed over: {error}");
+                    damage.get_or_insert(error);
+                }
+                fetched => return Ok((of, fetched?)),
+            }
+        }
+        // The incarnation before would lack all that has happened since.
+        let newest = || anyhow!("the backup has no copy of the state in {of}/base. {EARLIER}");
+        if let Some(error) = damage.or_else(|| (until == ReplayLimit::End).then(newest)) {
+            return Err(error);
+        }
+    }
+    bail!("the backup does not go back so far: `fdctl backup verify` shows what can be restored")
 }
 
 /// Replays the backed-up log after the restored state, up to `until` or the end. `incarnation`
@@ -95,10 +139,30 @@ pub(super) async fn go_on(
         );
         before = Some(written.hash);
         if !replay.apply(written.segment.entries, until).await? {
-            break;
+            return Ok(());
         }
     }
+    if !is_reached()
+        && let Some(lost) = archive.vanished(incarnation, replay.applied() + 1).await?.first()
+    {
+        bail!("{CHOOSE}: {} is missing", lost.object);
+    }
     Ok(())
+}
+
+/// Runs `work`, which uses the new folder `scratch`, and deletes the folder afterwards.
+///
+/// # Errors
+/// If the folder exists, or `work` fails.
+pub(super) async fn in_scratch<T>(
+    scratch: &Path,
+    work: impl Future<Output = anyhow::Result<T>>,
+) -> anyhow::Result<T> {
+    ensure!(!scratch.exists(), "{} exists already: delete it first", scratch.display());
+    let done = work.await;
+    // If this fails, the next run reports it.
+    let _ = fs::remove_dir_all(scratch);
+    done
 }
 
 /// Returns the SHA-256 of the whole state. Takes some seconds per gigabyte.

@@ -1,11 +1,13 @@
 //! Restores a city from its backup. The result is the data folder of one node, from which the other
 //! nodes are filled.
 
-use super::{places, replay};
+use super::key_census::{KeyCensus, NO_VAULT, open_vault, read_vault, usable};
+use super::later::{LaterChanges, RestoredMoment};
+use super::{TO, places, replay};
 use crate::settings;
 use anyhow::{Context, bail, ensure};
 use api::version::VERSION;
-use archive::{Archive, BaseBackup};
+use archive::Archive;
 use cluster_config::Config;
 use domain::city::RestoreCommand;
 use domain::ids::AccountId;
@@ -27,6 +29,10 @@ const UNFINISHED: &str = "restore-unfinished";
 /// Folder with people's encryption keys. A restore keeps it, because its keys are newer than those
 /// in the backup.
 const VAULT: &str = "vault";
+/// Remedy if keys of people are missing.
+const WITHOUT_KEYS: &str = "names and addresses would be lost, so nothing was restored. Check \
+    backup.vault, or put the `vault` folder of an old node into the data folder. To restore all \
+    the same, add --without-keys";
 
 /// Options of a restore.
 #[derive(Clone, Debug, Default)]
@@ -39,6 +45,8 @@ pub(crate) struct FromBackup {
     pub(crate) at: Option<Timestamp>,
     /// Restores the city as it was after this log entry.
     pub(crate) index: Option<u64>,
+    /// Restores even if `backup.vault` lacks keys of people, or cannot be read.
+    pub(crate) without_keys: bool,
 }
 
 /// Result of a restore.
@@ -61,8 +69,8 @@ pub(crate) struct RestoreReport {
     /// People who were erased after the restored moment but were not erased again, because no other
     /// operator would be left to open the restored city.
     pub(crate) not_erased: Vec<AccountId>,
-    /// Whether the backup had copies of people's encryption keys.
-    pub(crate) keys: bool,
+    /// Lines about undone changes and missing keys.
+    pub(crate) notes: Vec<String>,
 }
 
 /// Checks that a data folder does not contain an interrupted restore, which would look like a city.
@@ -101,46 +109,35 @@ impl FromBackup {
     }
 
     async fn run_in(&self, config: &Config, dir: &Path) -> anyhow::Result<RestoreReport> {
-        let (city_key, _) = secrets::of_city(config)?;
-        let keys = Arc::new(places::keys(config, &city_key)?);
-        let from = places::named(config, self.from.as_deref())?;
-        let archive = Archive::open(&from, Arc::clone(&keys), VERSION)?;
-        let (found, wanted) = (archive.owner().await?, places::owner(config));
-        ensure!(
-            found == wanted,
-            "{} contains the backup of {found}, but the configuration is that of {wanted}",
-            from.to
-        );
-        let members = members(config)?;
-        let opened = archive.opened().await?;
-        // Read before the state, which may take hours, so that a problem is found at once.
-        let mut people = MergedKeys::default();
-        let copies = match places::destination(&config.backup.vault)? {
-            Some(at) => {
-                let vault = Archive::open(&at, keys, VERSION)?;
-                let read = vault.newest_keys(&opened, |copy| people.add(copy)).await;
-                read.context("reading the keys of people in backup.vault")?
-            }
-            None => 0,
-        };
-        let until = self.until()?;
-        let (of, base) = base_for(&archive, &opened, until).await?;
-        tell(&format!("Downloading the state at entry {} ({} bytes) ...", base.index, base.size()));
-        let replay = replay::of_base(&archive, &base, dir).await?;
-        tell("Applying the log ...");
-        replay::go_on(&archive, of, &replay, until).await?;
-        let (index, at) = (replay.applied(), Timestamp(replay.at_ms()?));
-        if let ReplayLimit::Index(wanted) = until {
-            ensure!(index == wanted, "the backup ends at entry {index}, before entry {wanted}");
+        let (archive, opened) = open(config, self.from.as_deref()).await?;
+        let (members, until) = (members(config)?, self.until()?);
+        // Checked before the state, which may take hours, so that a problem is found at once.
+        let key_file = settings::vault_file_in(config, dir);
+        let mut people = usable(config, keys_in(&[&key_file])?)?;
+        if !self.without_keys
+            && let Some(vault) = open_vault(config).context(WITHOUT_KEYS)?
+        {
+            vault.has_keys().await.context(WITHOUT_KEYS)?;
         }
+        let (of, replay) = state_at(&archive, &opened, until, dir).await?;
+        let city = replay.reader().view().city()?;
+        let city = city.context("the city was not founded yet at that moment")?;
+        ensure!(city.number.0 == config.city.number, "this is the backup of {}", city.name);
+        let (index, at) = (replay.applied(), Timestamp(replay.at_ms()?));
         let hash = (until != ReplayLimit::End).then(|| replay::hash(&replay)).transpose()?;
-        let erased = match until {
-            ReplayLimit::End => Vec::new(),
-            ReplayLimit::Index(_) | ReplayLimit::Time(_) => {
-                tell("Looking for people who were erased since then ...");
-                erased_since(&archive, &opened, &replay, dir).await?
-            }
-        };
+        let (scratch, currency) = (&dir.join("restore-newest.part"), config.city.currency.as_str());
+        let then = RestoredMoment { state: &replay, incarnation: of, currency, scratch };
+        let (later, opened) = self.later(config, &archive, opened, &then).await?;
+        let mut notes = later.in_words();
+        match read_vault(config, &opened, &mut people).await {
+            Ok(problems) => notes.extend(problems),
+            Err(error) if self.without_keys => notes.push(format!("{error:#}")),
+            Err(error) => return Err(error.context(WITHOUT_KEYS)),
+        }
+        let mut census = KeyCensus::of(&replay, &people)?;
+        census.missing.retain(|id| !later.erased.contains(id));
+        notes.extend(self.accept(config, &census)?);
+        let erased = Vec::from_iter(&later.erased | &BTreeSet::from_iter(census.destroyed));
         let newest = archive.incarnations().await?.pop().unwrap_or(of);
         let incarnation = raft::incarnation_after(newest);
         let founds = RestoredCity {
@@ -154,18 +151,106 @@ impl FromBackup {
         let reader = replay.reader();
         replay.found(founds).await?;
         let view = reader.view();
-        let city = view.city()?.context("the city was not founded yet at that moment")?;
-        ensure!(city.is_closed(), "the restored city is not closed: report this to the developers");
+        let is_closed = view.city()?.is_some_and(|city| city.is_closed());
+        ensure!(is_closed, "the restored city is not closed: report this to the developers");
         let mut not_erased = Vec::new();
         for id in &erased {
             if view.account(*id)?.is_some_and(|account| account.is_anybody()) {
                 not_erased.push(*id);
             }
         }
-        put_keys(&settings::vault_file_in(config, dir), people)?;
-        let (dir, erased, keys) = (dir.to_owned(), erased.len() - not_erased.len(), copies > 0);
-        Ok(RestoreReport { dir, index, at, hash, incarnation, erased, not_erased, keys })
+        put_keys(&key_file, &people)?;
+        let (dir, erased) = (dir.to_owned(), erased.len() - not_erased.len());
+        Ok(RestoreReport { dir, index, at, hash, incarnation, erased, not_erased, notes })
     }
+
+    /// Finds the changes that the restored state lacks, in every incarnation that has taken orders.
+    /// Also returns these incarnations.
+    async fn later(
+        &self,
+        config: &Config,
+        archive: &Archive,
+        opened: Vec<u64>,
+        then: &RestoredMoment<'_>,
+    ) -> anyhow::Result<(LaterChanges, Vec<u64>)> {
+        let mut later = LaterChanges::default();
+        let is_whole = self.until()? == ReplayLimit::End;
+        let others = opened.iter().filter(|of| !is_whole || **of != then.incarnation);
+        let mut sources: Vec<_> = others.map(|of| (*of, archive.clone())).collect();
+        // A copy knows nothing of the time after it was made.
+        if self.from.as_ref().zip(config.backup.place.to.as_ref()).is_some_and(|(a, b)| a != b) {
+            match open(config, None).await {
+                Ok((main, all)) => sources.extend(all.into_iter().map(|of| (of, main.clone()))),
+                Err(error) => later.not_read(TO, &error),
+            }
+        }
+        sources.sort_by_key(|(of, _)| *of);
+        for (of, archive) in &sources {
+            tell(&format!("Looking for erasures and later changes in incarnation {of} ..."));
+            later.add(archive, *of, then).await;
+        }
+        Ok((later, opened.into_iter().chain(sources.iter().map(|(of, _)| *of)).collect()))
+    }
+
+    /// Fails if keys are missing, unless the operator has chosen that. Returns notes about them.
+    fn accept(&self, config: &Config, census: &KeyCensus) -> anyhow::Result<Vec<String>> {
+        let has_vault = config.backup.vault.to.is_some();
+        let mut notes = Vec::from_iter((!has_vault).then(|| NO_VAULT.to_owned()));
+        if let Some(problem) = census.problem() {
+            ensure!(self.without_keys || !has_vault, "{problem}. Their {WITHOUT_KEYS}");
+            notes.push(format!(
+                "People without their key: {}. They cannot order. If `fdctl doctor` still counts \
+                 them when all nodes run, use `fdctl account replace-lost-keys`.",
+                census.missing.len()
+            ));
+        }
+        Ok(notes)
+    }
+}
+
+/// Opens the backup in `from`, or the configured one. Also returns its incarnations that have taken
+/// orders.
+async fn open(config: &Config, from: Option<&str>) -> anyhow::Result<(Archive, Vec<u64>)> {
+    let keys = Arc::new(places::keys(config, &secrets::of_city(config)?.0)?);
+    let (from, wanted) = (places::named(config, from)?, places::owner(config));
+    let archive = Archive::open(&from, keys, VERSION)?;
+    let opened = archive.opened().await?;
+    match archive.owner().await {
+        Ok(found) => ensure!(
+            found == wanted,
+            "{} contains the backup of {found}, but the configuration is that of {wanted}",
+            from.to
+        ),
+        // The state names its city too.
+        Err(error) if error.is_loss() && !opened.is_empty() => tell(&format!("Warning: {error}")),
+        Err(error) => return Err(error.into()),
+    }
+    Ok((archive, opened))
+}
+
+/// Restores the state of a moment in `dir`, and returns it with its incarnation.
+async fn state_at(
+    archive: &Archive,
+    opened: &[u64],
+    until: ReplayLimit,
+    dir: &Path,
+) -> anyhow::Result<(u64, Replay)> {
+    let wanted = match (until, opened.last()) {
+        (ReplayLimit::Index(wanted), _) => wanted,
+        // If the newest copy of the state is passed over, the log must reach as far.
+        (ReplayLimit::End, Some(of)) => archive.bases(*of).await?.pop().unwrap_or(0),
+        (ReplayLimit::End | ReplayLimit::Time(_), _) => 0,
+    };
+    tell("Downloading the state ...");
+    let (of, replay) = replay::before(archive, opened, until, dir).await?;
+    tell("Applying the log ...");
+    replay::go_on(archive, of, &replay, until).await?;
+    let index = replay.applied();
+    ensure!(
+        index >= wanted,
+        "the backup ends at entry {index}, before entry {wanted}: choose one with --index"
+    );
+    Ok((of, replay))
 }
 
 /// Runs a restore into an empty folder, which is marked as incomplete meanwhile and is empty again
@@ -244,63 +329,6 @@ async fn newest_index(archive: &Archive) -> anyhow::Result<u64> {
     Ok(newest)
 }
 
-/// Returns the last full backup before the moment to restore, and the incarnation (number of the
-/// city's last restore) that it belongs to.
-async fn base_for(
-    archive: &Archive,
-    opened: &[u64],
-    until: ReplayLimit,
-) -> anyhow::Result<(u64, BaseBackup)> {
-    for of in opened.iter().rev() {
-        for index in archive.bases(*of).await?.into_iter().rev() {
-            if matches!(until, ReplayLimit::Index(wanted) if index > wanted) {
-                continue;
-            }
-            let base = archive.base(*of, index).await?;
-            if !matches!(until, ReplayLimit::Time(wanted) if base.at_ms > wanted) {
-                return Ok((*of, base));
-            }
-        }
-    }
-    bail!("the backup does not go back so far: `fdctl backup verify` shows what can be restored")
-}
-
-/// Returns people who have an account in the state `then`, and are erased in the newest state.
-async fn erased_since(
-    archive: &Archive,
-    opened: &[u64],
-    then: &Replay,
-    dir: &Path,
-) -> anyhow::Result<Vec<AccountId>> {
-    let scratch = dir.join("restore-newest.part");
-    let (of, base) = base_for(archive, opened, ReplayLimit::End).await?;
-    let newest = replay::of_base(archive, &base, &scratch).await?;
-    if let Err(error) = replay::go_on(archive, of, &newest, ReplayLimit::End).await {
-        tell(&format!(
-            "People who were erased after entry {} are not found, and must be erased again by \
-             hand: {error:#}",
-            newest.applied()
-        ));
-    }
-    let mut erased = BTreeSet::new();
-    for account in newest.reader().view().accounts() {
-        let account = account?;
-        if !account.is_anybody() {
-            erased.insert(account.id);
-        }
-    }
-    drop(newest);
-    fs::remove_dir_all(&scratch).with_context(|| scratch.display().to_string())?;
-    let view = then.reader().view();
-    let mut again = Vec::new();
-    for id in erased {
-        if view.account(id)?.is_some_and(|account| account.is_anybody()) {
-            again.push(id);
-        }
-    }
-    Ok(again)
-}
-
 /// Returns a restored city's first commands: raise the feature level, record the restore, repeat
 /// erasures.
 pub(super) fn commands(
@@ -329,15 +357,22 @@ pub(super) fn members(config: &Config) -> anyhow::Result<Vec<raft::Member>> {
     Ok(members)
 }
 
-/// Writes the keys of people, together with those in the existing file. A key that is deleted in
-/// the file or in a copy stays deleted.
-pub(super) fn put_keys(path: &Path, mut people: MergedKeys) -> anyhow::Result<()> {
-    let shown = || format!("writing {}", path.display());
-    match fs::read(path) {
-        Ok(own) => people.add(&own),
-        Err(error) if error.kind() == ErrorKind::NotFound => {}
-        Err(error) => return Err(error).with_context(|| format!("reading {}", path.display())),
+/// Reads the keys of people in those of these files that exist.
+pub(super) fn keys_in(files: &[&Path]) -> anyhow::Result<MergedKeys> {
+    let mut people = MergedKeys::default();
+    for path in files {
+        match fs::read(path) {
+            Ok(bytes) => people.add(&bytes),
+            Err(error) if error.kind() == ErrorKind::NotFound => {}
+            Err(error) => return Err(error).with_context(|| format!("reading {}", path.display())),
+        }
     }
+    Ok(people)
+}
+
+/// Replaces the file with the keys of people. `people` must include those that it has.
+pub(super) fn put_keys(path: &Path, people: &MergedKeys) -> anyhow::Result<()> {
+    let shown = || format!("writing {}", path.display());
     if people.slots().next().is_none() {
         return Ok(());
     }

@@ -145,7 +145,7 @@ impl TestCity {
 
     /// Numbers of the running nodes.
     pub(crate) fn running(&self) -> Vec<usize> {
-        (1..=3).filter(|node| self.nodes[node - 1].is_some()).collect()
+        (1..=self.nodes.len()).filter(|node| self.nodes[node - 1].is_some()).collect()
     }
 
     /// Address of a node's HTTP server, as `http://host:port`.
@@ -213,6 +213,19 @@ impl TestCity {
             std::fs::remove_dir_all(&config.node.data_dir).unwrap();
         }
         self.fill_from_first();
+    }
+
+    /// Reduces a prepared city to node 1, which also gets the requests for the others.
+    pub(crate) fn only_first(mut self) -> Self {
+        self.configs.truncate(1);
+        self.configs[0].cluster.members.truncate(1);
+        self.urls = vec![self.urls[0].clone(); 3];
+        self
+    }
+
+    /// Changes the backup settings of all nodes. No node may run.
+    pub(crate) fn set_backup(&mut self, change: impl Fn(&mut cluster_config::Backup)) {
+        self.configs.iter_mut().for_each(|config| change(&mut config.backup));
     }
 
     /// Path of a node's configuration file, for tests that start other programs.

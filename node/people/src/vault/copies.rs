@@ -1,15 +1,53 @@
 //! Copies of the file of encrypted keys, for backups.
 
 use super::people::People;
-use super::slots::{DESTROYED, SLOT, head};
+use super::slots::{DESTROYED, SLOT, head, wrapped_in};
+use super::wrapping::WrappingKeys;
 use domain::sealed::KeyName;
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
+use std::sync::Arc;
 
 /// Number of records (slots) of the key file that are copied at once for a backup.
 const COPIED: u64 = 32_768;
 
+/// State of a person's key at a node or in a backup. Of several states, the highest counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum KeyState {
+    /// The key is not there.
+    Missing,
+    /// The key is stored.
+    Held,
+    /// The key was destroyed, which only happens when its person is erased.
+    Destroyed,
+}
+
 impl People {
+    /// Creates an empty set for copies of the keys that this node can decrypt.
+    pub fn merged(&self) -> MergedKeys {
+        MergedKeys { wrapping: Some(self.wrapping()), ..MergedKeys::default() }
+    }
+
+    /// Takes what the copies have of the keys that this node lacks, also that one was destroyed.
+    /// Returns the number of keys that it has now. Blocks until they are on disk.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    pub fn recover(&self, copies: &MergedKeys) -> io::Result<usize> {
+        let (lacking, mut found) = (self.lacking(None, usize::MAX), Vec::new());
+        for (_, name) in &lacking {
+            match copies.slots.get(name) {
+                Some((DESTROYED, _)) => self.destroy(*name)?,
+                Some((_, slot)) => found.push((*name, wrapped_in(slot))),
+                None => {}
+            }
+        }
+        let kept = self.keep(found)?.len();
+        lacking.iter().for_each(|(id, _)| self.check_again(*id));
+        Ok(kept)
+    }
+
     /// Records the ids of added and deleted encryption keys from now on, for
     /// [`Self::changed_slots`].
     pub fn record_changes(&self) {
@@ -61,16 +99,45 @@ impl People {
 #[derive(Debug, Default)]
 pub struct MergedKeys {
     slots: BTreeMap<KeyName, (u8, [u8; SLOT])>,
+    /// The keys of `secrets.vault_keys`. `None` if every copy of a key is taken.
+    wrapping: Option<Arc<WrappingKeys>>,
+    /// Keys of which a copy could not be decrypted.
+    locked: BTreeSet<KeyName>,
 }
 
 impl MergedKeys {
+    /// From now on, takes and counts only keys that these `secrets.vault_keys` decrypt.
+    pub fn decrypted_by(self, secrets: &[[u8; 32]]) -> Self {
+        Self { wrapping: Some(Arc::new(WrappingKeys::new(secrets))), ..self }
+    }
+
+    /// Returns the state of a key in all copies together.
+    pub fn state(&self, name: KeyName) -> KeyState {
+        match self.slots.get(&name) {
+            Some((DESTROYED, _)) => KeyState::Destroyed,
+            Some((_, slot)) if self.decrypts(name, slot) => KeyState::Held,
+            Some(_) | None => KeyState::Missing,
+        }
+    }
+
+    /// Whether any copy had this key, even if it could not be decrypted.
+    pub fn has_seen(&self, name: KeyName) -> bool {
+        self.slots.contains_key(&name) || self.locked.contains(&name)
+    }
+
+    fn decrypts(&self, name: KeyName, slot: &[u8; SLOT]) -> bool {
+        self.wrapping.as_ref().is_none_or(|keys| keys.unwrap(name, &wrapped_in(slot)).is_some())
+    }
+
     /// Merges in one copy of the key file. If two copies contain the same key, the later one
     /// counts, but a deleted key stays deleted.
     pub fn add(&mut self, copy: &[u8]) {
         for slot in copy.chunks(SLOT) {
             let Some((name, state)) = head(slot) else { continue };
             let Ok(bytes) = slot.try_into() else { continue };
-            if self.slots.get(&name).is_none_or(|(known, _)| *known != DESTROYED) {
+            if state != DESTROYED && !self.decrypts(name, &bytes) {
+                self.locked.insert(name);
+            } else if self.slots.get(&name).is_none_or(|(known, _)| *known != DESTROYED) {
                 self.slots.insert(name, (state, bytes));
             }
         }

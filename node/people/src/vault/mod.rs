@@ -15,7 +15,7 @@ mod slots;
 mod wrapping;
 
 pub use city::{CityKeys, NoRandomness};
-pub use copies::MergedKeys;
+pub use copies::{KeyState, MergedKeys};
 pub use peers::{PeerTopic, StoreKeyError, answer, fetch};
 pub use people::{People, SealError};
 

@@ -3,6 +3,7 @@
 
 use super::Vault;
 use super::city::NoRandomness;
+use super::copies::KeyState;
 use super::people::People;
 use super::wrapping::WrappedKey;
 use bytes::Bytes;
@@ -45,6 +46,10 @@ enum PeerRequest {
     /// request.
     Tell {
         about: PeerTopic,
+    },
+    /// Asks for the state of each of these keys. Nodes answer it from level 3 on.
+    Check {
+        names: Vec<KeyName>,
     },
 }
 
@@ -91,6 +96,7 @@ enum PeerReply {
     Given(Vec<(KeyName, WrappedKey)>),
     /// The requested information as JSON.
     Told(Vec<u8>),
+    Checked(Vec<KeyState>),
 }
 
 /// Reason why the encryption key of a new account could not be stored.
@@ -196,8 +202,32 @@ impl Vault {
         let question = storage::codec::encode(&PeerRequest::Tell { about }).into();
         match storage::codec::decode(&city.ask(id, question, within).await?).ok()? {
             PeerReply::Told(json) => Some(json),
-            PeerReply::Done(_) | PeerReply::Given(_) => None,
+            PeerReply::Done(_) | PeerReply::Given(_) | PeerReply::Checked(_) => None,
         }
+    }
+
+    /// Returns the state of each of these keys at all nodes together, learners included.
+    ///
+    /// # Errors
+    /// The id of a node that does not answer, and so may have any of the keys.
+    pub async fn states_everywhere(
+        &self,
+        city: &CityHandle,
+        names: Vec<KeyName>,
+    ) -> Result<Vec<KeyState>, u64> {
+        let mut states: Vec<_> = names.iter().map(|name| self.people.state(*name)).collect();
+        let question = Bytes::from(storage::codec::encode(&PeerRequest::Check { names }));
+        let status = city.status();
+        for id in status.members.iter().map(|it| it.member.id).filter(|id| *id != status.node_id) {
+            let answer = city.ask(id, question.clone(), WITHIN).await.ok_or(id)?;
+            match storage::codec::decode(&answer) {
+                Ok(PeerReply::Checked(theirs)) if theirs.len() == states.len() => {
+                    states.iter_mut().zip(theirs).for_each(|(all, one)| *all = one.max(*all));
+                }
+                Ok(_) | Err(_) => return Err(id),
+            }
+        }
+        Ok(states)
     }
 }
 
@@ -227,7 +257,10 @@ async fn agreement(city: &CityHandle, own: bool, ask: &PeerRequest) -> PeerVotes
                 let answer = city.ask(id, question, WITHIN).await?;
                 match storage::codec::decode(&answer).ok()? {
                     PeerReply::Done(true) => Some(id),
-                    PeerReply::Done(false) | PeerReply::Given(_) | PeerReply::Told(_) => None,
+                    PeerReply::Done(false)
+                    | PeerReply::Given(_)
+                    | PeerReply::Told(_)
+                    | PeerReply::Checked(_) => None,
                 }
             }
         })
@@ -288,6 +321,12 @@ pub async fn answer<F: Future<Output = Option<Vec<u8>>>>(
         PeerRequest::Destroy { account_id, name, index } => {
             PeerReply::Done(destroy(&people, city, account_id, name, index).await)
         }
+        PeerRequest::Check { names } => {
+            let states = on_disk(&people, move |people| {
+                names.into_iter().take(BATCH).map(|name| people.state(name)).collect()
+            });
+            PeerReply::Checked(states.await)
+        }
         PeerRequest::Tell { about } => match tell(about).await {
             Some(json) => PeerReply::Told(json),
             None => return,
@@ -320,21 +359,25 @@ async fn destroy(
 pub async fn fetch(people: People, city: CityHandle) {
     let mut pause = *AGAIN.start();
     loop {
-        let missing = people.missing(BATCH);
-        if missing.is_empty() {
+        // Goes through all of them, so that lost keys do not hold up those that a node has.
+        let (mut after, mut left) = (None, 0);
+        while let lacking @ [.., (last, _)] = &*people.lacking(after, BATCH) {
+            after = Some(*last);
+            left += ask_for(&people, &city, lacking.iter().map(|it| it.1).collect()).await;
+            let ids: Vec<_> = lacking.iter().map(|it| it.0).collect();
+            on_disk(&people, |people| ids.into_iter().for_each(|id| people.check_again(id))).await;
+        }
+        people.not_found(left);
+        if people.lacking_count() == 0 {
             people.key_missing().await;
             pause = *AGAIN.start();
             continue;
         }
-        let before = missing.len();
-        let left = ask_for(&people, &city, missing).await;
-        if left == before {
-            tokio::select! {
-                () = tokio::time::sleep(pause) => {}
-                () = people.key_missing() => {}
-            }
-            pause = (pause * 2).min(*AGAIN.end());
+        tokio::select! {
+            () = tokio::time::sleep(pause) => {}
+            () = people.key_missing() => {}
         }
+        pause = (pause * 2).min(*AGAIN.end());
     }
 }
 

@@ -2,6 +2,7 @@
 //! of their own.
 
 use super::city::{NoRandomness, close, open};
+use super::copies::KeyState;
 use super::slots::{KeySlot, Slots};
 use super::wrapping::{WrappedKey, WrappingKeys};
 use domain::account::Account;
@@ -11,9 +12,11 @@ use parking_lot::{Mutex, MutexGuard, RwLock, RwLockReadGuard};
 use quick_cache::sync::Cache;
 use ring::aead::{AES_256_GCM, LessSafeKey, UnboundKey};
 use ring::rand::SystemRandom;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
 use std::path::Path;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{fmt, io};
 use storage::{CityView, Reader};
 use tokio::sync::Notify;
@@ -37,7 +40,10 @@ pub enum SealError {
     NoRandomness(#[from] NoRandomness),
     /// The person's record or encryption key has not reached this node yet. The key is being
     /// fetched from other nodes.
-    #[error("this node does not have this person's key yet: try again in a moment")]
+    #[error(
+        "this node does not have this person's key yet: try again in a moment. If this lasts, tell \
+         the city's support"
+    )]
     KeyMissing,
     /// The person was erased, and their encryption key is deleted.
     #[error("the data of this person was erased")]
@@ -55,11 +61,13 @@ pub struct People {
 
 struct Inner {
     slots: RwLock<Slots>,
-    wrapping: WrappingKeys,
+    wrapping: Arc<WrappingKeys>,
     reader: Reader,
     opened: Cache<KeyName, Arc<LessSafeKey>>,
     /// Ids of the encryption keys that this node does not have but needs.
-    missing: Mutex<BTreeSet<KeyName>>,
+    missing: Mutex<BTreeMap<AccountId, KeyName>>,
+    /// Number of them that were still missing after the other nodes were last asked.
+    unfound: AtomicUsize,
     wanted: Notify,
     /// Keys that were added or deleted since the last backup. `None` if there is no backup.
     changed: Mutex<Option<BTreeSet<KeyName>>>,
@@ -80,7 +88,7 @@ impl People {
     /// # Errors
     /// If the disk fails or another node uses the same file.
     pub fn open(path: &Path, secrets: &[[u8; 32]], reader: Reader) -> io::Result<Self> {
-        let wrapping = WrappingKeys::new(secrets);
+        let wrapping = Arc::new(WrappingKeys::new(secrets));
         let mut slots = Slots::open(path)?;
         let (mut rewrapped, mut closed) = (0, 0);
         for names in slots.held().chunks(REWRAPPED) {
@@ -116,6 +124,7 @@ impl People {
             reader,
             opened: Cache::new(REMEMBERED),
             missing: Mutex::default(),
+            unfound: AtomicUsize::new(0),
             wanted: Notify::new(),
             changed: Mutex::default(),
             random: SystemRandom::new(),
@@ -131,7 +140,7 @@ impl People {
             return Err(SealError::Erased);
         }
         let Some(name) = account.key else { return Ok(None) };
-        let key = self.key(name).ok_or(SealError::KeyMissing)?;
+        let key = self.key(owner, name).ok_or(SealError::KeyMissing)?;
         Ok(Some(self.close(&key, owner, plain)?))
     }
 
@@ -149,10 +158,10 @@ impl People {
     pub(super) fn open_sealed(&self, owner: AccountId, sealed: &Sealed) -> Option<Vec<u8>> {
         let account = self.inner.reader.view().account(owner).ok()??;
         let name = account.key.filter(|_| account.is_anybody())?;
-        open(&*self.key(name)?, BY_THE_PERSON, owner, sealed)
+        open(&*self.key(owner, name)?, BY_THE_PERSON, owner, sealed)
     }
 
-    fn key(&self, name: KeyName) -> Option<Arc<LessSafeKey>> {
+    fn key(&self, owner: AccountId, name: KeyName) -> Option<Arc<LessSafeKey>> {
         if let Some(key) = self.inner.opened.get(&name) {
             return Some(key);
         }
@@ -163,7 +172,7 @@ impl People {
             Ok(Some(wrapped)) => wrapped,
             Ok(None) => {
                 if slots.state(name).is_none() {
-                    self.lacks(name);
+                    self.lacks(owner, name);
                 }
                 return None;
             }
@@ -209,13 +218,7 @@ impl People {
             self.slots_changed(fresh.iter().map(|(name, _)| *name));
         }
         let held = |name: &KeyName| matches!(slots.state(*name), Some(KeySlot::Held(_)));
-        let kept: Vec<_> = ours.iter().map(|(name, _)| *name).filter(held).collect();
-        drop(slots);
-        let mut missing = self.inner.missing.lock();
-        for (name, _) in &ours {
-            missing.remove(name);
-        }
-        Ok(kept)
+        Ok(ours.iter().map(|(name, _)| *name).filter(held).collect())
     }
 
     /// A person's key in encrypted form. `None` if this node does not store it.
@@ -232,22 +235,40 @@ impl People {
         slots.destroy(name)?;
         self.slots_changed([name]);
         self.inner.opened.remove(&name);
-        drop(slots);
-        self.inner.missing.lock().remove(&name);
         Ok(())
     }
 
-    /// Fetches the encryption key of a new account from other nodes, if this node lacks it.
+    /// Fetches the encryption key of a new or changed account from other nodes, if this node lacks
+    /// it.
     pub fn welcome(&self, account: &Account) {
-        let Some(name) = account.key.filter(|_| account.is_anybody()) else { return };
-        if self.inner.slots.read().state(name).is_none() {
-            self.lacks(name);
+        match account.key.filter(|_| account.is_anybody()) {
+            Some(name) if self.state(name) != KeyState::Held => self.lacks(account.id, name),
+            Some(_) | None => {
+                self.inner.missing.lock().remove(&account.id);
+            }
+        }
+    }
+
+    /// Checks whether this node still lacks the key that an account has now.
+    pub fn check_again(&self, id: AccountId) {
+        if let Ok(Some(account)) = self.account(id) {
+            self.welcome(&account);
+        }
+    }
+
+    /// State of a key at this node.
+    pub(super) fn state(&self, name: KeyName) -> KeyState {
+        match self.inner.slots.read().state(name) {
+            None => KeyState::Missing,
+            Some(KeySlot::Held(_)) => KeyState::Held,
+            Some(KeySlot::Destroyed) => KeyState::Destroyed,
         }
     }
 
     /// Deletes the encryption key of an erased account. Does nothing for other accounts.
     pub fn part_with(&self, account: &Account) {
         let Some(name) = account.key.filter(|_| !account.is_anybody()) else { return };
+        self.inner.missing.lock().remove(&account.id);
         if let Err(error) = self.destroy(name) {
             tracing::error!(%error, account = %account.id,
                 "a key of personal data could not be destroyed");
@@ -300,15 +321,56 @@ impl People {
         self.inner.changed.lock()
     }
 
-    fn lacks(&self, name: KeyName) {
-        if self.inner.missing.lock().insert(name) {
+    pub(super) fn wrapping(&self) -> Arc<WrappingKeys> {
+        Arc::clone(&self.inner.wrapping)
+    }
+
+    fn lacks(&self, owner: AccountId, name: KeyName) {
+        if self.inner.missing.lock().insert(owner, name) != Some(name) {
             self.inner.wanted.notify_one();
         }
     }
 
     /// Ids of encryption keys that this node still lacks, at most this many.
     pub fn missing(&self, most: usize) -> Vec<KeyName> {
-        self.inner.missing.lock().iter().take(most).copied().collect()
+        self.inner.missing.lock().values().take(most).copied().collect()
+    }
+
+    /// Accounts after `after` whose key this node lacks, with its id, at most this many.
+    pub fn lacking(&self, after: Option<AccountId>, most: usize) -> Vec<(AccountId, KeyName)> {
+        let range = (after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded);
+        self.inner.missing.lock().range(range).take(most).map(|(id, name)| (*id, *name)).collect()
+    }
+
+    /// Number of people whose key this node lacks, including keys that are on their way.
+    pub fn lacking_count(&self) -> usize {
+        self.inner.missing.lock().len()
+    }
+
+    /// Number of people whose key this node lacks although it has asked the other nodes.
+    pub fn without_key(&self) -> usize {
+        self.inner.unfound.load(Ordering::Relaxed).min(self.lacking_count())
+    }
+
+    /// Tells operators how many people have no key, and what to do. `None` if all have one.
+    pub fn warning(&self) -> Option<String> {
+        let count = self.without_key();
+        (count > 0).then(|| {
+            format!(
+                "people without their encryption key, who cannot order: {count}. Start all nodes, \
+                 with their `vault` folders and `backup.vault`. If no copy is left, run `fdctl \
+                 account replace-lost-keys`"
+            )
+        })
+    }
+
+    /// Records how many keys no other node has given, and logs it if they are more than before.
+    pub(super) fn not_found(&self, count: usize) {
+        if self.inner.unfound.swap(count, Ordering::Relaxed) < count
+            && let Some(warning) = self.warning()
+        {
+            tracing::warn!("{warning}");
+        }
     }
 
     /// Waits until this node lacks another encryption key.

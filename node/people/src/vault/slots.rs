@@ -140,12 +140,7 @@ impl Slots {
                 "a stored key of personal data is damaged",
             ));
         }
-        let part = |from: usize, to: usize| &slot[from..to];
-        Ok(Some(WrappedKey {
-            by: part(24, 32).try_into().expect("8 bytes"),
-            nonce: part(32, 44).try_into().expect("12 bytes"),
-            body: part(44, 44 + WRAPPED_BYTES).to_vec(),
-        }))
+        Ok(Some(wrapped_in(&slot)))
     }
 
     /// Stores people's keys in encrypted form and replaces earlier versions of them. Deleted keys
@@ -234,6 +229,15 @@ impl Slots {
                 Some(slot)
             }
         })
+    }
+}
+
+/// Reads the encrypted key in a slot that holds one.
+pub(super) fn wrapped_in(slot: &[u8; SLOT]) -> WrappedKey {
+    WrappedKey {
+        by: slot[24..32].try_into().expect("8 bytes"),
+        nonce: slot[32..44].try_into().expect("12 bytes"),
+        body: slot[44..44 + WRAPPED_BYTES].to_vec(),
     }
 }
 

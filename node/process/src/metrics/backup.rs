@@ -5,6 +5,7 @@ use crate::backup_state::BackupState;
 use api::metrics::Lines;
 use parking_lot::Mutex;
 use prometheus_client::metrics::counter::Counter;
+use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::registry::Registry;
 
 /// Metrics of the backup. Unknown timestamps are left out: all of them if the city has no backup,
@@ -12,6 +13,8 @@ use prometheus_client::registry::Registry;
 pub(super) struct Backup {
     failures: Counter,
     gaps: Counter,
+    losses: Counter,
+    without_key: Gauge,
     state: Mutex<BackupState>,
 }
 
@@ -22,7 +25,12 @@ impl Backup {
         registry.register("backup_failures", help, failures.clone());
         let help = "Times that log entries were deleted before they were backed up";
         registry.register("backup_gaps", help, gaps.clone());
-        Self { failures, gaps, state: Mutex::default() }
+        let (losses, without_key) = (Counter::default(), Gauge::default());
+        let help = "Times that this node found that objects have vanished from the backup";
+        registry.register("backup_losses", help, losses.clone());
+        let help = "People whose encryption key this node lacks and did not get from other nodes";
+        registry.register("people_without_key", help, without_key.clone());
+        Self { failures, gaps, losses, without_key, state: Mutex::default() }
     }
 
     /// Sets the backup state from which the metrics read their timestamps.
@@ -56,6 +64,16 @@ impl Metrics {
     /// Counts a failed attempt to write to the backup.
     pub fn backup_failed(&self) {
         self.parts.backup.failures.inc();
+    }
+
+    /// Counts that objects have vanished from the backup.
+    pub fn backup_lost(&self) {
+        self.parts.backup.losses.inc();
+    }
+
+    /// Sets the number of people whose encryption key this node cannot get.
+    pub fn people_without_key(&self, count: usize) {
+        self.parts.backup.without_key.set(i64::try_from(count).unwrap_or(i64::MAX));
     }
 
     /// Counts log entries that were deleted before they were backed up.

@@ -134,6 +134,7 @@ pub(super) async fn verify(
         }
     };
     let (account_id, tokens, done) = desk.use_code(login, &body.code, wish, device).await?;
+    desk.recover_contact(account_id, &body.login).await;
     Ok((done, axum::Json(shape::LoginAnswer { account_id, tokens })))
 }
 
@@ -208,6 +209,7 @@ pub(super) async fn reset(
     let device = account.map(|account| desk.device(account.id)).unwrap_or_default();
     let wish = CodeAction::Reset(passwords.hash(body.password).await?);
     let (account_id, tokens, done) = desk.use_code(login, &body.code, wish, device).await?;
+    desk.recover_contact(account_id, &body.login).await;
     Ok((done, axum::Json(shape::LoginAnswer { account_id, tokens })))
 }
 

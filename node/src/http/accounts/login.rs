@@ -16,6 +16,7 @@ use domain::account::{
     Account, AttemptCommand, CodeAction, CountWrongPassword, OpenSession, OwnCommand, SetPassword,
     SignUp, UseCode, password_locked_until,
 };
+use domain::city::{RecoverContact, RestoreCommand};
 use domain::ids::{AccountId, CityNumber, SessionId};
 use domain::sealed::{Digest, Sealed};
 use domain::time::Timestamp;
@@ -78,7 +79,26 @@ impl LoginContext {
         self.limits.login(self.origin, &login)?;
         let phc = account.as_ref().map(|account| account.password.clone());
         self.try_password(&view, login, phc, body.password).await?;
-        account.ok_or_else(|| ApiError::new(Code::CredentialsWrong))
+        let account = account.ok_or_else(|| ApiError::new(Code::CredentialsWrong))?;
+        self.recover_contact(account.id, &body.login).await;
+        Ok(account)
+    }
+
+    /// Stores the contact that a person has logged in with, if it was lost with their key. If that
+    /// fails, the login succeeds all the same, and the next one tries again.
+    pub(super) async fn recover_contact(&self, account_id: AccountId, typed: &str) {
+        let sealed = || {
+            let account = self.reads.here().account(account_id).ok()??;
+            let login = account.contact.0.is_empty().then_some(account.login)?;
+            let contact = self.contacts.login(typed).ok()?;
+            let text = contact.spellings().find(|text| self.vault.lookup(text) == login)?;
+            self.vault.seal(account_id, text).ok()
+        };
+        let Some(contact) = sealed() else { return };
+        let wish = RestoreCommand::RecoverContact(RecoverContact { account_id, contact });
+        if Box::pin(self.log.propose(Actor::System, Command::Restore(wish))).await.is_err() {
+            tracing::warn!(%account_id, "a lost contact is stored at the next login, not this one");
+        }
     }
 
     /// Returns the keyed hash by which the account of a phone number or mail address is found. An

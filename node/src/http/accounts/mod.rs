@@ -54,8 +54,8 @@ pub(super) async fn signup(
     let phc = passwords.hash(body.password.clone()).await?;
     let hash = phc.clone();
     let login = desk.login_of(&contact).await?;
-    let (contact, name, locale) = (contact.text, body.name, body.locale);
-    let joining = NewAccount { contact, login, name, password: phc, locale, request };
+    let (text, name, locale) = (contact.text, body.name, body.locale);
+    let joining = NewAccount { contact: text.clone(), login, name, password: phc, locale, request };
     let (wish, _) = desk.joining(joining).await?;
     let account_id = wish.account_id;
     let command = Command::SignUp(wish);
@@ -68,6 +68,7 @@ pub(super) async fn signup(
         // a login: the customer may have changed it since, and a stranger who saw an old request
         // may replay it.
         desk.confirm(&account, body.password).await?;
+        desk.recover_contact(account_id, &text).await;
     }
     let (tokens, _) = desk.open(&account).await?;
     Ok((StatusCode::CREATED, done, axum::Json(shape::SignupAnswer { account_id, tokens })))

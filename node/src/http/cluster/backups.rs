@@ -51,7 +51,7 @@ pub(super) async fn make(
 
 fn shown(city: &CityHandle, backup: &BackupState) -> BackupStatus {
     let known = backup.known();
-    let making = known.is_making();
+    let (making, warnings) = (known.is_making(), known.warnings());
     let mut problems: Vec<String> = known.problems.into_values().collect();
     problems.dedup();
     let time = |ms: i64| Time(Timestamp(ms));
@@ -65,6 +65,7 @@ fn shown(city: &CityHandle, backup: &BackupState) -> BackupStatus {
         keys_at: known.keys_ms.map(time),
         making,
         problem: (!problems.is_empty()).then(|| problems.join("; ")),
+        warnings,
     }
 }
 

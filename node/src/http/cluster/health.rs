@@ -78,7 +78,8 @@ fn health(
         search: if warm { "ready" } else { "warming" }.to_owned(),
         missing,
         test_only: facts.test_only.clone(),
-        warnings: [status.warnings(), backup.warnings()].concat(),
+        warnings: [status.warnings(), backup.warnings(), Vec::from_iter(vault.people().warning())]
+            .concat(),
         without_backup: backup.uncovered().map(str::to_owned),
         members: status.members.iter().map(address).collect(),
     }
@@ -103,6 +104,7 @@ pub(super) async fn metrics(
     if let Ok(levels) = city.levels() {
         metrics.levels(levels.city.0, levels.supported.0);
     }
+    metrics.people_without_key(vault.people().without_key());
     let accept = headers.get(header::ACCEPT).and_then(|accept| accept.to_str().ok());
     let (format, status) = (Format::from_accept(accept), city.status());
     let is_ready = health(&status, reached, vault, facts, backup).ready;

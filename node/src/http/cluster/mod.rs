@@ -4,5 +4,6 @@ mod backups;
 pub(crate) mod hashes;
 mod health;
 mod levels;
+mod lost_keys;
 pub(crate) mod members;
 pub(super) mod routes;

@@ -1,6 +1,6 @@
 //! Lists the routes for probes and for managing the nodes.
 
-use super::{backups, hashes, health, levels};
+use super::{backups, hashes, health, levels, lost_keys};
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
 use utoipa_axum::router::OpenApiRouter;
@@ -16,6 +16,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(health::snapshot))
             .routes(routes!(backups::show, backups::make))
             .routes(routes!(backups::open))
+            .routes(routes!(lost_keys::replace))
             .routes(routes!(levels::show))
             .routes(routes!(levels::raise))
             .routes(routes!(levels::hold)),

@@ -28,8 +28,8 @@ pub(crate) fn place() -> (TempDir, CitySetup) {
     (dir, CitySetup { tables, ..CitySetup::default() })
 }
 
-/// Runs `fdnode` with this configuration. Returns its output if it succeeds, and its error
-/// otherwise.
+/// Runs `fdnode` with this configuration. Returns its output, followed by its error if it
+/// fails.
 pub(crate) fn fdnode(config: &Config, words: &[&str]) -> Result<String, String> {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("node.toml");
@@ -37,7 +37,11 @@ pub(crate) fn fdnode(config: &Config, words: &[&str]) -> Result<String, String> 
     let mut command = Command::new(env!("CARGO_BIN_EXE_fdnode"));
     let output = command.args(words).arg("--config").arg(&file).output().unwrap();
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    if output.status.success() { Ok(text(&output.stdout)) } else { Err(text(&output.stderr)) }
+    if output.status.success() {
+        Ok(text(&output.stdout))
+    } else {
+        Err(text(&[output.stdout, output.stderr].concat()))
+    }
 }
 
 /// Backs up the whole state from one node, and returns its last log entry.

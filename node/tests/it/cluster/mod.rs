@@ -2,11 +2,15 @@
 
 mod alerts;
 pub(crate) mod backup;
+mod backup_losses;
+mod buckets;
 mod files;
 mod first_start;
 mod key_check;
 mod levels;
+mod lost_keys;
 mod probes;
 mod restart;
 mod restores;
 mod secrets;
+mod undone;

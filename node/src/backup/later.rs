@@ -1,0 +1,209 @@
+//! Finds what has happened after a restored moment: erasures, which the restore repeats, and other
+//! changes, which it undoes and lists.
+
+use super::replay;
+use archive::Archive;
+use domain::audit::{AuditEntry, AuditVerdict};
+use domain::ids::AccountId;
+use domain::time::Timestamp;
+use raft::{Replay, ReplayLimit};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use storage::{CityView, PAGE};
+
+/// Commands that are listed one by one, under their headings. All others are counted.
+const LISTED: [(&str, &[&str]); 4] = [
+    (
+        "Money that has moved. Do not pay it a second time",
+        &["make_payout", "refund_order", "answer_claim", "settle_claim", "clear_debt"],
+    ),
+    (
+        "Bans and approvals",
+        &[
+            "ban_account",
+            "unban_account",
+            "impose_ban",
+            "lift_ban",
+            "take_measure",
+            "decide_fraud_case",
+            "approve_courier",
+            "approve_restaurant",
+        ],
+    ),
+    (
+        "Access. Revoked keys, roles and logins work again",
+        &[
+            "make_key",
+            "revoke_key",
+            "grant_role",
+            "take_role",
+            "grant_staff",
+            "close_all_sessions",
+            "put_webhook",
+            "change_webhook",
+            "rotate_webhook",
+            "drop_webhook",
+            "drop_payment_method",
+        ],
+    ),
+    (
+        "Terms and menus, with their prices and allergens",
+        &["set_terms", "put_coupon", "put_fraud_rules", "put_menu", "edit_menu"],
+    ),
+];
+
+/// Changes that a restored state does not have.
+#[derive(Debug, Default)]
+pub(super) struct LaterChanges {
+    /// People of the restored state who were erased.
+    pub(super) erased: BTreeSet<AccountId>,
+    /// People of the restored state who have changed or reset their password.
+    passwords: BTreeSet<AccountId>,
+    /// Commands of [`LISTED`], by their log index.
+    listed: BTreeMap<u64, AuditEntry>,
+    /// Amounts of payouts in words, by their log index.
+    amounts: BTreeMap<u64, String>,
+    /// Numbers of all other commands, by name.
+    counts: BTreeMap<String, u64>,
+    /// Last log index that was read. Incarnations share their older entries.
+    read: u64,
+    /// Parts of the backup that could not be read.
+    unread: Vec<String>,
+}
+
+/// The restored state that later ones are compared with.
+pub(super) struct RestoredMoment<'a> {
+    pub(super) state: &'a Replay,
+    pub(super) incarnation: u64,
+    pub(super) currency: &'a str,
+    /// Temporary folder for one later state.
+    pub(super) scratch: &'a Path,
+}
+
+impl LaterChanges {
+    /// Compares with the last state of an incarnation, as far as it can be read: damage there must
+    /// not prevent the restore. Older incarnations must come first.
+    pub(super) async fn add(&mut self, archive: &Archive, of: u64, then: &RestoredMoment<'_>) {
+        let mut reached = None;
+        let compared = Box::pin(async {
+            let (_, last) = replay::before(archive, &[of], ReplayLimit::End, then.scratch).await?;
+            let replayed = replay::go_on(archive, of, &last, ReplayLimit::End).await;
+            let (later, restored) = (last.reader().view(), then.state.reader().view());
+            // An earlier restore has undone and listed the rest of older incarnations.
+            let is_undone = of >= then.incarnation;
+            self.compare_people(&restored, &later, is_undone)?;
+            if is_undone {
+                self.read_commands(&later, first_difference(&restored, &later)?, then.currency)?;
+            }
+            reached = Some(Timestamp(last.at_ms()?));
+            replayed
+        });
+        if let Err(error) = replay::in_scratch(then.scratch, compared).await {
+            let after = reached.map(|at| format!(" after {at}")).unwrap_or_default();
+            self.not_read(&format!("incarnation {of}{after}"), &error);
+        }
+    }
+
+    /// Notes that the changes in a part of the backup are unknown.
+    pub(super) fn not_read(&mut self, part: &str, error: &anyhow::Error) {
+        self.unread.push(format!(
+            "Changes in {part} are unknown, so check the erasures of that time by hand: {error:#}"
+        ));
+    }
+
+    fn compare_people(
+        &mut self,
+        restored: &CityView,
+        later: &CityView,
+        is_undone: bool,
+    ) -> anyhow::Result<()> {
+        for account in later.accounts() {
+            let account = account?;
+            // A contact that signs up again in another incarnation gets the same id.
+            let same = restored.account(account.id)?;
+            let same =
+                same.filter(|it| it.is_anybody() && it.created_index == account.created_index);
+            let Some(same) = same else { continue };
+            if !account.is_anybody() {
+                self.erased.insert(account.id);
+            } else if is_undone
+                && account.revision > same.revision
+                && account.password != same.password
+            {
+                self.passwords.insert(account.id);
+            }
+        }
+        Ok(())
+    }
+
+    fn read_commands(&mut self, later: &CityView, from: u64, currency: &str) -> anyhow::Result<()> {
+        later.look_through_audit(from.max(self.read + 1), usize::MAX, |entry| {
+            self.read = entry.index;
+            if entry.verdict != AuditVerdict::Yes {
+                return true;
+            }
+            if LISTED.iter().any(|(_, names)| names.contains(&entry.command.as_str())) {
+                self.listed.insert(entry.index, entry.clone());
+            } else {
+                *self.counts.entry(entry.command.clone()).or_default() += 1;
+            }
+            true
+        })?;
+        let mut after = None;
+        while let page @ [.., last] = &*later.payouts(after, PAGE)? {
+            after = Some(last.id);
+            for payout in page.iter().filter(|payout| payout.made_index >= from) {
+                let amount = format!("{} {currency}", payout.amount.in_units(currency));
+                self.amounts.insert(payout.made_index, amount);
+            }
+        }
+        Ok(())
+    }
+
+    /// Describes the changes that the restore undoes, as lines.
+    pub(super) fn in_words(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        let mut section = |heading: &str, rows: Vec<String>| {
+            lines.extend((!rows.is_empty()).then(|| format!("  {heading}:")));
+            lines.extend(rows.iter().map(|row| format!("    {row}")));
+        };
+        for (heading, names) in LISTED {
+            let entries = self.listed.values().filter(|it| names.contains(&it.command.as_str()));
+            section(heading, entries.map(|entry| self.line(entry)).collect());
+        }
+        let people = self.passwords.difference(&self.erased).map(|id| format!("password of {id}"));
+        section("Changed passwords. The old ones work again: tell these people", people.collect());
+        let counts = self.counts.iter().map(|(name, count)| format!("{name}: {count}"));
+        section("Numbers of other commands", counts.collect());
+        if !lines.is_empty() {
+            let what = "This restore undoes these later changes. Save the list, and repeat what is \
+                still needed before you open the city.";
+            lines.insert(0, what.to_owned());
+        }
+        lines.extend(self.unread.iter().cloned());
+        lines
+    }
+
+    fn line(&self, entry: &AuditEntry) -> String {
+        let mut words = vec![entry.at.to_string(), entry.command.clone()];
+        words.extend(entry.subject.clone());
+        words.extend(self.amounts.get(&entry.index).cloned());
+        // Quoted, so that a reason cannot look like another line.
+        words.extend(entry.reason.as_ref().map(|reason| format!("{reason:?}")));
+        words.join(" ")
+    }
+}
+
+/// Returns the log index from which the audit chain of `later` has entries that `restored` lacks.
+/// Each entry contains the hash of the one before, so all entries before an equal one are equal.
+fn first_difference(restored: &CityView, later: &CityView) -> anyhow::Result<u64> {
+    let (mut low, mut high) = (0, u64::MAX);
+    while low < high {
+        let middle = u64::midpoint(low, high);
+        match later.audit_range(middle, 1)?.first() {
+            Some(entry) if restored.audit(entry.index)?.as_ref() == Some(entry) => low = middle + 1,
+            Some(_) | None => high = middle,
+        }
+    }
+    Ok(low)
+}

@@ -1,0 +1,107 @@
+//! Tests backups to buckets with versioning and Object Lock, against a small imitation of S3.
+
+use super::backup::{BACKUP, fdnode, make_base};
+use super::backup_losses::{VERIFY, backed_up, one_node, warnings};
+use crate::city::CitySetup;
+use axum::extract::{Query, State};
+use axum::http::{HeaderMap, Method, StatusCode, Uri};
+use axum::response::{IntoResponse, Response};
+use bytes::Bytes;
+use data_encoding::BASE64;
+use parking_lot::Mutex;
+use sha2::{Digest, Sha256};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+const OURS: &str = "aws_access_key_id = ours\naws_secret_access_key = a\n";
+const THEIRS: &str = "aws_access_key_id = theirs\naws_secret_access_key = b\n";
+
+/// Answers for two buckets: `locked` has versions and needs checksums, `old` refuses them.
+async fn store(
+    State(objects): State<Arc<Mutex<BTreeMap<String, Bytes>>>>,
+    Query(query): Query<BTreeMap<String, String>>,
+    (method, uri, headers): (Method, Uri, HeaderMap),
+    body: Bytes,
+) -> Response {
+    let header = |name: &str| headers.get(name).map(|value| value.to_str().unwrap());
+    let (mut objects, path) = (objects.lock(), uri.path());
+    let is_locked = path.starts_with("/locked");
+    let about = [("etag", "\"1\""), ("x-amz-version-id", if is_locked { "v1" } else { "null" })];
+    let checksum = is_locked.then(|| BASE64.encode(&Sha256::digest(&body)));
+    if !header("authorization").unwrap().contains("Credential=ours/") {
+        StatusCode::FORBIDDEN.into_response()
+    } else if query.contains_key("list-type") {
+        list(&objects, path, &query).into_response()
+    } else if method == Method::GET {
+        objects.get(path).map(|it| (about, it.clone())).ok_or(StatusCode::NOT_FOUND).into_response()
+    } else if header("x-amz-checksum-sha256") != checksum.as_deref() {
+        StatusCode::BAD_REQUEST.into_response()
+    } else if header("if-none-match").is_some() && objects.contains_key(path) {
+        StatusCode::PRECONDITION_FAILED.into_response()
+    } else {
+        objects.insert(path.to_owned(), body);
+        about.into_response()
+    }
+}
+
+fn list(
+    objects: &BTreeMap<String, Bytes>,
+    bucket: &str,
+    query: &BTreeMap<String, String>,
+) -> String {
+    let asked = |name: &str| query.get(name).map_or("", String::as_str);
+    let rows = objects.iter().filter_map(|(path, body)| {
+        let (key, size) = (path.strip_prefix(bucket)?.trim_start_matches('/'), body.len());
+        let prefix = asked("prefix");
+        let rest = key.strip_prefix(prefix).filter(|_| key > asked("start-after"))?;
+        Some(match rest.split_once('/').filter(|_| asked("delimiter") == "/") {
+            Some((folder, _)) => {
+                format!("<CommonPrefixes><Prefix>{prefix}{folder}/</Prefix></CommonPrefixes>")
+            }
+            None => format!(
+                "<Contents><Key>{key}</Key><Size>{size}</Size>\
+                 <LastModified>2100-01-01T00:00:00Z</LastModified></Contents>"
+            ),
+        })
+    });
+    format!("<ListBucketResult>{}</ListBucketResult>", String::from_iter(BTreeSet::from_iter(rows)))
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn buckets_get_checksums_and_the_default_profile_and_versioning_is_reported() {
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let endpoint = format!("endpoint = \"http://{}\"", listener.local_addr().unwrap());
+    let routes = axum::Router::new().fallback(store).with_state(Arc::default());
+    tokio::spawn(async { axum::serve(listener, routes).await });
+    let tables = format!(
+        "[backup]\nto = \"s3://old/a\"\n{endpoint}\ncredentials_file = \"old\"\nevery_s = 1\n\
+         vault = {{ to = \"s3://locked/a\", {endpoint}, credentials_file = \"locked\" }}\n"
+    );
+    let files = vec![
+        ("old", format!("[backup]\n{OURS}checksum_algorithm = none\n")),
+        ("locked", format!("[first]\n{THEIRS}[default]\n{OURS}[other]\n{THEIRS}")),
+    ];
+    let (mut city, founder) = one_node(&CitySetup { tables, files, ..CitySetup::default() }).await;
+    // The second round swaps the buckets, and the third confirms their rules.
+    for (round, warned) in [[false, true], [true, false], [false, false]].into_iter().enumerate() {
+        if round > 0 {
+            city.set_backup(|backup| {
+                std::mem::swap(&mut backup.place, &mut backup.vault);
+                backup.place.to.iter_mut().chain(&mut backup.vault.to).for_each(|to| to.push('a'));
+                backup.old_versions_expire = round == 2;
+            });
+            city.start_all().await;
+        }
+        city.somebody().await;
+        make_base(&city, 1, &founder).await;
+        backed_up(&city, &founder).await;
+        for told in [warnings(&city, 1).await, city.by(1, &founder).get(BACKUP).await.text()] {
+            let names = |place| told.contains(&format!("backup.{place} keeps old versions"));
+            assert_eq!(["to", "vault"].map(names), warned, "{told}");
+        }
+        city.stop_all().await;
+        fdnode(city.config(1), &VERIFY).unwrap();
+    }
+    std::fs::write(city.dir().join("old"), format!("[one]\n{OURS}[two]\n{THEIRS}")).unwrap();
+    assert!(fdnode(city.config(1), &VERIFY).unwrap_err().contains("no key under [default]"));
+}
