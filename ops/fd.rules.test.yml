@@ -237,6 +237,32 @@ tests:
       - eval_time: 1860s
         alertname: FdPaymentsWait
         exp_alerts: []
+  - name: FdPaymentsNotCompared
+    interval: 60s
+    input_series:
+      - series: 'fd_reconcile_age_seconds{city="a",instance="n1",part="disputes"}'
+        values: '8000x13 5x18'
+      - series: 'fd_reconcile_interval_seconds{city="a",instance="n1",part="disputes"}'
+        values: '60x32'
+      - series: 'fd_reconcile_age_seconds{city="a",instance="n1",part="week"}'
+        values: '87000x32'
+      - series: 'fd_reconcile_interval_seconds{city="a",instance="n1",part="week"}'
+        values: '86400x32'
+    alert_rule_test:
+      - eval_time: 720s
+        alertname: FdPaymentsNotCompared
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a: a comparison with the gateway is two hours overdue'
+              description: >-
+                Missed payments and disputes are not booked. `fdctl payments reconcile --dry-run` shows
+                whether the gateway answers, and the leader's log names the part that fails.
+      - eval_time: 1860s
+        alertname: FdPaymentsNotCompared
+        exp_alerts: []
   - name: FdReplicaBehind
     interval: 60s
     input_series:

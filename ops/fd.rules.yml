@@ -121,6 +121,16 @@ groups:
           summary: '{{ $labels.city }}: the gateway has not answered for ten minutes'
           description: >-
             `fdctl payments unsettled` lists the payments that wait.
+      - alert: FdPaymentsNotCompared
+        expr: 'max by (city) (fd_reconcile_age_seconds - fd_reconcile_interval_seconds) > 7200'
+        for: 5m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.city }}: a comparison with the gateway is two hours overdue'
+          description: >-
+            Missed payments and disputes are not booked. `fdctl payments reconcile --dry-run` shows
+            whether the gateway answers, and the leader's log names the part that fails.
       - alert: FdReplicaBehind
         expr: 'max by (city, node) (fd_raft_lag) > 10000'
         for: 10m

@@ -132,6 +132,10 @@ pub struct Payment {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "tok_visa")]
     pub token: Option<String>,
+    /// `false` if the gateway must not keep a new card: its token then pays only once, and cannot
+    /// be saved. Default: `true`. Has no effect while the city is below feature level 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub save_card: Option<bool>,
 }
 
 /// Type of a payment method.

@@ -140,6 +140,9 @@ mod tests {
             ("TND", 9, 0),
             ("MGA", 1_000, 10),
             ("HUF", 104_500, 104_500),
+            // Only payouts must be whole units in these two.
+            ("HUF", 104_545, 104_545),
+            ("TWD", 80_045, 80_045),
         ];
         for (currency, here, there) in asked {
             let charging = by_stripe(currency);

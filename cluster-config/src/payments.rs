@@ -9,6 +9,8 @@ use std::path::PathBuf;
 const MAX_LATENCY_MS: u64 = 60_000;
 /// Valid range of `reconcile_s`, in seconds.
 const RECONCILE_S: std::ops::RangeInclusive<u32> = 1..=86_400;
+/// Valid range of the limits for requests to Stripe, in requests per second.
+const REQUESTS_PER_S: std::ops::RangeInclusive<u32> = 1..=10_000;
 
 /// Settings for payments.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -33,6 +35,14 @@ pub struct Payments {
     pub return_url: Option<String>,
     /// Seconds between two comparisons of the city's payments with those of the gateway.
     pub reconcile_s: u32,
+    /// Maximum number of requests per second to Stripe. `None` means Stripe's standard limit.
+    // Not written if unset, because the previous release knows neither this key nor the next.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub requests_per_s: Option<u32>,
+    /// Maximum number of requests per second to each endpoint of Stripe. `None` means Stripe's
+    /// standard limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub endpoint_requests_per_s: Option<u32>,
     /// Simulated response time of the embedded gateway, in milliseconds.
     pub embedded_latency_ms: u64,
 }
@@ -79,6 +89,15 @@ impl Payments {
         needs(webhook_secret_file.is_some(), "webhook_secret_file", &outside);
         let every = |s: &u32| RECONCILE_S.contains(s);
         let reconcile_s = s.checked("reconcile_s", every, "must be 1 to 86400 seconds");
+        let mut rate = |key: &str| -> Option<u32> {
+            let rate = s.optional(key)?;
+            if !REQUESTS_PER_S.contains(&rate) {
+                s.wrong(key, "must be 1 to 10000 requests per second");
+            }
+            Some(rate)
+        };
+        let requests_per_s = rate("requests_per_s");
+        let endpoint_requests_per_s = rate("endpoint_requests_per_s");
         let short = |ms: &u64| *ms <= MAX_LATENCY_MS;
         let latency = s.checked("embedded_latency_ms", short, "must be at most 60000 milliseconds");
         Some(Self {
@@ -90,6 +109,8 @@ impl Payments {
             webhook_secret_file,
             return_url,
             reconcile_s: reconcile_s?,
+            requests_per_s,
+            endpoint_requests_per_s,
             embedded_latency_ms: latency?,
         })
     }

@@ -55,14 +55,15 @@ since! {
         ONE: FoundCity SignUp RotateSession CloseSession BanAccount UnbanAccount
             ApproveRestaurant SignUpCourier ApproveCourier
             SetCourierOnline AcceptOrder RejectOrder StartOrder DelayOrder
-            ReadyOrder CancelOrder RecordGatewayAnswer RecordGatewayEvent RetryPayment
-            TipOrder MakePayout OfferDelivery TakeOffer DeclineOffer DropDelivery
+            ReadyOrder CancelOrder RecordGatewayAnswer RecordGatewayEvent
+            MakePayout OfferDelivery TakeOffer DeclineOffer DropDelivery
             UnassignDelivery AdvanceDelivery FailDelivery RateOrder TrimFeed ClearDebt
             SetAvailability SetCapacity SetStock PutImage SeenOrder HandOverOrder
             NoShowOrder AnswerSubstitution RefundOrder MakeClaim AnswerClaim
             SettleClaim ReplyRating LogContact AttachProof DirectDelivery;
         TWO: Operate Dispatch Tracking;
         [Own Attempt Access Hours Webhook Notice Moderation Fraud FireDeadline RaiseLevel Restore
+            RetryPayment TipOrder
             OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder
             PutMenu EditMenu ProposeSubstitution]
     }

@@ -92,8 +92,8 @@ impl PlaceOrder {
     /// Lowest feature level that the command needs.
     pub(crate) fn since(&self) -> Level {
         match &self.goods {
-            OrderContent::Quote(_) => Level::ONE,
-            OrderContent::Basket(wanted) => wanted.since(),
+            OrderContent::Quote(_) => self.method.since(),
+            OrderContent::Basket(wanted) => wanted.since().max(self.method.since()),
         }
     }
 }
@@ -204,7 +204,7 @@ fn check(wish: &PlaceOrder) -> Result<(), Rejection> {
 /// Checks the length of the payment token.
 pub(crate) fn check_method(method: &Method) -> Result<(), Rejection> {
     match method {
-        Method::Card { token } | Method::Wallet { token } => {
+        Method::Card { token } | Method::Wallet { token } | Method::SingleUse { token } => {
             field::letters("/payment/token", token, 1..=TOKEN_LETTERS)
         }
         Method::Cash => Ok(()),
@@ -237,7 +237,7 @@ pub(crate) fn cash_allowed(
 ) -> Result<(), Stop> {
     match method {
         Method::Cash => {}
-        Method::Card { .. } | Method::Wallet { .. } => return Ok(()),
+        Method::Card { .. } | Method::Wallet { .. } | Method::SingleUse { .. } => return Ok(()),
     }
     let debt = city.tab(customer_id)?.map_or(Money::ZERO, |tab| tab.debt);
     if debt > Money::ZERO { Err(Rejection::CashBarred { debt: debt.0 }.into()) } else { Ok(()) }

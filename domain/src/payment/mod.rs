@@ -22,6 +22,7 @@ pub use tip::TipOrder;
 
 use crate::entry::Stamp;
 use crate::ids::{AccountId, OrderId, PaymentId, RefundId};
+use crate::level::Level;
 use crate::money::Money;
 use crate::sealed::Digest;
 use crate::time::Timestamp;
@@ -133,7 +134,9 @@ impl Payment {
         let status = match method {
             _ if amount == Money::ZERO => PaymentStatus::None,
             Method::Cash => PaymentStatus::CashDue,
-            Method::Card { .. } | Method::Wallet { .. } => PaymentStatus::Authorizing,
+            Method::Card { .. } | Method::Wallet { .. } | Method::SingleUse { .. } => {
+                PaymentStatus::Authorizing
+            }
         };
         Self {
             id,
@@ -164,9 +167,37 @@ impl Payment {
 /// Payment method. Contains the gateway's token of a card, never its number.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Method {
-    Card { token: String },
-    Wallet { token: String },
+    Card {
+        token: String,
+    },
+    Wallet {
+        token: String,
+    },
     Cash,
+    /// A card or wallet that the gateway must not keep for later payments.
+    SingleUse {
+        token: String,
+    },
+}
+
+impl Method {
+    /// The gateway's token for the card or wallet. `None` for cash.
+    pub fn token(&self) -> Option<&str> {
+        match self {
+            Self::Card { token } | Self::Wallet { token } | Self::SingleUse { token } => {
+                Some(token)
+            }
+            Self::Cash => None,
+        }
+    }
+
+    /// Lowest feature level of a command with this method.
+    pub(crate) fn since(&self) -> Level {
+        match self {
+            Self::Card { .. } | Self::Wallet { .. } | Self::Cash => Level::ONE,
+            Self::SingleUse { .. } => Level::THREE,
+        }
+    }
 }
 
 /// Status of a payment. The crate's documentation has the state diagram.

@@ -33,6 +33,12 @@ pub struct RetryPayment {
     pub request: Digest,
 }
 
+impl RetryPayment {
+    pub(crate) fn since(&self) -> crate::Level {
+        self.method.since()
+    }
+}
+
 pub(crate) fn retry_payment(
     city: &impl View,
     stamp: &Stamp,

@@ -31,6 +31,12 @@ pub struct TipOrder {
     pub request: Digest,
 }
 
+impl TipOrder {
+    pub(crate) fn since(&self) -> crate::Level {
+        self.method.since()
+    }
+}
+
 pub(crate) fn tip_order(
     city: &impl View,
     stamp: &Stamp,

@@ -19,7 +19,7 @@ use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
-/// Maximum number of parallel requests to the payment gateway.
+/// Maximum number of parallel authorizations, and of other parallel requests to the gateway.
 const AT_ONCE: usize = 512;
 /// Maximum number of gateway requests in progress, each with a task that retries it. Further
 /// requests stay in the outbox until a task ends.
@@ -48,7 +48,8 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     let mut applied = desk.city.applied_watch();
     let mut counts = tokio::time::interval(COUNT_EVERY);
     counts.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
-    let calling = Arc::new(Semaphore::new(AT_ONCE));
+    // Customers wait for authorizations, so those do not queue behind captures and refunds.
+    let [authorizing, others] = [(); 2].map(|()| Arc::new(Semaphore::new(AT_ONCE)));
     let (open, told) = (OpenRequests::default(), ReportedErrors::default());
     let mut tasks = JoinSet::new();
     let mut after: Option<WorkId> = None;
@@ -62,7 +63,9 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
                 for (id, work) in works {
                     after = Some(id);
                     open.lock().insert(id, Instant::now());
-                    let (desk, calling) = (desk.clone(), Arc::clone(&calling));
+                    let is_urgent = matches!(work, Work::Authorize { .. });
+                    let calling = Arc::clone(if is_urgent { &authorizing } else { &others });
+                    let desk = desk.clone();
                     let turn = GatewayTurn { desk, calling, told: Arc::clone(&told) };
                     let (open, stop) = (Arc::clone(&open), stop.clone());
                     tasks.spawn(async move {

@@ -1,9 +1,12 @@
-//! Compares the city's payments with the records of the payment gateway: recent ones at the
-//! configured interval, and those of a whole week once a day and after each change of leader.
+//! Compares the city's payments with the records of the payment gateway: recent ones, unfinished
+//! ones and disputes at the configured interval, and those of a week once a day and after each
+//! change of leader. The four run side by side, and each continues where it was interrupted.
 
 use super::LeaderContext;
 use domain::time::Timestamp;
-use node_payments::reconcile::{ReconcileOptions, Reconciler};
+use futures_util::future::join_all;
+use node_payments::reconcile::{ReconcileOptions, ReconcilePart, ReconcileProgress, Reconciler};
+use parking_lot::Mutex;
 use std::time::{Duration, Instant};
 use tokio_util::sync::CancellationToken;
 
@@ -17,8 +20,20 @@ const BACK_MS: i64 = 20 * 60_000;
 const WEEK_MS: i64 = 7 * 24 * 3_600_000;
 /// Time between two comparisons of all payments of a week, in milliseconds.
 const NIGHT_MS: i64 = 24 * 3_600_000;
-/// Timeout of a comparison. One that is not complete by then is repeated.
+/// Time after which a comparison logs its findings, before it continues.
 const WITHIN: Duration = Duration::from_secs(600);
+
+/// A comparison that is repeated.
+struct RegularComparison {
+    /// Label in metrics and logs.
+    name: &'static str,
+    part: ReconcilePart,
+    every_ms: i64,
+    /// Time in milliseconds by which it reaches back before the start of the last complete one.
+    back_ms: i64,
+    /// End of the last complete comparison, or else the time since which this node leads.
+    completed: Mutex<Timestamp>,
+}
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     if !desk.gateway.can_be_compared() {
@@ -32,46 +47,78 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
         clock: desk.clock.clone(),
         metrics: desk.metrics.clone(),
     };
-    let mut ticks = tokio::time::interval(LOOK_EVERY);
-    ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
-    let (mut tried, mut done, mut done_full) = (None::<Timestamp>, None::<Timestamp>, None);
-    loop {
-        tokio::select! {
-            () = stop.cancelled() => return,
-            _ = ticks.tick() => {}
+    let all = [
+        ("recent", ReconcilePart::Listed, every_ms, BACK_MS),
+        ("unfinished", ReconcilePart::Unfinished, every_ms, BACK_MS),
+        ("disputes", ReconcilePart::Disputes, every_ms, BACK_MS),
+        ("week", ReconcilePart::Listed, NIGHT_MS, WEEK_MS),
+    ];
+    let all = all.map(|(name, part, every_ms, back_ms)| {
+        let completed = Mutex::new(desk.clock.outside());
+        RegularComparison { name, part, every_ms, back_ms, completed }
+    });
+    // Counters that begin at 0 show their first increase.
+    desk.metrics.reconciled(0, 0);
+    let show_ages = async {
+        loop {
+            for one in &all {
+                let age_ms = desk.clock.outside().ms_since(*one.completed.lock());
+                desk.metrics.reconcile_age(one.name, age_ms, one.every_ms);
+            }
+            tokio::time::sleep(LOOK_EVERY).await;
         }
-        let now = desk.clock.outside();
-        let passed = |since: Option<Timestamp>, ms| since.is_none_or(|at| now.ms_since(at) >= ms);
-        if !passed(tried, every_ms) {
-            continue;
-        }
-        tried = Some(now);
-        let full = passed(done_full, NIGHT_MS);
-        let since = match done {
-            Some(done) if !full => done.plus_ms(-BACK_MS),
-            Some(_) | None => now.plus_ms(-WEEK_MS),
-        };
-        let look = ReconcileOptions { since, dry_run: false, until: Instant::now() + WITHIN };
-        let looked = tokio::select! {
-            () = stop.cancelled() => return,
-            looked = reconciler.reconcile(look) => looked,
-        };
-        match looked {
-            Ok(report) => {
-                if report.complete {
-                    done = Some(now);
-                    done_full = if full { done } else { done_full };
-                }
+    };
+    let repeats: Vec<_> = all.iter().map(|one| one.repeat(&reconciler, every_ms)).collect();
+    tokio::select! {
+        () = stop.cancelled() => {}
+        () = show_ages => {}
+        _ = join_all(repeats) => {}
+    }
+    for one in &all {
+        desk.metrics.reconcile_age(one.name, 0, one.every_ms);
+    }
+}
+
+impl RegularComparison {
+    /// Compares again and again. After an error it waits for `retry_ms`.
+    async fn repeat(&self, reconciler: &Reconciler, retry_ms: i64) {
+        let now = || reconciler.clock.outside();
+        let mut before = now();
+        loop {
+            let (began, mut progress) = (now(), ReconcileProgress::default());
+            let since = before.min(began).plus_ms(-self.back_ms);
+            loop {
+                let look =
+                    ReconcileOptions { since, dry_run: false, until: Instant::now() + WITHIN };
+                let result = reconciler.resume(self.part, look, &mut progress).await;
+                let report = std::mem::take(&mut progress.report);
                 tell(&report);
+                match result {
+                    Ok(()) if report.complete => break,
+                    Ok(()) => tracing::info!(
+                        part = self.name,
+                        checked = report.checked,
+                        "the comparison with the gateway takes long, and continues"
+                    ),
+                    Err(error) => {
+                        tracing::info!(part = self.name, %error,
+                            "payments could not be compared with the gateway; the comparison will \
+                             be continued");
+                        wait(reconciler, now(), retry_ms).await;
+                    }
+                }
             }
-            Err(error) => {
-                tracing::info!(
-                    %error,
-                    "payments could not be compared with the gateway; the comparison will be \
-                     repeated"
-                )
-            }
+            *self.completed.lock() = now();
+            before = began;
+            wait(reconciler, began, self.every_ms).await;
         }
+    }
+}
+
+/// Waits until `ms` have passed since a moment, or the clock was set back before it.
+async fn wait(reconciler: &Reconciler, since: Timestamp, ms: i64) {
+    while (since..since.plus_ms(ms)).contains(&reconciler.clock.outside()) {
+        tokio::time::sleep(LOOK_EVERY).await;
     }
 }
 

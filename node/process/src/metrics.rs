@@ -70,6 +70,8 @@ struct Money {
     retries: Counter,
     events: Family<EventLabels, Counter>,
     reconciled: Family<EventLabels, Counter>,
+    ages: Family<ReconcileLabels, Gauge>,
+    intervals: Family<ReconcileLabels, Gauge>,
     open: Gauge,
     oldest: Gauge,
 }
@@ -93,7 +95,13 @@ impl Money {
         registry.register("outbox_open", help, open.clone());
         let help = "Age of the oldest payment operation waiting for the gateway, on the leader";
         registry.register("outbox_oldest_seconds", help, oldest.clone());
-        Self { calls, retries, events, reconciled, open, oldest }
+        let ages = Family::<ReconcileLabels, Gauge>::default();
+        let help = "Time since the last complete comparison with the gateway, on the leader";
+        registry.register("reconcile_age_seconds", help, ages.clone());
+        let intervals = Family::<ReconcileLabels, Gauge>::default();
+        let help = "Planned time between two comparisons with the gateway";
+        registry.register("reconcile_interval_seconds", help, intervals.clone());
+        Self { calls, retries, events, reconciled, ages, intervals, open, oldest }
     }
 }
 
@@ -132,6 +140,11 @@ impl OutboundMetrics {
 struct CallLabels {
     work: &'static str,
     result: &'static str,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
+struct ReconcileLabels {
+    part: &'static str,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
@@ -281,6 +294,14 @@ impl Metrics {
         let count = |result| self.parts.money.reconciled.get_or_create(&EventLabels { result });
         count("fact").inc_by(facts as u64);
         count("let_go").inc_by(let_go as u64);
+    }
+
+    /// Sets the time since a part of the comparison with the gateway was last complete, and the
+    /// planned time between two comparisons.
+    pub fn reconcile_age(&self, part: &'static str, age_ms: i64, every_ms: i64) {
+        let (money, labels) = (&self.parts.money, ReconcileLabels { part });
+        money.ages.get_or_create(&labels).set(age_ms.max(0) / 1_000);
+        money.intervals.get_or_create(&labels).set(every_ms / 1_000);
     }
 
     /// Counts offers of deliveries to couriers.

@@ -5,7 +5,7 @@
 
 use super::{GatewayJob, NoAnswer, declined};
 use crate::sandbox::wire::{DECLINED_TOKENS, UNCAPTURABLE_TOKENS, UNREFUNDABLE_TOKENS};
-use domain::payment::{GatewayAnswer, Method, Work};
+use domain::payment::{GatewayAnswer, Work};
 use std::time::Duration;
 
 /// Simulated payment gateway inside the node.
@@ -25,7 +25,7 @@ impl EmbeddedGateway {
         if !self.latency.is_zero() {
             tokio::time::sleep(self.latency).await;
         }
-        let (Method::Card { token } | Method::Wallet { token }) = &payment.method else {
+        let Some(token) = payment.method.token() else {
             return Err(NoAnswer::Undecided);
         };
         let refused = |tokens: &str, reason| token.starts_with(tokens).then_some(reason);

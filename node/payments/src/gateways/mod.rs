@@ -27,7 +27,7 @@ pub use stripe::{Account, Stripe};
 use crate::signature::SignatureError;
 use anyhow::Context;
 use axum::http::HeaderMap;
-use domain::ids::{AccountId, PaymentId};
+use domain::ids::AccountId;
 use domain::limits::TOKEN_LETTERS;
 use domain::money::Money;
 use domain::payment::{GatewayAnswer, Payment, Work};
@@ -161,14 +161,13 @@ impl Gateway {
     /// If the gateway does not answer.
     pub async fn look_up(
         &self,
-        payment_id: PaymentId,
+        payment: &Payment,
         gateway_ref: Option<&str>,
-        created_at: Timestamp,
     ) -> Result<Vec<RemotePayment>, NoAnswer> {
         match self {
             Self::Embedded(_) => Ok(Vec::new()),
-            Self::Sandbox(sandbox) => sandbox.look_up(payment_id).await,
-            Self::Stripe(stripe) => stripe.look_up(payment_id, gateway_ref, created_at).await,
+            Self::Sandbox(sandbox) => sandbox.look_up(payment.id).await,
+            Self::Stripe(stripe) => stripe.look_up(payment, gateway_ref).await,
         }
     }
 

@@ -13,7 +13,7 @@ use axum::http::HeaderMap;
 use domain::ids::PaymentId;
 use domain::money::Money;
 use domain::mutant::{Mutant, is_planted};
-use domain::payment::{GatewayAnswer, GatewayFact, Method, Work};
+use domain::payment::{GatewayAnswer, GatewayFact, Work};
 use domain::time::Timestamp;
 use reqwest::RequestBuilder;
 use serde::de::DeserializeOwned;
@@ -109,12 +109,12 @@ impl SandboxClient {
     }
 
     async fn authorize(&self, job: &GatewayJob<'_>) -> Result<GatewayAnswer, NoAnswer> {
-        let (Method::Card { token } | Method::Wallet { token }) = &job.payment.method else {
+        let Some(token) = job.payment.method.token() else {
             return Err(NoAnswer::Undecided);
         };
         let wish = Authorize {
             reference: job.payment.id.to_string(),
-            token: token.clone(),
+            token: token.to_owned(),
             amount: job.payment.amount.0,
             currency: self.currency.clone(),
         };

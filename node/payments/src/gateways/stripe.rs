@@ -5,21 +5,23 @@
 //! deletes these keys after a day, but a request may be repeated later. So the client first reads
 //! what never expires: the state of a payment intent and the metadata of refunds.
 
+use super::rate_limit::Urgency;
 use super::remote::{InboundEvent, RemoteRefund};
-use super::{GatewayJob, InboundError, NoAnswer, call_key, declined};
+use super::{GatewayJob, InboundError, NoAnswer, declined};
 use axum::http::HeaderMap;
 use cluster_config::ChargeRules;
 use domain::Level;
 use domain::ids::AccountId;
 use domain::money::Money;
 use domain::payment::decline::{AMOUNT_TOO_SMALL, CANCELED, CARD_UNUSABLE};
-use domain::payment::{GatewayAnswer, Method, Work};
+use domain::payment::{GatewayAnswer, Method, Payment, Work};
 use domain::refund::Refund;
 use domain::time::Timestamp;
 use node_process::clock;
 use quick_cache::sync::Cache;
 use serde_json::Value;
 use std::fmt;
+use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 use storage::Reader;
 
@@ -27,10 +29,12 @@ mod convert;
 mod customers;
 mod events;
 mod fetch;
+mod ownership;
 mod requests;
 
-use convert::{StripeConverter, furthest, named_intent, payment_id, secret_url, text};
+use convert::{StripeConverter, furthest, named_intent, secret_url, text};
 use customers::is_name;
+use ownership::TAG_PARAMETER;
 use requests::{Api, Refusal, StripeReply};
 
 /// Age of a payment in milliseconds from which the client first looks for it at Stripe, before it
@@ -47,6 +51,8 @@ const ADDRESS_FOR: Duration = Duration::from_secs(60);
 const ADDRESS_WITHIN: Duration = Duration::from_secs(3);
 /// Stripe's error code for an object that does not exist or was deleted.
 const MISSING: &str = "resource_missing";
+/// Stripe's error code for an amount above its maximum for the currency.
+const AMOUNT_TOO_LARGE: &str = "amount_too_large";
 /// Stripe's error codes for refunds that can never be made.
 const NEVER_BACK: [&str; 3] =
     ["charge_already_refunded", "charge_disputed", "refund_disputed_payment"];
@@ -61,6 +67,8 @@ pub struct Stripe {
     return_url: Option<String>,
     /// Reads the city's records from the database.
     reader: Reader,
+    /// Tag of this city's objects at Stripe, once it was read.
+    tag: OnceLock<String>,
     customers: Cache<AccountId, String>,
     /// Addresses for confirming payments, by the id of the payment intent. They are secret, so they
     /// are only kept in memory.
@@ -82,6 +90,10 @@ pub struct Account {
     /// Address to which customers return from their bank's page. `None` if their apps confirm
     /// payments with Stripe's own library instead.
     pub return_url: Option<String>,
+    /// Maximum number of requests per second. `None` means Stripe's standard limit.
+    pub requests_per_s: Option<u32>,
+    /// Maximum number of requests per second to one endpoint. `None` means Stripe's standard limit.
+    pub endpoint_requests_per_s: Option<u32>,
 }
 
 impl fmt::Debug for Account {
@@ -103,14 +115,15 @@ impl Stripe {
     /// # Errors
     /// If the system provides no HTTP client.
     pub fn new(account: Account, reader: Reader) -> anyhow::Result<Self> {
-        let Account { url, key, webhook_secret, currency, charging, return_url } = account;
+        let Account { url, key, webhook_secret, currency, charging, return_url, .. } = account;
         Ok(Self {
-            api: Api::new(&url, key)?,
+            api: Api::new(&url, key, account.requests_per_s, account.endpoint_requests_per_s)?,
             webhook_secret,
             currency: currency.to_ascii_lowercase(),
             charging,
             return_url,
             reader,
+            tag: OnceLock::new(),
             customers: Cache::new(CUSTOMERS),
             addresses: Cache::new(CONFIRMING),
         })
@@ -118,7 +131,7 @@ impl Stripe {
 
     pub(super) async fn ask(&self, job: &GatewayJob<'_>) -> Result<GatewayAnswer, NoAnswer> {
         match job.work {
-            Work::Authorize { .. } => self.authorize(job).await,
+            Work::Authorize { .. } => Urgency::Payment.of(self.authorize(job)).await,
             Work::Confirm { .. } => match self.known(job).await? {
                 Some(intent) => self.reading().authorization(&intent),
                 None => Err(NoAnswer::Undecided),
@@ -154,15 +167,16 @@ impl Stripe {
         let signed = headers.get("stripe-signature").and_then(|value| value.to_str().ok());
         crate::signature::verify(&self.webhook_secret, signed, body, now.0 / 1_000)?;
         let told = events::read(body, self.reading())?;
-        let Some(events::StripeEvent { event_id, payment_id: mut named, intent, fact }) = told
-        else {
+        let Some(events::StripeEvent { event_id, whole_intent, intent, fact }) = told else {
             return Ok(None);
         };
-        // Disputes and old refunds contain only the intent, so the payment is read from the intent.
-        if let (None, Some(intent)) = (named, &intent) {
-            named = self.intent(intent).await?.as_ref().and_then(payment_id);
-        }
-        Ok(Some(InboundEvent { event_id, payment_id: named, gateway_ref: intent, fact }))
+        // Only the intent says to which city and payment a refund or dispute belongs.
+        let whole = match (whole_intent, &intent) {
+            (None, Some(id)) => Urgency::Payment.of(self.intent(id)).await?,
+            (whole, _) => whole,
+        };
+        let payment_id = self.own_payment(&whole.unwrap_or_default())?;
+        Ok(Some(InboundEvent { event_id, payment_id, gateway_ref: intent, fact }))
     }
 
     /// Address at which the customer confirms a payment. `kept` is the stored address, or only the
@@ -173,7 +187,7 @@ impl Stripe {
         if let Some((_, url)) = known {
             return Some(url);
         }
-        let asked = tokio::time::timeout(ADDRESS_WITHIN, self.intent(id)).await;
+        let asked = tokio::time::timeout(ADDRESS_WITHIN, Urgency::Page.of(self.intent(id))).await;
         let intent = match asked.unwrap_or(Err(NoAnswer::TimedOut)) {
             Ok(intent) => intent?,
             Err(silence) => {
@@ -199,7 +213,7 @@ impl Stripe {
 
     async fn authorize(&self, job: &GatewayJob<'_>) -> Result<GatewayAnswer, NoAnswer> {
         let payment = job.payment;
-        let (Method::Card { token } | Method::Wallet { token }) = &payment.method else {
+        let Some(token) = payment.method.token() else {
             return Err(NoAnswer::Undecided);
         };
         if payment.amount < self.smallest() {
@@ -208,34 +222,37 @@ impl Stripe {
         if !is_name(token) {
             return Ok(declined(CARD_UNUSABLE));
         }
-        let work = call_key(job.work);
+        let (work, tag) = (self.key(job)?, self.tag_at(payment.created_index)?);
+        let customer = self.customer(payment.customer_id, tag).await?;
         // Idempotency keys expire after a day, so an old payment may exist already. The same is
         // true after an error.
         let age_ms = clock::now().ms_since(payment.created_at);
         if age_ms > LOOK_FIRST_AFTER_MS || self.api.was_tried(&work) {
-            let mut before = self.named(payment.id, payment.created_at).await?;
+            let mut before = self.named(payment).await?;
             // The request failed before a bank was asked, and such an intent never continues.
             before.retain(|intent| intent["status"] != "requires_confirmation");
             if let Some(intent) = furthest(before) {
                 return self.reading().authorization(&intent);
             }
         }
-        let customer = self.customer(payment.customer_id).await?;
         let amounts = self.amounts(payment.amount);
         let (payment_id, order_id) = (payment.id.to_string(), payment.order_id.to_string());
         let mut form = vec![
             ("amount", amounts.there.as_str()),
             ("currency", self.currency.as_str()),
             ("customer", customer.as_str()),
-            ("payment_method", token.as_str()),
+            ("payment_method", token),
             ("payment_method_types[0]", "card"),
-            // Allows the customer to use the card again for tips, retries and later orders.
-            ("setup_future_usage", "on_session"),
             ("capture_method", "manual"),
             ("confirm", "true"),
             ("metadata[payment_id]", payment_id.as_str()),
             ("metadata[order_id]", order_id.as_str()),
         ];
+        if !matches!(payment.method, Method::SingleUse { .. }) {
+            // Attaches the card to the customer, for tips and later orders.
+            form.push(("setup_future_usage", "on_session"));
+        }
+        form.extend(tag.map(|tag| (TAG_PARAMETER, tag)));
         form.extend(self.return_url.as_deref().map(|url| ("return_url", url)));
         form.extend(amounts.exact.as_deref().map(|exact| ("metadata[amount]", exact)));
         match self.api.change("/v1/payment_intents", &work, &form).await? {
@@ -250,23 +267,24 @@ impl Stripe {
                 _ => self.reading().authorization(&intent),
             },
             StripeReply::Declined(word) => Ok(declined(&word)),
-            StripeReply::Refused(refusal) => self.unpaid(payment.customer_id, token, refusal).await,
+            StripeReply::Refused(refusal) => self.unpaid(payment, token, refusal).await,
         }
     }
 
-    /// Converts Stripe's rejection of a payment. Only an unusable card or a too small amount
+    /// Converts Stripe's rejection of a payment. Only an unusable card or an impossible amount
     /// declines the payment. Other errors can be corrected, so the payment is tried again.
     async fn unpaid(
         &self,
-        customer_id: AccountId,
+        payment: &Payment,
         token: &str,
         refusal: Refusal,
     ) -> Result<GatewayAnswer, NoAnswer> {
-        if refusal.code == AMOUNT_TOO_SMALL {
-            return Ok(declined(AMOUNT_TOO_SMALL));
+        let customer_id = payment.customer_id;
+        if [AMOUNT_TOO_SMALL, AMOUNT_TOO_LARGE].contains(&&*refusal.code) {
+            return Ok(declined(&refusal.code));
         }
         if refusal.is_about("customer") && refusal.code == MISSING {
-            self.customer_is_gone(customer_id);
+            self.customer_is_gone(customer_id, self.tag_at(payment.created_index)?);
             // The next attempt creates a new customer, so operators have nothing to fix.
             return Err(NoAnswer::Undecided);
         }
@@ -290,7 +308,7 @@ impl Stripe {
         let amounts = self.amounts(job.payment.to_capture);
         let mut form = vec![("amount_to_capture", amounts.there.as_str())];
         form.extend(amounts.exact.as_deref().map(|exact| ("metadata[captured]", exact)));
-        match self.api.change(&path, &call_key(job.work), &form).await? {
+        match self.api.change(&path, &self.key(job)?, &form).await? {
             StripeReply::Yes(_) => Ok(GatewayAnswer::Done {
                 gateway_ref: id.to_owned(),
                 amount: Some(job.payment.to_capture),
@@ -322,7 +340,7 @@ impl Stripe {
         let payment = job.payment;
         let intents = match &payment.gateway_ref {
             Some(id) => self.intent(id).await?.into_iter().collect(),
-            None => self.named(payment.id, payment.created_at).await?,
+            None => self.named(payment).await?,
         };
         let mut gateway_ref = String::new();
         for intent in intents {
@@ -352,7 +370,7 @@ impl Stripe {
         if let Some(before) = before.iter().find(|refund| refund.refund_id == Some(wish.id)) {
             return Ok(answer(before));
         }
-        match self.give_back(id, wish, &call_key(job.work)).await? {
+        match self.give_back(id, wish, &self.key(job)?).await? {
             StripeReply::Yes(body) => {
                 Ok(answer(&self.reading().refund(&body).ok_or(NoAnswer::Unreadable)?))
             }

@@ -33,8 +33,7 @@ const VERDICT_WITHIN: Duration = Duration::from_secs(5);
 const NAMED: usize = 200;
 /// Maximum number of unfinished payments that one comparison looks up at the gateway one by one.
 const UNSETTLED: usize = 500;
-/// Age in milliseconds from which an unfinished payment is looked up individually, if the gateway's
-/// list does not contain it.
+/// Age in milliseconds from which an unfinished payment is looked up individually.
 const PATIENCE_MS: i64 = 15 * 60_000;
 /// Time in milliseconds by which the comparison of disputes reaches further back than that of
 /// payments. Banks take months to decide disputes.
@@ -100,43 +99,105 @@ pub struct ReconcileOptions {
     pub until: Instant,
 }
 
+/// Records that are compared independently of the others, so that a long list delays no other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReconcilePart {
+    /// The payments that the gateway lists.
+    Listed,
+    /// Old payments for which the city still waits for the gateway.
+    Unfinished,
+    /// The disputes that the gateway lists.
+    Disputes,
+}
+
+/// State of the comparison of one part. With it, the comparison continues where an error or the end
+/// of its time has stopped it.
+#[derive(Debug, Default)]
+pub struct ReconcileProgress {
+    /// Cursor of the first page that is not compared completely. `None` for the first page.
+    cursor: Option<String>,
+    /// Unfinished payments that were already looked up.
+    seen: BTreeSet<PaymentId>,
+    /// Findings so far.
+    pub report: Report,
+}
+
+impl Report {
+    fn join(mut self, other: Self) -> Self {
+        self.checked += other.checked;
+        self.left += other.left;
+        self.complete &= other.complete;
+        other.repaired.into_iter().for_each(|one| named(&mut self.repaired, one));
+        other.let_go.into_iter().for_each(|one| named(&mut self.let_go, one));
+        other.differences.into_iter().for_each(|one| named(&mut self.differences, one));
+        self
+    }
+}
+
 impl Reconciler {
-    /// Compares first the payments that the gateway lists, then unfinished payments that are
-    /// missing in its list, and then disputes.
+    /// Compares all parts at the same time.
     ///
     /// # Errors
     /// If the gateway does not answer or the database cannot be read. Corrections that were already
     /// made remain.
     pub async fn reconcile(&self, look: ReconcileOptions) -> Result<Report, LookError> {
-        let mut report = Report::default();
-        let mut cursor: Option<String> = None;
-        let mut seen = BTreeSet::new();
+        let whole = |part| async move {
+            let mut progress = ReconcileProgress::default();
+            self.resume(part, look, &mut progress).await?;
+            Ok::<_, LookError>(progress.report)
+        };
+        let parts = [ReconcilePart::Listed, ReconcilePart::Unfinished, ReconcilePart::Disputes];
+        let reports = futures_util::future::try_join_all(parts.map(whole)).await?;
+        Ok(reports.into_iter().reduce(Report::join).unwrap_or_default())
+    }
+
+    /// Begins or continues the comparison of one part. `look.since` must stay the same until the
+    /// report is complete.
+    ///
+    /// # Errors
+    /// If the gateway does not answer or the database cannot be read. `progress` stays valid.
+    pub async fn resume(
+        &self,
+        part: ReconcilePart,
+        look: ReconcileOptions,
+        progress: &mut ReconcileProgress,
+    ) -> Result<(), LookError> {
+        let ReconcileProgress { cursor, seen, report } = progress;
+        report.complete = match part {
+            ReconcilePart::Listed => self.ask_for_listed(cursor, look, report).await?,
+            ReconcilePart::Unfinished => self.ask_for_ours(seen, look, report).await?,
+            ReconcilePart::Disputes => self.ask_for_disputes(cursor, look, report).await?,
+        };
+        Ok(())
+    }
+
+    /// Compares the gateway's list of payments. Returns whether all were compared in time.
+    async fn ask_for_listed(
+        &self,
+        cursor: &mut Option<String>,
+        look: ReconcileOptions,
+        report: &mut Report,
+    ) -> Result<bool, LookError> {
         loop {
             let page = self.gateway.list(cursor.as_deref(), look.since).await?;
             for theirs in &page.sights {
-                seen.extend(theirs.payment_id);
-                self.judge(theirs, look, &mut report).await?;
                 if Instant::now() >= look.until {
-                    return Ok(report);
+                    return Ok(false);
                 }
+                self.judge(theirs, look, report).await?;
             }
-            match page.next {
-                // Repeating the same cursor would never end.
-                Some(next) if Some(&next) != cursor.as_ref() => cursor = Some(next),
-                Some(_) | None => break,
+            // Repeating the same cursor would never end.
+            if page.next.is_none() || page.next == *cursor {
+                return Ok(true);
             }
+            *cursor = page.next;
         }
-        report.complete = self.ask_for_ours(&seen, look, &mut report).await?
-            && self.ask_for_disputes(look, &mut report).await?;
-        self.metrics.reconciled(report.repaired.len(), report.let_go.len());
-        Ok(report)
     }
 
-    /// Looks up unfinished payments at the gateway that are old and were not in its list. Returns
-    /// whether all were looked up in time.
+    /// Looks up old unfinished payments at the gateway. Returns whether all were looked up in time.
     async fn ask_for_ours(
         &self,
-        seen: &BTreeSet<PaymentId>,
+        seen: &mut BTreeSet<PaymentId>,
         look: ReconcileOptions,
         report: &mut Report,
     ) -> Result<bool, LookError> {
@@ -149,7 +210,7 @@ impl Reconciler {
                 return Ok(false);
             }
             let name = payment.gateway_ref.as_deref();
-            let sights = self.gateway.look_up(payment.id, name, payment.created_at).await?;
+            let sights = self.gateway.look_up(&payment, name).await?;
             for theirs in &sights {
                 self.judge(theirs, look, report).await?;
             }
@@ -163,6 +224,7 @@ impl Reconciler {
                 };
                 self.differ(difference, look, report).await;
             }
+            seen.insert(payment.id);
         }
         Ok(true)
     }
@@ -171,24 +233,22 @@ impl Reconciler {
     /// list of payments. Returns whether all disputes were compared in time.
     async fn ask_for_disputes(
         &self,
+        cursor: &mut Option<String>,
         look: ReconcileOptions,
         report: &mut Report,
     ) -> Result<bool, LookError> {
         let since = look.since.plus_ms(-DISPUTES_MS);
-        let mut cursor: Option<String> = None;
-        loop {
+        while Instant::now() < look.until {
             let page = self.gateway.disputes(cursor.as_deref(), since).await?;
             for disputed in &page.disputes {
                 self.judge_dispute(disputed, look, report).await?;
             }
-            if Instant::now() >= look.until {
-                return Ok(false);
+            if page.next.is_none() || page.next == *cursor {
+                return Ok(true);
             }
-            match page.next {
-                Some(next) if Some(&next) != cursor.as_ref() => cursor = Some(next),
-                Some(_) | None => return Ok(true),
-            }
+            *cursor = page.next;
         }
+        Ok(false)
     }
 
     async fn judge_dispute(
@@ -245,8 +305,8 @@ impl Reconciler {
             }
             return Ok(());
         };
-        let Payment { id, created_at, revision, .. } = *ours.payment;
-        let sights = self.gateway.look_up(id, Some(&theirs.gateway_ref), created_at).await?;
+        let Payment { id, revision, .. } = *ours.payment;
+        let sights = self.gateway.look_up(&ours.payment, Some(&theirs.gateway_ref)).await?;
         let Some(closely) = sights.iter().find(|one| one.gateway_ref == theirs.gateway_ref) else {
             return Ok(());
         };
@@ -276,6 +336,7 @@ impl Reconciler {
                     report.left += 1;
                     return;
                 }
+                self.metrics.reconciled(0, usize::from(!look.dry_run));
                 named(&mut report.let_go, gateway_ref);
             }
             (ReconcileAction::Fact(fact), Some((LocalPayment { payment, .. }, number))) => {
@@ -327,6 +388,7 @@ impl Reconciler {
         }
         let record = RecordGatewayEvent { gateway, event_id, payment_id, fact: fact.clone() };
         if look.dry_run || self.propose(Command::RecordGatewayEvent(record)).await {
+            self.metrics.reconciled(usize::from(!look.dry_run), 0);
             named(&mut report.repaired, MissedChange { payment_id, gateway_ref, fact });
         } else {
             report.left += 1;
@@ -413,9 +475,9 @@ pub fn unsettled(reader: &Reader, limit: usize) -> Result<Vec<Arc<Payment>>, sto
     }
 }
 
-/// Adds an entry to a list of the report, unless the list is full.
-fn named<T>(list: &mut Vec<T>, one: T) {
-    if list.len() < NAMED {
+/// Adds an entry to a list of the report, unless the list is full or has it.
+fn named<T: PartialEq>(list: &mut Vec<T>, one: T) {
+    if list.len() < NAMED && !list.contains(&one) {
         list.push(one);
     }
 }

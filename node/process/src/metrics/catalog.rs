@@ -26,7 +26,17 @@ impl Metrics {
             registry: _,
             program: _,
             requests,
-            money: Money { calls, retries: _, events, reconciled, open: _, oldest: _ },
+            money:
+                Money {
+                    calls,
+                    retries: _,
+                    events,
+                    reconciled,
+                    ages: _,
+                    intervals: _,
+                    open: _,
+                    oldest: _,
+                },
             notices,
             outside: OutboundMetrics { webhooks, published: _, failures: _, gaps: _, lag: _ },
             lag,
@@ -60,6 +70,7 @@ impl Metrics {
         drop(notices.get_or_create(&NoticeLabels { channel: "", result: "" }));
         drop(webhooks.get_or_create(&WebhookLabels { taken: 1 }));
         drop(lag.get_or_create(&NodeLabels { node: 1 }));
+        metrics.reconcile_age("", 0, 0);
         metrics.dispatched("", "");
         metrics.tracking_proposed("", "");
         metrics.roads_in_use(&::roads::TravelTimes::default());

@@ -61,7 +61,7 @@ pub(super) async fn retry(
 ) -> ApiResult<impl IntoResponse> {
     let order_id: OrderId = params::id(&order_id, Code::OrderUnknown)?;
     let key = Key::or_drawn(key, &vault)?;
-    let method = method(&body.payment)?;
+    let method = method(&body.payment, &reads)?;
     let payment_id = named(city, person.caller.account_id(), order_id, "attempt", &key);
     let marks = marks_of(&vault, city, &person.account, &device, &method);
     let wish = RetryPayment { order_id, payment_id, method, marks, request };
@@ -95,13 +95,14 @@ pub(super) async fn tip(
 ) -> ApiResult<impl IntoResponse> {
     let order_id: OrderId = params::id(&order_id, Code::OrderUnknown)?;
     let key = Key::required(key)?;
-    let method = method(&body.payment)?;
+    let method = method(&body.payment, &reads)?;
     let payment_id = named(city, person.caller.account_id(), order_id, "tip", &key);
     let (amount, to) = (Money(body.amount), body.to);
     let smallest = gateway.smallest();
     if amount > Money::ZERO && amount < smallest {
         let rule = format!("must be at least {smallest}, the smallest amount for a card payment");
-        return Err(ApiError::field(Code::FieldInvalid, "/amount", rule));
+        let refusal = ApiError::field(Code::FieldInvalid, "/amount", rule);
+        return Err(refusal.with("minimum", serde_json::json!(smallest.0)));
     }
     let wish = TipOrder { payment_id, order_id, amount, to, method, request };
     let done = log.propose(person.caller.actor(), Command::TipOrder(wish)).await?;

@@ -17,6 +17,7 @@ use api::problem::Problem;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
+use domain::Level;
 use domain::account::{
     AddPaymentMethod, Belongings, BelongingsChange, DropPaymentMethod, PreferPaymentMethod,
     SavedPaymentMethod,
@@ -227,12 +228,13 @@ fn shown(
 /// Returns the payment method in the body, or the customer's default one.
 pub(crate) fn chosen(
     vault: &Vault,
+    reads: &Reads,
     customer: AccountId,
     saved: Option<&Belongings>,
     named: Option<&Payment>,
 ) -> ApiResult<Method> {
     if let Some(payment) = named {
-        return method(payment);
+        return method(payment, reads);
     }
     let default = saved.and_then(|all| all.payment_method(all.default_payment_method?));
     let Some(default) = default else {
@@ -249,9 +251,15 @@ pub(crate) fn chosen(
 }
 
 /// Converts the payment method in the body to the types of the domain.
-pub(super) fn method(payment: &Payment) -> ApiResult<Method> {
+pub(super) fn method(payment: &Payment, reads: &Reads) -> ApiResult<Method> {
     let token = || checked("/payment/token", payment.token.clone().unwrap_or_default());
+    // Nodes of the release before keep every card, and any of them may send this payment.
+    let is_single_use = payment.save_card == Some(false)
+        && reads.here().level()?.is_some_and(|raised| raised.level >= Level::THREE);
     match payment.method {
+        PaymentMethod::Card | PaymentMethod::Wallet if is_single_use => {
+            Ok(Method::SingleUse { token: token()? })
+        }
         PaymentMethod::Card => Ok(Method::Card { token: token()? }),
         PaymentMethod::Wallet => Ok(Method::Wallet { token: token()? }),
         PaymentMethod::Cash => Ok(Method::Cash),

@@ -35,6 +35,8 @@ use storage::{CityView, Reader};
 
 /// Time limit of a comparison, shorter than the 10 seconds of a request.
 const LOOK_WITHIN: Duration = Duration::from_secs(7);
+/// Time after which a comparison reads no further page, and reports what it has found.
+const LOOK_FOR: Duration = Duration::from_secs(5);
 /// Default period of payments to compare, in seconds: one hour.
 const SINCE_S: u32 = 3_600;
 /// Longest period of payments to compare, in seconds: 30 days.
@@ -95,7 +97,7 @@ pub(super) async fn show(
     let mut refunds = view.refunds_of_order(payment.order_id)?;
     refunds.retain(|refund| refund.payment_id == payment.id);
     let name = payment.gateway_ref.as_deref();
-    let (theirs, silence) = match gateway.look_up(payment.id, name, payment.created_at).await {
+    let (theirs, silence) = match gateway.look_up(&payment, name).await {
         Ok(sights) => (sights.iter().map(|sight| seen(&facts, sight)).collect(), None),
         Err(silence) => (Vec::new(), Some(silence.to_string())),
     };
@@ -139,7 +141,7 @@ pub(super) async fn compare(
     let look = ReconcileOptions {
         since: reconciler.clock.outside().plus_ms(-1_000 * i64::from(since_s)),
         dry_run: body.dry_run,
-        until: Instant::now() + LOOK_WITHIN,
+        until: Instant::now() + LOOK_FOR,
     };
     let looked = tokio::time::timeout(LOOK_WITHIN, reconciler.reconcile(look)).await;
     match looked.map_err(|_| silent(&NoAnswer::TimedOut))? {

@@ -92,7 +92,7 @@ pub(super) async fn place(
         saved = view.belongings(customer)?;
     }
     let method =
-        payment_methods::chosen(&vault, customer, saved.as_deref(), body.payment.as_ref())?;
+        payment_methods::chosen(&vault, &reads, customer, saved.as_deref(), body.payment.as_ref())?;
     let marks = marks_of(&vault, city, &person.account, &device, &method);
     let note = vault.seal(customer, note("/note", body.note.as_deref())?)?;
     let (tip, expected_total) = (Money(body.tip.unwrap_or(0)), body.expected_total.map(Money));

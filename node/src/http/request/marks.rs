@@ -91,12 +91,7 @@ fn is_thrown_away(contact: &str) -> bool {
 
 /// Keyed hash of the gateway's token for a card or wallet. `None` for cash.
 fn card_mark(vault: &Vault, city: CityNumber, method: &Method) -> Option<CardMark> {
-    match method {
-        Method::Card { token } | Method::Wallet { token } => {
-            Some(CardMark::derive(city, &[&vault.mark("card", token).0]))
-        }
-        Method::Cash => None,
-    }
+    method.token().map(|token| CardMark::derive(city, &[&vault.mark("card", token).0]))
 }
 
 #[cfg(test)]

@@ -1,9 +1,7 @@
 //! Converts Stripe's objects to the types of this crate. Missing values become `None` and are never
 //! guessed.
 
-use super::super::remote::{
-    DisputeStage, Disputed, RemoteDispute, RemotePayment, RemoteRefund, RemoteState,
-};
+use super::super::remote::{DisputeStage, RemoteDispute, RemotePayment, RemoteRefund, RemoteState};
 use super::super::{NoAnswer, declined};
 use cluster_config::ChargeRules;
 use domain::ids::PaymentId;
@@ -180,12 +178,6 @@ impl StripeConverter {
             amount: self.charging.here(dispute["amount"].as_i64()?),
             stage,
         })
-    }
-
-    /// Converts an entry of Stripe's list of disputes, which includes the payment intent in full.
-    pub(super) fn disputed(self, dispute: &Value) -> Option<Disputed> {
-        let payment_id = payment_id(&dispute["payment_intent"]);
-        Some(Disputed { payment_id, dispute: self.dispute(dispute)? })
     }
 }
 

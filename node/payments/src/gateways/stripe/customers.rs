@@ -9,6 +9,7 @@
 use super::super::NoAnswer;
 use super::Stripe;
 use super::convert::text;
+use super::ownership::{NOW, TAG_PARAMETER, tagged};
 use super::requests::{StripeReply, escaped};
 use domain::ids::AccountId;
 use serde_json::Value;
@@ -18,14 +19,18 @@ const ACCOUNT: &str = "account_id";
 
 impl Stripe {
     /// Returns the id of the Stripe customer for an account. Creates the customer if there is none.
-    pub(super) async fn customer(&self, account_id: AccountId) -> Result<String, NoAnswer> {
+    pub(super) async fn customer(
+        &self,
+        account_id: AccountId,
+        tag: Option<&str>,
+    ) -> Result<String, NoAnswer> {
         if let Some(known) = self.customers.get(&account_id) {
             return Ok(known);
         }
         let found = self.customers_of(account_id).await?.into_iter().next();
         let customer = match found {
             Some(customer) => customer,
-            None => self.new_customer(account_id).await?,
+            None => self.new_customer(account_id, tag).await?,
         };
         self.customers.insert(account_id, customer.clone());
         Ok(customer)
@@ -33,9 +38,9 @@ impl Stripe {
 
     /// Removes a customer from the cache after somebody has deleted it in Stripe's dashboard. The
     /// next payment creates a new one.
-    pub(super) fn customer_is_gone(&self, account_id: AccountId) {
+    pub(super) fn customer_is_gone(&self, account_id: AccountId, tag: Option<&str>) {
         self.customers.remove(&account_id);
-        self.api.next_try(&making(account_id));
+        self.api.next_try(&making(account_id, tag));
     }
 
     /// Finds out which Stripe customer owns the card. If that customer belongs to the same account,
@@ -54,6 +59,9 @@ impl Stripe {
         else {
             return Ok(false);
         };
+        if !self.owns_customer(account_id, owner)? {
+            return Ok(false);
+        }
         let other = self.customers.get(&account_id).is_none_or(|known| known != id);
         self.customers.insert(account_id, id.to_owned());
         Ok(other)
@@ -80,7 +88,7 @@ impl Stripe {
         // Search may not find the customer of a recent first payment, and perhaps only another node
         // has cached the id. The idempotency key of the creation returns it.
         if customers.is_empty() && may_have_paid {
-            customers.push(self.customer(account_id).await?);
+            customers.push(self.customer(account_id, self.tag_at(NOW)?).await?);
         }
         customers.extend(self.customers.remove(&account_id).map(|(_, known)| known));
         customers.sort();
@@ -92,25 +100,39 @@ impl Stripe {
     }
 
     /// Ids of all Stripe customers of an account that Stripe's search finds, oldest first.
-    async fn customers_of(&self, account_id: AccountId) -> Result<Vec<String>, NoAnswer> {
+    pub(super) async fn customers_of(
+        &self,
+        account_id: AccountId,
+    ) -> Result<Vec<String>, NoAnswer> {
         let query = escaped(&format!("metadata['{ACCOUNT}']:'{account_id}'"));
-        let found = match self.api.get(&format!("/v1/customers/search?query={query}")).await {
-            Ok(found) => found,
-            // Search is unavailable to accounts in some countries.
-            Err(NoAnswer::Refused { .. }) => None,
-            Err(silence) => return Err(silence),
-        };
+        let found =
+            match self.api.get(&format!("/v1/customers/search?limit=100&query={query}")).await {
+                Ok(found) => found,
+                // Search is unavailable to accounts in some countries.
+                Err(NoAnswer::Refused { .. }) => None,
+                Err(silence) => return Err(silence),
+            };
         let data = found.as_ref().and_then(|found| found["data"].as_array());
-        let mut found: Vec<&Value> = data.into_iter().flatten().collect();
+        let mut found: Vec<&Value> = Vec::new();
+        for customer in data.into_iter().flatten() {
+            if self.owns_customer(account_id, customer)? {
+                found.push(customer);
+            }
+        }
         found.sort_by_key(|customer| customer["created"].as_i64());
         let names = found.into_iter().filter_map(|customer| text(customer, "/id"));
         Ok(names.map(str::to_owned).collect())
     }
 
-    async fn new_customer(&self, account_id: AccountId) -> Result<String, NoAnswer> {
+    async fn new_customer(
+        &self,
+        account_id: AccountId,
+        tag: Option<&str>,
+    ) -> Result<String, NoAnswer> {
         let account = account_id.to_string();
-        let form = [("metadata[account_id]", account.as_str())];
-        match self.api.change("/v1/customers", &making(account_id), &form).await? {
+        let mut form = vec![("metadata[account_id]", account.as_str())];
+        form.extend(tag.map(|tag| (TAG_PARAMETER, tag)));
+        match self.api.change("/v1/customers", &making(account_id, tag), &form).await? {
             StripeReply::Yes(customer) => {
                 text(&customer, "/id").map(str::to_owned).ok_or(NoAnswer::Unreadable)
             }
@@ -120,8 +142,8 @@ impl Stripe {
     }
 }
 
-fn making(account_id: AccountId) -> String {
-    format!("{account_id}-customer")
+fn making(account_id: AccountId, tag: Option<&str>) -> String {
+    tagged(tag, format!("{account_id}-customer"))
 }
 
 /// Whether a token has the form of Stripe's ids. Tokens become a part of a URL, so other characters

@@ -2,8 +2,7 @@
 
 use super::super::InboundError;
 use super::super::remote::{RemoteDispute, RemoteState};
-use super::convert::{StripeConverter, payment_id, text};
-use domain::ids::PaymentId;
+use super::convert::{StripeConverter, text};
 use domain::payment::GatewayFact;
 use serde_json::Value;
 
@@ -11,9 +10,9 @@ use serde_json::Value;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct StripeEvent {
     pub event_id: String,
-    pub payment_id: Option<PaymentId>,
-    /// Stripe's id of the payment intent. The payment is read from Stripe by this id if the event
-    /// does not contain the city's payment id.
+    /// The payment intent. `None` if the event is about a refund or a dispute.
+    pub whole_intent: Option<Value>,
+    /// Stripe's id of the payment intent.
     pub intent: Option<String>,
     pub fact: GatewayFact,
 }
@@ -31,13 +30,11 @@ pub(super) fn read(
     let kind = text(&event, "/type").ok_or(InboundError::Unreadable)?;
     let object = event.pointer("/data/object").ok_or(InboundError::Unreadable)?;
     let Some(fact) = fact(kind, object, reading) else { return Ok(None) };
-    let intent = match text(object, "/object") {
-        Some("payment_intent") => text(object, "/id"),
-        _ => text(object, "/payment_intent"),
-    };
+    let is_intent = kind.starts_with("payment_intent.");
+    let intent = text(object, if is_intent { "/id" } else { "/payment_intent" });
     Ok(Some(StripeEvent {
         event_id: id.to_owned(),
-        payment_id: payment_id(object),
+        whole_intent: is_intent.then(|| object.clone()),
         intent: intent.map(str::to_owned),
         fact,
     }))

@@ -1,33 +1,39 @@
 //! Reads payments, refunds and disputes from Stripe.
 
 use super::super::remote::{
-    DisputesPage, PaymentPage, RemoteDispute, RemotePayment, RemoteRefund, RemoteState,
+    Disputed, DisputesPage, PaymentPage, RemoteDispute, RemotePayment, RemoteRefund, RemoteState,
 };
 use super::super::{GatewayJob, NoAnswer};
 use super::Stripe;
 use super::convert::{furthest, payment_id, text};
-use domain::ids::PaymentId;
 use domain::money::Money;
+use domain::payment::Payment;
 use domain::time::Timestamp;
 use serde_json::Value;
 
 /// Maximum number of objects on one page of a Stripe list.
 const PAGE: &str = "100";
 /// Maximum number of pages of Stripe's list that are searched for one payment.
-const LOOK_UP_PAGES: usize = 20;
+const LOOK_UP_PAGES: usize = 1_000;
+/// Time after its creation in which a payment is looked for if its Stripe customer is unknown, in
+/// milliseconds. The regular comparison finds an intent that was made later.
+const SENT_WITHIN_MS: i64 = 3_600_000;
+/// List of payment intents, each with its charge.
+const INTENTS: &str = "/v1/payment_intents?expand[]=data.latest_charge";
+/// List of disputes, each with its payment intent.
+const DISPUTES: &str = "/v1/disputes?expand[]=data.payment_intent";
 /// Allowed difference between Stripe's clock and that of this node, in milliseconds.
 const CLOCKS_MS: i64 = 60_000;
 
 impl Stripe {
     pub(in super::super) async fn look_up(
         &self,
-        payment_id: PaymentId,
+        payment: &Payment,
         gateway_ref: Option<&str>,
-        created_at: Timestamp,
     ) -> Result<Vec<RemotePayment>, NoAnswer> {
         let intents = match gateway_ref {
             Some(id) => self.intent(id).await?.into_iter().collect(),
-            None => self.named(payment_id, created_at).await?,
+            None => self.named(payment).await?,
         };
         let mut sights = Vec::new();
         for intent in intents {
@@ -41,12 +47,15 @@ impl Stripe {
         cursor: Option<&str>,
         since: Timestamp,
     ) -> Result<PaymentPage, NoAnswer> {
-        let (intents, next) = self.page("payment_intents", "latest_charge", cursor, since).await?;
-        let reading = self.reading();
-        Ok(PaymentPage {
-            sights: intents.iter().filter_map(|it| reading.remote_payment(it)).collect(),
-            next,
-        })
+        let (intents, next) = self.page(INTENTS, cursor, since).await?;
+        let (reading, mut sights) = (self.reading(), Vec::new());
+        for intent in &intents {
+            let payment_id = self.own_payment(intent)?;
+            sights.extend(
+                reading.remote_payment(intent).map(|it| RemotePayment { payment_id, ..it }),
+            );
+        }
+        Ok(PaymentPage { sights, next })
     }
 
     pub(in super::super) async fn disputes(
@@ -54,9 +63,12 @@ impl Stripe {
         cursor: Option<&str>,
         since: Timestamp,
     ) -> Result<DisputesPage, NoAnswer> {
-        let (disputes, next) = self.page("disputes", "payment_intent", cursor, since).await?;
-        let reading = self.reading();
-        let disputes = disputes.iter().filter_map(|it| reading.disputed(it)).collect();
+        let (listed, next) = self.page(DISPUTES, cursor, since).await?;
+        let (reading, mut disputes) = (self.reading(), Vec::new());
+        for one in &listed {
+            let payment_id = self.own_payment(&one["payment_intent"])?;
+            disputes.extend(reading.dispute(one).map(|dispute| Disputed { payment_id, dispute }));
+        }
         Ok(DisputesPage { disputes, next })
     }
 
@@ -64,7 +76,7 @@ impl Stripe {
     pub(super) async fn known(&self, job: &GatewayJob<'_>) -> Result<Option<Value>, NoAnswer> {
         match &job.payment.gateway_ref {
             Some(id) => self.intent(id).await,
-            None => Ok(furthest(self.named(job.payment.id, job.payment.created_at).await?)),
+            None => Ok(furthest(self.named(job.payment).await?)),
         }
     }
 
@@ -72,19 +84,39 @@ impl Stripe {
         self.api.get(&format!("/v1/payment_intents/{id}?expand[]=latest_charge")).await
     }
 
-    /// Finds the payment intents that have this payment id in their metadata. Reads Stripe's list,
-    /// because new payment intents are missing in its search for a while.
-    pub(super) async fn named(
-        &self,
-        payment: PaymentId,
-        created_at: Timestamp,
-    ) -> Result<Vec<Value>, NoAnswer> {
+    /// Finds the payment intents of a payment among those of its customer, or else among those of
+    /// its time. Reads Stripe's list, because new intents are missing in its search for a while.
+    pub(super) async fn named(&self, payment: &Payment) -> Result<Vec<Value>, NoAnswer> {
+        let mut customers = self.customers_of(payment.customer_id).await?;
+        customers.extend(self.customers.get(&payment.customer_id));
+        customers.sort();
+        customers.dedup();
+        let (mut found, mut is_unsure) = (Vec::new(), customers.is_empty());
+        for customer in customers {
+            match self.named_among(payment, &format!("customer={customer}")).await {
+                // Somebody has deleted the customer in Stripe's dashboard.
+                Err(NoAnswer::Refused { .. }) => is_unsure = true,
+                listed => found.extend(listed?),
+            }
+        }
+        if !(is_unsure && found.is_empty()) {
+            return Ok(found);
+        }
+        let [from, to] =
+            [-CLOCKS_MS, SENT_WITHIN_MS].map(|ms| payment.created_at.plus_ms(ms).0 / 1_000);
+        self.named_among(payment, &format!("created[gte]={from}&created[lte]={to}")).await
+    }
+
+    async fn named_among(&self, payment: &Payment, filter: &str) -> Result<Vec<Value>, NoAnswer> {
         let (mut found, mut cursor) = (Vec::new(), None);
-        let since = created_at.plus_ms(-CLOCKS_MS);
+        let (list, since) = (format!("{INTENTS}&{filter}"), payment.created_at.plus_ms(-CLOCKS_MS));
         for _ in 0..LOOK_UP_PAGES {
-            let (intents, next) =
-                self.page("payment_intents", "latest_charge", cursor.as_deref(), since).await?;
-            found.extend(intents.into_iter().filter(|it| payment_id(it) == Some(payment)));
+            let (intents, next) = self.page(&list, cursor.as_deref(), since).await?;
+            for intent in intents {
+                if payment_id(&intent) == Some(payment.id) && self.own_payment(&intent)?.is_some() {
+                    found.push(intent);
+                }
+            }
             if next.is_none() {
                 return Ok(found);
             }
@@ -95,17 +127,14 @@ impl Stripe {
     }
 
     /// Reads one page of objects that were created since a moment, and the cursor of the next page.
-    /// `kind` is the list, such as `disputes`, and `part` is the nested object that Stripe must
-    /// include in full. Stripe sorts from newest to oldest, so the list ends at the first page that
-    /// is too old.
+    /// Stripe sorts from newest to oldest, so the list ends at the first page that is too old.
     async fn page(
         &self,
-        kind: &str,
-        part: &str,
+        list: &str,
         cursor: Option<&str>,
         since: Timestamp,
     ) -> Result<(Vec<Value>, Option<String>), NoAnswer> {
-        let mut path = format!("/v1/{kind}?limit={PAGE}&expand[]=data.{part}");
+        let mut path = format!("{list}&limit={PAGE}");
         if let Some(cursor) = cursor {
             path.push_str("&starting_after=");
             path.push_str(cursor);

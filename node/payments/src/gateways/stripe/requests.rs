@@ -12,16 +12,23 @@
 
 use super::super::rate_limit::RateLimiter;
 use super::super::{CALL_WITHIN, GatewayResponse, NoAnswer, fetch, http_client};
+use parking_lot::Mutex;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use quick_cache::sync::Cache;
-use reqwest::RequestBuilder;
+use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// Version of Stripe's API that this client is written for, independent of the Stripe account's
 /// setting. The oldest version with events for prevented disputes.
 const VERSION: &str = "2025-08-27.basil";
-/// Maximum number of requests per second. This is Stripe's limit for each endpoint.
-const PER_SECOND: u32 = 25;
+/// Stripe's standard limit for all requests of a live account, per second.
+const ACCOUNT_PER_S: u32 = 100;
+/// Stripe's standard limit for the requests to one endpoint, per second.
+const ENDPOINT_PER_S: u32 = 25;
+/// Stripe's limit for searches, per second.
+const SEARCH_PER_S: u32 = 20;
 /// Stripe's error type for an idempotency key that was already used with a different request.
 const OTHER_REQUEST: &str = "idempotency_error";
 /// Maximum number of requests for which the number of the next attempt is stored.
@@ -32,7 +39,11 @@ pub(super) struct Api {
     http: reqwest::Client,
     pub(super) url: String,
     key: String,
+    /// Limit of all requests together.
     pace: RateLimiter,
+    endpoint_per_s: u32,
+    /// Limits of the endpoints, by the names from [`endpoint`].
+    endpoints: Mutex<BTreeMap<String, Arc<RateLimiter>>>,
     /// Number of the next attempt for each request, by its idempotency key. Missing if no attempt
     /// has failed.
     tries: Cache<Box<str>, u32>,
@@ -96,15 +107,28 @@ impl From<Refusal> for NoAnswer {
 }
 
 impl Api {
-    pub(super) fn new(url: &str, key: String) -> anyhow::Result<Self> {
-        let url = url.trim_end_matches('/').to_owned();
-        let (pace, tries) = (RateLimiter::new(PER_SECOND), Cache::new(USED_UP));
-        Ok(Self { http: http_client(CALL_WITHIN)?, url, key, pace, tries })
+    /// Creates a client. Limits that are `None` are Stripe's standard ones.
+    pub(super) fn new(
+        url: &str,
+        key: String,
+        per_s: Option<u32>,
+        endpoint_per_s: Option<u32>,
+    ) -> anyhow::Result<Self> {
+        Ok(Self {
+            http: http_client(CALL_WITHIN)?,
+            url: url.trim_end_matches('/').to_owned(),
+            key,
+            pace: RateLimiter::new(per_s.unwrap_or(ACCOUNT_PER_S)),
+            endpoint_per_s: endpoint_per_s.unwrap_or(ENDPOINT_PER_S),
+            endpoints: Mutex::default(),
+            tries: Cache::new(USED_UP),
+        })
     }
 
     /// Reads an object. `None` if it does not exist.
     pub(super) async fn get(&self, path: &str) -> Result<Option<Value>, NoAnswer> {
-        let GatewayResponse { status, body, .. } = self.send(self.http.get(self.at(path))).await?;
+        let GatewayResponse { status, body, .. } =
+            fetch(self.request(Method::GET, path).await).await?;
         match status {
             200 => Ok(Some(body.ok_or(NoAnswer::Unreadable)?)),
             404 => Ok(None),
@@ -115,7 +139,7 @@ impl Api {
     /// Deletes an object. Succeeds if it does not exist.
     pub(super) async fn delete(&self, path: &str) -> Result<(), NoAnswer> {
         let GatewayResponse { status, body, .. } =
-            self.send(self.http.delete(self.at(path))).await?;
+            fetch(self.request(Method::DELETE, path).await).await?;
         match status {
             200 | 404 => Ok(()),
             _ => Err(no_answer(status, body.as_ref())),
@@ -136,9 +160,9 @@ impl Api {
     ) -> Result<StripeReply, NoAnswer> {
         let number = self.tries.get(work).unwrap_or(1);
         let key = if number == 1 { work.to_owned() } else { format!("{work}-{number}") };
-        let request = self.http.post(self.at(path)).header("idempotency-key", key);
+        let request = self.request(Method::POST, path).await.header("idempotency-key", key);
         let request = request.header("content-type", "application/x-www-form-urlencoded");
-        let said = self.send(request.body(form_text(form))).await?;
+        let said = fetch(request.body(form_text(form))).await?;
         if is_used_up(&said) {
             self.go_on_from(work, number);
         }
@@ -173,14 +197,26 @@ impl Api {
         }
     }
 
-    async fn send(&self, request: RequestBuilder) -> Result<GatewayResponse, NoAnswer> {
-        self.pace.turn().await;
-        fetch(request.bearer_auth(&self.key).header("stripe-version", VERSION)).await
+    /// Waits until the rate limits allow a request, and begins to build it.
+    async fn request(&self, method: Method, path: &str) -> RequestBuilder {
+        let name = endpoint(&method, path);
+        let most = if name.ends_with("/search") { SEARCH_PER_S } else { u32::MAX };
+        let new = || Arc::new(RateLimiter::new(self.endpoint_per_s.min(most)));
+        let own = Arc::clone(self.endpoints.lock().entry(name).or_insert_with(new));
+        own.turn(self.pace.turn(async {})).await;
+        let request = self.http.request(method, format!("{}{path}", self.url));
+        request.bearer_auth(&self.key).header("stripe-version", VERSION)
     }
+}
 
-    fn at(&self, path: &str) -> String {
-        format!("{}{path}", self.url)
+/// Name of the endpoint of a request. Stripe counts requests together that differ only in the id of
+/// the object or in the query.
+fn endpoint(method: &Method, path: &str) -> String {
+    let mut parts: Vec<_> = path.split('?').next().unwrap_or(path).split('/').collect();
+    if let Some(id) = parts.get_mut(3).filter(|part| **part != "search") {
+        *id = "ID";
     }
+    format!("{method} {}", parts.join("/"))
 }
 
 /// Whether an idempotency key can no longer be used, because Stripe would only repeat the stored
@@ -264,7 +300,7 @@ mod tests {
 
     #[test]
     fn callers_after_the_same_stripe_error_use_the_same_new_idempotency_key() {
-        let api = Api::new("http://127.0.0.1:1", String::new()).unwrap();
+        let api = Api::new("http://127.0.0.1:1", String::new(), None, None).unwrap();
         assert!(!api.was_tried("refund"));
         for _ in 0..2 {
             api.go_on_from("refund", 1);
@@ -294,6 +330,19 @@ mod tests {
         let expected = NoAnswer::Refused { status: 400, code: "parameter_unknown".to_owned() };
         assert_eq!(NoAnswer::from(ours), expected);
         assert_eq!(Refusal::read(404, None).code, "unknown");
+    }
+
+    #[test]
+    fn endpoints_differ_by_method_and_operation_but_not_by_id() {
+        for (method, path, name) in [
+            (Method::POST, "/v1/payment_intents", "POST /v1/payment_intents"),
+            (Method::GET, "/v1/payment_intents?limit=1", "GET /v1/payment_intents"),
+            (Method::GET, "/v1/payment_intents/pi_1?a=b/c", "GET /v1/payment_intents/ID"),
+            (Method::POST, "/v1/payment_intents/pi_2/cancel", "POST /v1/payment_intents/ID/cancel"),
+            (Method::GET, "/v1/customers/search?query=a", "GET /v1/customers/search"),
+        ] {
+            assert_eq!(endpoint(&method, path), name);
+        }
     }
 
     #[test]
