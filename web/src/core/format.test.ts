@@ -25,6 +25,25 @@ test("typed amount is parsed without rounding, or rejected", () => {
   assert.equal(format.amountOf("19.99", "EUR")?.amount, 1999);
 });
 
+test("amounts are shown and read with the decimals of the city", () => {
+  const cases: [string, number, string, number | undefined, RegExp?][] = [
+    ["HUF", 2, "2500", 250_000, / 2,500(\.00)?$/],
+    ["RSD", 2, "99,5", 9_950, / 99\.50$/],
+    ["ALL", 2, "1.200", 120_000, / 1,200$/],
+    ["IQD", 3, "5000", 5_000_000, / 5,000$/],
+    ["ISK", 0, "12 490", 12_490, / 12,490$/],
+    ["KWD", 3, "2,750", 2_750, / 2\.750$/],
+    ["JPY", 0, "0.500", undefined],
+    ["JPY", 0, "12,34", undefined],
+    ["EUR", 2, "2.500", undefined],
+  ];
+  for (const [currency, decimals, typed, amount, shown] of cases) {
+    format.setRegion("UTC", "", currency, decimals);
+    assert.equal(format.amountOf(typed, currency)?.amount, amount, `${typed} ${currency}`);
+    if (amount && shown) assert.match(plain(format.money({ amount, currency })), shown);
+  }
+});
+
 test("times are shown in the time zone of the city", () => {
   const at = "2026-07-02T23:30:00Z";
   format.setRegion("Europe/Madrid", "ES");

@@ -14,12 +14,23 @@ type Instant = string | number | Date;
 const zone = signal("UTC");
 const region = signal("");
 const currency = signal("EUR");
+const decimals = signal(2);
 
-/** Sets the city's time zone, country and currency, which all formats use. */
-export const setRegion = (timeZone: string, country = "", money = currency.peek()) => {
+/** Whether the app still waits for its city. Until then it can neither show nor read an amount. */
+export const lacksRegion = signal(false);
+
+/** Sets the city's time zone, country, currency and its decimals, which all formats use. */
+export const setRegion = (
+  timeZone: string,
+  country = "",
+  money = currency.peek(),
+  digits = decimals.peek(),
+) => {
   zone.value = timeZone;
   region.value = country;
   currency.value = money;
+  decimals.value = digits;
+  lacksRegion.value = false;
 };
 
 /** Converts a number of the smallest units of the city's currency to an amount. */
@@ -55,30 +66,46 @@ const once = <T>(make: (language: string) => T, ...names: string[]): T => {
   return format;
 };
 
-/** Formats an amount: "€5.40" */
+/** Formats an amount: "€5.40". Whole amounts have no decimals where people use none: "2500 Ft" */
 export const money = ({ amount, currency }: Amount): string => {
-  const options = { style: "currency", currency } as const;
-  const format = once((tag) => new Intl.NumberFormat(tag, options), "money", currency);
-  return format.format(amount / 10 ** decimalsOf(currency));
+  const units = amount / 10 ** decimalsOf(currency);
+  const digits =
+    Number.isInteger(units) && usualDecimals(currency) === 0 ? 0 : decimalsOf(currency);
+  const options = {
+    style: "currency",
+    currency,
+    minimumFractionDigits: digits,
+    maximumFractionDigits: digits,
+  } as const;
+  return once((tag) => new Intl.NumberFormat(tag, options), "money", currency, `${digits}`).format(
+    units,
+  );
 };
 
-/** Number of decimals of a currency. */
-export const decimalsOf = (currency: string): number => {
+/** Decimals that people write. Amounts may have more: those in forints are hundredths. */
+const usualDecimals = (currency: string): number => {
   const options = { style: "currency", currency } as const;
-  const format = once(() => new Intl.NumberFormat("en", options), "decimals", currency);
-  return format.resolvedOptions().maximumFractionDigits ?? 2;
+  const find = () =>
+    new Intl.NumberFormat("en", options).resolvedOptions().maximumFractionDigits ?? 2;
+  return once(find, "decimals", currency);
 };
+
+/** Number of decimals of the amounts in a currency. For its own currency, the city decides. */
+export const decimalsOf = (code: string): number =>
+  code === currency.value ? decimals.value : usualDecimals(code);
 
 /**
- * Parses an amount that a user has typed, such as "5,40" or "5.40". `undefined` if it is not an
- * amount.
+ * Parses an amount that a user has typed, such as "5,40" or "5.40", and "25.000" where that can only
+ * mean thousands. `undefined` if it is not an amount.
  */
 export const amountOf = (text: string, currency: string): Amount | undefined => {
-  const decimals = decimalsOf(currency);
-  const match = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(text);
+  const digits = decimalsOf(currency);
+  const isGrouped =
+    digits < 3 && usualDecimals(currency) === 0 && /^[1-9]\d{0,2}([.,\s]\d{3})+$/.test(text.trim());
+  const match = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(isGrouped ? text.replace(/\D/g, "") : text);
   const [, whole, rest = ""] = match ?? [];
-  if (whole === undefined || rest.length > decimals) return undefined;
-  return { amount: Number(whole + rest.padEnd(decimals, "0")), currency };
+  if (whole === undefined || rest.length > digits) return undefined;
+  return { amount: Number(whole + rest.padEnd(digits, "0")), currency };
 };
 
 /** Formats a number: "1,240" */

@@ -35,7 +35,8 @@ const LATER = "card-to-save";
 type Later = { order_id: string; card: PaymentMethodRequest };
 
 /**
- * Saves a new card after the bank has accepted it for this order. Without a card, none is saved.
+ * Saves a new card after the bank has accepted it for the order or tip with this id. Without a
+ * card, none is saved.
  */
 export const saveWhenPaid = (order_id: string, card: PaymentMethodRequest | undefined) => {
   if (card) small.write(LATER, { order_id, card } satisfies Later);
@@ -65,7 +66,10 @@ export const preferCard = async ({
 /** Payment for a request. `undefined` if this device does not know the id of the card. */
 export const paymentOf = (means: Means): Payment | undefined => {
   if (means.kind === "cash") return { method: "cash" };
-  if (means.kind === "new") return { method: means.card.method, token: means.card.token };
+  if (means.kind === "new") {
+    const { method, token } = means.card;
+    return means.keep ? { method, token } : { method, token, save_card: false };
+  }
   const token = names()[means.card.payment_method_id];
   return token ? { method: means.card.method, token } : undefined;
 };

@@ -1,7 +1,7 @@
 /** Data of the city. Formats, map and requests change when it is loaded. */
 
 import { effect } from "@preact/signals";
-import { setRegion } from "../core/format.ts";
+import { lacksRegion, setRegion } from "../core/format.ts";
 import { findLanguage } from "../core/language.ts";
 import { answer, knowNodes, loadFile } from "../core/nodes.ts";
 import type { City, CityMap } from "../core/schema.ts";
@@ -28,11 +28,12 @@ export const followCity = (): Promise<void> => {
   // If several cities use the same address, a link contains the name of the city: `?city=marisol`.
   const named = new URLSearchParams(location.search).get("city");
   if (named) knowNodes([], named);
+  lacksRegion.value = true;
   effect(() => {
     const { value } = city();
     if (!value) return;
     knowNodes(value.nodes, value.slug);
-    setRegion(value.time_zone, value.country ?? undefined, value.currency);
+    setRegion(value.time_zone, value.country ?? undefined, value.currency, value.decimals);
     findLanguage(value.language);
     follow(value.map ?? undefined);
   });

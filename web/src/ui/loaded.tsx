@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { now } from "../core/clock.ts";
-import { ago } from "../core/format.ts";
+import { ago, lacksRegion } from "../core/format.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { Button } from "./button.tsx";
 import { Empty } from "./empty.tsx";
@@ -26,7 +26,7 @@ type Loaded<T> = {
 
 export const Loaded = <T,>({ value, at, problem, onRetry, waiting, children }: Loaded<T>) => {
   const retry = <Button onPress={onRetry}>{shared("try_again")}</Button>;
-  if (value === undefined) {
+  if (value === undefined || lacksRegion.value) {
     if (!problem) return <>{waiting ?? <Skeleton />}</>;
     return <Empty icon="alert" title={problem} action={retry} />;
   }

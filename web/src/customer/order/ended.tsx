@@ -20,6 +20,7 @@ import { isRated } from "../rated.ts";
 import { feesOf } from "../receipt.ts";
 import { wishFor } from "../wish.ts";
 import { ReceiptSheet } from "./receipt-sheet.tsx";
+import { Tips } from "./tips.tsx";
 
 const SIGNS: Record<string, IconName> = { completed: "check", no_show: "alert" };
 
@@ -114,6 +115,7 @@ export const Ended = ({ order }: { order: Order }) => {
         {why && <p>{why}</p>}
         {cost && <p class="strong">{cost}</p>}
       </section>
+      <Tips order={order} />
       <Next order={order} />
       <section class="card" aria-label={t("receipt")}>
         <Receipt

@@ -26,16 +26,28 @@ type PayAgain = {
 
 export const PayAgain = ({ order, payment, onChange }: PayAgain) => {
   if (payment?.state === "action_required" && payment.action_url) {
-    return <Confirm url={payment.action_url} onChange={onChange} />;
+    return <Confirm url={payment.action_url} hint={t("confirm_hint")} onChange={onChange} />;
   }
   if (payment?.state !== "failed") return null;
   return <AnotherCard order={order} payment={payment} onChange={onChange} />;
 };
 
+type Confirm = {
+  url: string;
+  hint: string;
+  /** Whether Stripe's form waits for the button, because another one may be open. */
+  waits?: boolean;
+  onChange: () => Promise<void>;
+};
+
+/** Explains why the bank has declined a payment. */
+export const declineOf = ({ decline }: PaymentShown): string =>
+  t.find(`decline_${decline}`) ?? t("decline_card_declined");
+
 /** Confirmation of the payment, on the bank's page or in a form of Stripe that opens by itself. */
-const Confirm = ({ url, onChange }: { url: string; onChange: () => Promise<void> }) => {
+export const Confirm = ({ url, hint, waits = false, onChange }: Confirm) => {
   const problem = useSignal<string | undefined>();
-  const isBegun = useRef(false);
+  const isBegun = useRef(waits);
   const isHere = isConfirmedHere(url);
   const confirm = async () => {
     const key = city().value?.payment.public_key ?? "";
@@ -51,7 +63,7 @@ const Confirm = ({ url, onChange }: { url: string; onChange: () => Promise<void>
   return (
     <section class="card stack attention" aria-label={t("confirm_title")}>
       <h2>{t("confirm_title")}</h2>
-      <p class="soft">{t("confirm_hint")}</p>
+      <p class="soft">{hint}</p>
       {problem.value && (
         <p class="problem" role="alert">
           <Icon name="alert" />
@@ -100,11 +112,10 @@ const AnotherCard = ({ order, payment, onChange }: PayAgain & { payment: Payment
       await onChange();
     }
   };
-  const why = t.find(`decline_${payment.decline}`) ?? t("decline_card_declined");
   return (
     <section class="card stack attention" aria-label={t("declined_title")}>
       <h2>{t("declined_title")}</h2>
-      <p>{why}</p>
+      <p>{declineOf(payment)}</p>
       <Ways wallet={wallet} />
       {problem.value && (
         <p class="problem" role="alert">

@@ -1,13 +1,10 @@
 /** Form for a rating: stars, single dishes, a text, and a tip. Each part is optional. */
 
 import { type Signal, useSignal } from "@preact/signals";
-import { useRef } from "preact/hooks";
 import { now } from "../../core/clock.ts";
 import { inCurrency, money } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
-import { drawKey } from "../../core/requests.ts";
-import type { Order, Payment } from "../../core/schema.ts";
+import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Shown } from "../../start/shown.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -15,12 +12,13 @@ import { Field, useText } from "../../ui/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Stars } from "../../ui/stars.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { paymentOf } from "../cards.ts";
 import { openUntil } from "../order-state.ts";
 import { pages } from "../pages.ts";
 import { TipChoice } from "../pay/extras.tsx";
-import { useWallet, Ways } from "../pay/means.tsx";
+import { Ways } from "../pay/means.tsx";
+import { useTipQuestion } from "../pay/tip-question.tsx";
 import { rememberRated } from "../rated.ts";
+import { explainTip, useTipping } from "./tips.tsx";
 
 export const RatePage = ({ id }: { id: string }) => (
   <Shown<Order>
@@ -58,14 +56,7 @@ const sendStars = async (order: Order, { restaurant, courier, dishes, text }: Sa
   }
 };
 
-const sendTip = (order: Order, amount: number, payment: Payment, key: string) =>
-  call("POST /v1/order/{order_id}/tip", {
-    path: { order_id: order.order_id },
-    body: { amount, to: order.courier_id ? "courier" : "kitchen", payment },
-    key,
-  });
-
-/** Sends the tip, and then the rating. */
+/** Sends the rating, and then the tip. The order's page shows what the bank says to the tip. */
 const useRating = (order: Order) => {
   const restaurant = useSignal<number | undefined>();
   const courier = useSignal<number | undefined>();
@@ -73,32 +64,26 @@ const useRating = (order: Order) => {
   const tip = useSignal(0);
   const text = useText();
   const problem = useSignal<string | undefined>();
-  const wallet = useWallet({ named: true });
-  const key = useRef(drawKey());
+  const { wallet, send: sendTip } = useTipping(order);
+  const { isMeant, sheet } = useTipQuestion();
   const needsKitchen = !restaurant.value && (text.value.trim() || hasThumbs(dishes));
   const send = async () => {
     problem.value = needsKitchen ? t("stars_first") : undefined;
     if (needsKitchen) return;
+    const { total, tip: before } = order.receipt;
+    if (!(await isMeant(tip.value, total.amount - before.amount))) return;
     try {
-      if (tip.value > 0) {
-        const means = await wallet.ready();
-        const payment = means && paymentOf(means);
-        if (!payment) return;
-        await sendTip(order, tip.value, payment, key.current);
-        // The tip was sent. If a later step fails, the tip must not be sent again.
-        tip.value = 0;
-        key.current = drawKey();
-      }
       const said = { restaurant: restaurant.value, courier: courier.value };
       await sendStars(order, { ...said, dishes: dishes.value, text: text.value });
+      if (tip.value === 0) toast({ text: t("thanks"), kind: "good" });
+      else if (!(await sendTip(tip.value))) return;
       rememberRated(order.order_id);
-      toast({ text: t("thanks"), kind: "good" });
       pages.back(pages.to("order", { id: order.order_id }));
     } catch (error) {
-      problem.value = explain(error).text;
+      problem.value = explainTip(error);
     }
   };
-  return { restaurant, courier, dishes, tip, text, problem, wallet, send };
+  return { restaurant, courier, dishes, tip, text, problem, wallet, sheet, send };
 };
 
 const Given = ({ label, stars }: { label: string; stars: Signal<number | undefined> }) => (
@@ -112,7 +97,7 @@ const Given = ({ label, stars }: { label: string; stars: Signal<number | undefin
 );
 
 const Rate = ({ order }: { order: Order }) => {
-  const { restaurant, courier, dishes, tip, text, problem, wallet, send } = useRating(order);
+  const { restaurant, courier, dishes, tip, text, problem, wallet, sheet, send } = useRating(order);
   return (
     <div class="column stack">
       <section class="card stack">
@@ -141,6 +126,7 @@ const Rate = ({ order }: { order: Order }) => {
       <Button kind="main" large wide onPress={send}>
         {tip.value > 0 ? t("send_with_tip", { amount: money(inCurrency(tip.value)) }) : t("send")}
       </Button>
+      {sheet}
     </div>
   );
 };

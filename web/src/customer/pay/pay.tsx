@@ -37,6 +37,7 @@ import { Part } from "./part.tsx";
 import { usePricing } from "./pricing.ts";
 import { dishesSum, Summary } from "./summary.tsx";
 import { TimePart } from "./time.tsx";
+import { useTipQuestion } from "./tip-question.tsx";
 import "./pay.css";
 
 export const PayPage = ({ id }: { id: string }) => (
@@ -74,6 +75,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   const pricing = usePricing(questionOf(id, menu, coupon.value));
   const wallet = useWallet({ cash: true });
   const { fulfilment, door } = wish();
+  const largeTip = useTipQuestion();
   const problem = pricing.refused.value;
   const answer = problem && answerTo(problem, linesOf(id));
   const words = problem && explainProblem(problem).text;
@@ -92,6 +94,8 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   const goOn = async () => {
     if (isMissingDoor) asked.value++;
     if (!isMissingDoor && (account.value || (await needLogin()))) {
+      const total = fulfilment === "delivery" ? quote?.receipt.total.amount : undefined;
+      if (total !== undefined && !(await largeTip.isMeant(tip.value, total))) return;
       await sendOrder(id, pricing, said, wallet);
     }
   };
@@ -130,6 +134,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
         isMissingDoor={isMissingDoor}
         onOrder={goOn}
       />
+      {largeTip.sheet}
     </div>
   );
 };

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { isRefused } from "../../core/call-error.ts";
-import { count } from "../../core/format.ts";
+import { count, decimalsOf, inCurrency } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { FraudRule, RuleSet } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
@@ -102,6 +102,8 @@ type Listed = { rules: FraudRule[]; isFixed: boolean; onChange: (rules: FraudRul
 const RuleTable = ({ rules, isFixed, onChange }: Listed) => {
   const change = (rule: FraudRule, members: Partial<FraudRule>) =>
     onChange(rules.map((one) => (one === rule ? { ...one, ...members } : one)));
+  const { currency } = inCurrency(0);
+  const isAmount = (rule: FraudRule) => rule.signal === "new_account_total";
   return (
     <Table
       label={t("rules")}
@@ -111,7 +113,7 @@ const RuleTable = ({ rules, isFixed, onChange }: Listed) => {
         {
           text: t("rule"),
           width: 3,
-          show: ({ rule }) => say("signal", rule.signal),
+          show: ({ rule }) => say("signal", rule.signal) + (isAmount(rule) ? ` (${currency})` : ""),
         },
         {
           text: t("from_number"),
@@ -120,6 +122,7 @@ const RuleTable = ({ rules, isFixed, onChange }: Listed) => {
             <Cell
               label={t("from_number")}
               value={rule.at_least}
+              scale={isAmount(rule) ? 10 ** decimalsOf(currency) : 1}
               disabled={isFixed}
               onChange={(at_least) => change(rule, { at_least })}
             />
@@ -142,18 +145,27 @@ const RuleTable = ({ rules, isFixed, onChange }: Listed) => {
   );
 };
 
-type Cell = { label: string; value: number; disabled: boolean; onChange: (value: number) => void };
+type Cell = {
+  label: string;
+  value: number;
+  /** Value of a typed 1, such as 100 for an amount in cents. */
+  scale?: number;
+  disabled: boolean;
+  onChange: (value: number) => void;
+};
 
-const Cell = ({ label, value, disabled, onChange }: Cell) => (
+const Cell = ({ label, value, scale = 1, disabled, onChange }: Cell) => (
   <input
     class="cell number"
     type="number"
     min={0}
     aria-label={label}
-    value={value}
+    value={value / scale}
+    step={1 / scale}
     disabled={disabled}
     onChange={({ currentTarget }) => {
-      if (currentTarget.validity.valid) onChange(currentTarget.valueAsNumber || 0);
+      if (currentTarget.validity.valid)
+        onChange(Math.round(currentTarget.valueAsNumber * scale) || 0);
     }}
   />
 );

@@ -1,6 +1,6 @@
 /** Converts numbers between the format that users enter and that of the API. */
 
-import { decimalsOf } from "../../core/format.ts";
+import { amountOf, decimalsOf } from "../../core/format.ts";
 
 /** Unit of a number. The API stores each as an integer in a small unit. */
 export type Unit = "money" | "percent" | "factor" | "minutes" | "seconds" | "metres" | "count";
@@ -64,6 +64,7 @@ export const typedOf = (value: number | null | undefined, unit: Unit, currency: 
 
 /** Parses a typed number. `undefined` if it is invalid. */
 export const numberOf = (typed: string, unit: Unit, currency: string): number | undefined => {
+  if (unit === "money") return amountOf(typed, currency)?.amount;
   const text = typed.trim().replace(",", ".");
   const { by, digits } = scaleOf(unit, currency);
   const [, rest = ""] = /^\d{1,9}(?:\.(\d*))?$/.exec(text) ?? [undefined];
