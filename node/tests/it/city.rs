@@ -124,6 +124,17 @@ impl TestCity {
         Self { dir, nodes, configs, clock, urls, http: http(), _ports: ports_kept }
     }
 
+    /// Starts a city of one node that uses this currency. The numbers 1, 2 and 3 all reach it.
+    pub(crate) async fn one_node_in(currency: &str, setup: &CitySetup) -> Self {
+        let mut city = Self::prepare(setup);
+        city.configs.truncate(1);
+        city.configs[0].cluster.members.truncate(1);
+        city.configs[0].city.currency = currency.to_owned().try_into().unwrap();
+        city.urls = vec![city.urls[0].clone(); 3];
+        city.start_node(1).await;
+        city
+    }
+
     /// Starts all nodes at once and waits until they are ready.
     pub(crate) async fn start_all(&mut self) {
         let start = |config: &Config| Node::start_by(config.clone(), self.clock.clock());

@@ -15,7 +15,7 @@ use reqwest::Url;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 const KEY: &str = "sk_test_fake";
 const SECRET: &str = "whsec_fake";
@@ -46,7 +46,7 @@ pub(crate) enum StripeFault {
 
 /// A fake of Stripe for one test.
 pub(crate) struct FakeStripe {
-    url: String,
+    pub(crate) url: String,
     desk: Arc<Mutex<FakeState>>,
     task: tokio::task::JoinHandle<()>,
 }
@@ -58,6 +58,10 @@ struct FakeState {
     kept: BTreeMap<String, (StripeRequest, StripeResponse)>,
     /// Errors that the fake returns for the next requests, by the suffix of their URL path.
     troubles: BTreeMap<&'static str, VecDeque<StripeFault>>,
+    /// Time, method and URL of every request that was answered.
+    requests: Vec<(Instant, String)>,
+    /// Requests whose method and URL contain this text get status 503.
+    outage: Option<String>,
 }
 
 impl Drop for FakeStripe {
@@ -137,6 +141,26 @@ impl FakeStripe {
         found[0].clone()
     }
 
+    /// All payment intents, oldest first.
+    pub(crate) fn intents(&self) -> Vec<Value> {
+        self.desk().books.intents.clone()
+    }
+
+    /// Changes the list of payment intents, as other users of the account do. It is oldest first.
+    pub(crate) fn edit_intents(&self, edit: impl FnOnce(&mut Vec<Value>)) {
+        edit(&mut self.desk().books.intents);
+    }
+
+    /// Times of the answered requests whose method and URL contain this text.
+    pub(crate) fn requests(&self, part: &str) -> Vec<Instant> {
+        self.desk().requests.iter().filter(|(_, line)| line.contains(part)).map(|it| it.0).collect()
+    }
+
+    /// Lets requests fail whose method and URL contain this text. `None` ends the outage.
+    pub(crate) fn set_outage(&self, part: Option<&str>) {
+        self.desk().outage = part.map(str::to_owned);
+    }
+
     /// Amounts of all refunds.
     pub(crate) fn refunds(&self) -> Vec<i64> {
         let desk = self.desk();
@@ -162,8 +186,12 @@ impl FakeStripe {
     /// Creates or updates the dispute about an order. `moved` are the amounts that were transferred
     /// so far: negative ones were taken from the city, and positive ones returned to it.
     pub(crate) fn dispute(&self, order_id: &str, status: &str, moved: &[i64]) {
-        let intent = self.intent(order_id);
-        self.desk().books.dispute(&intent, status, moved);
+        self.dispute_intent(&self.intent(order_id), status, moved);
+    }
+
+    /// Like [`Self::dispute`], for a payment intent.
+    pub(crate) fn dispute_intent(&self, intent: &Value, status: &str, moved: &[i64]) {
+        self.desk().books.dispute(intent, status, moved);
     }
 
     fn desk(&self) -> MutexGuard<'_, FakeState> {
@@ -183,14 +211,22 @@ async fn answer(
     let form = Url::parse(&format!("http://form/?{text}")).unwrap();
     let key = format!("Bearer {KEY}");
     let fields = form.query_pairs().into_owned().collect();
+    let (line, mut desk) = (format!("{method} {uri}"), desk.lock().unwrap());
     let asked = StripeRequest { method, path: uri.path().to_owned(), fields };
     let StripeResponse { status, body, headers: told } =
-        if said("authorization") != Some(key.as_str()) {
+        if let Some(id) = uri.path().strip_prefix("/bank/confirm/") {
+            // A customer confirms a payment in a browser.
+            desk.books.set_aside(&json!(id));
+            StripeResponse { status: 200, body: json!({}), headers: Vec::new() }
+        } else if desk.outage.as_ref().is_some_and(|part| line.contains(part)) {
+            StripeResponse { status: 503, ..failed() }
+        } else if said("authorization") != Some(key.as_str()) {
             StripeResponse { status: 401, ..refused("", "", "Invalid API Key provided") }
         } else if said("stripe-version").is_none() {
             refused("", "", "This account is of 2012: name the version that you were written for")
         } else {
-            desk.lock().unwrap().answer(asked, said("idempotency-key"))
+            desk.requests.push((Instant::now(), line));
+            desk.answer(asked, said("idempotency-key"))
         };
     let yes = HeaderValue::from_static("true");
     let told = told.into_iter().map(|name| (HeaderName::from_static(name), yes.clone()));

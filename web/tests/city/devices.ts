@@ -105,7 +105,7 @@ export class Devices {
     // The compiler `tsx` adds calls of this function to functions that a test sends to the page.
     await device.addInitScript({ content: "globalThis.__name ??= (it) => it" });
     await device.addInitScript(watchMarkup);
-    const { nodes } = toldCity();
+    const nodes = told("FD_NODES").split(",");
     device.on("request", (request) => {
       const url = request.url();
       if (!nodes.includes(new URL(url).origin)) this.complaints.push(`asked for ${url}`);

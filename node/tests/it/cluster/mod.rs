@@ -11,6 +11,6 @@ mod levels;
 mod lost_keys;
 mod probes;
 mod restart;
-mod restores;
+pub(crate) mod restores;
 mod secrets;
 mod undone;

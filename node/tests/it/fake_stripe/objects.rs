@@ -144,16 +144,23 @@ impl StripeObjects {
 
     /// Lists objects, newest first.
     fn list(&self, objects: &[Value], asked: &StripeRequest) -> Value {
-        let intent = asked.field("payment_intent");
-        let wanted = |one: &&Value| intent.is_empty() || one["payment_intent"] == intent;
-        let mut data: Vec<_> = objects.iter().rev().filter(wanted).cloned().collect();
+        let has =
+            |one: &Value, name: &str| asked.fields.get(name).is_none_or(|it| one[name] == **it);
+        let period = asked.number("created[gte]").unwrap_or(0)
+            ..=asked.number("created[lte]").unwrap_or(i64::MAX);
+        let wanted = |one: &&Value| {
+            has(one, "payment_intent")
+                && has(one, "customer")
+                && period.contains(&one["created"].as_i64().unwrap())
+        };
+        let mut data: Vec<_> = objects.iter().rev().filter(wanted).collect();
         if let Some(at) = data.iter().position(|one| one["id"] == asked.field("starting_after")) {
             data.drain(..=at);
         }
         let limit = asked.number("limit").unwrap_or(10) as usize;
         let has_more = data.len() > limit;
         data.truncate(limit);
-        let data: Vec<_> = data.into_iter().map(|one| self.shown(one, asked)).collect();
+        let data: Vec<_> = data.into_iter().map(|one| self.shown(one.clone(), asked)).collect();
         json!({"object": "list", "has_more": has_more, "data": data})
     }
 

@@ -6,6 +6,9 @@ pub(crate) mod gateways;
 mod local_times;
 mod sandbox;
 mod stripe;
+mod stripe_account;
+mod stripe_browser;
+mod stripe_load;
 
 use crate::city::{TestCity, until};
 use crate::people::{TestKitchen, TestPerson, order};

@@ -184,7 +184,7 @@ async fn add_markup(
 
 /// Name of a tool that the browser tests need and this machine does not have. `None` if all are
 /// installed.
-async fn missing(web: &Path) -> Option<&'static str> {
+pub(crate) async fn missing(web: &Path) -> Option<&'static str> {
     let browser = Command::new("chromium").arg("--version").output().await;
     let named = std::env::var_os("CHROMIUM").is_some();
     if browser.is_err() && !named {

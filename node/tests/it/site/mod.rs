@@ -1,6 +1,6 @@
 //! Tests of the web apps, the map and the API document.
 
-mod apps;
+pub(crate) mod apps;
 mod apps_api;
 mod map;
 mod openapi;

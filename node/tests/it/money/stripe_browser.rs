@@ -1,0 +1,92 @@
+//! Tests amounts and tips in a real browser, in cities with five currencies that pay by Stripe.
+
+use super::stripe_account::{hold, open, setup};
+use crate::city::{FOUNDER, FOUNDER_PASSWORD};
+use crate::couriers::{ready, says, takes};
+use crate::fake_stripe::{Bank, FakeStripe};
+use crate::money::gateways::PaymentCity;
+use crate::people::{KITCHEN, PASSWORD, TestCourier, menu, order, point};
+use crate::site::apps::missing;
+use futures_util::future::join_all;
+use serde_json::{Value, json};
+use std::path::Path;
+use std::time::Duration;
+use tokio::process::Command;
+
+/// Maximum time for all tests in the browser, on a busy machine.
+const STORIES_WITHIN: Duration = Duration::from_secs(300);
+const CURRENCIES: [&str; 5] = ["HUF", "COP", "IDR", "JPY", "KWD"];
+
+/// Runs `web/tests/money`. Its name puts it among the tests that need a browser.
+#[tokio::test(flavor = "multi_thread")]
+async fn people_use_the_apps() {
+    let web = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web");
+    if let Some(missing) = missing(&web).await {
+        test_needs::skip(format!("no {missing}: run `cargo xtask peers`"));
+        return;
+    }
+    let stripe = FakeStripe::start().await;
+    let setup = setup(&stripe, "public_key = \"pk_test_1\"\n");
+    let cities = join_all(CURRENCIES.map(|currency| open(currency, &setup))).await;
+    let courier = cities[0].city.courier(&cities[0].founder).await;
+    let banks = [Bank::Declines("insufficient_funds"), Bank::Asks, Bank::Pays, Bank::Pays];
+    let [declined, asks, saved, once] = banks.map(|bank| stripe.card(bank));
+    let login = |login: &str| json!({"login": login, "password": PASSWORD});
+    let mut told = json!({
+        "bank": format!("{}/bank/confirm", stripe.url),
+        "cards": {"declined": declined, "asks": asks, "saved": saved, "once": once},
+        "order": deliver(&stripe, &cities[0], &courier).await,
+        "restaurant": cities[0].kitchen.id,
+        "customer": login(&cities[0].ana.login),
+        "courier": login(&courier.person.login),
+        "operator": {"login": FOUNDER, "password": FOUNDER_PASSWORD},
+    });
+    for (currency, PaymentCity { city, kitchen, .. }) in CURRENCIES.into_iter().zip(&cities) {
+        told[currency] = json!({"node": city.url(1), "kitchen": login(&kitchen.staff.login)});
+    }
+    let nodes: Vec<_> = cities.iter().map(|paying| paying.city.url(1)).collect();
+    let run = Command::new("node")
+        .args(["--import", "tsx", "--test-reporter=spec", "tests/money/money.story.ts"])
+        .current_dir(&web)
+        .envs([("FD_NODES", nodes.join(",")), ("FD_CITIES", told.to_string())])
+        .kill_on_drop(true)
+        .output();
+    let run = tokio::time::timeout(STORIES_WITHIN, run).await.expect("in time").unwrap();
+    let said = String::from_utf8_lossy(&[run.stdout, run.stderr].concat()).into_owned();
+    assert!(run.status.success(), "{said}");
+    eprintln!("{said}");
+
+    assert_eq!([asks, saved, once].map(|card| stripe.owner(&card).is_some()), [false, true, false]);
+    let taken: Vec<Value> =
+        stripe.intents().iter().map(|it| it["amount_received"].clone()).collect();
+    assert_eq!(taken[1..4], [0, 50_000, 300_000], "the tips");
+    cities[0].settled().await;
+    assert_eq!(stripe.refunds(), [120_000]);
+    // Two bowls, the service fee, and the price that the kitchen has typed.
+    for (paying, sent) in cities.into_iter().zip([750_099, 2_502_599, 4_502_649, 3_579, 5_340]) {
+        let id = hold(&stripe, &paying, &sent.to_string()).await;
+        assert_eq!(stripe.intent(&id)["amount"], sent);
+        paying.city.end().await;
+    }
+}
+
+/// Delivers a dish of 2,500 forints, paid by a card that is not saved. Returns the order's id.
+async fn deliver(stripe: &FakeStripe, paying: &PaymentCity, courier: &TestCourier) -> String {
+    let PaymentCity { city, founder, kitchen, ana } = paying;
+    let mut menu = menu();
+    menu["dishes"][0]["price"] = json!(250_000);
+    let items = json!({"items": [{"op": "put_menu", "restaurant_id": kitchen.id, "menu": menu}]});
+    city.by(1, founder).post("/v1/admin/bulk", items).await.ok(207);
+    let mut wish = order(kitchen, 1);
+    wish["basket"] = json!([{"dish_id": kitchen.ramen}]);
+    wish["address"]["point"] = point(KITCHEN);
+    wish["payment"] =
+        json!({"method": "card", "token": stripe.card(Bank::Pays), "save_card": false});
+    let _rides = city.rides(1, courier, KITCHEN);
+    let id = ready(city, kitchen, ana, wish).await;
+    takes(city, courier, &id).await;
+    for status in ["picked_up", "delivered"] {
+        says(city, 1, courier, &id, json!({"status": status})).await.ok(200);
+    }
+    id
+}
