@@ -82,12 +82,12 @@ describe("money in running cities", { skip }, () => {
       const { node, kitchen } = told[currency];
       const page = await openKitchen(devices, node, kitchen);
       await page.goto(`${node}/kitchen/menu`);
-      await page.getByRole("button", { name: /Pork gyoza/ }).click();
+      await page.getByRole("button", { name: /Side dish/ }).click();
       await page.getByRole("dialog").getByLabel("Price", { exact: true }).fill(typed);
       await press(page, "Save");
       await page.getByRole("dialog").waitFor({ state: "hidden" });
       await page.goto(`${node}/app/r/${told.restaurant}`);
-      await page.getByRole("listitem").filter({ hasText: "Pork gyoza" }).getByText(shown).waitFor();
+      await page.getByRole("listitem").filter({ hasText: "Side dish" }).getByText(shown).waitFor();
       await page.goto("about:blank");
     });
   }

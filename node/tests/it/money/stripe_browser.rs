@@ -5,7 +5,7 @@ use crate::city::{FOUNDER, FOUNDER_PASSWORD};
 use crate::couriers::{ready, says, takes};
 use crate::fake_stripe::{Bank, FakeStripe};
 use crate::money::gateways::PaymentCity;
-use crate::people::{KITCHEN, PASSWORD, TestCourier, menu, order, point};
+use crate::people::{KITCHEN, PASSWORD, TestCourier, order, point};
 use crate::site::apps::missing;
 use futures_util::future::join_all;
 use serde_json::{Value, json};
@@ -28,6 +28,9 @@ async fn people_use_the_apps() {
     let stripe = FakeStripe::start().await;
     let setup = setup(&stripe, "public_key = \"pk_test_1\"\n");
     let cities = join_all(CURRENCIES.map(|currency| open(currency, &setup))).await;
+    for (paying, price) in cities.iter().zip([250_000, 1_250, 1_250, 1_250, 1_250]) {
+        put_menu(paying, price).await;
+    }
     let courier = cities[0].city.courier(&cities[0].founder).await;
     let banks = [Bank::Declines("insufficient_funds"), Bank::Asks, Bank::Pays, Bank::Pays];
     let [declined, asks, saved, once] = banks.map(|bank| stripe.card(bank));
@@ -70,13 +73,21 @@ async fn people_use_the_apps() {
     }
 }
 
+/// Stores a menu of a bowl at this price, and of a side dish whose price the kitchen will type.
+async fn put_menu(paying: &PaymentCity, price: i64) {
+    let menu = json!({
+        "categories": [{"ref": "mains", "title": {"en": "Mains"}, "dishes": ["ramen", "gyoza"]}],
+        "dishes": [{"ref": "ramen", "title": {"en": "Daily bowl"}, "price": price},
+            {"ref": "gyoza", "title": {"en": "Side dish"}, "price": 590}]});
+    let item = json!({"op": "put_menu", "restaurant_id": paying.kitchen.id, "menu": menu});
+    let desk = paying.city.by(1, &paying.founder);
+    let answer = desk.post("/v1/admin/bulk", json!({"items": [item]})).await.ok(207);
+    assert_eq!(answer["results"][0]["status"], 200, "{answer}");
+}
+
 /// Delivers a dish of 2,500 forints, paid by a card that is not saved. Returns the order's id.
 async fn deliver(stripe: &FakeStripe, paying: &PaymentCity, courier: &TestCourier) -> String {
-    let PaymentCity { city, founder, kitchen, ana } = paying;
-    let mut menu = menu();
-    menu["dishes"][0]["price"] = json!(250_000);
-    let items = json!({"items": [{"op": "put_menu", "restaurant_id": kitchen.id, "menu": menu}]});
-    city.by(1, founder).post("/v1/admin/bulk", items).await.ok(207);
+    let PaymentCity { city, kitchen, ana, .. } = paying;
     let mut wish = order(kitchen, 1);
     wish["basket"] = json!([{"dish_id": kitchen.ramen}]);
     wish["address"]["point"] = point(KITCHEN);

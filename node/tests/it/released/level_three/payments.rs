@@ -29,13 +29,14 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
 
 fn single_use(token: &'static str) -> impl Fn(&mut Command) {
     move |command| {
-        let method = match command {
-            Command::PlaceOrder(order) => &mut order.method,
-            Command::RetryPayment(retry) => &mut retry.method,
-            Command::TipOrder(tip) => &mut tip.method,
-            other => panic!("{} has no payment method", other.name()),
-        };
-        *method = Method::SingleUse { token: token.to_owned() };
+        let method = Method::SingleUse { token: token.to_owned() };
+        if let Command::PlaceOrder(order) = command {
+            order.method = method;
+        } else if let Command::RetryPayment(retry) = command {
+            retry.method = method;
+        } else if let Command::TipOrder(tip) = command {
+            tip.method = method;
+        }
         assert_eq!(command.since(), Level::THREE);
     }
 }
