@@ -248,7 +248,7 @@ codes! {
         "Wait for its result at `/status`. Try again if it has failed.";
     OverCaptured "over_captured" 409 false
         "The amount is higher than what can still be refunded"
-        "Refund at most the amount in `left`.";
+        "Refund at most the amount in `left`. Name a later tip in `tip`.";
     NotRateable "not_rateable" 409 false
         "You have no order here that you can rate"
         "Only the customer who paid can rate, within 30 days after the order has ended.";
@@ -319,6 +319,9 @@ codes! {
     BelowMinimum "below_minimum" 422 false
         "The basket is below the restaurant's minimum order value"
         "Add dishes up to the amount in `minimum`.";
+    TipTooHigh "tip_too_high" 422 false
+        "The tips of the order would exceed the city's limit"
+        "Give at most the amount in `at_most`.";
     UrlRefused "url_refused" 422 false
         "This URL is not allowed for webhooks"
         "Use an https URL of a public host, with port 443 or a port from 1024 on.";
@@ -417,6 +420,7 @@ decided! {
     Rejection::FieldInvalid { .. } => FieldInvalid,
     Rejection::BasketInvalid { .. } => BasketInvalid,
     Rejection::BelowMinimum { .. } => BelowMinimum,
+    Rejection::TipTooHigh { .. } => TipTooHigh,
     Rejection::RestaurantClosed { .. } => RestaurantClosed,
     Rejection::RestaurantPaused { .. } => RestaurantPaused,
     Rejection::NotDeliverable => NotDeliverable,

@@ -338,6 +338,9 @@ pub struct OrderStatus {
     pub arrival: Option<Arrival>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub courier: Option<CourierOnMap>,
+    /// Whether the order is so late that the customer can cancel it for free, also after pick-up.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub overdue: bool,
     pub timeline: Vec<TimelineStep>,
     pub revision: u64,
     /// Whether the newest changes may be missing.

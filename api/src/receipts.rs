@@ -89,6 +89,9 @@ pub struct ReceiptLine {
     pub tax_millionths: i64,
     /// Tax on `total - discount`.
     pub tax: Money,
+    /// Tax by class; only if options stand for dishes of another class than `tax_class`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub taxes: Vec<TaxLine>,
     /// Note for the restaurant; only in orders, and only for those who need it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "no onions")]

@@ -2,24 +2,34 @@
 
 use crate::choices;
 use crate::claims::LineCount;
+use crate::receipts::TaxLine;
 use crate::wire::{Money, Time};
-use domain::ids::RefundId;
+use domain::ids::{PaymentId, RefundId};
 use domain::order::{CancelReason, Fault};
 use domain::refund::RefundStatus;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// `POST /v1/admin/order/{id}/refund`: refunds an amount, or lines of the receipt.
+/// `POST /v1/admin/order/{id}/refund`: refunds an amount, lines of the receipt, fees or a tip.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RefundRequest {
-    /// Amount to refund, in minor units (cents); or send `lines`.
+    /// Amount to refund, in minor units (cents); or send `lines`. Alone, it is taken from the
+    /// dishes, then from the fees, and last from the tip that was paid with the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 500)]
     pub amount: Option<i64>,
     /// Receipt lines to refund, with their share of tax and coupon; or send `amount`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lines: Option<Vec<LineCount>>,
+    /// Refund the fees: all that are left, or `amount` of them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub fees: bool,
+    /// Refund the tip in this payment of the order, pay_..: all that is left, or `amount` of it.
+    /// Its recipient gives it back, whatever `fault` says.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub tip: Option<PaymentId>,
     /// Party that pays for the refund: customer, restaurant, courier or platform.
     #[schema(value_type = choices::Fault)]
     pub fault: Fault,
@@ -40,6 +50,19 @@ pub struct Refund {
     #[schema(value_type = choices::Fault)]
     pub fault: Fault,
     pub made_at: Time,
+    /// The refunded payment: that of the order, or a later tip.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub payment_id: Option<PaymentId>,
+    /// Refunded tax by class, as on the receipt; absent for tips and below feature level 3.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub taxes: Vec<TaxLine>,
+    /// Fees in `amount`, with their tax; absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fees: Option<Money>,
+    /// Tip in `amount`; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tip: Option<Money>,
 }
 
 /// Costs of an ended order, and who pays them.

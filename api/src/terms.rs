@@ -292,6 +292,32 @@ pub struct Settings {
     pub effective_from: Option<Time>,
 }
 
+/// Limits for late orders, refunds and tips. Shares are in millionths: 1000000 is 100 %.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Policy {
+    /// Cancelling is free once an order is expected this many milliseconds after its promised
+    /// window.
+    #[schema(example = 1200000)]
+    pub late_cancel_ms: i64,
+    /// Cancelling is free if an order has no courier this many milliseconds after its promised
+    /// window.
+    #[schema(example = 0)]
+    pub no_courier_cancel_ms: i64,
+    /// Share of the commission that a restaurant gets back on the refunded dishes that it bears.
+    #[schema(example = 1000000)]
+    pub commission_back_millionths: i64,
+    /// Most that the refunds of an order take from its courier, as a share of the delivery's pay.
+    #[schema(example = 1000000)]
+    pub courier_loss_millionths: i64,
+    /// Highest sum of an order's tips, as a share of its price before the coupon.
+    #[schema(example = 2000000)]
+    pub tip_limit_millionths: i64,
+    /// When the change takes effect; at once if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub effective_from: Option<Time>,
+}
+
 /// Result of a change of the terms.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct TermsPut {

@@ -4,7 +4,9 @@
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::files;
-use api::terms::{Fees, Holidays, SearchWeights, Settings, Taxes, TermsPut, TermsSection, Zones};
+use api::terms::{
+    Fees, Holidays, Policy, SearchWeights, Settings, Taxes, TermsPut, TermsSection, Zones,
+};
 use domain::calendar::LocalDate;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -105,6 +107,21 @@ pub(crate) async fn settings(
     match command {
         SectionCommand::Show => show::<Settings>(global, PATH).await,
         SectionCommand::Put(file) => put::<Settings>(global, PATH, &file).await,
+    }
+}
+
+/// Runs a command of `fdctl policy`.
+///
+/// # Errors
+/// If the request is rejected, or no node answers.
+pub(crate) async fn policy(
+    command: SectionCommand,
+    global: &GlobalOptions,
+) -> anyhow::Result<Exit> {
+    const PATH: &str = "/v1/admin/policy";
+    match command {
+        SectionCommand::Show => show::<Policy>(global, PATH).await,
+        SectionCommand::Put(file) => put::<Policy>(global, PATH, &file).await,
     }
 }
 

@@ -55,17 +55,17 @@ since! {
         ONE: FoundCity SignUp RotateSession CloseSession BanAccount UnbanAccount
             ApproveRestaurant SignUpCourier ApproveCourier
             SetCourierOnline AcceptOrder RejectOrder StartOrder DelayOrder
-            ReadyOrder CancelOrder RecordGatewayAnswer RecordGatewayEvent
+            ReadyOrder RecordGatewayAnswer RecordGatewayEvent
             MakePayout OfferDelivery TakeOffer DeclineOffer DropDelivery
             UnassignDelivery AdvanceDelivery FailDelivery RateOrder TrimFeed ClearDebt
             SetAvailability SetCapacity SetStock PutImage SeenOrder HandOverOrder
-            NoShowOrder AnswerSubstitution RefundOrder MakeClaim AnswerClaim
+            NoShowOrder AnswerSubstitution MakeClaim AnswerClaim
             SettleClaim ReplyRating LogContact AttachProof DirectDelivery;
         TWO: Operate Dispatch Tracking;
         [Own Attempt Access Hours Webhook Notice Moderation Fraud FireDeadline RaiseLevel Restore
             RetryPayment TipOrder
             OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder
-            PutMenu EditMenu ProposeSubstitution]
+            PutMenu EditMenu ProposeSubstitution CancelOrder RefundOrder]
     }
     OwnCommand { ONE: CloseAllSessions Export Profile Belongings; [SetPassword Erase] }
     AttemptCommand { [CountWrongPassword SendCode UseCode] }

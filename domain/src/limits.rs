@@ -226,6 +226,12 @@ pub const CLAIM_PHOTOS: usize = 8;
 pub const ORDER_CLAIMS: usize = 10;
 /// Maximum number of refunds of one order.
 pub const ORDER_REFUNDS: usize = 50;
+/// Highest share of a delivery's pay that a city can let refunds take from its courier.
+pub const COURIER_LOSS_MILLIONTHS: i64 = 10_000_000;
+/// Highest share of an order's price that a city can allow as tips.
+pub const TIP_LIMIT_MILLIONTHS: i64 = 100_000_000;
+/// Time for a courier's way to the kitchen that does not count as their delay.
+pub const APPROACH_MS: i64 = 15 * MINUTE_MS;
 /// Delay after the promised time from which an order counts as late.
 pub const LATE_MS: i64 = 20 * MINUTE_MS;
 /// Maximum time from now at which a planned change of the city's terms can take effect.

@@ -51,6 +51,12 @@ pub fn decimals(currency: &str) -> usize {
     crate::currency::decimals(currency).map_or(2, |decimals| decimals as usize)
 }
 
+impl std::iter::Sum for Money {
+    fn sum<I: Iterator<Item = Self>>(amounts: I) -> Self {
+        Self(amounts.map(|amount| amount.0).sum())
+    }
+}
+
 impl fmt::Display for Money {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(&self.0, f)

@@ -138,6 +138,16 @@ pub enum Rejection {
         /// The restaurant's minimum, in minor units.
         minimum: i64,
     },
+    /// The tips of the order would exceed the city's limit.
+    #[error(
+        "the tip is too high: give at most {} {currency}",
+        crate::money::Money(*.at_most).in_units(.currency)
+    )]
+    TipTooHigh {
+        /// Highest tip that is still possible, in minor units.
+        at_most: i64,
+        currency: String,
+    },
 
     // ---- placing orders ----
     /// The kitchen is closed.

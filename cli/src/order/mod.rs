@@ -124,6 +124,7 @@ fn shown(order: &Order) -> String {
         out.push_str("\nbill\n");
         out.push_str(&facts(cancel::billed(bill)));
     }
+    out.push_str(&refund::tips(order));
     if !order.refunds.is_empty() {
         out.push('\n');
         out.push_str(&refund::listed(&order.refunds));

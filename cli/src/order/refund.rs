@@ -10,12 +10,13 @@ use crate::word::word;
 use api::claims::LineCount;
 use api::client::ApiCall;
 use api::refunds::RefundRequest;
-use domain::ids::OrderId;
+use domain::ids::{OrderId, PaymentId};
 use domain::order::Fault;
 
 /// The arguments of `order refund`.
 #[derive(Debug, clap::Args)]
-#[command(group(clap::ArgGroup::new("what").required(true).args(["amount", "lines"])))]
+#[command(group(clap::ArgGroup::new("what").required(true).multiple(true)
+    .args(["amount", "lines", "fees", "tip"])))]
 pub(crate) struct Refund {
     /// Order id, starting with ord_
     id: OrderId,
@@ -25,10 +26,18 @@ pub(crate) struct Refund {
     /// Receipt line and quantity as LINE:QUANTITY, such as 0:1, with the numbers of `fdctl order
     /// show`; repeat it for more lines
     #[arg(long = "line", value_name = "LINE:QUANTITY", value_parser = read_line)]
+    #[arg(conflicts_with_all = ["amount", "fees", "tip"])]
     lines: Vec<LineCount>,
+    /// Refund the fees: all that are left, or --amount of them
+    #[arg(long, conflicts_with = "tip")]
+    fees: bool,
+    /// Refund the tip in this payment, as `fdctl order show` lists it: all that is left, or
+    /// --amount of it. Its recipient gives it back
+    #[arg(long, value_name = "PAYMENT")]
+    tip: Option<PaymentId>,
     /// Party that pays for the refund: customer, restaurant, courier or platform
-    #[arg(long, value_parser = word::<Fault>)]
-    fault: Fault,
+    #[arg(long, value_parser = word::<Fault>, required_unless_present = "tip")]
+    fault: Option<Fault>,
     /// Reason, for operators and the audit chain
     #[arg(long)]
     reason: String,
@@ -54,20 +63,35 @@ impl Refund {
     /// # Errors
     /// If the request is rejected, or no node answers.
     pub(super) async fn run(self, global: &GlobalOptions) -> anyhow::Result<Exit> {
-        let Self { id, amount, lines, fault, reason, key } = self;
+        let Self { id, amount, lines, fees, tip, fault, reason, key } = self;
+        let fault = fault.unwrap_or(Fault::Customer);
         let city = CityClient::open(global).await?;
         let lines = if lines.is_empty() { None } else { Some(lines) };
         let amount = match amount {
             Some(amount) => Some(amount.minor(&city.currency().await?)?),
             None => None,
         };
-        let body = RefundRequest { amount, lines, fault, reason };
+        let body = RefundRequest { amount, lines, fees, tip, fault, reason };
         let key = key.map_or_else(|| request_key::derived("order refund", id, &body), Ok)?;
         let path = format!("/v1/admin/order/{id}/refund");
         let refund: api::refunds::Refund = city.send(ApiCall::post(&path, &body).key(key)).await?;
         global.output().value(&refund, || listed(std::slice::from_ref(&refund)))?;
         Ok(Exit::Yes)
     }
+}
+
+/// Formats the tips of an order as a table after an empty line. Empty if there are none.
+pub(super) fn tips(order: &api::orders::Order) -> String {
+    let own = order.payments.iter().rfind(|it| it.tip_for.is_none());
+    let own = own.map(|it| (it, &order.receipt.tip)).filter(|(_, tip)| tip.amount > 0);
+    let later = order.payments.iter().filter(|it| it.tip_for.is_some());
+    let tips = own.into_iter().chain(later.map(|it| (it, &it.amount)));
+    let rows: Vec<_> =
+        tips.map(|(it, tip)| [it.payment_id.to_string(), amount(tip), name(&it.state)]).collect();
+    if rows.is_empty() {
+        return String::new();
+    }
+    format!("\n{}", table(["payment", "tip", "state"], rows))
 }
 
 /// Formats refunds as a table.

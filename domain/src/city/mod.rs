@@ -3,6 +3,7 @@
 pub(crate) mod founding;
 pub(crate) mod lost_key;
 pub(crate) mod operate;
+pub(crate) mod policy;
 pub(crate) mod restore;
 pub(crate) mod search_weights;
 pub(crate) mod set_terms;
@@ -12,6 +13,7 @@ pub(crate) mod trim_feed;
 pub use founding::FoundCity;
 pub use lost_key::{RecoverContact, ReplaceLostKey};
 pub use operate::Operate;
+pub use policy::Policy;
 pub use restore::{LastRestore, RestoreCommand};
 pub use search_weights::SearchWeights;
 pub use set_terms::{SetTerms, TermsSection};

@@ -2,7 +2,7 @@
 
 use super::founding::check_rules;
 use super::terms::{CityTerms, DeliveryFee, Fees, STANDARD, ScheduledValue, Taxes, Zone};
-use super::{Rules, SearchWeights, terms_of};
+use super::{Policy, Rules, SearchWeights, terms_of};
 use crate::account::OperatorRole;
 use crate::authority::require_operator;
 use crate::calendar::LocalDate;
@@ -47,11 +47,20 @@ pub enum TermsSection {
     Holidays(BTreeSet<LocalDate>),
     Rules(Rules),
     Search(SearchWeights),
+    Policy(Policy),
 }
 
 impl SetTerms {
     pub(crate) fn since(&self) -> Level {
-        if matches!(self.section, TermsSection::Search(_)) { Level::TWO } else { Level::ONE }
+        match self.section {
+            TermsSection::Zones(_)
+            | TermsSection::Fees(_)
+            | TermsSection::Taxes(_)
+            | TermsSection::Holidays(_)
+            | TermsSection::Rules(_) => Level::ONE,
+            TermsSection::Search(_) => Level::TWO,
+            TermsSection::Policy(_) => Level::THREE,
+        }
     }
 }
 
@@ -79,6 +88,7 @@ pub(crate) fn set_terms(
         TermsSection::Holidays(days) => plan(&mut terms.holidays, from, days),
         TermsSection::Rules(rules) => plan(&mut terms.rules, from, rules),
         TermsSection::Search(weights) => plan(&mut terms.search, from, weights),
+        TermsSection::Policy(policy) => plan(&mut terms.policy, from, policy),
     }
     if terms == before {
         return Ok(Outcome::unchanged(terms.revision));
@@ -114,6 +124,7 @@ fn rolled(terms: CityTerms, at: Timestamp) -> CityTerms {
         holidays: terms.holidays.rolled(at),
         rules: terms.rules.rolled(at),
         search: terms.search.rolled(at),
+        policy: terms.policy.rolled(at),
         revision: terms.revision,
     }
 }
@@ -126,6 +137,7 @@ fn check(section: &TermsSection) -> Result<(), Rejection> {
         TermsSection::Holidays(days) => field::length("/holidays", days.len(), 0..=HOLIDAYS),
         TermsSection::Rules(rules) => check_rules("", rules),
         TermsSection::Search(weights) => weights.check(),
+        TermsSection::Policy(policy) => policy.check(),
     }
 }
 

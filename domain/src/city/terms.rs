@@ -3,7 +3,7 @@
 //! All are one record with one version, and each receipt names the version it was priced with. Each
 //! section can have one planned successor.
 
-use super::{City, Rules, SearchWeights};
+use super::{City, Policy, Rules, SearchWeights};
 use crate::area::Polygon;
 use crate::calendar::{LocalDate, WeeklyHours};
 use crate::ids::ZoneId;
@@ -25,6 +25,8 @@ pub struct CityTerms {
     pub rules: ScheduledValue<Rules>,
     #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
     pub search: ScheduledValue<SearchWeights>,
+    #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
+    pub policy: ScheduledValue<Policy>,
     /// Log index of the last change.
     pub revision: u64,
 }
@@ -163,6 +165,7 @@ impl CityTerms {
             holidays: ScheduledValue::just(BTreeSet::new()),
             rules: ScheduledValue::just(rules),
             search: ScheduledValue::default(),
+            policy: ScheduledValue::default(),
             revision: 0,
         }
     }

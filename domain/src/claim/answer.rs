@@ -112,6 +112,7 @@ impl OrderCase {
             refund_id: RefundId::of(claim.id),
             amount,
             lines: Vec::new(),
+            target: claim.target(),
             fault: Fault::Restaurant,
             reason: format!("claim {}", claim.id),
             request: claim.request,

@@ -12,6 +12,7 @@ use crate::ids::{AccountId, ClaimId, OrderId, RefundId, RestaurantId};
 use crate::image::ImageHash;
 use crate::money::Money;
 use crate::order::Fault;
+use crate::refund::parts::RefundTarget;
 use crate::sealed::{Digest, Sealed};
 use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -42,6 +43,19 @@ pub struct Claim {
     /// SHA-256 of the request that created the claim.
     pub request: Digest,
     pub revision: u64,
+}
+
+impl Claim {
+    /// The items that a refund for this claim is meant for.
+    fn target(&self) -> RefundTarget {
+        match self.kind {
+            ClaimKind::Missing | ClaimKind::Wrong | ClaimKind::Quality | ClaimKind::Allergy => {
+                RefundTarget::Lines(self.lines.clone())
+            }
+            ClaimKind::Late => RefundTarget::DeliveryFee,
+            ClaimKind::NeverCame => RefundTarget::Order,
+        }
+    }
 }
 
 /// A quantity of one order line.

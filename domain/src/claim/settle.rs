@@ -67,8 +67,15 @@ pub(crate) fn settle_claim(
         case.refuse_claim(claim);
         return Ok(case.yes());
     }
-    let gift =
-        NewRefund { refund_id, amount, lines: Vec::new(), fault, reason, request: claim.request };
+    let gift = NewRefund {
+        refund_id,
+        amount,
+        lines: Vec::new(),
+        target: claim.target(),
+        fault,
+        reason,
+        request: claim.request,
+    };
     case.settle_claim(city, claim, gift)?;
     Ok(case.yes())
 }

@@ -333,13 +333,24 @@ impl OrderCase {
         self.move_delivery(DeliveryStatus::Returned { courier_id });
         self.event(Event::DeliveryReturned { delivery_id, order_id, courier_id });
         self.free_courier();
-        let (ending, situation) = self.undelivered_ending();
+        self.end_undelivered(city)
+    }
+
+    /// Ends an order whose food was picked up and not delivered.
+    pub(super) fn end_undelivered(&mut self, city: &impl View) -> Result<(), Unreadable> {
+        let (ending, situation) = match self.late_at_door(city)? {
+            Some(fault) => (
+                OrderEnding::Cancelled(CancelReason::TooSlow, fault),
+                Situation::LateOnTheWay(fault),
+            ),
+            None => self.undelivered_ending(),
+        };
         self.end(city, ending, situation)
     }
 
     /// Returns the way in which an undelivered order ends, and the billing case that decides who
     /// bears the cost.
-    pub(super) fn undelivered_ending(&self) -> (OrderEnding, Situation) {
+    fn undelivered_ending(&self) -> (OrderEnding, Situation) {
         let reason = self.delivery().and_then(|delivery| delivery.fail_reason);
         let (fault, situation) = match reason {
             Some(FailReason::CustomerAbsent | FailReason::WrongAddress | FailReason::Refused) => {

@@ -115,6 +115,17 @@ impl OrderCase {
         }
     }
 
+    /// Ends the delivery and frees its courier, who throws the food away.
+    pub(crate) fn dispose(&mut self) {
+        let order_id = self.order().id;
+        let Some((delivery_id, courier_id)) = self.order().delivery_id.zip(self.holder()) else {
+            return;
+        };
+        self.move_delivery(DeliveryStatus::Disposed { courier_id });
+        self.event(Event::DeliveryDisposed { delivery_id, order_id, courier_id });
+        self.free_courier();
+    }
+
     fn direct(
         &mut self,
         city: &impl View,
@@ -131,11 +142,8 @@ impl OrderCase {
             }
             Direction::Returned => self.end_returned_delivery(city, courier_id),
             Direction::Disposed => {
-                self.move_delivery(DeliveryStatus::Disposed { courier_id });
-                self.event(Event::DeliveryDisposed { delivery_id, order_id, courier_id });
-                self.free_courier();
-                let (ending, situation) = self.undelivered_ending();
-                self.end(city, ending, situation)
+                self.dispose();
+                self.end_undelivered(city)
             }
             Direction::Resumed => {
                 // The next attempt at the door starts a new wait and new attempts to reach the
@@ -155,8 +163,7 @@ impl OrderCase {
                 self.move_delivery(DeliveryStatus::Lost { courier_id });
                 self.event(Event::DeliveryLost { delivery_id, order_id, courier_id });
                 self.free_courier();
-                let (ending, situation) = self.undelivered_ending();
-                self.end(city, ending, situation)
+                self.end_undelivered(city)
             }
             Direction::Delivered => {
                 self.move_delivery(DeliveryStatus::Delivered { courier_id });

@@ -10,27 +10,28 @@ use super::{Holder, LedgerDraft, LedgerKind, PostingKind};
 use crate::city::Rules;
 use crate::coupon::Payer;
 use crate::ids::CourierId;
+use crate::level::Level;
 use crate::money::Money;
 use crate::order::case::OrderCase;
-use crate::order::{Bill, Fault, Order};
-use crate::pricing::Receipt;
+use crate::order::{Bill, Fault, Order, Settlement};
+use crate::pricing::{Receipt, ReceiptLine};
 use crate::view::{Unreadable, View};
 
 /// Parts of the customer's payment.
 #[derive(Clone, Copy, Debug, Default)]
-struct CustomerPayment {
+pub(crate) struct CustomerPayment {
     /// Dishes after the coupon, without tax.
-    dishes: Money,
+    pub(crate) dishes: Money,
     /// Delivery fee after the coupon, without tax.
-    delivery: Money,
+    pub(crate) delivery: Money,
     /// Other fees of the platform, without tax.
-    fees: Money,
-    tax: Money,
-    tip: Money,
+    pub(crate) fees: Money,
+    pub(crate) tax: Money,
+    pub(crate) tip: Money,
 }
 
 impl CustomerPayment {
-    fn of(order: &Order, bill: &Bill) -> Self {
+    pub(crate) fn of(order: &Order, bill: &Bill) -> Self {
         if !bill.is_owed_for() {
             return Self::default();
         }
@@ -62,15 +63,26 @@ pub(crate) fn tax_of(order: &Order, bill: &Bill) -> Money {
 
 /// Price of the dishes as the restaurant earns it: without tax, and before a coupon that the
 /// platform pays.
-fn worth(receipt: &Receipt, payer: Option<Payer>) -> Money {
-    let tax: i64 = receipt.lines.iter().map(|line| line.tax.0).sum();
-    let net = receipt.dishes_with_tax().0 - tax;
-    Money(net + by_platform(receipt.discount, payer).0)
+pub(crate) fn worth(receipt: &Receipt, payer: Option<Payer>, level: Level) -> Money {
+    let of_line = |line: &ReceiptLine| {
+        Money(receipt.whole(line).0 - line.tax.0 + by_platform(receipt, line, payer, level).0)
+    };
+    receipt.lines.iter().map(of_line).sum()
 }
 
-fn by_platform(discount: Money, payer: Option<Payer>) -> Money {
+/// Amount that the platform pays the restaurant for its coupon on a line. From feature level 3 on
+/// it leaves out the tax that the discount has saved, which the restaurant would not have earned.
+pub(crate) fn by_platform(
+    receipt: &Receipt,
+    line: &ReceiptLine,
+    payer: Option<Payer>,
+    level: Level,
+) -> Money {
     match payer {
-        Some(Payer::Platform) => discount,
+        Some(Payer::Platform) if receipt.tax_on_top || level < Level::THREE => line.discount,
+        Some(Payer::Platform) => {
+            Money(line.discount.0 - (line.tax_after(Money::ZERO, false).0 - line.tax.0))
+        }
         Some(Payer::Restaurant) | None => Money::ZERO,
     }
 }
@@ -98,17 +110,35 @@ impl OrderCase {
         bill: &Bill,
         courier: Option<CourierId>,
     ) -> Result<(), Unreadable> {
-        let payer = match self.order().receipt.coupon {
-            Some(held) => city.coupon(held.coupon_id)?.map(|coupon| coupon.terms.payer),
-            None => None,
-        };
+        let settlement = self.settlement(city, bill, self.level())?;
+        if self.level() >= Level::THREE && bill.is_owed_for() {
+            self.order_mut().settlement = Some(settlement);
+        }
         let mut draft = self.draft(LedgerKind::OrderEnded);
-        sell(&mut draft, self.order(), bill, courier, payer);
-        pay_kitchen(&mut draft, self.order(), bill, self.rules(), payer);
+        sell(&mut draft, self.order(), bill, courier, settlement.payer);
+        pay_kitchen(&mut draft, self.order(), bill, settlement, self.level());
         if let Some(courier) = courier {
             pay_courier(&mut draft, self.order(), bill, self.rules(), courier);
         }
         self.book(city, draft)
+    }
+
+    /// Computes commission and pay with the current rates, by the rules of a feature level.
+    pub(crate) fn settlement(
+        &self,
+        city: &impl View,
+        bill: &Bill,
+        level: Level,
+    ) -> Result<Settlement, Unreadable> {
+        let (order, rules) = (self.order(), self.rules());
+        let payer = match order.receipt.coupon {
+            Some(held) => city.coupon(held.coupon_id)?.map(|coupon| coupon.terms.payer),
+            None => None,
+        };
+        let commission = worth(&order.receipt, payer, level).part(rules.commission_millionths);
+        let pay = Money(order.courier_pay(rules).0 - order.receipt.tip.0);
+        let courier_pay = if bill.courier_paid { pay } else { Money::ZERO };
+        Ok(Settlement { commission: commission.unwrap_or_default(), courier_pay, payer })
     }
 }
 
@@ -141,22 +171,21 @@ fn pay_kitchen(
     draft: &mut LedgerDraft,
     order: &Order,
     bill: &Bill,
-    rules: &Rules,
-    payer: Option<Payer>,
+    Settlement { commission, payer, .. }: Settlement,
+    level: Level,
 ) {
     if !bill.restaurant_paid {
         return;
     }
     let restaurant = Holder::Restaurant(order.restaurant_id);
     let receipt = &order.receipt;
-    let worth = worth(receipt, payer);
+    let worth = worth(receipt, payer, level);
     if bill.is_owed_for() {
-        let coupon = by_platform(receipt.discount, payer);
+        let coupon = Money(worth.0 - CustomerPayment::of(order, bill).dishes.0);
         draft.owe(Holder::Platform, restaurant, PostingKind::Coupon, coupon);
     } else {
         draft.owe(Holder::Platform, restaurant, PostingKind::Loss, worth);
     }
-    let commission = worth.part(rules.commission_millionths).unwrap_or_default();
     draft.owe(restaurant, Holder::Platform, PostingKind::Commission, commission);
 }
 
@@ -170,14 +199,16 @@ fn pay_courier(
     courier: CourierId,
 ) {
     let courier = Holder::Courier(courier);
-    if bill.courier_paid {
-        let way = for_the_way(rules, order.distance_m);
-        draft.owe(Holder::Platform, courier, PostingKind::DeliveryBase, rules.courier_base);
-        draft.owe(Holder::Platform, courier, PostingKind::Distance, way);
-    }
     let bearer = match bill.fault {
         Some(Fault::Restaurant) => Holder::Restaurant(order.restaurant_id),
         Some(Fault::Customer | Fault::Courier | Fault::Platform) | None => Holder::Platform,
     };
+    if bill.courier_paid {
+        let way = for_the_way(rules, order.distance_m);
+        draft.owe(Holder::Platform, courier, PostingKind::DeliveryBase, rules.courier_base);
+        draft.owe(Holder::Platform, courier, PostingKind::Distance, way);
+        let pay = Money(rules.courier_base.0 + way.0);
+        draft.owe(bearer, Holder::Platform, PostingKind::CallOut, pay);
+    }
     draft.owe(bearer, courier, PostingKind::CallOut, bill.callout);
 }

@@ -1,14 +1,15 @@
 //! Posts captures, cash payments, refunds and disputes to the ledger.
 
 use super::order_end::tax_of;
-use super::{Holder, LedgerKind, PostingKind};
+use super::{Holder, LedgerDraft, LedgerKind, PostingKind};
 use crate::authority::AffectedParty;
 use crate::ids::RefundId;
 use crate::money::Money;
 use crate::order::Fault;
 use crate::order::case::OrderCase;
 use crate::payment::{Purpose, TipRecipient};
-use crate::refund::{Refund, RefundStatus};
+use crate::refund::make::standing_refunds;
+use crate::refund::{Refund, RefundSplit, RefundStatus};
 use crate::view::{Unreadable, View};
 
 /// Direction of a refund: to the customer, or returned by their bank.
@@ -53,8 +54,9 @@ impl OrderCase {
         self.book(city, draft)
     }
 
-    /// Posts a completed or returned refund. The state returns its share of the tax, and the party
-    /// at fault bears the rest. `before` is the sum of earlier refunds.
+    /// Posts a completed or returned refund by its split. Without one, the state returns the
+    /// order's average tax, and the party at fault bears the rest. `before` is the sum of earlier
+    /// refunds.
     pub(crate) fn book_refund(
         &mut self,
         city: &impl View,
@@ -69,13 +71,20 @@ impl OrderCase {
             RefundDirection::Back => LedgerKind::Refunded,
         };
         let source = if by_hand { Holder::Till } else { Holder::Gateway };
+        let mut draft = self.draft(what);
+        if let Some(split) = &refund.split {
+            self.post_split(&mut draft, refund, split, way, source);
+            return self.book(city, draft);
+        }
         let (bearer, tax) = if refund.id == RefundId::of_unowed(self.payment().id) {
             (Holder::Customer(self.payment().customer_id), Money::ZERO)
         } else {
-            // Money captured without being owed contained no tax, and is refunded automatically.
-            let unowed = city.refund(RefundId::of_unowed(self.payment().id))?;
-            let unowed = unowed.filter(|unowed| unowed.status == RefundStatus::Done);
-            let before = Money(before.0 - unowed.map_or(0, |unowed| unowed.amount.0));
+            // Money captured without being owed contained no tax, and split refunds have their own.
+            let id = self.payment().id;
+            let mut others = standing_refunds(city, self.order())?;
+            others.retain(|it| it.payment_id == id && it.status == RefundStatus::Done);
+            others.retain(|it| it.id == RefundId::of_unowed(id) || it.split.is_some());
+            let before = Money(before.0 - others.iter().map(|it| it.amount.0).sum::<i64>());
             let (low, high) = match way {
                 RefundDirection::Back => (before.0, before.0 + refund.amount.0),
                 RefundDirection::Returned => (before.0 - refund.amount.0, before.0),
@@ -84,7 +93,6 @@ impl OrderCase {
             (self.bearer(refund.fault), Money(tax))
         };
         let rest = Money(refund.amount.0 - tax.0);
-        let mut draft = self.draft(what);
         for (holder, amount) in [(Holder::Tax, tax), (bearer, rest)] {
             match way {
                 RefundDirection::Back => draft.owe(holder, source, PostingKind::Refund, amount),
@@ -94,9 +102,39 @@ impl OrderCase {
         self.book(city, draft)
     }
 
+    fn post_split(
+        &self,
+        draft: &mut LedgerDraft,
+        refund: &Refund,
+        split: &RefundSplit,
+        way: RefundDirection,
+        source: Holder,
+    ) {
+        let restaurant = Holder::Restaurant(self.order().restaurant_id);
+        let tipped = match self.payment().purpose {
+            Purpose::Order => self.carrier().map_or(restaurant, Holder::Courier),
+            Purpose::Tip { to } => self.tipped(to),
+        };
+        let tax: Money = split.parts.iter().map(|part| part.tax).sum();
+        let rest = Money(refund.amount.0 - tax.0 - split.borne.0 - split.tip_back.0);
+        for (from, to, kind, amount) in [
+            (Holder::Tax, source, PostingKind::Refund, tax),
+            (self.bearer(refund.fault), source, PostingKind::Refund, split.borne),
+            (tipped, source, PostingKind::Refund, split.tip_back),
+            (Holder::Platform, source, PostingKind::Refund, rest),
+            (Holder::Platform, restaurant, PostingKind::Commission, split.commission_back),
+            (restaurant, Holder::Platform, PostingKind::Coupon, split.coupon_back),
+        ] {
+            match way {
+                RefundDirection::Back => draft.owe(from, to, kind, amount),
+                RefundDirection::Returned => draft.owe(to, from, kind, amount),
+            }
+        }
+    }
+
     /// Returns the proportional share of the order's tax in `part`, which is a portion of the
     /// charged amount.
-    fn tax_in(&self, part: Money) -> Money {
+    pub(crate) fn tax_in(&self, part: Money) -> Money {
         let order = self.order();
         let tax = order.bill.as_ref().map_or(Money::ZERO, |bill| tax_of(order, bill));
         let owed = order.bill.as_ref().map_or(Money::ZERO, |bill| bill.customer_pays);

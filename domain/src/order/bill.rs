@@ -1,6 +1,7 @@
 //! The bill of a finished order: who pays what.
 
 use super::{Fault, Fulfilment, Order};
+use crate::coupon::Payer;
 use crate::money::Money;
 use serde::{Deserialize, Serialize};
 
@@ -17,6 +18,17 @@ pub struct Bill {
     pub courier_paid: bool,
     /// Party that bears the loss. `None` if there is none.
     pub fault: Option<Fault>,
+}
+
+/// Amounts that were booked at the end of an order. Refunds use them, since rates and coupons may
+/// have changed by then.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Settlement {
+    pub commission: Money,
+    /// The courier's pay for the delivery, without tips.
+    pub courier_pay: Money,
+    /// Party that paid for the coupon. `None` without a coupon.
+    pub payer: Option<Payer>,
 }
 
 /// Way in which an order ended, as far as it affects the bill.
@@ -58,6 +70,8 @@ pub enum Situation {
     Undelivered,
     /// Not picked up by the customer.
     PickupNoShow,
+    /// Cancelled or refused after pick-up, because this party was late.
+    LateOnTheWay(Fault),
 }
 
 impl Bill {
@@ -105,6 +119,10 @@ impl Bill {
                 free(fault, started, callout(assigned && fault != Fault::Courier))
             }
             Situation::Courier => free(Fault::Courier, true, Money::ZERO),
+            Situation::LateOnTheWay(fault) => Self {
+                courier_paid: fault != Fault::Courier,
+                ..free(fault, fault != Fault::Restaurant, Money::ZERO)
+            },
             Situation::Undelivered => Self {
                 customer_pays: receipt.without_tip(),
                 restaurant_paid: true,

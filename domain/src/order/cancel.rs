@@ -2,7 +2,7 @@
 
 use super::case::OrderCase;
 use super::ending::OrderEnding;
-use super::{Bill, Fault, Order, OrderState, OrderStatus, Situation};
+use super::{Bill, Fault, Order, OrderState, OrderStatus, Situation, late_party};
 use crate::account::{OperatorRole, StaffRole};
 use crate::authority::{
     AffectedParty, is_operator, is_own_matter, is_staff, is_system, person, require_other_judge,
@@ -13,13 +13,15 @@ use crate::delivery::{Delivery, DeliveryState};
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::OrderId;
+use crate::level::Level;
 use crate::outcome::{Outcome, Stop};
 use crate::rejection::Rejection;
+use crate::time::Timestamp;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 
-/// Cancels an order before hand-off. Allowed for its customer, staff of its restaurant, operators,
-/// and the leader.
+/// Cancels an order before hand-off, or a late one before it reaches the door. Allowed for its
+/// customer, staff of its restaurant, operators, and the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CancelOrder {
     pub order_id: OrderId,
@@ -27,6 +29,15 @@ pub struct CancelOrder {
     /// Party that bears the loss, if an operator overrides what follows from the reason.
     #[serde(default)]
     pub fault: Option<Fault>,
+    /// Arrival that the customer is shown, from the node that received the request.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expected_at: Option<Timestamp>,
+}
+
+impl CancelOrder {
+    pub(crate) fn since(&self) -> Level {
+        if self.expected_at.is_some() { Level::THREE } else { Level::ONE }
+    }
 }
 
 /// Reason for a cancellation.
@@ -47,6 +58,22 @@ pub enum CancelReason {
 }
 
 impl CancelReason {
+    /// Whether customers can give this reason.
+    pub fn is_customers(self) -> bool {
+        match self {
+            Self::CustomerChangedMind | Self::WrongAddress | Self::TooSlow | Self::Duplicate => {
+                true
+            }
+            Self::OutOfStock
+            | Self::RestaurantClosed
+            | Self::NoCourier
+            | Self::PaymentFailed
+            | Self::Fraud
+            | Self::Undeliverable
+            | Self::Operator => false,
+        }
+    }
+
     /// Name in the API and in the audit chain.
     pub fn name(self) -> &'static str {
         match self {
@@ -79,10 +106,10 @@ pub(crate) fn cancel_order(
     actor: &Actor,
     command: CancelOrder,
 ) -> Result<Outcome, Stop> {
-    let CancelOrder { order_id, reason, fault } = command;
+    let CancelOrder { order_id, reason, fault, expected_at } = command;
     let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::OrderUnknown)?;
     let side = side(city, stamp, actor, &case)?;
-    if side == CancellingParty::Customer && !is_customers(reason) {
+    if side == CancellingParty::Customer && !reason.is_customers() {
         let rule = "a reason for customers";
         return Err(field::invalid("/reason", rule).into());
     }
@@ -90,7 +117,6 @@ pub(crate) fn cancel_order(
     if side != CancellingParty::Platform && fault.is_some() {
         return Err(field::invalid("/fault", "for operators only").into());
     }
-    let fault = fault.unwrap_or(fault_of(side, reason));
     match case.order().status {
         OrderStatus::Cancelled { reason: said, .. } if said == reason => {
             return Ok(Outcome::unchanged(case.order().revision));
@@ -112,7 +138,17 @@ pub(crate) fn cancel_order(
         | OrderStatus::Cancelled { .. }
         | OrderStatus::NoShow => {}
     }
-    let situation = situation(case.order(), case.delivery(), fault)?;
+    let (order, delivery) = (case.order(), case.delivery());
+    let is_wish = side != CancellingParty::Kitchen && fault.is_none() && reason.is_customers();
+    let late = late_party(city, order, delivery, stamp.at, expected_at)?.filter(|_| is_wish);
+    let fault = fault.or(late).unwrap_or(fault_of(side, reason));
+    let situation = match late {
+        Some(_) => late_situation(order, delivery, fault)?,
+        None => situation(order, delivery, fault)?,
+    };
+    if matches!(situation, Situation::LateOnTheWay(_)) {
+        case.dispose();
+    }
     case.end(city, OrderEnding::Cancelled(reason, fault), situation)?;
     Ok(case.yes())
 }
@@ -129,6 +165,30 @@ pub fn cancellation(
 ) -> Result<Bill, Rejection> {
     let situation = situation(order, delivery, fault)?;
     Ok(Bill::of(order, situation, rules.callout_fee))
+}
+
+/// Previews the bill of a cancellation for which [`late_party`] has named the `fault`.
+///
+/// # Errors
+/// If the order has ended.
+pub fn late_cancellation(
+    order: &Order,
+    delivery: Option<&Delivery>,
+    fault: Fault,
+    rules: &Rules,
+) -> Result<Bill, Rejection> {
+    Ok(Bill::of(order, late_situation(order, delivery, fault)?, rules.callout_fee))
+}
+
+fn late_situation(
+    order: &Order,
+    delivery: Option<&Delivery>,
+    fault: Fault,
+) -> Result<Situation, Rejection> {
+    if order.status == OrderStatus::HandedOff {
+        return Ok(Situation::LateOnTheWay(fault));
+    }
+    situation(order, delivery, fault)
 }
 
 /// Classifies a cancellation by the progress of the order, which decides who pays what.
@@ -227,22 +287,6 @@ fn side(
         return Ok(CancellingParty::Kitchen);
     }
     Err(Rejection::OrderUnknown.into())
-}
-
-fn is_customers(reason: CancelReason) -> bool {
-    match reason {
-        CancelReason::CustomerChangedMind
-        | CancelReason::WrongAddress
-        | CancelReason::TooSlow
-        | CancelReason::Duplicate => true,
-        CancelReason::OutOfStock
-        | CancelReason::RestaurantClosed
-        | CancelReason::NoCourier
-        | CancelReason::PaymentFailed
-        | CancelReason::Fraud
-        | CancelReason::Undeliverable
-        | CancelReason::Operator => false,
-    }
 }
 
 fn fault_of(side: CancellingParty, reason: CancelReason) -> Fault {

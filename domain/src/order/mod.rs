@@ -10,6 +10,7 @@ pub(crate) mod ending;
 pub(crate) mod expire;
 pub(crate) mod hand_over;
 pub(crate) mod kitchen;
+pub(crate) mod late;
 pub(crate) mod mark_seen;
 pub(crate) mod no_show;
 pub(crate) mod pin;
@@ -22,13 +23,15 @@ pub(crate) mod sale;
 pub(crate) mod schedule;
 pub(crate) mod start;
 pub(crate) mod substitute;
+pub(crate) mod tip_limit;
 
 pub use accept::AcceptOrder;
 pub use alert::{Alert, AlertStep, AlertTimes};
-pub use bill::{Bill, Situation};
-pub use cancel::{CancelOrder, CancelReason, cancellation, fault_by_platform};
+pub use bill::{Bill, Settlement, Situation};
+pub use cancel::{CancelOrder, CancelReason, cancellation, fault_by_platform, late_cancellation};
 pub use delay::DelayOrder;
 pub use hand_over::HandOverOrder;
+pub use late::late_party;
 pub use mark_seen::SeenOrder;
 pub use no_show::NoShowOrder;
 pub use pin::PinKind;
@@ -162,6 +165,9 @@ pub struct Order {
     /// Costs of the order's end and who pays them.
     #[serde(default)]
     pub bill: Option<Bill>,
+    /// Amounts that were booked at the end. Set from feature level 3 on, if the customer pays.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub settlement: Option<Settlement>,
     /// Claims about the order, oldest first.
     #[serde(default)]
     pub claims: Vec<ClaimId>,
@@ -330,6 +336,7 @@ impl Order {
             unanswered_at: None,
             ended_at: None,
             bill: None,
+            settlement: None,
             claims: Vec::new(),
             refunds: Vec::new(),
             flaws: BTreeSet::new(),
@@ -343,6 +350,12 @@ impl Order {
     pub fn was_placed(&self) -> bool {
         let placed = StepKind::Order(OrderState::Placed);
         self.timeline.iter().any(|step| step.what == placed)
+    }
+
+    /// Time at which the delivery last entered this state. `None` if it never did.
+    pub(crate) fn moment_of(&self, state: crate::delivery::DeliveryState) -> Option<Timestamp> {
+        let step = self.timeline.iter().rfind(|step| step.what == StepKind::Delivery(state));
+        step.map(|step| step.occurred_at.unwrap_or(step.at))
     }
 
     /// The receipt as it was when the order was placed.

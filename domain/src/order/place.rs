@@ -3,6 +3,7 @@
 use super::case::{OrderCase, inconsistent};
 use super::sale::{Sale, sell};
 use super::schedule::{Forecast, KitchenLoad, OrderTiming, travel_ms};
+use super::tip_limit::check_tip_limit;
 use super::{Destination, Fulfilment, Order, OrderStatus, Pins, Reservations};
 use crate::authority::person;
 use crate::city::{City, Rules};
@@ -152,6 +153,7 @@ pub(crate) fn place_order(
         let problem = BasketProblem::AmountTooLarge;
         return Err(Rejection::BasketInvalid { line: 0, problem }.into());
     };
+    check_tip_limit(city, stamp, &receipt, Money::ZERO, command.tip)?;
     if command.expected_total.is_some_and(|seen| seen != receipt.total) {
         let receipt = Box::new(receipt);
         return Err(Rejection::PriceChanged { receipt }.into());

@@ -18,6 +18,7 @@ use crate::order::case::OrderCase;
 use crate::order::{Fault, OrderStatus};
 use crate::refund::RefundStatus;
 use crate::refund::make::NewRefund;
+use crate::refund::parts::RefundTarget;
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
 use crate::view::{Unreadable, View};
@@ -462,6 +463,7 @@ impl OrderCase {
             refund_id: RefundId::of_unowed(self.payment().id),
             amount,
             lines: Vec::new(),
+            target: RefundTarget::Unowed,
             fault: Fault::Platform,
             reason: "taken without being owed".to_owned(),
             request: Digest([0; 32]),

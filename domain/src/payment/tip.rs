@@ -10,6 +10,7 @@ use crate::limits::{AMOUNT, ORDER_TIPS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::order::place::check_method;
+use crate::order::tip_limit::{check_tip_limit, tipped};
 use crate::order::{Order, OrderState};
 use crate::outcome::{Outcome, Stop, repeated};
 use crate::rejection::Rejection;
@@ -65,6 +66,7 @@ pub(crate) fn tip_order(
     if since > case.rules().tip_ms {
         return Err(Rejection::TooLate.into());
     }
+    check_tip_limit(city, stamp, order.placed_receipt(), tipped(city, &order)?, amount)?;
     case.order_mut().tips.push(payment_id);
     case.next_payment(tip);
     case.ask(Work::Authorize { payment_id });

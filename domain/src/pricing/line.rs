@@ -1,7 +1,7 @@
 //! Prices one basket line with its options.
 
 use super::rounding::bounded;
-use super::{BasketLine, OnSale, ReceiptLine, ReceiptOption, Terms};
+use super::{BasketLine, ClassPrice, OnSale, ReceiptLine, ReceiptOption, Terms};
 use crate::city::STANDARD;
 use crate::ids::OptionId;
 use crate::level::Level;
@@ -36,8 +36,8 @@ pub(super) fn price_line(
     let total =
         bounded(unit.checked_mul(wanted.quantity.into())).ok_or(BasketProblem::AmountTooLarge)?;
     let contents = contents(&options, dish, on_sale, terms.level);
-    // A removed tax class is treated as standard, and the receipt shows that.
-    let class = dish.tax_class.as_ref().filter(|class| terms.taxes.classes.contains_key(*class));
+    let class = class_of(dish, terms);
+    let other_classes = other_classes(&options, class, on_sale, terms);
     Ok(ReceiptLine {
         dish_id: dish.id,
         title: in_language(&dish.title, terms.language),
@@ -46,15 +46,50 @@ pub(super) fn price_line(
         options,
         total,
         discount: Money::ZERO,
-        tax_class: class.cloned().unwrap_or_else(|| STANDARD.to_owned()),
-        tax_millionths: terms.taxes.rate(class.map(String::as_str)),
+        tax_class: class.to_owned(),
+        tax_millionths: terms.taxes.rate(Some(class)),
         tax: Money::ZERO,
         note: wanted.note.clone(),
         if_unavailable: wanted.if_unavailable,
         allergens: contents.allergens,
         allergens_stated: contents.is_stated,
         min_age: contents.min_age,
+        other_classes,
     })
+}
+
+/// Tax class of a dish. A removed class is treated as standard, and the receipt shows that.
+fn class_of<'a>(dish: &'a Dish, terms: &Terms<'_>) -> &'a str {
+    let class = dish.tax_class.as_deref();
+    class.filter(|class| terms.taxes.classes.contains_key(*class)).unwrap_or(STANDARD)
+}
+
+/// Sums the prices of the options that stand for dishes of another tax class than `own`.
+fn other_classes(
+    options: &[ReceiptOption],
+    own: &str,
+    on_sale: &OnSale,
+    terms: &Terms<'_>,
+) -> Vec<ClassPrice> {
+    let mut prices: Vec<ClassPrice> = Vec::new();
+    if terms.level < Level::THREE {
+        return prices;
+    }
+    for option in options {
+        let dish = option.dish_id.and_then(|id| on_sale.dishes.get(&id));
+        let class = dish.map_or(own, |dish| class_of(dish, terms));
+        let unit = Money(option.price.0 * i64::from(option.quantity.saturating_sub(option.free)));
+        if class == own || unit == Money::ZERO {
+            continue;
+        }
+        if let Some(known) = prices.iter_mut().find(|it| it.class == class) {
+            known.unit.0 += unit.0;
+        } else {
+            let millionths = terms.taxes.rate(Some(class));
+            prices.push(ClassPrice { class: class.to_owned(), millionths, unit });
+        }
+    }
+    prices
 }
 
 /// Allergens and minimum age of a dish with its chosen options.

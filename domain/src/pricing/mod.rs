@@ -8,10 +8,12 @@ mod fees;
 mod line;
 mod partial;
 mod price;
-mod rounding;
+pub(crate) mod rounding;
+mod taxes;
 
 pub use fees::TripFee;
 pub use price::{price, price_line_alone, reprice};
+pub(crate) use taxes::count;
 
 use crate::city::{Fees, Taxes, Zone};
 use crate::coupon::{Coupon, CouponHold};
@@ -163,6 +165,18 @@ pub struct ReceiptLine {
     /// Minimum age of the customer in years.
     #[serde(default)]
     pub min_age: u8,
+    /// Parts of `unit` with another tax class than `tax_class`, because options stand for dishes of
+    /// that class. Set from feature level 3 on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_classes: Vec<ClassPrice>,
+}
+
+/// The part of a portion's price that belongs to one tax class.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClassPrice {
+    pub class: String,
+    pub millionths: i64,
+    pub unit: Money,
 }
 
 /// A chosen option.

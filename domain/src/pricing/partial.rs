@@ -1,8 +1,7 @@
 //! Computes partial refunds and substitutions from a stored receipt, whatever the current menu or
 //! terms are.
 
-use super::price::count;
-use super::rounding::{bounded, share, tax};
+use super::rounding::{bounded, share};
 use super::{Receipt, ReceiptLine, TaxLine};
 use crate::claim::ClaimLine;
 use crate::money::Money;
@@ -86,8 +85,7 @@ impl Receipt {
                     return None;
                 }
                 new.discount = share(old.discount, new.total.0, old.total.0);
-                let net = Money(new.total.0 - new.discount.0);
-                new.tax = tax(net, new.tax_millionths, self.tax_on_top);
+                new.tax = new.tax_after(new.discount, self.tax_on_top);
                 if self.whole(&new) > self.whole(old) {
                     return None;
                 }
@@ -128,7 +126,7 @@ impl Receipt {
     }
 
     /// Price of a line after discount, with added tax.
-    fn whole(&self, line: &ReceiptLine) -> Money {
+    pub(crate) fn whole(&self, line: &ReceiptLine) -> Money {
         let on_top = if self.tax_on_top { line.tax.0 } else { 0 };
         Money(line.total.0 - line.discount.0 + on_top)
     }
@@ -194,6 +192,7 @@ impl Receipt {
 struct ReceiptTaxes {
     /// Whether the receipt stores taxes by class. Old receipts do not, and none are added to them.
     known: bool,
+    on_top: bool,
     table: Vec<TaxLine>,
     tax: Money,
 }
@@ -202,21 +201,13 @@ impl ReceiptTaxes {
     fn of(receipt: &Receipt) -> Self {
         let tax = if receipt.tax_on_top { receipt.tax_added } else { receipt.tax_included };
         let table = receipt.taxes.clone();
-        Self { known: !table.is_empty(), table, tax }
+        Self { known: !table.is_empty(), on_top: receipt.tax_on_top, table, tax }
     }
 
     fn count(&mut self, line: &ReceiptLine, sign: i64) {
         self.tax.0 += sign * line.tax.0;
-        if !self.known {
-            return;
+        if self.known {
+            line.count_in(&mut self.table, self.on_top, sign);
         }
-        let base = Money(sign * (line.total.0 - line.discount.0));
-        count(
-            &mut self.table,
-            &line.tax_class,
-            line.tax_millionths,
-            base,
-            Money(sign * line.tax.0),
-        );
     }
 }

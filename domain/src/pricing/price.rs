@@ -3,7 +3,7 @@
 use super::fees::{BasketFees, fees};
 use super::line::price_line;
 use super::rounding::{ONE, bounded, share, spread, tax};
-use super::{BasketLine, OnSale, Receipt, ReceiptLine, TaxLine, Terms};
+use super::{BasketLine, OnSale, Receipt, ReceiptLine, Terms, count};
 use crate::city::STANDARD;
 use crate::coupon::{Coupon, CouponDiscount, CouponHold};
 use crate::ids::DishId;
@@ -51,10 +51,12 @@ pub fn price(
 pub fn reprice(receipt: &Receipt, terms: &Terms<'_>) -> Option<Receipt> {
     let mut other = receipt.clone();
     for line in &mut other.lines {
-        let class = Some(line.tax_class.as_str());
-        line.tax_millionths = terms.taxes.rate(class);
-        if !terms.taxes.classes.contains_key(&line.tax_class) {
-            line.tax_class = STANDARD.to_owned();
+        let others = line.other_classes.iter_mut().map(|it| (&mut it.class, &mut it.millionths));
+        for (class, millionths) in others.chain([(&mut line.tax_class, &mut line.tax_millionths)]) {
+            *millionths = terms.taxes.rate(Some(class));
+            if !terms.taxes.classes.contains_key(class) {
+                *class = STANDARD.to_owned();
+            }
         }
     }
     // A coupon for free delivery still makes it free.
@@ -95,7 +97,7 @@ pub fn price_line_alone(
     if is_hidden(wanted.dish_id, on_sale) {
         return Err(BasketProblem::DishUnknown);
     }
-    line.tax = tax(line.total, line.tax_millionths, !terms.taxes.included);
+    line.tax = line.tax_after(Money::ZERO, !terms.taxes.included);
     Ok(line)
 }
 
@@ -144,8 +146,7 @@ fn add_tax(receipt: &mut Receipt, terms: &Terms<'_>) {
     let taxes = terms.taxes;
     receipt.tax_on_top = !taxes.included;
     for line in &mut receipt.lines {
-        let net = Money(line.total.0 - line.discount.0);
-        line.tax = tax(net, line.tax_millionths, receipt.tax_on_top);
+        line.tax = line.tax_after(line.discount, receipt.tax_on_top);
     }
     let class = if taxes.classes.contains_key(&taxes.fees_class) {
         taxes.fees_class.as_str()
@@ -158,8 +159,7 @@ fn add_tax(receipt: &mut Receipt, terms: &Terms<'_>) {
     let delivery_tax = of(way);
     let mut table = Vec::new();
     for line in &receipt.lines {
-        let base = Money(line.total.0 - line.discount.0);
-        count(&mut table, &line.tax_class, line.tax_millionths, base, line.tax);
+        line.count_in(&mut table, receipt.tax_on_top, 1);
     }
     for fee in [way, receipt.service_fee, receipt.small_order_fee, receipt.bag_fee] {
         count(&mut table, class, rate, fee, of(fee));
@@ -169,30 +169,6 @@ fn add_tax(receipt: &mut Receipt, terms: &Terms<'_>) {
         if receipt.tax_on_top { (Money::ZERO, sum) } else { (sum, Money::ZERO) };
     receipt.delivery_tax = delivery_tax;
     receipt.taxes = table;
-}
-
-/// Adds amounts to the row of a tax class, or subtracts negative ones. Removes an empty row. The
-/// table is sorted by class.
-pub(super) fn count(
-    table: &mut Vec<TaxLine>,
-    class: &str,
-    millionths: i64,
-    base: Money,
-    tax: Money,
-) {
-    let key = (class, millionths);
-    let place = table.binary_search_by(|row| (row.class.as_str(), row.millionths).cmp(&key));
-    let place = place.unwrap_or_else(|place| {
-        let zero = Money::ZERO;
-        table.insert(place, TaxLine { class: class.to_owned(), millionths, base: zero, tax: zero });
-        place
-    });
-    let row = &mut table[place];
-    row.base.0 += base.0;
-    row.tax.0 += tax.0;
-    if row.base == Money::ZERO && row.tax == Money::ZERO {
-        table.remove(place);
-    }
 }
 
 fn impossible(line: usize, problem: BasketProblem) -> Rejection {

@@ -14,7 +14,7 @@ pub(super) fn tax(amount: Money, millionths: i64, on_top: bool) -> Money {
 
 /// `amount * numerator / denominator`, rounded half up. No argument is negative. Zero if the
 /// denominator is 0.
-pub(super) fn share(amount: Money, numerator: i64, denominator: i64) -> Money {
+pub(crate) fn share(amount: Money, numerator: i64, denominator: i64) -> Money {
     if denominator <= 0 {
         return Money::ZERO;
     }
@@ -31,7 +31,7 @@ pub(super) fn bounded(amount: Option<Money>) -> Option<Money> {
 /// Distributes an amount in proportion to `parts`, by largest remainder. If remainders are equal,
 /// the first part gets more. No share is larger than its part, and the sum is exact as far as the
 /// parts allow.
-pub(super) fn spread(amount: Money, parts: &[Money]) -> Vec<Money> {
+pub(crate) fn spread(amount: Money, parts: &[Money]) -> Vec<Money> {
     let whole: i128 = parts.iter().map(|part| i128::from(part.0)).sum();
     if whole <= 0 {
         return vec![Money::ZERO; parts.len()];

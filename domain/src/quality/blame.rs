@@ -8,7 +8,7 @@ use crate::ids::CourierId;
 use crate::limits::{QUALITY_LATE_MS, QUALITY_WAIT_MS};
 use crate::order::case::OrderCase;
 use crate::order::schedule::travel_ms;
-use crate::order::{Fault, OrderState, Situation, StepKind};
+use crate::order::{Fault, OrderState, Situation};
 use crate::outcome::{Changes, Write};
 use crate::rating::Tally;
 use crate::time::Timestamp;
@@ -120,14 +120,15 @@ fn doings(situation: Situation) -> (EndRole, EndRole) {
         Situation::CustomerLate { .. } | Situation::PickupNoShow => {
             (EndRole::Done, EndRole::Nothing)
         }
-        Situation::BeforeAccept(Fault::Restaurant) | Situation::Restaurant { .. } => {
-            (EndRole::Undone, EndRole::Nothing)
-        }
-        Situation::Courier | Situation::Platform { fault: Fault::Courier, .. } => {
-            (EndRole::Nothing, EndRole::Undone)
-        }
+        Situation::BeforeAccept(Fault::Restaurant)
+        | Situation::Restaurant { .. }
+        | Situation::LateOnTheWay(Fault::Restaurant) => (EndRole::Undone, EndRole::Nothing),
+        Situation::Courier
+        | Situation::Platform { fault: Fault::Courier, .. }
+        | Situation::LateOnTheWay(Fault::Courier) => (EndRole::Nothing, EndRole::Undone),
         Situation::BeforeAccept(Fault::Customer | Fault::Courier | Fault::Platform)
         | Situation::CustomerEarly { .. }
+        | Situation::LateOnTheWay(Fault::Customer | Fault::Platform)
         | Situation::Platform { .. } => (EndRole::Nothing, EndRole::Nothing),
     }
 }
@@ -259,7 +260,7 @@ impl OrderCase {
             return false;
         };
         // The kitchen may report late, but food that was picked up was ready.
-        let left = self.moment_of(DeliveryState::PickedUp);
+        let left = order.moment_of(DeliveryState::PickedUp);
         let ready = left.map_or(ready, |left| ready.min(left));
         ready.ms_since(said.max(came)) > QUALITY_WAIT_MS
     }
@@ -282,18 +283,11 @@ impl OrderCase {
     /// late is not responsible.
     fn courier_was_late(&self) -> bool {
         let order = self.order();
-        let Some(left) = self.moment_of(DeliveryState::PickedUp) else {
+        let Some(left) = order.moment_of(DeliveryState::PickedUp) else {
             return false;
         };
         let came = self.moment();
         came.ms_since(order.promised.to) > QUALITY_LATE_MS
             && came.ms_since(left) > travel_ms(order.distance_m) + QUALITY_LATE_MS
-    }
-
-    /// Time at which the delivery last entered this state. `None` if it never did.
-    fn moment_of(&self, state: DeliveryState) -> Option<Timestamp> {
-        let wanted = StepKind::Delivery(state);
-        let step = self.order().timeline.iter().rfind(|step| step.what == wanted);
-        step.map(|step| step.occurred_at.unwrap_or(step.at))
     }
 }

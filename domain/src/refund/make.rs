@@ -1,5 +1,6 @@
 //! Creates refunds.
 
+use super::parts::{RefundTarget, gross_of};
 use super::{Refund, RefundStatus};
 use crate::account::OperatorRole;
 use crate::authority::{require_operator, require_other_judge};
@@ -9,22 +10,22 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::fraud::CounterKind;
-use crate::ids::{OrderId, RefundId};
+use crate::ids::{OrderId, PaymentId, RefundId};
 use crate::ledger::refund::RefundDirection;
+use crate::level::Level;
 use crate::limits::{AMOUNT, ORDER_REFUNDS, TEXT_LETTERS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
-use crate::order::{Fault, StepKind};
+use crate::order::{Fault, Order, StepKind};
 use crate::outcome::{Outcome, Stop, Write, repeated};
 use crate::payment::PaymentStatus;
-use crate::pricing::Receipt;
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Refunds an amount or order lines. Allowed for support staff and operators.
+/// Refunds an amount, order lines, fees or a tip. Allowed for support staff and operators.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefundOrder {
     pub refund_id: RefundId,
@@ -43,6 +44,25 @@ pub enum RefundContent {
     /// Refunds order lines. Their price comes from the stored receipt, with tax and discount in
     /// proportion.
     Lines(Vec<ClaimLine>),
+    /// Refunds fees. `None` for all that are left.
+    Fees {
+        amount: Option<Money>,
+    },
+    /// Refunds the tip in a payment of the order, at the cost of its recipient. `None` for all that
+    /// is left of it.
+    Tip {
+        payment_id: PaymentId,
+        amount: Option<Money>,
+    },
+}
+
+impl RefundOrder {
+    pub(crate) fn since(&self) -> Level {
+        match self.what {
+            RefundContent::Amount(_) | RefundContent::Lines(_) => Level::ONE,
+            RefundContent::Fees { .. } | RefundContent::Tip { .. } => Level::THREE,
+        }
+    }
 }
 
 pub(crate) fn refund_order(
@@ -61,28 +81,59 @@ pub(crate) fn refund_order(
     }
     let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::OrderUnknown)?;
     require_other_judge(city, stamp, actor, &case.parties())?;
-    let before = given_back(city, &case)?;
-    let amount = amount(&what, &case.order().receipt, &before)?;
-    let lines = match what {
-        RefundContent::Amount(_) => Vec::new(),
-        RefundContent::Lines(lines) => lines,
+    let (amount, lines, target) = match what {
+        RefundContent::Amount(amount) => (amount, Vec::new(), RefundTarget::Order),
+        RefundContent::Lines(lines) => {
+            let amount = price_of(&case.order().receipt, &given_back(city, &case)?, &lines)?;
+            (amount, lines.clone(), RefundTarget::Lines(lines))
+        }
+        RefundContent::Fees { amount } => {
+            (amount_of(city, &case, &RefundTarget::Fees, amount)?, Vec::new(), RefundTarget::Fees)
+        }
+        RefundContent::Tip { payment_id, amount } => {
+            let order = case.order();
+            let is_known = order.payment_id == payment_id || order.tips.contains(&payment_id);
+            let rule = "the id of a tip of this order, or of the order's own payment";
+            let payment = city.payment(payment_id)?.filter(|_| is_known);
+            let payment = payment.ok_or_else(|| field::invalid("/tip", rule))?;
+            case = OrderCase::of_payment(city, stamp, payment)?.ok_or(Rejection::OrderUnknown)?;
+            (amount_of(city, &case, &RefundTarget::Tip, amount)?, Vec::new(), RefundTarget::Tip)
+        }
     };
-    let gift = NewRefund { refund_id, amount, lines, fault, reason, request };
-    case.give(city, gift)?;
-    case.judge_refund(city, fault)?;
+    let is_tip = target == RefundTarget::Tip;
+    case.give(city, NewRefund { refund_id, amount, lines, target, fault, reason, request })?;
+    if !is_tip {
+        case.judge_refund(city, fault)?;
+    }
     Ok(case.yes())
 }
 
-/// Amount to refund: either the given amount, or the price of the given lines on the receipt.
-fn amount(
-    what: &RefundContent,
-    receipt: &Receipt,
-    before: &[ClaimLine],
-) -> Result<Money, Rejection> {
-    match what {
-        RefundContent::Amount(amount) => Ok(*amount),
-        RefundContent::Lines(lines) => price_of(receipt, before, lines),
+/// Checks an amount against what is left of the fees or the tip. `None` stands for all of it.
+fn amount_of(
+    city: &impl View,
+    case: &OrderCase,
+    target: &RefundTarget,
+    wanted: Option<Money>,
+) -> Result<Money, Stop> {
+    let left =
+        gross_of(&case.unrefunded(city)?.0, |item| target.names(item)).min(case.refundable());
+    let amount = wanted.unwrap_or(left);
+    if amount > left || left == Money::ZERO {
+        return Err(Rejection::OverCaptured { left: left.0 }.into());
     }
+    Ok(amount)
+}
+
+/// Refunds of the order and its tips, except failed ones.
+pub(crate) fn standing_refunds(
+    city: &impl View,
+    order: &Order,
+) -> Result<Vec<Arc<Refund>>, Unreadable> {
+    let mut refunds = Vec::new();
+    for refund_id in &order.refunds {
+        refunds.extend(city.refund(*refund_id)?.filter(|it| it.status != RefundStatus::Failed));
+    }
+    Ok(refunds)
 }
 
 /// Order lines that were refunded, except by failed refunds.
@@ -90,18 +141,11 @@ pub(crate) fn refunded_lines(
     city: &impl View,
     case: &OrderCase,
 ) -> Result<Vec<ClaimLine>, Unreadable> {
-    let mut lines = Vec::new();
-    for refund_id in &case.order().refunds {
-        let refund = city.refund(*refund_id)?;
-        if let Some(refund) = refund.filter(|refund| refund.status != RefundStatus::Failed) {
-            lines.extend_from_slice(&refund.lines);
-        }
-    }
-    Ok(lines)
+    Ok(standing_refunds(city, case.order())?.iter().flat_map(|it| &it.lines).copied().collect())
 }
 
 /// Order lines that were refunded, by operators or through claims.
-fn given_back(city: &impl View, case: &OrderCase) -> Result<Vec<ClaimLine>, Unreadable> {
+pub(super) fn given_back(city: &impl View, case: &OrderCase) -> Result<Vec<ClaimLine>, Unreadable> {
     let mut lines = refunded_lines(city, case)?;
     for claim_id in &case.order().claims {
         let claim = city.claim(*claim_id)?;
@@ -120,6 +164,7 @@ pub(crate) struct NewRefund {
     /// Refunded order lines. Empty for a refund by amount, and for claims, which store their own
     /// lines.
     pub(crate) lines: Vec<ClaimLine>,
+    pub(crate) target: RefundTarget,
     pub(crate) fault: Fault,
     pub(crate) reason: String,
     pub(crate) request: Digest,
@@ -155,7 +200,8 @@ impl OrderCase {
     /// Creates a refund. The caller has checked that its id is new.
     pub(crate) fn give(&mut self, city: &impl View, gift: NewRefund) -> Result<(), Stop> {
         let status = self.may_give(&gift)?;
-        let NewRefund { refund_id, amount, lines, fault, reason, request } = gift;
+        let split = self.split(city, &gift)?;
+        let NewRefund { refund_id, amount, lines, target, fault, reason, request } = gift;
         let (order_id, payment_id) = (self.order().id, self.payment().id);
         let (made_at, made_index) = (self.at(), self.revision());
         let refund = Refund {
@@ -172,10 +218,11 @@ impl OrderCase {
             made_index,
             request,
             revision: made_index,
+            split,
         };
         self.order_mut().refunds.push(refund_id);
-        if fault != Fault::Platform {
-            // Refunds for the platform's mistakes must not count in the customer's fraud traces.
+        if fault != Fault::Platform && target != RefundTarget::Tip {
+            // Tips and the platform's mistakes must not count in the customer's fraud traces.
             self.count(city, CounterKind::Refunds)?;
         }
         self.step(StepKind::Refunded);

@@ -2,8 +2,12 @@
 
 pub(crate) mod answer;
 pub(crate) mod make;
+pub(crate) mod parts;
+mod split;
 
 pub use make::{RefundContent, RefundOrder};
+pub use parts::{PaidItem, PaidPart};
+pub use split::RefundSplit;
 
 use crate::claim::ClaimLine;
 use crate::ids::{OrderId, PaymentId, RefundId};
@@ -40,6 +44,10 @@ pub struct Refund {
     pub request: Digest,
     /// Log index of the last change.
     pub revision: u64,
+    /// Contents of the amount, and who bears it. `None` below feature level 3, and for money that
+    /// was captured without being owed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub split: Option<RefundSplit>,
 }
 
 /// Status of a refund.

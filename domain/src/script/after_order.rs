@@ -133,8 +133,12 @@ impl Script {
     }
 
     fn refund(&mut self, words: &ScriptLine<'_>, order_id: OrderId) -> Command {
-        let what = match words.number("amount") {
-            Some(amount) => RefundContent::Amount(Money(amount)),
+        let what = match words.number("amount").map(Money) {
+            amount if words.has("fees") => RefundContent::Fees { amount },
+            amount if words.has("tip") => {
+                RefundContent::Tip { payment_id: self.payment_of(words, order_id), amount }
+            }
+            Some(amount) => RefundContent::Amount(amount),
             None => RefundContent::Lines(claim_lines(words)),
         };
         let request = digest(&format!("{what:?}"));

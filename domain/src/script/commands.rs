@@ -227,7 +227,8 @@ impl Script {
                 ];
                 let reason = words.choose(&reasons).unwrap_or(CancelReason::CustomerChangedMind);
                 let fault = words.choose(&[("courier_at_fault", Fault::Courier)]);
-                ("alice", Command::CancelOrder(CancelOrder { order_id, reason, fault }))
+                let wish = CancelOrder { order_id, reason, fault, expected_at: moment("expected") };
+                ("alice", Command::CancelOrder(wish))
             }
             "rate" => {
                 let star = |key| words.number(key).map(|n| u8::try_from(n).unwrap_or(0));

@@ -57,7 +57,7 @@ impl Script {
     }
 
     /// The payment named in a line, or the order's current one.
-    fn payment_of(&mut self, words: &ScriptLine<'_>, order_id: OrderId) -> PaymentId {
+    pub(super) fn payment_of(&mut self, words: &ScriptLine<'_>, order_id: OrderId) -> PaymentId {
         match words.get("of") {
             Some(name) => self.payment_id(name),
             None => {

@@ -5,7 +5,9 @@ use super::line::ScriptLine;
 use crate::account::{ClearDebt, DebtSettlement};
 use crate::area::Polygon;
 use crate::calendar::WeeklyHours;
-use crate::city::{DeliveryFee, Fees, Peak, Rules, STANDARD, SetTerms, Taxes, TermsSection, Zone};
+use crate::city::{
+    DeliveryFee, Fees, Peak, Policy, Rules, STANDARD, SetTerms, Taxes, TermsSection, Zone,
+};
 use crate::coupon::{CouponDiscount, CouponTerms, Payer, PutCoupon};
 use crate::ids::{CouponId, ZoneId};
 use crate::money::Money;
@@ -123,6 +125,7 @@ impl Script {
                 let accept_ms = words.number("accept").unwrap_or(300_000);
                 TermsSection::Rules(Rules { accept_ms, ..Rules::default() })
             }
+            "policy" => TermsSection::Policy(policy(words)),
             _ => words.wrong("section"),
         }
     }
@@ -194,6 +197,22 @@ impl Script {
         }
         told
     }
+}
+
+/// Parses `terms policy late 30 no_courier 5 commission 50 courier 50 tip 100`, in minutes and
+/// percent.
+fn policy(words: &ScriptLine<'_>) -> Policy {
+    let mut policy = Policy::default();
+    for (key, unit, value) in [
+        ("late", 60_000, &mut policy.late_cancel_ms),
+        ("no_courier", 60_000, &mut policy.no_courier_cancel_ms),
+        ("commission", 10_000, &mut policy.commission_back_millionths),
+        ("courier", 10_000, &mut policy.courier_loss_millionths),
+        ("tip", 10_000, &mut policy.tip_limit_millionths),
+    ] {
+        *value = words.number(key).map_or(*value, |number| number * unit);
+    }
+    policy
 }
 
 /// A parsed command about prices, with the name of the person who sends it unless the script line

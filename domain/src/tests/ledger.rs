@@ -35,11 +35,11 @@ fn delivered_card_order_is_posted_to_every_party_in_the_ledger() {
         12:32 pay    o1                    => yes RefundDone ref1 o1 amount=1200
         12:32 ledger o1                    => OrderEnded: platform Commission -491, platform DeliveryFee -272, platform Fees -90, platform DeliveryBase +300, platform Distance +72, tax Tax -281, alice Dishes +2455, alice DeliveryFee +272, alice Fees +90, alice Tax +281, alice Tip +200, r1 Dishes -2455, r1 Commission +491, carl Tip -200, carl DeliveryBase -300, carl Distance -72
                                               Captured: gateway Capture +3298, alice Capture -3298
-                                              Refunded: gateway Refund -1200, platform Refund +1098, tax Refund +102
-        12:33 books  -                     => gateway +2098, platform +617, tax -179, r1 -1964, carl -572
+                                              Refunded: gateway Refund -1200, platform Refund +1091, tax Refund +109
+        12:33 books  -                     => gateway +2098, platform +610, tax -172, r1 -1964, carl -572
         12:34 payout r1 as po1 amount 1    => no  VersionChanged version=17
         12:34 payout r1 as po1 amount 1964 => yes RestaurantPaidOut po1 r1 amount=1964
-        12:34 books  -                     => gateway +2098, bank -1964, platform +617, tax -179, carl -572
+        12:34 books  -                     => gateway +2098, bank -1964, platform +610, tax -172, carl -572
     "#]],
     );
 }
@@ -90,8 +90,8 @@ fn coupon_discount_is_booked_to_the_platform_or_restaurant_that_funds_it() {
         (
             "OURS fixed 500",
             expect![[r#"
-            12:30 ledger o1 => OrderEnded: platform Coupon +500, platform Commission -227, platform DeliveryFee -272, platform Fees -90, platform DeliveryBase +300, platform Distance +72, tax Tax -100, alice Dishes +636, alice DeliveryFee +272, alice Fees +90, alice Tax +100, r1 Dishes -636, r1 Coupon -500, r1 Commission +227, carl DeliveryBase -300, carl Distance -72
-            12:30 books -   => platform +283, tax -100, alice +1098, r1 -909, carl -372
+            12:30 ledger o1 => OrderEnded: platform Coupon +455, platform Commission -218, platform DeliveryFee -272, platform Fees -90, platform DeliveryBase +300, platform Distance +72, tax Tax -100, alice Dishes +636, alice DeliveryFee +272, alice Fees +90, alice Tax +100, r1 Dishes -636, r1 Coupon -455, r1 Commission +218, carl DeliveryBase -300, carl Distance -72
+            12:30 books -   => platform +247, tax -100, alice +1098, r1 -873, carl -372
         "#]],
         ),
         (
@@ -111,8 +111,8 @@ fn coupon_discount_is_booked_to_the_platform_or_restaurant_that_funds_it() {
         (
             "ALL fixed 5000",
             expect![[r#"
-            12:30 ledger o1 => OrderEnded: platform Coupon +1200, platform Commission -240, platform DeliveryFee -272, platform Fees -90, platform DeliveryBase +300, platform Distance +72, tax Tax -36, alice DeliveryFee +272, alice Fees +90, alice Tax +36, r1 Coupon -1200, r1 Commission +240, carl DeliveryBase -300, carl Distance -72
-            12:30 books -   => platform +970, tax -36, alice +398, r1 -960, carl -372
+            12:30 ledger o1 => OrderEnded: platform Coupon +1091, platform Commission -218, platform DeliveryFee -272, platform Fees -90, platform DeliveryBase +300, platform Distance +72, tax Tax -36, alice DeliveryFee +272, alice Fees +90, alice Tax +36, r1 Coupon -1091, r1 Commission +218, carl DeliveryBase -300, carl Distance -72
+            12:30 books -   => platform +883, tax -36, alice +398, r1 -873, carl -372
         "#]],
         ),
     ] {

@@ -293,7 +293,7 @@ fn disputes_and_returned_refunds_update_the_ledger() {
     script.check(expect![[r#"
         13:00 refund o1 as ref1 amount 1000              => yes RefundPending ref1 o1 amount=1000 fault=Platform
         13:00 pay    o1                                  => yes RefundDone ref1 o1 amount=1000
-        13:00 books  -                                   => gateway +2198, platform +432, tax -194, r1 -1964, carl -472
+        13:00 books  -                                   => gateway +2198, platform +428, tax -190, r1 -1964, carl -472
         13:01 calls  o1 event e1 unrefunded ref1         => yes RefundFailed ref1 o1
         13:01 books  -                                   => gateway +3198, platform -481, tax -281, r1 -1964, carl -472
         13:02 calls  o1 event e2 refunded ref1           => yes

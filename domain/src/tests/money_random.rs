@@ -17,7 +17,7 @@ const START: &str = "
     08:00 coupon  OURS fixed 300
     08:00 coupon  THEIRS percent 10 by_restaurant
 ";
-const LINES: [&str; 40] = [
+const LINES: [&str; 42] = [
     "place {o} at r1 by alice coupon OURS tip 50: 1 ramen",
     "place {o} at r1 by alice pickup coupon THEIRS: 2 ramen",
     "place {o} at r1 by alice cash: 1 ramen, 1 tea",
@@ -50,6 +50,8 @@ const LINES: [&str; 40] = [
     "calls {o} {p} event {e} lost d2",
     "refund {o} as {o}r1 amount 300",
     "refund {o} as {o}r2 amount 111",
+    "refund {o} as {o}r3 fees restaurant",
+    "refund {o} {p} as {o}r4 tip",
     "cancel {o} by alice",
     "cancel {o} by r1",
     "cancel {o} by op operator",

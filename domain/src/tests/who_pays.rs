@@ -69,7 +69,8 @@ fn placed(
         let order_id = script.order_id("o1");
         let account_id = script.account_id("op");
         let operator = Actor::Account { account_id, session_id: None, epoch: 0 };
-        let command = Command::CancelOrder(CancelOrder { order_id, reason, fault });
+        let command =
+            Command::CancelOrder(CancelOrder { order_id, reason, fault, expected_at: None });
         let outcome = script.propose(script.city.at, operator, command);
         assert!(matches!(outcome.verdict, Verdict::Yes { changed: true, .. }), "{outcome:?}");
     }

@@ -71,11 +71,12 @@ fn ended_so(id: &str, order: &Value) -> EndedOrder {
         None => 0,
     };
     let rows = |name: &str| order[name].as_array().map(Vec::as_slice).unwrap_or_default();
-    let done = rows("refunds").iter().filter(|refund| refund["state"] == "done");
-    let refunded = done.filter_map(|refund| amount(refund, "/amount/amount")).sum();
     let name = |payment: &Value| Some(payment["payment_id"].as_str()?.to_owned());
     let (own, tips): (Vec<_>, Vec<_>) =
         rows("payments").iter().partition(|payment| payment["tip_for"].is_null());
+    let done = rows("refunds").iter().filter(|refund| refund["state"] == "done");
+    let done = done.filter(|it| tips.iter().all(|tip| tip["payment_id"] != it["payment_id"]));
+    let refunded = done.filter_map(|refund| amount(refund, "/amount/amount")).sum();
     let taken = tips.into_iter().filter(|tip| tip["state"] == "captured");
     EndedOrder {
         order_id: id.to_owned(),

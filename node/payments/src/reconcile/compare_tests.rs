@@ -197,6 +197,7 @@ fn captured_refunded_and_disputed_amounts_are_compared() {
             lines: Vec::new(),
             fault: Fault::Platform,
             reason: "cold".to_owned(),
+            split: None,
             status,
             work: None,
             made_at: Timestamp(0),

@@ -19,8 +19,9 @@ use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use convert::{
-    parse_fees, parse_holidays, parse_settings, parse_taxes, parse_weights, parse_zones,
-    render_fees, render_holidays, render_settings, render_taxes, render_weights, render_zones,
+    parse_fees, parse_holidays, parse_policy, parse_settings, parse_taxes, parse_weights,
+    parse_zones, render_fees, render_holidays, render_policy, render_settings, render_taxes,
+    render_weights, render_zones,
 };
 use domain::city::{CityTerms, ScheduledValue, SetTerms, TermsSection, ZoneFound};
 use domain::money::Money;
@@ -138,6 +139,10 @@ sections! {
     settings
     /// Replace the city's time limits, commission and courier pay
     put_settings "/settings" rules Settings parse_settings, render_settings;
+    /// Get the city's limits for late orders, refunds and tips
+    policy
+    /// Replace the city's limits for late orders, refunds and tips
+    put_policy "/policy" policy Policy parse_policy, render_policy;
     /// Get the weights by which searches rank their results
     search_weights
     /// Replace the weights by which searches rank their results, on all nodes

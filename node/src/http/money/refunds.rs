@@ -2,7 +2,8 @@
 
 use crate::http::middleware::frame::Key;
 use crate::http::orders::claims::lines;
-use crate::http::orders::endings::{self, DryRun};
+use crate::http::orders::endings::{CancelContext, DryRun};
+use crate::http::orders::render;
 use crate::http::request::auth::{Operator, Writes};
 use crate::http::request::body::{Json, KeyedJson};
 use crate::http::request::error::{ApiError, ApiResult};
@@ -20,12 +21,12 @@ use axum::response::{IntoResponse, Response};
 use domain::Command;
 use domain::ids::{CityNumber, OrderId, RefundId};
 use domain::money::Money;
-use domain::order::{CancelOrder, fault_by_platform};
-use domain::refund::{Refund, RefundContent, RefundOrder};
+use domain::order::fault_by_platform;
+use domain::refund::{Refund, RefundContent, RefundOrder, RefundSplit};
 use node_process::facts::CityFacts;
 use std::sync::Arc;
 
-/// Refund an order
+/// Refund an order or a tip
 ///
 /// At most the amount that was charged. Requires an Idempotency-Key, so that a repeated request
 /// does not refund twice.
@@ -50,15 +51,14 @@ pub(super) async fn make(
     let account_id = operator.caller.account_id();
     let parts: [&[u8]; 3] = [&account_id.0, &order_id.0, key.text.as_bytes()];
     let refund_id = RefundId::derive(city, &parts);
-    let what = match (body.amount, body.lines) {
-        (Some(amount), None) => RefundContent::Amount(Money(amount)),
-        (None, Some(list)) => RefundContent::Lines(lines(&list)),
-        (Some(_), Some(_)) | (None, None) => {
-            return Err(ApiError::field(
-                Code::FieldInvalid,
-                "",
-                "send an amount or lines, not both",
-            ));
+    let what = match (body.amount.map(Money), body.lines, body.fees, body.tip) {
+        (Some(amount), None, false, None) => RefundContent::Amount(amount),
+        (None, Some(list), false, None) => RefundContent::Lines(lines(&list)),
+        (amount, None, true, None) => RefundContent::Fees { amount },
+        (amount, None, false, Some(payment_id)) => RefundContent::Tip { payment_id, amount },
+        _ => {
+            let rule = "send one of amount, lines, fees and tip; fees and tip may have an amount";
+            return Err(ApiError::field(Code::FieldInvalid, "", rule));
         }
     };
     let (fault, reason) = (body.fault, body.reason);
@@ -83,7 +83,7 @@ pub(super) async fn make(
             description = "Cancelled; for a dry run, the cost"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn cancel(
-    State(facts): State<Arc<CityFacts>>,
+    context: CancelContext,
     operator: Operator,
     log: Log,
     reads: Reads,
@@ -99,22 +99,31 @@ pub(super) async fn cancel(
     if asked.dry_run {
         let view = reads.current().await?.view;
         let order = view.order(order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
+        let is_wish = fault.is_none() && reason.is_customers();
         let fault = fault.unwrap_or(fault_by_platform(reason));
-        let bill = endings::cost(&facts, &view, &order, fault)?;
+        let bill = context.cost(&view, &order, fault, is_wish)?;
         return Ok(axum::Json(bill).into_response());
     }
-    let command = Command::CancelOrder(CancelOrder { order_id, reason, fault });
+    let command = context.command(&reads.here(), order_id, reason, fault)?;
     let done = log.propose(operator.caller.actor(), command).await?;
     Ok((done, axum::Json(Confirmation { index: done.index })).into_response())
 }
 
 /// Converts a refund to its form in the API.
 pub(crate) fn render_refund(facts: &CityFacts, refund: &Refund) -> shape::Refund {
+    let split = refund.split.as_ref();
+    let part = |of: fn(&RefundSplit) -> Money| {
+        split.map(of).filter(|amount| *amount > Money::ZERO).map(|amount| facts.money(amount))
+    };
     shape::Refund {
         refund_id: refund.id,
         amount: facts.money(refund.amount),
         state: refund.status,
         fault: refund.fault,
         made_at: Time(refund.made_at),
+        payment_id: Some(refund.payment_id),
+        taxes: render::taxes(facts, &split.map(RefundSplit::taxes).unwrap_or_default()),
+        fees: part(RefundSplit::fees),
+        tip: part(RefundSplit::tip),
     }
 }

@@ -17,7 +17,15 @@ use api::wire::Confirmation;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use domain::Command;
-use domain::order::{CancelOrder, Fault, Order, cancellation, fault_by_platform};
+use domain::delivery::Delivery;
+use domain::ids::OrderId;
+use domain::order::{
+    CancelOrder, CancelReason, Fault, Order, cancellation, fault_by_platform, late_cancellation,
+    late_party,
+};
+use domain::time::Timestamp;
+use node_derived::eta::Eta;
+use node_live::tracking::Tracking;
 use node_process::clock;
 use node_process::facts::CityFacts;
 use serde::Deserialize;
@@ -34,7 +42,8 @@ pub(crate) struct DryRun {
 
 /// Cancel an order
 ///
-/// With `?dry_run=true` nothing is cancelled: the answer shows the cost.
+/// With `?dry_run=true` nothing is cancelled: the answer shows the cost. It is free while the
+/// order's status says `overdue`; `fault` is then the party that was late.
 #[utoipa::path(post, path = "/order/{order_id}/cancel", tag = "orders",
     security(("bearer" = [])),
     params(("order_id" = String, Path, description = "Order id, ord_.."),
@@ -45,7 +54,7 @@ pub(crate) struct DryRun {
             description = "Cancelled; for a dry run, the cost"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn cancel(
-    State(facts): State<Arc<CityFacts>>,
+    context: CancelContext,
     person: Person,
     log: Log,
     reads: Reads,
@@ -62,29 +71,97 @@ pub(super) async fn cancel(
             OrderAudience::Kitchen => Fault::Restaurant,
             OrderAudience::Courier => return Err(ApiError::new(Code::OrderUnknown)),
         };
-        return Ok(axum::Json(cost(&facts, &view, &order, fault)?).into_response());
+        let is_wish = eyes != OrderAudience::Kitchen && body.reason.is_customers();
+        return Ok(axum::Json(context.cost(&view, &order, fault, is_wish)?).into_response());
     }
     let order_id = params::id(&order_id, Code::OrderUnknown)?;
-    let command = Command::CancelOrder(CancelOrder { order_id, reason: body.reason, fault: None });
+    let command = context.command(&reads.here(), order_id, body.reason, None)?;
     let done = log.propose(person.caller.actor(), command).await?;
     Ok((done, axum::Json(Confirmation { index: done.index })).into_response())
 }
 
-/// Calculates the current cost of cancelling an order.
-pub(crate) fn cost(
-    facts: &CityFacts,
+/// Services needed to judge a cancellation by the arrival that the customer is shown.
+#[derive(axum::extract::FromRequestParts)]
+#[from_request(state(crate::http::AppState))]
+pub(crate) struct CancelContext {
+    #[from_request(via(State))]
+    facts: Arc<CityFacts>,
+    #[from_request(via(State))]
+    tracking: Tracking,
+    #[from_request(via(State))]
+    eta: Arc<Eta>,
+}
+
+impl CancelContext {
+    /// Creates the command. It has the shown arrival only if the order is overdue, which none is
+    /// below feature level 3.
+    pub(crate) fn command(
+        &self,
+        view: &CityView,
+        order_id: OrderId,
+        reason: CancelReason,
+        fault: Option<Fault>,
+    ) -> ApiResult<Command> {
+        let mut expected_at = None;
+        if let Some(order) = view.order(order_id)? {
+            let (delivery, now) = (delivery_of(view, &order)?, clock::now());
+            let shown = arrival(&self.tracking, &self.eta, &order, delivery.as_deref(), now);
+            let late = late(view, &order, delivery.as_deref(), now, shown)?;
+            expected_at = late.and(shown).map(|shown| shown.likely.0);
+        }
+        Ok(Command::CancelOrder(CancelOrder { order_id, reason, fault, expected_at }))
+    }
+
+    /// Calculates the current cost of cancelling an order. If that is the customer's wish, a late
+    /// party takes the place of `fault`.
+    pub(crate) fn cost(
+        &self,
+        view: &CityView,
+        order: &Order,
+        fault: Fault,
+        is_wish: bool,
+    ) -> ApiResult<Bill> {
+        let now = clock::now();
+        let founded = view.city()?.ok_or_else(|| ApiError::new(Code::Internal))?;
+        let rules = match view.terms()? {
+            Some(terms) => terms.rules.at(now).clone(),
+            None => founded.rules.clone(),
+        };
+        let delivery = delivery_of(view, order)?;
+        let delivery = delivery.as_deref();
+        let shown = arrival(&self.tracking, &self.eta, order, delivery, now);
+        let bill = match late(view, order, delivery, now, shown)?.filter(|_| is_wish) {
+            Some(late) => late_cancellation(order, delivery, late, &rules)?,
+            None => cancellation(order, delivery, fault, &rules)?,
+        };
+        Ok(render_bill(&self.facts, &bill))
+    }
+}
+
+/// Estimates the arrival that the customer is shown. `None` if the order has ended.
+pub(super) fn arrival(
+    tracking: &Tracking,
+    eta: &Eta,
+    order: &Order,
+    delivery: Option<&Delivery>,
+    now: Timestamp,
+) -> Option<shape::Arrival> {
+    (!order.status.state().is_terminal()).then(|| {
+        let seen = delivery.and_then(|it| tracking.recent_position(it.status.holder()?, now));
+        eta.arrival(order, delivery, seen, now)
+    })
+}
+
+/// The late party of an order that is overdue. `None` if it is not.
+pub(super) fn late(
     view: &CityView,
     order: &Order,
-    fault: Fault,
-) -> ApiResult<Bill> {
-    let founded = view.city()?.ok_or_else(|| ApiError::new(Code::Internal))?;
-    let rules = match view.terms()? {
-        Some(terms) => terms.rules.at(clock::now()).clone(),
-        None => founded.rules.clone(),
-    };
-    let delivery = delivery_of(view, order)?;
-    let bill = cancellation(order, delivery.as_deref(), fault, &rules)?;
-    Ok(render_bill(facts, &bill))
+    delivery: Option<&Delivery>,
+    now: Timestamp,
+    shown: Option<shape::Arrival>,
+) -> ApiResult<Option<Fault>> {
+    late_party(view, order, delivery, now, shown.map(|shown| shown.likely.0))
+        .map_err(|error| ApiError::internal("reading the city's policy", &error))
 }
 
 /// Converts a bill to its form in the API.

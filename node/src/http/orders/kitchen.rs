@@ -117,7 +117,7 @@ pub(super) async fn patch_status(
             };
             order.filter(own).ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
             let reason = reason(body.reason.as_deref())?;
-            Command::CancelOrder(CancelOrder { order_id, reason, fault: None })
+            Command::CancelOrder(CancelOrder { order_id, reason, fault: None, expected_at: None })
         }
         shape::StaffStatus::HandedOver => {
             let digest = |pin: &str| vault.pin_digest(order_id, PinKind::Pickup, pin);

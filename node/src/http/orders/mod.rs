@@ -267,10 +267,7 @@ pub(super) fn follow(
     let payment = view.payment(order.payment_id)?.ok_or_else(|| ApiError::new(Code::Internal))?;
     let delivery = delivery_of(view, order)?;
     let delivery = delivery.as_deref();
-    let arrival = (!order.status.state().is_terminal()).then(|| {
-        let seen = delivery.and_then(|it| tracking.recent_position(it.status.holder()?, now));
-        eta.arrival(order, delivery, seen, now)
-    });
+    let arrival = endings::arrival(tracking, eta, order, delivery, now);
     Ok(shape::OrderStatus {
         order_id: order.id,
         number: order.id.number(),
@@ -284,6 +281,7 @@ pub(super) fn follow(
         eta: delivery.and(arrival).map(|it| shape::EtaWindow { from: it.from, to: it.to }),
         arrival,
         courier: delivery.and_then(|delivery| tracking.on_map(delivery, eyes.into(), now)),
+        overdue: endings::late(view, order, delivery, now, arrival)?.is_some(),
         timeline: render::timeline(order),
         revision: order.revision,
         stale,

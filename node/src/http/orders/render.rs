@@ -130,18 +130,12 @@ fn busy_minutes(restaurant: &Restaurant, at: Timestamp) -> Option<i64> {
 
 pub(crate) fn receipt(facts: &CityFacts, receipt: &domain::pricing::Receipt) -> orders::Receipt {
     let money = |amount| -> Money { facts.money(amount) };
-    let row = |row: &domain::pricing::TaxLine| orders::TaxLine {
-        class: row.class.clone(),
-        millionths: row.millionths,
-        base: money(row.base),
-        tax: money(row.tax),
-    };
     let used = |held: domain::coupon::CouponHold| orders::UsedCoupon {
         coupon_id: held.coupon_id,
         amount: money(held.amount),
     };
     orders::Receipt {
-        lines: receipt.lines.iter().map(|line| receipt_line(facts, line)).collect(),
+        lines: receipt.lines.iter().map(|line| receipt_line(facts, receipt, line)).collect(),
         dishes: money(receipt.dishes),
         discount: money(receipt.discount),
         delivery_fee: money(receipt.delivery_fee),
@@ -153,7 +147,7 @@ pub(crate) fn receipt(facts: &CityFacts, receipt: &domain::pricing::Receipt) -> 
         tip: money(receipt.tip),
         total: money(receipt.total),
         tax_included: money(receipt.tax_included),
-        taxes: receipt.taxes.iter().map(row).collect(),
+        taxes: taxes(facts, &receipt.taxes),
         coupon: receipt.coupon.map(used),
         zone_id: receipt.zone_id,
         menu_version: receipt.menu_version,
@@ -162,7 +156,23 @@ pub(crate) fn receipt(facts: &CityFacts, receipt: &domain::pricing::Receipt) -> 
     }
 }
 
-fn receipt_line(facts: &CityFacts, line: &domain::pricing::ReceiptLine) -> orders::ReceiptLine {
+/// Converts a table of taxes by class.
+pub(crate) fn taxes(facts: &CityFacts, rows: &[domain::pricing::TaxLine]) -> Vec<orders::TaxLine> {
+    let row = |row: &domain::pricing::TaxLine| orders::TaxLine {
+        class: row.class.clone(),
+        millionths: row.millionths,
+        base: facts.money(row.base),
+        tax: facts.money(row.tax),
+    };
+    rows.iter().map(row).collect()
+}
+
+fn receipt_line(
+    facts: &CityFacts,
+    receipt: &domain::pricing::Receipt,
+    line: &domain::pricing::ReceiptLine,
+) -> orders::ReceiptLine {
+    let by_class = (!line.other_classes.is_empty()).then(|| line.taxes(receipt.tax_on_top));
     let option = |option: &domain::pricing::ReceiptOption| orders::ReceiptOption {
         option_id: option.option_id,
         title: option.title.clone(),
@@ -181,6 +191,7 @@ fn receipt_line(facts: &CityFacts, line: &domain::pricing::ReceiptLine) -> order
         tax_class: line.tax_class.clone(),
         tax_millionths: line.tax_millionths,
         tax: facts.money(line.tax),
+        taxes: taxes(facts, &by_class.unwrap_or_default()),
         note: None,
         if_unavailable: line.if_unavailable,
         allergens: line.allergens.iter().copied().collect(),
@@ -194,7 +205,7 @@ fn substitution(facts: &CityFacts, order: &Order) -> Option<Substitution> {
     let open = order.substitution.as_deref()?;
     Some(Substitution {
         line: open.line,
-        instead: open.priced.as_ref().map(|line| receipt_line(facts, line)),
+        instead: open.priced.as_ref().map(|line| receipt_line(facts, &order.receipt, line)),
         new_allergens: open.new_allergens.iter().copied().collect(),
         proposed_at: Time(open.proposed_at),
         answer_by: Time(open.answer_by),

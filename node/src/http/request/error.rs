@@ -194,6 +194,7 @@ impl From<Rejection> for ApiError {
             Rejection::WebhooksTooMany { at_most }
             | Rejection::ReplaysTooMany { at_most }
             | Rejection::LimitReached { at_most } => fail.with("at_most", json!(at_most)),
+            Rejection::TipTooHigh { at_most, .. } => fail.with("at_most", json!(at_most)),
             Rejection::OverCaptured { left } => fail.with("left", json!(left)),
             Rejection::QuoteUsed { order_id } => fail.with("order_id", json!(order_id)),
             Rejection::OrderMovedOn { state } => fail.with("state", json!(state)),

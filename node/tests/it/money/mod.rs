@@ -1,6 +1,7 @@
 //! Tests payments after an order was placed, on three nodes: payment with another card, tips, the
 //! ledger, and payouts to restaurants.
 
+mod amounts;
 mod cards;
 pub(crate) mod gateways;
 mod local_times;

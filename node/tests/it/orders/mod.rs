@@ -4,6 +4,6 @@ pub(crate) mod after_order;
 mod arrival_times;
 mod contents;
 mod pickup;
-mod prices;
+pub(crate) mod prices;
 mod regressions;
 pub(crate) mod walks;

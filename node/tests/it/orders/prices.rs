@@ -9,7 +9,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 /// Replaces one section of the city's terms, such as the fees.
-async fn put(operator: &Api, name: &str, body: Value) -> HttpResponse {
+pub(crate) async fn put(operator: &Api, name: &str, body: Value) -> HttpResponse {
     let path = format!("/v1/admin/{name}");
     let tag = operator.get(&path).await.header("etag").expect("a version").to_owned();
     send(operator.request(Method::PUT, &path).header("if-match", tag).json(&body)).await

@@ -69,6 +69,7 @@ pub(crate) fn terms() -> CityTerms {
         holidays: ScheduledValue::just(["2026-12-25".parse().unwrap()].into()),
         rules: ScheduledValue::just(Rules::default()),
         search: ScheduledValue::default(),
+        policy: ScheduledValue::default(),
         revision: 30,
     }
 }
@@ -177,6 +178,7 @@ pub(crate) fn refund() -> Refund {
         made_index: 37,
         request: digest(b'q'),
         revision: 38,
+        split: None,
     }
 }
 

@@ -9,7 +9,7 @@ use api::restaurants::Hours;
 use api::terms as shape;
 use api::wire::Time;
 use domain::city::{
-    CityTerms, DeliveryFee, Fees, Peak, Rules, SearchWeights, Taxes, TermsSection, Zone,
+    CityTerms, DeliveryFee, Fees, Peak, Policy, Rules, SearchWeights, Taxes, TermsSection, Zone,
 };
 use domain::ids::ZoneId;
 use domain::money::Money;
@@ -134,6 +134,31 @@ pub(super) fn render_holidays(
     effective_from: Option<Time>,
 ) -> shape::Holidays {
     shape::Holidays { holidays: days.clone(), effective_from }
+}
+
+pub(super) fn parse_policy(
+    _: &TermsContext,
+    _: &CityTerms,
+    body: shape::Policy,
+) -> ApiResult<TermsSection> {
+    Ok(TermsSection::Policy(Policy {
+        late_cancel_ms: body.late_cancel_ms,
+        no_courier_cancel_ms: body.no_courier_cancel_ms,
+        commission_back_millionths: body.commission_back_millionths,
+        courier_loss_millionths: body.courier_loss_millionths,
+        tip_limit_millionths: body.tip_limit_millionths,
+    }))
+}
+
+pub(super) fn render_policy(policy: &Policy, effective_from: Option<Time>) -> shape::Policy {
+    shape::Policy {
+        late_cancel_ms: policy.late_cancel_ms,
+        no_courier_cancel_ms: policy.no_courier_cancel_ms,
+        commission_back_millionths: policy.commission_back_millionths,
+        courier_loss_millionths: policy.courier_loss_millionths,
+        tip_limit_millionths: policy.tip_limit_millionths,
+        effective_from,
+    }
 }
 
 pub(super) fn parse_weights(
