@@ -43,6 +43,7 @@ const WITH_VALUES: Record<string, (problem: Refusal) => string | undefined> = {
   cash_barred: ({ debt }) => withAmount(debt, (amount) => say("cash_barred", { amount })),
   over_captured: ({ left }) => withAmount(left, (amount) => say("over_captured", { amount })),
   below_minimum: ({ minimum }) => withAmount(minimum, (amount) => say("below_minimum", { amount })),
+  tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => say("tip_too_high", { amount })),
   pin_wrong: ({ tries_left: left }) => say("pin_wrong", { count: Number(left ?? 0) }),
   limit_reached: ({ at_most: most }) => say("limit_reached", { count: Number(most ?? 0) }),
   internal: ({ request_id: request }) => say("internal", { request: request ?? "–" }),

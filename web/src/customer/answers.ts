@@ -96,6 +96,7 @@ const BY_CODE: Record<string, (problem: Refusal, basket: BasketLine[]) => Answer
     about: "minimum",
     minimum: typeof minimum === "number" ? minimum : undefined,
   }),
+  tip_too_high: () => ({ about: "tip" }),
   cash_barred: () => ({ about: "means", cashIsBarred: true }),
   payment_method_unknown: () => ({ about: "means" }),
   quote_used: ({ order_id: id }) =>

@@ -12,10 +12,15 @@ import { OneOf } from "../../ui/choice.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 
-type Cancel = { order: Order; onClose: () => void; onChange: () => Promise<void> };
+type Cancel = {
+  order: Order;
+  overdue?: boolean;
+  onClose: () => void;
+  onChange: () => Promise<void>;
+};
 const REASONS = ["customer_changed_mind", "too_slow", "wrong_address", "duplicate"] as const;
 
-export const Cancel = ({ order, onClose, onChange }: Cancel) => {
+export const Cancel = ({ order, overdue, onClose, onChange }: Cancel) => {
   const cost = useSignal<Bill | undefined>();
   const problem = useSignal<string | undefined>();
   const reason = useSignal<(typeof REASONS)[number]>("customer_changed_mind");
@@ -31,7 +36,7 @@ export const Cancel = ({ order, onClose, onChange }: Cancel) => {
       .catch((error: unknown) => {
         problem.value = explain(error).text;
       });
-  }, [order.state, order.revision]);
+  }, [order.state, order.revision, overdue]);
   const cancel = async () => {
     try {
       await call("POST /v1/order/{order_id}/cancel", { path, body: { reason: reason.value } });
@@ -43,6 +48,7 @@ export const Cancel = ({ order, onClose, onChange }: Cancel) => {
     }
   };
   const pays = cost.value?.customer_pays;
+  const isLate = (cost.value?.fault ?? "customer") !== "customer";
   return (
     <Sheet
       title={t("cancel_order")}
@@ -60,7 +66,9 @@ export const Cancel = ({ order, onClose, onChange }: Cancel) => {
     >
       {pays && (
         <p class="strong" role="status">
-          {pays.amount === 0 ? t("cancel_free") : t("cancel_costs", { amount: money(pays) })}
+          {pays.amount === 0
+            ? t(isLate ? "cancel_late" : "cancel_free")
+            : t("cancel_costs", { amount: money(pays) })}
         </p>
       )}
       {!pays && !problem.value && <Skeleton rows={1} plain />}

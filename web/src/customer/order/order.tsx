@@ -92,7 +92,7 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
           >
             {t("receipt")}
           </Button>
-          {isCancellable(order) && (
+          {(isCancellable(order) || status?.overdue) && (
             <Button
               kind="quiet"
               onPress={() => {
@@ -104,7 +104,9 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
           )}
         </div>
         {sheet.value === "receipt" && <ReceiptSheet order={order} onClose={close} />}
-        {sheet.value === "cancel" && <Cancel order={order} onClose={close} onChange={live.load} />}
+        {sheet.value === "cancel" && (
+          <Cancel order={order} overdue={status?.overdue} onClose={close} onChange={live.load} />
+        )}
       </div>
     </div>
   );

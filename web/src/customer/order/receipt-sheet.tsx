@@ -1,6 +1,7 @@
 /** Receipt of an order with prices and taxes. It can be printed. */
 
 import { date, time } from "../../core/format.ts";
+import { refundsOfReceipt } from "../../core/refunds.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Button } from "../../ui/button.tsx";
@@ -9,7 +10,7 @@ import { Sheet } from "../../ui/sheet.tsx";
 import { feesOf, taxesOf } from "../receipt.ts";
 
 export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => void }) => {
-  const { receipt, placed_at: at, address, refunds = [] } = order;
+  const { receipt, placed_at: at, address } = order;
   const lines = receipt.lines.map(({ title, quantity, options, total }) => ({
     text: (
       <>
@@ -19,12 +20,10 @@ export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => 
     detail: options.map((one) => one.title).join(", ") || undefined,
     amount: total,
   }));
-  const back = refunds
-    .filter(({ state }) => state !== "failed")
-    .map(({ amount }) => ({
-      text: t("refunded"),
-      amount: { ...amount, amount: -amount.amount },
-    }));
+  const back = refundsOfReceipt(order).map(({ amount }) => ({
+    text: t("refunded"),
+    amount: { ...amount, amount: -amount.amount },
+  }));
   return (
     <Sheet
       title={t("receipt")}

@@ -11,6 +11,7 @@ import { FeesPage } from "./fees.tsx";
 import { HolidaysPage } from "./holidays.tsx";
 import { MoneyPage } from "./money.tsx";
 import { Nodes } from "./nodes.tsx";
+import { PolicyPage } from "./policy.tsx";
 import { Rules } from "./rules.tsx";
 import { SettingsPage } from "./settings.tsx";
 import { TaxesPage } from "./taxes.tsx";
@@ -20,6 +21,7 @@ const PARTS = {
   zones: ZonesPage,
   fees: FeesPage,
   settings: SettingsPage,
+  policy: PolicyPage,
   taxes: TaxesPage,
   holidays: HolidaysPage,
   coupons: Coupons,

@@ -24,7 +24,7 @@ import { Paid, Priced } from "./paid.tsx";
 import { RefundDeed } from "./refund.tsx";
 import { Timeline } from "./timeline.tsx";
 import { Way } from "./way.tsx";
-import { refundable } from "./worth.ts";
+import { refundable, tipsLeft } from "./worth.ts";
 import "./order.css";
 
 const nameOf = (id: string) => `order/${id}`;
@@ -99,7 +99,7 @@ const Acts = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
           {t("answer")}
         </Button>
       )}
-      {refundable(order).amount > 0 && (
+      {(refundable(order).amount > 0 || tipsLeft(order).length > 0) && (
         <Button icon="turn" onPress={() => openOver(<RefundDeed order={order} onDone={onDone} />)}>
           {t("refund")}
         </Button>

@@ -77,12 +77,15 @@ export const Paid = ({ order }: { order: Order }) => {
             </Button>
           </li>
         ))}
-        {refunds.map(({ refund_id: id, amount, state: how, fault, made_at: at }) => (
+        {refunds.map(({ refund_id: id, amount, state: how, fault, tip, made_at: at }) => (
           <li key={id}>
             <b class="number">−{money(amount)}</b>{" "}
             <Badge kind={how === "failed" ? "bad" : "good"}>{say("refund", how)}</Badge>{" "}
             <small class="soft">
-              {time(at)} · {t("borne_by", { who: say("fault", fault) })}
+              {time(at)} ·{" "}
+              {tip?.amount === amount.amount
+                ? t("tip")
+                : t("borne_by", { who: say("fault", fault) })}
             </small>
           </li>
         ))}

@@ -1,4 +1,4 @@
-/** Dialog for a refund of single dishes or of an amount. */
+/** Dialog for a refund of single dishes, an amount, the fees or a tip. */
 
 import { type Signal, useSignal } from "@preact/signals";
 import { amountOf, money } from "../../core/format.ts";
@@ -9,18 +9,34 @@ import { OneOf } from "../../ui/choice.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Stepper } from "../../ui/stepper.tsx";
 import { Deed, Reason } from "../parts/deed.tsx";
+import { typedOf } from "../parts/number.ts";
 import { FaultChoice, useFault } from "./fault.tsx";
-import { refundable, worthOf } from "./worth.ts";
+import { feesLeft, refundable, tipsLeft, worthOf } from "./worth.ts";
+
+/** Fees and tips that can be refunded on their own, each with its part of the request. */
+const extrasOf = (order: Order) =>
+  [
+    { value: "fees", text: t("by_fees"), left: feesLeft(order), what: { fees: true } },
+    ...tipsLeft(order).map(({ id, left }) => ({
+      value: id,
+      text: `${t("tip")} ${money(left)}`,
+      left,
+      what: { tip: id },
+    })),
+  ].filter(({ left }) => left.amount > 0);
 
 export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
   const { receipt, order_id: id, number } = order;
-  const by = useSignal<"lines" | "amount">("lines");
+  const by = useSignal("lines");
   const counts = useSignal<Record<number, number>>({});
   const typed = useText();
   const fault = useFault();
   const reason = useText();
 
-  const most = refundable(order);
+  const extras = extrasOf(order);
+  const extra = extras.find(({ value }) => value === by.value);
+  const isTip = extra && "tip" in extra.what;
+  const most = extra?.left ?? refundable(order);
   const lines = Object.entries(counts.value)
     .filter(([, quantity]) => quantity > 0)
     .map(([line, quantity]) => ({ line: Number(line), quantity }));
@@ -29,10 +45,10 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
     ? worthOf(receipt, lines)
     : (amountOf(typed.value, most.currency) ?? { ...most, amount: 0 });
   const isTooMuch = amount.amount > most.amount;
-  const who = fault.value;
+  const who = isTip ? "customer" : fault.value;
 
   const give = async (key: string) => {
-    const what = isByLines ? { lines } : { amount: amount.amount };
+    const what = isByLines ? { lines } : { ...extra?.what, amount: amount.amount };
     const body = { ...what, fault: who ?? "platform", reason: reason.value };
     await call("POST /v1/admin/order/{id}/refund", { path: { id }, body, key });
     await onDone();
@@ -54,9 +70,12 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
         options={[
           { value: "lines", text: t("by_lines") },
           { value: "amount", text: t("by_amount") },
+          ...extras,
         ]}
         onChange={(value) => {
           by.value = value;
+          const left = extras.find((one) => one.value === value)?.left;
+          typed.value = typedOf(left?.amount, "money", most.currency);
         }}
       />
       {isByLines ? (
@@ -65,7 +84,7 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
         <Field label={t("amount")} value={typed} inputMode="decimal" />
       )}
       {isTooMuch && <p class="problem">{t("at_most", { amount: money(most) })}</p>}
-      <FaultChoice value={fault} />
+      {isTip ? <p>{t("tip_back")}</p> : <FaultChoice value={fault} />}
       <Reason value={reason} />
     </Deed>
   );

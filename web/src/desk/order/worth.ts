@@ -1,6 +1,7 @@
 /** Calculates possible refunds of an order from its receipt, in the same way as the server. */
 
 import type { Amount } from "../../core/format.ts";
+import { refundsOfReceipt } from "../../core/refunds.ts";
 import type { LineCount, Order, Receipt } from "../../core/schema.ts";
 
 /**
@@ -11,11 +12,33 @@ const TAKEN = ["capturing", "captured", "cash_collected"];
 
 /** Maximum amount that can still be refunded. */
 export const refundable = (order: Order): Amount => {
-  const { receipt, bill, refunds = [], payment_state: state } = order;
+  const { receipt, bill, payment_state: state } = order;
   const { currency, amount: total } = bill?.customer_pays ?? receipt.total;
-  const gone = refunds.filter((refund) => refund.state !== "failed");
+  const gone = refundsOfReceipt(order);
   const left = gone.reduce((rest, refund) => rest - refund.amount.amount, total);
   return { currency, amount: TAKEN.includes(state) ? Math.max(left, 0) : 0 };
+};
+
+/** Fees that can still be refunded, with their tax. */
+export const feesLeft = (order: Order): Amount => {
+  const { receipt, bill } = order;
+  const all = receipt.lines.map(({ quantity }, line) => ({ line, quantity }));
+  const paid = Math.min(bill?.customer_pays.amount ?? 0, receipt.total.amount - receipt.tip.amount);
+  const gone = refundsOfReceipt(order).reduce((sum, { fees }) => sum + (fees?.amount ?? 0), 0);
+  const most = refundable(order);
+  return { ...most, amount: Math.min(paid - worthOf(receipt, all).amount - gone, most.amount) };
+};
+
+/** Tips that can still be refunded, each with the id of its payment. */
+export const tipsLeft = (order: Order): { id: string; left: Amount }[] => {
+  const { receipt, payments = [], refunds = [] } = order;
+  return payments.flatMap(({ payment_id: id, state, amount, tip_for: isLater }) => {
+    const given = isLater ? amount : receipt.tip;
+    const gone = refunds.filter((one) => one.payment_id === id && one.state !== "failed");
+    const left = gone.reduce((rest, { tip }) => rest - (tip?.amount ?? 0), given.amount);
+    const isPaid = order.state === "completed" && TAKEN.includes(state);
+    return isPaid && left > 0 ? [{ id, left: { ...given, amount: left } }] : [];
+  });
 };
 
 /** Price of these lines, without their share of a coupon, and including taxes that were added. */

@@ -28,6 +28,8 @@ const FIELDS: [unit: Unit, names: string][] = [
       up_to pin_from callout_fee courier_base courier_per_km claim_limit`,
   ],
   ["percent", "millionths service_millionths commission_millionths"],
+  ["percent", "commission_back_millionths courier_loss_millionths tip_limit_millionths"],
+  ["minutes", "late_cancel_ms no_courier_cancel_ms"],
   ["factor", "factor_millionths"],
   ["minutes", "quote_ms pay_by_ms accept_ms substitution_ms no_courier_ms claim_answer_ms tip_ms"],
   ["seconds", "offer_ms alert_push_ms alert_sms_ms alert_call_ms alert_operators_ms"],

@@ -4,6 +4,7 @@ import type {
   Coupon,
   Fees,
   Holidays,
+  Policy,
   RuleSet,
   Settings,
   Taxes,
@@ -18,6 +19,7 @@ export type Terms = {
   taxes: Taxes;
   holidays: Holidays;
   settings: Settings;
+  policy: Policy;
 };
 
 export const terms = (): Terms => ({
@@ -59,6 +61,13 @@ export const terms = (): Terms => ({
   },
   taxes: { included: true, classes: { standard: 210_000, food: 100_000 }, fees_class: "standard" },
   holidays: { holidays: ["2026-12-25", "2027-01-01", "2027-01-06"] },
+  policy: {
+    late_cancel_ms: 1_200_000,
+    no_courier_cancel_ms: 0,
+    commission_back_millionths: 1_000_000,
+    courier_loss_millionths: 1_000_000,
+    tip_limit_millionths: 2_000_000,
+  },
   settings: {
     quote_ms: 300_000,
     pay_by_ms: 600_000,

@@ -162,6 +162,7 @@ export const de: Translation<typeof en> = {
   cancel_order: "Bestellung stornieren",
   keep_order: "Bestellung behalten",
   cancel_free: "Sie können kostenlos stornieren.",
+  cancel_late: "Ihre Bestellung ist verspätet. Sie können daher kostenlos stornieren.",
   cancel_costs:
     "Das Restaurant hat schon begonnen. Wenn Sie jetzt stornieren, zahlen Sie {amount}.",
   cancel_why: "Grund",

@@ -164,6 +164,7 @@ export const en = {
   cancel_order: "Cancel the order",
   keep_order: "Keep the order",
   cancel_free: "You can cancel free of charge.",
+  cancel_late: "Your order is late, so you can cancel free of charge.",
   cancel_costs: "The restaurant has already started. If you cancel now, you pay {amount}.",
   cancel_why: "Reason",
   because_customer_changed_mind: "I have changed my mind",

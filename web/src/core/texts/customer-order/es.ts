@@ -157,6 +157,7 @@ export const es: Translation<typeof en> = {
   cancel_order: "Cancelar el pedido",
   keep_order: "Mantener el pedido",
   cancel_free: "Puede cancelar sin coste.",
+  cancel_late: "Su pedido lleva retraso, así que puede cancelar sin coste.",
   cancel_costs: "El restaurante ya ha empezado. Si cancela ahora, paga {amount}.",
   cancel_why: "Motivo",
   because_customer_changed_mind: "He cambiado de idea",

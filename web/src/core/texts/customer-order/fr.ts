@@ -159,6 +159,7 @@ export const fr: Translation<typeof en> = {
   cancel_order: "Annuler la commande",
   keep_order: "Garder la commande",
   cancel_free: "Vous pouvez annuler gratuitement.",
+  cancel_late: "Votre commande est en retard, vous pouvez donc annuler gratuitement.",
   cancel_costs: "Le restaurant a déjà commencé. Si vous annulez maintenant, vous payez {amount}.",
   cancel_why: "Motif",
   because_customer_changed_mind: "J’ai changé d’avis",

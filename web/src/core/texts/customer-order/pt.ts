@@ -158,6 +158,7 @@ export const pt: Translation<typeof en> = {
   cancel_order: "Cancelar a encomenda",
   keep_order: "Manter a encomenda",
   cancel_free: "Pode cancelar sem custos.",
+  cancel_late: "O seu pedido está atrasado, por isso pode cancelar sem custos.",
   cancel_costs: "O restaurante já começou. Se cancelar agora, paga {amount}.",
   cancel_why: "Motivo",
   because_customer_changed_mind: "Mudei de ideias",

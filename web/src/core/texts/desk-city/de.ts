@@ -4,6 +4,7 @@ import type { en } from "./en.ts";
 export const de: Translation<typeof en> = {
   zones: "Gebiete",
   fees: "Gebühren",
+  policy: "Erstattungen und Trinkgeld",
   settings: "Zeiten und Lohn",
   taxes: "Steuern",
   holidays: "Feiertage",

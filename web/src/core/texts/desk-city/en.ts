@@ -3,6 +3,7 @@
 export const en = {
   zones: "Zones",
   fees: "Fees",
+  policy: "Refunds and tips",
   settings: "Times and pay",
   taxes: "Taxes",
   holidays: "Holidays",

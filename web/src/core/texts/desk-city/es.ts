@@ -4,6 +4,7 @@ import type { en } from "./en.ts";
 export const es: Translation<typeof en> = {
   zones: "Zonas",
   fees: "Gastos",
+  policy: "Reembolsos y propinas",
   settings: "Tiempos y pagos",
   taxes: "Impuestos",
   holidays: "Festivos",

@@ -4,6 +4,7 @@ import type { en } from "./en.ts";
 export const fr: Translation<typeof en> = {
   zones: "Zones",
   fees: "Frais",
+  policy: "Remboursements et pourboires",
   settings: "Délais et paie",
   taxes: "Taxes",
   holidays: "Jours fériés",

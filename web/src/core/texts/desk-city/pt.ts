@@ -4,6 +4,7 @@ import type { en } from "./en.ts";
 export const pt: Translation<typeof en> = {
   zones: "Zonas",
   fees: "Taxas",
+  policy: "Reembolsos e gorjetas",
   settings: "Tempos e pagamentos",
   taxes: "Impostos",
   holidays: "Feriados",

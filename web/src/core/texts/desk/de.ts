@@ -99,6 +99,8 @@ export const de: Translation<typeof en> = {
   refund_amount: "{amount} erstatten",
   refund_done: "Die Erstattung ist unterwegs.",
   by_lines: "Gerichte",
+  by_fees: "Gebühren",
+  tip_back: "Der Empfänger gibt das Trinkgeld zurück.",
   by_amount: "Ein Betrag",
   at_most: "Höchstens {amount} können noch erstattet werden.",
   cancel_order: "Bestellung stornieren",

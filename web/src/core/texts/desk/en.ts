@@ -106,6 +106,8 @@ export const en = {
   refund_amount: "Refund {amount}",
   refund_done: "The refund is on its way.",
   by_lines: "Dishes",
+  by_fees: "Fees",
+  tip_back: "The recipient of the tip gives it back.",
   by_amount: "An amount",
   at_most: "At most {amount} can still be refunded.",
   cancel_order: "Cancel the order",

@@ -99,6 +99,8 @@ export const es: Translation<typeof en> = {
   refund_amount: "Reembolsar {amount}",
   refund_done: "El reembolso está en curso.",
   by_lines: "Platos",
+  by_fees: "Tarifas",
+  tip_back: "Quien recibió la propina la devuelve.",
   by_amount: "Un importe",
   at_most: "Aún se pueden reembolsar {amount} como máximo.",
   cancel_order: "Cancelar el pedido",

@@ -99,6 +99,8 @@ export const fr: Translation<typeof en> = {
   refund_amount: "Rembourser {amount}",
   refund_done: "Le remboursement est en cours.",
   by_lines: "Des plats",
+  by_fees: "Frais",
+  tip_back: "Le bénéficiaire rend le pourboire.",
   by_amount: "Un montant",
   at_most: "Au plus {amount} peuvent encore être remboursés.",
   cancel_order: "Annuler la commande",

@@ -99,6 +99,8 @@ export const pt: Translation<typeof en> = {
   refund_amount: "Reembolsar {amount}",
   refund_done: "O reembolso está em curso.",
   by_lines: "Pratos",
+  by_fees: "Taxas",
+  tip_back: "Quem recebeu a gorjeta devolve-a.",
   by_amount: "Um valor",
   at_most: "Ainda se pode reembolsar até {amount}.",
   cancel_order: "Cancelar a encomenda",

@@ -56,6 +56,7 @@ export const de: Translation<typeof en> = {
     "Sie können zurzeit keine Lieferungen annehmen. Den Grund zeigt die Qualitätsseite.",
   payment_open: "Ihre Bank hat noch nicht geantwortet. Bitte warten Sie einen Moment.",
   payment_moved_on: "Der Status der Zahlung hat sich geändert. Das ist nicht mehr möglich.",
+  tip_too_high: "Das Trinkgeld darf höchstens {amount} betragen.",
   over_captured: "Höchstens {amount} können noch erstattet werden.",
   not_rateable: "Nur wer bezahlt hat, kann diese Bestellung bewerten, bis 30 Tage nach ihrem Ende.",
   pin_wrong: {

@@ -49,6 +49,7 @@ export const en = {
   courier_paused: "You cannot accept deliveries at the moment. Your quality page explains why.",
   payment_open: "Your bank has not answered yet. Please wait a moment.",
   payment_moved_on: "The status of the payment has changed, so this is no longer possible.",
+  tip_too_high: "The tip can be at most {amount}.",
   over_captured: "At most {amount} can still be refunded.",
   not_rateable: "Only the person who paid can rate this order, up to 30 days after it ended.",
   pin_wrong: {

@@ -46,6 +46,7 @@ export const es: Translation<typeof en> = {
     "No puede aceptar entregas en este momento. La página de calidad explica por qué.",
   payment_open: "Su banco aún no ha respondido. Espere un momento.",
   payment_moved_on: "El estado del pago ha cambiado y esto ya no es posible.",
+  tip_too_high: "La propina puede ser de {amount} como máximo.",
   over_captured: "Solo se pueden reembolsar {amount}.",
   not_rateable: "Solo quien pagó puede valorar este pedido, hasta 30 días después.",
   pin_wrong: {

@@ -49,6 +49,7 @@ export const fr: Translation<typeof en> = {
     "Vous ne pouvez pas accepter de livraisons pour le moment. La page qualité explique pourquoi.",
   payment_open: "Votre banque n’a pas encore répondu. Patientez un instant.",
   payment_moved_on: "Le statut du paiement a changé : ce n’est plus possible.",
+  tip_too_high: "Le pourboire ne peut pas dépasser {amount}.",
   over_captured: "Au plus {amount} peuvent encore être remboursés.",
   not_rateable: "Seule la personne qui a payé peut noter cette commande, pendant 30 jours.",
   pin_wrong: {

@@ -46,6 +46,7 @@ export const pt: Translation<typeof en> = {
   courier_paused: "De momento não pode aceitar entregas. A página de qualidade explica porquê.",
   payment_open: "O seu banco ainda não respondeu. Aguarde um momento.",
   payment_moved_on: "O estado do pagamento mudou e isto já não é possível.",
+  tip_too_high: "A gorjeta pode ser no máximo de {amount}.",
   over_captured: "Só podem ser reembolsados {amount}.",
   not_rateable: "Só quem pagou pode avaliar esta encomenda, até 30 dias depois.",
   pin_wrong: {
