@@ -118,16 +118,19 @@ pub fn allergens_named_by_dish(dish: &Dish) -> BTreeSet<Allergen> {
     Statement::of_dish(dish).named()
 }
 
-/// Allergens that the title of an option names, or the dish that it stands for.
-pub fn allergens_named_by_option(option: &DishOption, dish: Option<&Dish>) -> BTreeSet<Allergen> {
-    let mut named = Statement::of(&option.title, TextKind::Title).named();
-    named.extend(dish.into_iter().flat_map(allergens_named_by_dish));
-    named
-}
-
 /// Allergens that some words of a search text name.
 pub(super) fn allergens_named_by_words(words: &str) -> BTreeSet<Allergen> {
     Statement::read(words, TextKind::Description, Languages::ALL).named()
+}
+
+/// Returns the diet that the texts of a dish state: vegan or vegetarian. [`MenuWording::diets`]
+/// knows the other diets too, and compares them with the dish's allergens.
+pub fn diet_in_words(title: &str, description: &str, category: &str) -> Option<Diet> {
+    let read = |text, kind| Statement::read(text, kind, Languages::ALL).diets;
+    let is_kept = |diet| ![title, description].iter().any(|text| names_food_against(diet, text));
+    let own = read(title, TextKind::Title).and(read(description, TextKind::Description));
+    let all = own.and(read(category, TextKind::Category).filter(is_kept));
+    [Diet::Vegan, Diet::Vegetarian].into_iter().find(|diet| all.has(*diet))
 }
 
 /// Diets that a text states if it is the title of a dish.
@@ -173,7 +176,7 @@ impl MenuWording {
 
     /// Allergens that an option names, or the dish that it stands for with its categories.
     pub fn named_by_option(&self, option: &DishOption, dish: Option<&Dish>) -> BTreeSet<Allergen> {
-        let mut named = allergens_named_by_option(option, None);
+        let mut named = Statement::of(&option.title, TextKind::Title).named();
         named.extend(dish.into_iter().flat_map(|dish| self.named_by_dish(dish)));
         named
     }

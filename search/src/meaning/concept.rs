@@ -2,6 +2,8 @@
 
 use super::data::Kind;
 use super::lexicon::{LEXICON, Record};
+use domain::menu::Allergen;
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 /// Dish, cuisine, ingredient or wish from the data files in `search/meaning`. Its number is valid
@@ -163,6 +165,7 @@ impl Concept {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Concepts {
     pub(super) found: Vec<(Concept, f32)>,
+    pub(super) brings: BTreeSet<Allergen>,
 }
 
 impl Concepts {
@@ -175,6 +178,12 @@ impl Concepts {
     /// All concepts of the dish with their values.
     pub fn iter(&self) -> impl Iterator<Item = (Concept, f32)> {
         self.found.iter().copied()
+    }
+
+    /// Allergens of the named concepts. [`MenuWording`](super::MenuWording) knows more words, and
+    /// is what filters use.
+    pub fn allergens(&self) -> &BTreeSet<Allergen> {
+        &self.brings
     }
 
     /// Adds a concept with its families, cuisines and ingredients. If the dish already has one of

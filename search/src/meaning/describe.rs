@@ -180,6 +180,8 @@ pub fn concepts_of<S: AsRef<str>>(
             concepts.add_alone(*meal, worth::MAIN_MEAL);
         }
     }
+    let named = [&title, &category, &description].into_iter().flat_map(|read| &read.found);
+    concepts.brings = named.flat_map(|found| LEXICON.brings(found.concept.0)).collect();
     // "Without pork" must also exclude a sandwich "with pulled pork".
     let named = title.found.iter().chain(&description.found).map(|found| found.concept);
     for (part, _) in named.filter(|it| it.kind() == Kind::Dish).flat_map(|it| &it.record().reach) {

@@ -24,7 +24,7 @@ mod tokens;
 mod understand;
 
 pub(crate) use allergens::diets_of_title;
-pub use allergens::{MenuWording, allergens_named_by_dish, allergens_named_by_option};
+pub use allergens::{MenuWording, allergens_named_by_dish, diet_in_words};
 pub use concept::{Concept, Concepts};
 pub use data::Kind;
 pub use describe::{concepts_of, concepts_of_restaurant};

@@ -139,6 +139,7 @@ fn negations_in_sentences_and_lists_become_filters() {
         ("não como carne", vec![vegetarian]),
         ("soy alérgico a los frutos secos", vec![Filter::FreeOf(Allergen::Nuts)]),
         ("soy free", vec![Filter::FreeOf(Allergen::Soybeans)]),
+        ("gluten allergy", vec![Filter::FreeOf(Allergen::Gluten)]),
         ("gluten and dairy free", vec![gluten_free, Filter::FreeOf(Allergen::Milk)]),
         ("gluten- und laktosefrei", vec![gluten_free, lactose_free]),
         ("sem glúten e lactose", vec![gluten_free, lactose_free]),
@@ -229,4 +230,13 @@ fn empty_huge_or_symbol_only_query_has_no_filters_and_a_limited_word_count() {
         assert!(meaning.words.len() <= MAX_WORDS, "{text:.20}");
         assert!(meaning.filters.is_empty(), "{text:.20}");
     }
+}
+
+#[test]
+fn plain_texts_of_a_dish_give_its_diet_and_allergens() {
+    let diet = |title, description| super::diet_in_words(title, description, "");
+    assert_eq!(diet("Chickpea burger", "Vegan, with avocado"), Some(Diet::Vegan));
+    assert_eq!(diet("Burger with vegan mayo", "Also vegan on request"), None);
+    let korma = concepts_of("Korma", "With cashew nuts", "", &["indian"]);
+    assert!(korma.allergens().contains(&Allergen::Nuts));
 }

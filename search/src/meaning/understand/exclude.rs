@@ -330,6 +330,12 @@ impl QueryReader<'_> {
 
     pub(super) fn deny(&mut self, name: &Name, tokens: Range<usize>) {
         let words = self.written(tokens.clone());
+        // A diet can rest on a dish's words alone, which is not enough for an allergy.
+        if Concept(name.concept).record().allergen == Some(Allergen::Gluten)
+            && self.tokens[tokens.clone()].iter().any(is_allergy)
+        {
+            return self.add_filter(Filter::FreeOf(Allergen::Gluten), words);
+        }
         for wish in wishes_without(Concept(name.concept)) {
             self.add_wish(wish, words.clone());
         }
