@@ -10,6 +10,7 @@ use domain::ids::{CategoryId, CityNumber, DishId, OptionGroupId, OptionId, Resta
 use domain::image::ImageHash;
 use domain::menu::{Category, ContextPrice, Dish, DishOption, OptionGroup, PutMenu};
 use domain::money::Money;
+use std::collections::BTreeSet;
 
 /// Derives the ids of dishes, option groups and categories from the restaurant's id and its own
 /// references for them. Wherever such a reference is accepted, an id is accepted too.
@@ -149,6 +150,10 @@ impl MenuIds {
             (None, Some(own_ref)) => self.option_id(group_id, own_ref),
             (None, None) => return Err(nameless(at, "option_id")),
         };
+        if option.min_age > 0 && option.dish.is_none() {
+            let rule = "comes from a dish: give the age to a dish, and name that in `dish`";
+            return Err(ApiError::field(Code::FieldInvalid, format!("{at}/min_age"), rule));
+        }
         Ok(DishOption {
             id,
             title: option.title,
@@ -180,6 +185,7 @@ pub(super) fn dish_again(dish: &Dish) -> shape::DishInput {
         image: dish.image.map(|hash| hash.to_string()),
         allergens: dish.allergens.clone(),
         no_allergens: dish.no_allergens,
+        named_allergens: BTreeSet::new(),
         diet: dish.diet.clone(),
         calories: dish.calories,
         alcohol: dish.alcohol,
@@ -215,6 +221,7 @@ pub(super) fn option_again(option: &DishOption) -> shape::OptionInput {
         allergens: option.allergens.clone(),
         no_allergens: option.no_allergens,
         dish: option.dish_id.map(|id| id.to_string()),
+        ..shape::OptionInput::default()
     }
 }
 

@@ -129,6 +129,16 @@ async fn option_brings_the_age_and_allergens_of_its_dish_and_alcohol_implies_an_
     let wine = bistro.option("Wine");
     assert_eq!((&wine["allergens"], &wine["min_age"]), (&json!(["sulphites"]), &json!(18)));
 
+    // Programs send a dish or option back with the fields that they do not know.
+    let read = json!({"named_allergens": ["nuts"], "allergens_stated": true, "min_age": 18});
+    let path = format!("/v1/restaurant/{}/menu", bistro.kitchen.id);
+    for (group, option, is_taken) in [("Drink", "Wine", true), ("Dip", "Dijon", false)] {
+        let body = json!({"dishes": [{"ref": "Rice", "named_allergens": ["nuts"]}],
+            "option_groups": [{"ref": group, "options": [titled(option, read.clone())]}]});
+        let answer = city.by(1, &bistro.kitchen.staff).post(&path, body).await;
+        assert_eq!(answer.status == 200, is_taken, "{}", answer.text());
+    }
+
     let courier = city.courier(&bistro.founder).await;
     let rides = city.rides(1, &courier, DOOR);
     let id = ready(city, &bistro.kitchen, &ana, bistro.order(&["Lunch,+Rum"])).await;
