@@ -1802,10 +1802,14 @@ var askLogin = (why) => {
 var zone = y$1("UTC");
 var region = y$1("");
 var currency = y$1("EUR");
-var setRegion = (timeZone, country = "", money = currency.peek()) => {
+var decimals = y$1(2);
+var lacksRegion = y$1(false);
+var setRegion = (timeZone, country = "", money = currency.peek(), digits = decimals.peek()) => {
 	zone.value = timeZone;
 	region.value = country;
 	currency.value = money;
+	decimals.value = digits;
+	lacksRegion.value = false;
 };
 var inCurrency = (amount) => ({
 	amount,
@@ -1834,19 +1838,25 @@ var once = (make, ...names) => {
 	return format;
 };
 var money = ({ amount, currency }) => {
+	const units = amount / 10 ** decimalsOf(currency);
+	const digits = Number.isInteger(units) && usualDecimals(currency) === 0 ? 0 : decimalsOf(currency);
+	const options = {
+		style: "currency",
+		currency,
+		minimumFractionDigits: digits,
+		maximumFractionDigits: digits
+	};
+	return once((tag) => new Intl.NumberFormat(tag, options), "money", currency, `${digits}`).format(units);
+};
+var usualDecimals = (currency) => {
 	const options = {
 		style: "currency",
 		currency
 	};
-	return once((tag) => new Intl.NumberFormat(tag, options), "money", currency).format(amount / 10 ** decimalsOf(currency));
+	const find = () => new Intl.NumberFormat("en", options).resolvedOptions().maximumFractionDigits ?? 2;
+	return once(find, "decimals", currency);
 };
-var decimalsOf = (currency) => {
-	const options = {
-		style: "currency",
-		currency
-	};
-	return once(() => new Intl.NumberFormat("en", options), "decimals", currency).resolvedOptions().maximumFractionDigits ?? 2;
-};
+var decimalsOf = (code) => code === currency.value ? decimals.value : usualDecimals(code);
 var count$1 = (value, digits = 0) => once((tag) => new Intl.NumberFormat(tag, { maximumFractionDigits: digits }), "count", `${digits}`).format(value);
 var times = (name, options) => once((tag) => new Intl.DateTimeFormat(tag, {
 	...options,
@@ -3382,11 +3392,12 @@ var loadCity = () => city().load(read$1);
 var followCity = () => {
 	const named = new URLSearchParams(location.search).get("city");
 	if (named) knowNodes([], named);
+	lacksRegion.value = true;
 	x(() => {
 		const { value } = city();
 		if (!value) return;
 		knowNodes(value.nodes, value.slug);
-		setRegion(value.time_zone, value.country ?? void 0, value.currency);
+		setRegion(value.time_zone, value.country ?? void 0, value.currency, value.decimals);
 		findLanguage(value.language);
 		follow$1(value.map ?? void 0);
 	});
@@ -3803,6 +3814,7 @@ var problem$1 = speak$1({
 		courier_paused: "Sie können zurzeit keine Lieferungen annehmen. Den Grund zeigt die Qualitätsseite.",
 		payment_open: "Ihre Bank hat noch nicht geantwortet. Bitte warten Sie einen Moment.",
 		payment_moved_on: "Der Status der Zahlung hat sich geändert. Das ist nicht mehr möglich.",
+		tip_too_high: "Das Trinkgeld darf höchstens {amount} betragen.",
 		over_captured: "Höchstens {amount} können noch erstattet werden.",
 		not_rateable: "Nur wer bezahlt hat, kann diese Bestellung bewerten, bis 30 Tage nach ihrem Ende.",
 		pin_wrong: {
@@ -3878,6 +3890,7 @@ var problem$1 = speak$1({
 		courier_paused: "You cannot accept deliveries at the moment. Your quality page explains why.",
 		payment_open: "Your bank has not answered yet. Please wait a moment.",
 		payment_moved_on: "The status of the payment has changed, so this is no longer possible.",
+		tip_too_high: "The tip can be at most {amount}.",
 		over_captured: "At most {amount} can still be refunded.",
 		not_rateable: "Only the person who paid can rate this order, up to 30 days after it ended.",
 		pin_wrong: {
@@ -3953,6 +3966,7 @@ var problem$1 = speak$1({
 		courier_paused: "No puede aceptar entregas en este momento. La página de calidad explica por qué.",
 		payment_open: "Su banco aún no ha respondido. Espere un momento.",
 		payment_moved_on: "El estado del pago ha cambiado y esto ya no es posible.",
+		tip_too_high: "La propina puede ser de {amount} como máximo.",
 		over_captured: "Solo se pueden reembolsar {amount}.",
 		not_rateable: "Solo quien pagó puede valorar este pedido, hasta 30 días después.",
 		pin_wrong: {
@@ -4028,6 +4042,7 @@ var problem$1 = speak$1({
 		courier_paused: "Vous ne pouvez pas accepter de livraisons pour le moment. La page qualité explique pourquoi.",
 		payment_open: "Votre banque n’a pas encore répondu. Patientez un instant.",
 		payment_moved_on: "Le statut du paiement a changé : ce n’est plus possible.",
+		tip_too_high: "Le pourboire ne peut pas dépasser {amount}.",
 		over_captured: "Au plus {amount} peuvent encore être remboursés.",
 		not_rateable: "Seule la personne qui a payé peut noter cette commande, pendant 30 jours.",
 		pin_wrong: {
@@ -4103,6 +4118,7 @@ var problem$1 = speak$1({
 		courier_paused: "De momento não pode aceitar entregas. A página de qualidade explica porquê.",
 		payment_open: "O seu banco ainda não respondeu. Aguarde um momento.",
 		payment_moved_on: "O estado do pagamento mudou e isto já não é possível.",
+		tip_too_high: "A gorjeta pode ser no máximo de {amount}.",
 		over_captured: "Só podem ser reembolsados {amount}.",
 		not_rateable: "Só quem pagou pode avaliar esta encomenda, até 30 dias depois.",
 		pin_wrong: {
@@ -4162,6 +4178,7 @@ var WITH_VALUES = {
 	cash_barred: ({ debt }) => withAmount(debt, (amount) => problem$1("cash_barred", { amount })),
 	over_captured: ({ left }) => withAmount(left, (amount) => problem$1("over_captured", { amount })),
 	below_minimum: ({ minimum }) => withAmount(minimum, (amount) => problem$1("below_minimum", { amount })),
+	tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => problem$1("tip_too_high", { amount })),
 	pin_wrong: ({ tries_left: left }) => problem$1("pin_wrong", { count: Number(left ?? 0) }),
 	limit_reached: ({ at_most: most }) => problem$1("limit_reached", { count: Number(most ?? 0) }),
 	internal: ({ request_id: request }) => problem$1("internal", { request: request ?? "–" }),
@@ -5482,7 +5499,7 @@ var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
 		onPress: onRetry,
 		children: shared("try_again")
 	});
-	if (value === void 0) {
+	if (value === void 0 || lacksRegion.value) {
 		if (!problem) return a($, { children: waiting ?? a(Skeleton, {}) });
 		return a(Empty, {
 			icon: "alert",

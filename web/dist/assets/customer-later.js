@@ -1,4 +1,34 @@
-import { $, AnyOf, Badge, Button, ButtonLink, CallError, Count, DeliveryFee, Doors, Empty, Field, Icon, LANGUAGES, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantRow, Row, Rows, STEPS as STEPS$1, Sheet, Shown, Skeleton, Stars, Submit, Switch, TEST_CARDS, Times, UNITS, Where, _, a, account, addressOf, ago, amountOf, announce, answer, avoid, avoided, call, changesAt, choose, chooseLanguage, chosen, city, clearFilters, contentOf, count, countAvoided, countOf, countdown, cuisineName, date, day, decimalsOf, distance, doorLines, doorOf, drawKey, endedAt, explain, explainProblem, forgetDoors, ground, happeningOf, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isFit, isOver, language, leaveForGood, leaveNode, linesOf as linesOf$1, list, loadOrders, logOut, me, menuName, menuOf, minutes, minutesLeft, minutesRange, missed, money, needLogin, now, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, percent, placeOrder, preferCard, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, small, sourceOf, span, speak as speak$1, stateOf, stepOf, summaryOf, t as t$3, testCardsOf, time, timeZone, toast, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y as y$1, y$1 as y } from "./customer.js";
+import { $, AnyOf, Badge, Button, ButtonLink, CallError, Count, DeliveryFee, Doors, Empty, Field, Icon, LANGUAGES, Loaded, NoMatch, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantRow, Row, Rows, STEPS as STEPS$1, Sheet, Shown, Skeleton, Stars, Submit, Switch, TEST_CARDS, Times, UNITS, Where, _, a, account, addressOf, ago, amountOf, announce, answer, avoid, avoided, call, changesAt, choose, chooseLanguage, chosen, city, clearFilters, contentOf, count, countAvoided, countChosen, countOf, countdown, cuisineName, date, day, decimalsOf, distance, doorLines, doorOf, drawKey, endedAt, explain, explainProblem, forgetDoors, ground, happeningOf, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOver, isRefused, language, leaveForGood, leaveNode, linesOf as linesOf$1, list, loadOrders, logOut, me, menuName, menuOf, minutes, minutesLeft, minutesRange, missed, money, needLogin, now, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, placeOrder, preferCard, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, small, sourceOf, span, speak as speak$1, stateOf, stepOf, summaryOf, t as t$3, taxRate, testCardsOf, time, timeZone, toast, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y as y$1, y$1 as y } from "./customer.js";
+// src/core/contents.ts
+var ALLERGENS = [
+	"gluten",
+	"crustaceans",
+	"eggs",
+	"fish",
+	"peanuts",
+	"soybeans",
+	"milk",
+	"nuts",
+	"celery",
+	"mustard",
+	"sesame",
+	"sulphites",
+	"lupin",
+	"molluscs"
+];
+var isStated = (food) => "option_group_ids" in food ? Boolean(food.no_allergens || food.allergens?.length) : Boolean(food.allergens_stated);
+var contentsOf = (...parts) => {
+	const declared = new Set(parts.flatMap((part) => part.allergens ?? []));
+	const named = parts.flatMap((part) => "named_allergens" in part && part.named_allergens || []);
+	return {
+		declared: [...declared],
+		named: [...new Set(named)].filter((one) => !declared.has(one)),
+		isStated: parts.length > 0 && parts.every(isStated),
+		age: Math.max(0, ...parts.map((part) => part.min_age ?? 0))
+	};
+};
+var foundIn = ({ declared, named }, allergens) => [...declared, ...named].filter((one) => allergens.includes(one));
+var isFreeOf = (contents, allergens) => allergens.length === 0 || contents.isStated && foundIn(contents, allergens).length === 0;
 // src/core/texts/customer-menu/index.ts
 var t$2 = speak$1({
 	de: {
@@ -50,6 +80,7 @@ var t$2 = speak$1({
 		},
 		show_all: "Alle zeigen",
 		hide_again: "Ausblenden",
+		not_stated_left_out: "Dazu zählen Gerichte ohne Angaben zu Allergenen.",
 		has_gluten: "Gluten",
 		has_crustaceans: "Krebstiere",
 		has_eggs: "Eier",
@@ -65,14 +96,24 @@ var t$2 = speak$1({
 		has_lupin: "Lupinen",
 		has_molluscs: "Weichtiere",
 		contains: "Enthält {allergens}.",
-		contains_nothing: "Das Restaurant nennt keine Allergene.",
+		contains_nothing: "Laut Restaurant ohne Allergene.",
+		adds_nothing: "Keine zusätzlichen Allergene.",
+		not_stated: "Angaben zu Allergenen fehlen.",
+		partly_stated: "Weitere Allergene sind möglich.",
+		text_names: "Der Text der Karte deutet auf {allergens} hin.",
+		risky_options: "Prüfen Sie die Allergene der Optionen.",
+		risk_found: "Nicht sicher, wenn Sie {allergens} meiden.",
+		risk_not_stated: "Kann enthalten, was Sie meiden. Fragen Sie zuerst das Restaurant.",
+		new_since: "{dish} kann jetzt auch {allergens} enthalten.",
+		not_stated_now: "Für {dish} fehlen jetzt Angaben zu Allergenen.",
 		calories: "{count} kcal.",
-		from_age: "Ab {age} Jahren. Der Kurier prüft Ihren Ausweis.",
+		from_age: "Ab {age} Jahren, mit Ausweis.",
 		choose_exactly: {
 			one: "Wählen Sie eines",
 			other: "Wählen Sie {count}"
 		},
 		choose_range: "Wählen Sie {min} bis {max}",
+		none_of_these: "Nichts davon",
 		choose_up_to: {
 			one: "Eines wählen (optional)",
 			other: "Bis zu {count} wählen"
@@ -88,6 +129,7 @@ var t$2 = speak$1({
 		if_substitute: "Restaurant schlägt Ersatz vor",
 		if_cancel: "Ganze Bestellung stornieren",
 		add_for: "Hinzufügen · {price}",
+		add_anyway: "Trotzdem hinzufügen · {price}",
 		change_for: "Ändern · {price}",
 		basket: "Warenkorb",
 		basket_empty: "Ihr Warenkorb ist leer. Wählen Sie ein Gericht.",
@@ -130,7 +172,7 @@ var t$2 = speak$1({
 		level_2: "Mittel",
 		level_3: "Gehoben",
 		level_4: "Am höchsten",
-		without_hint: "Findet Restaurants mit einem Gericht, das keines dieser Allergene nennt."
+		without_hint: "Findet nur Gerichte mit Angaben zu Allergenen. Gilt auch für Speisekarten und bleibt, bis Sie es abwählen."
 	},
 	en: {
 		about: "About the restaurant",
@@ -181,6 +223,7 @@ var t$2 = speak$1({
 		},
 		show_all: "Show all",
 		hide_again: "Hide",
+		not_stated_left_out: "This includes dishes whose allergens are not stated.",
 		has_gluten: "gluten",
 		has_crustaceans: "crustaceans",
 		has_eggs: "eggs",
@@ -196,14 +239,24 @@ var t$2 = speak$1({
 		has_lupin: "lupin",
 		has_molluscs: "molluscs",
 		contains: "Contains {allergens}.",
-		contains_nothing: "The restaurant lists no allergens.",
+		contains_nothing: "No allergens, says the restaurant.",
+		adds_nothing: "Adds no allergens.",
+		not_stated: "Allergens not stated.",
+		partly_stated: "There may be other allergens.",
+		text_names: "The menu text suggests {allergens}.",
+		risky_options: "Check the allergens of the options.",
+		risk_found: "Not safe if you avoid {allergens}.",
+		risk_not_stated: "May contain what you avoid. Ask the restaurant first.",
+		new_since: "{dish} may now also contain {allergens}.",
+		not_stated_now: "The allergens of {dish} are not stated now.",
 		calories: "{count} kcal.",
-		from_age: "For ages {age} and over. The courier checks your ID.",
+		from_age: "Ages {age} and over, with ID.",
 		choose_exactly: {
 			one: "Choose one",
 			other: "Choose {count}"
 		},
 		choose_range: "Choose {min} to {max}",
+		none_of_these: "None of these",
 		choose_up_to: {
 			one: "Choose one (optional)",
 			other: "Choose up to {count}"
@@ -219,6 +272,7 @@ var t$2 = speak$1({
 		if_substitute: "Let the restaurant suggest a replacement",
 		if_cancel: "Cancel the whole order",
 		add_for: "Add · {price}",
+		add_anyway: "Add anyway · {price}",
 		change_for: "Update · {price}",
 		basket: "Basket",
 		basket_empty: "Your basket is empty. Choose a dish to start.",
@@ -261,7 +315,7 @@ var t$2 = speak$1({
 		level_2: "Medium",
 		level_3: "High",
 		level_4: "Highest",
-		without_hint: "Finds restaurants with a dish that lists none of these allergens."
+		without_hint: "Finds only dishes whose allergens are stated. Also applies to menus, and stays until you deselect it."
 	},
 	es: {
 		about: "Sobre el restaurante",
@@ -312,6 +366,7 @@ var t$2 = speak$1({
 		},
 		show_all: "Mostrar todo",
 		hide_again: "Ocultar",
+		not_stated_left_out: "Se incluyen los platos sin información sobre alérgenos.",
 		has_gluten: "gluten",
 		has_crustaceans: "crustáceos",
 		has_eggs: "huevo",
@@ -327,14 +382,24 @@ var t$2 = speak$1({
 		has_lupin: "altramuces",
 		has_molluscs: "moluscos",
 		contains: "Contiene {allergens}.",
-		contains_nothing: "El restaurante no indica alérgenos.",
+		contains_nothing: "Sin alérgenos, según el restaurante.",
+		adds_nothing: "No añade alérgenos.",
+		not_stated: "Falta la información sobre alérgenos.",
+		partly_stated: "Puede haber otros alérgenos.",
+		text_names: "El texto de la carta sugiere {allergens}.",
+		risky_options: "Revise los alérgenos de las opciones.",
+		risk_found: "No es seguro si evita {allergens}.",
+		risk_not_stated: "Puede contener lo que usted evita. Pregunte antes al restaurante.",
+		new_since: "{dish} ahora también puede contener {allergens}.",
+		not_stated_now: "Ahora falta la información sobre alérgenos de {dish}.",
 		calories: "{count} kcal.",
-		from_age: "A partir de {age} años. El repartidor le pedirá un documento.",
+		from_age: "A partir de {age} años, con documento.",
 		choose_exactly: {
 			one: "Elija una opción",
 			other: "Elija {count}"
 		},
 		choose_range: "Elija de {min} a {max}",
+		none_of_these: "Ninguna opción",
 		choose_up_to: {
 			one: "Elija una (opcional)",
 			other: "Elija hasta {count}"
@@ -350,6 +415,7 @@ var t$2 = speak$1({
 		if_substitute: "Que el restaurante proponga otro",
 		if_cancel: "Cancelar todo el pedido",
 		add_for: "Añadir · {price}",
+		add_anyway: "Añadir igualmente · {price}",
 		change_for: "Cambiar · {price}",
 		basket: "Cesta",
 		basket_empty: "Su cesta está vacía. Elija un plato.",
@@ -392,7 +458,7 @@ var t$2 = speak$1({
 		level_2: "Medios",
 		level_3: "Altos",
 		level_4: "Los más altos",
-		without_hint: "Busca restaurantes con un plato que no declara ninguno de estos alérgenos."
+		without_hint: "Solo busca platos con información sobre alérgenos. Vale también para las cartas y se mantiene hasta que lo desmarque."
 	},
 	fr: {
 		about: "À propos du restaurant",
@@ -443,6 +509,7 @@ var t$2 = speak$1({
 		},
 		show_all: "Tout afficher",
 		hide_again: "Masquer",
+		not_stated_left_out: "Y compris les plats dont les allergènes ne sont pas renseignés.",
 		has_gluten: "gluten",
 		has_crustaceans: "crustacés",
 		has_eggs: "œufs",
@@ -458,14 +525,24 @@ var t$2 = speak$1({
 		has_lupin: "lupin",
 		has_molluscs: "mollusques",
 		contains: "Contient : {allergens}.",
-		contains_nothing: "Le restaurant n’indique pas d’allergènes.",
+		contains_nothing: "Sans allergènes, selon le restaurant.",
+		adds_nothing: "N’ajoute aucun allergène.",
+		not_stated: "Allergènes non renseignés.",
+		partly_stated: "D’autres allergènes sont possibles.",
+		text_names: "Le texte de la carte évoque : {allergens}.",
+		risky_options: "Vérifiez les allergènes des options.",
+		risk_found: "Déconseillé si vous évitez : {allergens}.",
+		risk_not_stated: "Peut contenir ce que vous évitez. Demandez d’abord au restaurant.",
+		new_since: "{dish} peut désormais aussi contenir : {allergens}.",
+		not_stated_now: "Les allergènes de {dish} ne sont pas renseignés actuellement.",
 		calories: "{count} kcal.",
-		from_age: "Dès {age} ans. Le livreur vérifie votre pièce d’identité.",
+		from_age: "Dès {age} ans, avec pièce d’identité.",
 		choose_exactly: {
 			one: "Choisissez une option",
 			other: "Choisissez-en {count}"
 		},
 		choose_range: "Choisissez-en de {min} à {max}",
+		none_of_these: "Aucune option",
 		choose_up_to: {
 			one: "Choisissez une option (facultatif)",
 			other: "Choisissez-en jusqu’à {count}"
@@ -481,6 +558,7 @@ var t$2 = speak$1({
 		if_substitute: "Laisser le restaurant proposer un autre plat",
 		if_cancel: "Annuler toute la commande",
 		add_for: "Ajouter · {price}",
+		add_anyway: "Ajouter quand même · {price}",
 		change_for: "Modifier · {price}",
 		basket: "Panier",
 		basket_empty: "Votre panier est vide. Choisissez un plat.",
@@ -523,7 +601,7 @@ var t$2 = speak$1({
 		level_2: "Moyens",
 		level_3: "Élevés",
 		level_4: "Les plus élevés",
-		without_hint: "Trouve les restaurants dont un plat ne déclare aucun de ces allergènes."
+		without_hint: "Ne trouve que les plats dont les allergènes sont renseignés. Vaut aussi pour les cartes, jusqu’à ce que vous le décochiez."
 	},
 	pt: {
 		about: "Sobre o restaurante",
@@ -574,6 +652,7 @@ var t$2 = speak$1({
 		},
 		show_all: "Mostrar tudo",
 		hide_again: "Ocultar",
+		not_stated_left_out: "Inclui os pratos sem informação sobre alergénios.",
 		has_gluten: "glúten",
 		has_crustaceans: "crustáceos",
 		has_eggs: "ovos",
@@ -589,14 +668,24 @@ var t$2 = speak$1({
 		has_lupin: "tremoço",
 		has_molluscs: "moluscos",
 		contains: "Contém {allergens}.",
-		contains_nothing: "O restaurante não indica alergénios.",
+		contains_nothing: "Sem alergénios, segundo o restaurante.",
+		adds_nothing: "Não acrescenta alergénios.",
+		not_stated: "Falta a informação sobre alergénios.",
+		partly_stated: "Pode haver outros alergénios.",
+		text_names: "O texto da ementa sugere {allergens}.",
+		risky_options: "Verifique os alergénios das opções.",
+		risk_found: "Não é seguro se evita {allergens}.",
+		risk_not_stated: "Pode conter o que evita. Pergunte primeiro ao restaurante.",
+		new_since: "{dish} agora também pode conter {allergens}.",
+		not_stated_now: "Agora falta a informação sobre alergénios de {dish}.",
 		calories: "{count} kcal.",
-		from_age: "A partir dos {age} anos. O estafeta pede a sua identificação.",
+		from_age: "A partir dos {age} anos, com identificação.",
 		choose_exactly: {
 			one: "Escolha uma opção",
 			other: "Escolha {count}"
 		},
 		choose_range: "Escolha de {min} a {max}",
+		none_of_these: "Nenhuma opção",
 		choose_up_to: {
 			one: "Escolha uma (opcional)",
 			other: "Escolha até {count}"
@@ -612,6 +701,7 @@ var t$2 = speak$1({
 		if_substitute: "O restaurante propõe outro prato",
 		if_cancel: "Cancelar toda a encomenda",
 		add_for: "Adicionar · {price}",
+		add_anyway: "Adicionar mesmo assim · {price}",
 		change_for: "Alterar · {price}",
 		basket: "Carrinho",
 		basket_empty: "O carrinho está vazio. Escolha um prato.",
@@ -654,7 +744,7 @@ var t$2 = speak$1({
 		level_2: "Médios",
 		level_3: "Altos",
 		level_4: "Os mais altos",
-		without_hint: "Encontra restaurantes com um prato que não declara nenhum destes alergénios."
+		without_hint: "Só encontra pratos com informação sobre alergénios. Vale também para as ementas e mantém-se até o desmarcar."
 	}
 });
 // src/customer/menu/allergens.ts
@@ -665,22 +755,6 @@ var DIETS = [
 	"kosher",
 	"gluten_free",
 	"lactose_free"
-];
-var ALLERGENS = [
-	"gluten",
-	"crustaceans",
-	"eggs",
-	"fish",
-	"peanuts",
-	"soybeans",
-	"milk",
-	"nuts",
-	"celery",
-	"mustard",
-	"sesame",
-	"sulphites",
-	"lupin",
-	"molluscs"
 ];
 var allergenWords = (names) => names.map((name) => t$2.find(`has_${name}`) ?? name.replaceAll("_", " "));
 // src/customer/find/filter-sheet.tsx
@@ -753,7 +827,7 @@ var Sort = ({ isSearch }) => {
 	});
 };
 var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
-	const { open = false, free = false, levels = [], diets = [], without = [] } = chosen.value;
+	const { open = false, free = false, levels = [], diets = [] } = chosen.value;
 	const { offers = false } = chosen.value;
 	return a(Sheet, {
 		title: t$3("filters"),
@@ -826,12 +900,12 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 					chips: true,
 					label: t$2("without"),
 					hint: t$2("without_hint"),
-					values: without,
+					values: avoided().allergens,
 					options: ALLERGENS.map((value) => ({
 						value,
 						text: t$2(`has_${value}`)
 					})),
-					onChange: (values) => choose({ without: values })
+					onChange: (values) => avoid({ allergens: values })
 				})
 			]
 		})
@@ -875,7 +949,8 @@ var Results = ({ words, found, next }) => {
 		a(Hints, { found }),
 		restaurants.length + dishes.length === 0 && a(Nothing, {
 			words,
-			elsewhere
+			elsewhere,
+			hasWishes: Boolean(found.understood)
 		}),
 		restaurants.length > 0 && a(Restaurants, {
 			title: t$2("restaurants"),
@@ -916,18 +991,8 @@ var Hints = ({ found }) => {
 		})
 	] });
 };
-var Nothing = ({ words, elsewhere }) => {
-	if (isFiltered()) {
-		const action = a(Button, {
-			onPress: clearFilters,
-			children: t$3("no_filters")
-		});
-		return a(Empty, {
-			icon: "settings",
-			title: t$3("nobody_like_this"),
-			action
-		});
-	}
+var Nothing = ({ words, elsewhere, hasWishes }) => {
+	if (isFiltered() || countChosen() > 0) return a(NoMatch, {});
 	if (elsewhere.length > 0 && wish().fulfilment === "delivery") {
 		const pickUp = () => wishFor({ fulfilment: "pickup" });
 		const action = a(Button, {
@@ -949,7 +1014,11 @@ var Nothing = ({ words, elsewhere }) => {
 		icon: "search",
 		title: t$2("nothing_found", { words }),
 		action,
-		children: t$2("nothing_found_hint")
+		children: [
+			t$2("nothing_found_hint"),
+			" ",
+			hasWishes && t$3("only_stated")
+		]
 	});
 };
 var Restaurants = ({ title, of }) => a("section", {
@@ -1010,6 +1079,7 @@ var t$1 = speak$1({
 		no_addresses_hint: "Speichern Sie Ihre Privat- oder Arbeitsadresse, um schneller zu bestellen.",
 		address_name: "Name der Adresse",
 		address_names: "Zum Beispiel „Zuhause“ oder „Arbeit“",
+		number_and_floor: "Hausnummer und Etage",
 		floor: "Etage, Wohnung oder Firma",
 		door_note: "Hinweis für den Kurier",
 		cards: "Karten",
@@ -1083,6 +1153,7 @@ var t$1 = speak$1({
 		no_addresses_hint: "Save your home or work address to order faster.",
 		address_name: "Name of the address",
 		address_names: "For example “Home” or “Work”",
+		number_and_floor: "House number and floor",
 		floor: "Floor, flat or company",
 		door_note: "Note for the courier",
 		cards: "Cards",
@@ -1156,6 +1227,7 @@ var t$1 = speak$1({
 		no_addresses_hint: "Guarde la dirección de su casa o del trabajo para pedir más rápido.",
 		address_name: "Nombre de la dirección",
 		address_names: "Por ejemplo, «Casa» o «Trabajo»",
+		number_and_floor: "Número y piso",
 		floor: "Piso, puerta o empresa",
 		door_note: "Nota para el repartidor",
 		cards: "Tarjetas",
@@ -1229,6 +1301,7 @@ var t$1 = speak$1({
 		no_addresses_hint: "Enregistrez l’adresse de votre domicile ou de votre travail pour commander plus vite.",
 		address_name: "Nom de l’adresse",
 		address_names: "Par exemple « Maison » ou « Travail »",
+		number_and_floor: "Numéro et étage",
 		floor: "Étage, appartement ou société",
 		door_note: "Mot pour le livreur",
 		cards: "Cartes",
@@ -1302,6 +1375,7 @@ var t$1 = speak$1({
 		no_addresses_hint: "Guarde a morada de casa ou do trabalho para encomendar mais depressa.",
 		address_name: "Nome da morada",
 		address_names: "Por exemplo, «Casa» ou «Trabalho»",
+		number_and_floor: "Número e andar",
 		floor: "Andar, porta ou empresa",
 		door_note: "Nota para o estafeta",
 		cards: "Cartões",
@@ -1389,9 +1463,10 @@ var AddressesPage = () => {
 		})]
 	});
 };
-var Place = ({ of }) => {
+var Place = ({ of, unit }) => {
 	const choose = (door) => {
 		of.value = door;
+		unit.value = door?.unit ?? "";
 	};
 	if (!of.value) return a(PlaceSearch, { onChoose: choose });
 	return a("div", {
@@ -1421,6 +1496,7 @@ var Edit = ({ door, onClose }) => {
 	const problem = useSignal();
 	const { value } = place;
 	const id = door?.address_id;
+	const isWhole = value && !(value.lacksNumber && !unit.value.trim());
 	const save = async () => {
 		if (!value) return;
 		const body = {
@@ -1456,15 +1532,18 @@ var Edit = ({ door, onClose }) => {
 		}), a(Button, {
 			kind: "main",
 			wide: true,
-			disabled: !value,
+			disabled: !isWhole,
 			onPress: save,
 			children: t$1("save")
 		})] }),
 		children: [
-			a(Place, { of: place }),
-			value && !id && a(Field, {
-				label: t$1("floor"),
-				optional: true,
+			a(Place, {
+				of: place,
+				unit
+			}),
+			value && !value.address_id && a(Field, {
+				label: value.lacksNumber ? t$1("number_and_floor") : t$1("floor"),
+				optional: !value.lacksNumber,
 				value: unit
 			}),
 			a(Field, {
@@ -1644,6 +1723,7 @@ var t = speak$1({
 		cancel_order: "Bestellung stornieren",
 		keep_order: "Bestellung behalten",
 		cancel_free: "Sie können kostenlos stornieren.",
+		cancel_late: "Ihre Bestellung ist verspätet. Sie können daher kostenlos stornieren.",
 		cancel_costs: "Das Restaurant hat schon begonnen. Wenn Sie jetzt stornieren, zahlen Sie {amount}.",
 		cancel_why: "Grund",
 		because_customer_changed_mind: "Ich habe es mir anders überlegt",
@@ -1712,6 +1792,20 @@ var t = speak$1({
 		not_liked: "{dish}: nicht gut",
 		your_review: "Ihre Bewertung in Worten",
 		stars_first: "Bewerten Sie zuerst das Restaurant.",
+		tips: "Trinkgelder",
+		tip_of: "Trinkgeld von {amount}",
+		tip_paying: "Zahlung läuft",
+		tip_confirm: "Noch nicht bestätigt",
+		tip_paid: "Bezahlt. Vielen Dank!",
+		tip_unpaid: "Nicht bezahlt",
+		tip_disputed: "Bei Ihrer Bank angefochten",
+		tip_confirm_hint: "Erst danach wird das Trinkgeld bezahlt.",
+		tip_question: "{amount} Trinkgeld geben?",
+		tip_above_order: "Das ist mehr als die Bestellung, die {total} kostet.",
+		tip_meant: "Trinkgeld geben",
+		tip_change: "Trinkgeld ändern",
+		tip_at_least: "Ein Trinkgeld per Karte muss mindestens {amount} betragen.",
+		tips_used_up: "Für diese Bestellung ist kein weiteres Trinkgeld möglich.",
 		send_with_tip: "Senden, mit {amount} Trinkgeld",
 		thanks: "Vielen Dank!"
 	},
@@ -1870,6 +1964,7 @@ var t = speak$1({
 		cancel_order: "Cancel the order",
 		keep_order: "Keep the order",
 		cancel_free: "You can cancel free of charge.",
+		cancel_late: "Your order is late, so you can cancel free of charge.",
 		cancel_costs: "The restaurant has already started. If you cancel now, you pay {amount}.",
 		cancel_why: "Reason",
 		because_customer_changed_mind: "I have changed my mind",
@@ -1938,6 +2033,20 @@ var t = speak$1({
 		not_liked: "{dish}: not good",
 		your_review: "Your review",
 		stars_first: "Rate the restaurant first.",
+		tips: "Tips",
+		tip_of: "Tip of {amount}",
+		tip_paying: "Payment in progress",
+		tip_confirm: "Not confirmed yet",
+		tip_paid: "Paid. Thank you!",
+		tip_unpaid: "Not paid",
+		tip_disputed: "Disputed with your bank",
+		tip_confirm_hint: "The tip is paid only after that.",
+		tip_question: "Give a tip of {amount}?",
+		tip_above_order: "That is more than the order, which costs {total}.",
+		tip_meant: "Give this tip",
+		tip_change: "Change the tip",
+		tip_at_least: "A tip by card must be at least {amount}.",
+		tips_used_up: "No more tips can be added to this order.",
 		send_with_tip: "Send, with {amount} tip",
 		thanks: "Thank you!"
 	},
@@ -2096,6 +2205,7 @@ var t = speak$1({
 		cancel_order: "Cancelar el pedido",
 		keep_order: "Mantener el pedido",
 		cancel_free: "Puede cancelar sin coste.",
+		cancel_late: "Su pedido lleva retraso, así que puede cancelar sin coste.",
 		cancel_costs: "El restaurante ya ha empezado. Si cancela ahora, paga {amount}.",
 		cancel_why: "Motivo",
 		because_customer_changed_mind: "He cambiado de idea",
@@ -2164,6 +2274,20 @@ var t = speak$1({
 		not_liked: "{dish}: mal",
 		your_review: "Su opinión",
 		stars_first: "Valore primero el restaurante.",
+		tips: "Propinas",
+		tip_of: "Propina de {amount}",
+		tip_paying: "Pago en curso",
+		tip_confirm: "Aún sin confirmar",
+		tip_paid: "Pagada. ¡Gracias!",
+		tip_unpaid: "No pagada",
+		tip_disputed: "Reclamada a su banco",
+		tip_confirm_hint: "La propina solo se paga después.",
+		tip_question: "¿Dar una propina de {amount}?",
+		tip_above_order: "Es más que el pedido, que cuesta {total}.",
+		tip_meant: "Dar esta propina",
+		tip_change: "Cambiar la propina",
+		tip_at_least: "Una propina con tarjeta debe ser de al menos {amount}.",
+		tips_used_up: "No se pueden añadir más propinas a este pedido.",
 		send_with_tip: "Enviar, con {amount} de propina",
 		thanks: "¡Gracias!"
 	},
@@ -2322,6 +2446,7 @@ var t = speak$1({
 		cancel_order: "Annuler la commande",
 		keep_order: "Garder la commande",
 		cancel_free: "Vous pouvez annuler gratuitement.",
+		cancel_late: "Votre commande est en retard, vous pouvez donc annuler gratuitement.",
 		cancel_costs: "Le restaurant a déjà commencé. Si vous annulez maintenant, vous payez {amount}.",
 		cancel_why: "Motif",
 		because_customer_changed_mind: "J’ai changé d’avis",
@@ -2390,6 +2515,20 @@ var t = speak$1({
 		not_liked: "{dish} : pas bien",
 		your_review: "Votre avis",
 		stars_first: "Notez d’abord le restaurant.",
+		tips: "Pourboires",
+		tip_of: "Pourboire de {amount}",
+		tip_paying: "Paiement en cours",
+		tip_confirm: "Pas encore confirmé",
+		tip_paid: "Payé. Merci\xA0!",
+		tip_unpaid: "Non payé",
+		tip_disputed: "Contesté auprès de votre banque",
+		tip_confirm_hint: "Le pourboire ne sera payé qu’ensuite.",
+		tip_question: "Donner un pourboire de {amount}\xA0?",
+		tip_above_order: "C’est plus que la commande, qui coûte {total}.",
+		tip_meant: "Donner ce pourboire",
+		tip_change: "Modifier le pourboire",
+		tip_at_least: "Un pourboire par carte doit être d’au moins {amount}.",
+		tips_used_up: "Vous ne pouvez plus ajouter de pourboire à cette commande.",
 		send_with_tip: "Envoyer, avec {amount} de pourboire",
 		thanks: "Merci !"
 	},
@@ -2548,6 +2687,7 @@ var t = speak$1({
 		cancel_order: "Cancelar a encomenda",
 		keep_order: "Manter a encomenda",
 		cancel_free: "Pode cancelar sem custos.",
+		cancel_late: "O seu pedido está atrasado, por isso pode cancelar sem custos.",
 		cancel_costs: "O restaurante já começou. Se cancelar agora, paga {amount}.",
 		cancel_why: "Motivo",
 		because_customer_changed_mind: "Mudei de ideias",
@@ -2616,6 +2756,20 @@ var t = speak$1({
 		not_liked: "{dish}: mau",
 		your_review: "A sua opinião",
 		stars_first: "Avalie primeiro o restaurante.",
+		tips: "Gorjetas",
+		tip_of: "Gorjeta de {amount}",
+		tip_paying: "Pagamento em curso",
+		tip_confirm: "Ainda por confirmar",
+		tip_paid: "Paga. Obrigado!",
+		tip_unpaid: "Não paga",
+		tip_disputed: "Contestada no seu banco",
+		tip_confirm_hint: "A gorjeta só é paga depois disso.",
+		tip_question: "Dar uma gorjeta de {amount}?",
+		tip_above_order: "É mais do que a encomenda, que custa {total}.",
+		tip_meant: "Dar esta gorjeta",
+		tip_change: "Alterar a gorjeta",
+		tip_at_least: "Uma gorjeta com cartão tem de ser de pelo menos {amount}.",
+		tips_used_up: "Não é possível adicionar mais gorjetas a esta encomenda.",
 		send_with_tip: "Enviar, com {amount} de gorjeta",
 		thanks: "Obrigado!"
 	}
@@ -3567,6 +3721,28 @@ var OrderCard = ({ order }) => {
 		})]
 	});
 };
+// src/core/options.ts
+var isThere = (stock) => stock?.state !== "out_of_stock" && stock?.state !== "hidden" && stock?.left !== 0;
+var groupsOf = (menu, dish) => dish.option_group_ids.flatMap((id) => menu.option_groups.find((group) => group.option_group_id === id) ?? []);
+var dishOf = (menu, line) => menu.dishes.find(({ dish_id: id }) => id === line.dish_id);
+var chosenIn = ({ options }, line) => options.filter(({ option_id: id }) => line.options?.some((one) => one.option_id === id));
+var withRefusals = (menu, line) => {
+	const dish = dishOf(menu, line);
+	const refused = (dish ? groupsOf(menu, dish) : []).filter(({ min, options }) => min === 0 && options.some((option) => option.default)).filter((group) => chosenIn(group, line).length === 0).map((group) => group.option_group_id);
+	return refused.length > 0 ? {
+		...line,
+		none_of: refused
+	} : line;
+};
+var partsOf = (menu, line) => {
+	const dish = dishOf(menu, line);
+	if (!dish) return [];
+	return [dish, ...groupsOf(menu, dish).flatMap((group) => {
+		const chosen = chosenIn(group, line);
+		return group.min > 0 && chosen.length === 0 ? group.options.filter((option) => option.default) : chosen;
+	})];
+};
+var preselected = ({ options }) => options.filter((option) => option.default && isThere(option.stock));
 // src/customer/hours.ts
 var DAYS$1 = [
 	"monday",
@@ -3621,11 +3797,9 @@ var addedBy = (group, chosen) => {
 		return chosen.some((one) => one.option_id === option.option_id) ? Array.from({ length: quantity }, () => option.price.amount) : [];
 	}).sort((a, b) => a - b).slice(group.free ?? 0).reduce((sum, price) => sum + price, 0);
 };
-var groupsOf = (menu, dish) => dish.option_group_ids.flatMap((id) => menu.option_groups.find((group) => group.option_group_id === id) ?? []);
 var unitOf = (menu, dish, chosen, fulfilment, at) => groupsOf(menu, dish).reduce((sum, group) => sum + addedBy(group, chosen), priceOf(dish, fulfilment, at));
 // src/customer/menus.ts
 var inWords = (words) => words?.[language.value] ?? Object.values(words ?? {})[0] ?? "";
-var isThere = (stock) => stock?.state !== "out_of_stock" && stock?.state !== "hidden" && stock?.left !== 0;
 var whyNot = (menu, dish, at) => {
 	const has = groupsOf(menu, dish).every((group) => group.min === 0 || group.options.some((option) => isThere(option.stock)));
 	if (!isThere(dish.stock) || !has) return "sold_out";
@@ -3921,6 +4095,45 @@ var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 		})
 	]
 });
+// src/customer/menu/contents-note.tsx
+var isRisky = (contents) => !isFreeOf(contents, avoided().allergens);
+var wordsOf = ({ declared, named, isStated, age }, isOption = false) => [
+	declared.length > 0 && t$2("contains", { allergens: list(allergenWords(declared)) }),
+	!isStated && t$2(declared.length > 0 ? "partly_stated" : "not_stated"),
+	named.length > 0 && t$2("text_names", { allergens: list(allergenWords(named)) }),
+	isStated && declared.length + named.length === 0 && t$2(isOption ? "adds_nothing" : "contains_nothing"),
+	age > 0 && t$2("from_age", { age })
+].filter(Boolean).join(" ");
+var Caution = ({ text }) => a("span", {
+	class: "caution small detail",
+	children: [
+		a(Icon, { name: "alert" }),
+		" ",
+		text
+	]
+});
+var ContentsNote = ({ of, isOption }) => isRisky(of) ? a(Caution, { text: wordsOf(of, isOption) }) : a("span", {
+	class: "soft small detail",
+	children: wordsOf(of, isOption)
+});
+var RiskWarning = ({ of }) => {
+	if (!of.some(isRisky)) return null;
+	const found = [...new Set(of.flatMap((one) => foundIn(one, avoided().allergens)))];
+	return a("p", {
+		class: "problem",
+		role: "alert",
+		children: [a(Icon, { name: "alert" }), found.length > 0 ? t$2("risk_found", { allergens: list(allergenWords(found)) }) : t$2("risk_not_stated")]
+	});
+};
+// src/customer/menu/fit.ts
+var canAvoid = ({ min, options }, allergens) => {
+	if (allergens.length === 0) return true;
+	return options.filter((one) => isThere(one.stock) && isFreeOf(contentsOf(one), allergens)).reduce((sum, one) => sum + (one.max_quantity ?? 1), 0) >= min;
+};
+var dietsOf = (dish, contents = contentsOf(dish)) => (dish.diet ?? []).filter((one) => one !== "gluten_free" || foundIn(contents, ["gluten"]).length === 0);
+var isFit = (menu, dish, { allergens, diets }) => isFreeOf(contentsOf(dish), allergens) && groupsOf(menu, dish).every((group) => canAvoid(group, allergens)) && diets.every((one) => dietsOf(dish).includes(one));
+var hasRiskyOptions = (menu, dish, allergens) => groupsOf(menu, dish).some((group) => !canAvoid(group, allergens) || preselected(group).some((option) => !isFreeOf(contentsOf(option), allergens)));
+var contentsOfLine = (menu, line, priced) => contentsOf(...partsOf(menu, line), ...priced ? [priced] : []);
 // src/customer/menu/basket-bar.tsx
 var BasketBar = ({ id }) => {
 	const menu = menuOf(id).value;
@@ -3957,6 +4170,7 @@ var BasketBar = ({ id }) => {
 									class: "soft small detail",
 									children: options
 								}),
+								a(ContentsNote, { of: contentsOfLine(menu, line) }),
 								a("span", {
 									class: "number small detail",
 									children: money(inCurrency(total ?? 0))
@@ -4065,7 +4279,8 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 	const source = sourceOf(dish.image, 320);
 	const lines = linesOf$1(menu.restaurant_id).filter((line) => line.dish_id === dish.dish_id);
 	const count = countOf(lines);
-	const asks = groupsOf(menu, dish).length > 0 || (dish.min_age ?? 0) > 0;
+	const contents = contentsOf(dish);
+	const asks = groupsOf(menu, dish).length > 0 || contents.age > 0 || isRisky(contents);
 	const add = () => {
 		if (asks) return onOpen();
 		putLine(menu.restaurant_id, name, {
@@ -4092,6 +4307,8 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 						class: "words soft",
 						children: words
 					}),
+					a(ContentsNote, { of: contents }),
+					!isRisky(contents) && hasRiskyOptions(menu, dish, avoided().allergens) && a(Caution, { text: t$2("risky_options") }),
 					a("span", {
 						class: "facts",
 						children: [
@@ -4129,11 +4346,12 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 	});
 };
 // src/customer/menu/question.tsx
-var defaultsOf = ({ options }) => options.filter((option) => option.default && isThere(option.stock)).map(({ option_id }) => ({
+var defaultsOf = (group) => preselected(group).map(({ option_id }) => ({
 	option_id,
 	quantity: 1
 }));
 var unitsOf = ({ options }, chosen) => chosen.filter(({ option_id: id }) => options.some((option) => option.option_id === id)).reduce((sum, { quantity }) => sum + (quantity ?? 1), 0);
+var NONE = "";
 var hasDefaults = ({ options }) => options.some((option) => option.default);
 var isAnswered = (group, chosen) => {
 	const units = unitsOf(group, chosen);
@@ -4149,14 +4367,15 @@ var hintOf = ({ min, max, free = 0 }) => {
 	return t$2("choose_up_to", { count: max }) + given;
 };
 var shown = (option) => {
-	const allergens = allergenWords(option.allergens ?? []);
 	const isGone = !isThere(option.stock);
-	const detail = isGone ? t$2("sold_out") : allergens.length > 0 && list(allergens);
 	const { amount } = option.price;
 	return {
 		value: option.option_id,
 		text: a("bdi", { children: inWords(option.title) }),
-		detail: detail || void 0,
+		detail: isGone ? t$2("sold_out") : a(ContentsNote, {
+			isOption: true,
+			of: contentsOf(option)
+		}),
 		end: amount > 0 ? `+ ${money(inCurrency(amount))}` : void 0,
 		disabled: isGone
 	};
@@ -4175,6 +4394,10 @@ var Question = ({ group, chosen, isAsked, onChange }) => {
 		option_id,
 		quantity: 1
 	}))]);
+	const refusal = group.min === 0 ? [{
+		value: NONE,
+		text: t$2("none_of_these")
+	}] : [];
 	const isCounted = group.options.some((option) => (option.max_quantity ?? 1) > 1);
 	return a("div", {
 		"data-group": group.option_group_id,
@@ -4186,13 +4409,14 @@ var Question = ({ group, chosen, isAsked, onChange }) => {
 			problem: common.problem
 		}) : group.max === 1 && (group.min === 1 || hasDefaults(group)) ? a(OneOf, {
 			...common,
-			value: values[0],
-			onChange: (id) => take([id])
+			options: [...common.options, ...refusal],
+			value: values[0] ?? NONE,
+			onChange: (id) => take(id === NONE ? [] : [id])
 		}) : a(AnyOf, {
 			...common,
 			values,
 			most: group.max,
-			onChange: (ids) => take(ids.length === 0 && hasDefaults(group) ? values : ids)
+			onChange: take
 		})
 	});
 };
@@ -4248,30 +4472,23 @@ var Counted = ({ group, chosen, onChange, problem }) => {
 };
 // src/customer/menu/dish-sheet.tsx
 var NOTE_LETTERS = 200;
-var Facts = ({ dish }) => {
-	const allergens = allergenWords(dish.allergens ?? []);
-	return a($, { children: [
-		inWords(dish.description) && a("p", {
-			class: "soft",
-			children: a("bdi", { children: inWords(dish.description) })
-		}),
-		a("p", {
-			class: "small",
-			children: [allergens.length > 0 ? t$2("contains", { allergens: list(allergens) }) : t$2("contains_nothing"), dish.calories ? ` ${t$2("calories", { count: dish.calories })}` : ""]
-		}),
-		a("p", {
-			class: "side wrap badges",
-			children: [(dish.diet ?? []).map((name) => a(Badge, {
-				kind: "good",
-				children: t$2.find(name) ?? name
-			}, name)), dish.min_age ? a(Badge, {
-				kind: "warm",
-				icon: "shield",
-				children: t$2("from_age", { age: dish.min_age })
-			}) : null]
-		})
-	] });
-};
+var Facts = ({ dish, contents }) => a($, { children: [
+	inWords(dish.description) && a("p", {
+		class: "soft",
+		children: a("bdi", { children: inWords(dish.description) })
+	}),
+	a("p", {
+		class: "small",
+		children: [a(ContentsNote, { of: contents }), dish.calories ? t$2("calories", { count: dish.calories }) : null]
+	}),
+	a("p", {
+		class: "side wrap badges",
+		children: dietsOf(dish, contents).map((name) => a(Badge, {
+			kind: "good",
+			children: t$2.find(name) ?? name
+		}, name))
+	})
+] });
 var Wishes = ({ note, instead }) => a($, { children: [a(Field, {
 	label: t$2("note"),
 	optional: true,
@@ -4320,6 +4537,11 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 	const why = whyNot(menu, dish, wantedAt());
 	const unit = unitOf(menu, dish, chosen.value, wish().fulfilment, wantedAt());
 	const price = money(inCurrency(unit * quantity.value));
+	const contents = contentsOfLine(menu, {
+		dish_id: dish.dish_id,
+		options: chosen.value
+	});
+	const adding = isRisky(contents) ? "add_anyway" : "add_for";
 	const add = () => {
 		const open = questions.find((group) => !isAnswered(group, chosen.value));
 		isAsked.value = open !== void 0;
@@ -4337,21 +4559,27 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 	const foot = why ? a("p", {
 		class: "strong grow",
 		children: t$2(why)
-	}) : a($, { children: [a(Stepper, {
-		name: inWords(dish.title),
-		value: quantity.value,
-		least: 1,
-		most: 99,
-		onChange: (value) => {
-			quantity.value = value;
-		}
-	}), a(Button, {
-		kind: "main",
-		wide: true,
-		large: true,
-		onPress: add,
-		children: line ? t$2("change_for", { price }) : t$2("add_for", { price })
-	})] });
+	}) : a("div", {
+		class: "stack grow",
+		children: [a(RiskWarning, { of: [contents] }), a("div", {
+			class: "side",
+			children: [a(Stepper, {
+				name: inWords(dish.title),
+				value: quantity.value,
+				least: 1,
+				most: 99,
+				onChange: (value) => {
+					quantity.value = value;
+				}
+			}), a(Button, {
+				kind: "main",
+				wide: true,
+				large: true,
+				onPress: add,
+				children: t$2(line ? "change_for" : adding, { price })
+			})]
+		})]
+	});
 	return a(Sheet, {
 		title: inWords(dish.title),
 		onClose,
@@ -4364,7 +4592,10 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 			ref: body,
 			class: "stack dish-sheet",
 			children: [
-				a(Facts, { dish }),
+				a(Facts, {
+					dish,
+					contents
+				}),
 				questions.map((group) => a(Question, {
 					group,
 					chosen: chosen.value,
@@ -4419,11 +4650,12 @@ var Dishes = ({ menu }) => {
 	const all = sectionsOf(menu);
 	const shown = all.map((section) => ({
 		...section,
-		dishes: section.dishes.filter(isFit)
+		dishes: section.dishes.filter((one) => isFit(menu, one, avoided()))
 	})).filter(({ dishes }) => dishes.length > 0);
 	const sections = showAll.value ? all : shown;
 	const count = (of) => of.reduce((sum, { dishes }) => sum + dishes.length, 0);
 	const hidden = count(all) - count(shown);
+	const lacksStatements = avoided().allergens.length > 0 && !contentsOf(...menu.dishes).isStated;
 	const dish = menu.dishes.find(({ dish_id }) => dish_id === open.value);
 	const name = restaurantOf(menu.restaurant_id).value?.name ?? "";
 	y(() => {
@@ -4440,7 +4672,10 @@ var Dishes = ({ menu }) => {
 			role: "status",
 			children: [a("span", {
 				class: "grow",
-				children: t$2("dishes_left_out", { count: hidden })
+				children: [t$2("dishes_left_out", { count: hidden }), lacksStatements && a("span", {
+					class: "small detail",
+					children: t$2("not_stated_left_out")
+				})]
 			}), a(Button, {
 				kind: "quiet",
 				onPress: () => {
@@ -4546,7 +4781,7 @@ var PhotoInput = ({ label, value, onChange, camera }) => {
 	});
 };
 // src/customer/claims.ts
-var KINDS$1 = [
+var KINDS$2 = [
 	"missing",
 	"wrong",
 	"quality",
@@ -4562,7 +4797,7 @@ var isLate = ({ promised, timeline }) => {
 };
 var kindsFor = (order) => {
 	if (order.state !== "completed") return ["never_came"];
-	return KINDS$1.filter((kind) => kind !== "late" || isLate(order));
+	return KINDS$2.filter((kind) => kind !== "late" || isLate(order));
 };
 var askedFor = ({ receipt }, lines) => lines.reduce((sum, { line, quantity }) => {
 	const bought = receipt.lines[line];
@@ -4571,7 +4806,7 @@ var askedFor = ({ receipt }, lines) => lines.reduce((sum, { line, quantity }) =>
 	return sum + Math.round(paid * quantity / bought.quantity);
 }, 0);
 // src/customer/order/claim-card.tsx
-var KINDS = {
+var KINDS$1 = {
 	open: "warm",
 	contested: "warm",
 	settled: "good",
@@ -4598,7 +4833,7 @@ var ClaimCard = ({ claim, order }) => {
 					class: "grow",
 					children: t.find(`wrong_${kind}`) ?? kind
 				}), a(Badge, {
-					kind: KINDS[state] ?? "plain",
+					kind: KINDS$1[state] ?? "plain",
 					children: t.find(`claim_is_${state}`) ?? state
 				})]
 			}),
@@ -4821,7 +5056,7 @@ var REASONS = [
 	"wrong_address",
 	"duplicate"
 ];
-var Cancel = ({ order, onClose, onChange }) => {
+var Cancel = ({ order, overdue, onClose, onChange }) => {
 	const cost = useSignal();
 	const problem = useSignal();
 	const reason = useSignal("customer_changed_mind");
@@ -4837,7 +5072,11 @@ var Cancel = ({ order, onClose, onChange }) => {
 		}).catch((error) => {
 			problem.value = explain(error).text;
 		});
-	}, [order.state, order.revision]);
+	}, [
+		order.state,
+		order.revision,
+		overdue
+	]);
 	const cancel = async () => {
 		try {
 			await call("POST /v1/order/{order_id}/cancel", {
@@ -4852,6 +5091,7 @@ var Cancel = ({ order, onClose, onChange }) => {
 		}
 	};
 	const pays = cost.value?.customer_pays;
+	const isLate = (cost.value?.fault ?? "customer") !== "customer";
 	return a(Sheet, {
 		title: t("cancel_order"),
 		onClose,
@@ -4870,7 +5110,7 @@ var Cancel = ({ order, onClose, onChange }) => {
 			pays && a("p", {
 				class: "strong",
 				role: "status",
-				children: pays.amount === 0 ? t("cancel_free") : t("cancel_costs", { amount: money(pays) })
+				children: pays.amount === 0 ? t(isLate ? "cancel_late" : "cancel_free") : t("cancel_costs", { amount: money(pays) })
 			}),
 			!pays && !problem.value && a(Skeleton, {
 				rows: 1,
@@ -4958,12 +5198,14 @@ var feesOf = (bill, tip = 0) => {
 	return lines;
 };
 var taxesOf = (bill) => bill.taxes.filter(({ tax }) => tax.amount !== 0).map(({ millionths, tax }) => ({
-	text: t("tax", { rate: percent(millionths / 1e6) }),
+	text: t("tax", { rate: taxRate(millionths) }),
 	amount: tax
 }));
+// src/core/refunds.ts
+var refundsOfReceipt = ({ refunds = [], payments = [] }) => refunds.filter(({ state, payment_id: id }) => state !== "failed" && !payments.some((one) => one.tip_for && one.payment_id === id));
 // src/customer/order/receipt-sheet.tsx
 var ReceiptSheet = ({ order, onClose }) => {
-	const { receipt, placed_at: at, address, refunds = [] } = order;
+	const { receipt, placed_at: at, address } = order;
 	const lines = receipt.lines.map(({ title, quantity, options, total }) => ({
 		text: a($, { children: [
 			quantity,
@@ -4973,7 +5215,7 @@ var ReceiptSheet = ({ order, onClose }) => {
 		detail: options.map((one) => one.title).join(", ") || void 0,
 		amount: total
 	}));
-	const back = refunds.filter(({ state }) => state !== "failed").map(({ amount }) => ({
+	const back = refundsOfReceipt(order).map(({ amount }) => ({
 		text: t("refunded"),
 		amount: {
 			...amount,
@@ -5011,155 +5253,6 @@ var ReceiptSheet = ({ order, onClose }) => {
 		]
 	});
 };
-// src/customer/order/ended.tsx
-var SIGNS = {
-	completed: "check",
-	no_show: "alert"
-};
-var reasonOf = ({ reject_reason: rejected, cancel_reason: cancelled }) => (rejected && t.find(`rejected_${rejected}`)) ?? (cancelled && t.find(`cancelled_${cancelled}`)) ?? void 0;
-var costOf = (order) => {
-	if (order.state === "completed") return void 0;
-	const pays = order.bill?.customer_pays;
-	return !pays || pays.amount === 0 ? t("pays_nothing") : t("pays", { amount: money(pays) });
-};
-var IN_VAIN = [
-	"closing_early",
-	"busy",
-	"equipment",
-	"other",
-	"restaurant_closed",
-	"no_courier"
-];
-var Next = ({ order }) => {
-	const can = openUntil(order);
-	const why = order.reject_reason ?? order.cancel_reason ?? "";
-	const isTooFar = why === "too_far";
-	const isInVain = order.state === "expired" || IN_VAIN.includes(why) || isTooFar;
-	const canRate = can.rating(now()) || can.tips(now());
-	const isDone = isRated(order.order_id);
-	const isFirst = !isInVain && !(canRate && !isDone);
-	const pickUp = () => {
-		wishFor({ fulfilment: "pickup" });
-		return orderAgain(order);
-	};
-	return a($, { children: [
-		canRate && a(ButtonLink, {
-			kind: isDone ? "plain" : "main",
-			large: true,
-			wide: true,
-			icon: "star",
-			href: pages.to("rate", { id: order.order_id }),
-			children: isDone ? t("other_stars") : t("how_was_it")
-		}),
-		isInVain && a(ButtonLink, {
-			kind: "main",
-			large: true,
-			wide: true,
-			icon: "search",
-			href: pages.to("find"),
-			children: t("other_restaurants")
-		}),
-		isTooFar ? a(Button, {
-			large: true,
-			wide: true,
-			icon: "bag",
-			onPress: pickUp,
-			children: t("take_pickup")
-		}) : a(Button, {
-			kind: isFirst ? "main" : "plain",
-			large: true,
-			wide: true,
-			icon: "turn",
-			onPress: () => orderAgain(order),
-			children: t("same_again")
-		})
-	] });
-};
-var Ended = ({ order }) => {
-	const isOpen = useSignal(false);
-	const happening = happeningOf(order);
-	const ended = endedAt(order);
-	const path = { id: order.order_id };
-	const isGood = order.state === "completed";
-	const why = reasonOf(order);
-	const cost = costOf(order);
-	return a("div", {
-		class: "column stack ended",
-		children: [
-			a("section", {
-				class: "stack outcome",
-				"aria-label": t("state"),
-				children: [
-					a("span", {
-						class: isGood ? "sign good" : "sign",
-						children: a(Icon, { name: SIGNS[order.state] ?? "close" })
-					}),
-					a("h2", { children: t(`now_${happening}`) }),
-					a("p", {
-						class: "soft",
-						children: [a("bdi", { children: order.restaurant_name }), ended && ` · ${date(ended)}, ${time(ended)}`]
-					}),
-					why && a("p", { children: why }),
-					cost && a("p", {
-						class: "strong",
-						children: cost
-					})
-				]
-			}),
-			a(Next, { order }),
-			a("section", {
-				class: "card",
-				"aria-label": t("receipt"),
-				children: [
-					a(Receipt, { lines: [...linesOf(order), ...isGood ? feesOf(order.receipt).filter(isNoSum) : []] }),
-					a(Refunds, { order }),
-					a(Button, {
-						kind: "quiet",
-						icon: "receipt",
-						onPress: () => {
-							isOpen.value = true;
-						},
-						children: t("whole_receipt")
-					})
-				]
-			}),
-			a(Rows, { children: a(Row, {
-				picture: a(Icon, { name: "help" }),
-				title: t("something_wrong"),
-				detail: order.claim_ids?.length ? t("claims_made") : void 0,
-				href: pages.to("help", path)
-			}) }),
-			isOpen.value && a(ReceiptSheet, {
-				order,
-				onClose: () => {
-					isOpen.value = false;
-				}
-			})
-		]
-	});
-};
-var isNoSum = ({ text }) => text !== t("dishes");
-var linesOf = ({ receipt }) => receipt.lines.map(({ title, quantity, total }) => ({
-	text: a($, { children: [
-		quantity,
-		" × ",
-		a("bdi", { children: title })
-	] }),
-	amount: total
-}));
-var Refunds = ({ order: { refunds = [] } }) => a("ul", {
-	class: "stack refunds",
-	children: refunds.map(({ refund_id: id, amount, state }) => a("li", {
-		class: "side",
-		children: [a("span", {
-			class: "grow",
-			children: t("refund", { amount: money(amount) })
-		}), a(Badge, {
-			kind: state === "done" ? "good" : state === "failed" ? "bad" : "warm",
-			children: t.find(`refund_${state}`) ?? state
-		})]
-	}, id))
-});
 // src/core/event-frames.ts
 var frameReader = () => {
 	let rest = "";
@@ -5320,6 +5413,399 @@ var useLiveOrder = (id) => {
 		load
 	};
 };
+// src/customer/order/pay-again.tsx
+var PayAgain = ({ order, payment, onChange }) => {
+	if (payment?.state === "action_required" && payment.action_url) return a(Confirm, {
+		url: payment.action_url,
+		hint: t("confirm_hint"),
+		onChange
+	});
+	if (payment?.state !== "failed") return null;
+	return a(AnotherCard, {
+		order,
+		payment,
+		onChange
+	});
+};
+var declineOf = ({ decline }) => t.find(`decline_${decline}`) ?? t("decline_card_declined");
+var Confirm = ({ url, hint, waits = false, onChange }) => {
+	const problem = useSignal();
+	const isBegun = _(waits);
+	const isHere = isConfirmedHere(url);
+	const confirm = async () => {
+		const key = city().value?.payment.public_key ?? "";
+		problem.value = void 0;
+		problem.value = await confirmPayment(key, url).catch(() => t("card_form_missing"));
+		await onChange();
+	};
+	y(() => {
+		if (!isHere || isBegun.current) return;
+		isBegun.current = true;
+		confirm();
+	}, [isHere]);
+	return a("section", {
+		class: "card stack attention",
+		"aria-label": t("confirm_title"),
+		children: [
+			a("h2", { children: t("confirm_title") }),
+			a("p", {
+				class: "soft",
+				children: hint
+			}),
+			problem.value && a("p", {
+				class: "problem",
+				role: "alert",
+				children: [a(Icon, { name: "alert" }), problem.value]
+			}),
+			isHere ? a(Button, {
+				kind: "main",
+				wide: true,
+				onPress: confirm,
+				children: t("confirm")
+			}) : a("a", {
+				class: "button main wide",
+				href: url,
+				target: "_blank",
+				rel: "noopener",
+				children: [a(Icon, { name: "lock" }), t("confirm")]
+			})
+		]
+	});
+};
+var AnotherCard = ({ order, payment, onChange }) => {
+	const wallet = useWallet({
+		cash: true,
+		named: true
+	});
+	const problem = useSignal();
+	const key = _(drawKey());
+	const pay = async () => {
+		const means = await wallet.ready();
+		const body = means && paymentOf(means);
+		if (!(means && body)) return;
+		problem.value = void 0;
+		saveWhenPaid(order.order_id, means.kind === "new" && means.keep ? means.card : void 0);
+		try {
+			const path = { order_id: order.order_id };
+			await call("POST /v1/order/{order_id}/payment", {
+				path,
+				body: { payment: body },
+				key: key.current
+			});
+			key.current = drawKey();
+			await onChange();
+		} catch (error) {
+			problem.value = explain(error).text;
+			await onChange();
+		}
+	};
+	return a("section", {
+		class: "card stack attention",
+		"aria-label": t("declined_title"),
+		children: [
+			a("h2", { children: t("declined_title") }),
+			a("p", { children: declineOf(payment) }),
+			a(Ways, { wallet }),
+			problem.value && a("p", {
+				class: "problem",
+				role: "alert",
+				children: [a(Icon, { name: "alert" }), problem.value]
+			}),
+			a(Button, {
+				kind: "main",
+				large: true,
+				wide: true,
+				onPress: pay,
+				children: t("pay_amount", { amount: money(payment.amount) })
+			})
+		]
+	});
+};
+// src/customer/order/tips.tsx
+var LOOK_MS = 2e3;
+var KINDS = {
+	paying: "warm",
+	confirm: "warm",
+	paid: "good",
+	unpaid: "bad",
+	disputed: "plain"
+};
+var STAGES = {
+	action_required: "confirm",
+	captured: "paid",
+	failed: "unpaid",
+	voiding: "unpaid",
+	voided: "unpaid",
+	disputed: "disputed",
+	lost: "disputed"
+};
+var stageOf = ({ state }) => STAGES[state] ?? "paying";
+var reload = ({ order_id }) => orderOf(order_id).refresh(() => answer("GET /v1/order/{order_id}", { path: { order_id } }));
+var explainTip = (error) => {
+	if (error instanceof CallError && error.failure.kind === "refused") {
+		const { minimum, errors } = error.failure.problem;
+		if (typeof minimum === "number") return t("tip_at_least", { amount: money(inCurrency(minimum)) });
+		if (errors?.[0]?.pointer === "/tips") return t("tips_used_up");
+	}
+	return explain(error).text;
+};
+var useTipping = (order) => {
+	const wallet = useWallet({ named: true });
+	const open = _({ key: drawKey() });
+	const send = async (amount, to) => {
+		open.current.means ??= await wallet.ready();
+		const { key, means } = open.current;
+		const payment = means && paymentOf(means);
+		if (!(means && payment)) return false;
+		try {
+			const { payment_id } = await call("POST /v1/order/{order_id}/tip", {
+				path: { order_id: order.order_id },
+				body: {
+					amount,
+					to: to ?? (order.courier_id ? "courier" : "kitchen"),
+					payment
+				},
+				key
+			});
+			if (means.kind === "new" && means.keep) saveWhenPaid(payment_id, means.card);
+		} catch (error) {
+			if (isRefused(error)) open.current = { key };
+			throw error;
+		}
+		open.current = { key: drawKey() };
+		await reload(order);
+		return true;
+	};
+	return {
+		wallet,
+		send
+	};
+};
+var Tips = ({ order }) => {
+	const tips = (order.payments ?? []).filter(({ tip_for }) => tip_for);
+	const isOpen = tips.map(stageOf).some((stage) => stage === "paying" || stage === "confirm");
+	y(() => {
+		if (!isOpen) return;
+		const timer = setInterval(() => document.hidden || reload(order), LOOK_MS);
+		return () => clearInterval(timer);
+	}, [isOpen, order.order_id]);
+	if (tips.length === 0) return null;
+	return a("ul", {
+		class: "card stack",
+		"aria-label": t("tips"),
+		children: tips.map((tip) => a(Tip, {
+			order,
+			tip,
+			isLast: tip === tips.at(-1)
+		}, tip.payment_id))
+	});
+};
+var Tip = ({ order, tip, isLast }) => {
+	const stage = stageOf(tip);
+	y(() => {
+		if (stage === "paid") savePaidCard(tip.payment_id);
+	}, [stage]);
+	return a("li", {
+		class: "stack",
+		children: [
+			a("p", {
+				class: "side wrap",
+				role: "status",
+				children: [a("span", {
+					class: "grow",
+					children: t("tip_of", { amount: money(tip.amount) })
+				}), a(Badge, {
+					kind: KINDS[stage],
+					children: t(`tip_${stage}`)
+				})]
+			}),
+			stage === "confirm" && tip.action_url && a(Confirm, {
+				url: tip.action_url,
+				hint: t("tip_confirm_hint"),
+				waits: !isLast,
+				onChange: () => reload(order)
+			}),
+			stage === "unpaid" && isLast && openUntil(order).tips(now()) && a(TipAgain, {
+				order,
+				tip
+			})
+		]
+	});
+};
+var TipAgain = ({ order, tip }) => {
+	const { wallet, send } = useTipping(order);
+	const problem = useSignal();
+	const pay = async () => {
+		problem.value = void 0;
+		await send(tip.amount.amount, tip.tip_for).catch((error) => {
+			problem.value = explainTip(error);
+		});
+	};
+	return a($, { children: [
+		a("p", { children: declineOf(tip) }),
+		a(Ways, { wallet }),
+		problem.value && a("p", {
+			class: "problem",
+			role: "alert",
+			children: [a(Icon, { name: "alert" }), problem.value]
+		}),
+		a(Button, {
+			wide: true,
+			onPress: pay,
+			children: t("pay_amount", { amount: money(tip.amount) })
+		})
+	] });
+};
+// src/customer/order/ended.tsx
+var SIGNS = {
+	completed: "check",
+	no_show: "alert"
+};
+var reasonOf = ({ reject_reason: rejected, cancel_reason: cancelled }) => (rejected && t.find(`rejected_${rejected}`)) ?? (cancelled && t.find(`cancelled_${cancelled}`)) ?? void 0;
+var costOf = (order) => {
+	if (order.state === "completed") return void 0;
+	const pays = order.bill?.customer_pays;
+	return !pays || pays.amount === 0 ? t("pays_nothing") : t("pays", { amount: money(pays) });
+};
+var IN_VAIN = [
+	"closing_early",
+	"busy",
+	"equipment",
+	"other",
+	"restaurant_closed",
+	"no_courier"
+];
+var Next = ({ order }) => {
+	const can = openUntil(order);
+	const why = order.reject_reason ?? order.cancel_reason ?? "";
+	const isTooFar = why === "too_far";
+	const isInVain = order.state === "expired" || IN_VAIN.includes(why) || isTooFar;
+	const canRate = can.rating(now()) || can.tips(now());
+	const isDone = isRated(order.order_id);
+	const isFirst = !isInVain && !(canRate && !isDone);
+	const pickUp = () => {
+		wishFor({ fulfilment: "pickup" });
+		return orderAgain(order);
+	};
+	return a($, { children: [
+		canRate && a(ButtonLink, {
+			kind: isDone ? "plain" : "main",
+			large: true,
+			wide: true,
+			icon: "star",
+			href: pages.to("rate", { id: order.order_id }),
+			children: isDone ? t("other_stars") : t("how_was_it")
+		}),
+		isInVain && a(ButtonLink, {
+			kind: "main",
+			large: true,
+			wide: true,
+			icon: "search",
+			href: pages.to("find"),
+			children: t("other_restaurants")
+		}),
+		isTooFar ? a(Button, {
+			large: true,
+			wide: true,
+			icon: "bag",
+			onPress: pickUp,
+			children: t("take_pickup")
+		}) : a(Button, {
+			kind: isFirst ? "main" : "plain",
+			large: true,
+			wide: true,
+			icon: "turn",
+			onPress: () => orderAgain(order),
+			children: t("same_again")
+		})
+	] });
+};
+var Ended = ({ order }) => {
+	const isOpen = useSignal(false);
+	const happening = happeningOf(order);
+	const ended = endedAt(order);
+	const path = { id: order.order_id };
+	const isGood = order.state === "completed";
+	const why = reasonOf(order);
+	const cost = costOf(order);
+	return a("div", {
+		class: "column stack ended",
+		children: [
+			a("section", {
+				class: "stack outcome",
+				"aria-label": t("state"),
+				children: [
+					a("span", {
+						class: isGood ? "sign good" : "sign",
+						children: a(Icon, { name: SIGNS[order.state] ?? "close" })
+					}),
+					a("h2", { children: t(`now_${happening}`) }),
+					a("p", {
+						class: "soft",
+						children: [a("bdi", { children: order.restaurant_name }), ended && ` · ${date(ended)}, ${time(ended)}`]
+					}),
+					why && a("p", { children: why }),
+					cost && a("p", {
+						class: "strong",
+						children: cost
+					})
+				]
+			}),
+			a(Tips, { order }),
+			a(Next, { order }),
+			a("section", {
+				class: "card",
+				"aria-label": t("receipt"),
+				children: [
+					a(Receipt, { lines: [...linesOf(order), ...isGood ? feesOf(order.receipt).filter(isNoSum) : []] }),
+					a(Refunds, { order }),
+					a(Button, {
+						kind: "quiet",
+						icon: "receipt",
+						onPress: () => {
+							isOpen.value = true;
+						},
+						children: t("whole_receipt")
+					})
+				]
+			}),
+			a(Rows, { children: a(Row, {
+				picture: a(Icon, { name: "help" }),
+				title: t("something_wrong"),
+				detail: order.claim_ids?.length ? t("claims_made") : void 0,
+				href: pages.to("help", path)
+			}) }),
+			isOpen.value && a(ReceiptSheet, {
+				order,
+				onClose: () => {
+					isOpen.value = false;
+				}
+			})
+		]
+	});
+};
+var isNoSum = ({ text }) => text !== t("dishes");
+var linesOf = ({ receipt }) => receipt.lines.map(({ title, quantity, total }) => ({
+	text: a($, { children: [
+		quantity,
+		" × ",
+		a("bdi", { children: title })
+	] }),
+	amount: total
+}));
+var Refunds = ({ order: { refunds = [] } }) => a("ul", {
+	class: "stack refunds",
+	children: refunds.map(({ refund_id: id, amount, state }) => a("li", {
+		class: "side",
+		children: [a("span", {
+			class: "grow",
+			children: t("refund", { amount: money(amount) })
+		}), a(Badge, {
+			kind: state === "done" ? "good" : state === "failed" ? "bad" : "warm",
+			children: t.find(`refund_${state}`) ?? state
+		})]
+	}, id))
+});
 // src/customer/order/now.tsx
 var TICK_MS = 5e3;
 var Ago = ({ since }) => {
@@ -6163,113 +6649,6 @@ var ROOM = {
 	top: 40,
 	bottom: 80
 };
-// src/customer/order/pay-again.tsx
-var PayAgain = ({ order, payment, onChange }) => {
-	if (payment?.state === "action_required" && payment.action_url) return a(Confirm, {
-		url: payment.action_url,
-		onChange
-	});
-	if (payment?.state !== "failed") return null;
-	return a(AnotherCard, {
-		order,
-		payment,
-		onChange
-	});
-};
-var Confirm = ({ url, onChange }) => {
-	const problem = useSignal();
-	const isBegun = _(false);
-	const isHere = isConfirmedHere(url);
-	const confirm = async () => {
-		const key = city().value?.payment.public_key ?? "";
-		problem.value = void 0;
-		problem.value = await confirmPayment(key, url).catch(() => t("card_form_missing"));
-		await onChange();
-	};
-	y(() => {
-		if (!isHere || isBegun.current) return;
-		isBegun.current = true;
-		confirm();
-	}, [isHere]);
-	return a("section", {
-		class: "card stack attention",
-		"aria-label": t("confirm_title"),
-		children: [
-			a("h2", { children: t("confirm_title") }),
-			a("p", {
-				class: "soft",
-				children: t("confirm_hint")
-			}),
-			problem.value && a("p", {
-				class: "problem",
-				role: "alert",
-				children: [a(Icon, { name: "alert" }), problem.value]
-			}),
-			isHere ? a(Button, {
-				kind: "main",
-				wide: true,
-				onPress: confirm,
-				children: t("confirm")
-			}) : a("a", {
-				class: "button main wide",
-				href: url,
-				target: "_blank",
-				rel: "noopener",
-				children: [a(Icon, { name: "lock" }), t("confirm")]
-			})
-		]
-	});
-};
-var AnotherCard = ({ order, payment, onChange }) => {
-	const wallet = useWallet({
-		cash: true,
-		named: true
-	});
-	const problem = useSignal();
-	const key = _(drawKey());
-	const pay = async () => {
-		const means = await wallet.ready();
-		const body = means && paymentOf(means);
-		if (!(means && body)) return;
-		problem.value = void 0;
-		saveWhenPaid(order.order_id, means.kind === "new" && means.keep ? means.card : void 0);
-		try {
-			const path = { order_id: order.order_id };
-			await call("POST /v1/order/{order_id}/payment", {
-				path,
-				body: { payment: body },
-				key: key.current
-			});
-			key.current = drawKey();
-			await onChange();
-		} catch (error) {
-			problem.value = explain(error).text;
-			await onChange();
-		}
-	};
-	const why = t.find(`decline_${payment.decline}`) ?? t("decline_card_declined");
-	return a("section", {
-		class: "card stack attention",
-		"aria-label": t("declined_title"),
-		children: [
-			a("h2", { children: t("declined_title") }),
-			a("p", { children: why }),
-			a(Ways, { wallet }),
-			problem.value && a("p", {
-				class: "problem",
-				role: "alert",
-				children: [a(Icon, { name: "alert" }), problem.value]
-			}),
-			a(Button, {
-				kind: "main",
-				large: true,
-				wide: true,
-				onPress: pay,
-				children: t("pay_amount", { amount: money(payment.amount) })
-			})
-		]
-	});
-};
 // src/ui/countdown.tsx
 var Countdown = ({ until, urgent_s = 30, onEnd }) => {
 	const end = new Date(until).getTime();
@@ -6292,10 +6671,22 @@ var Countdown = ({ until, urgent_s = 30, onEnd }) => {
 	});
 };
 // src/customer/order/proposal.tsx
+var useContents = (id, { instead, new_allergens: added }) => {
+	const menu = useContent(menuName(id), readMenu(id)).value;
+	if (!instead) return void 0;
+	const contents = menu ? contentsOfLine(menu, instead, instead) : contentsOf(instead);
+	const named = added.filter((one) => !contents.declared.includes(one));
+	return {
+		...contents,
+		named: [...new Set([...contents.named, ...named])]
+	};
+};
 var Proposal = ({ order, proposal, onChange }) => {
 	const problem = useSignal();
 	const { line, instead, new_allergens: allergens, answer_by: until, revision } = proposal;
 	const before = order.receipt.lines[line];
+	const contents = useContents(order.restaurant_id, proposal);
+	const isAdvised = contents && !isRisky(contents);
 	const answer = (answer) => async () => {
 		try {
 			await call("POST /v1/order/{order_id}/substitution", {
@@ -6337,12 +6728,18 @@ var Proposal = ({ order, proposal, onChange }) => {
 				] }),
 				" ",
 				"· ",
-				money(instead.total)
+				money(instead.total),
+				a("bdi", {
+					class: "small detail",
+					children: instead.options.map(({ title }) => title).join(", ")
+				}),
+				contents && a(ContentsNote, { of: contents })
 			] }),
 			allergens.length > 0 && a("p", {
 				class: "problem",
 				children: [a(Icon, { name: "alert" }), t("new_allergens", { allergens: list(allergenWords(allergens)) })]
 			}),
+			contents && a(RiskWarning, { of: [contents] }),
 			problem.value && a("p", {
 				class: "problem",
 				role: "alert",
@@ -6352,13 +6749,13 @@ var Proposal = ({ order, proposal, onChange }) => {
 				class: "stack",
 				children: [
 					instead && a(Button, {
-						kind: "main",
+						kind: isAdvised ? "main" : "plain",
 						wide: true,
 						onPress: answer("accept"),
 						children: t("take_it")
 					}),
 					a(Button, {
-						kind: instead ? "plain" : "main",
+						kind: isAdvised ? "plain" : "main",
 						wide: true,
 						onPress: answer("cancel_line"),
 						children: t("leave_it_out", { amount: before ? money(before.total) : "" })
@@ -6448,7 +6845,7 @@ var UnderWay = ({ order, status, live }) => {
 							},
 							children: t("receipt")
 						}),
-						isCancellable(order) && a(Button, {
+						(isCancellable(order) || status?.overdue) && a(Button, {
 							kind: "quiet",
 							onPress: () => {
 								sheet.value = "cancel";
@@ -6463,6 +6860,7 @@ var UnderWay = ({ order, status, live }) => {
 				}),
 				sheet.value === "cancel" && a(Cancel, {
 					order,
+					overdue: status?.overdue,
 					onClose: close,
 					onChange: live.load
 				})
@@ -6500,10 +6898,11 @@ var SHARES = [
 	.15
 ];
 var tipsFor = (dishes) => {
+	const step = STEP * 10 ** Math.max(0, String(dishes).length - 4);
 	const amounts = [];
 	for (const share of SHARES) {
-		const round = Math.round(dishes * share / STEP) * STEP;
-		amounts.push(Math.max(round, (amounts.at(-1) ?? 0) + STEP));
+		const round = Math.round(dishes * share / step) * step;
+		amounts.push(Math.max(round, (amounts.at(-1) ?? 0) + step));
 	}
 	return amounts;
 };
@@ -6632,6 +7031,40 @@ var TipChoice = ({ tip, dishes }) => {
 		})]
 	});
 };
+// src/customer/pay/tip-question.tsx
+var useTipQuestion = () => {
+	const asked = useSignal();
+	const isMeant = (tip, total) => new Promise((resolve) => {
+		if (tip <= total) resolve(true);
+		else asked.value = {
+			amount: money(inCurrency(tip)),
+			total: money(inCurrency(total)),
+			resolve
+		};
+	});
+	const answer = (yes) => () => {
+		asked.value?.resolve(yes);
+		asked.value = void 0;
+	};
+	return {
+		isMeant,
+		sheet: asked.value && a(Sheet, {
+			title: t("tip_question", { amount: asked.value.amount }),
+			onClose: answer(false),
+			foot: a($, { children: [a(Button, {
+				wide: true,
+				onPress: answer(true),
+				children: t("tip_meant")
+			}), a(Button, {
+				kind: "main",
+				wide: true,
+				onPress: answer(false),
+				children: t("tip_change")
+			})] }),
+			children: a("p", { children: t("tip_above_order", { total: asked.value.total }) })
+		})
+	};
+};
 // src/customer/order/rate.tsx
 var RatePage = ({ id }) => a(Shown, {
 	name: `order/${id}`,
@@ -6661,15 +7094,6 @@ var sendStars = async (order, { restaurant, courier, dishes, text }) => {
 		}
 	});
 };
-var sendTip = (order, amount, payment, key) => call("POST /v1/order/{order_id}/tip", {
-	path: { order_id: order.order_id },
-	body: {
-		amount,
-		to: order.courier_id ? "courier" : "kitchen",
-		payment
-	},
-	key
-});
 var useRating = (order) => {
 	const restaurant = useSignal();
 	const courier = useSignal();
@@ -6677,35 +7101,30 @@ var useRating = (order) => {
 	const tip = useSignal(0);
 	const text = useText();
 	const problem = useSignal();
-	const wallet = useWallet({ named: true });
-	const key = _(drawKey());
+	const { wallet, send: sendTip } = useTipping(order);
+	const { isMeant, sheet } = useTipQuestion();
 	const needsKitchen = !restaurant.value && (text.value.trim() || hasThumbs(dishes));
 	const send = async () => {
 		problem.value = needsKitchen ? t("stars_first") : void 0;
 		if (needsKitchen) return;
+		const { total, tip: before } = order.receipt;
+		if (!await isMeant(tip.value, total.amount - before.amount)) return;
 		try {
-			if (tip.value > 0) {
-				const means = await wallet.ready();
-				const payment = means && paymentOf(means);
-				if (!payment) return;
-				await sendTip(order, tip.value, payment, key.current);
-				tip.value = 0;
-				key.current = drawKey();
-			}
 			await sendStars(order, {
 				restaurant: restaurant.value,
 				courier: courier.value,
 				dishes: dishes.value,
 				text: text.value
 			});
-			rememberRated(order.order_id);
-			toast({
+			if (tip.value === 0) toast({
 				text: t("thanks"),
 				kind: "good"
 			});
+			else if (!await sendTip(tip.value)) return;
+			rememberRated(order.order_id);
 			pages.back(pages.to("order", { id: order.order_id }));
 		} catch (error) {
-			problem.value = explain(error).text;
+			problem.value = explainTip(error);
 		}
 	};
 	return {
@@ -6716,6 +7135,7 @@ var useRating = (order) => {
 		text,
 		problem,
 		wallet,
+		sheet,
 		send
 	};
 };
@@ -6727,7 +7147,7 @@ var Given = ({ label, stars }) => a(Stars, {
 	}
 });
 var Rate = ({ order }) => {
-	const { restaurant, courier, dishes, tip, text, problem, wallet, send } = useRating(order);
+	const { restaurant, courier, dishes, tip, text, problem, wallet, sheet, send } = useRating(order);
 	return a("div", {
 		class: "column stack",
 		children: [
@@ -6781,7 +7201,8 @@ var Rate = ({ order }) => {
 				wide: true,
 				onPress: send,
 				children: tip.value > 0 ? t("send_with_tip", { amount: money(inCurrency(tip.value)) }) : t("send")
-			})
+			}),
+			sheet
 		]
 	});
 };
@@ -6893,6 +7314,7 @@ var BY_CODE = {
 		about: "minimum",
 		minimum: typeof minimum === "number" ? minimum : void 0
 	}),
+	tip_too_high: () => ({ about: "tip" }),
 	cash_barred: () => ({
 		about: "means",
 		cashIsBarred: true
@@ -6994,6 +7416,9 @@ var Spot = ({ door }) => {
 var DoorFields = ({ door, contactless, pin, asked }) => {
 	const unit = useText(door.unit ?? "");
 	const note = useText(door.note ?? "");
+	y(() => {
+		unit.value = wish().door?.unit ?? "";
+	}, [door.unit]);
 	const isLacking = door.lacksNumber && !unit.value.trim();
 	const change = (words) => wishFor({ door: {
 		...wish().door ?? door,
@@ -7061,7 +7486,7 @@ var troubleOf = (menu, { line }, trouble) => {
 	if (!dish) return t("line_gone");
 	return whyNot(menu, dish, wantedAt()) === "not_then" ? t("line_not_then") : t("line_options");
 };
-var Lines = ({ id, answer, problem, priced }) => {
+var Lines = ({ id, answer, problem, priced, contents }) => {
 	const open = useSignal();
 	const menu = menuOf(id).value;
 	const name = restaurantOf(id).value?.name ?? "";
@@ -7096,6 +7521,7 @@ var Lines = ({ id, answer, problem, priced }) => {
 					const trouble = troubles[place];
 					return a(Line, {
 						shown: one,
+						contents: contents[place],
 						trouble: trouble && troubleOf(menu, one, trouble),
 						total: priced?.[place]?.total ?? inCurrency(one.total ?? 0),
 						onQuantity: (quantity) => setQuantity(id, place, quantity),
@@ -7118,7 +7544,7 @@ var Lines = ({ id, answer, problem, priced }) => {
 		]
 	});
 };
-var Line = ({ shown, trouble, total, onQuantity, onOpen }) => {
+var Line = ({ shown, contents, trouble, total, onQuantity, onOpen }) => {
 	const { line, title, options } = shown;
 	return a("li", {
 		class: trouble ? "line asks" : "line",
@@ -7136,6 +7562,7 @@ var Line = ({ shown, trouble, total, onQuantity, onOpen }) => {
 						class: "soft small detail",
 						children: options
 					}),
+					contents && a(ContentsNote, { of: contents }),
 					line.note && a("span", {
 						class: "small detail",
 						children: [
@@ -7164,16 +7591,28 @@ var Line = ({ shown, trouble, total, onQuantity, onOpen }) => {
 	});
 };
 var Changes = ({ id }) => {
-	const changes = changesAt(id);
-	if (changes.length === 0) return null;
+	const { changes, allergen_warnings: warnings = [] } = changesAt(id);
+	if (changes.length + warnings.length === 0) return null;
 	return a("ul", {
 		class: "changes small",
 		role: "status",
-		children: changes.map(({ dish_id, title, what, was, now }) => a("li", { children: what === "price" && now ? t("price_was", {
+		children: [warnings.map(({ title: dish, new_allergens: added, allergens_stated: isStated }, place) => a("li", {
+			class: "strong",
+			children: [
+				a(Icon, { name: "alert" }),
+				" ",
+				added.length > 0 && t$2("new_since", {
+					dish,
+					allergens: list(allergenWords(added))
+				}),
+				" ",
+				!isStated && t$2("not_stated_now", { dish })
+			]
+		}, place)), changes.map(({ dish_id, title, what, was, now }) => a("li", { children: what === "price" && now ? t("price_was", {
 			dish: title,
 			was: money(was),
 			now: money(now)
-		}) : t("left_out_dish", { dish: title }) }, dish_id))
+		}) : t("left_out_dish", { dish: title }) }, dish_id))]
 	});
 };
 // src/customer/pay/pricing.ts
@@ -7373,6 +7812,7 @@ var Summary = (props) => {
 		}), a("div", {
 			class: "act stack",
 			children: [
+				a(RiskWarning, { of: props.contents }),
 				was && quote && a("p", {
 					class: "changed strong",
 					role: "status",
@@ -7500,14 +7940,17 @@ var PayPage = ({ id }) => a(Shown, {
 	children: () => a(Shown, {
 		name: menuName(id),
 		read: readMenu(id),
-		children: () => a(Pay, { id })
+		children: (menu) => a(Pay, {
+			id,
+			menu
+		})
 	})
 }, restaurantName(id));
 var hasDoor = (door) => door !== void 0 && !(door.lacksNumber && !door.unit?.trim());
-var questionOf = (id, coupon) => {
+var questionOf = (id, menu, coupon) => {
 	const now = wish();
 	const { door, fulfilment } = now;
-	const basket = linesOf$1(id);
+	const basket = linesOf$1(id).map((line) => withRefusals(menu, line));
 	if (basket.length === 0 || fulfilment === "delivery" && !hasDoor(door)) return void 0;
 	const address = fulfilment === "delivery" && door ? addressOf(door) : void 0;
 	const coupon_code = coupon || void 0;
@@ -7520,7 +7963,7 @@ var questionOf = (id, coupon) => {
 		coupon_code
 	};
 };
-var Pay = ({ id }) => {
+var Pay = ({ id, menu }) => {
 	const coupon = useSignal("");
 	const tip = useSignal(0);
 	const contactless = useSignal(false);
@@ -7534,16 +7977,23 @@ var Pay = ({ id }) => {
 		contactless,
 		pin
 	};
-	const pricing = usePricing(questionOf(id, coupon.value));
+	const pricing = usePricing(questionOf(id, menu, coupon.value));
 	const wallet = useWallet({ cash: true });
 	const { fulfilment, door } = wish();
+	const largeTip = useTipQuestion();
 	const problem = pricing.refused.value;
 	const answer = problem && answerTo(problem, linesOf$1(id));
 	const words = problem && explainProblem(problem).text;
 	const quote = pricing.quote.value;
 	const isMissingDoor = fulfilment === "delivery" && !hasDoor(door);
+	const isMenuOld = (quote?.receipt.menu_version ?? 0) > menu.version || answer?.about === "lines";
+	y(() => {
+		if (isMenuOld) menuOf(id).refresh(readMenu(id));
+	}, [isMenuOld, quote]);
 	if (isChecking.value) return a(Checking, {});
 	if (linesOf$1(id).length === 0) return a(NothingThere, { id });
+	const priced = pricing.isCurrent ? quote?.receipt.lines : void 0;
+	const contents = linesOf$1(id).map((line, place) => contentsOfLine(menu, line, priced?.[place]));
 	const part = {
 		id,
 		answer,
@@ -7552,63 +8002,73 @@ var Pay = ({ id }) => {
 	};
 	const goOn = async () => {
 		if (isMissingDoor) asked.value++;
-		if (!isMissingDoor && (account.value || await needLogin())) await sendOrder(id, pricing, said, wallet);
+		if (!isMissingDoor && (account.value || await needLogin())) {
+			const total = fulfilment === "delivery" ? quote?.receipt.total.amount : void 0;
+			if (total !== void 0 && !await largeTip.isMeant(tip.value, total)) return;
+			await sendOrder(id, pricing, said, wallet);
+		}
 	};
 	return a("div", {
 		class: "pay column",
-		children: [a("div", {
-			class: "stack",
-			children: [
-				a(Lines, {
-					...part,
-					priced: quote?.receipt.lines
-				}),
-				a(DoorPart, {
-					...part,
-					contactless,
-					pin,
-					asked
-				}),
-				a(TimePart, { ...part }),
-				account.value ? a($, { children: [
-					a(Part, {
-						title: t("pay_with"),
-						problem: answer?.about === "means" ? words : void 0,
-						children: a(Ways, { wallet })
-					}),
-					fulfilment === "delivery" && a(Part, {
-						title: t("tip"),
-						problem: answer?.about === "tip" ? words : void 0,
-						children: a(TipChoice, {
-							tip,
-							dishes: quote?.receipt.dishes.amount ?? dishesSum(id)
-						})
-					}),
-					a(CouponPart, {
+		children: [
+			a("div", {
+				class: "stack",
+				children: [
+					a(Lines, {
 						...part,
-						coupon
+						priced: quote?.receipt.lines,
+						contents
+					}),
+					a(DoorPart, {
+						...part,
+						contactless,
+						pin,
+						asked
+					}),
+					a(TimePart, { ...part }),
+					account.value ? a($, { children: [
+						a(Part, {
+							title: t("pay_with"),
+							problem: answer?.about === "means" ? words : void 0,
+							children: a(Ways, { wallet })
+						}),
+						fulfilment === "delivery" && a(Part, {
+							title: t("tip"),
+							problem: answer?.about === "tip" ? words : void 0,
+							children: a(TipChoice, {
+								tip,
+								dishes: quote?.receipt.dishes.amount ?? dishesSum(id)
+							})
+						}),
+						a(CouponPart, {
+							...part,
+							coupon
+						})
+					] }) : a(Who, {}),
+					a(Part, {
+						title: t("for_kitchen"),
+						problem: answer?.about === "note" ? words : void 0,
+						children: a(Field, {
+							bare: true,
+							label: t("for_kitchen"),
+							placeholder: t("kitchen_example"),
+							value: note
+						})
 					})
-				] }) : a(Who, {}),
-				a(Part, {
-					title: t("for_kitchen"),
-					problem: answer?.about === "note" ? words : void 0,
-					children: a(Field, {
-						bare: true,
-						label: t("for_kitchen"),
-						placeholder: t("kitchen_example"),
-						value: note
-					})
-				})
-			]
-		}), a(Summary, {
-			id,
-			pricing,
-			tip: fulfilment === "delivery" ? tip.value : 0,
-			problem: answer?.about === "nothing" ? words : void 0,
-			lost: pricing.lost.value ? explain(pricing.lost.value).text : void 0,
-			isMissingDoor,
-			onOrder: goOn
-		})]
+				]
+			}),
+			a(Summary, {
+				id,
+				pricing,
+				contents,
+				tip: fulfilment === "delivery" ? tip.value : 0,
+				problem: answer?.about === "nothing" ? words : void 0,
+				lost: pricing.lost.value ? explain(pricing.lost.value).text : void 0,
+				isMissingDoor,
+				onOrder: goOn
+			}),
+			largeTip.sheet
+		]
 	});
 };
 var Who = () => a(Part, {

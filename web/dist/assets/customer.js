@@ -1192,6 +1192,7 @@ var CallError = class extends Error {
 		return this.failure.kind === "unknown" ? this.failure.key : void 0;
 	}
 };
+var isRefused = (error, ...codes) => error instanceof CallError && error.failure.kind === "refused" && (codes.length === 0 || codes.includes(error.failure.problem.code));
 // src/core/clock.ts
 var difference = 0;
 var range = {
@@ -1801,10 +1802,14 @@ var askLogin = (why) => {
 var zone = y$1("UTC");
 var region = y$1("");
 var currency = y$1("EUR");
-var setRegion = (timeZone, country = "", money = currency.peek()) => {
+var decimals = y$1(2);
+var lacksRegion = y$1(false);
+var setRegion = (timeZone, country = "", money = currency.peek(), digits = decimals.peek()) => {
 	zone.value = timeZone;
 	region.value = country;
 	currency.value = money;
+	decimals.value = digits;
+	lacksRegion.value = false;
 };
 var inCurrency = (amount) => ({
 	amount,
@@ -1834,30 +1839,41 @@ var once = (make, ...names) => {
 	return format;
 };
 var money = ({ amount, currency }) => {
+	const units = amount / 10 ** decimalsOf(currency);
+	const digits = Number.isInteger(units) && usualDecimals(currency) === 0 ? 0 : decimalsOf(currency);
+	const options = {
+		style: "currency",
+		currency,
+		minimumFractionDigits: digits,
+		maximumFractionDigits: digits
+	};
+	return once((tag) => new Intl.NumberFormat(tag, options), "money", currency, `${digits}`).format(units);
+};
+var usualDecimals = (currency) => {
 	const options = {
 		style: "currency",
 		currency
 	};
-	return once((tag) => new Intl.NumberFormat(tag, options), "money", currency).format(amount / 10 ** decimalsOf(currency));
+	const find = () => new Intl.NumberFormat("en", options).resolvedOptions().maximumFractionDigits ?? 2;
+	return once(find, "decimals", currency);
 };
-var decimalsOf = (currency) => {
-	const options = {
-		style: "currency",
-		currency
-	};
-	return once(() => new Intl.NumberFormat("en", options), "decimals", currency).resolvedOptions().maximumFractionDigits ?? 2;
-};
+var decimalsOf = (code) => code === currency.value ? decimals.value : usualDecimals(code);
 var amountOf = (text, currency) => {
-	const decimals = decimalsOf(currency);
-	const [, whole, rest = ""] = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(text) ?? [];
-	if (whole === void 0 || rest.length > decimals) return void 0;
+	const digits = decimalsOf(currency);
+	const isGrouped = digits < 3 && usualDecimals(currency) === 0 && /^[1-9]\d{0,2}([.,\s]\d{3})+$/.test(text.trim());
+	const [, whole, rest = ""] = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(isGrouped ? text.replace(/\D/g, "") : text) ?? [];
+	if (whole === void 0 || rest.length > digits) return void 0;
 	return {
-		amount: Number(whole + rest.padEnd(decimals, "0")),
+		amount: Number(whole + rest.padEnd(digits, "0")),
 		currency
 	};
 };
 var count$1 = (value, digits = 0) => once((tag) => new Intl.NumberFormat(tag, { maximumFractionDigits: digits }), "count", `${digits}`).format(value);
 var percent = (share) => once((tag) => new Intl.NumberFormat(tag, { style: "percent" }), "percent").format(share);
+var taxRate = (millionths) => once((tag) => new Intl.NumberFormat(tag, {
+	style: "percent",
+	maximumFractionDigits: 4
+}), "tax rate").format(millionths / 1e6);
 var times = (name, options) => once((tag) => new Intl.DateTimeFormat(tag, {
 	...options,
 	timeZone: zone.value
@@ -1980,11 +1996,12 @@ var loadCity = () => city().load(read$2);
 var followCity = () => {
 	const named = new URLSearchParams(location.search).get("city");
 	if (named) knowNodes([], named);
+	lacksRegion.value = true;
 	x(() => {
 		const { value } = city();
 		if (!value) return;
 		knowNodes(value.nodes, value.slug);
-		setRegion(value.time_zone, value.country ?? void 0, value.currency);
+		setRegion(value.time_zone, value.country ?? void 0, value.currency, value.decimals);
 		findLanguage(value.language);
 		follow(value.map ?? void 0);
 	});
@@ -2116,10 +2133,17 @@ var preferCard = async ({ payment_method_id: id, default: isDefault }) => {
 };
 var paymentOf = (means) => {
 	if (means.kind === "cash") return { method: "cash" };
-	if (means.kind === "new") return {
-		method: means.card.method,
-		token: means.card.token
-	};
+	if (means.kind === "new") {
+		const { method, token } = means.card;
+		return means.keep ? {
+			method,
+			token
+		} : {
+			method,
+			token,
+			save_card: false
+		};
+	}
 	const token = names()[means.card.payment_method_id];
 	return token ? {
 		method: means.card.method,
@@ -2242,10 +2266,6 @@ var avoid = (change) => {
 	small.write(NAME$2, kept$2.value);
 };
 var countAvoided = () => kept$2.value.allergens.length + kept$2.value.diets.length;
-var isFit = ({ allergens = [], diet = [] }) => {
-	const { value } = kept$2;
-	return !allergens.some((one) => value.allergens.includes(one)) && value.diets.every((one) => diet.some((fit) => fit === one));
-};
 // src/customer/baskets.ts
 var NAME$1 = "baskets";
 var KEEP_MS = 2592e5;
@@ -2393,6 +2413,7 @@ var t = speak({
 		nobody_here_hint: "Versuchen Sie eine andere Adresse oder Zeit, oder wählen Sie Abholung.",
 		pick_up: "Zu Abholung wechseln",
 		nobody_like_this: "Keine Restaurants passen zu Ihren Filtern",
+		only_stated: "Allergenfilter lassen Gerichte ohne Angaben zu Allergenen weg.",
 		filters: "Filter",
 		filters_chosen: {
 			one: "Filter, einer ausgewählt",
@@ -2490,6 +2511,7 @@ var t = speak({
 		nobody_here_hint: "Try another address or time, or choose pickup.",
 		pick_up: "Switch to pickup",
 		nobody_like_this: "No restaurants match your filters",
+		only_stated: "Allergen filters leave out dishes whose allergens are not stated.",
 		filters: "Filters",
 		filters_chosen: {
 			one: "Filters, one selected",
@@ -2587,6 +2609,7 @@ var t = speak({
 		nobody_here_hint: "Pruebe con otra dirección u otra hora, o elija la recogida.",
 		pick_up: "Cambiar a recogida",
 		nobody_like_this: "Ningún restaurante coincide con sus filtros",
+		only_stated: "Los filtros de alérgenos omiten los platos sin información sobre alérgenos.",
 		filters: "Filtros",
 		filters_chosen: {
 			one: "Filtros, uno seleccionado",
@@ -2684,6 +2707,7 @@ var t = speak({
 		nobody_here_hint: "Essayez une autre adresse ou une autre heure, ou choisissez le retrait.",
 		pick_up: "Passer au retrait",
 		nobody_like_this: "Aucun restaurant ne correspond à vos filtres",
+		only_stated: "Les filtres d’allergènes écartent les plats dont les allergènes ne sont pas indiqués.",
 		filters: "Filtres",
 		filters_chosen: {
 			one: "Filtres, un sélectionné",
@@ -2781,6 +2805,7 @@ var t = speak({
 		nobody_here_hint: "Tente outra morada ou outra hora, ou escolha a recolha.",
 		pick_up: "Mudar para recolha",
 		nobody_like_this: "Nenhum restaurante corresponde aos filtros",
+		only_stated: "Os filtros de alergénios omitem os pratos sem informação sobre alergénios.",
 		filters: "Filtros",
 		filters_chosen: {
 			one: "Filtros, um selecionado",
@@ -3476,11 +3501,11 @@ var changed = y$1();
 var SHOWN_MS$1 = 6e5;
 var changesAt = (restaurant_id) => {
 	const { value } = changed;
-	return value?.restaurant_id === restaurant_id && now() - value.at < SHOWN_MS$1 ? value.changes : [];
+	return value?.restaurant_id === restaurant_id && now() - value.at < SHOWN_MS$1 ? value : { changes: [] };
 };
 var orderAgain = async (order) => {
 	const { restaurant_id } = order;
-	const changes = await whatChanged(order.order_id);
+	const { changes, allergen_warnings } = await whatChanged(order.order_id);
 	const gone = changes.filter(({ what }) => what !== "price").map(({ dish_id }) => dish_id);
 	const lines = (order.first_receipt ?? order.receipt).lines.filter(({ dish_id }) => !gone.includes(dish_id)).map((line) => ({
 		dish_id: line.dish_id,
@@ -3496,17 +3521,18 @@ var orderAgain = async (order) => {
 	changed.value = {
 		restaurant_id,
 		at: now(),
-		changes
+		changes,
+		allergen_warnings
 	};
 	pages.go(pages.to(lines.length > 0 ? "pay" : "menu", { id: restaurant_id }));
 };
 var whatChanged = async (order_id) => {
 	try {
-		return (await call("POST /v1/order/{order_id}/reorder", { path: { order_id } })).changes;
+		return await call("POST /v1/order/{order_id}/reorder", { path: { order_id } });
 	} catch (error) {
 		if (!(error instanceof CallError && error.failure.kind === "refused")) throw error;
 		const { changes } = error.failure.problem;
-		return Array.isArray(changes) ? changes : [];
+		return { changes: Array.isArray(changes) ? changes : [] };
 	}
 };
 // src/core/texts/problems/index.ts
@@ -3554,6 +3580,7 @@ var problem = speak({
 		courier_paused: "Sie können zurzeit keine Lieferungen annehmen. Den Grund zeigt die Qualitätsseite.",
 		payment_open: "Ihre Bank hat noch nicht geantwortet. Bitte warten Sie einen Moment.",
 		payment_moved_on: "Der Status der Zahlung hat sich geändert. Das ist nicht mehr möglich.",
+		tip_too_high: "Das Trinkgeld darf höchstens {amount} betragen.",
 		over_captured: "Höchstens {amount} können noch erstattet werden.",
 		not_rateable: "Nur wer bezahlt hat, kann diese Bestellung bewerten, bis 30 Tage nach ihrem Ende.",
 		pin_wrong: {
@@ -3629,6 +3656,7 @@ var problem = speak({
 		courier_paused: "You cannot accept deliveries at the moment. Your quality page explains why.",
 		payment_open: "Your bank has not answered yet. Please wait a moment.",
 		payment_moved_on: "The status of the payment has changed, so this is no longer possible.",
+		tip_too_high: "The tip can be at most {amount}.",
 		over_captured: "At most {amount} can still be refunded.",
 		not_rateable: "Only the person who paid can rate this order, up to 30 days after it ended.",
 		pin_wrong: {
@@ -3704,6 +3732,7 @@ var problem = speak({
 		courier_paused: "No puede aceptar entregas en este momento. La página de calidad explica por qué.",
 		payment_open: "Su banco aún no ha respondido. Espere un momento.",
 		payment_moved_on: "El estado del pago ha cambiado y esto ya no es posible.",
+		tip_too_high: "La propina puede ser de {amount} como máximo.",
 		over_captured: "Solo se pueden reembolsar {amount}.",
 		not_rateable: "Solo quien pagó puede valorar este pedido, hasta 30 días después.",
 		pin_wrong: {
@@ -3779,6 +3808,7 @@ var problem = speak({
 		courier_paused: "Vous ne pouvez pas accepter de livraisons pour le moment. La page qualité explique pourquoi.",
 		payment_open: "Votre banque n’a pas encore répondu. Patientez un instant.",
 		payment_moved_on: "Le statut du paiement a changé : ce n’est plus possible.",
+		tip_too_high: "Le pourboire ne peut pas dépasser {amount}.",
 		over_captured: "Au plus {amount} peuvent encore être remboursés.",
 		not_rateable: "Seule la personne qui a payé peut noter cette commande, pendant 30 jours.",
 		pin_wrong: {
@@ -3854,6 +3884,7 @@ var problem = speak({
 		courier_paused: "De momento não pode aceitar entregas. A página de qualidade explica porquê.",
 		payment_open: "O seu banco ainda não respondeu. Aguarde um momento.",
 		payment_moved_on: "O estado do pagamento mudou e isto já não é possível.",
+		tip_too_high: "A gorjeta pode ser no máximo de {amount}.",
 		over_captured: "Só podem ser reembolsados {amount}.",
 		not_rateable: "Só quem pagou pode avaliar esta encomenda, até 30 dias depois.",
 		pin_wrong: {
@@ -3913,6 +3944,7 @@ var WITH_VALUES = {
 	cash_barred: ({ debt }) => withAmount(debt, (amount) => problem("cash_barred", { amount })),
 	over_captured: ({ left }) => withAmount(left, (amount) => problem("over_captured", { amount })),
 	below_minimum: ({ minimum }) => withAmount(minimum, (amount) => problem("below_minimum", { amount })),
+	tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => problem("tip_too_high", { amount })),
 	pin_wrong: ({ tries_left: left }) => problem("pin_wrong", { count: Number(left ?? 0) }),
 	limit_reached: ({ at_most: most }) => problem("limit_reached", { count: Number(most ?? 0) }),
 	internal: ({ request_id: request }) => problem("internal", { request: request ?? "–" }),
@@ -4691,7 +4723,7 @@ var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
 		onPress: onRetry,
 		children: shared("try_again")
 	});
-	if (value === void 0) {
+	if (value === void 0 || lacksRegion.value) {
 		if (!problem) return a($, { children: waiting ?? a(Skeleton, {}) });
 		return a(Empty, {
 			icon: "alert",
@@ -4735,9 +4767,9 @@ var clearFilters = () => {
 };
 var countChosen = () => {
 	const { cuisine: _, ...others } = chosen.value;
-	return Object.values(others).flat().filter(Boolean).length;
+	return Object.values(others).flat().filter(Boolean).length + avoided().allergens.length;
 };
-var isFiltered = () => countChosen() > 0 || chosen.value.cuisine !== void 0;
+var isFiltered = () => Object.values(chosen.value).flat().some(Boolean);
 var queryAt = (point) => {
 	const { cuisine, sort, open, free, offers, ...others } = chosen.value;
 	const { max_price, max_minutes, min_rating, ...lists } = others;
@@ -4757,7 +4789,7 @@ var queryAt = (point) => {
 		min_rating,
 		price_level: joined(lists.levels),
 		diet: joined(lists.diets),
-		without: joined(lists.without)
+		without: joined(avoided().allergens)
 	};
 };
 // src/ui/stars.tsx
@@ -4970,6 +5002,16 @@ var Liked = ({ point }) => {
 		})
 	}, ids.join());
 };
+// src/customer/find/no-match.tsx
+var NoMatch = () => a(Empty, {
+	icon: "settings",
+	title: t("nobody_like_this"),
+	action: isFiltered() && a(Button, {
+		onPress: clearFilters,
+		children: t("no_filters")
+	}),
+	children: avoided().allergens.length > 0 && t("only_stated")
+});
 // src/customer/find/browse.tsx
 var LIMIT$2 = 30;
 var questionOf = (point, cursor) => ({
@@ -5038,17 +5080,7 @@ var List = ({ of }) => a("ul", {
 });
 var Nobody = () => {
 	const { fulfilment } = wish();
-	if (isFiltered()) {
-		const action = a(Button, {
-			onPress: clearFilters,
-			children: t("no_filters")
-		});
-		return a(Empty, {
-			icon: "settings",
-			title: t("nobody_like_this"),
-			action
-		});
-	}
+	if (isFiltered() || countChosen() > 0) return a(NoMatch, {});
 	const pickUp = a(Button, {
 		onPress: () => wishFor({ fulfilment: "pickup" }),
 		children: t("pick_up")
@@ -5158,15 +5190,46 @@ var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
 		children: inside
 	}) });
 };
+// src/customer/find/typed-rest.ts
+var plain = (word) => word.toLowerCase().replace(/ß/g, "ss").normalize("NFD").replace(/[^\p{L}\d]|[ºª]/gu, "");
+var wordsOf = (text) => text.split(/\s+/).filter(plain);
+var typedRest = (typed, place) => {
+	const [label, town] = [wordsOf(place.label).map(plain), wordsOf(place.detail).map(plain)];
+	const name = plain(place.label);
+	let lacksNumber = place.kind === "street";
+	const isNew = (word) => {
+		const own = plain(word);
+		if (label.includes(own)) {
+			label.splice(label.indexOf(own), 1);
+			return false;
+		}
+		if (town.includes(own) && own.length > 1 || /^\d{4,5}-\d{3,4}$/.test(word)) return false;
+		if (/\d/.test(own)) return lacksNumber || !/^\d{5}/.test(own);
+		const isShort = (whole) => whole[0] === own[0] && [...whole].reduce((at, letter) => at + Number(own[at] === letter), 0) === own.length;
+		return own.length < 2 || !(label.some(isShort) || own.length > 3 && name.includes(own));
+	};
+	const parts = typed.replace(/(\p{L}{3}\.?|\bn\.?[º°])(?=\d)/giu, "$1 ").split(",");
+	const rests = parts.map((part) => {
+		const words = wordsOf(part);
+		const kept = words.map((word) => isNew(word) ? word : "");
+		const number = words.findIndex((word) => /\d/.test(word));
+		const start = kept.slice(0, number < 0 ? void 0 : number + 1).includes("") || parts.length === 1 ? number : 0;
+		const rest = start < 0 ? "" : kept.slice(start).filter(Boolean).join(" ");
+		lacksNumber &&= !/^(n\S* |#)?\d+[a-z]?($|[ /-])/i.test(rest);
+		return rest;
+	});
+	return lacksNumber ? "" : rests.filter(Boolean).join(", ");
+};
 // src/customer/find/place-search.tsx
 var REST_MS$1 = 200;
 var LEAST_LETTERS = 3;
 var LIMIT$1 = 6;
 var POSITION_MS = 15e3;
-var doorAt = ({ label, position, kind }) => ({
-	street: label,
-	point: position,
-	lacksNumber: kind === "street" || void 0
+var doorAt = (place, typed) => ({
+	street: place.label,
+	point: place.position,
+	lacksNumber: place.kind === "street" || void 0,
+	unit: typedRest(typed, place) || void 0
 });
 var positionOfDevice = () => new Promise((resolve, reject) => {
 	const found = ({ coords }) => resolve({
@@ -5208,7 +5271,9 @@ var usePlaces = () => {
 var PlaceSearch = ({ onChoose }) => {
 	const text = useText();
 	const { found, problem, ask } = usePlaces();
+	const typed = _$1("");
 	const search = (q) => {
+		typed.current = q;
 		if (q.trim().length < LEAST_LETTERS) {
 			found.value = void 0;
 			return;
@@ -5228,6 +5293,7 @@ var PlaceSearch = ({ onChoose }) => {
 		});
 	};
 	const locate = () => ask(async (signal) => {
+		typed.current = "";
 		const query = await positionOfDevice();
 		const { data } = await call("GET /v1/places/near", {
 			query,
@@ -5266,8 +5332,8 @@ var PlaceSearch = ({ onChoose }) => {
 				picture: a(Icon, { name: "place" }),
 				title: a("bdi", { children: place.label }),
 				detail: place.detail && a("bdi", { children: place.detail }),
-				onPress: () => onChoose(doorAt(place))
-			}, `${place.label}${place.detail}`)) }),
+				onPress: () => onChoose(doorAt(place, typed.current))
+			}, `${place.label}${place.detail}${place.position.lat}`)) }),
 			!places?.length && a(Button, {
 				icon: "map",
 				onPress: locate,
@@ -5834,4 +5900,4 @@ recallAvoided();
 goOn();
 var LATER_MS = 1e3;
 window.addEventListener("load", () => setTimeout(loadLater, LATER_MS), { once: true });
-export { $, AnyOf, Badge, Button, ButtonLink, CallError, Count, DeliveryFee, Doors, Empty, Field, Icon, LANGUAGES, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantRow, Row, Rows, STEPS, Sheet, Shown, Skeleton, Stars, Submit, Switch, TEST_CARDS, Times, UNITS, Where, _$1 as _, a, account, addressOf, ago, amountOf, announce, answer, avoid, avoided, call, changesAt, choose, chooseLanguage, chosen, city, clearFilters, contentOf, count$1 as count, countAvoided, countOf, countdown, cuisineName, date, day, decimalsOf, distance, doorLines, doorOf, drawKey, endedAt, explain, explainProblem, forgetDoors, ground, happeningOf, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isFit, isOver, language, leaveForGood, leaveNode, linesOf, list, loadOrders, logOut, me, menuName, menuOf, minutes, minutesLeft, minutesRange, missed, money, needLogin, now, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, percent, placeOrder, preferCard, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, small, sourceOf, span, speak, stateOf, stepOf, summaryOf, t, testCardsOf, time, timeZone, toast, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y$1 as y, y$2 as y$1 };
+export { $, AnyOf, Badge, Button, ButtonLink, CallError, Count, DeliveryFee, Doors, Empty, Field, Icon, LANGUAGES, Loaded, NoMatch, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantRow, Row, Rows, STEPS, Sheet, Shown, Skeleton, Stars, Submit, Switch, TEST_CARDS, Times, UNITS, Where, _$1 as _, a, account, addressOf, ago, amountOf, announce, answer, avoid, avoided, call, changesAt, choose, chooseLanguage, chosen, city, clearFilters, contentOf, count$1 as count, countAvoided, countChosen, countOf, countdown, cuisineName, date, day, decimalsOf, distance, doorLines, doorOf, drawKey, endedAt, explain, explainProblem, forgetDoors, ground, happeningOf, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOver, isRefused, language, leaveForGood, leaveNode, linesOf, list, loadOrders, logOut, me, menuName, menuOf, minutes, minutesLeft, minutesRange, missed, money, needLogin, now, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, placeOrder, preferCard, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, small, sourceOf, span, speak, stateOf, stepOf, summaryOf, t, taxRate, testCardsOf, time, timeZone, toast, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y$1 as y, y$2 as y$1 };

@@ -1,8 +1,9 @@
-import { $, A, Badge, BanDeed, Button, ButtonLink, Cards, Deed, Empty, Facts, Field, Icon, Listed, Lost, MapView, OneOf, Parts, Reason, Row, Rows, Shown, Skeleton, Submit, Switch, Table, Tabled, Until, a, ago, answer, beginningOf, call, city, contentOf as contentOf$1, count, countdown, date, day, dayOf, de as de$4, de$1 as de$3, decimalsOf, en as en$4, en$1 as en$3, endOf, es as es$4, es$1 as es$3, fr as fr$4, fr$1 as fr$3, healthOf, isIn, isRefused, language, lastDayOf, may, mayJudge, metresBetween, money, nameOf, now, openOver, pageOf, pages, percent, placeOf, pt as pt$4, pt$1 as pt$3, said, saveFile, say as say$1, sayWith, shared, shortOf, speak, spotOf, t as t$2, time, toast, useNow, useRestaurants, useRows, useSignal, useText, useTold, y, y$1 } from "./desk.js";
+import { $, A, Badge, BanDeed, Button, ButtonLink, Cards, Deed, Empty, Facts, Field, Icon, Listed, Lost, MapView, OneOf, Parts, Reason, Row, Rows, SIGNS, Shown, Skeleton, Submit, Switch, Table, Tabled, Until, a, ago, answer, beginningOf, call, city, contentOf as contentOf$1, count, countdown, date, day, dayOf, de as de$4, de$1 as de$3, decimalsOf, en as en$4, en$1 as en$3, endOf, es as es$4, es$1 as es$3, fr as fr$4, fr$1 as fr$3, healthOf, inCurrency, isIn, isOptional, isRefused, language, lastDayOf, may, mayJudge, metresBetween, money, nameOf, now, numberOf, openOver, pageOf, pages, percent, placeOf, pt as pt$4, pt$1 as pt$3, said, saveFile, say as say$1, sayWith, shared, shortOf, speak, spotOf, t as t$2, time, toast, typedOf, unitOf, useNow, useRestaurants, useRows, useSignal, useText, useTold, y, y$1 } from "./desk.js";
 // src/core/texts/desk-city/de.ts
 var de$2 = {
 	zones: "Gebiete",
 	fees: "Gebühren",
+	policy: "Erstattungen und Trinkgeld",
 	settings: "Zeiten und Lohn",
 	taxes: "Steuern",
 	holidays: "Feiertage",
@@ -136,6 +137,7 @@ var de$2 = {
 var en$2 = {
 	zones: "Zones",
 	fees: "Fees",
+	policy: "Refunds and tips",
 	settings: "Times and pay",
 	taxes: "Taxes",
 	holidays: "Holidays",
@@ -269,6 +271,7 @@ var en$2 = {
 var es$2 = {
 	zones: "Zonas",
 	fees: "Gastos",
+	policy: "Reembolsos y propinas",
 	settings: "Tiempos y pagos",
 	taxes: "Impuestos",
 	holidays: "Festivos",
@@ -402,6 +405,7 @@ var es$2 = {
 var fr$2 = {
 	zones: "Zones",
 	fees: "Frais",
+	policy: "Remboursements et pourboires",
 	settings: "Délais et paie",
 	taxes: "Taxes",
 	holidays: "Jours fériés",
@@ -535,6 +539,7 @@ var fr$2 = {
 var pt$2 = {
 	zones: "Zonas",
 	fees: "Taxas",
+	policy: "Reembolsos e gorjetas",
 	settings: "Tempos e pagamentos",
 	taxes: "Impostos",
 	holidays: "Feriados",
@@ -934,6 +939,11 @@ var de$1 = {
 	field_commission_millionths: "Provision auf Gerichte",
 	field_claim_answer_ms: "Zeit für die Antwort auf eine Beschwerde",
 	field_claim_limit: "Automatische Erstattung bis",
+	field_late_cancel_ms: "Kostenlos stornieren ab einer Verspätung von",
+	field_no_courier_cancel_ms: "Ohne Kurier ab einer Verspätung von",
+	field_commission_back_millionths: "Bei Erstattung zurückgegebene Provision",
+	field_courier_loss_millionths: "Höchster Abzug vom Lohn einer Lieferung",
+	field_tip_limit_millionths: "Höchstes Trinkgeld, vom Bestellwert",
 	field_tip_ms: "Zeit für Trinkgeld",
 	empty_base: "Leer lassen für die Gebühr des Restaurants.",
 	empty_free_from: "Leer lassen für nie.",
@@ -1065,6 +1075,11 @@ var en$1 = {
 	field_commission_millionths: "Commission on dishes",
 	field_claim_answer_ms: "Time to answer a complaint",
 	field_claim_limit: "Automatic refund up to",
+	field_late_cancel_ms: "Free cancelling from a delay of",
+	field_no_courier_cancel_ms: "Without a courier, from a delay of",
+	field_commission_back_millionths: "Commission given back with a refund",
+	field_courier_loss_millionths: "Highest loss of a courier, of the delivery’s pay",
+	field_tip_limit_millionths: "Highest tip, of the order’s price",
 	field_tip_ms: "Time to tip",
 	empty_base: "Leave empty for the restaurant’s own fee.",
 	empty_free_from: "Leave empty for never.",
@@ -1196,6 +1211,11 @@ var es$1 = {
 	field_commission_millionths: "Comisión sobre los platos",
 	field_claim_answer_ms: "Tiempo para responder a una queja",
 	field_claim_limit: "Reembolso automático hasta",
+	field_late_cancel_ms: "Cancelación gratuita desde un retraso de",
+	field_no_courier_cancel_ms: "Sin repartidor, desde un retraso de",
+	field_commission_back_millionths: "Comisión devuelta con un reembolso",
+	field_courier_loss_millionths: "Descuento máximo del pago de una entrega",
+	field_tip_limit_millionths: "Propina máxima, sobre el precio del pedido",
 	field_tip_ms: "Tiempo para dar propina",
 	empty_base: "Déjalo vacío para usar la tarifa del restaurante.",
 	empty_free_from: "Déjalo vacío para nunca.",
@@ -1327,6 +1347,11 @@ var fr$1 = {
 	field_commission_millionths: "Commission sur les plats",
 	field_claim_answer_ms: "Temps pour répondre à une réclamation",
 	field_claim_limit: "Remboursement automatique jusqu’à",
+	field_late_cancel_ms: "Annulation gratuite dès un retard de",
+	field_no_courier_cancel_ms: "Sans livreur, dès un retard de",
+	field_commission_back_millionths: "Commission rendue lors d’un remboursement",
+	field_courier_loss_millionths: "Retenue maximale sur la paie d’une livraison",
+	field_tip_limit_millionths: "Pourboire maximal, sur le prix de la commande",
 	field_tip_ms: "Temps pour le pourboire",
 	empty_base: "Laissez vide pour le tarif du restaurant.",
 	empty_free_from: "Laissez vide pour jamais.",
@@ -1458,6 +1483,11 @@ var pt$1 = {
 	field_commission_millionths: "Comissão sobre os pratos",
 	field_claim_answer_ms: "Tempo para responder a uma reclamação",
 	field_claim_limit: "Reembolso automático até",
+	field_late_cancel_ms: "Cancelamento gratuito a partir de um atraso de",
+	field_no_courier_cancel_ms: "Sem estafeta, a partir de um atraso de",
+	field_commission_back_millionths: "Comissão devolvida num reembolso",
+	field_courier_loss_millionths: "Desconto máximo no pagamento de uma entrega",
+	field_tip_limit_millionths: "Gorjeta máxima, sobre o preço do pedido",
 	field_tip_ms: "Tempo para dar gorjeta",
 	empty_base: "Deixe vazio para a taxa do restaurante.",
 	empty_free_from: "Deixe vazio para nunca.",
@@ -1691,75 +1721,6 @@ var Draft = class {
 			...members
 		};
 	}
-};
-// src/desk/parts/number.ts
-var SCALES = {
-	percent: {
-		by: 1e4,
-		digits: 4
-	},
-	factor: {
-		by: 1e4,
-		digits: 4
-	},
-	minutes: {
-		by: 6e4,
-		digits: 2
-	},
-	seconds: {
-		by: 1e3,
-		digits: 0
-	},
-	metres: {
-		by: 1,
-		digits: 0
-	},
-	count: {
-		by: 1,
-		digits: 0
-	}
-};
-var scaleOf = (unit, currency) => {
-	if (unit !== "money") return SCALES[unit];
-	const digits = decimalsOf(currency);
-	return {
-		by: 10 ** digits,
-		digits
-	};
-};
-var FIELDS = [
-	["money", `base per_100m free_from service service_at_most small_below small_fee bag minimum budget amount
-      up_to pin_from callout_fee courier_base courier_per_km claim_limit`],
-	["percent", "millionths service_millionths commission_millionths"],
-	["factor", "factor_millionths"],
-	["minutes", "quote_ms pay_by_ms accept_ms substitution_ms no_courier_ms claim_answer_ms tip_ms"],
-	["seconds", "offer_ms alert_push_ms alert_sms_ms alert_call_ms alert_operators_ms"],
-	["metres", "included_m"]
-];
-var unitOf = (field) => FIELDS.find(([, names]) => names.split(/\s+/).includes(field))?.[0] ?? "count";
-var OPTIONAL = "base free_from service_at_most pin_from per_person total budget up_to".split(" ");
-var isOptional = (field) => OPTIONAL.includes(field);
-var SIGNS = {
-	percent: "%",
-	factor: "%",
-	minutes: "min",
-	seconds: "s",
-	metres: "m"
-};
-var ONE = 1e6;
-var typedOf = (value, unit, currency) => {
-	if (value == null) return "";
-	const { by, digits } = scaleOf(unit, currency);
-	const number = (unit === "factor" ? value - ONE : value) / by;
-	return unit === "money" ? number.toFixed(digits) : `${Number(number.toFixed(digits))}`;
-};
-var numberOf = (typed, unit, currency) => {
-	const text = typed.trim().replace(",", ".");
-	const { by, digits } = scaleOf(unit, currency);
-	const [, rest = ""] = /^\d{1,9}(?:\.(\d*))?$/.exec(text) ?? [void 0];
-	if (!/^\d{1,9}(?:\.\d+)?$/.test(text) || rest.length > digits) return void 0;
-	const value = Math.round(Number(text) * by);
-	return unit === "factor" ? value + ONE : value;
 };
 // src/desk/parts/number-field.tsx
 var NumberField = (props) => {
@@ -2800,6 +2761,27 @@ var LeadDeed = ({ nodes, onDone }) => {
 		}
 	});
 };
+// src/desk/city/policy.tsx
+var NAMES$1 = [
+	"late_cancel_ms",
+	"no_courier_cancel_ms",
+	"commission_back_millionths",
+	"courier_loss_millionths",
+	"tip_limit_millionths"
+];
+var PolicyPage = () => a(Terms, {
+	read: () => call("GET /v1/admin/policy"),
+	put: async (asked) => (await answer("PUT /v1/admin/policy", asked)).value,
+	children: (draft, isFixed) => a("div", {
+		class: "card fields",
+		children: a(Fields, {
+			of: draft.value.value,
+			names: NAMES$1,
+			disabled: isFixed,
+			onChange: (members) => draft.set(members)
+		})
+	})
+});
 // src/desk/city/rules.tsx
 var LIMITS = [
 	"review_from",
@@ -2903,6 +2885,8 @@ var RuleTable = ({ rules, isFixed, onChange }) => {
 		...one,
 		...members
 	} : one));
+	const { currency } = inCurrency(0);
+	const isAmount = (rule) => rule.signal === "new_account_total";
 	return a(Table, {
 		label: t$1("rules"),
 		rows: rules.map((rule, at) => ({
@@ -2914,7 +2898,7 @@ var RuleTable = ({ rules, isFixed, onChange }) => {
 			{
 				text: t$1("rule"),
 				width: 3,
-				show: ({ rule }) => say("signal", rule.signal)
+				show: ({ rule }) => say("signal", rule.signal) + (isAmount(rule) ? ` (${currency})` : "")
 			},
 			{
 				text: t$1("from_number"),
@@ -2922,6 +2906,7 @@ var RuleTable = ({ rules, isFixed, onChange }) => {
 				show: ({ rule }) => a(Cell, {
 					label: t$1("from_number"),
 					value: rule.at_least,
+					scale: isAmount(rule) ? 10 ** decimalsOf(currency) : 1,
 					disabled: isFixed,
 					onChange: (at_least) => change(rule, { at_least })
 				})
@@ -2939,15 +2924,16 @@ var RuleTable = ({ rules, isFixed, onChange }) => {
 		]
 	});
 };
-var Cell = ({ label, value, disabled, onChange }) => a("input", {
+var Cell = ({ label, value, scale = 1, disabled, onChange }) => a("input", {
 	class: "cell number",
 	type: "number",
 	min: 0,
 	"aria-label": label,
-	value,
+	value: value / scale,
+	step: 1 / scale,
 	disabled,
 	onChange: ({ currentTarget }) => {
-		if (currentTarget.validity.valid) onChange(currentTarget.valueAsNumber || 0);
+		if (currentTarget.validity.valid) onChange(Math.round(currentTarget.valueAsNumber * scale) || 0);
 	}
 });
 var RulesDeed = ({ draft, onOld }) => {
@@ -3357,6 +3343,7 @@ var PARTS = {
 	zones: ZonesPage,
 	fees: FeesPage,
 	settings: SettingsPage,
+	policy: PolicyPage,
 	taxes: TaxesPage,
 	holidays: HolidaysPage,
 	coupons: Coupons,

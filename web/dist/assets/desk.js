@@ -1794,10 +1794,14 @@ var askLogin = (why) => {
 var zone$1 = y$1("UTC");
 var region = y$1("");
 var currency = y$1("EUR");
-var setRegion = (timeZone, country = "", money = currency.peek()) => {
+var decimals = y$1(2);
+var lacksRegion = y$1(false);
+var setRegion = (timeZone, country = "", money = currency.peek(), digits = decimals.peek()) => {
 	zone$1.value = timeZone;
 	region.value = country;
 	currency.value = money;
+	decimals.value = digits;
+	lacksRegion.value = false;
 };
 var inCurrency = (amount) => ({
 	amount,
@@ -1826,25 +1830,32 @@ var once = (make, ...names) => {
 	return format;
 };
 var money = ({ amount, currency }) => {
+	const units = amount / 10 ** decimalsOf(currency);
+	const digits = Number.isInteger(units) && usualDecimals(currency) === 0 ? 0 : decimalsOf(currency);
+	const options = {
+		style: "currency",
+		currency,
+		minimumFractionDigits: digits,
+		maximumFractionDigits: digits
+	};
+	return once((tag) => new Intl.NumberFormat(tag, options), "money", currency, `${digits}`).format(units);
+};
+var usualDecimals = (currency) => {
 	const options = {
 		style: "currency",
 		currency
 	};
-	return once((tag) => new Intl.NumberFormat(tag, options), "money", currency).format(amount / 10 ** decimalsOf(currency));
+	const find = () => new Intl.NumberFormat("en", options).resolvedOptions().maximumFractionDigits ?? 2;
+	return once(find, "decimals", currency);
 };
-var decimalsOf = (currency) => {
-	const options = {
-		style: "currency",
-		currency
-	};
-	return once(() => new Intl.NumberFormat("en", options), "decimals", currency).resolvedOptions().maximumFractionDigits ?? 2;
-};
+var decimalsOf = (code) => code === currency.value ? decimals.value : usualDecimals(code);
 var amountOf = (text, currency) => {
-	const decimals = decimalsOf(currency);
-	const [, whole, rest = ""] = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(text) ?? [];
-	if (whole === void 0 || rest.length > decimals) return void 0;
+	const digits = decimalsOf(currency);
+	const isGrouped = digits < 3 && usualDecimals(currency) === 0 && /^[1-9]\d{0,2}([.,\s]\d{3})+$/.test(text.trim());
+	const [, whole, rest = ""] = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(isGrouped ? text.replace(/\D/g, "") : text) ?? [];
+	if (whole === void 0 || rest.length > digits) return void 0;
 	return {
-		amount: Number(whole + rest.padEnd(decimals, "0")),
+		amount: Number(whole + rest.padEnd(digits, "0")),
 		currency
 	};
 };
@@ -2036,6 +2047,8 @@ var de$3 = {
 	refund_amount: "{amount} erstatten",
 	refund_done: "Die Erstattung ist unterwegs.",
 	by_lines: "Gerichte",
+	by_fees: "Gebühren",
+	tip_back: "Der Empfänger gibt das Trinkgeld zurück.",
 	by_amount: "Ein Betrag",
 	at_most: "Höchstens {amount} können noch erstattet werden.",
 	cancel_order: "Bestellung stornieren",
@@ -2310,6 +2323,8 @@ var en$3 = {
 	refund_amount: "Refund {amount}",
 	refund_done: "The refund is on its way.",
 	by_lines: "Dishes",
+	by_fees: "Fees",
+	tip_back: "The recipient of the tip gives it back.",
 	by_amount: "An amount",
 	at_most: "At most {amount} can still be refunded.",
 	cancel_order: "Cancel the order",
@@ -2584,6 +2599,8 @@ var es$3 = {
 	refund_amount: "Reembolsar {amount}",
 	refund_done: "El reembolso está en curso.",
 	by_lines: "Platos",
+	by_fees: "Tarifas",
+	tip_back: "Quien recibió la propina la devuelve.",
 	by_amount: "Un importe",
 	at_most: "Aún se pueden reembolsar {amount} como máximo.",
 	cancel_order: "Cancelar el pedido",
@@ -2858,6 +2875,8 @@ var fr$3 = {
 	refund_amount: "Rembourser {amount}",
 	refund_done: "Le remboursement est en cours.",
 	by_lines: "Des plats",
+	by_fees: "Frais",
+	tip_back: "Le bénéficiaire rend le pourboire.",
 	by_amount: "Un montant",
 	at_most: "Au plus {amount} peuvent encore être remboursés.",
 	cancel_order: "Annuler la commande",
@@ -3132,6 +3151,8 @@ var pt$3 = {
 	refund_amount: "Reembolsar {amount}",
 	refund_done: "O reembolso está em curso.",
 	by_lines: "Pratos",
+	by_fees: "Taxas",
+	tip_back: "Quem recebeu a gorjeta devolve-a.",
 	by_amount: "Um valor",
 	at_most: "Ainda se pode reembolsar até {amount}.",
 	cancel_order: "Cancelar a encomenda",
@@ -3650,11 +3671,12 @@ var loadCity = () => city().load(read$2);
 var followCity$1 = () => {
 	const named = new URLSearchParams(location.search).get("city");
 	if (named) knowNodes([], named);
+	lacksRegion.value = true;
 	x(() => {
 		const { value } = city();
 		if (!value) return;
 		knowNodes(value.nodes, value.slug);
-		setRegion(value.time_zone, value.country ?? void 0, value.currency);
+		setRegion(value.time_zone, value.country ?? void 0, value.currency, value.decimals);
 		findLanguage(value.language);
 		follow$1(value.map ?? void 0);
 	});
@@ -3715,6 +3737,7 @@ var problem = speak({
 		courier_paused: "Sie können zurzeit keine Lieferungen annehmen. Den Grund zeigt die Qualitätsseite.",
 		payment_open: "Ihre Bank hat noch nicht geantwortet. Bitte warten Sie einen Moment.",
 		payment_moved_on: "Der Status der Zahlung hat sich geändert. Das ist nicht mehr möglich.",
+		tip_too_high: "Das Trinkgeld darf höchstens {amount} betragen.",
 		over_captured: "Höchstens {amount} können noch erstattet werden.",
 		not_rateable: "Nur wer bezahlt hat, kann diese Bestellung bewerten, bis 30 Tage nach ihrem Ende.",
 		pin_wrong: {
@@ -3790,6 +3813,7 @@ var problem = speak({
 		courier_paused: "You cannot accept deliveries at the moment. Your quality page explains why.",
 		payment_open: "Your bank has not answered yet. Please wait a moment.",
 		payment_moved_on: "The status of the payment has changed, so this is no longer possible.",
+		tip_too_high: "The tip can be at most {amount}.",
 		over_captured: "At most {amount} can still be refunded.",
 		not_rateable: "Only the person who paid can rate this order, up to 30 days after it ended.",
 		pin_wrong: {
@@ -3865,6 +3889,7 @@ var problem = speak({
 		courier_paused: "No puede aceptar entregas en este momento. La página de calidad explica por qué.",
 		payment_open: "Su banco aún no ha respondido. Espere un momento.",
 		payment_moved_on: "El estado del pago ha cambiado y esto ya no es posible.",
+		tip_too_high: "La propina puede ser de {amount} como máximo.",
 		over_captured: "Solo se pueden reembolsar {amount}.",
 		not_rateable: "Solo quien pagó puede valorar este pedido, hasta 30 días después.",
 		pin_wrong: {
@@ -3940,6 +3965,7 @@ var problem = speak({
 		courier_paused: "Vous ne pouvez pas accepter de livraisons pour le moment. La page qualité explique pourquoi.",
 		payment_open: "Votre banque n’a pas encore répondu. Patientez un instant.",
 		payment_moved_on: "Le statut du paiement a changé : ce n’est plus possible.",
+		tip_too_high: "Le pourboire ne peut pas dépasser {amount}.",
 		over_captured: "Au plus {amount} peuvent encore être remboursés.",
 		not_rateable: "Seule la personne qui a payé peut noter cette commande, pendant 30 jours.",
 		pin_wrong: {
@@ -4015,6 +4041,7 @@ var problem = speak({
 		courier_paused: "De momento não pode aceitar entregas. A página de qualidade explica porquê.",
 		payment_open: "O seu banco ainda não respondeu. Aguarde um momento.",
 		payment_moved_on: "O estado do pagamento mudou e isto já não é possível.",
+		tip_too_high: "A gorjeta pode ser no máximo de {amount}.",
 		over_captured: "Só podem ser reembolsados {amount}.",
 		not_rateable: "Só quem pagou pode avaliar esta encomenda, até 30 dias depois.",
 		pin_wrong: {
@@ -4074,12 +4101,13 @@ var WITH_VALUES = {
 	cash_barred: ({ debt }) => withAmount(debt, (amount) => problem("cash_barred", { amount })),
 	over_captured: ({ left }) => withAmount(left, (amount) => problem("over_captured", { amount })),
 	below_minimum: ({ minimum }) => withAmount(minimum, (amount) => problem("below_minimum", { amount })),
+	tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => problem("tip_too_high", { amount })),
 	pin_wrong: ({ tries_left: left }) => problem("pin_wrong", { count: Number(left ?? 0) }),
 	limit_reached: ({ at_most: most }) => problem("limit_reached", { count: Number(most ?? 0) }),
 	internal: ({ request_id: request }) => problem("internal", { request: request ?? "–" }),
 	rate_limited: ({ retry_after_ms: wait }) => wait && wait > 6e4 ? problem("rate_limited_until", { time: time(now() + wait) }) : void 0
 };
-var FIELDS = [
+var FIELDS$1 = [
 	"login",
 	"phone",
 	"email",
@@ -4128,7 +4156,7 @@ var textOf$1 = (problem$1) => {
 	return problem$1.detail ?? problem$1.title;
 };
 var fieldText = (pointer) => {
-	const last = FIELDS.find((name) => pointer.endsWith(`/${name}`));
+	const last = FIELDS$1.find((name) => pointer.endsWith(`/${name}`));
 	return last ? problem(`field_${last}`) : problem("field");
 };
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
@@ -4602,7 +4630,7 @@ var ConnectionBar = ({ state, detail }) => a("div", {
 // src/ui/toast.tsx
 var SHOWN_MS = 5e3;
 var WITH_ACTION_MS = 1e4;
-var SIGNS$1 = {
+var SIGNS$2 = {
 	good: "check",
 	bad: "alert"
 };
@@ -4640,7 +4668,7 @@ var Toasts = () => {
 		children: shown.value.map(({ id, text, kind, action }) => a("p", {
 			class: kind ? `toast ${kind}` : "toast",
 			children: [
-				kind && a(Icon, { name: SIGNS$1[kind] }),
+				kind && a(Icon, { name: SIGNS$2[kind] }),
 				a("span", {
 					class: "grow",
 					children: text
@@ -6315,6 +6343,8 @@ var useRows = (name, ask) => {
 	y$2(() => void rows.again(), [rows]);
 	return rows;
 };
+// src/core/refunds.ts
+var refundsOfReceipt = ({ refunds = [], payments = [] }) => refunds.filter(({ state, payment_id: id }) => state !== "failed" && !payments.some((one) => one.tip_for && one.payment_id === id));
 // src/desk/order/worth.ts
 var TAKEN$1 = [
 	"capturing",
@@ -6322,13 +6352,41 @@ var TAKEN$1 = [
 	"cash_collected"
 ];
 var refundable = (order) => {
-	const { receipt, bill, refunds = [], payment_state: state } = order;
+	const { receipt, bill, payment_state: state } = order;
 	const { currency, amount: total } = bill?.customer_pays ?? receipt.total;
-	const left = refunds.filter((refund) => refund.state !== "failed").reduce((rest, refund) => rest - refund.amount.amount, total);
+	const left = refundsOfReceipt(order).reduce((rest, refund) => rest - refund.amount.amount, total);
 	return {
 		currency,
 		amount: TAKEN$1.includes(state) ? Math.max(left, 0) : 0
 	};
+};
+var feesLeft = (order) => {
+	const { receipt, bill } = order;
+	const all = receipt.lines.map(({ quantity }, line) => ({
+		line,
+		quantity
+	}));
+	const paid = Math.min(bill?.customer_pays.amount ?? 0, receipt.total.amount - receipt.tip.amount);
+	const gone = refundsOfReceipt(order).reduce((sum, { fees }) => sum + (fees?.amount ?? 0), 0);
+	const most = refundable(order);
+	return {
+		...most,
+		amount: Math.min(paid - worthOf(receipt, all).amount - gone, most.amount)
+	};
+};
+var tipsLeft = (order) => {
+	const { receipt, payments = [], refunds = [] } = order;
+	return payments.flatMap(({ payment_id: id, state, amount, tip_for: isLater }) => {
+		const given = isLater ? amount : receipt.tip;
+		const left = refunds.filter((one) => one.payment_id === id && one.state !== "failed").reduce((rest, { tip }) => rest - (tip?.amount ?? 0), given.amount);
+		return order.state === "completed" && TAKEN$1.includes(state) && left > 0 ? [{
+			id,
+			left: {
+				...given,
+				amount: left
+			}
+		}] : [];
+	});
 };
 var worthOf = (receipt, lines) => {
 	const isOnTop = receipt.tax_added.amount > 0;
@@ -6635,7 +6693,7 @@ var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
 		onPress: onRetry,
 		children: shared("try_again")
 	});
-	if (value === void 0) {
+	if (value === void 0 || lacksRegion.value) {
 		if (!problem) return a($, { children: waiting ?? a(Skeleton, {}) });
 		return a(Empty, {
 			icon: "alert",
@@ -6672,7 +6730,7 @@ var metresBetween = (a, b) => {
 	const metres = metresPerPixel((from[1] + to[1]) / 2, 0) * 256;
 	return Math.hypot(from[0] - to[0], from[1] - to[1]) * metres;
 };
-var scaleOf = (y, zoom, widest = 110) => {
+var scaleOf$1 = (y, zoom, widest = 110) => {
 	const pixel = metresPerPixel(y, zoom);
 	const zeros = 10 ** Math.floor(Math.log10(pixel * widest));
 	const metres = ([
@@ -7150,11 +7208,11 @@ var CityMap = class {
 		if (this.#ground) paint(context, view, this.#ground, this.#inks);
 		else this.#rule(context, width, height);
 		this.#drawRoute(context, width, height);
-		const { metres, width: line } = scaleOf(this.#y, this.#zoom);
+		const { metres, width: line } = scaleOf$1(this.#y, this.#zoom);
 		this.#onScale(metres, line);
 	}
 	#rule(context, width, height) {
-		const step = scaleOf(this.#y, this.#zoom).metres / metresPerPixel(this.#y, this.#zoom);
+		const step = scaleOf$1(this.#y, this.#zoom).metres / metresPerPixel(this.#y, this.#zoom);
 		const world = 256 * 2 ** this.#zoom;
 		context.strokeStyle = this.#inks.edge;
 		context.lineWidth = .5;
@@ -7834,7 +7892,7 @@ var sendAgain = async (id) => {
 	}
 };
 // src/desk/now/city-view.tsx
-var SIGNS = {
+var SIGNS$1 = {
 	courier_missing: "bike",
 	kitchen_silent: "pot",
 	order_late: "clock",
@@ -7865,13 +7923,13 @@ var CityView = ({ needs }) => {
 	const first = _$1([]);
 	const late = needs.flatMap((need) => {
 		const at = need.order_id ? placeIn(need, couriers) : void 0;
-		if (!at || !(need.kind in SIGNS || need.kind === "delivery_failed")) return [];
+		if (!at || !(need.kind in SIGNS$1 || need.kind === "delivery_failed")) return [];
 		const what = say.find("need", need.kind) ?? need.title;
 		return [{
 			name: need.order_id ?? "",
 			at,
 			label: `${need.number}: ${what}`,
-			icon: SIGNS[need.kind] ?? "alert",
+			icon: SIGNS$1[need.kind] ?? "alert",
 			kind: "bad",
 			inList: true,
 			onPress: () => pages.go(placeOf(need))
@@ -8507,7 +8565,7 @@ var Paid = ({ order }) => {
 						onPress: () => openOver(a(PaymentSheet, { id })),
 						children: t("look")
 					})]
-				}, id)), refunds.map(({ refund_id: id, amount, state: how, fault, made_at: at }) => a("li", { children: [
+				}, id)), refunds.map(({ refund_id: id, amount, state: how, fault, tip, made_at: at }) => a("li", { children: [
 					a("b", {
 						class: "number",
 						children: ["−", money(amount)]
@@ -8522,8 +8580,9 @@ var Paid = ({ order }) => {
 						class: "soft",
 						children: [
 							time(at),
-							" · ",
-							t("borne_by", { who: say("fault", fault) })
+							" ·",
+							" ",
+							tip?.amount === amount.amount ? t("tip") : t("borne_by", { who: say("fault", fault) })
 						]
 					})
 				] }, id))]
@@ -8557,7 +8616,90 @@ var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 		})
 	]
 });
+// src/desk/parts/number.ts
+var SCALES = {
+	percent: {
+		by: 1e4,
+		digits: 4
+	},
+	factor: {
+		by: 1e4,
+		digits: 4
+	},
+	minutes: {
+		by: 6e4,
+		digits: 2
+	},
+	seconds: {
+		by: 1e3,
+		digits: 0
+	},
+	metres: {
+		by: 1,
+		digits: 0
+	},
+	count: {
+		by: 1,
+		digits: 0
+	}
+};
+var scaleOf = (unit, currency) => {
+	if (unit !== "money") return SCALES[unit];
+	const digits = decimalsOf(currency);
+	return {
+		by: 10 ** digits,
+		digits
+	};
+};
+var FIELDS = [
+	["money", `base per_100m free_from service service_at_most small_below small_fee bag minimum budget amount
+      up_to pin_from callout_fee courier_base courier_per_km claim_limit`],
+	["percent", "millionths service_millionths commission_millionths"],
+	["percent", "commission_back_millionths courier_loss_millionths tip_limit_millionths"],
+	["minutes", "late_cancel_ms no_courier_cancel_ms"],
+	["factor", "factor_millionths"],
+	["minutes", "quote_ms pay_by_ms accept_ms substitution_ms no_courier_ms claim_answer_ms tip_ms"],
+	["seconds", "offer_ms alert_push_ms alert_sms_ms alert_call_ms alert_operators_ms"],
+	["metres", "included_m"]
+];
+var unitOf = (field) => FIELDS.find(([, names]) => names.split(/\s+/).includes(field))?.[0] ?? "count";
+var OPTIONAL = "base free_from service_at_most pin_from per_person total budget up_to".split(" ");
+var isOptional = (field) => OPTIONAL.includes(field);
+var SIGNS = {
+	percent: "%",
+	factor: "%",
+	minutes: "min",
+	seconds: "s",
+	metres: "m"
+};
+var ONE = 1e6;
+var typedOf = (value, unit, currency) => {
+	if (value == null) return "";
+	const { by, digits } = scaleOf(unit, currency);
+	const number = (unit === "factor" ? value - ONE : value) / by;
+	return unit === "money" ? number.toFixed(digits) : `${Number(number.toFixed(digits))}`;
+};
+var numberOf = (typed, unit, currency) => {
+	if (unit === "money") return amountOf(typed, currency)?.amount;
+	const text = typed.trim().replace(",", ".");
+	const { by, digits } = scaleOf(unit, currency);
+	const [, rest = ""] = /^\d{1,9}(?:\.(\d*))?$/.exec(text) ?? [void 0];
+	if (!/^\d{1,9}(?:\.\d+)?$/.test(text) || rest.length > digits) return void 0;
+	const value = Math.round(Number(text) * by);
+	return unit === "factor" ? value + ONE : value;
+};
 // src/desk/order/refund.tsx
+var extrasOf = (order) => [{
+	value: "fees",
+	text: t("by_fees"),
+	left: feesLeft(order),
+	what: { fees: true }
+}, ...tipsLeft(order).map(({ id, left }) => ({
+	value: id,
+	text: `${t("tip")} ${money(left)}`,
+	left,
+	what: { tip: id }
+}))].filter(({ left }) => left.amount > 0);
 var RefundDeed = ({ order, onDone }) => {
 	const { receipt, order_id: id, number } = order;
 	const by = useSignal("lines");
@@ -8565,7 +8707,10 @@ var RefundDeed = ({ order, onDone }) => {
 	const typed = useText();
 	const fault = useFault();
 	const reason = useText();
-	const most = refundable(order);
+	const extras = extrasOf(order);
+	const extra = extras.find(({ value }) => value === by.value);
+	const isTip = extra && "tip" in extra.what;
+	const most = extra?.left ?? refundable(order);
 	const lines = Object.entries(counts.value).filter(([, quantity]) => quantity > 0).map(([line, quantity]) => ({
 		line: Number(line),
 		quantity
@@ -8576,10 +8721,13 @@ var RefundDeed = ({ order, onDone }) => {
 		amount: 0
 	};
 	const isTooMuch = amount.amount > most.amount;
-	const who = fault.value;
+	const who = isTip ? "customer" : fault.value;
 	const give = async (key) => {
 		const body = {
-			...isByLines ? { lines } : { amount: amount.amount },
+			...isByLines ? { lines } : {
+				...extra?.what,
+				amount: amount.amount
+			},
 			fault: who ?? "platform",
 			reason: reason.value
 		};
@@ -8603,15 +8751,21 @@ var RefundDeed = ({ order, onDone }) => {
 				bare: true,
 				label: t("refund"),
 				value: by.value,
-				options: [{
-					value: "lines",
-					text: t("by_lines")
-				}, {
-					value: "amount",
-					text: t("by_amount")
-				}],
+				options: [
+					{
+						value: "lines",
+						text: t("by_lines")
+					},
+					{
+						value: "amount",
+						text: t("by_amount")
+					},
+					...extras
+				],
 				onChange: (value) => {
 					by.value = value;
+					const left = extras.find((one) => one.value === value)?.left;
+					typed.value = typedOf(left?.amount, "money", most.currency);
 				}
 			}),
 			isByLines ? a(Lines, {
@@ -8626,7 +8780,7 @@ var RefundDeed = ({ order, onDone }) => {
 				class: "problem",
 				children: t("at_most", { amount: money(most) })
 			}),
-			a(FaultChoice, { value: fault }),
+			isTip ? a("p", { children: t("tip_back") }) : a(FaultChoice, { value: fault }),
 			a(Reason, { value: reason })
 		]
 	});
@@ -8925,7 +9079,7 @@ var Acts = ({ order, onDone }) => {
 			})),
 			children: t("answer")
 		}),
-		refundable(order).amount > 0 && a(Button, {
+		(refundable(order).amount > 0 || tipsLeft(order).length > 0) && a(Button, {
 			icon: "turn",
 			onPress: () => openOver(a(RefundDeed, {
 				order,
@@ -10546,4 +10700,4 @@ startApp({
 	page: Page
 });
 forgetPeople();
-export { $, A$1 as A, Badge, BanDeed, Button, ButtonLink, Cards, Deed, Empty, Facts, Field, Icon, Listed, Lost, MapView, OneOf, Parts, Reason, Row, Rows$1 as Rows, Shown, Skeleton, Submit, Switch, Table, Tabled, Until, a, ago, answer, beginningOf, call, city, contentOf, count$1 as count, countdown, date, day, dayOf, de, de$3 as de$1, decimalsOf, en, en$3 as en$1, endOf, es, es$3 as es$1, fr, fr$3 as fr$1, healthOf, isIn, isRefused, language, lastDayOf, may, mayJudge, metresBetween, money, nameOf$1 as nameOf, now, openOver, pageOf, pages, percent, placeOf$1 as placeOf, pt, pt$3 as pt$1, said, saveFile, say, sayWith, shared, shortOf, speak, spotOf, t, time, toast, useNow, useRestaurants, useRows, useSignal, useText, useTold, y$1 as y, y$2 as y$1 };
+export { $, A$1 as A, Badge, BanDeed, Button, ButtonLink, Cards, Deed, Empty, Facts, Field, Icon, Listed, Lost, MapView, OneOf, Parts, Reason, Row, Rows$1 as Rows, SIGNS, Shown, Skeleton, Submit, Switch, Table, Tabled, Until, a, ago, answer, beginningOf, call, city, contentOf, count$1 as count, countdown, date, day, dayOf, de, de$3 as de$1, decimalsOf, en, en$3 as en$1, endOf, es, es$3 as es$1, fr, fr$3 as fr$1, healthOf, inCurrency, isIn, isOptional, isRefused, language, lastDayOf, may, mayJudge, metresBetween, money, nameOf$1 as nameOf, now, numberOf, openOver, pageOf, pages, percent, placeOf$1 as placeOf, pt, pt$3 as pt$1, said, saveFile, say, sayWith, shared, shortOf, speak, spotOf, t, time, toast, typedOf, unitOf, useNow, useRestaurants, useRows, useSignal, useText, useTold, y$1 as y, y$2 as y$1 };

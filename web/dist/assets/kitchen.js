@@ -1806,10 +1806,14 @@ var askLogin = (why) => {
 var zone = y$1("UTC");
 var region = y$1("");
 var currency$1 = y$1("EUR");
-var setRegion = (timeZone, country = "", money = currency$1.peek()) => {
+var decimals = y$1(2);
+var lacksRegion = y$1(false);
+var setRegion = (timeZone, country = "", money = currency$1.peek(), digits = decimals.peek()) => {
 	zone.value = timeZone;
 	region.value = country;
 	currency$1.value = money;
+	decimals.value = digits;
+	lacksRegion.value = false;
 };
 var inCurrency = (amount) => ({
 	amount,
@@ -1838,30 +1842,41 @@ var once = (make, ...names) => {
 	return format;
 };
 var money = ({ amount, currency }) => {
+	const units = amount / 10 ** decimalsOf(currency);
+	const digits = Number.isInteger(units) && usualDecimals(currency) === 0 ? 0 : decimalsOf(currency);
+	const options = {
+		style: "currency",
+		currency,
+		minimumFractionDigits: digits,
+		maximumFractionDigits: digits
+	};
+	return once((tag) => new Intl.NumberFormat(tag, options), "money", currency, `${digits}`).format(units);
+};
+var usualDecimals = (currency) => {
 	const options = {
 		style: "currency",
 		currency
 	};
-	return once((tag) => new Intl.NumberFormat(tag, options), "money", currency).format(amount / 10 ** decimalsOf(currency));
+	const find = () => new Intl.NumberFormat("en", options).resolvedOptions().maximumFractionDigits ?? 2;
+	return once(find, "decimals", currency);
 };
-var decimalsOf = (currency) => {
-	const options = {
-		style: "currency",
-		currency
-	};
-	return once(() => new Intl.NumberFormat("en", options), "decimals", currency).resolvedOptions().maximumFractionDigits ?? 2;
-};
+var decimalsOf = (code) => code === currency$1.value ? decimals.value : usualDecimals(code);
 var amountOf = (text, currency) => {
-	const decimals = decimalsOf(currency);
-	const [, whole, rest = ""] = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(text) ?? [];
-	if (whole === void 0 || rest.length > decimals) return void 0;
+	const digits = decimalsOf(currency);
+	const isGrouped = digits < 3 && usualDecimals(currency) === 0 && /^[1-9]\d{0,2}([.,\s]\d{3})+$/.test(text.trim());
+	const [, whole, rest = ""] = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(isGrouped ? text.replace(/\D/g, "") : text) ?? [];
+	if (whole === void 0 || rest.length > digits) return void 0;
 	return {
-		amount: Number(whole + rest.padEnd(decimals, "0")),
+		amount: Number(whole + rest.padEnd(digits, "0")),
 		currency
 	};
 };
 var count$1 = (value, digits = 0) => once((tag) => new Intl.NumberFormat(tag, { maximumFractionDigits: digits }), "count", `${digits}`).format(value);
 var percent = (share) => once((tag) => new Intl.NumberFormat(tag, { style: "percent" }), "percent").format(share);
+var taxRate = (millionths) => once((tag) => new Intl.NumberFormat(tag, {
+	style: "percent",
+	maximumFractionDigits: 4
+}), "tax rate").format(millionths / 1e6);
 var times = (name, options) => once((tag) => new Intl.DateTimeFormat(tag, {
 	...options,
 	timeZone: zone.value
@@ -2036,6 +2051,9 @@ var t = speak({
 		out_until_morning: "Kunden können es bis morgen früh nicht bestellen.",
 		hand_over_order: "Bestellung {number} übergeben",
 		ask_for_pin: "Fragen Sie den Kunden nach dem sechsstelligen Code in der App",
+		check_age: "Ausweis prüfen: ab {age} Jahren",
+		age_checked: "Ausweis geprüft: mindestens {age} Jahre",
+		age_hint: "Geben Sie die Bestellung sonst nicht heraus.",
 		nobody_came: "Nicht abgeholt",
 		to_pay: "Zu zahlen:",
 		what_is_missing: "Was fehlt?",
@@ -2049,6 +2067,12 @@ var t = speak({
 		another_dish: "Ein anderes Gericht",
 		no_substitute: "Kein Gericht zu diesem Preis oder darunter",
 		contains_new: "Dieses Gericht enthält {allergens}. Der Kunde wird gefragt.",
+		contains: "Enthält {allergens}.",
+		contains_nothing: "Keine Allergene.",
+		not_stated: "Angaben zu Allergenen fehlen.",
+		partly_stated: "Weitere Allergene sind möglich.",
+		text_names: "Der Text deutet auf {allergens} hin.",
+		from_age: "Ab {age} Jahren.",
 		propose: "Kunden fragen",
 		placed_at: "bestellt um",
 		sold_out: "Ausverkauft",
@@ -2189,6 +2213,9 @@ var t = speak({
 		out_until_morning: "Customers cannot order it until tomorrow morning.",
 		hand_over_order: "Hand over order {number}",
 		ask_for_pin: "Ask the customer for the six-digit code in their app",
+		check_age: "Check ID: {age} or older",
+		age_checked: "ID checked: {age} or older",
+		age_hint: "Otherwise do not hand the order over.",
 		nobody_came: "Not collected",
 		to_pay: "To pay:",
 		what_is_missing: "What is missing?",
@@ -2202,6 +2229,12 @@ var t = speak({
 		another_dish: "Another dish",
 		no_substitute: "No dish at this price or less",
 		contains_new: "This dish contains {allergens}. The customer will be asked.",
+		contains: "Contains {allergens}.",
+		contains_nothing: "No allergens.",
+		not_stated: "Allergens not stated.",
+		partly_stated: "There may be other allergens.",
+		text_names: "The text suggests {allergens}.",
+		from_age: "Ages {age} and over.",
 		propose: "Ask the customer",
 		placed_at: "ordered at",
 		sold_out: "Sold out",
@@ -2342,6 +2375,9 @@ var t = speak({
 		out_until_morning: "Los clientes no pueden pedirlo hasta mañana por la mañana.",
 		hand_over_order: "Entregar el pedido {number}",
 		ask_for_pin: "Pida al cliente el código de seis cifras de su aplicación",
+		check_age: "Pida un documento: {age} años o más",
+		age_checked: "Documento comprobado: {age} años o más",
+		age_hint: "Si no, no entregue el pedido.",
 		nobody_came: "No recogido",
 		to_pay: "A pagar:",
 		what_is_missing: "¿Qué falta?",
@@ -2355,6 +2391,12 @@ var t = speak({
 		another_dish: "Otro plato",
 		no_substitute: "No hay platos de este precio o menos",
 		contains_new: "Este plato contiene {allergens}. Se preguntará al cliente.",
+		contains: "Contiene {allergens}.",
+		contains_nothing: "Sin alérgenos.",
+		not_stated: "Falta la información sobre alérgenos.",
+		partly_stated: "Puede haber otros alérgenos.",
+		text_names: "El texto sugiere {allergens}.",
+		from_age: "A partir de {age} años.",
 		propose: "Preguntar al cliente",
 		placed_at: "pedido a las",
 		sold_out: "Agotado",
@@ -2495,6 +2537,9 @@ var t = speak({
 		out_until_morning: "Les clients ne peuvent pas le commander jusqu’à demain matin.",
 		hand_over_order: "Remettre la commande {number}",
 		ask_for_pin: "Demandez au client le code à six chiffres de son application",
+		check_age: "Vérifiez l’identité : {age} ans ou plus",
+		age_checked: "Identité vérifiée : {age} ans ou plus",
+		age_hint: "Sinon, ne remettez pas la commande.",
 		nobody_came: "Non récupérée",
 		to_pay: "À payer\xA0:",
 		what_is_missing: "Que manque-t-il\xA0?",
@@ -2508,6 +2553,12 @@ var t = speak({
 		another_dish: "Un autre plat",
 		no_substitute: "Aucun plat à ce prix ou moins",
 		contains_new: "Ce plat contient\xA0: {allergens}. Le client sera consulté.",
+		contains: "Contient : {allergens}.",
+		contains_nothing: "Sans allergènes.",
+		not_stated: "Allergènes non renseignés.",
+		partly_stated: "D’autres allergènes sont possibles.",
+		text_names: "Le texte évoque : {allergens}.",
+		from_age: "Dès {age} ans.",
 		propose: "Demander au client",
 		placed_at: "commandée à",
 		sold_out: "Épuisé",
@@ -2648,6 +2699,9 @@ var t = speak({
 		out_until_morning: "Os clientes não o podem pedir até amanhã de manhã.",
 		hand_over_order: "Entregar o pedido {number}",
 		ask_for_pin: "Peça ao cliente o código de seis algarismos da aplicação",
+		check_age: "Peça a identificação: {age} anos ou mais",
+		age_checked: "Identificação verificada: {age} anos ou mais",
+		age_hint: "Caso contrário, não entregue o pedido.",
 		nobody_came: "Não levantado",
 		to_pay: "A pagar:",
 		what_is_missing: "O que falta?",
@@ -2661,6 +2715,12 @@ var t = speak({
 		another_dish: "Outro prato",
 		no_substitute: "Nenhum prato a este preço ou menos",
 		contains_new: "Este prato contém {allergens}. Vamos perguntar ao cliente.",
+		contains: "Contém {allergens}.",
+		contains_nothing: "Sem alergénios.",
+		not_stated: "Falta a informação sobre alergénios.",
+		partly_stated: "Pode haver outros alergénios.",
+		text_names: "O texto sugere {allergens}.",
+		from_age: "A partir dos {age} anos.",
 		propose: "Perguntar ao cliente",
 		placed_at: "pedido às",
 		sold_out: "Esgotado",
@@ -2765,11 +2825,12 @@ var loadCity = () => city().load(read$5);
 var followCity = () => {
 	const named = new URLSearchParams(location.search).get("city");
 	if (named) knowNodes([], named);
+	lacksRegion.value = true;
 	x(() => {
 		const { value } = city();
 		if (!value) return;
 		knowNodes(value.nodes, value.slug);
-		setRegion(value.time_zone, value.country ?? void 0, value.currency);
+		setRegion(value.time_zone, value.country ?? void 0, value.currency, value.decimals);
 		findLanguage(value.language);
 		follow$1(value.map ?? void 0);
 	});
@@ -2907,6 +2968,7 @@ var problem = speak({
 		courier_paused: "Sie können zurzeit keine Lieferungen annehmen. Den Grund zeigt die Qualitätsseite.",
 		payment_open: "Ihre Bank hat noch nicht geantwortet. Bitte warten Sie einen Moment.",
 		payment_moved_on: "Der Status der Zahlung hat sich geändert. Das ist nicht mehr möglich.",
+		tip_too_high: "Das Trinkgeld darf höchstens {amount} betragen.",
 		over_captured: "Höchstens {amount} können noch erstattet werden.",
 		not_rateable: "Nur wer bezahlt hat, kann diese Bestellung bewerten, bis 30 Tage nach ihrem Ende.",
 		pin_wrong: {
@@ -2982,6 +3044,7 @@ var problem = speak({
 		courier_paused: "You cannot accept deliveries at the moment. Your quality page explains why.",
 		payment_open: "Your bank has not answered yet. Please wait a moment.",
 		payment_moved_on: "The status of the payment has changed, so this is no longer possible.",
+		tip_too_high: "The tip can be at most {amount}.",
 		over_captured: "At most {amount} can still be refunded.",
 		not_rateable: "Only the person who paid can rate this order, up to 30 days after it ended.",
 		pin_wrong: {
@@ -3057,6 +3120,7 @@ var problem = speak({
 		courier_paused: "No puede aceptar entregas en este momento. La página de calidad explica por qué.",
 		payment_open: "Su banco aún no ha respondido. Espere un momento.",
 		payment_moved_on: "El estado del pago ha cambiado y esto ya no es posible.",
+		tip_too_high: "La propina puede ser de {amount} como máximo.",
 		over_captured: "Solo se pueden reembolsar {amount}.",
 		not_rateable: "Solo quien pagó puede valorar este pedido, hasta 30 días después.",
 		pin_wrong: {
@@ -3132,6 +3196,7 @@ var problem = speak({
 		courier_paused: "Vous ne pouvez pas accepter de livraisons pour le moment. La page qualité explique pourquoi.",
 		payment_open: "Votre banque n’a pas encore répondu. Patientez un instant.",
 		payment_moved_on: "Le statut du paiement a changé : ce n’est plus possible.",
+		tip_too_high: "Le pourboire ne peut pas dépasser {amount}.",
 		over_captured: "Au plus {amount} peuvent encore être remboursés.",
 		not_rateable: "Seule la personne qui a payé peut noter cette commande, pendant 30 jours.",
 		pin_wrong: {
@@ -3207,6 +3272,7 @@ var problem = speak({
 		courier_paused: "De momento não pode aceitar entregas. A página de qualidade explica porquê.",
 		payment_open: "O seu banco ainda não respondeu. Aguarde um momento.",
 		payment_moved_on: "O estado do pagamento mudou e isto já não é possível.",
+		tip_too_high: "A gorjeta pode ser no máximo de {amount}.",
 		over_captured: "Só podem ser reembolsados {amount}.",
 		not_rateable: "Só quem pagou pode avaliar esta encomenda, até 30 dias depois.",
 		pin_wrong: {
@@ -3266,6 +3332,7 @@ var WITH_VALUES = {
 	cash_barred: ({ debt }) => withAmount(debt, (amount) => problem("cash_barred", { amount })),
 	over_captured: ({ left }) => withAmount(left, (amount) => problem("over_captured", { amount })),
 	below_minimum: ({ minimum }) => withAmount(minimum, (amount) => problem("below_minimum", { amount })),
+	tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => problem("tip_too_high", { amount })),
 	pin_wrong: ({ tries_left: left }) => problem("pin_wrong", { count: Number(left ?? 0) }),
 	limit_reached: ({ at_most: most }) => problem("limit_reached", { count: Number(most ?? 0) }),
 	internal: ({ request_id: request }) => problem("internal", { request: request ?? "–" }),
@@ -3745,7 +3812,7 @@ var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
 		onPress: onRetry,
 		children: shared("try_again")
 	});
-	if (value === void 0) {
+	if (value === void 0 || lacksRegion.value) {
 		if (!problem) return a($, { children: waiting ?? a(Skeleton, {}) });
 		return a(Empty, {
 			icon: "alert",
@@ -3951,6 +4018,34 @@ var Toasts = () => {
 		children: heard$1.value
 	})] });
 };
+// src/core/contents.ts
+var ALLERGENS = [
+	"gluten",
+	"crustaceans",
+	"eggs",
+	"fish",
+	"peanuts",
+	"soybeans",
+	"milk",
+	"nuts",
+	"celery",
+	"mustard",
+	"sesame",
+	"sulphites",
+	"lupin",
+	"molluscs"
+];
+var isStated = (food) => "option_group_ids" in food ? Boolean(food.no_allergens || food.allergens?.length) : Boolean(food.allergens_stated);
+var contentsOf = (...parts) => {
+	const declared = new Set(parts.flatMap((part) => part.allergens ?? []));
+	const named = parts.flatMap((part) => "named_allergens" in part && part.named_allergens || []);
+	return {
+		declared: [...declared],
+		named: [...new Set(named)].filter((one) => !declared.has(one)),
+		isStated: parts.length > 0 && parts.every(isStated),
+		age: Math.max(0, ...parts.map((part) => part.min_age ?? 0))
+	};
+};
 // src/kitchen/board/view.ts
 var READY_IN = [
 	10,
@@ -3995,8 +4090,9 @@ var ALLERGY = [
 ];
 var isAllergy = (note) => ALLERGY.some((words) => words.test(note.normalize("NFC")));
 var numberOf = (order) => order.number ?? order.order_id.slice(-4).toUpperCase();
+var ageToCheck = ({ fulfilment, receipt }) => fulfilment === "pickup" ? contentsOf(...receipt.lines).age : 0;
 // src/kitchen/board/orders.ts
-var STATES$1 = [
+var STATES$2 = [
 	"placed",
 	"accepted",
 	"preparing",
@@ -4018,7 +4114,7 @@ var readAll$1 = async () => {
 	let cursor;
 	for (let page = 1;; page++) {
 		const query = {
-			state: STATES$1,
+			state: STATES$2,
 			limit: PAGE$2,
 			cursor
 		};
@@ -4108,6 +4204,7 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 	const number = numberOf(order);
 	const note = order.note ?? "";
 	const isUrgent = isAllergy(note);
+	const age = ageToCheck(order);
 	return a("article", {
 		class: `ticket ${look ?? ""}`,
 		"aria-label": t("order", { number }),
@@ -4150,7 +4247,11 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 					children: [
 						isUrgent && a(Note, { text: note }),
 						a(Dishes$1, { lines: order.receipt.lines }),
-						note && !isUrgent && a(Note, { text: note })
+						note && !isUrgent && a(Note, { text: note }),
+						age > 0 && a(Note, {
+							urgent: false,
+							text: t("check_age", { age })
+						})
 					]
 				}),
 				children && a("footer", { children })
@@ -4506,6 +4607,7 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 // src/kitchen/print/paper.tsx
 var Paper = ({ order }) => {
 	const { receipt, note, ready_at: ready, when } = order;
+	const age = ageToCheck(order);
 	const isCash = order.payment_state === "cash_due" && order.fulfilment === "pickup";
 	return a($, { children: [
 		a("header", { children: [a("b", {
@@ -4524,6 +4626,10 @@ var Paper = ({ order }) => {
 		] }),
 		note && a(Said, { text: note }),
 		a("ul", { children: receipt.lines.map((line, at) => a(Line$1, { line }, at)) }),
+		age > 0 && a("p", {
+			class: "framed",
+			children: t("check_age", { age })
+		}),
 		isCash && a("p", {
 			class: "cash",
 			children: [
@@ -4696,129 +4802,6 @@ var Delay = ({ order }) => {
 		]
 	});
 };
-// src/ui/pin-pad.tsx
-var KEYS = [
-	"1",
-	"2",
-	"3",
-	"4",
-	"5",
-	"6",
-	"7",
-	"8",
-	"9",
-	"",
-	"0",
-	"delete"
-];
-var PinPad = ({ label, length = 4, value, onChange, onDone, problem }) => {
-	const press = (key) => {
-		if (key === "delete") return onChange(value.slice(0, -1));
-		if (value.length >= length) return;
-		onChange(value + key);
-		if (value.length + 1 === length) onDone?.(value + key);
-	};
-	d$2(() => {
-		const type = (event) => {
-			const isTyping = event.target instanceof HTMLInputElement;
-			const key = event.key === "Backspace" ? "delete" : event.key;
-			if (!isTyping && (key === "delete" || /^\d$/.test(key))) press(key);
-		};
-		document.addEventListener("keydown", type);
-		return () => document.removeEventListener("keydown", type);
-	});
-	return a("div", {
-		class: "pin-pad",
-		role: "group",
-		"aria-label": label,
-		children: [
-			a("p", {
-				class: problem ? "digits wrong" : "digits",
-				"aria-live": "polite",
-				children: [a("span", {
-					class: "heard",
-					children: shared("digits_entered", {
-						count: value.length,
-						length
-					})
-				}), Array.from({ length }, (_, at) => a("span", {
-					class: "number",
-					"aria-hidden": "true",
-					children: value[at] ?? ""
-				}, at))]
-			}),
-			problem && a("p", {
-				class: "problem",
-				role: "alert",
-				children: [a(Icon, { name: "alert" }), problem]
-			}),
-			a("div", {
-				class: "keys",
-				children: KEYS.map((key) => key === "" ? a("span", {}, "none") : a("button", {
-					type: "button",
-					class: "number",
-					"aria-label": key === "delete" ? shared("delete_digit") : void 0,
-					onClick: () => press(key),
-					children: key === "delete" ? a(Icon, { name: "erase" }) : key
-				}, key))
-			})
-		]
-	});
-};
-// src/kitchen/board/hand-over-sheet.tsx
-var DIGITS = 6;
-var HandOverSheet = ({ order, onClose }) => {
-	const pin = useSignal("");
-	const problem = useSignal();
-	const close = async (status) => {
-		const said = status === "handed_over" ? {
-			status,
-			pin: pin.value
-		} : { status };
-		problem.value = await say(order, said);
-		pin.value = "";
-		if (!problem.value) onClose();
-	};
-	return a(Sheet, {
-		title: t("hand_over_order", { number: numberOf(order) }),
-		onClose,
-		foot: a(Button, {
-			kind: "quiet",
-			wide: true,
-			onPress: () => close("no_show"),
-			children: t("nobody_came")
-		}),
-		children: [
-			a(Dishes$1, { lines: order.receipt.lines }),
-			order.payment_state === "cash_due" && a("p", {
-				class: "asked",
-				children: [
-					t("to_pay"),
-					" ",
-					a("b", {
-						class: "number",
-						children: money(order.receipt.total)
-					})
-				]
-			}),
-			a("p", {
-				class: "strong",
-				children: t("ask_for_pin")
-			}),
-			a(PinPad, {
-				label: t("ask_for_pin"),
-				length: DIGITS,
-				value: pin.value,
-				problem: problem.value,
-				onChange: (value) => {
-					pin.value = value;
-					problem.value = void 0;
-				},
-				onDone: () => void close("handed_over")
-			})
-		]
-	});
-};
 // src/ui/choice.tsx
 var OneOf = (props) => a(Options, {
 	...props,
@@ -4903,9 +4886,139 @@ var Switch = (props) => a("label", {
 		onChange: ({ currentTarget }) => props.onChange(currentTarget.checked)
 	})]
 });
+// src/ui/pin-pad.tsx
+var KEYS = [
+	"1",
+	"2",
+	"3",
+	"4",
+	"5",
+	"6",
+	"7",
+	"8",
+	"9",
+	"",
+	"0",
+	"delete"
+];
+var PinPad = ({ label, length = 4, value, onChange, onDone, problem }) => {
+	const press = (key) => {
+		if (key === "delete") return onChange(value.slice(0, -1));
+		if (value.length >= length) return;
+		onChange(value + key);
+		if (value.length + 1 === length) onDone?.(value + key);
+	};
+	d$2(() => {
+		const type = (event) => {
+			const isTyping = event.target instanceof HTMLInputElement;
+			const key = event.key === "Backspace" ? "delete" : event.key;
+			if (!isTyping && (key === "delete" || /^\d$/.test(key))) press(key);
+		};
+		document.addEventListener("keydown", type);
+		return () => document.removeEventListener("keydown", type);
+	});
+	return a("div", {
+		class: "pin-pad",
+		role: "group",
+		"aria-label": label,
+		children: [
+			a("p", {
+				class: problem ? "digits wrong" : "digits",
+				"aria-live": "polite",
+				children: [a("span", {
+					class: "heard",
+					children: shared("digits_entered", {
+						count: value.length,
+						length
+					})
+				}), Array.from({ length }, (_, at) => a("span", {
+					class: "number",
+					"aria-hidden": "true",
+					children: value[at] ?? ""
+				}, at))]
+			}),
+			problem && a("p", {
+				class: "problem",
+				role: "alert",
+				children: [a(Icon, { name: "alert" }), problem]
+			}),
+			a("div", {
+				class: "keys",
+				children: KEYS.map((key) => key === "" ? a("span", {}, "none") : a("button", {
+					type: "button",
+					class: "number",
+					"aria-label": key === "delete" ? shared("delete_digit") : void 0,
+					onClick: () => press(key),
+					children: key === "delete" ? a(Icon, { name: "erase" }) : key
+				}, key))
+			})
+		]
+	});
+};
 // src/kitchen/into.ts
 var into = (target) => (value) => {
 	target.value = value;
+};
+// src/kitchen/board/hand-over-sheet.tsx
+var DIGITS = 6;
+var HandOverSheet = ({ order, onClose }) => {
+	const pin = useSignal("");
+	const problem = useSignal();
+	const age = ageToCheck(order);
+	const isAgeChecked = useSignal(false);
+	const close = async (status) => {
+		const said = status === "handed_over" ? {
+			status,
+			pin: pin.value
+		} : { status };
+		problem.value = await say(order, said);
+		pin.value = "";
+		if (!problem.value) onClose();
+	};
+	return a(Sheet, {
+		title: t("hand_over_order", { number: numberOf(order) }),
+		onClose,
+		foot: a(Button, {
+			kind: "quiet",
+			wide: true,
+			onPress: () => close("no_show"),
+			children: t("nobody_came")
+		}),
+		children: [
+			a(Dishes$1, { lines: order.receipt.lines }),
+			order.payment_state === "cash_due" && a("p", {
+				class: "asked",
+				children: [
+					t("to_pay"),
+					" ",
+					a("b", {
+						class: "number",
+						children: money(order.receipt.total)
+					})
+				]
+			}),
+			age > 0 && a(Switch, {
+				label: t("age_checked", { age }),
+				detail: t("age_hint"),
+				on: isAgeChecked.value,
+				onChange: into(isAgeChecked)
+			}),
+			age > 0 && !isAgeChecked.value ? a(Problem, { text: problem.value }) : a($, { children: [a("p", {
+				class: "strong",
+				children: t("ask_for_pin")
+			}), a(PinPad, {
+				label: t("ask_for_pin"),
+				length: DIGITS,
+				value: pin.value,
+				problem: problem.value,
+				onChange: (value) => {
+					pin.value = value;
+					problem.value = void 0;
+				},
+				onDone: () => void close("handed_over")
+			})] })
+		]
+	});
 };
 // src/kitchen/words.ts
 var kindOf = (tag) => tag.toLowerCase().split("-")[0] ?? "";
@@ -4953,7 +5066,7 @@ var takeOff = async (dishes) => {
 	}))) : void 0;
 };
 var isOut = ({ state, left }) => state === "out_of_stock" || state === "quantity" && left === 0;
-var idOf = ({ dish_id: dish, option_id: option }) => dish ?? option ?? "";
+var idOf$1 = ({ dish_id: dish, option_id: option }) => dish ?? option ?? "";
 var bringBack = ({ dish_id, option_id }) => ({
 	dish_id: dish_id ?? void 0,
 	option_id: option_id ?? void 0,
@@ -5047,6 +5160,28 @@ var RejectSheet = ({ order, onClose }) => {
 		]
 	});
 };
+// src/core/options.ts
+var isThere = (stock) => stock?.state !== "out_of_stock" && stock?.state !== "hidden" && stock?.left !== 0;
+var groupsOf = (menu, dish) => dish.option_group_ids.flatMap((id) => menu.option_groups.find((group) => group.option_group_id === id) ?? []);
+var dishOf$2 = (menu, line) => menu.dishes.find(({ dish_id: id }) => id === line.dish_id);
+var chosenIn = ({ options }, line) => options.filter(({ option_id: id }) => line.options?.some((one) => one.option_id === id));
+var withRefusals = (menu, line) => {
+	const dish = dishOf$2(menu, line);
+	const refused = (dish ? groupsOf(menu, dish) : []).filter(({ min, options }) => min === 0 && options.some((option) => option.default)).filter((group) => chosenIn(group, line).length === 0).map((group) => group.option_group_id);
+	return refused.length > 0 ? {
+		...line,
+		none_of: refused
+	} : line;
+};
+var partsOf = (menu, line) => {
+	const dish = dishOf$2(menu, line);
+	if (!dish) return [];
+	return [dish, ...groupsOf(menu, dish).flatMap((group) => {
+		const chosen = chosenIn(group, line);
+		return group.min > 0 && chosen.length === 0 ? group.options.filter((option) => option.default) : chosen;
+	})];
+};
+var preselected = ({ options }) => options.filter((option) => option.default && isThere(option.stock));
 // src/ui/field.tsx
 var Field = (field) => {
 	const id = j$1();
@@ -5199,6 +5334,18 @@ var m = speak({
 		remove_picture: "Bild entfernen",
 		allergens: "Allergene",
 		allergens_hint: "Wählen Sie alle aus. Kunden mit Allergien verlassen sich darauf.",
+		not_stated: "Keine Angabe",
+		no_allergens: "Ohne Allergene",
+		named_not_declared: "Der Text deutet auf {allergens} hin, daher werden Kunden gewarnt. Wählen Sie aus, was zutrifft, oder ändern Sie den Text.",
+		allergens_missing: "Allergene offen",
+		allergens_doubtful: "Allergene prüfen",
+		count_missing: "Gerichte und Optionen ohne Angaben zu Allergenen: {count}. Kunden mit Allergien finden sie nicht.",
+		count_doubtful: "Gerichte und Optionen, deren Text auf ein nicht ausgewähltes Allergen hindeutet: {count}.",
+		review_missing: "Allergene angeben",
+		review_doubtful: "Jetzt prüfen",
+		review_left: "Noch offen: {count}",
+		review_skip: "Später",
+		none_in_all: "Ohne Allergene: {names}",
 		diets: "Geeignet für",
 		diet_vegan: "Vegan",
 		diet_vegetarian: "Vegetarisch",
@@ -5209,7 +5356,12 @@ var m = speak({
 		diet_low_sugar: "Wenig Zucker",
 		diet_organic: "Bio",
 		alcohol: "Enthält Alkohol",
-		alcohol_hint: "Der Kurier prüft das Alter des Kunden.",
+		alcohol_hint: "Der Kurier prüft das Alter des Kunden. Bei Abholung prüfen Sie es.",
+		min_age: "Mindestalter",
+		any_age: "Keines",
+		tax_class: "Steuersatz",
+		tax_standard: "Regelsatz",
+		dish_is_option: "Dieses Gericht ist eine Option in {names}. Entfernen Sie zuerst diese Option, oder verstecken Sie das Gericht.",
 		hide: "Gericht verstecken",
 		hide_hint: "Kunden sehen es nicht. Nur für heute: „Ausverkauft“ verwenden.",
 		remove_dish: "Von der Karte nehmen",
@@ -5228,6 +5380,12 @@ var m = speak({
 		add_answer: "Option hinzufügen",
 		remove_answer: "Option {name} entfernen",
 		costs_more: "Aufpreis",
+		preselected: "Vorausgewählt",
+		too_many_preselected: "Wählen Sie weniger Optionen vor, oder erlauben Sie mehr.",
+		stands_for: "Entspricht dem Gericht",
+		no_dish: "Kein Gericht",
+		stands_for_hint: "Die Option hat dann Allergene, Mindestalter, Steuersatz und Bestand dieses Gerichts. Nutzen Sie das für Alkohol.",
+		further_allergens: "Allergene zusätzlich zu denen des Gerichts",
 		question_incomplete: "Geben Sie einen Namen für die Gruppe und jede Option ein, und einen Preis für jede Option.",
 		file_hint: "Wählen Sie eine Datei, die Ihre Kasse, Lieferplattform oder Ihr Tabellenprogramm exportiert hat. Sie sehen die Änderungen, bevor sie gespeichert werden.",
 		choose_file: "CSV- oder Excel-Datei wählen",
@@ -5247,6 +5405,21 @@ var m = speak({
 		},
 		file_unchanged: "{count} unverändert",
 		file_kept: "{count} nicht in der Datei, bleiben auf der Karte",
+		file_check: "Vor dem Import prüfen",
+		file_unstated: {
+			one: "Bei einem Gericht fehlt die Allergenangabe. Allergenfilter blenden es aus.",
+			other: "Bei {count} Gerichten fehlt die Allergenangabe. Allergenfilter blenden sie aus."
+		},
+		file_hidden: {
+			one: "Ein Gericht wird ausgeblendet.",
+			other: "{count} Gerichte werden ausgeblendet."
+		},
+		file_unread: "Diese Spalten wurden nicht gelesen: {columns}",
+		file_none: "Keine",
+		file_not_stated: "Nicht angegeben",
+		file_is_hidden: "Ausgeblendet",
+		file_age: "Ab {age} Jahren",
+		file_tax: "Steuer: {name}",
 		file_unpriced: {
 			one: "Ein neues Gericht hat in der Datei keinen Preis. Es bleibt versteckt, bis Sie einen eingeben.",
 			other: "{count} neue Gerichte haben in der Datei keinen Preis. Sie bleiben versteckt, bis Sie einen eingeben."
@@ -5479,6 +5652,18 @@ var m = speak({
 		remove_picture: "Remove the picture",
 		allergens: "Allergens",
 		allergens_hint: "Select all of them. Customers with allergies rely on this.",
+		not_stated: "Not stated",
+		no_allergens: "No allergens",
+		named_not_declared: "The text suggests {allergens}, so customers are warned. Select what applies, or change the text.",
+		allergens_missing: "Allergens not stated",
+		allergens_doubtful: "Check allergens",
+		count_missing: "Dishes and options whose allergens are not stated: {count}. Customers with allergies do not find them.",
+		count_doubtful: "Dishes and options whose text suggests an allergen that you have not selected: {count}.",
+		review_missing: "State allergens",
+		review_doubtful: "Check them",
+		review_left: "Still to do: {count}",
+		review_skip: "Later",
+		none_in_all: "No allergens in: {names}",
 		diets: "Suitable for",
 		diet_vegan: "Vegan",
 		diet_vegetarian: "Vegetarian",
@@ -5489,7 +5674,12 @@ var m = speak({
 		diet_low_sugar: "Low sugar",
 		diet_organic: "Organic",
 		alcohol: "Contains alcohol",
-		alcohol_hint: "The courier checks the customer’s age.",
+		alcohol_hint: "The courier checks the customer’s age. At a pickup, you do.",
+		min_age: "Minimum age",
+		any_age: "None",
+		tax_class: "Tax class",
+		tax_standard: "Standard",
+		dish_is_option: "This dish is an option in {names}. To remove it, remove that option first. You can also hide the dish.",
 		hide: "Hide the dish",
 		hide_hint: "Customers cannot see it. For today only, use “Sold out”.",
 		remove_dish: "Remove from the menu",
@@ -5508,6 +5698,12 @@ var m = speak({
 		add_answer: "Add an option",
 		remove_answer: "Remove the option {name}",
 		costs_more: "Extra price",
+		preselected: "Preselected",
+		too_many_preselected: "Preselect fewer options, or allow more choices.",
+		stands_for: "Same as the dish",
+		no_dish: "No dish",
+		stands_for_hint: "The option then has the allergens, minimum age, tax class and stock of that dish. Use this for alcohol.",
+		further_allergens: "Allergens besides those of the dish",
 		question_incomplete: "Enter a name for the group and each option, and a price for each option.",
 		file_hint: "Choose a file exported from your till, delivery platform or spreadsheet program. You see the changes before they are saved.",
 		choose_file: "Choose a CSV or Excel file",
@@ -5527,6 +5723,21 @@ var m = speak({
 		},
 		file_unchanged: "{count} unchanged",
 		file_kept: "{count} not in the file, kept on the menu",
+		file_check: "Check before you import",
+		file_unstated: {
+			one: "One dish has no allergen statement. Allergen filters leave it out.",
+			other: "{count} dishes have no allergen statement. Allergen filters leave them out."
+		},
+		file_hidden: {
+			one: "One dish will be hidden.",
+			other: "{count} dishes will be hidden."
+		},
+		file_unread: "These columns were not read: {columns}",
+		file_none: "None",
+		file_not_stated: "Not stated",
+		file_is_hidden: "Hidden",
+		file_age: "From age {age}",
+		file_tax: "Tax: {name}",
 		file_unpriced: {
 			one: "One new dish has no price in the file. It stays hidden until you enter one.",
 			other: "{count} new dishes have no price in the file. They stay hidden until you enter one."
@@ -5759,6 +5970,18 @@ var m = speak({
 		remove_picture: "Quitar la foto",
 		allergens: "Alérgenos",
 		allergens_hint: "Selecciónelos todos. Los clientes con alergias dependen de ello.",
+		not_stated: "Sin indicar",
+		no_allergens: "Sin alérgenos",
+		named_not_declared: "El texto sugiere {allergens}, así que se avisa a los clientes. Seleccione lo que corresponda o cambie el texto.",
+		allergens_missing: "Alérgenos sin indicar",
+		allergens_doubtful: "Revisar alérgenos",
+		count_missing: "Platos y opciones sin información sobre alérgenos: {count}. Los clientes con alergias no los encuentran.",
+		count_doubtful: "Platos y opciones cuyo texto sugiere un alérgeno no seleccionado: {count}.",
+		review_missing: "Indicar alérgenos",
+		review_doubtful: "Revisarlos",
+		review_left: "Pendientes: {count}",
+		review_skip: "Después",
+		none_in_all: "Sin alérgenos: {names}",
 		diets: "Apto para",
 		diet_vegan: "Vegano",
 		diet_vegetarian: "Vegetariano",
@@ -5769,7 +5992,12 @@ var m = speak({
 		diet_low_sugar: "Bajo en azúcar",
 		diet_organic: "Ecológico",
 		alcohol: "Contiene alcohol",
-		alcohol_hint: "El repartidor comprueba la edad del cliente.",
+		alcohol_hint: "El repartidor comprueba la edad del cliente. En la recogida, lo hace usted.",
+		min_age: "Edad mínima",
+		any_age: "Ninguna",
+		tax_class: "Tipo de impuesto",
+		tax_standard: "General",
+		dish_is_option: "Este plato es una opción de {names}. Quite primero esa opción u oculte el plato.",
 		hide: "Ocultar el plato",
 		hide_hint: "Los clientes no lo ven. Si es solo por hoy, use «Agotado».",
 		remove_dish: "Quitarlo de la carta",
@@ -5788,6 +6016,12 @@ var m = speak({
 		add_answer: "Añadir una opción",
 		remove_answer: "Quitar la opción {name}",
 		costs_more: "Suplemento",
+		preselected: "Preseleccionada",
+		too_many_preselected: "Preseleccione menos opciones o permita elegir más.",
+		stands_for: "Equivale al plato",
+		no_dish: "Ningún plato",
+		stands_for_hint: "La opción tendrá los alérgenos, la edad mínima, el impuesto y las existencias de ese plato. Úselo para el alcohol.",
+		further_allergens: "Alérgenos además de los del plato",
 		question_incomplete: "Escriba un nombre para el grupo y cada opción, y un precio para cada opción.",
 		file_hint: "Elija un archivo exportado de su caja, su plataforma de reparto o su hoja de cálculo. Verá los cambios antes de guardarlos.",
 		choose_file: "Elegir un archivo CSV o Excel",
@@ -5807,6 +6041,21 @@ var m = speak({
 		},
 		file_unchanged: "{count} sin cambios",
 		file_kept: "{count} no están en el archivo y siguen en la carta",
+		file_check: "Revise antes de importar",
+		file_unstated: {
+			one: "Un plato no indica sus alérgenos. Los filtros de alérgenos lo excluyen.",
+			other: "{count} platos no indican sus alérgenos. Los filtros de alérgenos los excluyen."
+		},
+		file_hidden: {
+			one: "Un plato quedará oculto.",
+			other: "{count} platos quedarán ocultos."
+		},
+		file_unread: "No se han leído estas columnas: {columns}",
+		file_none: "Ninguno",
+		file_not_stated: "Sin indicar",
+		file_is_hidden: "Oculto",
+		file_age: "Desde {age} años",
+		file_tax: "Impuesto: {name}",
 		file_unpriced: {
 			one: "Un plato nuevo no tiene precio en el archivo. Queda oculto hasta que le ponga uno.",
 			other: "{count} platos nuevos no tienen precio en el archivo. Quedan ocultos hasta que les ponga uno."
@@ -6039,6 +6288,18 @@ var m = speak({
 		remove_picture: "Retirer la photo",
 		allergens: "Allergènes",
 		allergens_hint: "Sélectionnez-les tous. Les clients allergiques en dépendent.",
+		not_stated: "Non renseigné",
+		no_allergens: "Sans allergènes",
+		named_not_declared: "Le texte évoque : {allergens}. Les clients sont avertis. Sélectionnez ce qui s’applique ou modifiez le texte.",
+		allergens_missing: "Allergènes à renseigner",
+		allergens_doubtful: "Allergènes à vérifier",
+		count_missing: "Plats et options aux allergènes non renseignés : {count}. Les clients allergiques ne les trouvent pas.",
+		count_doubtful: "Plats et options dont le texte évoque un allergène non sélectionné : {count}.",
+		review_missing: "Renseigner les allergènes",
+		review_doubtful: "Les vérifier",
+		review_left: "Reste à faire : {count}",
+		review_skip: "Plus tard",
+		none_in_all: "Sans allergènes : {names}",
 		diets: "Convient à",
 		diet_vegan: "Végan",
 		diet_vegetarian: "Végétarien",
@@ -6049,7 +6310,12 @@ var m = speak({
 		diet_low_sugar: "Pauvre en sucre",
 		diet_organic: "Bio",
 		alcohol: "Contient de l’alcool",
-		alcohol_hint: "Le livreur vérifie l’âge du client.",
+		alcohol_hint: "Le livreur vérifie l’âge du client. Au retrait, c’est vous.",
+		min_age: "Âge minimum",
+		any_age: "Aucun",
+		tax_class: "Taux de taxe",
+		tax_standard: "Normal",
+		dish_is_option: "Ce plat est une option de {names}. Retirez d’abord cette option, ou masquez le plat.",
 		hide: "Masquer le plat",
 		hide_hint: "Les clients ne le voient pas. Pour aujourd’hui seulement, utilisez «\xA0Épuisé\xA0».",
 		remove_dish: "Retirer de la carte",
@@ -6068,6 +6334,12 @@ var m = speak({
 		add_answer: "Ajouter une option",
 		remove_answer: "Supprimer l’option {name}",
 		costs_more: "Supplément",
+		preselected: "Présélectionnée",
+		too_many_preselected: "Présélectionnez moins d’options, ou autorisez plus de choix.",
+		stands_for: "Correspond au plat",
+		no_dish: "Aucun plat",
+		stands_for_hint: "L’option reprend les allergènes, l’âge minimum, la taxe et le stock de ce plat. Utilisez-le pour l’alcool.",
+		further_allergens: "Allergènes en plus de ceux du plat",
 		question_incomplete: "Saisissez un nom pour le groupe et chaque option, et un prix pour chaque option.",
 		file_hint: "Choisissez un fichier exporté de votre caisse, de votre plateforme de livraison ou de votre tableur. Vous voyez les changements avant de les enregistrer.",
 		choose_file: "Choisir un fichier CSV ou Excel",
@@ -6087,6 +6359,21 @@ var m = speak({
 		},
 		file_unchanged: "{count} inchangés",
 		file_kept: "{count} absents du fichier, conservés à la carte",
+		file_check: "À vérifier avant l’import",
+		file_unstated: {
+			one: "Un plat n’indique pas ses allergènes. Les filtres d’allergènes l’excluent.",
+			other: "{count} plats n’indiquent pas leurs allergènes. Les filtres d’allergènes les excluent."
+		},
+		file_hidden: {
+			one: "Un plat sera masqué.",
+			other: "{count} plats seront masqués."
+		},
+		file_unread: "Ces colonnes n’ont pas été lues\xA0: {columns}",
+		file_none: "Aucun",
+		file_not_stated: "Non indiqués",
+		file_is_hidden: "Masqué",
+		file_age: "Dès {age} ans",
+		file_tax: "Taxe\xA0: {name}",
 		file_unpriced: {
 			one: "Un nouveau plat n’a pas de prix dans le fichier. Il reste masqué jusqu’à ce que vous lui en donniez un.",
 			other: "{count} nouveaux plats n’ont pas de prix dans le fichier. Ils restent masqués jusqu’à ce que vous leur en donniez un."
@@ -6319,6 +6606,18 @@ var m = speak({
 		remove_picture: "Remover a imagem",
 		allergens: "Alergénios",
 		allergens_hint: "Selecione todos. Os clientes com alergias dependem disso.",
+		not_stated: "Por indicar",
+		no_allergens: "Sem alergénios",
+		named_not_declared: "O texto sugere {allergens}, por isso os clientes são avisados. Selecione o que se aplica ou altere o texto.",
+		allergens_missing: "Alergénios por indicar",
+		allergens_doubtful: "Verificar alergénios",
+		count_missing: "Pratos e opções sem informação sobre alergénios: {count}. Os clientes com alergias não os encontram.",
+		count_doubtful: "Pratos e opções cujo texto sugere um alergénio não selecionado: {count}.",
+		review_missing: "Indicar alergénios",
+		review_doubtful: "Verificar agora",
+		review_left: "Por fazer: {count}",
+		review_skip: "Depois",
+		none_in_all: "Sem alergénios: {names}",
 		diets: "Adequado para",
 		diet_vegan: "Vegano",
 		diet_vegetarian: "Vegetariano",
@@ -6329,7 +6628,12 @@ var m = speak({
 		diet_low_sugar: "Baixo teor de açúcar",
 		diet_organic: "Biológico",
 		alcohol: "Contém álcool",
-		alcohol_hint: "O estafeta verifica a idade do cliente.",
+		alcohol_hint: "O estafeta verifica a idade do cliente. Na recolha, é o restaurante.",
+		min_age: "Idade mínima",
+		any_age: "Nenhuma",
+		tax_class: "Taxa de imposto",
+		tax_standard: "Normal",
+		dish_is_option: "Este prato é uma opção de {names}. Remova primeiro essa opção ou oculte o prato.",
 		hide: "Ocultar o prato",
 		hide_hint: "Os clientes não o veem. Se for só por hoje, use «Esgotado».",
 		remove_dish: "Retirar da ementa",
@@ -6348,6 +6652,12 @@ var m = speak({
 		add_answer: "Adicionar uma opção",
 		remove_answer: "Remover a opção {name}",
 		costs_more: "Acréscimo",
+		preselected: "Pré-selecionada",
+		too_many_preselected: "Pré-selecione menos opções ou permita mais escolhas.",
+		stands_for: "Corresponde ao prato",
+		no_dish: "Nenhum prato",
+		stands_for_hint: "A opção passa a ter os alergénios, a idade mínima, o imposto e o stock desse prato. Use isto para o álcool.",
+		further_allergens: "Alergénios além dos do prato",
 		question_incomplete: "Escreva um nome para o grupo e cada opção, e um preço para cada opção.",
 		file_hint: "Escolha um ficheiro exportado da sua caixa, da sua plataforma de entregas ou da sua folha de cálculo. Vê as alterações antes de as guardar.",
 		choose_file: "Escolher um ficheiro CSV ou Excel",
@@ -6367,6 +6677,21 @@ var m = speak({
 		},
 		file_unchanged: "{count} sem alterações",
 		file_kept: "{count} não estão no ficheiro e continuam na ementa",
+		file_check: "Verifique antes de importar",
+		file_unstated: {
+			one: "Um prato não indica os alergénios. Os filtros de alergénios excluem-no.",
+			other: "{count} pratos não indicam os alergénios. Os filtros de alergénios excluem-nos."
+		},
+		file_hidden: {
+			one: "Um prato ficará oculto.",
+			other: "{count} pratos ficarão ocultos."
+		},
+		file_unread: "Estas colunas não foram lidas: {columns}",
+		file_none: "Nenhum",
+		file_not_stated: "Não indicados",
+		file_is_hidden: "Oculto",
+		file_age: "A partir dos {age} anos",
+		file_tax: "Imposto: {name}",
 		file_unpriced: {
 			one: "Um prato novo não tem preço no ficheiro. Fica oculto até lhe dar um.",
 			other: "{count} pratos novos não têm preço no ficheiro. Ficam ocultos até lhes dar um."
@@ -6541,23 +6866,14 @@ var m = speak({
 	}
 });
 // src/kitchen/menu/allergens.ts
-var ALLERGENS = [
-	"gluten",
-	"crustaceans",
-	"eggs",
-	"fish",
-	"peanuts",
-	"soybeans",
-	"milk",
-	"nuts",
-	"celery",
-	"mustard",
-	"sesame",
-	"sulphites",
-	"lupin",
-	"molluscs"
-];
 var allergen = (name) => t.find(`allergen_${name}`) ?? name;
+var contentsWords = ({ declared, named, isStated, age }) => [
+	declared.length > 0 && t("contains", { allergens: list(declared.map(allergen)) }),
+	!isStated && t(declared.length > 0 ? "partly_stated" : "not_stated"),
+	named.length > 0 && t("text_names", { allergens: list(named.map(allergen)) }),
+	isStated && declared.length + named.length === 0 && t("contains_nothing"),
+	age > 0 && t("from_age", { age })
+].filter(Boolean).join(" ");
 var DIETS = [
 	"vegan",
 	"vegetarian",
@@ -6576,16 +6892,15 @@ var sold = followed(() => `sold/${here().id}`, (known) => answer("GET /v1/restau
 }));
 var substitutes = (menu, line) => {
 	const most = line.total.amount / line.quantity;
-	return menu.dishes.filter(({ dish_id: id, price, available_now: isThere }) => isThere && price.amount <= most && id !== line.dish_id);
+	return menu.dishes.filter(({ dish_id: id, price, available_now: isSold }) => isSold && price.amount <= most && id !== line.dish_id);
 };
-var questions = (menu, dish) => menu.option_groups.filter(({ option_group_id: id, min }) => min > 0 && dish.option_group_ids.includes(id));
-var firstAnswers = (groups) => groups.flatMap(({ min, options }) => {
-	return [...options.filter(({ stock }) => stock?.state !== "out_of_stock")].sort((one, other) => Number(other.default) - Number(one.default)).slice(0, min).map(({ option_id: id }) => id);
+var questions = (menu, dish) => groupsOf(menu, dish).filter(({ min, options }) => min > 0 || options.some((one) => one.default));
+var firstAnswers = (groups) => groups.flatMap((group) => {
+	const first = preselected(group);
+	const others = group.options.filter((one) => !one.default && isThere(one.stock));
+	return [...first, ...others].slice(0, Math.max(group.min, first.length)).map((one) => one.option_id);
 });
-var newAllergens = (menu, line, dish) => {
-	const before = menu.dishes.find(({ dish_id: id }) => id === line.dish_id)?.allergens ?? [];
-	return (dish.allergens ?? []).filter((one) => !before.includes(one));
-};
+var newAllergens = (line, { declared, named }) => [...declared, ...named].filter((one) => !line.allergens?.includes(one));
 // src/kitchen/board/replace-sheet.tsx
 var FEW = 15;
 var ReplaceSheet = ({ order, onClose }) => {
@@ -6674,6 +6989,7 @@ var Substitutes = (props) => {
 			}),
 			a(Rows$1, { children: found.map((dish) => a(Row, {
 				title: a("bdi", { children: named(dish.title) }),
+				detail: contentsWords(contentsOf(dish)),
 				end: a("span", {
 					class: "number",
 					children: money(dish.price)
@@ -6686,19 +7002,21 @@ var Substitutes = (props) => {
 var Chosen = ({ menu, line, dish, onOffer }) => {
 	const asked = questions(menu, dish);
 	const answers = useSignal(firstAnswers(asked));
-	const added = newAllergens(menu, line, dish);
-	const offer = () => {
-		const options = answers.value.map((option_id) => ({ option_id }));
-		return onOffer({ replace: {
-			dish_id: dish.dish_id,
-			quantity: line.quantity,
-			options
-		} });
-	};
+	const replace = withRefusals(menu, {
+		dish_id: dish.dish_id,
+		quantity: line.quantity,
+		options: answers.value.map((option_id) => ({ option_id }))
+	});
+	const contents = contentsOf(...partsOf(menu, replace));
+	const added = newAllergens(line, contents);
 	return a($, { children: [
 		a("p", {
 			class: "strong",
 			children: a("bdi", { children: `${line.quantity}× ${named(dish.title)}` })
+		}),
+		a("p", {
+			role: "status",
+			children: contentsWords(contents)
 		}),
 		added.length > 0 && a(Note, {
 			urgent: true,
@@ -6711,6 +7029,7 @@ var Chosen = ({ menu, line, dish, onOffer }) => {
 			options: options.map((option) => ({
 				value: option.option_id,
 				text: a("bdi", { children: named(option.title) }),
+				detail: contentsWords(contentsOf(option)),
 				disabled: option.stock?.state === "out_of_stock"
 			})),
 			onChange: (values) => {
@@ -6722,7 +7041,7 @@ var Chosen = ({ menu, line, dish, onOffer }) => {
 			kind: "main",
 			large: true,
 			wide: true,
-			onPress: offer,
+			onPress: () => onOffer({ replace }),
 			children: t("propose")
 		}),
 		a("p", {
@@ -7396,13 +7715,29 @@ var visible = (signal) => new Promise((resolve) => {
 	signal.addEventListener("abort", look);
 });
 // src/kitchen/menu/edit.ts
+var writtenOption = (menu, option) => {
+	const { stock, allergens_stated, named_allergens, min_age, dish_id: dish, ...same } = option;
+	const own = {
+		...same,
+		price: option.price.amount
+	};
+	if (!dish) return own;
+	const ofDish = menu.dishes.find(({ dish_id: id }) => id === dish)?.allergens ?? [];
+	const allergens = option.allergens?.filter((one) => !ofDish.includes(one));
+	return {
+		...own,
+		dish,
+		allergens,
+		no_allergens: false
+	};
+};
 var writtenOf = (menu) => ({
 	categories: menu.categories.map(({ dish_ids: dishes, ...category }) => ({
 		...category,
 		dishes
 	})),
 	dishes: menu.dishes.map((dish) => {
-		const { available_now: _, stock: __, option_group_ids, image, prices_by, ...same } = dish;
+		const { available_now, stock, named_allergens, option_group_ids, image, prices_by, ...same } = dish;
 		return {
 			...same,
 			price: dish.price.amount,
@@ -7416,13 +7751,14 @@ var writtenOf = (menu) => ({
 	}),
 	option_groups: menu.option_groups.map((group) => ({
 		...group,
-		options: group.options.map(({ stock: _, dish_id: dish, ...option }) => ({
-			...option,
-			price: option.price.amount,
-			dish
-		}))
+		options: group.options.map((option) => writtenOption(menu, option))
 	}))
 });
+var dishesInOrder = ({ categories, dishes }) => {
+	const byId = new Map(dishes.map((dish) => [dish.dish_id, dish]));
+	const listed = categories.flatMap(({ dish_ids: ids }) => ids.flatMap((id) => byId.get(id) ?? []));
+	return [...new Set([...listed, ...dishes])];
+};
 var keyOf = (part) => {
 	if ("price" in part) return part.dish_id ?? part.ref ?? "";
 	if ("dishes" in part) return part.category_id ?? part.ref ?? "";
@@ -7442,20 +7778,39 @@ var putDish = (dish, category) => (menu) => {
 			dishes: one.dishes.filter((other) => other !== key)
 		} : one;
 	});
+	const known = menu.dishes.find((one) => keyOf(one) === key);
 	return {
 		...menu,
 		categories,
-		dishes: replaced(menu.dishes, dish)
+		dishes: replaced(menu.dishes, {
+			...known,
+			...dish
+		})
 	};
 };
-var dropDish = (key) => (menu) => ({
+var putStatements = (statements) => (menu) => ({
+	...menu,
+	dishes: menu.dishes.map((dish) => ({
+		...dish,
+		...statements[keyOf(dish)]
+	})),
 	option_groups: menu.option_groups?.map((group) => ({
 		...group,
-		options: group.options.map((option) => option.dish === key ? {
-			...option,
-			dish: void 0
-		} : option)
-	})),
+		options: group.options.map((one) => ({
+			...one,
+			...statements[one.option_id ?? ""]
+		}))
+	}))
+});
+var keepTaxClasses = (classes) => (menu) => ({
+	...menu,
+	dishes: menu.dishes.map((dish) => classes.includes(dish.tax_class ?? "") ? dish : {
+		...dish,
+		tax_class: void 0
+	})
+});
+var dropDish = (key) => (menu) => ({
+	...menu,
 	dishes: menu.dishes.filter((dish) => keyOf(dish) !== key),
 	categories: menu.categories.map((category) => ({
 		...category,
@@ -7470,10 +7825,21 @@ var dropCategory = (key) => (menu) => ({
 	...menu,
 	categories: menu.categories.filter((one) => keyOf(one) !== key || one.dishes.length > 0)
 });
-var putGroup = (group) => (menu) => ({
-	...menu,
-	option_groups: replaced(menu.option_groups ?? [], group)
-});
+var putGroup = (group) => (menu) => {
+	const groups = menu.option_groups ?? [];
+	const known = groups.find((one) => keyOf(one) === keyOf(group))?.options;
+	const options = group.options.map((option) => ({
+		...known?.find(({ option_id: id }) => id && id === option.option_id),
+		...option
+	}));
+	return {
+		...menu,
+		option_groups: replaced(groups, {
+			...group,
+			options
+		})
+	};
+};
 var dropGroup = (key) => (menu) => ({
 	...menu,
 	option_groups: menu.option_groups?.filter((group) => keyOf(group) !== key),
@@ -7537,16 +7903,33 @@ var read$4 = async (known) => {
 	}
 };
 var menu = followed(() => `menu/${here().id}`, read$4);
+var taxes = followed(() => "taxes", () => answer("GET /v1/restaurant/{id}/taxes", { path: here() }));
+var save$1 = async (version, body) => {
+	const asked = {
+		path: here(),
+		headers: { "If-Match": `"${version}"` }
+	};
+	try {
+		await call("PUT /v1/restaurant/{id}/menu", {
+			...asked,
+			body
+		});
+	} catch (error) {
+		if (!Object.keys(explain(error).fields).some((at) => at.endsWith("/tax_class"))) throw error;
+		const { classes } = await call("GET /v1/restaurant/{id}/taxes", { path: here() });
+		const mended = keepTaxClasses(Object.keys(classes))(body);
+		await call("PUT /v1/restaurant/{id}/menu", {
+			...asked,
+			body: mended
+		});
+	}
+};
 var change = async (edit) => {
 	for (let attempt = 1;; attempt++) {
 		const { value, error } = menu.content();
 		if (!value) return explain(error).text;
 		try {
-			await call("PUT /v1/restaurant/{id}/menu", {
-				path: here(),
-				headers: { "If-Match": `"${value.version}"` },
-				body: edit(writtenOf(value))
-			});
+			await save$1(value.version, edit(writtenOf(value)));
 			await menu.refresh();
 			return;
 		} catch (refused) {
@@ -8164,7 +8547,8 @@ var Choose$1 = (props) => {
 	});
 };
 var Preview = ({ found, onTake }) => {
-	const { added, changed, unchanged, kept, unpriced, problems, notes, dishes } = found;
+	const { added, changed, unchanged, kept, unpriced, problems, dishes } = found;
+	const notes = found.notes.filter((note) => !note.warning);
 	const count = added + changed;
 	return a("section", {
 		class: "stack",
@@ -8194,6 +8578,7 @@ var Preview = ({ found, onTake }) => {
 					a(Remarks, { all: problems })
 				]
 			}),
+			a(Warnings, { found }),
 			unpriced > 0 && a("p", { children: m("file_unpriced", { count: unpriced }) }),
 			notes.length > 0 && a("details", {
 				class: "remarks",
@@ -8212,6 +8597,40 @@ var Preview = ({ found, onTake }) => {
 		]
 	});
 };
+var Warnings = ({ found }) => {
+	const { unstated = 0, unread_columns: unread = [] } = found;
+	const warnings = found.notes.filter((note) => note.warning);
+	const hidden = found.dishes.filter((dish) => dish.hidden).length;
+	if (unstated + unread.length + warnings.length + hidden === 0) return null;
+	return a("div", {
+		class: "remarks stack",
+		children: [
+			a("h3", { children: m("file_check") }),
+			unstated > 0 && a("p", { children: m("file_unstated", { count: unstated }) }),
+			hidden > 0 && a("p", { children: m("file_hidden", { count: hidden }) }),
+			unread.length > 0 && a("p", { children: m("file_unread", { columns: unread.join(", ") }) }),
+			warnings.length > 0 && a(Remarks, { all: warnings })
+		]
+	});
+};
+var allergensOf = ({ allergens, no_allergens: isNone }) => allergens?.map(allergen).join(", ") || (isNone ? m("file_none") : m("file_not_stated"));
+var Allergens = ({ dish }) => a($, { children: [allergensOf(dish), dish.sizes?.filter((size) => allergensOf(size) !== allergensOf(dish)).map((size) => a("p", { children: [
+	a("bdi", { children: size.name }),
+	": ",
+	allergensOf(size)
+] }, size.name))] });
+var Labels = ({ dish }) => a("p", {
+	class: "side wrap",
+	children: [
+		dish.hidden && a(Badge, {
+			kind: "warm",
+			children: m("file_is_hidden")
+		}),
+		dish.diet?.map((name) => a(Badge, { children: diet(name) }, name)),
+		dish.min_age && a(Badge, { children: m("file_age", { age: dish.min_age }) }),
+		dish.tax_class && a(Badge, { children: m("file_tax", { name: dish.tax_class }) })
+	]
+});
 var Remarks = ({ all }) => a("ul", { children: all.map(({ cell, text }, at) => a("li", { children: [cell && a("b", {
 	class: "number",
 	children: cell
@@ -8237,6 +8656,10 @@ var Dishes = ({ all }) => a("div", {
 		}),
 		a("th", {
 			scope: "col",
+			children: m("allergens")
+		}),
+		a("th", {
+			scope: "col",
 			children: m("what_happens")
 		})
 	] }) }), a("tbody", { children: all.slice(0, SHOWN).map((dish) => a("tr", { children: [
@@ -8244,22 +8667,27 @@ var Dishes = ({ all }) => a("div", {
 			class: "soft number",
 			children: dish.cell
 		}),
-		a("td", { children: [a("bdi", {
-			class: "strong",
-			children: dish.name
-		}), dish.sizes?.map(({ name, price }) => a("p", {
-			class: "soft",
-			children: [
-				a("bdi", { children: name }),
-				" ",
-				money(price)
-			]
-		}, name))] }),
+		a("td", { children: [
+			a("bdi", {
+				class: "strong",
+				children: dish.name
+			}),
+			dish.sizes?.map(({ name, price }) => a("p", {
+				class: "soft",
+				children: [
+					a("bdi", { children: name }),
+					" ",
+					money(price)
+				]
+			}, name)),
+			a(Labels, { dish })
+		] }),
 		a("td", { children: a("bdi", { children: dish.category }) }),
 		a("td", {
 			class: "number",
 			children: dish.price ? money(dish.price) : m("no_price")
 		}),
+		a("td", { children: a(Allergens, { dish }) }),
 		a("td", { children: a(Badge, {
 			kind: BADGES$1[dish.change],
 			children: m(`file_is_${dish.change}`)
@@ -8547,18 +8975,19 @@ var read$3 = (text) => {
 	return amountOf(text, currency())?.amount;
 };
 // src/kitchen/menu/dish-form.ts
-var ADULT = 18;
 var useDishForm = (dish) => ({
 	title: useText(written(dish?.title)),
 	description: useText(written(dish?.description)),
 	price: useText(dish ? typed(dish.price.amount) : ""),
 	photo: useSignal(),
 	keepsPicture: useSignal(Boolean(dish?.image)),
-	allergens: useSignal(dish?.allergens ?? []),
+	statement: useSignal(),
 	diet: useSignal(dish?.diet ?? []),
 	questions: useSignal(dish?.option_group_ids ?? []),
 	isHidden: useSignal(dish?.hidden ?? false),
 	hasAlcohol: useSignal(dish?.alcohol ?? false),
+	age: useSignal(dish?.min_age ?? 0),
+	taxClass: useSignal(dish?.tax_class),
 	wrong: useSignal({})
 });
 var before = (menu, dish) => writtenOf(menu).dishes.find((one) => keyOf(one) === dish?.dish_id);
@@ -8573,29 +9002,69 @@ var dishOf = async (form, menu, dish) => {
 	if (!hasName || price === void 0) return void 0;
 	const known = before(menu, dish);
 	return {
-		...known ?? { ref: newKey() },
+		...known ? { dish_id: known.dish_id } : { ref: newKey() },
 		title,
 		description: rewritten(dish?.description, form.description.value),
 		price,
 		image: await pictureOf(form, known),
-		allergens: form.allergens.value,
+		...form.statement.value,
 		diet: form.diet.value,
 		option_groups: form.questions.value,
 		hidden: form.isHidden.value,
 		alcohol: form.hasAlcohol.value,
-		min_age: ageOf(form.hasAlcohol, known)
+		min_age: form.age.value,
+		tax_class: form.taxClass.value
 	};
 };
 var pictureOf = async ({ photo, keepsPicture }, known) => {
 	if (photo.value) return (await call("POST /v1/images", { body: photo.value })).hash;
 	return keepsPicture.value ? known?.image : null;
 };
-var ageOf = (hasAlcohol, known) => {
-	const age = known?.min_age ?? 0;
-	if (hasAlcohol.value) return Math.max(age, ADULT);
-	return known?.alcohol ? 0 : age;
+// src/kitchen/menu/statement-field.tsx
+var STATES$1 = ["not_stated", "no_allergens"];
+var isAllergen = (choice) => !STATES$1.some((one) => one === choice);
+var statementOf = (choices) => {
+	const newest = choices.at(-1) ?? "not_stated";
+	return {
+		allergens: isAllergen(newest) ? choices.filter(isAllergen) : [],
+		no_allergens: newest === "no_allergens"
+	};
+};
+var StatementField = ({ label, value, named = [], isAddition, onChange }) => {
+	const { allergens = [] } = value;
+	const state = value.no_allergens ? "no_allergens" : "not_stated";
+	const missed = named.filter((one) => !allergens.includes(one)).map(allergen);
+	return a("div", {
+		class: "wrapped",
+		children: a(AnyOf, {
+			chips: true,
+			label,
+			hint: m("allergens_hint"),
+			problem: missed.length > 0 ? m("named_not_declared", { allergens: list(missed) }) : void 0,
+			values: allergens.length > 0 ? allergens : [state],
+			options: [...(isAddition ? [] : STATES$1).map((one) => ({
+				value: one,
+				text: m(one)
+			})), ...ALLERGENS.map((one) => ({
+				value: one,
+				text: allergen(one)
+			}))],
+			onChange: (choices) => onChange(statementOf(choices))
+		})
+	});
 };
 // src/kitchen/menu/dish-sheet.tsx
+var STANDARD = "standard";
+var ADULT = 18;
+var AGES = [
+	16,
+	17,
+	ADULT,
+	19,
+	20,
+	21,
+	25
+];
 var DishSheet = ({ menu, dish, category, onClose }) => {
 	const form = useDishForm(dish);
 	const place = useSignal(category?.category_id ?? menu.categories[0]?.category_id ?? "");
@@ -8624,6 +9093,7 @@ var DishSheet = ({ menu, dish, category, onClose }) => {
 			}
 		});
 	};
+	const usedBy = menu.option_groups.filter(({ options }) => dish && options.some((one) => one.dish_id === dish.dish_id)).map(({ title }) => named(title));
 	return a(Sheet, {
 		aside: true,
 		title: dish ? named(dish.title) : m("add_dish"),
@@ -8650,6 +9120,7 @@ var DishSheet = ({ menu, dish, category, onClose }) => {
 				})),
 				onChange: into(place)
 			}),
+			a(TaxClass, { form }),
 			a(Pictured, {
 				form,
 				dish
@@ -8658,9 +9129,17 @@ var DishSheet = ({ menu, dish, category, onClose }) => {
 				menu,
 				chosen: form.questions
 			}),
-			a(Facts, { form }),
+			a(Facts, {
+				form,
+				dish: menu.dishes.find((one) => one.dish_id === dish?.dish_id)
+			}),
+			usedBy.length > 0 && a("p", {
+				class: "soft",
+				children: m("dish_is_option", { names: list(usedBy) })
+			}),
 			dish && a(Button, {
 				kind: "bad",
+				disabled: usedBy.length > 0,
 				onPress: () => drop(dish),
 				children: m("remove_dish")
 			})
@@ -8717,20 +9196,54 @@ var Questions$1 = ({ menu, chosen }) => a(AnyOf, {
 	})),
 	onChange: into(chosen)
 });
-var Facts = ({ form }) => a($, { children: [
-	a("div", {
-		class: "wrapped",
-		children: a(AnyOf, {
-			chips: true,
-			label: m("allergens"),
-			hint: m("allergens_hint"),
-			values: form.allergens.value,
-			options: ALLERGENS.map((value) => ({
-				value,
-				text: allergen(value)
-			})),
-			onChange: into(form.allergens)
-		})
+var TaxClass = ({ form: { taxClass } }) => {
+	y$2(() => void taxes.refresh(), []);
+	const classes = taxes.content().value?.classes;
+	if (!classes) return null;
+	return a(Select, {
+		label: m("tax_class"),
+		value: Object.keys(classes).find((name) => name === taxClass.value) ?? STANDARD,
+		options: Object.entries(classes).map(([value, rate]) => ({
+			value,
+			text: `${value === STANDARD ? m("tax_standard") : value} · ${taxRate(rate)}`
+		})),
+		onChange: (value) => {
+			taxClass.value = value;
+		}
+	});
+};
+var Age = ({ form: { hasAlcohol, age } }) => {
+	const ages = [...new Set([
+		...hasAlcohol.value ? [] : [0],
+		...AGES,
+		age.value
+	])];
+	return a($, { children: [a(Switch, {
+		label: m("alcohol"),
+		detail: m("alcohol_hint"),
+		on: hasAlcohol.value,
+		onChange: (on) => {
+			hasAlcohol.value = on;
+			age.value = on ? age.value || ADULT : 0;
+		}
+	}), a(Select, {
+		label: m("min_age"),
+		value: `${age.value}`,
+		options: ages.sort((a, b) => a - b).map((years) => ({
+			value: `${years}`,
+			text: years > 0 ? `${years}` : m("any_age")
+		})),
+		onChange: (value) => {
+			age.value = Number(value);
+		}
+	})] });
+};
+var Facts = ({ form, dish }) => a($, { children: [
+	a(StatementField, {
+		label: m("allergens"),
+		value: form.statement.value ?? dish ?? {},
+		named: dish?.named_allergens,
+		onChange: into(form.statement)
 	}),
 	a("div", {
 		class: "wrapped",
@@ -8745,12 +9258,7 @@ var Facts = ({ form }) => a($, { children: [
 			onChange: into(form.diet)
 		})
 	}),
-	a(Switch, {
-		label: m("alcohol"),
-		detail: m("alcohol_hint"),
-		on: form.hasAlcohol.value,
-		onChange: into(form.hasAlcohol)
-	}),
+	a(Age, { form }),
 	a(Switch, {
 		label: m("hide"),
 		detail: m("hide_hint"),
@@ -8758,6 +9266,129 @@ var Facts = ({ form }) => a($, { children: [
 		onChange: into(form.isHidden)
 	})
 ] });
+// src/kitchen/menu/review.tsx
+var DISHES_NAMED = 5;
+var idOf = (part) => "option_id" in part ? part.option_id : part.dish_id;
+var flawOf = (part) => {
+	const contents = contentsOf(part);
+	if (!contents.isStated) return "missing";
+	return contents.named.length > 0 ? "doubtful" : void 0;
+};
+var FLAWS = ["missing", "doubtful"];
+var stepsOf = (menu, flaw) => {
+	const sorted = dishesInOrder(menu);
+	const used = sorted.flatMap((dish) => groupsOf(menu, dish));
+	const dishes = sorted.map((dish) => ({
+		title: named(dish.title),
+		detail: named(dish.description),
+		parts: [dish]
+	}));
+	const groups = [...new Set([...used, ...menu.option_groups])].map((group) => ({
+		title: named(group.title),
+		detail: sorted.filter((dish) => dish.option_group_ids.includes(group.option_group_id)).slice(0, DISHES_NAMED).map((dish) => named(dish.title)).join(", "),
+		parts: group.options.filter((option) => !option.dish_id)
+	}));
+	return [...dishes, ...groups].map((step) => ({
+		...step,
+		parts: step.parts.filter((part) => flawOf(part) === flaw)
+	})).filter(({ parts }) => parts.length > 0);
+};
+var FlawBadge = ({ of }) => {
+	const flaw = FLAWS.find((one) => of.some((part) => flawOf(part) === one));
+	if (!flaw) return null;
+	return a("span", {
+		class: "flaw",
+		children: a(Badge, {
+			kind: "warm",
+			icon: "alert",
+			children: m(`allergens_${flaw}`)
+		})
+	});
+};
+var Review = ({ menu }) => {
+	const steps = useSignal([]);
+	const show = (next) => () => {
+		steps.value = next;
+	};
+	const [step] = steps.value;
+	return a($, { children: [FLAWS.map((flaw) => {
+		const open = stepsOf(menu, flaw);
+		const count = open.flatMap(({ parts }) => parts).length;
+		return count === 0 ? null : a("div", {
+			class: "card side wrap",
+			children: [a("p", { children: m(`count_${flaw}`, { count }) }), a(Button, {
+				icon: "shield",
+				onPress: show(open),
+				children: m(`review_${flaw}`)
+			})]
+		}, flaw);
+	}), step && a(ReviewSheet, {
+		step,
+		left: steps.value.length,
+		onNext: () => {
+			steps.value = steps.value.filter((one) => one !== step);
+		},
+		onClose: show([])
+	}, steps.value.length)] });
+};
+var ReviewSheet = ({ step: { title, detail, parts }, left, onNext, onClose }) => {
+	const given = useSignal({});
+	const problem = useSignal();
+	const state = (part, statement) => {
+		given.value = {
+			...given.value,
+			[idOf(part)]: statement
+		};
+	};
+	const save = async () => {
+		problem.value = await change(putStatements(given.value));
+		if (!problem.value) onNext();
+	};
+	const arePlain = parts.length > 1 && contentsOf(...parts).named.length === 0;
+	const isUntouched = Object.keys(given.value).length === 0;
+	const stateNone = () => {
+		for (const part of parts) state(part, {
+			allergens: [],
+			no_allergens: true
+		});
+	};
+	return a(Sheet, {
+		aside: true,
+		title,
+		onClose,
+		foot: a($, { children: [a(Button, {
+			large: true,
+			onPress: onNext,
+			children: m("review_skip")
+		}), a(Button, {
+			kind: "main",
+			large: true,
+			wide: true,
+			disabled: isUntouched,
+			onPress: save,
+			children: m("save")
+		})] }),
+		children: [
+			a(Problem, { text: problem.value }),
+			a("p", {
+				class: "soft small",
+				children: m("review_left", { count: left })
+			}),
+			detail && a("p", { children: a("bdi", { children: detail }) }),
+			arePlain && a(Button, {
+				disabled: !isUntouched,
+				onPress: stateNone,
+				children: m("none_in_all", { names: parts.map((part) => named(part.title)).join(", ") })
+			}),
+			parts.map((part) => a(StatementField, {
+				label: "option_id" in part ? named(part.title) : m("allergens"),
+				value: given.value[idOf(part)] ?? part,
+				named: part.named_allergens,
+				onChange: (statement) => state(part, statement)
+			}, idOf(part)))
+		]
+	});
+};
 // src/kitchen/menu/menu-page.tsx
 var MenuPage = () => {
 	const { value, at, error } = menu.content();
@@ -8818,6 +9449,7 @@ var Sections = ({ menu: known }) => {
 				title: m("menu_empty"),
 				children: m("menu_empty_hint")
 			}),
+			a(Review, { menu: known }),
 			languages().length > 1 && !isEmpty && a(Select, {
 				label: m("texts_in"),
 				value: writing(),
@@ -8894,7 +9526,11 @@ var DishRow = (props) => {
 			src: smallest && addressOf$1(smallest.url),
 			cuisines: [name, ...house.content().value?.cuisines ?? []]
 		}),
-		title: a("bdi", { children: name }),
+		title: a($, { children: [
+			a("bdi", { children: name }),
+			" ",
+			a(FlawBadge, { of: [dish] })
+		] }),
 		detail: a("bdi", { children: named(dish.description) }),
 		end: isSorting ? a(Moves, {
 			name,
@@ -8953,26 +9589,90 @@ var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 		})
 	]
 });
+// src/kitchen/menu/option-facts.tsx
+var preview = (facts, dish, suggested) => {
+	const declared = [...new Set([...dish?.allergens ?? [], ...facts.allergens ?? []])];
+	const isStated = dish ? contentsOf(dish).isStated : declared.length > 0 || Boolean(facts.no_allergens);
+	return {
+		declared,
+		named: suggested.filter((one) => !declared.includes(one)),
+		isStated,
+		age: dish?.min_age ?? 0
+	};
+};
+var OptionFacts = ({ menu, facts, suggested = [], onChange }) => {
+	const isOpen = useSignal(false);
+	const dish = menu.dishes.find(({ dish_id: id }) => id === facts.dish);
+	const contents = preview(facts, dish, suggested);
+	const link = (id) => onChange({
+		dish: id || void 0,
+		no_allergens: false,
+		allergens: id ? facts.allergens : []
+	});
+	return a("details", {
+		onToggle: ({ currentTarget }) => {
+			isOpen.value = currentTarget.open;
+		},
+		children: [a("summary", { children: [
+			contentsWords(contents),
+			" ",
+			facts.default && a("b", { children: m("preselected") })
+		] }), isOpen.value && a("div", {
+			class: "stack",
+			children: [
+				a(StatementField, {
+					label: m(dish ? "further_allergens" : "allergens"),
+					value: facts,
+					named: contents.named,
+					isAddition: dish !== void 0,
+					onChange
+				}),
+				a(Select, {
+					label: m("stands_for"),
+					value: facts.dish ?? "",
+					options: [{
+						value: "",
+						text: m("no_dish")
+					}, ...dishesInOrder(menu).map(({ dish_id: value, title }) => ({
+						value,
+						text: named(title)
+					}))],
+					onChange: link
+				}),
+				a("p", {
+					class: "soft small",
+					children: m("stands_for_hint")
+				}),
+				a(Switch, {
+					label: m("preselected"),
+					on: facts.default ?? false,
+					onChange: (on) => onChange({ default: on })
+				})
+			]
+		})]
+	});
+};
 // src/kitchen/menu/question-sheet.tsx
-var answersOf = (group) => (group?.options ?? []).map(({ stock: _, dish_id: dish, ...option }) => ({
+var answersOf = (menu, group) => group.options.map((option) => ({
 	key: option.option_id,
 	name: written(option.title),
 	price: typed(option.price.amount),
-	before: {
-		...option,
-		price: option.price.amount,
-		dish
-	}
+	before: writtenOption(menu, option),
+	suggested: option.named_allergens
 }));
+var factsOf = ({ before, facts }) => ({
+	...before,
+	...facts
+});
 var nothing = () => ({
 	key: newKey(),
 	name: "",
 	price: typed(0)
 });
 var QuestionSheet = (props) => {
-	const { group, onClose } = props;
+	const { menu, group, onClose } = props;
 	const title = useText(written(group?.title));
-	const answers = useSignal(group ? answersOf(group) : [nothing(), nothing()]);
+	const answers = useSignal(group ? answersOf(menu, group) : [nothing(), nothing()]);
 	const isNeeded = useSignal((group?.min ?? 0) > 0);
 	const most = useSignal(group?.max ?? 1);
 	const problem = useSignal();
@@ -8992,6 +9692,10 @@ var QuestionSheet = (props) => {
 		};
 		const key = group ? { option_group_id: group.option_group_id } : { ref: newKey() };
 		const answered = options.flatMap((option) => option ?? []);
+		if (answers.value.filter((answer) => factsOf(answer).default).length > max) {
+			problem.value = m("too_many_preselected");
+			return;
+		}
 		problem.value = await change(putGroup({
 			...key,
 			...numbers,
@@ -9040,7 +9744,10 @@ var QuestionSheet = (props) => {
 					onChange: into(most)
 				})]
 			}),
-			a(Answers, { answers }),
+			a(Answers, {
+				menu,
+				answers
+			}),
 			group && a(Button, {
 				kind: "bad",
 				onPress: drop,
@@ -9049,7 +9756,7 @@ var QuestionSheet = (props) => {
 		]
 	});
 };
-var Answers = ({ answers }) => {
+var Answers = ({ menu, answers }) => {
 	const put = (place, changed) => {
 		answers.value = answers.value.map((one, at) => at === place ? {
 			...one,
@@ -9070,6 +9777,7 @@ var Answers = ({ answers }) => {
 		a("ul", {
 			class: "answers",
 			children: answers.value.map((answer, place) => a(AnswerRow, {
+				menu,
 				answer,
 				onChange: (changed) => put(place, changed),
 				onUp: place > 0 ? up(place) : void 0,
@@ -9083,17 +9791,18 @@ var Answers = ({ answers }) => {
 		})
 	] });
 };
-var optionOf = ({ key, name, price, before }) => {
+var optionOf = ({ key, name, price, before, facts }) => {
 	const title = rewritten(before?.title, name);
 	const amount = read$3(price);
 	if (Object.keys(title).length === 0 || amount === void 0) return void 0;
 	return {
-		...before ?? { ref: key },
+		...before ? { option_id: key } : { ref: key },
+		...facts,
 		title,
 		price: amount
 	};
 };
-var AnswerRow = ({ answer, onChange, onUp, onDrop }) => {
+var AnswerRow = ({ menu, answer, onChange, onUp, onDrop }) => {
 	const name = useText(answer.name);
 	const price = useText(answer.price);
 	return a("li", { children: [
@@ -9118,6 +9827,15 @@ var AnswerRow = ({ answer, onChange, onUp, onDrop }) => {
 			icon: "close",
 			label: m("remove_answer", { name: answer.name }),
 			onPress: onDrop
+		}),
+		a(OptionFacts, {
+			menu,
+			facts: factsOf(answer),
+			suggested: answer.suggested,
+			onChange: (facts) => onChange({ facts: {
+				...answer.facts,
+				...facts
+			} })
 		})
 	] });
 };
@@ -9152,18 +9870,27 @@ var Questions = ({ menu: known }) => {
 			title: m("no_questions"),
 			action: add,
 			children: m("no_questions_hint")
-		}) : a($, { children: [a("div", {
-			class: "side",
-			children: add
-		}), a(Rows$1, { children: groups.map((group) => a(Row, {
-			title: a("bdi", { children: named(group.title) }),
-			detail: a("bdi", { children: group.options.map((option) => named(option.title)).join(", ") }),
-			end: a("span", {
-				class: "soft",
-				children: m("dishes", { count: dishesWith(known, group) })
+		}) : a($, { children: [
+			a("div", {
+				class: "side",
+				children: add
 			}),
-			onPress: open(group)
-		}, group.option_group_id)) })] }), opened.value && a(QuestionSheet, {
+			a(Review, { menu: known }),
+			a(Rows$1, { children: groups.map((group) => a(Row, {
+				title: a($, { children: [
+					a("bdi", { children: named(group.title) }),
+					" ",
+					a(FlawBadge, { of: group.options })
+				] }),
+				detail: a("bdi", { children: group.options.map((option) => named(option.title)).join(", ") }),
+				end: a("span", {
+					class: "soft",
+					children: m("dishes", { count: dishesWith(known, group) })
+				}),
+				onPress: open(group)
+			}, group.option_group_id)) })
+		] }), opened.value && a(QuestionSheet, {
+			menu: known,
 			group: opened.value.group,
 			onClose: () => {
 				opened.value = void 0;
@@ -9191,8 +9918,8 @@ var Lines$1 = ({ lines }) => {
 	const wanted = useText();
 	const counted = useSignal();
 	const word = wanted.value.trim().toLowerCase();
-	const places = A$1(() => sorted(lines).map(idOf), [lines.length]);
-	const found = lines.filter(({ title, state }) => state !== "hidden" && named(title).toLowerCase().includes(word)).sort((one, other) => places.indexOf(idOf(one)) - places.indexOf(idOf(other)));
+	const places = A$1(() => sorted(lines).map(idOf$1), [lines.length]);
+	const found = lines.filter(({ title, state }) => state !== "hidden" && named(title).toLowerCase().includes(word)).sort((one, other) => places.indexOf(idOf$1(one)) - places.indexOf(idOf$1(other)));
 	return a("div", {
 		class: "stock",
 		children: [
@@ -9213,7 +9940,7 @@ var Lines$1 = ({ lines }) => {
 				onCount: () => {
 					counted.value = line;
 				}
-			}, idOf(line))) }),
+			}, idOf$1(line))) }),
 			counted.value && a(CountSheet, {
 				line: counted.value,
 				onClose: () => {

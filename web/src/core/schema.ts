@@ -42,6 +42,12 @@ export type AlertPhoneRequest = {
 };
 export type AlertStep = "push" | "sms" | "call" | "operators";
 export type Allergen = "gluten" | "crustaceans" | "eggs" | "fish" | "peanuts" | "soybeans" | "milk" | "nuts" | "celery" | "mustard" | "sesame" | "sulphites" | "lupin" | "molluscs";
+export type AllergenWarning = {
+  allergens_stated: boolean;
+  dish_id: string;
+  new_allergens: Allergen[];
+  title: string;
+};
 export type AnswerClaimRequest = {
   accept: boolean;
   text?: string | null;
@@ -181,6 +187,7 @@ export type BackupStatus = {
   problem?: string | null;
   shipped?: number | null;
   shipped_at?: Time | null;
+  warnings?: string[];
 };
 export type BalanceRow = {
   amount: Money;
@@ -211,6 +218,7 @@ export type BanRequest = {
 export type BasketLine = {
   dish_id: string;
   if_unavailable?: IfUnavailable | null;
+  none_of?: string[];
   note?: string | null;
   options?: BasketOption[];
   quantity?: number;
@@ -654,6 +662,8 @@ export type Dish = {
   hidden: boolean;
   image?: Picture | null;
   min_age?: number;
+  named_allergens?: Allergen[];
+  no_allergens?: boolean;
   option_group_ids: string[];
   price: Money;
   prices_by?: PriceBy[];
@@ -673,6 +683,7 @@ export type DishEdit = {
   hidden?: boolean | null;
   image?: string | null;
   min_age?: number | null;
+  no_allergens?: boolean | null;
   option_groups?: string[] | null;
   price?: number | null;
   prices_by?: PriceByInput[] | null;
@@ -702,6 +713,8 @@ export type DishInput = {
   hidden?: boolean;
   image?: string | null;
   min_age?: number;
+  named_allergens?: Allergen[];
+  no_allergens?: boolean;
   option_groups?: string[];
   price: number;
   prices_by?: PriceByInput[];
@@ -712,9 +725,13 @@ export type DishInput = {
 };
 export type DishOption = {
   allergens?: Allergen[];
+  allergens_stated?: boolean;
   default?: boolean;
   dish_id?: string | null;
   max_quantity?: number;
+  min_age?: number;
+  named_allergens?: Allergen[];
+  no_allergens?: boolean;
   option_id: string;
   price: Money;
   stock?: Stock;
@@ -756,7 +773,7 @@ export type Erased = {
   destroyed_at: number[];
   index: number;
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "case_closed" | "operator_not_banned" | "courier_paused" | "slot_full" | "coupon_refused" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "case_closed" | "operator_not_banned" | "courier_paused" | "slot_full" | "coupon_refused" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1406,20 +1423,30 @@ export type FieldProblem = {
 };
 export type FileChange = "added" | "changed" | "unchanged";
 export type FileDish = {
+  alcohol?: boolean;
+  allergens?: Allergen[];
   category?: string | null;
   cell: string;
   change: FileChange;
+  diet?: Diet[];
+  hidden?: boolean;
+  min_age?: number | null;
   name: string;
+  no_allergens?: boolean;
   price?: Money | null;
   sizes?: FileSize[];
+  tax_class?: string | null;
 };
 export type FileRemark = {
   cell?: string | null;
   place?: string | null;
   text: string;
+  warning?: boolean;
 };
 export type FileSize = {
+  allergens?: Allergen[];
   name: string;
+  no_allergens?: boolean;
   price: Money;
 };
 export type FoundExplained = {
@@ -1543,6 +1570,9 @@ export type LoginRequest = {
   login: string;
   password: string;
 };
+export type LostKeysRequest = {
+  reason: string;
+};
 export type MapTile = {
   b?: string | null;
   g?: string | null;
@@ -1621,6 +1651,8 @@ export type MenuFileTaken = {
   saved: boolean;
   unchanged: number;
   unpriced: number;
+  unread_columns?: string[];
+  unstated?: number;
   version: number;
 };
 export type MenuInput = {
@@ -1838,9 +1870,13 @@ export type OptionGroupInput = {
 };
 export type OptionInput = {
   allergens?: Allergen[];
+  allergens_stated?: boolean;
   default?: boolean;
   dish?: string | null;
   max_quantity?: number;
+  min_age?: number;
+  named_allergens?: Allergen[];
+  no_allergens?: boolean;
   option_id?: string | null;
   price?: number;
   ref?: string | null;
@@ -1911,6 +1947,7 @@ export type OrderStatus = {
   fulfilment: Fulfilment;
   number: string;
   order_id: string;
+  overdue?: boolean;
   payment?: PaymentShown | null;
   payment_state: PaymentState;
   promised: EtaWindow;
@@ -2009,6 +2046,7 @@ export type PasswordRequest = {
 export type Payer = "platform" | "restaurant";
 export type Payment = {
   method: PaymentMethod;
+  save_card?: boolean | null;
   token?: string | null;
 };
 export type PaymentCase = {
@@ -2127,6 +2165,14 @@ export type Plans = {
 export type Point = {
   lat: number;
   lng: number;
+};
+export type Policy = {
+  commission_back_millionths: number;
+  courier_loss_millionths: number;
+  effective_from?: Time | null;
+  late_cancel_ms: number;
+  no_courier_cancel_ms: number;
+  tip_limit_millionths: number;
 };
 export type PositionReport = {
   accuracy_m?: number | null;
@@ -2304,15 +2350,19 @@ export type Receipt = {
   zone_id?: string | null;
 };
 export type ReceiptLine = {
+  allergens?: Allergen[];
+  allergens_stated?: boolean;
   discount: Money;
   dish_id: string;
   if_unavailable?: IfUnavailable;
+  min_age?: number;
   note?: string | null;
   options: ReceiptOption[];
   quantity: number;
   tax: Money;
   tax_class: string;
   tax_millionths: number;
+  taxes?: TaxLine[];
   title: string;
   total: Money;
   unit: Money;
@@ -2342,20 +2392,27 @@ export type RefreshRequest = {
 export type Refund = {
   amount: Money;
   fault: Fault;
+  fees?: Money | null;
   made_at: Time;
+  payment_id?: string | null;
   refund_id: string;
   state: RefundState;
+  taxes?: TaxLine[];
+  tip?: Money | null;
 };
 export type RefundRequest = {
   amount?: number | null;
   fault: Fault;
+  fees?: boolean;
   lines?: LineCount[] | null;
   reason: string;
+  tip?: string | null;
 };
 export type RefundState = "pending" | "done" | "failed" | "by_hand";
 export type RefundedPart = "partially_refunded" | "refunded";
 export type RejectReason = "closing_early" | "busy" | "out_of_stock" | "too_far" | "cannot_read_note" | "equipment" | "other";
 export type Reorder = {
+  allergen_warnings?: AllergenWarning[];
   changes: Change[];
   quote: Quote;
 };
@@ -2363,6 +2420,11 @@ export type RepairedFact = {
   fact: string;
   gateway_ref: string;
   payment_id: string;
+};
+export type ReplacedKeys = {
+  erased: number;
+  left: number;
+  replaced: number;
 };
 export type ReplayRequest = {
   after?: string | null;
@@ -2744,6 +2806,11 @@ export type TermsSection_Holidays = {
   now: Holidays;
   version: number;
 };
+export type TermsSection_Policy = {
+  next?: Policy;
+  now: Policy;
+  version: number;
+};
 export type TermsSection_SearchWeights = {
   next?: SearchWeights;
   now: SearchWeights;
@@ -3111,6 +3178,13 @@ export type Routes = {
     body: RaiseLevelRequest;
     answer: CityLevel;
   };
+  "POST /v1/admin/cluster/lost-keys": {
+    path: None;
+    query: None;
+    headers: None;
+    body: LostKeysRequest;
+    answer: ReplacedKeys;
+  };
   "POST /v1/admin/cluster/nodes": {
     path: None;
     query: None;
@@ -3405,6 +3479,20 @@ export type Routes = {
     body: undefined;
     answer: Plans;
   };
+  "GET /v1/admin/policy": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: TermsSection_Policy;
+  };
+  "PUT /v1/admin/policy": {
+    path: None;
+    query: { dry_run?: boolean };
+    headers: { "If-Match": string };
+    body: Policy;
+    answer: TermsPut;
+  };
   "GET /v1/admin/quality": {
     path: None;
     query: { kind?: QualityKind; limit?: number; cursor?: string };
@@ -3540,7 +3628,7 @@ export type Routes = {
   };
   "GET /v1/autocomplete": {
     path: None;
-    query: { q: string; lat: number; lng: number; fulfilment?: Fulfilment; open_now?: boolean; limit?: number };
+    query: { q: string; lat: number; lng: number; fulfilment?: Fulfilment; open_now?: boolean; diet?: string; without?: string; limit?: number };
     headers: None;
     body: undefined;
     answer: Suggestions;
@@ -4363,6 +4451,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: EventStream;
+  };
+  "GET /v1/restaurant/{id}/taxes": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Taxes;
   };
   "GET /v1/restaurants": {
     path: None;
