@@ -150,6 +150,9 @@ fn exclusion_in_a_search_text_never_becomes_a_wish() {
         -nuts -eggs <= nut allergy egg allergy | allergies: nuts, eggs | Nuss- und Eiallergie
         -peanuts <= ohne Erdnusssauce | ohne diese verflixten Erdnüsse
         -peanuts -nuts <= peanut and tree nut free | no peanut crumbs or nuts | zero peanuts, nuts
+        -milk <= cow's milk protein allergy | Kuhmilcheiweißallergie
+        -milk <= alergia à proteína do leite de vaca
+        -eggs <= Hühnereiweißallergie
         sandwich -pork? <= no prok sandwich
         cake -nuts? <= nut safe cake | nut fre cake
         -cheese -milk <= allergic to cheese
