@@ -148,7 +148,7 @@ pub(crate) fn read(
 /// Whether a price or a name says that the amount is for a weight, as `48.00/kg` does. `Steak 1 kg`
 /// is a portion.
 pub(crate) fn is_by_weight(text: &str) -> bool {
-    let text = bare(&text.replace('/', " per ").replace("(kg)", " per kg"));
+    let text = bare(&text.to_lowercase().replace('/', " per ").replace("(kg)", " per kg"));
     let words: Vec<&str> = text.split(' ').collect();
     // The unit ends the text, and has more than one letter: `Menu A/G` names no weight.
     let ends_with_unit = (1..=2).any(|length| {

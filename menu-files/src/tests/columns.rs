@@ -180,6 +180,14 @@ fn online_shop_that_sells_nothing_of_a_long_file_is_reported_and_hides_nothing()
 }
 
 #[test]
+fn kilo_in_brackets_is_a_price_by_weight_also_in_capitals() {
+    for name in ["Picanha (kg)", "Picanha (Kg)", "PICANHA (KG)"] {
+        assert!(crate::sale::is_by_weight(name), "{name}");
+    }
+    assert!(!crate::sale::is_by_weight("Picanha (1 Kg)"));
+}
+
+#[test]
 fn cancelled_reading_ends_without_a_result() {
     let options = expected("EUR", "en");
     options.cancelled.store(true, Ordering::Relaxed);
