@@ -49,7 +49,9 @@ impl Diets {
         })
     }
 
-    pub(crate) fn filter(self, keeps: impl Fn(Diet) -> bool) -> Self {
+    /// The diets for which `keeps` is true.
+    #[must_use]
+    pub fn filter(self, keeps: impl Fn(Diet) -> bool) -> Self {
         use Diet::{GlutenFree, Halal, Kosher, LactoseFree, LowSugar, Organic, Vegan, Vegetarian};
         let all = [Vegan, Vegetarian, Halal, Kosher, GlutenFree, LactoseFree, LowSugar, Organic];
         all.into_iter().filter(|diet| self.has(*diet) && keeps(*diet)).collect()

@@ -181,6 +181,17 @@ impl MenuWording {
         named
     }
 
+    /// Diets that forbid the meat or fish which an option names, or the dish that it stands for.
+    pub fn diets_against(&self, option: &DishOption, dish: Option<&Dish>) -> Diets {
+        let own = Statement::of(&option.title, TextKind::Title).diets;
+        let suited = own.and(dish.map(|it| self.diets(it)).unwrap_or_default()).with_implied();
+        let of_dish =
+            dish.into_iter().flat_map(|it| it.title.values().chain(it.description.values()));
+        let texts: Vec<_> = option.title.values().chain(of_dish).collect();
+        let all = Diets::from_iter([Diet::Vegan, Diet::Vegetarian, Diet::Halal, Diet::Kosher]);
+        all.filter(|it| !suited.has(it) && texts.iter().any(|text| names_food_against(it, text)))
+    }
+
     /// Diets that a dish declares or states in words, without those that its allergens contradict.
     /// Its categories count only if it declares none.
     pub fn diets(&self, dish: &Dish) -> Diets {
@@ -192,6 +203,9 @@ impl MenuWording {
             let mut texts = dish.title.values().chain(dish.description.values());
             texts.any(|text| names_food_against(diet, text))
         };
+        // "Beef, fries, mayo (vegan)" is about the mayonnaise.
+        let titled = Statement::of(&dish.title, TextKind::Title).diets;
+        let own = own.filter(|it| titled.has(it) || !names_food(it) && !is_among(it, &named));
         // "Vegetarian options" may list dishes that are only available without their meat.
         let listed = self.of_categories(dish).diets;
         let listed = listed.filter(|it| dish.diet.is_empty() && !names_food(it));

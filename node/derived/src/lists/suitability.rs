@@ -24,6 +24,8 @@ struct GroupAllergens {
     possible: Allergens,
     /// Allergens that the options declare or name. Only these contradict a diet.
     known: Allergens,
+    /// Diets that forbid the meat of a preselected option, or of all choices in a required group.
+    against: Diets,
 }
 
 impl Suitability {
@@ -46,6 +48,10 @@ impl Suitability {
                 let of_dish = option.dish_id.map_or(u32::MAX, |id| left(StockTarget::Dish(id)));
                 (possible(&contents, &named), left(StockTarget::Option(option.id)).min(of_dish))
             }),
+            against: diets_against(group, |option| {
+                wording
+                    .diets_against(option, option.dish_id.and_then(|id| dishes.get(&id).copied()))
+            }),
             known: added(group, |option| {
                 let (contents, named) = read(option);
                 (contents.allergens.into_iter().chain(named).collect(), u32::MAX)
@@ -62,7 +68,7 @@ impl Suitability {
         let mut diets = self.wording.diets(dish);
         for group in dish.option_group_ids.iter().filter_map(|id| self.groups.get(id)) {
             allergens = allergens.and(group.possible);
-            diets = diets.after_adding(group.known);
+            diets = diets.after_adding(group.known).filter(|it| !group.against.has(it));
         }
         (diets, allergens)
     }
@@ -97,4 +103,10 @@ fn added(group: &OptionGroup, of_option: impl Fn(&DishOption) -> (Allergens, u32
         }
     }
     certain.and(ways[needed])
+}
+
+fn diets_against(group: &OptionGroup, of_option: impl Fn(&DishOption) -> Diets) -> Diets {
+    let choices = group.options.iter().filter(|_| group.min > 0).map(&of_option);
+    let unavoidable = choices.reduce(|all, one| all.filter(|it| one.has(it))).unwrap_or_default();
+    group.options.iter().filter(|it| it.default).map(&of_option).fold(unavoidable, Diets::and)
 }

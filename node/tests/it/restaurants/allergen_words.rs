@@ -28,6 +28,10 @@ const DISHES: &str = "
     Mains | Kebab | From the grill. 100% halal. | |
     Mains | Mixed kebab | Not halal | |
     Mains | Vegan burger | | milk | vegan
+    Mains | House burger | Beef, fries, mayo (vegan) | |
+    Mains | Big burger | Lamb. Vegan: with falafel | |
+    Mains | Veggie and chicken burger | | |
+    Sides | Party bread | Olives, dip (gluten free), herbs | |
     Vegan | Bean burger | | |
     Vegan | Chicken burger | | |
     Sweets | Nut free brownie | | |
@@ -44,6 +48,8 @@ const SEARCHES: &str = "
     Corn bread, Pão sem glúten <= gluten free bread | glutenfreies Brot | bread&diet=gluten_free
     Kebab <= halal kebab | kebab&diet=halal
     Bean burger <= vegan burger | burger&diet=vegan
+    Bean burger, Vegan burger <= burger&diet=vegetarian
+    Rice noodles <= noodles allergic to nuts as well as eggs
     Plain brownie <= nut free brownie | brownie&without=nuts
     <= gluten free&without=gluten | halal without sesame";
 
@@ -145,6 +151,19 @@ async fn safe_option_counts_only_while_in_stock(city: &TestCity, founder: &TestP
     };
     assert!(finds(index, "without=nuts").await && finds(index, "diet=vegan").await);
     assert!(!finds(index, "without=nuts,milk").await);
+
+    for (meats, is_default, is_vegan) in [
+        (["bacon", "olives"], true, false),
+        (["bacon", "olives"], false, true),
+        (["beef", "chicken"], false, false),
+        (["vegan bacon", "beef"], true, true),
+    ] {
+        let mut menu = menu.clone();
+        menu["option_groups"][0]["options"] = json!(meats.map(option));
+        menu["option_groups"][0]["options"][0]["default"] = json!(is_default);
+        let (_, index) = open_with_menu(city, founder, 100, menu).await;
+        assert_eq!(finds(index, "diet=vegan").await, is_vegan, "{meats:?}");
+    }
 
     menu["option_groups"][0]["options"][0]["default"] = json!(true);
     let (_, index) = open_with_menu(city, founder, 100, menu).await;

@@ -307,7 +307,11 @@ impl Sentence {
         let is_vegetable = ["veg", "veggie"].contains(&self.tokens[claim.from].text.as_str());
         let is_choice = clause.clone().any(|at| self.is(at, Small::Or) && !self.claimed[at]);
         let is_shared = self.kind == TextKind::Category && (0..self.tokens.len()).any(is_list);
-        if follows_food && is_vegetable || is_shared {
+        // "Patty, bun (gluten free)" may mean the bun. Meat and milk beside "vegan" are found later.
+        let may_mean_part = self.kind == TextKind::Description
+            && !matches!(claim.sense.diet, Some(Diet::Vegan | Diet::Vegetarian));
+        let is_ingredient = is_vegetable && self.is_and(claim.to);
+        if follows_food && (is_vegetable || may_mean_part) || is_ingredient || is_shared {
             return false;
         }
         let is_in_title = self.kind != TextKind::Description

@@ -63,11 +63,27 @@ impl QueryReader<'_> {
             return Some(end + 1);
         } else if is_avoided(&thing) && self.is_in_list_before_free(end, Some(thing)) {
             end
+        } else if let Some(end) = self.negation_at_end(&thing) {
+            end
+        } else if end == thing.to && self.is_loose_allergen(&thing) {
+            self.guess(filters_without([Concept(thing.concept)]), at..end);
+            return Some(end);
         } else {
-            self.negation_at_end(&thing)?
+            return None;
         };
         self.deny(&thing, at..end);
         Some(end)
+    }
+
+    /// Returns whether an allergen belongs to no dish, in a text that speaks of an allergy:
+    /// "allergic to nuts as well as sesame".
+    fn is_loose_allergen(&self, thing: &Name) -> bool {
+        let is_food = |it: &Name| is_written(it) && Concept(it.concept).kind() != Kind::Wish;
+        let is_joined = |at| self.is(at, Small::With) || self.is(at, Small::But);
+        is_rarely_wanted(thing)
+            && self.tokens.iter().any(is_allergy)
+            && !thing.from.checked_sub(1).is_some_and(is_joined)
+            && !self.best(thing.to).iter().any(is_food)
     }
 
     /// Reads an exclusion that begins with something else than a known ingredient: "nutt free",
