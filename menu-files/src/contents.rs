@@ -50,6 +50,8 @@ pub struct FileContents {
     pub traces: BTreeSet<Allergen>,
     /// Allergens that the file denies, or leaves out of a list.
     pub absent: BTreeSet<Allergen>,
+    /// Whether a cell about allergens says `?` or "ask". That withdraws an earlier "none".
+    pub is_doubted: bool,
     /// Diets that the dish is suitable for (`true`) or not (`false`).
     pub diet: BTreeMap<Diet, bool>,
     /// Whether the dish contains alcohol.
@@ -66,11 +68,13 @@ impl FileContents {
 
     /// Applies the statements about allergens to those of the menu.
     pub fn applied_to(&self, before: &Contents) -> Contents {
-        let mut allergens = &before.allergens - &self.absent;
-        allergens.extend(self.allergens.iter().chain(&self.traces));
-        // Denying the last allergen of a list does not state that there is no other.
-        let is_emptied = allergens.is_empty() && !before.allergens.is_empty();
-        let is_stated = self.is_stated() || (before.is_stated && !is_emptied);
+        let mut allergens = &self.allergens | &self.traces;
+        // A `no` under Almonds says nothing about walnuts, so only a whole statement removes any.
+        if (&allergens | &self.absent).len() < ALLERGENS.len() {
+            allergens.extend(&before.allergens);
+        }
+        let is_withdrawn = self.is_doubted && before.allergens.is_empty();
+        let is_stated = self.is_stated() || (before.is_stated && !is_withdrawn);
         Contents { allergens, is_stated, min_age: before.min_age }
     }
 
@@ -79,6 +83,7 @@ impl FileContents {
         let is_stated = self.is_stated() && other.is_stated();
         self.allergens.extend(&other.allergens);
         self.traces.extend(&other.traces);
+        self.is_doubted |= other.is_doubted;
         self.absent = &self.absent & &other.absent;
         if !is_stated {
             self.traces.append(&mut self.allergens);
@@ -265,10 +270,12 @@ pub(crate) fn read(
     for (column, kind) in columns {
         // A question mark in a chart must not become "free of it" through the row's other marks.
         let cell = row.cell(*column);
+        if !is_blank(cell) || !cell.shown().contains(|c: char| c == '?' || c.is_alphabetic()) {
+            continue;
+        }
+        contents.is_doubted |= matches!(kind, ContentsColumn::Allergens | ContentsColumn::Marks(_));
         if let ContentsColumn::Marks(named) = kind
-            && contents.is_stated()
-            && is_blank(cell)
-            && cell.shown().contains(|c: char| c == '?' || c.is_alphabetic())
+            && (contents.is_stated() || cell.shown().contains('?'))
         {
             contents.traces.extend(&named.allergens);
         }

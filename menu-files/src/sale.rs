@@ -148,6 +148,10 @@ pub(crate) fn read(
 /// Whether a price or a name says that the amount is for a weight, as `48.00/kg` does. `Steak 1 kg`
 /// is a portion.
 pub(crate) fn is_by_weight(text: &str) -> bool {
+    ends_with_weight(text) || text.split_once('(').is_some_and(|(name, _)| ends_with_weight(name))
+}
+
+fn ends_with_weight(text: &str) -> bool {
     let text = bare(&text.to_lowercase().replace('/', " per ").replace("(kg)", " per kg"));
     let words: Vec<&str> = text.split(' ').collect();
     // The unit ends the text, and has more than one letter: `Menu A/G` names no weight.
@@ -156,5 +160,8 @@ pub(crate) fn is_by_weight(text: &str) -> bool {
         let unit = words[at + 1..].join(" ");
         list("per").has(words[at]) && unit.len() > 1 && list("weight unit").has(&unit)
     });
-    ends_with_unit || list("by weight").is_in(&text)
+    // `Robalo kg` has no amount before its unit.
+    let is_bare = matches!(words[..], [.., name, "kg"]
+        if !name.contains(char::is_numeric) && !list("amount").has(name));
+    ends_with_unit || is_bare || list("by weight").is_in(&text)
 }

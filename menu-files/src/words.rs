@@ -70,11 +70,17 @@ pub(crate) fn is_blank(cell: &Cell) -> bool {
         || list("not stated").has(&bare(text))
 }
 
+pub(crate) fn is_tick(cell: &Cell) -> bool {
+    let Cell::Text(text) = cell else { return false };
+    ["✓", "✔", "✅", "☑", "√"].contains(&text.trim().trim_end_matches('\u{fe0f}'))
+}
+
 /// Reads yes or no. `None` if the cell contains neither.
 pub(crate) fn yes_or_no(cell: &Cell) -> Option<bool> {
     let text = cell.shown();
     match text.trim_end_matches('\u{fe0f}') {
-        "✓" | "✔" | "✅" | "☑" | "√" | "●" | "•" | "+" | "1.0" => return Some(true),
+        _ if is_tick(cell) => return Some(true),
+        "●" | "•" | "+" | "1.0" => return Some(true),
         "☐" | "0.0" => return Some(false),
         // Neither `-1`, `yes?` nor `yes*` with a footnote is a plain yes.
         text if text.contains(['-', '?', '*', '(']) => return None,

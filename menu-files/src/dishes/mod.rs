@@ -113,6 +113,8 @@ struct DishTable<'a> {
     moved_column: Option<usize>,
     /// Whether the previous row was an extra. Its sizes are left out with it.
     is_in_extra: bool,
+    /// Whether the sheet writes yes as a tick, so that an `x` may mean no.
+    has_ticks: bool,
     items: Vec<DishDraft>,
     /// First row of each dish.
     first_rows: Vec<&'a Row>,
@@ -173,6 +175,11 @@ impl<'a> DishTable<'a> {
             repeats_categories: false,
             moved_column: None,
             is_in_extra: false,
+            has_ticks: cells
+                .rows
+                .iter()
+                .flat_map(Row::used)
+                .any(|(_, cell)| crate::words::is_tick(cell)),
             first_rows: Vec::new(),
             handles: BTreeMap::new(),
         }

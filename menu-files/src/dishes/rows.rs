@@ -222,7 +222,12 @@ impl<'a> DishTable<'a> {
             self.warnings.push(Remark { place: Some(self.place(row, Some(column))), text });
         }
         let is_off = has(SaleMark::OffSale) || has(SaleMark::Unknown);
-        let (contents, problems) = contents::read(&self.columns.contents, row);
+        let (contents, mut problems) = contents::read(&self.columns.contents, row);
+        let of_sale = self.columns.sale.iter().map(|(column, _)| *column);
+        let marked = self.columns.contents.iter().map(|(column, _)| *column).chain(of_sale);
+        let is_unclear = |at: &usize| self.has_ticks && bare(&row.cell(*at).shown()) == "x";
+        let unclear = "beside ticks, x may mean yes or no; write the word";
+        problems.extend(marked.filter(is_unclear).map(|column| (column, unclear.to_owned())));
         for (column, why) in problems {
             self.problem(row, Some(column), why);
         }

@@ -2,7 +2,7 @@
 
 use super::{assert_problems, expected, of, shown};
 use crate::{FileError, allergen_names, read};
-use domain::menu::Contents;
+use domain::menu::{Allergen, Contents};
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 
@@ -180,11 +180,13 @@ fn online_shop_that_sells_nothing_of_a_long_file_is_reported_and_hides_nothing()
 }
 
 #[test]
-fn kilo_in_brackets_is_a_price_by_weight_also_in_capitals() {
-    for name in ["Picanha (kg)", "Picanha (Kg)", "PICANHA (KG)"] {
+fn kilo_without_an_amount_is_a_price_by_weight() {
+    for name in ["Picanha (kg)", "Picanha (Kg)", "Robalo kg", "Prawns per kg (grilled)"] {
         assert!(crate::sale::is_by_weight(name), "{name}");
     }
-    assert!(!crate::sale::is_by_weight("Picanha (1 Kg)"));
+    for name in ["Picanha (1 Kg)", "Helado medio kg", "Steak 0,5 kg"] {
+        assert!(!crate::sale::is_by_weight(name), "{name}");
+    }
 }
 
 #[test]
@@ -195,5 +197,32 @@ fn cancelled_reading_ends_without_a_result() {
     let book = super::workbooks::xlsx(&[("Menu", "visible", &table, "")]);
     for file in [&b"Name,Price\nSoup,5\n"[..], &book] {
         assert_eq!(read(file, &options), Err(FileError::Cancelled));
+    }
+}
+
+#[test]
+fn partial_or_doubtful_statement_never_makes_a_dish_safer() {
+    let after = |heading: &str, cell: &str, allergens: &[Allergen]| {
+        let file = of(&format!("Name\tPrice\t{heading}\nSoup\t5.00\t{cell}\n"));
+        let allergens = allergens.iter().copied().collect();
+        let before = Contents { allergens, is_stated: true, min_age: 0 };
+        let after = file.dishes[0].contents.applied_to(&before);
+        after.is_stated.then(|| allergen_names(&after.allergens))
+    };
+    let both = [Allergen::Milk, Allergen::Nuts];
+    assert_eq!(after("Almonds", "no", &both).unwrap(), "milk, nuts");
+    assert_eq!(after("Lactose", "no", &both).unwrap(), "milk, nuts");
+    assert_eq!(after("Allergens", "eggs", &both).unwrap(), "eggs");
+    assert_eq!(after("Nuts", "?", &[Allergen::Milk]).unwrap(), "milk, nuts");
+    assert_eq!(after("Nuts", "?", &[]), None);
+    assert_eq!(after("Allergens", "ask staff", &[]), None);
+}
+
+#[test]
+fn x_beside_ticks_is_a_problem() {
+    for heading in ["Gluten free", "Vegan", "Nuts", "Available"] {
+        let file = of(&format!("Name,Price,{heading}\nCake,5.00,✓\nPie,5.00,X\n"));
+        let places = file.problems.iter().map(|it| it.place.as_ref().unwrap().address());
+        assert_eq!(places.collect::<Vec<_>>(), ["C3"], "{heading}");
     }
 }

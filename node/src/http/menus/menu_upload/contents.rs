@@ -140,10 +140,10 @@ fn excluded(diet: Diet) -> &'static [Allergen] {
     }
 }
 
-/// Sets alcohol and age. A file never ends an age check, since tills write "no" for whatever nobody
-/// has entered. Returns a warning in that case.
+/// Sets alcohol and age. A file never lowers an age, since tills write "no" for whatever nobody has
+/// entered. Returns a warning if it denies the alcohol.
 pub(super) fn set_age(dish: &mut Dish, file: &FileDish) -> Option<String> {
-    dish.min_age = file.contents.min_age.unwrap_or(dish.min_age);
+    dish.min_age = dish.min_age.max(file.contents.min_age.unwrap_or(0));
     if file.contents.alcohol? {
         dish.alcohol = true;
         // Orders below feature level 3 look at the age only.
