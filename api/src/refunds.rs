@@ -28,7 +28,7 @@ pub struct RefundRequest {
     /// Refund the tip in this payment of the order, pay_..: all that is left, or `amount` of it.
     /// Its recipient gives it back, whatever `fault` says.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
+    #[schema(value_type = Option<String>, example = "pay_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub tip: Option<PaymentId>,
     /// Party that pays for the refund: customer, restaurant, courier or platform.
     #[schema(value_type = choices::Fault)]

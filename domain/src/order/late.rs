@@ -81,7 +81,10 @@ fn cause(order: &Order, delivery: Option<&Delivery>, arrival: Timestamp) -> Faul
     // Many kitchens report food only when a courier comes, so without one their named time counts.
     let is_cooking = matches!(order.status.state(), OrderState::Accepted | OrderState::Preparing);
     let kitchen_ms = ready_at.plus_ms(way_ms).ms_since(order.promised.to);
-    if (is_cooking && assigned_at.is_some()) || kitchen_ms * 2 >= delay_ms {
+    let could_be_there = |at: Timestamp| at.plus_ms(APPROACH_MS + way_ms) <= arrival;
+    let is_awaited =
+        assigned_at.is_some_and(|at| delivery.at_store_at.is_some() || could_be_there(at));
+    if (is_cooking && is_awaited) || kitchen_ms * 2 >= delay_ms {
         return Fault::Restaurant;
     }
     let could_leave = assigned_at.map(|at| at.plus_ms(APPROACH_MS).max(ready_at));

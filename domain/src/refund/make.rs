@@ -1,6 +1,6 @@
 //! Creates refunds.
 
-use super::parts::{RefundTarget, gross_of};
+use super::parts::{PaidItem, RefundTarget, gross_of};
 use super::{Refund, RefundStatus};
 use crate::account::OperatorRole;
 use crate::authority::{require_operator, require_other_judge};
@@ -84,7 +84,14 @@ pub(crate) fn refund_order(
     let (amount, lines, target) = match what {
         RefundContent::Amount(amount) => (amount, Vec::new(), RefundTarget::Order),
         RefundContent::Lines(lines) => {
-            let amount = price_of(&case.order().receipt, &given_back(city, &case)?, &lines)?;
+            let mut amount = price_of(&case.order().receipt, &given_back(city, &case)?, &lines)?;
+            if stamp.level >= Level::THREE && case.refundable() >= amount {
+                // After a refund by amount, the rest must not come from fees and tip.
+                amount = amount.min(gross_of(&case.unrefunded(city)?.0, PaidItem::is_dish));
+                if amount == Money::ZERO {
+                    return Err(Rejection::OverCaptured { left: 0 }.into());
+                }
+            }
             (amount, lines.clone(), RefundTarget::Lines(lines))
         }
         RefundContent::Fees { amount } => {

@@ -93,6 +93,7 @@ impl OrderCase {
                     &mut split,
                     order,
                     &earlier,
+                    target,
                     Settlement { commission, ..settlement },
                     level,
                 );
@@ -146,6 +147,7 @@ fn undo_sale(
     split: &mut RefundSplit,
     order: &Order,
     earlier: &[Arc<Refund>],
+    target: &RefundTarget,
     Settlement { commission, payer, .. }: Settlement,
     level: Level,
 ) {
@@ -153,7 +155,11 @@ fn undo_sale(
     let earlier = earlier.iter().filter_map(|refund| refund.split.as_ref());
     let parts = earlier.clone().flat_map(|it| &it.parts).chain(&split.parts);
     let parts: Vec<PaidPart> = parts.cloned().collect();
-    let is_everything = gross_of(&parts, |item| item != PaidItem::Tip) == receipt.without_tip();
+    // If a coupon made all dishes free, a refund of the fees still leaves the sale alone.
+    let is_only_fees =
+        target.names(PaidItem::DeliveryFee) && !parts.iter().any(|it| it.item.is_dish());
+    let is_everything =
+        !is_only_fees && gross_of(&parts, |item| item != PaidItem::Tip) == receipt.without_tip();
     let coupons = (0..).zip(&receipt.lines).map(|(place, line)| {
         let whole = by_platform(receipt, line, payer, level);
         let back = gross_of(&parts, |item| item == PaidItem::Line(place));

@@ -46,6 +46,7 @@ fn cancelling_is_free_from_the_limit_on_at_the_cost_of_the_late_party() {
         ("", READY, "12:16 terms policy no_courier 5; 12:38 cancel o1", Customer),
         ("", READY, "12:44 offer o1 to carl; 12:44 take o1 by carl; 12:45 cancel o1", Platform),
         ("", COOKS, "12:40 cancel o1", Platform),
+        ("", COOKS, "12:44 offer o1 to carl; 12:44 take o1 by carl; 12:45 cancel o1", Platform),
         ("", TAKEN, "12:44 cancel o1", Customer),
         ("", TAKEN, "12:45 cancel o1", Restaurant),
         ("", TAKEN, "12:16 terms policy late 30; 12:54 cancel o1", Customer),

@@ -260,6 +260,11 @@ async fn platform_coupons_leave_earnings_alone(market: &Market) {
         market.refund(&id, "restaurant", &all).await.ok(201);
         assert_eq!(market.owed(&id).await, [0, 0, PAY], "{code}");
     }
+    let coupon = json!({"code": "GIFT", "gives": {"fixed": {"amount": 9_000}}});
+    market.desk.post("/v1/admin/coupons", coupon).await.ok(201);
+    let id = market.delivered("2 meal", &json!({"coupon_code": "GIFT"})).await;
+    market.refund(&id, "restaurant", &json!({"fees": true})).await.ok(201);
+    assert_eq!(market.owed(&id).await, [0, 1_600 - 330, PAY], "only the fees without tax");
 }
 
 async fn losses_are_limited(market: &Market) {
@@ -277,6 +282,10 @@ async fn losses_are_limited(market: &Market) {
         }
         assert_eq!(market.owed(&id).await, left, "{fault} {amounts:?}");
     }
+    let id = market.delivered("1 bread", &json!({"tip": 500})).await;
+    market.refund(&id, "platform", &json!({"amount": 600})).await.ok(201);
+    let line = json!({"lines": [{"line": 0, "quantity": 1}]});
+    assert_eq!(cents(&market.refund(&id, "platform", &line).await.ok(201)["amount"]), 400);
 }
 
 async fn tips_are_limited_and_refunded(market: &Market) {
