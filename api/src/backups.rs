@@ -35,6 +35,7 @@ pub struct BackupStatus {
     /// Findings that do not stop the backup, in words: objects that have vanished from it in the
     /// last day, and buckets that keep deleted objects.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(example = json!(["backup.vault keeps deleted objects"]))]
     pub warnings: Vec<String>,
 }
 
@@ -45,6 +46,9 @@ pub struct LostKeysRequest {
     /// Cause of the loss. It is recorded in the audit chain.
     #[schema(example = "restored without the keys on 2026-03-02")]
     pub reason: String,
+    /// Also replaces keys that the backup has, but that `secrets.vault_keys` cannot decrypt.
+    #[serde(default)]
+    pub vault_key_is_lost: bool,
 }
 
 /// Answer to `POST /v1/admin/cluster/lost-keys`.

@@ -54,6 +54,9 @@ pub(crate) enum Command {
         /// Cause of the loss, recorded in the audit chain
         #[arg(long)]
         reason: String,
+        /// Also replace keys that the backup has, but that no vault key decrypts
+        #[arg(long)]
+        vault_key_is_lost: bool,
         /// Confirm that no copy of the keys is left; this cannot be undone
         #[arg(long)]
         yes: bool,
@@ -137,10 +140,10 @@ async fn find(city: &CityClient, text: &str) -> anyhow::Result<Vec<AccountRow>> 
 /// Replaces lost keys until none is left, or a request changes nothing.
 async fn replace_lost_keys(
     city: &CityClient,
-    reason: String,
+    body: LostKeysRequest,
     global: &GlobalOptions,
 ) -> anyhow::Result<()> {
-    let (body, mut all) = (LostKeysRequest { reason }, ReplacedKeys::default());
+    let mut all = ReplacedKeys::default();
     loop {
         let ReplacedKeys { replaced, erased, left } =
             city.post_for("/v1/admin/cluster/lost-keys", &body).await?;
@@ -210,12 +213,12 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             );
             global.output().document(&proof)?;
         }
-        Command::ReplaceLostKeys { reason, yes } => {
+        Command::ReplaceLostKeys { reason, vault_key_is_lost, yes } => {
             anyhow::ensure!(
                 yes,
                 "no key was replaced: this cannot be undone. Add --yes to confirm"
             );
-            replace_lost_keys(&city, reason, global).await?;
+            replace_lost_keys(&city, LostKeysRequest { reason, vault_key_is_lost }, global).await?;
         }
         Command::Unban { id, reason } => {
             let about = UnbanRequest::about(BanSubject::Account(id));

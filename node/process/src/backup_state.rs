@@ -73,6 +73,10 @@ pub struct BackupProgress {
     pub versioned: BTreeSet<&'static str>,
     /// Whether this node has searched the backup for the keys of people that it lacks.
     pub keys_searched: bool,
+    /// When an operator's request last began that search anew, in milliseconds since 1970.
+    pub keys_search_asked_ms: Option<i64>,
+    /// Whether that search found keys that `secrets.vault_keys` cannot decrypt.
+    pub keys_locked: bool,
 }
 
 impl BackupState {

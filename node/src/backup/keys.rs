@@ -5,6 +5,7 @@ use super::{Backup, BackupPart, VAULT, ticks};
 use anyhow::Context;
 use api::version::VERSION;
 use archive::{Archive, KeyCopyKind, KeyCopyOwner};
+use node_people::vault::KeyState;
 use node_process::clock;
 use std::sync::Arc;
 use std::time::Duration;
@@ -168,7 +169,7 @@ impl OwnCopies<'_> {
         Ok(())
     }
 
-    /// Searches the backup, once, for keys that neither this node nor the others have.
+    /// Searches the backup for keys that no node has: once, and again before they are replaced.
     async fn search_missing(&self) -> anyhow::Result<()> {
         let Backup { of, to, keys, .. } = self.backup;
         // While a node starts, it is still finding out which keys it lacks.
@@ -180,10 +181,15 @@ impl OwnCopies<'_> {
             for problem in self.archive.all_keys(&opened, |copy| copies.add(copy)).await? {
                 tracing::warn!("{VAULT}: {problem}");
             }
+            let is_locked = people.lacking(None, usize::MAX).iter().any(|(_, name)| {
+                copies.has_seen(*name) && copies.state(*name) == KeyState::Missing
+            });
             let found = tokio::task::spawn_blocking(move || people.recover(&copies)).await??;
             tracing::info!(found, "{VAULT} was searched for missing keys of people");
+            of.state.note(|known| (known.keys_searched, known.keys_locked) = (true, is_locked));
+        } else if !lacks {
+            of.state.note(|known| (known.keys_searched, known.keys_locked) = (false, false));
         }
-        of.state.note(|known| known.keys_searched = lacks);
         Ok(())
     }
 }

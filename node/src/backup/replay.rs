@@ -1,6 +1,6 @@
 //! Restores a state from the backup: loads a full backup and replays the log entries after it.
 
-use anyhow::{Context, anyhow, bail, ensure};
+use anyhow::{Context, bail, ensure};
 use archive::{Archive, BaseBackup};
 use data_encoding::HEXLOWER;
 use futures_util::StreamExt;
@@ -97,12 +97,31 @@ pub(super) async fn before(
             }
         }
         // The incarnation before would lack all that has happened since.
-        let newest = || anyhow!("the backup has no copy of the state in {of}/base. {EARLIER}");
-        if let Some(error) = damage.or_else(|| (until == ReplayLimit::End).then(newest)) {
+        if let Some(error) = damage {
             return Err(error);
+        }
+        if until == ReplayLimit::End || opened[0] < of && had_begun(archive, of, until).await? {
+            bail!("the backup has no copy of the state in {of}/base to begin with. {EARLIER}");
         }
     }
     bail!("the backup does not go back so far: `fdctl backup verify` shows what can be restored")
+}
+
+/// Returns whether the log of an incarnation begins at or before a moment.
+async fn had_begun(archive: &Archive, of: u64, until: ReplayLimit) -> anyhow::Result<bool> {
+    let wanted_ms = match until {
+        ReplayLimit::End => return Ok(true),
+        ReplayLimit::Index(wanted) => {
+            return Ok(archive.segments(of, None).await?.first().is_some_and(|it| *it <= wanted));
+        }
+        ReplayLimit::Time(ms) => ms,
+    };
+    for first in archive.segments(of, None).await? {
+        if let Some((first_ms, _)) = archive.segment(of, first).await?.segment.times_ms {
+            return Ok(first_ms <= wanted_ms);
+        }
+    }
+    Ok(false)
 }
 
 /// Replays the backed-up log after the restored state, up to `until` or the end. `incarnation`

@@ -21,6 +21,8 @@ use node_people::vault::KeyState;
 const BATCH: usize = 128;
 /// Number of keys that are replaced at once.
 const AT_ONCE: usize = 8;
+/// Time for which one search of the backup serves the requests of an operator.
+const SEARCH_SERVES_MS: i64 = 5 * 60_000;
 
 /// Declare the missing encryption keys of people lost, and give them new ones
 ///
@@ -48,6 +50,11 @@ pub(super) async fn replace(
     // This node then knows all members.
     reads.newest().await?;
     check_ready(&parts)?;
+    if parts.backup.known().keys_locked && !body.vault_key_is_lost {
+        let rule = "is needed, because backup.vault has keys of these people that \
+            secrets.vault_keys cannot decrypt. If you still have that vault key, add it and restart";
+        return Err(ApiError::field(Code::FieldInvalid, "/vault_key_is_lost", rule));
+    }
     let lacking = vault.people().lacking(None, BATCH);
     let names = lacking.iter().map(|(_, name)| *name).collect();
     let states = vault.states_everywhere(city, names).await.map_err(silent)?;
@@ -91,9 +98,16 @@ fn check_ready(parts: &NodeParts) -> ApiResult<()> {
     if *parts.reached.borrow() == 0 {
         return Err(ApiError::new(Code::Warming));
     }
+    // Copies may have been put back since the node last searched.
+    let now = node_process::clock::now().0;
+    parts.backup.note(|known| {
+        if known.keys_search_asked_ms.is_none_or(|asked| now - asked > SEARCH_SERVES_MS) {
+            (known.keys_searched, known.keys_search_asked_ms) = (false, Some(now));
+        }
+    });
     let backup = parts.backup.known();
     if backup.keys_configured && !backup.keys_searched && parts.vault.people().lacking_count() > 0 {
-        let why = "this node has not yet searched backup.vault for the keys: try again in a \
+        let why = "this node is still searching backup.vault for the keys: try again in a \
             minute. `fdctl backup status` shows whether that place can be read";
         return Err(ApiError::because(Code::Behind, why).retry_after_ms(1_000));
     }

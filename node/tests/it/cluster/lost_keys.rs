@@ -52,6 +52,21 @@ async fn people_order_again_after_a_restore_without_their_keys() {
     assert_eq!(desk.post(LOST, reason()).await.ok(200)["replaced"], 0);
     ana.has_everything(&city).await;
 
+    // Nor are those that come back after the node has searched for them.
+    city.stop_all().await;
+    let (vault, aside) = (place.path().join("vault"), place.path().join("aside"));
+    fs::remove_file(key_file(&city, 1)).unwrap();
+    fs::rename(&vault, &aside).unwrap();
+    fs::create_dir(&vault).unwrap();
+    city.start_all().await;
+    counts(&city, 1, 3).await;
+    make_base(&city, 1, &founder).await;
+    let copied =
+        std::process::Command::new("cp").arg("-R").arg(aside.join("keys")).arg(&vault).status();
+    assert!(copied.unwrap().success());
+    assert_eq!(desk.post(LOST, reason()).await.ok(200)["replaced"], 0);
+    ana.has_everything(&city).await;
+
     city.stop_all().await;
     empty(&place.path().join("vault"));
     restore(&city, &["--without-keys"]).unwrap();
