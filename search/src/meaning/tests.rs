@@ -139,7 +139,7 @@ fn negations_in_sentences_and_lists_become_filters() {
         ("não como carne", vec![vegetarian]),
         ("soy alérgico a los frutos secos", vec![Filter::FreeOf(Allergen::Nuts)]),
         ("soy free", vec![Filter::FreeOf(Allergen::Soybeans)]),
-        ("gluten allergy", vec![Filter::FreeOf(Allergen::Gluten)]),
+        ("gluten allergy", vec![Filter::FreeOf(Allergen::Gluten), gluten_free]),
         ("gluten and dairy free", vec![gluten_free, Filter::FreeOf(Allergen::Milk)]),
         ("gluten- und laktosefrei", vec![gluten_free, lactose_free]),
         ("sem glúten e lactose", vec![gluten_free, lactose_free]),

@@ -307,7 +307,7 @@ impl Sentence {
         let is_vegetable = ["veg", "veggie"].contains(&self.tokens[claim.from].text.as_str());
         let is_choice = clause.clone().any(|at| self.is(at, Small::Or) && !self.claimed[at]);
         let is_shared = self.kind == TextKind::Category && (0..self.tokens.len()).any(is_list);
-        // "Patty, bun (gluten free)" may mean the bun. Meat and milk beside "vegan" are found later.
+        // "Patty, bun (gluten free)" may mean the bun. Meat beside "vegan" is found later.
         let may_mean_part = self.kind == TextKind::Description
             && !matches!(claim.sense.diet, Some(Diet::Vegan | Diet::Vegetarian));
         let is_ingredient = is_vegetable && self.is_and(claim.to);

@@ -350,7 +350,7 @@ impl QueryReader<'_> {
         if Concept(name.concept).record().allergen == Some(Allergen::Gluten)
             && self.tokens[tokens.clone()].iter().any(is_allergy)
         {
-            return self.add_filter(Filter::FreeOf(Allergen::Gluten), words);
+            self.add_filter(Filter::FreeOf(Allergen::Gluten), words.clone());
         }
         for wish in wishes_without(Concept(name.concept)) {
             self.add_wish(wish, words.clone());
