@@ -152,6 +152,7 @@ pub(crate) fn is_by_weight(text: &str) -> bool {
 }
 
 fn ends_with_weight(text: &str) -> bool {
+    let ends_with_kg = text.trim_end_matches([' ', '.']).to_lowercase().ends_with(" kg");
     let text = bare(&text.to_lowercase().replace('/', " per ").replace("(kg)", " per kg"));
     let words: Vec<&str> = text.split(' ').collect();
     // The unit ends the text, and has more than one letter: `Menu A/G` names no weight.
@@ -163,5 +164,5 @@ fn ends_with_weight(text: &str) -> bool {
     // `Robalo kg` has no amount before its unit.
     let is_bare = matches!(words[..], [.., name, "kg"]
         if !name.contains(char::is_numeric) && !list("amount").has(name));
-    ends_with_unit || is_bare || list("by weight").is_in(&text)
+    ends_with_unit || ends_with_kg && is_bare || list("by weight").is_in(&text)
 }

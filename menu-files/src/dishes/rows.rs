@@ -224,7 +224,10 @@ impl<'a> DishTable<'a> {
         let is_off = has(SaleMark::OffSale) || has(SaleMark::Unknown);
         let (contents, mut problems) = contents::read(&self.columns.contents, row);
         let of_sale = self.columns.sale.iter().map(|(column, _)| *column);
-        let marked = self.columns.contents.iter().map(|(column, _)| *column).chain(of_sale);
+        // Under an allergen, yes is the safe reading.
+        let claims = self.columns.contents.iter();
+        let claims = claims.filter(|(_, kind)| matches!(kind, ContentsColumn::Diet(_)));
+        let marked = claims.map(|(column, _)| *column).chain(of_sale);
         let is_unclear = |at: &usize| self.has_ticks && bare(&row.cell(*at).shown()) == "x";
         let unclear = "beside ticks, x may mean yes or no; write the word";
         problems.extend(marked.filter(is_unclear).map(|column| (column, unclear.to_owned())));

@@ -220,7 +220,7 @@ fn partial_or_doubtful_statement_never_makes_a_dish_safer() {
 
 #[test]
 fn x_beside_ticks_is_a_problem() {
-    for heading in ["Gluten free", "Vegan", "Nuts", "Available"] {
+    for heading in ["Gluten free", "Vegan", "Halal", "Available"] {
         let file = of(&format!("Name,Price,{heading}\nCake,5.00,✓\nPie,5.00,X\n"));
         let places = file.problems.iter().map(|it| it.place.as_ref().unwrap().address());
         assert_eq!(places.collect::<Vec<_>>(), ["C3"], "{heading}");
