@@ -258,7 +258,7 @@ tests:
             exp_annotations:
               summary: 'a: a comparison with the gateway is two hours overdue'
               description: >-
-                Missed payments and disputes are not booked. `fdctl payments reconcile` shows
+                Missed payments and disputes are not booked. `fdctl payments reconcile --dry-run` shows
                 whether the gateway answers, and the leader's log names the part that fails.
       - eval_time: 1860s
         alertname: FdPaymentsNotCompared

@@ -129,7 +129,7 @@ groups:
         annotations:
           summary: '{{ $labels.city }}: a comparison with the gateway is two hours overdue'
           description: >-
-            Missed payments and disputes are not booked. `fdctl payments reconcile` shows
+            Missed payments and disputes are not booked. `fdctl payments reconcile --dry-run` shows
             whether the gateway answers, and the leader's log names the part that fails.
       - alert: FdReplicaBehind
         expr: 'max by (city, node) (fd_raft_lag) > 10000'

@@ -254,7 +254,12 @@ mod tests {
         let root = CommandLine::command();
         for words in lines {
             let found =
-                words[1..].iter().try_fold(&root, |above, word| above.find_subcommand(word));
+                words[1..].iter().try_fold(&root, |above, word| match word.strip_prefix("--") {
+                    Some(flag) => {
+                        above.get_arguments().any(|it| it.get_long() == Some(flag)).then_some(above)
+                    }
+                    None => above.find_subcommand(word),
+                });
             assert!(found.is_some_and(|command| !command.has_subcommands()), "{words:?}");
         }
     }
