@@ -4,6 +4,7 @@ use crate::choices;
 use crate::deliveries::Proof;
 use crate::quotes::BasketLine;
 pub use crate::receipts::{Receipt, ReceiptLine, ReceiptOption, TaxLine, UsedCoupon};
+pub use crate::refunds::CancelRequest;
 use crate::refunds::{Bill, Refund};
 use crate::substitutions::Substitution;
 pub use crate::timeline::TimelineStep;
@@ -394,14 +395,6 @@ pub struct CourierOnMap {
     /// True if the courier is near another customer's door. `position` stays where it was before.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub at_other_stop: bool,
-}
-
-/// Request body of `POST /v1/order/{id}/cancel`.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct CancelRequest {
-    #[schema(value_type = choices::CancelReason)]
-    pub reason: CancelReason,
 }
 
 /// Request body of `PATCH /restaurant/{id}/order/{order_id}/status`.

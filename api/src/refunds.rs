@@ -1,4 +1,4 @@
-//! Refunds and cancellation fees.
+//! Refunds, cancellations and their fees.
 
 use crate::choices;
 use crate::claims::LineCount;
@@ -9,6 +9,14 @@ use domain::order::{CancelReason, Fault};
 use domain::refund::RefundStatus;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+/// Request body of `POST /v1/order/{id}/cancel`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CancelRequest {
+    #[schema(value_type = choices::CancelReason)]
+    pub reason: CancelReason,
+}
 
 /// `POST /v1/admin/order/{id}/refund`: refunds an amount, lines of the receipt, fees or a tip.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

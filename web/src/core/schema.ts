@@ -1572,6 +1572,7 @@ export type LoginRequest = {
 };
 export type LostKeysRequest = {
   reason: string;
+  vault_key_is_lost?: boolean;
 };
 export type MapTile = {
   b?: string | null;

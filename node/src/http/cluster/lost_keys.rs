@@ -52,7 +52,7 @@ pub(super) async fn replace(
     check_ready(&parts)?;
     if parts.backup.known().keys_locked && !body.vault_key_is_lost {
         let rule = "is needed, because backup.vault has keys of these people that \
-            secrets.vault_keys cannot decrypt. If you still have that vault key, add it and restart";
+            secrets.vault_keys cannot decrypt. If you have that vault key, add it and restart";
         return Err(ApiError::field(Code::FieldInvalid, "/vault_key_is_lost", rule));
     }
     let lacking = vault.people().lacking(None, BATCH);
