@@ -126,11 +126,8 @@ impl TestCity {
 
     /// Starts a city of one node that uses this currency. The numbers 1, 2 and 3 all reach it.
     pub(crate) async fn one_node_in(currency: &str, setup: &CitySetup) -> Self {
-        let mut city = Self::prepare(setup);
-        city.configs.truncate(1);
-        city.configs[0].cluster.members.truncate(1);
+        let mut city = Self::prepare(setup).only_first();
         city.configs[0].city.currency = currency.to_owned().try_into().unwrap();
-        city.urls = vec![city.urls[0].clone(); 3];
         city.start_node(1).await;
         city
     }
