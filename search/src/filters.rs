@@ -11,7 +11,7 @@ use domain::money::Money;
 const VARIANTS: usize = 6;
 
 /// Allergens that no dish of a diet has.
-pub(crate) fn allergens_against(diet: Diet) -> &'static [Allergen] {
+pub fn allergens_against(diet: Diet) -> &'static [Allergen] {
     use Allergen::{Crustaceans, Eggs, Fish, Gluten, Milk, Molluscs};
     match diet {
         Diet::Vegan => &[Milk, Eggs, Fish, Crustaceans, Molluscs],

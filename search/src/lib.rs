@@ -44,7 +44,7 @@ pub use doc::{
     DishDoc, MAX_CUISINES, MAX_DESCRIPTION_LETTERS, MAX_DISHES, MAX_NAME_LETTERS, RestaurantDoc,
 };
 pub use error::SearchError;
-pub use filters::{Allergens, Diets, DishFacts, Filters};
+pub use filters::{Allergens, Diets, DishFacts, Filters, allergens_against};
 pub use index::{MenuIndex, Stats};
 pub use place_tree::{PlaceTree, Placed};
 pub use query::{

@@ -4,6 +4,7 @@ use domain::city::STANDARD;
 use domain::limits::ALCOHOL_AGE;
 use domain::menu::{Allergen, Contents, Diet, Dish, DishOption, OptionGroup};
 use menu_files::{FileContents, FileDish, allergen_names, diet_names};
+use search::allergens_against;
 use std::collections::BTreeSet;
 
 /// Writes allergens to dishes and their sizes, and collects what the owner must be told.
@@ -120,24 +121,15 @@ pub(super) fn set_diet(dish: &mut Dish, file: &FileDish, is_partial: bool) -> Op
     if !said.diet.is_empty() {
         present.extend(&dish.allergens - &said.traces);
     }
-    let wrong =
-        dish.diet.iter().filter(|diet| excluded(**diet).iter().any(|it| present.contains(it)));
+    let wrong = dish
+        .diet
+        .iter()
+        .filter(|diet| allergens_against(**diet).iter().any(|it| present.contains(it)));
     let wrong: BTreeSet<Diet> = wrong.copied().collect();
     dish.diet = &dish.diet - &wrong;
     let (diets, allergens) = (diet_names(&wrong), allergen_names(&present));
     (!wrong.is_empty())
         .then(|| format!("{} is not marked {diets}, because it lists {allergens}", file.name))
-}
-
-/// Allergens that a dish of this diet cannot have as ingredients.
-fn excluded(diet: Diet) -> &'static [Allergen] {
-    use Allergen::{Crustaceans, Eggs, Fish, Gluten, Milk, Molluscs};
-    match diet {
-        Diet::Vegan => &[Crustaceans, Eggs, Fish, Milk, Molluscs],
-        Diet::Vegetarian => &[Crustaceans, Fish, Molluscs],
-        Diet::GlutenFree => &[Gluten],
-        Diet::Halal | Diet::Kosher | Diet::LactoseFree | Diet::LowSugar | Diet::Organic => &[],
-    }
 }
 
 /// Sets alcohol and age. A file never lowers an age, since tills write "no" for whatever nobody has
