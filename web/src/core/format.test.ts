@@ -25,6 +25,27 @@ test("typed amount is parsed without rounding, or rejected", () => {
   assert.equal(format.amountOf("19.99", "EUR")?.amount, 1999);
 });
 
+test("typed amount is read in the format of the user's language", () => {
+  const cases = [
+    ["de", "1.000", 100_000],
+    ["de", "1,000", undefined],
+    ["de", "1.234,50 €", 123_450],
+    ["de", "1.00.0", undefined],
+    ["pt", "1 000,5", 100_050],
+    ["fr", "1\u202f000", 100_000],
+    ["es", "0.500", undefined],
+    ["en", "1,000", 100_000],
+    ["en", "€1,234.50", 123_450],
+    ["en", "$5", undefined],
+    ["en", "1,234,50", undefined],
+    ["en", "1.000", undefined],
+  ] as const;
+  for (const [language, typed, amount] of cases) {
+    chooseLanguage(language);
+    assert.equal(format.amountOf(typed, "EUR")?.amount, amount, `${language} ${typed}`);
+  }
+});
+
 test("amounts are shown and read with the decimals of the city", () => {
   const cases: [string, number, string, number | undefined, RegExp?][] = [
     ["HUF", 2, "2500", 250_000, / 2,500(\.00)?$/],
