@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { shared } from "../core/texts/shared/index.ts";
 import { Icon, type IconName } from "./icon.tsx";
+import { showInvalidField } from "./invalid.ts";
 import "./button.css";
 
 type Look = {
@@ -27,6 +28,8 @@ type Pressed = Look & {
   disabled?: boolean;
   /** Whether the option is selected, for a button that switches it on and off. */
   pressed?: boolean;
+  /** Stops the action while a field nearby is invalid. This is the default for the kind `main`. */
+  saves?: boolean;
 };
 
 const classOf = ({ kind = "plain", large, wide, icon, children }: Look) =>
@@ -36,8 +39,9 @@ const classOf = ({ kind = "plain", large, wide, icon, children }: Look) =>
 
 export const Button = (props: Pressed) => {
   const isBusy = useSignal(false);
-  const press = async () => {
+  const press = async ({ currentTarget }: { currentTarget: Element }) => {
     if (isBusy.value || props.disabled) return;
+    if ((props.saves ?? props.kind === "main") && showInvalidField(currentTarget)) return;
     const done = props.onPress();
     if (!(done instanceof Promise)) return;
     isBusy.value = true;
@@ -69,13 +73,17 @@ const Busy = () => (
   </span>
 );
 
-/** Button that submits its form. `busy` comes from the form. */
+/** Button that submits its form, unless a field is invalid. `busy` comes from the form. */
 export const Submit = (props: Look & { busy?: boolean; disabled?: boolean }) => (
   <button
     type="submit"
     class={classOf({ kind: "main", ...props })}
     disabled={props.disabled}
     aria-disabled={props.busy || undefined}
+    onClick={(event) => {
+      // Enter in a field clicks this button, too.
+      if (showInvalidField(event.currentTarget)) event.preventDefault();
+    }}
   >
     {props.busy ? <Busy /> : props.icon && <Icon name={props.icon} />}
     {props.children}

@@ -10,8 +10,10 @@ type Field = {
   label: string;
   value: Signal<string>;
   hint?: string;
-  /** Error message, for example `explain(error).fields["/phone"]`. */
+  /** Error message of the server, for example `explain(error).fields["/phone"]`. */
   problem?: string;
+  /** Reason why the typed text cannot be used. While it is set, the form is not saved. */
+  invalid?: string;
   optional?: boolean;
   icon?: IconName;
   /** Hides the name if the context is clear, as for a search. Screen readers still read it. */
@@ -38,7 +40,8 @@ type Field = {
 
 export const Field = (field: Field) => {
   const id = useId();
-  const { label, value, hint, problem, icon, lines, bare, optional } = field;
+  const { label, value, hint, invalid, icon, lines, bare, optional } = field;
+  const problem = invalid || field.problem;
   const onInput = ({ currentTarget }: { currentTarget: { value: string } }) => {
     value.value = currentTarget.value;
     field.onInput?.(currentTarget.value);
@@ -50,6 +53,7 @@ export const Field = (field: Field) => {
     maxLength: field.maxLength,
     disabled: field.disabled,
     value: value.value,
+    "data-invalid": invalid ? "" : undefined,
     "aria-invalid": problem ? true : undefined,
     "aria-describedby": hint || problem ? `${id}-more` : undefined,
   };

@@ -1,0 +1,15 @@
+/** Keeps a form from being saved while one of its fields is invalid. */
+
+/**
+ * Moves the focus to the first invalid field of the form, dialog or page around a button. `false` if
+ * there is none.
+ */
+export const showInvalidField = (button: Element): boolean => {
+  const around = button.closest("form, dialog") ?? document;
+  const field = around.querySelector<HTMLElement>("[data-invalid]:enabled");
+  if (!field) return false;
+  field.closest("details")?.setAttribute("open", "");
+  field.focus();
+  field.scrollIntoView({ block: "center" });
+  return true;
+};
