@@ -6,6 +6,7 @@
  */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
+import { followHistory, goBack, visit } from "./history.ts";
 
 type ParametersOf<Path extends string> = Path extends `${string}:${infer Name}/${infer Rest}`
   ? Name | ParametersOf<Rest>
@@ -59,13 +60,11 @@ export const router = <const Pages extends Record<string, string>>(
     now.value = placeAt(base, pages, location.href);
   };
   const go = (address: string, how?: "replace") => {
-    const steps = Number(history.state?.steps ?? 0);
-    if (how) history.replaceState({ steps }, "", address);
-    else history.pushState({ steps: steps + 1 }, "", address);
+    visit(address, how);
     look();
     if (!how) scrollTo(0, 0);
   };
-  window.addEventListener("popstate", look);
+  followHistory(look);
   document.addEventListener("click", (event) => {
     const address = linkOf(event, base);
     if (address === undefined) return;
@@ -76,7 +75,9 @@ export const router = <const Pages extends Record<string, string>>(
     now,
     go,
     to: (name, ...[values, query]) => addressOf(base, pages[name] ?? "", values, query),
-    back: (otherwise) => (history.state?.steps > 0 ? history.back() : go(otherwise, "replace")),
+    back: (otherwise) => {
+      if (!goBack()) go(otherwise, "replace");
+    },
   };
 };
 

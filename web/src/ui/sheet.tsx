@@ -1,10 +1,11 @@
 /**
  * Dialog above the page. On a phone it comes from below, and on a wide screen it is in the middle.
- * Escape closes it, and the focus returns to the element that opened it.
+ * Escape and Back close it, and the focus returns to the element that opened it.
  */
 
 import type { ComponentChildren } from "preact";
-import { useEffect, useId, useRef } from "preact/hooks";
+import { useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
+import { closeByBack } from "../core/history.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { Icon } from "./icon.tsx";
 import "./sheet.css";
@@ -30,6 +31,9 @@ const FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file])";
 export const Sheet = ({ title, onClose, children, foot, head, aside }: Sheet) => {
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
+  const close = useRef(onClose);
+  close.current = onClose;
+  useLayoutEffect(() => closeByBack(() => close.current()), []);
   useEffect(() => {
     const { current } = dialog;
     const opener = document.activeElement;
