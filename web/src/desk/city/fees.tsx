@@ -3,9 +3,9 @@
 import { answer, call } from "../../core/nodes.ts";
 import type { DeliveryFee, Fees, Peak } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
+import { NumberField } from "../../start/number-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Fields } from "../parts/fields.tsx";
-import { NumberField } from "../parts/number-field.tsx";
 import { Terms } from "./terms.tsx";
 import { Week } from "./week.tsx";
 

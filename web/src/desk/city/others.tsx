@@ -3,9 +3,9 @@
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
 import { city } from "../../start/city.ts";
+import { SIGNS, typedOf, unitOf } from "../../start/number.ts";
 import { Icon } from "../../ui/icon.tsx";
 import type { Change } from "../parts/merge.ts";
-import { SIGNS, typedOf, unitOf } from "../parts/number.ts";
 
 const shown = (value: unknown, field = ""): string => {
   if (value === undefined || value === null) return "–";

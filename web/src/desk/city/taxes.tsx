@@ -3,10 +3,10 @@
 import { answer, call } from "../../core/nodes.ts";
 import type { Taxes } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
+import { NumberField } from "../../start/number-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { OneOf, Switch } from "../../ui/choice.tsx";
 import { Field, useText } from "../../ui/field.tsx";
-import { NumberField } from "../parts/number-field.tsx";
 import { Terms } from "./terms.tsx";
 
 /** Tax class that always exists. It also applies to dishes whose class was removed. */

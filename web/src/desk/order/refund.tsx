@@ -5,11 +5,11 @@ import { amountOf, money } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { typedOf } from "../../start/number.ts";
 import { OneOf } from "../../ui/choice.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Stepper } from "../../ui/stepper.tsx";
 import { Deed, Reason } from "../parts/deed.tsx";
-import { typedOf } from "../parts/number.ts";
 import { FaultChoice, useFault } from "./fault.tsx";
 import { feesLeft, refundable, tipsLeft, worthOf } from "./worth.ts";
 

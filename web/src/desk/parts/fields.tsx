@@ -2,8 +2,8 @@
 
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { isOptional, unitOf } from "./number.ts";
-import { NumberField } from "./number-field.tsx";
+import { isOptional, unitOf } from "../../start/number.ts";
+import { NumberField } from "../../start/number-field.tsx";
 
 type Fields<T> = {
   of: T;

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { numberOf, typedOf, type Unit, unitOf } from "./parts/number.ts";
+import { chooseLanguage } from "../core/language.ts";
+import { numberOf, typedOf, type Unit, unitOf } from "./number.ts";
 
 test("numbers are entered in usual units and stored as integers", () => {
   const cases: [Unit, number, string][] = [
@@ -35,4 +36,14 @@ test("invalid number is returned as undefined", () => {
   }
   assert.equal(numberOf("2.5", "count", "EUR"), undefined);
   assert.equal(typedOf(null, "money", "EUR"), "");
+});
+
+test("numbers are read and shown in the local format", (t) => {
+  t.after(() => chooseLanguage("en"));
+  chooseLanguage("de");
+  assert.equal(typedOf(100_050, "money", "EUR"), "1000,50");
+  assert.equal(numberOf("1.000", "money", "EUR"), 100_000);
+  assert.equal(numberOf("1.500 m", "metres", "EUR"), 1_500);
+  assert.equal(numberOf("5,5 %", "percent", "EUR"), 55_000);
+  assert.equal(numberOf("1,500", "count", "EUR"), undefined);
 });

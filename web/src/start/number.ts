@@ -1,6 +1,6 @@
 /** Converts numbers between the format that users enter and that of the API. */
 
-import { amountOf, decimalsOf } from "../../core/format.ts";
+import { amountOf, count, decimalOf, decimalsOf } from "../core/format.ts";
 
 /** Unit of a number. The API stores each as an integer in a small unit. */
 export type Unit = "money" | "percent" | "factor" | "minutes" | "seconds" | "metres" | "count";
@@ -56,21 +56,21 @@ export const SIGNS: Partial<Record<Unit, string>> = {
 /** Factor 1 in millionths. */
 const ONE = 1_000_000;
 
-/** Formats a number of the API for a field: "2.5" for 25000 millionths. */
+/** Formats a number of the API for a field: "2.5" or "2,5" for 25000 millionths. */
 export const typedOf = (value: number | null | undefined, unit: Unit, currency: string): string => {
   if (value == null) return "";
   const { by, digits } = scaleOf(unit, currency);
   const number = (unit === "factor" ? value - ONE : value) / by;
-  return unit === "money" ? number.toFixed(digits) : `${Number(number.toFixed(digits))}`;
+  const text = unit === "money" ? number.toFixed(digits) : `${Number(number.toFixed(digits))}`;
+  return text.replace(".", count(1.5, 1).charAt(1));
 };
 
 /** Parses a typed number. `undefined` if it is invalid. */
 export const numberOf = (typed: string, unit: Unit, currency: string): number | undefined => {
   if (unit === "money") return amountOf(typed, currency)?.amount;
-  const text = typed.trim().replace(",", ".");
   const { by, digits } = scaleOf(unit, currency);
-  const [, rest = ""] = /^\d{1,9}(?:\.(\d*))?$/.exec(text) ?? [undefined];
-  if (!/^\d{1,9}(?:\.\d+)?$/.test(text) || rest.length > digits) return undefined;
-  const value = Math.round(Number(text) * by);
+  const read = decimalOf(typed.replace(new RegExp(`${SIGNS[unit] ?? ""}\\s*$`), ""), digits);
+  if (read === undefined) return undefined;
+  const value = Math.round((read * by) / 10 ** digits);
   return unit === "factor" ? value + ONE : value;
 };
