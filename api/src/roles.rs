@@ -45,6 +45,10 @@ pub struct Role {
     /// The account.
     #[schema(value_type = String, example = "acc_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub account_id: AccountId,
+    /// Name of the account. Only in the list of roles.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Marta Silva")]
+    pub name: Option<String>,
     /// The role.
     #[schema(value_type = RoleName)]
     pub role: OperatorRole,

@@ -10,12 +10,13 @@ use api::codes::Code;
 use api::problem::Problem;
 use api::roles as shape;
 use api::wire::Time;
-use axum::extract::Path;
+use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
 use domain::ids::AccountId;
 use domain::role::{Grant, GrantRole, RoleCommand, Roster, TakeRole};
 use domain::{AccessCommand, Command};
+use node_people::vault::Vault;
 use storage::CityView;
 
 /// List accounts with a platform role: auditor, support or operator
@@ -25,12 +26,22 @@ use storage::CityView;
     responses((status = 200, body = shape::Roles,
         description = "The roles, and requests that wait for approval"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
-pub(super) async fn list(_: Operator, reads: Reads) -> ApiResult<impl IntoResponse> {
+pub(super) async fn list(
+    State(vault): State<Vault>,
+    _: Operator,
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let roster = roster(&view)?;
     let holding = roster.grants.iter().map(|(id, grant)| shown(*id, grant, true));
     let wished = roster.wishes.iter().map(|(id, grant)| shown(*id, grant, false));
-    Ok((FdIndex(index), axum::Json(shape::Roles { data: holding.chain(wished).collect() })))
+    let mut data: Vec<_> = holding.chain(wished).collect();
+    for role in &mut data {
+        let account = view.account(role.account_id)?;
+        let name = account.map(|it| vault.open(it.id, &it.name).unwrap_or_default());
+        role.name = name.filter(|name| !name.is_empty());
+    }
+    Ok((FdIndex(index), axum::Json(shape::Roles { data })))
 }
 
 /// Give an account a platform role: auditor, support or operator
@@ -104,6 +115,7 @@ fn roster(view: &CityView) -> ApiResult<Roster> {
 fn shown(account_id: AccountId, grant: &Grant, holds: bool) -> shape::Role {
     shape::Role {
         account_id,
+        name: None,
         role: grant.role,
         until: grant.until.map(Time),
         holds,
