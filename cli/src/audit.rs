@@ -10,6 +10,7 @@ use anyhow::{Context, ensure};
 use api::audit::{AuditEntry, SignedHead, hex};
 use domain::audit::{AuditEntry as ChainEntry, ChainBroken, GENESIS};
 use domain::sealed::Digest;
+use domain::time::Timestamp;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::Serialize;
 use std::fs::File;
@@ -34,7 +35,7 @@ pub(crate) enum Command {
         #[arg(long)]
         limit: Option<usize>,
     },
-    /// Search the audit chain by person, affected record or command
+    /// Search the audit chain by person, affected record, command or period
     Find {
         /// Only entries by this actor: an account (acc_..), system, or anyone for sign-ups and
         /// logins
@@ -46,6 +47,15 @@ pub(crate) enum Command {
         /// Only entries with this command, such as place_order or erase_person
         #[arg(long, value_parser = word::command)]
         command: Option<String>,
+        /// Only entries from this time on, such as 2026-03-01T18:30:00Z
+        #[arg(long)]
+        since: Option<Timestamp>,
+        /// Only entries before this time, such as 2026-03-02T00:00:00+01:00
+        #[arg(long)]
+        until: Option<Timestamp>,
+        /// Begin with the newest entry instead of the oldest
+        #[arg(long)]
+        newest_first: bool,
         #[command(flatten)]
         listing: Listing,
     },
@@ -84,9 +94,16 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         Command::Show { from, limit } => {
             show(&CityClient::open(global).await?, global.output(), from, limit).await
         }
-        Command::Find { actor, subject, command, listing } => {
+        Command::Find { actor, subject, command, since, until, newest_first, listing } => {
             let city = CityClient::open(global).await?;
-            let asked = [("actor", actor), ("subject", subject), ("command", command)];
+            let asked = [
+                ("actor", actor),
+                ("subject", subject),
+                ("command", command),
+                ("from", since.map(|at| at.to_string())),
+                ("to", until.map(|at| at.to_string())),
+                ("newest_first", newest_first.then(|| "true".to_owned())),
+            ];
             let asked = asked.into_iter().filter_map(|(name, text)| Some((name, text?)));
             let asked: Vec<_> = asked.collect();
             listing.print(&city, global.output(), FIND, &asked, &COLUMNS).await
@@ -306,7 +323,6 @@ mod tests {
     use super::*;
     use domain::Actor;
     use domain::audit::AuditVerdict;
-    use domain::time::Timestamp;
 
     fn lines() -> Vec<String> {
         let mut prev = GENESIS;

@@ -7,6 +7,8 @@ use crate::query::{CityView, PAGE};
 use crate::record::audit;
 use domain::audit::{AuditEntry, ChainBroken, GENESIS};
 use domain::sealed::Digest;
+use domain::time::Timestamp;
+use std::ops::Range;
 
 /// Result of a successful check of the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,6 +55,46 @@ impl CityView {
             }
         }
         Ok(entries.next().transpose()?.map(|entry| entry.index))
+    }
+
+    /// Returns the log index that separates the audit entries before `at` from the others, at most
+    /// `end`. The time of the log never runs backwards, so a binary search finds it.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn audit_index_at(&self, at: Timestamp, end: u64) -> Result<u64, Error> {
+        let (mut low, mut high) = (0, end);
+        while low < high {
+            let middle = low + (high - low) / 2;
+            match self.audit_entries(middle, Some(high - 1)).next().transpose()? {
+                Some(entry) if entry.at < at => low = entry.index + 1,
+                Some(_) | None => high = middle,
+            }
+        }
+        Ok(low)
+    }
+
+    /// Returns the audit entries with these log indexes, oldest first.
+    pub fn audit_forwards(
+        &self,
+        indexes: Range<u64>,
+    ) -> impl Iterator<Item = Result<AuditEntry, Error>> {
+        let Range { start, end } = indexes;
+        (start < end).then(|| self.audit_entries(start, Some(end - 1))).into_iter().flatten()
+    }
+
+    /// Returns the audit entries with these log indexes, newest first.
+    pub fn audit_backwards(
+        &self,
+        indexes: Range<u64>,
+    ) -> impl Iterator<Item = Result<AuditEntry, Error>> {
+        let start = indexes.start;
+        indexes.rev().step_by(PAGE).flat_map(move |last| {
+            let first = last.saturating_sub(PAGE as u64 - 1).max(start);
+            let mut page: Vec<_> = self.audit_entries(first, Some(last)).take(PAGE).collect();
+            page.reverse();
+            page
+        })
     }
 
     /// Returns the hash of the chain's last entry. It is equal on replicas that have applied the

@@ -18,6 +18,8 @@ use domain::ids::{AccountId, CityNumber};
 use node_people::tokens::Tokens;
 use node_process::clock;
 use serde::Deserialize;
+use std::ops::Range;
+use storage::CityView;
 
 /// Default number of entries in one answer.
 const PAGE_USUAL: usize = 20;
@@ -72,6 +74,10 @@ pub(super) struct AuditSearchQuery {
     actor: Option<String>,
     subject: Option<String>,
     command: Option<String>,
+    from: Option<Time>,
+    to: Option<Time>,
+    #[serde(default)]
+    newest_first: bool,
     limit: Option<usize>,
     cursor: Option<String>,
 }
@@ -84,6 +90,9 @@ impl AuditSearchQuery {
         {
             return Err(names::unknown("command", name, COMMANDS.iter().copied()));
         }
+        if self.from.zip(self.to).is_some_and(|(from, to)| to < from) {
+            return Err(ApiError::field(Code::ParamInvalid, "to", "must not be before `from`"));
+        }
         match self.actor.as_deref() {
             None | Some("system" | "anyone") => Ok(()),
             Some(id) if id.parse::<AccountId>().is_ok() => Ok(()),
@@ -93,6 +102,41 @@ impl AuditSearchQuery {
                 "must be acc_.., system or anyone",
             )),
         }
+    }
+
+    /// Returns the log indexes of the period that are left to search. The cursor is the next one.
+    fn indexes(&self, view: &CityView, newest: u64) -> ApiResult<Range<u64>> {
+        let cursor = self.cursor.as_deref().map(str::parse::<u64>).transpose().map_err(|_| {
+            ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list")
+        })?;
+        let index_at = |Time(at): Time| view.audit_index_at(at, newest + 1);
+        let start = self.from.map_or(Ok(0), index_at)?;
+        let end = self.to.map_or(Ok(newest + 1), index_at)?;
+        Ok(match cursor {
+            None => start..end,
+            Some(next) if self.newest_first => start..end.min(next.saturating_add(1)),
+            Some(next) => start.max(next)..end,
+        })
+    }
+
+    /// Collects the matches among the next entries.
+    fn page(
+        &self,
+        mut entries: impl Iterator<Item = Result<domain::audit::AuditEntry, storage::Error>>,
+    ) -> ApiResult<Page<AuditEntry>> {
+        let limit = self.limit.unwrap_or(PAGE_USUAL).clamp(1, PAGE_MOST);
+        let mut data = Vec::new();
+        for entry in entries.by_ref().take(LOOKED_THROUGH) {
+            let shown = AuditEntry::from(&entry?);
+            if self.is(&shown) {
+                data.push(shown);
+            }
+            if data.len() == limit {
+                break;
+            }
+        }
+        let next_cursor = entries.next().transpose()?.map(|entry| entry.index.to_string());
+        Ok(Page { data, has_more: next_cursor.is_some(), next_cursor })
     }
 
     fn is(&self, entry: &AuditEntry) -> bool {
@@ -107,7 +151,7 @@ impl AuditSearchQuery {
     }
 }
 
-/// Search the audit chain by person, affected record or command
+/// Search the audit chain by person, affected record, command or period
 ///
 /// Filters can be combined. A page can be empty although `has_more` is true: ask for the next one.
 #[utoipa::path(get, path = "/audit/find", tag = "admin", security(("bearer" = [])),
@@ -117,6 +161,10 @@ impl AuditSearchQuery {
             description = "Only entries about the record with this id, such as ord_.."),
         ("command" = Option<String>, Query,
             description = "Only entries with this command, such as place_order"),
+        ("from" = Option<String>, Query, description = "Only entries from this time on, RFC 3339"),
+        ("to" = Option<String>, Query, description = "Only entries before this time, RFC 3339"),
+        ("newest_first" = Option<bool>, Query,
+            description = "Begin with the newest entry; with the oldest if absent"),
         ("limit" = Option<u32>, Query,
             description = "Rows per page, 1 to 200; 20 if absent", minimum = 1, maximum = 200),
         ("cursor" = Option<String>, Query,
@@ -129,29 +177,17 @@ pub(super) async fn find(
     Params(asked): Params<AuditSearchQuery>,
 ) -> ApiResult<impl IntoResponse> {
     asked.can_be()?;
-    let from = match &asked.cursor {
-        None => 0,
-        Some(cursor) => cursor.parse().map_err(|_| {
-            ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list")
-        })?,
-    };
-    let limit = asked.limit.unwrap_or(PAGE_USUAL).clamp(1, PAGE_MOST);
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let looked = tokio::task::spawn_blocking(move || {
-        let mut data = Vec::new();
-        let next = view.look_through_audit(from, LOOKED_THROUGH, |entry| {
-            let shown = AuditEntry::from(entry);
-            if asked.is(&shown) {
-                data.push(shown);
-            }
-            data.len() < limit
-        });
-        next.map(|next| (data, next))
+        let indexes = asked.indexes(&view, index)?;
+        if asked.newest_first {
+            asked.page(view.audit_backwards(indexes))
+        } else {
+            asked.page(view.audit_forwards(indexes))
+        }
     });
-    let (data, next) = looked.await.map_err(|e| ApiError::internal("reading the chain", &e))??;
-    let next_cursor = next.map(|next| next.to_string());
-    let has_more = next_cursor.is_some();
-    Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
+    let page = looked.await.map_err(|e| ApiError::internal("reading the chain", &e))??;
+    Ok((FdIndex(index), axum::Json(page)))
 }
 
 /// Get a signed hash of the audit chain, to prove later that it was not changed

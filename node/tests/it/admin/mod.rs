@@ -1,5 +1,6 @@
 //! Tests of the operators' work.
 
+mod audit_search;
 mod desk;
 mod moderation;
 mod quality;
