@@ -237,6 +237,11 @@ pub struct Me {
     /// Whether the phone number or e-mail address was confirmed with a code.
     #[serde(default)]
     pub verified: bool,
+    /// Number for calls: the one that was set, or else `contact` if that is a number. Customers
+    /// see their courier's number while the delivery runs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+351912345678")]
+    pub phone: Option<String>,
     #[schema(example = "pt")]
     pub locale: Option<String>,
     #[schema(value_type = Option<String>)]
@@ -251,6 +256,10 @@ pub struct Me {
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct MeChange {
+    /// Number for calls. It does not change the login. An empty text removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+351912345678")]
+    pub phone: Option<String>,
     /// New name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Ana")]

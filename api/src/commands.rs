@@ -112,6 +112,7 @@ pub const COMMANDS: &[&str] = &[
     "set_stock",
     "set_terms",
     "settle_claim",
+    "show_contact",
     "sign_up",
     "sign_up_courier",
     "start_order",

@@ -5,6 +5,7 @@ use crate::orders::CourierStatus;
 use crate::plans::WaitingPlace;
 use crate::problem::Problem;
 use crate::wire::{Money, Point, Time};
+use domain::courier::Vehicle;
 use domain::delivery::{DeliveryState, Direction, FailReason, ProofNeeded};
 use domain::ids::{CourierId, DeliveryId, OfferId, OrderId, RestaurantId};
 use domain::image::ImageHash;
@@ -50,6 +51,9 @@ pub struct Offer {
     /// Pay for the delivery including the tip, if it succeeds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pay: Option<Money>,
+    /// Amount to collect at the door; absent unless the customer pays in cash.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cash: Option<Money>,
     /// Straight-line distance from the restaurant to the approximate address, in metres.
     #[serde(default)]
     #[schema(required = true, example = 900)]
@@ -93,6 +97,31 @@ pub struct AssignedDelivery {
     pub proof: Vec<ProofNeeded>,
 }
 
+/// The courier, as shown to the customer.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct CourierOnMap {
+    #[schema(value_type = String)]
+    pub courier_id: CourierId,
+    /// First name; absent in events of a stream.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Carl")]
+    pub first_name: Option<String>,
+    /// Vehicle; absent in events of a stream.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<choices::Vehicle>)]
+    pub vehicle: Option<Vehicle>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub position: Option<Point>,
+    /// Age of the position in milliseconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub age_ms: Option<i64>,
+    /// Whether the position is too old to be shown on a map.
+    pub stale: bool,
+    /// True if the courier is near another customer's door. `position` stays where it was before.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub at_other_stop: bool,
+}
+
 /// A stop on the courier's route.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[schema(as = Stop)]
@@ -106,6 +135,14 @@ pub struct RouteStop {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Ring twice")]
     pub door_note: Option<String>,
+    /// Name on the bell; only after the pick-up.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Ana Sousa")]
+    pub recipient: Option<String>,
+    /// Number that the customer gave for this order; only after the pick-up.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+351912345678")]
+    pub phone: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub restaurant_id: Option<RestaurantId>,

@@ -1,6 +1,7 @@
 //! Orders: placing, tracking and cancelling.
 
 use crate::choices;
+pub use crate::deliveries::CourierOnMap;
 use crate::deliveries::Proof;
 use crate::quotes::BasketLine;
 pub use crate::receipts::{Receipt, ReceiptLine, ReceiptOption, TaxLine, UsedCoupon};
@@ -9,7 +10,6 @@ use crate::refunds::{Bill, Refund};
 use crate::substitutions::Substitution;
 pub use crate::timeline::TimelineStep;
 use crate::wire::{Point, Time};
-use domain::courier::Vehicle;
 use domain::delivery::{DeliveryState, FailReason};
 use domain::ids::{
     AccountId, AddressId, ClaimId, CourierId, DeliveryId, OrderId, QuoteId, RestaurantId,
@@ -86,6 +86,15 @@ pub struct PlaceOrderRequest {
     /// `price_changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expected_total: Option<i64>,
+    /// Number for calls about this order; the code of the city's country may be left out.
+    /// Like `recipient`, it is not stored while the city is below feature level 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+351912345678")]
+    pub phone: Option<String>,
+    /// Name on the bell, or of the person who picks the order up; the account's name if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Ana Sousa")]
+    pub recipient: Option<String>,
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref)] // serde requires a reference
@@ -246,6 +255,15 @@ pub struct Order {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ready_at: Option<Time>,
     pub receipt: Receipt,
+    /// Number given for this order. Shown to the customer, to the courier from the pick-up to the
+    /// end, and to the restaurant's staff while a pickup order runs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+351912345678")]
+    pub phone: Option<String>,
+    /// Name of the person who gets the food; shown like `phone`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Ana Sousa")]
+    pub recipient: Option<String>,
     /// Delivery address; not shown to the restaurant.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub address: Option<Address>,
@@ -339,6 +357,10 @@ pub struct OrderStatus {
     pub arrival: Option<Arrival>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub courier: Option<CourierOnMap>,
+    /// Number of the courier; shown to the customer while the delivery runs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+351912345678")]
+    pub courier_phone: Option<String>,
     /// Whether the order is so late that the customer can cancel it for free, also after pick-up.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub overdue: bool,
@@ -370,31 +392,6 @@ pub struct Arrival {
     pub likely: Time,
     /// Late estimate: the food arrives before this time with a probability of 80 %.
     pub late: Time,
-}
-
-/// The courier, as shown to the customer.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct CourierOnMap {
-    #[schema(value_type = String)]
-    pub courier_id: CourierId,
-    /// First name; absent in events of a stream.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(example = "Carl")]
-    pub first_name: Option<String>,
-    /// Vehicle; absent in events of a stream.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<choices::Vehicle>)]
-    pub vehicle: Option<Vehicle>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub position: Option<Point>,
-    /// Age of the position in milliseconds.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub age_ms: Option<i64>,
-    /// Whether the position is too old to be shown on a map.
-    pub stale: bool,
-    /// True if the courier is near another customer's door. `position` stays where it was before.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub at_other_stop: bool,
 }
 
 /// Request body of `PATCH /restaurant/{id}/order/{order_id}/status`.

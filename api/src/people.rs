@@ -32,6 +32,52 @@ pub struct PersonRequest {
     pub reason: String,
 }
 
+/// Request body of `POST /v1/admin/order/{id}/contact`.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ShowContactRequest {
+    pub party: OrderParty,
+}
+
+/// Party of an order whose contact is wanted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum OrderParty {
+    Customer,
+    Courier,
+    Restaurant,
+}
+
+/// Contacts that an operator has asked for.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ContactList {
+    /// Contacts, the one to try first at the top. Erased people are left out.
+    pub data: Vec<ContactCard>,
+}
+
+/// Ways to reach a person or a restaurant.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct ContactCard {
+    /// The person; absent for the numbers of an order or a restaurant.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub account_id: Option<AccountId>,
+    /// Name of the person or the restaurant.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Ana Sousa")]
+    pub name: Option<String>,
+    /// Number for calls, if it differs from `login`. It was not confirmed with a code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+351912345678")]
+    pub phone: Option<String>,
+    /// Phone number or e-mail address that the person logs in with.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "ana@example.org")]
+    pub login: Option<String>,
+    /// True if `login` was confirmed with a code.
+    pub verified: bool,
+}
+
 /// Answer to `GET /v1/admin/accounts`.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct PeopleFound {

@@ -59,6 +59,7 @@ fn proposal(city: &MemoryCity, like: &Order, order_id: OrderId, tip: i64) -> Pro
         note: Sealed::default(),
         contactless: false,
         pin_at_door: false,
+        contact: None,
         pins: Pins::default(),
         marks: domain::fraud::Marks::default(),
         expected_total: None,

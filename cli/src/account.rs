@@ -10,7 +10,7 @@ use crate::word::word;
 use api::admin::{ClearDebtRequest, CustomerDebt};
 use api::backups::{LostKeysRequest, ReplacedKeys};
 use api::bans::{BanRequest, UnbanRequest};
-use api::people::{Archive, ErasureReceipt, PersonRequest};
+use api::people::{Archive, ContactCard, ContactList, ErasureReceipt, PersonRequest};
 use api::wire::{Confirmation, Time};
 use domain::account::DebtSettlement;
 use domain::ids::AccountId;
@@ -26,6 +26,11 @@ pub(crate) enum Command {
         /// E-mail address, phone number or words of the name, such as ana@example.org or
         /// +351912345678
         text: String,
+    },
+    /// Show a person's phone number and e-mail address; recorded in the audit chain
+    Contact {
+        /// Account id, starting with acc_
+        id: AccountId,
     },
     /// Export all personal data of an account as JSON
     Export {
@@ -178,6 +183,11 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let found = find(&city, &text).await?;
             global.output().value(&found, || PEOPLE.table(&found))?;
         }
+        Command::Contact { id } => {
+            let path = format!("/v1/admin/people/{id}/contact");
+            let found: ContactList = city.post_for(&path, &serde_json::json!({})).await?;
+            global.output().value(&found, || CONTACTS.table(&found.data))?;
+        }
         Command::Debt { id } => {
             let tab: CustomerDebt = city.get(&format!("/v1/admin/accounts/{id}/tab"), &[]).await?;
             global.output().value(&tab, || owed(&tab))?;
@@ -229,6 +239,11 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     }
     Ok(Exit::Yes)
 }
+
+pub(crate) const CONTACTS: Columns<ContactCard, 3> = Columns {
+    names: ["name", "phone", "login"],
+    lines: |card| vec![[&card.name, &card.phone, &card.login].map(|it| or_dash(it.as_ref()))],
+};
 
 const PEOPLE: Columns<AccountRow, 3> =
     Columns { names: ["account", "name", "since"], lines: |person| vec![line(person)] };

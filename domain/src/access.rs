@@ -2,8 +2,9 @@
 //! operators.
 
 use crate::account::find::find_people;
+use crate::account::show_contact::show_contact;
 use crate::account::staff::grant_staff;
-use crate::account::{FindPeople, GrantStaff};
+use crate::account::{FindPeople, GrantStaff, ShowContact};
 use crate::entry::{Actor, Stamp};
 use crate::key::KeyCommand;
 use crate::key::command::apply_key;
@@ -13,13 +14,14 @@ use crate::role::command::apply_role;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 
-/// Changes a permission, or records a search for people.
+/// Changes a permission, or records that an operator looked at personal data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccessCommand {
     Staff(GrantStaff),
     Key(KeyCommand),
     Role(RoleCommand),
     Find(FindPeople),
+    ShowContact(ShowContact),
 }
 
 impl AccessCommand {
@@ -30,13 +32,14 @@ impl AccessCommand {
             Self::Key(c) => c.key_id().to_string(),
             Self::Role(c) => c.account_id().to_string(),
             Self::Find(c) => c.subject(),
+            Self::ShowContact(c) => c.subject(),
         }
     }
 
     /// The reason that an operator gave, for the audit chain.
     pub fn reason(&self) -> Option<&str> {
         match self {
-            Self::Staff(_) | Self::Key(_) | Self::Find(_) => None,
+            Self::Staff(_) | Self::Key(_) | Self::Find(_) | Self::ShowContact(_) => None,
             Self::Role(c) => Some(c.reason()),
         }
     }
@@ -53,5 +56,6 @@ pub(crate) fn apply_access(
         AccessCommand::Key(wish) => apply_key(city, stamp, actor, wish),
         AccessCommand::Role(wish) => apply_role(city, stamp, actor, wish),
         AccessCommand::Find(wish) => find_people(city, stamp, actor, &wish),
+        AccessCommand::ShowContact(wish) => show_contact(city, stamp, actor, &wish),
     }
 }

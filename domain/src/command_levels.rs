@@ -67,9 +67,9 @@ since! {
             OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder
             PutMenu EditMenu ProposeSubstitution CancelOrder RefundOrder]
     }
-    OwnCommand { ONE: CloseAllSessions Export Profile Belongings; [SetPassword Erase] }
+    OwnCommand { ONE: CloseAllSessions Export Belongings; [SetPassword Erase Profile] }
     AttemptCommand { [CountWrongPassword SendCode UseCode] }
-    AccessCommand { ONE: Staff; TWO: Find; [Key Role] }
+    AccessCommand { ONE: Staff; TWO: Find; THREE: ShowContact; [Key Role] }
     KeyCommand { ONE: Revoke; [Make] }
     RoleCommand { ONE: Grant Take; }
     RestoreCommand { TWO: Begin EraseAgain Open; THREE: ReplaceLostKey RecoverContact; }

@@ -54,7 +54,12 @@ names! {
         SendCode "send_code";
         UseCode "use_code";
     }
-    AccessCommand { Staff "grant_staff"; Find "find_people"; [Key Role] }
+    AccessCommand {
+        Staff "grant_staff";
+        Find "find_people";
+        ShowContact "show_contact";
+        [Key Role]
+    }
     KeyCommand { Make "make_key"; Revoke "revoke_key"; }
     RoleCommand { Grant "grant_role"; Take "take_role"; }
     HoursCommand {

@@ -314,6 +314,7 @@ impl PlaceBench {
             note: sealed(29),
             contactless: false,
             pin_at_door: false,
+            contact: None,
             pins: Pins { pickup: pin(), door: pin(), handover: pin(), ..Pins::default() },
             marks: domain::fraud::Marks::default(),
             expected_total: None,

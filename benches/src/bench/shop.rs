@@ -300,6 +300,8 @@ fn write_orders(
             coupon_code: None,
             contactless: false,
             pin_at_door: false,
+            phone: None,
+            recipient: None,
             payment: Some(customer::payment(cash)),
             tip: None,
             note: None,

@@ -129,6 +129,8 @@ impl Taste {
             coupon_code: self.coupon.map(str::to_owned),
             contactless: self.contactless,
             pin_at_door: self.pin_at_door,
+            phone: None,
+            recipient: None,
             payment: Some(payment(self.cash)),
             tip: self.tip,
             note: None,

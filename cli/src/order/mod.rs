@@ -3,6 +3,7 @@
 mod cancel;
 mod refund;
 
+use crate::account::CONTACTS;
 use crate::city_time::local;
 use crate::claim;
 use crate::connection::{CityClient, GlobalOptions};
@@ -12,6 +13,7 @@ use crate::output::{Columns, amount, facts, name, or_dash, table};
 use crate::word::word;
 use api::claims::Claim;
 use api::orders::{Order, OrderTiming, Receipt, ReceiptLine};
+use api::people::{ContactList, OrderParty, ShowContactRequest};
 use domain::calendar::LocalDate;
 use domain::ids::{AccountId, OrderId, RestaurantId};
 use domain::order::OrderState;
@@ -47,6 +49,14 @@ pub(crate) enum Command {
         #[command(flatten)]
         listing: Listing,
     },
+    /// Show the contact of the customer, courier or restaurant; recorded in the audit chain
+    Contact {
+        /// Order id, starting with ord_
+        id: OrderId,
+        /// Party to reach: customer, courier or restaurant
+        #[arg(long, default_value = "customer", value_parser = word::<OrderParty>)]
+        party: OrderParty,
+    },
     /// Refund an amount, or some lines of the receipt, to the customer
     Refund(refund::Refund),
     /// Cancel an order
@@ -81,6 +91,12 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             query.extend(date.map(|date| ("date", date.to_string())));
             let path = "/v1/admin/orders";
             return listing.print(&city, global.output(), path, &query, &COLUMNS).await;
+        }
+        Command::Contact { id, party } => {
+            let city = CityClient::open(global).await?;
+            let path = format!("/v1/admin/order/{id}/contact");
+            let found: ContactList = city.post_for(&path, &ShowContactRequest { party }).await?;
+            global.output().value(&found, || CONTACTS.table(&found.data))?;
         }
         Command::Refund(refund) => return refund.run(global).await,
         Command::Cancel(cancel) => return cancel.run(global).await,

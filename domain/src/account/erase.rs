@@ -201,6 +201,7 @@ fn remove_personal_texts(
             destination.address = Sealed::default();
         }
         order.note = Sealed::default();
+        order.contact = None;
         order.revision = stamp.index;
         changes.write(Write::Order(Arc::new(order)));
     }
@@ -246,6 +247,7 @@ fn without_personal_data(stamp: &Stamp, account: Account) -> Account {
         login: Digest([0; 32]),
         contact: Sealed::default(),
         name: Sealed::default(),
+        phone: None,
         password: String::new(),
         locale: None,
         request: NO_REQUEST,

@@ -11,6 +11,7 @@ pub(crate) mod own_account;
 pub(crate) mod password;
 pub(crate) mod profile;
 pub(crate) mod session;
+pub(crate) mod show_contact;
 pub(crate) mod sign_up;
 pub(crate) mod staff;
 pub(crate) mod tab;
@@ -31,6 +32,7 @@ pub use own_account::OwnCommand;
 pub use password::SetPassword;
 pub use profile::ChangeProfile;
 pub use session::{CloseAllSessions, CloseSession, OpenSession, RotateSession};
+pub use show_contact::ShowContact;
 pub use sign_up::SignUp;
 pub use staff::GrantStaff;
 pub use tab::{ClearDebt, DebtSettlement, Tab};
@@ -89,6 +91,9 @@ pub struct Account {
     /// When the contact was first verified with a code.
     #[serde(default)]
     pub verified_at: Option<Timestamp>,
+    /// Phone number for calls, encrypted. `None` if the person has given none besides `contact`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub phone: Option<Sealed>,
     /// Log index of the last change.
     pub revision: u64,
 }

@@ -1,4 +1,4 @@
-//! Changes the name and the language of a person.
+//! Changes the name, the language and the phone number of a person.
 
 use crate::authority::person;
 use crate::entry::{Actor, Stamp};
@@ -27,6 +27,15 @@ pub struct ChangeProfile {
     pub locale: Option<String>,
     /// The revision that the caller last read. The command is rejected if the current one differs.
     pub if_revision: Option<u64>,
+    /// New phone number for calls, encrypted. An empty value removes the number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub phone: Option<Sealed>,
+}
+
+impl ChangeProfile {
+    pub(crate) fn since(&self) -> Level {
+        if self.phone.is_some() { Level::THREE } else { Level::ONE }
+    }
 }
 
 pub(crate) fn change_profile(
@@ -35,7 +44,7 @@ pub(crate) fn change_profile(
     actor: &Actor,
     command: ChangeProfile,
 ) -> Result<Outcome, Stop> {
-    let ChangeProfile { account_id, name, locale, if_revision } = command;
+    let ChangeProfile { account_id, name, locale, if_revision, phone } = command;
     let own = person(actor) == Some(account_id);
     let before = city
         .account(account_id)?
@@ -49,6 +58,10 @@ pub(crate) fn change_profile(
     account.name = name.unwrap_or(account.name);
     if let Some(locale) = locale {
         account.locale = Some(locale).filter(|locale| !locale.is_empty());
+    }
+    if let Some(phone) = phone {
+        field::sealed("/phone", &phone)?;
+        account.phone = Some(phone).filter(|phone| !phone.0.is_empty());
     }
     // Checked before the revision: a repeat must succeed even though its first run raised it.
     if account == *before {

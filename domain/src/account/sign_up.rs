@@ -105,6 +105,7 @@ pub(crate) fn new_account(stamp: &Stamp, wish: SignUp) -> Account {
         key,
         erased: None,
         verified_at: None,
+        phone: None,
         revision: stamp.index,
     }
 }

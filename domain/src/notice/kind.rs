@@ -126,6 +126,8 @@ kinds! {
     WebhookOff = "webhook_off": Work Person false 10080;
     /// A webhook has ended, because its creator has lost the role that it requires.
     WebhookEnded = "webhook_ended": Work Person false 10080;
+    /// The courier has tried to reach the customer. From feature level 3 on.
+    CourierCalling = "courier_calling": Orders Person true 10;
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use super::NoticeKind;
 use crate::event::Event;
 use crate::fraud::{CaseAbout, CaseStatus};
 use crate::ids::{AccountId, CourierId, OrderId, RestaurantId};
+use crate::level::Level;
 use crate::money::Money;
 use crate::order::{AlertStep, CancelReason, Fulfilment, Order, OrderState, SubstitutionAnswer};
 use crate::quality::MeasureLevel;
@@ -82,6 +83,7 @@ pub fn is_wanted(kind: NoticeKind, order: &Order) -> bool {
         NoticeKind::PaymentDeclined => state == OrderState::Pending,
         NoticeKind::SubstitutionProposed => order.substitution.is_some(),
         NoticeKind::OperatorsReview => order.held_until.is_some(),
+        NoticeKind::CourierCalling => state == OrderState::HandedOff,
         NoticeKind::OrderAccepted
         | NoticeKind::OrderRejected
         | NoticeKind::OrderExpired
@@ -188,6 +190,9 @@ impl NoticePlanner {
             Event::OrderReady { .. } => self.ready(city)?,
             Event::DeliveryPickedUp { .. } => self.customer(NoticeKind::OrderPickedUp),
             Event::CourierAtDoor { .. } => self.customer(NoticeKind::CourierAtDoor),
+            Event::CustomerContacted { .. } if Level::of(city)? >= Level::THREE => {
+                self.customer(NoticeKind::CourierCalling);
+            }
             Event::DeliveryDelivered { .. } => self.customer(NoticeKind::OrderDelivered),
             Event::DeliveryFailed { .. } => self.operators(NoticeKind::OperatorsFailed),
             Event::DeliveryStranded { .. } => self.operators(NoticeKind::OperatorsStranded),

@@ -91,6 +91,9 @@ pub struct Order {
     pub pins: Pins,
     /// Note for the kitchen, encrypted.
     pub note: Sealed,
+    /// Name and phone number that the customer gave for this order, encrypted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact: Option<Sealed>,
     /// The current payment attempt.
     pub payment_id: PaymentId,
     /// All payment attempts, in order.
@@ -325,6 +328,7 @@ impl Order {
             first_ready_at: None,
             promised: Window::default(),
             kitchen_load: None,
+            contact: None,
             kitchen_at: stamp.at,
             kitchen_awaited: false,
             no_show_at: None,

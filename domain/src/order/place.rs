@@ -44,6 +44,9 @@ pub struct PlaceOrder {
     pub tip: Money,
     /// Note for the kitchen, encrypted.
     pub note: Sealed,
+    /// Name and phone number that the customer gave for this order, encrypted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact: Option<Sealed>,
     /// Whether the courier leaves the food at the door.
     pub contactless: bool,
     /// Whether the customer wants a PIN at the door. The city's rules can require one as well.
@@ -93,6 +96,7 @@ impl PlaceOrder {
     /// Lowest feature level that the command needs.
     pub(crate) fn since(&self) -> Level {
         match &self.goods {
+            _ if self.contact.is_some() => Level::THREE,
             OrderContent::Quote(_) => self.method.since(),
             OrderContent::Basket(wanted) => wanted.since().max(self.method.since()),
         }
@@ -200,6 +204,9 @@ fn look_at(
 fn check(wish: &PlaceOrder) -> Result<(), Rejection> {
     field::amount("/tip", wish.tip)?;
     field::sealed("/note", &wish.note)?;
+    if let Some(contact) = &wish.contact {
+        field::sealed("/recipient", contact)?;
+    }
     check_method(&wish.method)
 }
 
@@ -284,6 +291,7 @@ fn open_case(
     order.contactless = wish.contactless;
     order.pins = pins;
     order.note = wish.note.clone();
+    order.contact.clone_from(&wish.contact);
     order.payment_id = payment_id;
     order.attempts = vec![payment_id];
     order.delivery_id = delivery.as_ref().map(|delivery| delivery.id);

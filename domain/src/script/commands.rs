@@ -476,6 +476,7 @@ impl Script {
             note: sealed(""),
             contactless: words.has("contactless"),
             pin_at_door: words.has("pin"),
+            contact: None,
             pins: Pins {
                 pickup: pin("123456"),
                 door: pin("1234"),

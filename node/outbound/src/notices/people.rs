@@ -6,8 +6,8 @@ use super::placeholders::{Language, Placeholders, day_and_time, filled, time_of_
 use api::texts::one_line;
 use domain::Cursor;
 use domain::account::{Account, OperatorRole, StaffRole};
-use domain::ids::{AccountId, NoticeId, RestaurantId};
-use domain::limits::NOTICE_PEOPLE;
+use domain::ids::{AccountId, DeliveryId, NoticeId, RestaurantId};
+use domain::limits::{CONTACTS_BEFORE_ABSENT, NOTICE_PEOPLE};
 use domain::notice::{
     Channel, Device, Notice, NoticeDetails, NoticeKind, NoticeReach, PlannedNotice, Preferences,
     Reachability, Recipient, RecipientGroup, choose_channel, is_wanted, not_before,
@@ -15,7 +15,7 @@ use domain::notice::{
 use domain::order::OrderTiming;
 use domain::restaurant::Restaurant;
 use domain::time::Timestamp;
-use node_people::contacts::reached_at;
+use node_people::contacts::{OrderContact, reached_at};
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use std::collections::BTreeSet;
@@ -56,6 +56,11 @@ impl People<'_> {
         offered: &BTreeSet<Channel>,
     ) -> Result<Vec<Notice>, storage::Error> {
         let PlannedNotice { kind, whom, about } = *planned;
+        if kind == NoticeKind::CourierCalling && !self.is_early_attempt(&about, at)? {
+            return Ok(Vec::new());
+        }
+        let phone = self.order_phone(kind, &about)?.is_some();
+        let by_order = Reachability { app: false, phone, mail: false };
         let mut all = Vec::new();
         let mut add = |to: Recipient, channel: Channel, next_at: Timestamp| {
             let id = NoticeId::of(self.facts.city_number, event, to, channel);
@@ -86,7 +91,8 @@ impl People<'_> {
                 continue;
             }
             let ear = self.ear(account, !devices.is_empty());
-            let Some(channel) = choose_channel(kind, preferences, ear, offered) else { continue };
+            let choose = |ear| choose_channel(kind, preferences, ear, offered);
+            let Some(channel) = choose(by_order).or_else(|| choose(ear)) else { continue };
             let then = not_before(kind, preferences, self.now, &self.facts.time_zone);
             if channel == Channel::Push {
                 for device in devices {
@@ -120,6 +126,8 @@ impl People<'_> {
             Some(id) => self.view.restaurant(id)?,
             None => None,
         };
+        let order_phone = self.order_phone(notice.kind, &notice.about)?;
+        let order_phone = order_phone.filter(|_| notice.channel == Channel::Sms);
         let found = match notice.to {
             Recipient::Restaurant(id) => {
                 let phone = self.view.restaurant(id)?.and_then(|it| self.house_phone(&it));
@@ -127,7 +135,8 @@ impl People<'_> {
                 phone.map(|phone| (reached_at(phone), language))
             }
             Recipient::Account(id) => self.person(id)?.and_then(|person| {
-                let contact = self.vault.open(id, &person.account.contact)?;
+                let contact =
+                    order_phone.or_else(|| self.vault.open(id, &person.account.contact))?;
                 Some((reached_at(contact), self.language(&person)))
             }),
             Recipient::Device(id, device_id) => match self.person(id)? {
@@ -148,6 +157,32 @@ impl People<'_> {
         let blanks = self.blanks(&notice.about, name.unwrap_or_default(), later);
         let text = filled(notice.kind, language, &blanks);
         Ok(Some(OutgoingMessage { key: notice.id, channel: notice.channel, to, title, text }))
+    }
+
+    /// Checks that the courier's attempt at this time is one of those that the customer is told of.
+    fn is_early_attempt(
+        &self,
+        about: &NoticeDetails,
+        at: Timestamp,
+    ) -> Result<bool, storage::Error> {
+        let Some(order_id) = about.order_id else { return Ok(false) };
+        let Some(delivery) = self.view.delivery(DeliveryId::of(order_id))? else {
+            return Ok(false);
+        };
+        Ok(delivery.contacts.iter().take(CONTACTS_BEFORE_ABSENT).any(|attempt| *attempt == at))
+    }
+
+    /// Returns the number that was given for an order, if this kind of message goes there. Nobody
+    /// has confirmed it, so it gets only the messages of a waiting courier.
+    fn order_phone(
+        &self,
+        kind: NoticeKind,
+        about: &NoticeDetails,
+    ) -> Result<Option<String>, storage::Error> {
+        let (NoticeKind::CourierCalling, Some(id)) = (kind, about.order_id) else {
+            return Ok(None);
+        };
+        Ok(self.view.order(id)?.and_then(|order| OrderContact::of(self.vault, &order).phone))
     }
 
     /// Collects the values for the placeholders of a message's text. `later` is the time that the

@@ -92,6 +92,13 @@ texts! {
         pt "A encomenda {number} está à sua porta."
         fr "La commande {number} est devant votre porte."
     }
+    CourierCalling {
+        en "Your courier is trying to reach you about order {number}. Please come to the door."
+        de "Ihr Kurier versucht, Sie zu erreichen (Bestellung {number}). Bitte kommen Sie zur Tür."
+        es "Su repartidor intenta localizarle por el pedido {number}. Por favor, vaya a la puerta."
+        pt "O estafeta está a tentar falar consigo (encomenda {number}). Por favor, vá à porta."
+        fr "Votre livreur cherche à vous joindre (commande {number}). Merci de venir à la porte."
+    }
     OrderDelivered {
         en "Order {number} from {restaurant} was delivered. Enjoy!"
         de "Bestellung {number} von {restaurant} ist da. Guten Appetit!"

@@ -6,6 +6,9 @@
 
 mod mail;
 mod phone;
+mod stored;
+
+pub use stored::{OrderContact, phone_of};
 
 use std::sync::Arc;
 

@@ -173,6 +173,7 @@ pub fn signed_up(writer: &storage::Writer, number: u64, id: AccountId, name: Sea
         key: Some(domain::sealed::KeyName(id.0)),
         erased: None::<Erasure>,
         verified_at: None,
+        phone: None,
         revision: number,
     };
     let stamp = domain::Stamp::newest(number, Timestamp(0));

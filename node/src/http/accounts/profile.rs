@@ -1,5 +1,6 @@
 //! The profile of the logged-in person: reading and changing it.
 
+use crate::http::orders::contact::typed_phone;
 use crate::http::orders::render::workplaces;
 use crate::http::request::auth::Person;
 use crate::http::request::body::Json;
@@ -17,6 +18,8 @@ use axum::response::IntoResponse;
 use domain::Command;
 use domain::account::{Account, ChangeProfile, OwnCommand};
 use domain::ids::AccountId;
+use domain::sealed::Sealed;
+use node_people::contacts::{Contacts, phone_of};
 use node_people::vault::Vault;
 use std::sync::Arc;
 use storage::CityView;
@@ -49,6 +52,7 @@ pub(super) async fn show(
     responses((status = 200, body = shape::Me, description = "The changed profile"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn change(
+    State(contacts): State<Contacts>,
     State(vault): State<Vault>,
     person: Person,
     log: Log,
@@ -71,7 +75,18 @@ pub(super) async fn change(
             }
         }
     };
-    let wish = ChangeProfile { account_id, name: closed, locale: body.locale, if_revision };
+    let mut phone = None;
+    if let Some(typed) = &body.phone {
+        let wanted = typed_phone(&contacts, typed)?;
+        let present = account_of(&reads.newest().await?.view, account_id)?;
+        if wanted != phone_of(&vault, &present) {
+            phone = Some(match wanted {
+                Some(number) => vault.seal(account_id, &number)?,
+                None => Sealed::default(),
+            });
+        }
+    }
+    let wish = ChangeProfile { account_id, name: closed, locale: body.locale, if_revision, phone };
     let command = Command::Own(Box::new(OwnCommand::Profile(wish)));
     let done = log.propose(person.caller.actor(), command).await?;
     let view = reads.after_write(done.index).await?.view;
@@ -96,6 +111,7 @@ pub(super) fn render_profile(
         name: vault.open(account.id, &account.name),
         contact: vault.open(account.id, &account.contact),
         verified: account.verified_at.is_some(),
+        phone: phone_of(vault, account),
         locale: account.locale.clone(),
         courier_id: account.courier,
         restaurants: workplaces(view, account)?,

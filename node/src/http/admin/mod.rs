@@ -2,6 +2,7 @@
 
 mod audit;
 mod bans;
+mod contacts;
 mod fraud;
 mod lookup;
 mod overview;

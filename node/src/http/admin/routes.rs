@@ -1,6 +1,6 @@
 //! Lists the routes for running the business: approvals, roles, bans, quality, audit and terms.
 
-use super::{audit, bans, fraud, lookup, overview, quality, roles, terms};
+use super::{audit, bans, contacts, fraud, lookup, overview, quality, roles, terms};
 use crate::http::admin;
 use crate::http::request::body_limits::large_body;
 use crate::http::route_macro::routes;
@@ -14,6 +14,8 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(quality::of_courier)),
         admin: OpenApiRouter::new()
             .routes(routes!(lookup::find))
+            .routes(routes!(contacts::of_person))
+            .routes(routes!(contacts::of_order))
             .routes(routes!(roles::list))
             .routes(routes!(roles::grant, roles::take))
             .routes(routes!(fraud::cases))

@@ -1,7 +1,8 @@
 //! A courier's work: offers, current deliveries and reports of steps.
 
 use super::steps::{ReportedStep, Steps};
-use crate::http::orders::render;
+use crate::http::orders::contact;
+use crate::http::orders::render::{self, OrderAudience};
 use crate::http::request::auth::CourierSelf;
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -17,6 +18,7 @@ use axum::response::IntoResponse;
 use domain::city::{Rules, rules_at};
 use domain::delivery::{Delivery, DeliveryState, DeliveryStatus, ProofNeeded};
 use domain::ids::CourierId;
+use domain::payment::PaymentStatus;
 use domain::position::Position;
 use node_derived::plans::PlanBoard;
 use node_people::vault::Vault;
@@ -77,6 +79,7 @@ pub(super) fn work_of(
 /// proof.
 struct Terms {
     pay: Money,
+    cash: Option<Money>,
     distance_m: u32,
     proof: Vec<ProofNeeded>,
 }
@@ -91,7 +94,9 @@ impl Terms {
         let order =
             view.order(delivery.order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
         let (pay, proof) = (facts.money(order.courier_pay(rules)), order.proof_needed());
-        Ok(Self { pay, distance_m: order.distance_m, proof })
+        let due = view.payment(order.payment_id)?.filter(|it| it.status == PaymentStatus::CashDue);
+        let cash = due.map(|_| facts.money(order.receipt.total));
+        Ok(Self { pay, cash, distance_m: order.distance_m, proof })
     }
 }
 
@@ -112,11 +117,14 @@ fn offer(view: &CityView, delivery: &Delivery, terms: Terms) -> ApiResult<Option
             point: about(delivery.drop).into(),
             label: None,
             door_note: None,
+            recipient: None,
+            phone: None,
             restaurant_id: None,
         },
         ready_at: Time(delivery.ready_at),
         number: delivery.order_id.number(),
         pay: Some(terms.pay),
+        cash: terms.cash,
         distance_m: terms.distance_m.next_multiple_of(ABOUT_M),
         proof: terms.proof,
     }))
@@ -138,6 +146,8 @@ fn pickup(view: &CityView, delivery: &Delivery) -> ApiResult<shape::RouteStop> {
         point: delivery.pickup.into(),
         label,
         door_note: None,
+        recipient: None,
+        phone: None,
         restaurant_id: Some(delivery.restaurant_id),
     })
 }
@@ -154,14 +164,17 @@ fn assigned(
     if before_pickup {
         stops.push(pickup(view, delivery)?);
     }
-    let order = view.order(delivery.order_id)?;
-    let door = order.and_then(|order| render::address(vault, &order));
+    let order = view.order(delivery.order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
+    let door = render::address(vault, &order);
+    let contact = contact::seen_by(view, vault, &order, OrderAudience::Courier)?;
     let (label, door_note) = door.map_or((None, None), |d| (Some(d.lines), d.door_note));
     stops.push(shape::RouteStop {
         kind: shape::StopKind::Drop,
         point: delivery.drop.into(),
         label,
         door_note,
+        recipient: contact.recipient,
+        phone: contact.phone,
         restaurant_id: None,
     });
     Ok(shape::AssignedDelivery {

@@ -1,7 +1,7 @@
 //! The kitchen's tablet: incoming orders and their progress.
 
 use super::OrderStateQuery;
-use super::render::{self, OrderAudience};
+use super::render;
 use crate::http::request::auth::{OrderKeys, Staff};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -67,8 +67,8 @@ pub(super) async fn orders(
     let mut page = view.orders_of_restaurant(staff.restaurant_id, &states, cursor, limit)?;
     // Orders that ended while they were pending stay hidden too, as in the event feed.
     page.orders.retain(|order| order.came_to_the_kitchen());
-    let render =
-        |order: Arc<Order>| render::order(&facts, &vault, &view, &order, OrderAudience::Kitchen);
+    let reader = staff.caller.account_id();
+    let render = |order: Arc<Order>| render::kitchen_order(&facts, &vault, &view, &order, reader);
     Ok((FdIndex(index), axum::Json(order_page(page, render)?)))
 }
 
@@ -135,7 +135,8 @@ pub(super) async fn patch_status(
         let tries_left = order.pins.tries_left(PinKind::Pickup);
         return Err(Rejection::PinWrong { tries_left }.into());
     }
-    Ok((done, axum::Json(render::order(&facts, &vault, &view, &order, OrderAudience::Kitchen)?)))
+    let reader = staff.caller.account_id();
+    Ok((done, axum::Json(render::kitchen_order(&facts, &vault, &view, &order, reader)?)))
 }
 
 /// When the food will be ready, according to the kitchen. `None` if it gave no time.

@@ -2,6 +2,7 @@
 
 mod basket_input;
 pub(crate) mod claims;
+pub(crate) mod contact;
 pub(crate) mod endings;
 mod kitchen;
 mod menu_line;
@@ -48,6 +49,7 @@ use node_derived::eta::Eta;
 use node_derived::lists::kitchens::{Kitchens, metres};
 use node_live::tracking::Tracking;
 use node_payments::gateways::Gateway;
+use node_people::contacts::Contacts;
 use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
@@ -72,6 +74,7 @@ use storage::CityView;
             description = "Refused; nothing was ordered or charged")))]
 pub(super) async fn place(
     desk: PlaceContext,
+    State(contacts): State<Contacts>,
     KeyedJson { body, key, request }: KeyedJson<shape::PlaceOrderRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let PlaceContext { person, device, log, reads, vault, city, facts, kitchens, eta } = desk;
@@ -95,6 +98,7 @@ pub(super) async fn place(
         payment_methods::chosen(&vault, &reads, customer, saved.as_deref(), body.payment.as_ref())?;
     let marks = marks_of(&vault, city, &person.account, &device, &method);
     let note = vault.seal(customer, note("/note", body.note.as_deref())?)?;
+    let contact = contact::sealed(&vault, &contacts, &reads, customer, &body)?;
     let (tip, expected_total) = (Money(body.tip.unwrap_or(0)), body.expected_total.map(Money));
     let (contactless, pin_at_door) = (body.contactless, body.pin_at_door);
     let goods = match said(body)? {
@@ -111,6 +115,7 @@ pub(super) async fn place(
         method,
         tip,
         note,
+        contact,
         contactless,
         pin_at_door,
         pins: vault.draw_pins(order_id, customer)?,
@@ -235,6 +240,7 @@ pub(super) async fn status(
         answer.payment = payment.map(|payment| money::render_payment(&facts, &payment));
     }
     if eyes == OrderAudience::Customer {
+        answer.courier_phone = contact::courier_phone(&read.view, &vault, &order)?;
         money::confirmations(&gateway, &read.view, answer.payment.iter_mut().collect()).await?;
     }
     Ok((FdIndex(index), axum::Json(answer)))
@@ -281,6 +287,7 @@ pub(super) fn follow(
         eta: delivery.and(arrival).map(|it| shape::EtaWindow { from: it.from, to: it.to }),
         arrival,
         courier: delivery.and_then(|delivery| tracking.on_map(delivery, eyes.into(), now)),
+        courier_phone: None,
         overdue: endings::late(view, order, delivery, now, arrival)?.is_some(),
         timeline: render::timeline(order),
         revision: order.revision,
@@ -316,6 +323,7 @@ pub(super) async fn show(
     let read = reads.current().await?;
     let (order, eyes) = visible(&read.view, &person.account, &order_id)?;
     let mut answer = render::order(&facts, &vault, &read.view, &order, eyes)?;
+    contact::add_for_staff(&read.view, &vault, &order, person.account.id, &mut answer)?;
     if eyes == OrderAudience::Customer {
         money::confirmations(&gateway, &read.view, answer.payments.iter_mut().collect()).await?;
     }

@@ -1,6 +1,7 @@
 //! Converts orders and restaurants to their form in the API, with only the data that each audience
 //! may see.
 
+use super::contact;
 use super::delivery_of;
 use super::endings;
 use crate::http::money::refunds;
@@ -14,7 +15,7 @@ use api::wire::{Money, Time};
 use api::{couriers, orders, restaurants};
 use domain::account::Account;
 use domain::area::Polygon;
-use domain::ids::OrderId;
+use domain::ids::{AccountId, OrderId};
 use domain::order::{CancelReason, Fault, Fulfilment, Order, OrderStatus, PinKind, RejectReason};
 use domain::payment::Payment;
 use domain::restaurant::{AvailabilityMode, Restaurant};
@@ -41,7 +42,7 @@ pub(crate) struct DoorDetails {
 pub(crate) enum OrderAudience {
     /// The customer: sees everything, including their PINs.
     Customer,
-    /// An operator: sees everything except PINs.
+    /// An operator: sees everything except PINs and contacts.
     Operator,
     /// The restaurant: sees the note and its own PIN, but not the address.
     Kitchen,
@@ -262,6 +263,7 @@ pub(crate) fn order(
     let note = vault.open(order.customer_id, &order.note).filter(|note| !note.is_empty());
     let sees_customer = matches!(eyes, OrderAudience::Customer | OrderAudience::Operator);
     let restaurant = view.restaurant(order.restaurant_id)?;
+    let contact = contact::seen_by(view, vault, order, eyes)?;
     Ok(orders::Order {
         order_id: order.id,
         number: order.id.number(),
@@ -283,6 +285,8 @@ pub(crate) fn order(
         accept_by,
         ready_at: order.ready_at.map(Time),
         receipt: with_notes(facts, vault, order, sees_note),
+        phone: contact.phone,
+        recipient: contact.recipient,
         address: if sees_door { address(vault, order) } else { None },
         note: note.filter(|_| sees_note),
         courier_id: delivery.and_then(|delivery| delivery.status.holder()),
@@ -302,6 +306,19 @@ pub(crate) fn order(
         unanswered_at: order.unanswered_at.filter(|_| sees_alert).map(Time),
         revision: order.revision,
     })
+}
+
+/// Converts an order for the routes of a kitchen.
+pub(super) fn kitchen_order(
+    facts: &CityFacts,
+    vault: &Vault,
+    view: &CityView,
+    order: &Order,
+    reader: AccountId,
+) -> ApiResult<orders::Order> {
+    let mut shown = self::order(facts, vault, view, order, OrderAudience::Kitchen)?;
+    contact::add_for_staff(view, vault, order, reader, &mut shown)?;
+    Ok(shown)
 }
 
 /// Payment attempts and tips of an order. Only for the customer and operators.

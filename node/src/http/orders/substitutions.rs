@@ -3,7 +3,7 @@
 
 use super::basket_input::lines;
 use super::menu_line::MenuLine;
-use super::render::{self, OrderAudience};
+use super::render;
 use super::visible;
 use crate::http::request::auth::{OrderKeys, Person, Staff};
 use crate::http::request::body::Json;
@@ -73,7 +73,8 @@ pub(super) async fn propose(
     let done = log.propose(staff.caller.actor(), command).await?;
     let view = reads.after_write(done.index).await?.view;
     let order = view.order(order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
-    Ok((done, axum::Json(render::order(&facts, &vault, &view, &order, OrderAudience::Kitchen)?)))
+    let reader = staff.caller.account_id();
+    Ok((done, axum::Json(render::kitchen_order(&facts, &vault, &view, &order, reader)?)))
 }
 
 /// Answer the restaurant's proposal to replace or remove a sold-out dish

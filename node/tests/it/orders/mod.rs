@@ -2,6 +2,7 @@
 
 pub(crate) mod after_order;
 mod arrival_times;
+mod contact;
 mod contents;
 mod pickup;
 pub(crate) mod prices;

@@ -89,6 +89,7 @@ pub(crate) fn account() -> Account {
         key: Some(KeyName(id(b'k'))),
         erased: None,
         verified_at: Some(Timestamp(1_500)),
+        phone: None,
         revision: 15,
     }
 }
@@ -488,6 +489,7 @@ pub(crate) fn order() -> Order {
         settlement: None,
         promised: window(),
         kitchen_load: None,
+        contact: None,
         kitchen_at: Timestamp(70),
         kitchen_awaited: true,
         no_show_at: Some(Timestamp(95)),

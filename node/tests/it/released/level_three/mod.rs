@@ -1,5 +1,6 @@
 //! Commands, fields and rules that began with level 3, by subject.
 
+mod contact;
 mod keys;
 mod menus;
 mod money;
@@ -11,5 +12,6 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     menus::tell(scene);
     money::tell(scene);
     payments::tell(scene);
+    contact::tell(scene);
     keys::tell(scene);
 }

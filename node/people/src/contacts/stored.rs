@@ -1,0 +1,43 @@
+//! Decrypts the numbers at which customers and couriers are called.
+
+use super::reached_at;
+use crate::vault::Vault;
+use domain::account::Account;
+use domain::order::Order;
+
+/// Name and phone number that a customer gave for one order.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct OrderContact {
+    /// Normalised number.
+    pub phone: Option<String>,
+    /// Name on the bell, in one line.
+    pub recipient: Option<String>,
+}
+
+impl OrderContact {
+    /// Decrypts the contact of an order. It is empty if none was given or the customer is erased.
+    pub fn of(vault: &Vault, order: &Order) -> Self {
+        let text = order.contact.as_ref().and_then(|it| vault.open(order.customer_id, it));
+        let text = text.unwrap_or_default();
+        let mut lines = text.lines().map(|line| (!line.is_empty()).then(|| line.to_owned()));
+        Self { phone: lines.next().flatten(), recipient: lines.next().flatten() }
+    }
+
+    /// Returns the text that is encrypted and stored: a line for the number, and one for the name.
+    pub fn into_text(self) -> String {
+        [self.phone, self.recipient].map(Option::unwrap_or_default).join("\n")
+    }
+}
+
+impl std::fmt::Debug for OrderContact {
+    /// Hides the contact, so that no log contains it.
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("OrderContact")
+    }
+}
+
+/// Returns the number that a person gave for calls, or else the one that they log in with.
+pub fn phone_of(vault: &Vault, account: &Account) -> Option<String> {
+    let text = vault.open(account.id, account.phone.as_ref().unwrap_or(&account.contact))?;
+    (text.starts_with('+') && !text.contains('@')).then(|| reached_at(text))
+}

@@ -1,0 +1,112 @@
+//! Names and phone numbers in orders: reads them from requests, and decides who sees them when.
+
+use super::delivery_of;
+use super::render::OrderAudience;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::reading::Reads;
+use crate::http::request::titles;
+use api::codes::Code;
+use api::orders as shape;
+use domain::Level;
+use domain::ids::AccountId;
+use domain::order::{Fulfilment, Order, OrderState};
+use domain::sealed::Sealed;
+use node_people::contacts::{Contacts, OrderContact, phone_of};
+use node_people::vault::Vault;
+use storage::CityView;
+
+/// Normalises the field `phone` of a request. `None` if it is blank.
+pub(crate) fn typed_phone(contacts: &Contacts, typed: &str) -> ApiResult<Option<String>> {
+    if typed.trim().is_empty() {
+        return Ok(None);
+    }
+    match contacts.phone(typed) {
+        Ok(contact) => Ok(Some(contact.text)),
+        Err(why) => Err(ApiError::field(Code::FieldInvalid, "/phone", why.to_string())),
+    }
+}
+
+/// Checks and encrypts the contact of a new order. `None` if there is none, and below feature level
+/// 3, where the order is taken without it.
+pub(super) fn sealed(
+    vault: &Vault,
+    contacts: &Contacts,
+    reads: &Reads,
+    customer: AccountId,
+    body: &shape::PlaceOrderRequest,
+) -> ApiResult<Option<Sealed>> {
+    let phone = typed_phone(contacts, body.phone.as_deref().unwrap_or_default())?;
+    let recipient = body.recipient.as_deref().map(str::trim).filter(|name| !name.is_empty());
+    if let Some(name) = recipient {
+        titles::name("/recipient", name)?;
+    }
+    let given = OrderContact { phone, recipient: recipient.map(str::to_owned) };
+    if given == OrderContact::default()
+        || reads.here().level()?.is_none_or(|raised| raised.level < Level::THREE)
+    {
+        return Ok(None);
+    }
+    Ok(Some(vault.seal(customer, &given.into_text())?))
+}
+
+/// Returns the contact of an order, with the account's name if no other was given. The account's
+/// number never stands in: its owner has not agreed to pass it on.
+fn with_name(view: &CityView, vault: &Vault, order: &Order) -> ApiResult<OrderContact> {
+    let mut contact = OrderContact::of(vault, order);
+    if contact.recipient.is_none() {
+        let account = view.account(order.customer_id)?;
+        contact.recipient = account.and_then(|account| vault.open(account.id, &account.name));
+    }
+    Ok(contact)
+}
+
+/// Returns the part of an order's contact that an audience may see now.
+pub(crate) fn seen_by(
+    view: &CityView,
+    vault: &Vault,
+    order: &Order,
+    eyes: OrderAudience,
+) -> ApiResult<OrderContact> {
+    match eyes {
+        OrderAudience::Customer => Ok(OrderContact::of(vault, order)),
+        OrderAudience::Courier if order.status.state() == OrderState::HandedOff => {
+            with_name(view, vault, order)
+        }
+        // Operators also use the routes of kitchens, and their reads must be audited. So staff get
+        // the contact from `add_for_staff`.
+        OrderAudience::Courier | OrderAudience::Kitchen | OrderAudience::Operator => {
+            Ok(OrderContact::default())
+        }
+    }
+}
+
+/// Adds the contact of a running pickup order, if the reader works at its restaurant.
+pub(super) fn add_for_staff(
+    view: &CityView,
+    vault: &Vault,
+    order: &Order,
+    reader: AccountId,
+    shown: &mut shape::Order,
+) -> ApiResult<()> {
+    if order.fulfilment == Fulfilment::Pickup
+        && order.came_to_the_kitchen()
+        && !order.status.state().is_terminal()
+        && view.account(reader)?.is_some_and(|it| it.staff.contains_key(&order.restaurant_id))
+    {
+        let contact = with_name(view, vault, order)?;
+        (shown.phone, shown.recipient) = (contact.phone, contact.recipient);
+    }
+    Ok(())
+}
+
+/// Returns the number of the courier who has accepted an order, until the order ends.
+pub(super) fn courier_phone(
+    view: &CityView,
+    vault: &Vault,
+    order: &Order,
+) -> ApiResult<Option<String>> {
+    let holder = delivery_of(view, order)?.and_then(|delivery| delivery.status.holder());
+    let Some(id) = holder.filter(|_| !order.status.state().is_terminal()) else { return Ok(None) };
+    let Some(courier) = view.courier(id)? else { return Ok(None) };
+    Ok(view.account(courier.account_id)?.and_then(|account| phone_of(vault, &account)))
+}
