@@ -54,6 +54,9 @@ pub struct RestaurantSummary {
     pub description: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub picture: Option<Picture>,
+    /// Photo of one of the dishes, to show while the restaurant has no `picture`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dish_picture: Option<Picture>,
     /// Estimated time until an order placed now is delivered or ready for pickup, in minutes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 35)]
@@ -89,6 +92,10 @@ pub struct Restaurant {
     /// Whether the restaurant delivers to the position in the request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub delivers_there: Option<bool>,
+    /// Up to 10 public coupons that the restaurant accepts now, its own ones first. Only in the
+    /// answer to `GET /v1/restaurants/{id}`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub offers: Vec<crate::coupons::Offer>,
     pub hours: Hours,
     /// Opening hours for pickup; the same as for delivery if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]

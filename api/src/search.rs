@@ -1,10 +1,13 @@
 //! Search for restaurants and dishes.
 
+use crate::choices;
 use crate::images::Picture;
 use crate::restaurants::RestaurantSummary;
 use crate::wire::Money;
 use domain::ids::{DishId, RestaurantId};
+use domain::menu::Allergen;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use utoipa::ToSchema;
 
 /// Answer to `GET /v1/search`.
@@ -51,6 +54,10 @@ pub struct SearchAnswer {
     /// matches. Their fields describe pickup, not delivery.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub elsewhere: Vec<RestaurantSummary>,
+    /// Allergens that the search text excludes, such as `milk` for "pizza without milk".
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    #[schema(value_type = Vec<choices::Allergen>, example = json!(["milk"]))]
+    pub without: BTreeSet<Allergen>,
 }
 
 /// A dish that matches a search.

@@ -5,7 +5,7 @@ use crate::filters::{Allergens, Diets, Filters};
 use crate::meaning::{Concept, Filter, How, Kind, Meaning, Part, Sense, Sort, understand};
 use crate::meaning::{READ_LETTERS, diets_of_title};
 use crate::text::{MAX_WORDS, question};
-use domain::menu::Allergen;
+use domain::menu::{Allergen, Diet};
 use domain::money::Money;
 use domain::order::Fulfilment;
 
@@ -235,6 +235,17 @@ impl Reading {
         }
     }
 
+    /// Allergens that the text excludes, as in "pizza without nuts" or "gluten free".
+    pub fn avoided_allergens(&self) -> impl Iterator<Item = Allergen> {
+        let named = self.filters().filter_map(|filter| {
+            if let Filter::FreeOf(allergen) = filter {
+                return Some(allergen);
+            }
+            (filter == Filter::Diet(Diet::GlutenFree)).then_some(Allergen::Gluten)
+        });
+        named.flat_map(meant_by)
+    }
+
     /// Adds the filters of the text to those of the request. Of two limits, the stricter applies.
     pub fn narrow(&self, filters: &mut Filters) {
         fn lower<T: Ord + Copy>(limit: &mut Option<T>, to: T) {
@@ -244,9 +255,7 @@ impl Reading {
             match filter {
                 Filter::Diet(diet) => filters.diets = filters.diets.and(Diets::from_iter([diet])),
                 Filter::FreeOf(allergen) => {
-                    // In everyday speech peanuts are nuts.
-                    let peanuts = (allergen == Allergen::Nuts).then_some(Allergen::Peanuts);
-                    let avoided: Allergens = peanuts.into_iter().chain([allergen]).collect();
+                    let avoided: Allergens = meant_by(allergen).collect();
                     filters.without = filters.without.and(avoided);
                 }
                 Filter::UpTo(price) => lower(&mut filters.highest_price, price),
@@ -278,10 +287,14 @@ fn applies(filter: Filter, applied: &Filters) -> bool {
     filter != Filter::Offers || applied.offers
 }
 
+/// Allergens that people mean by the name of one: in everyday speech peanuts are nuts.
+fn meant_by(allergen: Allergen) -> impl Iterator<Item = Allergen> {
+    (allergen == Allergen::Nuts).then_some(Allergen::Peanuts).into_iter().chain([allergen])
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use domain::menu::Diet;
 
     fn words(reading: &Reading) -> Vec<&str> {
         reading.terms.iter().map(|term| term.word.as_str()).collect()

@@ -6,6 +6,7 @@ use super::suitability::Suitability;
 use api::images::Picture;
 use api::stock::Stock as StockShown;
 use domain::ids::DishId;
+use domain::image::ImageHash;
 use domain::menu::{Dish, LocalizedText, OptionGroup};
 use domain::money::Money;
 use domain::order::Fulfilment;
@@ -28,6 +29,8 @@ pub struct Cards {
     /// True if the price or availability of any dish depends on the time, the stock or the kind of
     /// order.
     pub(super) varies: bool,
+    /// Photo of the dearest visible dish without alcohol, which is usually a main course.
+    pub(super) cover: Option<ImageHash>,
 }
 
 /// Assigns a number to each dish that a restaurant ever had. Numbers are not reused while the
@@ -106,6 +109,7 @@ impl Cards {
             facts: vec![nothing; numbers.ids.len()],
             numbers,
             varies: false,
+            cover: None,
         };
         for dish in dishes.iter().filter(|dish| !dish.hidden && !dish.archived) {
             let asked = dish.option_group_ids.iter().filter_map(|id| groups.get(id).copied());
@@ -128,7 +132,11 @@ impl Cards {
             let text = text(dish, language);
             cards.cards[number as usize] = Some(Card { text, price, depends });
         }
-        cards
+        let is_visible = |id| cards.number(id).and_then(|number| cards.get(number)).is_some();
+        let shown =
+            dishes.iter().filter(|it| it.image.is_some() && !it.alcohol && is_visible(it.id));
+        let cover = shown.max_by_key(|dish| (dish.price, dish.id)).and_then(|dish| dish.image);
+        Self { cover, ..cards }
     }
 
     /// Number of a dish that the restaurant has or once had.

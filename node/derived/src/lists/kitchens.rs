@@ -136,6 +136,11 @@ impl Kitchen {
         self.cards.as_ref()
     }
 
+    /// Photo of a dish that stands for the restaurant while it has no picture of its own.
+    pub fn dish_picture(&self) -> Option<api::images::Picture> {
+        pieces::dish_picture(&self.restaurant, self.cards.as_deref())
+    }
+
     pub(super) fn departure(&self, at: Timestamp) -> Departure {
         self.departure.unwrap_or_else(|| Departure::of(&self.restaurant, at))
     }
@@ -226,11 +231,12 @@ impl Kitchens {
             || openings(&restaurant, now, (&*self.time_zone, table.terms.as_deref())),
             |same| Arc::clone(&same.openings),
         );
+        let cards = before.as_ref().and_then(|before| before.cards.clone());
         let is_busy = matches!(restaurant.availability.mode, AvailabilityMode::Busy { .. });
         let kitchen = Kitchen {
             id,
             number: known.unwrap_or(table.len() as u32),
-            card: pieces::card(&self.currency, &restaurant),
+            card: pieces::card(&self.currency, &restaurant, cards.as_deref()),
             stars: rating(restaurant.rating_sum, restaurant.rating_count),
             pace: before.as_ref().and_then(|before| before.pace),
             usual_price: before.as_ref().and_then(|before| before.usual_price),
@@ -238,7 +244,7 @@ impl Kitchens {
             openings,
             present: [None; 2],
             departure: (!is_busy).then(|| Departure::of(&restaurant, now)),
-            cards: before.as_ref().and_then(|before| before.cards.clone()),
+            cards,
             menu_changes: before.as_ref().map_or(0, |before| before.menu_changes),
             changes_in_cards: before.as_ref().map_or(0, |before| before.changes_in_cards),
             restaurant,
@@ -274,6 +280,9 @@ impl Kitchens {
             let price = cards.usual_price();
             writing.other_prices |= price != kitchen.usual_price;
             kitchen.usual_price = price;
+            if kitchen.cards.as_ref().and_then(|before| before.cover) != cards.cover {
+                kitchen.card = pieces::card(&self.currency, &kitchen.restaurant, Some(&cards));
+            }
             (kitchen.cards, kitchen.changes_in_cards) = (Some(Arc::new(cards)), menu_changes);
         });
     }

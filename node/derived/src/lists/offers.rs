@@ -10,6 +10,8 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use storage::CityView;
 
+/// Maximum number of offers on the page of a restaurant.
+const SHOWN: usize = 10;
 /// Number of coupons that are read from the database at once.
 const PAGE: usize = 100;
 
@@ -94,6 +96,13 @@ impl Offers {
         }
         let own = self.by_restaurant.get(&restaurant).into_iter().flatten();
         own.chain(&self.everywhere).find(|offer| offer.is_valid(by, at))
+    }
+
+    /// The offers on the page of a restaurant at a moment, its own ones first.
+    pub fn all_of(&self, restaurant: RestaurantId, at: Timestamp) -> Vec<shape::Offer> {
+        let own = self.by_restaurant.get(&restaurant).into_iter().flatten();
+        let valid = own.chain(&self.everywhere).filter(|it| it.is_valid(Fulfilment::Delivery, at));
+        valid.take(SHOWN).map(|offer| offer.shape.clone()).collect()
     }
 
     /// Returns whether any offer of the city is valid at a moment.

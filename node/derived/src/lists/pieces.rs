@@ -1,6 +1,7 @@
 //! Serializes the constant parts of responses in advance, whenever a restaurant changes. A page of
 //! search results is then put together from these texts, with only a few values in between.
 
+use super::cards::Cards;
 use super::stars::rating;
 use super::trip::Trip;
 use api::hours::OpenState;
@@ -61,6 +62,7 @@ pub fn summary(
         sample: profile.sample,
         description: profile.description.clone(),
         picture: profile.picture.map(Picture::of),
+        dish_picture: None,
         minutes: to.and_then(|to| to.minutes),
         minutes_from: to.and_then(|to| to.window_minutes).map(|[from, _]| from),
         minutes_to: to.and_then(|to| to.window_minutes).map(|[_, to]| to),
@@ -70,11 +72,19 @@ pub fn summary(
     }
 }
 
+/// Photo of a dish that stands for a restaurant. `None` if the restaurant has a picture of its own,
+/// or if no dish has one.
+pub(super) fn dish_picture(restaurant: &Restaurant, dishes: Option<&Cards>) -> Option<Picture> {
+    dishes?.cover.filter(|_| restaurant.profile.picture.is_none()).map(Picture::of)
+}
+
 /// Serializes the part of a restaurant's search result entry that is the same for every request: a
 /// JSON object without the closing brace.
-pub(crate) fn card(currency: &str, restaurant: &Restaurant) -> Arc<str> {
+pub(crate) fn card(currency: &str, restaurant: &Restaurant, dishes: Option<&Cards>) -> Arc<str> {
     let closed = OpenState { open: false, until: None, next_open: None, reason: None };
-    let mut card = serde_json::json!(summary(currency, closed, restaurant, None));
+    let mut summary = summary(currency, closed, restaurant, None);
+    summary.dish_picture = dish_picture(restaurant, dishes);
+    let mut card = serde_json::json!(summary);
     if let Value::Object(members) = &mut card {
         members.retain(|name, _| !MOVING.contains(&name.as_str()));
     }
@@ -202,7 +212,7 @@ mod tests {
             ),
         ] {
             let mut text = String::new();
-            write_card(&mut text, &card("EUR", &kitchen), "EUR", &state, &to, level, None);
+            write_card(&mut text, &card("EUR", &kitchen, None), "EUR", &state, &to, level, None);
             let mut whole = summary("EUR", state, &kitchen, Some(to));
             whole.price_level = level;
             let read = |text: &str| -> Value { serde_json::from_str(text).unwrap() };

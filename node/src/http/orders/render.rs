@@ -101,6 +101,7 @@ pub(crate) fn restaurant(
     let busy_minutes = busy_minutes(restaurant, at);
     restaurants::Restaurant {
         summary: summary(facts, delivery, restaurant, to.map(|(to, _)| to)),
+        offers: Vec::new(),
         delivers_there: to.map(|(_, delivers)| delivers),
         hours: restaurants::Hours::of(&profile.hours),
         pickup_hours: profile.pickup_hours.as_ref().map(restaurants::Hours::of),

@@ -179,7 +179,9 @@ pub(super) async fn show(
         let trip = Trip::of(&departure, pace.as_ref(), place, by, way);
         (trip.with_window(&departure, pace.as_ref(), by), way.is_some())
     });
-    let answer = render::restaurant(&facts, &Holidays::of(terms), now, &restaurant, to);
+    let mut answer = render::restaurant(&facts, &Holidays::of(terms), now, &restaurant, to);
+    answer.offers = kitchens.offers().all_of(id, now);
+    answer.summary.dish_picture = kitchens.kitchen(id).and_then(|it| it.dish_picture());
     Ok((FdIndex(read.index), axum::Json(answer)))
 }
 

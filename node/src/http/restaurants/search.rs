@@ -283,6 +283,7 @@ impl<'a> SearchContext<'a> {
             understood: reading.understood(&self.request.filters, language, currency),
             cuisine,
             elsewhere,
+            without: reading.avoided_allergens().collect(),
         };
         let mut rows = RowWriter::of(&answer, found.restaurants.len() + found.dishes.len())?;
         let dishes = found.dishes.iter().map(|hit| (hit.number, Some(hit.dish)));
@@ -432,6 +433,7 @@ fn summary(facts: &CityFacts, seen: &Listing<'_>) -> api::restaurants::Restauran
     let restaurant = &seen.kitchen.restaurant;
     let mut summary =
         crate::http::orders::render::summary(facts, seen.state, restaurant, Some(seen.to));
+    summary.dish_picture = seen.kitchen.dish_picture();
     summary.price_level = seen.price_level;
     summary.offer = seen.offer.map(|offer| offer.shape.clone());
     summary

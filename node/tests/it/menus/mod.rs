@@ -4,6 +4,7 @@
 mod file_columns;
 mod menu_files;
 mod stock;
+mod storefront;
 
 use crate::city::TestCity;
 use crate::http::{Api, HttpResponse, send};

@@ -5,5 +5,5 @@ mod allergen_words;
 mod calendar;
 mod finding_scan;
 mod imports;
-mod search_results;
+pub(crate) mod search_results;
 mod tax_classes;
