@@ -9,23 +9,28 @@ import { Board } from "./board/board.tsx";
 import { OnBoard, Quiet } from "./kitchen.tsx";
 import { Manage } from "./manage/manage.tsx";
 import { pages } from "./pages.ts";
+import { runOffShift } from "./shift/off-shift.ts";
 import { runShift } from "./shift/shift.ts";
 import { Start } from "./shift/start.tsx";
-import { recallTablet, tablet } from "./shift/tablet.ts";
+import { here, isOnShift, recallTablet, workplace } from "./shift/tablet.ts";
 
 const Page = () => {
   const { name } = pages.now.value;
   // If the login expires, the shift continues. The tablet shows that it gets no orders, and rings.
-  const restaurant = tablet.value?.isOn ? tablet.value.restaurant_id : undefined;
-  useEffect(() => (restaurant ? runShift(restaurant) : undefined), [restaurant, account.value]);
-  if (!restaurant) {
+  const isOn = isOnShift();
+  const restaurant = isOn || workplace() ? here().id : undefined;
+  useEffect(() => {
+    if (!restaurant) return undefined;
+    return isOn ? runShift(restaurant) : runOffShift();
+  }, [restaurant, isOn, account.value]);
+  if (!restaurant || (!isOn && name === "board")) {
     return (
       <Quiet title={t("app")}>
         <Start />
       </Quiet>
     );
   }
-  if (name !== "board") return <Manage />;
+  if (name !== "board") return <Manage key={restaurant} />;
   return (
     <OnBoard>
       <Board />

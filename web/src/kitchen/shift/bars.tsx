@@ -15,6 +15,7 @@ import { house, sayHowItIs } from "./house.ts";
 import { silentSince } from "./life.ts";
 import { isAlarming, noteSilence } from "./shift.ts";
 import { canRing, hasNoSound, unlockSound } from "./sound.ts";
+import { isOnShift } from "./tablet.ts";
 import { refused } from "./watch.ts";
 import "./bars.css";
 
@@ -38,6 +39,15 @@ const Bar = ({ look, icon, text, action }: Bar) => (
  */
 export const Bars = ({ board }: { board?: boolean }) => (
   <div class="bars" role="status">
+    {isOnShift() && <Faults />}
+    <HowItIs />
+    {isOnShift() && !board && <Waiting />}
+  </div>
+);
+
+/** Reasons why this tablet may miss an order. */
+const Faults = () => (
+  <>
     {!canRing.value && <Muted />}
     {silentSince.value !== undefined && <Silent since={silentSince.value} />}
     {refused.value && (
@@ -48,9 +58,7 @@ export const Bars = ({ board }: { board?: boolean }) => (
         action={<Button onPress={needLogin}>{shared("log_in")}</Button>}
       />
     )}
-    <HowItIs />
-    {!board && <Waiting />}
-  </div>
+  </>
 );
 
 /**

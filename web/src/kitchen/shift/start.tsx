@@ -10,7 +10,7 @@ import { account, me, needLogin, readMe } from "../../core/session.ts";
 import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { Button } from "../../ui/button.tsx";
+import { Button, ButtonLink } from "../../ui/button.tsx";
 import { OneOf, Switch } from "../../ui/choice.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -19,9 +19,10 @@ import { toast } from "../../ui/toast.tsx";
 import { canStayAwake } from "./awake.ts";
 import { startShift } from "./shift.ts";
 import { canRing, ringOnce } from "./sound.ts";
-import { tablet } from "./tablet.ts";
+import { changeTablet, here, tablet } from "./tablet.ts";
 import "./start.css";
 import { into } from "../into.ts";
+import { pages } from "../pages.ts";
 
 export const Start = () => {
   if (!account.value) {
@@ -45,12 +46,10 @@ export const Start = () => {
 };
 
 const Choose = ({ places }: { places: Workplace[] }) => {
-  const before = tablet.value;
-  const known = places.find(({ restaurant_id: id }) => id === before?.restaurant_id) ?? places[0];
-  const restaurant = useSignal(known?.restaurant_id ?? "");
-  const prints = useSignal(before?.prints ?? false);
+  const { id } = here();
+  const prints = useSignal(tablet.value?.prints ?? false);
   const start = async () => {
-    await startShift(restaurant.value, prints.value);
+    await startShift(id, prints.value);
     // A bar on the next page shows this error.
     if (!canRing.value) return;
     toast({ text: t("heard"), action: { text: t("once_more"), onPress: () => ringOnce("order") } });
@@ -61,12 +60,12 @@ const Choose = ({ places }: { places: Workplace[] }) => {
       {places.length > 1 && (
         <OneOf
           label={t("where")}
-          value={restaurant.value}
+          value={id}
           options={places.map(({ restaurant_id: value, name }) => ({
             value,
             text: <bdi>{name}</bdi>,
           }))}
-          onChange={into(restaurant)}
+          onChange={(restaurant_id) => changeTablet({ restaurant_id })}
         />
       )}
       <Switch
@@ -80,7 +79,10 @@ const Choose = ({ places }: { places: Workplace[] }) => {
       </Button>
       <p class="soft">{t("start_hint")}</p>
       {!canStayAwake() && <p class="soft">{t("screen_hint")}</p>}
-      <Phone key={restaurant.value} id={restaurant.value} />
+      <Phone key={id} id={id} />
+      <ButtonLink large wide icon="settings" href={pages.to("manage")}>
+        {t("manage")}
+      </ButtonLink>
     </section>
   );
 };

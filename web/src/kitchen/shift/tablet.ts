@@ -29,14 +29,21 @@ export const changeTablet = (change: Partial<Tablet>) => {
 };
 
 /**
- * Restaurant of this tablet with the user's role there. `undefined` if the user does not work
- * there.
+ * Restaurant of this tablet with the user's role there. Outside a shift it is the user's first
+ * restaurant, unless they have chosen another. `undefined` if the user does not work there.
  */
-export const workplace = (): Workplace | undefined =>
-  me.value?.restaurants?.find(({ restaurant_id: id }) => id === chosen.value?.restaurant_id);
+export const workplace = (): Workplace | undefined => {
+  const places = me.value?.restaurants ?? [];
+  const found = places.find(({ restaurant_id: id }) => id === chosen.value?.restaurant_id);
+  return isOnShift() ? found : (found ?? places[0]);
+};
+
+export const isOnShift = (): boolean => chosen.value?.isOn ?? false;
 
 /** Path parameter with the id of the restaurant, for all requests. */
-export const here = (): { id: string } => ({ id: chosen.value?.restaurant_id ?? "" });
+export const here = (): { id: string } => ({
+  id: (workplace() ?? chosen.value)?.restaurant_id ?? "",
+});
 
 /** Whether the user is a manager or owner, who can change the menu, hours, money and staff. */
 export const manages = (): boolean => {
