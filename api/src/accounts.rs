@@ -250,6 +250,9 @@ pub struct Me {
     /// Platform role of this person.
     #[schema(value_type = Option<choices::OperatorRole>)]
     pub operator: Option<String>,
+    /// False for somebody who logs in only with codes.
+    #[serde(default)]
+    pub has_password: bool,
 }
 
 /// `PATCH /v1/me`: fields that are not sent stay as they are.

@@ -18,6 +18,7 @@ pub mod city;
 pub mod claims;
 #[cfg(feature = "client")]
 pub mod client;
+pub mod code_login;
 pub mod codes;
 pub mod commands;
 pub mod coupons;

@@ -6,6 +6,7 @@ use super::{NewAccount, password};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::titles::name;
+use crate::http::request::writing::WriteResult;
 use api::accounts as shape;
 use api::codes::Code;
 use api::problem::Problem;
@@ -45,38 +46,75 @@ pub(super) async fn ask(
 ) -> ApiResult<impl IntoResponse> {
     let (to, login) = contact(&desk, &body.login).await?;
     desk.limits.login(desk.origin, &login)?;
+    let digits = draw(&desk)?;
+    let code = desk.vault.code_digest(login, &digits);
+    let done = store(&desk, login, body.purpose, code, true).await?;
+    if is_stored(&desk, done, login, code).await? {
+        let account = desk.reads.here().account_by_login(login)?;
+        if let Some(digits) = told(body.purpose, account.as_deref(), &digits) {
+            send(&desk, providers, to, language_of(account.as_deref(), &headers, &facts), digits)?;
+        }
+    }
+    Ok((StatusCode::ACCEPTED, done, ()))
+}
+
+/// Draws the digits of a code.
+pub(super) fn draw(desk: &LoginContext) -> ApiResult<String> {
     // Takes 64 random bits, so that the remainder is almost uniform: no code is likelier than
     // another by more than one in 2^44.
-    let digits = format!("{:06}", u64::from_be_bytes(desk.vault.random()?) % CODES);
-    let code = desk.vault.code_digest(login, &digits);
+    Ok(format!("{:06}", u64::from_be_bytes(desk.vault.random()?) % CODES))
+}
+
+/// Stores the hash of a code. With `is_counted`, the limit for unverified contacts applies.
+pub(super) async fn store(
+    desk: &LoginContext,
+    login: Digest,
+    purpose: CodePurpose,
+    code: Digest,
+    is_counted: bool,
+) -> ApiResult<WriteResult> {
     let from = desk.network_at(login)?;
     // Cities below level 2 do not tell networks apart, and have no limit for unverified contacts.
-    let most = from.and(desk.limits.codes_to_strangers(desk.origin));
+    let most = from.and(desk.limits.codes_to_strangers(desk.origin)).filter(|_| is_counted);
     let to_strangers = most.map(|most| UnverifiedLimit { most, network: desk.network() });
-    let wish = SendCode { login, purpose: body.purpose, code, from, to_strangers };
+    let wish = SendCode { login, purpose, code, from, to_strangers };
     let command = Command::Attempt(Box::new(AttemptCommand::SendCode(wish)));
-    let done = desk.log.propose(Actor::Anyone, command).await?;
+    desk.log.propose(Actor::Anyone, command).await
+}
+
+/// Returns whether the write has kept the code. Above the limit for unverified contacts it has not.
+pub(super) async fn is_stored(
+    desk: &LoginContext,
+    done: WriteResult,
+    login: Digest,
+    code: Digest,
+) -> ApiResult<bool> {
     let view = desk.reads.after_write(done.index).await?.view;
-    let is_sent = account::is_to_be_sent(&view, (login, from), code)
+    let is_stored = account::is_to_be_sent(&view, (login, desk.network_at(login)?), code)
         .map_err(|error| ApiError::internal("reading a code", &error))?;
-    if !is_sent {
+    if !is_stored {
         tracing::warn!(
             "a one-time code was not sent: the limit in limits.codes_to_strangers is reached"
         );
-        return Ok((StatusCode::ACCEPTED, done, ()));
     }
-    let account = view.account_by_login(login)?;
-    if let Some(digits) = told(body.purpose, account.as_deref(), &digits) {
-        let wanted = headers.get(header::ACCEPT_LANGUAGE).and_then(|tags| tags.to_str().ok());
-        let own = account.as_ref().and_then(|account| account.locale.as_deref());
-        let tags = own.into_iter().chain(wanted.unwrap_or_default().split(','));
-        let language = Language::first_of(tags.chain([facts.language.as_str()]));
-        let channel = if to.starts_with('+') { Channel::Sms } else { Channel::Email };
-        let (title, text) = code_text(language, digits);
-        let key = NoticeId(desk.vault.random()?);
-        send(providers, OutgoingMessage { key, channel, to, title, text });
-    }
-    Ok((StatusCode::ACCEPTED, done, ()))
+    Ok(is_stored)
+}
+
+/// Chooses the language of the account, or else of the request, or else of the city.
+pub(super) fn language_of(
+    account: Option<&Account>,
+    headers: &HeaderMap,
+    facts: &CityFacts,
+) -> Language {
+    let wanted = headers.get(header::ACCEPT_LANGUAGE).and_then(|tags| tags.to_str().ok());
+    let own = account.and_then(|account| account.locale.as_deref());
+    let tags = own.into_iter().chain(wanted.unwrap_or_default().split(','));
+    Language::first_of(tags.chain([facts.language.as_str()]))
+}
+
+/// Returns the channel that reaches a normalized contact.
+pub(super) fn channel_of(contact: &str) -> Channel {
+    if contact.contains('@') { Channel::Email } else { Channel::Sms }
 }
 
 /// Chooses the message for a person who requested a one-time code. `Some(Some(digits))` contains
@@ -97,12 +135,22 @@ fn told<'a>(
 
 /// Sends the message in the background, so that the request takes equally long whether an account
 /// exists or not. If sending fails, the person asks for another code.
-fn send(providers: Providers, letter: OutgoingMessage) {
+pub(super) fn send(
+    desk: &LoginContext,
+    providers: Providers,
+    to: String,
+    language: Language,
+    digits: Option<&str>,
+) -> ApiResult<()> {
+    let (title, text) = code_text(language, digits);
+    let (key, channel) = (NoticeId(desk.vault.random()?), channel_of(&to));
+    let letter = OutgoingMessage { key, channel, to, title, text };
     tokio::spawn(async move {
         if let Err(error) = providers.send(&letter).await {
             tracing::warn!(%error, ?letter, "a one-time code could not be sent");
         }
     });
+    Ok(())
 }
 
 /// Log in or sign up with a one-time code
@@ -110,6 +158,7 @@ fn send(providers: Providers, letter: OutgoingMessage) {
 /// A code for `sign_up` creates an account without a password. When an e-mail address or phone
 /// number is confirmed for the first time, an older password is removed and all other logins end,
 /// because somebody else may have signed up with it. Set a new password with a code for `reset`.
+/// `POST /v1/login/otp/verify` asks for the password instead of removing it.
 #[utoipa::path(post, path = "/otp/verify", tag = "accounts", request_body = shape::VerifyRequest,
     responses((status = 200, body = shape::LoginAnswer, description = "Logged in"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
@@ -161,22 +210,22 @@ pub(super) async fn guest(
 }
 
 /// A person who signs up without a password.
-struct Newcomer {
-    to: String,
-    login: Digest,
-    called: String,
-    locale: Option<String>,
+pub(super) struct Newcomer {
+    pub to: String,
+    pub login: Digest,
+    pub called: String,
+    pub locale: Option<String>,
 }
 
 /// Builds the signup command and the encrypted device of a new person.
-async fn newcomer(
+pub(super) async fn newcomer(
     desk: &LoginContext,
     newcomer: Newcomer,
     digits: &str,
 ) -> ApiResult<(CodeAction, Sealed)> {
     let Newcomer { to, login, called, locale } = newcomer;
     name("/name", &called)?;
-    if !is_awaited(desk, login, digits).await? {
+    if !is_awaited(desk, login, CodePurpose::SignUp, digits).await? {
         // A wrong code is rejected here, before a majority of the nodes stores a new encryption
         // key.
         let wish = CodeAction::SignUp(Box::new(desk.guess(login)));
@@ -213,17 +262,22 @@ pub(super) async fn reset(
     Ok((done, axum::Json(shape::LoginAnswer { account_id, tokens })))
 }
 
-/// Whether this one-time code is valid for a signup according to this replica. The state machine
+/// Returns whether this one-time code is valid according to this replica. The state machine
 /// makes the final decision.
-async fn is_awaited(desk: &LoginContext, login: Digest, digits: &str) -> ApiResult<bool> {
+pub(super) async fn is_awaited(
+    desk: &LoginContext,
+    login: Digest,
+    purpose: CodePurpose,
+    digits: &str,
+) -> ApiResult<bool> {
     let view = desk.reads.current().await?.view;
     let (login, code) = ((login, desk.network_at(login)?), desk.vault.code_digest(login, digits));
-    account::is_awaited(&view, login, CodePurpose::SignUp, code, clock::now())
+    account::is_awaited(&view, login, purpose, code, clock::now())
         .map_err(|error| ApiError::internal("reading a code", &error))
 }
 
 /// Normalizes a contact and returns it with the digest by which accounts are found.
-async fn contact(desk: &LoginContext, login: &str) -> ApiResult<(String, Digest)> {
+pub(super) async fn contact(desk: &LoginContext, login: &str) -> ApiResult<(String, Digest)> {
     let contact = desk.contacts.read(login);
     let wrong = |why: NoContact| ApiError::field(Code::FieldInvalid, "/login", why.to_string());
     let contact = contact.map_err(wrong)?;

@@ -2,7 +2,6 @@
 
 use super::NewAccount;
 use crate::http::middleware::limits::{Limits, Origin};
-use crate::http::request::auth::Person;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::reading::Reads;
 use crate::http::request::writing::{Log, WriteResult};
@@ -319,22 +318,23 @@ impl LoginContext {
     /// Changes the password and ends all other sessions.
     pub(super) async fn change_password(
         &self,
-        person: &Person,
+        account: &Account,
+        (actor, session_id): (Actor, SessionId),
         before: Digest,
         password: String,
     ) -> Result<(shape::Tokens, WriteResult), ApiError> {
         let secret: [u8; 32] = self.vault.random()?;
-        let (account_id, session_id) = (person.account.id, person.caller.session_id());
+        let account_id = account.id;
         let wish = OwnCommand::SetPassword(SetPassword {
             account_id,
             before,
             password,
             session_id: Some(session_id),
             refresh: hashed(&secret),
-            from: self.network_at(person.account.login)?,
+            from: self.network_at(account.login)?,
         });
         let command = Command::Own(Box::new(wish));
-        let done = self.log.propose(person.caller.actor(), command).await?;
+        let done = self.log.propose(actor, command).await?;
         let view = self.reads.after_write(done.index).await?.view;
         let session =
             view.session(session_id)?.ok_or_else(|| ApiError::new(Code::SessionUnknown))?;

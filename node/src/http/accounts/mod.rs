@@ -1,6 +1,7 @@
 //! Creates accounts, logs people in and renews their tokens.
 
 pub(crate) mod addresses;
+mod code_login;
 mod codes;
 mod favourites;
 mod login;

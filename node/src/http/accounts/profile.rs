@@ -116,5 +116,6 @@ pub(super) fn render_profile(
         courier_id: account.courier,
         restaurants: workplaces(view, account)?,
         operator,
+        has_password: !account.password.is_empty(),
     })
 }

@@ -112,7 +112,8 @@ pub(super) async fn put_password(
     let before = hashed(person.account.password.as_bytes());
     desk.confirm(&person.account, old).await?;
     let password = passwords.hash(new).await?;
-    let (tokens, done) = desk.change_password(&person, before, password).await?;
+    let caller = (person.caller.actor(), person.caller.session_id());
+    let (tokens, done) = desk.change_password(&person.account, caller, before, password).await?;
     Ok((done, axum::Json(tokens)))
 }
 

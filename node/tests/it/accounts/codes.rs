@@ -31,7 +31,7 @@ pub(crate) async fn code(
     text.split(' ').next().unwrap().to_owned()
 }
 
-async fn outbox(city: &TestCity, founder: &TestPerson, node: usize) -> Vec<Value> {
+pub(super) async fn outbox(city: &TestCity, founder: &TestPerson, node: usize) -> Vec<Value> {
     let all = city.by(node, founder).get("/v1/admin/notices/outbox").await.ok(200);
     all["messages"].as_array().unwrap().clone()
 }
@@ -41,7 +41,7 @@ async fn say(city: &TestCity, node: usize, login: &str, purpose: &str, code: &st
     city.at(node).post("/v1/otp/verify", said).await
 }
 
-fn other_than(code: &str) -> &'static str {
+pub(super) fn other_than(code: &str) -> &'static str {
     if code == "000000" { "111111" } else { "000000" }
 }
 

@@ -1,0 +1,168 @@
+//! One login for new and known people: contact, code, then the name if the contact is new. It is
+//! made of the commands for codes that every level has.
+
+use super::codes::{self, Newcomer};
+use super::login::{LoginContext, hashed, split_refresh};
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::titles::name;
+use crate::http::request::writing::WriteResult;
+use api::accounts::{LoginAnswer, Tokens};
+use api::code_login as shape;
+use api::codes::Code;
+use api::problem::Problem;
+use axum::extract::State;
+use axum::http::{HeaderMap, StatusCode};
+use axum::response::{IntoResponse, Response};
+use domain::Actor;
+use domain::account::{Account, CodeAction, CodePurpose};
+use domain::notice::Channel;
+use domain::sealed::{Digest, Sealed};
+use node_outbound::notices::Providers;
+use node_people::passwords::Passwords;
+use node_process::facts::CityFacts;
+use std::sync::Arc;
+
+/// List the channels by which the city sends one-time codes
+#[utoipa::path(get, path = "/login/channels", tag = "accounts",
+    responses((status = 200, body = shape::LoginChannels, description = "The channels"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn login_channels(State(providers): State<Providers>) -> impl IntoResponse {
+    let offered = providers.offered();
+    let (sms, email) = (offered.contains(&Channel::Sms), offered.contains(&Channel::Email));
+    let test_mode = matches!(providers, Providers::Embedded(_));
+    axum::Json(shape::LoginChannels { sms, email, test_mode })
+}
+
+/// Send a login code to a new or known contact
+///
+/// Sends six digits, valid for five minutes and five attempts at `POST /v1/login/otp/verify`. The
+/// answer does not reveal whether an account exists. A contact whose channel the city lacks is
+/// refused with `field_invalid`.
+#[utoipa::path(post, path = "/login/otp", tag = "accounts", request_body = shape::LoginCodeRequest,
+    responses((status = 202, body = shape::LoginCodeAnswer, description = "The code is being sent"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn send_login_code(
+    State(providers): State<Providers>,
+    State(facts): State<Arc<CityFacts>>,
+    headers: HeaderMap,
+    desk: LoginContext,
+    Json(body): Json<shape::LoginCodeRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let (to, login) = codes::contact(&desk, &body.login).await?;
+    let channel = codes::channel_of(&to);
+    if !providers.offered().contains(&channel) {
+        let how =
+            format!("this city sends no {}; use another contact or a password", channel.name());
+        return Err(ApiError::field(Code::FieldInvalid, "/login", how));
+    }
+    desk.limits.login(desk.origin, &login)?;
+    let account = desk.reads.here().account_by_login(login)?;
+    let digits = codes::draw(&desk)?;
+    let code = desk.vault.code_digest(login, &digits);
+    // Each purpose has its own hourly limit. Both are used for everybody, or the limits would
+    // reveal who has an account. The purpose that is not needed gets a hash that no code has.
+    let decoy = Digest(desk.vault.random()?);
+    let is_new = account.is_none();
+    let (to_log_in, to_sign_up) = if is_new { (decoy, code) } else { (code, decoy) };
+    let first = codes::store(&desk, login, CodePurpose::LogIn, to_log_in, true).await?;
+    let done = match codes::store(&desk, login, CodePurpose::SignUp, to_sign_up, is_new).await {
+        // Only new contacts reach the limit for strangers here, so a refusal would reveal them.
+        Err(fail) if fail.is(Code::RateLimited) => first,
+        second => second?,
+    };
+    if codes::is_stored(&desk, done, login, code).await? {
+        let language = codes::language_of(account.as_deref(), &headers, &facts);
+        codes::send(&desk, providers, to.clone(), language, Some(&digits))?;
+    }
+    Ok((StatusCode::ACCEPTED, done, axum::Json(shape::LoginCodeAnswer { login: to })))
+}
+
+/// Log in with a login code, and create the account if it is new
+///
+/// If the answer has `needs_name` or `needs_password`, nothing has changed and the code stays
+/// valid: repeat the request with that field. A wrong code gets `code_wrong` for every contact.
+#[utoipa::path(post, path = "/login/otp/verify", tag = "accounts",
+    request_body = shape::CodeLoginRequest,
+    responses((status = 200, body = shape::CodeLoginAnswer, description = "The code is correct"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn verify_login_code(
+    State(passwords): State<Passwords>,
+    desk: LoginContext,
+    Json(body): Json<shape::CodeLoginRequest>,
+) -> ApiResult<Response> {
+    let (to, login) = codes::contact(&desk, &body.login).await?;
+    if let Some(called) = &body.name {
+        name("/name", called)?;
+    }
+    if let Some(password) = &body.password {
+        super::password("/password", password)?;
+    }
+    let digits: String = body.code.chars().filter(|c| !c.is_whitespace() && *c != '-').collect();
+    let account = desk.reads.here().account_by_login(login)?;
+    check_code(&desk, login, account.is_none(), &digits).await?;
+    let mut answer = shape::CodeLoginAnswer::default();
+    let (account_id, tokens, done) = match account {
+        None => {
+            let Some(called) = body.name else {
+                answer.needs_name = true;
+                return Ok(axum::Json(answer).into_response());
+            };
+            let wanted = Newcomer { to, login, called, locale: body.locale };
+            let (wish, device) = codes::newcomer(&desk, wanted, &digits).await?;
+            desk.use_code(login, &digits, wish, device).await?
+        }
+        Some(account) if account.verified_at.is_none() && !account.password.is_empty() => {
+            let Some(password) = body.password else {
+                answer.needs_password = true;
+                return Ok(axum::Json(answer).into_response());
+            };
+            let hash = passwords.hash(password).await?;
+            let (tokens, done) = confirm_with_password(&desk, &account, &digits, hash).await?;
+            (account.id, tokens, done)
+        }
+        Some(account) => {
+            desk.use_code(login, &digits, CodeAction::LogIn, desk.device(account.id)).await?
+        }
+    };
+    desk.recover_contact(account_id, &body.login).await;
+    answer.session = Some(LoginAnswer { account_id, tokens });
+    Ok((done, axum::Json(answer)).into_response())
+}
+
+/// Checks a code without using it up. A wrong one is counted as an attempt.
+async fn check_code(
+    desk: &LoginContext,
+    login: Digest,
+    is_new: bool,
+    digits: &str,
+) -> ApiResult<()> {
+    let (purpose, wish) = if is_new {
+        (CodePurpose::SignUp, CodeAction::SignUp(Box::new(desk.guess(login))))
+    } else {
+        (CodePurpose::LogIn, CodeAction::LogIn)
+    };
+    if codes::is_awaited(desk, login, purpose, digits).await? {
+        return Ok(());
+    }
+    // Proposes no digits: by the leader's clock the code might be valid, and remove a password.
+    desk.use_code(login, "", wish, Sealed::default()).await?;
+    Err(ApiError::new(Code::CodeWrong))
+}
+
+/// Uses the first code of an account, which removes its password, and then sets the given one.
+async fn confirm_with_password(
+    desk: &LoginContext,
+    account: &Account,
+    digits: &str,
+    hash: String,
+) -> ApiResult<(Tokens, WriteResult)> {
+    let device = desk.device(account.id);
+    let (account_id, tokens, _) =
+        desk.use_code(account.login, digits, CodeAction::LogIn, device).await?;
+    let ended = || ApiError::new(Code::SessionUnknown);
+    let (session_id, _) = split_refresh(&tokens.refresh_token).ok_or_else(ended)?;
+    let epoch = desk.reads.here().session(session_id)?.ok_or_else(ended)?.epoch;
+    let actor = Actor::Account { account_id, session_id: Some(session_id), epoch };
+    desk.change_password(account, (actor, session_id), hashed(b""), hash).await
+}
