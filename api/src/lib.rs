@@ -46,6 +46,7 @@ pub mod quality;
 pub mod quotes;
 pub mod ratings;
 pub mod receipts;
+pub mod recommendations;
 pub mod reconcile;
 pub mod refunds;
 pub mod restaurants;

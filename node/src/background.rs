@@ -48,6 +48,7 @@ pub(crate) fn follow(
         city,
         kitchens: &parts.kitchens,
         eta: &parts.eta,
+        histories: &parts.histories,
         menus: &parts.menus,
         names: &parts.names,
         couriers: &parts.couriers,

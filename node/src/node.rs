@@ -17,6 +17,7 @@ use node_derived::maps::CityMap;
 use node_derived::menu_indexer::MenuIndexer;
 use node_derived::names::Names;
 use node_derived::plans::PlanBoard;
+use node_derived::recommendations::OrderHistories;
 use node_live::hub::LiveHub;
 use node_live::pings::Pings;
 use node_live::roads::CityRoads;
@@ -83,7 +84,7 @@ impl Node {
         let passwords = Passwords::new(keys.clone())?;
         let found = founding::wishes(&config, founder_password, &keys, &passwords).await?;
         let (writer, reader) = store(&config)?;
-        let people = people(&config, &keys, reader.clone())?;
+        let vault = Vault::new(keys.clone(), people(&config, &keys, reader.clone())?);
         let port = bind(config.node.http_listen)?;
         let threads = [Threads::of_the_log()?, Threads::of_long_reads()?];
         let raft = settings::raft(&config, &keys, clock.clone())?;
@@ -93,7 +94,6 @@ impl Node {
         let (couriers, kitchens, tracking) = maps(&config)?;
         let (menus, indexer) = MenuIndexer::new(reader.clone(), &kitchens, &config.city.language)?;
         let (reached, reached_so_far) = watch::channel(0);
-        let vault = Vault::new(keys.clone(), people);
         let (eta, clock) = (Arc::new(Eta::new(&kitchens, &roads)), Clock::of(&city, clock));
         let parts = AppState::new(NodeParts {
             pings: Pings::new(Arc::clone(&couriers), metrics.clone(), tracking.clone()),
@@ -106,6 +106,7 @@ impl Node {
             about: settings::describe_city(&config, city.clone())?,
             tokens: settings::tokens(&config, &keys)?,
             names: Names::new(reader.clone(), vault.clone()),
+            histories: Arc::new(OrderHistories::new(reader.clone())),
             vault,
             contacts: Contacts::of(config.city.country()),
             passwords,

@@ -10,6 +10,7 @@ use crate::lists::kitchens::Kitchens;
 use crate::lists::offers::Offers;
 use crate::menu_indexer::MenuIndexer;
 use crate::names::Names;
+use crate::recommendations::OrderHistories;
 use domain::Event;
 use domain::account::Account;
 use domain::ids::{AccountId, RestaurantId};
@@ -42,6 +43,8 @@ pub struct Follower {
     kitchens: Arc<Kitchens>,
     /// Learns arrival times from the events of orders.
     eta: Arc<Eta>,
+    /// Newest orders of restaurants, for recommendations.
+    histories: Arc<OrderHistories>,
     /// Search index of restaurants and dishes.
     menus: MenuIndex,
     /// Writer of that index.
@@ -71,6 +74,7 @@ pub struct FollowerContext<'a> {
     pub city: &'a CityHandle,
     pub kitchens: &'a Arc<Kitchens>,
     pub eta: &'a Arc<Eta>,
+    pub histories: &'a Arc<OrderHistories>,
     pub menus: &'a MenuIndex,
     pub names: &'a Names,
     pub couriers: &'a Arc<Couriers>,
@@ -92,6 +96,7 @@ impl Follower {
             city: parts.city.clone(),
             kitchens: Arc::clone(parts.kitchens),
             eta: Arc::clone(parts.eta),
+            histories: Arc::clone(parts.histories),
             menus: parts.menus.clone(),
             indexing: Arc::new(Indexing::new(indexer, Arc::clone(parts.kitchens))),
             changed: BTreeSet::new(),
@@ -214,6 +219,7 @@ impl Follower {
         self.indexing.index_all(std::mem::take(&mut self.changed), from);
         self.names.missed(&view)?;
         self.eta.missed_events();
+        self.histories.clear();
         self.tracking.missed_events();
         // Must be complete before this node reports that it is ready.
         self.vault.people().settle(&view)?;
@@ -235,6 +241,7 @@ impl Follower {
             for event in page.events {
                 self.take(&event.event)?;
                 self.eta.note(&event.event);
+                self.histories.note(&event.event)?;
                 self.tracking.note(&event.event);
             }
             if !full {

@@ -9,3 +9,4 @@ pub mod maps;
 pub mod menu_indexer;
 pub mod names;
 pub mod plans;
+pub mod recommendations;

@@ -9,6 +9,7 @@ use node_derived::lists::kitchens::Kitchens;
 use node_derived::maps::CityMap;
 use node_derived::names::Names;
 use node_derived::plans::PlanBoard;
+use node_derived::recommendations::OrderHistories;
 use node_live::hub::LiveHub;
 use node_live::pings::Pings;
 use node_live::roads::CityRoads;
@@ -86,6 +87,7 @@ node_parts! {
     pub uncounted: UploadQuota,
     pub kitchens: Arc<Kitchens>,
     pub eta: Arc<Eta>,
+    pub histories: Arc<OrderHistories>,
     pub couriers: Arc<Couriers>,
     pub menus: MenuIndex,
     pub map: CityMap,

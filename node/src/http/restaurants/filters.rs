@@ -124,7 +124,7 @@ impl FilterQuery {
 }
 
 /// Parses a list of values, separated by commas.
-fn listed<T: DeserializeOwned>(name: &str, text: Option<&str>) -> ApiResult<Vec<T>> {
+pub(super) fn listed<T: DeserializeOwned>(name: &str, text: Option<&str>) -> ApiResult<Vec<T>> {
     let words = text.iter().flat_map(|text| text.split(',').take(VALUES));
     let one = |word: &str| serde_json::from_value(word.trim().into());
     let all = words.map(one).collect::<Result<Vec<T>, serde_json::Error>>();

@@ -4,6 +4,7 @@ mod cuisines;
 mod filters;
 pub(crate) mod hours;
 pub(crate) mod imported_closings;
+mod recommendations;
 pub(super) mod routes;
 pub(crate) mod search;
 mod search_index;

@@ -1,6 +1,6 @@
 //! Lists the routes for finding restaurants, and for their profiles and hours.
 
-use super::{cuisines, hours, search, search_index, slots, suggestions};
+use super::{cuisines, hours, recommendations, search, search_index, slots, suggestions};
 use crate::http::restaurants;
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
@@ -15,6 +15,8 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(search::search))
             .routes(routes!(suggestions::autocomplete))
             .routes(routes!(cuisines::count))
+            .routes(routes!(recommendations::for_basket))
+            .routes(routes!(recommendations::for_place))
             .routes(routes!(restaurants::create))
             .routes(routes!(restaurants::update))
             .routes(routes!(hours::put))

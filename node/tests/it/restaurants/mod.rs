@@ -5,5 +5,6 @@ mod allergen_words;
 mod calendar;
 mod finding_scan;
 mod imports;
+mod recommendations;
 pub(crate) mod search_results;
 mod tax_classes;
