@@ -294,6 +294,9 @@ pub struct StaffList {
 /// Somebody who works at a restaurant.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct StaffMember {
+    /// True if the person has confirmed their phone number or e-mail address with a code.
+    #[serde(default)]
+    pub verified: bool,
     #[schema(value_type = String, example = "acc_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub account_id: AccountId,
     /// Name of the person.

@@ -2,6 +2,7 @@
 
 /// Names of all commands, in alphabetical order.
 pub const COMMANDS: &[&str] = &[
+    "accept_invitation",
     "accept_order",
     "add_address",
     "add_node",
@@ -22,6 +23,7 @@ pub const COMMANDS: &[&str] = &[
     "close_all_sessions",
     "close_session",
     "compare_payments",
+    "confirm_menu",
     "count_wrong_password",
     "decide_fraud_case",
     "decline_offer",
@@ -47,6 +49,7 @@ pub const COMMANDS: &[&str] = &[
     "hand_over_order",
     "hold_level",
     "impose_ban",
+    "invite_staff",
     "join_delivery",
     "lift_ban",
     "log_contact",
@@ -76,6 +79,8 @@ pub const COMMANDS: &[&str] = &[
     "rate_order",
     "read_trail",
     "ready_order",
+    "reapply_courier",
+    "reapply_restaurant",
     "rebuild_search",
     "record_arrival",
     "record_deliveries",
@@ -85,7 +90,9 @@ pub const COMMANDS: &[&str] = &[
     "record_notices",
     "recover_contact",
     "refund_order",
+    "reject_courier",
     "reject_order",
+    "reject_restaurant",
     "release_level",
     "remove_node",
     "replace_lost_key",
@@ -127,5 +134,6 @@ pub const COMMANDS: &[&str] = &[
     "unassign_delivery",
     "unban_account",
     "use_code",
+    "withdraw_invitation",
     "withdraw_offer",
 ];

@@ -26,6 +26,20 @@ pub struct Courier {
     pub vehicle: Vehicle,
     /// Whether an operator has approved the courier.
     pub approved: bool,
+    /// Name of the courier; absent if the person was erased.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Ana Garcia")]
+    pub name: Option<String>,
+    /// True if the person has confirmed their phone number or e-mail address with a code.
+    #[serde(default)]
+    pub verified: bool,
+    /// True if an operator still has to approve or reject the courier.
+    #[serde(default)]
+    pub awaits_approval: bool,
+    /// Reason why the application was rejected; absent unless it is rejected.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Please send us your licence")]
+    pub rejection: Option<String>,
     /// Whether the courier is on shift.
     pub online: bool,
     /// Whether orders of a restaurant that the courier is going to are added without asking.

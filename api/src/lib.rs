@@ -28,6 +28,7 @@ pub mod events;
 pub mod fraud;
 pub mod hours;
 pub mod images;
+pub mod joining;
 pub mod keys;
 pub mod menu_files;
 pub mod menus;

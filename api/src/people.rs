@@ -141,6 +141,10 @@ pub struct Archive {
     /// The ban, if there is one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ban: Option<ArchivedBan>,
+    /// Reason why the courier application was rejected; absent unless it is rejected.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Please send us your licence")]
+    pub courier_rejection: Option<String>,
     /// Notification settings.
     pub notifications: Notifications,
     /// Devices with push notifications.

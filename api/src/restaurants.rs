@@ -134,6 +134,18 @@ pub struct Restaurant {
     pub menu_version: u64,
     /// Number of dishes on the menu.
     pub dish_count: u32,
+    /// Public phone number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+351222000000")]
+    pub phone: Option<String>,
+    /// Name of the business that runs the restaurant.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Casa Marisol, Lda.")]
+    pub legal_name: Option<String>,
+    /// VAT id of the business.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "PT501234567")]
+    pub vat_id: Option<String>,
 }
 
 /// Profile of a restaurant: its public data and its settings.
@@ -182,7 +194,8 @@ pub struct Profile {
     /// Whether orders are accepted automatically.
     #[serde(default)]
     pub auto_accept: bool,
-    /// Whether this is sample data and not a real restaurant.
+    /// Whether this is sample data and not a real restaurant. `PUT /v1/restaurant/{id}` does not
+    /// end this mark: replace or confirm the menu.
     #[serde(default)]
     pub sample: bool,
     /// Description for customers, up to 500 characters. If absent, it does not change; if empty, it
@@ -198,6 +211,18 @@ pub struct Profile {
     /// Whether the opening hours are a guess from the type of restaurant, and not confirmed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub sample_hours: bool,
+    /// Public phone number. Kept if absent, removed if empty.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "+351222000000")]
+    pub phone: Option<String>,
+    /// Name of the business that runs the restaurant. Kept if absent, removed if empty.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Casa Marisol, Lda.")]
+    pub legal_name: Option<String>,
+    /// VAT id of the business. Kept if absent, removed if empty.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "PT501234567")]
+    pub vat_id: Option<String>,
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref)] // serde requires a reference

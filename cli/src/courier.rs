@@ -26,6 +26,14 @@ pub(crate) enum Command {
         /// Courier id, starting with cou_
         id: CourierId,
     },
+    /// Reject the application of a courier, who can then apply again
+    Reject {
+        /// Courier id, starting with cou_
+        id: CourierId,
+        /// Reason, which the applicant reads
+        #[arg(long)]
+        reason: String,
+    },
     /// Show the stops of the deliveries that a courier has accepted; --json adds the directions
     Route {
         /// Courier id, starting with cou_
@@ -54,6 +62,12 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             let path = format!("/v1/admin/courier/{id}/approve");
             let Confirmation { index } = city.post_for(&path, &json!({})).await?;
             eprintln!("{id} is approved (log index {index})");
+            Ok(Exit::Yes)
+        }
+        Command::Reject { id, reason } => {
+            let path = format!("/v1/admin/courier/{id}/reject");
+            let Confirmation { index } = city.post_for(&path, &json!({"reason": reason})).await?;
+            eprintln!("{id} is rejected (log index {index})");
             Ok(Exit::Yes)
         }
         Command::Route { id } => {
@@ -125,20 +139,21 @@ fn place(at: Point) -> String {
     format!("{:.5},{:.5}", at.lat, at.lng)
 }
 
-const COLUMNS: Columns<Courier, 7> = Columns {
-    names: ["courier", "vehicle", "approved", "online", "carries", "seen at", "ago"],
+const COLUMNS: Columns<Courier, 8> = Columns {
+    names: ["courier", "vehicle", "approved", "online", "carries", "seen at", "ago", "name"],
     lines: |courier| vec![line(courier)],
 };
 
-fn line(courier: &Courier) -> [String; 7] {
+fn line(courier: &Courier) -> [String; 8] {
     let yes = |is: bool| if is { "yes" } else { "no" }.to_owned();
     [
         courier.courier_id.to_string(),
         name(&courier.vehicle),
-        yes(courier.approved),
+        if courier.rejection.is_some() { "rejected".to_owned() } else { yes(courier.approved) },
         if courier.quarantined { "quarantined".to_owned() } else { yes(courier.online) },
         courier.carrying.len().to_string(),
         or_dash(courier.position.map(place)),
         or_dash(courier.age_ms.map(|age| format!("{} s", age / 1_000))),
+        or_dash(courier.name.as_ref()),
     ]
 }

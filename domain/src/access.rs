@@ -6,6 +6,7 @@ use crate::account::show_contact::show_contact;
 use crate::account::staff::grant_staff;
 use crate::account::{FindPeople, GrantStaff, ShowContact};
 use crate::entry::{Actor, Stamp};
+use crate::joining::{JoinCommand, apply_join};
 use crate::key::KeyCommand;
 use crate::key::command::apply_key;
 use crate::outcome::{Outcome, Stop};
@@ -18,6 +19,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccessCommand {
     Staff(GrantStaff),
+    Join(JoinCommand),
     Key(KeyCommand),
     Role(RoleCommand),
     Find(FindPeople),
@@ -29,6 +31,7 @@ impl AccessCommand {
     pub fn subject(&self) -> String {
         match self {
             Self::Staff(c) => c.account_id.to_string(),
+            Self::Join(c) => c.subject(),
             Self::Key(c) => c.key_id().to_string(),
             Self::Role(c) => c.account_id().to_string(),
             Self::Find(c) => c.subject(),
@@ -39,7 +42,11 @@ impl AccessCommand {
     /// The reason that an operator gave, for the audit chain.
     pub fn reason(&self) -> Option<&str> {
         match self {
-            Self::Staff(_) | Self::Key(_) | Self::Find(_) | Self::ShowContact(_) => None,
+            Self::Staff(_)
+            | Self::Join(_)
+            | Self::Key(_)
+            | Self::Find(_)
+            | Self::ShowContact(_) => None,
             Self::Role(c) => Some(c.reason()),
         }
     }
@@ -53,6 +60,7 @@ pub(crate) fn apply_access(
 ) -> Result<Outcome, Stop> {
     match command {
         AccessCommand::Staff(wish) => grant_staff(city, stamp, actor, wish),
+        AccessCommand::Join(wish) => apply_join(city, stamp, actor, wish),
         AccessCommand::Key(wish) => apply_key(city, stamp, actor, wish),
         AccessCommand::Role(wish) => apply_role(city, stamp, actor, wish),
         AccessCommand::Find(wish) => find_people(city, stamp, actor, &wish),

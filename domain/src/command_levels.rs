@@ -25,6 +25,7 @@ use crate::city::RestoreCommand;
 use crate::command::Command;
 use crate::deadline::{Deadline, Due};
 use crate::fraud::FraudCommand;
+use crate::joining::JoinCommand;
 use crate::key::KeyCommand;
 use crate::level::{Level, RaiseLevel};
 use crate::moderation::ModerationCommand;
@@ -69,7 +70,11 @@ since! {
     }
     OwnCommand { ONE: CloseAllSessions Export Belongings; [SetPassword Erase Profile] }
     AttemptCommand { [CountWrongPassword SendCode UseCode] }
-    AccessCommand { ONE: Staff; TWO: Find; THREE: ShowContact; [Key Role] }
+    AccessCommand { ONE: Staff; TWO: Find; THREE: ShowContact; [Key Role Join] }
+    JoinCommand {
+        THREE: RejectRestaurant ReapplyRestaurant RejectCourier ReapplyCourier Invite
+            WithdrawInvitation AcceptInvitation ConfirmMenu;
+    }
     KeyCommand { ONE: Revoke; [Make] }
     RoleCommand { ONE: Grant Take; }
     RestoreCommand { TWO: Begin EraseAgain Open; THREE: ReplaceLostKey RecoverContact; }

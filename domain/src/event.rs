@@ -108,6 +108,15 @@ events! {
     RestaurantApproved = "restaurant.approved" of restaurant_id at restaurant_id to [restaurant] {
         restaurant_id: RestaurantId
     }
+    /// An application was rejected. This event exists since feature level 3.
+    RestaurantRejected = "restaurant.rejected" of restaurant_id at restaurant_id to [restaurant] {
+        restaurant_id: RestaurantId
+    }
+    /// An invitation was made, withdrawn or accepted. This event exists since feature level 3.
+    InvitationsChanged = "restaurant.invitations_changed" of restaurant_id at restaurant_id
+        to [restaurant] {
+        restaurant_id: RestaurantId
+    }
     MenuChanged = "menu.changed" of restaurant_id at restaurant_id to [restaurant] {
         restaurant_id: RestaurantId, version: u64
     }
@@ -115,6 +124,10 @@ events! {
         courier_id: CourierId
     }
     CourierApproved = "courier.approved" of courier_id with courier_id to [courier] {
+        courier_id: CourierId
+    }
+    /// An application was rejected. This event exists since feature level 3.
+    CourierRejected = "courier.rejected" of courier_id with courier_id to [courier] {
         courier_id: CourierId
     }
     CourierWentOnline = "courier.went_online" of courier_id with courier_id to [courier] {

@@ -97,6 +97,7 @@ mod fire_deadline;
 pub mod fraud;
 pub mod ids;
 pub mod image;
+pub mod joining;
 pub mod key;
 pub mod ledger;
 pub mod level;

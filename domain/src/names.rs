@@ -7,6 +7,7 @@ use crate::city::{Operate, RestoreCommand};
 use crate::command::Command;
 use crate::delivery::DispatchCommand;
 use crate::fraud::FraudCommand;
+use crate::joining::JoinCommand;
 use crate::key::KeyCommand;
 use crate::moderation::ModerationCommand;
 use crate::notice::NoticeCommand;
@@ -58,7 +59,17 @@ names! {
         Staff "grant_staff";
         Find "find_people";
         ShowContact "show_contact";
-        [Key Role]
+        [Key Role Join]
+    }
+    JoinCommand {
+        RejectRestaurant "reject_restaurant";
+        ReapplyRestaurant "reapply_restaurant";
+        RejectCourier "reject_courier";
+        ReapplyCourier "reapply_courier";
+        Invite "invite_staff";
+        WithdrawInvitation "withdraw_invitation";
+        AcceptInvitation "accept_invitation";
+        ConfirmMenu "confirm_menu";
     }
     KeyCommand { Make "make_key"; Revoke "revoke_key"; }
     RoleCommand { Grant "grant_role"; Take "take_role"; }

@@ -149,6 +149,9 @@ pub fn around_the_clock(restaurant_id: RestaurantId, restaurant: Restaurant) -> 
         description: None,
         picture: None,
         sample_hours: false,
+        phone: None,
+        legal_name: None,
+        vat_id: None,
     };
     BulkItem::PutRestaurant { restaurant_id, profile: Box::new(profile) }
 }

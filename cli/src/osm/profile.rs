@@ -173,6 +173,9 @@ pub(crate) fn closed(
         description: None,
         picture: None,
         sample_hours: false,
+        phone: None,
+        legal_name: None,
+        vat_id: None,
     };
     Ok(ConvertedPlace {
         id: id_of(city, place),

@@ -47,6 +47,9 @@ pub(crate) struct Import {
     /// Change nothing: show what the city would refuse. Without a login only the file is checked
     #[arg(long)]
     dry_run: bool,
+    /// Leave restaurants unchanged that have staff or a real menu; always on for an extract
+    #[arg(long)]
+    keep_own: bool,
     /// Maximum number of restaurants to import
     #[arg(long)]
     limit: Option<usize>,
@@ -202,6 +205,7 @@ impl Import {
                 self.read_lines("the sample city", text, number, &mut summary)
             }
         };
+        entries.iter_mut().for_each(|entry| entry.keep_own |= self.keep_own);
         summary.restaurants = entries.len();
         summary.dishes = entries.iter().map(|entry| entry.menu.dishes.len()).sum();
         let sent = match city {

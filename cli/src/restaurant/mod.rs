@@ -6,13 +6,15 @@ mod kitchen;
 mod ndjson;
 #[cfg(test)]
 mod sample_city;
+mod staff;
 mod stock;
 mod upload;
 
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::listing::Listing;
-use crate::output::{Columns, or_dash};
+use crate::output::{Columns, or_dash, table};
+use api::joining::RestaurantApplications;
 use api::restaurants::RestaurantSummary;
 use api::wire::Confirmation;
 use domain::ids::RestaurantId;
@@ -31,6 +33,18 @@ pub(crate) enum Command {
         /// Restaurant id, starting with res_
         id: RestaurantId,
     },
+    /// Reject the application of a restaurant, which can then apply again
+    Reject {
+        /// Restaurant id, starting with res_
+        id: RestaurantId,
+        /// Reason, which the applicant reads
+        #[arg(long)]
+        reason: String,
+    },
+    /// List the restaurants that wait for approval or were rejected
+    Applications,
+    #[command(subcommand)]
+    Staff(staff::StaffCommand),
     /// Import restaurants with their menus; importing the same file again changes nothing
     Import(import::Import),
     /// Show or change the stock of a restaurant's dishes and options
@@ -53,6 +67,9 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
     match command {
         Command::List { listing } => list(listing, global).await,
         Command::Approve { id } => approve(id, global).await,
+        Command::Reject { id, reason } => reject(id, &reason, global).await,
+        Command::Applications => applications(global).await,
+        Command::Staff(staff) => staff.run(global).await,
         Command::Import(import) => import.run(global).await,
         Command::Stock(stock) => stock.run(global).await,
         Command::Hours(week) => week.run(global).await,
@@ -72,6 +89,31 @@ async fn approve(id: RestaurantId, global: &GlobalOptions) -> anyhow::Result<Exi
     let path = format!("/v1/admin/restaurant/{id}/approve");
     let Confirmation { index } = city.post_for(&path, &json!({})).await?;
     eprintln!("{id} is approved (log index {index})");
+    Ok(Exit::Yes)
+}
+
+async fn reject(id: RestaurantId, reason: &str, global: &GlobalOptions) -> anyhow::Result<Exit> {
+    let city = CityClient::open(global).await?;
+    let path = format!("/v1/admin/restaurant/{id}/reject");
+    let Confirmation { index } = city.post_for(&path, &json!({"reason": reason})).await?;
+    eprintln!("{id} is rejected (log index {index})");
+    Ok(Exit::Yes)
+}
+
+async fn applications(global: &GlobalOptions) -> anyhow::Result<Exit> {
+    let city = CityClient::open(global).await?;
+    let all: RestaurantApplications = city.get("/v1/admin/applications", &[]).await?;
+    let lines = all.data.iter().map(|it| {
+        [
+            it.restaurant_id.to_string(),
+            it.name.clone(),
+            or_dash(it.owners.first().and_then(|owner| owner.name.as_ref())),
+            it.dish_count.to_string(),
+            or_dash(it.rejection.as_ref()),
+        ]
+    });
+    let names = ["restaurant", "name", "owner", "dishes", "rejected because"];
+    global.output().value(&all.data, || table(names, lines))?;
     Ok(Exit::Yes)
 }
 

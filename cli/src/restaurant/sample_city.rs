@@ -113,6 +113,9 @@ fn profile(n: usize, name: &str, cuisines: &str, address: &str) -> Profile {
         description: None,
         picture: None,
         sample_hours: false,
+        phone: None,
+        legal_name: None,
+        vat_id: None,
     }
 }
 

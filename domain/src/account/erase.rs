@@ -92,6 +92,7 @@ pub(crate) fn erase(
         let (so_far, mut courier) = end_shift(city, changes, courier)?;
         changes = so_far;
         courier.approved = false;
+        courier.decision = None;
         courier.revision = stamp.index;
         changes.write(Write::Courier(Arc::new(courier)));
     }

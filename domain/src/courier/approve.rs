@@ -5,6 +5,7 @@ use crate::authority::require_operator;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::CourierId;
+use crate::joining::ApplicationDecision;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::view::View;
@@ -34,6 +35,7 @@ pub(crate) fn approve_courier(
     }
     let mut courier = Arc::unwrap_or_clone(courier);
     courier.approved = true;
+    courier.decision = ApplicationDecision::approval(stamp);
     courier.revision = stamp.index;
     let mut changes = Changes::new(stamp);
     changes.write(Write::Courier(Arc::new(courier)));

@@ -13,6 +13,7 @@ pub use rules::SetCourierRules;
 pub use sign_up::SignUpCourier;
 
 use crate::ids::{AccountId, CourierId, DeliveryId};
+use crate::joining::ApplicationDecision;
 use crate::limits::{COURIER_CAPACITY, LIMITED_CARRIES};
 use crate::moderation::Ban;
 use crate::quality::{Measure, MeasureLevel};
@@ -29,6 +30,10 @@ pub struct Courier {
     pub vehicle: Vehicle,
     /// Whether an operator has approved the courier.
     pub approved: bool,
+    /// Answer to the application, from feature level 3 on. `None` while it waits, or if an operator
+    /// created the record.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub decision: Option<ApplicationDecision>,
     /// Whether the courier is on shift.
     pub online: bool,
     /// Deliveries that the courier has accepted and not finished.

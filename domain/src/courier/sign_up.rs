@@ -50,6 +50,7 @@ pub(crate) fn sign_up_courier(
         account_id,
         vehicle,
         approved,
+        decision: None,
         online: false,
         carrying: BTreeSet::new(),
         offered: None,

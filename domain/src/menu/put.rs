@@ -8,6 +8,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{DishId, OptionGroupId, RestaurantId};
+use crate::joining::sample;
 use crate::level::Level;
 use crate::limits::{MENU_CATEGORIES, MENU_DISHES, MENU_GROUPS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
@@ -65,7 +66,7 @@ pub(crate) fn put_menu(
     mut command: PutMenu,
 ) -> Result<Outcome, Stop> {
     let restaurant_id = command.restaurant_id;
-    let restaurant = city.restaurant(restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
+    let mut restaurant = city.restaurant(restaurant_id)?.ok_or(Rejection::RestaurantUnknown)?;
     require_staff(city, actor, restaurant_id, StaffRole::Manager)?;
     command.check(city, stamp)?;
     command.dishes.iter_mut().for_each(|dish| dish.archived = false);
@@ -99,6 +100,12 @@ pub(crate) fn put_menu(
         dish_ids: dish_ids.into_iter().collect(),
         option_group_ids: group_ids.into_iter().collect(),
     };
+    if restaurant.profile.sample
+        && let Some(before) = &before
+        && sample::is_replaced(city, stamp, actor, before, &menu)?
+    {
+        Arc::make_mut(&mut restaurant).profile.sample = false;
+    }
     write_menu(&mut changes, restaurant, menu);
     Ok(changes.yes())
 }

@@ -107,6 +107,11 @@ kinds! {
     KitchenPaused = "kitchen_paused": Work Person true 10080;
     /// The restrictions on a restaurant for low quality have ended.
     KitchenFreed = "kitchen_freed": Work Person false 10080;
+    /// Answers to applications, sent from feature level 3 on.
+    KitchenApproved = "kitchen_approved": Work Person false 10080;
+    KitchenRejected = "kitchen_rejected": Work Person false 10080;
+    CourierApproved = "courier_approved": Work Person false 10080;
+    CourierRejected = "courier_rejected": Work Person false 10080;
     CourierOffer = "courier_offer": Work Apps true 2;
     CourierReady = "courier_ready": Work Apps true 30;
     CourierReleased = "courier_released": Work Apps true 30;

@@ -65,6 +65,7 @@ pub fn planned(city: &impl View, event: &Event) -> Result<Vec<PlannedNotice>, Un
     plan.of_other_events(event);
     plan.of_fraud_cases(city, event)?;
     plan.of_measures(event);
+    plan.said.extend(crate::joining::notice::planned(city, event)?);
     Ok(plan.said)
 }
 
@@ -107,6 +108,10 @@ pub fn is_wanted(kind: NoticeKind, order: &Order) -> bool {
         | NoticeKind::KitchenLimited
         | NoticeKind::KitchenPaused
         | NoticeKind::KitchenFreed
+        | NoticeKind::KitchenApproved
+        | NoticeKind::KitchenRejected
+        | NoticeKind::CourierApproved
+        | NoticeKind::CourierRejected
         | NoticeKind::CourierMeasured
         | NoticeKind::OperatorsPaused
         | NoticeKind::CourierOffer

@@ -5,6 +5,7 @@ use crate::authority::require_operator;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::ids::RestaurantId;
+use crate::joining::ApplicationDecision;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::view::View;
@@ -31,6 +32,7 @@ pub(crate) fn approve_restaurant(
     }
     let mut restaurant = Arc::unwrap_or_clone(restaurant);
     restaurant.approved = true;
+    restaurant.decision = ApplicationDecision::approval(stamp);
     restaurant.revision = stamp.index;
     let mut changes = Changes::new(stamp);
     changes.write(Write::Restaurant(Arc::new(restaurant)));

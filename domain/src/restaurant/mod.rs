@@ -14,6 +14,7 @@ use crate::area::Polygon;
 use crate::calendar::{Calendar, DatedHours, LocalDate, Range, WeeklyHours};
 use crate::ids::RestaurantId;
 use crate::image::ImageHash;
+use crate::joining::{ApplicationDecision, Invitation};
 use crate::limits::LIMITED_ORDERS;
 use crate::moderation::Ban;
 use crate::money::Money;
@@ -34,6 +35,13 @@ pub struct Restaurant {
     pub profile: Profile,
     /// Whether an operator has approved the restaurant.
     pub approved: bool,
+    /// Answer to the application, from feature level 3 on. `None` while it waits, or if an operator
+    /// created the record.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub decision: Option<ApplicationDecision>,
+    /// Invitations to work here, including some that have expired.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub invitations: Vec<Invitation>,
     /// Open, busy or paused, as set by the restaurant in addition to its opening hours.
     #[serde(default)]
     pub availability: Availability,
@@ -111,6 +119,15 @@ pub struct Profile {
     /// Whether the hours are only a guess from the kind of restaurant, which nobody has confirmed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub sample_hours: bool,
+    /// Public phone number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+    /// Name of the business that runs the restaurant.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub legal_name: Option<String>,
+    /// VAT id of the business.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub vat_id: Option<String>,
 }
 
 /// Availability set by the restaurant.
@@ -147,6 +164,11 @@ pub struct RestaurantTallies {
 }
 
 impl Restaurant {
+    /// Returns whether an operator still has to approve or reject the restaurant.
+    pub fn awaits_approval(&self) -> bool {
+        !self.approved && self.decision.is_none()
+    }
+
     /// Whether the restaurant is approved and neither banned nor hidden. Otherwise customers do not
     /// see it.
     pub fn may_sell(&self) -> bool {

@@ -21,9 +21,9 @@ use std::sync::Arc;
 
 /// Creates or replaces a restaurant's profile. A new restaurant waits for approval and its creator
 /// becomes the owner; one created by an operator is approved at once. Changing a profile requires
-/// the rights of a manager. Pickup hours, holiday hours, `last_order_minutes`, description and
-/// picture keep their values if omitted. `SetHours` removes hours, and an empty text removes the
-/// description.
+/// the rights of a manager. Pickup hours, holiday hours, `last_order_minutes`, picture and the
+/// optional texts keep their values if omitted. `SetHours` removes hours, and an empty text removes
+/// that text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutRestaurant {
     pub restaurant_id: RestaurantId,
@@ -42,6 +42,9 @@ impl PutRestaurant {
     /// Lowest feature level that the command needs. Removing a description or picture is allowed at
     /// level 1: restaurants have neither at that level, so nothing changes.
     pub(crate) fn since(&self) -> Level {
+        if business_texts(&self.profile).iter().any(|(_, text)| !text.is_empty()) {
+            return Level::THREE;
+        }
         let Profile { description, picture, sample_hours, .. } = &self.profile;
         let says_more = description.as_deref().is_some_and(|text| !text.is_empty());
         if says_more || picture.is_some() || *sample_hours { Level::TWO } else { Level::ONE }
@@ -62,7 +65,7 @@ pub(crate) fn put_restaurant(
     }
     check(&profile)?;
     let before = found.as_ref().map(|found| &found.profile);
-    let profile = keep_description_and_picture(city, profile, before, without_picture)?;
+    let profile = keep_texts_and_picture(city, profile, before, without_picture)?;
     let mut changes = Changes::new(stamp);
     changes.event(Event::RestaurantPut { restaurant_id });
     if let Some(restaurant) = found {
@@ -93,6 +96,8 @@ pub(crate) fn put_restaurant(
         id: restaurant_id,
         profile,
         approved,
+        decision: None,
+        invitations: Vec::new(),
         availability: Availability::default(),
         capacity: None,
         dated_hours: Vec::new(),
@@ -110,9 +115,15 @@ pub(crate) fn put_restaurant(
     Ok(changes.yes())
 }
 
-/// Keeps the description and the picture if the new profile does not contain them. Checks that a
+/// Returns the texts about the business with their JSON pointers. Absent ones are empty.
+fn business_texts(profile: &Profile) -> [(&'static str, &str); 3] {
+    [("/phone", &profile.phone), ("/legal_name", &profile.legal_name), ("/vat_id", &profile.vat_id)]
+        .map(|(pointer, text)| (pointer, text.as_deref().unwrap_or_default()))
+}
+
+/// Keeps optional texts and the picture if the new profile does not contain them. Checks that a
 /// new picture is public.
-fn keep_description_and_picture(
+fn keep_texts_and_picture(
     city: &impl View,
     mut profile: Profile,
     before: Option<&Profile>,
@@ -126,8 +137,13 @@ fn keep_description_and_picture(
         return Err(field::invalid("/picture", rule).into());
     }
     profile.picture = profile.picture.or(picture.filter(|_| !without_picture));
-    let description = profile.description.or_else(|| before?.description.clone());
-    profile.description = description.filter(|text| !text.is_empty());
+    let keep = |sent: Option<String>, old: fn(&Profile) -> Option<String>| {
+        sent.or_else(|| old(before?)).filter(|text| !text.is_empty())
+    };
+    profile.description = keep(profile.description, |old| old.description.clone());
+    profile.phone = keep(profile.phone, |old| old.phone.clone());
+    profile.legal_name = keep(profile.legal_name, |old| old.legal_name.clone());
+    profile.vat_id = keep(profile.vat_id, |old| old.vat_id.clone());
     Ok(profile)
 }
 
@@ -156,6 +172,9 @@ fn check(profile: &Profile) -> Result<(), Rejection> {
     field::length("/cuisines", profile.cuisines.len(), 0..=CUISINES)?;
     for (place, cuisine) in profile.cuisines.iter().enumerate() {
         field::letters(&format!("/cuisines/{place}"), cuisine, 1..=NAME_LETTERS)?;
+    }
+    for (pointer, text) in business_texts(profile) {
+        field::letters(pointer, text, 0..=NAME_LETTERS)?;
     }
     check_hours(profile)?;
     if let Some(area) = &profile.delivery_area {
@@ -199,6 +218,9 @@ mod tests {
             description: None,
             picture: None,
             sample_hours,
+            phone: None,
+            legal_name: None,
+            vat_id: None,
         }
     }
 

@@ -317,6 +317,9 @@ impl Script {
             description: None,
             picture: None,
             sample_hours: false,
+            phone: None,
+            legal_name: None,
+            vat_id: None,
         }
     }
 

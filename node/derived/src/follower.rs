@@ -264,6 +264,8 @@ impl Follower {
             | Event::RestaurantBanned { restaurant_id, .. }
             | Event::RestaurantUnbanned { restaurant_id }
             | Event::RestaurantMeasured { restaurant_id, .. }
+            | Event::RestaurantRejected { restaurant_id }
+            | Event::InvitationsChanged { restaurant_id }
             | Event::RestaurantApproved { restaurant_id } => {
                 self.changed.insert(*restaurant_id);
                 self.refresh(*restaurant_id)

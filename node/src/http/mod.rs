@@ -8,6 +8,7 @@ mod admin;
 mod cluster;
 mod couriers;
 mod events;
+mod joining;
 mod menus;
 mod middleware;
 mod money;
@@ -48,6 +49,7 @@ fn documented_routes() -> OpenApiRouter<AppState> {
         menus::routes::all(),
         orders::routes::all(),
         couriers::routes::all(),
+        joining::routes::all(),
         money::routes::all(),
         events::routes::all(),
         admin::routes::all(),

@@ -11,6 +11,7 @@ mod couriers;
 mod events;
 mod fake_stripe;
 mod http;
+mod joining;
 mod live;
 mod menus;
 mod money;

@@ -256,6 +256,7 @@ mod tests {
         Import {
             file: None,
             sample: false,
+            keep_own: false,
             dry_run: true,
             limit: None,
             bbox: None,

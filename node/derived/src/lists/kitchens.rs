@@ -410,6 +410,13 @@ impl Kitchens {
         more
     }
 
+    /// Returns the ids of the restaurants that meet a condition.
+    pub fn ids_where(&self, wanted: impl Fn(&Restaurant) -> bool) -> Vec<RestaurantId> {
+        let table = self.table.load();
+        let found = table.all().filter(|(_, kitchen)| wanted(&kitchen.restaurant));
+        found.map(|(_, kitchen)| kitchen.restaurant.id).collect()
+    }
+
     /// The number of restaurants.
     pub(crate) fn len(&self) -> usize {
         self.table.load().len()
@@ -425,7 +432,7 @@ impl Kitchens {
             by.into_iter().any(|by| kitchen.state(by, now, context).open)
         };
         let open = table.all().filter(|(_, kitchen)| is_open(kitchen)).count();
-        let unapproved = table.all().filter(|(_, kitchen)| !kitchen.restaurant.approved);
+        let unapproved = table.all().filter(|(_, kitchen)| kitchen.restaurant.awaits_approval());
         (open, unapproved.count())
     }
 

@@ -7,6 +7,7 @@
 
 mod codes;
 mod embedded;
+mod invitations;
 mod mail;
 mod people;
 mod placeholders;
@@ -15,6 +16,7 @@ mod texts;
 
 pub use codes::code_text;
 pub use embedded::StoredMessage;
+pub use invitations::invitation_text;
 pub use people::{People, house};
 pub use placeholders::Language;
 

@@ -246,6 +246,34 @@ texts! {
         pt "{restaurant} volta a receber encomendas como habitualmente."
         fr "{restaurant} reçoit de nouveau des commandes comme d'habitude."
     }
+    KitchenApproved {
+        en "{restaurant} is approved. Open the kitchen app to take orders."
+        de "{restaurant} ist freigegeben. Bestellungen nehmen Sie in der Küchen-App an."
+        es "{restaurant} está aprobado. Abra la app de cocina para recibir pedidos."
+        pt "{restaurant} foi aprovado. Abra a app da cozinha para receber encomendas."
+        fr "{restaurant} est validé. Ouvrez l'appli cuisine pour recevoir des commandes."
+    }
+    KitchenRejected {
+        en "{restaurant} was not approved. See why in the kitchen app, and apply again."
+        de "{restaurant} wurde nicht freigegeben. Die Küchen-App zeigt, was zu ändern ist."
+        es "{restaurant} no se ha aprobado. La app de cocina muestra qué cambiar."
+        pt "{restaurant} não foi aprovado. A app da cozinha mostra o que deve alterar."
+        fr "{restaurant} n'a pas été validé. L'appli cuisine indique quoi modifier."
+    }
+    CourierApproved {
+        en "You are approved as a courier. Open the app to start a shift."
+        de "Sie sind als Kurier freigegeben. Ihre Schicht beginnen Sie in der App."
+        es "Su solicitud de repartidor está aprobada. Abra la app para empezar un turno."
+        pt "A sua candidatura a estafeta foi aprovada. Abra a app para começar um turno."
+        fr "Votre candidature de livreur est validée. Ouvrez l'appli pour commencer."
+    }
+    CourierRejected {
+        en "Your courier application was not approved. The app shows why."
+        de "Ihre Bewerbung als Kurier wurde abgelehnt. Den Grund zeigt die App."
+        es "Su solicitud de repartidor no se ha aprobado. La app muestra el motivo."
+        pt "A sua candidatura a estafeta não foi aprovada. A app mostra o motivo."
+        fr "Votre candidature de livreur n'a pas été validée. L'appli dit pourquoi."
+    }
     CourierOffer {
         en "A delivery from {restaurant}. Please answer by {time}."
         de "Eine Lieferung von {restaurant}. Bitte bis {time} antworten."

@@ -106,7 +106,7 @@ impl LoginContext {
     /// # Errors
     /// `no_leader` or `behind` while this node cannot read current data. A replica that lacks the
     /// account would let its owner sign up a second time.
-    pub(super) async fn login_of(&self, contact: &Contact) -> ApiResult<Digest> {
+    pub(crate) async fn login_of(&self, contact: &Contact) -> ApiResult<Digest> {
         let view = self.reads.newest().await?.view;
         Ok(self.found(&view, contact, contact.spellings())?.0)
     }

@@ -4,7 +4,7 @@ pub(crate) mod addresses;
 mod code_login;
 mod codes;
 mod favourites;
-mod login;
+pub(super) mod login;
 mod notices;
 mod people;
 mod profile;

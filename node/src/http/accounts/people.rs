@@ -2,6 +2,7 @@
 
 use super::login::{LoginContext, hashed};
 use super::{addresses, favourites, notices, profile, sessions};
+use crate::http::joining::rejection;
 use crate::http::money::payment_methods;
 use crate::http::orders::claims;
 use crate::http::orders::render::{self, OrderAudience};
@@ -218,6 +219,7 @@ impl ExportContext {
         });
         let saved = view.belongings(id)?;
         let saved = saved.unwrap_or_else(|| Arc::new(Belongings::none(id)));
+        let courier = account.courier.map(|id| view.courier(id)).transpose()?.flatten();
         let tab = view.tab(id)?;
         let orders = orders_of(view, id)?;
         let ban = account.ban.as_ref().map(|ban| shape::ArchivedBan {
@@ -234,6 +236,7 @@ impl ExportContext {
             account: profile::render_profile(vault, view, &account)?,
             signed_up_at: Time(account.created_at),
             ban,
+            courier_rejection: courier.and_then(|it| rejection(vault, id, it.decision.as_ref())),
             notifications: notices::render_preferences(&preferences),
             devices: devices.collect(),
             addresses: addresses::all_shown(vault, &saved)?,

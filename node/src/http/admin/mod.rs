@@ -44,6 +44,7 @@ use domain::restaurant::{ApproveRestaurant, Restaurant};
 use domain::{Actor, Command, Rejection, Stamp};
 use geo_index::Area;
 use node_derived::lists::kitchens::Kitchens;
+use node_people::contacts::Contacts;
 use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
@@ -308,6 +309,7 @@ pub(super) async fn restaurants(
     responses((status = 207, body = shape::BulkAnswer, description = "One result for each item"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn bulk(
+    State(contacts): State<Contacts>,
     State(facts): State<Arc<CityFacts>>,
     State(kitchens): State<Arc<Kitchens>>,
     operator: Operator<Writes>,
@@ -320,7 +322,8 @@ pub(super) async fn bulk(
         return Err(ApiError::field(Code::FieldInvalid, "/items", "must have 1 to 500 items"));
     }
     let (actor, area) = (operator.caller.actor(), kitchens.area());
-    let mut bulk = Bulk { facts, area, log, reads, actor, dry_run, judged: BTreeSet::new() };
+    let mut bulk =
+        Bulk { facts, contacts, area, log, reads, actor, dry_run, judged: BTreeSet::new() };
     let mut results = Vec::with_capacity(body.items.len());
     for (place, item) in body.items.into_iter().enumerate() {
         results.push(match bulk.one(item, &format!("/items/{place}")).await {
@@ -338,6 +341,7 @@ pub(super) async fn bulk(
 
 /// State shared by all items of a bulk request.
 struct Bulk {
+    contacts: Contacts,
     facts: Arc<CityFacts>,
     area: Area,
     log: Log,
@@ -368,16 +372,22 @@ impl Bulk {
     }
 
     /// Whether a bulk import must skip this item: it has the flag `keep_own`, and people have taken
-    /// over its restaurant since the last import.
+    /// over its restaurant since the last import. Sample data never replaces that of a restaurant
+    /// with staff.
     fn keeps(&self, item: &shape::BulkItem, at: &str) -> ApiResult<bool> {
-        let shape::BulkItem::PutRestaurantWithMenu { restaurant_id, menu, keep_own: true, .. } =
-            item
+        let shape::BulkItem::PutRestaurantWithMenu {
+            restaurant_id, profile, menu, keep_own, ..
+        } = item
         else {
             return Ok(false);
         };
         let (id, view) = (*restaurant_id, self.reads.here());
         let Some(restaurant) = view.restaurant(id)? else { return Ok(false) };
-        if !restaurant.profile.sample || !view.staff_of(id, 1)?.is_empty() {
+        let has_staff = !restaurant.invitations.is_empty() || !view.staff_of(id, 1)?.is_empty();
+        if !keep_own {
+            return Ok(profile.sample && has_staff);
+        }
+        if !restaurant.profile.sample || has_staff {
             return Ok(true);
         }
         let Some(present) = view.menu(id)? else { return Ok(false) };
@@ -426,7 +436,7 @@ impl Bulk {
         if let Some(body) = itself {
             let at = format!("{at}/profile");
             let area = CityArea { square: self.area, boundary: self.facts.boundary.as_ref() };
-            let mut wish = restaurant_wish(area, restaurant_id, *body, &at)?;
+            let mut wish = restaurant_wish(area, &self.contacts, restaurant_id, *body, &at)?;
             // Nodes at level 1 do not know this field.
             wish.profile.sample_hours &= level >= domain::Level::TWO;
             refused(wish.problem(), &at)?;

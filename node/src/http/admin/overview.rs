@@ -1,5 +1,6 @@
 //! Overview for operators: orders in progress, and problems that need somebody.
 
+use crate::http::joining::couriers::awaits_approval;
 use crate::http::orders::render;
 use crate::http::request::auth::Operator;
 use crate::http::request::error::ApiResult;
@@ -20,6 +21,7 @@ use domain::order::{Fulfilment, Order, OrderState, PinKind};
 use domain::time::Timestamp;
 use geo_index::Couriers;
 use node_derived::lists::kitchens::Kitchens;
+use node_people::vault::Vault;
 use node_process::clock::{self, Clock};
 use serde::Deserialize;
 use std::sync::Arc;
@@ -138,7 +140,8 @@ impl OverviewSource<'_> {
             let is_free = courier.carrying.is_empty() && courier.offered.is_none();
             counts.couriers_online += usize::from(courier.online);
             counts.couriers_free += usize::from(courier.online && is_free);
-            counts.couriers_unapproved += usize::from(!courier.approved);
+            counts.couriers_unapproved += usize::from(awaits_approval(self.view, courier)?);
+            Ok(())
         })
     }
 
@@ -221,6 +224,7 @@ pub(super) struct CouriersQuery {
     responses((status = 200, body = Page<Courier>, description = "One page"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn couriers(
+    State(vault): State<Vault>,
     State(couriers): State<Arc<Couriers>>,
     _: Operator,
     reads: Reads,
@@ -230,10 +234,12 @@ pub(super) async fn couriers(
     let (after, limit) = (paging.id_cursor::<CourierId>()?, paging.limit()?);
     let ReadSnapshot { view, index, .. } = reads.current().await?;
     let now = clock::now();
-    let shown = |courier: &domain::courier::Courier| render::courier(&couriers, now, courier);
+    let shown = |courier: &domain::courier::Courier| {
+        render::courier(&vault, &view, &couriers, now, courier)
+    };
     if all {
         let mut data = Vec::new();
-        each_courier(&view, |courier| data.push(shown(courier)))?;
+        each_courier(&view, |courier| shown(courier).map(|row| data.push(row)))?;
         let page = Page { data, next_cursor: None, has_more: false };
         return Ok((FdIndex(index), axum::Json(page)));
     }
@@ -241,19 +247,19 @@ pub(super) async fn couriers(
     let has_more = found.len() > limit;
     found.truncate(limit);
     let next_cursor = found.last().filter(|_| has_more).map(|courier| courier.id.to_string());
-    let data = found.iter().map(|courier| shown(courier)).collect();
+    let data = found.iter().map(|courier| shown(courier)).collect::<Result<_, _>>()?;
     Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
 }
 
 fn each_courier(
     view: &CityView,
-    mut look: impl FnMut(&domain::courier::Courier),
+    mut look: impl FnMut(&domain::courier::Courier) -> Result<(), Error>,
 ) -> Result<(), Error> {
     let mut after = None;
     loop {
         let found = view.couriers(after, PAGE)?;
         for courier in &found {
-            look(courier);
+            look(courier)?;
         }
         after = found.last().filter(|_| found.len() == PAGE).map(|courier| courier.id);
         if after.is_none() {

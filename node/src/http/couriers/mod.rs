@@ -62,6 +62,7 @@ pub(super) fn introduce(view: &CityView, vault: &Vault, seen: &mut CourierOnMap)
     responses((status = 201, body = shape::Courier, description = "Signed up"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn signup(
+    State(vault): State<Vault>,
     State(city): State<CityNumber>,
     State(couriers): State<Arc<Couriers>>,
     caller: Caller,
@@ -75,7 +76,7 @@ pub(super) async fn signup(
     let done = log.propose(caller.actor(), Command::SignUpCourier(wish)).await?;
     let view = reads.after_write(done.index).await?.view;
     let courier = view.courier(courier_id)?.ok_or_else(|| ApiError::new(Code::CourierUnknown))?;
-    let answer = render::courier(&couriers, clock::now(), &courier);
+    let answer = render::courier(&vault, &view, &couriers, clock::now(), &courier)?;
     Ok((StatusCode::CREATED, done, axum::Json(answer)))
 }
 
@@ -85,6 +86,7 @@ pub(super) async fn signup(
     responses((status = 200, body = shape::Courier, description = "The courier"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn show(
+    State(vault): State<Vault>,
     State(couriers): State<Arc<Couriers>>,
     courier: CourierSelf,
     reads: Reads,
@@ -92,7 +94,7 @@ pub(super) async fn show(
     let read = reads.current().await?;
     let found = read.view.courier(courier.courier_id)?;
     let found = found.ok_or_else(|| ApiError::new(Code::CourierUnknown))?;
-    let answer = render::courier(&couriers, clock::now(), &found);
+    let answer = render::courier(&vault, &read.view, &couriers, clock::now(), &found)?;
     Ok((FdIndex(read.index), axum::Json(answer)))
 }
 

@@ -4,6 +4,7 @@
 use super::contact;
 use super::delivery_of;
 use super::endings;
+use crate::http::joining;
 use crate::http::money::refunds;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::restaurants::hours::{self, Holidays, open_state};
@@ -119,6 +120,9 @@ pub(crate) fn restaurant(
         paused_until: restaurant.paused_until(at).map(Time),
         menu_version: restaurant.menu_version,
         dish_count: restaurant.dish_count,
+        phone: profile.phone.clone(),
+        legal_name: profile.legal_name.clone(),
+        vat_id: profile.vat_id.clone(),
     }
 }
 
@@ -418,12 +422,19 @@ pub(crate) fn timeline(order: &Order) -> Vec<orders::TimelineStep> {
 }
 
 pub(crate) fn courier(
+    vault: &Vault,
+    view: &CityView,
     couriers: &Couriers,
     at: Timestamp,
     courier: &domain::courier::Courier,
-) -> couriers::Courier {
+) -> Result<couriers::Courier, storage::Error> {
+    let account = view.account(courier.account_id)?.filter(|it| it.is_anybody());
     let seen = couriers.get(courier.id, at).filter(|_| courier.is_working());
-    couriers::Courier {
+    Ok(couriers::Courier {
+        name: account.as_ref().and_then(|it| vault.open(it.id, &it.name)),
+        verified: account.is_some_and(|it| it.verified_at.is_some()),
+        awaits_approval: joining::couriers::awaits_approval(view, courier)?,
+        rejection: joining::rejection(vault, courier.account_id, courier.decision.as_ref()),
         courier_id: courier.id,
         account_id: courier.account_id,
         vehicle: courier.vehicle,
@@ -435,7 +446,7 @@ pub(crate) fn courier(
         offered: courier.offered,
         position: seen.map(|seen| seen.position.into()),
         age_ms: seen.map(|seen| seen.age_ms),
-    }
+    })
 }
 
 /// Error for an order without a payment, which means that the store is damaged.

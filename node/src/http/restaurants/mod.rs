@@ -48,6 +48,7 @@ use hours::Holidays;
 use node_derived::lists::door::ListPosition;
 use node_derived::lists::kitchens::Kitchens;
 use node_derived::lists::trip::{Departure, Trip, delivers, way_to};
+use node_people::contacts::Contacts;
 use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
@@ -195,6 +196,7 @@ pub(super) async fn show(
     responses((status = 201, body = shape::RestaurantCreated, description = "Created"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn create(
+    State(contacts): State<Contacts>,
     State(vault): State<Vault>,
     State(city): State<CityNumber>,
     State(kitchens): State<Arc<Kitchens>>,
@@ -206,7 +208,7 @@ pub(super) async fn create(
     let key = Key::or_drawn(key, &vault)?;
     let restaurant_id = RestaurantId::derive(city, &[&caller.account_id().0, key.text.as_bytes()]);
     let area = places::CityArea::of(&kitchens, &facts);
-    let wish = restaurant_wish(area, restaurant_id, body, "")?;
+    let wish = restaurant_wish(area, &contacts, restaurant_id, body, "")?;
     let command = Command::PutRestaurant(Box::new(wish));
     let done = log.propose(caller.actor(), command).await?;
     let answer = axum::Json(shape::RestaurantCreated { restaurant_id });
@@ -223,14 +225,22 @@ pub(super) async fn create(
     responses((status = 200, body = Confirmation, description = "Changed"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn update(
+    State(contacts): State<Contacts>,
     State(kitchens): State<Arc<Kitchens>>,
     State(facts): State<Arc<CityFacts>>,
     staff: Staff,
     log: Log,
+    reads: Reads,
     Json(body): Json<shape::Profile>,
 ) -> ApiResult<impl IntoResponse> {
     let area = places::CityArea::of(&kitchens, &facts);
-    let wish = restaurant_wish(area, staff.restaurant_id, body, "")?;
+    let mut wish = restaurant_wish(area, &contacts, staff.restaurant_id, body, "")?;
+    let view = reads.newest().await?.view;
+    // Saving a profile does not make invented dishes true. Below level 3 nothing else can.
+    if view.level()?.is_some_and(|it| it.level >= domain::Level::THREE) {
+        let before = view.restaurant(staff.restaurant_id)?;
+        wish.profile.sample |= before.is_some_and(|it| it.profile.sample);
+    }
     let command = Command::PutRestaurant(Box::new(wish));
     let done = log.propose(staff.caller.actor(), command).await?;
     Ok((done, axum::Json(Confirmation { index: done.index })))
@@ -271,29 +281,49 @@ pub(super) async fn team(
         return Err(ApiError::because(Code::Forbidden, "the list is for managers and owners"));
     };
     let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let data = staff_members(&vault, &view, restaurant_id)?;
+    Ok((FdIndex(index), axum::Json(StaffList { data })))
+}
+
+/// Lists the staff of a restaurant, owners first.
+pub(super) fn staff_members(
+    vault: &Vault,
+    view: &storage::CityView,
+    restaurant_id: RestaurantId,
+) -> ApiResult<Vec<StaffMember>> {
     let mut data = Vec::new();
     for id in view.staff_of(restaurant_id, PAGE)? {
         let account = view.account(id)?.filter(|account| account.is_anybody());
         data.extend(account.and_then(|account| {
             let role = *account.staff.get(&restaurant_id)?;
             let name = vault.open(id, &account.name).filter(|name| !name.is_empty());
-            Some(StaffMember { account_id: id, name, role })
+            Some(StaffMember {
+                account_id: id,
+                name,
+                role,
+                verified: account.verified_at.is_some(),
+            })
         }));
     }
     data.sort_by(|one, other| other.role.cmp(&one.role).then_with(|| one.name.cmp(&other.name)));
-    Ok((FdIndex(index), axum::Json(StaffList { data })))
+    Ok(data)
 }
 
 /// Converts a profile to the command that saves it. `at` is the pointer to it in the body.
 pub(super) fn restaurant_wish(
     area: places::CityArea<'_>,
+    contacts: &Contacts,
     restaurant_id: RestaurantId,
     body: shape::Profile,
     at: &str,
 ) -> ApiResult<PutRestaurant> {
     // An empty text removes the present picture.
     let without_picture = body.picture.as_deref() == Some("");
-    let profile = profile(area, body, at)?;
+    let mut profile = profile(area, body, at)?;
+    if let Some(phone) = profile.phone.as_mut().filter(|phone| !phone.is_empty()) {
+        let invalid = |why: String| ApiError::field(Code::FieldInvalid, format!("{at}/phone"), why);
+        *phone = contacts.phone(phone).map_err(|why| invalid(why.to_string()))?.text;
+    }
     Ok(PutRestaurant { restaurant_id, profile, without_picture })
 }
 
@@ -301,6 +331,11 @@ fn profile(area: places::CityArea<'_>, body: shape::Profile, at: &str) -> ApiRes
     name(&format!("{at}/name"), &body.name)?;
     for (place, cuisine) in body.cuisines.iter().enumerate() {
         name(&format!("{at}/cuisines/{place}"), cuisine)?;
+    }
+    for (field, text) in [("legal_name", &body.legal_name), ("vat_id", &body.vat_id)] {
+        if let Some(text) = text.as_deref().filter(|text| !text.is_empty()) {
+            name(&format!("{at}/{field}"), text)?;
+        }
     }
     let is_odd = |letter: char| letter != '\n' && is_control(letter);
     if body.description.as_deref().is_some_and(|text| text.contains(is_odd)) {
@@ -341,5 +376,8 @@ fn profile(area: places::CityArea<'_>, body: shape::Profile, at: &str) -> ApiRes
         description: body.description,
         picture,
         sample_hours: body.sample_hours,
+        phone: body.phone,
+        legal_name: body.legal_name,
+        vat_id: body.vat_id,
     })
 }

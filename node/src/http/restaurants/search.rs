@@ -479,7 +479,7 @@ pub(super) async fn searchable(kitchens: &Kitchens, index: u64) -> u64 {
 }
 
 /// Rejects searches while the search index is being built.
-pub(super) fn warm(reached: &DerivedIndex) -> ApiResult<()> {
+pub(crate) fn warm(reached: &DerivedIndex) -> ApiResult<()> {
     if *reached.borrow() == 0 {
         return Err(ApiError::new(Code::Warming).retry_after_ms(500));
     }

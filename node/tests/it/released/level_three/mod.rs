@@ -1,6 +1,7 @@
 //! Commands, fields and rules that began with level 3, by subject.
 
 mod contact;
+mod joining;
 mod keys;
 mod menus;
 mod money;
@@ -13,5 +14,6 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     money::tell(scene);
     payments::tell(scene);
     contact::tell(scene);
+    joining::tell(scene);
     keys::tell(scene);
 }

@@ -1,0 +1,144 @@
+//! Applications of restaurants, and the confirmation of imported menus.
+
+use super::{checked_reason, propose, rejection};
+use crate::http::request::auth::{FullAccess, Operator, Staff};
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params;
+use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
+use crate::http::request::writing::Log;
+use crate::http::restaurants::search::{DerivedIndex, reach, warm};
+use crate::http::restaurants::staff_members;
+use api::codes::Code;
+use api::joining as shape;
+use api::problem::Problem;
+use api::wire::{Confirmation, Time};
+use axum::extract::{Path, State};
+use axum::response::IntoResponse;
+use domain::Viewer;
+use domain::account::StaffRole;
+use domain::joining::{JoinCommand, RejectRestaurant};
+use domain::restaurant::Restaurant;
+use domain::slot::Capacity;
+use node_derived::lists::kitchens::Kitchens;
+use node_outbound::notices::house;
+use node_people::vault::Vault;
+use node_process::clock;
+use std::sync::Arc;
+use storage::PAGE;
+
+/// List restaurants that wait for approval or were rejected
+#[utoipa::path(get, path = "/applications", tag = "admin", security(("bearer" = [])),
+    responses((status = 200, body = shape::RestaurantApplications, description = "The restaurants"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn applications(
+    State(vault): State<Vault>,
+    State(kitchens): State<Arc<Kitchens>>,
+    State(reached): State<DerivedIndex>,
+    _: Operator,
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
+    warm(&reached)?;
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    reach(&reached, index).await;
+    let mut ids = kitchens.ids_where(Restaurant::awaits_approval);
+    ids.extend(kitchens.ids_where(|it| !it.approved && !it.awaits_approval()));
+    let mut data = Vec::new();
+    for id in ids.into_iter().take(PAGE) {
+        let Some(restaurant) = view.restaurant(id)?.filter(|it| !it.approved) else { continue };
+        let mut owners = staff_members(&vault, &view, id)?;
+        owners.retain(|member| member.role == StaffRole::Owner);
+        data.push(shape::RestaurantApplication {
+            restaurant_id: id,
+            name: restaurant.profile.name.clone(),
+            address: restaurant.profile.address.clone(),
+            dish_count: restaurant.dish_count,
+            owners,
+            rejection: rejection(&vault, house(id), restaurant.decision.as_ref()),
+        });
+    }
+    Ok((FdIndex(index), axum::Json(shape::RestaurantApplications { data })))
+}
+
+/// Reject a restaurant that has signed up
+///
+/// Its owners get a message, read the reason in the kitchen app, and can apply again.
+#[utoipa::path(post, path = "/restaurant/{id}/reject", tag = "admin", security(("bearer" = [])),
+    params(("id" = String, Path, description = "Restaurant id, res_..")),
+    request_body = shape::RejectApplicationRequest,
+    responses((status = 200, body = Confirmation, description = "Rejected"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn reject_restaurant(
+    State(vault): State<Vault>,
+    operator: Operator<FullAccess>,
+    log: Log,
+    Path(id): Path<String>,
+    Json(body): Json<shape::RejectApplicationRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let restaurant_id = params::id(&id, Code::RestaurantUnknown)?;
+    let reason = vault.seal_for_city(house(restaurant_id), checked_reason(&body)?)?;
+    let command = JoinCommand::RejectRestaurant(RejectRestaurant { restaurant_id, reason });
+    propose(&log, operator.caller.actor(), command).await
+}
+
+/// Apply again with a restaurant that was rejected
+#[utoipa::path(post, path = "/restaurant/{id}/reapply", tag = "restaurants",
+    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 200, body = Confirmation, description = "No longer rejected"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn reapply_restaurant(staff: Staff, log: Log) -> ApiResult<impl IntoResponse> {
+    let command = JoinCommand::ReapplyRestaurant { restaurant_id: staff.restaurant_id };
+    propose(&log, staff.caller.actor(), command).await
+}
+
+/// Confirm that the dishes, prices and allergens of an imported menu are true
+///
+/// Ends the mark `sample`. It also ends when the restaurant's staff replaces all dishes at once.
+#[utoipa::path(post, path = "/restaurant/{id}/confirm-menu", tag = "restaurants",
+    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
+    request_body = shape::ConfirmMenuRequest,
+    responses((status = 200, body = Confirmation, description = "Confirmed"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn confirm_menu(
+    staff: Staff,
+    log: Log,
+    Json(body): Json<shape::ConfirmMenuRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let command =
+        JoinCommand::ConfirmMenu { restaurant_id: staff.restaurant_id, version: body.version };
+    propose(&log, staff.caller.actor(), command).await
+}
+
+/// Get a restaurant's capacity, its open invitations, and the reason of a rejection
+///
+/// For managers and owners of the restaurant.
+#[utoipa::path(get, path = "/restaurant/{id}/setup", tag = "restaurants",
+    security(("bearer" = [])), params(("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 200, body = shape::RestaurantSetup, description = "The settings"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn setup(
+    State(vault): State<Vault>,
+    staff: Staff,
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
+    let Viewer::Restaurant(id) = staff.viewer else {
+        return Err(ApiError::because(Code::Forbidden, "this is for managers and owners"));
+    };
+    let ReadSnapshot { view, index, .. } = reads.current().await?;
+    let restaurant = view.restaurant(id)?.ok_or_else(|| ApiError::new(Code::RestaurantUnknown))?;
+    let open = restaurant.open_invitations(&view, clock::now());
+    let open = open.map_err(|error| ApiError::internal("reading invitations", &error))?;
+    let invitations = open.iter().map(|invitation| shape::Invitation {
+        number: invitation.number,
+        hint: vault.open(house(id), &invitation.hint).unwrap_or_default(),
+        role: invitation.role,
+        expires_at: Time(invitation.expires_at),
+    });
+    let Capacity { orders, dishes, money } = restaurant.capacity.unwrap_or_default();
+    let answer = shape::RestaurantSetup {
+        rejection: rejection(&vault, house(id), restaurant.decision.as_ref()),
+        capacity: api::hours::Capacity { orders, dishes, money: money.map(|money| money.0) },
+        invitations: invitations.collect(),
+    };
+    Ok((FdIndex(index), axum::Json(answer)))
+}
