@@ -50,3 +50,16 @@ test("loaded rows stay visible if there is no answer", async () => {
   assert.notEqual(rows.problem, undefined);
   assert.equal(rows.isLoading.value, false);
 });
+
+test("list is not empty while pages are left, and goes on after an error", async () => {
+  const { ask } = paged([...Array.from({ length: 30 }, () => []), [9]]);
+  let isLost = false;
+  const rows = new Rows((cursor) => (isLost ? Promise.reject(new Error("lost")) : ask(cursor)));
+  await rows.again();
+  assert.deepEqual([rows.all, rows.isEmpty], [[], false]);
+  isLost = true;
+  await rows.again();
+  isLost = false;
+  await rows.more();
+  assert.deepEqual([rows.all, rows.hasMore], [[9], false]);
+});

@@ -26,11 +26,13 @@ type Listed<T> = {
 
 export const Listed = <T,>({ of, empty, children }: Listed<T>) => {
   const { all, problem, hasMore } = of;
-  const retry = <Button onPress={() => of.again()}>{shared("try_again")}</Button>;
+  const retry = (
+    <Button onPress={() => (hasMore ? of.more() : of.again())}>{shared("try_again")}</Button>
+  );
   if (all === undefined) {
     return problem ? <Empty icon="alert" title={problem} action={retry} /> : <Skeleton rows={8} />;
   }
-  if (all.length === 0 && !problem) {
+  if (of.isEmpty) {
     const { icon, title, text, action } = empty;
     return (
       <Empty icon={icon} title={title} action={action}>
@@ -40,14 +42,14 @@ export const Listed = <T,>({ of, empty, children }: Listed<T>) => {
   }
   return (
     <>
-      {children(all)}
+      {all.length > 0 ? children(all) : !problem && <p role="status">{t("still_searching")}</p>}
       {problem && (
         <p class="side problem" role="alert">
           <span class="grow">{problem}</span>
           {retry}
         </p>
       )}
-      {hasMore && !problem && <More key={all.length} onPress={() => of.more()} />}
+      {hasMore && !problem && <More key={of.cursor} onPress={() => of.more()} />}
     </>
   );
 };
@@ -65,7 +67,11 @@ export const Tabled = <T,>(
       {(rows) => {
         const shown = where ? rows.filter(where) : rows;
         if (shown.length > 0 || of.hasMore) return <Table {...table} rows={shown} />;
-        return <Empty icon={empty.icon} title={empty.title} />;
+        return (
+          <Empty icon={empty.icon} title={empty.title}>
+            {empty.text}
+          </Empty>
+        );
       }}
     </Listed>
   );

@@ -3,7 +3,7 @@
  * loaded again.
  */
 
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { follow } from "../../core/follow.ts";
 import type { Event } from "../../core/schema.ts";
 
@@ -76,8 +76,11 @@ export const seldom = (act: () => unknown, rest = REST_MS) => {
 /** Calls `look` after an event whose type begins with one of these, or which is about this id. */
 export const useTold = (about: { types?: string[]; id?: string }, look: () => unknown) => {
   const { types = [""], id } = about;
+  // A page with a filter passes another function when the filter changes.
+  const newest = useRef(look);
+  newest.current = look;
   useEffect(() => {
-    const { go, stop } = seldom(look);
+    const { go, stop } = seldom(() => newest.current());
     const wants = ({ type, subject, data }: Event) =>
       types.some((beginning) => type.startsWith(beginning)) &&
       (id === undefined || subject === id || Object.values(data ?? {}).includes(id));

@@ -8,10 +8,7 @@ import { said } from "./said.ts";
 export type Answered<T> = { data: T[]; next_cursor?: string | null; has_more?: boolean };
 export type Ask<T> = (cursor: string | undefined) => Promise<Answered<T>>;
 
-/**
- * Maximum number of empty pages that are skipped automatically. An empty page need not be the last
- * one.
- */
+/** Maximum number of empty pages that one load skips. An empty page need not be the last one. */
 const EMPTY_PAGES = 20;
 /** Maximum number of rows in one request. */
 export const PAGE = 100;
@@ -20,9 +17,8 @@ export class Rows<T> {
   readonly #ask: Ask<T>;
   readonly #all = signal<T[] | undefined>();
   readonly #problem = signal<string | undefined>();
-  readonly #hasMore = signal(false);
   readonly #isLoading = signal(false);
-  #cursor: string | undefined;
+  readonly #cursor = signal<string | undefined>();
   #turn = 0;
 
   constructor(ask: Ask<T>) {
@@ -39,7 +35,17 @@ export class Rows<T> {
   }
 
   get hasMore(): boolean {
-    return this.#hasMore.value;
+    return this.cursor !== undefined;
+  }
+
+  /** Cursor of the next page. `undefined` at the end. */
+  get cursor(): string | undefined {
+    return this.#cursor.value;
+  }
+
+  /** Whether the whole list was read and has no rows. */
+  get isEmpty(): boolean {
+    return this.all?.length === 0 && !this.hasMore && !this.problem;
   }
 
   get isLoading(): ReadonlySignal<boolean> {
@@ -53,32 +59,31 @@ export class Rows<T> {
   async again(): Promise<void> {
     const turn = ++this.#turn;
     const wanted = this.#all.peek()?.length ?? 0;
-    this.#cursor = undefined;
     await this.#read(turn, [], wanted);
   }
 
   /** Loads the next page. */
   async more(): Promise<void> {
-    if (this.#isLoading.peek()) return;
+    if (this.#isLoading.peek() || !this.hasMore) return;
     const all = this.#all.peek() ?? [];
-    await this.#read(++this.#turn, all, all.length + 1);
+    await this.#read(++this.#turn, all, all.length + 1, this.cursor);
   }
 
-  async #read(turn: number, before: T[], wanted: number) {
+  async #read(turn: number, before: T[], wanted: number, from?: string) {
     this.#isLoading.value = true;
     this.#problem.value = undefined;
     try {
       let all = before;
+      let cursor = from;
       for (let page = 0; ; page++) {
-        const { data, next_cursor: next, has_more: hasMore } = await this.#ask(this.#cursor);
+        const { data, next_cursor: next, has_more: hasMore } = await this.#ask(cursor);
         // The list was changed meanwhile, so this answer is ignored.
         if (turn !== this.#turn) return;
         all = [...all, ...data];
-        this.#cursor = next ?? undefined;
-        const isOver = !hasMore || this.#cursor === undefined;
-        if (!isOver && all.length < Math.max(wanted, 1) && page < EMPTY_PAGES) continue;
+        cursor = (hasMore && next) || undefined;
+        if (cursor && all.length < Math.max(wanted, 1) && page < EMPTY_PAGES) continue;
         this.#all.value = all;
-        this.#hasMore.value = !isOver;
+        this.#cursor.value = cursor;
         return;
       }
     } catch (error) {

@@ -264,4 +264,5 @@ export const de: Translation<typeof en> = {
   erase_act: "Endgültig löschen",
   erased: "Gelöscht. Der Nachweis ist Eintrag {index} im Protokoll.",
   type_again: "Tippe {end} zur Bestätigung",
+  still_searching: "Bisher kein Treffer. Die Suche läuft weiter …",
 };

@@ -268,4 +268,5 @@ export const en = {
   erase_act: "Delete permanently",
   erased: "Deleted. The proof is entry {index} of the audit log.",
   type_again: "Type {end} to confirm",
+  still_searching: "No match so far. The search continues …",
 } as const;

@@ -258,4 +258,5 @@ export const es: Translation<typeof en> = {
   erase_act: "Eliminar definitivamente",
   erased: "Eliminado. La prueba es la entrada {index} del registro.",
   type_again: "Escribe {end} para confirmar",
+  still_searching: "Aún no hay resultados. La búsqueda continúa …",
 };

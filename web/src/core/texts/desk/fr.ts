@@ -263,4 +263,5 @@ export const fr: Translation<typeof en> = {
   erase_act: "Supprimer définitivement",
   erased: "Supprimé. La preuve est l’entrée {index} du registre.",
   type_again: "Tapez {end} pour confirmer",
+  still_searching: "Aucun résultat pour l’instant. La recherche continue …",
 };

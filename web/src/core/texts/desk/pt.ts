@@ -261,4 +261,5 @@ export const pt: Translation<typeof en> = {
   erase_act: "Eliminar definitivamente",
   erased: "Eliminado. A prova é a entrada {index} do registo.",
   type_again: "Escreva {end} para confirmar",
+  still_searching: "Ainda sem resultados. A pesquisa continua …",
 };
