@@ -27,18 +27,17 @@ const FIELDS: [unit: Unit, names: string][] = [
     `base per_100m free_from service service_at_most small_below small_fee bag minimum budget amount
       up_to pin_from callout_fee courier_base courier_per_km claim_limit`,
   ],
-  ["percent", "millionths service_millionths commission_millionths"],
-  ["percent", "commission_back_millionths courier_loss_millionths tip_limit_millionths"],
   ["minutes", "late_cancel_ms no_courier_cancel_ms"],
   ["factor", "factor_millionths"],
   ["minutes", "quote_ms pay_by_ms accept_ms substitution_ms no_courier_ms claim_answer_ms tip_ms"],
-  ["seconds", "offer_ms alert_push_ms alert_sms_ms alert_call_ms alert_operators_ms"],
-  ["metres", "included_m"],
+  ["seconds", "review_ms offer_ms alert_push_ms alert_sms_ms alert_call_ms alert_operators_ms"],
+  ["metres", "included_m half_score_m"],
 ];
 
 /** Unit of a field in the API. */
 export const unitOf = (field: string): Unit =>
-  FIELDS.find(([, names]) => names.split(/\s+/).includes(field))?.[0] ?? "count";
+  FIELDS.find(([, names]) => names.split(/\s+/).includes(field))?.[0] ??
+  (field.endsWith("millionths") ? "percent" : "count");
 
 const OPTIONAL = "base free_from service_at_most pin_from per_person total budget up_to".split(" ");
 

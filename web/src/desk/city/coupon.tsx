@@ -14,10 +14,11 @@ import { OneOf, Switch } from "../../ui/choice.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { Draft } from "../parts/draft.ts";
-import { Fields } from "../parts/fields.tsx";
+import { Fields, SETTING_WORDS } from "../parts/fields.tsx";
 import { beginningOf, dayOf, endOf, lastDayOf } from "../parts/local.ts";
 import { Until } from "../parts/until.tsx";
 import { Others } from "./others.tsx";
+import { RestaurantChoice } from "./restaurant-choice.tsx";
 
 const LIMITS: (keyof CouponTerms)[] = ["minimum", "per_person", "total", "budget"];
 const NEW: CouponTerms = { code: "", gives: { percent: { millionths: 100_000 } }, per_person: 1 };
@@ -35,6 +36,10 @@ const FIRST: Record<Gives, CouponTerms["gives"]> = {
   fixed: { fixed: { amount: 500 } },
   free_delivery: "free_delivery",
 };
+
+/** Whether every restaurant would pay, since none is chosen. Such a coupon can still be ended. */
+const lacksPayer = ({ payer, restaurants = [], disabled }: CouponTerms) =>
+  payer === "restaurant" && restaurants.length === 0 && !disabled;
 
 export const CouponDeed = ({ coupon, onDone }: { coupon?: Coupon; onDone: () => unknown }) => {
   const { value: draft } = useSignal(
@@ -63,7 +68,8 @@ export const CouponDeed = ({ coupon, onDone }: { coupon?: Coupon; onDone: () => 
       title={coupon ? coupon.code : t("add_coupon")}
       act={coupon ? t("change") : t("add_coupon")}
       done={t("coupon_saved")}
-      waits={draft.value.value.code.length < 3}
+      words={SETTING_WORDS}
+      waits={draft.value.value.code.length < 3 || lacksPayer(draft.value.value)}
       onDo={save}
     >
       <Others of={draft.others.value} />
@@ -89,15 +95,17 @@ const Named = ({ draft }: Edited) => {
     from.value = dayOf(terms.from);
     until.value = lastDayOf(terms.until);
   }, [draft.others.value]);
-  const read = () =>
-    draft.set({
-      code: code.value.trim(),
-      from: beginningOf(from.value),
-      until: endOf(until.value),
-    });
+  const read = () => draft.set({ code: code.value.trim() });
   return (
     <>
-      <Field label={t("code")} value={code} hint={t("code_hint")} maxLength={40} onInput={read} />
+      <Field
+        label={t("code")}
+        value={code}
+        hint={t("code_hint")}
+        maxLength={40}
+        invalid={/[^\p{L}\p{N}_-]/u.test(code.value.trim()) ? t("code_hint") : undefined}
+        onInput={read}
+      />
       <OneOf
         chips
         label={t("gives")}
@@ -109,8 +117,17 @@ const Named = ({ draft }: Edited) => {
         onChange={(kind) => draft.set({ gives: FIRST[kind] })}
       />
       <Worth terms={terms} onChange={(gives) => draft.set({ gives })} />
-      <Until value={from} label={t("from_day")} hint={t("at_once")} onInput={read} />
-      <Until value={until} onInput={read} />
+      <Until
+        value={from}
+        label={t("from_day")}
+        least=""
+        onInput={() => draft.set({ from: beginningOf(from.value) })}
+      />
+      <Until
+        value={until}
+        least={from.value}
+        onInput={() => draft.set({ until: endOf(until.value) })}
+      />
     </>
   );
 };
@@ -139,6 +156,12 @@ const Bounds = ({ draft, isOld }: Edited & { isOld: boolean }) => {
           text: say("fault", value),
         }))}
         onChange={(who) => draft.set({ payer: who })}
+      />
+      <RestaurantChoice
+        chosen={draft.value.value.restaurants ?? []}
+        hint={t(payer === "restaurant" ? "paying_restaurants" : "any_restaurant")}
+        problem={lacksPayer(draft.value.value) ? t("paying_restaurants") : undefined}
+        onChange={(restaurants) => draft.set({ restaurants })}
       />
       {isOld && (
         <Switch

@@ -1,9 +1,10 @@
 /** List of coupons with their discounts, conditions, and the number of uses. */
 
-import { count, date, money, percent } from "../../core/format.ts";
+import { count, date, money, taxRate } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { Coupon } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
+import { say } from "../../core/texts/desk-terms/index.ts";
 import { city } from "../../start/city.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -12,6 +13,7 @@ import { useTold } from "../parts/live.ts";
 import { openOver } from "../parts/over.ts";
 import { PAGE, useRows } from "../parts/rows.ts";
 import type { Column } from "../parts/table.tsx";
+import { nameOf, useRestaurants } from "../people/restaurants.ts";
 import { may } from "../rights.ts";
 import { CouponDeed } from "./coupon.tsx";
 
@@ -22,7 +24,7 @@ const givesOf = ({ gives }: Coupon): string => {
   if (gives === "free_delivery") return t("free_delivery");
   if ("fixed" in gives) return amount(gives.fixed.amount);
   const { millionths, up_to: most } = gives.percent;
-  const share = percent(millionths / 1_000_000);
+  const share = taxRate(millionths);
   return most ? t("up_to", { share, amount: amount(most) }) : share;
 };
 
@@ -34,7 +36,11 @@ const stateOf = ({ disabled, until, from }: Coupon) => {
   return <Badge kind="good">{t("is_good")}</Badge>;
 };
 
+const placesOf = ({ restaurants: ids = [] }: Coupon) =>
+  ids.length > 3 ? count(ids.length) : ids.map((id) => nameOf(id)).join(", ") || t("only_all");
+
 export const Coupons = () => {
+  useRestaurants();
   const rows = useRows<Coupon>("coupons", (cursor) =>
     call("GET /v1/admin/coupons", { query: { cursor, limit: PAGE } }),
   );
@@ -43,6 +49,8 @@ export const Coupons = () => {
   const columns: Column<Coupon>[] = [
     { text: t("code"), show: ({ code }) => <b>{code}</b> },
     { text: t("gives"), width: 1.5, show: givesOf },
+    { text: t("restaurants"), width: 1.5, show: placesOf },
+    { text: t("payer"), show: ({ payer }) => say("fault", payer ?? "platform") },
     { text: t("state"), show: stateOf },
     {
       text: t("used"),
@@ -78,7 +86,7 @@ export const Coupons = () => {
         of={rows}
         columns={columns}
         keyOf={({ coupon_id }) => coupon_id}
-        empty={{ icon: "receipt", title: t("no_coupons") }}
+        empty={{ icon: "receipt", title: t("no_coupons"), text: t("no_coupons_more") }}
       />
     </div>
   );

@@ -8,6 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { beginningOf } from "../parts/local.ts";
+import { faultOfDay } from "../parts/until.tsx";
 import { Terms } from "./terms.tsx";
 
 export const HolidaysPage = () => (
@@ -58,9 +59,9 @@ const Add = ({ onAdd }: { onAdd: (day: string) => void }) => {
     day.value = "";
   };
   return (
-    <div class="side end">
-      <Field label={t("day")} type="date" value={day} />
-      <Button icon="add" onPress={add} disabled={!day.value}>
+    <div class="side wrap end">
+      <Field label={t("day")} type="date" value={day} invalid={faultOfDay(day.value)} />
+      <Button saves icon="add" onPress={add} disabled={!day.value}>
         {t("add")}
       </Button>
     </div>

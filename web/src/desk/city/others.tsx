@@ -2,19 +2,14 @@
 
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { city } from "../../start/city.ts";
-import { SIGNS, typedOf, unitOf } from "../../start/number.ts";
 import { Icon } from "../../ui/icon.tsx";
+import { SETTING_WORDS } from "../parts/fields.tsx";
 import type { Change } from "../parts/merge.ts";
 
 const shown = (value: unknown, field = ""): string => {
   if (value === undefined || value === null) return "–";
-  if (typeof value === "number") {
-    const currency = city().value?.currency ?? "EUR";
-    const unit = unitOf(field);
-    const sign = unit === "money" ? currency : (SIGNS[unit] ?? "");
-    return `${typedOf(value, unit, currency)} ${sign}`.trim();
-  }
+  if (typeof value === "number") return SETTING_WORDS.number(field, value);
+  if (typeof value === "boolean") return value ? "✓" : "–";
   if (typeof value !== "object") return `${value}`;
   const { name } = value as { name?: unknown };
   return typeof name === "string" ? name : "…";

@@ -3,22 +3,22 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { isRefused } from "../../core/call-error.ts";
-import { count, decimalsOf, inCurrency } from "../../core/format.ts";
+import { count } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { FraudRule, RuleSet } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
+import { NumberField } from "../../start/number-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
 import { useText } from "../../ui/field.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { Deed, Reason } from "../parts/deed.tsx";
 import { Draft } from "../parts/draft.ts";
-import { Fields } from "../parts/fields.tsx";
+import { Fields, SETTING_WORDS } from "../parts/fields.tsx";
 import { useTold } from "../parts/live.ts";
 import { openOver } from "../parts/over.ts";
 import { said } from "../parts/said.ts";
-import { Table } from "../parts/table.tsx";
 import { may } from "../rights.ts";
 import { Others } from "./others.tsx";
 
@@ -50,7 +50,7 @@ const RulesView = ({ draft, onOld }: Edited) => {
   const { value: set } = draft.value;
   const isFixed = !may("operator");
   return (
-    <div class="terms">
+    <div class="terms" key={draft.resets.value}>
       <Others of={draft.others.value} />
       <section class="card fields">
         <OneOf
@@ -81,7 +81,7 @@ const RulesView = ({ draft, onOld }: Edited) => {
           onChange={(members) => draft.set(members)}
         />
       </section>
-      <RuleTable rules={set.rules} isFixed={isFixed} onChange={(rules) => draft.set({ rules })} />
+      <RuleList rules={set.rules} isFixed={isFixed} onChange={(rules) => draft.set({ rules })} />
       {draft.isChanged && (
         <footer class="foot side wrap">
           <p class="grow">{t("not_saved")}</p>
@@ -99,76 +99,36 @@ const RulesView = ({ draft, onOld }: Edited) => {
 
 type Listed = { rules: FraudRule[]; isFixed: boolean; onChange: (rules: FraudRule[]) => void };
 
-const RuleTable = ({ rules, isFixed, onChange }: Listed) => {
+const RuleList = ({ rules, isFixed, onChange }: Listed) => {
   const change = (rule: FraudRule, members: Partial<FraudRule>) =>
     onChange(rules.map((one) => (one === rule ? { ...one, ...members } : one)));
-  const { currency } = inCurrency(0);
-  const isAmount = (rule: FraudRule) => rule.signal === "new_account_total";
   return (
-    <Table
-      label={t("rules")}
-      rows={rules.map((rule, at) => ({ rule, at }))}
-      keyOf={({ at }) => `${at}`}
-      columns={[
-        {
-          text: t("rule"),
-          width: 3,
-          show: ({ rule }) => say("signal", rule.signal) + (isAmount(rule) ? ` (${currency})` : ""),
-        },
-        {
-          text: t("from_number"),
-          width: "9rem",
-          show: ({ rule }) => (
-            <Cell
-              label={t("from_number")}
-              value={rule.at_least}
-              scale={isAmount(rule) ? 10 ** decimalsOf(currency) : 1}
-              disabled={isFixed}
-              onChange={(at_least) => change(rule, { at_least })}
-            />
-          ),
-        },
-        {
-          text: t("worth"),
-          width: "7rem",
-          show: ({ rule }) => (
-            <Cell
-              label={t("worth")}
-              value={rule.points}
-              disabled={isFixed}
-              onChange={(points) => change(rule, { points })}
-            />
-          ),
-        },
-      ]}
-    />
+    <div class="cards">
+      {rules.map((rule, at) => (
+        <fieldset key={`${rule.signal}${at}`} class="card rule" disabled={isFixed}>
+          <legend class="strong">
+            {say("signal", rule.signal)}
+            {rule.signal.endsWith("permille") && " (‰)"}
+          </legend>
+          <NumberField
+            label={say("field", "at_least")}
+            unit={rule.signal === "new_account_total" ? "money" : "count"}
+            value={rule.at_least}
+            least={1}
+            onChange={(value) => change(rule, { at_least: value ?? 1 })}
+          />
+          <NumberField
+            label={say("field", "points")}
+            unit="count"
+            value={rule.points}
+            least={1}
+            onChange={(value) => change(rule, { points: value ?? 1 })}
+          />
+        </fieldset>
+      ))}
+    </div>
   );
 };
-
-type Cell = {
-  label: string;
-  value: number;
-  /** Value of a typed 1, such as 100 for an amount in cents. */
-  scale?: number;
-  disabled: boolean;
-  onChange: (value: number) => void;
-};
-
-const Cell = ({ label, value, scale = 1, disabled, onChange }: Cell) => (
-  <input
-    class="cell number"
-    type="number"
-    min={0}
-    aria-label={label}
-    value={value / scale}
-    step={1 / scale}
-    disabled={disabled}
-    onChange={({ currentTarget }) => {
-      if (currentTarget.validity.valid)
-        onChange(Math.round(currentTarget.valueAsNumber * scale) || 0);
-    }}
-  />
-);
 
 const RulesDeed = ({ draft, onOld }: Edited) => {
   const reason = useText();
@@ -198,7 +158,7 @@ const RulesDeed = ({ draft, onOld }: Edited) => {
         });
       },
       (error) => {
-        effect.value = said(error);
+        effect.value = said(error, SETTING_WORDS);
       },
     );
   }, []);
@@ -208,6 +168,7 @@ const RulesDeed = ({ draft, onOld }: Edited) => {
       what={effect.value}
       act={t("put_in_force")}
       done={t("in_force")}
+      words={SETTING_WORDS}
       waits={!reason.value.trim()}
       onDo={async () => {
         await ask(false);

@@ -7,10 +7,10 @@ import { Fields } from "../parts/fields.tsx";
 import { Terms } from "./terms.tsx";
 
 const GROUPS: Record<string, (keyof Settings)[]> = {
+  money: ["commission_millionths", "claim_answer_ms", "claim_limit", "tip_ms"],
+  couriers: ["courier_base", "courier_per_km", "callout_fee", "offer_ms"],
   orders: ["quote_ms", "pay_by_ms", "accept_ms", "substitution_ms", "no_courier_ms", "pin_from"],
   alerts: ["alert_push_ms", "alert_sms_ms", "alert_call_ms", "alert_operators_ms"],
-  couriers: ["offer_ms", "courier_base", "courier_per_km", "callout_fee"],
-  money: ["commission_millionths", "claim_answer_ms", "claim_limit", "tip_ms"],
 };
 
 export const SettingsPage = () => (

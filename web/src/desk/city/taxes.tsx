@@ -1,5 +1,7 @@
 /** Tax settings: rates for each class of dishes, and whether prices include taxes. */
 
+import { useSignal } from "@preact/signals";
+import { taxRate } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
 import type { Taxes } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
@@ -7,19 +9,29 @@ import { NumberField } from "../../start/number-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { OneOf, Switch } from "../../ui/choice.tsx";
 import { Field, useText } from "../../ui/field.tsx";
+import { Deed } from "../parts/deed.tsx";
+import { openOver } from "../parts/over.ts";
 import { Terms } from "./terms.tsx";
 
 /** Tax class that always exists. It also applies to dishes whose class was removed. */
 const STANDARD = "standard";
 
+/** 100 % in millionths. */
+const ALL = 1_000_000;
+
+const nameOf = (name: string) => (name === STANDARD ? t("standard_class") : name);
+
 export const TaxesPage = () => (
   <Terms<Taxes>
+    about={t("taxes_about")}
     read={() => call("GET /v1/admin/taxes")}
     put={async (asked) => (await answer("PUT /v1/admin/taxes", asked)).value}
   >
     {(draft, isFixed) => {
       const { included, classes, fees_class: ofFees = STANDARD } = draft.value.value;
-      const names = Object.keys(classes);
+      const names = [...new Set([STANDARD, ...Object.keys(classes)])];
+      const setRate = (name: string, rate: number) =>
+        draft.set({ classes: { ...draft.value.peek().classes, [name]: rate } });
       const remove = (name: string) => {
         const { [name]: _, ...rest } = classes;
         draft.set({ classes: rest, fees_class: ofFees === name ? STANDARD : ofFees });
@@ -36,14 +48,16 @@ export const TaxesPage = () => (
             />
           </div>
           {names.map((name) => (
-            <div key={name} class="side end">
+            <div key={name} class="side rate">
               <div class="grow">
                 <NumberField
-                  label={name}
+                  label={nameOf(name)}
+                  most={ALL}
+                  hint={t(name === STANDARD ? "standard_hint" : "class_hint")}
                   unit="percent"
                   value={classes[name]}
                   disabled={isFixed}
-                  onChange={(rate) => draft.set({ classes: { ...classes, [name]: rate ?? 0 } })}
+                  onChange={(rate) => setRate(name, rate ?? 0)}
                 />
               </div>
               {!isFixed && name !== STANDARD && (
@@ -56,14 +70,26 @@ export const TaxesPage = () => (
             </div>
           ))}
           {!isFixed && (
-            <AddClass onAdd={(name) => draft.set({ classes: { ...classes, [name]: 0 } })} />
+            <div class="all">
+              <Button
+                icon="add"
+                onPress={() => openOver(<AddRate taken={names} onAdd={setRate} />)}
+              >
+                {t("new_class")}
+              </Button>
+            </div>
           )}
           <div class="all">
             <OneOf
               chips
               label={t("fees_class")}
+              hint={t("fees_class_hint")}
               value={ofFees}
-              options={names.map((name) => ({ value: name, text: name, disabled: isFixed }))}
+              options={names.map((name) => ({
+                value: name,
+                text: `${nameOf(name)} · ${taxRate(classes[name] ?? 0)}`,
+                disabled: isFixed,
+              }))}
               onChange={(name) => draft.set({ fees_class: name })}
             />
           </div>
@@ -73,18 +99,36 @@ export const TaxesPage = () => (
   </Terms>
 );
 
-const AddClass = ({ onAdd }: { onAdd: (name: string) => void }) => {
-  const name = useText();
-  const add = () => {
-    if (name.value.trim()) onAdd(name.value.trim());
-    name.value = "";
-  };
+type AddRate = { taken: string[]; onAdd: (name: string, rate: number) => void };
+
+const AddRate = ({ taken, onAdd }: AddRate) => {
+  const name = useText(taken.length === 1 ? t("drinks") : "");
+  const rate = useSignal<number | null>(null);
+  const isTaken = taken.some((one) => one.toLowerCase() === name.value.trim().toLowerCase());
   return (
-    <div class="side end">
-      <div class="grow">
-        <Field label={t("new_class")} value={name} maxLength={40} autocomplete="off" />
-      </div>
-      <Button icon="add" label={t("add")} onPress={add} />
-    </div>
+    <Deed
+      title={t("new_class")}
+      act={t("add")}
+      waits={!name.value.trim() || rate.value === null}
+      onDo={async () => onAdd(name.value.trim(), rate.value ?? 0)}
+    >
+      <Field
+        label={t("name")}
+        value={name}
+        hint={t("class_hint")}
+        invalid={isTaken ? t("own_name") : undefined}
+        maxLength={40}
+        autocomplete="off"
+      />
+      <NumberField
+        label={t("tax")}
+        unit="percent"
+        value={rate.value}
+        most={ALL}
+        onChange={(value) => {
+          rate.value = value;
+        }}
+      />
+    </Deed>
   );
 };

@@ -17,6 +17,7 @@ import { useText } from "../../ui/field.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { Deed } from "../parts/deed.tsx";
 import { Draft } from "../parts/draft.ts";
+import { SETTING_WORDS } from "../parts/fields.tsx";
 import { useTold } from "../parts/live.ts";
 import { beginningOf, dayOf } from "../parts/local.ts";
 import { openOver } from "../parts/over.ts";
@@ -37,6 +38,8 @@ type Put<T> = (asked: {
 type Terms<T> = {
   read: () => Promise<Section<T>>;
   put: Put<T>;
+  /** Purpose of the settings, in a sentence or two. */
+  about?: string;
   /** Fields of the settings. They are read-only for users who must not change them. */
   children: (draft: Draft<T>, isFixed: boolean) => ComponentChildren;
 };
@@ -47,7 +50,7 @@ const contentOf = <T extends Planned>({ now, next }: Section<T>): T => {
   return content as T;
 };
 
-export const Terms = <T extends Planned>({ read, put, children }: Terms<T>) => {
+export const Terms = <T extends Planned>({ read, put, about, children }: Terms<T>) => {
   const section = useSignal<Section<T> | undefined>(undefined);
   const problem = useSignal<string | undefined>(undefined);
   const draft = useSignal<Draft<T> | undefined>(undefined);
@@ -72,7 +75,8 @@ export const Terms = <T extends Planned>({ read, put, children }: Terms<T>) => {
   const isFixed = !may("operator");
   const from = section.value.next?.effective_from;
   return (
-    <div class="terms">
+    <div class="terms" key={draft.value.resets.value}>
+      {about && <p class="soft">{about}</p>}
       {from && <p class="note">{t("planned_from", { date: date(from), time: time(from) })}</p>}
       {isFixed && <p class="note">{t("only_operators")}</p>}
       <Others of={draft.value.others.value} />
@@ -118,7 +122,7 @@ const Foot = <T,>(props: Foot<T>) => {
     try {
       tried.value = (await ask(props, undefined, true)).dry_run ?? undefined;
     } catch (error) {
-      tried.value = said(error);
+      tried.value = said(error, SETTING_WORDS);
     }
   };
   const { value } = tried;
@@ -136,7 +140,9 @@ const Foot = <T,>(props: Foot<T>) => {
       <Button kind="quiet" onPress={() => draft.reset()}>
         {t("take_back")}
       </Button>
-      <Button onPress={test}>{t("try_out")}</Button>
+      <Button saves onPress={test}>
+        {t("try_out")}
+      </Button>
       <Button kind="main" onPress={() => openOver(<PutDeed {...props} />)}>
         {t("put_in_force")}
       </Button>
@@ -144,13 +150,16 @@ const Foot = <T,>(props: Foot<T>) => {
   );
 };
 
-const Effect = ({ of }: { of: DryRun }) => (
-  <p>
-    {t("would_have", { count: of.orders, dearer: count(of.dearer), cheaper: count(of.cheaper) })}{" "}
-    {of.not_deliverable > 0 && <b>{t("would_not_deliver", { count: of.not_deliverable })} </b>}
-    {t("totals", { before: money(of.before), after: money(of.after) })}
-  </p>
-);
+const Effect = ({ of }: { of: DryRun }) =>
+  of.orders === 0 ? (
+    <p>{t("put_what")}</p>
+  ) : (
+    <p>
+      {t("would_have", { count: of.orders, dearer: count(of.dearer), cheaper: count(of.cheaper) })}{" "}
+      {of.not_deliverable > 0 && <b>{t("would_not_deliver", { count: of.not_deliverable })} </b>}
+      {t("totals", { before: money(of.before), after: money(of.after) })}
+    </p>
+  );
 
 const PutDeed = <T,>(props: Foot<T>) => {
   const from = useText(dayOf(props.planned));
@@ -165,8 +174,9 @@ const PutDeed = <T,>(props: Foot<T>) => {
   }, []);
   const save = async () => {
     await ask(props, beginningOf(from.value));
-    props.draft.others.value = [];
     await props.onOld();
+    // The server completes the values, such as the id of a new zone. That is nobody else's change.
+    props.draft.reset();
   };
   return (
     <Deed
@@ -174,6 +184,7 @@ const PutDeed = <T,>(props: Foot<T>) => {
       what={effect.value ? <Effect of={effect.value} /> : t("put_what")}
       act={t("put_in_force")}
       done={t("in_force")}
+      words={SETTING_WORDS}
       onDo={save}
     >
       <Until value={from} label={t("from_day")} hint={t("at_once")} />

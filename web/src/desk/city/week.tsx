@@ -18,7 +18,7 @@ const DAYS = [
 ] as const;
 /** Some Monday. The names of the weekdays are formatted from the days after it. */
 const FIRST = Date.UTC(2024, 0, 1, 12);
-const RANGE = /^([01]?\d|2[0-3]):[0-5]\d-([01]?\d|2[0-4]):[0-5]\d$/;
+const RANGE = /^([01]?\d|2[0-3]):[0-5]\d-(([01]?\d|2[0-3]):[0-5]\d|24:00)$/;
 
 type Week = { value: Hours; onChange: (value: Hours) => void };
 
@@ -40,14 +40,16 @@ export const Week = ({ value, onChange }: Week) => (
 const rangesIn = (text: string): string[] =>
   text
     .replace(/\s*[–-]\s*/g, "-")
+    .replace(/\b\d:/g, "0$&")
     .split(/[,;\s]+/)
     .filter(Boolean);
+
+const isValid = (text: string) => rangesIn(text).every((range) => RANGE.test(range));
 
 type Day = { name: string; ranges: string[]; onChange: (ranges: string[]) => void };
 
 const Day = ({ name, ranges, onChange }: Day) => {
   const typed = useSignal(ranges.join(", "));
-  const isWrong = useSignal(false);
   const there = ranges.join();
   useEffect(() => {
     if (rangesIn(typed.peek()).join() !== there) typed.value = there.replaceAll(",", ", ");
@@ -58,11 +60,9 @@ const Day = ({ name, ranges, onChange }: Day) => {
       value={typed}
       placeholder="18:00-22:00"
       autocomplete="off"
-      problem={isWrong.value ? t("no_hours") : undefined}
+      invalid={!isValid(typed.value) ? t("no_hours") : undefined}
       onInput={(text) => {
-        const found = rangesIn(text);
-        isWrong.value = !found.every((range) => RANGE.test(range));
-        if (!isWrong.value) onChange(found);
+        if (isValid(text)) onChange(rangesIn(text));
       }}
     />
   );

@@ -9,6 +9,7 @@ import { isIn } from "../../map/areas.ts";
 import { city } from "../../start/city.ts";
 import { Button } from "../../ui/button.tsx";
 import { Field } from "../../ui/field.tsx";
+import { showInvalidField } from "../../ui/invalid.ts";
 import { MapView } from "../../ui/map-view.tsx";
 import type { Draft } from "../parts/draft.ts";
 import { Fields } from "../parts/fields.tsx";
@@ -23,6 +24,7 @@ export const ZonesPage = () => {
   const chosen = useSignal(0);
   return (
     <Terms<Zones>
+      about={t("zones_about")}
       read={() => call("GET /v1/admin/zones")}
       put={async (asked) => (await answer("PUT /v1/admin/zones", asked)).value}
     >
@@ -41,38 +43,54 @@ export const Editor = ({ draft, chosen, isFixed }: Edited) => {
     draft.set({ zones: zones.flatMap((one, place) => (place === at ? (changed ?? []) : one)) });
   const add = () => {
     const area = square(centreOf(zones));
-    draft.set({ zones: [...zones, { name: t("new_zone"), area, fee: {} }] });
+    const names = [t("new_zone"), ...zones.map((_, place) => `${t("new_zone")} ${place + 2}`)];
+    const name = names.find((free) => zones.every((one) => one.name !== free)) ?? "";
+    draft.set({ zones: [...zones, { name, area, fee: {} }] });
     chosen.value = zones.length;
+    scrollTo(0, 0);
   };
+  // An invalid field must stay in view: its zone would be saved with the last valid value.
+  const choose = (place: number) => {
+    if (!showInvalidField(document.body)) chosen.value = place;
+  };
+  const taken = zones.filter((one) => one !== zone).map(({ name }) => name);
   return (
     <div class="zones">
-      <ZoneMap zones={zones} at={at} isFixed={isFixed} chosen={chosen} onChange={put} />
+      {/* A new map shows all zones, wherever the old one was moved. */}
+      <ZoneMap
+        key={zones.length}
+        zones={zones}
+        at={at}
+        isFixed={isFixed}
+        onChoose={choose}
+        onChange={put}
+      />
       <div class="stack">
-        <ol class="rows card">
-          {zones.map(({ name, zone_id }, place) => (
-            <li key={zone_id ?? place}>
-              <button
-                type="button"
-                class="row"
-                aria-pressed={place === at}
-                onClick={() => {
-                  chosen.value = place;
-                }}
-              >
-                <bdi class="grow">{name}</bdi>
-              </button>
-            </li>
-          ))}
-        </ol>
+        {zones.length > 0 && (
+          <ol class="rows card">
+            {zones.map(({ name, zone_id }, place) => (
+              <li key={zone_id ?? place}>
+                <button
+                  type="button"
+                  class="row"
+                  aria-pressed={place === at}
+                  onClick={() => choose(place)}
+                >
+                  <bdi class="grow">{name}</bdi>
+                </button>
+              </li>
+            ))}
+          </ol>
+        )}
         {zones.length === 0 && <p class="soft">{t("no_zones")}</p>}
         {!isFixed && (
-          <Button icon="add" onPress={add}>
+          <Button saves icon="add" onPress={add}>
             {t("add_zone")}
           </Button>
         )}
         {zone && (
           <section class="card stack" key={`${at}of${zones.length}`}>
-            <ZoneFields zone={zone} isFixed={isFixed} onChange={put} />
+            <ZoneFields zone={zone} taken={taken} isFixed={isFixed} onChange={put} />
             {!isFixed && (
               <Button kind="bad" onPress={() => put()}>
                 {t("remove_zone")}
@@ -88,17 +106,21 @@ export const Editor = ({ draft, chosen, isFixed }: Edited) => {
 const centreOf = (zones: Zone[]): Point =>
   city().value?.centre ?? zones[0]?.area[0] ?? { lat: 0, lng: 0 };
 
-type Shaped = Omit<Edited, "draft"> & {
+type Shaped = {
+  isFixed: boolean;
+  onChoose: (at: number) => void;
   zones: Zone[];
   at: number;
   onChange: (zone: Zone) => void;
 };
 
 /** Map with all zones. The corners of the selected one can be moved. */
-const ZoneMap = ({ zones, at, chosen, isFixed, onChange }: Shaped) => {
+const ZoneMap = ({ zones, at, isFixed, onChoose, onChange }: Shaped) => {
   const corner = useSignal<number | undefined>(undefined);
   // The map section does not change while a corner is being moved.
-  const fit = useSignal(zones.length > 0 ? zones.flatMap(({ area }) => area) : [centreOf(zones)]);
+  const fit = useSignal(
+    zones.length > 0 ? zones.flatMap(({ area }) => area) : square(centreOf(zones)),
+  );
   useEffect(() => {
     corner.value = undefined;
   }, [at]);
@@ -112,7 +134,7 @@ const ZoneMap = ({ zones, at, chosen, isFixed, onChange }: Shaped) => {
   };
   const press = (place: Point) => {
     const found = zones.findIndex((one) => isIn(place, one.area));
-    if (found >= 0 && found !== at) chosen.value = found;
+    if (found >= 0 && !isIn(place, area)) onChoose(found);
     else if (!isFixed) shape(withCorner(area, place));
   };
   const pins = area.map((place, number) => ({
@@ -133,13 +155,6 @@ const ZoneMap = ({ zones, at, chosen, isFixed, onChange }: Shaped) => {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the keys of the corners in it
     <div class="stack" onKeyDown={({ key }) => key === "Delete" && remove()}>
-      <MapView
-        label={t("zones")}
-        fit={fit.value}
-        areas={areas}
-        onPlace={press}
-        pins={isFixed ? [] : pins}
-      />
       {zone && !isFixed && (
         <div class="side wrap">
           <Button onPress={() => shape(withMiddle(area))}>{t("add_corner")}</Button>
@@ -148,13 +163,20 @@ const ZoneMap = ({ zones, at, chosen, isFixed, onChange }: Shaped) => {
           </Button>
         </div>
       )}
+      <MapView
+        label={t("zones")}
+        fit={fit.value}
+        areas={areas}
+        onPlace={press}
+        pins={isFixed ? [] : pins}
+      />
     </div>
   );
 };
 
-type One = { zone: Zone; isFixed: boolean; onChange: (zone: Zone) => void };
+type One = { zone: Zone; taken: string[]; isFixed: boolean; onChange: (zone: Zone) => void };
 
-const ZoneFields = ({ zone, isFixed, onChange }: One) => {
+const ZoneFields = ({ zone, taken, isFixed, onChange }: One) => {
   const name = useSignal(zone.name);
   return (
     <>
@@ -163,7 +185,8 @@ const ZoneFields = ({ zone, isFixed, onChange }: One) => {
         value={name}
         disabled={isFixed}
         maxLength={80}
-        onInput={(text) => onChange({ ...zone, name: text })}
+        invalid={["", ...taken].includes(name.value.trim()) ? t("own_name") : undefined}
+        onInput={(text) => onChange({ ...zone, name: text.trim() })}
       />
       <Fields
         of={zone.fee ?? {}}

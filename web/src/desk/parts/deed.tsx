@@ -16,7 +16,7 @@ import { Field } from "../../ui/field.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { closeOver } from "./over.ts";
-import { said } from "./said.ts";
+import { type FieldWords, said } from "./said.ts";
 import "./deed.css";
 
 type Deed = {
@@ -28,7 +28,7 @@ type Deed = {
   /** Whether the action deletes something or cannot be undone. The button is then red. */
   bad?: boolean;
   /** Message after the action was successful. */
-  done: string;
+  done?: string;
   /**
    * Executes the action. The key prevents a double press from executing it twice. A returned text
    * replaces the message `done`, for example if a second operator must confirm the action.
@@ -36,10 +36,12 @@ type Deed = {
   onDo: (key: string) => Promise<unknown>;
   /** Whether required data is missing, so that the button is disabled. */
   waits?: boolean;
+  /** Names of the fields, for errors of the server. */
+  words?: FieldWords;
   children?: ComponentChildren;
 };
 
-export const Deed = ({ title, what, act, bad, done, onDo, waits, children }: Deed) => {
+export const Deed = ({ title, what, act, bad, done, onDo, waits, words, children }: Deed) => {
   const problem = useSignal<string | undefined>();
   const isBusy = useSignal(false);
   const key = useRef(drawKey());
@@ -51,12 +53,13 @@ export const Deed = ({ title, what, act, bad, done, onDo, waits, children }: Dee
     try {
       const more = await onDo(key.current);
       closeOver();
-      toast({ text: typeof more === "string" ? more : done, kind: "good" });
+      const text = typeof more === "string" ? more : done;
+      if (text) toast({ text, kind: "good" });
     } catch (error) {
       const isOpen = error instanceof CallError && error.failure.kind === "unknown";
       // After a rejection the next attempt gets a new key.
       if (!isOpen) key.current = drawKey();
-      problem.value = said(error);
+      problem.value = said(error, words);
     } finally {
       isBusy.value = false;
     }
@@ -71,7 +74,7 @@ export const Deed = ({ title, what, act, bad, done, onDo, waits, children }: Dee
             {problem.value}
           </p>
         )}
-        <div class="side">
+        <div class="side wrap">
           <Submit kind={bad ? "bad" : "main"} busy={isBusy.value} disabled={waits}>
             {act}
           </Submit>

@@ -8,6 +8,8 @@ export class Draft<T> {
   readonly value: Signal<T>;
   /** Changes that other users have made since the form was opened. */
   readonly others: Signal<Change[]> = signal([]);
+  /** Number of resets. As the key of a form, it also discards text that was not valid. */
+  readonly resets = signal(0);
   /** Version on which the draft is based, for `If-Match`. */
   version: number;
   #base: Signal<T>;
@@ -47,6 +49,7 @@ export class Draft<T> {
   reset() {
     this.value.value = this.#base.peek();
     this.others.value = [];
+    this.resets.value++;
   }
 
   /** Changes the given fields of the draft. */

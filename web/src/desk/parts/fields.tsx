@@ -1,9 +1,22 @@
 /** Fields for several numbers of a record, by their names in the API. */
 
+import { inCurrency } from "../../core/format.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { isOptional, unitOf } from "../../start/number.ts";
+import { isOptional, SIGNS, typedOf, unitOf } from "../../start/number.ts";
 import { NumberField } from "../../start/number-field.tsx";
+import type { FieldWords } from "./said.ts";
+
+/** Names and units of the numbers in the city's settings. */
+export const SETTING_WORDS: FieldWords = {
+  name: (field) => say.find("field", field),
+  number: (field, value) => {
+    const { currency } = inCurrency(0);
+    const unit = unitOf(field);
+    const sign = unit === "money" ? currency : (SIGNS[unit] ?? "");
+    return `${typedOf(value, unit, currency)} ${sign}`.trim();
+  },
+};
 
 type Fields<T> = {
   of: T;
@@ -21,6 +34,7 @@ export const Fields = <T extends object>({ of, names, onChange, disabled }: Fiel
         unit={unitOf(name)}
         value={of[name] as number | null | undefined}
         empty={isOptional(name) ? (say.find("empty", name) ?? t("none")) : undefined}
+        hint={say.find("hint", name)}
         disabled={disabled}
         onChange={(value) => onChange({ [name]: value ?? undefined } as Partial<T>)}
       />

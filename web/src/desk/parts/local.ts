@@ -33,16 +33,19 @@ export const localOf = (at: string, timeZone: string): [date: string, time: stri
 
 const zone = () => city().value?.time_zone ?? "UTC";
 
+/** Whether a date field has a usable date. While its year is typed, it has dates such as 0020. */
+export const isDay = (date: string): boolean => /^2\d{3}-\d\d-\d\d$/.test(date);
+
 /** Timestamp of the end of a local date. `undefined` if there is no date. */
 export const endOf = (date: string): string | undefined => {
-  if (!date) return undefined;
+  if (!isDay(date)) return undefined;
   const next = new Date(Date.parse(`${date}T00:00:00Z`) + DAY_MS).toISOString().slice(0, 10);
   return momentOf(next, "00:00", zone());
 };
 
 /** Timestamp of the start of a local date. */
 export const beginningOf = (date: string): string | undefined =>
-  date ? momentOf(date, "00:00", zone()) : undefined;
+  isDay(date) ? momentOf(date, "00:00", zone()) : undefined;
 
 /** Local date of a timestamp, for an input field. */
 export const dayOf = (at: string | null | undefined): string => (at ? localOf(at, zone())[0] : "");

@@ -1,16 +1,17 @@
 /** Page for deciding about a complaint. */
 
-import { amountOf, money, time } from "../../core/format.ts";
+import { useSignal } from "@preact/signals";
+import { money, time } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { Claim } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
+import { NumberField } from "../../start/number-field.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useText } from "../../ui/field.tsx";
 import { FaultChoice, useFault } from "../order/fault.tsx";
 import { pageOf } from "../pages.ts";
-import { Amount, textOfAmount } from "../parts/amount.tsx";
 import { Deed, Reason } from "../parts/deed.tsx";
 import { openOver } from "../parts/over.ts";
 import { Photo } from "../parts/photo.tsx";
@@ -85,28 +86,36 @@ export const ClaimCard = ({ claim, onDone }: One) => {
 
 const SettleDeed = ({ claim, onDone }: One) => {
   const { claim_id: id, asked } = claim;
-  const typed = useText(textOfAmount(asked));
+  const typed = useSignal(asked.amount);
   const fault = useFault();
   const reason = useText();
-  const amount = amountOf(typed.value, asked.currency);
+  const amount = { ...asked, amount: typed.value };
   const who = fault.value;
   const settle = async (key: string) => {
-    const body = { amount: amount?.amount ?? 0, fault: who ?? "platform", reason: reason.value };
+    const body = { amount: amount.amount, fault: who ?? "platform", reason: reason.value };
     await call("POST /v1/admin/claims/{id}/settle", { path: { id }, body, key });
     await onDone();
   };
-  const isNo = amount?.amount === 0;
+  const isNo = amount.amount === 0;
   return (
     <Deed
       title={say("claim", claim.kind)}
       what={isNo ? t("settle_no") : t("settle_what", { amount: money(asked) })}
-      act={amount && !isNo ? t("refund_amount", { amount: money(amount) }) : t("refuse")}
+      act={!isNo ? t("refund_amount", { amount: money(amount) }) : t("refuse")}
       bad={isNo}
       done={t("decided")}
-      waits={!(amount && who && reason.value.trim())}
+      waits={!(who && reason.value.trim())}
       onDo={settle}
     >
-      <Amount label={t("amount")} value={typed} hint={t("zero_refuses")} />
+      <NumberField
+        label={t("amount")}
+        unit="money"
+        value={typed.value}
+        onChange={(value) => {
+          typed.value = value ?? 0;
+        }}
+        hint={t("zero_refuses")}
+      />
       <FaultChoice value={fault} />
       <Reason value={reason} hint={t("reason_for_all")} />
     </Deed>
