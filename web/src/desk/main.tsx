@@ -1,14 +1,14 @@
 /** Starts the app for operators, with its pages and its menu. */
 
 import { useEffect } from "preact/hooks";
-import { account, me, needLogin, readMe } from "../core/session.ts";
+import { account, learnMe, logOut, me, needLogin, readMe } from "../core/session.ts";
 import { t } from "../core/texts/desk/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { city } from "../start/city.ts";
 import { Frame } from "../start/frame.tsx";
 import { Lost } from "../start/lost.tsx";
 import { startApp } from "../start/start.tsx";
-import { Button } from "../ui/button.tsx";
+import { Button, ButtonLink } from "../ui/button.tsx";
 import { Empty } from "../ui/empty.tsx";
 import type { Way } from "../ui/shell.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
@@ -23,6 +23,7 @@ import { forgetPeople } from "./parts/forget.ts";
 import { Later } from "./parts/later.tsx";
 import { followCity, useTold } from "./parts/live.ts";
 import { closeOver, over } from "./parts/over.ts";
+import { shortOf } from "./parts/short.ts";
 import { PeoplePage } from "./people/page.tsx";
 import { Person, personName } from "./people/person.tsx";
 import { Work, workName } from "./people/work.tsx";
@@ -43,6 +44,7 @@ const titleOf = (place: Place, ways: Way[]): string => {
   if (place.name === "order") return orderTitle(place.values.id);
   if (place.name === "person") return personName(place.values.id);
   if (place.name === "work") return workName(place.values.id);
+  if (place.name === "account") return t("my_account");
   if (place.name === "find") return t("find");
   return ways.find(({ open }) => open)?.text ?? shared("page_unknown");
 };
@@ -100,9 +102,20 @@ const Door = () => {
   }
   // The roles of the user are not loaded yet.
   if (me.value === undefined) return <Skeleton />;
+  const actions = (
+    <>
+      <Button kind="main" onPress={learnMe}>
+        {shared("try_again")}
+      </Button>
+      <Button onPress={() => logOut()}>{shared("log_out")}</Button>
+    </>
+  );
   return (
-    <Empty icon="lock" title={t("no_role")} action={button}>
-      {t("ask_for_role")}
+    <Empty icon="lock" title={t("no_role")} action={actions}>
+      {t("ask_for_role", {
+        contact: me.value.contact ?? account.value,
+        id: shortOf(account.value),
+      })}
     </Empty>
   );
 };
@@ -146,7 +159,14 @@ const Page = () => {
       menu="side"
       back={isAtWork ? backOf(place) : undefined}
       full={place.name === "now"}
-      tools={isAtWork && <FindField text={place.query.get("q") ?? ""} />}
+      tools={
+        isAtWork && (
+          <>
+            <FindField text={place.query.get("q") ?? ""} />
+            <ButtonLink icon="person" label={t("my_account")} href={pages.to("account")} />
+          </>
+        )
+      }
       login={{ first: "password" }}
       over={over.value}
     >

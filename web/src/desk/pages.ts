@@ -5,6 +5,7 @@ import { router } from "../core/router.ts";
 export const pages = router("/desk/", {
   now: "",
   find: "find",
+  account: "account",
   orders: "orders",
   order: "orders/:id",
   plans: "plans",

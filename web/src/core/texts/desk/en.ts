@@ -13,7 +13,7 @@ export const en = {
   city: "City",
   for_operators: "The desk is only for staff of the platform",
   no_role: "This account has no access to the desk",
-  ask_for_role: "Ask an operator for access, or log in with another account.",
+  ask_for_role: "Ask an operator to add {contact} under People › Team. Your account ID ends in {id}.",
   // Search.
   find: "Search",
   find_label: "Search for an order or a person",
@@ -192,7 +192,7 @@ export const en = {
   restaurants: "Restaurants",
   quality: "Quality",
   bans: "Bans",
-  roles: "Roles",
+  roles: "Team",
   name: "Name",
   stars: "Stars",
   is_open: "Open",
@@ -279,4 +279,10 @@ export const en = {
   rule_area: "A zone’s border is invalid. Move its points so that no lines cross, or use fewer.",
   rule_other: "Check this entry ({rule}).",
   find_restaurant: "Search for a restaurant",
+  my_account: "My account",
+  add_colleague: "Add a colleague",
+  colleague_steps: "Your colleague first opens {link} and logs in with a code, which creates an account. Then find them here.",
+  colleague_contact: "E-mail, phone or name",
+  compare_id: "Check that their screen shows the ID {id}.",
+  joins_team: "Joins the team",
 } as const;
