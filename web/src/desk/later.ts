@@ -4,3 +4,4 @@ export { CityPage } from "./city/page.tsx";
 export { PlansPage } from "./plans/page.tsx";
 export { Why } from "./plans/why.tsx";
 export { Fraud } from "./queues/fraud.tsx";
+export { Messages } from "./queues/messages.tsx";

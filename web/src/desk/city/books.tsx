@@ -54,7 +54,7 @@ export const Books = () => {
           wanted.value = typed.value.trim();
         }}
       >
-        <div class="grow">
+        <div class="grow broad">
           <Field label={t("books_of")} value={typed} hint={t("books_hint")} autocomplete="off" />
         </div>
         <Button onPress={save}>{t("as_table")}</Button>
@@ -63,7 +63,7 @@ export const Books = () => {
         label={t("books")}
         of={rows}
         keyOf={({ place }) => place}
-        empty={{ icon: "list", title: t("no_entries") }}
+        empty={{ icon: "list", title: t("no_entries"), text: t("books_empty") }}
         columns={[
           { text: t("when"), show: ({ at }) => `${day(at)}, ${time(at)}` },
           { text: t("what"), width: 1.3, show: ({ what }) => say("ledger", what) },

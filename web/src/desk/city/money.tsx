@@ -43,7 +43,7 @@ export const MoneyPage = () => {
   const all = balances.all ?? [];
   return (
     <div class="stack apart">
-      <section class="card">
+      <section class="card" hidden={all.length === 0}>
         <Facts
           of={all
             .filter(({ holder }) => OWN.includes(holder))
@@ -102,7 +102,7 @@ const ToPay = ({ balances, onDone }: { balances: Rows<BalanceRow>; onDone: () =>
       keyOf={({ holder }) => holder}
       href={({ holder }) => pageOf(holder) ?? pages.to("part", { part: "books" })}
       where={({ holder }) => open.has(holder)}
-      empty={{ icon: "check", title: t("nothing_to_pay") }}
+      empty={{ icon: "check", title: t("nothing_to_pay"), text: t("nothing_to_pay_more") }}
     />
   );
 };

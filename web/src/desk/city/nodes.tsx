@@ -17,6 +17,7 @@ import { Deed } from "../parts/deed.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { openOver } from "../parts/over.ts";
 import { said } from "../parts/said.ts";
+import { ServerText } from "../parts/server-text.tsx";
 import { may } from "../rights.ts";
 
 const LOOK_MS = 5_000;
@@ -96,14 +97,15 @@ export const NodesView = ({ of, onDone }: { of: City; onDone: () => unknown }) =
   return (
     <div class="stack apart">
       <section class="card side wrap">
-        <div class="grow">
+        <div class="grow broad">
           <h2>{t("level", { level: `${level.level}` })}</h2>
           <p class="soft">
             {level.held && `${t("held")} `}
             {level.rises_at
               ? t("rises_at", { date: date(level.rises_at), time: time(level.rises_at) })
-              : level.waits_for && t("waits_for", { what: level.waits_for })}
+              : level.waits_for && t("waits_for")}
           </p>
+          <ServerText of={[level.waits_for]} />
         </div>
         {may("operator") && (
           <>
@@ -139,17 +141,15 @@ const Node = ({ of }: { of: Seen }) => {
   const complaints = [...(health?.missing ?? []), ...(health?.warnings ?? [])];
   return (
     <article class="card stack">
-      <header class="side">
+      <header class="side wrap">
         <h3 class="grow">{t("node", { id: `${id}` })}</h3>
         <Badge kind={role === "leader" ? "good" : "plain"}>{say("node", role)}</Badge>
         {stateOf(of)}
       </header>
       {complaints.length > 0 && (
-        <ul class="note">
-          {complaints.map((text) => (
-            <li key={text}>{text}</li>
-          ))}
-        </ul>
+        <div class="note">
+          <ServerText of={complaints} />
+        </div>
       )}
       <Facts
         of={[
@@ -159,7 +159,10 @@ const Node = ({ of }: { of: Seen }) => {
           [t("lag"), lag != null && count(lag)],
           [t("applied"), own && count(own.applied)],
           [t("index_at"), own && count(own.derived)],
-          [t("test_only"), health?.test_only?.join("; ") || undefined],
+          [
+            t("test_only"),
+            health?.test_only?.[0] && <ServerText key="tests" of={health.test_only} />,
+          ],
         ]}
       />
     </article>

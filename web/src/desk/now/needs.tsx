@@ -54,7 +54,7 @@ const One = ({ need, at }: { need: Need; at: number }) => {
   const { kind, number, restaurant_name: kitchen, detail, since, title } = need;
   const passed = minutesSince(since, at);
   const isUrgent = URGENT.includes(kind);
-  const more = detail && say("fail", detail);
+  const more = kind !== "failed_notice" && detail && say("fail", detail);
   return (
     <li class="need">
       <span>

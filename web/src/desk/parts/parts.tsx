@@ -8,11 +8,20 @@ export type Part = { name: string; text: string; href: string; count?: number };
 
 type Parts = { label: string; parts: Part[]; open: string; children: ComponentChildren };
 
+const reveal = (tab: Element | null) => {
+  requestAnimationFrame(() => tab?.scrollIntoView({ block: "nearest", inline: "center" }));
+};
+
 export const Parts = ({ label, parts, open, children }: Parts) => (
   <div class="parted">
     <nav class="parts" aria-label={label}>
       {parts.map(({ name, text, href, count }) => (
-        <a key={name} href={href} aria-current={name === open ? "page" : undefined}>
+        <a
+          key={name}
+          href={href}
+          ref={name === open ? reveal : undefined}
+          aria-current={name === open ? "page" : undefined}
+        >
           {text} {count ? <Count value={count} /> : null}
         </a>
       ))}

@@ -62,7 +62,7 @@ export const Bans = () => {
         columns={columns}
         keyOf={({ subject }) => subject}
         href={({ subject }) => pageOf(subject)}
-        empty={{ icon: "shield", title: t("nobody_banned") }}
+        empty={{ icon: "shield", title: t("nobody_banned"), text: t("nobody_banned_more") }}
       />
     </div>
   );

@@ -64,7 +64,7 @@ export const QualityList = () => {
       <Tabled
         label={t("quality")}
         of={rows}
-        empty={{ icon: "chart", title: t("no_quality") }}
+        empty={{ icon: "chart", title: t("no_quality"), text: t("no_score") }}
         keyOf={({ subject }) => subject}
         href={({ subject }) => pageOf(subject)}
         columns={[

@@ -15,6 +15,7 @@ import { useNow } from "../parts/clock.ts";
 import { Listed, type Nothing } from "../parts/listed.tsx";
 import { useTold } from "../parts/live.ts";
 import { PAGE, useRows } from "../parts/rows.ts";
+import { ServerText } from "../parts/server-text.tsx";
 import { nameOf, useRestaurants } from "../people/restaurants.ts";
 import { courierName } from "./courier-name.ts";
 import "./plans.css";
@@ -38,7 +39,7 @@ export const PlansPage = () => {
   const { available = true, note, planned_at, unplanned = [] } = summary.value ?? {};
   const empty: Nothing = available
     ? { icon: "map", title: t("no_plans"), text: t("no_plans_detail") }
-    : { icon: "alert", title: t("unavailable"), text: note ?? undefined };
+    : { icon: "alert", title: t("unavailable"), action: <ServerText of={[note]} /> };
   return (
     <div class="stack">
       <p class="side wrap">

@@ -40,7 +40,10 @@ export const Complaints = () => {
           state.value = value;
         }}
       />
-      <Cards of={rows} empty={{ icon: "check", title: t("no_complaints") }}>
+      <Cards
+        of={rows}
+        empty={{ icon: "check", title: t("no_complaints"), text: t("no_complaints_more") }}
+      >
         {(claim) => <ClaimCard key={claim.claim_id} claim={claim} onDone={again} />}
       </Cards>
     </div>

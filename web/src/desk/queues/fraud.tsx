@@ -1,7 +1,7 @@
 /** Orders that may be fraud, with the rules that apply to them. An operator decides about each. */
 
 import { useSignal } from "@preact/signals";
-import { money } from "../../core/format.ts";
+import { count, money } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { Case, DecideRequest } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
@@ -48,7 +48,7 @@ export const Fraud = () => {
           {t("rules")}
         </ButtonLink>
       </div>
-      <Cards of={rows} empty={{ icon: "shield", title: t("no_fraud") }}>
+      <Cards of={rows} empty={{ icon: "shield", title: t("no_fraud"), text: t("no_fraud_more") }}>
         {(one) => <FraudCase key={one.case_id} of={one} onDone={again} />}
       </Cards>
     </div>
@@ -58,7 +58,7 @@ export const Fraud = () => {
 /** Formats the value that a rule has checked, such as an amount. */
 const figureOf = ({ signal, value }: Case["hits"][number], currency: string): string => {
   if (signal === "new_account_total") return money({ amount: value, currency });
-  if (signal.endsWith("permille")) return `${value / 10} %`;
+  if (signal.endsWith("permille")) return `${count(value / 10, 1)} %`;
   return signal.includes("percent") ? `${value} %` : `${value}`;
 };
 

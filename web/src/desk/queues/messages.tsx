@@ -2,19 +2,28 @@
 
 import { useSignal } from "@preact/signals";
 import { ago, count } from "../../core/format.ts";
+import { language } from "../../core/language.ts";
 import { call } from "../../core/nodes.ts";
 import type { Notice } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
-import { say } from "../../core/texts/desk-words/index.ts";
+import { say } from "../../core/texts/desk-terms/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
 import { sendAgain } from "../now/needs.tsx";
 import { pageOf } from "../pages.ts";
 import { Tabled } from "../parts/listed.tsx";
 import { PAGE, useRows } from "../parts/rows.ts";
+import { ServerText } from "../parts/server-text.tsx";
 import { shortOf } from "../parts/short.ts";
 import type { Column } from "../parts/table.tsx";
 import { may } from "../rights.ts";
+
+/** Names a message. One without a name of its own is named by its subject, except in English. */
+const nameOf = (kind: string): string => {
+  const name = say("notice", kind);
+  if (language.value === "en" || name !== kind.replaceAll("_", " ")) return name;
+  return say("notice", kind.split("_")[0] ?? kind);
+};
 
 export const Messages = () => {
   const state = useSignal<"failed" | "waiting">("failed");
@@ -26,7 +35,7 @@ export const Messages = () => {
     await rows.again();
   };
   const columns: Column<Notice>[] = [
-    { text: t("message"), width: 1.4, show: ({ kind }) => say("notice", kind) },
+    { text: t("message"), width: 1.4, show: ({ kind }) => nameOf(kind) },
     { text: t("by_way"), show: ({ channel }) => say("channel", channel) },
     {
       text: t("recipient"),
@@ -37,8 +46,8 @@ export const Messages = () => {
       show: ({ order_id: id }) => id && <a href={pageOf(id)}>{shortOf(id)}</a>,
     },
     { text: t("when"), show: ({ at }) => ago(at) },
-    { text: t("tries"), width: "4rem", number: true, show: ({ tries }) => count(tries) },
-    { text: t("problem"), width: 2, show: ({ error }) => error },
+    { text: t("tries"), width: "5rem", number: true, show: ({ tries }) => count(tries) },
+    { text: t("problem"), width: 2, show: ({ error }) => <ServerText of={[error]} /> },
   ];
   if (may("support")) {
     columns.push({
@@ -68,7 +77,7 @@ export const Messages = () => {
         columns={columns}
         keyOf={({ notice_id }) => notice_id}
         of={rows}
-        empty={{ icon: "check", title: t("no_messages") }}
+        empty={{ icon: "check", title: t("no_messages"), text: t("no_messages_more") }}
       />
     </div>
   );

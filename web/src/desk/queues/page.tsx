@@ -10,13 +10,15 @@ import { useTold } from "../parts/live.ts";
 import { Parts } from "../parts/parts.tsx";
 import { Approvals } from "./approvals.tsx";
 import { Complaints } from "./complaints.tsx";
-import { Messages } from "./messages.tsx";
 import { Unsettled } from "./unsettled.tsx";
 
 const QUEUES = {
   complaints: { page: Complaints, count: ({ claims }: Counts) => claims },
   fraud: { page: () => <Later page="Fraud" />, count: ({ fraud_cases }: Counts) => fraud_cases },
-  messages: { page: Messages, count: ({ failed_notices }: Counts) => failed_notices },
+  messages: {
+    page: () => <Later page="Messages" />,
+    count: ({ failed_notices }: Counts) => failed_notices,
+  },
   approvals: {
     page: Approvals,
     count: (of: Counts) => of.couriers_unapproved + of.restaurants_unapproved,

@@ -111,7 +111,7 @@ export const de: Translation<typeof en> = {
   level: "Stufe {level}",
   held: "Die Leitung hält die Stadt auf dieser Stufe.",
   rises_at: "Wechselt automatisch am {date} um {time} auf die nächste Stufe.",
-  waits_for: "Die nächste Stufe wartet auf: {what}.",
+  waits_for: "Die nächste Stufe ist noch nicht möglich.",
   hold: "Auf dieser Stufe bleiben",
   hold_what:
     "Die Stadt bleibt auf dieser Stufe, bis die Leitung die nächste erlaubt. Knoten können noch auf eine ältere Version zurück.",
@@ -144,4 +144,6 @@ export const de: Translation<typeof en> = {
   paying_restaurants: "Wähle die Restaurants, die zugesagt haben zu zahlen. Der Gutschein gilt nur dort.",
   any_restaurant: "Ohne Auswahl gilt der Gutschein überall.",
   no_coupons_more: "Lege einen an, um Rabatt zu geben, etwa auf die erste Bestellung.",
+  nothing_to_pay_more: "Nach abgeschlossenen Bestellungen siehst du hier, was du Restaurants und Kurieren schuldest.",
+  books_empty: "Jede Zahlung, Erstattung und Auszahlung wird hier automatisch gebucht.",
 };

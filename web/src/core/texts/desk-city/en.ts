@@ -117,7 +117,7 @@ export const en = {
   level: "Level {level}",
   held: "An operator keeps the city at this level.",
   rises_at: "Moves to the next level automatically on {date} at {time}.",
-  waits_for: "The next level is waiting for: {what}.",
+  waits_for: "The next level is not possible yet.",
   hold: "Stay at this level",
   hold_what:
     "The city stays at this level until an operator allows the next one. Nodes can still go back to an older release.",
@@ -150,4 +150,6 @@ export const en = {
   paying_restaurants: "Choose the restaurants that have agreed to pay. The coupon is valid only there.",
   any_restaurant: "If you choose none, the coupon is valid everywhere.",
   no_coupons_more: "Add one to give customers a discount, for example on their first order.",
+  nothing_to_pay_more: "After completed orders, you see here what you owe restaurants and couriers.",
+  books_empty: "Each payment, refund and payout is booked here automatically.",
 } as const;

@@ -111,7 +111,7 @@ export const es: Translation<typeof en> = {
   level: "Nivel {level}",
   held: "Dirección mantiene la ciudad en este nivel.",
   rises_at: "Pasa al siguiente nivel automáticamente el {date} a las {time}.",
-  waits_for: "El siguiente nivel espera a: {what}.",
+  waits_for: "El siguiente nivel aún no es posible.",
   hold: "Mantener este nivel",
   hold_what:
     "La ciudad se queda en este nivel hasta que dirección permita el siguiente. Los nodos aún pueden volver a una versión anterior.",
@@ -145,4 +145,6 @@ export const es: Translation<typeof en> = {
   paying_restaurants: "Elige los restaurantes que aceptaron pagarlo. El cupón solo vale allí.",
   any_restaurant: "Si no eliges ninguno, el cupón vale en todos.",
   no_coupons_more: "Añade uno para dar un descuento, por ejemplo en el primer pedido.",
+  nothing_to_pay_more: "Tras los pedidos completados, verás aquí lo que debes a restaurantes y repartidores.",
+  books_empty: "Cada cobro, reembolso y pago se anota aquí automáticamente.",
 };

@@ -112,7 +112,7 @@ export const fr: Translation<typeof en> = {
   level: "Niveau {level}",
   held: "La direction maintient la ville à ce niveau.",
   rises_at: "Passe automatiquement au niveau suivant le {date} à {time}.",
-  waits_for: "Le niveau suivant attend : {what}.",
+  waits_for: "Le niveau suivant n’est pas encore possible.",
   hold: "Rester à ce niveau",
   hold_what:
     "La ville reste à ce niveau jusqu’à ce que la direction autorise le suivant. Les nœuds peuvent encore revenir à une ancienne version.",
@@ -146,4 +146,6 @@ export const fr: Translation<typeof en> = {
   paying_restaurants: "Choisissez les restaurants qui acceptent de payer. Le code n’est valable que chez eux.",
   any_restaurant: "Sans choix, le code est valable partout.",
   no_coupons_more: "Ajoutez-en un pour offrir une remise, par exemple sur la première commande.",
+  nothing_to_pay_more: "Après les commandes terminées, vous voyez ici ce que vous devez aux restaurants et aux livreurs.",
+  books_empty: "Chaque paiement, remboursement et versement est inscrit ici automatiquement.",
 };

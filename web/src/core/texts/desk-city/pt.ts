@@ -110,7 +110,7 @@ export const pt: Translation<typeof en> = {
   level: "Nível {level}",
   held: "A direção mantém a cidade neste nível.",
   rises_at: "Passa ao próximo nível automaticamente em {date} às {time}.",
-  waits_for: "O próximo nível espera por: {what}.",
+  waits_for: "O nível seguinte ainda não é possível.",
   hold: "Manter este nível",
   hold_what:
     "A cidade fica neste nível até a direção permitir o próximo. Os nós ainda podem voltar a uma versão anterior.",
@@ -144,4 +144,6 @@ export const pt: Translation<typeof en> = {
   paying_restaurants: "Escolha os restaurantes que aceitaram pagar. O cupão só é válido aí.",
   any_restaurant: "Se não escolher nenhum, o cupão é válido em todos.",
   no_coupons_more: "Adicione um para dar desconto, por exemplo na primeira encomenda.",
+  nothing_to_pay_more: "Depois de concluídas as encomendas, vê aqui o que deve a restaurantes e estafetas.",
+  books_empty: "Cada cobrança, reembolso e pagamento é lançado aqui automaticamente.",
 };

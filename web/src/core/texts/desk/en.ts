@@ -285,4 +285,11 @@ export const en = {
   colleague_contact: "E-mail, phone or name",
   compare_id: "Check that their screen shows the ID {id}.",
   joins_team: "Joins the team",
+  server_text: "Technical details",
+  no_complaints_more: "If a customer and a restaurant disagree about an order, you decide here.",
+  no_fraud_more: "Orders that the fraud rules stop wait here for your decision.",
+  no_messages_more: "If an SMS or e-mail cannot be sent, you can send it again here.",
+  all_settled_more: "Card payments appear here while their result is unknown.",
+  nobody_banned_more: "To ban somebody, search for them and open their page.",
+  no_orders_more: "Orders appear here as customers place them. For earlier ones, change the filter.",
 } as const;

@@ -275,4 +275,11 @@ export const es: Translation<typeof en> = {
   colleague_contact: "Correo, teléfono o nombre",
   compare_id: "Comprueba que su pantalla muestra el ID {id}.",
   joins_team: "Se une al equipo",
+  server_text: "Detalles técnicos (en inglés)",
+  no_complaints_more: "Si un cliente y un restaurante no se ponen de acuerdo, decides aquí.",
+  no_fraud_more: "Los pedidos que detienen las reglas antifraude esperan aquí tu decisión.",
+  no_messages_more: "Si falla un SMS o un correo, puedes reenviarlo aquí.",
+  all_settled_more: "Los pagos con tarjeta aparecen aquí mientras no se conoce su resultado.",
+  nobody_banned_more: "Para bloquear a alguien, búscalo y abre su página.",
+  no_orders_more: "Los pedidos aparecen aquí al hacerse. Para ver los anteriores, cambia el filtro.",
 };

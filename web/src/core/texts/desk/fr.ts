@@ -280,4 +280,11 @@ export const fr: Translation<typeof en> = {
   colleague_contact: "E-mail, téléphone ou nom",
   compare_id: "Vérifiez que son écran affiche l’ID {id}.",
   joins_team: "Rejoint l’équipe",
+  server_text: "Détails techniques (en anglais)",
+  no_complaints_more: "Si un client et un restaurant sont en désaccord, vous tranchez ici.",
+  no_fraud_more: "Les commandes retenues par les règles antifraude attendent ici votre décision.",
+  no_messages_more: "Si un SMS ou un e-mail échoue, vous pouvez le renvoyer ici.",
+  all_settled_more: "Les paiements par carte figurent ici tant que leur résultat est inconnu.",
+  nobody_banned_more: "Pour bloquer quelqu’un, cherchez-le et ouvrez sa page.",
+  no_orders_more: "Les commandes s’affichent ici dès qu’elles sont passées. Pour les anciennes, changez de filtre.",
 };

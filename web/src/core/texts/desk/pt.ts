@@ -278,4 +278,11 @@ export const pt: Translation<typeof en> = {
   colleague_contact: "E-mail, telefone ou nome",
   compare_id: "Confirme que o ecrã do colega mostra o ID {id}.",
   joins_team: "Entra para a equipa",
+  server_text: "Detalhes técnicos (em inglês)",
+  no_complaints_more: "Se um cliente e um restaurante não chegarem a acordo, decide aqui.",
+  no_fraud_more: "As encomendas retidas pelas regras de fraude aguardam aqui a sua decisão.",
+  no_messages_more: "Se um SMS ou e-mail falhar, pode reenviá-lo aqui.",
+  all_settled_more: "Os pagamentos com cartão aparecem aqui enquanto não têm resultado.",
+  nobody_banned_more: "Para bloquear alguém, procure a pessoa e abra a sua página.",
+  no_orders_more: "As encomendas aparecem aqui assim que são feitas. Para ver as anteriores, mude o filtro.",
 };
