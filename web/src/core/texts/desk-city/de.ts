@@ -146,4 +146,13 @@ export const de: Translation<typeof en> = {
   no_coupons_more: "Lege einen an, um Rabatt zu geben, etwa auf die erste Bestellung.",
   nothing_to_pay_more: "Nach abgeschlossenen Bestellungen siehst du hier, was du Restaurants und Kurieren schuldest.",
   books_empty: "Jede Zahlung, Erstattung und Auszahlung wird hier automatisch gebucht.",
+  actor_system: "System",
+  actor_anyone: "Ohne Anmeldung",
+  actor_other: "Anderes Konto",
+  period_from: "Von",
+  number_or_id: "Bestellnr. oder ID",
+  verdict_yes: "Erledigt",
+  verdict_repeat: "Unverändert",
+  verdict_no: "Abgelehnt",
+  widen_search: "Versuche einen längeren Zeitraum oder weniger Filter.",
 };

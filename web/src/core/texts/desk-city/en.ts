@@ -152,4 +152,13 @@ export const en = {
   no_coupons_more: "Add one to give customers a discount, for example on their first order.",
   nothing_to_pay_more: "After completed orders, you see here what you owe restaurants and couriers.",
   books_empty: "Each payment, refund and payout is booked here automatically.",
+  actor_system: "System",
+  actor_anyone: "Not logged in",
+  actor_other: "Another account",
+  period_from: "From",
+  number_or_id: "Order number or ID",
+  verdict_yes: "Done",
+  verdict_repeat: "No change",
+  verdict_no: "Rejected",
+  widen_search: "Try a longer period or fewer filters.",
 } as const;

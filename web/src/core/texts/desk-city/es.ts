@@ -147,4 +147,13 @@ export const es: Translation<typeof en> = {
   no_coupons_more: "Añade uno para dar un descuento, por ejemplo en el primer pedido.",
   nothing_to_pay_more: "Tras los pedidos completados, verás aquí lo que debes a restaurantes y repartidores.",
   books_empty: "Cada cobro, reembolso y pago se anota aquí automáticamente.",
+  actor_system: "Sistema",
+  actor_anyone: "Sin sesión",
+  actor_other: "Otra cuenta",
+  period_from: "Desde",
+  number_or_id: "N.º de pedido o ID",
+  verdict_yes: "Hecho",
+  verdict_repeat: "Sin cambios",
+  verdict_no: "Rechazado",
+  widen_search: "Prueba un periodo más largo o menos filtros.",
 };

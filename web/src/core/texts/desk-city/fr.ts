@@ -148,4 +148,13 @@ export const fr: Translation<typeof en> = {
   no_coupons_more: "Ajoutez-en un pour offrir une remise, par exemple sur la première commande.",
   nothing_to_pay_more: "Après les commandes terminées, vous voyez ici ce que vous devez aux restaurants et aux livreurs.",
   books_empty: "Chaque paiement, remboursement et versement est inscrit ici automatiquement.",
+  actor_system: "Système",
+  actor_anyone: "Non connecté",
+  actor_other: "Autre compte",
+  period_from: "Du",
+  number_or_id: "N° de commande ou ID",
+  verdict_yes: "Effectué",
+  verdict_repeat: "Inchangé",
+  verdict_no: "Refusé",
+  widen_search: "Essayez une période plus longue ou moins de filtres.",
 };

@@ -146,4 +146,13 @@ export const pt: Translation<typeof en> = {
   no_coupons_more: "Adicione um para dar desconto, por exemplo na primeira encomenda.",
   nothing_to_pay_more: "Depois de concluídas as encomendas, vê aqui o que deve a restaurantes e estafetas.",
   books_empty: "Cada cobrança, reembolso e pagamento é lançado aqui automaticamente.",
+  actor_system: "Sistema",
+  actor_anyone: "Sem sessão",
+  actor_other: "Outra conta",
+  period_from: "De",
+  number_or_id: "Encomenda ou ID",
+  verdict_yes: "Feito",
+  verdict_repeat: "Sem alteração",
+  verdict_no: "Recusado",
+  widen_search: "Tente um período maior ou menos filtros.",
 };
