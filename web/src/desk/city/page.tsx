@@ -1,9 +1,11 @@
 /** Pages about the whole city: settings, money, audit log and nodes. */
 
 import { t } from "../../core/texts/desk-city/index.ts";
+import { Integrations } from "../../start/integrations/page.tsx";
 import { Lost } from "../../start/lost.tsx";
 import { pages } from "../pages.ts";
 import { Parts } from "../parts/parts.tsx";
+import { may } from "../rights.ts";
 import { Audit } from "./audit.tsx";
 import { Books } from "./books.tsx";
 import { Coupons } from "./coupons.tsx";
@@ -12,6 +14,7 @@ import { HolidaysPage } from "./holidays.tsx";
 import { MoneyPage } from "./money.tsx";
 import { Nodes } from "./nodes.tsx";
 import { PolicyPage } from "./policy.tsx";
+import { RankingPage } from "./ranking.tsx";
 import { Rules } from "./rules.tsx";
 import { SettingsPage } from "./settings.tsx";
 import { TaxesPage } from "./taxes.tsx";
@@ -26,9 +29,12 @@ const PARTS = {
   holidays: HolidaysPage,
   coupons: Coupons,
   rules: Rules,
+  ranking: RankingPage,
   payouts: MoneyPage,
   books: Books,
   audit: Audit,
+  integrations: () =>
+    may("operator") ? <Integrations /> : <p class="note">{t("only_operators")}</p>,
   nodes: Nodes,
 } as const;
 type Name = keyof typeof PARTS;

@@ -19,6 +19,7 @@ import { said } from "../parts/said.ts";
 import { step } from "../parts/table.tsx";
 import { may } from "../rights.ts";
 import { load } from "./overview.ts";
+import { Reopen } from "./reopen.tsx";
 
 /** Address of the page that shows the record with the problem. */
 export const placeOf = ({ kind, order_id, case_id, claim_id }: Need): string => {
@@ -31,6 +32,7 @@ export const placeOf = ({ kind, order_id, case_id, claim_id }: Need): string => 
 export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
   <section class="needs" aria-labelledby="needs">
     <h2 id="needs">{t("needs_you")}</h2>
+    <Reopen />
     {needs.length === 0 ? (
       <Empty icon="check" title={t("all_well")}>
         {t("all_well_more")}

@@ -134,17 +134,21 @@ export const de: Translation<typeof en> = {
   test_only: "Nur für Tests",
   own_name: "Gib einen Namen ein, den es noch nicht gibt.",
   zones_about: "Mit Zonen lieferst du nur dorthin. Ziehe die Punkte, um eine zu formen.",
-  fees_about: "Diese Gebühren zahlen Kunden zusätzlich zu den Gerichten. Gib 0 ein, wenn du eine nicht erhebst. Provision und Kurierlohn stehen im nächsten Reiter.",
-  taxes_about: "Gib die Mehrwertsteuer auf Speisen ein. Gilt für Getränke oder Gebühren ein anderer Satz, füge ihn hinzu.",
+  fees_about:
+    "Diese Gebühren zahlen Kunden zusätzlich zu den Gerichten. Gib 0 ein, wenn du eine nicht erhebst. Provision und Kurierlohn stehen im nächsten Reiter.",
+  taxes_about:
+    "Gib die Mehrwertsteuer auf Speisen ein. Gilt für Getränke oder Gebühren ein anderer Satz, füge ihn hinzu.",
   standard_class: "Speisen, Standard",
   standard_hint: "Gilt für alles auf der Karte, das keinen anderen Satz hat.",
   class_hint: "Restaurants wählen diesen Satz für Artikel ihrer Karte.",
   drinks: "Getränke",
   fees_class_hint: "Wähle den geltenden Satz. Passt keiner, füge einen hinzu.",
-  paying_restaurants: "Wähle die Restaurants, die zugesagt haben zu zahlen. Der Gutschein gilt nur dort.",
+  paying_restaurants:
+    "Wähle die Restaurants, die zugesagt haben zu zahlen. Der Gutschein gilt nur dort.",
   any_restaurant: "Ohne Auswahl gilt der Gutschein überall.",
   no_coupons_more: "Lege einen an, um Rabatt zu geben, etwa auf die erste Bestellung.",
-  nothing_to_pay_more: "Nach abgeschlossenen Bestellungen siehst du hier, was du Restaurants und Kurieren schuldest.",
+  nothing_to_pay_more:
+    "Nach abgeschlossenen Bestellungen siehst du hier, was du Restaurants und Kurieren schuldest.",
   books_empty: "Jede Zahlung, Erstattung und Auszahlung wird hier automatisch gebucht.",
   actor_system: "System",
   actor_anyone: "Ohne Anmeldung",
@@ -155,4 +159,8 @@ export const de: Translation<typeof en> = {
   verdict_repeat: "Unverändert",
   verdict_no: "Abgelehnt",
   widen_search: "Versuche einen längeren Zeitraum oder weniger Filter.",
+  ranking: "Suchergebnisse",
+  ranking_about:
+    "Diese Gewichte sortieren, was Kunden finden. Ein höheres rückt solche Treffer nach oben. Zum Start musst du nichts ändern.",
+  integrations: "Anbindungen",
 };

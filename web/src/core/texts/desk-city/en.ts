@@ -140,17 +140,20 @@ export const en = {
   test_only: "For tests only",
   own_name: "Enter a name that is not in use yet.",
   zones_about: "With zones, you deliver only inside them. Drag the points to shape one.",
-  fees_about: "Customers pay these fees on top of their dishes. Enter 0 for a fee that you do not charge. Commission and courier pay are on the next tab.",
+  fees_about:
+    "Customers pay these fees on top of their dishes. Enter 0 for a fee that you do not charge. Commission and courier pay are on the next tab.",
   taxes_about: "Enter the VAT on food. If drinks or fees have another rate, add it.",
   standard_class: "Food, standard",
   standard_hint: "Applies to everything on a menu that has no other rate.",
   class_hint: "Restaurants choose this rate for items on their menu.",
   drinks: "Drinks",
   fees_class_hint: "Choose the rate that applies. If none fits, add one.",
-  paying_restaurants: "Choose the restaurants that have agreed to pay. The coupon is valid only there.",
+  paying_restaurants:
+    "Choose the restaurants that have agreed to pay. The coupon is valid only there.",
   any_restaurant: "If you choose none, the coupon is valid everywhere.",
   no_coupons_more: "Add one to give customers a discount, for example on their first order.",
-  nothing_to_pay_more: "After completed orders, you see here what you owe restaurants and couriers.",
+  nothing_to_pay_more:
+    "After completed orders, you see here what you owe restaurants and couriers.",
   books_empty: "Each payment, refund and payout is booked here automatically.",
   actor_system: "System",
   actor_anyone: "Not logged in",
@@ -161,4 +164,8 @@ export const en = {
   verdict_repeat: "No change",
   verdict_no: "Rejected",
   widen_search: "Try a longer period or fewer filters.",
+  ranking: "Search results",
+  ranking_about:
+    "These weights sort what customers find. A higher one moves such matches up. You need not change them to open.",
+  integrations: "Integrations",
 } as const;

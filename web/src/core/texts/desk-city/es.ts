@@ -135,8 +135,10 @@ export const es: Translation<typeof en> = {
   test_only: "Solo para pruebas",
   own_name: "Escribe un nombre que aún no exista.",
   zones_about: "Con zonas, solo repartes dentro de ellas. Arrastra los puntos para darles forma.",
-  fees_about: "Los clientes pagan estos gastos además de los platos. Escribe 0 si no cobras alguno. La comisión y el pago a repartidores están en la pestaña siguiente.",
-  taxes_about: "Escribe el IVA de la comida. Si las bebidas o los gastos tienen otro tipo, añádelo.",
+  fees_about:
+    "Los clientes pagan estos gastos además de los platos. Escribe 0 si no cobras alguno. La comisión y el pago a repartidores están en la pestaña siguiente.",
+  taxes_about:
+    "Escribe el IVA de la comida. Si las bebidas o los gastos tienen otro tipo, añádelo.",
   standard_class: "Comida, estándar",
   standard_hint: "Se aplica a todo lo que no tenga otro tipo en la carta.",
   class_hint: "Los restaurantes eligen este tipo para artículos de su carta.",
@@ -145,7 +147,8 @@ export const es: Translation<typeof en> = {
   paying_restaurants: "Elige los restaurantes que aceptaron pagarlo. El cupón solo vale allí.",
   any_restaurant: "Si no eliges ninguno, el cupón vale en todos.",
   no_coupons_more: "Añade uno para dar un descuento, por ejemplo en el primer pedido.",
-  nothing_to_pay_more: "Tras los pedidos completados, verás aquí lo que debes a restaurantes y repartidores.",
+  nothing_to_pay_more:
+    "Tras los pedidos completados, verás aquí lo que debes a restaurantes y repartidores.",
   books_empty: "Cada cobro, reembolso y pago se anota aquí automáticamente.",
   actor_system: "Sistema",
   actor_anyone: "Sin sesión",
@@ -156,4 +159,8 @@ export const es: Translation<typeof en> = {
   verdict_repeat: "Sin cambios",
   verdict_no: "Rechazado",
   widen_search: "Prueba un periodo más largo o menos filtros.",
+  ranking: "Búsqueda",
+  ranking_about:
+    "Estos pesos ordenan lo que encuentran los clientes. Uno mayor sube esos resultados. No hace falta cambiarlos para abrir.",
+  integrations: "Integraciones",
 };

@@ -136,17 +136,21 @@ export const fr: Translation<typeof en> = {
   test_only: "Seulement pour les tests",
   own_name: "Saisissez un nom qui n’existe pas encore.",
   zones_about: "Avec des zones, vous ne livrez qu’à l’intérieur. Faites glisser leurs points.",
-  fees_about: "Les clients paient ces frais en plus des plats. Saisissez 0 pour ne pas en facturer. La commission et la paie des livreurs sont dans l’onglet suivant.",
-  taxes_about: "Saisissez la TVA des plats. Si les boissons ou les frais ont un autre taux, ajoutez-le.",
+  fees_about:
+    "Les clients paient ces frais en plus des plats. Saisissez 0 pour ne pas en facturer. La commission et la paie des livreurs sont dans l’onglet suivant.",
+  taxes_about:
+    "Saisissez la TVA des plats. Si les boissons ou les frais ont un autre taux, ajoutez-le.",
   standard_class: "Plats, standard",
   standard_hint: "S’applique à tout ce qui n’a pas d’autre taux sur la carte.",
   class_hint: "Les restaurants choisissent ce taux pour des articles de leur carte.",
   drinks: "Boissons",
   fees_class_hint: "Choisissez le taux applicable. S’il manque, ajoutez-le.",
-  paying_restaurants: "Choisissez les restaurants qui acceptent de payer. Le code n’est valable que chez eux.",
+  paying_restaurants:
+    "Choisissez les restaurants qui acceptent de payer. Le code n’est valable que chez eux.",
   any_restaurant: "Sans choix, le code est valable partout.",
   no_coupons_more: "Ajoutez-en un pour offrir une remise, par exemple sur la première commande.",
-  nothing_to_pay_more: "Après les commandes terminées, vous voyez ici ce que vous devez aux restaurants et aux livreurs.",
+  nothing_to_pay_more:
+    "Après les commandes terminées, vous voyez ici ce que vous devez aux restaurants et aux livreurs.",
   books_empty: "Chaque paiement, remboursement et versement est inscrit ici automatiquement.",
   actor_system: "Système",
   actor_anyone: "Non connecté",
@@ -157,4 +161,8 @@ export const fr: Translation<typeof en> = {
   verdict_repeat: "Inchangé",
   verdict_no: "Refusé",
   widen_search: "Essayez une période plus longue ou moins de filtres.",
+  ranking: "Recherche",
+  ranking_about:
+    "Ces poids classent ce que trouvent les clients. Un poids plus fort fait monter ces résultats. Inutile de les changer pour ouvrir.",
+  integrations: "Intégrations",
 };

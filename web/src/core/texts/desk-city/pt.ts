@@ -134,8 +134,10 @@ export const pt: Translation<typeof en> = {
   test_only: "Só para testes",
   own_name: "Escreva um nome que ainda não exista.",
   zones_about: "Com zonas, só entrega dentro delas. Arraste os pontos para lhes dar forma.",
-  fees_about: "Os clientes pagam estas taxas além dos pratos. Escreva 0 nas que não cobra. A comissão e o pagamento aos estafetas estão no separador seguinte.",
-  taxes_about: "Escreva o IVA da comida. Se as bebidas ou a entrega tiverem outra taxa, adicione-a.",
+  fees_about:
+    "Os clientes pagam estas taxas além dos pratos. Escreva 0 nas que não cobra. A comissão e o pagamento aos estafetas estão no separador seguinte.",
+  taxes_about:
+    "Escreva o IVA da comida. Se as bebidas ou a entrega tiverem outra taxa, adicione-a.",
   standard_class: "Comida, padrão",
   standard_hint: "Aplica-se a tudo o que não tenha outra taxa na ementa.",
   class_hint: "Os restaurantes escolhem esta taxa para artigos da sua ementa.",
@@ -144,7 +146,8 @@ export const pt: Translation<typeof en> = {
   paying_restaurants: "Escolha os restaurantes que aceitaram pagar. O cupão só é válido aí.",
   any_restaurant: "Se não escolher nenhum, o cupão é válido em todos.",
   no_coupons_more: "Adicione um para dar desconto, por exemplo na primeira encomenda.",
-  nothing_to_pay_more: "Depois de concluídas as encomendas, vê aqui o que deve a restaurantes e estafetas.",
+  nothing_to_pay_more:
+    "Depois de concluídas as encomendas, vê aqui o que deve a restaurantes e estafetas.",
   books_empty: "Cada cobrança, reembolso e pagamento é lançado aqui automaticamente.",
   actor_system: "Sistema",
   actor_anyone: "Sem sessão",
@@ -155,4 +158,8 @@ export const pt: Translation<typeof en> = {
   verdict_repeat: "Sem alteração",
   verdict_no: "Recusado",
   widen_search: "Tente um período maior ou menos filtros.",
+  ranking: "Pesquisa",
+  ranking_about:
+    "Estes pesos ordenam o que os clientes encontram. Um peso maior faz subir esses resultados. Não precisa de os mudar para abrir.",
+  integrations: "Integrações",
 };

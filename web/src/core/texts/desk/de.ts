@@ -11,7 +11,8 @@ export const de: Translation<typeof en> = {
   city: "Stadt",
   for_operators: "Die Leitstelle ist nur für das Team der Plattform",
   no_role: "Dieses Konto hat keinen Zugang zur Leitstelle",
-  ask_for_role: "Bitte die Leitung, {contact} unter Personen › Team hinzuzufügen. Deine Konto-ID endet auf {id}.",
+  ask_for_role:
+    "Bitte die Leitung, {contact} unter Personen › Team hinzuzufügen. Deine Konto-ID endet auf {id}.",
   find: "Suche",
   find_label: "Bestellung oder Person suchen",
   find_hint: "Nummer, Telefon, E-Mail, Name oder ID",
@@ -272,12 +273,14 @@ export const de: Translation<typeof en> = {
   rule_items: "Erlaubt sind {least} bis {most} Einträge.",
   rule_future: "Wähle ein Datum in der Zukunft.",
   rule_year: "Wähle ein Datum innerhalb eines Jahres.",
-  rule_area: "Die Grenze einer Zone ist ungültig. Verschiebe die Punkte, bis sich keine Linien kreuzen, oder nimm weniger.",
+  rule_area:
+    "Die Grenze einer Zone ist ungültig. Verschiebe die Punkte, bis sich keine Linien kreuzen, oder nimm weniger.",
   rule_other: "Prüfe diese Angabe ({rule}).",
   find_restaurant: "Restaurant suchen",
   my_account: "Mein Konto",
   add_colleague: "Teammitglied hinzufügen",
-  colleague_steps: "Die Person öffnet zuerst {link} und meldet sich mit einem Code an. So entsteht ihr Konto. Suche sie dann hier.",
+  colleague_steps:
+    "Die Person öffnet zuerst {link} und meldet sich mit einem Code an. So entsteht ihr Konto. Suche sie dann hier.",
   colleague_contact: "E-Mail, Telefon oder Name",
   compare_id: "Prüfe, ob die Person die ID {id} sieht.",
   joins_team: "Neu im Team",
@@ -288,4 +291,9 @@ export const de: Translation<typeof en> = {
   all_settled_more: "Kartenzahlungen stehen hier, solange ihr Ergebnis offen ist.",
   nobody_banned_more: "Um jemanden zu sperren, suche die Person und öffne ihre Seite.",
   no_orders_more: "Neue Bestellungen erscheinen hier von selbst. Für frühere ändere den Filter.",
+  restored:
+    "Die Stadt wurde aus einer Sicherung wiederhergestellt und nimmt noch keine Bestellungen an.",
+  reopen: "Stadt wieder öffnen",
+  reopen_what:
+    "Trage zuerst Auszahlungen, Sperren und entzogene Zugänge nach, die die Wiederherstellung zurückgenommen hat. Offene Bestellungen laufen dann weiter; überfällige werden storniert und erstattet.",
 };

@@ -13,7 +13,8 @@ export const en = {
   city: "City",
   for_operators: "The desk is only for staff of the platform",
   no_role: "This account has no access to the desk",
-  ask_for_role: "Ask an operator to add {contact} under People › Team. Your account ID ends in {id}.",
+  ask_for_role:
+    "Ask an operator to add {contact} under People › Team. Your account ID ends in {id}.",
   // Search.
   find: "Search",
   find_label: "Search for an order or a person",
@@ -281,7 +282,8 @@ export const en = {
   find_restaurant: "Search for a restaurant",
   my_account: "My account",
   add_colleague: "Add a colleague",
-  colleague_steps: "Your colleague first opens {link} and logs in with a code, which creates an account. Then find them here.",
+  colleague_steps:
+    "Your colleague first opens {link} and logs in with a code, which creates an account. Then find them here.",
   colleague_contact: "E-mail, phone or name",
   compare_id: "Check that their screen shows the ID {id}.",
   joins_team: "Joins the team",
@@ -291,5 +293,10 @@ export const en = {
   no_messages_more: "If an SMS or e-mail cannot be sent, you can send it again here.",
   all_settled_more: "Card payments appear here while their result is unknown.",
   nobody_banned_more: "To ban somebody, search for them and open their page.",
-  no_orders_more: "Orders appear here as customers place them. For earlier ones, change the filter.",
+  no_orders_more:
+    "Orders appear here as customers place them. For earlier ones, change the filter.",
+  restored: "The city was restored from a backup and takes no orders yet.",
+  reopen: "Reopen the city",
+  reopen_what:
+    "First record again the payouts, bans and removed access that the restore has undone. Open orders then go on; overdue ones are cancelled and refunded.",
 } as const;

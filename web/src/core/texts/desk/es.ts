@@ -11,7 +11,8 @@ export const es: Translation<typeof en> = {
   city: "Ciudad",
   for_operators: "La central es solo para el equipo de la plataforma",
   no_role: "Esta cuenta no tiene acceso a la central",
-  ask_for_role: "Pide a dirección que añada a {contact} en Personas › Equipo. El ID de tu cuenta termina en {id}.",
+  ask_for_role:
+    "Pide a dirección que añada a {contact} en Personas › Equipo. El ID de tu cuenta termina en {id}.",
   find: "Buscar",
   find_label: "Buscar un pedido o a una persona",
   find_hint: "Número, teléfono, correo, nombre o id",
@@ -266,12 +267,14 @@ export const es: Translation<typeof en> = {
   rule_items: "Usa entre {least} y {most} elementos.",
   rule_future: "Elige una fecha futura.",
   rule_year: "Elige una fecha dentro del próximo año.",
-  rule_area: "El límite de una zona no es válido. Mueve los puntos para que las líneas no se crucen, o usa menos.",
+  rule_area:
+    "El límite de una zona no es válido. Mueve los puntos para que las líneas no se crucen, o usa menos.",
   rule_other: "Revisa este dato ({rule}).",
   find_restaurant: "Buscar un restaurante",
   my_account: "Mi cuenta",
   add_colleague: "Añadir a un compañero",
-  colleague_steps: "Tu compañero abre primero {link} y entra con un código, lo que crea su cuenta. Luego búscalo aquí.",
+  colleague_steps:
+    "Tu compañero abre primero {link} y entra con un código, lo que crea su cuenta. Luego búscalo aquí.",
   colleague_contact: "Correo, teléfono o nombre",
   compare_id: "Comprueba que su pantalla muestra el ID {id}.",
   joins_team: "Se une al equipo",
@@ -281,5 +284,10 @@ export const es: Translation<typeof en> = {
   no_messages_more: "Si falla un SMS o un correo, puedes reenviarlo aquí.",
   all_settled_more: "Los pagos con tarjeta aparecen aquí mientras no se conoce su resultado.",
   nobody_banned_more: "Para bloquear a alguien, búscalo y abre su página.",
-  no_orders_more: "Los pedidos aparecen aquí al hacerse. Para ver los anteriores, cambia el filtro.",
+  no_orders_more:
+    "Los pedidos aparecen aquí al hacerse. Para ver los anteriores, cambia el filtro.",
+  restored: "La ciudad se restauró de una copia y aún no acepta pedidos.",
+  reopen: "Reabrir la ciudad",
+  reopen_what:
+    "Registra antes los pagos, bloqueos y accesos retirados que la restauración deshizo. Los pedidos abiertos continúan; los vencidos se cancelan y reembolsan.",
 };

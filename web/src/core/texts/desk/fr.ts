@@ -11,7 +11,8 @@ export const fr: Translation<typeof en> = {
   city: "Ville",
   for_operators: "Le central est réservé à l’équipe de la plateforme",
   no_role: "Ce compte n’a pas accès au central",
-  ask_for_role: "Demandez à la direction d’ajouter {contact} dans Personnes › Équipe. L’ID de votre compte finit par {id}.",
+  ask_for_role:
+    "Demandez à la direction d’ajouter {contact} dans Personnes › Équipe. L’ID de votre compte finit par {id}.",
   find: "Chercher",
   find_label: "Chercher une commande ou une personne",
   find_hint: "Numéro, téléphone, e-mail, nom ou id",
@@ -271,12 +272,14 @@ export const fr: Translation<typeof en> = {
   rule_items: "Indiquez de {least} à {most} éléments.",
   rule_future: "Choisissez une date à venir.",
   rule_year: "Choisissez une date dans l’année à venir.",
-  rule_area: "Le contour d’une zone est invalide. Déplacez les points pour que les lignes ne se croisent pas, ou retirez-en.",
+  rule_area:
+    "Le contour d’une zone est invalide. Déplacez les points pour que les lignes ne se croisent pas, ou retirez-en.",
   rule_other: "Vérifiez cette saisie ({rule}).",
   find_restaurant: "Chercher un restaurant",
   my_account: "Mon compte",
   add_colleague: "Ajouter un collègue",
-  colleague_steps: "Votre collègue ouvre d’abord {link} et se connecte avec un code, ce qui crée son compte. Cherchez-le ensuite ici.",
+  colleague_steps:
+    "Votre collègue ouvre d’abord {link} et se connecte avec un code, ce qui crée son compte. Cherchez-le ensuite ici.",
   colleague_contact: "E-mail, téléphone ou nom",
   compare_id: "Vérifiez que son écran affiche l’ID {id}.",
   joins_team: "Rejoint l’équipe",
@@ -286,5 +289,10 @@ export const fr: Translation<typeof en> = {
   no_messages_more: "Si un SMS ou un e-mail échoue, vous pouvez le renvoyer ici.",
   all_settled_more: "Les paiements par carte figurent ici tant que leur résultat est inconnu.",
   nobody_banned_more: "Pour bloquer quelqu’un, cherchez-le et ouvrez sa page.",
-  no_orders_more: "Les commandes s’affichent ici dès qu’elles sont passées. Pour les anciennes, changez de filtre.",
+  no_orders_more:
+    "Les commandes s’affichent ici dès qu’elles sont passées. Pour les anciennes, changez de filtre.",
+  restored: "La ville a été restaurée d’une sauvegarde et ne prend pas encore de commandes.",
+  reopen: "Rouvrir la ville",
+  reopen_what:
+    "Ressaisissez d’abord les versements, blocages et retraits d’accès annulés par la restauration. Les commandes en cours reprennent ; celles hors délai sont annulées et remboursées.",
 };

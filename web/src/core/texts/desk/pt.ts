@@ -11,7 +11,8 @@ export const pt: Translation<typeof en> = {
   city: "Cidade",
   for_operators: "A central é só para a equipa da plataforma",
   no_role: "Esta conta não tem acesso à central",
-  ask_for_role: "Peça à direção que adicione {contact} em Pessoas › Equipa. O ID da sua conta termina em {id}.",
+  ask_for_role:
+    "Peça à direção que adicione {contact} em Pessoas › Equipa. O ID da sua conta termina em {id}.",
   find: "Procurar",
   find_label: "Procurar uma encomenda ou uma pessoa",
   find_hint: "Número, telefone, e-mail, nome ou id",
@@ -269,12 +270,14 @@ export const pt: Translation<typeof en> = {
   rule_items: "Use entre {least} e {most} elementos.",
   rule_future: "Escolha uma data futura.",
   rule_year: "Escolha uma data no prazo de um ano.",
-  rule_area: "O limite de uma zona é inválido. Mova os pontos para que as linhas não se cruzem, ou use menos.",
+  rule_area:
+    "O limite de uma zona é inválido. Mova os pontos para que as linhas não se cruzem, ou use menos.",
   rule_other: "Verifique este dado ({rule}).",
   find_restaurant: "Procurar um restaurante",
   my_account: "A minha conta",
   add_colleague: "Adicionar um colega",
-  colleague_steps: "O seu colega abre primeiro {link} e entra com um código, o que cria a conta. Depois procure-o aqui.",
+  colleague_steps:
+    "O seu colega abre primeiro {link} e entra com um código, o que cria a conta. Depois procure-o aqui.",
   colleague_contact: "E-mail, telefone ou nome",
   compare_id: "Confirme que o ecrã do colega mostra o ID {id}.",
   joins_team: "Entra para a equipa",
@@ -284,5 +287,10 @@ export const pt: Translation<typeof en> = {
   no_messages_more: "Se um SMS ou e-mail falhar, pode reenviá-lo aqui.",
   all_settled_more: "Os pagamentos com cartão aparecem aqui enquanto não têm resultado.",
   nobody_banned_more: "Para bloquear alguém, procure a pessoa e abra a sua página.",
-  no_orders_more: "As encomendas aparecem aqui assim que são feitas. Para ver as anteriores, mude o filtro.",
+  no_orders_more:
+    "As encomendas aparecem aqui assim que são feitas. Para ver as anteriores, mude o filtro.",
+  restored: "A cidade foi restaurada de uma cópia e ainda não aceita encomendas.",
+  reopen: "Reabrir a cidade",
+  reopen_what:
+    "Registe primeiro os pagamentos, bloqueios e acessos retirados que o restauro desfez. As encomendas abertas continuam; as expiradas são canceladas e reembolsadas.",
 };
