@@ -30,6 +30,7 @@ mod known {
     pub(super) use domain::payment::{DifferenceKind, TipRecipient};
     pub(super) use domain::pricing::IfUnavailable;
     pub(super) use domain::quality::{MeasureLevel, ScoreCategory};
+    pub(super) use domain::rating::ReportReason;
     pub(super) use domain::refund::RefundStatus;
     pub(super) use domain::stock::Supply;
     pub(super) use domain::webhook::OffReason;
@@ -74,6 +75,8 @@ macro_rules! choices {
 }
 
 choices! {
+    /// Reason for reporting a review.
+    ReportReason = all!(ReportReason: PersonalData Abuse Spam OffTopic Untrue), as "personal_data";
     /// State of an order.
     OrderState = domain::order::OrderState::ALL, as "accepted";
     /// State of a delivery.

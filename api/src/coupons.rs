@@ -1,4 +1,4 @@
-//! Coupons, which operators create.
+//! Coupons, which operators and restaurants create.
 
 use crate::wire::{Money, Time};
 use domain::ids::{CouponId, RestaurantId};
@@ -125,4 +125,21 @@ pub struct Coupon {
     pub spent: Money,
     /// Increases with each change of the terms.
     pub version: u64,
+    /// Restaurant that made the coupon; absent if an operator made it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub restaurant_id: Option<RestaurantId>,
+    /// True if an operator has ended a restaurant's coupon. The restaurant then cannot change it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub locked: bool,
+}
+
+/// Answer to `GET /v1/restaurant/{id}/coupons`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct OwnCoupons {
+    /// All coupons that the restaurant has made, newest first.
+    pub data: Vec<Coupon>,
+    /// Maximum number of coupons that have not ended.
+    #[schema(example = 20)]
+    pub running_limit: u32,
 }

@@ -46,6 +46,10 @@ pub struct OverviewCounts {
     /// Orders that the fraud rules hold until an operator decides; counted up to 200.
     #[schema(example = 1)]
     pub fraud_cases: usize,
+    /// Reported reviews that wait for a decision; counted up to 200.
+    #[serde(default)]
+    #[schema(example = 1)]
+    pub reported_reviews: usize,
     /// Messages that could not be sent; counted up to 200.
     #[schema(example = 0)]
     pub failed_notices: usize,

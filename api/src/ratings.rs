@@ -1,7 +1,9 @@
 //! Ratings of orders.
 
+use crate::choices;
 use crate::wire::Time;
 use domain::ids::{DishId, OrderId, RatingId, RestaurantId};
+use domain::rating::ReportReason;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use utoipa::ToSchema;
@@ -155,7 +157,7 @@ pub struct Review {
     pub packaging: Option<u8>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accuracy: Option<u8>,
-    /// Text of the review; not shown while it contains contact data.
+    /// Text of the review; not shown while it contains contact data, or an operator hides it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Hot and quick")]
     pub text: Option<String>,
@@ -173,4 +175,60 @@ pub struct ReplyRequest {
     /// The public reply. It cannot be changed later.
     #[schema(example = "Thank you, come again")]
     pub text: String,
+}
+
+/// A review with its report and the decisions about it. Only operators get a hidden text.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ModeratedReview {
+    #[serde(flatten)]
+    pub review: Review,
+    #[schema(value_type = String)]
+    pub restaurant_id: RestaurantId,
+    /// Name of the restaurant.
+    #[schema(example = "Casa Marisol")]
+    pub restaurant_name: String,
+    /// The rated order; for operators only.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub order_id: Option<OrderId>,
+    /// The restaurant's report; absent if it has made none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub report: Option<ReviewReport>,
+    /// True if an operator has hidden the customer's text.
+    pub text_hidden: bool,
+    /// True if an operator has hidden the restaurant's reply.
+    pub reply_hidden: bool,
+}
+
+/// A restaurant's request to hide a review.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ReviewReport {
+    #[schema(value_type = choices::ReportReason)]
+    pub reason: ReportReason,
+    pub at: Time,
+    /// True once an operator has hidden or kept the text.
+    pub decided: bool,
+}
+
+/// Request body of `POST /v1/restaurant/{id}/reviews/{rating_id}/report`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ReportReviewRequest {
+    #[schema(value_type = choices::ReportReason)]
+    pub reason: ReportReason,
+}
+
+/// Request body of `POST /v1/admin/reviews/{rating_id}/moderate`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ModerateReviewRequest {
+    /// Hides or shows the customer's text. Either value decides a report.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub text_hidden: Option<bool>,
+    /// Hides or shows the restaurant's reply.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reply_hidden: Option<bool>,
+    /// Reason, kept in the audit chain.
+    #[schema(example = "names a private address")]
+    pub reason: String,
 }

@@ -117,7 +117,7 @@ fn put(file: &Path) -> anyhow::Result<(Option<CouponVersion>, CouponTerms)> {
     }
     let seen = files::shaped(file, &text)?;
     let mut members: Map<String, Value> = files::shaped(file, &text)?;
-    for counted in ["coupon_id", "version", "used", "spent"] {
+    for counted in ["coupon_id", "version", "used", "spent", "restaurant_id", "locked"] {
         members.remove(counted);
     }
     let terms = api::strict_json::read_value(Value::Object(members));

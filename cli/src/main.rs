@@ -45,6 +45,7 @@ mod payments;
 mod quality;
 mod request_key;
 mod restaurant;
+mod review;
 mod role;
 mod search;
 mod terms;
@@ -94,6 +95,8 @@ enum Noun {
     Order(order::Command),
     #[command(subcommand)]
     Claim(claim::Command),
+    #[command(subcommand)]
+    Review(review::Command),
     #[command(subcommand)]
     Notice(notice::Command),
     #[command(subcommand)]
@@ -199,6 +202,7 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Backup(command) => backup::run(command, global).await,
         Noun::Order(command) => order::run(command, global).await,
         Noun::Claim(command) => claim::run(command, global).await,
+        Noun::Review(command) => review::run(command, global).await,
         Noun::Notice(command) => notice::run(command, global).await,
         Noun::Payments(command) => payments::run(command, global).await,
         Noun::Ledger(command) => ledger::run(command, global).await,

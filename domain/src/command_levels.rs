@@ -81,7 +81,7 @@ since! {
     HoursCommand { ONE: Set PutDated DropDated; }
     WebhookCommand { ONE: Put Change Rotate Drop Replay Record; TWO: End; }
     NoticeCommand { ONE: Prefer PutDevice DropDevice Phone Record Retry; }
-    ModerationCommand { ONE: Impose Lift Appeal Measure; }
+    ModerationCommand { ONE: Impose Lift Appeal Measure; THREE: ReportReview ModerateReview; }
     FraudCommand { ONE: PutRules Decide; }
     Due {
         ONE: PayBy AcceptBy OfferExpires NoCourier QuoteGone SessionEnds AvailabilityEnds

@@ -449,6 +449,14 @@ events! {
     ClaimRefused = "claim.refused" of claim_id by order_id to [customer, restaurant] {
         claim_id: ClaimId, order_id: OrderId, restaurant_id: RestaurantId
     }
+    /// The restaurant has asked the operators to hide a review.
+    RatingReported = "rating.reported" of order_id by order_id to [restaurant] {
+        order_id: OrderId, restaurant_id: RestaurantId
+    }
+    /// An operator has hidden, kept or shown again a review or its reply.
+    RatingModerated = "rating.moderated" of order_id by order_id to [restaurant] {
+        order_id: OrderId, restaurant_id: RestaurantId
+    }
     RatingReplied = "rating.replied" of order_id by order_id to [customer, restaurant] {
         order_id: OrderId, restaurant_id: RestaurantId
     }

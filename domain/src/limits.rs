@@ -272,6 +272,10 @@ pub const WEBHOOK_SPREAD_PERMILLE: i64 = 100;
 pub const WEBHOOK_RETRY_AFTER_MS: i64 = DAY_MS;
 /// Maximum number of restaurants that one coupon may name.
 pub const COUPON_RESTAURANTS: usize = 1_000;
+/// Maximum number of a restaurant's own coupons that have not ended.
+pub const OWN_COUPONS_RUNNING: u32 = 20;
+/// Maximum number of codes that a restaurant can take for its own coupons, ended ones included.
+pub const OWN_COUPON_CODES: usize = 500;
 /// Maximum number of bytes of one image in all its sizes.
 pub const IMAGE_BYTES: usize = 2 << 20;
 /// Maximum number of bytes that customers and people who wait for approval can upload in a day:

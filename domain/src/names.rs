@@ -100,6 +100,8 @@ names! {
         Lift "lift_ban";
         Appeal "note_appeal";
         Measure "take_measure";
+        ReportReview "report_review";
+        ModerateReview "moderate_review";
     }
     FraudCommand { PutRules "put_fraud_rules"; Decide "decide_fraud_case"; }
     Operate {

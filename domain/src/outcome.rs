@@ -63,6 +63,7 @@ pub enum Write {
     Slot(Arc<Slot>),
     DropSlot(RestaurantId, Timestamp),
     Coupon(Arc<Coupon>),
+    CouponsOf(Arc<CouponsOf>),
     /// Number of times that a customer has redeemed a coupon.
     CouponUse(Arc<CouponUse>),
     /// Debt and number of charged orders of a customer.

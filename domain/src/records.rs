@@ -4,7 +4,7 @@
 pub use crate::account::{Account, Attempts, Belongings, Session, Tab};
 pub use crate::city::{City, CityTerms};
 pub use crate::claim::Claim;
-pub use crate::coupon::{Coupon, CouponUse};
+pub use crate::coupon::{Coupon, CouponUse, CouponsOf};
 pub use crate::courier::Courier;
 pub use crate::delivery::Delivery;
 pub use crate::fraud::{FraudCase, FraudRules, Trace, TraceKey};
@@ -85,6 +85,9 @@ macro_rules! records {
                 [Slot(it) = (it.restaurant_id, it.start), DropSlot(restaurant, start)];
             /// A coupon.
             coupons: coupon(id: CouponId) -> Coupon = id, [Coupon(it) = it.id];
+            /// Coupons that a restaurant has made. `None` if it never made one.
+            coupons_of: coupons_of(id: RestaurantId) -> CouponsOf = id,
+                [CouponsOf(it) = it.restaurant_id];
             /// Number of times that a customer has redeemed a coupon.
             coupon_uses: coupon_use(coupon: CouponId, account: AccountId) -> CouponUse
                 = (coupon, account), [CouponUse(it) = (it.coupon_id, it.account_id)];

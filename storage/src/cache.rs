@@ -100,6 +100,7 @@ hot! {
     slots: Slot, 120;
     dish_scores: DishScore, 8;
     coupons: Coupon, 5;
+    coupons_of: CouponsOf, 1;
     coupon_uses: CouponUse, 80;
     quotes: Quote, 60;
     orders: Order, 85;

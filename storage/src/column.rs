@@ -107,6 +107,7 @@ pub(crate) enum KeyKind {
     Terms = 21,
     Coupon = 22,
     CouponUse = 23,
+    CouponsOf = 112,
     Tab = 24,
     Attempts = 25,
     ApiKeys = 26,
@@ -152,6 +153,9 @@ pub(crate) enum KeyKind {
     CaseOfCity = 101,
     CaseOfCustomer = 104,
     QualityOfCity = 102,
+    UnseenEnd = 113,
+    ReportedReview = 114,
+    HiddenReview = 115,
     // queues
     Deadline = 80,
     Work = 81,

@@ -247,8 +247,41 @@ impl CityView {
         before: Option<RatingCursor>,
         limit: usize,
     ) -> Result<RatingPage, Error> {
+        self.rating_page(rating::of_restaurant(id), before, limit)
+    }
+
+    /// Returns a page of the reviews whose report waits for a decision, newest first.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn reported_reviews(
+        &self,
+        before: Option<RatingCursor>,
+        limit: usize,
+    ) -> Result<RatingPage, Error> {
+        self.rating_page(rating::reported(), before, limit)
+    }
+
+    /// Returns a page of the reviews whose text or reply is hidden, newest first.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn hidden_reviews(
+        &self,
+        before: Option<RatingCursor>,
+        limit: usize,
+    ) -> Result<RatingPage, Error> {
+        self.rating_page(rating::hidden(), before, limit)
+    }
+
+    fn rating_page(
+        &self,
+        list: RowKey,
+        before: Option<RatingCursor>,
+        limit: usize,
+    ) -> Result<RatingPage, Error> {
         let before = before.map(|cursor| ListPosition { at: cursor.rated_at, id: cursor.id.0 });
-        let lists = [rating::of_restaurant(id)].into_iter();
+        let lists = [list].into_iter();
         let (places, next) = self.newest_first(lists, before, limit)?;
         let ids = places.into_iter().map(|place| RatingId(place.id));
         let ratings = self.all_of("a rating of a restaurant", ids)?;

@@ -216,6 +216,20 @@ impl CityView {
         self.order_page(lists, before, limit)
     }
 
+    /// Returns the orders whose end a restaurant has not confirmed, newest first, after the cursor
+    /// `before`. Returns at most [`PAGE`].
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn unseen_ends(
+        &self,
+        id: RestaurantId,
+        before: Option<OrderCursor>,
+        limit: usize,
+    ) -> Result<OrderPage, Error> {
+        self.order_page([record::order::end_unseen(id)].into_iter(), before, limit)
+    }
+
     /// Returns a customer's orders, newest first, after the cursor `before`. Returns at most
     /// [`PAGE`].
     ///

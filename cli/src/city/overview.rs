@@ -34,6 +34,7 @@ fn counted(counts: &OverviewCounts) -> Vec<(&'static str, String)> {
         restaurants_unapproved,
         claims,
         fraud_cases,
+        reported_reviews,
         failed_notices,
     } = counts;
     vec![
@@ -47,6 +48,7 @@ fn counted(counts: &OverviewCounts) -> Vec<(&'static str, String)> {
         ("restaurants", format!("{restaurants_open} open, {restaurants_unapproved} to approve")),
         ("claims", format!("{claims} to decide")),
         ("fraud", format!("{fraud_cases} to review")),
+        ("reviews", format!("{reported_reviews} reported")),
         ("messages", format!("{failed_notices} not sent")),
     ]
 }
@@ -97,6 +99,7 @@ mod tests {
             restaurants 305 open, 0 to approve
             claims      1 to decide
             fraud       0 to review
+            reviews     0 reported
             messages    0 not sent
         "#]]
         .assert_eq(&format!("{counts}\n"));

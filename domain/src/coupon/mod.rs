@@ -1,5 +1,6 @@
 //! Coupons and their limits.
 
+mod owned;
 pub(crate) mod put;
 pub(crate) mod redeem;
 
@@ -25,9 +26,29 @@ pub struct Coupon {
     pub version: u64,
     /// Log index of the last change.
     pub revision: u64,
+    /// Restaurant that made the coupon. `None` if an operator made it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub owner: Option<CouponOwner>,
 }
 
-/// Terms of a coupon, set by an operator.
+/// The restaurant that made a coupon. It alone accepts the coupon, and pays for it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CouponOwner {
+    pub restaurant_id: RestaurantId,
+    /// True if an operator has disabled the coupon. The restaurant then cannot change it.
+    pub locked: bool,
+}
+
+/// All coupons that one restaurant has made.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CouponsOf {
+    pub restaurant_id: RestaurantId,
+    /// Oldest first.
+    pub ids: Vec<CouponId>,
+    pub revision: u64,
+}
+
+/// Terms of a coupon, set by an operator or by the restaurant that made it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CouponTerms {
     /// The code. Case does not matter.
@@ -47,7 +68,7 @@ pub struct CouponTerms {
     /// Limit for the total of all discounts.
     pub budget: Option<Money>,
     pub payer: Payer,
-    /// Whether an operator has disabled the coupon.
+    /// True if the coupon was ended.
     pub disabled: bool,
     /// True if lists and searches show the coupon with its code to everybody, as an offer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -1,12 +1,12 @@
 //! Creates and changes coupons.
 
-use super::{Coupon, CouponDiscount, CouponTerms};
-use crate::account::OperatorRole;
-use crate::authority::require_operator;
+use super::{Coupon, CouponDiscount, CouponTerms, owned};
+use crate::account::{OperatorRole, StaffRole};
+use crate::authority::{require_operator, require_staff};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
-use crate::ids::CouponId;
+use crate::ids::{CouponId, RestaurantId};
 use crate::level::Level;
 use crate::limits::{AMOUNT, CODE_LETTERS, COUPON_RESTAURANTS};
 use crate::money::Money;
@@ -16,7 +16,8 @@ use crate::view::View;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Creates a coupon or replaces its terms. Redemptions stay counted. Allowed for operators only.
+/// Creates a coupon or replaces its terms. Redemptions stay counted. Allowed for operators, and
+/// for managers with their restaurant's own coupons.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutCoupon {
     /// Must be derived from the code.
@@ -24,11 +25,17 @@ pub struct PutCoupon {
     pub terms: CouponTerms,
     /// The version of the coupon that the caller last read. 0 for a new coupon.
     pub if_version: Option<u64>,
+    /// Restaurant that makes or changes its own coupon. `None` if an operator acts for the city.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub restaurant_id: Option<RestaurantId>,
 }
 
 impl PutCoupon {
     /// Lowest feature level that the command needs.
     pub(crate) fn since(&self) -> Level {
+        if self.restaurant_id.is_some() {
+            return Level::THREE;
+        }
         if self.terms.public { Level::TWO } else { Level::ONE }
     }
 }
@@ -39,15 +46,24 @@ pub(crate) fn put_coupon(
     actor: &Actor,
     command: PutCoupon,
 ) -> Result<Outcome, Stop> {
-    require_operator(city, actor, OperatorRole::Operator)?;
+    match command.restaurant_id {
+        Some(id) => require_staff(city, actor, id, StaffRole::Manager)?,
+        None => require_operator(city, actor, OperatorRole::Operator)?,
+    }
     let founded = city.city()?.ok_or(Rejection::CityUnknown)?;
-    let PutCoupon { coupon_id, terms, if_version } = command;
+    let PutCoupon { coupon_id, terms, if_version, restaurant_id } = command;
     check(&terms)?;
     if coupon_id != CouponId::of(founded.number, &terms.code) {
         let why = field::invalid("/coupon_id", "the id of this code");
         return Err(why.into());
     }
     let found = city.coupon(coupon_id)?;
+    if let Some(coupon) = found.as_deref().filter(|_| restaurant_id.is_some()) {
+        let is_own = coupon.owner.map(|owner| owner.restaurant_id) == restaurant_id;
+        if !is_own || (if_version == Some(0) && coupon.terms != terms) {
+            return Err(owned::code_taken().into());
+        }
+    }
     if let Some(coupon) = found.as_deref().filter(|coupon| coupon.terms == terms) {
         return Ok(Outcome::unchanged(coupon.revision));
     }
@@ -55,9 +71,16 @@ pub(crate) fn put_coupon(
     if if_version.is_some_and(|seen| seen != version) {
         return Err(Rejection::VersionChanged { version }.into());
     }
+    let mut changes = Changes::new(stamp);
+    let before = found.as_deref();
+    let owner = match restaurant_id {
+        Some(id) => {
+            Some(owned::put_by_restaurant(city, &mut changes, id, coupon_id, before, &terms)?)
+        }
+        None => owned::put_by_operator(before, &terms)?,
+    };
     let (used, spent) = found.map_or((0, Money::ZERO), |coupon| (coupon.used, coupon.spent));
     let (version, revision) = (version + 1, stamp.index);
-    let mut changes = Changes::new(stamp);
     changes.write(Write::Coupon(Arc::new(Coupon {
         id: coupon_id,
         terms,
@@ -65,6 +88,7 @@ pub(crate) fn put_coupon(
         spent,
         version,
         revision,
+        owner,
     })));
     changes.event(Event::CouponPut { coupon_id, version });
     Ok(changes.yes())

@@ -22,6 +22,7 @@ use crate::entry::{Actor, Stamp};
 use crate::ids::{AccountId, CardMark, CourierId, DeviceMark, IdError, RestaurantId};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::quality::{TakeMeasure, take_measure};
+use crate::rating::moderate::{ModerateReview, ReportReview, moderate_review, report_review};
 use crate::sealed::Sealed;
 use crate::time::Timestamp;
 use crate::view::View;
@@ -157,13 +158,15 @@ pub(crate) fn move_end(
     }
 }
 
-/// Commands of operators about bans and quality measures.
+/// Commands about bans, quality measures and reviews.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ModerationCommand {
     Impose(ImposeBan),
     Lift(LiftBan),
     Appeal(NoteAppeal),
     Measure(TakeMeasure),
+    ReportReview(ReportReview),
+    ModerateReview(ModerateReview),
 }
 
 impl ModerationCommand {
@@ -175,6 +178,8 @@ impl ModerationCommand {
             Self::Lift(wish) => wish.subject.to_string(),
             Self::Appeal(wish) => wish.subject.to_string(),
             Self::Measure(wish) => wish.of.to_string(),
+            Self::ReportReview(wish) => wish.rating_id.to_string(),
+            Self::ModerateReview(wish) => wish.rating_id.to_string(),
         }
     }
 
@@ -184,7 +189,8 @@ impl ModerationCommand {
         match self {
             Self::Impose(wish) => Some(&wish.reason),
             Self::Lift(wish) => Some(&wish.reason),
-            Self::Appeal(_) => None,
+            Self::Appeal(_) | Self::ReportReview(_) => None,
+            Self::ModerateReview(wish) => Some(&wish.reason),
             Self::Measure(wish) => Some(&wish.reason),
         }
     }
@@ -201,5 +207,7 @@ pub(crate) fn apply_moderation(
         ModerationCommand::Lift(wish) => lift::lift_ban(city, stamp, actor, wish),
         ModerationCommand::Appeal(wish) => appeal::note_appeal(city, stamp, actor, wish),
         ModerationCommand::Measure(wish) => take_measure(city, stamp, actor, wish),
+        ModerationCommand::ReportReview(wish) => report_review(city, stamp, actor, wish),
+        ModerationCommand::ModerateReview(wish) => moderate_review(city, stamp, actor, wish),
     }
 }

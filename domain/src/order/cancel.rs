@@ -150,6 +150,9 @@ pub(crate) fn cancel_order(
         case.dispose();
     }
     case.end(city, OrderEnding::Cancelled(reason, fault), situation)?;
+    if side == CancellingParty::Kitchen {
+        case.order_mut().end_unseen = false;
+    }
     Ok(case.yes())
 }
 

@@ -63,6 +63,9 @@ impl OrderCase {
                 (OrderStatus::NoShow, Event::OrderNoShow { order_id, restaurant_id })
             }
         };
+        if status != OrderStatus::Completed {
+            self.tell_kitchen_of_end();
+        }
         let now = self.at();
         let order = self.order_mut();
         order.bill = Some(bill);

@@ -163,6 +163,9 @@ pub struct Order {
     /// answered.
     #[serde(default)]
     pub unanswered_at: Option<Timestamp>,
+    /// True if others ended the order while the kitchen had it, until the kitchen confirms that.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub end_unseen: bool,
     #[serde(default)]
     pub ended_at: Option<Timestamp>,
     /// Costs of the order's end and who pays them.
@@ -338,6 +341,7 @@ impl Order {
             seen_at: None,
             alert: None,
             unanswered_at: None,
+            end_unseen: false,
             ended_at: None,
             bill: None,
             settlement: None,

@@ -50,6 +50,7 @@ pub(crate) fn no_show_order(
         return Err(Rejection::TooEarly { from }.into());
     }
     case.end(city, OrderEnding::NoShow, Situation::PickupNoShow)?;
+    case.ended_by(city, actor)?;
     Ok(case.yes())
 }
 

@@ -67,6 +67,7 @@ pub(crate) fn reject_order(
             let missing = missing(case.order(), reason, &lines)?;
             let situation = Situation::BeforeAccept(Fault::Restaurant);
             case.end(city, OrderEnding::Rejected(reason), situation)?;
+            case.ended_by(city, actor)?;
             case.run_out(city, missing)?;
             let restaurant = city.restaurant(restaurant_id)?;
             if let Some(answering) = restaurant.and_then(|found| answered(stamp, found)) {

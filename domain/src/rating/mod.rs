@@ -1,12 +1,14 @@
 //! Ratings of orders: stars for the restaurant, the courier and the dishes, and a review.
 
 mod contact;
+pub(crate) mod moderate;
 pub(crate) mod rate;
 pub(crate) mod reply;
 mod tally;
 pub(crate) mod withdraw;
 
 pub use contact::holds_contact;
+pub use moderate::{ModerateReview, ReportReason, ReportReview, ReviewModeration, ReviewReport};
 pub use rate::RateOrder;
 pub use reply::ReplyRating;
 
@@ -38,6 +40,9 @@ pub struct Rating {
     /// Answer of the restaurant.
     #[serde(default)]
     pub reply: Option<RatingReply>,
+    /// `None` if the review was never reported or hidden.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub moderation: Option<ReviewModeration>,
     pub rated_at: Timestamp,
     pub revision: u64,
 }

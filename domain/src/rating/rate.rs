@@ -1,5 +1,6 @@
 //! Rates orders, and changes ratings.
 
+use super::moderate::after_edit;
 use super::tally::{rated_courier, rated_dishes, rated_restaurant};
 use super::{Rating, Stars};
 use crate::authority::person;
@@ -76,6 +77,7 @@ pub(crate) fn rate_order(
     for score in rated_dishes(city, restaurant_id, counted, &dishes, stamp.index)? {
         changes.write(Write::DishScore(Arc::new(score)));
     }
+    let moderation = before.as_deref().and_then(|rating| after_edit(rating, &words));
     changes.write(Write::Rating(Arc::new(Rating {
         id: rating_id,
         order_id,
@@ -86,6 +88,7 @@ pub(crate) fn rate_order(
         dishes,
         words,
         withdrawn: false,
+        moderation,
         reply: before.as_ref().and_then(|rating| rating.reply.clone()),
         rated_at: before.map_or(stamp.at, |rating| rating.rated_at),
         revision: stamp.index,

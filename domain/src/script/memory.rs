@@ -36,6 +36,7 @@ pub struct MemoryCity {
     pub stocks: BTreeMap<(RestaurantId, StockTarget), Arc<Stock>>,
     pub slots: BTreeMap<(RestaurantId, Timestamp), Arc<Slot>>,
     pub coupons: BTreeMap<CouponId, Arc<Coupon>>,
+    pub coupons_of: BTreeMap<RestaurantId, Arc<CouponsOf>>,
     pub coupon_uses: BTreeMap<(CouponId, AccountId), Arc<CouponUse>>,
     pub tabs: BTreeMap<AccountId, Arc<Tab>>,
     pub claims: BTreeMap<ClaimId, Arc<Claim>>,

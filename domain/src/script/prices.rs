@@ -74,7 +74,8 @@ impl Script {
             public: words.has("public"),
         };
         let if_version = words.number("if").and_then(|seen| seen.try_into().ok());
-        Command::PutCoupon(Box::new(PutCoupon { coupon_id, terms, if_version }))
+        let restaurant_id = words.get("of").map(|name| self.restaurant_id(name));
+        Command::PutCoupon(Box::new(PutCoupon { coupon_id, terms, if_version, restaurant_id }))
     }
 
     /// Parses `terms fees base 200 bag 10`, `terms taxes added: standard 230000, food 130000`,

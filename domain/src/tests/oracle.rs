@@ -461,6 +461,7 @@ pub(super) fn dish(place: usize) -> Dish {
 /// A coupon without limits.
 pub(super) fn coupon(gives: CouponDiscount) -> Coupon {
     Coupon {
+        owner: None,
         id: CouponId::of(NUMBER, "hello"),
         terms: CouponTerms {
             code: "hello".to_owned(),

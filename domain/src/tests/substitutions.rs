@@ -223,6 +223,7 @@ fn marking_an_order_as_seen_a_second_time_changes_nothing() {
                                                         DeliveryCancelled o1
                                                         PaymentVoiding o1
         12:00:13  again   -                          => yes (unchanged)
-        12:00:13  seen    o1 by r1                   => yes (unchanged)
+        12:00:13  seen    o1 by r1                   => yes OrderSeen o1
+        12:00:14  again   -                          => yes (unchanged)
     "#]]);
 }

@@ -12,6 +12,7 @@ mod city;
 pub(crate) mod claim;
 pub(crate) mod coupon;
 mod coupon_use;
+mod coupons_of;
 mod courier;
 pub(crate) mod deadline;
 pub(crate) mod delivery;

@@ -5,6 +5,7 @@
 //! - of the city: kind, state and padding to the length of an id, time in reverse order, order id
 //! - unanswered by the restaurant: kind, padding to the length of an id, time in reverse order,
 //!   order id
+//! - cancelled and not confirmed: kind, restaurant id, time in reverse order, order id
 
 use super::{IndexRow, Record};
 use crate::column::{Column, KeyKind};
@@ -30,6 +31,11 @@ pub(crate) fn of_city(state: OrderState) -> RowKey {
 /// Returns the start of the keys of orders that the restaurant does not answer.
 pub(crate) fn unanswered() -> RowKey {
     RowKey::new(KeyKind::UnansweredOrder).bytes(&[0; 16])
+}
+
+/// Returns the start of the keys of orders whose end the restaurant has not confirmed.
+pub(crate) fn end_unseen(id: RestaurantId) -> RowKey {
+    RowKey::new(KeyKind::UnseenEnd).bytes(&id.0)
 }
 
 /// Returns the number of a state in stored keys. It must never change.
@@ -67,6 +73,10 @@ impl Record for Order {
         ] {
             let row = list.time_backwards(self.placed_at).bytes(&self.id.0);
             into.push(IndexRow::new(Column::Index, row));
+        }
+        if self.end_unseen {
+            let row = end_unseen(self.restaurant_id).time_backwards(self.placed_at);
+            into.push(IndexRow::new(Column::Index, row.bytes(&self.id.0)));
         }
         if self.unanswered_at.is_some() {
             let row = unanswered().time_backwards(self.placed_at).bytes(&self.id.0);

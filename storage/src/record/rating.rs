@@ -1,5 +1,6 @@
 //! Ratings of orders. Key: kind, rating id. List of a restaurant, newest first: kind, restaurant
-//! id, time in reverse order, rating id.
+//! id, time in reverse order, rating id. The lists of reported and of hidden reviews have padding
+//! in place of the restaurant id.
 
 use super::{IndexRow, Record};
 use crate::column::{Column, KeyKind};
@@ -12,6 +13,16 @@ pub(crate) fn of_restaurant(id: RestaurantId) -> RowKey {
     RowKey::new(KeyKind::RatingOfRestaurant).bytes(&id.0)
 }
 
+/// Returns the start of the keys of reviews whose report waits for a decision.
+pub(crate) fn reported() -> RowKey {
+    RowKey::new(KeyKind::ReportedReview).bytes(&[0; 16])
+}
+
+/// Returns the start of the keys of reviews whose text or reply is hidden.
+pub(crate) fn hidden() -> RowKey {
+    RowKey::new(KeyKind::HiddenReview).bytes(&[0; 16])
+}
+
 impl Record for Rating {
     type Key = RatingId;
     const COLUMN: Column = Column::Orders;
@@ -22,8 +33,16 @@ impl Record for Rating {
     }
 
     fn index(&self, into: &mut Vec<IndexRow>) {
-        let row = of_restaurant(self.restaurant_id).time_backwards(self.rated_at);
-        into.push(IndexRow::new(Column::Index, row.bytes(&self.id.0)));
+        let moderation = self.moderation.unwrap_or_default();
+        let lists = [
+            Some(of_restaurant(self.restaurant_id)),
+            moderation.report.is_some_and(|report| !report.decided).then(reported),
+            (moderation.text_hidden || moderation.reply_hidden).then(hidden),
+        ];
+        for list in lists.into_iter().flatten() {
+            let row = list.time_backwards(self.rated_at);
+            into.push(IndexRow::new(Column::Index, row.bytes(&self.id.0)));
+        }
     }
 }
 

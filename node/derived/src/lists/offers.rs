@@ -172,7 +172,15 @@ mod tests {
         };
         change(&mut terms);
         let id = CouponId([code.as_bytes()[0]; 16]);
-        Arc::new(Coupon { id, terms, used: 2, spent: Money(1_000), version: 1, revision: 1 })
+        Arc::new(Coupon {
+            id,
+            terms,
+            used: 2,
+            spent: Money(1_000),
+            version: 1,
+            revision: 1,
+            owner: None,
+        })
     }
 
     fn code(offers: &Offers, restaurant: RestaurantId, by: Fulfilment, at: i64) -> Option<&str> {

@@ -166,6 +166,7 @@ impl OverviewSource<'_> {
             let need = self.about(NeedKind::Claim, claim.made_at, &order);
             needs.push(AttentionItem { claim_id: Some(claim.id), ..need });
         }
+        counts.reported_reviews = self.view.reported_reviews(None, PAGE)?.ratings.len();
         let notices = self.view.notices(&[NoticeState::Failed], None, PAGE)?.notices;
         counts.failed_notices = notices.len();
         needs.extend(notices.into_iter().map(|notice| AttentionItem {

@@ -36,7 +36,7 @@ pub(super) async fn make(
     Json(body): Json<shape::CouponTerms>,
 ) -> ApiResult<impl IntoResponse> {
     let coupon_id = CouponId::of(city, &body.code);
-    let wish = PutCoupon { coupon_id, terms: told(body), if_version: Some(0) };
+    let wish = PutCoupon { coupon_id, terms: told(body), if_version: Some(0), restaurant_id: None };
     let done = log.propose(operator.caller.actor(), Command::PutCoupon(Box::new(wish))).await?;
     let coupon = reads.after_write(done.index).await?.view.coupon(coupon_id)?;
     let coupon = coupon.ok_or_else(|| ApiError::new(Code::Internal))?;
@@ -114,7 +114,7 @@ pub(super) async fn change(
     let terms = merged(&shown(&facts, &before).terms, changes)?;
     // Makes the write fail if the coupon changed since it was read.
     let if_version = Some(seen.unwrap_or(before.version));
-    let wish = PutCoupon { coupon_id, terms: told(terms), if_version };
+    let wish = PutCoupon { coupon_id, terms: told(terms), if_version, restaurant_id: None };
     let done = log.propose(operator.caller.actor(), Command::PutCoupon(Box::new(wish))).await?;
     let coupon = reads.after_write(done.index).await?.view.coupon(coupon_id)?;
     let coupon = coupon.ok_or_else(|| ApiError::new(Code::Internal))?;
@@ -123,7 +123,7 @@ pub(super) async fn change(
 }
 
 /// Applies a merge patch (RFC 7396) to a coupon's terms. The field `gives` is replaced as a whole.
-fn merged(
+pub(super) fn merged(
     before: &shape::CouponTerms,
     changes: serde_json::Map<String, serde_json::Value>,
 ) -> ApiResult<shape::CouponTerms> {
@@ -142,7 +142,7 @@ fn merged(
 }
 
 /// Converts coupon terms from the API to the types of the domain.
-fn told(terms: shape::CouponTerms) -> CouponTerms {
+pub(super) fn told(terms: shape::CouponTerms) -> CouponTerms {
     CouponTerms {
         code: terms.code,
         gives: match terms.gives {
@@ -171,7 +171,7 @@ fn told(terms: shape::CouponTerms) -> CouponTerms {
     }
 }
 
-fn shown(facts: &CityFacts, coupon: &Coupon) -> shape::Coupon {
+pub(super) fn shown(facts: &CityFacts, coupon: &Coupon) -> shape::Coupon {
     let terms = &coupon.terms;
     shape::Coupon {
         coupon_id: coupon.id,
@@ -196,5 +196,7 @@ fn shown(facts: &CityFacts, coupon: &Coupon) -> shape::Coupon {
         used: coupon.used,
         spent: facts.money(coupon.spent),
         version: coupon.version,
+        restaurant_id: coupon.owner.map(|owner| owner.restaurant_id),
+        locked: coupon.owner.is_some_and(|owner| owner.locked),
     }
 }

@@ -5,6 +5,7 @@ mod debts;
 mod earnings;
 mod inbox;
 mod ledger;
+mod own_coupons;
 pub(crate) mod payment_methods;
 mod reconcile;
 pub(crate) mod refunds;

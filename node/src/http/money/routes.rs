@@ -1,6 +1,8 @@
 //! Lists the routes for payments, refunds, coupons and the ledger.
 
-use super::{coupons, debts, earnings, inbox, ledger, payment_methods, reconcile, refunds};
+use super::{
+    coupons, debts, earnings, inbox, ledger, own_coupons, payment_methods, reconcile, refunds,
+};
 use crate::http::money;
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
@@ -14,6 +16,8 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(payment_methods::prefer))
             .routes(routes!(earnings::of_restaurant))
             .routes(routes!(earnings::of_courier))
+            .routes(routes!(own_coupons::list_own, own_coupons::make_own))
+            .routes(routes!(own_coupons::change_own))
             .routes(routes!(money::retry))
             .routes(routes!(money::tip))
             .routes(routes!(inbox::take)),

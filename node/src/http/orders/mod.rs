@@ -1,6 +1,7 @@
 //! A customer's orders: placing, following and listing them.
 
 mod basket_input;
+mod cancellations;
 pub(crate) mod claims;
 pub(crate) mod contact;
 pub(crate) mod endings;
@@ -10,6 +11,7 @@ mod quotes;
 mod ratings;
 pub(crate) mod render;
 mod reorder;
+mod reviews;
 pub(super) mod routes;
 mod substitutions;
 

@@ -244,8 +244,9 @@ pub(super) async fn reviews(
     Ok((FdIndex(index), axum::Json(answer)))
 }
 
-/// A rating as everybody sees it. Texts with contact data are only shown to operators.
-fn review(vault: &Vault, rating: &Rating) -> shape::Review {
+/// A rating as everybody sees it. Hidden texts, and those with contact data, are left out.
+pub(super) fn review(vault: &Vault, rating: &Rating) -> shape::Review {
+    let moderation = rating.moderation.unwrap_or_default();
     shape::Review {
         rating_id: rating.id,
         stars: rating.stars.restaurant,
@@ -254,9 +255,13 @@ fn review(vault: &Vault, rating: &Rating) -> shape::Review {
         accuracy: rating.stars.accuracy,
         text: vault
             .open(rating.customer_id, &rating.words)
-            .filter(|text| !text.is_empty() && !holds_contact(text)),
+            .filter(|text| !moderation.text_hidden && !text.is_empty() && !holds_contact(text)),
         rated_at: Time(rating.rated_at),
-        reply: rating.reply.as_ref().map(|reply| reply.text.clone()),
+        reply: rating
+            .reply
+            .as_ref()
+            .filter(|_| !moderation.reply_hidden)
+            .map(|reply| reply.text.clone()),
     }
 }
 

@@ -1,5 +1,6 @@
 //! Lists the routes for orders, from the quote to claims and ratings.
 
+use super::{cancellations, reviews};
 use super::{claims, endings, kitchen, quotes, ratings, reorder, substitutions};
 use crate::http::orders;
 use crate::http::route_macro::routes;
@@ -32,8 +33,15 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(ratings::rate_courier))
             .routes(routes!(ratings::reviews))
             .routes(routes!(ratings::reply))
+            .routes(routes!(reviews::own_reviews))
+            .routes(routes!(reviews::report_review))
+            .routes(routes!(cancellations::unconfirmed))
             .routes(routes!(kitchen::delay)),
-        admin: OpenApiRouter::new().routes(routes!(claims::all)).routes(routes!(claims::settle)),
+        admin: OpenApiRouter::new()
+            .routes(routes!(claims::all))
+            .routes(routes!(claims::settle))
+            .routes(routes!(reviews::review_queue))
+            .routes(routes!(reviews::moderate_review)),
         ..SubjectRoutes::default()
     }
 }

@@ -117,7 +117,7 @@ pub(crate) fn coupon() -> Coupon {
         public: false,
     };
     let spent = holds().coupon.unwrap().amount;
-    Coupon { id: CouponId(id(b'c')), terms, used: 1, spent, version: 3, revision: 33 }
+    Coupon { id: CouponId(id(b'c')), terms, used: 1, spent, version: 3, revision: 33, owner: None }
 }
 
 pub(crate) fn coupon_use() -> CouponUse {

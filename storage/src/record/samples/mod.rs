@@ -505,6 +505,7 @@ pub(crate) fn order() -> Order {
         seen_at: Some(Timestamp(32)),
         alert: Some(Alert { since: Timestamp(33), step: AlertStep::Sms, due_at: Timestamp(34) }),
         unanswered_at: Some(Timestamp(35)),
+        end_unseen: false,
         ended_at: Some(Timestamp(99)),
         bill: Some(bill()),
         claims: vec![ClaimId(id(b'm'))],
@@ -622,6 +623,7 @@ pub(crate) fn rating() -> Rating {
         words: Sealed(b"closed".to_vec()),
         withdrawn: true,
         reply: Some(RatingReply { text: "thanks".to_owned(), at: Timestamp(210) }),
+        moderation: None,
         rated_at: Timestamp(200),
         revision: 20,
     }

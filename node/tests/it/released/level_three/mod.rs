@@ -5,6 +5,7 @@ mod joining;
 mod keys;
 mod menus;
 mod money;
+mod owners;
 mod payments;
 
 use super::scene::Scene;
@@ -13,6 +14,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     menus::tell(scene);
     money::tell(scene);
     payments::tell(scene);
+    owners::tell(scene);
     contact::tell(scene);
     joining::tell(scene);
     keys::tell(scene);

@@ -1,0 +1,192 @@
+//! Tests restaurants' own coupons, reported reviews, and cancellations that kitchens confirm.
+
+use crate::city::{CitySetup, TestCity};
+use crate::http::Api;
+use crate::orders::walks::kitchen_says;
+use crate::people::{TestKitchen, order};
+use api::codes::Code;
+use serde_json::{Value, json};
+
+/// A city of one node with two restaurants, and clients for its people.
+struct Street {
+    city: TestCity,
+    kitchen: TestKitchen,
+    rival: TestKitchen,
+    desk: Api,
+    owner: Api,
+    ana: Api,
+}
+
+impl Street {
+    async fn start() -> Self {
+        let city = TestCity::one_node_in("EUR", &CitySetup::default()).await;
+        city.ready().await;
+        let founder = city.founder().await;
+        let kitchen = city.kitchen(&founder, "Casa Marisol").await;
+        let rival = city.kitchen(&founder, "Rival Bar").await;
+        let (desk, owner) = (city.by(1, &founder), city.by(1, &kitchen.staff));
+        let ana = city.by(1, &city.somebody().await);
+        Self { city, kitchen, rival, desk, owner, ana }
+    }
+
+    fn path(&self, rest: &str) -> String {
+        format!("/v1/restaurant/{}/{rest}", self.kitchen.id)
+    }
+
+    /// Places a cash order, which the kitchen accepts. Returns its id.
+    async fn accepted(&self, coupon: Option<&str>) -> String {
+        let mut body = order(&self.kitchen, 1);
+        body["payment"] = json!({"method": "cash"});
+        body["coupon_code"] = json!(coupon);
+        let id = text(&self.ana.post("/v1/order", body).await.ok(201)["order_id"]);
+        self.says(&id, json!({"status": "accepted"})).await;
+        id
+    }
+
+    async fn says(&self, id: &str, word: Value) -> Value {
+        kitchen_says(&self.city, 1, &self.kitchen, id, word).await.ok(200)
+    }
+
+    async fn delivered(&self, coupon: Option<&str>) -> String {
+        let id = self.accepted(coupon).await;
+        self.says(&id, json!({"status": "ready"})).await;
+        let courier = self.city.courier(&self.city.founder().await).await;
+        let order = self.desk.get(&format!("/v1/order/{id}")).await.ok(200);
+        let offer = format!("/v1/admin/delivery/{}/offer", text(&order["delivery_id"]));
+        self.desk.post(&offer, json!({"courier_id": courier.courier_id})).await.ok(200);
+        let path = format!("/v1/delivery/me/order/{id}/status");
+        for status in ["accepted", "picked_up", "at_door", "delivered"] {
+            self.city.by(1, &courier.person).patch(&path, json!({"status": status})).await.ok(200);
+        }
+        id
+    }
+
+    /// Amount of one kind in the restaurant's earnings from an order.
+    async fn earned(&self, id: &str, kind: &str) -> i64 {
+        let earnings = rows(&self.owner, &self.path("earnings")).await;
+        let of_order = earnings.iter().filter(|row| row["order_id"] == id);
+        let parts = of_order.flat_map(|row| row["parts"].as_array().unwrap());
+        let of_kind = parts.filter(|part| part["kind"] == kind);
+        of_kind.map(|part| part["amount"]["amount"].as_i64().unwrap()).sum()
+    }
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().unwrap().to_owned()
+}
+
+async fn rows(api: &Api, path: &str) -> Vec<Value> {
+    api.get(path).await.ok(200)["data"].as_array().unwrap().clone()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restaurant_pays_for_its_own_coupons_of_every_kind() {
+    let street = Street::start().await;
+    let coupons = street.path("coupons");
+    let dishes = street.earned(&street.delivered(None).await, "dishes").await;
+    for (code, gives, off_dishes, off_delivery) in [
+        ("FIXED", json!({"fixed": {"amount": 300}}), 300, 0),
+        ("HALF", json!({"percent": {"millionths": 500_000, "up_to": 400}}), 400, 0),
+        ("FREE", json!("free_delivery"), 0, 250),
+    ] {
+        street.owner.post(&coupons, json!({"code": code, "gives": gives})).await.ok(201);
+        let id = street.delivered(Some(code)).await;
+        assert_eq!(street.earned(&id, "dishes").await, dishes - off_dishes, "{code}");
+        assert_eq!(street.earned(&id, "coupon").await, -off_delivery, "{code}");
+        let newest = &rows(&street.owner, &coupons).await[0];
+        assert_eq!(newest["used"], 1);
+        assert_eq!(newest["spent"]["amount"], off_dishes + off_delivery);
+    }
+    let mut elsewhere = order(&street.rival, 1);
+    elsewhere["coupon_code"] = json!("FIXED");
+    assert_eq!(street.ana.post("/v1/order", elsewhere).await.code(), Code::CouponRefused);
+    street.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restaurant_changes_only_its_own_coupons_until_an_operator_ends_them() {
+    let street = Street::start().await;
+    let (owner, desk, coupons) = (&street.owner, &street.desk, street.path("coupons"));
+    let terms = |code: &str| json!({"code": code, "gives": "free_delivery"});
+    let rival = street.city.by(1, &street.rival.staff);
+    let of_rival = format!("/v1/restaurant/{}/coupons", street.rival.id);
+    for (maker, path, code) in
+        [(desk, "/v1/admin/coupons", "CITY"), (&rival, of_rival.as_str(), "RIVAL")]
+    {
+        let id = text(&maker.post(path, terms(code)).await.ok(201)["coupon_id"]);
+        let taken = owner.post(&coupons, terms(&code.to_lowercase())).await;
+        assert!(taken.text().contains("is taken"), "{}", taken.text());
+        let ended = owner.patch(&format!("{coupons}/{id}"), json!({"disabled": true})).await;
+        assert_eq!(ended.code(), Code::CouponUnknown);
+    }
+    let id = text(&owner.post(&coupons, terms("OWN")).await.ok(201)["coupon_id"]);
+    owner.post(&coupons, terms("OWN")).await.ok(201);
+    assert_eq!(rows(owner, &coupons).await.len(), 1);
+    let (own, at_desk) = (format!("{coupons}/{id}"), format!("/v1/admin/coupons/{id}"));
+    for change in
+        [json!({"payer": "platform"}), json!({"restaurants": []}), json!({"code": "CITY"})]
+    {
+        assert_eq!(owner.patch(&own, change).await.code(), Code::FieldInvalid);
+    }
+    assert_eq!(desk.patch(&at_desk, json!({"disabled": true})).await.ok(200)["locked"], true);
+    assert_eq!(owner.patch(&own, json!({"disabled": false})).await.code(), Code::Forbidden);
+    desk.patch(&at_desk, json!({"disabled": false})).await.ok(200);
+    assert_eq!(owner.patch(&own, json!({"total": 5})).await.ok(200)["total"], 5);
+    street.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn reported_review_stays_hidden_after_an_edit_until_an_operator_shows_it() {
+    let street = Street::start().await;
+    let (owner, desk, ana) = (&street.owner, &street.desk, &street.ana);
+    let rate = format!("/v1/rate/order/{}", street.delivered(None).await);
+    let review = |text: &str| json!({"restaurant": {"stars": 1}, "text": text});
+    let id = text(&ana.post(&rate, review("The cook is a fool")).await.ok(201)["rating_id"]);
+    let public = format!("/v1/restaurants/{}/reviews", street.kitchen.id);
+    let own = street.path("reviews");
+    owner.post(&format!("{own}/{id}/reply"), json!({"text": "So are you"})).await.ok(200);
+    owner.post(&format!("{own}/{id}/report"), json!({"reason": "abuse"})).await.ok(200);
+    assert_eq!(rows(ana, &public).await[0]["text"], "The cook is a fool");
+    assert_eq!(desk.get("/v1/admin/overview").await.ok(200)["counts"]["reported_reviews"], 1);
+    assert_eq!(rows(desk, "/v1/admin/reviews").await[0]["report"]["reason"], "abuse");
+
+    let moderate = format!("/v1/admin/reviews/{id}/moderate");
+    let hide = json!({"text_hidden": true, "reply_hidden": true, "reason": "both insult"});
+    desk.post(&moderate, hide).await.ok(200);
+    ana.post(&rate, review("")).await.ok(200);
+    ana.post(&rate, review("Still a fool")).await.ok(200);
+    let shown = &rows(ana, &public).await[0];
+    assert!(shown["text"].is_null() && shown["reply"].is_null() && shown["stars"] == 1, "{shown}");
+    let outcome = &rows(owner, &own).await[0];
+    assert!(outcome["text"].is_null() && outcome["text_hidden"] == true, "{outcome}");
+    assert!(rows(desk, "/v1/admin/reviews").await.is_empty());
+    assert_eq!(rows(desk, "/v1/admin/reviews?hidden=true").await[0]["text"], "Still a fool");
+    let audit = desk.get("/v1/admin/audit?command=moderate_review").await.text();
+    assert!(audit.contains("both insult"), "{audit}");
+
+    desk.post(&moderate, json!({"text_hidden": false, "reason": "an opinion"})).await.ok(200);
+    let shown = &rows(ana, &public).await[0];
+    assert!(shown["text"] == "Still a fool" && shown["reply"].is_null(), "{shown}");
+    street.city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn cancellation_by_others_is_listed_until_the_kitchen_confirms_it() {
+    let street = Street::start().await;
+    let list = street.path("cancellations");
+    let own = street.accepted(None).await;
+    street.says(&own, json!({"status": "cancelled", "reason": "out_of_stock"})).await;
+    assert!(rows(&street.owner, &list).await.is_empty());
+    for (by, under, reason) in
+        [(&street.desk, "/v1/admin", "operator"), (&street.ana, "/v1", "duplicate")]
+    {
+        let id = street.accepted(None).await;
+        let seen = street.path(&format!("order/{id}/seen"));
+        street.owner.post(&seen, json!({})).await.ok(200);
+        by.post(&format!("{under}/order/{id}/cancel"), json!({"reason": reason})).await.ok(200);
+        assert_eq!(rows(&street.owner, &list).await[0]["order_id"], id);
+        street.owner.post(&seen, json!({})).await.ok(200);
+        assert!(rows(&street.owner, &list).await.is_empty());
+    }
+    street.city.end().await;
+}
