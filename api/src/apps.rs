@@ -5,6 +5,9 @@ use crate::accept::preference;
 /// Path of the files of all apps: `/assets/<name of the bundle>/<file>`.
 pub const ASSETS: &str = "/assets";
 
+/// Path of the company's legal texts: `/legal/<name>`.
+pub const LEGAL: &str = "/legal";
+
 /// A web app.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum App {

@@ -79,6 +79,8 @@ choices! {
     ReportReason = all!(ReportReason: PersonalData Abuse Spam OffTopic Untrue), as "personal_data";
     /// State of an order.
     OrderState = domain::order::OrderState::ALL, as "accepted";
+    /// Name of a legal text.
+    LegalPage = domain::company::LegalPage::ALL, as "terms";
     /// State of a delivery.
     DeliveryState = domain::delivery::DeliveryState::ALL, as "picked_up";
     /// Why a courier was chosen for a delivery or not.

@@ -1,6 +1,7 @@
 //! Public facts about a city that apps need before any other request.
 
 use crate::choices;
+use crate::company::Company;
 use crate::wire::Point;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -46,6 +47,12 @@ pub struct CityInfo {
     pub map: Option<CityMap>,
     /// Payment provider.
     pub payment: CityPayment,
+    /// The company that runs the city; absent until operators set it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub company: Option<Company>,
+    /// Whether restaurants that are marked `sample` take no orders, because payments are real.
+    #[serde(default)]
+    pub samples_blocked: bool,
     /// URLs of the city's nodes for browsers. Any of them answers any request. If empty, use the
     /// URL that gave this answer.
     #[schema(example = json!(["https://node-1.example.net", "https://node-2.example.net"]))]

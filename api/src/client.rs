@@ -366,7 +366,7 @@ impl Client {
         match (call.body, call.file) {
             (Some(body), _) => request.json(body),
             (None, Some(file)) => {
-                request.header(header::CONTENT_TYPE, "application/octet-stream").body(file.to_vec())
+                request.header(header::CONTENT_TYPE, media_type(file)).body(file.to_vec())
             }
             (None, None) => request,
         }
@@ -454,6 +454,16 @@ fn drawn() -> u64 {
 fn jittered(pause: Duration) -> Duration {
     let permille = 500 + u32::try_from(drawn() % 501).unwrap_or(0);
     pause * permille / 1_000
+}
+
+/// Media type of an uploaded file. Only the routes for pictures need the exact one.
+fn media_type(file: &[u8]) -> &'static str {
+    match file {
+        [0xff, 0xd8, 0xff, ..] => "image/jpeg",
+        [0x89, b'P', b'N', b'G', ..] => "image/png",
+        _ if file.starts_with(b"RIFF") => "image/webp",
+        _ => "application/octet-stream",
+    }
 }
 
 #[cfg(test)]

@@ -183,6 +183,9 @@ codes! {
     FulfilmentOff "fulfilment_off" 409 false
         "The restaurant does not offer this way to get the food at the moment"
         "Choose delivery instead of pickup, or pickup instead of delivery.";
+    SampleMenu "sample_menu" 409 false
+        "This menu is an invented example and cannot be ordered"
+        "Choose a restaurant that is not marked `sample`.";
     CaseClosed "case_closed" 409 false
         "The case is already closed"
         "Read the case to see the decision.";

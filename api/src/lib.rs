@@ -21,6 +21,7 @@ pub mod client;
 pub mod code_login;
 pub mod codes;
 pub mod commands;
+pub mod company;
 pub mod coupons;
 pub mod couriers;
 pub mod deliveries;

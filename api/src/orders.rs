@@ -234,6 +234,9 @@ pub struct Order {
     /// Whether the food is left at the door.
     #[serde(default, skip_serializing_if = "is_false")]
     pub contactless: bool,
+    /// Version of the seller's details and legal texts that applies, for `GET /v1/company`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub company_version: Option<u64>,
     /// PIN to tell the restaurant at pickup; shown to the customer only.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "042137")]

@@ -5,6 +5,8 @@ use crate::config::problems_of;
 use crate::connection::{DEFAULT_URL, GlobalOptions};
 use crate::exit::Exit;
 use anyhow::Context;
+use api::client::{ApiCall, CallError, Client};
+use api::company::{OpeningChecklist, OpeningStep};
 use cluster_config::Config;
 use serde::Serialize;
 use std::fs::{self, File};
@@ -20,12 +22,16 @@ const WRITE_BYTES: usize = 4_096;
 const DURABLE_WITHIN: Duration = Duration::from_millis(20);
 /// Number of missing entries above which a node would need long to take over.
 const BEHIND: u64 = 10_000;
+/// Timeout for reading the opening checklist.
+const CHECKLIST_WITHIN: Duration = Duration::from_secs(5);
 
 /// Check the nodes of a city, and configuration files on this machine
 ///
 /// Each line shows a passed check, or a problem and how to solve it. No login is needed. For the
 /// configuration of a node, the files that it names and the speed of its disk are checked too,
 /// and without --url the city is reached through that node.
+/// Steps of the opening checklist that a city can work without are marked "to do", and do not
+/// change the exit code.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Doctor {
     /// Configuration files of nodes and directories on this machine
@@ -37,6 +43,9 @@ pub(crate) struct Doctor {
 #[derive(Debug, Serialize)]
 struct CheckResult {
     good: bool,
+    /// True for an open step of the checklist that is no failure.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    to_do: bool,
     /// Node or file that was checked.
     about: String,
     what: String,
@@ -48,11 +57,21 @@ struct Findings(Vec<CheckResult>);
 
 impl Findings {
     fn good(&mut self, about: &str, what: impl Into<String>) {
-        self.0.push(CheckResult { good: true, about: about.to_owned(), what: what.into() });
+        self.0.push(CheckResult {
+            good: true,
+            to_do: false,
+            about: about.to_owned(),
+            what: what.into(),
+        });
     }
 
     fn wrong(&mut self, about: &str, what: impl Into<String>) {
-        self.0.push(CheckResult { good: false, about: about.to_owned(), what: what.into() });
+        self.0.push(CheckResult {
+            good: false,
+            to_do: false,
+            about: about.to_owned(),
+            what: what.into(),
+        });
     }
 }
 
@@ -65,8 +84,14 @@ pub(crate) async fn run(command: Doctor, global: &GlobalOptions) -> anyhow::Resu
     for file in &command.files {
         check_file(file, &mut findings)?;
     }
-    match node_health(urls_to_ask(global.urls(), &command.files)).await {
-        Ok(nodes) => check_nodes(&nodes, &mut findings),
+    let urls = urls_to_ask(global.urls(), &command.files);
+    match node_health(urls.clone()).await {
+        Ok(nodes) => {
+            check_nodes(&nodes, &mut findings);
+            if nodes.iter().filter_map(|node| node.health.as_ref()).any(|health| health.ready) {
+                check_opening(urls, &mut findings).await?;
+            }
+        }
         Err(error) => findings.wrong(
             "city",
             format!("{error:#}. Start the nodes, or name their addresses with --url"),
@@ -74,8 +99,12 @@ pub(crate) async fn run(command: Doctor, global: &GlobalOptions) -> anyhow::Resu
     }
     let Findings(findings) = findings;
     global.output().value(&findings, || {
-        let line = |CheckResult { good, about, what }: &CheckResult| {
-            let mark = if *good { "good " } else { "WRONG" };
+        let line = |CheckResult { good, to_do, about, what }: &CheckResult| {
+            let mark = match (good, to_do) {
+                (false, _) => "WRONG",
+                (true, true) => "to do",
+                (true, false) => "good ",
+            };
             format!("{mark}  {about}: {what}\n")
         };
         findings.iter().map(line).collect()
@@ -138,6 +167,27 @@ fn durable_write(dir: &Path) -> anyhow::Result<Duration> {
     let median = timed();
     let _ = fs::remove_file(&path);
     median.with_context(|| format!("writing in {}: run this as the node's user", dir.display()))
+}
+
+async fn check_opening(urls: Vec<String>, findings: &mut Findings) -> anyhow::Result<()> {
+    let client = Client::new(urls)?.with_deadline(CHECKLIST_WITHIN);
+    match client.send::<_, OpeningChecklist>(ApiCall::get("/v1/opening")).await {
+        Ok(answer) => findings.0.extend(answer.value.steps.into_iter().filter_map(step_result)),
+        // Nodes of earlier releases have no checklist.
+        Err(CallError::Refused(problem)) if problem.status == 404 => {}
+        Err(error) => findings.wrong("city", format!("no opening checklist: {error}. Try again")),
+    }
+    Ok(())
+}
+
+/// `None` for a step that `check_nodes` reports for each node.
+fn step_result(step: OpeningStep) -> Option<CheckResult> {
+    (!step.in_health).then(|| CheckResult {
+        good: step.done || !step.required,
+        to_do: !step.done && !step.required,
+        about: step.step,
+        what: step.advice.unwrap_or_else(|| "done".to_owned()),
+    })
 }
 
 fn check_nodes(nodes: &[NodeHealth], findings: &mut Findings) {
@@ -264,6 +314,19 @@ mod tests {
                 "node 2: no backup of the whole city: set `backup.to` and `backup.vault`"
             ]
         );
+    }
+
+    #[test]
+    fn open_step_of_the_checklist_fails_only_if_a_public_city_requires_it() {
+        let result = |required, in_health| {
+            let (step, lacks, advice) = ("legal".to_owned(), Vec::new(), None);
+            let (done, test_only) = (false, false);
+            let step = OpeningStep { step, done, test_only, required, in_health, lacks, advice };
+            step_result(step).map(|result| (result.good, result.to_do))
+        };
+        assert_eq!(result(true, false), Some((false, false)));
+        assert_eq!(result(false, false), Some((true, true)));
+        assert_eq!(result(true, true), None);
     }
 
     #[test]

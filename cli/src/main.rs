@@ -14,6 +14,7 @@ mod city;
 mod city_time;
 mod claim;
 mod command_tree;
+mod company;
 mod config;
 mod connection;
 mod coupon;
@@ -87,6 +88,8 @@ enum Noun {
     Doctor(doctor::Doctor),
     #[command(subcommand)]
     City(city::Command),
+    #[command(subcommand)]
+    Company(company::Command),
     #[command(subcommand)]
     Node(node::Command),
     #[command(subcommand)]
@@ -198,6 +201,7 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Logout => login::log_out(global).await,
         Noun::Doctor(command) => doctor::run(command, global).await,
         Noun::City(command) => city::run(command, global).await,
+        Noun::Company(command) => company::run(command, global).await,
         Noun::Node(command) => node::run(command, global).await,
         Noun::Backup(command) => backup::run(command, global).await,
         Noun::Order(command) => order::run(command, global).await,

@@ -27,6 +27,17 @@ pub(crate) fn city_of<'c>(
         let city = slug.to_str().ok().and_then(|slug| cities.with_slug(slug));
         return city.ok_or_else(|| no_city("no city has the short name in Fd-City"));
     }
+    // Links cannot send a header. Brand and legal texts must come from the city that they name.
+    let linked = parameter(uri.query().unwrap_or(""), "city").map(|slug| cities.with_slug(slug));
+    if uri.path().strip_prefix(apps::LEGAL).is_some_and(|rest| rest.starts_with('/')) {
+        let city = linked.unwrap_or(cities.all.first());
+        return city.ok_or_else(|| no_city("no city has the short name in ?city="));
+    }
+    if let Some(city) = linked.flatten()
+        && (uri.path().ends_with(".webmanifest") || uri.path().starts_with("/img/"))
+    {
+        return Ok(city);
+    }
     let accept = headers.get(ACCEPT).and_then(|accept| accept.to_str().ok());
     if apps::are_at(uri.path()) || (uri.path() == "/" && apps::wants_page(accept)) {
         return city_with_apps(cities, uri).ok_or_else(|| no_city("this directory has no cities"));
@@ -51,13 +62,14 @@ pub(crate) fn city_of<'c>(
     Err(Box::new(problem))
 }
 
-/// Chooses the city that serves the pages and files of the web apps. If the path contains an id
-/// whose city has a ready node, that city is used, otherwise the first city with a ready node. So a
+/// Chooses the city that serves the pages and files of the web apps. If an id or `?city=` names
+/// a city with a ready node, that city is used, otherwise the first city with a ready node. So a
 /// browser gets all files of a page from one city, whose nodes usually run the same release.
 fn city_with_apps<'c>(cities: &'c Cities, uri: &Uri) -> Option<&'c KnownCity> {
     let is_ready = |city: &&KnownCity| city.nodes.iter().any(|node| node.health() == Health::Ready);
     let named = uri.path().split('/').find_map(city_of_id);
-    let named = named.and_then(|number| cities.with_number(number));
+    let linked = || cities.with_slug(parameter(uri.query()?, "city")?);
+    let named = named.and_then(|number| cities.with_number(number)).or_else(linked);
     let ready = named.filter(is_ready).or_else(|| cities.all.iter().find(is_ready));
     ready.or(cities.all.first())
 }
@@ -179,6 +191,20 @@ mod tests {
         assert_eq!(asked("/", None), Err("param_invalid".to_owned()));
         two.all[0].nodes[0].is_now(Health::Ready);
         assert_eq!(asked(&order, None), Ok("alba".to_owned()));
+    }
+
+    #[test]
+    fn legal_texts_come_from_the_linked_city_even_if_only_another_is_ready() {
+        let two = cities(&[("alba", 1, 0), ("berna", 2, 10)]);
+        two.all[0].nodes[0].is_now(Health::Ready);
+        for (uri, end) in [
+            ("/legal/terms", ": alba\n"),
+            ("/legal/terms?lang=pt&city=berna", ": berna\n"),
+            ("/app/app.webmanifest?city=berna", ": berna\n"),
+            ("/legal/terms?city=cadiz", "the short name in ?city=\n"),
+        ] {
+            assert!(asked(&two, uri, None).ends_with(end), "{uri}");
+        }
     }
 
     #[test]

@@ -17,6 +17,7 @@ use crate::city::trim_feed::trim_feed;
 use crate::claim::answer::answer_claim;
 use crate::claim::make::make_claim;
 use crate::claim::settle::settle_claim;
+use crate::company::apply_company;
 use crate::coupon::put::put_coupon;
 use crate::courier::approve::approve_courier;
 use crate::courier::online::set_courier_online;
@@ -156,6 +157,7 @@ decide! {
     Command::UnassignDelivery(wish) => unassign_delivery(city, stamp, actor, wish),
     Command::AdvanceDelivery(wish) => advance_delivery(city, stamp, actor, wish),
     Command::FailDelivery(wish) => fail_delivery(city, stamp, actor, wish),
+    Command::Company(wish) => apply_company(city, stamp, actor, wish),
     Command::SetTerms(wish) => set_terms(city, stamp, actor, *wish),
     Command::TrimFeed(wish) => trim_feed(city, stamp, actor, wish),
     Command::ClearDebt(wish) => clear_debt(city, stamp, actor, wish),

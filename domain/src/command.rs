@@ -4,6 +4,7 @@ use crate::access::AccessCommand;
 use crate::account::*;
 use crate::city::{FoundCity, Operate, RestoreCommand, SetTerms, TrimFeed};
 use crate::claim::{AnswerClaim, MakeClaim, SettleClaim};
+use crate::company::CompanyCommand;
 use crate::coupon::PutCoupon;
 use crate::courier::*;
 use crate::deadline::Deadline;
@@ -102,6 +103,7 @@ pub enum Command {
     Restore(RestoreCommand),
     Dispatch(Box<DispatchCommand>),
     Tracking(Box<TrackingCommand>),
+    Company(CompanyCommand),
 }
 
 /// Generates the code that returns the name of each command, from one row per command. A plain
@@ -184,7 +186,8 @@ names! {
     DirectDelivery "direct_delivery";
     FireDeadline "fire_deadline";
     RaiseLevel "raise_level";
-    [Own Attempt Access Hours Webhook Notice Moderation Fraud Operate Restore Dispatch Tracking]
+    [Own Attempt Access Hours Webhook Notice Moderation Fraud Operate Restore Dispatch Tracking
+        Company]
 }
 
 /// Generates a pattern that matches any of these commands, whatever their data.
@@ -246,9 +249,8 @@ impl Command {
             Self::PutImage(c) => c.hash.to_string(),
             Self::Webhook(c) => c.webhook_id().to_string(),
             Self::Notice(c) => return c.subject(),
-            Self::SeenOrder(c) => c.order_id.to_string(),
+            with_order!(id in SeenOrder NoShowOrder) => id.to_string(),
             Self::HandOverOrder(c) => c.order_id.to_string(),
-            Self::NoShowOrder(c) => c.order_id.to_string(),
             Self::ProposeSubstitution(c) => c.order_id.to_string(),
             Self::AnswerSubstitution(c) => c.order_id.to_string(),
             Self::RefundOrder(c) => c.order_id.to_string(),
@@ -266,6 +268,7 @@ impl Command {
             Self::Restore(c) => return c.subject(),
             Self::Dispatch(c) => c.subject(),
             Self::Tracking(c) => c.subject(),
+            Self::Company(_) => return None,
         })
     }
 
@@ -298,7 +301,7 @@ impl Command {
                 SetTerms TrimFeed SetAvailability Hours SetCapacity SetStock PutCoupon PutImage
                 Webhook Notice SeenOrder HandOverOrder NoShowOrder ProposeSubstitution
                 AnswerSubstitution MakeClaim AnswerClaim ReplyRating LogContact AttachProof
-                FireDeadline RaiseLevel Operate Dispatch Tracking
+                FireDeadline RaiseLevel Operate Dispatch Tracking Company
             } => None,
         }
     }

@@ -63,6 +63,7 @@ since! {
             NoShowOrder AnswerSubstitution MakeClaim AnswerClaim
             SettleClaim ReplyRating LogContact AttachProof DirectDelivery;
         TWO: Operate Dispatch Tracking;
+        THREE: Company;
         [Own Attempt Access Hours Webhook Notice Moderation Fraud FireDeadline RaiseLevel Restore
             RetryPayment TipOrder
             OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder

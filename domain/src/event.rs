@@ -303,6 +303,7 @@ events! {
     OrderRated = "order.rated" of order_id by order_id to [customer, restaurant] {
         order_id: OrderId, restaurant_id: RestaurantId, stars: u8
     }
+    CompanyChanged = "city.company_changed" of version to [] { version: u64 }
     TermsChanged = "city.terms_changed" of version to [] { version: u64 }
     AvailabilityChanged = "restaurant.availability_changed" of restaurant_id at restaurant_id
         to [restaurant] {

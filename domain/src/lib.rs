@@ -84,6 +84,7 @@ pub mod city;
 pub mod claim;
 mod command;
 mod command_levels;
+pub mod company;
 pub mod coupon;
 pub mod courier;
 pub mod currency;

@@ -5,6 +5,7 @@ use crate::access::AccessCommand;
 use crate::account::{AttemptCommand, BelongingsChange, ChangeBelongings, OwnCommand};
 use crate::city::{Operate, RestoreCommand};
 use crate::command::Command;
+use crate::company::CompanyCommand;
 use crate::delivery::DispatchCommand;
 use crate::fraud::FraudCommand;
 use crate::joining::JoinCommand;
@@ -103,6 +104,7 @@ names! {
         ReportReview "report_review";
         ModerateReview "moderate_review";
     }
+    CompanyCommand { Set "set_company"; Confirm "confirm_opening_step"; }
     FraudCommand { PutRules "put_fraud_rules"; Decide "decide_fraud_case"; }
     Operate {
         AddNode "add_node";

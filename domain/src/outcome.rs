@@ -105,6 +105,9 @@ pub enum Write {
     DropTrace(TraceKey),
     FraudCase(Arc<FraudCase>),
     FraudRules(Arc<FraudRules>),
+    Company(Arc<Company>),
+    CompanyVersion(Arc<CompanyVersion>),
+    ConfirmedSteps(Arc<ConfirmedSteps>),
     /// Quality record of a restaurant or courier.
     Quality(Arc<Quality>),
     /// Way that a courier took for an order.

@@ -4,6 +4,7 @@
 pub use crate::account::{Account, Attempts, Belongings, Session, Tab};
 pub use crate::city::{City, CityTerms};
 pub use crate::claim::Claim;
+pub use crate::company::{Company, CompanyVersion, ConfirmedSteps};
 pub use crate::coupon::{Coupon, CouponUse, CouponsOf};
 pub use crate::courier::Courier;
 pub use crate::delivery::Delivery;
@@ -77,6 +78,13 @@ macro_rules! records {
             works: work(id: WorkId) -> Work = id, [];
             /// Terms that operators have set for the whole city. `None` if they have set none.
             terms: terms() -> CityTerms = (), [Terms(it) = ()];
+            /// The company without its legal texts. `None` until operators set it.
+            company: company() -> Company = (), [Company(it) = ()];
+            /// A version of the company with its legal texts.
+            company_versions: company_version(version: u64) -> CompanyVersion = version,
+                [CompanyVersion(it) = it.version];
+            /// Confirmed steps of the opening checklist. `None` if there are none.
+            confirmed_steps: confirmed_steps() -> ConfirmedSteps = (), [ConfirmedSteps(it) = ()];
             /// Stock of a dish or option. `None` if it is not limited.
             stocks: stock(restaurant: RestaurantId, target: StockTarget) -> Stock
                 = (restaurant, target), [Stock(it) = it.key()];

@@ -17,7 +17,7 @@ use node_outbound::webhooks::Sender;
 use node_payments::gateways::{Account, EmbeddedGateway, Gateway, SandboxClient, Stripe};
 use node_people::tokens::Tokens;
 use node_people::vault::CityKeys;
-use node_process::facts::CityFacts;
+use node_process::facts::{CityFacts, TestSetting};
 use node_process::secrets;
 use raft::{Limits, Member, Snapshots, Timings, Tls, WallClock};
 use std::path::{Path, PathBuf};
@@ -56,6 +56,7 @@ pub(crate) fn vault_file_in(config: &Config, data_dir: &Path) -> PathBuf {
 }
 
 pub(crate) fn facts(config: &Config) -> anyhow::Result<CityFacts> {
+    let scheme = if config.http.certificate.is_some() { "https" } else { "http" };
     Ok(CityFacts {
         city_number: CityNumber(config.city.number),
         slug: config.city.slug.clone(),
@@ -63,6 +64,8 @@ pub(crate) fn facts(config: &Config) -> anyhow::Result<CityFacts> {
         time_zone: config.city.time_zone.clone(),
         language: config.city.language.clone(),
         test_only: test_only(config)?,
+        public_urls: config.http.public_urls.clone(),
+        own_url: format!("{scheme}://{}", config.node.http_advertise),
         boundary: config.city.boundary.as_deref().map(boundary).transpose()?,
     })
 }
@@ -73,20 +76,17 @@ fn boundary(file: &std::path::Path) -> anyhow::Result<cluster_config::Boundary> 
 }
 
 /// Parts of the configuration that only work for tests. Logs a warning for each.
-fn test_only(config: &Config) -> anyhow::Result<Vec<String>> {
+fn test_only(config: &Config) -> anyhow::Result<Vec<TestSetting>> {
     let key = secrets::line(config.payments.key_file.as_ref())?;
     let found = [
-        (config.payments.takes_test_cards(key.as_deref()), "test cards are taken as paid"),
-        (
-            config.notices.adapter == NoticeAdapter::Embedded,
-            "messages are not sent, only shown to operators",
-        ),
-        (config.webhooks.plain_on_loopback, "webhooks can use plain http to this machine"),
+        (config.payments.takes_test_cards(key.as_deref()), TestSetting::TestCards),
+        (config.notices.adapter == NoticeAdapter::Embedded, TestSetting::UnsentMessages),
+        (config.webhooks.plain_on_loopback, TestSetting::PlainWebhooks),
     ];
     let found = found.into_iter().filter(|(holds, _)| *holds);
-    let found: Vec<_> = found.map(|(_, what)| what.to_owned()).collect();
+    let found: Vec<_> = found.map(|(_, what)| what).collect();
     for what in &found {
-        tracing::warn!("for tests only: {what}");
+        tracing::warn!("for tests only: {}", what.describe());
     }
     Ok(found)
 }
@@ -200,6 +200,8 @@ pub(crate) fn describe_city(
             gateway: gateway.to_owned(),
             public_key: payments.public_key.clone(),
         },
+        company: None,
+        samples_blocked: false,
         nodes: Vec::new(),
         version: VERSION.to_owned(),
     };
@@ -323,10 +325,9 @@ mod tests {
             let text = format!("{city}\n{node}\n{webhooks}");
             test_only(&Config::parse(&text, Path::new("/etc/fd")).unwrap()).unwrap()
         };
-        let usual =
-            ["test cards are taken as paid", "messages are not sent, only shown to operators"];
+        let usual = [TestSetting::TestCards, TestSetting::UnsentMessages];
         assert_eq!(found(""), usual);
         let plain = found("[webhooks]\nplain_on_loopback = true");
-        assert_eq!(plain[2..], ["webhooks can use plain http to this machine"]);
+        assert_eq!(plain[2..], [TestSetting::PlainWebhooks]);
     }
 }

@@ -88,6 +88,9 @@ macro_rules! hot {
 hot! {
     city: City, 1;
     terms: CityTerms, 1;
+    company: Company, 1;
+    company_versions: CompanyVersion, 0;
+    confirmed_steps: ConfirmedSteps, 0;
     accounts: Account, 110;
     sessions: Session, 70;
     tabs: Tab, 160;

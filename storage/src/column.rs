@@ -122,6 +122,9 @@ pub(crate) enum KeyKind {
     FraudRules = 98,
     Quality = 99,
     Level = 105,
+    Company = 116,
+    CompanyVersion = 117,
+    ConfirmedSteps = 118,
     // menus
     Restaurant = 32,
     Menu = 33,

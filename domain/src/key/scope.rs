@@ -101,9 +101,8 @@ impl Scope {
             | Command::ReplyRating(_)
             | Command::LogContact(_)
             | Command::AttachProof(_)
-            | Command::DirectDelivery(_)
-            | Command::Moderation(_)
-            | Command::Fraud(_) => None,
+            | Command::DirectDelivery(_) => None,
+            Command::Moderation(_) | Command::Fraud(_) | Command::Company(_) => None,
             Command::FireDeadline(_) | Command::RaiseLevel(_) | Command::Tracking(_) => None,
             Command::Operate(_) | Command::Restore(_) | Command::Dispatch(_) => None,
         }

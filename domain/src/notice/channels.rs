@@ -31,13 +31,15 @@ pub fn choose_channel(
             Channel::Sms | Channel::Voice => ear.phone,
             Channel::Email => ear.mail,
         };
-        reachable && wanted.contains(channel) && offered.contains(channel)
+        let is_wanted = wanted.contains(channel) || kind.reach() == NoticeReach::Document;
+        reachable && is_wanted && offered.contains(channel)
     };
     let tried: &[Channel] = match kind.reach() {
         NoticeReach::Apps => &[Channel::Push],
         NoticeReach::Person => &[Channel::Push, Channel::Sms, Channel::Email],
         NoticeReach::Sms => &[Channel::Sms, Channel::Email],
         NoticeReach::Call => &[Channel::Voice],
+        NoticeReach::Document => &[Channel::Email],
     };
     tried.iter().copied().find(|channel| open(channel))
 }
@@ -95,7 +97,7 @@ mod tests {
             }
         }
         expect_test::expect![[r#"
-            usual, order_accepted: app+phone: push, phone: -, mail: -
+            usual, order_accepted: app+phone: push, phone: sms, mail: email
             usual, order_cancelled: app+phone: push, phone: sms, mail: email
             usual, kitchen_sms: app+phone: sms, phone: sms, mail: email
             usual, kitchen_call: app+phone: voice, phone: voice, mail: -

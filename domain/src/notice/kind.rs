@@ -16,6 +16,8 @@ pub enum NoticeReach {
     Sms,
     /// A phone call.
     Call,
+    /// An e-mail that documents a contract, so people cannot switch it off.
+    Document,
 }
 
 macro_rules! kinds {
@@ -73,17 +75,19 @@ macro_rules! kinds {
 
 // Columns: stored name, topic, reach, urgent, minutes of use.
 kinds! {
-    OrderAccepted = "order_accepted": Orders Apps false 30;
+    OrderAccepted = "order_accepted": Orders Person false 30;
+    /// The receipt of a new order. From feature level 3 on.
+    OrderConfirmed = "order_confirmed": Orders Document true 1440;
     OrderRejected = "order_rejected": Orders Person true 120;
     OrderExpired = "order_expired": Orders Person true 120;
     OrderCancelled = "order_cancelled": Orders Person true 1440;
     NoCourier = "no_courier": Orders Person true 1440;
-    OrderDelayed = "order_delayed": Orders Apps false 30;
+    OrderDelayed = "order_delayed": Orders Person false 30;
     /// A pickup order is ready.
     OrderReady = "order_ready": Orders Person true 60;
-    OrderPickedUp = "order_picked_up": Orders Apps false 30;
+    OrderPickedUp = "order_picked_up": Orders Person false 30;
     CourierAtDoor = "courier_at_door": Orders Person true 15;
-    OrderDelivered = "order_delivered": Orders Apps false 720;
+    OrderDelivered = "order_delivered": Orders Person false 720;
     OrderNoShow = "order_no_show": Orders Person false 1440;
     SubstitutionProposed = "substitution_proposed": Orders Person true 10;
     PaymentDeclined = "payment_declined": Orders Person true 10;

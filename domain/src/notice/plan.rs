@@ -62,6 +62,9 @@ pub fn planned(city: &impl View, event: &Event) -> Result<Vec<PlannedNotice>, Un
     };
     let mut plan = NoticePlanner { order, said: Vec::new() };
     plan.of_order(city, event)?;
+    if matches!(event, Event::OrderPlaced { .. }) && Level::of(city)? >= Level::THREE {
+        plan.customer(NoticeKind::OrderConfirmed);
+    }
     plan.of_other_events(event);
     plan.of_fraud_cases(city, event)?;
     plan.of_measures(event);
@@ -86,6 +89,7 @@ pub fn is_wanted(kind: NoticeKind, order: &Order) -> bool {
         NoticeKind::OperatorsReview => order.held_until.is_some(),
         NoticeKind::CourierCalling => state == OrderState::HandedOff,
         NoticeKind::OrderAccepted
+        | NoticeKind::OrderConfirmed
         | NoticeKind::OrderRejected
         | NoticeKind::OrderExpired
         | NoticeKind::OrderCancelled

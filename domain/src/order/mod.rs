@@ -133,6 +133,9 @@ pub struct Order {
     /// neither, or the order had no forecast, as at feature level 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kitchen_load: Option<KitchenLoad>,
+    /// Version of the company and its legal texts at the time of ordering. `None` if none was set.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub company_version: Option<u64>,
     /// When the kitchen should start. A scheduled order has a deadline for it, which notifies the
     /// kitchen and starts the search for a courier.
     #[serde(default)]
@@ -331,6 +334,7 @@ impl Order {
             first_ready_at: None,
             promised: Window::default(),
             kitchen_load: None,
+            company_version: None,
             contact: None,
             kitchen_at: stamp.at,
             kitchen_awaited: false,

@@ -72,6 +72,7 @@ fn successful_order_notifies_kitchen_courier_and_customer() {
         12:00:00 place   o1 at r1 by alice: 1 ramen
         12:00:01 pay     o1
             order.placed: kitchen_new to the kitchen of r1
+            order.placed: order_confirmed to alice
         12:00:46 due     -
             order.alerted: kitchen_again to the kitchen of r1
         12:02:00 accept  o1 by r1
@@ -129,10 +130,13 @@ fn failed_orders_notify_the_people_concerned() {
             payment.failed: payment_declined to alice
         12:00:00 place   o2 at r1 by alice cash: 1 ramen
             order.placed: kitchen_new to the kitchen of r1
+            order.placed: order_confirmed to alice
         12:00:00 place   o3 at r1 by alice cash: 1 ramen
             order.placed: kitchen_new to the kitchen of r1
+            order.placed: order_confirmed to alice
         12:00:00 place   o4 at r1 by alice cash: 1 ramen
             order.placed: kitchen_new to the kitchen of r1
+            order.placed: order_confirmed to alice
         12:00:10 seen    o3 by r1
         12:00:45 due     -
         12:01:30 due     -
@@ -174,7 +178,7 @@ fn restaurant_is_not_called_about_an_order_that_it_has_answered() {
     let said: Vec<_> =
         city.feed.iter().flat_map(|(_, event)| planned(city, event).unwrap()).collect();
     let kinds: Vec<_> = said.iter().map(|planned| planned.kind.name()).collect();
-    assert_eq!(kinds, ["kitchen_new", "order_accepted"]);
+    assert_eq!(kinds, ["kitchen_new", "order_confirmed", "order_accepted"]);
     let order = city.orders.values().next().unwrap();
     assert!(!is_wanted(NoticeKind::KitchenSms, order), "one that waited for its provider");
     assert!(is_wanted(NoticeKind::OrderAccepted, order));

@@ -18,12 +18,45 @@ pub struct CityFacts {
     pub language: String,
     /// Parts of this node that must not be used in production, such as a simulated payment gateway.
     /// `/ready` lists them.
-    pub test_only: Vec<String>,
+    pub test_only: Vec<TestSetting>,
+    /// URLs of the nodes for browsers, from `http.public_urls`. May be empty.
+    pub public_urls: Vec<String>,
+    /// URL that this node advertises.
+    pub own_url: String,
     /// Area that the city serves. `None` if the configuration names no file.
     pub boundary: Option<cluster_config::Boundary>,
 }
 
+/// A setting that is only meant for tests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TestSetting {
+    TestCards,
+    UnsentMessages,
+    PlainWebhooks,
+}
+
+impl TestSetting {
+    /// Describes the setting for operators.
+    pub fn describe(self) -> &'static str {
+        match self {
+            Self::TestCards => "test cards are taken as paid",
+            Self::UnsentMessages => "messages are not sent, only shown to operators",
+            Self::PlainWebhooks => "webhooks can use plain http to this machine",
+        }
+    }
+}
+
 impl CityFacts {
+    /// Returns the URL with which links in messages begin.
+    pub fn public_url(&self) -> &str {
+        self.public_urls.first().unwrap_or(&self.own_url)
+    }
+
+    /// Returns true if invented menus cannot be ordered, because payments are real.
+    pub fn blocks_samples(&self) -> bool {
+        !self.test_only.contains(&TestSetting::TestCards)
+    }
+
     /// Converts an amount of money to the form in which the API returns it.
     pub fn money(&self, amount: Money) -> api::wire::Money {
         api::wire::Money::of(amount, &self.currency)

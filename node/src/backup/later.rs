@@ -48,7 +48,7 @@ const LISTED: [(&str, &[&str]); 4] = [
     ),
     (
         "Terms and menus, with their prices and allergens",
-        &["set_terms", "put_coupon", "put_fraud_rules", "put_menu", "edit_menu"],
+        &["set_terms", "set_company", "put_coupon", "put_fraud_rules", "put_menu", "edit_menu"],
     ),
 ];
 

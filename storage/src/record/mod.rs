@@ -10,6 +10,7 @@ pub(crate) mod ban;
 mod belongings;
 mod city;
 pub(crate) mod claim;
+mod company;
 pub(crate) mod coupon;
 mod coupon_use;
 mod coupons_of;

@@ -20,7 +20,8 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("chardetng", &["menu-files"]),
     ("csv", &["menu-files"]),
     ("encoding_rs", &["menu-files"]),
-    ("htmlescape", &["menu-files"]),
+    // Nodes escape the texts of legal pages and link previews.
+    ("htmlescape", &["menu-files", "node"]),
     ("quick-xml", &["menu-files"]),
     ("zip", &["menu-files"]),
     ("rstar", &["geo-index"]),

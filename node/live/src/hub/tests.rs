@@ -62,6 +62,8 @@ impl TestFeed {
             time_zone: "UTC".to_owned(),
             language: "en".to_owned(),
             test_only: Vec::new(),
+            public_urls: Vec::new(),
+            own_url: String::new(),
             boundary: None,
         };
         let live = LiveHub::new(CancellationToken::new(), Metrics::new());

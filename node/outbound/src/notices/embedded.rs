@@ -1,9 +1,11 @@
 //! Stores messages in memory instead of sending them, for a city without a provider for messages.
-//! Operators can see the last ones. Phone numbers and mail addresses are not stored.
+//! Operators can see the last ones. Only three characters of each recipient are stored.
 
 use super::OutgoingMessage;
 use domain::ids::NoticeId;
 use domain::notice::Channel;
+use domain::time::Timestamp;
+use node_process::clock;
 use parking_lot::Mutex;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -18,6 +20,9 @@ pub struct StoredMessage {
     pub key: NoticeId,
     /// Channel by which the message would have been sent.
     pub channel: Channel,
+    pub at: Timestamp,
+    /// End of the phone number or beginning of the mail address, to tell recipients apart.
+    pub hint: String,
     pub title: String,
     pub text: String,
 }
@@ -30,7 +35,14 @@ pub struct EmbeddedProvider {
 
 impl EmbeddedProvider {
     pub(super) fn take(&self, letter: &OutgoingMessage) {
-        let OutgoingMessage { key, channel, title, text, to: _ } = letter.clone();
+        let OutgoingMessage { key, channel, title, text, to } = letter.clone();
+        let hint = match channel {
+            Channel::Email => to.chars().take(3).chain(['…']).collect(),
+            Channel::Sms | Channel::Voice => {
+                format!("…{}", to.get(to.len().saturating_sub(3)..).unwrap_or_default())
+            }
+            Channel::Push => String::new(),
+        };
         let mut last = self.last.lock();
         if last.iter().any(|sent| sent.key == key) {
             return;
@@ -38,7 +50,7 @@ impl EmbeddedProvider {
         if last.len() >= KEPT {
             last.pop_back();
         }
-        last.push_front(StoredMessage { key, channel, title, text });
+        last.push_front(StoredMessage { key, channel, at: clock::now(), hint, title, text });
     }
 
     pub(super) fn last(&self) -> Vec<StoredMessage> {

@@ -6,8 +6,10 @@
 //! it or an answer was lost.
 
 mod codes;
+mod company;
 mod embedded;
 mod invitations;
+mod labels;
 mod mail;
 mod people;
 mod placeholders;
@@ -15,8 +17,10 @@ mod relay;
 mod texts;
 
 pub use codes::code_text;
+pub use company::company_lines;
 pub use embedded::StoredMessage;
 pub use invitations::invitation_text;
+pub use labels::Label;
 pub use people::{People, house};
 pub use placeholders::Language;
 

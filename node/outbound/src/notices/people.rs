@@ -156,7 +156,8 @@ impl People<'_> {
         let title = name.clone().unwrap_or_else(|| self.facts.slug.clone());
         let blanks = self.blanks(&notice.about, name.unwrap_or_default(), later);
         let text = filled(notice.kind, language, &blanks);
-        Ok(Some(OutgoingMessage { key: notice.id, channel: notice.channel, to, title, text }))
+        let message = OutgoingMessage { key: notice.id, channel: notice.channel, to, title, text };
+        self.completed(notice, message, language).map(Some)
     }
 
     /// Checks that the courier's attempt at this time is one of those that the customer is told of.
@@ -219,7 +220,7 @@ impl People<'_> {
         let channel = match kind.reach() {
             NoticeReach::Sms => Channel::Sms,
             NoticeReach::Call => Channel::Voice,
-            NoticeReach::Apps | NoticeReach::Person => return Ok(None),
+            NoticeReach::Apps | NoticeReach::Person | NoticeReach::Document => return Ok(None),
         };
         let phone = self.view.restaurant(id)?.and_then(|it| self.house_phone(&it));
         Ok(phone.filter(|_| offered.contains(&channel)).map(|_| (id, channel)))

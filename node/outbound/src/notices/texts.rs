@@ -36,6 +36,13 @@ texts! {
         pt "{restaurant} já começou: a encomenda {number} fica pronta por volta das {time}."
         fr "{restaurant} s'en occupe : la commande {number} sera prête vers {time}."
     }
+    OrderConfirmed {
+        en "Thank you. We have received order {number} and sent it to {restaurant}."
+        de "Vielen Dank. Wir haben Bestellung {number} erhalten und an {restaurant} geschickt."
+        es "Gracias. Hemos recibido el pedido {number} y lo hemos enviado a {restaurant}."
+        pt "Obrigado. Recebemos a encomenda {number} e enviámo-la para {restaurant}."
+        fr "Merci. Nous avons reçu la commande {number} et l'avons transmise à {restaurant}."
+    }
     OrderRejected {
         en "{restaurant} cannot take order {number}. You pay nothing."
         de "{restaurant} kann Bestellung {number} nicht annehmen. Sie zahlen nichts."

@@ -60,6 +60,8 @@ pub enum PeerTopic {
     Cluster,
     /// Hash of the other node's whole state, to check that both nodes have the same data.
     Hash,
+    /// Newest messages that the other node has kept instead of sending them.
+    Unsent,
     /// Ids of the secret keys that the other node uses.
     Keys,
     /// Asks the other node to hash its state right after a future log entry and to keep the hash.

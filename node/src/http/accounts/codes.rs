@@ -145,6 +145,7 @@ pub(super) fn send(
     let (title, text) = code_text(language, digits);
     let (key, channel) = (NoticeId(desk.vault.random()?), channel_of(&to));
     let letter = OutgoingMessage { key, channel, to, title, text };
+    let letter = letter.signed(desk.reads.here().company()?.as_deref(), language);
     tokio::spawn(async move {
         if let Err(error) = providers.send(&letter).await {
             tracing::warn!(%error, ?letter, "a one-time code could not be sent");

@@ -77,7 +77,7 @@ fn health(
         confirmed: status.replica.decisions_confirmed,
         search: if warm { "ready" } else { "warming" }.to_owned(),
         missing,
-        test_only: facts.test_only.clone(),
+        test_only: facts.test_only.iter().map(|it| it.describe().to_owned()).collect(),
         warnings: [status.warnings(), backup.warnings(), Vec::from_iter(vault.people().warning())]
             .concat(),
         without_backup: backup.uncovered().map(str::to_owned),

@@ -8,6 +8,7 @@ use super::health::cluster_seen;
 use crate::http::AppState;
 use crate::http::couriers::plans::{own_choice, own_page};
 use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::site::unsent::own_unsent;
 use api::codes::Code;
 use node_people::vault::PeerTopic;
 use serde::de::DeserializeOwned;
@@ -68,6 +69,7 @@ pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Ve
         PeerTopic::Plans { after, limit } => written(Ok(own_page(parts, after, limit).await?)),
         PeerTopic::Choice { delivery } => written(Ok(own_choice(parts, delivery).await?)),
         PeerTopic::WaitingPlaces => written(Ok(parts.plans.wire_suggestions())),
+        PeerTopic::Unsent => written(Ok(own_unsent(parts))),
         PeerTopic::Keys => {
             written(Ok(node_people::key_check::KeyNames::of(&parts.vault, &parts.tokens)))
         }

@@ -79,6 +79,7 @@ pub(super) async fn invite(
         text: invitation_text(language, &title, &link),
         title,
     };
+    let letter = letter.signed(logins.reads.here().company()?.as_deref(), language);
     let sent = send(providers, letter).await;
     Ok((done, axum::Json(shape::InviteAnswer { joined, sent, link })))
 }

@@ -13,6 +13,7 @@ pub(crate) mod render;
 mod reorder;
 mod reviews;
 pub(super) mod routes;
+mod samples;
 mod substitutions;
 
 use super::accounts::addresses::note;
@@ -125,6 +126,7 @@ pub(super) async fn place(
         marks,
         request,
     }));
+    samples::refuse_sample(&facts, &reads, &command).await?;
     let done = match log.decide(person.caller.actor(), command).await? {
         Ok(done) => done,
         Err(Rejection::PriceChanged { receipt }) => {

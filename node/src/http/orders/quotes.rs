@@ -73,6 +73,7 @@ pub(super) async fn make(
     let wanted = convert_basket(&vault, &kitchens, &reads, customer, saved, said).await?;
     let wanted = eta.with_forecast(wanted, clock::now());
     let command = Command::MakeQuote(Box::new(MakeQuote { quote_id, wanted, request }));
+    super::samples::refuse_sample(&facts, &reads, &command).await?;
     let done = log.propose(caller.actor(), command).await?;
     let view = reads.after_write(done.index).await?.view;
     let quote = view.quote(quote_id)?.ok_or_else(|| ApiError::new(Code::QuoteExpired))?;

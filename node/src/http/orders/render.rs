@@ -283,6 +283,7 @@ pub(crate) fn order(
         when: order.when.into(),
         promised: window(order.promised),
         contactless: order.contactless,
+        company_version: order.company_version,
         pickup_pin: number(vault, order, eyes, PinKind::Pickup),
         door_pin: number(vault, order, eyes, PinKind::Door),
         handover_code: number(vault, order, eyes, PinKind::HandOver),

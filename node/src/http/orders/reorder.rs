@@ -74,8 +74,9 @@ pub(super) async fn reorder(
             return Err(ApiError::new(Code::OutOfStock).with("changes", serde_json::json!(changes)));
         }
         let wanted = eta.with_forecast(again(&order, &kept), clock::now());
-        let wish = MakeQuote { quote_id, wanted, request };
-        let why = match log.decide(caller.actor(), Command::MakeQuote(Box::new(wish))).await? {
+        let command = Command::MakeQuote(Box::new(MakeQuote { quote_id, wanted, request }));
+        super::samples::refuse_sample(&facts, &reads, &command).await?;
+        let why = match log.decide(caller.actor(), command).await? {
             Ok(done) => break done,
             Err(why) => why,
         };

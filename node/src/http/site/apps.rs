@@ -5,13 +5,13 @@
 //! one node and its files from a node with another release. That node answers with its own file,
 //! marked as not cacheable.
 
-use super::city::CityDescription;
-use super::policy;
-use crate::http::AppState;
+use super::branding::Branding;
+use super::{legal, policy};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::headers::is_known;
+use crate::http::{AppState, NodeParts};
 use api::accept::preference;
-use api::apps::{ASSETS, App, wants_page};
+use api::apps::{ASSETS, App, LEGAL, wants_page};
 use api::caller;
 use api::codes::Code;
 use axum::Router;
@@ -22,6 +22,7 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri, he
 use axum::response::{IntoResponse, Response};
 use axum::routing::{any, get};
 use data_encoding::HEXLOWER;
+use node_process::facts::CityFacts;
 use sha2::{Digest as _, Sha256};
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -58,6 +59,7 @@ struct File {
 pub(crate) fn routes() -> Router<AppState> {
     let file = format!("{ASSETS}/{{bundle}}/{{*name}}");
     let router = Router::new().route("/", any(front)).route(&file, get(asset));
+    let router = router.route(&format!("{LEGAL}/{{name}}"), get(legal::page));
     App::ALL.into_iter().fold(router, |router, app| {
         let path = app.path();
         router
@@ -92,11 +94,8 @@ fn to_pages_of(app: App) -> Response {
 }
 
 /// Serves a file of the app, or its page for any other path. The page does its own routing.
-async fn page(
-    State(hosting): State<Arc<Hosting>>,
-    State(about): State<CityDescription>,
-    request: Request,
-) -> ApiResult<Response> {
+async fn page(State(parts): State<AppState>, request: Request) -> ApiResult<Response> {
+    let NodeParts { hosting, about, reader, facts, .. } = &*parts;
     let (app, name) =
         App::at(request.uri().path()).ok_or_else(|| ApiError::new(Code::RouteUnknown))?;
     hosting.check(app, &request)?;
@@ -105,17 +104,26 @@ async fn page(
     };
     let file = own(name).or_else(|| own("index.html"));
     let file = file.ok_or_else(|| ApiError::new(Code::RouteUnknown))?;
+    let view = reader.view();
+    let (branding, plain) =
+        (Branding { app, view: &view, facts }, String::from_utf8_lossy(file.plain));
+    let branded = match file.name.rsplit('.').next() {
+        Some("html") => branding.page(&plain, name, &origin(facts, &request))?,
+        Some("webmanifest") => branding.manifest(&plain)?,
+        _ => None,
+    };
 
     let content = policy::content(app, &about.nodes.all(), hosting.pays_by_stripe);
     let device = policy::device(app, hosting.pays_by_stripe);
     // The ETag also covers the security headers. Browsers keep the old headers if a page has not
     // changed.
-    let rules = Sha256::digest(format!("{content}\n{device}"));
+    let rules = Sha256::digest(format!("{content}\n{device}{}", branded.as_deref().unwrap_or("")));
     let tag = format!("\"{BUNDLE}-{}\"", HEXLOWER.encode(rules.get(..4).unwrap_or_default()));
 
-    let mut response = match is_known(request.headers(), &tag) {
-        true => StatusCode::NOT_MODIFIED.into_response(),
-        false => file.answer(request.headers()),
+    let mut response = match (is_known(request.headers(), &tag), branded) {
+        (true, _) => StatusCode::NOT_MODIFIED.into_response(),
+        (false, Some(text)) => file.answer(&HeaderMap::new()).map(|_| Body::from(text)),
+        (false, None) => file.answer(request.headers()),
     };
     let headers = response.headers_mut();
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
@@ -212,10 +220,27 @@ impl Hosting {
     }
 }
 
+/// Scheme and host for absolute URLs in a page: a configured public URL, or else the request's own.
+fn origin(facts: &CityFacts, request: &Request) -> String {
+    let asked = format!("://{}", authority(request));
+    if !facts.public_urls.is_empty() || authority(request).is_empty() {
+        let same = facts.public_urls.iter().find(|url| url.ends_with(&asked));
+        return same.map_or(facts.public_url(), String::as_str).to_owned();
+    }
+    let forwarded = text(request.headers(), HeaderName::from_static("x-forwarded-proto"));
+    let is_https = forwarded == Some("https") || facts.own_url.starts_with("https:");
+    format!("{}{asked}", if is_https { "https" } else { "http" })
+}
+
+/// Host name and port in the request.
+fn authority(request: &Request) -> &str {
+    let named = text(request.headers(), header::HOST);
+    request.uri().authority().map(Authority::as_str).or(named).unwrap_or_default()
+}
+
 /// Host name in the request, without the port.
 fn host(request: &Request) -> &str {
-    let named = text(request.headers(), header::HOST);
-    let named = request.uri().authority().map(Authority::as_str).or(named).unwrap_or_default();
+    let named = authority(request);
     match named.rsplit_once(':') {
         Some((host, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) => host,
         _ => named,

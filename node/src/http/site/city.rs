@@ -10,8 +10,10 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use data_encoding::HEXLOWER;
 use node_derived::maps::{CityMap, MapFacts};
+use node_process::facts::CityFacts;
 use sha2::{Digest as _, Sha256};
 use std::sync::Arc;
+use storage::Reader;
 
 /// The city as apps see it, with its current nodes.
 #[derive(Clone, Debug)]
@@ -56,9 +58,13 @@ impl CityDescription {
 pub(super) async fn show(
     State(about): State<CityDescription>,
     State(map): State<CityMap>,
+    State(reader): State<Reader>,
+    State(facts): State<Arc<CityFacts>>,
     headers: HeaderMap,
 ) -> ApiResult<Response> {
-    let body = serde_json::to_vec(&about.now(&map))
+    let company = reader.view().company()?.as_deref().map(Into::into);
+    let samples_blocked = facts.blocks_samples();
+    let body = serde_json::to_vec(&shape::CityInfo { company, samples_blocked, ..about.now(&map) })
         .map_err(|error| ApiError::internal("telling of the city", &error))?;
     let content = Sha256::digest(&body);
     let tag = format!("\"{}\"", HEXLOWER.encode(content.get(..8).unwrap_or_default()));

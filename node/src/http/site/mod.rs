@@ -1,10 +1,15 @@
 //! The web apps, and what they load: the API document, facts of the city, the map and pictures.
 
 pub(crate) mod apps;
+mod branding;
 pub(crate) mod city;
+mod company;
 mod examples;
 pub(crate) mod images;
+mod legal;
 mod map;
 pub(crate) mod openapi;
+mod opening;
 mod policy;
 pub(super) mod routes;
+pub(crate) mod unsent;

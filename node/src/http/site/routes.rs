@@ -1,7 +1,7 @@
-//! Lists the routes for the description of the city, its map and pictures.
+//! Lists the routes for the description of the city, its company, its map and pictures.
 
-use super::{city, images, map};
-use crate::http::request::body_limits::picture_body;
+use super::{city, company, images, map, opening, unsent};
+use crate::http::request::body_limits::{large_body, picture_body};
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
 use utoipa_axum::router::OpenApiRouter;
@@ -10,10 +10,16 @@ pub(crate) fn all() -> SubjectRoutes {
     SubjectRoutes {
         v1: OpenApiRouter::new()
             .routes(routes!(city::show))
+            .routes(routes!(company::show))
+            .routes(routes!(opening::show))
             .routes(routes!(map::find))
             .routes(routes!(map::near))
             .routes(routes!(images::show_to_owner))
             .merge(OpenApiRouter::new().routes(routes!(images::upload)).layer(picture_body())),
+        admin: OpenApiRouter::new()
+            .routes(routes!(opening::confirm))
+            .routes(routes!(unsent::list))
+            .merge(OpenApiRouter::new().routes(routes!(company::change)).layer(large_body())),
         root: OpenApiRouter::new().routes(routes!(images::show)).routes(routes!(map::tile)),
         ..SubjectRoutes::default()
     }

@@ -2,7 +2,9 @@
 
 pub(crate) mod apps;
 mod apps_api;
+mod company;
 mod map;
 mod openapi;
+mod opening;
 mod tour;
 mod typed_addresses;

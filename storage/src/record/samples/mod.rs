@@ -495,6 +495,7 @@ pub(crate) fn order() -> Order {
         settlement: None,
         promised: window(),
         kitchen_load: None,
+        company_version: None,
         contact: None,
         kitchen_at: Timestamp(70),
         kitchen_awaited: true,

@@ -1,5 +1,6 @@
 //! Commands, fields and rules that began with level 3, by subject.
 
+mod company;
 mod contact;
 mod joining;
 mod keys;
@@ -15,6 +16,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     money::tell(scene);
     payments::tell(scene);
     owners::tell(scene);
+    company::tell(scene);
     contact::tell(scene);
     joining::tell(scene);
     keys::tell(scene);

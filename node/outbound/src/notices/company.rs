@@ -1,0 +1,122 @@
+//! Names the company in messages, and writes the e-mail that confirms an order. All is plain text.
+
+use super::OutgoingMessage;
+use super::labels::Label;
+use super::people::People;
+use super::placeholders::{Language, written};
+use api::apps::LEGAL;
+use api::texts::one_line;
+use domain::company::{Company, CompanyDetails};
+use domain::money::Money;
+use domain::notice::{Channel, Notice, NoticeKind};
+use domain::order::Order;
+use domain::pricing::Receipt;
+use std::sync::Arc;
+
+/// Lists the company's name, address, VAT id and support contact, as far as they are set.
+pub fn company_lines(details: &CompanyDetails, language: Language) -> String {
+    let labelled = |label: Label, text: &str| match text {
+        "" => String::new(),
+        text => format!("{}: {text}", label.text(language)),
+    };
+    let name = if details.legal_name.is_empty() { &details.brand } else { &details.legal_name };
+    let vat_id = labelled(Label::VatId, &details.vat_id);
+    let support = joined(&[&details.support_phone, &details.support_email], ", ");
+    joined(&[name, &details.address, &vat_id, &labelled(Label::Support, &support)], "\n")
+}
+
+/// Joins the texts that are not empty.
+fn joined(texts: &[&str], between: &str) -> String {
+    texts.iter().copied().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(between)
+}
+
+impl OutgoingMessage {
+    /// Adds the sender: the brand to the title and to a text message, the company to an e-mail.
+    #[must_use]
+    pub fn signed(mut self, company: Option<&Company>, language: Language) -> Self {
+        let Some(Company { details, .. }) = company else { return self };
+        let brand = one_line(&details.brand);
+        self.title = joined(&[&brand, &self.title], ": ");
+        self.text = match self.channel {
+            Channel::Email => joined(&[&self.text, &company_lines(details, language)], "\n\n"),
+            Channel::Sms => joined(&[&self.text, &brand], "\n"),
+            Channel::Push | Channel::Voice => self.text,
+        };
+        self
+    }
+}
+
+impl People<'_> {
+    /// Signs a message. The confirmation of an order also gets its receipt and its links.
+    pub(super) fn completed(
+        &self,
+        notice: &Notice,
+        mut message: OutgoingMessage,
+        language: Language,
+    ) -> Result<OutgoingMessage, storage::Error> {
+        let confirmed = notice.about.order_id.filter(|_| notice.kind == NoticeKind::OrderConfirmed);
+        let Some(order) = confirmed.map(|id| self.view.order(id)).transpose()?.flatten() else {
+            return Ok(message.signed(self.view.company()?.as_deref(), language));
+        };
+        let company = self.company_of(&order)?.unwrap_or_default();
+        let your_order = format!("{} {}", Label::YourOrder.text(language), order.id.number());
+        let brand = one_line(&company.details.brand);
+        message.title = joined(&[&brand, &format!("{your_order} · {}", message.title)], ": ");
+        let receipt = receipt_lines(order.placed_receipt(), &self.facts.currency, language);
+        let mut blocks = vec![message.text, receipt];
+        let mut add = |label: Label, text: String| {
+            if !text.is_empty() {
+                blocks.push(format!("{}:\n{text}", label.text(language)));
+            }
+        };
+        let (url, city) = (self.facts.public_url(), &self.facts.slug);
+        add(Label::YourOrder, format!("{url}/app/order/{}?city={city}", order.id));
+        if let Some(restaurant) = self.view.restaurant(order.restaurant_id)? {
+            let profile = &restaurant.profile;
+            add(Label::Restaurant, joined(&[&one_line(&profile.name), &profile.address], "\n"));
+        }
+        add(Label::Seller, company_lines(&company.details, language));
+        let query = format!("city={city}&lang={}&version={}", language.tag(), company.version);
+        for page in &company.pages {
+            add(Label::of_page(*page), format!("{url}{LEGAL}/{}?{query}", page.name()));
+        }
+        message.text = blocks.join("\n\n");
+        Ok(message)
+    }
+
+    /// Loads the company as it was when the order was placed.
+    fn company_of(&self, order: &Order) -> Result<Option<Arc<Company>>, storage::Error> {
+        let Some(version) = order.company_version else { return Ok(None) };
+        match self.view.company()?.filter(|company| company.version == version) {
+            Some(company) => Ok(Some(company)),
+            None => Ok(self.view.company_version(version)?.map(|old| Arc::new(old.summary()))),
+        }
+    }
+}
+
+fn receipt_lines(receipt: &Receipt, currency: &str, language: Language) -> String {
+    let money = |amount| written(amount, currency, language);
+    let mut lines = Vec::new();
+    for line in &receipt.lines {
+        lines.push(format!("{} × {}: {}", line.quantity, one_line(&line.title), money(line.total)));
+        for option in &line.options {
+            lines.push(format!("    {} × {}", option.quantity, one_line(&option.title)));
+        }
+    }
+    for (label, amount) in [
+        (Label::Delivery, receipt.delivery_fee),
+        (Label::Service, receipt.service_fee),
+        (Label::SmallOrder, receipt.small_order_fee),
+        (Label::Bag, receipt.bag_fee),
+        (Label::Discount, Money(-receipt.discount.0 - receipt.delivery_discount.0)),
+        (Label::Tax, receipt.tax_added),
+        (Label::Tip, receipt.tip),
+        (Label::Total, receipt.total),
+        (Label::TaxIncluded, receipt.tax_included),
+    ] {
+        if amount != Money::ZERO || label == Label::Total {
+            lines.push(format!("{}: {}", label.text(language), money(amount)));
+        }
+    }
+    lines.join("\n")
+}

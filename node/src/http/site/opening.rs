@@ -1,0 +1,165 @@
+//! The checklist for opening a city, which the desk and `fdctl doctor` show.
+//!
+//! A new step is one more entry here. The desk shows its English advice until
+//! `web/src/desk/opening/steps.ts` has a row for it.
+
+use crate::http::AppState;
+use crate::http::request::auth::{FullAccess, Operator};
+use crate::http::request::body::Json;
+use crate::http::request::error::ApiResult;
+use crate::http::request::reading::{FdIndex, Reads};
+use crate::http::request::writing::Log;
+use api::company::{ConfirmStepRequest, OpeningChecklist, OpeningStep};
+use api::problem::Problem;
+use axum::extract::State;
+use axum::response::IntoResponse;
+use domain::city::CityTerms;
+use domain::company::{CompanyCommand, ConfirmOpeningStep, LegalPage};
+use domain::{Command, Level};
+use node_process::facts::TestSetting;
+use storage::CityView;
+
+/// Number of couriers that are read at once.
+const COURIERS_AT_ONCE: usize = 50;
+
+/// List the steps for opening the city, and those that are left
+///
+/// Payments, messages, map and backup are those of the node that answers. Like `/ready`, this
+/// needs no login.
+#[utoipa::path(get, path = "/opening", tag = "health",
+    responses((status = 200, body = OpeningChecklist, description = "The checklist"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn show(
+    State(parts): State<AppState>,
+    reads: Reads,
+) -> ApiResult<impl IntoResponse> {
+    let read = reads.browsing().await?;
+    Ok((FdIndex(read.index), axum::Json(checklist(&parts, &read.view)?)))
+}
+
+/// Keep the default taxes or fees, and mark that step of the opening checklist as done
+#[utoipa::path(post, path = "/opening/confirm", tag = "admin", security(("bearer" = [])),
+    request_body = ConfirmStepRequest,
+    responses((status = 200, body = OpeningChecklist, description = "The checklist"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn confirm(
+    State(parts): State<AppState>,
+    operator: Operator<FullAccess>,
+    log: Log,
+    reads: Reads,
+    Json(body): Json<ConfirmStepRequest>,
+) -> ApiResult<impl IntoResponse> {
+    let wish = CompanyCommand::Confirm(ConfirmOpeningStep { step: body.step });
+    let done = log.propose(operator.caller.actor(), Command::Company(wish)).await?;
+    let view = reads.after_write(done.index).await?.view;
+    Ok((done, axum::Json(checklist(&parts, &view)?)))
+}
+
+fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
+    let mut steps = company_steps(view)?;
+    steps.extend(price_steps(view)?);
+    steps.extend(node_steps(parts));
+    steps.extend([
+        step("restaurant", has_restaurant(view)?, "approve a restaurant with a menu of its own"),
+        step("courier", has_courier(view)?, "approve a courier; they apply at /courier/"),
+    ]);
+    Ok(OpeningChecklist { steps, public_url: parts.facts.public_url().to_owned() })
+}
+
+fn step(name: &str, done: bool, advice: &str) -> OpeningStep {
+    OpeningStep {
+        step: name.to_owned(),
+        done,
+        test_only: false,
+        required: false,
+        in_health: false,
+        lacks: Vec::new(),
+        advice: (!done).then(|| advice.to_owned()),
+    }
+}
+
+fn company_steps(view: &CityView) -> ApiResult<Vec<OpeningStep>> {
+    let company = view.company()?.unwrap_or_default();
+    let details = &company.details;
+    // During an upgrade from level 2, operators cannot set the company yet.
+    let required = view.level()?.is_some_and(|city| city.level >= Level::THREE);
+    let of_parts = |name: &str, parts: &[(&str, bool)]| {
+        let missing = parts.iter().filter(|(_, is_missing)| *is_missing);
+        let lacks: Vec<_> = missing.map(|(part, _)| (*part).to_owned()).collect();
+        let advice = format!("set {} in the desk, or with `fdctl company`", lacks.join(", "));
+        let plain = step(name, lacks.is_empty(), &advice);
+        OpeningStep { required, lacks, ..plain }
+    };
+    let identity = [
+        ("brand", details.brand.is_empty()),
+        ("legal_name", details.legal_name.is_empty()),
+        ("address", details.address.is_empty()),
+        ("vat_id", details.vat_id.is_empty()),
+    ];
+    let unreachable = details.support_phone.is_empty() && details.support_email.is_empty();
+    Ok(vec![
+        of_parts("company", &identity),
+        of_parts("support", &[("support_phone", unreachable), ("support_email", unreachable)]),
+        of_parts("legal", &LegalPage::ALL.map(|it| (it.name(), !company.pages.contains(&it)))),
+    ])
+}
+
+/// Taxes and fees are done once operators have changed or confirmed them.
+fn price_steps(view: &CityView) -> ApiResult<[OpeningStep; 2]> {
+    let confirmed = view.confirmed_steps()?.unwrap_or_default();
+    let (taxes, fees) = view.city()?.zip(view.terms()?).map_or((false, false), |(city, terms)| {
+        let defaults = CityTerms::founding(&city);
+        (terms.taxes != defaults.taxes, terms.fees != defaults.fees)
+    });
+    Ok([("taxes", taxes), ("fees", fees)].map(|(name, changed)| {
+        let advice = format!("change the defaults, or run `fdctl company confirm {name}`");
+        step(name, changed || confirmed.steps.contains(name), &advice)
+    }))
+}
+
+fn node_steps(parts: &AppState) -> Vec<OpeningStep> {
+    let reported = |step| OpeningStep { required: true, in_health: true, ..step };
+    let of_setting = |name: &str, setting: TestSetting| {
+        let test_only = parts.facts.test_only.contains(&setting);
+        reported(OpeningStep { test_only, ..step(name, !test_only, setting.describe()) })
+    };
+    let failures = parts.backup.warnings();
+    let backup = match parts.backup.uncovered() {
+        Some(_) => step("backup", false, "set `backup.to` and `backup.vault`"),
+        None => OpeningStep {
+            lacks: Vec::from_iter(failures.first().map(|_| "working_backup".to_owned())),
+            ..step("backup", failures.is_empty(), &failures.join("; "))
+        },
+    };
+    let mut steps = vec![
+        of_setting("payments", TestSetting::TestCards),
+        of_setting("messages", TestSetting::UnsentMessages),
+        step("map", parts.map.map_facts().is_some(), "run `fdctl map make`, and set `map.file`"),
+        reported(backup),
+    ];
+    // Few cities ever turn this on, so it is no step for the others.
+    steps.extend(Some(of_setting("webhooks", TestSetting::PlainWebhooks)).filter(|it| !it.done));
+    steps
+}
+
+fn has_restaurant(view: &CityView) -> ApiResult<bool> {
+    for restaurant in view.restaurants() {
+        let restaurant = restaurant?;
+        if restaurant.may_sell() && !restaurant.profile.sample && restaurant.dish_count > 0 {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+fn has_courier(view: &CityView) -> ApiResult<bool> {
+    let mut after = None;
+    loop {
+        let page = view.couriers(after, COURIERS_AT_ONCE)?;
+        if page.iter().any(|courier| courier.approved && courier.ban.is_none()) {
+            return Ok(true);
+        }
+        let Some(last) = page.last() else { return Ok(false) };
+        after = Some(last.id);
+    }
+}

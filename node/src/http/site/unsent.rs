@@ -1,0 +1,53 @@
+//! Collects the messages that nodes keep instead of sending, so that a new city can be tried.
+
+use crate::http::AppState;
+use crate::http::cluster::members;
+use crate::http::request::auth::{FullAccess, Operator};
+use api::company::{UnsentMessage, UnsentMessages};
+use api::problem::Problem;
+use api::wire::Time;
+use axum::extract::State;
+use futures_util::future::join_all;
+use node_outbound::notices::StoredMessage;
+use node_people::vault::PeerTopic;
+use std::cmp::Reverse;
+
+/// Maximum number of messages from one node.
+const PER_NODE: usize = 50;
+
+/// List the newest unsent messages and one-time codes of all nodes
+///
+/// Up to 50 from each node that answers. Empty if a provider for messages is configured.
+#[utoipa::path(get, path = "/notices/unsent", tag = "admin", security(("bearer" = [])),
+    responses((status = 200, body = UnsentMessages, description = "The messages, newest first"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn list(
+    State(parts): State<AppState>,
+    _: Operator<FullAccess>,
+) -> axum::Json<UnsentMessages> {
+    let status = parts.city.status();
+    let mut requests = Vec::new();
+    for member in &status.members {
+        let id = member.member.id;
+        if id != status.node_id {
+            requests.push(members::ask::<Vec<UnsentMessage>>(&parts, id, PeerTopic::Unsent));
+        }
+    }
+    let answers = join_all(requests).await;
+    let mut messages = own_unsent(&parts);
+    messages.extend(answers.into_iter().flatten().flatten());
+    messages.sort_by_key(|message| Reverse(message.at.0));
+    axum::Json(UnsentMessages { messages })
+}
+
+/// Returns the newest messages that this node has kept.
+pub(crate) fn own_unsent(parts: &AppState) -> Vec<UnsentMessage> {
+    let row = |StoredMessage { at, channel, hint, title, text, .. }| UnsentMessage {
+        at: Time(at),
+        channel,
+        hint,
+        title,
+        text,
+    };
+    parts.providers.outbox().into_iter().take(PER_NODE).map(row).collect()
+}
