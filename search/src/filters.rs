@@ -186,6 +186,8 @@ pub struct Filters {
     pub least_stars: Option<f64>,
     /// True if the restaurant must have an offer.
     pub offers: bool,
+    /// Required value of the restaurant's mark for invented data. `None` allows both.
+    pub sample: Option<bool>,
 }
 
 impl Filters {

@@ -51,8 +51,8 @@ pub enum Effort {
     Unlimited,
 }
 
-/// Bit flags for the filters that a restaurant does not match. Only filters for which the apps show
-/// a count of restaurants next to each choice have a flag.
+/// Bit flags for the filters that a restaurant does not match. The count of restaurants next to
+/// each choice of a filter ignores the flag of that filter.
 pub(crate) mod fails {
     /// The restaurant has none of the chosen cuisines.
     pub(crate) const CUISINE: u8 = 1;
@@ -62,6 +62,8 @@ pub(crate) mod fails {
     pub(crate) const STARS: u8 = 4;
     /// The restaurant has no offer.
     pub(crate) const OFFER: u8 = 8;
+    /// The restaurant is a sample and a real one is wanted, or the reverse.
+    pub(crate) const SAMPLE: u8 = 16;
 }
 
 /// Request for restaurants: the customer's address, the time, and delivery or pickup.
@@ -428,6 +430,9 @@ impl<'a> Door<'a> {
         }
         if self.filters.offers && self.offer(kitchen).is_none() {
             all |= fails::OFFER;
+        }
+        if self.filters.sample.is_some_and(|wanted| wanted != kitchen.restaurant.profile.sample) {
+            all |= fails::SAMPLE;
         }
         all
     }

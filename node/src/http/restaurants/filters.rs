@@ -58,6 +58,8 @@ pub(crate) struct FilterQuery {
     min_rating: Option<f64>,
     /// Only restaurants with an offer: a public coupon that is valid at that time
     offers: Option<bool>,
+    /// Only real restaurants (false), or only those with an invented menu (true); both if absent
+    sample: Option<bool>,
     /// Sort order: distance, rating, delivery_fee, minutes or minimum. If absent, lists are sorted
     /// by distance, and searches by relevance
     sort: Option<String>,
@@ -104,6 +106,7 @@ impl FilterQuery {
             price_levels: self.price_levels()?,
             least_stars: self.min_rating,
             offers: self.offers == Some(true),
+            sample: self.sample,
         })
     }
 

@@ -421,6 +421,8 @@ impl<'a> SearchContext<'a> {
             standing.worth == Worth::Nothing || standing.fails != 0
         });
         let mut near: Vec<Listing<'_>> = numbers.filter_map(|number| door.see(*number)).collect();
+        let sample = self.request.filters.sample;
+        near.retain(|seen| sample.is_none_or(|it| it == seen.kitchen.restaurant.profile.sample));
         near.sort_by_key(|seen| (!seen.state.open, seen.to.distance_m, seen.kitchen.number));
         near.dedup_by_key(|seen| seen.kitchen.number);
         near.truncate(limit);

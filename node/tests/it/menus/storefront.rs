@@ -85,3 +85,25 @@ async fn search_names_the_allergens_that_its_text_excludes() {
     }
     city.end().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn lists_and_searches_separate_real_restaurants_from_samples() {
+    let city = TestCity::one_node_in("EUR", &CitySetup::default()).await;
+    let founder = city.founder().await;
+    let soup = || vec![dish("Soup", 300, &Value::Null)];
+    let mut invented = profile("Dos");
+    invented["sample"] = json!(true);
+    opens(&city, &founder, profile("Uno"), soup()).await;
+    let (_, index) = opens(&city, &founder, invented, soup()).await;
+    for (sample, name) in [(false, "Uno"), (true, "Dos")] {
+        let query = format!("sample={sample}&lat={}&lng={}&after={index}", DOOR.0, DOOR.1);
+        let listed = current(&city, 1, &format!("/v1/restaurants?{query}")).await;
+        assert!(listed["data"][0]["name"] == name && listed["data"][1].is_null(), "{listed}");
+        let found = current(&city, 1, &format!("/v1/search?q=soup&{query}")).await;
+        assert_eq!(found["dishes"][0]["restaurant"]["name"], name);
+        assert!(found["dishes"][1].is_null(), "{found}");
+        let counted = current(&city, 1, &format!("/v1/cuisines?{query}")).await;
+        assert_eq!(counted["cuisines"][0]["restaurants"], 1);
+    }
+    city.end().await;
+}
