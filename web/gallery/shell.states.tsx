@@ -1,8 +1,10 @@
 import type { ComponentProps } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
+import { type Purpose, recallCode } from "../src/core/codes.ts";
+import { small } from "../src/core/device.ts";
+import { LoginSheet } from "../src/start/login/sheet.tsx";
 import { Button } from "../src/ui/button.tsx";
 import { OneOf } from "../src/ui/choice.tsx";
-import { LoginSheet } from "../src/ui/login-sheet.tsx";
 import { Row, Rows } from "../src/ui/row.tsx";
 import { Sheet } from "../src/ui/sheet.tsx";
 import { Shell, type Way } from "../src/ui/shell.tsx";
@@ -31,12 +33,14 @@ const Messages = () => {
   }, []);
   return <Page />;
 };
-const login: ComponentProps<typeof LoginSheet> = {
-  why: "needed",
-  onSendCode: async () => undefined,
-  onCode: async () => undefined,
-  onPassword: async () => undefined,
-  onClose: nothing,
+const asked = { why: "needed", answer: nothing } as const;
+const Code = ({ purpose }: { purpose: Purpose }) => {
+  useMemo(() => {
+    small.write("code", { contact: "+34600000001", purpose, sent_at: Date.now() });
+    recallCode();
+    small.forget("code");
+  }, []);
+  return <Page over={<LoginSheet asked={asked} />} />;
 };
 
 const states: States = {
@@ -74,8 +78,11 @@ const states: States = {
         }
       />
     ),
-    login: () => <Page over={<LoginSheet {...login} newcomers />} />,
-    "login ended": () => <Page over={<LoginSheet {...login} why="ended" first="password" />} />,
+    login: () => <Page over={<LoginSheet asked={asked} />} />,
+    "new password": () => <Code purpose="reset" />,
+    "login ended": () => (
+      <Page over={<LoginSheet asked={{ ...asked, why: "ended" }} first="password" />} />
+    ),
   },
 };
 export default states;

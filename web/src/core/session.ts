@@ -6,10 +6,11 @@
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import { CallError } from "./call-error.ts";
 import { now } from "./clock.ts";
+import { forgetCode, recallCode } from "./codes.ts";
 import { keptAs, small } from "./device.ts";
 import { language } from "./language.ts";
 import { call, speakFor } from "./nodes.ts";
-import type { LoginAnswer, Me, Tokens } from "./schema.ts";
+import type { CodeLoginRequest, LoginAnswer, Me, Tokens } from "./schema.ts";
 import { forgetContent } from "./store.ts";
 import { untilAnswered } from "./until-answered.ts";
 
@@ -26,6 +27,7 @@ const REFRESH_MS = 27_000;
 const login = signal<Login | undefined>();
 const person = signal<Me | undefined>();
 const asked = signal<Asking | undefined>();
+const clearers = new Set<() => void>();
 
 /** Reason for the open login dialog, and the function that gets its result. */
 export type Asking = { why: "needed" | "ended"; answer: (isLoggedIn: boolean) => void };
@@ -51,6 +53,7 @@ export const startSession = () => {
   login.value = small.read<Login>("login");
   person.value = small.read<Me>("me");
   speakFor({ header, renew });
+  if (recallCode()) askForCode();
   if (typeof window === "undefined") return;
   // Another tab has logged in, logged out or replaced the token.
   window.addEventListener("storage", (event) => {
@@ -70,20 +73,22 @@ export const signUp = async (name: string, contact: string, password: string): P
   await enter(await call("POST /v1/signup", { body, anonymous: true }));
 };
 
-/** Purpose of a code. With `sign_up` a new user gets an account without a password. */
-export type Purpose = "log_in" | "sign_up" | "reset";
-
-/** Sends a code of six digits to a phone number or email address. It is valid for five minutes. */
-export const sendCode = async (contact: string, purpose: Purpose): Promise<void> => {
-  await call("POST /v1/otp", { body: { login: contact, purpose }, anonymous: true });
+/** Logs in with a code, or returns the field with which the request must be repeated. */
+export const enterCode = async (
+  said: CodeLoginRequest,
+): Promise<"name" | "password" | undefined> => {
+  const body = { ...said, locale: language.peek() };
+  const answer = await call("POST /v1/login/otp/verify", { body, anonymous: true });
+  if (!answer.session) return answer.needs_name ? "name" : "password";
+  await enter(answer.session);
+  return undefined;
 };
 
-/** Logs in with the code. If a name is given, a new account is created. */
-export const enterCode = async (contact: string, code: string, name?: string): Promise<void> => {
-  const purpose: Purpose = name === undefined ? "log_in" : "sign_up";
-  const body = { login: contact, code, purpose, name, locale: language.peek() };
-  await enter(await call("POST /v1/otp/verify", { body, anonymous: true }));
-};
+/** Opens the login dialog for the code that was just sent, also if somebody is logged in. */
+export const askForCode = () => void askLogin("needed");
+
+/** Calls `clear` at a logout, and before another account logs in. */
+export const onForget = (clear: () => void) => void clearers.add(clear);
 
 /** Sets a new password with a code for `reset`. All other logins of the account end. */
 export const resetPassword = async (contact: string, code: string, password: string) => {
@@ -154,6 +159,7 @@ const forget = async () => {
   login.value = undefined;
   person.value = undefined;
   for (const name of ["login", "me", "last"]) small.forget(name);
+  for (const clear of clearers) clear();
   await forgetContent();
 };
 
@@ -224,6 +230,7 @@ const askLogin = (why: Asking["why"]): Promise<boolean> => {
   }).finally(() => {
     asked.value = undefined;
     asking = undefined;
+    forgetCode();
   });
   return asking;
 };

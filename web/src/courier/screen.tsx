@@ -63,7 +63,6 @@ export const Screen = ({ children, ...screen }: Screen) => {
     <Frame
       app={city().value?.name ?? t("app")}
       ways={ways}
-      login={{ first: "password" }}
       connectionDetail={waiting > 0 ? t("steps_wait", { count: waiting }) : undefined}
       {...screen}
     >

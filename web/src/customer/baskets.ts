@@ -1,18 +1,52 @@
 /**
  * Baskets of the customer, one for each restaurant, so that looking at another menu loses nothing.
- * They are stored on the device.
+ * They are stored on the device with the entries of the payment page, until the order or a logout.
  */
 
 import { signal } from "@preact/signals";
 import { now } from "../core/clock.ts";
 import { keptAs, small } from "../core/device.ts";
 import type { BasketLine } from "../core/schema.ts";
+import { onForget } from "../core/session.ts";
+import type { MeansChoice } from "./cards.ts";
+
+/** Entries of the payment page. Address, time and pickup are in `wish.ts`. */
+export type Checkout = {
+  /** Note for the restaurant. */
+  note: string;
+  /** Number and name for this order. `undefined` until the customer changes the suggested ones. */
+  phone?: string;
+  recipient?: string;
+  /** Coupon code with which the price is calculated, and the text in its field. */
+  coupon: string;
+  typedCoupon: string;
+  tip: number;
+  /** Text in the field for another amount. `undefined` while a suggested tip is chosen. */
+  typedTip?: string;
+  /** Way to pay. `undefined` means the default one. */
+  means?: MeansChoice;
+  saveCard: boolean;
+  contactless: boolean;
+  pin: boolean;
+};
+
+const UNTOUCHED: Checkout = {
+  note: "",
+  coupon: "",
+  typedCoupon: "",
+  tip: 0,
+  saveCard: false,
+  contactless: false,
+  pin: false,
+};
 
 export type Basket = {
   restaurant_id: string;
   /** Name of the restaurant, to show it in the list of baskets. */
   name: string;
   lines: BasketLine[];
+  /** Outlasts the lines, so that replacing the only dish loses nothing. */
+  checkout?: Checkout;
   changed_at: number;
 };
 
@@ -40,15 +74,42 @@ export const recallBaskets = () => {
   });
 };
 
-const write = (basket: Basket) => {
-  const { [basket.restaurant_id]: _, ...others } = kept.value;
-  kept.value = basket.lines.length === 0 ? others : { ...others, [basket.restaurant_id]: basket };
-  small.write(NAME, kept.value);
+const store = (all: Record<string, Basket>) => {
+  kept.value = all;
+  small.write(NAME, all);
+};
+onForget(() => store({}));
+
+const write = (restaurant_id: string, change: Partial<Basket>) => {
+  const before = kept.value[restaurant_id] ?? { restaurant_id, name: "", lines: [] };
+  store({ ...kept.value, [restaurant_id]: { ...before, ...change, changed_at: now() } });
 };
 
-/** All baskets, the one that was changed last first. */
+/** Deletes a basket with the entries of its payment page. */
+export const forgetBasket = (restaurant_id: string) => {
+  const { [restaurant_id]: _, ...others } = kept.value;
+  store(others);
+};
+
+export const checkoutOf = (restaurant_id: string): Checkout =>
+  kept.value[restaurant_id]?.checkout ?? UNTOUCHED;
+
+/** Changes the given entries of the payment page and keeps the others. */
+export const putCheckout = (restaurant_id: string, change: Partial<Checkout>) =>
+  write(restaurant_id, { checkout: { ...checkoutOf(restaurant_id), ...change } });
+
+/** Uses a coupon for the next order at a restaurant, also before a dish is chosen. "" removes it. */
+export const applyCoupon = (restaurant_id: string, code: string) =>
+  putCheckout(restaurant_id, { coupon: code.trim(), typedCoupon: code.trim() });
+
+/** Code of the applied coupon, or "". */
+export const couponOf = (restaurant_id: string): string => checkoutOf(restaurant_id).coupon;
+
+/** All baskets with dishes, the one that was changed last first. */
 export const baskets = (): Basket[] =>
-  Object.values(kept.value).sort((a, b) => b.changed_at - a.changed_at);
+  Object.values(kept.value)
+    .filter(({ lines }) => lines.length > 0)
+    .sort((a, b) => b.changed_at - a.changed_at);
 
 /** Lines of the basket for this restaurant. */
 export const linesOf = (restaurant_id: string): BasketLine[] =>
@@ -56,7 +117,7 @@ export const linesOf = (restaurant_id: string): BasketLine[] =>
 
 /** Replaces all lines in the basket of a restaurant. */
 export const putLines = (restaurant_id: string, name: string, lines: BasketLine[]) =>
-  write({ restaurant_id, name, lines, changed_at: now() });
+  write(restaurant_id, { name, lines });
 
 /**
  * Key for comparing lines. Two lines are the same if dish, options, note and replacement are equal.

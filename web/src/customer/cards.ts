@@ -15,6 +15,9 @@ export type Means =
   | { kind: "saved"; card: SavedPaymentMethod }
   | { kind: "new"; card: PaymentMethodRequest; keep: boolean };
 
+/** Option in the list of ways to pay. */
+export type MeansChoice = "cash" | "card" | `test:${TestCard}` | `saved:${string}`;
+
 type Names = { account: string; of: Record<string, string> };
 const NAME = "cards";
 

@@ -8,9 +8,10 @@ import type { BasketLine, Change, Order, Page_Order, Reorder } from "../core/sch
 import { account } from "../core/session.ts";
 import { type Content, contentOf } from "../core/store.ts";
 import { t } from "../core/texts/customer/index.ts";
-import { putLines } from "./baskets.ts";
+import { forgetBasket, putLines } from "./baskets.ts";
 import { happeningOf, isOver } from "./order-state.ts";
 import { pages } from "./pages.ts";
+import { wishFor } from "./wish.ts";
 
 const LIMIT = 20;
 
@@ -42,7 +43,8 @@ export const summaryOf = ({ receipt }: Pick<Order, "receipt">): string =>
 
 /** Empties the basket after an order was placed, and opens the page of the order. */
 export const openPlaced = (restaurant_id: string, order_id: string) => {
-  putLines(restaurant_id, "", []);
+  forgetBasket(restaurant_id);
+  wishFor({ at: undefined });
   void loadOrders();
   pages.go(pages.to("order", { id: order_id }), "replace");
 };

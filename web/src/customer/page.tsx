@@ -40,7 +40,6 @@ export const Page = () => {
       app={city().value?.name ?? t("app")}
       ways={ways}
       menu={isStep ? "step" : "side"}
-      login={{ newcomers: true }}
     >
       <Screen />
     </Frame>

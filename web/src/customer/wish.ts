@@ -2,8 +2,9 @@
 
 import { signal } from "@preact/signals";
 import { now } from "../core/clock.ts";
-import { small } from "../core/device.ts";
+import { keptAs, small } from "../core/device.ts";
 import type { Address, Point, SavedAddress, When } from "../core/schema.ts";
+import { onForget } from "../core/session.ts";
 
 /** Address that the customer has entered. */
 export type Door = {
@@ -44,6 +45,14 @@ const doors = signal<Door[]>([]);
  * storage.
  */
 export const recallWish = () => {
+  read();
+  // Another tab has changed them, or has logged out.
+  window.addEventListener("storage", ({ key }) => {
+    if (key === keptAs(NAME) || key === keptAs(DOORS)) read();
+  });
+};
+
+const read = () => {
   kept.value = small.read<Wish>(NAME) ?? { fulfilment: "delivery" };
   doors.value = small.read<Door[]>(DOORS) ?? [];
 };
@@ -53,6 +62,9 @@ export const wish = (): Wish => {
   const { at, ...rest } = kept.value;
   return at && Date.parse(at) > now() ? { ...rest, at } : rest;
 };
+
+/** Chosen time that has passed. The payment page asks for another one. */
+export const missedTime = (): string | undefined => (wish().at ? undefined : kept.value.at);
 
 /** Time for which prices and opening hours are shown. */
 export const wantedAt = (): number => {
@@ -70,12 +82,11 @@ export const wishFor = (change: Partial<Wish>) => {
 /** Addresses that were used on this device, the last one first. */
 export const recentDoors = (): Door[] => doors.value;
 
-/** Deletes the stored addresses, because another customer has logged in. */
-export const forgetDoors = () => {
+onForget(() => {
   doors.value = [];
   small.forget(DOORS);
-  wishFor({ door: undefined });
-};
+  wishFor({ door: undefined, at: undefined, fulfilment: "delivery" });
+});
 
 const remember = (door: Door) => {
   const others = doors.value.filter(({ street }) => street !== door.street);

@@ -18,11 +18,9 @@ import { workplace } from "./shift/tablet.ts";
 import { isOut, stock } from "./stock/stock.ts";
 import "./kitchen.css";
 
-const LOGIN = { first: "password" } as const;
-
 /** Frame of pages before the start of a shift. It contains only the title and the page. */
 export const Quiet = ({ title, children }: { title: string; children: ComponentChildren }) => (
-  <Frame title={title} app={t("app")} menu="none" login={LOGIN}>
+  <Frame title={title} app={t("app")} menu="none">
     {children}
   </Frame>
 );
@@ -43,7 +41,6 @@ export const OnBoard = ({ children }: { children: ComponentChildren }) => {
       title={t("board")}
       app={workplace()?.name ?? t("app")}
       menu="none"
-      login={LOGIN}
       head={<House />}
       tools={
         <nav class="tools" aria-label={t("tools")}>
@@ -87,7 +84,6 @@ export const Managed = ({ title, ways, up, children }: Managed) => (
     menu={ways ? "side" : "none"}
     ways={ways}
     back={ways ? undefined : { href: up }}
-    login={LOGIN}
   >
     <div class="managed">
       <Bars />

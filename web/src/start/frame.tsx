@@ -5,15 +5,14 @@
 
 import type { ComponentProps } from "preact";
 import { connection } from "../core/connection.ts";
-import { explain } from "../core/problems.ts";
-import { enterCode, logIn, loginAsked, sendCode } from "../core/session.ts";
+import { loginAsked } from "../core/session.ts";
 import { contentRevision } from "../core/store.ts";
-import { LoginSheet } from "../ui/login-sheet.tsx";
 import { Shell } from "../ui/shell.tsx";
+import { LoginSheet } from "./login/sheet.tsx";
 
 type Frame = Omit<ComponentProps<typeof Shell>, "connection"> & {
-  /** Ways to log in to this app. */
-  login?: Pick<ComponentProps<typeof LoginSheet>, "newcomers" | "first">;
+  /** Way to log in that this app offers first, if it is not a code. */
+  login?: Pick<ComponentProps<typeof LoginSheet>, "first">;
 };
 
 export const Frame = ({ login, over, children, ...shell }: Frame) => (
@@ -23,7 +22,7 @@ export const Frame = ({ login, over, children, ...shell }: Frame) => (
     over={
       <>
         {over}
-        <Login {...login} />
+        {loginAsked.value && <LoginSheet {...login} asked={loginAsked.value} />}
       </>
     }
   >
@@ -33,28 +32,3 @@ export const Frame = ({ login, over, children, ...shell }: Frame) => (
     </div>
   </Shell>
 );
-
-const said = async (act: Promise<void>): Promise<string | undefined> => {
-  try {
-    await act;
-    return undefined;
-  } catch (error) {
-    const { text, fields } = explain(error);
-    return Object.values(fields)[0] ?? text;
-  }
-};
-
-const Login = (look: Frame["login"]) => {
-  const asked = loginAsked.value;
-  if (!asked) return null;
-  return (
-    <LoginSheet
-      {...look}
-      why={asked.why}
-      onSendCode={(contact, isNew) => said(sendCode(contact, isNew ? "sign_up" : "log_in"))}
-      onCode={(contact, code, name) => said(enterCode(contact, code, name))}
-      onPassword={(contact, password) => said(logIn(contact, password))}
-      onClose={() => asked.answer(false)}
-    />
-  );
-};

@@ -54,6 +54,24 @@ export const logIn = async (page: Page, { login, password }: Login) => {
   assert.fail(`${login} cannot log in: ${problem}`);
 };
 
+/** Fills in the open login dialog as a new user. `readCode` returns the code that was sent. */
+export const signUp = async (
+  page: Page,
+  { login, name }: { login: string; name: string },
+  readCode: () => string | Promise<string>,
+) => {
+  const sheet = page.getByRole("dialog", { name: "Log in" });
+  await sheet.getByLabel("Mobile number or e-mail").fill(login);
+  await press(page, "Send code");
+  const code = sheet.getByLabel("Six-digit code");
+  await code.waitFor();
+  await code.fill(await readCode());
+  await code.press("Enter");
+  await sheet.getByLabel("Your name").fill(name);
+  await press(page, "Create account");
+  await sheet.waitFor({ state: "detached" });
+};
+
 /** Waits until the app is stored on the device, so that it opens without its node. */
 export const isStored = (page: Page) =>
   page.waitForFunction(() => navigator.serviceWorker.controller !== null);

@@ -39,9 +39,18 @@ export const peoplePart = (): Part => {
       return tokens(account);
     },
     "POST /v1/otp": () => undefined,
-    "POST /v1/otp/verify": ({ body }) => {
+    "GET /v1/login/channels": () => ({ sms: true, email: true, test_mode: false }),
+    "POST /v1/login/otp": ({ body }) => ({ login: idOf(body.login) }),
+    "POST /v1/login/otp/verify": ({ body }) => {
       if (body.code !== CODE) throw refuse(401, "code_wrong");
-      if (body.name) names.set(idOf(body.login), body.name);
+      const account = idOf(body.login);
+      if (body.name) names.set(account, body.name);
+      const isKnown = names.has(account) || account.endsWith("@marisol.example");
+      const session = isKnown ? tokens(account) : undefined;
+      return { needs_name: !isKnown, needs_password: false, session };
+    },
+    "POST /v1/password/reset": ({ body }) => {
+      if (body.code !== CODE) throw refuse(401, "code_wrong");
       return tokens(idOf(body.login));
     },
     "POST /v1/token/refresh": ({ body }) => tokens(body.refresh_token.replace("refresh-", "")),

@@ -24,6 +24,7 @@ const PHONE = {
 
 const logIn = async (page: Page, login = "courier@marisol.example") => {
   await page.getByRole("button", { name: "Log in" }).click();
+  await page.getByRole("button", { name: "Use a password" }).click();
   const sheet = page.getByRole("dialog");
   await sheet.getByLabel("Mobile number or e-mail").fill(login);
   await sheet.getByLabel("Password").fill("correct horse battery");

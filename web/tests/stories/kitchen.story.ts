@@ -13,6 +13,7 @@ const SECOND_MS = 1_000;
 
 const begin = async (page: Page) => {
   await page.getByRole("button", { name: "Log in" }).click();
+  await page.getByRole("button", { name: "Use a password" }).click();
   await page.getByLabel("Mobile number or e-mail").fill("kitchen@marisol.example");
   await page.getByLabel("Password").fill("ramen ramen");
   await page.getByLabel("Password").press("Enter");
@@ -60,7 +61,8 @@ test("order can be accepted and handed over with the keyboard alone", { skip }, 
     await page.keyboard.press("Enter");
   };
   await press("Log in");
-  await page.getByLabel("Mobile number or e-mail").waitFor();
+  await press("Use a password");
+  await page.getByLabel("Mobile number or e-mail").and(page.locator(":focus")).waitFor();
   await page.keyboard.type("kitchen@marisol.example");
   await page.keyboard.press("Tab");
   await page.keyboard.type("ramen ramen");
@@ -124,6 +126,7 @@ test("one tablet prints each ticket once on paper of 72 mm", { skip }, async (t)
   });
   const page = await open("/kitchen/");
   await page.getByRole("button", { name: "Log in" }).click();
+  await page.getByRole("button", { name: "Use a password" }).click();
   await page.getByLabel("Mobile number or e-mail").fill("kitchen@marisol.example");
   await page.getByLabel("Password").fill("ramen ramen");
   await page.getByLabel("Password").press("Enter");

@@ -2,10 +2,11 @@
 
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
+import { digitsOf } from "../../core/codes.ts";
 import { call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
 import { drawKey } from "../../core/requests.ts";
-import { leaveForGood, me, resetPassword, sendCode } from "../../core/session.ts";
+import { leaveForGood, me, resetPassword } from "../../core/session.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
@@ -13,7 +14,6 @@ import { Icon } from "../../ui/icon.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { pages } from "../pages.ts";
-import { forgetDoors } from "../wish.ts";
 
 /** Downloads content as a file. */
 const download = (name: string, content: unknown) => {
@@ -96,7 +96,7 @@ const useLeaving = () => {
   };
   const sendIt = () =>
     attempt(async () => {
-      await sendCode(contact, "reset");
+      await call("POST /v1/otp", { body: { login: contact, purpose: "reset" }, anonymous: true });
       secret.value = "";
       way.value = "code";
     });
@@ -104,11 +104,10 @@ const useLeaving = () => {
     attempt(async () => {
       if (isByCode && !drawn.current) {
         const password = drawKey();
-        await resetPassword(contact, secret.value, password);
+        await resetPassword(contact, digitsOf(secret.value) ?? secret.value, password);
         drawn.current = password;
       }
       await leaveForGood(drawn.current ?? secret.value);
-      forgetDoors();
       toast({ text: t("left") });
       pages.go(pages.to("find"));
     });
@@ -136,7 +135,6 @@ const Leave = ({ onClose }: { onClose: () => void }) => {
           label={t("code_sent", { contact })}
           inputMode="numeric"
           autocomplete="one-time-code"
-          maxLength={6}
           value={secret}
         />
       ) : (

@@ -14,7 +14,7 @@ export const de: Translation<typeof en> = {
   addresses: "Adressen",
   cards: "Karten",
   messages: "Benachrichtigungen",
-  logins: "Anmeldung und Sicherheit",
+  logins: "Angemeldete Geräte",
   my_data: "Meine Daten",
   like: "Favorit",
   page_missing:

@@ -14,7 +14,7 @@ export const en = {
   addresses: "Addresses",
   cards: "Cards",
   messages: "Notifications",
-  logins: "Login and security",
+  logins: "Logged-in devices",
   my_data: "My data",
   like: "Favourite",
   page_missing: "This page could not be loaded. Check your connection and try again.",

@@ -14,7 +14,7 @@ export const es: Translation<typeof en> = {
   addresses: "Direcciones",
   cards: "Tarjetas",
   messages: "Notificaciones",
-  logins: "Acceso y seguridad",
+  logins: "Dispositivos con sesión",
   my_data: "Mis datos",
   like: "Favorito",
   page_missing: "No se ha podido cargar esta página. Compruebe su conexión e inténtelo de nuevo.",

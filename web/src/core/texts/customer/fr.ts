@@ -14,7 +14,7 @@ export const fr: Translation<typeof en> = {
   addresses: "Adresses",
   cards: "Cartes",
   messages: "Notifications",
-  logins: "Connexion et sécurité",
+  logins: "Appareils connectés",
   my_data: "Mes données",
   like: "Favori",
   page_missing: "Cette page n’a pas pu être chargée. Vérifiez votre connexion et réessayez.",

@@ -14,7 +14,7 @@ export const pt: Translation<typeof en> = {
   addresses: "Moradas",
   cards: "Cartões",
   messages: "Notificações",
-  logins: "Acesso e segurança",
+  logins: "Dispositivos com sessão",
   my_data: "Os meus dados",
   like: "Favorito",
   page_missing: "Não foi possível carregar esta página. Verifique a ligação e tente de novo.",

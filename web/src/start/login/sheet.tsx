@@ -1,0 +1,117 @@
+/** Login dialog of all apps: contact, code, then the name of a new user. Or a password. */
+
+import { type Signal, useSignal } from "@preact/signals";
+import { awaitedCode, forgetCode, type Purpose, sendCode } from "../../core/codes.ts";
+import type { LoginChannels } from "../../core/schema.ts";
+import { type Asking, account, logIn } from "../../core/session.ts";
+import { shared } from "../../core/texts/shared/index.ts";
+import { Button } from "../../ui/button.tsx";
+import { Field, useText } from "../../ui/field.tsx";
+import { Sheet } from "../../ui/sheet.tsx";
+import { limitOf, useChannels, whyNoCode } from "./channels.ts";
+import { CodeSteps } from "./code.tsx";
+import { AccountForm } from "./form.tsx";
+
+type Way = Purpose | "password";
+
+export const LoginSheet = ({ asked, first }: { asked: Asking; first?: "password" }) => {
+  const awaited = awaitedCode.value;
+  const way = useSignal<Way>(awaited?.purpose ?? first ?? "login");
+  const contact = useText(awaited?.contact);
+  const channels = useChannels();
+  const link = (to: Way, text: string) => (
+    <Button
+      kind="quiet"
+      onPress={() => {
+        forgetCode();
+        way.value = to;
+      }}
+    >
+      {text}
+    </Button>
+  );
+  const title = shared(way.value === "reset" ? "set_password" : "log_in");
+  return (
+    <Sheet title={title} onClose={() => asked.answer(false)}>
+      {asked.why === "ended" && <p class="soft">{shared("login_ended")}</p>}
+      {awaited ? (
+        <CodeSteps awaited={awaited} isTest={channels.test_mode}>
+          {!account.value && link(way.value, shared("other_contact"))}
+        </CodeSteps>
+      ) : way.value === "password" ? (
+        <>
+          <PasswordStep contact={contact} />
+          {link("reset", shared("forgot_password"))}
+          {link("login", shared("with_code"))}
+        </>
+      ) : (
+        <>
+          <ContactStep contact={contact} purpose={way.value} channels={channels} />
+          {link("password", shared("with_password"))}
+        </>
+      )}
+    </Sheet>
+  );
+};
+
+type ContactStep = { contact: Signal<string>; purpose: Purpose; channels: LoginChannels };
+
+const ContactStep = ({ contact, purpose, channels }: ContactStep) => {
+  const { sms, email } = channels;
+  if (!(sms || email)) {
+    return (
+      <>
+        <p>{limitOf(channels)}</p>
+      </>
+    );
+  }
+  const send = async () => {
+    const why = whyNoCode(channels, contact.value);
+    if (!why) await sendCode(contact.value, purpose);
+    return { "/login": why };
+  };
+  return (
+    <AccountForm action={shared("send_code")} onSend={send}>
+      {(problems) => (
+        <>
+          {purpose === "login" && <p class="soft">{shared("login_hint")}</p>}
+          <Field
+            label={shared(sms && email ? "contact" : sms ? "contact_sms" : "contact_email")}
+            value={contact}
+            hint={limitOf(channels)}
+            inputMode={email ? "email" : "tel"}
+            autocomplete="username"
+            problem={problems["/login"]}
+          />
+        </>
+      )}
+    </AccountForm>
+  );
+};
+
+const PasswordStep = ({ contact }: { contact: Signal<string> }) => {
+  const password = useText();
+  const send = () => logIn(contact.value, password.value);
+  return (
+    <AccountForm action={shared("log_in")} onSend={send}>
+      {(problems) => (
+        <>
+          <Field
+            label={shared("contact")}
+            value={contact}
+            inputMode="email"
+            autocomplete="username"
+            problem={problems["/login"]}
+          />
+          <Field
+            label={shared("password")}
+            type="password"
+            value={password}
+            autocomplete="current-password"
+            problem={problems["/password"]}
+          />
+        </>
+      )}
+    </AccountForm>
+  );
+};
