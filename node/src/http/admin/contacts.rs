@@ -124,7 +124,8 @@ fn of_restaurant(view: &CityView, vault: &Vault, id: RestaurantId) -> ApiResult<
         phone,
         ..ContactCard::default()
     };
-    let mut cards = vec![own(for_alerts)];
+    let mut cards = vec![own(restaurant.profile.phone.clone()), own(for_alerts)];
+    cards.dedup_by(|a, b| a.phone == b.phone);
     for account_id in view.staff_of(id, PEOPLE_FOUND)? {
         let account = view.account(account_id)?;
         let manager = account.filter(|it| it.staff.get(&id) >= Some(&StaffRole::Manager));
