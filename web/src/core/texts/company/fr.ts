@@ -1,0 +1,13 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const fr: Translation<typeof en> = {
+  terms: "Conditions générales",
+  privacy: "Politique de confidentialité",
+  imprint: "Mentions légales",
+  consent_terms: "En continuant, vous acceptez nos {link}.",
+  consent_privacy: "Lisez notre {link}.",
+  support: "Notre assistance",
+  seller: "Vendeur",
+  vat_id: "N° de TVA",
+};
