@@ -1,101 +1,85 @@
-/**
- * Form for becoming a courier. It asks for the vehicle, and creates an account if there is none.
- */
+/** Form for becoming a courier, also after a rejection. Newcomers sign up with a code on the way. */
 
 import { useSignal } from "@preact/signals";
-import { isRefused } from "../core/call-error.ts";
-import { type Explained, explain } from "../core/problems.ts";
+import { useEffect } from "preact/hooks";
+import { small } from "../core/device.ts";
+import { call } from "../core/nodes.ts";
+import { explain } from "../core/problems.ts";
+import type { Courier } from "../core/schema.ts";
+import { account, learnMe, me, needLogin, readMe } from "../core/session.ts";
+import { contentOf } from "../core/store.ts";
+import { a } from "../core/texts/applying/index.ts";
 import { t } from "../core/texts/courier/index.ts";
-import { shared } from "../core/texts/shared/index.ts";
-import { Button, Submit } from "../ui/button.tsx";
+import { AccountSettings } from "../start/account.tsx";
+import { ConfirmContact, Rejection, useUnconfirmed } from "../start/applicant.tsx";
+import { SupportContact } from "../start/company.tsx";
+import { Button } from "../ui/button.tsx";
 import { OneOf } from "../ui/choice.tsx";
-import { Field, useText } from "../ui/field.tsx";
-import { Icon } from "../ui/icon.tsx";
+import { toast } from "../ui/toast.tsx";
+import { pages } from "./pages.ts";
 import { VEHICLES, type Vehicle } from "./shift.tsx";
+import { Stage } from "./stage.tsx";
+import { InReview } from "./welcome.tsx";
+import { readCourier } from "./work.ts";
 
-export type Application = { name: string; contact: string; password: string; vehicle: Vehicle };
-
-type Apply = {
-  /** Whether the user already has an account as a customer. */
-  isKnown: boolean;
-  onApply: (application: Application) => Promise<unknown>;
-  onLogIn: () => unknown;
+const apply = async (vehicle: Vehicle) => {
+  if (!account.peek()) {
+    // Somebody who has logged in with a password may still have to confirm their contact.
+    if (!(await needLogin()) || me.peek()?.verified === false) return;
+  }
+  await call("POST /v1/delivery/signup", { body: { vehicle } });
+  await readMe();
+  pages.go(pages.to("shift"), "replace");
 };
 
-export const Apply = ({ isKnown, onApply, onLogIn }: Apply) => {
-  const [name, contact, password] = [useText(), useText(), useText()];
-  const vehicle = useSignal<Vehicle>("bicycle");
-  const wrong = useSignal<(Explained & { isKnown?: boolean }) | undefined>();
-  const isBusy = useSignal(false);
-  const submit = async (event: Event) => {
-    event.preventDefault();
-    if (isBusy.value) return;
-    isBusy.value = true;
-    wrong.value = undefined;
-    try {
-      const [who, to, secret] = [name.value, contact.value, password.value];
-      await onApply({ name: who, contact: to, password: secret, vehicle: vehicle.value });
-    } catch (error) {
-      wrong.value = { ...explain(error), isKnown: isRefused(error, "contact_taken") };
-    } finally {
-      isBusy.value = false;
-    }
-  };
-  const fields = wrong.value?.fields ?? {};
-  const isAbout = Object.keys(fields).length > 0;
+const reapply = async (vehicle: Vehicle) => {
+  await call("POST /v1/delivery/{id}/reapply", { path: { id: "me" }, body: { vehicle } });
+  await contentOf<Courier>("courier").refresh(readCourier);
+};
+
+export const Apply = () => {
+  // The user may have applied on another device.
+  useEffect(() => {
+    if (account.peek()) void learnMe();
+  }, []);
   return (
-    <form class="stack apply" onSubmit={submit}>
+    <div class="stack apply">
       <p class="soft">{t("apply_detail")}</p>
-      {!isKnown && (
-        <>
-          <Field
-            label={shared("your_name")}
-            value={name}
-            autocomplete="name"
-            problem={fields["/name"]}
-          />
-          <Field
-            label={t("phone_or_mail")}
-            value={contact}
-            autocomplete="username"
-            problem={fields["/phone"] ?? fields["/email"]}
-          />
-          <Field
-            label={shared("password")}
-            type="password"
-            value={password}
-            autocomplete="new-password"
-            problem={fields["/password"]}
-          />
-        </>
-      )}
-      <OneOf
-        label={t("vehicle")}
-        value={vehicle.value}
-        options={VEHICLES.map((value) => ({ value, text: t(value) }))}
+      <Form action={t("send_application")} onSend={apply} />
+      {account.value ? <AccountSettings /> : <p class="soft">{a("code_next")}</p>}
+    </div>
+  );
+};
+
+/** Page of a courier who waits for approval or was rejected. */
+export const Applied = ({ courier }: { courier: Courier }) =>
+  courier.rejection == null ? <InReview /> : (
+    <Stage>
+      <div class="stack apply">
+        <Rejection reason={courier.rejection} />
+        <Form first={courier.vehicle} action={a("again")} onSend={reapply} />
+        <SupportContact />
+      </div>
+    </Stage>
+  );
+
+type Form = { first?: Vehicle; action: string; onSend: (vehicle: Vehicle) => Promise<void> };
+
+const Form = ({ first, action, onSend }: Form) => {
+  // Phones often reload the page while its user reads the code.
+  const vehicle = useSignal(first ?? small.read<Vehicle>("vehicle") ?? "bicycle");
+  const isUnconfirmed = useUnconfirmed() !== undefined;
+  const send = () => onSend(vehicle.value).catch((error) => toast({ text: explain(error).text, kind: "bad" }));
+  return (
+    <>
+      <OneOf label={t("vehicle")} value={vehicle.value} options={VEHICLES.map((value) => ({ value, text: t(value) }))}
         onChange={(value) => {
           vehicle.value = value;
+          small.write("vehicle", value);
         }}
       />
-      {wrong.value && !isAbout && (
-        <p class="problem" role="alert">
-          <Icon name="alert" />
-          {wrong.value.text}
-        </p>
-      )}
-      {wrong.value?.isKnown && (
-        <Button large wide onPress={onLogIn}>
-          {shared("log_in")}
-        </Button>
-      )}
-      <Submit wide large busy={isBusy.value}>
-        {t("send_application")}
-      </Submit>
-      {!isKnown && (
-        <Button kind="quiet" onPress={onLogIn}>
-          {t("has_account")}
-        </Button>
-      )}
-    </form>
+      <ConfirmContact />
+      <Button kind="main" wide large disabled={isUnconfirmed} onPress={send}>{action}</Button>
+    </>
   );
 };
