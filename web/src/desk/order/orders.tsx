@@ -1,7 +1,7 @@
 /** Table of orders, the newest first. It can be filtered by day, person, restaurant or lateness. */
 
 import { now } from "../../core/clock.ts";
-import { day, minutes, money, span, time } from "../../core/format.ts";
+import { day, date as fullDate, minutes, money, span, time } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
@@ -13,11 +13,16 @@ import { pageOf, pages } from "../pages.ts";
 import { minutesSince } from "../parts/clock.ts";
 import { Tabled } from "../parts/listed.tsx";
 import { useTold } from "../parts/live.ts";
+import { isDay } from "../parts/local.ts";
 import { PAGE, useRows } from "../parts/rows.ts";
 import { type Column, Table } from "../parts/table.tsx";
+import { faultOfDay } from "../parts/until.tsx";
 import { isLate, isOver } from "./worth.ts";
 
 const UNDER_WAY: Order["state"][] = ["placed", "accepted", "preparing", "ready", "handed_off"];
+
+/** Age above which an order is shown with its year. */
+const RECENT_MS = 180 * 86_400_000;
 
 export const OrderState = ({ of }: { of: Order }) => {
   const late = isLate(of, now());
@@ -42,7 +47,8 @@ const COLUMNS: () => Column<Order>[] = () => [
   {
     text: t("placed"),
     width: 1.2,
-    show: ({ placed_at: at }) => `${day(at)}, ${time(at)}`,
+    show: ({ placed_at: at }) =>
+      `${now() - Date.parse(at) > RECENT_MS ? fullDate(at) : day(at)}, ${time(at)}`,
   },
   { text: t("promised"), width: 1, show: ({ promised }) => span(promised.from, promised.to) },
   { text: t("total"), width: "6rem", number: true, show: ({ receipt }) => money(receipt.total) },
@@ -80,7 +86,7 @@ export const Orders = ({ query }: { query: URLSearchParams }) => {
   const only = (query.get("only") ?? "open") as Only;
   const date = useText(query.get("date") ?? "");
   const rows = useRows(`${only}${date.value}`, (cursor) => {
-    const page = { cursor, limit: PAGE, date: date.value || undefined };
+    const page = { cursor, limit: PAGE, date: isDay(date.value) ? date.value : undefined };
     const which = {
       open: { state: UNDER_WAY },
       late: { state: UNDER_WAY },
@@ -105,13 +111,13 @@ export const Orders = ({ query }: { query: URLSearchParams }) => {
           value={only}
           onChange={(value) => pages.go(pages.to("orders", {}, { only: value }), "replace")}
         />
-        <Field bare label={t("day")} type="date" value={date} />
+        <Field bare label={t("day")} type="date" value={date} invalid={faultOfDay(date.value)} />
       </div>
       <Tabled
         {...table()}
         of={rows}
         where={only === "late" ? (order) => isLate(order, now()) : undefined}
-        empty={{ icon: "receipt", title: t("no_orders") }}
+        empty={{ icon: "receipt", title: t("no_orders"), text: t("no_orders_more") }}
       />
     </div>
   );
