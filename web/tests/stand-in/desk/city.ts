@@ -1,6 +1,7 @@
 /** Settings, ledger and nodes of the fake city. Changes of the settings are stored. */
 
 import type { AuditEntry, BalanceRow, LedgerRow, TermsPut } from "../../../src/core/schema.ts";
+import { integrationsPart } from "../integrations.ts";
 import { type Part, refuse } from "../server.ts";
 import { couriers, idOf, minutesAgo, money, orders, restaurants } from "./made.ts";
 import { coupons, rules, type Terms, terms } from "./terms.ts";
@@ -110,6 +111,7 @@ export const cityTerms = (onChange: (version: number) => void): Part => {
       set = body;
       return { version: 3 };
     },
+    ...integrationsPart(),
     "GET /v1/admin/coupons": ({ query }) => page(coupons, query),
     "GET /v1/admin/balances": ({ query }) => page(balances, query),
     "GET /v1/admin/payouts": () => ({ data: [], has_more: false }),
