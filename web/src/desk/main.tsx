@@ -27,7 +27,7 @@ import { shortOf } from "./parts/short.ts";
 import { PeoplePage } from "./people/page.tsx";
 import { Person, personName } from "./people/person.tsx";
 import { Work, workName } from "./people/work.tsx";
-import { QueuesPage, waiting } from "./queues/page.tsx";
+import { firstWaiting, QueuesPage, waiting } from "./queues/page.tsx";
 import "./desk.css";
 
 type Section = "now" | "orders" | "plans" | "queues" | "people" | "city";
@@ -147,7 +147,7 @@ const Page = () => {
     { ...way("now", "clock"), count: needs.length },
     way("orders", "receipt"),
     way("plans", "map"),
-    { ...way("queues", "list"), count: waiting(counts) },
+    { ...way("queues", "list"), href: firstWaiting(counts), count: waiting(counts) },
     way("people", "people"),
     way("city", "city"),
   ];

@@ -3,7 +3,7 @@
  * platform.
  */
 
-import { useSignal } from "@preact/signals";
+import { useComputed } from "@preact/signals";
 import { day, money, time } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { LedgerRow } from "../../core/schema.ts";
@@ -13,11 +13,13 @@ import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { pageOf } from "../pages.ts";
+import { Choose } from "../parts/choose.tsx";
 import { Tabled } from "../parts/listed.tsx";
 import { PAGE, useRows } from "../parts/rows.ts";
 import { said } from "../parts/said.ts";
 import { saveFile } from "../parts/save.ts";
 import { shortOf } from "../parts/short.ts";
+import { OWN } from "./money.tsx";
 
 /** Converts the search text to a filter: an order, or an account of the ledger. */
 const about = (text: string) => {
@@ -31,8 +33,9 @@ const holderOf = (holder: string) => {
 };
 
 export const Books = () => {
-  const typed = useText();
-  const wanted = useSignal("");
+  const [typed, account, id] = [useText(), useText(), useText()];
+  const wanted = useComputed(() => account.value || id.value);
+  const accounts = OWN.map((value) => ({ value, text: say("holder", value) }));
   const rows = useRows<LedgerRow>(wanted.value, (cursor) =>
     call("GET /v1/admin/ledger", { query: { ...about(wanted.value), cursor, limit: PAGE } }),
   );
@@ -51,11 +54,22 @@ export const Books = () => {
         class="side wrap end"
         onSubmit={(event) => {
           event.preventDefault();
-          wanted.value = typed.value.trim();
+          id.value = typed.value.trim();
+          account.value = "";
         }}
       >
+        <Choose
+          label={t("account")}
+          value={account}
+          options={[{ value: "", text: t("only_all") }, ...accounts]}
+        />
         <div class="grow broad">
-          <Field label={t("books_of")} value={typed} hint={t("books_hint")} autocomplete="off" />
+          <Field
+            label={t("books_of")}
+            value={typed}
+            placeholder="ord_…, res_…, cou_…"
+            autocomplete="off"
+          />
         </div>
         <Button onPress={save}>{t("as_table")}</Button>
       </form>

@@ -24,6 +24,7 @@ export const FeesPage = () => (
       return (
         <div class="card fields">
           <h3>{t("way_fee")}</h3>
+          <p class="all soft small">{t("zones_have_fees")}</p>
           <Fields
             of={delivery}
             names={WAY}

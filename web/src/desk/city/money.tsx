@@ -30,7 +30,7 @@ const readBalances = async () => {
 };
 
 /** Ledger accounts of the city itself. All others are named by an id. */
-const OWN = ["platform", "gateway", "till", "bank", "tax", "disputed"];
+export const OWN = ["platform", "gateway", "till", "bank", "tax", "disputed"];
 
 export const MoneyPage = () => {
   const balances = useRows<BalanceRow>("balances", readBalances);

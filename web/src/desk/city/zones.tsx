@@ -4,6 +4,7 @@ import { type Signal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { answer, call } from "../../core/nodes.ts";
 import type { Point, Zone, Zones } from "../../core/schema.ts";
+import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { isIn } from "../../map/areas.ts";
 import { city } from "../../start/city.ts";
@@ -41,11 +42,12 @@ export const Editor = ({ draft, chosen, isFixed }: Edited) => {
   const zone = zones[at];
   const put = (changed?: Zone) =>
     draft.set({ zones: zones.flatMap((one, place) => (place === at ? (changed ?? []) : one)) });
+  const fees = useContent("fees", () => answer("GET /v1/admin/fees"));
   const add = () => {
     const area = square(centreOf(zones));
     const names = [t("new_zone"), ...zones.map((_, place) => `${t("new_zone")} ${place + 2}`)];
     const name = names.find((free) => zones.every((one) => one.name !== free)) ?? "";
-    draft.set({ zones: [...zones, { name, area, fee: {} }] });
+    draft.set({ zones: [...zones, { name, area, fee: fees.value?.now.delivery ?? {} }] });
     chosen.value = zones.length;
     scrollTo(0, 0);
   };
@@ -156,7 +158,7 @@ const ZoneMap = ({ zones, at, isFixed, onChoose, onChange }: Shaped) => {
     // biome-ignore lint/a11y/noStaticElementInteractions: the keys of the corners in it
     <div class="stack" onKeyDown={({ key }) => key === "Delete" && remove()}>
       {zone && !isFixed && (
-        <div class="side wrap">
+        <div class="side">
           <Button onPress={() => shape(withMiddle(area))}>{t("add_corner")}</Button>
           <Button disabled={!mayRemove} onPress={remove}>
             {t("remove_corner")}

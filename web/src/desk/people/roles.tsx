@@ -24,6 +24,8 @@ import { Until } from "../parts/until.tsx";
 import { may } from "../rights.ts";
 import { FindColleague } from "./colleague.tsx";
 
+/** Reason that the city itself gives for the role of its first operator. */
+const FOUNDED = "founded the city";
 const ROLES: RoleName[] = ["auditor", "support", "operator"];
 
 export const Roles = () => {
@@ -45,7 +47,11 @@ export const Roles = () => {
         </>
       ),
     },
-    { text: t("reason"), width: 2, show: ({ reason }) => <bdi>{reason}</bdi> },
+    {
+      text: t("reason"),
+      width: 2,
+      show: ({ reason }) => <bdi>{reason === FOUNDED ? t("founded") : reason}</bdi>,
+    },
     { text: t("given_by"), show: ({ by }) => <a href={pageOf(by)}>{nameOf(by)}</a> },
     {
       text: t("until"),

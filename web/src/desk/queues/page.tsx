@@ -32,6 +32,12 @@ const NAMES = Object.keys(QUEUES) as Queue[];
 export const waiting = (counts: Counts | undefined): number =>
   counts ? NAMES.reduce((sum, name) => sum + QUEUES[name].count(counts), 0) : 0;
 
+/** Address of the first list with open decisions. */
+export const firstWaiting = (counts: Counts | undefined): string => {
+  const part = counts && NAMES.find((name) => QUEUES[name].count(counts) > 0);
+  return part ? pages.to("queue", { part }) : pages.to("queues");
+};
+
 export const QueuesPage = ({ part = "complaints" }: { part?: string }) => {
   useTold({ types: ["claim.", "fraud.", "courier.", "restaurant."] }, () =>
     overview().load(readOverview),

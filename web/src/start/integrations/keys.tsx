@@ -96,7 +96,7 @@ const NewKey = ({
       onDo={make}
     >
       {old && <p>{t("renew_what")}</p>}
-      <Field label={t("label")} value={label} maxLength={60} autocomplete="off" />
+      <Field label={t("label")} value={label} maxLength={100} autocomplete="off" />
       <AnyOf
         label={t("rights")}
         values={rights.value}

@@ -94,7 +94,6 @@ export const de: Translation<typeof en> = {
   booked: "Die Zahlung wurde gebucht.",
   no_payouts: "Noch keine Auszahlungen",
   books_of: "Bestellung oder Konto",
-  books_hint: "Eine ID oder eines von: platform, gateway, till, bank, tax, disputed.",
   as_table: "CSV herunterladen",
   no_entries: "Keine Einträge gefunden",
   what: "Vorgang",
@@ -163,4 +162,5 @@ export const de: Translation<typeof en> = {
   ranking_about:
     "Diese Gewichte sortieren, was Kunden finden. Ein höheres rückt solche Treffer nach oben. Zum Start musst du nichts ändern.",
   integrations: "Anbindungen",
+  zones_have_fees: "Wenn du Zonen hast, stelle deren Liefergebühr unter Zonen ein.",
 };

@@ -98,7 +98,6 @@ export const en = {
   booked: "The payment was recorded.",
   no_payouts: "No payouts yet",
   books_of: "Order or account",
-  books_hint: "An ID, or one of: platform, gateway, till, bank, tax, disputed.",
   as_table: "Download CSV",
   no_entries: "No entries found",
   what: "Entry",
@@ -168,4 +167,5 @@ export const en = {
   ranking_about:
     "These weights sort what customers find. A higher one moves such matches up. You need not change them to open.",
   integrations: "Integrations",
+  zones_have_fees: "If you have zones, set the delivery fee of each under Zones.",
 } as const;

@@ -94,7 +94,6 @@ export const es: Translation<typeof en> = {
   booked: "El pago se ha anotado.",
   no_payouts: "Aún no hay liquidaciones",
   books_of: "Pedido o cuenta",
-  books_hint: "Un ID o uno de: platform, gateway, till, bank, tax, disputed.",
   as_table: "Descargar CSV",
   no_entries: "No se han encontrado entradas",
   what: "Concepto",
@@ -163,4 +162,5 @@ export const es: Translation<typeof en> = {
   ranking_about:
     "Estos pesos ordenan lo que encuentran los clientes. Uno mayor sube esos resultados. No hace falta cambiarlos para abrir.",
   integrations: "Integraciones",
+  zones_have_fees: "Si tienes zonas, fija el envío de cada una en Zonas.",
 };

@@ -95,7 +95,6 @@ export const fr: Translation<typeof en> = {
   booked: "Le paiement est enregistré.",
   no_payouts: "Pas encore de versements",
   books_of: "Commande ou compte",
-  books_hint: "Un ID ou l’un de : platform, gateway, till, bank, tax, disputed.",
   as_table: "Télécharger en CSV",
   no_entries: "Aucune entrée trouvée",
   what: "Opération",
@@ -165,4 +164,5 @@ export const fr: Translation<typeof en> = {
   ranking_about:
     "Ces poids classent ce que trouvent les clients. Un poids plus fort fait monter ces résultats. Inutile de les changer pour ouvrir.",
   integrations: "Intégrations",
+  zones_have_fees: "Si vous avez des zones, fixez leurs frais de livraison dans Zones.",
 };

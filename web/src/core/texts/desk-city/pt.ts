@@ -93,7 +93,6 @@ export const pt: Translation<typeof en> = {
   booked: "O pagamento foi registado.",
   no_payouts: "Ainda não há pagamentos",
   books_of: "Encomenda ou conta",
-  books_hint: "Um ID ou um de: platform, gateway, till, bank, tax, disputed.",
   as_table: "Descarregar CSV",
   no_entries: "Nenhuma entrada encontrada",
   what: "Movimento",
@@ -162,4 +161,5 @@ export const pt: Translation<typeof en> = {
   ranking_about:
     "Estes pesos ordenam o que os clientes encontram. Um peso maior faz subir esses resultados. Não precisa de os mudar para abrir.",
   integrations: "Integrações",
+  zones_have_fees: "Se tiver zonas, defina a taxa de entrega de cada uma em Zonas.",
 };

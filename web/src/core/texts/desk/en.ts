@@ -299,4 +299,5 @@ export const en = {
   reopen: "Reopen the city",
   reopen_what:
     "First record again the payouts, bans and removed access that the restore has undone. Open orders then go on; overdue ones are cancelled and refunded.",
+  founded: "Founded the city",
 } as const;

@@ -290,4 +290,5 @@ export const es: Translation<typeof en> = {
   reopen: "Reabrir la ciudad",
   reopen_what:
     "Registra antes los pagos, bloqueos y accesos retirados que la restauración deshizo. Los pedidos abiertos continúan; los vencidos se cancelan y reembolsan.",
+  founded: "Fundó la ciudad",
 };

@@ -295,4 +295,5 @@ export const fr: Translation<typeof en> = {
   reopen: "Rouvrir la ville",
   reopen_what:
     "Ressaisissez d’abord les versements, blocages et retraits d’accès annulés par la restauration. Les commandes en cours reprennent ; celles hors délai sont annulées et remboursées.",
+  founded: "A fondé la ville",
 };

@@ -293,4 +293,5 @@ export const pt: Translation<typeof en> = {
   reopen: "Reabrir a cidade",
   reopen_what:
     "Registe primeiro os pagamentos, bloqueios e acessos retirados que o restauro desfez. As encomendas abertas continuam; as expiradas são canceladas e reembolsadas.",
+  founded: "Fundou a cidade",
 };
