@@ -54,7 +54,9 @@ export const speak = <English extends Record<string, Text>>(
   const textOf = (key: keyof English, values: Record<string, unknown>): string => {
     const text: Text = (all[language.value] as English)[key] as Text;
     if (typeof text === "string") return text;
-    const form = new Intl.PluralRules(language.value).select(Number(values.count));
+    // In Brazil, unlike in Portugal, zero takes the singular.
+    const tag = language.value === "pt" ? "pt-PT" : language.value;
+    const form = new Intl.PluralRules(tag).select(Number(values.count));
     return text[form as keyof Plural] ?? text.other;
   };
   const parts = (key: keyof English, values: Record<string, unknown> = {}): unknown[] =>
