@@ -1,5 +1,6 @@
 /** Pages that are not needed first. They are in a second script, which is loaded when needed. */
 
+export { AccountSettings } from "../start/account.tsx";
 export { CityPage } from "./city/page.tsx";
 export { PlansPage } from "./plans/page.tsx";
 export { Why } from "./plans/why.tsx";

@@ -64,6 +64,12 @@ const Content = ({ place }: { place: Place }) => {
       return <Now />;
     case "find":
       return <Found text={place.query.get("q") ?? ""} key={place.query.get("q")} />;
+    case "account":
+      return (
+        <div class="own-account">
+          <Later page="AccountSettings" />
+        </div>
+      );
     case "orders":
       return <Orders query={place.query} />;
     case "order":
