@@ -5,7 +5,10 @@ import { contrast, paletteOf } from "./palette.ts";
 
 const css = readFileSync(new URL("../ui/tokens.css", import.meta.url), "utf8");
 const tokens = Object.fromEntries(
-  [...css.matchAll(/(--[\w-]+): light-dark\((#\w+), (#\w+)\)/g)].map(([, name, ...both]) => [name, both]),
+  [...css.matchAll(/(--[\w-]+): light-dark\((#\w+), (#\w+)\)/g)].map(([, name, ...both]) => [
+    name,
+    both,
+  ]),
 );
 const PAIRS = {
   "--act": ["--ground", "--paper", "--raised", "--sunk", "--act-soft", "--on-act"],

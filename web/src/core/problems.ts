@@ -6,6 +6,7 @@
 import { CallError, type Refusal } from "./call-error.ts";
 import { now } from "./clock.ts";
 import { type Amount, day, inCurrency, money, time } from "./format.ts";
+import { noteForSupport } from "./support.ts";
 import { problem as say } from "./texts/problems/index.ts";
 
 /** Explanation of an error for the user. */
@@ -78,6 +79,7 @@ export const explain = (error: unknown): Explained => {
 
 /** Explains an error of the API that was not thrown, such as one in the results of a batch. */
 export const explainProblem = (problem: Refusal): Explained => {
+  noteForSupport(problem);
   const fields = (problem.errors ?? []).map(({ pointer }) => [pointer, fieldText(pointer)]);
   return { text: textOf(problem), fields: Object.fromEntries(fields) };
 };

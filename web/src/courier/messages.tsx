@@ -2,6 +2,7 @@
 
 import { ago, money, time } from "../core/format.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { SupportContact } from "../start/company.tsx";
 import { Empty } from "../ui/empty.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import { Row, Rows } from "../ui/row.tsx";
@@ -59,7 +60,7 @@ export const Messages = ({ items }: { items: Item[] }) =>
           key={item.id}
           picture={<Icon name={SIGNS[item.kind]} />}
           title={newsText(item)}
-          detail={ago(item.at)}
+          detail={[ago(item.at), item.kind === "banned" && <SupportContact key="support" />]}
         />
       ))}
     </Rows>

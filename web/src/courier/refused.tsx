@@ -5,6 +5,7 @@
 import type { Refusal } from "../core/call-error.ts";
 import { explainProblem } from "../core/problems.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { SupportContact } from "../start/company.tsx";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import type { Said, Waiting } from "./outbox.ts";
@@ -38,6 +39,7 @@ export const Refused = ({ entries, onAgain, onDismiss }: Refused) => {
               <span class="number">{first.work.number}</span>
             </h2>
             <p>{text}</p>
+            {!canRepeat && <SupportContact />}
             <div class="side">
               {canRepeat && (
                 <Button large wide onPress={() => onAgain(order_id)}>

@@ -16,6 +16,7 @@ import { FindField } from "./find/field.tsx";
 import { Found } from "./find/found.tsx";
 import { Now } from "./now/now.tsx";
 import { overview } from "./now/overview.ts";
+import { useOpening } from "./opening/checklist.ts";
 import { Orders } from "./order/orders.tsx";
 import { OrderPage, orderTitle } from "./order/page.tsx";
 import { pages } from "./pages.ts";
@@ -141,6 +142,7 @@ const Page = () => {
   }, []);
   useTold({ types: ["role."] }, () => readMe().catch(() => undefined));
   useEffect(closeOver, [place]);
+  const opening = useOpening();
   const open = wayOf(place);
   const { needs = [], counts } = overview().value ?? {};
   const way = (name: Section, icon: Way["icon"]): Way => ({
@@ -155,7 +157,7 @@ const Page = () => {
     way("plans", "map"),
     { ...way("queues", "list"), href: firstWaiting(counts), count: waiting(counts) },
     way("people", "people"),
-    way("city", "city"),
+    { ...way("city", "city"), ...opening },
   ];
   return (
     <Frame

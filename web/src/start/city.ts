@@ -7,6 +7,7 @@ import { answer, knowNodes, loadFile } from "../core/nodes.ts";
 import type { City, CityMap } from "../core/schema.ts";
 import { Content } from "../core/store.ts";
 import { Ground, ground, type TileFile } from "../map/tiles.ts";
+import { applyBrand } from "./brand.ts";
 
 /** It is not one of the contents of an account, which a logout deletes. */
 const known = new Content<City>("city");
@@ -35,6 +36,7 @@ export const followCity = (): Promise<void> => {
     knowNodes(value.nodes, value.slug);
     setRegion(value.time_zone, value.country ?? undefined, value.currency, value.decimals);
     findLanguage(value.language);
+    applyBrand(value);
     follow(value.map ?? undefined);
   });
   return city().loadUntilAnswered(read);

@@ -33,7 +33,7 @@ export const SupportContact = () => {
   if (!hasSupport()) return null;
   const { support_phone: phone, support_email: mail } = company() ?? {};
   return (
-    <p class="company-links">
+    <p class="company-links support-contact">
       <b>{t("support")}</b>
       {phone && (
         <a href={`tel:${phone}`}>

@@ -4,10 +4,15 @@
  */
 
 import type { ComponentProps } from "preact";
+import { useEffect } from "preact/hooks";
 import { connection } from "../core/connection.ts";
 import { loginAsked } from "../core/session.ts";
 import { contentRevision } from "../core/store.ts";
+import { needsSupport } from "../core/support.ts";
+import { SheetEnd } from "../ui/sheet.tsx";
 import { Shell } from "../ui/shell.tsx";
+import { city } from "./city.ts";
+import { SupportAfterError } from "./company.tsx";
 import { LoginSheet } from "./login/sheet.tsx";
 
 type Frame = Omit<ComponentProps<typeof Shell>, "connection"> & {
@@ -15,20 +20,36 @@ type Frame = Omit<ComponentProps<typeof Shell>, "connection"> & {
   login?: Pick<ComponentProps<typeof LoginSheet>, "first">;
 };
 
-export const Frame = ({ login, over, children, ...shell }: Frame) => (
-  <Shell
-    {...shell}
-    connection={connection.value}
-    over={
-      <>
-        {over}
-        {loginAsked.value && <LoginSheet {...login} asked={loginAsked.value} />}
-      </>
-    }
-  >
-    {/* After a change of the account the key changes, so that all pages are created again. */}
-    <div key={contentRevision.value} class="page">
-      {children}
-    </div>
-  </Shell>
-);
+/** Puts the brand in place of the city's name, or after any other name. */
+const branded = (app: string): string => {
+  const { name, company } = city().value ?? {};
+  if (!company?.brand || app === company.brand) return app;
+  return app === name ? company.brand : `${app} · ${company.brand}`;
+};
+
+export const Frame = ({ login, over, children, ...shell }: Frame) => {
+  useEffect(() => {
+    needsSupport.value = false;
+  }, [shell.title]);
+  return (
+    <SheetEnd.Provider value={<SupportAfterError />}>
+      <Shell
+        {...shell}
+        app={branded(shell.app)}
+        connection={connection.value}
+        over={
+          <>
+            {over}
+            {loginAsked.value && <LoginSheet {...login} asked={loginAsked.value} />}
+          </>
+        }
+      >
+        {/* After a change of the account the key changes, so that all pages are created again. */}
+        <div key={contentRevision.value} class="page">
+          {children}
+        </div>
+        <SupportAfterError />
+      </Shell>
+    </SheetEnd.Provider>
+  );
+};

@@ -3,8 +3,8 @@
  * Escape and Back close it, and the focus returns to the element that opened it.
  */
 
-import type { ComponentChildren } from "preact";
-import { useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
+import { type ComponentChildren, createContext } from "preact";
+import { useContext, useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
 import { closeByBack } from "../core/history.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { Icon } from "./icon.tsx";
@@ -25,12 +25,16 @@ type Sheet = {
   aside?: boolean;
 };
 
+/** Content at the end of every dialog. The page behind a dialog cannot be used. */
+export const SheetEnd = createContext<ComponentChildren>(null);
+
 const FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file])";
 
 /** Shows the dialog as long as it is rendered: `{open.value && <Sheet ..>}`. */
 export const Sheet = ({ title, onClose, children, foot, head, aside }: Sheet) => {
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
+  const end = useContext(SheetEnd);
   const close = useRef(onClose);
   close.current = onClose;
   useLayoutEffect(() => closeByBack(() => close.current()), []);
@@ -74,7 +78,10 @@ export const Sheet = ({ title, onClose, children, foot, head, aside }: Sheet) =>
             <Icon name="close" />
           </button>
         </header>
-        <div class="body stack">{children}</div>
+        <div class="body stack">
+          {children}
+          {end}
+        </div>
         {foot && <footer class="side">{foot}</footer>}
       </div>
     </dialog>

@@ -3,6 +3,7 @@
 import type { Event, Order } from "../../src/core/schema.ts";
 import { cityTerms, page } from "./desk/city.ts";
 import { chance, couriers, idOf, minutesAgo, money, orders, restaurants } from "./desk/made.ts";
+import { openingPart } from "./desk/opening.ts";
 import { plans, reasonsOf } from "./desk/plans.ts";
 import {
   bans,
@@ -46,6 +47,7 @@ export const deskPart = (): Part => {
 
   return {
     ...cityTerms((version) => tell("city.terms_changed", { version })),
+    ...openingPart(),
     "GET /v1/admin/overview": overview,
     "GET /v1/admin/couriers": () => ({ data: couriers, has_more: false }),
     "GET /v1/admin/plans": plans,

@@ -4,6 +4,7 @@ import { date, time } from "../../core/format.ts";
 import { refundsOfReceipt } from "../../core/refunds.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { Seller } from "../../start/seller.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
@@ -49,6 +50,7 @@ export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => 
       <div class="small soft">
         <Receipt lines={taxesOf(receipt)} />
       </div>
+      <Seller version={order.company_version} />
     </Sheet>
   );
 };

@@ -3,6 +3,7 @@
 import { t } from "../../core/texts/desk-city/index.ts";
 import { Integrations } from "../../start/integrations/page.tsx";
 import { Lost } from "../../start/lost.tsx";
+import { OpeningPage } from "../opening/page.tsx";
 import { pages } from "../pages.ts";
 import { Parts } from "../parts/parts.tsx";
 import { may } from "../rights.ts";
@@ -21,6 +22,7 @@ import { TaxesPage } from "./taxes.tsx";
 import { ZonesPage } from "./zones.tsx";
 
 const PARTS = {
+  opening: OpeningPage,
   zones: ZonesPage,
   fees: FeesPage,
   settings: SettingsPage,

@@ -2,6 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const de: Translation<typeof en> = {
+  opening: "Einrichtung",
   zones: "Gebiete",
   fees: "Gebühren",
   policy: "Erstattungen und Trinkgeld",

@@ -1,6 +1,7 @@
 /** Texts of the app for operators about the city: its settings, money, audit log and nodes. */
 
 export const en = {
+  opening: "Set-up",
   zones: "Zones",
   fees: "Fees",
   policy: "Refunds and tips",

@@ -2,6 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const es: Translation<typeof en> = {
+  opening: "Puesta en marcha",
   zones: "Zonas",
   fees: "Gastos",
   policy: "Reembolsos y propinas",

@@ -2,6 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const fr: Translation<typeof en> = {
+  opening: "Mise en route",
   zones: "Zones",
   fees: "Frais",
   policy: "Remboursements et pourboires",

@@ -2,6 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const pt: Translation<typeof en> = {
+  opening: "Configuração",
   zones: "Zonas",
   fees: "Taxas",
   policy: "Reembolsos e gorjetas",

@@ -5,7 +5,8 @@ export const de: Translation<typeof en> = {
   title: "Eröffnen Sie Ihre Stadt",
   all_done: "Ihre Stadt ist bereit",
   progress: "{done} von {all} Schritten erledigt",
-  still_testing: "Sie können schon alles ausprobieren. Ersetzen Sie die Testeinstellungen, bevor echte Kunden bestellen.",
+  still_testing:
+    "Sie können schon alles ausprobieren. Ersetzen Sie die Testeinstellungen, bevor echte Kunden bestellen.",
   done: "Erledigt",
   to_do: "Offen",
   test_only: "Testeinstellung",
@@ -24,27 +25,34 @@ export const de: Translation<typeof en> = {
   fees_about: "Prüfen Sie, was Kunden und Restaurants zahlen und Kuriere verdienen.",
   payments: "Zahlungen",
   payments_about: "Testkarten gelten als bezahlt. Es fließt kein Geld.",
-  payments_how: "Eröffnen Sie ein Stripe-Konto, und speichern Sie den Live-Schlüssel und das Geheimnis des Webhooks in den zwei Dateien unten. Erfundene Speisekarten sind dann nicht mehr bestellbar. Die Adresse des Webhooks ist:",
+  payments_how:
+    "Eröffnen Sie ein Stripe-Konto, und speichern Sie den Live-Schlüssel und das Geheimnis des Webhooks in den zwei Dateien unten. Erfundene Speisekarten sind dann nicht mehr bestellbar. Die Adresse des Webhooks ist:",
   messages: "Nachrichten",
   messages_about: "Codes und Nachrichten werden nicht gesendet, nur Betreibern gezeigt.",
-  messages_how: "Für den Anfang genügt ein E-Mail-Konto. SMS brauchen zusätzlich ein Relay (sms_url). Links in Nachrichten nutzen die erste öffentliche Adresse.",
+  messages_how:
+    "Für den Anfang genügt ein E-Mail-Konto. SMS brauchen zusätzlich ein Relay (sms_url). Links in Nachrichten nutzen die erste öffentliche Adresse.",
   map: "Karte",
   map_about: "Ohne Karte kann niemand eine Adresse suchen.",
-  map_how: "Laden Sie einen OpenStreetMap-Auszug Ihrer Region, führen Sie diese Befehle aus, und kopieren Sie beide Dateien auf jeden Knoten:",
+  map_how:
+    "Laden Sie einen OpenStreetMap-Auszug Ihrer Region, führen Sie diese Befehle aus, und kopieren Sie beide Dateien auf jeden Knoten:",
   backup: "Datensicherung",
   backup_about: "Ohne vollständige Sicherung können Bestellungen und Konten verloren gehen.",
-  backup_how: "Legen Sie zwei S3-Buckets an, oder zwei Ordner, die alle Knoten teilen. Bewahren Sie eine Kopie des Stadtschlüssels woanders auf: Ohne ihn ist die Sicherung unlesbar. Dieser Befehl zeigt, ob sie läuft:",
+  backup_how:
+    "Legen Sie zwei S3-Buckets an, oder zwei Ordner, die alle Knoten teilen. Bewahren Sie eine Kopie des Stadtschlüssels woanders auf: Ohne ihn ist die Sicherung unlesbar. Dieser Befehl zeigt, ob sie läuft:",
   working_backup: "eine funktionierende Sicherung",
   webhooks: "Webhooks",
   webhooks_about: "Webhooks dürfen den Rechner des Knotens unverschlüsselt aufrufen.",
-  configure: "Tragen Sie diese Zeilen mit Ihren Werten in die Konfigurationsdatei jedes Knotens ein. Nutzen Sie vorhandene Abschnitte. Starten Sie dann die Knoten nacheinander neu.",
+  configure:
+    "Tragen Sie diese Zeilen mit Ihren Werten in die Konfigurationsdatei jedes Knotens ein. Nutzen Sie vorhandene Abschnitte. Starten Sie dann die Knoten nacheinander neu.",
   manual: "Mehr im Handbuch: {page}",
   restaurant: "Erstes Restaurant",
   restaurant_about: "Ein freigegebenes Restaurant mit eigener Speisekarte.",
-  restaurant_how: "Schicken Sie diesen Link an den Inhaber. Er meldet dort sein Restaurant an, und Sie geben es frei.",
+  restaurant_how:
+    "Schicken Sie diesen Link an den Inhaber. Er meldet dort sein Restaurant an, und Sie geben es frei.",
   courier: "Erster Kurier",
   courier_about: "Ein freigegebener Kurier, der die Bestellungen bringt.",
-  courier_how: "Schicken Sie diesen Link an Ihre Kuriere. Sie bewerben sich dort, und Sie geben sie frei.",
+  courier_how:
+    "Schicken Sie diesen Link an Ihre Kuriere. Sie bewerben sich dort, und Sie geben sie frei.",
   applications: "Bewerbungen ansehen",
   add_yourself: "Restaurant selbst anlegen",
   customers_link: "Link für Ihre Kunden",
@@ -67,7 +75,8 @@ export const de: Translation<typeof en> = {
   support_phone: "Telefon",
   support_email: "E-Mail",
   language: "Sprache der Texte",
-  legal_hint: "Reiner Text; eine Leerzeile beginnt einen Absatz. Eine Sprache genügt: Fehlt die des Lesers, gilt die der Stadt.",
+  legal_hint:
+    "Reiner Text; eine Leerzeile beginnt einen Absatz. Eine Sprache genügt: Fehlt die des Lesers, gilt die der Stadt.",
   too_long: "Kürzen Sie das auf {most} Zeichen.",
   all_too_long: "Alle Texte zusammen sind zu lang. Kürzen Sie sie auf 1 MB.",
   theirs: "Jemand anderes hat gespeichert: „{text}“",

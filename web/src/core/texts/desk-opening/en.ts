@@ -4,7 +4,8 @@ export const en = {
   title: "Open your city",
   all_done: "Your city is ready",
   progress: "{done} of {all} steps done",
-  still_testing: "You can already try everything. Replace the test settings before real customers order.",
+  still_testing:
+    "You can already try everything. Replace the test settings before real customers order.",
   done: "Done",
   to_do: "To do",
   test_only: "Test setting",
@@ -23,24 +24,30 @@ export const en = {
   fees_about: "Check what customers and restaurants pay, and what couriers earn.",
   payments: "Payments",
   payments_about: "Test cards are taken as paid. No money moves.",
-  payments_how: "Open a Stripe account, and store its live key and the secret of its webhook in the two files below. Invented menus can then no longer be ordered. The webhook's address is:",
+  payments_how:
+    "Open a Stripe account, and store its live key and the secret of its webhook in the two files below. Invented menus can then no longer be ordered. The webhook's address is:",
   messages: "Messages",
   messages_about: "Codes and messages are not sent, only shown to operators.",
-  messages_how: "A mail account is enough to begin. Text messages need a relay as well (sms_url). Links in messages use the first public address.",
+  messages_how:
+    "A mail account is enough to begin. Text messages need a relay as well (sms_url). Links in messages use the first public address.",
   map: "Map",
   map_about: "Without a map, nobody can search for an address.",
-  map_how: "Download an OpenStreetMap extract of your region, run these commands, and copy both files to every node:",
+  map_how:
+    "Download an OpenStreetMap extract of your region, run these commands, and copy both files to every node:",
   backup: "Backup",
   backup_about: "Without a complete backup, orders and accounts can be lost.",
-  backup_how: "Create two S3 buckets, or two folders that all nodes share. Keep a copy of the city key elsewhere: nobody can read the backup without it. This command shows whether the backup works:",
+  backup_how:
+    "Create two S3 buckets, or two folders that all nodes share. Keep a copy of the city key elsewhere: nobody can read the backup without it. This command shows whether the backup works:",
   working_backup: "a backup that works",
   webhooks: "Webhooks",
   webhooks_about: "Webhooks may call the node's own machine without encryption.",
-  configure: "Set these lines, with your own values, in the configuration file of every node. Use a section that is already there. Then restart the nodes one by one.",
+  configure:
+    "Set these lines, with your own values, in the configuration file of every node. Use a section that is already there. Then restart the nodes one by one.",
   manual: "More in the manual: {page}",
   restaurant: "First restaurant",
   restaurant_about: "An approved restaurant with a menu of its own.",
-  restaurant_how: "Send this link to the owner. They register their restaurant there, and you approve it.",
+  restaurant_how:
+    "Send this link to the owner. They register their restaurant there, and you approve it.",
   courier: "First courier",
   courier_about: "An approved courier who brings the orders.",
   courier_how: "Send this link to your couriers. They apply there, and you approve them.",
@@ -66,7 +73,8 @@ export const en = {
   support_phone: "Phone",
   support_email: "E-mail",
   language: "Language of the texts",
-  legal_hint: "Plain text; an empty line starts a paragraph. One language is enough: people without a text in theirs get the city's.",
+  legal_hint:
+    "Plain text; an empty line starts a paragraph. One language is enough: people without a text in theirs get the city's.",
   too_long: "Shorten this to {most} characters.",
   all_too_long: "All texts together are too long. Shorten them to 1 MB.",
   theirs: "Somebody else has saved: “{text}”",

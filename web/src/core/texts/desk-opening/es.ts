@@ -5,7 +5,8 @@ export const es: Translation<typeof en> = {
   title: "Abra su ciudad",
   all_done: "Su ciudad está lista",
   progress: "{done} de {all} pasos completados",
-  still_testing: "Ya puede probarlo todo. Cambie los ajustes de prueba antes de recibir pedidos reales.",
+  still_testing:
+    "Ya puede probarlo todo. Cambie los ajustes de prueba antes de recibir pedidos reales.",
   done: "Hecho",
   to_do: "Pendiente",
   test_only: "Ajuste de prueba",
@@ -24,20 +25,25 @@ export const es: Translation<typeof en> = {
   fees_about: "Revise qué pagan clientes y restaurantes, y qué ganan los repartidores.",
   payments: "Pagos",
   payments_about: "Se aceptan tarjetas de prueba. No se mueve dinero.",
-  payments_how: "Abra una cuenta de Stripe y guarde su clave real y el secreto del webhook en los dos archivos de abajo. Ya no se podrá pedir de cartas inventadas. La dirección del webhook es:",
+  payments_how:
+    "Abra una cuenta de Stripe y guarde su clave real y el secreto del webhook en los dos archivos de abajo. Ya no se podrá pedir de cartas inventadas. La dirección del webhook es:",
   messages: "Mensajes",
   messages_about: "Los códigos y mensajes no se envían; solo los ven los operadores.",
-  messages_how: "Para empezar basta una cuenta de correo. Los SMS necesitan además una pasarela (sms_url). Los enlaces usan la primera dirección pública.",
+  messages_how:
+    "Para empezar basta una cuenta de correo. Los SMS necesitan además una pasarela (sms_url). Los enlaces usan la primera dirección pública.",
   map: "Mapa",
   map_about: "Sin mapa, nadie puede buscar una dirección.",
-  map_how: "Descargue un extracto de OpenStreetMap de su región, ejecute estos comandos y copie ambos archivos a cada nodo:",
+  map_how:
+    "Descargue un extracto de OpenStreetMap de su región, ejecute estos comandos y copie ambos archivos a cada nodo:",
   backup: "Copia de seguridad",
   backup_about: "Sin una copia completa pueden perderse pedidos y cuentas.",
-  backup_how: "Cree dos buckets S3, o dos carpetas comunes a todos los nodos. Guarde aparte la clave de la ciudad: sin ella la copia es ilegible. Este comando muestra si funciona:",
+  backup_how:
+    "Cree dos buckets S3, o dos carpetas comunes a todos los nodos. Guarde aparte la clave de la ciudad: sin ella la copia es ilegible. Este comando muestra si funciona:",
   working_backup: "una copia que funcione",
   webhooks: "Webhooks",
   webhooks_about: "Los webhooks pueden llamar sin cifrar a la máquina del nodo.",
-  configure: "Ponga estas líneas, con sus valores, en el archivo de configuración de cada nodo. Use las secciones que ya existan. Luego reinicie los nodos uno a uno.",
+  configure:
+    "Ponga estas líneas, con sus valores, en el archivo de configuración de cada nodo. Use las secciones que ya existan. Luego reinicie los nodos uno a uno.",
   manual: "Más en el manual: {page}",
   restaurant: "Primer restaurante",
   restaurant_about: "Un restaurante aprobado con su propia carta.",
@@ -67,7 +73,8 @@ export const es: Translation<typeof en> = {
   support_phone: "Teléfono",
   support_email: "Correo electrónico",
   language: "Idioma de los textos",
-  legal_hint: "Texto sin formato; una línea vacía abre un párrafo. Basta un idioma: si falta el del lector, se usa el de la ciudad.",
+  legal_hint:
+    "Texto sin formato; una línea vacía abre un párrafo. Basta un idioma: si falta el del lector, se usa el de la ciudad.",
   too_long: "Acórtelo a {most} caracteres.",
   all_too_long: "Los textos son demasiado largos en total. Acórtelos a 1 MB.",
   theirs: "Otra persona ha guardado: «{text}»",

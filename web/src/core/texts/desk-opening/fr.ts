@@ -5,7 +5,8 @@ export const fr: Translation<typeof en> = {
   title: "Ouvrez votre ville",
   all_done: "Votre ville est prête",
   progress: "{done} sur {all} étapes terminées",
-  still_testing: "Vous pouvez déjà tout essayer. Remplacez les réglages de test avant les vraies commandes.",
+  still_testing:
+    "Vous pouvez déjà tout essayer. Remplacez les réglages de test avant les vraies commandes.",
   done: "Terminé",
   to_do: "À faire",
   test_only: "Réglage de test",
@@ -24,24 +25,30 @@ export const fr: Translation<typeof en> = {
   fees_about: "Vérifiez ce que paient clients et restaurants, et ce que gagnent les coursiers.",
   payments: "Paiements",
   payments_about: "Les cartes de test sont acceptées. Aucun argent ne circule.",
-  payments_how: "Ouvrez un compte Stripe, puis enregistrez sa clé réelle et le secret du webhook dans les deux fichiers ci-dessous. Les cartes inventées ne pourront plus être commandées. L'adresse du webhook est :",
+  payments_how:
+    "Ouvrez un compte Stripe, puis enregistrez sa clé réelle et le secret du webhook dans les deux fichiers ci-dessous. Les cartes inventées ne pourront plus être commandées. L'adresse du webhook est :",
   messages: "Messages",
   messages_about: "Les codes et messages ne sont pas envoyés ; seuls les opérateurs les voient.",
-  messages_how: "Un compte e-mail suffit pour commencer. Les SMS demandent aussi un relais (sms_url). Les liens utilisent la première adresse publique.",
+  messages_how:
+    "Un compte e-mail suffit pour commencer. Les SMS demandent aussi un relais (sms_url). Les liens utilisent la première adresse publique.",
   map: "Carte",
   map_about: "Sans carte, personne ne peut chercher une adresse.",
-  map_how: "Téléchargez un extrait OpenStreetMap de votre région, lancez ces commandes et copiez les deux fichiers sur chaque nœud :",
+  map_how:
+    "Téléchargez un extrait OpenStreetMap de votre région, lancez ces commandes et copiez les deux fichiers sur chaque nœud :",
   backup: "Sauvegarde",
   backup_about: "Sans sauvegarde complète, commandes et comptes peuvent être perdus.",
-  backup_how: "Créez deux buckets S3, ou deux dossiers communs à tous les nœuds. Gardez ailleurs la clé de la ville : sans elle, la sauvegarde est illisible. Cette commande montre si elle fonctionne :",
+  backup_how:
+    "Créez deux buckets S3, ou deux dossiers communs à tous les nœuds. Gardez ailleurs la clé de la ville : sans elle, la sauvegarde est illisible. Cette commande montre si elle fonctionne :",
   working_backup: "une sauvegarde qui fonctionne",
   webhooks: "Webhooks",
   webhooks_about: "Les webhooks peuvent appeler la machine du nœud sans chiffrement.",
-  configure: "Mettez ces lignes, avec vos valeurs, dans le fichier de configuration de chaque nœud. Utilisez les sections existantes. Redémarrez ensuite les nœuds un par un.",
+  configure:
+    "Mettez ces lignes, avec vos valeurs, dans le fichier de configuration de chaque nœud. Utilisez les sections existantes. Redémarrez ensuite les nœuds un par un.",
   manual: "Plus dans le manuel : {page}",
   restaurant: "Premier restaurant",
   restaurant_about: "Un restaurant approuvé avec sa propre carte.",
-  restaurant_how: "Envoyez ce lien au propriétaire. Il y inscrit son restaurant, puis vous l'approuvez.",
+  restaurant_how:
+    "Envoyez ce lien au propriétaire. Il y inscrit son restaurant, puis vous l'approuvez.",
   courier: "Premier coursier",
   courier_about: "Un coursier approuvé qui livre les commandes.",
   courier_how: "Envoyez ce lien à vos coursiers. Ils y postulent, puis vous les approuvez.",
@@ -67,7 +74,8 @@ export const fr: Translation<typeof en> = {
   support_phone: "Téléphone",
   support_email: "E-mail",
   language: "Langue des textes",
-  legal_hint: "Texte brut ; une ligne vide ouvre un paragraphe. Une langue suffit : à défaut de celle du lecteur, celle de la ville s'applique.",
+  legal_hint:
+    "Texte brut ; une ligne vide ouvre un paragraphe. Une langue suffit : à défaut de celle du lecteur, celle de la ville s'applique.",
   too_long: "Réduisez à {most} caractères.",
   all_too_long: "L'ensemble des textes est trop long. Réduisez-le à 1 Mo.",
   theirs: "Quelqu'un d'autre a enregistré : « {text} »",

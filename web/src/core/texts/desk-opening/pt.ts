@@ -5,7 +5,8 @@ export const pt: Translation<typeof en> = {
   title: "Abra a sua cidade",
   all_done: "A sua cidade está pronta",
   progress: "{done} de {all} passos concluídos",
-  still_testing: "Já pode experimentar tudo. Substitua as definições de teste antes de receber encomendas reais.",
+  still_testing:
+    "Já pode experimentar tudo. Substitua as definições de teste antes de receber encomendas reais.",
   done: "Concluído",
   to_do: "Por fazer",
   test_only: "Definição de teste",
@@ -24,24 +25,30 @@ export const pt: Translation<typeof en> = {
   fees_about: "Verifique o que pagam clientes e restaurantes e o que ganham os estafetas.",
   payments: "Pagamentos",
   payments_about: "Os cartões de teste são aceites. Não há dinheiro real.",
-  payments_how: "Abra uma conta Stripe e guarde a chave real e o segredo do webhook nos dois ficheiros abaixo. As ementas inventadas deixam de aceitar encomendas. O endereço do webhook é:",
+  payments_how:
+    "Abra uma conta Stripe e guarde a chave real e o segredo do webhook nos dois ficheiros abaixo. As ementas inventadas deixam de aceitar encomendas. O endereço do webhook é:",
   messages: "Mensagens",
   messages_about: "Os códigos e as mensagens não são enviados; só os operadores os veem.",
-  messages_how: "Para começar basta uma conta de e-mail. Os SMS precisam também de um serviço de envio (sms_url). As ligações usam o primeiro endereço público.",
+  messages_how:
+    "Para começar basta uma conta de e-mail. Os SMS precisam também de um serviço de envio (sms_url). As ligações usam o primeiro endereço público.",
   map: "Mapa",
   map_about: "Sem mapa, ninguém pode procurar uma morada.",
-  map_how: "Transfira um extrato do OpenStreetMap da sua região, execute estes comandos e copie os dois ficheiros para cada nó:",
+  map_how:
+    "Transfira um extrato do OpenStreetMap da sua região, execute estes comandos e copie os dois ficheiros para cada nó:",
   backup: "Cópia de segurança",
   backup_about: "Sem uma cópia completa, podem perder-se encomendas e contas.",
-  backup_how: "Crie dois buckets S3, ou duas pastas comuns a todos os nós. Guarde a chave da cidade noutro local: sem ela, a cópia é ilegível. Este comando mostra se funciona:",
+  backup_how:
+    "Crie dois buckets S3, ou duas pastas comuns a todos os nós. Guarde a chave da cidade noutro local: sem ela, a cópia é ilegível. Este comando mostra se funciona:",
   working_backup: "uma cópia que funcione",
   webhooks: "Webhooks",
   webhooks_about: "Os webhooks podem chamar a máquina do nó sem cifra.",
-  configure: "Coloque estas linhas, com os seus valores, no ficheiro de configuração de cada nó. Use as secções que já existam. Depois reinicie os nós, um de cada vez.",
+  configure:
+    "Coloque estas linhas, com os seus valores, no ficheiro de configuração de cada nó. Use as secções que já existam. Depois reinicie os nós, um de cada vez.",
   manual: "Mais no manual: {page}",
   restaurant: "Primeiro restaurante",
   restaurant_about: "Um restaurante aprovado, com ementa própria.",
-  restaurant_how: "Envie esta ligação ao proprietário. Depois de ele registar o restaurante, aprove-o.",
+  restaurant_how:
+    "Envie esta ligação ao proprietário. Depois de ele registar o restaurante, aprove-o.",
   courier: "Primeiro estafeta",
   courier_about: "Um estafeta aprovado para levar as encomendas.",
   courier_how: "Envie esta ligação aos seus estafetas. Depois de se candidatarem, aprove-os.",
@@ -67,7 +74,8 @@ export const pt: Translation<typeof en> = {
   support_phone: "Telefone",
   support_email: "E-mail",
   language: "Idioma dos textos",
-  legal_hint: "Texto simples; uma linha vazia inicia um parágrafo. Basta um idioma: se faltar o do leitor, usa-se o da cidade.",
+  legal_hint:
+    "Texto simples; uma linha vazia inicia um parágrafo. Basta um idioma: se faltar o do leitor, usa-se o da cidade.",
   too_long: "Reduza para {most} caracteres.",
   all_too_long: "Os textos são demasiado longos no total. Reduza-os para 1 MB.",
   theirs: "Outra pessoa guardou: «{text}»",

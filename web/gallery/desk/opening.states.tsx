@@ -1,0 +1,16 @@
+import { OpeningView } from "../../src/desk/opening/page.tsx";
+import { checklistOf, STEP_NAMES } from "../../tests/stand-in/desk/opening.ts";
+import type { States } from "../states.ts";
+import { atWork } from "./at-work.tsx";
+
+const at = (open?: string) => () =>
+  atWork("operator", { title: "City", open: 5 }, () => (
+    <OpeningView list={checklistOf(STEP_NAMES.slice(2))} open={open} />
+  ));
+
+const states: States = {
+  title: "Opening",
+  alone: true,
+  states: { checklist: at(), company: at("company"), "first restaurant": at("restaurant") },
+};
+export default states;

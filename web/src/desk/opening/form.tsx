@@ -1,0 +1,99 @@
+/** Form that saves a part of the company, and its text fields. */
+
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren, ComponentProps } from "preact";
+import { isRefused } from "../../core/call-error.ts";
+import { call } from "../../core/nodes.ts";
+import { explain } from "../../core/problems.ts";
+import { t } from "../../core/texts/desk-opening/index.ts";
+import { city } from "../../start/city.ts";
+import { Submit } from "../../ui/button.tsx";
+import { Field } from "../../ui/field.tsx";
+import { toast } from "../../ui/toast.tsx";
+import { pages } from "../pages.ts";
+import { may } from "../rights.ts";
+import { checklist, openingPage, readChecklist } from "./checklist.ts";
+import { CompanyDraft } from "./draft.ts";
+import { Fresh } from "./fresh.tsx";
+
+/** Length up to which another operator's text is quoted. */
+const QUOTED = 300;
+
+const save = async (draft: CompanyDraft) => {
+  const headers = { "If-Match": `"${draft.version}"` };
+  const { company } = await call("PATCH /v1/admin/company", { headers, body: draft.change() });
+  const known = city().value;
+  if (known) city().set({ ...known, company });
+  await checklist().refresh(readChecklist);
+  toast({ text: t("saved"), kind: "good" });
+  pages.go(openingPage());
+};
+
+/** Marks the fields that an error concerns, and returns its text. */
+const markFields = async (draft: CompanyDraft, error: unknown): Promise<string> => {
+  const { text, fields } = explain(error);
+  if (isRefused(error, "version_changed")) {
+    // If this fails, the next attempt to save is refused again.
+    const newer = await call("GET /v1/company").catch(() => undefined);
+    for (const [pointer, theirs] of newer ? draft.rebase(newer) : []) {
+      fields[pointer] = t("theirs", { text: theirs.slice(0, QUOTED) });
+    }
+  }
+  draft.problems.value = fields;
+  return fields["/legal"] ? t("all_too_long") : text;
+};
+
+const Form = ({ draft, children }: { draft: CompanyDraft; children: ComponentChildren }) => {
+  const isBusy = useSignal(false);
+  const problem = useSignal("");
+  const submit = async (event: Event) => {
+    event.preventDefault();
+    if (isBusy.value) return;
+    isBusy.value = true;
+    problem.value = await save(draft).then(
+      () => "",
+      (error) => markFields(draft, error),
+    );
+    isBusy.value = false;
+  };
+  return (
+    <form class="stack" onSubmit={submit} noValidate>
+      <fieldset class="stack" disabled={!may("operator")}>
+        {children}
+      </fieldset>
+      {problem.value && (
+        <p class="opening-error" role="alert">
+          {problem.value}
+        </p>
+      )}
+      {may("operator") ? (
+        <Submit busy={isBusy.value}>{t("save")}</Submit>
+      ) : (
+        <p class="soft">{t("only_operators")}</p>
+      )}
+    </form>
+  );
+};
+
+export const CompanyForm = (props: { children: (draft: CompanyDraft) => ComponentChildren }) => (
+  <Fresh read={async () => new CompanyDraft(await call("GET /v1/company"))}>
+    {(draft) => <Form draft={draft}>{props.children(draft)}</Form>}
+  </Fresh>
+);
+
+type DraftField = Omit<ComponentProps<typeof Field>, "value"> & {
+  draft: CompanyDraft;
+  at: string;
+  /** Maximum number of characters. A longer text is marked, and not cut off when it is pasted. */
+  most?: number;
+};
+
+export const DraftField = ({ draft, at, most = 300, ...field }: DraftField) => {
+  const value = draft.field(at);
+  const { [at]: problem, ...others } = draft.problems.value;
+  const clear = () => {
+    if (problem) draft.problems.value = others;
+  };
+  const invalid = [...value.value].length > most ? t("too_long", { most }) : field.invalid;
+  return <Field {...field} value={value} problem={problem} invalid={invalid} onInput={clear} />;
+};

@@ -1,0 +1,139 @@
+/** The checklist for opening a city. The node decides which steps exist and which are done. */
+
+import type { ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
+import type { OpeningChecklist, OpeningStep } from "../../core/schema.ts";
+import { t as companyText } from "../../core/texts/company/index.ts";
+import { t } from "../../core/texts/desk-opening/index.ts";
+import { Shown } from "../../start/shown.tsx";
+import { Badge } from "../../ui/badge.tsx";
+import { ButtonLink } from "../../ui/button.tsx";
+import { Icon } from "../../ui/icon.tsx";
+import { Row, Rows } from "../../ui/row.tsx";
+import { pages } from "../pages.ts";
+import { may } from "../rights.ts";
+import { checklist, openingPage, readChecklist } from "./checklist.ts";
+import { Codes } from "./codes.tsx";
+import { appLink, Copyable } from "./copyable.tsx";
+import { STEPS } from "./steps.ts";
+import "./opening.css";
+
+/** Interval for reading the checklist again. No event tells of a node's new configuration. */
+const LOOK_MS = 10_000;
+
+const nameOf = (name: string) => t.find(name) ?? companyText.find(name) ?? name;
+const aboutOf = ({ step, advice }: OpeningStep) => t.find(`${step}_about`) ?? advice;
+
+const State = ({ step }: { step: OpeningStep }) => {
+  if (step.test_only)
+    return (
+      <Badge kind="warm" icon="alert">
+        {t("test_only")}
+      </Badge>
+    );
+  return step.done ? (
+    <Badge kind="good" icon="check">
+      {t("done")}
+    </Badge>
+  ) : (
+    <Badge>{t("to_do")}</Badge>
+  );
+};
+
+const StepRow = ({ step, number }: { step: OpeningStep; number: number }) => {
+  const parts = step.lacks.map(nameOf).join(", ");
+  const left = parts ? t("lacks", { parts }) : aboutOf(step);
+  return (
+    <Row
+      href={openingPage(step.step)}
+      picture={
+        <span class={step.done ? "opening-mark is-done" : "opening-mark"} aria-hidden="true">
+          {step.done ? <Icon name="check" /> : number}
+        </span>
+      }
+      title={
+        <>
+          {nameOf(step.step)} {step.test_only && <State step={step} />}
+        </>
+      }
+      detail={step.done ? t("done") : left}
+    />
+  );
+};
+
+const Steps = ({ steps, public_url }: OpeningChecklist) => {
+  const done = steps.filter((step) => step.done).length;
+  const hasCodes = may("operator") && steps.some((it) => it.step === "messages" && it.test_only);
+  return (
+    <>
+      <section class="card stack">
+        <h2>{t(done === steps.length ? "all_done" : "title")}</h2>
+        <label>
+          {t("progress", { done, all: steps.length })}
+          <progress value={done} max={steps.length} />
+        </label>
+        {steps.some((step) => step.test_only) && <p class="soft">{t("still_testing")}</p>}
+        {hasCodes && <a href={openingPage("codes")}>{t("codes")}</a>}
+      </section>
+      <Rows>
+        {steps.map((step, at) => (
+          <StepRow key={step.step} step={step} number={at + 1} />
+        ))}
+      </Rows>
+      <section class="card stack">
+        <h2>{t("customers_link")}</h2>
+        <Copyable text={appLink(public_url, "app")} />
+      </section>
+    </>
+  );
+};
+
+const Detail = ({ children }: { children: ComponentChildren }) => (
+  <>
+    <div>
+      <ButtonLink kind="quiet" icon="back" href={openingPage()}>
+        {t("all_steps")}
+      </ButtonLink>
+    </div>
+    <section class="card stack">{children}</section>
+  </>
+);
+
+const contentOf = (list: OpeningChecklist, open?: string | null) => {
+  if (open === "codes")
+    return (
+      <Detail>
+        <Codes />
+      </Detail>
+    );
+  const step = list.steps.find((it) => it.step === open);
+  if (!step) return <Steps {...list} />;
+  const Screen = STEPS[step.step];
+  return (
+    <Detail>
+      <div class="side wrap">
+        <h2>{nameOf(step.step)}</h2>
+        <State step={step} />
+      </div>
+      {!step.done && <p class="soft">{aboutOf(step)}</p>}
+      {Screen && <Screen step={step} publicUrl={list.public_url} />}
+    </Detail>
+  );
+};
+
+export const OpeningView = ({ list, open }: { list: OpeningChecklist; open?: string | null }) => (
+  <div class="opening stack">{contentOf(list, open)}</div>
+);
+
+export const OpeningPage = () => {
+  const open = pages.now.value.query.get("step");
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || checklist().load(readChecklist), LOOK_MS);
+    return () => clearInterval(timer);
+  }, []);
+  return (
+    <Shown key={open} name="opening" read={readChecklist}>
+      {(list) => <OpeningView list={list} open={open} />}
+    </Shown>
+  );
+};

@@ -1,0 +1,25 @@
+/** Screens of the checklist's steps. Their texts are `NAME` and `NAME_about` in `desk-opening`. */
+
+import type { ComponentType } from "preact";
+import type { OpeningStep } from "../../core/schema.ts";
+import { CompanyStep, LegalStep, SupportStep } from "./company.tsx";
+import { ConfigurationStep } from "./configuration.tsx";
+import { JoiningStep } from "./joining.tsx";
+import { FeesStep, TaxesStep } from "./prices.tsx";
+
+export type StepProps = { step: OpeningStep; publicUrl: string };
+
+export const STEPS: Record<string, ComponentType<StepProps>> = {
+  company: CompanyStep,
+  support: SupportStep,
+  legal: LegalStep,
+  taxes: TaxesStep,
+  fees: FeesStep,
+  payments: ConfigurationStep,
+  messages: ConfigurationStep,
+  map: ConfigurationStep,
+  backup: ConfigurationStep,
+  webhooks: ConfigurationStep,
+  restaurant: JoiningStep,
+  courier: JoiningStep,
+};
