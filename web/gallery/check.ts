@@ -1,9 +1,10 @@
 /**
  * Checks every page of the gallery in light, in dark and from right to left: with axe-core, and at
- * the width of a small phone.
+ * the width of a small phone. In every language it looks for text that does not fit.
  *
  * `npm run gallery -- Buttons Shell` checks only these pages. With `--pictures` it also saves
- * pictures in `gallery/pictures` for people to review.
+ * pictures in `gallery/pictures` for people to review. `--words` checks only the texts, which is
+ * much faster.
  */
 
 import { mkdirSync, readFileSync } from "node:fs";
@@ -36,21 +37,32 @@ const PATIENCE_MS = 120_000;
 /** Number of pages that are checked at the same time. */
 const AT_ONCE = 2;
 
-type Globals = { axe: typeof import("axe-core"); gallery: GalleryPage[]; settled: () => unknown };
+type Globals = {
+  axe: typeof import("axe-core");
+  gallery: GalleryPage[];
+  settled: () => unknown;
+  longWords: () => Promise<string[]>;
+};
 
 const asked = process.argv.slice(2);
-const wanted = asked.filter((word) => word !== "--pictures");
-const hasPictures = wanted.length < asked.length;
+const wanted = asked.filter((word) => !word.startsWith("--"));
+const hasPictures = asked.includes("--pictures");
+const looks = asked.includes("--words") ? [] : LOOKS;
 await build({ mode: "gallery", logLevel: "warn" });
 const TYPES: Record<string, string> = { js: "text/javascript", css: "text/css" };
 const HTML = readFileSync("gallery/index.html", "utf8")
   .replace("/gallery/main.tsx", "/gallery.js")
   .replace("</head>", '<link rel="stylesheet" href="/gallery.css"></head>')
-  .replace("</head>", '<script src="/axe.js"></script></head>');
+  .replace("</head>", looks.length > 0 ? '<script src="/axe.js"></script></head>' : "</head>");
 /** Paths that the fake server answers for whole screens. */
 const NODE = /^\/(v1|img|map)\//;
 const files: Files = (path) => {
   if (NODE.test(path)) return undefined;
+  const [, drawing] = /\/drawn-(\w+\.svg)$/.exec(path) ?? [];
+  if (drawing) {
+    const headers = { "Content-Type": "image/svg+xml", "Cache-Control": "max-age=600" };
+    return { body: readFileSync(`src/ui/drawings/${drawing}`), headers };
+  }
   const [, name, type] = /^\/(axe|gallery(?:-\w+)?)\.(js|css)$/.exec(path) ?? [];
   if (!type) return { body: HTML, headers: { "Content-Type": "text/html" } };
   const headers = {
@@ -98,8 +110,12 @@ const sideways = async (page: Page): Promise<string[]> => {
 const check = async (page: Page, { name, size = PHONE }: GalleryPage): Promise<string[]> => {
   await page.setViewportSize(size);
   await page.goto(`${address}?page=${encodeURIComponent(name)}`);
-  const found: string[] = [];
-  for (const look of LOOKS) {
+  const found = await page.evaluate(async () => {
+    const { settled, longWords } = window as unknown as Globals;
+    await settled();
+    return longWords();
+  });
+  for (const look of looks) {
     // Maps take their colours from the setting of the device.
     if (hasPictures) await page.emulateMedia({ colorScheme: look.scheme });
     found.push(...(await findings(page, look)));
@@ -145,7 +161,7 @@ try {
   const others = await Promise.all(Array.from({ length: AT_ONCE - 1 }, openTab));
   const counts = await Promise.all([first, ...others].map((tab) => checkFrom(waiting, tab)));
   const problems = counts.reduce((sum, count) => sum + count);
-  process.stdout.write(`${pages.length} pages in ${LOOKS.length} looks: ${problems} problems\n`);
+  process.stdout.write(`${pages.length} pages in ${looks.length} looks: ${problems} problems\n`);
   process.exitCode = problems > 0 || pages.length === 0 ? 1 : 0;
 } finally {
   await browser.close();

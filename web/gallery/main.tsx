@@ -8,6 +8,7 @@ import { setRegion } from "../src/core/format.ts";
 import { chooseLanguage, LANGUAGES } from "../src/core/language.ts";
 import { Ground, ground } from "../src/map/tiles.ts";
 import { tileOf } from "../tests/stand-in/streets.ts";
+import { longWords } from "./long-words.ts";
 import { settled } from "./settled.ts";
 import type { States } from "./states.ts";
 import "../src/ui/tokens.css";
@@ -80,4 +81,4 @@ const target = document.getElementById("app");
 if (target) render(page ? <Page {...page} /> : <List />, target);
 // List of pages that `npm run gallery` checks.
 const names: GalleryPage[] = pages.map(({ name, size }) => ({ name, size }));
-Object.assign(window, { gallery: names, settled });
+Object.assign(window, { gallery: names, settled, longWords });
