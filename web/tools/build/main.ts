@@ -32,6 +32,10 @@ const writeApp = async ({ name, path }: App) => {
 const wanted = process.argv.slice(2);
 if (wanted.length === 0) rmSync("dist", { recursive: true, force: true });
 mkdirSync("dist/assets", { recursive: true });
+// The service workers do not fetch these. Browsers keep those that they have shown.
+for (const file of readdirSync("src/ui/drawings")) {
+  cpSync(`src/ui/drawings/${file}`, `dist/assets/drawn-${file}`);
+}
 for (const app of APPS) {
   if (wanted.length > 0 && !wanted.includes(app.name)) continue;
   for (const file of filesOf(app.name)) rmSync(`dist/assets/${file}`);
