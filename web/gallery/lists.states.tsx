@@ -1,6 +1,5 @@
 import { Badge } from "../src/ui/badge.tsx";
 import { Button } from "../src/ui/button.tsx";
-import { type Cuisine, DISHES } from "../src/ui/dishes.ts";
 import { Empty } from "../src/ui/empty.tsx";
 import { Loaded } from "../src/ui/loaded.tsx";
 import { Money, Receipt } from "../src/ui/money.tsx";
@@ -20,7 +19,7 @@ const states: States = {
       <Rows apart>
         <Row
           href="#1"
-          picture={<Picture cuisines={["Ramen"]} />}
+          picture={<Picture drawing="ramen" />}
           title={
             <span class="side">
               <span class="grow">Ramen del Puerto</span>
@@ -39,7 +38,7 @@ const states: States = {
         <Row
           href="#2"
           pale
-          picture={<Picture cuisines={["Burger"]} />}
+          picture={<Picture drawing="burger" />}
           title="Plaza Burger with a name that is much longer than its line"
           detail={<Badge icon="clock">Opens 18:30</Badge>}
         />
@@ -50,7 +49,7 @@ const states: States = {
         <Row title="Calle del Faro 12" detail="Home" onPress={nothing} />
         <Row title="Visa ·· 42" detail="Until 08/28" end={<Badge kind="good">Default</Badge>} />
         <Row
-          picture={<Picture size="small" cuisines={["Cake"]} />}
+          picture={<Picture size="small" drawing="cake" />}
           title="Mochi"
           detail="Until 05:00"
           end={<Button onPress={nothing}>Available</Button>}
@@ -59,8 +58,8 @@ const states: States = {
     ),
     "Drawn dishes": () => (
       <div class="side wrap">
-        {(Object.keys(DISHES) as Cuisine[]).map((cuisine) => (
-          <Picture key={cuisine} cuisines={[WORDS[cuisine] ?? cuisine]} />
+        {Object.keys(import.meta.glob("../src/ui/drawings/*.svg", { eager: true })).map((file) => (
+          <Picture key={file} drawing={/(\w+)\.svg/.exec(file)?.[1]} />
         ))}
       </div>
     ),
@@ -133,11 +132,5 @@ const states: States = {
       </Loaded>
     ),
   },
-};
-/** Cuisines whose name differs from the name of the drawing. */
-const WORDS: Partial<Record<Cuisine, string>> = {
-  leaf: "vegan",
-  ice: "helado",
-  plate: "home cooking",
 };
 export default states;

@@ -1,7 +1,9 @@
 import { untracked } from "@preact/signals";
 import { avoid } from "../../src/customer/avoid.ts";
+import { AboutSheet } from "../../src/customer/menu/about-sheet.tsx";
 import { DishSheet } from "../../src/customer/menu/dish-sheet.tsx";
 import { menuOf } from "../../tests/stand-in/customer/menus.ts";
+import { restaurantOf } from "../../tests/stand-in/customer/restaurants.ts";
 import type { States } from "../states.ts";
 import { HOME, Stage } from "./stage.tsx";
 
@@ -23,6 +25,21 @@ const states: States = {
     open: () => (
       <Stage path="r/res_1" wish={HOME} basket={[{ dish_id: "dsh_gyoza", quantity: 2 }]} />
     ),
+    "offer without an address": () => <Stage path="r/res_2" isLoggedOut />,
+    "details of a sample": () => {
+      const of = restaurantOf("res_3");
+      const legal = {
+        phone: "+34985000111",
+        legal_name: "Casa del Mar S.L.",
+        vat_id: "ESB12345678",
+      };
+      return (
+        <>
+          <Stage path="r/res_3" wish={HOME} />
+          {of && <AboutSheet of={{ ...of, ...legal }} onClose={() => {}} />}
+        </>
+      );
+    },
     closed: () => <Stage path="r/res_8" wish={HOME} />,
     dish: () => <Dish id="dsh_tonkotsu" />,
     "dish with an avoided allergen": () => {

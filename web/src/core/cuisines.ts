@@ -13,7 +13,7 @@ arab arabic yemeni iraqi
 argentinian argentine
 asian asia pan_asian singaporean burmese cambodian laotian wok
 austrian heuriger tyrolean viennese
-bakery bread
+bakery bread padaria panaderia boulangerie backerei
 balkan serbian bosnian macedonian slovenian kosovan
 bistro bistrot brasserie
 brazilian brasilian rodizio
@@ -32,7 +32,7 @@ french alsatian breton provencal
 fries friture chips
 german swabian franconian saxon westphalian
 greek gyros souvlaki
-grill barbecue bbq churrascaria meat
+grill barbecue bbq churrascaria churrasqueira asador meat
 healthy bowls
 ice_cream gelato frozen_yogurt
 indian punjabi south_indian north_indian goan tandoori
@@ -50,16 +50,16 @@ mozambican mozambique
 nepalese nepali
 noodle udon soba
 north_african maghreb couscous
-pastry pastel patisserie confectionery
+pastry pastel patisserie confectionery pastelaria confeitaria pasteleria konditorei
 persian iranian
 peruvian nikkei
-pizza italian_pizza pizzeria
+pizza italian_pizza pizzeria pizzaria
 portuguese portuguesa tradicional_portuguesa
 pub gastropub brewery beer
 regional local
 sandwich sub toast
 scandinavian danish swedish norwegian finnish nordic icelandic
-seafood sea_food oyster
+seafood sea_food oyster marisqueira marisqueria
 spanish valencian navarrese canarian
 srilankan sri_lankan
 steak_house steak steakhouse

@@ -7,7 +7,7 @@ import { t } from "../core/texts/customer/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { Icon } from "../ui/icon.tsx";
 import { isLiked, like } from "./favourites.ts";
-import { WhereButton } from "./find/find.tsx";
+import { FindHead } from "./find/find.tsx";
 import { pages } from "./pages.ts";
 import { restaurantOf } from "./restaurant.ts";
 
@@ -58,7 +58,7 @@ export const headOf = (place: typeof pages.now.value): Head => {
   const { name } = place;
   switch (name) {
     case "find":
-      return { title: t("find"), head: <WhereButton /> };
+      return { title: t("find"), head: <FindHead /> };
     case "orders":
       return { title: t("orders") };
     case "me":

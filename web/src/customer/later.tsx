@@ -5,6 +5,9 @@
 
 export { FilterSheet } from "./find/filter-sheet.tsx";
 export { Found } from "./find/found.tsx";
+export { Liked } from "./find/liked.tsx";
+export { NobodyOpen } from "./find/nobody-open.tsx";
+export { WithoutMap } from "./find/without-map.tsx";
 export { AddressesPage } from "./me/addresses.tsx";
 export { CardsPage } from "./me/cards.tsx";
 export { DataPage } from "./me/data.tsx";

@@ -1,13 +1,9 @@
-/** Address of a picture that has at least this width. */
+/** Addresses of a photo in all its widths, as properties of `Picture`. */
 
 import { addressOf } from "../core/nodes.ts";
 import type { Picture } from "../core/schema.ts";
 
-export const sourceOf = (
-  picture: Picture | null | undefined,
-  width: 320 | 640 | 1280,
-): string | undefined => {
-  if (!picture) return undefined;
-  const found = picture.urls.find((one) => one.width >= width) ?? picture.urls.at(-1);
-  return found && addressOf(found.url);
-};
+export const photoOf = (picture: Picture | null | undefined) => ({
+  src: picture?.urls[0] && addressOf(picture.urls[0].url),
+  srcset: picture?.urls.map(({ url, width }) => `${addressOf(url)} ${width}w`).join(", "),
+});

@@ -4,11 +4,13 @@ import { signal } from "@preact/signals";
 import type { Point } from "../../core/schema.ts";
 import { avoided } from "../avoid.ts";
 import { wish } from "../wish.ts";
+import { onlyOrderable } from "./sample.ts";
 
 /** Value of `cuisine` that shows the favourite restaurants. */
 export const LIKED = "liked";
 
 export type Chosen = {
+  /** Spellings of one cuisine, separated by commas. */
   cuisine?: string;
   /** `undefined` sorts lists by distance, and searches by relevance. */
   sort?: string;
@@ -54,6 +56,7 @@ export const queryAt = (point: Point) => {
   const joined = (values?: string[]) => values?.join(",") || undefined;
   return {
     ...point,
+    ...onlyOrderable(),
     fulfilment,
     at,
     cuisine: cuisine === LIKED ? undefined : cuisine,

@@ -104,7 +104,7 @@ export const FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }: Filter
         <Sort isSearch={isSearch} />
         <div>
           <Switch label={t("only_open")} on={open} onChange={(on) => choose({ open: on })} />
-          {(free || wish().fulfilment === "delivery") && (
+          {(free || (wish().door && wish().fulfilment === "delivery")) && (
             <Switch
               label={first("free_delivery")}
               on={free}

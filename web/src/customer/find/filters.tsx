@@ -1,6 +1,7 @@
 /** Row of the cuisines near the address, with a button for all other filters. */
 
 import { useSignal } from "@preact/signals";
+import { cuisineKey, cuisineName } from "../../core/cuisines.ts";
 import { answer } from "../../core/nodes.ts";
 import type { Cuisines, Point } from "../../core/schema.ts";
 import { account } from "../../core/session.ts";
@@ -8,14 +9,49 @@ import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
-import { Icon } from "../../ui/icon.tsx";
+import { Icon, type IconName } from "../../ui/icon.tsx";
+import { Picture } from "../../ui/picture.tsx";
+import { signOf } from "../../ui/scenes.ts";
 import { FromLater } from "../from-later.tsx";
 import { wish } from "../wish.ts";
 import { choose, chosen, countChosen, LIKED } from "./chosen.ts";
-import { cuisineName } from "./restaurant-row.tsx";
+import { onlyOrderable } from "./sample.ts";
 
 const ALL = "";
 const MOST_CUISINES = 24;
+
+/** Joins the spellings of each cuisine, such as "cafe,coffee_shop". The most common comes first. */
+const merged = (near: Cuisines | undefined): string[] => {
+  const spellings = new Map<string, string[]>();
+  for (const { cuisine } of near?.cuisines ?? []) {
+    const key = cuisineKey(cuisine);
+    spellings.set(key, [...(spellings.get(key) ?? []), cuisine]);
+  }
+  return [...spellings.values()].slice(0, MOST_CUISINES).map((all) => all.join());
+};
+
+const optionOf = (value: string) => {
+  const [cuisine = ""] = value.split(",");
+  const text = (
+    <>
+      <Picture drawing={signOf(cuisineKey(cuisine))} />
+      <bdi>{cuisineName(cuisine)}</bdi>
+    </>
+  );
+  return { value, text };
+};
+
+const iconOption = (value: string, icon: IconName, name: string) => ({
+  value,
+  text: (
+    <>
+      <span class="picture">
+        <Icon name={icon} />
+      </span>
+      {name}
+    </>
+  ),
+});
 
 export const Filters = ({ point, words }: { point: Point; words: string }) => {
   const isOpen = useSignal(false);
@@ -23,42 +59,41 @@ export const Filters = ({ point, words }: { point: Point; words: string }) => {
     isOpen.value = value;
   };
   // The filters are left out, so that the row does not change when one is chosen.
-  const query = { ...point, fulfilment: wish().fulfilment, q: words || undefined };
+  const query = {
+    ...point,
+    ...onlyOrderable(),
+    fulfilment: wish().fulfilment,
+    q: words || undefined,
+  };
   const near = useContent<Cuisines>(`cuisines/${JSON.stringify(query)}`, () =>
     answer("GET /v1/cuisines", { query }),
   ).value;
   const { cuisine } = chosen.value;
-  const names = near?.cuisines.slice(0, MOST_CUISINES).map((one) => one.cuisine) ?? [];
+  const names = merged(near);
   if (cuisine && cuisine !== LIKED && !names.includes(cuisine)) names.unshift(cuisine);
-  const liked = {
-    value: LIKED,
-    text: (
-      <>
-        <Icon name="heart" /> {t("liked")}
-      </>
-    ),
-  };
+  const liked = account.value && !words ? [iconOption(LIKED, "heart", t("liked"))] : [];
+  const hasChoice = !near || cuisine || names.length + liked.length > 1;
   const count = countChosen();
   return (
-    <div class="filters">
+    <>
       <Button
         icon="settings"
         label={count > 0 ? t("filters_chosen", { count }) : t("filters")}
         pressed={count > 0}
         onPress={open(true)}
       />
-      <OneOf
-        chips
-        bare
-        label={t("cuisine")}
-        value={cuisine ?? ALL}
-        options={[
-          { value: ALL, text: t("all") },
-          ...(account.value && !words ? [liked] : []),
-          ...names.map((value) => ({ value, text: <bdi>{cuisineName(value)}</bdi> })),
-        ]}
-        onChange={(value) => choose({ cuisine: value || undefined })}
-      />
+      {hasChoice && (
+        <div class="cuisines">
+          <OneOf
+            chips
+            bare
+            label={t("cuisine")}
+            value={cuisine ?? ALL}
+            options={[iconOption(ALL, "pot", t("all")), ...liked, ...names.map(optionOf)]}
+            onChange={(value) => choose({ cuisine: value || undefined })}
+          />
+        </div>
+      )}
       {isOpen.value && (
         <FromLater>
           {({ FilterSheet }) => (
@@ -71,6 +106,6 @@ export const Filters = ({ point, words }: { point: Point; words: string }) => {
           )}
         </FromLater>
       )}
-    </div>
+    </>
   );
 };

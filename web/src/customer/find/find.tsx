@@ -7,6 +7,7 @@ import type { Order, Point } from "../../core/schema.ts";
 import { account } from "../../core/session.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { city } from "../../start/city.ts";
+import { Brand, LegalLinks, SupportContact } from "../../start/company.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Picture } from "../../ui/picture.tsx";
@@ -23,8 +24,8 @@ import { SearchBox } from "./search.tsx";
 import { Doors, Where } from "./where.tsx";
 import "./find.css";
 
-/** Button at the top of the page with the address and the time of the delivery. */
-export const WhereButton = () => {
+/** Head of the page: the brand, and a button with the address and the time of the delivery. */
+export const FindHead = () => {
   const isOpen = useSignal(false);
   const { door, fulfilment, at } = wish();
   const when = at ? time(at) : t("now");
@@ -33,16 +34,19 @@ export const WhereButton = () => {
   };
   return (
     <>
-      <button type="button" class="where" aria-haspopup="dialog" onClick={open(true)}>
-        <Icon name={fulfilment === "pickup" ? "bag" : "place"} />
-        <span class="grow">
-          <bdi class="strong">
-            {door ? door.label || door.street || t("here") : t("choose_address")}
-          </bdi>{" "}
-          <span class="soft">· {fulfilment === "pickup" ? t("pickup") : when}</span>
-        </span>
-        <Icon name="down" />
-      </button>
+      <div class="find-head side">
+        <Brand />
+        <button type="button" class="where" aria-haspopup="dialog" onClick={open(true)}>
+          <Icon name={fulfilment === "pickup" ? "bag" : "place"} />
+          <span class="grow">
+            <bdi class="strong">
+              {door ? door.label || door.street || t("here") : t("choose_address")}
+            </bdi>{" "}
+            <span class="soft">· {fulfilment === "pickup" ? t("pickup") : when}</span>
+          </span>
+          <Icon name="down" />
+        </button>
+      </div>
       {isOpen.value && <Where done={t("show_restaurants")} onClose={open(false)} />}
     </>
   );
@@ -59,14 +63,20 @@ export const Find = () => {
   return (
     <div class="find">
       {!door && <Welcome />}
-      <SearchBox words={words} point={point} />
+      <div class="filters">
+        <SearchBox words={words} point={point} />
+        <Filters point={point} words={words} />
+      </div>
       {!words && <UnderWay />}
-      <Filters point={point} words={words} />
       {words ? (
         <FromLater>{({ Found }) => <Found words={words} point={point} />}</FromLater>
       ) : (
         <Browse point={point} />
       )}
+      <footer>
+        <SupportContact />
+        <LegalLinks />
+      </footer>
     </div>
   );
 };
@@ -126,7 +136,7 @@ const OpenOrder = ({ order }: { order: Order }) => (
 
 const Again = ({ order }: { order: Order }) => (
   <section class="tile again" aria-label={t("same_again")}>
-    <Picture size="small" cuisines={[order.restaurant_name ?? "", summaryOf(order)]} />
+    <Picture size="small" drawing="cloche" />
     <span class="grow">
       <b>{t("same_again")}</b>
       <span class="soft small">

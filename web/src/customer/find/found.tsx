@@ -1,19 +1,29 @@
 /** Results of a search: restaurants and dishes, with hints on how the words were understood. */
 
 import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { cuisineName } from "../../core/cuisines.ts";
 import { list, money } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
 import type { DishFound, Point, RestaurantSummary, SearchAnswer } from "../../core/schema.ts";
+import { useContent } from "../../core/store.ts";
 import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
+import { t as store } from "../../core/texts/storefront/index.ts";
 import { Shown } from "../../start/shown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
+import { toast } from "../../ui/toast.tsx";
+import { avoid, avoided } from "../avoid.ts";
+import { DishPicture } from "../dish-picture.tsx";
+import { allergenWords } from "../menu/allergens.ts";
 import { pages } from "../pages.ts";
 import { wish, wishFor } from "../wish.ts";
 import { countChosen, isFiltered, queryAt } from "./chosen.ts";
 import { NoMatch } from "./no-match.tsx";
-import { cuisineName, RestaurantRow } from "./restaurant-row.tsx";
+import { Facts, RestaurantList } from "./restaurant-row.tsx";
+import { blocksSamples } from "./sample.ts";
+import "./found.css";
 
 const LIMIT = 20;
 const MOST_ELSEWHERE = 3;
@@ -24,18 +34,39 @@ export const Found = ({ words, point }: { words: string; point: Point }) => {
   const next = (cursor: string) => call("GET /v1/search", { query: { ...query, cursor } });
   return (
     <Shown<SearchAnswer> key={name} name={name} read={() => answer("GET /v1/search", { query })}>
-      {(found) => <Results words={words} found={found} next={next} />}
+      {(found) => <Results words={words} point={point} found={found} next={next} />}
     </Shown>
   );
 };
 
+type Samples = { words: string; point: Point; otherwise: ComponentChildren };
+
+/** Matching restaurants that take no orders yet. Their dishes are invented, and so left out. */
+const Samples = ({ words, point, otherwise }: Samples) => {
+  const query = { q: words, ...queryAt(point), sample: true, limit: LIMIT };
+  const read = () => answer("GET /v1/search", { query });
+  const found = useContent<SearchAnswer>(`search/${JSON.stringify(query)}`, read).value;
+  if (!found?.restaurants.length) return <>{otherwise}</>;
+  return <RestaurantList title={first("no_orders_yet")} of={found.restaurants} />;
+};
+
+/** Adds the allergens of the search text to the chosen ones, so that menus warn of them too. */
+const keepAllergens = ({ without = [] }: SearchAnswer) => {
+  const { allergens } = avoided();
+  const added = without.filter((one) => !allergens.includes(one));
+  if (added.length === 0) return;
+  avoid({ allergens: [...allergens, ...added] });
+  toast({ text: store("allergens_kept", { allergens: list(allergenWords(added)) }) });
+};
+
 type Results = {
+  point: Point;
   words: string;
   found: SearchAnswer;
   next: (cursor: string) => Promise<SearchAnswer>;
 };
 
-const Results = ({ words, found, next }: Results) => {
+const Results = ({ words, point, found, next }: Results) => {
   const more = useSignal<SearchAnswer[]>([]);
   const all = [found, ...more.value];
   const restaurants = all.flatMap((page) => page.restaurants);
@@ -43,19 +74,27 @@ const Results = ({ words, found, next }: Results) => {
   const cursor = all.at(-1)?.next_cursor;
   // With filters in the words, these restaurants may only match the filters.
   const elsewhere = found.understood ? [] : (found.elsewhere ?? []).slice(0, MOST_ELSEWHERE);
+  const nothing = restaurants.length + dishes.length === 0 && (
+    <Nothing words={words} elsewhere={elsewhere} hasWishes={Boolean(found.understood)} />
+  );
+  const onOpen = () => keepAllergens(found);
   const load = async (from: string) => {
     more.value = [...more.value, await next(from)];
   };
   return (
     <>
       <Hints found={found} />
-      {restaurants.length + dishes.length === 0 && (
-        <Nothing words={words} elsewhere={elsewhere} hasWishes={Boolean(found.understood)} />
-      )}
-      {restaurants.length > 0 && <Restaurants title={t("restaurants")} of={restaurants} />}
-      <Dishes title={t("dishes")} of={dishes} />
-      <Dishes title={t("similar_dishes")} of={all.flatMap((page) => page.similar_dishes ?? [])} />
+      <div class={dishes.length > 0 ? "shelf" : undefined} hidden={restaurants.length === 0}>
+        <RestaurantList title={t("restaurants")} of={restaurants} onOpen={onOpen} />
+      </div>
+      <Dishes title={t("dishes")} of={dishes} onOpen={onOpen} />
+      <Dishes
+        title={t("similar_dishes")}
+        of={all.flatMap((page) => page.similar_dishes ?? [])}
+        onOpen={onOpen}
+      />
       {cursor && <Button onPress={() => load(cursor)}>{t("more_results")}</Button>}
+      {blocksSamples() ? <Samples words={words} point={point} otherwise={nothing} /> : nothing}
     </>
   );
 };
@@ -111,29 +150,31 @@ const Nothing = ({ words, elsewhere, hasWishes }: Nothing) => {
   );
 };
 
-const Restaurants = ({ title, of }: { title: string; of: RestaurantSummary[] }) => (
-  <section class="stack">
-    <h2>{title}</h2>
-    <ul class="restaurants">
-      {of.map((one) => (
-        <RestaurantRow key={one.restaurant_id} restaurant={one} />
-      ))}
-    </ul>
-  </section>
-);
+type Dishes = { title: string; of: DishFound[]; onOpen: () => void };
 
-const Dishes = ({ title: heading, of }: { title: string; of: DishFound[] }) =>
+const Dishes = ({ title: heading, of, onOpen }: Dishes) =>
   of.length === 0 ? null : (
     <section class="stack">
       <h2>{heading}</h2>
-      <ul class="restaurants">
-        {of.map(({ dish_id, title, price, restaurant, more }) => (
-          <RestaurantRow key={dish_id} restaurant={restaurant} dish={dish_id}>
-            <b class="found">
-              <bdi>{title}</bdi> · <span class="number">{money(price)}</span>
-            </b>
-            {more > 0 && ` ${t("more_dishes", { count: more })}`}
-          </RestaurantRow>
+      <ul class="restaurants found">
+        {of.map(({ dish_id: dish, title, price, picture, restaurant, more }) => (
+          <li key={dish}>
+            <a
+              class={restaurant.open ? "restaurant" : "restaurant shut"}
+              href={pages.to("menu", { id: restaurant.restaurant_id }, { dish })}
+              onClick={onOpen}
+              onAuxClick={onOpen}
+            >
+              <span class="grow">
+                <bdi class="title">{title}</bdi>
+                <b class="number">{money(price)}</b>{" "}
+                {more > 0 && <span class="soft small">{t("more_dishes", { count: more })}</span>}
+                <bdi class="said soft">{restaurant.name}</bdi>
+                <Facts of={restaurant} />
+              </span>
+              <DishPicture photo={picture} title={title} size="large" />
+            </a>
+          </li>
         ))}
       </ul>
     </section>

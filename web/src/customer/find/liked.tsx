@@ -8,7 +8,7 @@ import { Shown } from "../../start/shown.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { favourites, loadFavourites } from "../favourites.ts";
-import { RestaurantRow } from "./restaurant-row.tsx";
+import { RestaurantList } from "./restaurant-row.tsx";
 
 const MOST = 20;
 
@@ -40,13 +40,7 @@ export const Liked = ({ point }: { point: Point }) => {
       name={`liked/${point.lat},${point.lng}/${ids.join()}`}
       read={() => read(ids, point)}
     >
-      {(restaurants) => (
-        <ul class="restaurants">
-          {restaurants.map((restaurant) => (
-            <RestaurantRow key={restaurant.restaurant_id} restaurant={restaurant} />
-          ))}
-        </ul>
-      )}
+      {(restaurants) => <RestaurantList of={restaurants} />}
     </Shown>
   );
 };

@@ -12,6 +12,7 @@ import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
+import { FromLater } from "../from-later.tsx";
 import type { Door } from "../wish.ts";
 import { typedRest } from "./typed-rest.ts";
 
@@ -63,9 +64,11 @@ export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) =>
   const { found, problem, ask } = usePlaces();
   /** Text that the results are for. Empty if they are for the position of the device. */
   const typed = useRef("");
+  const hasMap = Boolean(city().value?.map);
+  const street = text.value.trim();
   const search = (q: string) => {
     typed.current = q;
-    if (q.trim().length < LEAST_LETTERS) {
+    if (!hasMap || q.trim().length < LEAST_LETTERS) {
       found.value = undefined;
       return;
     }
@@ -83,8 +86,7 @@ export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) =>
       const query = await positionOfDevice();
       const { data } = await call("GET /v1/places/near", { query, signal });
       // If the city has no address search, customers write their address before they pay.
-      if (data.length === 0)
-        onChoose({ street: text.value.trim(), point: query, lacksNumber: true });
+      if (data.length === 0) onChoose({ street, point: query, lacksNumber: !/\d/.test(street) });
       return data.slice(0, 3);
     });
   const places = found.value;
@@ -122,6 +124,11 @@ export const PlaceSearch = ({ onChoose }: { onChoose: (door: Door) => void }) =>
         <Button icon="map" onPress={locate}>
           {t("use_position")}
         </Button>
+      )}
+      {!hasMap && street.length >= LEAST_LETTERS && (
+        <FromLater>
+          {({ WithoutMap }) => <WithoutMap street={street} onChoose={onChoose} />}
+        </FromLater>
       )}
     </div>
   );

@@ -1,20 +1,19 @@
-/** Restaurant in a list, with delivery time, delivery fee and rating. */
+/** Restaurant in a list, with its picture, delivery time, delivery fee and rating. */
 
-import type { ComponentChildren } from "preact";
-import { day, distance, inCurrency, money, percent, time } from "../../core/format.ts";
-import type { CouponOffer, RestaurantSummary } from "../../core/schema.ts";
+import { cuisineNames } from "../../core/cuisines.ts";
+import { day, distance, money, time } from "../../core/format.ts";
+import type { Restaurant, RestaurantSummary } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { Picture } from "../../ui/picture.tsx";
 import { Rating } from "../../ui/stars.tsx";
 import { minutesRange } from "../arrival.ts";
+import { Cover } from "../cover.tsx";
 import { pages } from "../pages.ts";
-import { sourceOf } from "../pictures.ts";
 import { wish } from "../wish.ts";
+import { offerWords } from "./offer.ts";
+import { isOrderable } from "./sample.ts";
 
-/** Formats a cuisine: "Fast food" for `fast_food`. */
-export const cuisineName = (cuisine: string): string =>
-  cuisine.slice(0, 1).toUpperCase() + cuisine.slice(1).replaceAll("_", " ");
+type Listed = RestaurantSummary & Pick<Restaurant, "delivers_there">;
 
 /** Formats the opening time: "Opens at 18:30", "Opens tomorrow at 12:00" */
 export const opening = (at: string | null | undefined): string => {
@@ -25,71 +24,79 @@ export const opening = (at: string | null | undefined): string => {
     : t("opens_on", { day: day(at), time: time(at) });
 };
 
-/** Delivery fee for the current address. */
-export const DeliveryFee = ({ of }: { of: RestaurantSummary }) =>
-  of.delivery_fee.amount === 0 ? (
-    <Badge kind="good">{t("free_delivery")}</Badge>
-  ) : (
-    <span class="soft">{t("delivery_fee", { amount: money(of.delivery_fee) })}</span>
-  );
-
-const discountOf = ({ gives }: CouponOffer): string => {
-  if (gives === "free_delivery") return t("free_delivery");
-  if ("fixed" in gives) return `−${money(inCurrency(gives.fixed.amount))}`;
-  const { millionths, up_to: most } = gives.percent;
-  const share = `−${percent(millionths / 1_000_000)}`;
-  return most ? `${share} ${t("offer_up_to", { amount: money(inCurrency(most)) })}` : share;
-};
-
-/** Public coupon with its code and conditions: "−€5.00 with code SOUP5 · from €15.00" */
-const Offer = ({ offer }: { offer: CouponOffer }) => {
-  const parts = [t("offer", { discount: discountOf(offer), code: offer.code })];
-  if (offer.minimum > 0) parts.push(t("offer_from", { amount: money(inCurrency(offer.minimum)) }));
-  if (offer.first_order) parts.push(t("offer_first"));
-  return <Badge kind="good">{parts.join(" · ")}</Badge>;
-};
-
-const Facts = ({ of }: { of: RestaurantSummary }) => {
-  const { fulfilment, at } = wish();
-  if (!of.open) return <Badge icon="clock">{opening(of.next_open)}</Badge>;
+/** Time and fee for the customer's address. Both depend on it, so there is none without one. */
+export const Trip = ({ of }: { of: Listed }) => {
+  const { door, fulfilment, at } = wish();
+  if (!door) return null;
   const isPickup = fulfilment === "pickup";
+  if (!isPickup && of.delivers_there === false) return <Badge kind="warm">{t("too_far")}</Badge>;
+  const fee =
+    of.delivery_fee.amount === 0 ? (
+      <Badge kind="good">{t("free_delivery")}</Badge>
+    ) : (
+      <span class="soft">{t("delivery_fee", { amount: money(of.delivery_fee) })}</span>
+    );
   return (
     <>
-      {of.minutes && !at ? <b class="number">{minutesRange(of)}</b> : null}
-      {isPickup && of.distance_m != null && <span class="soft">{distance(of.distance_m)}</span>}
-      {!isPickup && <DeliveryFee of={of} />}
+      {of.minutes && of.open && !at ? <b class="number">{minutesRange(of)}</b> : null}
+      {isPickup
+        ? of.distance_m != null && <span class="soft">{distance(of.distance_m)}</span>
+        : fee}
     </>
   );
 };
 
-type Shown = {
-  restaurant: RestaurantSummary;
-  /** Search results in this restaurant, which replace its description. */
-  children?: ComponentChildren;
-  /** Dish at which the menu opens. */
-  dish?: string;
+/** Line with the state of a restaurant, and with marks for the data that it has not confirmed. */
+export const Facts = ({ of }: { of: Listed }) => (
+  <span class="facts">
+    {isOrderable(of) &&
+      (of.open ? <Trip of={of} /> : <Badge icon="clock">{opening(of.next_open)}</Badge>)}
+    {of.sample && <Badge kind="warm">{t("sample")}</Badge>}
+    {of.sample_hours && <Badge>{t("sample_hours")}</Badge>}
+  </span>
+);
+
+type RestaurantList = {
+  of: Listed[];
+  title?: string;
+  /** Called when the customer follows a link to a menu. */
+  onOpen?: () => void;
 };
 
-export const RestaurantRow = ({ restaurant: of, children, dish }: Shown) => {
-  const id = of.restaurant_id;
-  const address = pages.to("menu", { id }, dish ? { dish } : {});
-  const said = of.description ?? of.cuisines.map(cuisineName).join(" · ");
-  return (
-    <li>
-      <a class={of.open ? "restaurant" : "restaurant shut"} href={address}>
-        <Picture src={sourceOf(of.picture, 320)} cuisines={of.cuisines} />
-        <span class="grow">
-          <span class="side">
-            <bdi class="grow title">{of.name}</bdi>
-            {of.rating ? <Rating value={of.rating} people={of.rating_count} /> : null}
-          </span>
-          <span class="said soft">{children ?? <bdi>{said}</bdi>}</span>
-          <span class="facts">
-            <Facts of={of} />
-            {of.offer && <Offer offer={of.offer} />}
-          </span>
-        </span>
-      </a>
-    </li>
+export const RestaurantList = ({ of, title, onOpen }: RestaurantList) =>
+  of.length === 0 ? null : (
+    <section class="stack" aria-label={title}>
+      {title && <h2>{title}</h2>}
+      <ul class="restaurants">
+        {of.map((one) => (
+          <RestaurantRow key={one.restaurant_id} of={one} onOpen={onOpen} />
+        ))}
+      </ul>
+    </section>
   );
-};
+
+const RestaurantRow = ({ of, onOpen }: { of: Listed; onOpen?: () => void }) => (
+  <li>
+    <a
+      class={of.open && isOrderable(of) ? "restaurant" : "restaurant shut"}
+      href={pages.to("menu", { id: of.restaurant_id })}
+      onClick={onOpen}
+      onAuxClick={onOpen}
+    >
+      <Cover of={of} />
+      <span class="grow">
+        <span class="side">
+          <bdi class="grow title">{of.name}</bdi>
+          {of.rating ? <Rating value={of.rating} people={of.rating_count} /> : null}
+        </span>
+        <span class="said soft">
+          <bdi>
+            {[cuisineNames(of.cuisines), of.description].filter(Boolean).join(" · ") || of.address}
+          </bdi>
+        </span>
+        <Facts of={of} />
+      </span>
+      {of.offer && isOrderable(of) && <span class="badge deal">{offerWords(of.offer)}</span>}
+    </a>
+  </li>
+);

@@ -12,7 +12,7 @@ import { Badge } from "../../ui/badge.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
-import { Picture } from "../../ui/picture.tsx";
+import { DishPicture } from "../dish-picture.tsx";
 import { isOver } from "../order-state.ts";
 import { loadOrders, orderAgain, ownOrders, stateOf, summaryOf } from "../orders.ts";
 import { pages } from "../pages.ts";
@@ -96,7 +96,7 @@ const OrderCard = ({ order }: { order: Order }) => {
   return (
     <li class="card order-card">
       <a class="side" href={pages.to("order", { id: order.order_id })}>
-        <Picture size="small" cuisines={[order.restaurant_name ?? "", summaryOf(order)]} />
+        <DishPicture size="small" title={order.receipt.lines[0]?.title ?? ""} always />
         <span class="grow">
           <bdi class="title">{order.restaurant_name}</bdi>
           <bdi class="soft small detail">{summaryOf(order)}</bdi>

@@ -1,66 +1,94 @@
-/** Information about a restaurant: opening hours, minimum order, ratings and address. */
+/** Head of a menu: picture, time and fee, offers, and why the restaurant takes no orders. */
 
 import { useSignal } from "@preact/signals";
-import { date, money, weekday } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
-import type { Hours, OpenState, Restaurant, Review, Reviews } from "../../core/schema.ts";
+import { cuisineNames } from "../../core/cuisines.ts";
+import { money } from "../../core/format.ts";
+import type { OpenState, Restaurant } from "../../core/schema.ts";
+import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
-import { Shown } from "../../start/shown.tsx";
+import { t as store } from "../../core/texts/storefront/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { Picture } from "../../ui/picture.tsx";
-import { Sheet } from "../../ui/sheet.tsx";
 import { Rating } from "../../ui/stars.tsx";
-import { minutesRange } from "../arrival.ts";
-import { cuisineName, DeliveryFee, opening } from "../find/restaurant-row.tsx";
-import { sourceOf } from "../pictures.ts";
+import { Cover } from "../cover.tsx";
+import { opening, Trip } from "../find/restaurant-row.tsx";
+import { isOrderable } from "../find/sample.ts";
+import { Where } from "../find/where.tsx";
 import { wish, wishFor } from "../wish.ts";
+import { AboutSheet } from "./about-sheet.tsx";
 import { Avoid } from "./avoid.tsx";
+import { Offers } from "./offers.tsx";
+import { ShareButton } from "./share.tsx";
 
 export const About = ({ restaurant: of }: { restaurant: Restaurant }) => {
-  const isOpen = useSignal(false);
-  const { fulfilment, at } = wish();
-  const state = fulfilment === "pickup" ? of.pickup : of.delivery;
-  const source = sourceOf(of.picture, 1280);
+  const sheet = useSignal<"about" | "where" | undefined>();
+  const show = (name?: typeof sheet.value) => () => {
+    sheet.value = name;
+  };
+  const { door, fulfilment, at } = wish();
+  const state = of[fulfilment];
+  const takesOrders = isOrderable(of);
   return (
     <section class="about stack" aria-label={t("about")}>
-      <Picture src={source} cuisines={of.cuisines} size="wide" />
-      <div class="side">
-        <p class="grow soft">
-          <bdi>{of.description ?? of.cuisines.map(cuisineName).join(" · ")}</bdi>
-        </p>
-        <button
-          type="button"
-          class="more"
-          onClick={() => {
-            isOpen.value = true;
-          }}
-        >
-          {of.rating ? <Rating value={of.rating} people={of.rating_count} /> : t("about")}
-          <Icon name="next" />
-        </button>
-      </div>
+      <Cover of={of} size="wide" />
       <p class="side wrap facts">
-        {of.minutes && !at ? <b class="number">{minutesRange(of)}</b> : null}
-        {fulfilment === "delivery" && <DeliveryFee of={of} />}
-        {of.minimum.amount > 0 && (
-          <span class="soft">{t("minimum", { amount: money(of.minimum) })}</span>
-        )}
+        {of.rating ? <Rating value={of.rating} people={of.rating_count} /> : null}
+        <bdi class="strong">{cuisineNames(of.cuisines)}</bdi>
+        {of.sample_hours && <Badge>{first("sample_hours")}</Badge>}
       </p>
-      <div class="side wrap">
-        <Avoid />
-      </div>
-      {!at && !state.open && <Closed of={of} state={state} />}
-      {isOpen.value && (
-        <AboutSheet
-          of={of}
-          onClose={() => {
-            isOpen.value = false;
-          }}
-        />
+      {of.description && (
+        <p class="soft">
+          <bdi>{of.description}</bdi>
+        </p>
       )}
+      {takesOrders && <Terms of={of} />}
+      {takesOrders && (
+        <button type="button" class="more" onClick={show("where")}>
+          <Icon name={fulfilment === "pickup" ? "bag" : "place"} />
+          <bdi>
+            {fulfilment === "pickup"
+              ? first("pickup")
+              : door
+                ? door.street || first("here")
+                : store("fee_unknown")}
+          </bdi>
+          <Icon name="down" />
+        </button>
+      )}
+      <div class="side wrap actions">
+        <Avoid />
+        <Button onPress={show("about")}>{store("info")}</Button>
+        <ShareButton of={of} />
+      </div>
+      {of.sample && (
+        <div class="card notice">
+          <p class="strong">{first("sample")}</p>
+          <p>
+            {store("sample_hint")} {!takesOrders && store("sample_blocked")}
+          </p>
+        </div>
+      )}
+      {takesOrders && !at && !state.open && <Closed of={of} state={state} />}
+      {takesOrders && <Offers of={of} />}
+      {sheet.value === "about" && <AboutSheet of={of} onClose={show()} />}
+      {sheet.value === "where" && <Where done={t("show_menu")} onClose={show()} />}
     </section>
+  );
+};
+
+/** Time, fee and minimum of a delivery. */
+const Terms = ({ of }: { of: Restaurant }) => {
+  if (wish().fulfilment === "pickup") return null;
+  const freeFrom = of.delivery_fee.amount > 0 && of.free_delivery_from;
+  return (
+    <p class="side wrap facts">
+      <Trip of={of} />
+      {freeFrom && <span class="soft">{store("free_from", { amount: money(freeFrom) })}</span>}
+      {of.minimum.amount > 0 && (
+        <span class="soft">{t("minimum", { amount: money(of.minimum) })}</span>
+      )}
+    </p>
   );
 };
 
@@ -91,90 +119,3 @@ const Closed = ({ of, state }: { of: Restaurant; state: OpenState }) => {
     </div>
   );
 };
-
-const DAYS = [
-  "monday",
-  "tuesday",
-  "wednesday",
-  "thursday",
-  "friday",
-  "saturday",
-  "sunday",
-] as const;
-/** Some Monday. The names of the weekdays are formatted from the days after it. */
-const MONDAY = Date.UTC(2024, 0, 1, 12);
-const DAY_MS = 24 * 3_600_000;
-
-const HoursTable = ({ hours }: { hours: Hours }) => (
-  <dl class="hours">
-    {DAYS.map((name, at) => (
-      <div key={name}>
-        <dt>{weekday(MONDAY + at * DAY_MS)}</dt>
-        <dd class="number">{(hours[name] ?? []).join(", ") || t("closed")}</dd>
-      </div>
-    ))}
-  </dl>
-);
-
-const AboutSheet = ({ of, onClose }: { of: Restaurant; onClose: () => void }) => (
-  <Sheet title={of.name} onClose={onClose}>
-    <p>
-      <Icon name="place" /> <bdi>{of.address}</bdi>
-    </p>
-    <section class="stack">
-      <h3>{t("hours")}</h3>
-      <HoursTable hours={of.hours} />
-      {(of.closings ?? []).map(({ closing_id: id, from, to, reason }) => (
-        <p key={id} class="small">
-          <Badge icon="alert" kind="warm">
-            {t("closed_from_to", { from: date(`${from}T12:00Z`), to: date(`${to}T12:00Z`) })}
-          </Badge>{" "}
-          <bdi>{reason}</bdi>
-        </p>
-      ))}
-    </section>
-    <ReviewList id={of.restaurant_id} />
-  </Sheet>
-);
-
-const ReviewList = ({ id }: { id: string }) => (
-  <section class="stack">
-    <h3>{t("reviews")}</h3>
-    <Shown<Reviews>
-      name={`reviews/${id}`}
-      read={() =>
-        answer("GET /v1/restaurants/{id}/reviews", { path: { id }, query: { limit: 20 } })
-      }
-    >
-      {({ data }) => (
-        <ul class="stack">
-          {data.length === 0 && <li class="soft">{t("no_reviews")}</li>}
-          {data.map((review) => (
-            <Said key={review.rating_id} review={review} />
-          ))}
-        </ul>
-      )}
-    </Shown>
-  </section>
-);
-
-const Said = ({ review: { stars, rated_at: at, text, reply } }: { review: Review }) => (
-  <li class="review">
-    <p class="side">
-      <span class="rating number">
-        <Icon name="star" filled /> <b>{stars}</b>
-      </span>
-      <span class="soft small">{date(at)}</span>
-    </p>
-    {text && (
-      <p>
-        <bdi>{text}</bdi>
-      </p>
-    )}
-    {reply && (
-      <p class="reply soft">
-        <b>{t("answer")}</b> <bdi>{reply}</bdi>
-      </p>
-    )}
-  </li>
-);

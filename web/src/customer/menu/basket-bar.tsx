@@ -9,6 +9,7 @@ import { Count } from "../../ui/badge.tsx";
 import { ButtonLink } from "../../ui/button.tsx";
 import { Stepper } from "../../ui/stepper.tsx";
 import { countOf, linesOf, MOST_OF_ONE, setQuantity } from "../baskets.ts";
+import { isOrderable } from "../find/sample.ts";
 import { shownLines, sumOf } from "../menus.ts";
 import { pages } from "../pages.ts";
 import { menuOf, restaurantOf } from "../restaurant.ts";
@@ -19,7 +20,7 @@ import { contentsOfLine } from "./fit.ts";
 export const BasketBar = ({ id }: { id: string }) => {
   const menu = menuOf(id).value;
   const lines = linesOf(id);
-  if (!menu) return null;
+  if (!menu || !isOrderable(restaurantOf(id).value)) return null;
   const { fulfilment } = wish();
   const shown = shownLines(menu, lines, fulfilment, wantedAt());
   const sum = sumOf(shown);

@@ -10,9 +10,11 @@ import { Icon } from "../../ui/icon.tsx";
 import { announce } from "../../ui/toast.tsx";
 import { avoided } from "../avoid.ts";
 import { countOf, linesOf, putLine } from "../baskets.ts";
+import { DishPicture } from "../dish-picture.tsx";
+import { isOrderable } from "../find/sample.ts";
 import { inWords, whyNot } from "../menus.ts";
-import { sourceOf } from "../pictures.ts";
 import { priceOf } from "../prices.ts";
+import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
 import { Caution, ContentsNote, isRisky } from "./contents-note.tsx";
 import { hasRiskyOptions } from "./fit.ts";
@@ -33,7 +35,7 @@ export const DishRow = ({ menu, dish, name, onOpen }: Shown) => {
   const title = inWords(dish.title);
   const words = inWords(dish.description);
   const mark = MARKED.find((one) => dish.diet?.includes(one));
-  const source = sourceOf(dish.image, 320);
+  const category = menu.categories.find(({ dish_ids: ids }) => ids.includes(dish.dish_id));
   const lines = linesOf(menu.restaurant_id).filter((line) => line.dish_id === dish.dish_id);
   const count = countOf(lines);
   const contents = contentsOf(dish);
@@ -61,9 +63,15 @@ export const DishRow = ({ menu, dish, name, onOpen }: Shown) => {
             {!why && mark && <Badge kind="good">{t(mark)}</Badge>}
           </span>
         </span>
-        {source && <img class="picture large" src={source} alt="" loading="lazy" />}
+        <DishPicture
+          photo={dish.image}
+          title={title}
+          category={inWords(category?.title)}
+          isVegetarian={mark !== undefined}
+          size="large"
+        />
       </button>
-      {!why && (
+      {!why && isOrderable(restaurantOf(menu.restaurant_id).value) && (
         <button
           type="button"
           class="add"

@@ -7,6 +7,7 @@ import { inCurrency, money } from "../../core/format.ts";
 import { groupsOf } from "../../core/options.ts";
 import type { BasketLine, Dish, IfUnavailable, Menu, OptionGroup } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
+import { t as store } from "../../core/texts/storefront/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
@@ -15,9 +16,11 @@ import { Picture } from "../../ui/picture.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { Stepper } from "../../ui/stepper.tsx";
 import { MOST_OF_ONE, putLine } from "../baskets.ts";
+import { isOrderable } from "../find/sample.ts";
 import { inWords, whyNot } from "../menus.ts";
-import { sourceOf } from "../pictures.ts";
+import { photoOf } from "../pictures.ts";
 import { type Chosen, unitOf } from "../prices.ts";
+import { restaurantOf } from "../restaurant.ts";
 import { wantedAt, wish } from "../wish.ts";
 import { ContentsNote, isRisky, RiskWarning } from "./contents-note.tsx";
 import { contentsOfLine, dietsOf } from "./fit.ts";
@@ -121,8 +124,10 @@ export const DishSheet = ({ menu, dish, name, onClose, line, place }: Shown) => 
     putLine(menu.restaurant_id, name, wanted, place);
     onClose();
   };
-  const foot = why ? (
-    <p class="strong grow">{t(why)}</p>
+  const restaurant = restaurantOf(menu.restaurant_id).value;
+  const refusal = isOrderable(restaurant) ? why && t(why) : store("sample_blocked");
+  const foot = refusal ? (
+    <p class="strong grow">{refusal}</p>
   ) : (
     <div class="stack grow">
       <RiskWarning of={[contents]} />
@@ -147,9 +152,10 @@ export const DishSheet = ({ menu, dish, name, onClose, line, place }: Shown) => 
       title={inWords(dish.title)}
       onClose={onClose}
       foot={foot}
-      head={dish.image && <Picture src={sourceOf(dish.image, 640)} size="wide" />}
+      head={dish.image && <Picture {...photoOf(dish.image)} size="wide" />}
     >
       <div ref={body} class="stack dish-sheet">
+        {restaurant?.sample && <p class="card notice small">{store("sample_hint")}</p>}
         <Facts dish={dish} contents={contents} />
         {questions.map((group) => (
           <Question
@@ -162,7 +168,7 @@ export const DishSheet = ({ menu, dish, name, onClose, line, place }: Shown) => 
             }}
           />
         ))}
-        <Wishes note={note} instead={instead} />
+        {!refusal && <Wishes note={note} instead={instead} />}
       </div>
     </Sheet>
   );

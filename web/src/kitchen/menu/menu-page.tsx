@@ -9,6 +9,7 @@ import type { Category, Dish, Menu } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
+import { drawingOf } from "../../ui/dishes.ts";
 import { Empty } from "../../ui/empty.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Picture } from "../../ui/picture.tsx";
@@ -16,7 +17,6 @@ import { Row, Rows } from "../../ui/row.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { Select } from "../manage/select.tsx";
 import { pages } from "../pages.ts";
-import { house } from "../shift/house.ts";
 import { named } from "../words.ts";
 import { CategorySheet } from "./category-sheet.tsx";
 import { DishSheet } from "./dish-sheet.tsx";
@@ -153,7 +153,7 @@ const DishRow = (props: { dish: Dish; isSorting: boolean; onOpen: () => void }) 
         <Picture
           size="small"
           src={smallest && addressOf(smallest.url)}
-          cuisines={[name, ...(house.content().value?.cuisines ?? [])]}
+          drawing={drawingOf(name) ?? "cloche"}
         />
       }
       title={

@@ -10,10 +10,17 @@ export const inMinutes = (minutes: number): string =>
 
 type Given = Partial<RestaurantSummary> & { name: string };
 
+const OFFER = {
+  code: "HORNO5",
+  gives: { fixed: { amount: 500 } },
+  minimum: 1_500,
+  first_order: true,
+};
+
 const GIVEN: Given[] = [
   {
     name: "Ramen del Puerto",
-    cuisines: ["ramen", "japonesa"],
+    cuisines: ["ramen", "japanese"],
     description: "Caldo de doce horas",
     minutes: 22,
     rating: 4.7,
@@ -21,8 +28,9 @@ const GIVEN: Given[] = [
   },
   {
     name: "Horno de la Lonja",
-    cuisines: ["pizza", "italiana"],
+    cuisines: ["pizza", "italian"],
     description: "Pizza de horno de leña",
+    offer: OFFER,
     minutes: 27,
     delivery_fee: eur(0),
     rating: 4.5,
@@ -30,8 +38,10 @@ const GIVEN: Given[] = [
   },
   {
     name: "Casa del Mar",
-    cuisines: ["pescado", "arroces"],
+    cuisines: ["fish", "arroces"],
     description: "Del barco a la mesa",
+    sample: true,
+    sample_hours: true,
     minutes: 33,
     delivery_fee: eur(250),
     rating: 4.8,
@@ -39,7 +49,7 @@ const GIVEN: Given[] = [
   },
   {
     name: "Verde que te quiero verde, cocina vegetal de temporada",
-    cuisines: ["vegana", "bowls"],
+    cuisines: ["vegan", "bowls"],
     minutes: 19,
     delivery_fee: eur(150),
     rating: 4.4,
@@ -48,7 +58,7 @@ const GIVEN: Given[] = [
   { name: "مطعم الميناء", cuisines: ["halal", "kebab"], minutes: 24, rating_count: 3 },
   {
     name: "寿司みなと",
-    cuisines: ["sushi", "japonesa"],
+    cuisines: ["sushi", "japanese"],
     minutes: 38,
     rating: 4.9,
     rating_count: 41,
@@ -64,7 +74,7 @@ const GIVEN: Given[] = [
   },
   {
     name: "Pastelería La Espuma",
-    cuisines: ["postres"],
+    cuisines: ["dessert"],
     rating: 4.6,
     rating_count: 77,
     open: false,
@@ -99,6 +109,7 @@ export const restaurantOf = (id: string): Restaurant | undefined => {
     : { open: false, next_open: summary.next_open, reason: "closed" };
   return {
     ...summary,
+    offers: summary.offer ? [summary.offer] : [],
     approved: true,
     auto_accept: false,
     delivery: state,

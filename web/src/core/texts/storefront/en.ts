@@ -1,0 +1,30 @@
+/** Texts of the customer app for empty lists, offers and the details of a restaurant. */
+
+export const en = {
+  all_closed: "These restaurants are closed",
+  all_closed_hint: "The first opens {day} at {time}. Choose one to order for later.",
+  no_restaurants: "No restaurants here yet",
+  come_back: "Please look again soon.",
+  register: "Register your restaurant",
+  address_first: "Enter your address to see who delivers to you",
+  no_pickup_here: "No restaurant is near. Try another address.",
+  no_position: "Use this address without my location",
+  no_position_hint:
+    "Your location helps the courier to find you. Without it, times and fees are those for the city centre.",
+  no_position_note: "Go by the address, not by the pin on the map.",
+  allergens_kept: "Added to your allergen filter: {allergens}",
+  fee_unknown: "Enter your address to see the delivery fee",
+  free_from: "free from {amount}",
+  info: "Info",
+  sample_hint: "Dishes, prices and allergens are invented, and do not come from this restaurant.",
+  sample_blocked: "You cannot order here yet.",
+  hours_guessed: "These hours are a guess. The restaurant has not confirmed them.",
+  run_by: "Legal details",
+  vat_id: "VAT ID: {id}",
+  offer_until: "until {date}",
+  offer_use: "Use",
+  offer_kept: "Added",
+  share: "Share",
+  link_copied: "Link copied",
+  link_not_copied: "Copy the link from the address bar of your browser.",
+} as const;

@@ -1,0 +1,29 @@
+/** Picture of a restaurant: its own photo, or that of a dish, or drawings of its cuisine. */
+
+import { cuisineKey } from "../core/cuisines.ts";
+import type { RestaurantSummary } from "../core/schema.ts";
+import { city } from "../start/city.ts";
+import { Picture, type PictureSize } from "../ui/picture.tsx";
+import { sceneOf } from "../ui/scenes.ts";
+import { photoOf } from "./pictures.ts";
+
+/** Cuisine that "regional" means in a country. */
+const REGIONAL: Record<string, string> = {
+  AT: "austrian",
+  BR: "brazilian",
+  DE: "german",
+  ES: "spanish",
+  FR: "french",
+  IT: "italian",
+  MX: "mexican",
+  PT: "portuguese",
+};
+
+export const Cover = ({ of, size = "card" }: { of: RestaurantSummary; size?: PictureSize }) => {
+  const regional = REGIONAL[city().value?.country ?? ""];
+  // Many restaurants have their cuisine only in their name, such as "Pizzeria Roma".
+  const keys = [...of.cuisines, ...of.name.split(" ")].map(cuisineKey);
+  const cuisines = keys.map((key) => (key === "regional" && regional) || key);
+  const drawing = sceneOf(cuisines, of.restaurant_id);
+  return <Picture {...photoOf(of.picture ?? of.dish_picture)} drawing={drawing} size={size} />;
+};
