@@ -53,7 +53,7 @@ const states: States = {
   states: {
     apply: () => (
       <Screen title="Become a courier" menu="none" back={{ href: "#back" }}>
-        <Apply isKnown={false} onApply={nothing} onLogIn={nothing} />
+        <Apply />
       </Screen>
     ),
     pay: () => pay(9),

@@ -66,13 +66,6 @@ export const startSession = () => {
 export const logIn = async (contact: string, password: string): Promise<void> =>
   enter(await call("POST /v1/login", { body: { login: contact, password }, anonymous: true }));
 
-/** Creates an account with a password. */
-export const signUp = async (name: string, contact: string, password: string): Promise<void> => {
-  const to = contact.includes("@") ? { email: contact } : { phone: contact };
-  const body = { name, password, locale: language.peek(), ...to };
-  await enter(await call("POST /v1/signup", { body, anonymous: true }));
-};
-
 /** Logs in with a code, or returns the field with which the request must be repeated. */
 export const enterCode = async (
   said: CodeLoginRequest,

@@ -15,6 +15,7 @@ import { Shown } from "../start/shown.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
 import { toast } from "../ui/toast.tsx";
 import { isSilent } from "./alarm.ts";
+import { Applied } from "./apply.tsx";
 import { isAwake } from "./awake.ts";
 import { midnight } from "./days.ts";
 import { Delivery } from "./delivery.tsx";
@@ -30,7 +31,6 @@ import { Shift, type Vehicle } from "./shift.tsx";
 import { numberOf } from "./steps.ts";
 import type { Says } from "./task.ts";
 import { isOnShift, turns } from "./turns.ts";
-import { InReview } from "./welcome.tsx";
 import { orderOf, readCourier, say, sayNumber, show, tellAttempt, work } from "./work.ts";
 
 const says = (delivery: Assigned): Says => {
@@ -104,7 +104,7 @@ const OnOrOff = () => (
   <Shown<Courier> name="courier" read={readCourier}>
     {(courier) => {
       const known = city().value;
-      if (!courier.approved) return <InReview />;
+      if (!courier.approved) return <Applied courier={courier} />;
       return known ? <LiveShift courier={courier} city={known} /> : <Skeleton />;
     }}
   </Shown>

@@ -1,8 +1,7 @@
 /** Starts the courier app, selects the page, and runs everything that all pages need. */
 
 import { now } from "../core/clock.ts";
-import { call } from "../core/nodes.ts";
-import { account, me, needLogin, owner, readMe, signUp } from "../core/session.ts";
+import { account, me, needLogin, owner } from "../core/session.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { city } from "../start/city.ts";
@@ -11,7 +10,7 @@ import { startApp } from "../start/start.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
 import { toast } from "../ui/toast.tsx";
 import { prepareSound, ringOnce } from "./alarm.ts";
-import { type Application, Apply } from "./apply.tsx";
+import { Apply } from "./apply.tsx";
 import { AtWork, OfferPage } from "./at-work.tsx";
 import { startLook } from "./look.ts";
 import { newsText } from "./messages.tsx";
@@ -28,13 +27,6 @@ import { isOpen, startWork, work } from "./work.ts";
 /** Maximum age of news that is shown at once. Older news is only listed on its own page. */
 const NEW_MS = 60_000;
 
-const apply = async ({ name, contact, password, vehicle }: Application) => {
-  if (!account.peek()) await signUp(name, contact, password);
-  await call("POST /v1/delivery/signup", { body: { vehicle } });
-  await readMe();
-  pages.go(pages.to("shift"), "replace");
-};
-
 const Stranger = () => {
   const isApplying = pages.now.value.name === "apply" || account.value !== undefined;
   if (!isApplying) {
@@ -48,7 +40,7 @@ const Stranger = () => {
   const back = account.value ? undefined : { href: pages.to("shift") };
   return (
     <Screen title={t("apply")} menu="none" back={back}>
-      <Apply isKnown={account.value !== undefined} onApply={apply} onLogIn={needLogin} />
+      <Apply />
     </Screen>
   );
 };

@@ -2,6 +2,7 @@
 
 export { AccountSettings } from "../start/account.tsx";
 export { CityPage } from "./city/page.tsx";
+export { NewRestaurantSheet, RestaurantCards } from "./people/restaurant.tsx";
 export { PlansPage } from "./plans/page.tsx";
 export { Why } from "./plans/why.tsx";
 export { Fraud } from "./queues/fraud.tsx";

@@ -140,6 +140,7 @@ const Page = () => {
   useEffect(() => {
     if (account.value !== undefined) void readMe().catch(() => undefined);
   }, []);
+  useCourierNames(isAtWork);
   useTold({ types: ["role."] }, () => readMe().catch(() => undefined));
   useEffect(closeOver, [place]);
   const opening = useOpening();

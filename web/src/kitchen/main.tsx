@@ -6,6 +6,7 @@ import { account } from "../core/session.ts";
 import { t } from "../core/texts/kitchen/index.ts";
 import { startApp } from "../start/start.tsx";
 import { Board } from "./board/board.tsx";
+import { useAccess } from "./join/access.ts";
 import { OnBoard, Quiet } from "./kitchen.tsx";
 import { Manage } from "./manage/manage.tsx";
 import { pages } from "./pages.ts";
@@ -15,6 +16,7 @@ import { Start } from "./shift/start.tsx";
 import { here, isOnShift, recallTablet, workplace } from "./shift/tablet.ts";
 
 const Page = () => {
+  useAccess();
   const { name } = pages.now.value;
   // If the login expires, the shift continues. The tablet shows that it gets no orders, and rings.
   const isOn = isOnShift();

@@ -33,7 +33,7 @@ const courierPin = (courier: Courier): Pin[] => {
     {
       name: id,
       at: position,
-      label: `${say("vehicle", vehicle)}, ${load}`,
+      label: `${courier.name ?? t("courier")}, ${say("vehicle", vehicle)}, ${load}`,
       kind: isFree ? "dot free" : "dot",
       inList: true,
       onPress: () => pages.go(pageOf(id) ?? ""),

@@ -6,11 +6,11 @@
 import { large } from "../../core/device.ts";
 
 /**
- * Deletes all stored content whose name contains an id, such as `order/ord_..`. Called at each
- * start of the app.
+ * Deletes all stored content whose name contains an id, such as `order/ord_..`, and the names of
+ * couriers. Called at each start of the app.
  */
 export const forgetPeople = async (): Promise<void> => {
   const stored = await large.all<{ name: string }>("content", "").catch(() => []);
-  const own = stored.filter(({ name }) => name.includes("/"));
+  const own = stored.filter(({ name }) => name.includes("/") || name === "couriers");
   await Promise.all(own.map(({ name }) => large.forget("content", name))).catch(() => undefined);
 };

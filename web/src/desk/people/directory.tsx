@@ -11,14 +11,29 @@ import { pageOf } from "../pages.ts";
 import { Tabled } from "../parts/listed.tsx";
 import { useTold } from "../parts/live.ts";
 import { useRows } from "../parts/rows.ts";
-import { shortOf } from "../parts/short.ts";
+import { courierName } from "../plans/courier-name.ts";
+import { Later } from "../parts/later.tsx";
+import { openOver } from "../parts/over.ts";
+import { may } from "../rights.ts";
+import { Button } from "../../ui/button.tsx";
+import { j } from "../../core/texts/desk-join/index.ts";
+import { useContent } from "../../core/store.ts";
+import { readApplications } from "./application.tsx";
 import { like, restaurants } from "./restaurants.ts";
 
 export const Restaurants = () => {
   const words = useText();
-  const rows = useRows<RestaurantSummary>("all", async () => ({ data: await restaurants() }));
+  const rows = useRows<RestaurantSummary>("all", async () => ({ data: await restaurants("fresh") }));
+  const applications = useContent("applications/all", readApplications).value?.data;
+  const state = ({ restaurant_id: id, open, sample }: RestaurantSummary) => {
+    const applied = applications?.find(({ restaurant_id }) => restaurant_id === id);
+    if (applied) return <Unapproved rejection={applied.rejection} />;
+    if (sample) return <Badge>{j("invented")}</Badge>;
+    return <Badge kind={open ? "good" : "plain"}>{t(open ? "is_open" : "is_closed")}</Badge>;
+  };
   return (
     <div class="stack">
+{may("operator") && <div class="side"><Button icon="add" onPress={() => openOver(<Later page="NewRestaurantSheet" />)}>{j("new_restaurant")}</Button></div>}
       <Field bare icon="search" label={t("narrow")} placeholder={t("narrow")} value={words} />
       <Tabled
         label={t("restaurants")}
@@ -30,12 +45,7 @@ export const Restaurants = () => {
         columns={[
           { text: t("name"), width: 2, show: ({ name }) => <bdi>{name}</bdi> },
           { text: t("address"), width: 2, show: ({ address }) => <bdi>{address}</bdi> },
-          {
-            text: t("state"),
-            show: ({ open }) => (
-              <Badge kind={open ? "good" : "plain"}>{t(open ? "is_open" : "is_closed")}</Badge>
-            ),
-          },
+{ text: t("state"), width: 1.5, show: state },
           {
             text: t("stars"),
             width: "7rem",
@@ -49,8 +59,12 @@ export const Restaurants = () => {
   );
 };
 
-const stateOf = ({ approved, online, carrying, offered }: Courier) => {
-  if (!approved) return <Badge kind="warm">{t("is_new")}</Badge>;
+const Unapproved = ({ rejection }: Pick<Courier, "rejection">) =>
+  rejection == null ? <Badge kind="warm">{t("is_new")}</Badge> : <Badge kind="bad">{j("rejected")}</Badge>;
+
+const stateOf = ({ approved, awaits_approval, rejection, online, carrying, offered }: Courier) => {
+  if (awaits_approval || rejection != null) return <Unapproved rejection={rejection} />;
+  if (!approved) return <Badge>{j("erased")}</Badge>;
   if (!online) return <Badge>{t("off_shift")}</Badge>;
   if (carrying.length > 0)
     return <Badge kind="warm">{t("carries", { count: carrying.length })}</Badge>;
@@ -73,20 +87,16 @@ export const Couriers = () => {
       <Tabled
         label={t("couriers")}
         of={rows}
-        where={({ courier_id: id, vehicle }) =>
-          like(`${id} ${say("vehicle", vehicle)}`, words.value)
+        where={({ courier_id: id, name, vehicle }) =>
+          like(`${name ?? ""} ${id} ${say("vehicle", vehicle)}`, words.value)
         }
         empty={{ icon: "bike", title: t("no_couriers") }}
         keyOf={({ courier_id }) => courier_id}
         href={({ courier_id: id }) => pageOf(id)}
         columns={[
-          { text: t("courier"), show: ({ courier_id: id }) => shortOf(id) },
+          { text: t("courier"), width: 2, show: ({ courier_id: id, name }) => <bdi>{name ?? courierName(id)}</bdi> },
           { text: t("vehicle"), show: ({ vehicle }) => say("vehicle", vehicle) },
           { text: t("state"), width: 1.5, show: stateOf },
-          {
-            text: t("account"),
-            show: ({ account_id: id }) => <a href={pageOf(id)}>{shortOf(id)}</a>,
-          },
         ]}
       />
     </div>

@@ -25,7 +25,6 @@ import { may } from "../rights.ts";
 import { PersonContact } from "./application.tsx";
 import { restaurants } from "./restaurants.ts";
 import { DAYS, dayName } from "../../core/week.ts";
-import { named } from "../../start/words.ts";
 
 export const NewRestaurantSheet = () => {
   const created = async (id: string) => {
@@ -46,7 +45,14 @@ const Missing = () => <Badge kind="warm">{j("missing")}</Badge>;
 const Invented = () => <Badge kind="warm">{j("invented")}</Badge>;
 const given = (text?: string | null) => (text ? <bdi>{text}</bdi> : <Missing />);
 
-export const ProfileCard = ({ place, onChange }: Shows & { onChange: () => unknown }) => {
+export const RestaurantCards = ({ place, onChange }: Shows & { onChange: () => unknown }) => (
+<div class="columns">
+<div class="stack">{may("support") && <StaffCard id={place.restaurant_id} />}<ProfileCard place={place} onChange={onChange} /></div>
+<div class="stack"><HoursCard place={place} /><MenuCard place={place} /></div>
+</div>
+);
+
+const ProfileCard = ({ place, onChange }: Shows & { onChange: () => unknown }) => {
   const id = place.restaurant_id;
   const cover = place.picture?.urls.at(-1)?.url;
   const saved = async () => {
@@ -78,14 +84,14 @@ export const ProfileCard = ({ place, onChange }: Shows & { onChange: () => unkno
   );
 };
 
-export const StaffCard = ({ id }: { id: string }) => (
+const StaffCard = ({ id }: { id: string }) => (
   <section class="card stack">
     <h2>{r("staff")}</h2>
     <StaffList id={id} canChange={may("operator")} show={(member) => <PersonContact of={member} />} />
   </section>
 );
 
-export const HoursCard = ({ place: { hours, sample_hours } }: Shows) => (
+const HoursCard = ({ place: { hours, sample_hours } }: Shows) => (
   <section class="card stack">
     <h2>{j("hours")} {sample_hours && <Invented />}</h2>
     {DAYS.some((day) => hours[day]?.length) ? (
@@ -94,7 +100,7 @@ export const HoursCard = ({ place: { hours, sample_hours } }: Shows) => (
   </section>
 );
 
-export const MenuCard = ({ place }: Shows) => (
+const MenuCard = ({ place }: Shows) => (
   <section class="card stack">
     <h2>{t("menu")} {place.sample && <Invented />}</h2>
     {place.dish_count > 0 && may("support") ? (
@@ -105,6 +111,8 @@ export const MenuCard = ({ place }: Shows) => (
     ) : <p>{place.dish_count > 0 ? t("dishes", { count: place.dish_count }) : <Missing />}</p>}
   </section>
 );
+
+const named = (words: Dish["title"]) => words[language.value] ?? Object.values(words)[0];
 
 const Dishes = ({ id }: { id: string }) => {
   const path = { id };

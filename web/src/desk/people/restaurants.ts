@@ -3,6 +3,7 @@
  * pages.
  */
 
+import { courierName } from "../plans/courier-name.ts";
 import { useEffect } from "preact/hooks";
 import { now } from "../../core/clock.ts";
 import { call } from "../../core/nodes.ts";
@@ -45,10 +46,12 @@ export const restaurant = (id: string | null | undefined): RestaurantSummary | u
 /** Loads the restaurants for a component that shows their names. */
 export const useRestaurants = () => useEffect(() => void restaurants().catch(() => undefined), []);
 
-/** Name of a restaurant, or a short name for a courier. */
-export const nameOf = (id: string): string =>
-  restaurant(id)?.name ??
-  `${say("kind", id.startsWith("cou_") ? "courier" : "restaurant")} ${shortOf(id)}`;
+/** Name of a restaurant or courier, or the end of any other id. */
+export const nameOf = (id: string): string => {
+  if (id.startsWith("cou_")) return courierName(id);
+  if (!id.startsWith("res_")) return shortOf(id);
+  return restaurant(id)?.name ?? `${say("kind", "restaurant")} ${shortOf(id)}`;
+};
 
 const plain = (text: string) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 

@@ -8,6 +8,8 @@ import { shared } from "../../core/texts/shared/index.ts";
 import { Lost } from "../../start/lost.tsx";
 import type { IconName } from "../../ui/icon.tsx";
 import type { Way } from "../../ui/shell.tsx";
+import { RegisterPage } from "../join/register.tsx";
+import { ProfilePage, SetupPage } from "../join/setup.tsx";
 import { Managed } from "../kitchen.tsx";
 import { FilePage } from "../menu/file-page.tsx";
 import { MenuPage } from "../menu/menu-page.tsx";
@@ -30,6 +32,7 @@ const ICONS = {
   stock: "pot",
   menu: "list",
   hours: "clock",
+  profile: "home",
   claims: "alert",
   reviews: "star",
   earnings: "chart",
@@ -39,13 +42,16 @@ const ICONS = {
 } as const satisfies Record<string, IconName>;
 export type Part = keyof typeof ICONS;
 
-const SCREENS: Record<Part | "manage" | "file" | "questions", ComponentType> = {
+const SCREENS: Record<Part | "manage" | "file" | "questions" | "register" | "setup", ComponentType> = {
   manage: () => <Overview parts={parts()} />,
   stock: StockPage,
   menu: MenuPage,
   file: FilePage,
   questions: QuestionsPage,
   hours: HoursPage,
+  profile: ProfilePage,
+  register: RegisterPage,
+  setup: SetupPage,
   claims: ClaimsPage,
   reviews: ReviewsPage,
   earnings: EarningsPage,

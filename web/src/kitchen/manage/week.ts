@@ -2,16 +2,10 @@
 
 import type { Hours } from "../../core/schema.ts";
 
-export const DAYS = [
-  "monday",
-  "tuesday",
-  "wednesday",
-  "thursday",
-  "friday",
-  "saturday",
-  "sunday",
-] as const;
-export type Day = (typeof DAYS)[number];
+import { DAYS, type Day, dayName } from "../../core/week.ts";
+
+export { DAYS, dayName };
+
 /** Start and end of a range, in the format of time fields. */
 export type Range = { from: string; to: string };
 export type Week = Record<Day, Range[]>;
@@ -34,10 +28,3 @@ const eachDay = <T>(of: (day: Day) => T) =>
 export const weekOf = (hours: Hours | null | undefined): Week =>
   eachDay((day) => rangesOf(hours?.[day]));
 export const hoursOf = (week: Week): Hours => eachDay((day) => textsOf(week[day]));
-
-/** Name of a weekday in a language. */
-export const dayName = (day: Day, language: string): string => {
-  // 1 January 2024 was a Monday.
-  const date = new Date(Date.UTC(2024, 0, 1 + DAYS.indexOf(day)));
-  return new Intl.DateTimeFormat(language, { weekday: "long", timeZone: "UTC" }).format(date);
-};

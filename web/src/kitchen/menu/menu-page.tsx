@@ -15,6 +15,7 @@ import { Loaded } from "../../ui/loaded.tsx";
 import { Picture } from "../../ui/picture.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { toast } from "../../ui/toast.tsx";
+import { SampleMenu } from "../join/sample-menu.tsx";
 import { Select } from "../manage/select.tsx";
 import { pages } from "../pages.ts";
 import { named } from "../words.ts";
@@ -56,6 +57,7 @@ const Sections = ({ menu: known }: { menu: Menu }) => {
   const isEmpty = known.categories.length === 0;
   return (
     <div class="menu-page">
+      <SampleMenu version={known.version} />
       <div class="side wrap">
         {!isEmpty && (
           <>

@@ -10,6 +10,7 @@ import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { orders } from "../board/orders.ts";
+import { SetupBar } from "../join/setup.tsx";
 import { pages } from "../pages.ts";
 import { house, sayHowItIs } from "./house.ts";
 import { silentSince } from "./life.ts";
@@ -41,6 +42,7 @@ export const Bars = ({ board }: { board?: boolean }) => (
   <div class="bars" role="status">
     {isOnShift() && <Faults />}
     <HowItIs />
+    <SetupBar />
     {isOnShift() && !board && <Waiting />}
   </div>
 );

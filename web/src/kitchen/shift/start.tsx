@@ -6,7 +6,7 @@
 import { useSignal } from "@preact/signals";
 import { answer } from "../../core/nodes.ts";
 import type { AlertPhone, Workplace } from "../../core/schema.ts";
-import { account, me, needLogin, readMe } from "../../core/session.ts";
+import { account, me, needLogin } from "../../core/session.ts";
 import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
@@ -16,6 +16,8 @@ import { Empty } from "../../ui/empty.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
 import { toast } from "../../ui/toast.tsx";
+import { NoRestaurant, RegisterButton } from "../join/register.tsx";
+import { lacksApproval, Setup } from "../join/setup.tsx";
 import { canStayAwake } from "./awake.ts";
 import { startShift } from "./shift.ts";
 import { canRing, ringOnce } from "./sound.ts";
@@ -31,9 +33,9 @@ export const Start = () => {
         icon="pot"
         title={t("start_title")}
         action={
-          <Button kind="main" large onPress={needLogin}>
+          <><Button kind="main" large onPress={needLogin}>
             {shared("log_in")}
-          </Button>
+          </Button><RegisterButton /></>
         }
       >
         {t("log_in_hint")}
@@ -42,7 +44,7 @@ export const Start = () => {
   }
   const places = me.value?.restaurants;
   if (!places) return <Skeleton />;
-  return places.length > 0 ? <Choose places={places} /> : <Nowhere id={account.value} />;
+  return places.length > 0 ? <Choose places={places} /> : <NoRestaurant />;
 };
 
 const Choose = ({ places }: { places: Workplace[] }) => {
@@ -68,6 +70,8 @@ const Choose = ({ places }: { places: Workplace[] }) => {
           onChange={(restaurant_id) => changeTablet({ restaurant_id })}
         />
       )}
+      <Setup />
+{!lacksApproval() && (<>
       <Switch
         label={t("prints")}
         detail={t("prints_hint")}
@@ -80,9 +84,11 @@ const Choose = ({ places }: { places: Workplace[] }) => {
       <p class="soft">{t("start_hint")}</p>
       {!canStayAwake() && <p class="soft">{t("screen_hint")}</p>}
       <Phone key={id} id={id} />
+</>)}
       <ButtonLink large wide icon="settings" href={pages.to("manage")}>
         {t("manage")}
       </ButtonLink>
+      <RegisterButton />
     </section>
   );
 };
@@ -97,30 +103,5 @@ const Phone = ({ id }: { id: string }) => {
       <Icon name="phone" />
       {value.phone_ends ? t("we_call", { digits: value.phone_ends }) : t("we_call_owners")}
     </p>
-  );
-};
-
-/** Page for new employees. It shows a link that a manager opens to add them. */
-const Nowhere = ({ id }: { id: string }) => {
-  const link = `${location.origin}/kitchen/people?add=${encodeURIComponent(id)}`;
-  const send = async () => {
-    const hasCopied = await navigator.clipboard.writeText(link).then(
-      () => true,
-      () => false,
-    );
-    if (hasCopied) toast({ text: t("link_copied"), kind: "good" });
-  };
-  return (
-    <Empty
-      icon="people"
-      title={t("nowhere")}
-      action={<Button onPress={readMe}>{shared("try_again")}</Button>}
-    >
-      {t("nowhere_hint")}
-      <span class="link-to-send">{link}</span>
-      <Button kind="main" large onPress={send}>
-        {t("copy_link")}
-      </Button>
-    </Empty>
   );
 };
