@@ -2,7 +2,7 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { answer, call } from "../../core/nodes.ts";
-import { explain } from "../../core/problems.ts";
+import { type Explained, explain } from "../../core/problems.ts";
 import type { SavedAddresses } from "../../core/schema.ts";
 import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
@@ -93,7 +93,7 @@ const Edit = ({ door, onClose }: { door: Door | undefined; onClose: () => void }
   const label = useText(door?.label ?? "");
   const unit = useText();
   const note = useText(door?.note ?? "");
-  const problem = useSignal<string | undefined>();
+  const problem = useSignal<Explained | undefined>();
   const { value } = place;
   const id = door?.address_id;
   const isWhole = value && !(value.lacksNumber && !unit.value.trim());
@@ -117,7 +117,7 @@ const Edit = ({ door, onClose }: { door: Door | undefined; onClose: () => void }
       await load();
       onClose();
     } catch (error) {
-      problem.value = explain(error).text;
+      problem.value = explain(error);
     }
   };
   return (
@@ -146,13 +146,26 @@ const Edit = ({ door, onClose }: { door: Door | undefined; onClose: () => void }
           label={value.lacksNumber ? t("number_and_floor") : t("floor")}
           optional={!value.lacksNumber}
           value={unit}
+          problem={problem.value?.fields["/lines"]}
         />
       )}
-      <Field label={t("address_name")} optional placeholder={t("address_names")} value={label} />
-      <Field label={t("door_note")} optional value={note} maxLength={300} />
+      <Field
+        label={t("address_name")}
+        optional
+        placeholder={t("address_names")}
+        value={label}
+        problem={problem.value?.fields["/label"]}
+      />
+      <Field
+        label={t("door_note")}
+        optional
+        value={note}
+        problem={problem.value?.fields["/door_note"]}
+        maxLength={300}
+      />
       {problem.value && (
         <p class="problem" role="alert">
-          {problem.value}
+          {problem.value.text}
         </p>
       )}
     </Sheet>

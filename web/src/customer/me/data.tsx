@@ -2,12 +2,14 @@
 
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
-import { digitsOf } from "../../core/codes.ts";
+import { isRefused } from "../../core/call-error.ts";
+import { digitsOf, sendCode } from "../../core/codes.ts";
 import { call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
 import { drawKey } from "../../core/requests.ts";
-import { leaveForGood, me, resetPassword } from "../../core/session.ts";
+import { askForCode, leaveForGood, me, resetPassword } from "../../core/session.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
+import { shared } from "../../core/texts/shared/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -90,8 +92,9 @@ const useLeaving = () => {
     try {
       await act();
     } catch (error) {
-      const { text, fields } = explain(error);
-      problem.value = fields["/password"] ? t("password_wrong") : text;
+      problem.value = isRefused(error, "credentials_wrong")
+        ? t("password_wrong")
+        : explain(error).text;
     }
   };
   const sendIt = () =>
@@ -100,6 +103,7 @@ const useLeaving = () => {
       secret.value = "";
       way.value = "code";
     });
+  const forgot = () => attempt(() => sendCode(contact, "reset").then(askForCode));
   const leave = () =>
     attempt(async () => {
       if (isByCode && !drawn.current) {
@@ -111,11 +115,12 @@ const useLeaving = () => {
       toast({ text: t("left") });
       pages.go(pages.to("find"));
     });
-  return { contact, isByCode, secret, problem, sendIt, leave };
+  return { contact, isByCode, secret, problem, sendIt, forgot, leave };
 };
 
 const Leave = ({ onClose }: { onClose: () => void }) => {
-  const { contact, isByCode, secret, problem, sendIt, leave } = useLeaving();
+  const { contact, isByCode, secret, problem, sendIt, forgot, leave } = useLeaving();
+  const hasPassword = me.value?.has_password;
   return (
     <Sheet
       title={t("leave")}
@@ -137,19 +142,23 @@ const Leave = ({ onClose }: { onClose: () => void }) => {
           autocomplete="one-time-code"
           value={secret}
         />
+      ) : hasPassword ? (
+        <Field
+          key="password"
+          label={t("password")}
+          type="password"
+          autocomplete="current-password"
+          value={secret}
+        />
       ) : (
-        <>
-          <Field
-            key="password"
-            label={t("password")}
-            type="password"
-            autocomplete="current-password"
-            value={secret}
-          />
-          <Button kind="quiet" onPress={sendIt}>
-            {t("no_password")}
-          </Button>
-        </>
+        <p>{t("leave_code", { contact })}</p>
+      )}
+      {hasPassword && !isByCode ? (
+        <Button kind="quiet" onPress={forgot}>
+          {shared("forgot_password")}
+        </Button>
+      ) : (
+        <Button onPress={sendIt}>{shared(isByCode ? "send_again" : "send_code")}</Button>
       )}
       {problem.value && (
         <p class="problem" role="alert">

@@ -3,18 +3,23 @@
  * settings.
  */
 
+import { useSignal } from "@preact/signals";
 import { account, needLogin } from "../../core/session.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { AccountSettings } from "../../start/account.tsx";
+import { LegalLinks, SupportContact } from "../../start/company.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { pages } from "../pages.ts";
+import { LikedDishes } from "./liked-dishes.tsx";
 import "./me.css";
 
 export const MePage = () => (
   <div class="column stack">
     <AccountSettings>{account.value ? <Links /> : <LoggedOut />}</AccountSettings>
+    <SupportContact />
+    <LegalLinks />
   </div>
 );
 
@@ -28,12 +33,22 @@ const LoggedOut = () => (
   </section>
 );
 
-const Links = () => (
-  <Rows>
-    <Row picture={<Icon name="home" />} title={t("addresses")} href={pages.to("addresses")} />
-    <Row picture={<Icon name="card" />} title={t("cards")} href={pages.to("cards")} />
-    <Row picture={<Icon name="bell" />} title={t("messages")} href={pages.to("messages")} />
-    <Row picture={<Icon name="lock" />} title={t("logins")} href={pages.to("logins")} />
-    <Row picture={<Icon name="shield" />} title={t("my_data")} href={pages.to("data")} />
-  </Rows>
-);
+const Links = () => {
+  const isOpen = useSignal(false);
+  const show = (on: boolean) => () => {
+    isOpen.value = on;
+  };
+  return (
+    <>
+      <Rows>
+        <Row picture={<Icon name="home" />} title={t("addresses")} href={pages.to("addresses")} />
+        <Row picture={<Icon name="card" />} title={t("cards")} href={pages.to("cards")} />
+        <Row picture={<Icon name="heart" />} title={t("liked_dishes")} onPress={show(true)} />
+        <Row picture={<Icon name="bell" />} title={t("messages")} href={pages.to("messages")} />
+        <Row picture={<Icon name="lock" />} title={t("logins")} href={pages.to("logins")} />
+        <Row picture={<Icon name="shield" />} title={t("my_data")} href={pages.to("data")} />
+      </Rows>
+      {isOpen.value && <LikedDishes onClose={show(false)} />}
+    </>
+  );
+};

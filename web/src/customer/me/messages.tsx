@@ -45,7 +45,18 @@ const Messages = ({ known }: { known: Notifications }) => {
   const choose = (topic: string, channels: string[]) =>
     save({ channels: { ...known.channels, [topic]: channels } });
   const quiet = known.quiet_hours;
-  const setQuiet = () => save({ quiet_hours: { from: from.value, to: to.value } });
+  const missing = (text: string) => (text ? undefined : t("time_missing"));
+  const wrongEnd = () =>
+    missing(to.value) ?? (to.value === from.value ? t("same_time") : undefined);
+  const setQuiet = async () => {
+    if (from.value && !wrongEnd()) await save({ quiet_hours: { from: from.value, to: to.value } });
+  };
+  const endQuiet = () => {
+    // The hidden fields return to the saved times, so that the switch can turn them on again.
+    from.value = quiet?.from ?? from.value;
+    to.value = quiet?.to ?? to.value;
+    return save({ quiet_hours: null });
+  };
   const options = CHANNELS.map((value) => ({ value, text: t(`by_${value}`) }));
   const hasOffers = (channelsOf(known, "offers") ?? []).length > 0;
   return (
@@ -72,12 +83,12 @@ const Messages = ({ known }: { known: Notifications }) => {
           label={t("quiet_hours")}
           detail={t("quiet_hint")}
           on={quiet != null}
-          onChange={(on) => (on ? setQuiet() : save({ quiet_hours: null }))}
+          onChange={(on) => (on ? setQuiet() : endQuiet())}
         />
         {quiet && (
           <div class="side" onChange={setQuiet}>
-            <Field type="time" label={t("from")} value={from} />
-            <Field type="time" label={t("to")} value={to} />
+            <Field type="time" label={t("from")} value={from} invalid={missing(from.value)} />
+            <Field type="time" label={t("to")} value={to} invalid={wrongEnd()} />
           </div>
         )}
       </section>

@@ -17,6 +17,7 @@ import { Sheet } from "../../ui/sheet.tsx";
 import { Stepper } from "../../ui/stepper.tsx";
 import { MOST_OF_ONE, putLine } from "../baskets.ts";
 import { isOrderable } from "../find/sample.ts";
+import { LikeDish } from "../me/liked-dishes.tsx";
 import { inWords, whyNot } from "../menus.ts";
 import { photoOf } from "../pictures.ts";
 import { type Chosen, unitOf } from "../prices.ts";
@@ -169,6 +170,7 @@ export const DishSheet = ({ menu, dish, name, onClose, line, place }: Shown) => 
           />
         ))}
         {!refusal && <Wishes note={note} instead={instead} />}
+        <LikeDish restaurant_id={menu.restaurant_id} dish_id={dish.dish_id} />
       </div>
     </Sheet>
   );

@@ -10,6 +10,7 @@ import { shared } from "../../core/texts/shared/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { toast } from "../../ui/toast.tsx";
+import { LegalConsent } from "../company.tsx";
 import { AccountForm } from "./form.tsx";
 
 const useCodeSteps = ({ contact, purpose }: AwaitedCode) => {
@@ -87,6 +88,7 @@ export const CodeSteps = ({ awaited, isTest, children }: CodeSteps) => {
               maxLength={200}
               problem={problems["/name"]}
             />
+            <LegalConsent />
           </>
         )}
       </AccountForm>

@@ -3,7 +3,6 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { isRefused } from "../../core/call-error.ts";
 import { explain } from "../../core/problems.ts";
 import { Submit } from "../../ui/button.tsx";
 
@@ -19,7 +18,6 @@ type AccountForm = {
 
 export const AccountForm = ({ action, onSend, children }: AccountForm) => {
   const problems = useSignal<Problems>({});
-  const isBanned = useSignal(false);
   const isBusy = useSignal(false);
   const form = useRef<HTMLFormElement>(null);
   // The field with the focus went away with the step before.
@@ -28,14 +26,12 @@ export const AccountForm = ({ action, onSend, children }: AccountForm) => {
     event.preventDefault();
     if (isBusy.value) return;
     isBusy.value = true;
-    isBanned.value = false;
     problems.value = {};
     try {
       problems.value = (await onSend()) ?? {};
     } catch (error) {
       const { text, fields } = explain(error);
       problems.value = Object.keys(fields).length > 0 ? fields : { "": text };
-      isBanned.value = isRefused(error, "banned");
     } finally {
       isBusy.value = false;
     }

@@ -8,6 +8,7 @@ import { shared } from "../../core/texts/shared/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
+import { SupportContact } from "../company.tsx";
 import { limitOf, useChannels, whyNoCode } from "./channels.ts";
 import { CodeSteps } from "./code.tsx";
 import { AccountForm } from "./form.tsx";
@@ -62,6 +63,7 @@ const ContactStep = ({ contact, purpose, channels }: ContactStep) => {
     return (
       <>
         <p>{limitOf(channels)}</p>
+        <SupportContact />
       </>
     );
   }
