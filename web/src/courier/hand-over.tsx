@@ -184,7 +184,9 @@ const Photo = (step: Step) => {
   const image = useSignal<Blob | undefined>();
   const isForSupport = memory.tries_left === 0;
   const isAsked = delivery.proof?.includes("photo");
-  const why = isForSupport ? "photo_for_support" : isAsked ? "photo_at_door" : "photo_far";
+  // The API accepts cash with the wish to leave the food at the door, and then wants the photo.
+  const asked = step.task.order?.payment_state === "cash_due" ? "photo_in_person" : "photo_at_door";
+  const why = isForSupport ? "photo_for_support" : isAsked ? asked : "photo_far";
   const text = t(isForSupport ? "send_photo" : "delivered");
   const send = () => step.onDone(undefined, image.value);
   return (

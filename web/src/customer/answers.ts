@@ -31,6 +31,7 @@ export type Answer =
   | { about: "means"; cashIsBarred?: boolean }
   | { about: "tip" }
   | { about: "note" }
+  | { about: "contact"; field: "phone" | "recipient" }
   /** The order was already placed. */
   | { about: "placed"; order_id: string }
   /** The price must be calculated again. */
@@ -73,6 +74,9 @@ const ofField = (problem: Refusal): Answer => {
   }
   if (pointer.startsWith("/payment")) return { about: "means" };
   if (pointer.startsWith("/when")) return { about: "time", slots: [] };
+  if (pointer === "/phone") return { about: "contact", field: "phone" };
+  if (pointer === "/recipient") return { about: "contact", field: "recipient" };
+  if (pointer.startsWith("/coupon")) return { about: "coupon", why: "unknown" };
   if (pointer.startsWith("/tip")) return { about: "tip" };
   if (pointer.startsWith("/note")) return { about: "note" };
   return { about: "nothing" };

@@ -91,8 +91,10 @@ export const forgetBasket = (restaurant_id: string) => {
   store(others);
 };
 
-export const checkoutOf = (restaurant_id: string): Checkout =>
-  kept.value[restaurant_id]?.checkout ?? UNTOUCHED;
+export const checkoutOf = (restaurant_id: string): Checkout => ({
+  ...UNTOUCHED,
+  ...kept.value[restaurant_id]?.checkout,
+});
 
 /** Changes the given entries of the payment page and keeps the others. */
 export const putCheckout = (restaurant_id: string, change: Partial<Checkout>) =>

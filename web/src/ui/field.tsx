@@ -8,7 +8,8 @@ import "./field.css";
 
 type Field = {
   label: string;
-  value: Signal<string>;
+  /** Usually a signal. The field writes each change into it. */
+  value: { value: string };
   hint?: string;
   /** Error message of the server, for example `explain(error).fields["/phone"]`. */
   problem?: string;

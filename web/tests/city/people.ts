@@ -17,7 +17,7 @@ export const DOOR = { latitude: 43.5563, longitude: -5.91237 };
 const KITCHEN = { latitude: 43.55, longitude: -5.92 };
 
 /** Text of the button for ordering, which contains the price. */
-export const toPay = /^Place order · €/;
+export const toPay = /^Order and pay · €/;
 
 export const press = (page: Page, name: string | RegExp) =>
   page.getByRole("button", { name, exact: true }).click();

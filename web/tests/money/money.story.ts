@@ -53,7 +53,7 @@ const withStripe = async (device: BrowserContext) => {
 
 const enterCard = async (page: Page, which: Card) => {
   card = which;
-  await page.getByRole("radio", { name: "Another card" }).check();
+  await page.getByRole("radio", { name: /^(Another card|Card)$/ }).check();
   await page.getByText("Card form", { exact: true }).waitFor();
   await page.getByRole("switch", { name: "Save this card" }).setChecked(which === "saved");
 };
@@ -143,7 +143,7 @@ describe("money in running cities", { skip }, () => {
     await customer.getByRole("radio", { name: /^Visa/ }).waitFor();
     await enterCard(customer, "once");
     await typeTip(customer, "2600");
-    await press(customer, /^Place order · HUF\s5,103\.49/);
+    await press(customer, /^Order and pay · HUF\s5,103\.49/);
     await press(customer, "Give this tip");
     await shows(customer, "Waiting for the restaurant to accept your order.");
   });

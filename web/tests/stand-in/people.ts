@@ -60,7 +60,14 @@ export const peoplePart = (): Part => {
       if (!account) throw refuse(401, "token_missing");
       const [role = ""] = account.split("@");
       const name = names.get(account) ?? "Ana";
-      return { account_id: account, contact: account, name, restaurants: [], ...ROLES[role] };
+      return {
+        account_id: account,
+        contact: account,
+        name,
+        phone: "+34600000001",
+        restaurants: [],
+        ...ROLES[role],
+      };
     },
   };
 };

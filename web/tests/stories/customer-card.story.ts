@@ -54,7 +54,8 @@ test("new card is entered at Stripe, confirmed by the bank, and saved", { skip }
   assert.deepEqual(asked, [], "nothing of Stripe's is loaded before somebody pays");
   await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
   await page.getByText("Form of pk_test_1").waitFor();
-  await page.getByRole("button", { name: /^Place order ·/ }).click();
+  await page.getByRole("switch", { name: "Save this card" }).check();
+  await page.getByRole("button", { name: /^Order and pay ·/ }).click();
   await page.getByRole("heading", { name: "Enjoy your meal!" }).waitFor();
   const secret = await page.evaluate(() => (window as unknown as { confirmed: string }).confirmed);
   assert.equal(secret, "pi_1_secret_2");

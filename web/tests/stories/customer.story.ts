@@ -42,8 +42,8 @@ test("customer can order with the keyboard alone", { skip }, async (t) => {
   await tabTo(page, /^Your name/);
   await page.keyboard.type("Ana");
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: /^Place order · €16\.00/ }).waitFor();
-  await press(page, /^Place order ·/);
+  await page.getByRole("button", { name: /^Order and pay · €16\.00/ }).waitFor();
+  await press(page, /^Order and pay ·/);
   await page.getByRole("heading", { name: "Enjoy your meal!" }).waitFor();
   await press(page, /^Rate your order/);
   await tabTo(page, /star/);
@@ -65,7 +65,7 @@ test("lost answer and a reloaded page lead to only one order", { skip }, async (
     await (isLost ? route.abort() : route.fulfill({ response }));
   });
   await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
-  await page.getByRole("button", { name: /^Place order ·/ }).click();
+  await page.getByRole("button", { name: /^Order and pay ·/ }).click();
   await page.getByText("Checking your order").waitFor();
   isLost = false;
   await page.reload();
@@ -94,7 +94,7 @@ test("order button stays disabled while the price is for earlier data", { skip }
   await page.getByLabel("Note for the courier").fill("Ring twice");
   await context.clock.runFor(200);
   await held.continue();
-  const order = page.getByRole("button", { name: /^Place order ·/ });
+  const order = page.getByRole("button", { name: /^Order and pay ·/ });
   assert.ok(await order.isDisabled());
   await context.clock.resume();
   await order.click();
@@ -107,8 +107,9 @@ test("customer can pay with another card after one was declined", { skip }, asyn
   await returns(page);
   await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
   await page.getByLabel(/^Test card that is declined/).check();
-  await page.getByRole("button", { name: /^Place order ·/ }).click();
+  await page.getByRole("button", { name: /^Order and pay ·/ }).click();
   await page.getByText("There is not enough money on this card.").waitFor();
+  await page.getByRole("switch", { name: "Save this card" }).check();
   await page.getByRole("button", { name: /^Pay €/ }).click();
   await page.getByRole("heading", { name: "Enjoy your meal!" }).waitFor();
   // The bank has accepted this card, so it is offered for the next order.
@@ -122,7 +123,7 @@ test("rejected order shows how to correct it", { skip }, async (t) => {
   await returns(page);
   const origin = new URL(page.url()).origin;
   await page.goto(`${origin}/app/r/res_1/pay`);
-  const order = page.getByRole("button", { name: /^Place order ·/ });
+  const order = page.getByRole("button", { name: /^Order and pay ·/ });
   await order.waitFor();
 
   await page.getByRole("button", { name: "Remove one: Gyoza, 6 pieces" }).click();
@@ -155,7 +156,7 @@ test("cost is shown before an order is cancelled", { skip }, async (t) => {
   const page = await open("/app/");
   await returns(page);
   await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
-  await page.getByRole("button", { name: /^Place order ·/ }).click();
+  await page.getByRole("button", { name: /^Order and pay ·/ }).click();
   await page.getByRole("button", { name: "Cancel the order" }).click();
   const sheet = page.getByRole("dialog");
   await sheet.getByText("You can cancel free of charge.").waitFor();

@@ -86,7 +86,7 @@ export const Confirm = ({ url, hint, waits = false, onChange }: Confirm) => {
 };
 
 const AnotherCard = ({ order, payment, onChange }: PayAgain & { payment: PaymentShown }) => {
-  const wallet = useWallet({ cash: true, named: true });
+  const wallet = useWallet({ cash: !order.contactless, named: true });
   const problem = useSignal<string | undefined>();
   /** The key stays the same until the payment has an answer, so that it is not sent twice. */
   const key = useRef(drawKey());

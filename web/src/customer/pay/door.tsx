@@ -5,26 +5,29 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { OneOf, Switch } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Field } from "../../ui/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { MapView } from "../../ui/map-view.tsx";
 import type { Answer } from "../answers.ts";
+import { putCheckout } from "../baskets.ts";
 import { PlaceSearch } from "../find/place-search.tsx";
 import { Doors, Where } from "../find/where.tsx";
 import { pages } from "../pages.ts";
 import { restaurantOf } from "../restaurant.ts";
 import { type Door, wish, wishFor } from "../wish.ts";
+import { entryOf } from "./entries.ts";
 import { Part } from "./part.tsx";
 
 type DoorPart = {
   id: string;
   answer: Answer | undefined;
   problem: string | undefined;
-  contactless: Signal<boolean>;
-  pin: Signal<boolean>;
+  /** Reason why the order cannot be left at the door. */
+  conflict: string | undefined;
   /** Number of times that the customer tried to continue without an address. */
   asked: Signal<number>;
 };
@@ -52,17 +55,21 @@ export const DoorPart = (props: DoorPart) => {
           {t("change")}
         </Button>
       }
-      problem={isOurs ? problem : undefined}
+      problem={isOurs ? problem : props.conflict}
       answers={
-        <>
-          <Button onPress={() => wishFor({ fulfilment: other })}>{t(`take_${other}`)}</Button>
-          {answer?.about === "door" && (
-            <>
-              <Button onPress={open(true)}>{t("other_address")}</Button>
-              <ButtonLink href={pages.to("find")}>{t("other_restaurants")}</ButtonLink>
-            </>
-          )}
-        </>
+        !isOurs ? (
+          <InPerson id={id} />
+        ) : (
+          <>
+            <Button onPress={() => wishFor({ fulfilment: other })}>{t(`take_${other}`)}</Button>
+            {answer?.about === "door" && (
+              <>
+                <Button onPress={open(true)}>{t("other_address")}</Button>
+                <ButtonLink href={pages.to("find")}>{t("other_restaurants")}</ButtonLink>
+              </>
+            )}
+          </>
+        )
       }
     >
       {fulfilment === "pickup" ? (
@@ -74,10 +81,15 @@ export const DoorPart = (props: DoorPart) => {
           {door ? <DoorFields key={door.street} {...props} door={door} /> : <Choose />}
         </div>
       )}
-      {isOpen.value && <Where done={t("use")} onClose={open(false)} />}
+      {isOpen.value && <Where done={checkoutText("address_done")} onClose={open(false)} />}
     </Part>
   );
 };
+
+/** Button that takes back the wish to leave the order at the door. */
+export const InPerson = ({ id }: { id: string }) => (
+  <Button onPress={() => putCheckout(id, { contactless: false })}>{t("into_my_hands")}</Button>
+);
 
 /** Search for an address, for customers who have not entered one yet. */
 const Choose = () => {
@@ -115,14 +127,10 @@ const Spot = ({ door }: { door: Door }) => {
   );
 };
 
-const DoorFields = ({ door, contactless, pin, asked }: DoorPart & { door: Door }) => {
-  const unit = useText(door.unit ?? "");
-  const note = useText(door.note ?? "");
-  useEffect(() => {
-    // Another house of the same street was chosen.
-    unit.value = wish().door?.unit ?? "";
-  }, [door.unit]);
-  const isLacking = door.lacksNumber && !unit.value.trim();
+const DoorFields = ({ id, door, asked }: DoorPart & { door: Door }) => {
+  const contactless = entryOf(id, "contactless");
+  const pin = entryOf(id, "pin");
+  const isLacking = door.lacksNumber && !door.unit?.trim();
   // A saved address is sent unchanged. If the customer edits it, it is sent as a new one.
   const change = (words: Partial<Door>) =>
     wishFor({ door: { ...(wish().door ?? door), ...words, address_id: undefined } });
@@ -139,14 +147,14 @@ const DoorFields = ({ door, contactless, pin, asked }: DoorPart & { door: Door }
           !door.lacksNumber ? t("floor") : door.street ? t("number_and_floor") : t("whole_address")
         }
         optional={!door.lacksNumber}
-        value={unit}
-        problem={asked.value > 0 && isLacking ? t("number_missing") : undefined}
+        value={{ value: door.unit ?? "" }}
+        invalid={asked.value > 0 && isLacking ? t("number_missing") : undefined}
         onInput={(value) => change({ unit: value })}
       />
       <Field
         label={t("door_note")}
         optional
-        value={note}
+        value={{ value: door.note ?? "" }}
         maxLength={300}
         placeholder={t("door_note_example")}
         onInput={(value) => change({ note: value })}

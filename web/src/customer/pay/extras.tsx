@@ -1,33 +1,35 @@
-/** Optional parts of an order: a coupon, a tip, and a note for the restaurant. */
+/** Optional parts of an order: a coupon and a tip. */
 
-import { type Signal, useSignal } from "@preact/signals";
+import { useSignal } from "@preact/signals";
 import { amountOf, decimalsOf, inCurrency, money } from "../../core/format.ts";
 import type { Quote } from "../../core/schema.ts";
+import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
-import { Field, useText } from "../../ui/field.tsx";
+import { Field } from "../../ui/field.tsx";
 import type { Answer } from "../answers.ts";
+import { applyCoupon, couponOf } from "../baskets.ts";
+import { conditionsOf, discountOf, offersOf } from "../find/offer.ts";
+import { restaurantOf } from "../restaurant.ts";
 import { tipsFor } from "../tips.ts";
+import { type Entry, entryOf } from "./entries.ts";
 import { Part } from "./part.tsx";
 
 type CouponPart = {
-  /** Coupon code with which the price is calculated. */
-  coupon: Signal<string>;
+  id: string;
   quote: Quote | undefined;
   answer: Answer | undefined;
   problem: string | undefined;
 };
 
-export const CouponPart = ({ coupon, quote, answer, problem }: CouponPart) => {
-  const text = useText(coupon.value);
+export const CouponPart = ({ id, quote, answer, problem }: CouponPart) => {
+  const text = entryOf(id, "typedCoupon");
+  const applied = couponOf(id);
   const isOurs = answer?.about === "coupon";
   const why = isOurs && answer.why ? t.find(`coupon_${answer.why}`) : undefined;
   const used = quote?.receipt.coupon;
-  const take = (code: string) => {
-    coupon.value = code.trim();
-    text.value = code.trim();
-  };
+  const take = (code: string) => applyCoupon(id, code);
   return (
     <Part
       title={t("coupon")}
@@ -44,7 +46,7 @@ export const CouponPart = ({ coupon, quote, answer, problem }: CouponPart) => {
         <div class="grow">
           <Field bare label={t("coupon")} placeholder={t("coupon_code")} value={text} />
         </div>
-        {used && !isOurs ? (
+        {applied && !isOurs && [applied, ""].includes(text.value.trim()) ? (
           <Button onPress={() => take("")}>{t("remove")}</Button>
         ) : (
           <Button disabled={!text.value.trim()} onPress={() => take(text.value)}>
@@ -57,18 +59,56 @@ export const CouponPart = ({ coupon, quote, answer, problem }: CouponPart) => {
           {t("coupon_saves", { amount: money(used.amount) })}
         </p>
       )}
+      {applied && !quote && !isOurs && <p class="soft small">{checkoutText("coupon_later")}</p>}
+      <Offers id={id} />
     </Part>
   );
 };
 
-type Tip = { tip: Signal<number>; dishes: number };
+/** Public coupons of the restaurant, except for the applied one. */
+const Offers = ({ id }: { id: string }) => {
+  const restaurant = restaurantOf(id).value;
+  const applied = couponOf(id).toUpperCase();
+  const offers = (restaurant ? offersOf(restaurant) : []).filter(
+    ({ code }) => code.toUpperCase() !== applied,
+  );
+  return (
+    <>
+      {offers.map((offer) => (
+        <div key={offer.code} class="side coupon">
+          <div class="grow">
+            <p class="gain strong">{discountOf(offer)}</p>
+            <p class="soft small">{[offer.code, ...conditionsOf(offer)].join(" · ")}</p>
+          </div>
+          <Button
+            label={checkoutText("apply_offer", { code: offer.code })}
+            onPress={() => applyCoupon(id, offer.code)}
+          >
+            {t("use")}
+          </Button>
+        </div>
+      ))}
+    </>
+  );
+};
 
-export const TipChoice = ({ tip, dishes }: Tip) => {
-  const isOther = useSignal(false);
+type Tip = {
+  tip: Entry<number>;
+  /** Text in the field for another amount, if it must outlast the component. */
+  typed?: Entry<string | undefined>;
+  dishes: number;
+};
+
+export const TipChoice = ({ tip, typed, dishes }: Tip) => {
+  const own = useSignal<string | undefined>();
+  const other = typed ?? own;
   const { currency } = inCurrency(0);
-  const other = useText();
+  const isOther = other.value !== undefined;
   const offered = tipsFor(dishes);
-  const value = isOther.value ? "other" : String(offered.includes(tip.value) ? tip.value : 0);
+  // The suggestions change with the basket, but a chosen tip stays.
+  if (!isOther && tip.value > 0 && !offered.includes(tip.value)) offered.push(tip.value);
+  offered.sort((a, b) => a - b);
+  const value = isOther ? "other" : String(tip.value);
   return (
     <div class="stack">
       <OneOf
@@ -82,19 +122,22 @@ export const TipChoice = ({ tip, dishes }: Tip) => {
           { value: "other", text: t("other_amount") },
         ]}
         onChange={(chosen) => {
-          isOther.value = chosen === "other";
+          other.value = chosen === "other" ? "" : undefined;
           tip.value = chosen === "other" ? 0 : Number(chosen);
         }}
       />
-      {isOther.value && (
+      {isOther && (
         <Field
           label={t("other_amount")}
-          value={other}
+          value={{ value: other.value ?? "" }}
           inputMode={decimalsOf(currency) > 0 ? "decimal" : "numeric"}
-          problem={
-            other.value && !amountOf(other.value, currency) ? t("amount_unreadable") : undefined
+          invalid={
+            other.value?.trim() && !amountOf(other.value, currency)
+              ? t("amount_unreadable")
+              : undefined
           }
           onInput={(text) => {
+            other.value = text;
             tip.value = amountOf(text, currency)?.amount ?? 0;
           }}
         />

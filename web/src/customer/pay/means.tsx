@@ -11,15 +11,21 @@ import { t } from "../../core/texts/customer-order/index.ts";
 import { city } from "../../start/city.ts";
 import { OneOf, type Option, Switch } from "../../ui/choice.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { type Means, paymentOf, TEST_CARDS, type TestCard, testCardsOf } from "../cards.ts";
+import {
+  type Means,
+  type MeansChoice,
+  paymentOf,
+  TEST_CARDS,
+  type TestCard,
+  testCardsOf,
+} from "../cards.ts";
+import type { Entry } from "./entries.ts";
 import { type CardElement, readCard, showCardForm } from "./stripe.ts";
-
-type Choice = "cash" | "card" | `test:${TestCard}` | `saved:${string}`;
 
 /** Current selection of the way to pay. */
 export type Wallet = {
-  choice: Signal<Choice | undefined>;
-  keep: Signal<boolean>;
+  choice: Entry<MeansChoice | undefined>;
+  keep: Entry<boolean>;
   form: { current: CardElement | null };
   problem: Signal<string | undefined>;
   /** Whether the customer can pay in cash. */
@@ -55,7 +61,7 @@ const usable = ({ named }: Wallet) =>
  * The selected way to pay, or else the default one: a saved card if there is one, otherwise a new
  * card.
  */
-const choiceOf = (wallet: Wallet): Choice => {
+const choiceOf = (wallet: Wallet): MeansChoice => {
   const saved = usable(wallet);
   const own = saved.find((card) => card.default) ?? saved[0];
   if (wallet.choice.value) return wallet.choice.value;
@@ -78,32 +84,35 @@ const readMeans = async (wallet: Wallet): Promise<Means | undefined> => {
   }
   const [kind, name = ""] = choice.split(":");
   if (kind === "test") return { kind: "new", card: TEST_CARDS[name as TestCard], keep };
+  if (!cards().value) await loadCards();
   const card = usable(wallet).find((one) => one.payment_method_id === name);
   return card && { kind: "saved", card };
 };
 
-export const useWallet = (how: { cash?: boolean; named?: boolean } = {}): Wallet => {
-  const choice = useSignal<Choice | undefined>();
-  const keep = useSignal(true);
+/** Keeps the selection in the component, unless `choice` and `keep` are given. */
+export const useWallet = (
+  how: Partial<Pick<Wallet, "cash" | "named" | "choice" | "keep">> = {},
+): Wallet => {
+  const choice = useSignal<MeansChoice | undefined>();
+  const keep = useSignal(false);
   const problem = useSignal<string | undefined>();
   const form = useRef<CardElement | null>(null);
   useEffect(() => {
     if (account.value) void loadCards();
   }, [account.value]);
-  const { cash = false, named = false } = how;
-  const wallet = { choice, keep, problem, form, cash, named };
+  const wallet = { choice, keep, problem, form, cash: false, named: false, ...how };
   const whole: Wallet = { ...wallet, ready: () => readMeans(whole) };
   return whole;
 };
 
-export const Ways = ({ wallet }: { wallet: Wallet }) => {
+const optionsOf = (wallet: Wallet): Option<MeansChoice>[] => {
   const gateway = city().value?.payment.gateway ?? "embedded";
-  const choice = choiceOf(wallet);
-  const options: Option<Choice>[] = usable(wallet).map((card) => ({
+  const options: Option<MeansChoice>[] = usable(wallet).map((card) => ({
     value: `saved:${card.payment_method_id}`,
     text: cardName(card),
   }));
-  if (gateway === "stripe") options.push({ value: "card", text: t("new_card") });
+  if (gateway === "stripe")
+    options.push({ value: "card", text: t(options.length > 0 ? "new_card" : "card") });
   else {
     for (const name of testCardsOf(gateway)) {
       options.push({
@@ -114,6 +123,17 @@ export const Ways = ({ wallet }: { wallet: Wallet }) => {
     }
   }
   if (wallet.cash) options.push({ value: "cash", text: t("cash") });
+  return options;
+};
+
+/** Returns whether the chosen card is not offered any more, as after it was deleted. */
+export const isChoiceGone = (wallet: Wallet): boolean =>
+  Boolean(city().value && cards().value) &&
+  !optionsOf(wallet).some(({ value }) => value === choiceOf(wallet));
+
+export const Ways = ({ wallet }: { wallet: Wallet }) => {
+  const gateway = city().value?.payment.gateway;
+  const choice = choiceOf(wallet);
   const isNew = choice === "card" || choice.startsWith("test:");
   return (
     <div class="stack">
@@ -122,7 +142,7 @@ export const Ways = ({ wallet }: { wallet: Wallet }) => {
         bare
         label={t("pay_with")}
         value={choice}
-        options={options}
+        options={optionsOf(wallet)}
         onChange={(value) => {
           wallet.choice.value = value;
           wallet.problem.value = undefined;

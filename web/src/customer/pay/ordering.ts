@@ -1,35 +1,29 @@
 /** Creates an order from the data on the payment page, and handles errors. */
 
-import type { Signal } from "@preact/signals";
 import type { OrderPlaced, Payment, PlaceOrderRequest } from "../../core/schema.ts";
 import { answerTo } from "../answers.ts";
 import { placeOrder } from "../attempt.ts";
 import { linesOf } from "../baskets.ts";
 import { type Means, paymentOf, preferCard } from "../cards.ts";
 import { openPlaced } from "../orders.ts";
+import { entriesOf } from "./entries.ts";
 import type { Wallet } from "./means.tsx";
 import { type Pricing, refusalOf } from "./pricing.ts";
 
-/** Data that the customer has entered on this page and that is not stored elsewhere. */
-export type Said = {
-  coupon: Signal<string>;
-  tip: Signal<number>;
-  note: Signal<string>;
-  contactless: Signal<boolean>;
-  pin: Signal<boolean>;
-};
-
-const bodyOf = (pricing: Pricing, said: Said): PlaceOrderRequest => {
+const bodyOf = (id: string, pricing: Pricing): PlaceOrderRequest => {
+  const said = entriesOf(id);
   const quote = pricing.quote.peek();
   const isDelivery = quote?.fulfilment === "delivery";
-  const tip = isDelivery ? said.tip.value : 0;
-  const isPutDown = isDelivery && said.contactless.value;
+  const tip = isDelivery ? said.tip : 0;
+  const isPutDown = isDelivery && said.contactless;
   return {
     quote_id: quote?.quote_id,
     tip: tip || undefined,
-    note: said.note.value.trim() || undefined,
+    note: said.note.trim() || undefined,
+    phone: said.phone.trim() || undefined,
+    recipient: said.recipient.trim(),
     contactless: isPutDown || undefined,
-    pin_at_door: (isDelivery && !isPutDown && said.pin.value) || undefined,
+    pin_at_door: (isDelivery && !isPutDown && said.pin) || undefined,
     expected_total: (quote?.receipt.total.amount ?? 0) + tip,
   };
 };
@@ -73,8 +67,9 @@ const follow = async (
 };
 
 /** Sends the order from this page. */
-export const sendOrder = async (id: string, pricing: Pricing, said: Said, wallet: Wallet) => {
+export const sendOrder = async (id: string, pricing: Pricing, wallet: Wallet) => {
   if (!(pricing.isCurrent && pricing.quote.peek())) return pricing.refresh();
+  pricing.refused.value = undefined;
   const means = await wallet.ready();
   if (!means) return;
   try {
@@ -84,7 +79,7 @@ export const sendOrder = async (id: string, pricing: Pricing, said: Said, wallet
     return;
   }
   const send = () => {
-    const body = { ...bodyOf(pricing, said), payment: paymentFor(means) };
+    const body = { ...bodyOf(id, pricing), payment: paymentFor(means) };
     const save = means.kind === "new" && means.keep ? means.card : undefined;
     return follow(id, pricing, placeOrder({ restaurant_id: id, body, save }));
   };

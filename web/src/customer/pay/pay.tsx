@@ -7,16 +7,18 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { withRefusals } from "../../core/options.ts";
 import { explain, explainProblem } from "../../core/problems.ts";
-import type { Menu, QuoteRequest, Restaurant } from "../../core/schema.ts";
+import type { Menu, Quote, QuoteRequest, Restaurant } from "../../core/schema.ts";
 import { account, needLogin } from "../../core/session.ts";
+import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Shown } from "../../start/shown.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { Field, useText } from "../../ui/field.tsx";
-import { answerTo } from "../answers.ts";
+import { Field } from "../../ui/field.tsx";
+import { toast } from "../../ui/toast.tsx";
+import { type Answer, answerTo } from "../answers.ts";
 import { isChecking } from "../attempt.ts";
-import { linesOf } from "../baskets.ts";
+import { applyCoupon, checkoutOf, linesOf } from "../baskets.ts";
 import { contentsOfLine } from "../menu/fit.ts";
 import { pages } from "../pages.ts";
 import {
@@ -28,11 +30,14 @@ import {
   restaurantOf,
 } from "../restaurant.ts";
 import { addressOf, type Door, whenOf, wish } from "../wish.ts";
-import { DoorPart } from "./door.tsx";
+import { conflictsOf } from "./conflicts.ts";
+import { ContactPart, missingContact } from "./contact.tsx";
+import { DoorPart, InPerson } from "./door.tsx";
+import { entryOf } from "./entries.ts";
 import { CouponPart, TipChoice } from "./extras.tsx";
 import { Lines } from "./lines.tsx";
 import { useWallet, Ways } from "./means.tsx";
-import { type Said, sendOrder } from "./ordering.ts";
+import { sendOrder } from "./ordering.ts";
 import { Part } from "./part.tsx";
 import { usePricing } from "./pricing.ts";
 import { dishesSum, Summary } from "./summary.tsx";
@@ -65,15 +70,15 @@ const questionOf = (id: string, menu: Menu, coupon: string): QuoteRequest | unde
 };
 
 const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
-  const coupon = useSignal("");
-  const tip = useSignal(0);
-  const contactless = useSignal(false);
-  const pin = useSignal(false);
+  const { coupon, tip } = checkoutOf(id);
   const asked = useSignal(0);
-  const note = useText();
-  const said: Said = { coupon, tip, note, contactless, pin };
-  const pricing = usePricing(questionOf(id, menu, coupon.value));
-  const wallet = useWallet({ cash: true });
+  const isTried = useSignal(false);
+  const pricing = usePricing(questionOf(id, menu, coupon));
+  const wallet = useWallet({
+    cash: true,
+    choice: entryOf(id, "means"),
+    keep: entryOf(id, "saveCard"),
+  });
   const { fulfilment, door } = wish();
   const largeTip = useTipQuestion();
   const problem = pricing.refused.value;
@@ -91,47 +96,55 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   const priced = pricing.isCurrent ? quote?.receipt.lines : undefined;
   const contents = linesOf(id).map((line, place) => contentsOfLine(menu, line, priced?.[place]));
   const part = { id, answer, problem: words, quote };
+  const conflicts = conflictsOf(id, wallet, contents);
+  const about = (section: Answer["about"]) => (answer?.about === section ? words : undefined);
+  const order = async () => {
+    isTried.value = true;
+    if (Object.values(missingContact(id)).some(Boolean) || takeTypedCoupon(id)) return;
+    const total = fulfilment === "delivery" ? quote?.receipt.total.amount : undefined;
+    if (total !== undefined && !(await largeTip.isMeant(tip, total))) return;
+    await sendOrder(id, pricing, wallet);
+  };
   const goOn = async () => {
     if (isMissingDoor) asked.value++;
-    if (!isMissingDoor && (account.value || (await needLogin()))) {
-      const total = fulfilment === "delivery" ? quote?.receipt.total.amount : undefined;
-      if (total !== undefined && !(await largeTip.isMeant(tip.value, total))) return;
-      await sendOrder(id, pricing, said, wallet);
-    }
+    else await (account.value ? order() : needLogin());
+  };
+  const onCorrect = () => {
+    pricing.refused.value = undefined;
   };
   return (
     <div class="pay column">
       <div class="stack">
         <Lines {...part} priced={quote?.receipt.lines} contents={contents} />
-        <DoorPart {...part} contactless={contactless} pin={pin} asked={asked} />
+        <DoorPart {...part} conflict={conflicts.age} asked={asked} />
         <TimePart {...part} />
         {account.value ? (
           <>
-            <Part title={t("pay_with")} problem={answer?.about === "means" ? words : undefined}>
+            <ContactPart {...part} isTried={isTried.value} onCorrect={onCorrect} />
+            <Part
+              title={t("pay_with")}
+              problem={conflicts.cash ?? conflicts.card ?? about("means")}
+              answers={conflicts.cash && <InPerson id={id} />}
+            >
               <Ways wallet={wallet} />
             </Part>
-            {fulfilment === "delivery" && (
-              <Part title={t("tip")} problem={answer?.about === "tip" ? words : undefined}>
-                <TipChoice tip={tip} dishes={quote?.receipt.dishes.amount ?? dishesSum(id)} />
-              </Part>
-            )}
-            <CouponPart {...part} coupon={coupon} />
+            <TipPart {...part} problem={about("tip")} />
           </>
         ) : (
           <Who />
         )}
-        <Part title={t("for_kitchen")} problem={answer?.about === "note" ? words : undefined}>
-          <Field bare label={t("for_kitchen")} placeholder={t("kitchen_example")} value={note} />
-        </Part>
+        <CouponPart {...part} />
+        <NotePart id={id} problem={about("note")} />
       </div>
       <Summary
         id={id}
         pricing={pricing}
         contents={contents}
-        tip={fulfilment === "delivery" ? tip.value : 0}
-        problem={answer?.about === "nothing" ? words : undefined}
+        tip={fulfilment === "delivery" ? tip : 0}
+        problem={about("nothing")}
         lost={pricing.lost.value ? explain(pricing.lost.value).text : undefined}
         isMissingDoor={isMissingDoor}
+        hasConflict={conflicts.hasAny}
         onOrder={goOn}
       />
       {largeTip.sheet}
@@ -139,11 +152,44 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   );
 };
 
+/** Applies a code that was only typed, so that nobody orders without it. `false` if none was. */
+const takeTypedCoupon = (id: string): boolean => {
+  const { coupon, typedCoupon } = checkoutOf(id);
+  if ([coupon, ""].includes(typedCoupon.trim())) return false;
+  applyCoupon(id, typedCoupon);
+  toast({ text: checkoutText("coupon_first") });
+  return true;
+};
+
+const TipPart = ({ id, quote, problem }: { id: string; quote?: Quote; problem?: string }) => {
+  const tip = entryOf(id, "tip");
+  if (wish().fulfilment === "pickup") {
+    return tip.value > 0 ? <p class="soft small">{checkoutText("tip_unused")}</p> : null;
+  }
+  const dishes = quote?.receipt.dishes.amount ?? dishesSum(id);
+  return (
+    <Part title={t("tip")} problem={problem}>
+      <TipChoice tip={tip} typed={entryOf(id, "typedTip")} dishes={dishes} />
+    </Part>
+  );
+};
+
+const NotePart = ({ id, problem }: { id: string; problem?: string }) => (
+  <Part title={t("for_kitchen")} problem={problem}>
+    <Field
+      bare
+      label={t("for_kitchen")}
+      placeholder={t("kitchen_example")}
+      value={entryOf(id, "note")}
+    />
+  </Part>
+);
+
 const Who = () => (
   <Part title={t("who")}>
-    <p class="soft">{t("who_hint")}</p>
+    <p class="soft">{checkoutText("who_hint")}</p>
     <Button icon="person" onPress={needLogin}>
-      {t("log_in_or_guest")}
+      {checkoutText("log_in_or_sign_up")}
     </Button>
   </Part>
 );

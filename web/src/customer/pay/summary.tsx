@@ -3,7 +3,9 @@
 import type { Contents } from "../../core/contents.ts";
 import { inCurrency, money } from "../../core/format.ts";
 import { account } from "../../core/session.ts";
+import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { LegalConsent } from "../../start/company.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Receipt } from "../../ui/money.tsx";
@@ -25,6 +27,8 @@ type Summary = {
   problem: string | undefined;
   lost: string | undefined;
   isMissingDoor: boolean;
+  /** True while a section of the page asks for another choice. */
+  hasConflict?: boolean;
   onOrder: () => Promise<unknown>;
 };
 
@@ -66,7 +70,7 @@ export const Summary = (props: Summary) => {
   const quote = pricing.quote.value;
   const total = quote && money(inCurrency(quote.receipt.total.amount + tip));
   const was = pricing.was.value;
-  const isRefused = pricing.refused.value !== undefined && !quote;
+  const isRefused = (pricing.refused.value !== undefined && !quote) || props.hasConflict === true;
   // A quote for earlier data can arrive before the request for the next one is sent.
   const isWaiting = !pricing.isCurrent && (pricing.isAsking.value || quote !== undefined);
   const next = nextOf({
@@ -81,6 +85,7 @@ export const Summary = (props: Summary) => {
         <Receipt lines={quote ? feesOf(quote.receipt, tip) : firstLines(id)} />
         {!account.value && <p class="soft small">{t("total_later")}</p>}
       </div>
+      <LegalConsent />
       <div class="act stack">
         <RiskWarning of={props.contents} />
         {was && quote && (
@@ -95,8 +100,14 @@ export const Summary = (props: Summary) => {
             {problem ?? lost}
           </p>
         )}
-        <Button kind="main" large wide disabled={isWaiting} onPress={isRefused ? showWhy : onOrder}>
-          {t(next, { total: total ?? "" })}
+        <Button
+          kind="main"
+          large
+          wide
+          disabled={isWaiting}
+          onPress={next === "look_above" ? showWhy : onOrder}
+        >
+          {next === "order_for" ? checkoutText(next, { total: total ?? "" }) : t(next)}
         </Button>
       </div>
     </aside>

@@ -8,16 +8,19 @@ import { day, span, time } from "../../core/format.ts";
 import { answer as ask } from "../../core/nodes.ts";
 import type { Quote, Slots } from "../../core/schema.ts";
 import { contentOf } from "../../core/store.ts";
+import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
 import type { Answer } from "../answers.ts";
 import { Times } from "../find/times.tsx";
 import { restaurantOf } from "../restaurant.ts";
-import { wish, wishFor } from "../wish.ts";
+import { missedTime, wish, wishFor } from "../wish.ts";
 import { Part } from "./part.tsx";
 
 const OFFERED = 3;
+
+const isSameTime = (a: string, b = "") => Date.parse(a) === Date.parse(b);
 
 /** Free time slots of a restaurant for the current address. */
 const useSlots = (id: string, isWanted: boolean): string[] | undefined => {
@@ -44,10 +47,12 @@ type TimePart = {
 export const TimePart = ({ id, quote, answer, problem }: TimePart) => {
   const isOurs = answer?.about === "time";
   const isChoosing = useSignal(false);
-  const { at } = wish();
+  const at = wish().at ?? missedTime();
   const slots = useSlots(id, isOurs || isChoosing.value || at !== undefined);
   // The time was chosen before the restaurant, so it may not be free there.
-  const isFree = !at || !slots || slots.includes(at);
+  const isFree = !missedTime() && (slots?.some((one) => isSameTime(one, at)) ?? true);
+  const gone =
+    at && !isFree ? checkoutText("time_gone", { day: day(at), time: time(at) }) : undefined;
   const next = slots?.find((one) => at && one >= at) ?? slots?.[0];
   const offered = offeredTimes(answer, slots);
   const first = slots?.[0];
@@ -62,7 +67,7 @@ export const TimePart = ({ id, quote, answer, problem }: TimePart) => {
   return (
     <Part
       title={t("when")}
-      problem={isOurs ? problem : !isFree ? t("time_not_free") : undefined}
+      problem={gone ?? (isOurs ? problem : undefined)}
       answers={
         <>
           {(isOurs ? offered : next ? [next] : []).map((from) => (
@@ -76,7 +81,7 @@ export const TimePart = ({ id, quote, answer, problem }: TimePart) => {
         </>
       }
     >
-      {quote && (
+      {quote && !gone && (
         <p class="promised number">
           {at && <span class="soft">{day(quote.promised.from)} </span>}
           {span(quote.promised.from, quote.promised.to)}
@@ -97,7 +102,11 @@ export const TimePart = ({ id, quote, answer, problem }: TimePart) => {
         }}
       />
       {(at || isChoosing.value) && slots && slots.length > 0 && (
-        <Times possible={slots} value={at} onChange={(from) => wishFor({ at: from })} />
+        <Times
+          possible={slots}
+          value={slots.find((one) => isSameTime(one, at))}
+          onChange={(from) => wishFor({ at: from })}
+        />
       )}
       {(at || isChoosing.value) && slots?.length === 0 && <p class="soft">{t("no_slots")}</p>}
     </Part>

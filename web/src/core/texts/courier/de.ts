@@ -122,6 +122,7 @@ export const de: Translation<typeof en> = {
   clear: "Löschen",
   take_photo: "Foto machen",
   photo_at_door: "Stellen Sie das Essen an die Tür und machen Sie ein Foto davon.",
+  photo_in_person: "Barzahlung: Übergeben Sie das Essen persönlich und fotografieren Sie die Tür.",
   photo_far: "Ihr Handy ist weit von dieser Adresse entfernt. Machen Sie ein Foto als Nachweis.",
   photo_for_support:
     "Die PIN war fünfmal falsch. Machen Sie an der Tür ein Foto vom Essen. Unser Support schließt die Lieferung dann ab.",

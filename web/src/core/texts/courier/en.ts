@@ -123,6 +123,7 @@ export const en = {
   clear: "Clear",
   take_photo: "Take a photo",
   photo_at_door: "Leave the food at the door and take a photo of it.",
+  photo_in_person: "Cash order: hand the food over in person, then take a photo of the door.",
   photo_far: "Your phone is far from this address. Take a photo as proof of delivery.",
   photo_for_support:
     "The PIN was wrong five times. Take a photo of the food at the door. Our support then completes the delivery.",

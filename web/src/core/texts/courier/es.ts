@@ -117,6 +117,7 @@ export const es: Translation<typeof en> = {
   clear: "Borrar",
   take_photo: "Haga una foto",
   photo_at_door: "Deje la comida en la puerta y hágale una foto.",
+  photo_in_person: "Pago en efectivo: entregue la comida en mano y haga una foto de la puerta.",
   photo_far: "Su teléfono está lejos de esta dirección. Haga una foto como prueba de la entrega.",
   photo_for_support:
     "El PIN ha fallado cinco veces. Haga una foto de la comida en la puerta y nuestro soporte cerrará la entrega.",

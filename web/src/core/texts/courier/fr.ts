@@ -119,6 +119,8 @@ export const fr: Translation<typeof en> = {
   clear: "Effacer",
   take_photo: "Prenez une photo",
   photo_at_door: "Laissez le repas à la porte et prenez-le en photo.",
+  photo_in_person:
+    "Paiement en espèces : remettez le repas en main propre et photographiez la porte.",
   photo_far:
     "Votre téléphone est loin de cette adresse. Prenez une photo comme preuve de livraison.",
   photo_for_support:

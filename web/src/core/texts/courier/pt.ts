@@ -117,6 +117,7 @@ export const pt: Translation<typeof en> = {
   clear: "Limpar",
   take_photo: "Tire uma fotografia",
   photo_at_door: "Deixe a comida à porta e tire-lhe uma fotografia.",
+  photo_in_person: "Pagamento em dinheiro: entregue a comida em mão e fotografe a porta.",
   photo_far: "O seu telemóvel está longe desta morada. Tire uma fotografia como prova da entrega.",
   photo_for_support:
     "O PIN falhou cinco vezes. Tire uma fotografia da comida à porta: o nosso apoio conclui então a entrega.",

@@ -1,0 +1,30 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const de: Translation<typeof en> = {
+  contact: "Kontakt für diese Bestellung",
+  name_delivery: "Name an der Klingel",
+  name_pickup: "Name für die Abholung",
+  phone: "Telefonnummer",
+  phone_missing: "Geben Sie eine Nummer an, unter der der Kurier Sie erreicht.",
+  phone_wrong: "Prüfen Sie die Nummer. Eine ausländische beginnt mit + und der Landesvorwahl.",
+  seen_delivery:
+    "Ihr Kurier sieht Name und Nummer während der Lieferung, unser Support bei Bedarf.",
+  seen_pickup: "Das Restaurant sieht Name und Nummer bis zur Abholung, unser Support bei Bedarf.",
+  who_hint:
+    "Wir senden Ihnen einen Code. Sie brauchen kein Passwort, und Ihre Eingaben bleiben erhalten.",
+  log_in_or_sign_up: "Anmelden oder registrieren",
+  address_done: "Übernehmen",
+  cash_at_door:
+    "Was vor der Tür abgestellt wird, können Sie nicht bar bezahlen. Nehmen Sie es persönlich an oder wählen Sie eine Karte.",
+  age_at_door:
+    "Der Kurier muss Ihr Alter prüfen und kann diese Bestellung nicht vor der Tür abstellen.",
+  card_gone: "Die gewählte Karte ist nicht mehr verfügbar. Wählen Sie eine Zahlungsart.",
+  time_gone: "Ihre Zeit ({day}, {time}) ist nicht verfügbar. Wählen Sie eine andere.",
+  tip_unused: "Bei Abholung entfällt Ihr Trinkgeld für den Kurier.",
+  coupon_later: "Wir prüfen den Gutschein, sobald wir die Summe berechnen.",
+  coupon_first:
+    "Ihr Gutschein war noch nicht eingelöst. Prüfen Sie die Summe und bestellen Sie dann.",
+  apply_offer: "{code} einlösen",
+  order_for: "Zahlungspflichtig bestellen · {total}",
+};

@@ -1,0 +1,27 @@
+/** Texts of the payment page about the contact, and about choices that are no longer possible. */
+
+export const en = {
+  contact: "Contact for this order",
+  name_delivery: "Name on the bell",
+  name_pickup: "Name for the pickup",
+  phone: "Phone number",
+  phone_missing: "Enter a number at which the courier can reach you.",
+  phone_wrong: "Check this number. A foreign one begins with + and its country code.",
+  seen_delivery:
+    "Your courier sees the name and number while bringing your order, and our support if needed.",
+  seen_pickup:
+    "The restaurant sees the name and number until you pick up, and our support if needed.",
+  who_hint: "We send you a code. You need no password, and your entries stay here.",
+  log_in_or_sign_up: "Log in or sign up",
+  address_done: "Done",
+  cash_at_door:
+    "An order that is left at the door cannot be paid in cash. Take it in person, or choose a card.",
+  age_at_door: "The courier must check your age, so this order cannot be left at the door.",
+  card_gone: "The card that you chose is no longer available. Choose how to pay.",
+  time_gone: "Your time ({day}, {time}) is not available. Choose another one.",
+  tip_unused: "Your tip for the courier is not charged for a pickup.",
+  coupon_later: "We check the coupon when we calculate your total.",
+  coupon_first: "Your coupon was not applied yet. Check the total, then order.",
+  apply_offer: "Apply {code}",
+  order_for: "Order and pay · {total}",
+} as const;

@@ -1,0 +1,28 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const pt: Translation<typeof en> = {
+  contact: "Contacto para esta encomenda",
+  name_delivery: "Nome na campainha",
+  name_pickup: "Nome para a recolha",
+  phone: "Número de telefone",
+  phone_missing: "Indique um número para o estafeta lhe poder ligar.",
+  phone_wrong: "Verifique o número. Se for estrangeiro, comece por + e o indicativo do país.",
+  seen_delivery:
+    "O estafeta vê o nome e o número durante a entrega, e o nosso apoio se for preciso.",
+  seen_pickup: "O restaurante vê o nome e o número até à recolha, e o nosso apoio se for preciso.",
+  who_hint: "Enviamos-lhe um código. Não precisa de palavra-passe e o que escreveu mantém-se.",
+  log_in_or_sign_up: "Entrar ou criar conta",
+  address_done: "Concluir",
+  cash_at_door:
+    "Uma encomenda deixada à porta não pode ser paga em dinheiro. Receba-a em mão ou escolha um cartão.",
+  age_at_door:
+    "O estafeta tem de confirmar a sua idade, por isso não pode deixar esta encomenda à porta.",
+  card_gone: "O cartão que escolheu já não está disponível. Escolha como pagar.",
+  time_gone: "A sua hora ({day}, {time}) não está disponível. Escolha outra.",
+  tip_unused: "Na recolha, a gorjeta para o estafeta não é cobrada.",
+  coupon_later: "Verificamos o cupão ao calcular o total.",
+  coupon_first: "Faltava aplicar o seu cupão. Verifique o total e encomende.",
+  apply_offer: "Aplicar {code}",
+  order_for: "Encomendar e pagar · {total}",
+};

@@ -1,0 +1,30 @@
+/** Connects the fields of the payment page to the entries that are kept with the basket. */
+
+import { me } from "../../core/session.ts";
+import { type Checkout, checkoutOf, putCheckout } from "../baskets.ts";
+import { ownOrders } from "../orders.ts";
+
+/** Value that a field reads and writes. A signal is one, too. */
+export type Entry<T> = { value: T };
+type Entries = Checkout & { phone: string; recipient: string };
+
+/** Returns the entries. Number and name begin as those of the last order, or of the account. */
+export const entriesOf = (id: string): Entries => {
+  const kept = checkoutOf(id);
+  const last = ownOrders().value?.data.find(({ phone }) => phone);
+  return {
+    ...kept,
+    phone: kept.phone ?? last?.phone ?? me.value?.phone ?? "",
+    recipient: kept.recipient ?? last?.recipient ?? me.value?.name ?? "",
+  };
+};
+
+/** Returns an entry whose changes are stored at once. */
+export const entryOf = <Key extends keyof Entries>(id: string, key: Key): Entry<Entries[Key]> => ({
+  get value() {
+    return entriesOf(id)[key];
+  },
+  set value(value) {
+    putCheckout(id, { [key]: value });
+  },
+});
