@@ -4,6 +4,7 @@ import { cityPart, mapFiles } from "./stand-in/city.ts";
 import { courierPart } from "./stand-in/courier.ts";
 import { customerPart } from "./stand-in/customer.ts";
 import { deskPart } from "./stand-in/desk.ts";
+import { joiningPart } from "./stand-in/joining.ts";
 import { kitchenPart } from "./stand-in/kitchen.ts";
 import { peoplePart } from "./stand-in/people.ts";
 import { type Files, type Part, serve } from "./stand-in/server.ts";
@@ -17,6 +18,7 @@ export const standIn = (more: Part[] = [], files: Files[] = [], port = 0) => {
     kitchenPart(),
     courierPart(),
     deskPart(),
+    joiningPart(),
     cityPart(),
   ];
   return serve([...more, ...parts], [mapFiles, ...files], port);

@@ -9,6 +9,7 @@ import { OrderView } from "../../src/desk/order/page.tsx";
 import { Draft } from "../../src/desk/parts/draft.ts";
 import { QualityCard } from "../../src/desk/people/quality.tsx";
 import { PlansPage } from "../../src/desk/plans/page.tsx";
+import { Approvals } from "../../src/desk/queues/approvals.tsx";
 import { ClaimCard } from "../../src/desk/queues/claim.tsx";
 import { FraudCase } from "../../src/desk/queues/fraud.tsx";
 import { minutesAgo, money, orders } from "../../tests/stand-in/desk/made.ts";
@@ -105,6 +106,7 @@ const states: States = {
         <OrderTable rows={orders.slice(40, 80)} />
       )),
     plans: () => atWork("auditor", { title: "Plans", open: 2 }, () => <PlansPage />),
+    applications: () => atWork("operator", { title: "Decisions", open: 3 }, () => <Approvals />),
     "complaints and fraud": () =>
       atWork("operator", { title: "Decisions", open: 3 }, () => (
         <div class="cards">

@@ -13,6 +13,7 @@ import { ALARM_MS, heard, look } from "../../src/kitchen/shift/life.ts";
 import { unlockSound } from "../../src/kitchen/shift/sound.ts";
 import { changeTablet } from "../../src/kitchen/shift/tablet.ts";
 import { stock } from "../../src/kitchen/stock/stock.ts";
+import { madeSetup } from "../../tests/stand-in/joining.ts";
 import {
   madeClaims,
   madeEarnings,
@@ -46,6 +47,8 @@ const ANSWERS: Record<string, () => unknown> = {
   "/menu/file": madeFile,
   "/quality": madeQuality,
   "/reviews": () => ({ rating: 4.6, rating_count: 318, data: madeReviews(), has_more: false }),
+  "/res_1": () => house.content().value,
+  "/setup": madeSetup,
   "/staff": () => ({ data: madeStaff() }),
   "/taxes": madeTaxes,
   "/ord_0004hnq5w1k60vy4q8d3j2r9td": () => fridayOrders()[2],

@@ -178,7 +178,13 @@ const listen = async (whileHidden: boolean, onNews: (item: Item) => void, signal
     void refresh();
   };
   const asked = { path: { id: "me" }, query: { after: lastHeard() }, signal };
-  const listener = { onEvent, onOpen: () => void refresh(), whileHidden };
+  const onOpen = () => {
+    // An application may have been decided while the stream was closed.
+    const courier = contentOf<Courier>("courier");
+    if (!courier.value?.approved) void courier.refresh(readCourier);
+    void refresh();
+  };
+  const listener = { onEvent, onOpen, whileHidden };
   await follow("GET /v1/delivery/{id}/stream", asked, listener).catch((error: unknown) => {
     // Users without a login, or who are not couriers, get no events.
     if (!(error instanceof CallError)) throw error;

@@ -28,6 +28,7 @@ import { shortOf } from "./parts/short.ts";
 import { PeoplePage } from "./people/page.tsx";
 import { Person, personName } from "./people/person.tsx";
 import { Work, workName } from "./people/work.tsx";
+import { useCourierNames } from "./plans/courier-name.ts";
 import { firstWaiting, QueuesPage, waiting } from "./queues/page.tsx";
 import "./desk.css";
 

@@ -120,6 +120,10 @@ export const courierCity = () => {
     "GET /v1/restaurants/{id}": ({ path }) => kitchenOf(path.id),
     "POST /v1/delivery/signup": ({ account: account_id, body }) =>
       Object.assign(courier, body, { account_id, approved: false }),
+    "POST /v1/delivery/{id}/reapply": ({ body }) => {
+      Object.assign(courier, body, { rejection: undefined });
+      return { index: 1 };
+    },
     "PUT /v1/delivery/{id}/online": ({ body }) => {
       if (!courier.approved) throw refuse(409, "courier_not_ready");
       courier.online = body.online;
@@ -242,6 +246,10 @@ export const courierCity = () => {
     takeAway: (order_id: string) => {
       deliveries = deliveries.filter((one) => one.order_id !== order_id);
       tell("delivery.unassigned", { order_id });
+    },
+    reject: (reason: string) => {
+      courier.rejection = reason;
+      tell("courier.rejected");
     },
     approve: () => {
       courier.approved = true;

@@ -288,11 +288,19 @@ test("if nobody opens after two attempts and a wait, the food is returned", { sk
 test("new courier applies and can work after the approval", { skip }, async (t) => {
   const { city, page } = await openCourier(t);
   await page.getByRole("link", { name: "Become a courier" }).click();
-  await page.getByLabel("Your name").fill("Marta");
-  await page.getByLabel("Mobile number or e-mail").fill("marta@new.example");
-  await page.getByLabel("Password").fill("correct horse battery");
-  await page.getByLabel("Scooter").check();
+  await page.getByLabel("Car", { exact: true }).check();
   await press(page, "Send the application");
+  await page.getByLabel("Mobile number or e-mail").fill("marta@new.example");
+  await press(page, "Send code");
+  await page.getByLabel(/Six-digit code/).fill("123456");
+  await page.getByLabel(/Six-digit code/).press("Enter");
+  await page.getByLabel("Your name").fill("Marta");
+  await press(page, "Create account");
+  await page.getByText("We are reviewing your application").waitFor();
+  city.reject("No cars in the old town");
+  await page.getByText("No cars in the old town").waitFor();
+  await page.getByLabel("Scooter").check();
+  await press(page, "Apply again");
   await page.getByText("We are reviewing your application").waitFor();
   city.approve();
   await page.getByRole("switch").waitFor();

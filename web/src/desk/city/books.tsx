@@ -19,6 +19,7 @@ import { PAGE, useRows } from "../parts/rows.ts";
 import { said } from "../parts/said.ts";
 import { saveFile } from "../parts/save.ts";
 import { shortOf } from "../parts/short.ts";
+import { nameOf } from "../people/restaurants.ts";
 import { OWN } from "./money.tsx";
 
 /** Converts the search text to a filter: an order, or an account of the ledger. */
@@ -29,7 +30,7 @@ const about = (text: string) => {
 
 const holderOf = (holder: string) => {
   const page = pageOf(holder.replace("cash:", ""));
-  return page ? <a href={page}>{shortOf(holder)}</a> : say("holder", holder);
+  return page ? <a href={page}>{nameOf(holder.replace("cash:", ""))}</a> : say("holder", holder);
 };
 
 export const Books = () => {

@@ -16,6 +16,7 @@ import { useTold } from "../parts/live.ts";
 import { endOf } from "../parts/local.ts";
 import { openOver } from "../parts/over.ts";
 import { shortOf } from "../parts/short.ts";
+import { nameOf } from "./restaurants.ts";
 import { Until } from "../parts/until.tsx";
 import { may } from "../rights.ts";
 
@@ -54,7 +55,7 @@ export const BanDeed = ({ subject, onDone }: Banned) => {
   return (
     <Deed
       bad
-      title={t("ban_title", { who: `${say("kind", kind)} ${shortOf(subject)}` })}
+      title={t("ban_title", { who: /^(cou|res)_/.test(subject) ? nameOf(subject) : `${say("kind", kind)} ${shortOf(subject)}` })}
       what={say("banned", kind)}
       act={t("ban")}
       done={t("banned")}

@@ -11,10 +11,10 @@ import { pageOf } from "../pages.ts";
 import { Tabled } from "../parts/listed.tsx";
 import { useTold } from "../parts/live.ts";
 import { PAGE, useRows } from "../parts/rows.ts";
-import { shortOf } from "../parts/short.ts";
 import type { Column } from "../parts/table.tsx";
 import { may } from "../rights.ts";
 import { BanActs } from "./ban.tsx";
+import { nameOf } from "./restaurants.ts";
 
 const KINDS = ["account", "restaurant", "courier", "device", "card"] as const;
 
@@ -26,7 +26,7 @@ export const Bans = () => {
   const again = () => rows.again();
   useTold({ types: ["account.", "restaurant.", "courier.", "mark."] }, again);
   const columns: Column<Ban>[] = [
-    { text: say("kind", kind.value), show: ({ subject }) => shortOf(subject) },
+    { text: say("kind", kind.value), show: ({ subject }) => nameOf(subject) },
     { text: t("reason"), width: 2.5, show: ({ reason }) => <bdi>{reason}</bdi> },
     { text: t("since_when"), width: "9.5rem", show: ({ banned_at: at }) => date(at) },
     {
