@@ -1,3 +1,5 @@
+import { moderatedReviews } from "../../tests/stand-in/kitchen/reviews.ts";
+import { ReviewCard } from "../../src/desk/queues/reviews.tsx";
 import { signal } from "@preact/signals";
 import type { CityLevel, Order } from "../../src/core/schema.ts";
 import { type City, NodesView } from "../../src/desk/city/nodes.tsx";
@@ -113,6 +115,7 @@ const states: States = {
           {claims.slice(0, 5).map((claim) => (
             <ClaimCard key={claim.claim_id} claim={claim} onDone={nothing} />
           ))}
+{moderatedReviews().map((review) => <ReviewCard key={review.rating_id} review={review} onDone={nothing} />)}
           {cases.slice(0, 4).map((one) => (
             <FraudCase key={one.case_id} of={one} onDone={nothing} />
           ))}

@@ -1,6 +1,6 @@
 import { fridayOrders, oddOrders } from "../../tests/stand-in/kitchen/orders.ts";
 import type { States } from "../states.ts";
-import { board, TABLET } from "./made-up.tsx";
+import { board, cancelledOrders, TABLET } from "./made-up.tsx";
 
 const soon = () => new Date(Date.now() + 40 * 60_000).toISOString();
 
@@ -10,6 +10,7 @@ const states: States = {
   touch: "large",
   size: TABLET,
   states: {
+    cancelled: () => board({ orders: fridayOrders().slice(2), cancelled: cancelledOrders() }),
     "many orders": () => board({ orders: fridayOrders() }),
     empty: () => board({ orders: [] }),
     "unusual orders": () => board({ orders: oddOrders() }),

@@ -1,5 +1,8 @@
 /** Shows the kitchen app without a server. The functions store sample data for its screens. */
 
+import { moderatedReviews } from "../../tests/stand-in/kitchen/reviews.ts";
+import { madeCoupons } from "../../tests/stand-in/kitchen/coupons.ts";
+import { cancellations } from "../../src/kitchen/board/ended.ts";
 import { untracked } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { small } from "../../src/core/device.ts";
@@ -19,7 +22,6 @@ import {
   madeEarnings,
   madeFile,
   madeQuality,
-  madeReviews,
   madeStaff,
 } from "../../tests/stand-in/kitchen/business.ts";
 import { madeRestaurant } from "../../tests/stand-in/kitchen/house.ts";
@@ -35,20 +37,24 @@ Object.assign(globalThis, { AudioContext: SilentAudio });
 export const TABLET = { width: 1280, height: 800 };
 
 /** Data that the screens show. */
-type Known = { orders?: Order[]; house?: Partial<Restaurant>; silent?: boolean };
+type Known = { orders?: Order[]; cancelled?: Order[]; house?: Partial<Restaurant>; silent?: boolean };
 export const atWork = (known: Known = {}) => untracked(() => put(known));
+
+export const cancelledOrders = (): Order[] => fridayOrders().slice(0, 2).map((order) => ({ ...order, state: "cancelled", cancel_reason: "no_courier" }));
 
 /** Answers to requests, by the end of the path. */
 const ANSWERS: Record<string, () => unknown> = {
   "/alert-phone": () => ({ phone_ends: "42" }),
   "/claims": () => ({ data: madeClaims(), has_more: false }),
+  "/coupons": madeCoupons,
+  "/orders": () => ({ data: cancelledOrders(), has_more: false }),
   "/earnings": madeEarnings,
   "/menu": madeMenu,
   "/menu/file": madeFile,
   "/quality": madeQuality,
-  "/reviews": () => ({ rating: 4.6, rating_count: 318, data: madeReviews(), has_more: false }),
   "/res_1": () => house.content().value,
   "/setup": madeSetup,
+  "/reviews": () => ({ data: moderatedReviews(), has_more: false }),
   "/staff": () => ({ data: madeStaff() }),
   "/taxes": madeTaxes,
   "/ord_0004hnq5w1k60vy4q8d3j2r9td": () => fridayOrders()[2],
@@ -78,6 +84,7 @@ const put = (known: Known) => {
   look();
   heard(Date.now() - (known.silent ? 2 * ALARM_MS : 0));
   look();
+  cancellations.content().set(known.cancelled ?? []);
   if (known.orders) orders.content().set(known.orders);
 };
 

@@ -26,6 +26,8 @@ const states: States = {
     questions: at(pages.to("questions")),
     file: at(pages.to("file")),
     hours: at(pages.to("hours")),
+    coupons: at(pages.to("coupons")),
+    past: at(pages.to("past")),
     claims: at(pages.to("claims")),
     reviews: at(pages.to("reviews")),
     earnings: at(pages.to("earnings")),

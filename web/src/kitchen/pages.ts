@@ -5,6 +5,8 @@ import { router } from "../core/router.ts";
 export const pages = router("/kitchen/", {
   board: "",
   stock: "stock",
+  past: "past",
+  coupons: "coupons",
   manage: "manage",
   register: "register",
   setup: "setup",

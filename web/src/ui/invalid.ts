@@ -6,7 +6,8 @@
  */
 export const showInvalidField = (button: Element): boolean => {
   const around = button.closest("form, dialog") ?? document;
-  const field = around.querySelector<HTMLElement>("[data-invalid]:enabled");
+  // A date that is half typed has an empty value, which would be saved as no date.
+  const field = around.querySelector<HTMLElement>("[data-invalid]:enabled, [type=date]:invalid");
   if (!field) return false;
   field.closest("details")?.setAttribute("open", "");
   field.focus();

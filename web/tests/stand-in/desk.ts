@@ -1,5 +1,6 @@
 /** Answers of the fake server for the app for operators: a city on a busy evening. */
 
+import { moderatedReviews } from "./kitchen/reviews.ts";
 import type { Event, Order } from "../../src/core/schema.ts";
 import { cityTerms, page } from "./desk/city.ts";
 import { chance, couriers, idOf, minutesAgo, money, orders, restaurants } from "./desk/made.ts";
@@ -155,6 +156,7 @@ export const deskPart = (): Part => {
         notices.filter(({ state }) => state === query.state),
         query,
       ),
+    "GET /v1/admin/reviews": ({ query }) => page(moderatedReviews(), query),
     "POST /v1/admin/notices/{id}/retry": () => ({ index: 90_001 }),
     "GET /v1/admin/accounts": ({ query }) => {
       const q = (query.q ?? "").toLowerCase();

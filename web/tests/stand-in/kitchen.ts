@@ -5,6 +5,7 @@
 
 import type { Order, RejectReason } from "../../src/core/schema.ts";
 import { type OrderBook, orderBook } from "./kitchen/book.ts";
+import { couponPart } from "./kitchen/coupons.ts";
 import { madeRestaurant } from "./kitchen/house.ts";
 import { type Known, managePart } from "./kitchen/manage.ts";
 import { madeMenu, madeStock } from "./kitchen/menu.ts";
@@ -30,6 +31,7 @@ const orderPart = (book: OrderBook): Part => ({
     const data = [...book.orders.values()].filter(({ state }) => states?.includes(state) ?? true);
     return { data, has_more: false };
   },
+  "GET /v1/restaurant/{id}/cancellations": () => ({ data: [...book.unconfirmed].map(book.find), has_more: false }),
   "GET /v1/order/{order_id}": ({ path }) => book.find(path.order_id),
   "GET /v1/restaurant/{id}/stream": (_, stream) => {
     book.streams.add(stream);
@@ -37,7 +39,7 @@ const orderPart = (book: OrderBook): Part => ({
   },
   "POST /v1/restaurant/{id}/order/{order_id}/seen": ({ path }) => {
     const order = book.find(path.order_id);
-    if (!order.seen_at) book.change(order, "order.seen", { seen_at: new Date().toISOString() });
+    if (book.unconfirmed.delete(order.order_id) || !order.seen_at) { book.change(order, "order.seen", { seen_at: new Date().toISOString() }); }
     return { index: 1 };
   },
   "PATCH /v1/restaurant/{id}/order/{order_id}/status": ({ path, body }) => {
@@ -107,7 +109,7 @@ const housePart = ({ house, menu, tell }: Known): Part => {
 export const madeKitchen = (begin: Order[] = []) => {
   const book = orderBook(begin);
   const known = { house: madeRestaurant(), menu: madeMenu(), tell: book.tell };
-  const part: Part = { ...orderPart(book), ...housePart(known), ...managePart(known) };
+  const part: Part = { ...orderPart(book), ...housePart(known), ...managePart(known), ...couponPart() };
   return { ...book, part };
 };
 

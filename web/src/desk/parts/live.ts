@@ -17,6 +17,7 @@ const TYPES = [
   "payment.*",
   "refund.*",
   "claim.*",
+  "rating.*",
   "fraud.*",
   "courier.*",
   "restaurant.*",

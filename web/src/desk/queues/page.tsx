@@ -10,11 +10,14 @@ import { useTold } from "../parts/live.ts";
 import { Parts } from "../parts/parts.tsx";
 import { Approvals } from "./approvals.tsx";
 import { Complaints } from "./complaints.tsx";
+import { Reviews } from "./reviews.tsx";
+import { r } from "../../core/texts/reviews/index.ts";
 import { Unsettled } from "./unsettled.tsx";
 
 const QUEUES = {
   complaints: { page: Complaints, count: ({ claims }: Counts) => claims },
   fraud: { page: () => <Later page="Fraud" />, count: ({ fraud_cases }: Counts) => fraud_cases },
+  reviews: { page: Reviews, count: (of: Counts) => of.reported_reviews ?? 0 },
   messages: {
     page: () => <Later page="Messages" />,
     count: ({ failed_notices }: Counts) => failed_notices,
@@ -39,7 +42,7 @@ export const firstWaiting = (counts: Counts | undefined): string => {
 };
 
 export const QueuesPage = ({ part = "complaints" }: { part?: string }) => {
-  useTold({ types: ["claim.", "fraud.", "courier.", "restaurant."] }, () =>
+  useTold({ types: ["claim.", "rating.", "fraud.", "courier.", "restaurant."] }, () =>
     overview().load(readOverview),
   );
   const open = NAMES.find((name) => name === part);
@@ -47,7 +50,7 @@ export const QueuesPage = ({ part = "complaints" }: { part?: string }) => {
   const { counts } = overview().value ?? {};
   const parts = NAMES.map((name) => ({
     name,
-    text: t(name),
+    text: name === "reviews" ? r(name) : t(name),
     href: pages.to("queue", { part: name }),
     count: counts && QUEUES[name].count(counts),
   }));

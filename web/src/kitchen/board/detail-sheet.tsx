@@ -58,7 +58,7 @@ export const DetailSheet = ({ order, onReject, onReplace, onClose }: Details) =>
   );
 };
 
-const Fact = ({ name, children }: { name: string; children: ComponentChildren }) => (
+export const Fact = ({ name, children }: { name: string; children: ComponentChildren }) => (
   <div>
     <dt class="soft">{name}</dt>
     <dd class="number strong">{children}</dd>

@@ -1,5 +1,6 @@
 /** Dates on which the restaurant is closed or has other opening hours. */
 
+import { lastDayFault } from "./last-day.ts";
 import { useSignal } from "@preact/signals";
 import { date } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
@@ -112,9 +113,9 @@ const ClosingSheet = (props: { onDone: (days: Day[]) => void; onClose: () => voi
       }
     >
       <Problem text={problem.value} />
-      <Field type="date" label={m("first_day")} value={from} />
-      <Field optional type="date" label={m("last_day")} value={to} />
-      <Field optional label={m("reason")} hint={m("reason_hint")} value={reason} />
+      <Field type="date" label={m("first_day")} value={from} invalid={to.value ? undefined : lastDayFault("", from.value)} />
+      <Field optional type="date" label={m("last_day")} value={to} invalid={lastDayFault(from.value, to.value)} />
+      <Field optional label={m("reason")} hint={m("reason_hint")} value={reason} maxLength={200} />
       <Switch
         label={m("open_differently")}
         on={ranges.value !== undefined}

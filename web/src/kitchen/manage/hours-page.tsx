@@ -16,7 +16,7 @@ import { here } from "../shift/tablet.ts";
 import { Closings } from "./closings.tsx";
 import { NextDays } from "./next-days.tsx";
 import { Ranges } from "./ranges.tsx";
-import { DAYS, dayName, hoursOf, rangesOf, textsOf, type Week, weekOf } from "./week.ts";
+import { DAYS, dayName, eachDay, hoursOf, rangesOf, textsOf, type Week, weekOf } from "./week.ts";
 import "./hours-page.css";
 import { into } from "../into.ts";
 
@@ -24,6 +24,7 @@ const LAST_ORDER = ["0", "15", "30", "45", "60"];
 
 export const HoursPage = () => {
   const { value, at, error } = house.content();
+  const days = useSignal<NextDay[] | undefined>();
   return (
     <Loaded
       value={value}
@@ -31,20 +32,29 @@ export const HoursPage = () => {
       problem={error === undefined ? undefined : explain(error).text}
       onRetry={house.refresh}
     >
-      {(known) => <Hours restaurant={known} />}
+      {(known) => (<div class="hours-page">
+<Hours key={versionOf(known)} restaurant={known} onSaved={into(days)} />
+<Closings closings={known.closings ?? []} onChange={into(days)} />
+{days.value && <NextDays days={days.value} />}
+</div>)}
     </Loaded>
   );
 };
 
-const Hours = ({ restaurant }: { restaurant: Restaurant }) => {
+/** Identifies the saved hours, so that the form starts anew if newer ones arrive. */
+const versionOf = (of: Restaurant) => JSON.stringify([of.hours, of.pickup_hours, of.holiday_hours, of.last_order_minutes]);
+
+const Hours = (props: { restaurant: Restaurant; onSaved: (days: NextDay[]) => void }) => {
+const { restaurant, onSaved } = props;
   const week = useSignal(weekOf(restaurant.hours));
   const pickup = useSignal(restaurant.pickup_hours ? weekOf(restaurant.pickup_hours) : undefined);
   const holidays = useSignal(
     restaurant.holiday_hours ? rangesOf(restaurant.holiday_hours) : undefined,
   );
   const last = useSignal(`${restaurant.last_order_minutes ?? 0}`);
-  const days = useSignal<NextDay[] | undefined>();
   const problem = useSignal<string | undefined>();
+  const typed = JSON.stringify([week.value, pickup.value, holidays.value, last.value]);
+  const saved = useSignal(typed);
   const save = async () => {
     try {
       const answer = await call("PUT /v1/restaurant/{id}/hours", {
@@ -57,7 +67,8 @@ const Hours = ({ restaurant }: { restaurant: Restaurant }) => {
         },
       });
       problem.value = undefined;
-      days.value = answer.days;
+saved.value = typed;
+      onSaved(answer.days);
       toast({ text: m("saved"), kind: "good" });
       await house.refresh();
     } catch (error) {
@@ -65,9 +76,9 @@ const Hours = ({ restaurant }: { restaurant: Restaurant }) => {
     }
   };
   return (
-    <div class="hours-page">
-      <section class="card stack">
+<section class="card stack">
         <h2>{m("hours_week")}</h2>
+{DAYS.every((day) => week.value[day].length === 0) && <p class="soft">{m("no_hours")}</p>}
         <WeekFields week={week.value} onChange={into(week)} />
         <LastOrder minutes={last} />
         <Switch
@@ -90,13 +101,8 @@ const Hours = ({ restaurant }: { restaurant: Restaurant }) => {
           <Ranges name={m("on_holidays")} ranges={holidays.value} onChange={into(holidays)} />
         )}
         <Problem text={problem.value} />
-        <Button kind="main" large onPress={save}>
-          {m("save")}
-        </Button>
+<div class="side saving"><Button kind="main" large onPress={save}>{m("save")}</Button>{saved.value !== typed && <span class="soft">{m("unsaved")}</span>}</div>
       </section>
-      <Closings closings={restaurant.closings ?? []} onChange={into(days)} />
-      {days.value && <NextDays days={days.value} />}
-    </div>
   );
 };
 
@@ -119,6 +125,8 @@ const WeekFields = ({ week, onChange }: { week: Week; onChange: (week: Week) => 
     {DAYS.map((day, place) => {
       const before = DAYS[place - 1];
       const isSame = before && JSON.stringify(week[before]) === JSON.stringify(week[day]);
+      const everyDay = eachDay(() => week[day]);
+      const isModel = day === DAYS.find((one) => week[one].length > 0) && JSON.stringify(everyDay) !== JSON.stringify(week);
       return (
         <li key={day}>
           <span class="strong day">{dayName(day, language.value)}</span>
@@ -127,6 +135,7 @@ const WeekFields = ({ week, onChange }: { week: Week; onChange: (week: Week) => 
             ranges={week[day]}
             onChange={(ranges) => onChange({ ...week, [day]: ranges })}
           />
+{isModel && <Button kind="quiet" onPress={() => onChange(everyDay)}>{m("every_day")}</Button>}
           {before && !isSame && week[before].length > 0 && (
             <Button kind="quiet" onPress={() => onChange({ ...week, [day]: week[before] })}>
               {m("as_on", { day: dayName(before, language.value) })}

@@ -1,5 +1,7 @@
 /** All pages except the one with current orders, and the menu between them. */
 
+import { CouponsPage } from "../coupons/coupons-page.tsx";
+import { PastPage } from "./past-page.tsx";
 import { signal } from "@preact/signals";
 import type { ComponentType } from "preact";
 import { t } from "../../core/texts/kitchen/index.ts";
@@ -15,7 +17,7 @@ import { FilePage } from "../menu/file-page.tsx";
 import { MenuPage } from "../menu/menu-page.tsx";
 import { QuestionsPage } from "../menu/questions-page.tsx";
 import { pages } from "../pages.ts";
-import { manages } from "../shift/tablet.ts";
+import { isOnShift, manages } from "../shift/tablet.ts";
 import { StockPage } from "../stock/stock-page.tsx";
 import { ClaimsPage } from "./claims-page.tsx";
 import { EarningsPage } from "./earnings-page.tsx";
@@ -26,13 +28,15 @@ import { QualityPage } from "./quality-page.tsx";
 import { ReviewsPage } from "./reviews-page.tsx";
 import { TabletPage } from "./tablet-page.tsx";
 
-/** Pages that all staff can open: sold-out dishes, reviews, and settings of the tablet. */
-const FOR_ALL = ["stock", "reviews", "tablet"];
+/** Pages that all staff can open. */
+const FOR_ALL = ["past", "stock", "reviews", "tablet"];
 const ICONS = {
+  past: "receipt",
   stock: "pot",
   menu: "list",
   hours: "clock",
   profile: "home",
+  coupons: "card",
   claims: "alert",
   reviews: "star",
   earnings: "chart",
@@ -44,6 +48,8 @@ export type Part = keyof typeof ICONS;
 
 const SCREENS: Record<Part | "manage" | "file" | "questions" | "register" | "setup", ComponentType> = {
   manage: () => <Overview parts={parts()} />,
+  past: PastPage,
+  coupons: CouponsPage,
   stock: StockPage,
   menu: MenuPage,
   file: FilePage,
@@ -95,7 +101,7 @@ export const Manage = () => {
     { text: t("board"), href: pages.to("board"), icon: "bell" },
     ...parts().map((part) => ({ ...part, open: part.name === open })),
   ];
-  const above = BELOW[name] ?? (name === "manage" || name === "stock" ? "board" : "manage");
+  const above = BELOW[name] ?? (name === "manage" || (name === "stock" && isOnShift()) ? "board" : "manage");
   return (
     <Managed
       title={name === "manage" ? t("manage") : m(`way_${name}`)}

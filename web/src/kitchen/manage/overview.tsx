@@ -1,5 +1,6 @@
 /** List of all management pages, each with its current state, such as open complaints. */
 
+import { t } from "../../core/texts/kitchen/index.ts";
 import type { ComponentChild } from "preact";
 import { ago, count, money } from "../../core/format.ts";
 import { answer } from "../../core/nodes.ts";
@@ -10,12 +11,12 @@ import { Badge } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { house } from "../shift/house.ts";
-import { here } from "../shift/tablet.ts";
+import { here, isOnShift } from "../shift/tablet.ts";
 import { isOut, stock } from "../stock/stock.ts";
 import type { Part, PartOfManage } from "./manage.tsx";
 
 export const Overview = ({ parts }: { parts: PartOfManage[] }) => (
-  <Rows>
+<div class="stack">{!isOnShift() && <p class="soft">{t("off_shift")}</p>}<Rows>
     {parts.map(({ name, icon, text, href }) => {
       const State = STATES[name];
       return (
@@ -28,7 +29,7 @@ export const Overview = ({ parts }: { parts: PartOfManage[] }) => (
         />
       );
     })}
-  </Rows>
+  </Rows></div>
 );
 
 const Claims = () => {

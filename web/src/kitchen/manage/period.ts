@@ -49,3 +49,14 @@ export const boundsOf = (period: Period, now: number, zone: string) => {
   };
   return bounds[period];
 };
+
+/** Local date of a moment, in the format of date fields. */
+export const dateAt = (at: number, zone: string): string =>
+  new Date(at + aheadAt(at, zone)).toISOString().slice(0, 10);
+
+/** Start and end of a local date such as `2026-03-01`. */
+export const boundsOfDate = (date: string, zone: string) => {
+  const [year = 0, month = 1, day = 1] = date.split("-").map(Number);
+  const at = (d: number) => new Date(midnight(year, month - 1, d, zone)).toISOString();
+  return { from: at(day), to: at(day + 1) };
+};

@@ -15,6 +15,8 @@ type Ranges = {
 };
 
 const USUAL: Range = { from: "12:00", to: "23:00" };
+/** Number of ranges that the city accepts for one day. */
+const RANGES_MOST = 6;
 
 export const Ranges = ({ name, ranges, onChange }: Ranges) => {
   const put = (place: number, changed: Partial<Range>) =>
@@ -28,6 +30,7 @@ export const Ranges = ({ name, ranges, onChange }: Ranges) => {
             type="time"
             aria-label={m("from")}
             value={from}
+{...faultOf(from)}
             onInput={({ currentTarget }) => put(place, { from: currentTarget.value })}
           />
           –
@@ -35,6 +38,7 @@ export const Ranges = ({ name, ranges, onChange }: Ranges) => {
             type="time"
             aria-label={m("to")}
             value={to}
+{...faultOf(to)}
             onInput={({ currentTarget }) => put(place, { to: currentTarget.value })}
           />
           <Button
@@ -43,14 +47,25 @@ export const Ranges = ({ name, ranges, onChange }: Ranges) => {
             label={m("remove_range", { from, to })}
             onPress={() => onChange(ranges.filter((_, at) => at !== place))}
           />
+<RangeNote from={from} to={to} />
         </span>
       ))}
       <Button
         icon="add"
+disabled={ranges.length >= RANGES_MOST}
         kind="quiet"
         label={m("add_range", { day: name })}
         onPress={() => onChange([...ranges, ranges.length > 0 ? { from: "", to: "" } : USUAL])}
       />
     </div>
   );
+};
+
+/** Marks an empty time as `Field` does, so that its form is not saved. */
+const faultOf = (time: string) => (time ? {} : { "data-invalid": "", "aria-invalid": true });
+
+const RangeNote = ({ from, to }: Range) => {
+  if (!(from && to)) return <small class="problem">{m("range_incomplete")}</small>;
+  if (from === to) return <small class="soft">{m("all_day")}</small>;
+  return to < from && to !== "00:00" ? <small class="soft">{m("next_day")}</small> : null;
 };

@@ -1,11 +1,16 @@
-/** Reviews of customers. The restaurant can publish one answer to each. */
+/** Reviews of customers. The restaurant can publish one answer to each, and report it. */
 
+import { r } from "../../core/texts/reviews/index.ts";
+import { ReviewState } from "../../start/review-state.tsx";
+import { OneOf } from "../../ui/choice.tsx";
+import { Problem } from "../board/problem.tsx";
+import { into } from "../into.ts";
+import { house } from "../shift/house.ts";
 import { useSignal } from "@preact/signals";
 import { date } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
-import type { Review, Reviews } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
+import type { ModeratedReview, ReportReason } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { Button } from "../../ui/button.tsx";
@@ -15,30 +20,26 @@ import { Icon } from "../../ui/icon.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { Rating } from "../../ui/stars.tsx";
 import { here, manages } from "../shift/tablet.ts";
-import { Paged } from "./paged.tsx";
+import { type Page, Paged } from "./paged.tsx";
 import "./cards.css";
 
 const PAGE = 30;
 const FIVE = [1, 2, 3, 4, 5];
+const REASONS: ReportReason[] = ["personal_data", "abuse", "spam", "off_topic", "untrue"];
 
 const read = (cursor?: string) =>
-  answer("GET /v1/restaurants/{id}/reviews", { path: here(), query: { limit: PAGE, cursor } });
-const nameOf = () => `reviews/${here().id}`;
+  answer("GET /v1/restaurant/{id}/reviews", { path: here(), query: { limit: PAGE, cursor } });
 
 export const ReviewsPage = () => (
-  <Paged<Review, Reviews> name={nameOf()} read={read}>
-    {(reviews, { rating, rating_count: people }) =>
+<Paged<ModeratedReview, Page<ModeratedReview>> name={`own-reviews/${here().id}`} read={read}>
+{(reviews) =>
       reviews.length === 0 ? (
         <Empty icon="star" title={m("no_reviews")}>
           {m("no_reviews_hint")}
         </Empty>
       ) : (
         <>
-          {rating != null && (
-            <p class="mean">
-              <Rating value={rating} people={people} />
-            </p>
-          )}
+<Mean />
           <ul class="cards">
             {reviews.map((review) => (
               <ReviewCard key={review.rating_id} review={review} />
@@ -50,8 +51,21 @@ export const ReviewsPage = () => (
   </Paged>
 );
 
-const ReviewCard = ({ review }: { review: Review }) => {
-  const isReplying = useSignal(false);
+const Mean = () => {
+  const { rating, rating_count: people } = house.content().value ?? {};
+  return rating == null ? null : <p class="mean"><Rating value={rating} people={people} /></p>;
+};
+
+const ReviewCard = (props: { review: ModeratedReview }) => {
+  const sheet = useSignal<"reply" | "report" | undefined>();
+  const open = into(sheet);
+  // Later pages of the list are not read again, so the card keeps what the city has accepted.
+  const sent = useSignal<Partial<ModeratedReview>>({});
+  const review = { ...props.review, ...sent.value };
+  const close = (change?: Partial<ModeratedReview>) => {
+    sent.value = { ...sent.value, ...change };
+    open(undefined);
+  };
   const { stars, text, reply, rated_at: at } = review;
   return (
     <li class="card stack">
@@ -65,35 +79,46 @@ const ReviewCard = ({ review }: { review: Review }) => {
         <span class="soft">{date(at)}</span>
       </div>
       {text && <bdi>{text}</bdi>}
-      {reply ? (
-        <blockquote>
-          {m("you_said")} <bdi>{reply}</bdi>
-        </blockquote>
-      ) : (
-        manages() && (
-          <Button
-            kind="quiet"
-            onPress={() => {
-              isReplying.value = true;
-            }}
-          >
-            {m("reply")}
-          </Button>
-        )
+      {reply && <blockquote>{m("you_said")} <bdi>{reply}</bdi></blockquote>}
+      <ReviewState review={review} />
+      {manages() && (
+        <div class="side wrap">
+          {!reply && <Button onPress={() => open("reply")}>{m("reply")}</Button>}
+          {text && !review.report && <Button kind="quiet" onPress={() => open("report")}>{r("report")}</Button>}
+        </div>
       )}
-      {isReplying.value && (
-        <ReplySheet
-          review={review}
-          onClose={() => {
-            isReplying.value = false;
-          }}
-        />
-      )}
+      {sheet.value === "reply" && <ReplySheet review={review} onClose={close} />}
+      {sheet.value === "report" && <ReportSheet review={review} onClose={close} />}
     </li>
   );
 };
 
-const ReplySheet = ({ review, onClose }: { review: Review; onClose: () => void }) => {
+type ReviewSheet = { review: ModeratedReview; onClose: (change?: Partial<ModeratedReview>) => void };
+
+const ReportSheet = ({ review, onClose }: ReviewSheet) => {
+  const reason = useSignal<ReportReason | undefined>();
+  const problem = useSignal<string | undefined>();
+  const send = async () => {
+    if (!reason.value) return;
+    try {
+      const path = { ...here(), rating_id: review.rating_id };
+      const body = { reason: reason.value };
+      await call("POST /v1/restaurant/{id}/reviews/{rating_id}/report", { path, body });
+      onClose({ report: { ...body, at: new Date().toISOString(), decided: false } });
+    } catch (error) {
+      problem.value = explain(error).text;
+    }
+  };
+  return (
+    <Sheet title={r("report")} onClose={() => onClose()} foot={<Button kind="main" large wide disabled={!reason.value} onPress={send}>{m("send")}</Button>}>
+      <Problem text={problem.value} />
+      <OneOf label={r("report_why")} value={reason.value} options={REASONS.map((value) => ({ value, text: r(value) }))} onChange={into(reason)} />
+      <p class="soft">{r("report_hint")}</p>
+    </Sheet>
+  );
+};
+
+const ReplySheet = ({ review, onClose }: ReviewSheet) => {
   const text = useText();
   const problem = useSignal<string | undefined>();
   const send = async () => {
@@ -106,8 +131,7 @@ const ReplySheet = ({ review, onClose }: { review: Review; onClose: () => void }
       const path = { ...here(), rating_id: review.rating_id };
       const body = { text: said };
       await call("POST /v1/restaurant/{id}/reviews/{rating_id}/reply", { path, body });
-      await contentOf<Reviews>(nameOf()).load(() => read());
-      onClose();
+onClose({ reply: said });
     } catch (error) {
       problem.value = explain(error).text;
     }
@@ -115,7 +139,7 @@ const ReplySheet = ({ review, onClose }: { review: Review; onClose: () => void }
   return (
     <Sheet
       title={m("reply")}
-      onClose={onClose}
+      onClose={() => onClose()}
       foot={
         <Button kind="main" large wide onPress={send}>
           {m("publish")}

@@ -84,9 +84,9 @@ const Phone = () => {
   const name = `alert-phone/${id}`;
   const phone = useText();
   const problem = useSignal<string | undefined>();
-  const save = async () => {
+  const save = async (number: string | null) => {
     try {
-      const body = { phone: phone.value.trim() || null };
+      const body = { phone: number };
       const shown = await call("PUT /v1/restaurant/{id}/alert-phone", { path: here(), body });
       contentOf<AlertPhone>(name).set(shown);
       phone.value = "";
@@ -113,9 +113,10 @@ const Phone = () => {
                   problem={problem.value}
                 />
               </div>
-              <Button onPress={save}>{m("save")}</Button>
+              <Button disabled={!phone.value.trim()} onPress={() => save(phone.value.trim())}>{m("save")}</Button>
             </div>
           )}
+{manages() && ends && <Button kind="quiet" onPress={() => save(null)}>{m("call_owners")}</Button>}
         </>
       )}
     </Shown>

@@ -22,7 +22,7 @@ export const rangesOf = (texts: string[] | null | undefined): Range[] => (texts 
 export const textsOf = (ranges: Range[]): string[] =>
   ranges.filter(({ from, to }) => from && to).map(textOf);
 
-const eachDay = <T>(of: (day: Day) => T) =>
+export const eachDay = <T>(of: (day: Day) => T) =>
   Object.fromEntries(DAYS.map((day) => [day, of(day)])) as Record<Day, T>;
 
 export const weekOf = (hours: Hours | null | undefined): Week =>

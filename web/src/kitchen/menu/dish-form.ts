@@ -3,7 +3,6 @@
 import { useSignal } from "@preact/signals";
 import { call } from "../../core/nodes.ts";
 import type { Diet, Dish, DishInput, Menu } from "../../core/schema.ts";
-import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { useText } from "../../ui/field.tsx";
 import { read, typed } from "../manage/amount.ts";
 import { keyOf, type Statement, writtenOf } from "./edit.ts";
@@ -25,16 +24,14 @@ export const useDishForm = (dish: Dish | undefined) => ({
   hasAlcohol: useSignal(dish?.alcohol ?? false),
   age: useSignal(dish?.min_age ?? 0),
   taxClass: useSignal(dish?.tax_class),
-  wrong: useSignal<Wrong>({}),
 });
 export type DishForm = ReturnType<typeof useDishForm>;
-export type Wrong = { title?: string; price?: string; all?: string };
 
 /** Current version of the dish in the menu, in the format in which it is sent. */
 export const before = (menu: Menu, dish: Dish | undefined): DishInput | undefined =>
   writtenOf(menu).dishes.find((one) => keyOf(one) === dish?.dish_id);
 
-/** Returns the fields of the form. `undefined` if something is missing, which `wrong` explains. */
+/** Returns the fields of the form. `undefined` if the name or the price is missing. */
 export const dishOf = async (
   form: DishForm,
   menu: Menu,
@@ -43,10 +40,6 @@ export const dishOf = async (
   const title = rewritten(dish?.title, form.title.value);
   const price = read(form.price.value);
   const hasName = Object.keys(title).length > 0;
-  form.wrong.value = {
-    title: hasName ? undefined : m("name_missing"),
-    price: price === undefined ? m("price_wrong") : undefined,
-  };
   if (!hasName || price === undefined) return undefined;
   const known = before(menu, dish);
   return {

@@ -1,5 +1,9 @@
 /** Dialog for a dish: texts, price, tax class, allergens, age and options. */
 
+import { priceFault } from "../manage/amount.ts";
+import { useTried } from "../tried.ts";
+import { nameFault } from "./language.ts";
+import { QuestionSheet } from "./question-sheet.tsx";
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { list, taxRate } from "../../core/format.ts";
@@ -35,21 +39,22 @@ type DishProps = { menu: Menu; dish?: Dish; category?: Category; onClose: () => 
 export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
   const form = useDishForm(dish);
   const place = useSignal(category?.category_id ?? menu.categories[0]?.category_id ?? "");
-  const { wrong } = form;
+  const problem = useSignal<string | undefined>();
+  const [isTried, showFaults] = useTried();
   const save = async () => {
     try {
       const changed = await dishOf(form, menu, dish);
-      if (!changed) return;
-      wrong.value = { all: await change(putDish(changed, place.value)) };
-      if (!wrong.value.all) onClose();
+      if (!changed) return showFaults();
+      problem.value = await change(putDish(changed, place.value));
+      if (!problem.value) onClose();
     } catch (error) {
-      wrong.value = { all: explain(error).text };
+      problem.value = explain(error).text;
     }
   };
   const drop = async (it: Dish) => {
     const known = before(menu, it);
-    wrong.value = { all: await change(dropDish(it.dish_id)) };
-    if (wrong.value.all || !known) return;
+    problem.value = await change(dropDish(it.dish_id));
+    if (problem.value || !known) return;
     onClose();
     const undo = () => change(putDish(known, place.value));
     const text = m("dish_removed", { name: named(it.title) });
@@ -70,8 +75,8 @@ export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
         </Button>
       }
     >
-      <Problem text={wrong.value.all} />
-      <Words form={form} dish={dish} />
+      <Problem text={problem.value} />
+      <Words isTried={isTried} form={form} dish={dish} />
       <Select
         label={m("category")}
         value={place.value}
@@ -84,6 +89,7 @@ export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
       <TaxClass form={form} />
       <Pictured form={form} dish={dish} />
       {menu.option_groups.length > 0 && <Questions menu={menu} chosen={form.questions} />}
+      <NewQuestion menu={menu} chosen={form.questions} />
       <Facts form={form} dish={menu.dishes.find((one) => one.dish_id === dish?.dish_id)} />
       {usedBy.length > 0 && <p class="soft">{m("dish_is_option", { names: list(usedBy) })}</p>}
       {dish && (
@@ -97,14 +103,14 @@ export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
 
 type Part = { form: DishForm; dish?: Dish };
 
-const Words = ({ form: { title, price, description, wrong }, dish }: Part) => (
+const Words = ({ form: { title, price, description }, dish, isTried }: Part & { isTried: boolean }) => (
   <>
-    <Field label={m("name")} value={title} maxLength={200} problem={wrong.value.title} />
+    <Field label={m("name")} value={title} maxLength={200} invalid={isTried ? nameFault(dish?.title, title.value) : undefined} />
     <Field
       label={m("price")}
       value={price}
       inputMode="decimal"
-      problem={wrong.value.price}
+      invalid={isTried ? priceFault(price.value) : undefined}
       hint={dish?.prices_by?.length ? m("other_prices") : undefined}
     />
     <Field optional label={m("description")} value={description} lines={3} maxLength={2000} />
@@ -143,6 +149,21 @@ const Questions = ({ menu, chosen }: { menu: Menu; chosen: Signal<string[]> }) =
     onChange={into(chosen)}
   />
 );
+
+/** Button that makes an option group without leaving the dish, and chooses it for the dish. */
+const NewQuestion = ({ menu, chosen }: { menu: Menu; chosen: Signal<string[]> }) => {
+  const isOpen = useSignal(false);
+  const show = into(isOpen);
+  const choose = (id: string) => {
+    chosen.value = [...chosen.value, id];
+  };
+  return (
+    <>
+      <Button icon="add" onPress={() => show(true)}>{m("add_question")}</Button>
+      {isOpen.value && <QuestionSheet menu={menu} onMade={choose} onClose={() => show(false)} />}
+    </>
+  );
+};
 
 const TaxClass = ({ form: { taxClass } }: Part) => {
   useEffect(() => void taxes.refresh(), []);

@@ -1,5 +1,6 @@
 /** Language in which the user edits the menu. Texts in other languages do not change. */
 
+import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { signal } from "@preact/signals";
 import { language } from "../../core/language.ts";
 import { city } from "../../start/city.ts";
@@ -37,3 +38,7 @@ export const rewritten = (words: Words = {}, text: string): Words => {
   const { [tag]: _, ...others } = words;
   return text.trim() === "" ? others : { ...others, [tag]: text.trim() };
 };
+
+/** Reason why a typed name cannot be saved. `undefined` if there is one in any language. */
+export const nameFault = (before: Words | undefined, text: string): string | undefined =>
+  Object.keys(rewritten(before, text)).length === 0 ? m("name_missing") : undefined;

@@ -74,7 +74,7 @@ const Sections = ({ menu: known }: { menu: Menu }) => {
             </Button>
           </>
         )}
-        <Button onPress={open({ what: "category" })}>{m("add_category")}</Button>
+        <Button kind={isEmpty ? "main" : "plain"} onPress={open({ what: "category" })}>{m("add_category")}</Button>
         <ButtonLink href={pages.to("questions")}>{m("questions")}</ButtonLink>
         <ButtonLink href={pages.to("file")}>{m("from_file")}</ButtonLink>
       </div>
@@ -112,7 +112,8 @@ type Section = {
   dishes: Dish[];
   isSorting: boolean;
   onOpen: () => void;
-  onDish: (dish: Dish) => void;
+  /** Opens a dish, or a new one in this category. */
+onDish: (dish?: Dish) => void;
 };
 
 const Section = ({ category, dishes, isSorting, onOpen, onDish }: Section) => {
@@ -126,7 +127,7 @@ const Section = ({ category, dishes, isSorting, onOpen, onDish }: Section) => {
         {isSorting ? (
           <Moves name={name} move={(by) => moveCategory(category.category_id, by)} />
         ) : (
-          <Button icon="edit" kind="quiet" label={m("edit_category", { name })} onPress={onOpen} />
+          <><Button icon="add" kind="quiet" label={m("dish_in", { name })} onPress={() => onDish()} /><Button icon="edit" kind="quiet" label={m("edit_category", { name })} onPress={onOpen} /></>
         )}
       </div>
       {dishes.length === 0 && <p class="soft">{m("category_empty")}</p>}

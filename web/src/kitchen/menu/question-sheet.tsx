@@ -1,5 +1,6 @@
 /** Dialog for an option group: options with prices and allergens, and how many can be chosen. */
 
+import { useTried } from "../tried.ts";
 import { type Signal, useSignal } from "@preact/signals";
 import type { Allergen, Menu, OptionGroup, OptionInput } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
@@ -10,11 +11,11 @@ import { Sheet } from "../../ui/sheet.tsx";
 import { Stepper } from "../../ui/stepper.tsx";
 import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
-import { read, typed } from "../manage/amount.ts";
+import { priceFault, read, typed } from "../manage/amount.ts";
 import { named, type Words } from "../words.ts";
 import { dropGroup, moved, putGroup, writtenOption } from "./edit.ts";
-import { rewritten, written } from "./language.ts";
-import { change } from "./menu.ts";
+import { nameFault, rewritten, written } from "./language.ts";
+import { change, menu as saved } from "./menu.ts";
 import { newKey } from "./new-key.ts";
 import { type Facts, OptionFacts } from "./option-facts.tsx";
 
@@ -40,10 +41,21 @@ const answersOf = (menu: Menu, group: OptionGroup): Answer[] =>
 
 const factsOf = ({ before, facts }: Answer): Facts => ({ ...before, ...facts });
 
-const nothing = (): Answer => ({ key: newKey(), name: "", price: typed(0) });
+const nothing = (): Answer => ({ key: newKey(), name: "", price: "" });
 
-export const QuestionSheet = (props: { menu: Menu; group?: OptionGroup; onClose: () => void }) => {
-  const { menu, group, onClose } = props;
+/** Finds new rows that were left empty. They are not saved. */
+const isBlank = ({ before, name, price }: Answer) => !(before || name.trim() || price.trim());
+
+type QuestionProps = {
+  menu: Menu;
+  group?: OptionGroup;
+  /** Receives the id of a new group. */
+  onMade?: (id: string) => void;
+  onClose: () => void;
+};
+
+export const QuestionSheet = ({ menu, group, onMade, onClose }: QuestionProps) => {
+  const [isTried, showFaults] = useTried();
   const title = useText(written(group?.title));
   const answers = useSignal(group ? answersOf(menu, group) : [nothing(), nothing()]);
   const isNeeded = useSignal((group?.min ?? 0) > 0);
@@ -52,11 +64,11 @@ export const QuestionSheet = (props: { menu: Menu; group?: OptionGroup; onClose:
 
   const save = async () => {
     const words = rewritten(group?.title, title.value);
-    const options = answers.value.map(optionOf);
+    const options = answers.value.filter((answer) => !isBlank(answer)).map(optionOf);
     const isWhole = Object.keys(words).length > 0 && options.length > 0;
     if (!isWhole || options.some((option) => option === undefined)) {
-      problem.value = m("question_incomplete");
-      return;
+      problem.value = options.length === 0 ? m("question_incomplete") : undefined;
+      return showFaults();
     }
     const min = isNeeded.value ? Math.max(1, group?.min ?? 1) : 0;
     const max = Math.max(most.value, min);
@@ -68,7 +80,10 @@ export const QuestionSheet = (props: { menu: Menu; group?: OptionGroup; onClose:
       return;
     }
     problem.value = await change(putGroup({ ...key, ...numbers, title: words, options: answered }));
-    if (!problem.value) onClose();
+    if (problem.value) return;
+    const made = saved.content().value?.option_groups.find(({ ref }) => ref && ref === key.ref);
+    if (made) onMade?.(made.option_group_id);
+    onClose();
   };
   const drop = async () => {
     problem.value = await change(dropGroup(group?.option_group_id ?? ""));
@@ -87,13 +102,13 @@ export const QuestionSheet = (props: { menu: Menu; group?: OptionGroup; onClose:
       }
     >
       <Problem text={problem.value} />
-      <Field label={m("question")} hint={m("question_hint")} value={title} maxLength={200} />
+      <Field label={m("question")} hint={m("question_hint")} value={title} maxLength={200} invalid={isTried ? nameFault(group?.title, title.value) : undefined} />
       <Switch label={m("needs_answer")} on={isNeeded.value} onChange={into(isNeeded)} />
       <div class="side">
         <span class="grow strong">{m("at_most")}</span>
         <Stepper name={m("at_most")} least={1} value={most.value} onChange={into(most)} />
       </div>
-      <Answers menu={menu} answers={answers} />
+      <Answers menu={menu} answers={answers} isTried={isTried} />
       {group && (
         <Button kind="bad" onPress={drop}>
           {m("remove_question")}
@@ -103,7 +118,8 @@ export const QuestionSheet = (props: { menu: Menu; group?: OptionGroup; onClose:
   );
 };
 
-const Answers = ({ menu, answers }: { menu: Menu; answers: Signal<Answer[]> }) => {
+const Answers = (props: { menu: Menu; answers: Signal<Answer[]>; isTried: boolean }) => {
+const { menu, answers, isTried } = props;
   const put = (place: number, changed: Partial<Answer>) => {
     answers.value = answers.value.map((one, at) => (at === place ? { ...one, ...changed } : one));
   };
@@ -125,6 +141,7 @@ const Answers = ({ menu, answers }: { menu: Menu; answers: Signal<Answer[]> }) =
             key={answer.key}
             menu={menu}
             answer={answer}
+isChecked={isTried && !isBlank(answer)}
             onChange={(changed) => put(place, changed)}
             onUp={place > 0 ? up(place) : undefined}
             onDrop={drop(answer)}
@@ -138,10 +155,10 @@ const Answers = ({ menu, answers }: { menu: Menu; answers: Signal<Answer[]> }) =
   );
 };
 
-/** Converts an option for sending. `undefined` if its name or price is missing. */
+/** Converts an option for sending. `undefined` if it lacks a name or its price is invalid. */
 const optionOf = ({ key, name, price, before, facts }: Answer): OptionInput | undefined => {
   const title: Words = rewritten(before?.title, name);
-  const amount = read(price);
+  const amount = read(price.trim() || "0");
   if (Object.keys(title).length === 0 || amount === undefined) return undefined;
   return { ...(before ? { option_id: key } : { ref: key }), ...facts, title, price: amount };
 };
@@ -149,20 +166,23 @@ const optionOf = ({ key, name, price, before, facts }: Answer): OptionInput | un
 type AnswerProps = {
   menu: Menu;
   answer: Answer;
+  isChecked: boolean;
   onChange: (changed: Partial<Answer>) => void;
   onUp?: () => void;
   onDrop: () => void;
 };
 
-const AnswerRow = ({ menu, answer, onChange, onUp, onDrop }: AnswerProps) => {
+const AnswerRow = ({ menu, answer, isChecked, onChange, onUp, onDrop }: AnswerProps) => {
   const name = useText(answer.name);
   const price = useText(answer.price);
   return (
     <li>
-      <Field label={m("answer")} value={name} onInput={(text) => onChange({ name: text })} />
+      <Field label={m("answer")} value={name} maxLength={200} invalid={isChecked ? nameFault(answer.before?.title, name.value) : undefined} onInput={(text) => onChange({ name: text })} />
       <Field
         label={m("costs_more")}
         value={price}
+placeholder={typed(0)}
+invalid={isChecked ? priceFault(price.value.trim() || "0") : undefined}
         inputMode="decimal"
         onInput={(text) => onChange({ price: text })}
       />

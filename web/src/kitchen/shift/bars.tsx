@@ -1,5 +1,6 @@
 /** Warnings that the staff must see on every page, each with a button to solve the problem. */
 
+import { Cancellations } from "../board/cancellations.tsx";
 import type { ComponentChildren } from "preact";
 import { minutes, time } from "../../core/format.ts";
 import { explain } from "../../core/problems.ts";
@@ -41,6 +42,7 @@ const Bar = ({ look, icon, text, action }: Bar) => (
 export const Bars = ({ board }: { board?: boolean }) => (
   <div class="bars" role="status">
     {isOnShift() && <Faults />}
+    {isOnShift() && <Cancellations />}
     <HowItIs />
     <SetupBar />
     {isOnShift() && !board && <Waiting />}

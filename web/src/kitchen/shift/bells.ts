@@ -14,8 +14,8 @@ type Sound = {
   fades: number;
 };
 
-/** Sounds for a new order, for a lost connection, and for an order that must be answered soon. */
-export type Bell = "order" | "alarm" | "hurry";
+/** Sounds for a new order, a lost connection, an order that is nearly due, and a cancellation. */
+export type Bell = "order" | "alarm" | "hurry" | "cancelled";
 
 const SOUNDS: Record<Bell, Sound> = {
   order: {
@@ -33,6 +33,8 @@ const SOUNDS: Record<Bell, Sound> = {
     fades: 0.6,
     notes: [0, 0.2, 0.4, 0.6].map((at, place) => ({ at, hertz: place % 2 ? 932.3 : 1_244.5 })),
   },
+  cancelled: {
+ length: 2.4, fades: 0.35, notes: [1_760, 1_396.9, 1_046.5].map((hertz, place) => ({ at: place * 0.3, hertz })) },
   hurry: {
     length: 1.2,
     fades: 0.3,

@@ -2,6 +2,7 @@
  * Tasks of this tablet during a shift: it follows events, rings, prints, and keeps its screen on.
  */
 
+import { isCancellationRinging } from "../board/ended.ts";
 import { computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
 import { small } from "../../core/device.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
@@ -40,6 +41,7 @@ export const isAlarming = (): boolean =>
 /** Sound that must be played at the moment. */
 const bell: ReadonlySignal<Bell | undefined> = computed(() => {
   if (isAlarming()) return "alarm";
+  if (isCancellationRinging()) return "cancelled";
   return known().some(isRinging) ? "order" : undefined;
 });
 

@@ -6,6 +6,7 @@
  * tries the next node. After a minute without any node the tablet sounds an alarm.
  */
 
+import { cancellations } from "../board/ended.ts";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { follow } from "../../core/follow.ts";
 import { pauseFor } from "../../core/nodes.ts";
@@ -28,7 +29,7 @@ export const refused: ReadonlySignal<string | undefined> = refusal;
 
 /** Content that is loaded again after an event, by the first part of the event's type. */
 const ABOUT: Record<string, () => unknown> = {
-  order: () => orders.refresh(),
+  order: () => Promise.all([orders.refresh(), cancellations.refresh()]),
   delivery: () => orders.refresh(),
   stock: () => stock.refresh(),
   menu: () => Promise.all([stock.refresh(), menu.content().value && menu.refresh()]),
@@ -47,7 +48,7 @@ const heardAll = () => {
 };
 
 const readAll = async () => {
-  await Promise.all([orders.refresh(), house.refresh(), stock.refresh()]);
+  await Promise.all([orders.refresh(), cancellations.refresh(), house.refresh(), stock.refresh()]);
   // Some proxies hold back streams. In this case, successful requests show that the connection
   // works.
   heardAll();

@@ -44,6 +44,13 @@ export const orderBook = (begin: Order[]) => {
     tell("order.placed", { order_id: order.order_id });
     return order;
   };
-  return { orders, streams, tell, change, find, place };
+  /** Ids of cancelled orders that the kitchen has not confirmed. */
+  const unconfirmed = new Set<string>();
+  /** Cancels an order as its customer would. */
+  const cancel = ({ order_id: id }: Order) => {
+    unconfirmed.add(id);
+    change(find(id), "order.cancelled", { state: "cancelled", cancel_reason: "wrong_address" });
+  };
+  return { orders, unconfirmed, cancel, streams, tell, change, find, place };
 };
 export type OrderBook = ReturnType<typeof orderBook>;

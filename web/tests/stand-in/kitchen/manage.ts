@@ -7,7 +7,6 @@ import type {
   Menu,
   MenuInput,
   Restaurant,
-  Review,
 } from "../../../src/core/schema.ts";
 import { type Part, refuse } from "../server.ts";
 import {
@@ -15,10 +14,10 @@ import {
   madeEarnings,
   madeFile,
   madeQuality,
-  madeReviews,
   madeStaff,
 } from "./business.ts";
 import { madeTaxes } from "./menu.ts";
+import { moderatedReviews } from "./reviews.ts";
 
 /** Data that several parts of the fake server change. */
 export type Known = {
@@ -66,7 +65,7 @@ const shownOf = (before: Menu, written: MenuInput): Menu => {
 
 export const managePart = ({ house, menu, tell }: Known): Part => {
   let claims: Claim[] = madeClaims();
-  let reviews: Review[] = madeReviews();
+  let reviews = moderatedReviews();
   const days = (): Day[] =>
     Array.from({ length: 14 }, (_, at) => {
       const date = new Date(Date.now() + at * DAY_MS).toISOString().slice(0, 10);
@@ -117,12 +116,8 @@ export const managePart = ({ house, menu, tell }: Known): Part => {
       if (!found) throw refuse(404, "claim_unknown");
       return found;
     },
-    "GET /v1/restaurants/{id}/reviews": () => ({
-      rating: 4.6,
-      rating_count: 318,
-      data: reviews,
-      has_more: false,
-    }),
+    "GET /v1/restaurant/{id}/reviews": () => ({ data: reviews, has_more: false }),
+    "POST /v1/restaurant/{id}/reviews/{rating_id}/report": () => ({ index: 1 }),
     "POST /v1/restaurant/{id}/reviews/{rating_id}/reply": ({ path, body }) => {
       reviews = reviews.map((review) =>
         review.rating_id === path.rating_id ? { ...review, reply: body.text } : review,

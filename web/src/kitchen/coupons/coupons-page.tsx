@@ -1,0 +1,102 @@
+/** Coupons that the restaurant makes at its own cost, with their uses and cost so far. */
+
+import { useSignal } from "@preact/signals";
+import { c } from "../../core/texts/kitchen-coupons/index.ts";
+import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { useEffect } from "preact/hooks";
+import { now } from "../../core/clock.ts";
+import { count,date,inCurrency,money,taxRate } from "../../core/format.ts";
+import { explain } from "../../core/problems.ts";
+import type { Coupon } from "../../core/schema.ts";
+import { Badge } from "../../ui/badge.tsx";
+import { Button } from "../../ui/button.tsx";
+import { Empty } from "../../ui/empty.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
+import { toast } from "../../ui/toast.tsx";
+import { Fact } from "../board/detail-sheet.tsx";
+import { into } from "../into.ts";
+import { house } from "../shift/house.ts";
+import { CouponSheet } from "./coupon-sheet.tsx";
+import { coupons,saveCoupon,whyNotSaved } from "./coupons.ts";
+import "../manage/cards.css";
+
+export const CouponsPage = () => {
+  const { value, at, error } = coupons.content();
+  useEffect(() => void coupons.refresh(), []);
+  return (
+    <Loaded value={value} at={at} problem={error === undefined ? undefined : explain(error).text} onRetry={coupons.refresh}>
+      {({ data }) => <Coupons all={data} />}
+    </Loaded>
+  );
+};
+
+const Coupons = ({ all }: { all: Coupon[] }) => {
+  const opened = useSignal<{ coupon?: Coupon } | undefined>();
+  const open = into(opened);
+  const add = house.content().value?.approved === false ? <p>{c("not_approved")}</p> : (
+    <Button kind="main" icon="add" onPress={() => open({})}>{c("add")}</Button>
+  );
+  return (
+    <div class="stack">
+      {all.length === 0 ? <Empty icon="card" title={c("none")} action={add}>{c("own_cost")}</Empty> : (
+        <>
+          {add}
+          <ul class="cards">
+            {all.map((coupon) => <CouponCard key={coupon.coupon_id} coupon={coupon} onChange={() => open({ coupon })} />)}
+          </ul>
+        </>
+      )}
+      {opened.value && <CouponSheet {...opened.value} onClose={() => open(undefined)} />}
+    </div>
+  );
+};
+
+const amount = (value: number) => money(inCurrency(value));
+
+const discountOf = ({ gives }: Coupon): string => {
+  if (gives === "free_delivery") return c("free_delivery");
+  if ("fixed" in gives) return c("off", { amount: amount(gives.fixed.amount) });
+  const { millionths, up_to: most } = gives.percent;
+  const share = c("off", { amount: taxRate(millionths) });
+  return most ? `${share}, ${c("at_most", { amount: amount(most) })}` : share;
+};
+
+const stateOf = ({ locked, disabled, from, until, used, total, spent, budget, gives }: Coupon) => {
+  if (locked) return "locked";
+  if (disabled || (until && Date.parse(until) <= now())) return "ended";
+  const next = typeof gives === "object" && "fixed" in gives ? gives.fixed.amount : 1;
+  if ((total && used >= total) || (budget && spent.amount + next > budget)) return "used_up";
+  return from && Date.parse(from) > now() ? "planned" : "running";
+};
+
+const CouponCard = ({ coupon, onChange }: { coupon: Coupon; onChange: () => void }) => {
+  const { code, gives, disabled, minimum, from, until, used, total, spent, budget } = coupon;
+  const state = stateOf(coupon);
+  const turn = () =>
+    saveCoupon({ code, gives, disabled: !disabled }, coupon).catch((error: unknown) => toast({ text: whyNotSaved(error), kind: "bad" }));
+  return (
+    <li class="card stack">
+      <div class="side wrap">
+        <h2><bdi>{code}</bdi></h2>
+        <Badge kind={state === "running" ? "good" : "plain"}>{c(state)}</Badge>
+      </div>
+      <p>
+        <b>{discountOf(coupon)}</b>
+        {minimum ? `, ${c("from_amount", { amount: amount(minimum) })}` : ""}
+      </p>
+      <p class="soft">{c(coupon.public ? "is_public" : "by_code")}</p>
+      <dl class="facts">
+        <Fact name={c("uses")}>{total ? `${count(used)} / ${count(total)}` : count(used)}</Fact>
+        <Fact name={c("cost")}>{budget ? `${money(spent)} / ${amount(budget)}` : money(spent)}</Fact>
+        {from && <Fact name={m("first_day")}>{date(from)}</Fact>}
+        {until && <Fact name={m("last_day")}>{date(Date.parse(until) - 1)}</Fact>}
+      </dl>
+      {state !== "locked" && (
+        <div class="side wrap">
+          <Button onPress={onChange}>{c("change")}</Button>
+          {(disabled || state !== "ended") && <Button kind={disabled ? "plain" : "bad"} onPress={turn}>{c(disabled ? "resume" : "end")}</Button>}
+        </div>
+      )}
+    </li>
+  );
+};
