@@ -1,5 +1,3 @@
-import { moderatedReviews } from "../../tests/stand-in/kitchen/reviews.ts";
-import { ReviewCard } from "../../src/desk/queues/reviews.tsx";
 import { signal } from "@preact/signals";
 import type { CityLevel, Order } from "../../src/core/schema.ts";
 import { type City, NodesView } from "../../src/desk/city/nodes.tsx";
@@ -14,9 +12,11 @@ import { PlansPage } from "../../src/desk/plans/page.tsx";
 import { Approvals } from "../../src/desk/queues/approvals.tsx";
 import { ClaimCard } from "../../src/desk/queues/claim.tsx";
 import { FraudCase } from "../../src/desk/queues/fraud.tsx";
+import { ReviewCard } from "../../src/desk/queues/reviews.tsx";
 import { minutesAgo, money, orders } from "../../tests/stand-in/desk/made.ts";
 import { cases, claims, overview, qualityOf } from "../../tests/stand-in/desk/queues.ts";
 import { terms } from "../../tests/stand-in/desk/terms.ts";
+import { moderatedReviews } from "../../tests/stand-in/kitchen/reviews.ts";
 import type { States } from "../states.ts";
 import { atWork, SIZE } from "./at-work.tsx";
 
@@ -115,7 +115,9 @@ const states: States = {
           {claims.slice(0, 5).map((claim) => (
             <ClaimCard key={claim.claim_id} claim={claim} onDone={nothing} />
           ))}
-{moderatedReviews().map((review) => <ReviewCard key={review.rating_id} review={review} onDone={nothing} />)}
+          {moderatedReviews().map((review) => (
+            <ReviewCard key={review.rating_id} review={review} onDone={nothing} />
+          ))}
           {cases.slice(0, 4).map((one) => (
             <FraudCase key={one.case_id} of={one} onDone={nothing} />
           ))}

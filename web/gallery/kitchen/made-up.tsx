@@ -1,14 +1,12 @@
 /** Shows the kitchen app without a server. The functions store sample data for its screens. */
 
-import { moderatedReviews } from "../../tests/stand-in/kitchen/reviews.ts";
-import { madeCoupons } from "../../tests/stand-in/kitchen/coupons.ts";
-import { cancellations } from "../../src/kitchen/board/ended.ts";
 import { untracked } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { small } from "../../src/core/device.ts";
 import type { Order, Restaurant, Workplace } from "../../src/core/schema.ts";
 import { startSession } from "../../src/core/session.ts";
 import { Board } from "../../src/kitchen/board/board.tsx";
+import { cancellations } from "../../src/kitchen/board/ended.ts";
 import { orders } from "../../src/kitchen/board/orders.ts";
 import { OnBoard } from "../../src/kitchen/kitchen.tsx";
 import { house } from "../../src/kitchen/shift/house.ts";
@@ -24,9 +22,11 @@ import {
   madeQuality,
   madeStaff,
 } from "../../tests/stand-in/kitchen/business.ts";
+import { madeCoupons } from "../../tests/stand-in/kitchen/coupons.ts";
 import { madeRestaurant } from "../../tests/stand-in/kitchen/house.ts";
 import { madeMenu, madeStock, madeTaxes } from "../../tests/stand-in/kitchen/menu.ts";
 import { fridayOrders } from "../../tests/stand-in/kitchen/orders.ts";
+import { moderatedReviews } from "../../tests/stand-in/kitchen/reviews.ts";
 
 /** Replaces the browser's audio, which starts only after a tap on the page. */
 class SilentAudio {
@@ -37,10 +37,18 @@ Object.assign(globalThis, { AudioContext: SilentAudio });
 export const TABLET = { width: 1280, height: 800 };
 
 /** Data that the screens show. */
-type Known = { orders?: Order[]; cancelled?: Order[]; house?: Partial<Restaurant>; silent?: boolean };
+type Known = {
+  orders?: Order[];
+  cancelled?: Order[];
+  house?: Partial<Restaurant>;
+  silent?: boolean;
+};
 export const atWork = (known: Known = {}) => untracked(() => put(known));
 
-export const cancelledOrders = (): Order[] => fridayOrders().slice(0, 2).map((order) => ({ ...order, state: "cancelled", cancel_reason: "no_courier" }));
+export const cancelledOrders = (): Order[] =>
+  fridayOrders()
+    .slice(0, 2)
+    .map((order) => ({ ...order, state: "cancelled", cancel_reason: "no_courier" }));
 
 /** Answers to requests, by the end of the path. */
 const ANSWERS: Record<string, () => unknown> = {

@@ -5,6 +5,8 @@ import type { ComponentChildren } from "preact";
 import { now } from "../core/clock.ts";
 import { day, time } from "../core/format.ts";
 import { t } from "../core/texts/kitchen/index.ts";
+import { m } from "../core/texts/kitchen-manage/index.ts";
+import { Brand, LegalLinks, SupportContact } from "../start/company.tsx";
 import { Frame } from "../start/frame.tsx";
 import { Badge, Count } from "../ui/badge.tsx";
 import { Button, ButtonLink } from "../ui/button.tsx";
@@ -18,10 +20,20 @@ import { workplace } from "./shift/tablet.ts";
 import { isOut, stock } from "./stock/stock.ts";
 import "./kitchen.css";
 
-/** Frame of pages before the start of a shift. It contains only the title and the page. */
+/** Frame of pages before the start of a shift. It has no menu. */
 export const Quiet = ({ title, children }: { title: string; children: ComponentChildren }) => (
-  <Frame title={title} app={t("app")} menu="none">
+  <Frame
+    title={title}
+    app={t("app")}
+    menu="none"
+    tools={<ButtonLink icon="person" href={pages.to("account")} label={m("way_account")} />}
+  >
     {children}
+    <div class="operated-by">
+      <Brand />
+      <SupportContact />
+      <LegalLinks />
+    </div>
   </Frame>
 );
 

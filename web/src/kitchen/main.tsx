@@ -25,7 +25,7 @@ const Page = () => {
     if (!restaurant) return undefined;
     return isOn ? runShift(restaurant) : runOffShift();
   }, [restaurant, isOn, account.value]);
-  if (!restaurant || (!isOn && name === "board")) {
+  if (restaurant ? !isOn && name === "board" : name !== "account") {
     return (
       <Quiet title={t("app")}>
         <Start />

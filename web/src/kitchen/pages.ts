@@ -21,4 +21,5 @@ export const pages = router("/kitchen/", {
   quality: "quality",
   people: "people",
   tablet: "tablet",
+  account: "account",
 });

@@ -1,7 +1,7 @@
 /** Badges for the report about a review and its outcome, for restaurants and operators. */
 
-import { r } from "../core/texts/reviews/index.ts";
 import type { ModeratedReview } from "../core/schema.ts";
+import { r } from "../core/texts/reviews/index.ts";
 import { Badge } from "../ui/badge.tsx";
 
 export const ReviewState = ({ review }: { review: ModeratedReview }) => {
@@ -9,7 +9,11 @@ export const ReviewState = ({ review }: { review: ModeratedReview }) => {
   if (!(report || isHidden || isReplyHidden)) return null;
   return (
     <p class="side wrap">
-      {report && !isHidden && <Badge kind={report.decided ? "plain" : "warm"}>{r(report.decided ? "kept" : "reported")}</Badge>}
+      {report && !isHidden && (
+        <Badge kind={report.decided ? "plain" : "warm"}>
+          {r(report.decided ? "kept" : "reported")}
+        </Badge>
+      )}
       {isHidden && <Badge kind="bad">{r("text_hidden")}</Badge>}
       {isReplyHidden && <Badge kind="bad">{r("reply_hidden")}</Badge>}
       {report && <span class="soft small">{r.find(report.reason)}</span>}

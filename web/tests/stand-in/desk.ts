@@ -1,6 +1,5 @@
 /** Answers of the fake server for the app for operators: a city on a busy evening. */
 
-import { moderatedReviews } from "./kitchen/reviews.ts";
 import type { Event, Order } from "../../src/core/schema.ts";
 import { cityTerms, page } from "./desk/city.ts";
 import { chance, couriers, idOf, minutesAgo, money, orders, restaurants } from "./desk/made.ts";
@@ -16,6 +15,7 @@ import {
   qualityOf,
   roles,
 } from "./desk/queues.ts";
+import { moderatedReviews } from "./kitchen/reviews.ts";
 import { type Part, refuse, type Stream } from "./server.ts";
 
 const PEOPLE = [

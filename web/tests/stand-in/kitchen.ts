@@ -31,7 +31,10 @@ const orderPart = (book: OrderBook): Part => ({
     const data = [...book.orders.values()].filter(({ state }) => states?.includes(state) ?? true);
     return { data, has_more: false };
   },
-  "GET /v1/restaurant/{id}/cancellations": () => ({ data: [...book.unconfirmed].map(book.find), has_more: false }),
+  "GET /v1/restaurant/{id}/cancellations": () => ({
+    data: [...book.unconfirmed].map(book.find),
+    has_more: false,
+  }),
   "GET /v1/order/{order_id}": ({ path }) => book.find(path.order_id),
   "GET /v1/restaurant/{id}/stream": (_, stream) => {
     book.streams.add(stream);
@@ -39,7 +42,9 @@ const orderPart = (book: OrderBook): Part => ({
   },
   "POST /v1/restaurant/{id}/order/{order_id}/seen": ({ path }) => {
     const order = book.find(path.order_id);
-    if (book.unconfirmed.delete(order.order_id) || !order.seen_at) { book.change(order, "order.seen", { seen_at: new Date().toISOString() }); }
+    if (book.unconfirmed.delete(order.order_id) || !order.seen_at) {
+      book.change(order, "order.seen", { seen_at: new Date().toISOString() });
+    }
     return { index: 1 };
   },
   "PATCH /v1/restaurant/{id}/order/{order_id}/status": ({ path, body }) => {
@@ -109,7 +114,12 @@ const housePart = ({ house, menu, tell }: Known): Part => {
 export const madeKitchen = (begin: Order[] = []) => {
   const book = orderBook(begin);
   const known = { house: madeRestaurant(), menu: madeMenu(), tell: book.tell };
-  const part: Part = { ...orderPart(book), ...housePart(known), ...managePart(known), ...couponPart() };
+  const part: Part = {
+    ...orderPart(book),
+    ...housePart(known),
+    ...managePart(known),
+    ...couponPart(),
+  };
   return { ...book, part };
 };
 

@@ -9,7 +9,9 @@ import { openApps, skip } from "./opened.ts";
 
 const begin = async (t: TestContext, path: string) => {
   const kitchen = madeKitchen();
-  const { open, context } = await openApps(t, [kitchen.part], { viewport: { width: 390, height: 844 } });
+  const { open, context } = await openApps(t, [kitchen.part], {
+    viewport: { width: 390, height: 844 },
+  });
   await hearBells(context);
   const page = await open(path);
   await press(page, "Log in");
@@ -21,7 +23,8 @@ test("owner manages without a shift, and no invalid field is saved", { skip }, a
   const { kitchen, page } = await begin(t, "/kitchen/coupons");
   const sent: { budget?: number; hours?: object }[] = [];
   page.on("request", (request) => {
-    if (request.postData() && /coupons|hours/.test(request.url())) sent.push(request.postDataJSON());
+    if (request.postData() && /coupons|hours/.test(request.url()))
+      sent.push(request.postDataJSON());
   });
   await press(page, "Create a coupon");
   await page.getByLabel("Code", { exact: true }).fill("LUNCH10");
@@ -35,7 +38,10 @@ test("owner manages without a shift, and no invalid field is saved", { skip }, a
   const card = page.getByRole("listitem").filter({ hasText: "DINNER" });
   await card.getByRole("button", { name: "End" }).click();
   await shows(card, "Ended");
-  assert.deepEqual(sent.splice(0).map(({ budget }) => budget), [100_000, 100_000, undefined]);
+  assert.deepEqual(
+    sent.splice(0).map(({ budget }) => budget),
+    [100_000, 100_000, undefined],
+  );
 
   await page.getByRole("link", { name: "Back" }).click();
   await page.getByRole("link", { name: "Opening hours" }).click();

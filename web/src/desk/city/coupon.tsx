@@ -24,7 +24,7 @@ const LIMITS: (keyof CouponTerms)[] = ["minimum", "per_person", "total", "budget
 const NEW: CouponTerms = { code: "", gives: { percent: { millionths: 100_000 } }, per_person: 1 };
 
 const termsOf = (coupon: Coupon): CouponTerms => {
-  const { coupon_id: _, spent: __, used: ___, version: ____, ...terms } = coupon;
+  const { coupon_id, spent, used, version, restaurant_id, locked, ...terms } = coupon;
   return terms;
 };
 

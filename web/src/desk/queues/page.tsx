@@ -2,6 +2,7 @@
 
 import type { Counts } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { r } from "../../core/texts/reviews/index.ts";
 import { Lost } from "../../start/lost.tsx";
 import { overview, readOverview } from "../now/overview.ts";
 import { pages } from "../pages.ts";
@@ -11,7 +12,6 @@ import { Parts } from "../parts/parts.tsx";
 import { Approvals } from "./approvals.tsx";
 import { Complaints } from "./complaints.tsx";
 import { Reviews } from "./reviews.tsx";
-import { r } from "../../core/texts/reviews/index.ts";
 import { Unsettled } from "./unsettled.tsx";
 
 const QUEUES = {

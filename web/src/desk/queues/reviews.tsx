@@ -1,12 +1,12 @@
 /** Reviews that restaurants have reported, hidden ones, and all reviews of one restaurant. */
 
 import { useSignal } from "@preact/signals";
-import { r } from "../../core/texts/reviews/index.ts";
 import { useEffect } from "preact/hooks";
 import { date } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
-import type { ModeratedReview,RestaurantSummary } from "../../core/schema.ts";
+import type { ModeratedReview, RestaurantSummary } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { r } from "../../core/texts/reviews/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { ReviewState } from "../../start/review-state.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -15,13 +15,13 @@ import { load } from "../now/overview.ts";
 import { pageOf } from "../pages.ts";
 import { Cards } from "../parts/cards.tsx";
 import { Choose } from "../parts/choose.tsx";
-import { Deed,Reason } from "../parts/deed.tsx";
+import { Deed, Reason } from "../parts/deed.tsx";
 import { useTold } from "../parts/live.ts";
 import { openOver } from "../parts/over.ts";
-import { PAGE,useRows } from "../parts/rows.ts";
+import { PAGE, useRows } from "../parts/rows.ts";
 import { shortOf } from "../parts/short.ts";
 import { restaurants } from "../people/restaurants.ts";
-import { isOwn,mayJudge } from "../rights.ts";
+import { isOwn, mayJudge } from "../rights.ts";
 
 const DECISIONS = {
   hide_text: { text_hidden: true },
@@ -36,14 +36,19 @@ export const Reviews = () => {
   const chosen = useSignal<string | undefined>("reported");
   const places = useSignal<RestaurantSummary[]>([]);
   useEffect(() => {
-    void restaurants().catch(() => []).then((all) => {
-      places.value = all;
-    });
+    void restaurants()
+      .catch(() => [])
+      .then((all) => {
+        places.value = all;
+      });
   }, []);
   const options = [
     { value: "reported", text: r("list_reported") },
     { value: "hidden", text: r("list_hidden") },
-    ...places.value.map(({ restaurant_id: value, name }) => ({ value, text: r("list_of", { name }) })),
+    ...places.value.map(({ restaurant_id: value, name }) => ({
+      value,
+      text: r("list_of", { name }),
+    })),
   ];
   return (
     <div class="stack">
@@ -84,19 +89,38 @@ export const ReviewCard = (props: ReviewProps) => {
   const { text, reply, order_id: order } = review;
   return (
     <article class="card stack">
-      <h2><a href={pageOf(review.restaurant_id)}><bdi>{review.restaurant_name}</bdi></a></h2>
+      <h2>
+        <a href={pageOf(review.restaurant_id)}>
+          <bdi>{review.restaurant_name}</bdi>
+        </a>
+      </h2>
       <p class="soft side wrap">
-        <span>{shared("stars", { count: review.stars })} · {date(review.rated_at)}</span>
-        {order && <a href={pageOf(order)}>{t("order")} {shortOf(order)}</a>}
+        <span>
+          {shared("stars", { count: review.stars })} · {date(review.rated_at)}
+        </span>
+        {order && (
+          <a href={pageOf(order)}>
+            {t("order")} {shortOf(order)}
+          </a>
+        )}
       </p>
       {text && <bdi>{text}</bdi>}
-      {reply && <p><span class="soft">{r("reply")}:</span> <bdi>{reply}</bdi></p>}
+      {reply && (
+        <p>
+          <span class="soft">{r("reply")}:</span> <bdi>{reply}</bdi>
+        </p>
+      )}
       <ReviewState review={review} />
       {isOwn(review) && <p class="soft">{r("own_matter")}</p>}
       {mayJudge("support", review) && (
         <div class="side wrap">
           {decisionsOf(review).map((decision) => (
-            <Button key={decision} onPress={() => openOver(<Decide {...props} decision={decision} />)}>{r(decision)}</Button>
+            <Button
+              key={decision}
+              onPress={() => openOver(<Decide {...props} decision={decision} />)}
+            >
+              {r(decision)}
+            </Button>
           ))}
         </div>
       )}
@@ -113,7 +137,14 @@ const Decide = ({ review, decision, onDone }: ReviewProps & { decision: Decision
     await onDone();
   };
   return (
-    <Deed title={r(decision)} what={r("decision_hint")} act={r(decision)} done={r("decided")} waits={!reason.value.trim()} onDo={decide}>
+    <Deed
+      title={r(decision)}
+      what={r("decision_hint")}
+      act={r(decision)}
+      done={r("decided")}
+      waits={!reason.value.trim()}
+      onDo={decide}
+    >
       <Reason value={reason} hint={r("reason_hint")} />
     </Deed>
   );

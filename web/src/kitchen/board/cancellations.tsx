@@ -2,11 +2,11 @@
 
 import { explain } from "../../core/problems.ts";
 import type { Order } from "../../core/schema.ts";
+import { t } from "../../core/texts/kitchen/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { cancellations,confirmEnds,dishLine,endingOf,whyEnded } from "./ended.ts";
+import { cancellations, confirmEnds, dishLine, endingOf, whyEnded } from "./ended.ts";
 import { numberOf } from "./view.ts";
-import { t } from "../../core/texts/kitchen/index.ts";
 
 const confirm = (ended: Order[]) =>
   confirmEnds(ended).catch((error: unknown) => toast({ text: explain(error).text, kind: "bad" }));
@@ -19,9 +19,15 @@ export const Cancellations = () => {
       {ended.map((order) => (
         <div key={order.order_id} class="bar bad">
           <div class="grow">
-            <p>{t("order", { number: numberOf(order) })} · {endingOf(order)}</p>
-            <p class="small"><bdi>{dishLine(order)}</bdi></p>
-            <p class="small">{t("stop_order")} {whyEnded(order)}</p>
+            <p>
+              {t("order", { number: numberOf(order) })} · {endingOf(order)}
+            </p>
+            <p class="small">
+              <bdi>{dishLine(order)}</bdi>
+            </p>
+            <p class="small">
+              {t("stop_order")} {whyEnded(order)}
+            </p>
           </div>
           <Button onPress={() => confirm([order])}>{t("got_it")}</Button>
         </div>

@@ -1,11 +1,11 @@
 /** Orders that have left the kitchen, and cancellations that it has not confirmed yet. */
 
 import { signal } from "@preact/signals";
-import { answer,call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/nodes.ts";
 import type { Order } from "../../core/schema.ts";
+import { t } from "../../core/texts/kitchen/index.ts";
 import { followed } from "../shift/followed.ts";
 import { here } from "../shift/tablet.ts";
-import { t } from "../../core/texts/kitchen/index.ts";
 
 const PAGE = 100;
 

@@ -1,29 +1,33 @@
 /** Dialog for a coupon of the restaurant: code, discount, days and limits. */
 
 import { useSignal } from "@preact/signals";
+import { decimalsOf, timeZone } from "../../core/format.ts";
+import { explain } from "../../core/problems.ts";
+import type { Coupon, CouponGives, CouponTerms } from "../../core/schema.ts";
 import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { decimalsOf,timeZone } from "../../core/format.ts";
-import { explain } from "../../core/problems.ts";
-import type { Coupon,CouponGives,CouponTerms } from "../../core/schema.ts";
 import { NumberField } from "../../start/number-field.tsx";
 import { Button } from "../../ui/button.tsx";
-import { OneOf,Switch } from "../../ui/choice.tsx";
-import { Field,useText } from "../../ui/field.tsx";
+import { OneOf, Switch } from "../../ui/choice.tsx";
+import { Field, useText } from "../../ui/field.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { Problem } from "../board/problem.tsx";
-import { AMOUNT_MOST,currency } from "../manage/amount.ts";
+import { AMOUNT_MOST, currency } from "../manage/amount.ts";
 import { lastDayFault } from "../manage/last-day.ts";
-import { boundsOfDate,dateAt } from "../manage/period.ts";
+import { boundsOfDate, dateAt } from "../manage/period.ts";
 import { useTried } from "../tried.ts";
-import { saveCoupon,whyNotSaved } from "./coupons.ts";
+import { saveCoupon, whyNotSaved } from "./coupons.ts";
 
 const CODE = /^[\p{L}\p{N}_-]{3,40}$/u;
 const KINDS = ["percent", "fixed", "free_delivery"] as const;
 const TEN_PERCENT = { percent: { millionths: 100_000 } };
 const WHOLE = 1_000_000;
 const POSITIVE = { least: 1, most: AMOUNT_MOST };
-const LIMITS = [["per_person", "count"], ["total", "count"], ["budget", "money"]] as const;
+const LIMITS = [
+  ["per_person", "count"],
+  ["total", "count"],
+  ["budget", "money"],
+] as const;
 
 export const CouponSheet = ({ coupon, onClose }: { coupon?: Coupon; onClose: () => void }) => {
   const code = useText(coupon?.code);
@@ -40,7 +44,7 @@ export const CouponSheet = ({ coupon, onClose }: { coupon?: Coupon; onClose: () 
     problem.value = undefined;
     try {
       const { gives, minimum = 0 } = terms;
- await saveCoupon({ ...changes.value, code: terms.code, gives, minimum }, coupon);
+      await saveCoupon({ ...changes.value, code: terms.code, gives, minimum }, coupon);
       onClose();
     } catch (error) {
       if (explain(error).fields["/code"]) taken.value = terms.code;
@@ -50,14 +54,34 @@ export const CouponSheet = ({ coupon, onClose }: { coupon?: Coupon; onClose: () 
   };
   const malformed = isTried && !CODE.test(terms.code) ? c("code_hint") : undefined;
   return (
-    <Sheet aside title={coupon?.code ?? c("add")} onClose={onClose} foot={<Button kind="main" large wide onPress={save}>{m("save")}</Button>}>
+    <Sheet
+      aside
+      title={coupon?.code ?? c("add")}
+      onClose={onClose}
+      foot={
+        <Button kind="main" large wide onPress={save}>
+          {m("save")}
+        </Button>
+      }
+    >
       <Problem text={problem.value} />
       <p class="soft">{c("own_cost")}</p>
       {!coupon && (
-        <Field label={c("code")} hint={c("code_hint")} value={code} autocomplete="off" invalid={taken.value === terms.code ? c("code_taken") : malformed} />
+        <Field
+          label={c("code")}
+          hint={c("code_hint")}
+          value={code}
+          autocomplete="off"
+          invalid={taken.value === terms.code ? c("code_taken") : malformed}
+        />
       )}
       <Discount gives={terms.gives} onChange={(gives) => put({ gives })} />
-      <Switch label={c("public")} detail={c("public_hint")} on={terms.public ?? false} onChange={(on) => put({ public: on })} />
+      <Switch
+        label={c("public")}
+        detail={c("public_hint")}
+        on={terms.public ?? false}
+        onChange={(on) => put({ public: on })}
+      />
       <Limits terms={terms} onChange={put} />
       <Days terms={terms} onChange={put} />
     </Sheet>
@@ -76,15 +100,43 @@ const Discount = (props: { gives: CouponGives; onChange: (gives: CouponGives) =>
   return (
     <>
       <div class="wrapped">
-        <OneOf chips label={c("kind")} value={percent ? "percent" : fixed ? "fixed" : "free_delivery"} options={KINDS.map((value) => ({ value, text: c(value) }))} onChange={(kind) => onChange(usual[kind])} />
+        <OneOf
+          chips
+          label={c("kind")}
+          value={percent ? "percent" : fixed ? "fixed" : "free_delivery"}
+          options={KINDS.map((value) => ({ value, text: c(value) }))}
+          onChange={(kind) => onChange(usual[kind])}
+        />
       </div>
       {percent && (
         <>
-          <NumberField label={c("discount")} unit="percent" least={1} most={WHOLE} value={percent.millionths} onChange={(share) => onChange({ percent: { ...percent, millionths: share ?? 0 } })} />
-          <NumberField {...POSITIVE} label={c("up_to")} unit="money" empty={c("no_limit")} value={percent.up_to} onChange={(up_to) => onChange({ percent: { ...percent, up_to } })} />
+          <NumberField
+            label={c("discount")}
+            unit="percent"
+            least={1}
+            most={WHOLE}
+            value={percent.millionths}
+            onChange={(share) => onChange({ percent: { ...percent, millionths: share ?? 0 } })}
+          />
+          <NumberField
+            {...POSITIVE}
+            label={c("up_to")}
+            unit="money"
+            empty={c("no_limit")}
+            value={percent.up_to}
+            onChange={(up_to) => onChange({ percent: { ...percent, up_to } })}
+          />
         </>
       )}
-      {fixed && <NumberField {...POSITIVE} label={c("discount")} unit="money" value={fixed.amount} onChange={(amount) => onChange({ fixed: { amount: amount ?? 0 } })} />}
+      {fixed && (
+        <NumberField
+          {...POSITIVE}
+          label={c("discount")}
+          unit="money"
+          value={fixed.amount}
+          onChange={(amount) => onChange({ fixed: { amount: amount ?? 0 } })}
+        />
+      )}
       {gives === "free_delivery" && <p class="soft">{c("free_hint")}</p>}
     </>
   );
@@ -94,9 +146,24 @@ type TermFields = { terms: CouponTerms; onChange: (changed: Partial<CouponTerms>
 
 const Limits = ({ terms, onChange }: TermFields) => (
   <>
-    <NumberField label={c("minimum")} unit="money" most={AMOUNT_MOST} empty={c("no_limit")} value={terms.minimum} onChange={(minimum) => onChange({ minimum: minimum ?? undefined })} />
+    <NumberField
+      label={c("minimum")}
+      unit="money"
+      most={AMOUNT_MOST}
+      empty={c("no_limit")}
+      value={terms.minimum}
+      onChange={(minimum) => onChange({ minimum: minimum ?? undefined })}
+    />
     {LIMITS.map(([name, unit]) => (
-      <NumberField key={name} {...POSITIVE} label={c(name)} unit={unit} empty={c("no_limit")} value={terms[name]} onChange={(limit) => onChange({ [name]: limit })} />
+      <NumberField
+        key={name}
+        {...POSITIVE}
+        label={c(name)}
+        unit={unit}
+        empty={c("no_limit")}
+        value={terms[name]}
+        onChange={(limit) => onChange({ [name]: limit })}
+      />
     ))}
   </>
 );
@@ -107,8 +174,21 @@ const Days = ({ terms: { from, until }, onChange }: TermFields) => {
   const last = useText(until ? dateAt(Date.parse(until) - 1, zone) : "");
   return (
     <>
-      <Field optional type="date" label={m("first_day")} value={first} onInput={(day) => onChange({ from: day ? boundsOfDate(day, zone).from : null })} />
-      <Field optional type="date" label={m("last_day")} value={last} invalid={lastDayFault(first.value, last.value)} onInput={(day) => onChange({ until: day ? boundsOfDate(day, zone).to : null })} />
+      <Field
+        optional
+        type="date"
+        label={m("first_day")}
+        value={first}
+        onInput={(day) => onChange({ from: day ? boundsOfDate(day, zone).from : null })}
+      />
+      <Field
+        optional
+        type="date"
+        label={m("last_day")}
+        value={last}
+        invalid={lastDayFault(first.value, last.value)}
+        onInput={(day) => onChange({ until: day ? boundsOfDate(day, zone).to : null })}
+      />
     </>
   );
 };

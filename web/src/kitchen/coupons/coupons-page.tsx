@@ -1,13 +1,13 @@
 /** Coupons that the restaurant makes at its own cost, with their uses and cost so far. */
 
 import { useSignal } from "@preact/signals";
-import { c } from "../../core/texts/kitchen-coupons/index.ts";
-import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { useEffect } from "preact/hooks";
 import { now } from "../../core/clock.ts";
-import { count,date,inCurrency,money,taxRate } from "../../core/format.ts";
+import { count, date, inCurrency, money, taxRate } from "../../core/format.ts";
 import { explain } from "../../core/problems.ts";
 import type { Coupon } from "../../core/schema.ts";
+import { c } from "../../core/texts/kitchen-coupons/index.ts";
+import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
@@ -17,14 +17,19 @@ import { Fact } from "../board/detail-sheet.tsx";
 import { into } from "../into.ts";
 import { house } from "../shift/house.ts";
 import { CouponSheet } from "./coupon-sheet.tsx";
-import { coupons,saveCoupon,whyNotSaved } from "./coupons.ts";
+import { coupons, saveCoupon, whyNotSaved } from "./coupons.ts";
 import "../manage/cards.css";
 
 export const CouponsPage = () => {
   const { value, at, error } = coupons.content();
   useEffect(() => void coupons.refresh(), []);
   return (
-    <Loaded value={value} at={at} problem={error === undefined ? undefined : explain(error).text} onRetry={coupons.refresh}>
+    <Loaded
+      value={value}
+      at={at}
+      problem={error === undefined ? undefined : explain(error).text}
+      onRetry={coupons.refresh}
+    >
       {({ data }) => <Coupons all={data} />}
     </Loaded>
   );
@@ -33,16 +38,31 @@ export const CouponsPage = () => {
 const Coupons = ({ all }: { all: Coupon[] }) => {
   const opened = useSignal<{ coupon?: Coupon } | undefined>();
   const open = into(opened);
-  const add = house.content().value?.approved === false ? <p>{c("not_approved")}</p> : (
-    <Button kind="main" icon="add" onPress={() => open({})}>{c("add")}</Button>
-  );
+  const add =
+    house.content().value?.approved === false ? (
+      <p>{c("not_approved")}</p>
+    ) : (
+      <Button kind="main" icon="add" onPress={() => open({})}>
+        {c("add")}
+      </Button>
+    );
   return (
     <div class="stack">
-      {all.length === 0 ? <Empty icon="card" title={c("none")} action={add}>{c("own_cost")}</Empty> : (
+      {all.length === 0 ? (
+        <Empty icon="card" title={c("none")} action={add}>
+          {c("own_cost")}
+        </Empty>
+      ) : (
         <>
           {add}
           <ul class="cards">
-            {all.map((coupon) => <CouponCard key={coupon.coupon_id} coupon={coupon} onChange={() => open({ coupon })} />)}
+            {all.map((coupon) => (
+              <CouponCard
+                key={coupon.coupon_id}
+                coupon={coupon}
+                onChange={() => open({ coupon })}
+              />
+            ))}
           </ul>
         </>
       )}
@@ -73,11 +93,15 @@ const CouponCard = ({ coupon, onChange }: { coupon: Coupon; onChange: () => void
   const { code, gives, disabled, minimum, from, until, used, total, spent, budget } = coupon;
   const state = stateOf(coupon);
   const turn = () =>
-    saveCoupon({ code, gives, disabled: !disabled }, coupon).catch((error: unknown) => toast({ text: whyNotSaved(error), kind: "bad" }));
+    saveCoupon({ code, gives, disabled: !disabled }, coupon).catch((error: unknown) =>
+      toast({ text: whyNotSaved(error), kind: "bad" }),
+    );
   return (
     <li class="card stack">
       <div class="side wrap">
-        <h2><bdi>{code}</bdi></h2>
+        <h2>
+          <bdi>{code}</bdi>
+        </h2>
         <Badge kind={state === "running" ? "good" : "plain"}>{c(state)}</Badge>
       </div>
       <p>
@@ -87,14 +111,20 @@ const CouponCard = ({ coupon, onChange }: { coupon: Coupon; onChange: () => void
       <p class="soft">{c(coupon.public ? "is_public" : "by_code")}</p>
       <dl class="facts">
         <Fact name={c("uses")}>{total ? `${count(used)} / ${count(total)}` : count(used)}</Fact>
-        <Fact name={c("cost")}>{budget ? `${money(spent)} / ${amount(budget)}` : money(spent)}</Fact>
+        <Fact name={c("cost")}>
+          {budget ? `${money(spent)} / ${amount(budget)}` : money(spent)}
+        </Fact>
         {from && <Fact name={m("first_day")}>{date(from)}</Fact>}
         {until && <Fact name={m("last_day")}>{date(Date.parse(until) - 1)}</Fact>}
       </dl>
       {state !== "locked" && (
         <div class="side wrap">
           <Button onPress={onChange}>{c("change")}</Button>
-          {(disabled || state !== "ended") && <Button kind={disabled ? "plain" : "bad"} onPress={turn}>{c(disabled ? "resume" : "end")}</Button>}
+          {(disabled || state !== "ended") && (
+            <Button kind={disabled ? "plain" : "bad"} onPress={turn}>
+              {c(disabled ? "resume" : "end")}
+            </Button>
+          )}
         </div>
       )}
     </li>

@@ -1,10 +1,10 @@
 /** The restaurant's own coupons, and the requests that change them. */
 
-import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { isRefused } from "../../core/call-error.ts";
-import { answer,call } from "../../core/nodes.ts";
+import { answer, call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
-import type { Coupon,CouponTerms,OwnCoupons } from "../../core/schema.ts";
+import type { Coupon, CouponTerms, OwnCoupons } from "../../core/schema.ts";
+import { c } from "../../core/texts/kitchen-coupons/index.ts";
 import { followed } from "../shift/followed.ts";
 import { here } from "../shift/tablet.ts";
 

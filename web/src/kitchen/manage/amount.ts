@@ -1,7 +1,7 @@
 /** Converts amounts that users enter, such as "12,50" in languages with a decimal comma. */
 
-import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { type Amount, amountOf, count, decimalsOf } from "../../core/format.ts";
+import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { city } from "../../start/city.ts";
 
 /** Highest amount that the city accepts, in the smallest unit of the currency. */

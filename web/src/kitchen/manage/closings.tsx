@@ -1,6 +1,5 @@
 /** Dates on which the restaurant is closed or has other opening hours. */
 
-import { lastDayFault } from "./last-day.ts";
 import { useSignal } from "@preact/signals";
 import { date } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
@@ -17,6 +16,7 @@ import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
 import { house } from "../shift/house.ts";
 import { here } from "../shift/tablet.ts";
+import { lastDayFault } from "./last-day.ts";
 import { Ranges } from "./ranges.tsx";
 import { type Range, textsOf } from "./week.ts";
 
@@ -113,8 +113,19 @@ const ClosingSheet = (props: { onDone: (days: Day[]) => void; onClose: () => voi
       }
     >
       <Problem text={problem.value} />
-      <Field type="date" label={m("first_day")} value={from} invalid={to.value ? undefined : lastDayFault("", from.value)} />
-      <Field optional type="date" label={m("last_day")} value={to} invalid={lastDayFault(from.value, to.value)} />
+      <Field
+        type="date"
+        label={m("first_day")}
+        value={from}
+        invalid={to.value ? undefined : lastDayFault("", from.value)}
+      />
+      <Field
+        optional
+        type="date"
+        label={m("last_day")}
+        value={to}
+        invalid={lastDayFault(from.value, to.value)}
+      />
       <Field optional label={m("reason")} hint={m("reason_hint")} value={reason} maxLength={200} />
       <Switch
         label={m("open_differently")}

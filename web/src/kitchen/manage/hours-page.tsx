@@ -32,20 +32,23 @@ export const HoursPage = () => {
       problem={error === undefined ? undefined : explain(error).text}
       onRetry={house.refresh}
     >
-      {(known) => (<div class="hours-page">
-<Hours key={versionOf(known)} restaurant={known} onSaved={into(days)} />
-<Closings closings={known.closings ?? []} onChange={into(days)} />
-{days.value && <NextDays days={days.value} />}
-</div>)}
+      {(known) => (
+        <div class="hours-page">
+          <Hours key={versionOf(known)} restaurant={known} onSaved={into(days)} />
+          <Closings closings={known.closings ?? []} onChange={into(days)} />
+          {days.value && <NextDays days={days.value} />}
+        </div>
+      )}
     </Loaded>
   );
 };
 
 /** Identifies the saved hours, so that the form starts anew if newer ones arrive. */
-const versionOf = (of: Restaurant) => JSON.stringify([of.hours, of.pickup_hours, of.holiday_hours, of.last_order_minutes]);
+const versionOf = (of: Restaurant) =>
+  JSON.stringify([of.hours, of.pickup_hours, of.holiday_hours, of.last_order_minutes]);
 
 const Hours = (props: { restaurant: Restaurant; onSaved: (days: NextDay[]) => void }) => {
-const { restaurant, onSaved } = props;
+  const { restaurant, onSaved } = props;
   const week = useSignal(weekOf(restaurant.hours));
   const pickup = useSignal(restaurant.pickup_hours ? weekOf(restaurant.pickup_hours) : undefined);
   const holidays = useSignal(
@@ -67,7 +70,7 @@ const { restaurant, onSaved } = props;
         },
       });
       problem.value = undefined;
-saved.value = typed;
+      saved.value = typed;
       onSaved(answer.days);
       toast({ text: m("saved"), kind: "good" });
       await house.refresh();
@@ -76,33 +79,38 @@ saved.value = typed;
     }
   };
   return (
-<section class="card stack">
-        <h2>{m("hours_week")}</h2>
-{DAYS.every((day) => week.value[day].length === 0) && <p class="soft">{m("no_hours")}</p>}
-        <WeekFields week={week.value} onChange={into(week)} />
-        <LastOrder minutes={last} />
-        <Switch
-          label={m("pickup_hours")}
-          on={pickup.value !== undefined}
-          onChange={(on) => {
-            pickup.value = on ? week.value : undefined;
-          }}
-        />
-        {pickup.value && <WeekFields week={pickup.value} onChange={into(pickup)} />}
-        <Switch
-          label={m("holiday_hours")}
-          detail={m("holiday_hours_hint")}
-          on={holidays.value !== undefined}
-          onChange={(on) => {
-            holidays.value = on ? [] : undefined;
-          }}
-        />
-        {holidays.value && (
-          <Ranges name={m("on_holidays")} ranges={holidays.value} onChange={into(holidays)} />
-        )}
-        <Problem text={problem.value} />
-<div class="side saving"><Button kind="main" large onPress={save}>{m("save")}</Button>{saved.value !== typed && <span class="soft">{m("unsaved")}</span>}</div>
-      </section>
+    <section class="card stack">
+      <h2>{m("hours_week")}</h2>
+      {DAYS.every((day) => week.value[day].length === 0) && <p class="soft">{m("no_hours")}</p>}
+      <WeekFields week={week.value} onChange={into(week)} />
+      <LastOrder minutes={last} />
+      <Switch
+        label={m("pickup_hours")}
+        on={pickup.value !== undefined}
+        onChange={(on) => {
+          pickup.value = on ? week.value : undefined;
+        }}
+      />
+      {pickup.value && <WeekFields week={pickup.value} onChange={into(pickup)} />}
+      <Switch
+        label={m("holiday_hours")}
+        detail={m("holiday_hours_hint")}
+        on={holidays.value !== undefined}
+        onChange={(on) => {
+          holidays.value = on ? [] : undefined;
+        }}
+      />
+      {holidays.value && (
+        <Ranges name={m("on_holidays")} ranges={holidays.value} onChange={into(holidays)} />
+      )}
+      <Problem text={problem.value} />
+      <div class="side saving">
+        <Button kind="main" large onPress={save}>
+          {m("save")}
+        </Button>
+        {saved.value !== typed && <span class="soft">{m("unsaved")}</span>}
+      </div>
+    </section>
   );
 };
 
@@ -126,7 +134,9 @@ const WeekFields = ({ week, onChange }: { week: Week; onChange: (week: Week) => 
       const before = DAYS[place - 1];
       const isSame = before && JSON.stringify(week[before]) === JSON.stringify(week[day]);
       const everyDay = eachDay(() => week[day]);
-      const isModel = day === DAYS.find((one) => week[one].length > 0) && JSON.stringify(everyDay) !== JSON.stringify(week);
+      const isModel =
+        day === DAYS.find((one) => week[one].length > 0) &&
+        JSON.stringify(everyDay) !== JSON.stringify(week);
       return (
         <li key={day}>
           <span class="strong day">{dayName(day, language.value)}</span>
@@ -135,7 +145,11 @@ const WeekFields = ({ week, onChange }: { week: Week; onChange: (week: Week) => 
             ranges={week[day]}
             onChange={(ranges) => onChange({ ...week, [day]: ranges })}
           />
-{isModel && <Button kind="quiet" onPress={() => onChange(everyDay)}>{m("every_day")}</Button>}
+          {isModel && (
+            <Button kind="quiet" onPress={() => onChange(everyDay)}>
+              {m("every_day")}
+            </Button>
+          )}
           {before && !isSame && week[before].length > 0 && (
             <Button kind="quiet" onPress={() => onChange({ ...week, [day]: week[before] })}>
               {m("as_on", { day: dayName(before, language.value) })}

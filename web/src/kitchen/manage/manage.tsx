@@ -1,7 +1,5 @@
 /** All pages except the one with current orders, and the menu between them. */
 
-import { CouponsPage } from "../coupons/coupons-page.tsx";
-import { PastPage } from "./past-page.tsx";
 import { signal } from "@preact/signals";
 import type { ComponentType } from "preact";
 import { t } from "../../core/texts/kitchen/index.ts";
@@ -10,6 +8,7 @@ import { shared } from "../../core/texts/shared/index.ts";
 import { Lost } from "../../start/lost.tsx";
 import type { IconName } from "../../ui/icon.tsx";
 import type { Way } from "../../ui/shell.tsx";
+import { CouponsPage } from "../coupons/coupons-page.tsx";
 import { RegisterPage } from "../join/register.tsx";
 import { ProfilePage, SetupPage } from "../join/setup.tsx";
 import { Managed } from "../kitchen.tsx";
@@ -17,19 +16,21 @@ import { FilePage } from "../menu/file-page.tsx";
 import { MenuPage } from "../menu/menu-page.tsx";
 import { QuestionsPage } from "../menu/questions-page.tsx";
 import { pages } from "../pages.ts";
-import { isOnShift, manages } from "../shift/tablet.ts";
+import { isOnShift, manages, workplace } from "../shift/tablet.ts";
 import { StockPage } from "../stock/stock-page.tsx";
+import { AccountPage } from "./account-page.tsx";
 import { ClaimsPage } from "./claims-page.tsx";
 import { EarningsPage } from "./earnings-page.tsx";
 import { HoursPage } from "./hours-page.tsx";
 import { Overview } from "./overview.tsx";
+import { PastPage } from "./past-page.tsx";
 import { PeoplePage } from "./people-page.tsx";
 import { QualityPage } from "./quality-page.tsx";
 import { ReviewsPage } from "./reviews-page.tsx";
 import { TabletPage } from "./tablet-page.tsx";
 
 /** Pages that all staff can open. */
-const FOR_ALL = ["past", "stock", "reviews", "tablet"];
+const FOR_ALL = ["past", "stock", "reviews", "tablet", "account"];
 const ICONS = {
   past: "receipt",
   stock: "pot",
@@ -43,10 +44,14 @@ const ICONS = {
   quality: "shield",
   people: "people",
   tablet: "settings",
+  account: "person",
 } as const satisfies Record<string, IconName>;
 export type Part = keyof typeof ICONS;
 
-const SCREENS: Record<Part | "manage" | "file" | "questions" | "register" | "setup", ComponentType> = {
+const SCREENS: Record<
+  Part | "manage" | "file" | "questions" | "register" | "setup",
+  ComponentType
+> = {
   manage: () => <Overview parts={parts()} />,
   past: PastPage,
   coupons: CouponsPage,
@@ -64,6 +69,7 @@ const SCREENS: Record<Part | "manage" | "file" | "questions" | "register" | "set
   quality: QualityPage,
   people: PeoplePage,
   tablet: TabletPage,
+  account: AccountPage,
 };
 /** Pages that belong to another menu entry. */
 const BELOW: Partial<Record<string, Part>> = { file: "menu", questions: "menu" };
@@ -101,11 +107,13 @@ export const Manage = () => {
     { text: t("board"), href: pages.to("board"), icon: "bell" },
     ...parts().map((part) => ({ ...part, open: part.name === open })),
   ];
-  const above = BELOW[name] ?? (name === "manage" || (name === "stock" && isOnShift()) ? "board" : "manage");
+  const above =
+    BELOW[name] ??
+    (!workplace() || name === "manage" || (name === "stock" && isOnShift()) ? "board" : "manage");
   return (
     <Managed
       title={name === "manage" ? t("manage") : m(`way_${name}`)}
-      ways={isWide.value ? ways : undefined}
+      ways={isWide.value && workplace() ? ways : undefined}
       up={pages.to(above)}
     >
       <Screen key={name} />

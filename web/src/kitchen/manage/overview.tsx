@@ -1,11 +1,11 @@
 /** List of all management pages, each with its current state, such as open complaints. */
 
-import { t } from "../../core/texts/kitchen/index.ts";
 import type { ComponentChild } from "preact";
 import { ago, count, money } from "../../core/format.ts";
 import { answer } from "../../core/nodes.ts";
 import type { Earnings, Page_Claim, Quality, Restaurant } from "../../core/schema.ts";
 import { useContent } from "../../core/store.ts";
+import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -16,20 +16,23 @@ import { isOut, stock } from "../stock/stock.ts";
 import type { Part, PartOfManage } from "./manage.tsx";
 
 export const Overview = ({ parts }: { parts: PartOfManage[] }) => (
-<div class="stack">{!isOnShift() && <p class="soft">{t("off_shift")}</p>}<Rows>
-    {parts.map(({ name, icon, text, href }) => {
-      const State = STATES[name];
-      return (
-        <Row
-          key={name}
-          picture={<Icon name={icon} />}
-          title={text}
-          detail={State && <State />}
-          href={href}
-        />
-      );
-    })}
-  </Rows></div>
+  <div class="stack">
+    {!isOnShift() && <p class="soft">{t("off_shift")}</p>}
+    <Rows>
+      {parts.map(({ name, icon, text, href }) => {
+        const State = STATES[name];
+        return (
+          <Row
+            key={name}
+            picture={<Icon name={icon} />}
+            title={text}
+            detail={State && <State />}
+            href={href}
+          />
+        );
+      })}
+    </Rows>
+  </div>
 );
 
 const Claims = () => {

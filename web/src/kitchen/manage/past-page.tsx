@@ -1,30 +1,40 @@
 /** Orders that have left the kitchen, newest first, each with its details. */
 
 import { useSignal } from "@preact/signals";
+import { day, money, time } from "../../core/format.ts";
+import { answer } from "../../core/nodes.ts";
+import type { Order, OrderState } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { day,money,time } from "../../core/format.ts";
-import { answer } from "../../core/nodes.ts";
-import type { Order,OrderState } from "../../core/schema.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
-import { Row,Rows } from "../../ui/row.tsx";
+import { Row, Rows } from "../../ui/row.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { Fact } from "../board/detail-sheet.tsx";
-import { dishLine,endingOf,whyEnded } from "../board/ended.ts";
-import { Dishes,Note } from "../board/ticket.tsx";
+import { dishLine, endingOf, whyEnded } from "../board/ended.ts";
+import { Dishes, Note } from "../board/ticket.tsx";
 import { numberOf } from "../board/view.ts";
 import { into } from "../into.ts";
 import { printTicket } from "../print/print.tsx";
 import { here } from "../shift/tablet.ts";
-import { type Page,Paged } from "./paged.tsx";
+import { type Page, Paged } from "./paged.tsx";
 
-const STATES: OrderState[] = ["handed_off", "completed", "cancelled", "rejected", "expired", "no_show"];
+const STATES: OrderState[] = [
+  "handed_off",
+  "completed",
+  "cancelled",
+  "rejected",
+  "expired",
+  "no_show",
+];
 const PAGE = 30;
 
 const read = (cursor?: string) =>
-  answer("GET /v1/restaurant/{id}/orders", { path: here(), query: { state: STATES, limit: PAGE, cursor } });
+  answer("GET /v1/restaurant/{id}/orders", {
+    path: here(),
+    query: { state: STATES, limit: PAGE, cursor },
+  });
 
 const placedAt = ({ placed_at: at }: Order) => `${day(at)}, ${time(at)}`;
 const wasServed = ({ state }: Order) => state === "completed" || state === "handed_off";
@@ -36,13 +46,23 @@ export const PastPage = () => {
     <div class="stack">
       <Paged<Order, Page<Order>> name={`past/${here().id}`} read={read}>
         {(orders) =>
-          orders.length === 0 ? <Empty icon="receipt" title={t("no_past")} /> : (
+          orders.length === 0 ? (
+            <Empty icon="receipt" title={t("no_past")} />
+          ) : (
             <Rows>
               {orders.map((order) => (
                 <Row
                   key={order.order_id}
-                  title={<>{numberOf(order)} <Ending order={order} /></>}
-                  detail={<>{placedAt(order)} · <bdi>{dishLine(order)}</bdi></>}
+                  title={
+                    <>
+                      {numberOf(order)} <Ending order={order} />
+                    </>
+                  }
+                  detail={
+                    <>
+                      {placedAt(order)} · <bdi>{dishLine(order)}</bdi>
+                    </>
+                  }
                   end={<span class="number strong">{money(order.receipt.dishes)}</span>}
                   onPress={() => open(order)}
                 />
@@ -65,18 +85,28 @@ const PastSheet = ({ order, onClose }: { order: Order; onClose: () => void }) =>
   const last = timeline.findLast(({ what }) => what === `order.${state}`);
   return (
     <Sheet aside title={t("order", { number: numberOf(order) })} onClose={onClose}>
-      <p><Ending order={order} /> <Badge>{t(order.fulfilment)}</Badge></p>
+      <p>
+        <Ending order={order} /> <Badge>{t(order.fulfilment)}</Badge>
+      </p>
       {!wasServed(order) && <p>{whyEnded(order)}</p>}
       <dl class="facts">
         <Fact name={t("ordered")}>{placedAt(order)}</Fact>
-        {last && <Fact name={endingOf(order)}>{day(last.at)}, {time(last.at)}</Fact>}
+        {last && (
+          <Fact name={endingOf(order)}>
+            {day(last.at)}, {time(last.at)}
+          </Fact>
+        )}
         <Fact name={m("part_dishes")}>{money(receipt.dishes)}</Fact>
         {receipt.coupon && <Fact name={t("discount")}>{money(receipt.coupon.amount)}</Fact>}
         <Fact name={t("total")}>{money(receipt.total)}</Fact>
       </dl>
       {note && <Note text={note} />}
       <Dishes lines={receipt.lines} />
-      {wasServed(order) && <Button wide icon="print" onPress={() => printTicket(order)}>{t("print")}</Button>}
+      {wasServed(order) && (
+        <Button wide icon="print" onPress={() => printTicket(order)}>
+          {t("print")}
+        </Button>
+      )}
     </Sheet>
   );
 };

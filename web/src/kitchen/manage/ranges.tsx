@@ -30,7 +30,7 @@ export const Ranges = ({ name, ranges, onChange }: Ranges) => {
             type="time"
             aria-label={m("from")}
             value={from}
-{...faultOf(from)}
+            {...faultOf(from)}
             onInput={({ currentTarget }) => put(place, { from: currentTarget.value })}
           />
           –
@@ -38,7 +38,7 @@ export const Ranges = ({ name, ranges, onChange }: Ranges) => {
             type="time"
             aria-label={m("to")}
             value={to}
-{...faultOf(to)}
+            {...faultOf(to)}
             onInput={({ currentTarget }) => put(place, { to: currentTarget.value })}
           />
           <Button
@@ -47,12 +47,12 @@ export const Ranges = ({ name, ranges, onChange }: Ranges) => {
             label={m("remove_range", { from, to })}
             onPress={() => onChange(ranges.filter((_, at) => at !== place))}
           />
-<RangeNote from={from} to={to} />
+          <RangeNote from={from} to={to} />
         </span>
       ))}
       <Button
         icon="add"
-disabled={ranges.length >= RANGES_MOST}
+        disabled={ranges.length >= RANGES_MOST}
         kind="quiet"
         label={m("add_range", { day: name })}
         onPress={() => onChange([...ranges, ranges.length > 0 ? { from: "", to: "" } : USUAL])}

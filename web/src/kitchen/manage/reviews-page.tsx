@@ -1,24 +1,24 @@
 /** Reviews of customers. The restaurant can publish one answer to each, and report it. */
 
-import { r } from "../../core/texts/reviews/index.ts";
-import { ReviewState } from "../../start/review-state.tsx";
-import { OneOf } from "../../ui/choice.tsx";
-import { Problem } from "../board/problem.tsx";
-import { into } from "../into.ts";
-import { house } from "../shift/house.ts";
 import { useSignal } from "@preact/signals";
 import { date } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
 import type { ModeratedReview, ReportReason } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { r } from "../../core/texts/reviews/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { ReviewState } from "../../start/review-state.tsx";
 import { Button } from "../../ui/button.tsx";
+import { OneOf } from "../../ui/choice.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { Rating } from "../../ui/stars.tsx";
+import { Problem } from "../board/problem.tsx";
+import { into } from "../into.ts";
+import { house } from "../shift/house.ts";
 import { here, manages } from "../shift/tablet.ts";
 import { type Page, Paged } from "./paged.tsx";
 import "./cards.css";
@@ -31,15 +31,15 @@ const read = (cursor?: string) =>
   answer("GET /v1/restaurant/{id}/reviews", { path: here(), query: { limit: PAGE, cursor } });
 
 export const ReviewsPage = () => (
-<Paged<ModeratedReview, Page<ModeratedReview>> name={`own-reviews/${here().id}`} read={read}>
-{(reviews) =>
+  <Paged<ModeratedReview, Page<ModeratedReview>> name={`own-reviews/${here().id}`} read={read}>
+    {(reviews) =>
       reviews.length === 0 ? (
         <Empty icon="star" title={m("no_reviews")}>
           {m("no_reviews_hint")}
         </Empty>
       ) : (
         <>
-<Mean />
+          <Mean />
           <ul class="cards">
             {reviews.map((review) => (
               <ReviewCard key={review.rating_id} review={review} />
@@ -53,7 +53,11 @@ export const ReviewsPage = () => (
 
 const Mean = () => {
   const { rating, rating_count: people } = house.content().value ?? {};
-  return rating == null ? null : <p class="mean"><Rating value={rating} people={people} /></p>;
+  return rating == null ? null : (
+    <p class="mean">
+      <Rating value={rating} people={people} />
+    </p>
+  );
 };
 
 const ReviewCard = (props: { review: ModeratedReview }) => {
@@ -79,12 +83,20 @@ const ReviewCard = (props: { review: ModeratedReview }) => {
         <span class="soft">{date(at)}</span>
       </div>
       {text && <bdi>{text}</bdi>}
-      {reply && <blockquote>{m("you_said")} <bdi>{reply}</bdi></blockquote>}
+      {reply && (
+        <blockquote>
+          {m("you_said")} <bdi>{reply}</bdi>
+        </blockquote>
+      )}
       <ReviewState review={review} />
       {manages() && (
         <div class="side wrap">
           {!reply && <Button onPress={() => open("reply")}>{m("reply")}</Button>}
-          {text && !review.report && <Button kind="quiet" onPress={() => open("report")}>{r("report")}</Button>}
+          {text && !review.report && (
+            <Button kind="quiet" onPress={() => open("report")}>
+              {r("report")}
+            </Button>
+          )}
         </div>
       )}
       {sheet.value === "reply" && <ReplySheet review={review} onClose={close} />}
@@ -93,7 +105,10 @@ const ReviewCard = (props: { review: ModeratedReview }) => {
   );
 };
 
-type ReviewSheet = { review: ModeratedReview; onClose: (change?: Partial<ModeratedReview>) => void };
+type ReviewSheet = {
+  review: ModeratedReview;
+  onClose: (change?: Partial<ModeratedReview>) => void;
+};
 
 const ReportSheet = ({ review, onClose }: ReviewSheet) => {
   const reason = useSignal<ReportReason | undefined>();
@@ -110,9 +125,22 @@ const ReportSheet = ({ review, onClose }: ReviewSheet) => {
     }
   };
   return (
-    <Sheet title={r("report")} onClose={() => onClose()} foot={<Button kind="main" large wide disabled={!reason.value} onPress={send}>{m("send")}</Button>}>
+    <Sheet
+      title={r("report")}
+      onClose={() => onClose()}
+      foot={
+        <Button kind="main" large wide disabled={!reason.value} onPress={send}>
+          {m("send")}
+        </Button>
+      }
+    >
       <Problem text={problem.value} />
-      <OneOf label={r("report_why")} value={reason.value} options={REASONS.map((value) => ({ value, text: r(value) }))} onChange={into(reason)} />
+      <OneOf
+        label={r("report_why")}
+        value={reason.value}
+        options={REASONS.map((value) => ({ value, text: r(value) }))}
+        onChange={into(reason)}
+      />
       <p class="soft">{r("report_hint")}</p>
     </Sheet>
   );
@@ -131,7 +159,7 @@ const ReplySheet = ({ review, onClose }: ReviewSheet) => {
       const path = { ...here(), rating_id: review.rating_id };
       const body = { text: said };
       await call("POST /v1/restaurant/{id}/reviews/{rating_id}/reply", { path, body });
-onClose({ reply: said });
+      onClose({ reply: said });
     } catch (error) {
       problem.value = explain(error).text;
     }

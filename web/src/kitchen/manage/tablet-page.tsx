@@ -1,39 +1,26 @@
-/** Settings of this tablet: printing, language and sound. The shift can be ended here. */
+/** Settings of this tablet: printing and sound. The shift can be ended here. */
 
 import { useSignal } from "@preact/signals";
-import { chooseLanguage, LANGUAGES, language } from "../../core/language.ts";
 import { answer, call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
 import type { AlertPhone } from "../../core/schema.ts";
-import { logOut, me } from "../../core/session.ts";
 import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
-import { shared } from "../../core/texts/shared/index.ts";
 import { Shown } from "../../start/shown.tsx";
 import { Button } from "../../ui/button.tsx";
-import { OneOf, Switch } from "../../ui/choice.tsx";
+import { Switch } from "../../ui/choice.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { pages } from "../pages.ts";
 import { endShift } from "../shift/shift.ts";
 import { ringOnce } from "../shift/sound.ts";
-import { changeTablet, here, manages, tablet } from "../shift/tablet.ts";
+import { changeTablet, here, isOnShift, manages, tablet } from "../shift/tablet.ts";
 import "./cards.css";
-
-/** Name of a language in that language, so that everybody finds their own. */
-const ownName = (tag: string) => {
-  const name = new Intl.DisplayNames([tag], { type: "language" }).of(tag) ?? tag;
-  return name.charAt(0).toLocaleUpperCase(tag) + name.slice(1);
-};
 
 export const TabletPage = () => {
   const end = () => {
     endShift();
     pages.go(pages.to("board"));
-  };
-  const leave = async () => {
-    end();
-    await logOut();
   };
   return (
     <div class="tablet-page">
@@ -47,34 +34,18 @@ export const TabletPage = () => {
         <Button icon="bell" onPress={() => ringOnce("order")}>
           {m("ring_test")}
         </Button>
-        <OneOf
-          chips
-          label={shared("language")}
-          value={language.value}
-          options={LANGUAGES.map((value) => ({
-            value,
-            text: <span lang={value}>{ownName(value)}</span>,
-          }))}
-          onChange={chooseLanguage}
-        />
       </section>
       <section class="card stack">
         <h2>{m("alert_phone")}</h2>
         <p class="soft">{m("alert_phone_hint")}</p>
         <Phone />
       </section>
-      <section class="card stack">
-        {me.value && (
-          <p>
-            {m("logged_in_as")} <bdi class="strong">{me.value.name ?? me.value.contact}</bdi>
-          </p>
-        )}
-        <Button onPress={end}>{m("end_shift")}</Button>
-        <Button kind="bad" onPress={leave}>
-          {shared("log_out")}
-        </Button>
-        <p class="soft">{m("end_shift_hint")}</p>
-      </section>
+      {isOnShift() && (
+        <section class="card stack">
+          <Button onPress={end}>{m("end_shift")}</Button>
+          <p class="soft">{m("end_shift_hint")}</p>
+        </section>
+      )}
     </div>
   );
 };
@@ -113,10 +84,16 @@ const Phone = () => {
                   problem={problem.value}
                 />
               </div>
-              <Button disabled={!phone.value.trim()} onPress={() => save(phone.value.trim())}>{m("save")}</Button>
+              <Button disabled={!phone.value.trim()} onPress={() => save(phone.value.trim())}>
+                {m("save")}
+              </Button>
             </div>
           )}
-{manages() && ends && <Button kind="quiet" onPress={() => save(null)}>{m("call_owners")}</Button>}
+          {manages() && ends && (
+            <Button kind="quiet" onPress={() => save(null)}>
+              {m("call_owners")}
+            </Button>
+          )}
         </>
       )}
     </Shown>

@@ -42,7 +42,13 @@ export const CategorySheet = (props: { category?: Category; onClose: () => void 
         </Button>
       }
     >
-      <Field label={m("name")} hint={m("category_hint")} value={title} maxLength={200} problem={problem.value} />
+      <Field
+        label={m("name")}
+        hint={m("category_hint")}
+        value={title}
+        maxLength={200}
+        problem={problem.value}
+      />
       {category && category.dish_ids.length === 0 && (
         <Button kind="bad" onPress={drop}>
           {m("remove_category")}

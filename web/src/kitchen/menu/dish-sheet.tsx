@@ -1,9 +1,5 @@
 /** Dialog for a dish: texts, price, tax class, allergens, age and options. */
 
-import { priceFault } from "../manage/amount.ts";
-import { useTried } from "../tried.ts";
-import { nameFault } from "./language.ts";
-import { QuestionSheet } from "./question-sheet.tsx";
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { list, taxRate } from "../../core/format.ts";
@@ -20,12 +16,16 @@ import { Sheet } from "../../ui/sheet.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
+import { priceFault } from "../manage/amount.ts";
 import { Select } from "../manage/select.tsx";
+import { useTried } from "../tried.ts";
 import { named } from "../words.ts";
 import { DIETS, diet } from "./allergens.ts";
 import { before, type DishForm, dishOf, useDishForm } from "./dish-form.ts";
 import { dropDish, putDish } from "./edit.ts";
+import { nameFault } from "./language.ts";
 import { change, taxes } from "./menu.ts";
+import { QuestionSheet } from "./question-sheet.tsx";
 import { StatementField } from "./statement-field.tsx";
 
 /** Tax class of dishes that name none. */
@@ -103,9 +103,18 @@ export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
 
 type Part = { form: DishForm; dish?: Dish };
 
-const Words = ({ form: { title, price, description }, dish, isTried }: Part & { isTried: boolean }) => (
+const Words = ({
+  form: { title, price, description },
+  dish,
+  isTried,
+}: Part & { isTried: boolean }) => (
   <>
-    <Field label={m("name")} value={title} maxLength={200} invalid={isTried ? nameFault(dish?.title, title.value) : undefined} />
+    <Field
+      label={m("name")}
+      value={title}
+      maxLength={200}
+      invalid={isTried ? nameFault(dish?.title, title.value) : undefined}
+    />
     <Field
       label={m("price")}
       value={price}
@@ -159,7 +168,9 @@ const NewQuestion = ({ menu, chosen }: { menu: Menu; chosen: Signal<string[]> })
   };
   return (
     <>
-      <Button icon="add" onPress={() => show(true)}>{m("add_question")}</Button>
+      <Button icon="add" onPress={() => show(true)}>
+        {m("add_question")}
+      </Button>
       {isOpen.value && <QuestionSheet menu={menu} onMade={choose} onClose={() => show(false)} />}
     </>
   );

@@ -1,8 +1,8 @@
 /** Language in which the user edits the menu. Texts in other languages do not change. */
 
-import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { signal } from "@preact/signals";
 import { language } from "../../core/language.ts";
+import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { city } from "../../start/city.ts";
 import { type Words, wordsIn } from "../words.ts";
 

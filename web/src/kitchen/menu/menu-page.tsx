@@ -74,7 +74,9 @@ const Sections = ({ menu: known }: { menu: Menu }) => {
             </Button>
           </>
         )}
-        <Button kind={isEmpty ? "main" : "plain"} onPress={open({ what: "category" })}>{m("add_category")}</Button>
+        <Button kind={isEmpty ? "main" : "plain"} onPress={open({ what: "category" })}>
+          {m("add_category")}
+        </Button>
         <ButtonLink href={pages.to("questions")}>{m("questions")}</ButtonLink>
         <ButtonLink href={pages.to("file")}>{m("from_file")}</ButtonLink>
       </div>
@@ -113,7 +115,7 @@ type Section = {
   isSorting: boolean;
   onOpen: () => void;
   /** Opens a dish, or a new one in this category. */
-onDish: (dish?: Dish) => void;
+  onDish: (dish?: Dish) => void;
 };
 
 const Section = ({ category, dishes, isSorting, onOpen, onDish }: Section) => {
@@ -127,7 +129,20 @@ const Section = ({ category, dishes, isSorting, onOpen, onDish }: Section) => {
         {isSorting ? (
           <Moves name={name} move={(by) => moveCategory(category.category_id, by)} />
         ) : (
-          <><Button icon="add" kind="quiet" label={m("dish_in", { name })} onPress={() => onDish()} /><Button icon="edit" kind="quiet" label={m("edit_category", { name })} onPress={onOpen} /></>
+          <>
+            <Button
+              icon="add"
+              kind="quiet"
+              label={m("dish_in", { name })}
+              onPress={() => onDish()}
+            />
+            <Button
+              icon="edit"
+              kind="quiet"
+              label={m("edit_category", { name })}
+              onPress={onOpen}
+            />
+          </>
         )}
       </div>
       {dishes.length === 0 && <p class="soft">{m("category_empty")}</p>}

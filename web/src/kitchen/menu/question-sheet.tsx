@@ -1,6 +1,5 @@
 /** Dialog for an option group: options with prices and allergens, and how many can be chosen. */
 
-import { useTried } from "../tried.ts";
 import { type Signal, useSignal } from "@preact/signals";
 import type { Allergen, Menu, OptionGroup, OptionInput } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
@@ -12,6 +11,7 @@ import { Stepper } from "../../ui/stepper.tsx";
 import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
 import { priceFault, read, typed } from "../manage/amount.ts";
+import { useTried } from "../tried.ts";
 import { named, type Words } from "../words.ts";
 import { dropGroup, moved, putGroup, writtenOption } from "./edit.ts";
 import { nameFault, rewritten, written } from "./language.ts";
@@ -102,7 +102,13 @@ export const QuestionSheet = ({ menu, group, onMade, onClose }: QuestionProps) =
       }
     >
       <Problem text={problem.value} />
-      <Field label={m("question")} hint={m("question_hint")} value={title} maxLength={200} invalid={isTried ? nameFault(group?.title, title.value) : undefined} />
+      <Field
+        label={m("question")}
+        hint={m("question_hint")}
+        value={title}
+        maxLength={200}
+        invalid={isTried ? nameFault(group?.title, title.value) : undefined}
+      />
       <Switch label={m("needs_answer")} on={isNeeded.value} onChange={into(isNeeded)} />
       <div class="side">
         <span class="grow strong">{m("at_most")}</span>
@@ -119,7 +125,7 @@ export const QuestionSheet = ({ menu, group, onMade, onClose }: QuestionProps) =
 };
 
 const Answers = (props: { menu: Menu; answers: Signal<Answer[]>; isTried: boolean }) => {
-const { menu, answers, isTried } = props;
+  const { menu, answers, isTried } = props;
   const put = (place: number, changed: Partial<Answer>) => {
     answers.value = answers.value.map((one, at) => (at === place ? { ...one, ...changed } : one));
   };
@@ -141,7 +147,7 @@ const { menu, answers, isTried } = props;
             key={answer.key}
             menu={menu}
             answer={answer}
-isChecked={isTried && !isBlank(answer)}
+            isChecked={isTried && !isBlank(answer)}
             onChange={(changed) => put(place, changed)}
             onUp={place > 0 ? up(place) : undefined}
             onDrop={drop(answer)}
@@ -177,12 +183,18 @@ const AnswerRow = ({ menu, answer, isChecked, onChange, onUp, onDrop }: AnswerPr
   const price = useText(answer.price);
   return (
     <li>
-      <Field label={m("answer")} value={name} maxLength={200} invalid={isChecked ? nameFault(answer.before?.title, name.value) : undefined} onInput={(text) => onChange({ name: text })} />
+      <Field
+        label={m("answer")}
+        value={name}
+        maxLength={200}
+        invalid={isChecked ? nameFault(answer.before?.title, name.value) : undefined}
+        onInput={(text) => onChange({ name: text })}
+      />
       <Field
         label={m("costs_more")}
         value={price}
-placeholder={typed(0)}
-invalid={isChecked ? priceFault(price.value.trim() || "0") : undefined}
+        placeholder={typed(0)}
+        invalid={isChecked ? priceFault(price.value.trim() || "0") : undefined}
         inputMode="decimal"
         onInput={(text) => onChange({ price: text })}
       />

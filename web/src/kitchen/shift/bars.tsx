@@ -1,6 +1,5 @@
 /** Warnings that the staff must see on every page, each with a button to solve the problem. */
 
-import { Cancellations } from "../board/cancellations.tsx";
 import type { ComponentChildren } from "preact";
 import { minutes, time } from "../../core/format.ts";
 import { explain } from "../../core/problems.ts";
@@ -10,6 +9,7 @@ import { shared } from "../../core/texts/shared/index.ts";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { toast } from "../../ui/toast.tsx";
+import { Cancellations } from "../board/cancellations.tsx";
 import { orders } from "../board/orders.ts";
 import { SetupBar } from "../join/setup.tsx";
 import { pages } from "../pages.ts";

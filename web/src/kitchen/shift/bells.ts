@@ -34,7 +34,10 @@ const SOUNDS: Record<Bell, Sound> = {
     notes: [0, 0.2, 0.4, 0.6].map((at, place) => ({ at, hertz: place % 2 ? 932.3 : 1_244.5 })),
   },
   cancelled: {
- length: 2.4, fades: 0.35, notes: [1_760, 1_396.9, 1_046.5].map((hertz, place) => ({ at: place * 0.3, hertz })) },
+    length: 2.4,
+    fades: 0.35,
+    notes: [1_760, 1_396.9, 1_046.5].map((hertz, place) => ({ at: place * 0.3, hertz })),
+  },
   hurry: {
     length: 1.2,
     fades: 0.3,

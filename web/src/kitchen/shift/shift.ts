@@ -2,12 +2,12 @@
  * Tasks of this tablet during a shift: it follows events, rings, prints, and keeps its screen on.
  */
 
-import { isCancellationRinging } from "../board/ended.ts";
 import { computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
 import { small } from "../../core/device.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { changeOverWhen } from "../../start/version.ts";
 import { announce } from "../../ui/toast.tsx";
+import { isCancellationRinging } from "../board/ended.ts";
 import { isRinging, orders } from "../board/orders.ts";
 import { placesOf } from "../board/view.ts";
 import { printNew } from "../print/print.tsx";

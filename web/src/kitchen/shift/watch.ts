@@ -6,13 +6,13 @@
  * tries the next node. After a minute without any node the tablet sounds an alarm.
  */
 
-import { cancellations } from "../board/ended.ts";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { follow } from "../../core/follow.ts";
 import { pauseFor } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
 import type { Event } from "../../core/schema.ts";
 import { readMe } from "../../core/session.ts";
+import { cancellations } from "../board/ended.ts";
 import { orders } from "../board/orders.ts";
 import { menu } from "../menu/menu.ts";
 import { stock } from "../stock/stock.ts";

@@ -4,7 +4,11 @@ import type { Coupon, CouponTerms, OwnCoupons } from "../../../src/core/schema.t
 import { type Part, refuse } from "../server.ts";
 
 const made = (terms: CouponTerms, used = 0): Coupon => ({
-  ...terms, coupon_id: `cpn_${terms.code}`, used, spent: { amount: used * 250, currency: "EUR" }, version: 1,
+  ...terms,
+  coupon_id: `cpn_${terms.code}`,
+  used,
+  spent: { amount: used * 250, currency: "EUR" },
+  version: 1,
 });
 
 export const madeCoupons = (): OwnCoupons => ({

@@ -9,13 +9,7 @@ import type {
   Restaurant,
 } from "../../../src/core/schema.ts";
 import { type Part, refuse } from "../server.ts";
-import {
-  madeClaims,
-  madeEarnings,
-  madeFile,
-  madeQuality,
-  madeStaff,
-} from "./business.ts";
+import { madeClaims, madeEarnings, madeFile, madeQuality, madeStaff } from "./business.ts";
 import { madeTaxes } from "./menu.ts";
 import { moderatedReviews } from "./reviews.ts";
 

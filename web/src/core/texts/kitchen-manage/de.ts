@@ -309,7 +309,6 @@ export const de: Translation<typeof en> = {
   phone_ends: "Wir rufen die Nummer an, die auf {digits} endet.",
   owners_are_called: "Wir rufen die Inhaber an.",
   other_phone: "Andere Nummer verwenden",
-  logged_in_as: "Angemeldet als",
   end_shift: "Schicht beenden",
   end_shift_hint: "Danach klingelt dieses Tablet nicht mehr bei neuen Bestellungen.",
   way_past: "Frühere Bestellungen",
@@ -318,7 +317,8 @@ export const de: Translation<typeof en> = {
   category_hint: "Zum Beispiel „Vorspeisen“ oder „Getränke“",
   dish_in: "Neues Gericht in {name}",
   every_day: "Für alle Tage übernehmen",
-  no_hours: "Gäste können bestellen, sobald Sie Öffnungszeiten haben. Tippen Sie neben einem Tag auf +.",
+  no_hours:
+    "Gäste können bestellen, sobald Sie Öffnungszeiten haben. Tippen Sie neben einem Tag auf +.",
   range_incomplete: "Geben Sie beide Uhrzeiten ein oder entfernen Sie diese Zeit.",
   next_day: "Endet am nächsten Tag",
   all_day: "24 Stunden geöffnet",

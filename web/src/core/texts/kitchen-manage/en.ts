@@ -304,7 +304,6 @@ export const en = {
   phone_ends: "We call the number ending in {digits}.",
   owners_are_called: "We call the owners.",
   other_phone: "Use another number",
-  logged_in_as: "Logged in as",
   end_shift: "End the shift",
   end_shift_hint: "After that this tablet does not ring for new orders.",
   way_past: "Past orders",

@@ -302,7 +302,6 @@ export const es: Translation<typeof en> = {
   phone_ends: "Llamamos al número que acaba en {digits}.",
   owners_are_called: "Llamamos a los propietarios.",
   other_phone: "Usar otro número",
-  logged_in_as: "Sesión de",
   end_shift: "Terminar el turno",
   end_shift_hint: "Después, esta tableta ya no suena con los pedidos nuevos.",
   way_past: "Pedidos anteriores",

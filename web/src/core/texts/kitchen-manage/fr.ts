@@ -303,7 +303,6 @@ export const fr: Translation<typeof en> = {
   phone_ends: "Nous appelons le numéro qui se termine par {digits}.",
   owners_are_called: "Nous appelons les propriétaires.",
   other_phone: "Utiliser un autre numéro",
-  logged_in_as: "Connecté en tant que",
   end_shift: "Terminer le service",
   end_shift_hint: "Ensuite, cette tablette ne sonne plus pour les nouvelles commandes.",
   way_past: "Commandes passées",
@@ -312,7 +311,8 @@ export const fr: Translation<typeof en> = {
   category_hint: "Par exemple « Entrées » ou « Boissons »",
   dish_in: "Nouveau plat dans {name}",
   every_day: "Appliquer à tous les jours",
-  no_hours: "Les clients pourront commander dès que vous aurez des horaires. Touchez + à côté d’un jour.",
+  no_hours:
+    "Les clients pourront commander dès que vous aurez des horaires. Touchez + à côté d’un jour.",
   range_incomplete: "Saisissez les deux heures, ou retirez cette plage.",
   next_day: "Se termine le lendemain",
   all_day: "Ouvert 24 heures",

@@ -302,7 +302,6 @@ export const pt: Translation<typeof en> = {
   phone_ends: "Ligamos para o número que termina em {digits}.",
   owners_are_called: "Ligamos aos proprietários.",
   other_phone: "Usar outro número",
-  logged_in_as: "Sessão de",
   end_shift: "Terminar o turno",
   end_shift_hint: "Depois disso, este tablet já não toca com novos pedidos.",
   way_past: "Pedidos anteriores",

@@ -4,7 +4,8 @@ import type { en } from "./en.ts";
 export const de: Translation<typeof en> = {
   report: "Melden",
   report_why: "Was stimmt mit dieser Bewertung nicht?",
-  report_hint: "Unser Support entscheidet, ob der Text ausgeblendet wird. Die Sterne zählen weiter.",
+  report_hint:
+    "Unser Support entscheidet, ob der Text ausgeblendet wird. Die Sterne zählen weiter.",
   personal_data: "Private Angaben",
   abuse: "Beleidigung oder Drohung",
   spam: "Werbung oder Spam",
@@ -26,7 +27,8 @@ export const de: Translation<typeof en> = {
   show_text: "Text wieder zeigen",
   hide_reply: "Antwort ausblenden",
   show_reply: "Antwort wieder zeigen",
-  decision_hint: "Das Restaurant sieht Ihre Entscheidung; Sie können sie später ändern. Die Sterne zählen weiter.",
+  decision_hint:
+    "Das Restaurant sieht Ihre Entscheidung; Sie können sie später ändern. Die Sterne zählen weiter.",
   reason_hint: "Bleibt im Protokoll. Wiederholen Sie daher keine privaten Angaben.",
   own_matter: "Sie arbeiten in diesem Restaurant. Daher muss jemand anderes entscheiden.",
   decided: "Die Entscheidung ist gespeichert",

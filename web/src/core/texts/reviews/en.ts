@@ -25,7 +25,8 @@ export const en = {
   show_text: "Show the text again",
   hide_reply: "Hide the reply",
   show_reply: "Show the reply again",
-  decision_hint: "The restaurant sees your decision, and you can change it later. The stars still count.",
+  decision_hint:
+    "The restaurant sees your decision, and you can change it later. The stars still count.",
   reason_hint: "It stays in the audit log, so do not repeat private information.",
   own_matter: "You work at this restaurant, so a colleague must decide.",
   decided: "The decision is saved",

@@ -26,7 +26,8 @@ export const es: Translation<typeof en> = {
   show_text: "Volver a mostrar el texto",
   hide_reply: "Ocultar la respuesta",
   show_reply: "Volver a mostrar la respuesta",
-  decision_hint: "El restaurante ve su decisión, y usted puede cambiarla después. Las estrellas siguen contando.",
+  decision_hint:
+    "El restaurante ve su decisión, y usted puede cambiarla después. Las estrellas siguen contando.",
   reason_hint: "Queda en el registro, así que no repita datos privados.",
   own_matter: "Usted trabaja en este restaurante, así que debe decidir otra persona.",
   decided: "Decisión guardada",

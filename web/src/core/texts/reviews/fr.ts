@@ -26,7 +26,8 @@ export const fr: Translation<typeof en> = {
   show_text: "Réafficher le texte",
   hide_reply: "Masquer la réponse",
   show_reply: "Réafficher la réponse",
-  decision_hint: "Le restaurant voit votre décision, que vous pourrez modifier. Les étoiles comptent toujours.",
+  decision_hint:
+    "Le restaurant voit votre décision, que vous pourrez modifier. Les étoiles comptent toujours.",
   reason_hint: "Il reste au journal : n’y répétez pas d’informations privées.",
   own_matter: "Vous travaillez dans ce restaurant : un collègue doit décider.",
   decided: "La décision est enregistrée",

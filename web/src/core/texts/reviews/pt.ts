@@ -26,7 +26,8 @@ export const pt: Translation<typeof en> = {
   show_text: "Voltar a mostrar o texto",
   hide_reply: "Ocultar a resposta",
   show_reply: "Voltar a mostrar a resposta",
-  decision_hint: "O restaurante vê a sua decisão, que pode alterar mais tarde. As estrelas continuam a contar.",
+  decision_hint:
+    "O restaurante vê a sua decisão, que pode alterar mais tarde. As estrelas continuam a contar.",
   reason_hint: "Fica no registo, por isso não repita dados privados.",
   own_matter: "Trabalha neste restaurante, por isso a decisão cabe a um colega.",
   decided: "A decisão foi guardada",

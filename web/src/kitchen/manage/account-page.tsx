@@ -1,0 +1,22 @@
+/** The user's account, the support contact and the legal texts. */
+
+import { logOut } from "../../core/session.ts";
+import { AccountSettings } from "../../start/account.tsx";
+import { LegalLinks, SupportContact } from "../../start/company.tsx";
+import { pages } from "../pages.ts";
+import { endShift } from "../shift/shift.ts";
+import "./cards.css";
+
+const leave = async () => {
+  endShift();
+  pages.go(pages.to("board"));
+  await logOut();
+};
+
+export const AccountPage = () => (
+  <div class="tablet-page">
+    <SupportContact />
+    <AccountSettings onLogOut={leave} />
+    <LegalLinks />
+  </div>
+);
