@@ -81,7 +81,7 @@ bread: bread$ *brot$ ^pao$ ^pan$ ^pain$ ^broa ^pao_de_alho ^pan_de_ajo`;
 const MISLEADING = `(fish|crab|rice|potato)_cake (flamm|pfann|zwiebel|reibe|leb)kuchen bolo_do_caco
 arroz_(doce|con_leche) riz_au_lait sticky_rice (ginger|root)_beer (iced?|bubble)_(tea|coffee|latte)
 eau_de_vie pain_aux? (russian|potato|octopus|egg)_salad (kartoffel|wurst|nudel)salat cerveza_de_jengibre
-salada_(russa|de_polvo) banana_bread pizzabro*`;
+salada_(russa|de_polvo) banana_bread kimchi_pancake burrito_bowl doner_(plate|teller) pizzabro*`;
 
 /** Drawings with meat or fish, which a vegetarian dish must not get. */
 const ANIMAL =
@@ -116,7 +116,7 @@ const wordsOf = (title: string): string =>
     .trim();
 
 /** Side dishes, sauces and styles, which follow the dish itself. */
-const EXTRAS = / (with|without|in|on|mit|ohne|auf|co[mn]|sem|sin|e[mn]|avec|sans|a[lou]?|aux) .*/;
+const EXTRAS = / (with|without|in|on|of|mit|ohne|auf|co[mn]|sem|sin|e[mn]|avec|sans|a[lou]?|aux) .*/;
 const AND = / (and|und|e|y|et) /;
 /** Kinds of which a category with that name has nothing else. */
 const CATEGORIES =

@@ -9,7 +9,7 @@ export type Scene = { drawings: string[]; seed: string };
  */
 const TABLES = `vegan vegetarian organic: vegetables salad mezze: soup fruit juice bread
 salad healthy: salad poke: juice fruit soup
-portuguese madeiran azorean: sardines cod caldo octopus francesinha: nata olives bread croquettes
+portuguese madeiran azorean: sardines cod caldo chicken francesinha: nata olives bread croquettes
 francesinha: francesinha: fries olives croquettes
 spanish andalusian catalan: paella omelette prawns: olives croquettes cheese
 tapas basque: croquettes omelette prawns: olives cheese bread
@@ -18,7 +18,7 @@ seafood: prawns mussels octopus: fish bread salad
 fish scandinavian: fish sardines: salad bread soup
 fish_and_chips: fish: fries lemonade
 peruvian: fish skewers: rice lemonade salad
-mediterranean greek: olives salad skewers fish: bread cheese
+mediterranean greek: salad skewers fish: olives bread cheese
 pizza: pizza: salad olives cola lemonade
 italian: pasta pizza: salad olives cheese bread
 pasta: pasta: salad cheese bread

@@ -42,7 +42,9 @@ export const FindHead = () => {
             <bdi class="strong">
               {door ? door.label || door.street || t("here") : t("choose_address")}
             </bdi>{" "}
-            <span class="soft">· {fulfilment === "pickup" ? t("pickup") : when}</span>
+            <span class="soft small">
+              {t(fulfilment)} · {when}
+            </span>
           </span>
           <Icon name="down" />
         </button>

@@ -24,8 +24,10 @@ export const conditionsOf = ({ minimum, first_order }: CouponOffer): string[] =>
   ...(first_order ? [t("offer_first")] : []),
 ];
 
-/** Describes a coupon: "−€5.00 with code SOUP5 · from €15.00" */
-export const offerWords = (offer: CouponOffer): string =>
-  [t("offer", { discount: discountOf(offer), code: offer.code }), ...conditionsOf(offer)].join(
-    " · ",
-  );
+/** Describes a coupon: "−€5.00 · from €15.00". Free delivery names its code, unlike a fee of 0. */
+export const offerWords = (offer: CouponOffer): string => {
+  const discount = discountOf(offer);
+  const gives =
+    offer.gives === "free_delivery" ? t("offer", { discount, code: offer.code }) : discount;
+  return [gives, ...conditionsOf(offer)].join(" · ");
+};

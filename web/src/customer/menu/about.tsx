@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { cuisineNames } from "../../core/cuisines.ts";
-import { money } from "../../core/format.ts";
+import { day, money, time } from "../../core/format.ts";
 import type { OpenState, Restaurant } from "../../core/schema.ts";
 import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
@@ -26,12 +26,13 @@ export const About = ({ restaurant: of }: { restaurant: Restaurant }) => {
   const show = (name?: typeof sheet.value) => () => {
     sheet.value = name;
   };
-  const { door, fulfilment, at } = wish();
+  const { fulfilment, at } = wish();
   const state = of[fulfilment];
   const takesOrders = isOrderable(of);
   return (
     <section class="about stack" aria-label={t("about")}>
       <Cover of={of} size="wide" />
+      <ShareButton of={of} />
       <p class="side wrap facts">
         {of.rating ? <Rating value={of.rating} people={of.rating_count} /> : null}
         <bdi class="strong">{cuisineNames(of.cuisines)}</bdi>
@@ -46,20 +47,13 @@ export const About = ({ restaurant: of }: { restaurant: Restaurant }) => {
       {takesOrders && (
         <button type="button" class="more" onClick={show("where")}>
           <Icon name={fulfilment === "pickup" ? "bag" : "place"} />
-          <bdi>
-            {fulfilment === "pickup"
-              ? first("pickup")
-              : door
-                ? door.street || first("here")
-                : store("fee_unknown")}
-          </bdi>
+          <bdi>{whereAndWhen()}</bdi>
           <Icon name="down" />
         </button>
       )}
       <div class="side wrap actions">
         <Avoid />
         <Button onPress={show("about")}>{store("info")}</Button>
-        <ShareButton of={of} />
       </div>
       {of.sample && (
         <div class="card notice">
@@ -75,6 +69,13 @@ export const About = ({ restaurant: of }: { restaurant: Restaurant }) => {
       {sheet.value === "where" && <Where done={t("show_menu")} onClose={show()} />}
     </section>
   );
+};
+
+const whereAndWhen = (): string => {
+  const { door, fulfilment, at } = wish();
+  const address = door ? door.street || first("here") : store("fee_unknown");
+  const where = fulfilment === "pickup" ? first("pickup") : address;
+  return at ? `${where} · ${day(at)} ${time(at)}` : where;
 };
 
 /** Time, fee and minimum of a delivery. */

@@ -76,7 +76,7 @@ const Dishes = ({ menu }: { menu: Menu }) => {
   if (all.length === 0) return <Empty icon="list" title={t("menu_empty")} />;
   return (
     <>
-      <CategoryBar sections={sections} />
+      {sections.length > 1 && <CategoryBar sections={sections} />}
       {hidden > 0 && (
         <p class="side left-out" role="status">
           <span class="grow">
