@@ -3,7 +3,6 @@
 import { type Signal, useSignal } from "@preact/signals";
 import type { ComponentChild } from "preact";
 import { useEffect } from "preact/hooks";
-import { tidyContact } from "../../core/codes.ts";
 import { date } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
@@ -121,7 +120,7 @@ const Invite = ({ id, first, onDone }: Invite) => {
   const contact = useText();
   const role = useSignal(first);
   const send = async () => {
-    const body = { contact: tidyContact(contact.value), role: role.value };
+    const body = { contact: contact.value.trim(), role: role.value };
     const result = await call("POST /v1/restaurant/{id}/invitations", { path: { id }, body });
     await refresh(id);
     onDone(result);
