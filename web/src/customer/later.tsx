@@ -20,3 +20,4 @@ export { HelpPage } from "./order/help.tsx";
 export { OrderPage } from "./order/order.tsx";
 export { RatePage } from "./order/rate.tsx";
 export { PayPage } from "./pay/pay.tsx";
+export { HomeShelf } from "./recommended/recommended.tsx";

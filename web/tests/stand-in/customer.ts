@@ -52,6 +52,8 @@ const browsePart = (): Part => ({
   },
   "GET /v1/restaurants/{id}": ({ path }) => found(restaurantOf(path.id), "restaurant_unknown"),
   "GET /v1/restaurants/{id}/menu": ({ path }) => menuOf(path.id),
+  "GET /v1/recommendations": () => ({ data: [] }),
+  "GET /v1/restaurants/{id}/recommendations": () => ({ data: [] }),
   "GET /v1/restaurants/{id}/slots": ({ path }) => ({
     restaurant_id: path.id,
     fulfilment: "delivery",

@@ -16,8 +16,10 @@ import { baskets, countOf } from "../baskets.ts";
 import { FromLater } from "../from-later.tsx";
 import { lastOrder, loadOrders, openOrders, orderAgain, stateOf, summaryOf } from "../orders.ts";
 import { pages } from "../pages.ts";
+import { ForYou } from "../recommended/for-you.tsx";
 import { wish, wishFor } from "../wish.ts";
 import { Browse } from "./browse.tsx";
+import { isFiltered } from "./chosen.ts";
 import { Filters } from "./filters.tsx";
 import { PlaceSearch } from "./place-search.tsx";
 import { SearchBox } from "./search.tsx";
@@ -70,6 +72,7 @@ export const Find = () => {
         <Filters point={point} words={words} />
       </div>
       {!words && <UnderWay />}
+      {!(words || isFiltered()) && <ForYou point={point} />}
       {words ? (
         <FromLater>{({ Found }) => <Found words={words} point={point} />}</FromLater>
       ) : (

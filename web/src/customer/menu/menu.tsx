@@ -11,6 +11,7 @@ import { Empty } from "../../ui/empty.tsx";
 import { avoided } from "../avoid.ts";
 import { inWords } from "../menus.ts";
 import { pages } from "../pages.ts";
+import { Recommended } from "../recommended/recommended.tsx";
 import { menuName, readMenu, readRestaurant, restaurantName, restaurantOf } from "../restaurant.ts";
 import { About } from "./about.tsx";
 import { BasketBar } from "./basket-bar.tsx";
@@ -76,6 +77,7 @@ const Dishes = ({ menu }: { menu: Menu }) => {
   if (all.length === 0) return <Empty icon="list" title={t("menu_empty")} />;
   return (
     <>
+      <Recommended menu={menu} />
       {sections.length > 1 && <CategoryBar sections={sections} />}
       {hidden > 0 && (
         <p class="side left-out" role="status">

@@ -21,6 +21,7 @@ import { isChecking } from "../attempt.ts";
 import { applyCoupon, checkoutOf, linesOf } from "../baskets.ts";
 import { contentsOfLine } from "../menu/fit.ts";
 import { pages } from "../pages.ts";
+import { Recommended } from "../recommended/recommended.tsx";
 import {
   menuName,
   menuOf,
@@ -116,6 +117,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
     <div class="pay column">
       <div class="stack">
         <Lines {...part} priced={quote?.receipt.lines} contents={contents} />
+        <Recommended menu={menu} forBasket />
         <DoorPart {...part} conflict={conflicts.age} asked={asked} />
         <TimePart {...part} />
         {account.value ? (
