@@ -118,7 +118,7 @@ fn hint(contact: &str) -> String {
 pub(super) async fn withdraw_invitation(
     staff: Staff,
     log: Log,
-    Path((_, number)): Path<(String, String)>,
+    Path((_restaurant, number)): Path<(String, String)>,
 ) -> ApiResult<impl IntoResponse> {
     let rule = "must be the number of an invitation";
     let number =
