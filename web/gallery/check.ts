@@ -15,6 +15,7 @@ import { openBrowser } from "../tests/browser.ts";
 import type { Files } from "../tests/stand-in/server.ts";
 import { standIn } from "../tests/stand-in.ts";
 import type { GalleryPage } from "./main.tsx";
+import { markStyles } from "./own-styles.ts";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"));
 const ALL_RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
@@ -48,7 +49,7 @@ const asked = process.argv.slice(2);
 const wanted = asked.filter((word) => !word.startsWith("--"));
 const hasPictures = asked.includes("--pictures");
 const looks = asked.includes("--words") ? [] : LOOKS;
-await build({ mode: "gallery", logLevel: "warn" });
+await build({ mode: "gallery", logLevel: "warn", plugins: [markStyles] });
 const TYPES: Record<string, string> = { js: "text/javascript", css: "text/css" };
 const HTML = readFileSync("gallery/index.html", "utf8")
   .replace("/gallery/main.tsx", "/gallery.js")

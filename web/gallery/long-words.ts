@@ -4,8 +4,8 @@ import { chooseLanguage, LANGUAGES } from "../src/core/language.ts";
 
 /** Pixels by which text may pass an edge, because of rounding. */
 const SLACK_PX = 1.5;
-/** Words of a language. Ids, codes and addresses may break anywhere. */
-const WORDS = /(?<![^\s(“„«’'-])\p{Script=Latin}{4,}(?=[.,:;!?)”“»…]*(?:\s|$)|-)/gu;
+/** Words of a language. Ids, codes, addresses and words too long for any phone may break anywhere. */
+const WORDS = /(?<![^\s(“„«’'-])\p{Script=Latin}{4,30}(?=[.,:;!?)”“»…]*(?:\s|$)|-)/gu;
 
 const brokenWord = (text: Text, range: Range): string | undefined =>
   [...text.data.matchAll(WORDS)].find(({ 0: word, index }) => {

@@ -9,6 +9,7 @@ import { chooseLanguage, LANGUAGES } from "../src/core/language.ts";
 import { Ground, ground } from "../src/map/tiles.ts";
 import { tileOf } from "../tests/stand-in/streets.ts";
 import { longWords } from "./long-words.ts";
+import { keepStylesOf } from "./own-styles.ts";
 import { settled } from "./settled.ts";
 import type { States } from "./states.ts";
 import "../src/ui/tokens.css";
@@ -45,6 +46,9 @@ ground.value = new Ground({
 });
 
 const page = pages.find(({ name }) => name === wanted.get("page"));
+// The states of an app are in a folder with its name.
+const file = Object.keys(files).find((path) => files[path]?.default === page?.of);
+keepStylesOf(file?.split("/")[1]);
 if (page?.of.touch) root.dataset.touch = page.of.touch;
 
 const List = () => (
