@@ -27,15 +27,7 @@ const item = (kind: Item["kind"], minutes: number, more: Partial<Item> = {}): It
 });
 const me = (more: Partial<Parameters<typeof Me>[0]>) => (
   <Screen title="Account">
-    <Me
-      name="Marta Álvarez"
-      contact="marta@marisol.example"
-      onNotifications={nothing}
-      autoAccept
-      onAutoAccept={nothing}
-      onLogOut={nothing}
-      {...more}
-    />
+    <Me onNotifications={nothing} autoAccept onAutoAccept={nothing} onLogOut={nothing} {...more} />
   </Screen>
 );
 const refused = (code: ErrorCode, status: string, number: string, more = {}): Waiting => ({

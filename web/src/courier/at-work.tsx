@@ -8,6 +8,7 @@ import { now } from "../core/clock.ts";
 import { answer, call } from "../core/nodes.ts";
 import { explain, explainProblem } from "../core/problems.ts";
 import type { Assigned, City, Courier, CourierStatus, Earnings } from "../core/schema.ts";
+import { me } from "../core/session.ts";
 import { contentOf } from "../core/store.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { city } from "../start/city.ts";
@@ -31,7 +32,7 @@ import { Shift, type Vehicle } from "./shift.tsx";
 import { numberOf } from "./steps.ts";
 import type { Says } from "./task.ts";
 import { isOnShift, turns } from "./turns.ts";
-import { orderOf, readCourier, say, sayNumber, show, tellAttempt, work } from "./work.ts";
+import { assigned, orderOf, readCourier, say, sayNumber, show, tellAttempt, work } from "./work.ts";
 
 const says = (delivery: Assigned): Says => {
   const { order_id } = delivery;
@@ -119,10 +120,12 @@ const LiveShift = ({
 }) => {
   const from = new Date(midnight(now(), time_zone)).toISOString();
   const today = contentOf<Earnings>(`earned/${from}`);
+  // This page opens before the server has the last step. The assignments change once it has, and
+  // after each event, such as a tip.
   useEffect(() => {
     const asked = { path: { id: "me" }, query: { from } };
-    void today.load(() => answer("GET /v1/delivery/{id}/earnings", asked));
-  }, [from]);
+    void today.refresh(() => answer("GET /v1/delivery/{id}/earnings", asked));
+  }, [from, assigned.value]);
   const turn = async (online: boolean) => {
     if (online) await askForPlace();
     const { key } = await turns.add(courier.account_id, { online });
@@ -150,6 +153,7 @@ const LiveShift = ({
       trouble={trouble.value}
       isAwake={isAwake.value}
       isSilent={isSilent.value}
+      phone={me.value && { number: me.value.phone, href: pages.to("me") }}
       payHref={pages.to("pay")}
       onTurn={turn}
       onVehicle={ride}

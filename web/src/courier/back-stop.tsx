@@ -7,11 +7,13 @@ import { useSignal } from "@preact/signals";
 import { explainProblem } from "../core/problems.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { PinPad } from "../ui/pin-pad.tsx";
+import { Sheet } from "../ui/sheet.tsx";
 import { NextStep } from "./next-step.tsx";
+import { Calls } from "./problem-sheet.tsx";
 import { LaterStops, metresTo, NextTurn, RouteMap } from "./route-view.tsx";
 import { Stage } from "./stage.tsx";
 import { navigationTo, StopHead, Ways } from "./stop-head.tsx";
-import { kitchenOf, type Says, signOf, type Task } from "./task.ts";
+import { callTo, doorOf, kitchenOf, type Says, signOf, type Task } from "./task.ts";
 
 type BackStop = { task: Task; says: Says };
 
@@ -22,6 +24,30 @@ export const BackStop = ({ task, says }: BackStop) =>
     <Returning task={task} says={says} />
   );
 
+const BackWays = ({ task }: { task: Task }) => {
+  const stop = kitchenOf(task);
+  const isOpen = useSignal(false);
+  const open = (is: boolean) => () => {
+    isOpen.value = is;
+  };
+  return (
+    <>
+      <Ways
+        ways={[
+          ...(stop ? [navigationTo(stop)] : []),
+          ...callTo(doorOf(task)?.phone).map((way) => ({ ...way, text: t("customer") })),
+          { text: t("problem"), icon: "help", onPress: open(true) },
+        ]}
+      />
+      {isOpen.value && (
+        <Sheet title={t("problem")} onClose={open(false)}>
+          <Calls task={task} />
+        </Sheet>
+      )}
+    </>
+  );
+};
+
 const Failed = ({ task, says }: BackStop) => {
   const { order } = task;
   const stop = kitchenOf(task);
@@ -29,7 +55,7 @@ const Failed = ({ task, says }: BackStop) => {
   return (
     <Stage
       map={<RouteMap label={t("bring_back")} task={task} />}
-      ways={stop && <Ways ways={[navigationTo(stop)]} />}
+      ways={<BackWays task={task} />}
       foot={<NextStep text={t("riding_back")} onPress={() => says.step("returning")} />}
     >
       <NextTurn task={task} />
@@ -57,7 +83,7 @@ const Returning = ({ task, says }: BackStop) => {
   };
   return (
     <Stage
-      ways={stop && <Ways ways={[navigationTo(stop)]} />}
+      ways={<BackWays task={task} />}
       foot={
         <NextStep
           text={t("has_given_back")}

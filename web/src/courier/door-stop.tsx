@@ -26,7 +26,7 @@ export const ToDoor = ({ task, says }: { task: Task; says: Says }) => {
         <Ways
           ways={[
             ...(stop ? [navigationTo(stop)] : []),
-            ...callTo(stop),
+            ...callTo(stop?.phone),
             { text: t("problem"), icon: "help", onPress: open(true) },
           ]}
         />
@@ -45,6 +45,7 @@ export const ToDoor = ({ task, says }: { task: Task; says: Says }) => {
           )
         }
         name={stop?.label ?? t("customer")}
+        bell={stop?.recipient}
         note={stop?.door_note}
       />
       {cash && (

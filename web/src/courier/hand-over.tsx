@@ -8,6 +8,7 @@ import type { ComponentChildren } from "preact";
 import { money } from "../core/format.ts";
 import { explainProblem } from "../core/problems.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { SupportContact } from "../start/company.tsx";
 import { Button } from "../ui/button.tsx";
 import { PhotoInput } from "../ui/photo-input.tsx";
 import { PinPad } from "../ui/pin-pad.tsx";
@@ -79,7 +80,7 @@ const AtDoor = (props: HandOver & { foot?: ComponentChildren; children: Componen
       ways={
         <Ways
           ways={[
-            ...callTo(stop),
+            ...callTo(stop?.phone),
             { text: t("nobody_opens"), icon: "bell", onPress: turn("nobody") },
             { text: t("problem"), icon: "help", onPress: turn("problem") },
           ]}
@@ -87,7 +88,12 @@ const AtDoor = (props: HandOver & { foot?: ComponentChildren; children: Componen
       }
       foot={foot}
     >
-      <StopHead small name={stop?.label ?? t("customer")} note={stop?.door_note} />
+      <StopHead
+        small
+        name={stop?.label ?? t("customer")}
+        bell={stop?.recipient}
+        note={stop?.door_note}
+      />
       <section class="proof">{children}</section>
       {sheet.value === "nobody" && <NobodySheet {...sheetProps} />}
       {sheet.value === "problem" && <ProblemSheet {...sheetProps} />}
@@ -212,5 +218,6 @@ const WithSupport = (step: Step) => (
   <AtDoor {...step}>
     <h2>{t("with_support")}</h2>
     <p>{t("with_support_detail")}</p>
+    <SupportContact />
   </AtDoor>
 );

@@ -15,7 +15,7 @@ import { GiveBack } from "./problem-sheet.tsx";
 import { LaterStops, metresTo, NextTurn, RouteMap } from "./route-view.tsx";
 import { Stage } from "./stage.tsx";
 import { navigationTo, StopHead, Ways } from "./stop-head.tsx";
-import { isCooking, kitchenOf, nameOf, type Says, signOf, type Task } from "./task.ts";
+import { callTo, isCooking, kitchenOf, nameOf, type Says, signOf, type Task } from "./task.ts";
 
 type KitchenStop = { task: Task; says: Says };
 
@@ -46,6 +46,7 @@ export const ToKitchen = ({ task, says }: KitchenStop) => {
         <Ways
           ways={[
             ...(stop ? [navigationTo(stop)] : []),
+            ...callTo(task.memory.kitchen_phone),
             { text: t("problem"), icon: "help", onPress: open(true) },
           ]}
         />
@@ -88,7 +89,14 @@ export const AtKitchen = ({ task, says }: KitchenStop) => {
   };
   return (
     <Stage
-      ways={<Ways ways={[{ text: t("problem"), icon: "help", onPress: open(true) }]} />}
+      ways={
+        <Ways
+          ways={[
+            ...callTo(task.memory.kitchen_phone),
+            { text: t("problem"), icon: "help", onPress: open(true) },
+          ]}
+        />
+      }
       foot={<NextStep text={t("has_food")} icon="bag" onPress={take} />}
     >
       <div class="ask-for">

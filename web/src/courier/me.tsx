@@ -2,20 +2,20 @@
 
 import { useSignal } from "@preact/signals";
 import { count, day, time } from "../core/format.ts";
-import { chooseLanguage, LANGUAGES, type Language, language } from "../core/language.ts";
 import type { Measure, Notifications, Quality } from "../core/schema.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
+import { AccountSettings } from "../start/account.tsx";
+import { LegalLinks, SupportContact } from "../start/company.tsx";
 import { Button } from "../ui/button.tsx";
 import { AnyOf, OneOf, Switch } from "../ui/choice.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { chooseLook, LOOKS, look } from "./look.ts";
+import { OwnPhone } from "./own-phone.tsx";
 import "./me.css";
 import { canSpeak, chooseVoice, isSpeaking } from "./voice.ts";
 
 type Me = {
-  name: string;
-  contact?: string | null;
   quality?: Quality;
   notifications?: Notifications;
   onNotifications: (notifications: Notifications) => Promise<unknown>;
@@ -26,40 +26,28 @@ type Me = {
 };
 
 export const Me = (props: Me) => {
-  const { name, contact, quality, notifications, onNotifications, onLogOut } = props;
+  const { quality, notifications, onNotifications, onLogOut } = props;
   return (
     <div class="me-page">
-      <p>
-        <span class="name">
-          <bdi>{name}</bdi>
-        </span>
-        <bdi class="soft">{contact}</bdi>
-      </p>
-      {quality && <Score of={quality} />}
-      <Riding {...props} />
-      {notifications && <Reach notifications={notifications} onChange={onNotifications} />}
-      <section class="card">
-        <OneOf
-          label={t("look")}
-          value={look.value}
-          options={LOOKS.map((value) => ({ value, text: t(`look_${value}`) }))}
-          onChange={chooseLook}
-        />
-      </section>
-      <section class="card">
-        <OneOf<Language>
-          label={shared("language")}
-          value={language.value}
-          options={LANGUAGES.map((value) => ({ value, text: nameOfLanguage(value) }))}
-          onChange={chooseLanguage}
-        />
-      </section>
-      <Button large wide onPress={() => onLogOut("here")}>
-        {shared("log_out")}
-      </Button>
+      <AccountSettings onLogOut={() => onLogOut("here")}>
+        <OwnPhone />
+        {quality && <Score of={quality} />}
+        <Riding {...props} />
+        {notifications && <Reach notifications={notifications} onChange={onNotifications} />}
+        <section class="card">
+          <OneOf
+            label={t("look")}
+            value={look.value}
+            options={LOOKS.map((value) => ({ value, text: t(`look_${value}`) }))}
+            onChange={chooseLook}
+          />
+        </section>
+      </AccountSettings>
       <Button kind="quiet" onPress={() => onLogOut("everywhere")}>
         {t("log_out_everywhere")}
       </Button>
+      <SupportContact />
+      <LegalLinks />
     </div>
   );
 };
@@ -91,12 +79,6 @@ const Riding = ({ autoAccept, onAutoAccept }: Me) => {
       )}
     </section>
   );
-};
-
-/** Name of a language in that language. */
-const nameOfLanguage = (tag: Language): string => {
-  const name = new Intl.DisplayNames(tag, { type: "language" }).of(tag) ?? tag;
-  return name.charAt(0).toLocaleUpperCase(tag) + name.slice(1);
 };
 
 const LOST = ["failed", "given_back", "late", "stars"] as const;

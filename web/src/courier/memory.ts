@@ -11,6 +11,8 @@ import type { Assigned, Stop } from "../core/schema.ts";
 export type Memory = {
   /** Restaurant to which the courier returns the food if nobody accepts it. */
   kitchen?: Stop;
+  /** Public number of the restaurant: `null` if it has none, `undefined` until it was loaded. */
+  kitchen_phone?: string | null;
   /** Time at which the courier came to the door, in milliseconds. */
   at_door?: number;
   /** Times at which the courier rang the bell or called. */

@@ -42,12 +42,13 @@ export const NobodySheet = (props: { task: Task; says: Says; onClose: () => void
     >
       <ol class="nobody">
         <Part isDone={attempts.length >= ATTEMPTS} title={t("try_twice")}>
+          <p class="soft">{t("attempt_tells")}</p>
           {attempts.length > 0 && (
             <p class="soft number">{t("tried_at", { times: list(attempts.map(time)) })}</p>
           )}
           <Ways
             ways={[
-              ...callTo(doorOf(task)),
+              ...callTo(doorOf(task)?.phone),
               { text: t("tried"), icon: "bell", onPress: () => void says.attempt() },
             ]}
           />

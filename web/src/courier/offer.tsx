@@ -75,6 +75,13 @@ export const Offer = ({ offer, here, carried, onTake, onDecline, onEnd }: Offer)
             <span>{isReady ? t("ready") : t("ready_at", { time: time(ready_at) })}</span>
           </span>
         </p>
+        {offer.cash && (
+          <p>
+            <Badge kind="warm" icon="card">
+              {t("take_cash", { amount: money(offer.cash) })}
+            </Badge>
+          </p>
+        )}
         <ol class="stops">
           <Leg icon="pot" name={name} more={address}>
             {toKitchen === undefined

@@ -7,7 +7,7 @@ import { day } from "../core/format.ts";
 import { answer, call } from "../core/nodes.ts";
 import { explain } from "../core/problems.ts";
 import type { Courier, Earnings, Notifications, Quality } from "../core/schema.ts";
-import { logOut, me } from "../core/session.ts";
+import { logOut } from "../core/session.ts";
 import { contentOf, useContent } from "../core/store.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { city } from "../start/city.ts";
@@ -18,7 +18,7 @@ import { Me } from "./me.tsx";
 import { Messages } from "./messages.tsx";
 import { markRead, news } from "./news.ts";
 import { Pay, PeriodBar } from "./pay.tsx";
-import { readCourier } from "./work.ts";
+import { assigned, readCourier } from "./work.ts";
 
 const path = { id: "me" };
 
@@ -29,6 +29,10 @@ export const PayPage = () => {
   const begin = unit.value === "day" ? midnight : monday;
   const [from, to] = [begin(now(), zone, -back.value), begin(now(), zone, 1 - back.value)];
   const query = { from: new Date(from).toISOString(), to: new Date(to).toISOString() };
+  const name = `earned/${query.from}/${unit.value}`;
+  const read = () => answer("GET /v1/delivery/{id}/earnings", { path, query });
+  // The assignments are loaded again after each event that may change the pay.
+  useEffect(() => void contentOf<Earnings>(name).load(read), [assigned.value]);
   const save = async () => {
     const asked = { path, query: { ...query, format: "csv" } };
     // With this format the answer is a text and not JSON, unlike its type.
@@ -50,11 +54,7 @@ export const PayPage = () => {
           back.value = weeks;
         }}
       />
-      <Shown<Earnings>
-        key={query.from + query.to}
-        name={`earned/${query.from}/${unit.value}`}
-        read={() => answer("GET /v1/delivery/{id}/earnings", { path, query })}
-      >
+      <Shown<Earnings> key={name} name={name} read={read}>
         {(earnings) => <Pay earnings={earnings} onSave={() => save().catch(complain)} />}
       </Shown>
     </>
@@ -97,8 +97,6 @@ export const MePage = () => {
   };
   return (
     <Me
-      name={me.value?.name ?? ""}
-      contact={me.value?.contact}
       quality={quality.value}
       notifications={notifications.value}
       onNotifications={change}

@@ -6,7 +6,8 @@
 import { useSignal } from "@preact/signals";
 import { t } from "../core/texts/courier/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
-import { Button } from "../ui/button.tsx";
+import { SupportContact } from "../start/company.tsx";
+import { Button, ButtonLink } from "../ui/button.tsx";
 import { OneOf } from "../ui/choice.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Sheet } from "../ui/sheet.tsx";
@@ -54,6 +55,7 @@ export const ProblemSheet = ({ task, says, onClose, first }: ProblemSheet) => {
         </div>
       }
     >
+      <Calls task={task} />
       <OneOf
         bare
         label={t("what_is_wrong")}
@@ -69,6 +71,18 @@ export const ProblemSheet = ({ task, says, onClose, first }: ProblemSheet) => {
     </Sheet>
   );
 };
+
+/** Ways to reach the restaurant and the support. */
+export const Calls = ({ task: { memory } }: { task: Task }) => (
+  <>
+    {memory.kitchen_phone && (
+      <ButtonLink wide icon="phone" href={`tel:${memory.kitchen_phone}`}>
+        {t("call_kitchen")}
+      </ButtonLink>
+    )}
+    <SupportContact />
+  </>
+);
 
 const Then = ({ reason, kitchen }: { reason: Reason; kitchen: string }) => {
   const isTheirs = reason === "refused" || reason === "wrong_address";
@@ -93,7 +107,7 @@ const Then = ({ reason, kitchen }: { reason: Reason; kitchen: string }) => {
 /** Dialog for giving up a delivery before the food is picked up. */
 export const GiveBack = (props: { onGiveBack: () => Promise<unknown>; onClose: () => void }) => (
   <Sheet
-    title={t("give_back")}
+    title={t("problem")}
     onClose={props.onClose}
     foot={
       <>
@@ -106,6 +120,8 @@ export const GiveBack = (props: { onGiveBack: () => Promise<unknown>; onClose: (
       </>
     }
   >
+    <SupportContact />
+    <h3>{t("give_back")}</h3>
     <p>{t("give_back_detail")}</p>
   </Sheet>
 );

@@ -33,6 +33,8 @@ export type Shift = {
   isAwake: boolean;
   isSilent: boolean;
   payHref: string;
+  /** The courier's number for calls, and the page that changes it. */
+  phone?: { number?: string | null; href: string };
   onTurn: (isOn: boolean) => Promise<unknown>;
   onVehicle: (vehicle: Vehicle) => Promise<unknown>;
 };
@@ -89,11 +91,19 @@ export const Shift = (shift: Shift) => {
   );
 };
 
-const Hints = ({ isOn, trouble, isAwake, isSilent, city }: Shift) => (
+const Hints = ({ isOn, trouble, isAwake, isSilent, city, phone }: Shift) => (
   <>
     {trouble && (
       <Hint icon="place" isBad title={t(`place_${trouble}`, { city: city.name })}>
         {t(`place_${trouble}_detail`)}
+      </Hint>
+    )}
+    {!isOn && phone && (
+      <Hint icon="phone">
+        {phone.number && `${t("own_phone_seen")} `}
+        <a href={phone.href}>
+          <bdi>{phone.number ?? t("own_phone_missing")}</bdi>
+        </a>
       </Hint>
     )}
     {isOn && isSilent && <Hint icon="bell">{t("is_silent")}</Hint>}

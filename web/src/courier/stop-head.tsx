@@ -5,7 +5,7 @@ import { distance } from "../core/format.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import "./stop-head.css";
-import { type Goal, wayTo } from "./task.ts";
+import { type Goal, wayTo } from "../core/way-to.ts";
 
 type StopHead = {
   /** Task at the stop, for example "Pick up". */
@@ -18,10 +18,12 @@ type StopHead = {
   aside?: ComponentChildren;
   name: string;
   address?: string;
+  /** Name on the bell. */
+  bell?: string | null;
   note?: string | null;
 };
 
-export const StopHead = ({ what, small, far, aside, name, address, note }: StopHead) => (
+export const StopHead = ({ what, small, far, aside, name, address, bell, note }: StopHead) => (
   <div class={small ? "stop-head small-head" : "stop-head"}>
     {what && (
       <p class="side wrap">
@@ -38,6 +40,12 @@ export const StopHead = ({ what, small, far, aside, name, address, note }: StopH
     {address && (
       <p class="address">
         <bdi>{address}</bdi>
+      </p>
+    )}
+    {bell && (
+      <p class="address side strong">
+        <Icon name="bell" />
+        <bdi class="grow">{bell}</bdi>
       </p>
     )}
     {note && (

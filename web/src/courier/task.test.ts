@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Order, ProofNeeded } from "../core/schema.ts";
+import { wayTo } from "../core/way-to.ts";
 import { NOTHING } from "./memory.ts";
-import { arrivedAt, needsOf, signOf, type Task, wayTo } from "./task.ts";
+import { arrivedAt, needsOf, signOf, type Task } from "./task.ts";
 
 const door = { lat: 43.556, lng: -5.912 };
 const task = (proof: ProofNeeded[], more: Partial<Task> = {}): Task => ({

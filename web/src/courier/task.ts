@@ -89,22 +89,6 @@ export const arrivedAt = ({ order, memory }: Task): number | undefined => {
 export const isCooking = ({ order }: Task): boolean =>
   order !== undefined && ["accepted", "preparing"].includes(order.state);
 
-/**
- * Link for calling the customer, if the server provides a number for this delivery. It forwards the
- * call without showing the customer's own number.
- */
-export const callTo = (stop: Stop | undefined): { text: string; icon: "phone"; href: string }[] => {
-  const phone = (stop as (Stop & { phone?: string }) | undefined)?.phone;
-  return phone ? [{ text: t("call"), icon: "phone", href: `tel:${phone}` }] : [];
-};
-
-/** Place to which a courier goes. */
-export type Goal = Pick<Stop, "point" | "label">;
-
-/** Link that opens the phone's own map app with the way to a stop. */
-export const wayTo = ({ point: { lat, lng }, label }: Goal, agent: string): string => {
-  const place = `${lat},${lng}`;
-  // Apple devices do not support `geo:` links.
-  if (/iPhone|iPad|Macintosh/.test(agent)) return `maps:?daddr=${place}`;
-  return `geo:${place}?q=${place}(${encodeURIComponent(label ?? "")})`;
-};
+/** Link for calling a customer or a restaurant, if the number is known. */
+export const callTo = (phone?: string | null): { text: string; icon: "phone"; href: string }[] =>
+  phone ? [{ text: t("call"), icon: "phone", href: `tel:${phone}` }] : [];

@@ -71,13 +71,21 @@ export const isAtWork: ReadonlySignal<boolean> = computed(() => isOnShift() || i
 export const orderOf = (order_id: string): Content<Order> => contentOf(`order/${order_id}`);
 const readOrder = async (order_id: string): Promise<void> => {
   const content = orderOf(order_id);
-  await content.load(() => answer("GET /v1/order/{order_id}", { path: { order_id } }));
-  // The food was picked up with another phone, but may still have to be returned to the restaurant.
-  if (!content.value || memoryOf(order_id).kitchen) return;
+  await content.load(async () => {
+    const done = await answer("GET /v1/order/{order_id}", { path: { order_id } });
+    // Orders stay on the phone for days. Only the assignments, which end with the delivery, may
+    // contain the customer's data.
+    return { ...done, value: { ...done.value, phone: null, recipient: null, address: null } };
+  });
+  if (!content.value || memoryOf(order_id).kitchen_phone !== undefined) return;
   const path = { id: content.value.restaurant_id };
-  const { name, address, position } = await call("GET /v1/restaurants/{id}", { path });
+  const { name, address, position, phone } = await call("GET /v1/restaurants/{id}", { path });
   const kitchen = { kind: "pickup", point: position, label: `${name}, ${address}` } as const;
-  remember(order_id, { kitchen });
+  // Food that was picked up with another phone may still have to be returned to the restaurant.
+  remember(order_id, {
+    kitchen: memoryOf(order_id).kitchen ?? kitchen,
+    kitchen_phone: phone ?? null,
+  });
 };
 const readQuietly = (order_id: string) => void readOrder(order_id).catch(() => undefined);
 
@@ -226,7 +234,7 @@ export const startWork = async (onNews: (item: Item) => void) => {
       const who = account.peek() ?? "";
       void outbox.run(who, signal);
       void turns.run(who, signal);
-      if (!me.peek()) readMe().catch(() => undefined);
+      readMe().catch(() => undefined);
     },
   );
   // When work begins, a new stream is opened that continues while the page is hidden.

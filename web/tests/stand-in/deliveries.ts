@@ -130,9 +130,13 @@ export const offerOf = (order_id: string, seconds = 30): Offer => {
     number: order_id.slice(-4).toUpperCase(),
     pay: euros(540),
     distance_m: 900,
+    cash: made.cash ? euros(made.total) : undefined,
     proof: made.proof,
   };
 };
+
+/** Name and number that the courier gets after the pick-up. */
+export const CONTACT = { recipient: "Ana Quintanilla", phone: "+34611222333" };
 
 export const assignedOf = (order_id: string, state: Assigned["state"] = "assigned"): Assigned => {
   const made = madeOf(order_id);
@@ -149,7 +153,7 @@ export const assignedOf = (order_id: string, state: Assigned["state"] = "assigne
     state,
     fence: 1,
     ready_at: inMinutes(4),
-    stops: isAhead ? [pickupOf(made), door] : [door],
+    stops: isAhead ? [pickupOf(made), door] : [{ ...door, ...CONTACT }],
     number: order_id.slice(-4).toUpperCase(),
     pay: euros(540),
     distance_m: 912,
@@ -221,7 +225,7 @@ export const orderOf = (order_id: string, state: Order["state"] = "ready"): Orde
 export const kitchenOf = (restaurant_id: string): Restaurant => {
   const { kitchen, street, at } = madeOf(restaurant_id);
   const shown = { restaurant_id, name: kitchen, address: street, position: placeAt(...at[0]) };
-  return shown as Partial<Restaurant> as Restaurant;
+  return { ...shown, phone: "+34985000111" } as Partial<Restaurant> as Restaurant;
 };
 
 /**

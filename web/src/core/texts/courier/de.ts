@@ -255,4 +255,12 @@ export const de: Translation<typeof en> = {
   look_dark: "Dunkel",
   log_out_everywhere: "Auf allen Geräten abmelden",
   saved: "Gespeichert",
+  call_kitchen: "Restaurant anrufen",
+  attempt_tells: "Nach den ersten beiden Versuchen senden wir dem Gast je eine Nachricht.",
+  own_phone: "Nummer für Anrufe",
+  own_phone_seen:
+    "Gäste sehen Ihre Nummer, solange Sie ihre Bestellung liefern. Der Support kann sie abrufen.",
+  own_phone_missing: "Nummer angeben, damit Gäste und Support Sie anrufen können",
+  own_phone_wrong: "Prüfen Sie die Nummer. Eine ausländische braucht die Ländervorwahl.",
+  save_phone: "Nummer speichern",
 };

@@ -257,4 +257,12 @@ export const en = {
   look_dark: "Dark",
   log_out_everywhere: "Log out on all devices",
   saved: "Saved",
+  call_kitchen: "Call the restaurant",
+  attempt_tells: "After each of your first two tries we send the customer a message.",
+  own_phone: "Number for calls",
+  own_phone_seen:
+    "Customers see your number while you deliver their order. Support can look it up.",
+  own_phone_missing: "Add a number, so that customers and support can call you",
+  own_phone_wrong: "Check the number. A foreign one needs its country code.",
+  save_phone: "Save number",
 } as const;

@@ -247,4 +247,12 @@ export const es: Translation<typeof en> = {
   look_dark: "Oscura",
   log_out_everywhere: "Cerrar sesión en todos los dispositivos",
   saved: "Guardado",
+  call_kitchen: "Llamar al restaurante",
+  attempt_tells: "Tras cada uno de los dos primeros intentos enviamos un mensaje al cliente.",
+  own_phone: "Número para llamadas",
+  own_phone_seen:
+    "Los clientes ven su número mientras reparte su pedido. El soporte puede consultarlo.",
+  own_phone_missing: "Añada un número para que los clientes y el soporte puedan llamarle",
+  own_phone_wrong: "Revise el número. Si es extranjero, añada el prefijo del país.",
+  save_phone: "Guardar número",
 };

@@ -253,4 +253,12 @@ export const fr: Translation<typeof en> = {
   look_dark: "Sombre",
   log_out_everywhere: "Se déconnecter de tous les appareils",
   saved: "Enregistré",
+  call_kitchen: "Appeler le restaurant",
+  attempt_tells: "Après chacun des deux premiers essais, nous envoyons un message au client.",
+  own_phone: "Numéro pour les appels",
+  own_phone_seen:
+    "Les clients voient votre numéro pendant que vous livrez leur commande. L’assistance peut le consulter.",
+  own_phone_missing: "Ajoutez un numéro pour que les clients et l’assistance puissent vous appeler",
+  own_phone_wrong: "Vérifiez le numéro. S’il est étranger, ajoutez l’indicatif du pays.",
+  save_phone: "Enregistrer le numéro",
 };

@@ -246,4 +246,12 @@ export const pt: Translation<typeof en> = {
   look_dark: "Escuro",
   log_out_everywhere: "Terminar sessão em todos os dispositivos",
   saved: "Guardado",
+  call_kitchen: "Ligar ao restaurante",
+  attempt_tells: "Após cada uma das duas primeiras tentativas, enviamos uma mensagem ao cliente.",
+  own_phone: "Número para chamadas",
+  own_phone_seen:
+    "Os clientes veem o seu número enquanto entrega a encomenda deles. O apoio pode consultá-lo.",
+  own_phone_missing: "Adicione um número para que os clientes e o apoio lhe possam ligar",
+  own_phone_wrong: "Verifique o número. Se for estrangeiro, inclua o indicativo do país.",
+  save_phone: "Guardar número",
 };
