@@ -83,8 +83,9 @@ const states: States = {
           state: "handed_off",
           delivery_state: "picked_up",
           door_pin: "4711",
+          payment_state: "cash_due",
         })}
-        status={{ courier, arrival }}
+        status={{ courier, arrival, courier_phone: "+34644555666" }}
       />
     ),
     proposal: () => <Follow order={orderOf({ substitution: proposal })} />,

@@ -12,47 +12,76 @@ import { drawKey } from "../../core/requests.ts";
 import type { Claim, LineCount, Order } from "../../core/schema.ts";
 import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { Shown } from "../../start/shown.tsx";
 import { Submit } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
 import { PhotoInput } from "../../ui/photo-input.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { Stepper } from "../../ui/stepper.tsx";
 import { askedFor, isAboutLines, type Kind, kindsFor } from "../claims.ts";
-import { happeningOf, isOver, openUntil } from "../order-state.ts";
+import { happeningOf, isCancellable, isOver, openUntil } from "../order-state.ts";
 import { pages } from "../pages.ts";
+import { Cancel } from "./cancel.tsx";
 import { ClaimCard } from "./claim-card.tsx";
+import { Contacts } from "./contact.tsx";
+import { type LiveOrder, useLiveOrder } from "./live.ts";
 
-export const HelpPage = ({ id }: { id: string }) => (
-  <Shown<Order>
-    name={`order/${id}`}
-    read={() => answer("GET /v1/order/{order_id}", { path: { order_id: id } })}
-  >
-    {(order) => (isOver(order) ? <Complain order={order} /> : <WhileItIsOpen order={order} />)}
-  </Shown>
-);
+export const HelpPage = ({ id }: { id: string }) => {
+  const live = useLiveOrder(id);
+  const { value, at, error } = live.order;
+  const problem = error === undefined ? undefined : explain(error).text;
+  return (
+    <Loaded value={value} at={at} problem={problem} onRetry={live.load}>
+      {(order) =>
+        isOver(order) ? <Complain order={order} /> : <WhileItIsOpen order={order} live={live} />
+      }
+    </Loaded>
+  );
+};
 
-/** Advice for orders that have not ended. A complaint is possible only afterwards. */
-const WhileItIsOpen = ({ order }: { order: Order }) => {
-  const back = pages.to("order", { id: order.order_id });
+/** Help for orders that have not ended. A complaint is possible only afterwards. */
+const WhileItIsOpen = ({ order, live }: { order: Order; live: LiveOrder }) => {
+  const status = live.status.value;
+  const isCancelling = useSignal(false);
+  const open = (is: boolean) => () => {
+    isCancelling.value = is;
+  };
   return (
     <div class="column stack">
       <section class="card stack">
         <h2>{t(`now_${happeningOf(order)}`)}</h2>
         <p>{t("expected", { window: span(order.promised.from, order.promised.to) })}</p>
-        <p class="soft">{t("late_rule")}</p>
+        {order.fulfilment === "delivery" && <p class="soft">{t("late_rule")}</p>}
       </section>
+      <Contacts order={order} status={status} />
       <Rows>
-        <Row
-          picture={<Icon name="close" />}
-          title={t("cancel_order")}
-          detail={t("cancel_hint")}
-          href={back}
-        />
+        {["confirm", "declined"].includes(happeningOf(order)) && (
+          <Row
+            picture={<Icon name="card" />}
+            title={t("finish_paying")}
+            href={pages.to("order", { id: order.order_id })}
+          />
+        )}
+        {(isCancellable(order) || status?.overdue) && (
+          <Row
+            picture={<Icon name="close" />}
+            title={t("cancel_order")}
+            detail={t("cancel_hint")}
+            onPress={open(true)}
+          />
+        )}
         <Row picture={<Icon name="bag" />} title={t("after_it_came")} detail={t("after_hint")} />
       </Rows>
+      {isCancelling.value && (
+        <Cancel
+          order={order}
+          overdue={status?.overdue}
+          onClose={open(false)}
+          onChange={live.load}
+        />
+      )}
     </div>
   );
 };
@@ -68,16 +97,17 @@ const Complain = ({ order }: { order: Order }) => {
   }, [id]);
   const claims = claimsOf(id).value ?? [];
   const isInTime = openUntil(order).claims(now());
+  // A complaint asks for money back.
+  const isCharged = order.state === "completed" || order.bill?.customer_pays.amount !== 0;
   return (
     <div class="column stack">
       {claims.map((claim) => (
         <ClaimCard key={claim.claim_id} claim={claim} order={order} />
       ))}
-      {isInTime ? (
-        <Form key={claims.length} order={order} />
-      ) : (
-        <p class="card soft">{t("claims_over")}</p>
-      )}
+      {isInTime && isCharged && <Form key={claims.length} order={order} />}
+      {!isInTime && isCharged && <p class="card soft">{t("claims_over")}</p>}
+      {!isCharged && <p class="card">{t("pays_nothing")}</p>}
+      <Contacts order={order} />
     </div>
   );
 };

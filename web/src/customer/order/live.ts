@@ -7,8 +7,8 @@ import { useEffect } from "preact/hooks";
 import { now } from "../../core/clock.ts";
 import { follow } from "../../core/follow.ts";
 import { answer } from "../../core/nodes.ts";
-import type { CourierOnMap, Order, OrderStatus, Point } from "../../core/schema.ts";
-import { type Content, contentOf } from "../../core/store.ts";
+import type { CourierOnMap, Order, OrderStatus, Point, Restaurant } from "../../core/schema.ts";
+import { type Content, contentOf, useContent } from "../../core/store.ts";
 import { isOver } from "../order-state.ts";
 import { loadOrders } from "../orders.ts";
 
@@ -29,6 +29,12 @@ const ARRIVAL_MS = 30_000;
 export const orderOf = (id: string): Content<Order> => contentOf<Order>(`order/${id}`);
 const seenOf = ({ position, age_ms: age }: CourierOnMap): Seen | undefined =>
   position ? { at: position, since: now() - (age ?? 0) } : undefined;
+
+/** Loads the restaurant of an order. The content is shared with the menu page without an address. */
+export const useRestaurantOf = ({ restaurant_id: id }: Order): Restaurant | undefined =>
+  useContent<Restaurant>(`restaurant/${id}/`, () =>
+    answer("GET /v1/restaurants/{id}", { path: { id } }),
+  ).value;
 
 /** Follows an order until it has ended or the page is closed. */
 export const useLiveOrder = (id: string): LiveOrder => {

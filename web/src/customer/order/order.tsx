@@ -2,6 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { money } from "../../core/format.ts";
 import { explain } from "../../core/problems.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
@@ -11,6 +12,7 @@ import { savePaidCard } from "../cards.ts";
 import { happeningOf, isCancellable, isCarried, isOver } from "../order-state.ts";
 import { pages } from "../pages.ts";
 import { Cancel } from "./cancel.tsx";
+import { PickupPlace } from "./contact.tsx";
 import { Ended } from "./ended.tsx";
 import { type LiveOrder, type Seen, useLiveOrder } from "./live.ts";
 import { Now } from "./now.tsx";
@@ -80,7 +82,16 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
           />
         )}
         <Pin order={order} />
+        {order.payment_state === "cash_due" && happening !== "coming_back" && (
+          <p class="pin-card strong">{t("cash_ready", { amount: money(order.receipt.total) })}</p>
+        )}
+        {order.fulfilment === "pickup" && <PickupPlace order={order} />}
         <div class="side wrap ways">
+          {status?.courier_phone && (
+            <ButtonLink icon="phone" href={`tel:${status.courier_phone}`}>
+              {t("call_courier")}
+            </ButtonLink>
+          )}
           <ButtonLink icon="help" href={pages.to("help", { id: order.order_id })}>
             {t("something_wrong")}
           </ButtonLink>

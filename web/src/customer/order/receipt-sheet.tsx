@@ -2,16 +2,28 @@
 
 import { date, time } from "../../core/format.ts";
 import { refundsOfReceipt } from "../../core/refunds.ts";
-import type { Order } from "../../core/schema.ts";
+import type { Order, Restaurant } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Seller } from "../../start/seller.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { feesOf, taxesOf } from "../receipt.ts";
+import { useRestaurantOf } from "./live.ts";
+
+const Business = ({ of }: { of: Restaurant }) => (
+  <p class="soft small">
+    <b>{t("food_from")}</b>
+    <br />
+    <bdi>{[of.legal_name || of.name, of.address].filter(Boolean).join(", ")}</bdi>
+    <br />
+    {of.vat_id && t("tax_number", { id: of.vat_id })}
+  </p>
+);
 
 export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => void }) => {
   const { receipt, placed_at: at, address } = order;
+  const restaurant = useRestaurantOf(order);
   const lines = receipt.lines.map(({ title, quantity, options, total }) => ({
     text: (
       <>
@@ -50,6 +62,7 @@ export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => 
       <div class="small soft">
         <Receipt lines={taxesOf(receipt)} />
       </div>
+      {restaurant && <Business of={restaurant} />}
       <Seller version={order.company_version} />
     </Sheet>
   );

@@ -246,4 +246,13 @@ export const de: Translation<typeof en> = {
   tips_used_up: "Für diese Bestellung ist kein weiteres Trinkgeld möglich.",
   send_with_tip: "Senden, mit {amount} Trinkgeld",
   thanks: "Vielen Dank!",
+  call_courier: "Kurier anrufen",
+  call_restaurant: "Restaurant anrufen",
+  name_the_order: "Wenn Sie anrufen oder schreiben, nennen Sie Bestellung {number}.",
+  finish_paying: "Zahlung abschließen",
+  cash_ready: "Halten Sie {amount} in bar bereit.",
+  collect_at: "Abholen bei",
+  directions: "Route",
+  tax_number: "USt-IdNr.: {id}",
+  food_from: "Restaurant",
 };

@@ -249,4 +249,13 @@ export const en = {
   tips_used_up: "No more tips can be added to this order.",
   send_with_tip: "Send, with {amount} tip",
   thanks: "Thank you!",
+  call_courier: "Call the courier",
+  call_restaurant: "Call the restaurant",
+  name_the_order: "If you call or write, mention order {number}.",
+  finish_paying: "Complete the payment",
+  cash_ready: "Have {amount} ready in cash.",
+  collect_at: "Pick up at",
+  directions: "Directions",
+  tax_number: "Tax number: {id}",
+  food_from: "Restaurant",
 } as const;

@@ -239,4 +239,13 @@ export const es: Translation<typeof en> = {
   tips_used_up: "No se pueden añadir más propinas a este pedido.",
   send_with_tip: "Enviar, con {amount} de propina",
   thanks: "¡Gracias!",
+  call_courier: "Llamar al repartidor",
+  call_restaurant: "Llamar al restaurante",
+  name_the_order: "Si llama o escribe, indique el pedido {number}.",
+  finish_paying: "Completar el pago",
+  cash_ready: "Tenga preparados {amount} en efectivo.",
+  collect_at: "Recoger en",
+  directions: "Cómo llegar",
+  tax_number: "NIF: {id}",
+  food_from: "Restaurante",
 };

@@ -243,4 +243,13 @@ export const fr: Translation<typeof en> = {
   tips_used_up: "Vous ne pouvez plus ajouter de pourboire à cette commande.",
   send_with_tip: "Envoyer, avec {amount} de pourboire",
   thanks: "Merci !",
+  call_courier: "Appeler le livreur",
+  call_restaurant: "Appeler le restaurant",
+  name_the_order: "Si vous appelez ou écrivez, indiquez la commande {number}.",
+  finish_paying: "Terminer le paiement",
+  cash_ready: "Préparez {amount} en espèces.",
+  collect_at: "À retirer chez",
+  directions: "Itinéraire",
+  tax_number: "N° de TVA : {id}",
+  food_from: "Restaurant",
 };

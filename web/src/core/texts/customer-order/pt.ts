@@ -239,4 +239,13 @@ export const pt: Translation<typeof en> = {
   tips_used_up: "Não é possível adicionar mais gorjetas a esta encomenda.",
   send_with_tip: "Enviar, com {amount} de gorjeta",
   thanks: "Obrigado!",
+  call_courier: "Ligar ao estafeta",
+  call_restaurant: "Ligar ao restaurante",
+  name_the_order: "Se ligar ou escrever, indique a encomenda {number}.",
+  finish_paying: "Concluir o pagamento",
+  cash_ready: "Tenha {amount} em dinheiro à mão.",
+  collect_at: "Levantar em",
+  directions: "Como chegar",
+  tax_number: "NIF: {id}",
+  food_from: "Restaurante",
 };
