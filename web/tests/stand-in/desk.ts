@@ -49,6 +49,12 @@ export const deskPart = (): Part => {
   return {
     ...cityTerms((version) => tell("city.terms_changed", { version })),
     ...openingPart(),
+    "POST /v1/admin/people/{account_id}/contact": ({ path }) => ({
+      data: [{ ...path, name: PEOPLE[0], login: "ana@example.org", verified: true }],
+    }),
+    "POST /v1/admin/order/{id}/contact": () => ({
+      data: [{ name: PEOPLE[0], phone: "+34611222333", verified: false }],
+    }),
     "GET /v1/admin/overview": overview,
     "GET /v1/admin/couriers": () => ({ data: couriers, has_more: false }),
     "GET /v1/admin/plans": plans,

@@ -8,6 +8,7 @@ import { minutes } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { StaffStatus, StaffStatusPatch } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { t as own } from "../../core/texts/desk-order/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { OneOf } from "../../ui/choice.tsx";
 import { load } from "../now/overview.ts";
@@ -19,13 +20,16 @@ const REASONS = ["busy", "closing_early", "out_of_stock", "equipment", "too_far"
 /** Next states that the restaurant could set, for each state of an order. */
 const NEXT: Record<string, StaffStatus[]> = {
   placed: ["accepted", "rejected"],
-  accepted: ["ready"],
+  accepted: ["ready", "preparing"],
   preparing: ["ready"],
 };
 const AT_COUNTER: StaffStatus[] = ["handed_over", "no_show"];
 
 export const nextOf = (state: string, fulfilment: string): StaffStatus[] =>
   state === "ready" && fulfilment === "pickup" ? AT_COUNTER : (NEXT[state] ?? []);
+
+const nameOf = (status: StaffStatus) =>
+  status === "preparing" ? own("start_cooking") : say("kitchen", status);
 
 type Answer = {
   orderId: string;
@@ -54,7 +58,7 @@ export const AnswerDeed = (props: Answer) => {
     <Deed
       title={t("answer_title")}
       what={t("answer_what")}
-      act={said ? say("kitchen", said) : t("answer")}
+      act={said ? nameOf(said) : t("answer")}
       bad={said === "rejected" || said === "no_show"}
       done={t("answered")}
       waits={!said || (said === "rejected" && !reason.value)}
@@ -65,7 +69,7 @@ export const AnswerDeed = (props: Answer) => {
         bare
         label={t("what_now")}
         value={said}
-        options={next.map((value) => ({ value, text: say("kitchen", value) }))}
+        options={next.map((value) => ({ value, text: nameOf(value) }))}
         onChange={(value) => {
           status.value = value;
         }}

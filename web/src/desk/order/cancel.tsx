@@ -2,10 +2,12 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { CallError } from "../../core/call-error.ts";
 import { money } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { AdminCancelRequest, Bill, Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { t as own } from "../../core/texts/desk-order/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Choose } from "../parts/choose.tsx";
 import { Deed } from "../parts/deed.tsx";
@@ -26,16 +28,23 @@ const REASONS: Why[] = [
   "operator",
 ];
 
+/** Reasons for which a very late order can be cancelled after the pick-up. */
+const LATE_REASONS: Why[] = ["too_slow", "customer_changed_mind", "wrong_address", "duplicate"];
+
 const OPEN = ["pending", "placed", "accepted", "preparing", "ready"];
-/**
- * Whether the order can be cancelled. If the food is already on its way, the delivery must be
- * returned instead.
- */
-export const canBeCancelled = ({ state }: Order): boolean => OPEN.includes(state);
+/** Checks if cancelling may be possible. On the way to the door, the server's dry run decides. */
+export const canBeCancelled = ({ state, delivery_state }: Order): boolean =>
+  OPEN.includes(state) || delivery_state === "picked_up";
+
+const isMovedOn = (error: unknown) =>
+  error instanceof CallError &&
+  error.failure.kind === "refused" &&
+  error.failure.problem.code === "order_moved_on";
 
 export const CancelDeed = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
   const { order_id: id, number } = order;
-  const reason = useSignal<Why | undefined>(undefined);
+  const isCarried = order.state === "handed_off";
+  const reason = useSignal<Why | undefined>(isCarried ? "too_slow" : undefined);
   const fault = useFault();
   const bill = useSignal<Bill | string | undefined>(undefined);
   const ask = (dry_run: boolean) => {
@@ -48,7 +57,10 @@ export const CancelDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
     let isOld = false;
     // A dry run returns the bill without cancelling the order.
     void ask(true)
-      .then((answer) => answer as unknown as Bill, said)
+      .then(
+        (answer) => answer as unknown as Bill,
+        (error) => (isCarried && isMovedOn(error) ? own("cancel_carried") : said(error)),
+      )
       .then((answer) => {
         if (!isOld) bill.value = answer;
       });
@@ -72,9 +84,12 @@ export const CancelDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
       <Choose
         label={t("reason")}
         value={reason}
-        options={REASONS.map((one) => ({ value: one, text: say("reason", one) }))}
+        options={(isCarried ? LATE_REASONS : REASONS).map((one) => ({
+          value: one,
+          text: say("reason", one),
+        }))}
       />
-      <FaultChoice value={fault} />
+      {!isCarried && <FaultChoice value={fault} />}
     </Deed>
   );
 };

@@ -108,7 +108,7 @@ type To = DirectRequest["to"];
 const WAYS: Record<string, To[]> = {
   failed: ["resumed", "returning", "returned", "disposed", "lost"],
   returning: ["returned", "resumed", "disposed", "lost"],
-  picked_up: ["lost"],
+  picked_up: ["delivered", "lost"],
   at_door: ["delivered", "lost"],
 };
 export const canBeDirected = (state: string | null | undefined): boolean => (state ?? "") in WAYS;

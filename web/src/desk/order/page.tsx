@@ -18,6 +18,7 @@ import { openOver } from "../parts/over.ts";
 import { mayJudge } from "../rights.ts";
 import { AnswerDeed, nextOf } from "./answer.tsx";
 import { CancelDeed, canBeCancelled } from "./cancel.tsx";
+import { Changes } from "./changes.tsx";
 import { Claims } from "./claims.tsx";
 import { OrderState } from "./orders.tsx";
 import { Paid, Priced } from "./paid.tsx";
@@ -99,6 +100,7 @@ const Acts = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
           {t("answer")}
         </Button>
       )}
+      <Changes order={order} onDone={onDone} />
       {(refundable(order).amount > 0 || tipsLeft(order).length > 0) && (
         <Button icon="turn" onPress={() => openOver(<RefundDeed order={order} onDone={onDone} />)}>
           {t("refund")}

@@ -1,11 +1,13 @@
 /** Compares the data about a payment in the city and at the payment gateway. */
 
 import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { money } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
 import type { PaymentCase } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { t as own } from "../../core/texts/desk-order/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Shown } from "../../start/shown.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -27,6 +29,14 @@ export const PaymentSheet = ({ id }: { id: string }) => (
   </Sheet>
 );
 
+/** Translated sentence that unfolds to the technical text of the server. */
+const Report = ({ title, text }: { title: string; text: string }) => (
+  <details>
+    <summary>{title}</summary>
+    <code lang="en">{text}</code>
+  </details>
+);
+
 const Sides = ({ of: { ours, theirs, silence } }: { of: PaymentCase }) => (
   <>
     <h3>{t("ours")}</h3>
@@ -40,7 +50,12 @@ const Sides = ({ of: { ours, theirs, silence } }: { of: PaymentCase }) => (
       ]}
     />
     <h3>{t("theirs")}</h3>
-    {theirs.length === 0 && <p class="soft">{silence ?? t("no_gateway")}</p>}
+    {theirs.length === 0 &&
+      (silence ? (
+        <Report title={own("gateway_silent")} text={silence} />
+      ) : (
+        <p class="soft">{t("no_gateway")}</p>
+      ))}
     {theirs.map((view) => (
       <Facts
         key={view.gateway_ref}
@@ -62,14 +77,19 @@ const Sides = ({ of: { ours, theirs, silence } }: { of: PaymentCase }) => (
  * check.
  */
 const AskAgain = ({ id }: { id: string }) => {
-  const heard = useSignal<string | undefined>(undefined);
+  const heard = useSignal<ComponentChildren>(undefined);
   useEffect(() => {
     heard.value = undefined;
   }, [id]);
   const ask = async () => {
     try {
       const { asked } = await call("POST /v1/admin/payments/{id}/retry", { path: { id } });
-      heard.value = asked.length > 0 ? asked.join("; ") : t("nothing_open");
+      heard.value =
+        asked.length > 0 ? (
+          <Report title={own("gateway_asked")} text={asked.join("; ")} />
+        ) : (
+          t("nothing_open")
+        );
     } catch (error) {
       heard.value = said(error);
     }
@@ -77,7 +97,7 @@ const AskAgain = ({ id }: { id: string }) => {
   return (
     <div class="side wrap">
       <Button onPress={ask}>{t("ask_gateway")}</Button>
-      <span role="status">{heard.value}</span>
+      <div role="status">{heard.value}</div>
     </div>
   );
 };

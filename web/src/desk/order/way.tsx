@@ -5,7 +5,7 @@ import { useEffect } from "preact/hooks";
 import { follow } from "../../core/follow.ts";
 import { ago } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
-import type { CourierOnMap, Order } from "../../core/schema.ts";
+import type { CourierOnMap, Order, OrderParty } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Button } from "../../ui/button.tsx";
@@ -16,6 +16,7 @@ import { Facts } from "../parts/facts.tsx";
 import { openOver } from "../parts/over.ts";
 import { Photo } from "../parts/photo.tsx";
 import { shortOf } from "../parts/short.ts";
+import { ShowContact } from "../people/contact.tsx";
 import { restaurant, useRestaurants } from "../people/restaurants.ts";
 import { may, mayJudge } from "../rights.ts";
 import { canBeDirected, DirectDeed, OfferDeed, UnassignDeed } from "./carrying.tsx";
@@ -69,6 +70,14 @@ export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) 
     const label = t("courier_seen", { ago: ago(rider.seen ?? 0) });
     pins.push({ name: "courier", at: rider.at, label, icon: "bike", kind: "warm" });
   }
+  const party = (which: OrderParty, id: string, name = shortOf(id)) => (
+    <div key={id} class="stack">
+      <a href={pageOf(id)}>
+        <bdi>{name}</bdi>
+      </a>
+      <ShowContact order={order.order_id} party={which} />
+    </div>
+  );
   return (
     <section class="card stack">
       <h2>{t("way")}</h2>
@@ -95,19 +104,11 @@ export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) 
       )}
       <Facts
         of={[
-          [t("courier"), courier && <a href={pageOf(courier)}>{shortOf(courier)}</a>],
-          [
-            t("customer"),
-            order.account_id && <a href={pageOf(order.account_id)}>{shortOf(order.account_id)}</a>,
-          ],
+          [t("courier"), courier && party("courier", courier)],
+          [t("customer"), order.account_id && party("customer", order.account_id)],
           [t("address"), address && <bdi>{address.lines}</bdi>],
           [t("door_note"), address?.door_note && <bdi>{address.door_note}</bdi>],
-          [
-            t("restaurant"),
-            <a key="kitchen" href={pageOf(kitchen)}>
-              <bdi>{order.restaurant_name}</bdi>
-            </a>,
-          ],
+          [t("restaurant"), party("restaurant", kitchen, order.restaurant_name)],
           [t("id"), <code key="id">{order.order_id}</code>],
         ]}
       />

@@ -24,6 +24,7 @@ import { saveFile } from "../parts/save.ts";
 import { shortOf } from "../parts/short.ts";
 import { may } from "../rights.ts";
 import { BanState } from "./ban.tsx";
+import { ShowContact } from "./contact.tsx";
 import { EndRoleDeed, RoleDeed } from "./roles.tsx";
 
 export const personName = (id: string): string =>
@@ -77,6 +78,7 @@ const PersonView = ({ id, name, since }: { id: string; name: string; since: stri
             [t("debt"), owed && money(owed.debt)],
           ]}
         />
+        <ShowContact account={id} />
         <div class="side wrap grow ends">
           {may("support") && owed && owed.debt.amount > 0 && (
             <Button onPress={() => openOver(<DebtDeed of={owed} onDone={() => tab.again()} />)}>

@@ -33,17 +33,19 @@ export const Why = ({ deliveryId: id }: { deliveryId: string }) => {
 };
 
 const SOURCES = ["offer", "join", "swap", "plan"] as const;
+/** Explanations for a missing comparison, by the state of the delivery. */
+const WITHOUT: Record<string, "not_asked" | "not_planned"> = {
+  waiting: "not_asked",
+  unassigned: "not_planned",
+};
 
-export const Reasons = ({ of: { source, at, note, candidates } }: { of: CourierReasons }) => {
+export const Reasons = ({ of: { source, at, state, candidates } }: { of: CourierReasons }) => {
   const known = SOURCES.find((one) => one === source);
   return (
     <div class="stack">
-      <p>{known && at ? t(`from_${known}`, { time: time(at) }) : t("no_reasons")}</p>
-      {note && (
-        <p class="soft small" lang="en">
-          {note}
-        </p>
-      )}
+      <p>
+        {known && at ? t(`from_${known}`, { time: time(at) }) : t(WITHOUT[state] ?? "no_reasons")}
+      </p>
       {candidates.length > 0 && (
         <ol>
           {candidates.map((candidate) => (

@@ -31,4 +31,6 @@ export const de: Translation<typeof en> = {
   verdict_no_place: "Sie passt nicht zwischen die anderen Stopps.",
   verdict_declined: "Hat diese Lieferung abgelehnt oder verloren.",
   verdict_unfit: "Nicht im Dienst, pausiert oder ohne aktuellen Standort.",
+  not_asked: "Noch wurde kein Kurier gefragt.",
+  not_planned: "Kein Kurier ist eingeplant. Ist jemand im Dienst und sendet den Standort?",
 };

@@ -29,4 +29,6 @@ export const en = {
   verdict_no_place: "It does not fit between their other stops.",
   verdict_declined: "Has declined or lost this delivery.",
   verdict_unfit: "Off shift, paused, or without a recent location.",
+  not_asked: "No courier has been asked yet.",
+  not_planned: "No courier is planned. Check that one is on shift and sends a location.",
 } as const;

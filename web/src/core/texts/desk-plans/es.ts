@@ -31,4 +31,6 @@ export const es: Translation<typeof en> = {
   verdict_no_place: "No cabe entre sus otras paradas.",
   verdict_declined: "Ha rechazado o perdido esta entrega.",
   verdict_unfit: "Fuera de turno, en pausa o sin ubicación reciente.",
+  not_asked: "Aún no se ha preguntado a ningún repartidor.",
+  not_planned: "No hay repartidor previsto. ¿Hay alguien de turno que envíe su ubicación?",
 };

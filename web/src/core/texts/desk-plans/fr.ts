@@ -31,4 +31,7 @@ export const fr: Translation<typeof en> = {
   verdict_no_place: "Elle ne s’insère pas entre ses autres arrêts.",
   verdict_declined: "A refusé ou perdu cette livraison.",
   verdict_unfit: "Hors service, en pause ou sans position récente.",
+  not_asked: "Aucun livreur n’a encore été sollicité.",
+  not_planned:
+    "Aucun livreur n’est prévu. Vérifiez qu’un livreur est en service et envoie sa position.",
 };

@@ -31,4 +31,6 @@ export const pt: Translation<typeof en> = {
   verdict_no_place: "Não cabe entre as outras paragens.",
   verdict_declined: "Recusou ou perdeu esta entrega.",
   verdict_unfit: "Fora de turno, em pausa ou sem localização recente.",
+  not_asked: "Ainda não foi proposta a nenhum estafeta.",
+  not_planned: "Não há estafeta previsto. Verifique se há algum de turno a enviar a localização.",
 };
