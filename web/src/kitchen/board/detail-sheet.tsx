@@ -37,6 +37,16 @@ export const DetailSheet = ({ order, onReject, onReplace, onClose }: Details) =>
         <Fact name={t("total")}>{money(order.receipt.total)}</Fact>
         {code && order.fulfilment === "delivery" && <Fact name={t("courier_code")}>{code}</Fact>}
       </dl>
+      {order.recipient && (
+        <p class="side wrap strong">
+          <bdi class="grow">{order.recipient}</bdi>
+          {order.phone && (
+            <a class="button plain" href={`tel:${order.phone}`} dir="ltr">
+              {order.phone}
+            </a>
+          )}
+        </p>
+      )}
       {note && <Note text={note} />}
       <Dishes lines={order.receipt.lines} />
       {substitution && <p class="asked">{t("asked")}</p>}
