@@ -1,0 +1,73 @@
+/** Tests of phone numbers in a browser: who can call whom, and what stays on the device. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BrowserContext } from "playwright-core";
+import { courierCity } from "../stand-in/courier-city.ts";
+import { CONTACT, orderOf, SISTER_ID } from "../stand-in/deliveries.ts";
+import { orders } from "../stand-in/desk/made.ts";
+import { deskPart } from "../stand-in/desk.ts";
+import type { Part } from "../stand-in/server.ts";
+import { openApps, skip } from "./opened.ts";
+
+const PHONE = { viewport: { width: 390, height: 844 } };
+const CALL = `a[href="tel:${CONTACT.phone}"]`;
+
+const logIn = (context: BrowserContext, app: string, account_id: string) => {
+  const tokens = { access: `access-${account_id}`, refresh: `refresh-${account_id}` };
+  const login = JSON.stringify({ account_id, ...tokens, ends_at: Date.now() + 3_600_000 });
+  return context.addInitScript((it) => localStorage.setItem(`fd.${it.app}.login`, it.login), {
+    app,
+    login,
+  });
+};
+const stored = async (context: BrowserContext) =>
+  JSON.stringify(await context.storageState({ indexedDB: true }));
+
+test("courier's phone forgets the customer and counts the delivery", { skip }, async (t) => {
+  const city = courierCity();
+  city.standAtDoor(SISTER_ID, 1);
+  const order: Part = { "GET /v1/order/{order_id}": () => ({ ...orderOf(SISTER_ID), ...CONTACT }) };
+  const { context, open } = await openApps(t, [city.part, order], PHONE);
+  await logIn(context, "courier", "courier@marisol.example");
+  const page = await open("/courier/");
+  await page.getByText(CONTACT.recipient).waitFor();
+  await page.locator(CALL).waitFor();
+  assert.match(await stored(context), /611222333/, "it is there without a network");
+  // The step reaches the server only after the page has shown the old figure.
+  await page.route("**/batch", async (route) => {
+    await page.getByText("0 deliveries").waitFor();
+    await route.continue();
+  });
+  await page.getByRole("button", { name: "Delivered" }).click();
+  await page.getByText(/^(1|One) delivery/).waitFor();
+  assert.doesNotMatch(await stored(context), /611222333|Quintanilla/);
+});
+
+test("customer calls the courier and cancels from the page for problems", { skip }, async (t) => {
+  const order = orderOf(SISTER_ID, "accepted");
+  const own: Part = {
+    "GET /v1/order/{order_id}": () => order,
+    "GET /v1/order/{order_id}/status": () => ({
+      ...order,
+      stale: false,
+      courier_phone: CONTACT.phone,
+    }),
+  };
+  const { context, open } = await openApps(t, [courierCity().part, own], PHONE);
+  await logIn(context, "customer", "ana@example.org");
+  const page = await open(`/app/order/${SISTER_ID}/help`);
+  await page.locator(CALL).waitFor();
+  await page.getByRole("link", { name: "Call the restaurant" }).waitFor();
+  await page.getByRole("button", { name: /^Cancel/ }).click();
+  await page.getByRole("dialog").waitFor();
+});
+
+test("desk shows a contact on request and does not store it", { skip }, async (t) => {
+  const { context, open } = await openApps(t, [deskPart()], PHONE);
+  await logIn(context, "desk", "operator@marisol.example");
+  const page = await open(`/desk/orders/${orders[100]?.order_id}`);
+  await page.getByRole("button", { name: "Show contact" }).first().click();
+  await page.locator(CALL).waitFor();
+  assert.doesNotMatch(await stored(context), /611222333/);
+});
