@@ -24,8 +24,6 @@ export const de: Translation<typeof en> = {
   apply: "Kurier werden",
   apply_detail: "Wir prüfen jede Bewerbung. Sobald Sie zugelassen sind, können Sie anfangen.",
   send_application: "Bewerbung senden",
-  has_account: "Ich habe ein Konto",
-  phone_or_mail: "Handynummer oder E-Mail",
   vehicle: "Womit liefern Sie aus?",
   foot: "Zu Fuß",
   bicycle: "Fahrrad",

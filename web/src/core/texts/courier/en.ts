@@ -23,8 +23,6 @@ export const en = {
   apply: "Become a courier",
   apply_detail: "We review every application. You can start as soon as you are approved.",
   send_application: "Send the application",
-  has_account: "I have an account",
-  phone_or_mail: "Mobile number or e-mail",
   vehicle: "How do you deliver?",
   foot: "On foot",
   bicycle: "Bicycle",

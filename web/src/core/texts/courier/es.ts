@@ -20,8 +20,6 @@ export const es: Translation<typeof en> = {
   apply: "Hacerme repartidor",
   apply_detail: "Revisamos cada solicitud. Podrá empezar en cuanto la aprobemos.",
   send_application: "Enviar la solicitud",
-  has_account: "Tengo cuenta",
-  phone_or_mail: "Móvil o correo electrónico",
   vehicle: "¿Cómo reparte?",
   foot: "A pie",
   bicycle: "Bicicleta",

@@ -22,8 +22,6 @@ export const fr: Translation<typeof en> = {
   apply_detail:
     "Nous examinons chaque candidature. Vous pouvez commencer dès qu’elle est acceptée.",
   send_application: "Envoyer la candidature",
-  has_account: "J’ai un compte",
-  phone_or_mail: "Mobile ou e-mail",
   vehicle: "Comment livrez-vous ?",
   foot: "À pied",
   bicycle: "Vélo",

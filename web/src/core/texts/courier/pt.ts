@@ -21,8 +21,6 @@ export const pt: Translation<typeof en> = {
   apply: "Ser estafeta",
   apply_detail: "Analisamos cada candidatura. Pode começar assim que for aprovado.",
   send_application: "Enviar a candidatura",
-  has_account: "Tenho conta",
-  phone_or_mail: "Telemóvel ou e-mail",
   vehicle: "Como faz as entregas?",
   foot: "A pé",
   bicycle: "Bicicleta",

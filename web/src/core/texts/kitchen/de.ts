@@ -19,10 +19,6 @@ export const de: Translation<typeof en> = {
   once_more: "Noch einmal abspielen",
   we_call: "Reagiert niemand auf eine Bestellung, rufen wir die Nummer an, die auf {digits} endet.",
   we_call_owners: "Reagiert niemand auf eine Bestellung, rufen wir die Inhaber an.",
-  nowhere: "Sie haben noch keinen Zugang zu einem Restaurant",
-  nowhere_hint: "Senden Sie diesen Link an den Inhaber Ihres Restaurants und bitten Sie um Zugang.",
-  copy_link: "Link kopieren",
-  link_copied: "Der Link ist kopiert.",
   muted: "Der Ton ist aus. Tippen Sie hier, um neue Bestellungen zu hören.",
   no_sound:
     "Dieses Tablet spielt keinen Ton ab. Prüfen Sie Lautsprecher und Lautstärke und tippen Sie dann hier. Achten Sie bis dahin auf den Bildschirm.",

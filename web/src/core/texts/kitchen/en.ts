@@ -19,10 +19,6 @@ export const en = {
   once_more: "Play again",
   we_call: "If nobody responds to an order, we call the number ending in {digits}.",
   we_call_owners: "If nobody responds to an order, we call the owners.",
-  nowhere: "You do not have access to a restaurant yet",
-  nowhere_hint: "Send this link to the owner of your restaurant and ask for access.",
-  copy_link: "Copy the link",
-  link_copied: "The link is copied.",
   // All pages.
   muted: "The sound is off. Tap here to hear new orders.",
   no_sound:

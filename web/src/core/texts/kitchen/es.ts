@@ -19,10 +19,6 @@ export const es: Translation<typeof en> = {
   once_more: "Escuchar otra vez",
   we_call: "Si nadie atiende un pedido, llamamos al teléfono que acaba en {digits}.",
   we_call_owners: "Si nadie atiende un pedido, llamamos a los propietarios.",
-  nowhere: "Todavía no tiene acceso a ningún restaurante",
-  nowhere_hint: "Envíe este enlace al propietario de su restaurante para que le dé acceso.",
-  copy_link: "Copiar el enlace",
-  link_copied: "Enlace copiado.",
   muted: "El sonido está desactivado. Toque aquí para oír los pedidos nuevos.",
   no_sound:
     "Esta tableta no emite sonido. Revise el altavoz y el volumen, y toque aquí. Mientras tanto, esté atento a la pantalla.",

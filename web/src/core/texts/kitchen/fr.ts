@@ -21,10 +21,6 @@ export const fr: Translation<typeof en> = {
   we_call:
     "Si personne ne réagit à une commande, nous appelons le numéro qui se termine par {digits}.",
   we_call_owners: "Si personne ne réagit à une commande, nous appelons les propriétaires.",
-  nowhere: "Vous n’avez encore accès à aucun restaurant",
-  nowhere_hint: "Envoyez ce lien au propriétaire de votre restaurant pour qu’il vous donne accès.",
-  copy_link: "Copier le lien",
-  link_copied: "Le lien est copié.",
   muted: "Le son est désactivé. Touchez ici pour entendre les nouvelles commandes.",
   no_sound:
     "Cette tablette n’émet aucun son. Vérifiez le haut-parleur et le volume, puis touchez ici. En attendant, surveillez l’écran.",

@@ -19,10 +19,6 @@ export const pt: Translation<typeof en> = {
   once_more: "Ouvir outra vez",
   we_call: "Se ninguém reagir a um pedido, ligamos para o número que termina em {digits}.",
   we_call_owners: "Se ninguém reagir a um pedido, ligamos aos proprietários.",
-  nowhere: "Ainda não tem acesso a nenhum restaurante",
-  nowhere_hint: "Envie esta ligação ao proprietário do seu restaurante para que lhe dê acesso.",
-  copy_link: "Copiar a ligação",
-  link_copied: "Ligação copiada.",
   muted: "O som está desligado. Toque aqui para ouvir os novos pedidos.",
   no_sound:
     "Este tablet não emite som. Verifique o altifalante e o volume e toque aqui. Até lá, esteja atento ao ecrã.",
