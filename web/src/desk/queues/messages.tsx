@@ -17,6 +17,7 @@ import { ServerText } from "../parts/server-text.tsx";
 import { shortOf } from "../parts/short.ts";
 import type { Column } from "../parts/table.tsx";
 import { may } from "../rights.ts";
+import { Outbox } from "./outbox.tsx";
 
 /** Names a message. One without a name of its own is named by its subject, except in English. */
 const nameOf = (kind: string): string => {
@@ -59,6 +60,7 @@ export const Messages = () => {
   }
   return (
     <div class="stack">
+      {may("operator") && <Outbox />}
       <OneOf
         chips
         bare
