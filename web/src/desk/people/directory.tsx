@@ -62,9 +62,11 @@ export const Restaurants = () => {
 const Unapproved = ({ rejection }: Pick<Courier, "rejection">) =>
   rejection == null ? <Badge kind="warm">{t("is_new")}</Badge> : <Badge kind="bad">{j("rejected")}</Badge>;
 
-const stateOf = ({ approved, awaits_approval, rejection, online, carrying, offered }: Courier) => {
+const stateOf = (of: Courier) => {
+  const { approved, awaits_approval, rejection, online, carrying, offered } = of;
   if (awaits_approval || rejection != null) return <Unapproved rejection={rejection} />;
   if (!approved) return <Badge>{j("erased")}</Badge>;
+  if (of.quarantined) return <Badge kind="bad">{t("quarantined")}</Badge>;
   if (!online) return <Badge>{t("off_shift")}</Badge>;
   if (carrying.length > 0)
     return <Badge kind="warm">{t("carries", { count: carrying.length })}</Badge>;

@@ -297,4 +297,5 @@ export const de: Translation<typeof en> = {
   reopen_what:
     "Trage zuerst Auszahlungen, Sperren und entzogene Zugänge nach, die die Wiederherstellung zurückgenommen hat. Offene Bestellungen laufen dann weiter; überfällige werden storniert und erstattet.",
   founded: "Hat die Stadt gegründet",
+  quarantined: "Keine Angebote: Positionen wirken gefälscht",
 };

@@ -300,4 +300,5 @@ export const en = {
   reopen_what:
     "First record again the payouts, bans and removed access that the restore has undone. Open orders then go on; overdue ones are cancelled and refunded.",
   founded: "Founded the city",
+  quarantined: "No offers: positions seem faked",
 } as const;

@@ -291,4 +291,5 @@ export const es: Translation<typeof en> = {
   reopen_what:
     "Registra antes los pagos, bloqueos y accesos retirados que la restauración deshizo. Los pedidos abiertos continúan; los vencidos se cancelan y reembolsan.",
   founded: "Fundó la ciudad",
+  quarantined: "Sin ofertas: las posiciones parecen falsas",
 };

@@ -296,4 +296,5 @@ export const fr: Translation<typeof en> = {
   reopen_what:
     "Ressaisissez d’abord les versements, blocages et retraits d’accès annulés par la restauration. Les commandes en cours reprennent ; celles hors délai sont annulées et remboursées.",
   founded: "A fondé la ville",
+  quarantined: "Pas d’offres : positions suspectes",
 };

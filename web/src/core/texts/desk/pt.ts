@@ -294,4 +294,5 @@ export const pt: Translation<typeof en> = {
   reopen_what:
     "Registe primeiro os pagamentos, bloqueios e acessos retirados que o restauro desfez. As encomendas abertas continuam; as expiradas são canceladas e reembolsadas.",
   founded: "Fundou a cidade",
+  quarantined: "Sem ofertas: as posições parecem falsas",
 };
