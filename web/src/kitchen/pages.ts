@@ -20,6 +20,7 @@ export const pages = router("/kitchen/", {
   earnings: "earnings",
   quality: "quality",
   people: "people",
+  integrations: "integrations",
   tablet: "tablet",
   account: "account",
 });

@@ -5,6 +5,7 @@ import type { ComponentType } from "preact";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { Integrations } from "../../start/integrations/page.tsx";
 import { Lost } from "../../start/lost.tsx";
 import type { IconName } from "../../ui/icon.tsx";
 import type { Way } from "../../ui/shell.tsx";
@@ -16,7 +17,7 @@ import { FilePage } from "../menu/file-page.tsx";
 import { MenuPage } from "../menu/menu-page.tsx";
 import { QuestionsPage } from "../menu/questions-page.tsx";
 import { pages } from "../pages.ts";
-import { isOnShift, manages, workplace } from "../shift/tablet.ts";
+import { here, isOnShift, manages, workplace } from "../shift/tablet.ts";
 import { StockPage } from "../stock/stock-page.tsx";
 import { AccountPage } from "./account-page.tsx";
 import { ClaimsPage } from "./claims-page.tsx";
@@ -43,6 +44,7 @@ const ICONS = {
   earnings: "chart",
   quality: "shield",
   people: "people",
+  integrations: "print",
   tablet: "settings",
   account: "person",
 } as const satisfies Record<string, IconName>;
@@ -68,6 +70,7 @@ const SCREENS: Record<
   earnings: EarningsPage,
   quality: QualityPage,
   people: PeoplePage,
+  integrations: () => <Integrations restaurantId={here().id} />,
   tablet: TabletPage,
   account: AccountPage,
 };

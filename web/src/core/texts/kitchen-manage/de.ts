@@ -15,6 +15,7 @@ export const de: Translation<typeof en> = {
   way_earnings: "Einnahmen",
   way_quality: "Qualität",
   way_people: "Team",
+  way_integrations: "Anbindungen",
   way_tablet: "Dieses Tablet",
   save: "Speichern",
   saved: "Gespeichert",
@@ -23,7 +24,6 @@ export const de: Translation<typeof en> = {
   undo: "Rückgängig",
   name: "Name",
   name_missing: "Bitte geben Sie einen Namen ein.",
-  show_more: "Mehr anzeigen",
   out_now: {
     one: "Ein Gericht oder Extra ist ausverkauft",
     other: "{count} Gerichte und Extras sind ausverkauft",

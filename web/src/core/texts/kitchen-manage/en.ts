@@ -14,6 +14,7 @@ export const en = {
   way_earnings: "Earnings",
   way_quality: "Quality",
   way_people: "Staff",
+  way_integrations: "Integrations",
   way_tablet: "This tablet",
   save: "Save",
   saved: "Saved",
@@ -22,7 +23,6 @@ export const en = {
   undo: "Undo",
   name: "Name",
   name_missing: "Please enter a name.",
-  show_more: "Show more",
   out_now: {
     one: "One dish or extra is sold out",
     other: "{count} dishes and extras are sold out",

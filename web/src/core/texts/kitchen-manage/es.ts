@@ -15,6 +15,7 @@ export const es: Translation<typeof en> = {
   way_earnings: "Ingresos",
   way_quality: "Calidad",
   way_people: "Equipo",
+  way_integrations: "Integraciones",
   way_tablet: "Esta tableta",
   save: "Guardar",
   saved: "Guardado",
@@ -23,7 +24,6 @@ export const es: Translation<typeof en> = {
   undo: "Deshacer",
   name: "Nombre",
   name_missing: "Escriba un nombre.",
-  show_more: "Ver más",
   out_now: {
     one: "Un plato o extra está agotado",
     other: "{count} platos y extras están agotados",

@@ -15,6 +15,7 @@ export const fr: Translation<typeof en> = {
   way_earnings: "Revenus",
   way_quality: "Qualité",
   way_people: "Équipe",
+  way_integrations: "Intégrations",
   way_tablet: "Cette tablette",
   save: "Enregistrer",
   saved: "Enregistré",
@@ -23,7 +24,6 @@ export const fr: Translation<typeof en> = {
   undo: "Annuler",
   name: "Nom",
   name_missing: "Saisissez un nom.",
-  show_more: "Voir plus",
   out_now: {
     one: "{count} plat ou supplément épuisé",
     other: "{count} plats et suppléments épuisés",

@@ -15,6 +15,7 @@ export const pt: Translation<typeof en> = {
   way_earnings: "Receitas",
   way_quality: "Qualidade",
   way_people: "Equipa",
+  way_integrations: "Integrações",
   way_tablet: "Este tablet",
   save: "Guardar",
   saved: "Guardado",
@@ -23,7 +24,6 @@ export const pt: Translation<typeof en> = {
   undo: "Anular",
   name: "Nome",
   name_missing: "Escreva um nome.",
-  show_more: "Ver mais",
   out_now: {
     one: "{count} prato ou extra esgotado",
     other: "{count} pratos e extras estão esgotados",
