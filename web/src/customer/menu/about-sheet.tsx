@@ -5,7 +5,7 @@ import { answer } from "../../core/nodes.ts";
 import type { Hours, Restaurant, Review, Reviews } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
-import { Shown } from "../../start/shown.tsx";
+import { Paged } from "../../start/paged.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
@@ -75,13 +75,13 @@ export const AboutSheet = ({ of, onClose }: { of: Restaurant; onClose: () => voi
 const ReviewList = ({ id }: { id: string }) => (
   <section class="stack">
     <h3>{t("reviews")}</h3>
-    <Shown<Reviews>
+    <Paged<Review, Reviews>
       name={`reviews/${id}`}
-      read={() =>
-        answer("GET /v1/restaurants/{id}/reviews", { path: { id }, query: { limit: 20 } })
+      read={(cursor) =>
+        answer("GET /v1/restaurants/{id}/reviews", { path: { id }, query: { limit: 20, cursor } })
       }
     >
-      {({ data }) => (
+      {(data) => (
         <ul class="stack">
           {data.length === 0 && <li class="soft">{t("no_reviews")}</li>}
           {data.map((review) => (
@@ -89,7 +89,7 @@ const ReviewList = ({ id }: { id: string }) => (
           ))}
         </ul>
       )}
-    </Shown>
+    </Paged>
   </section>
 );
 

@@ -17,7 +17,7 @@ import { Field, useText } from "../../ui/field.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { numberOf } from "../board/view.ts";
 import { here } from "../shift/tablet.ts";
-import { Paged } from "./paged.tsx";
+import { Paged } from "../../start/paged.tsx";
 import "./cards.css";
 
 const PAGE = 30;

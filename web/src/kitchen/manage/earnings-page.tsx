@@ -14,7 +14,7 @@ import { Money, Receipt } from "../../ui/money.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { numberOf } from "../board/view.ts";
 import { here } from "../shift/tablet.ts";
-import { Paged } from "./paged.tsx";
+import { Paged } from "../../start/paged.tsx";
 import { boundsOf, PERIODS, type Period } from "./period.ts";
 import "./cards.css";
 import { into } from "../into.ts";

@@ -18,7 +18,7 @@ import { numberOf } from "../board/view.ts";
 import { into } from "../into.ts";
 import { printTicket } from "../print/print.tsx";
 import { here } from "../shift/tablet.ts";
-import { type Page, Paged } from "./paged.tsx";
+import { type Page, Paged } from "../../start/paged.tsx";
 
 const STATES: OrderState[] = [
   "handed_off",

@@ -20,7 +20,7 @@ import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
 import { house } from "../shift/house.ts";
 import { here, manages } from "../shift/tablet.ts";
-import { type Page, Paged } from "./paged.tsx";
+import { type Page, Paged } from "../../start/paged.tsx";
 import "./cards.css";
 
 const PAGE = 30;

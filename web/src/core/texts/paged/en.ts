@@ -1,0 +1,3 @@
+export const en = {
+  show_more: "Show more",
+} as const;
