@@ -4,6 +4,7 @@ import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { t } from "../core/texts/customer/index.ts";
+import { loadTexts } from "../core/texts/files.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { Button } from "../ui/button.tsx";
 import { Empty } from "../ui/empty.tsx";
@@ -18,7 +19,7 @@ export const loadLater = async (): Promise<void> => {
   if (later.peek()) return;
   isMissing.value = false;
   try {
-    later.value = await import("./later.tsx");
+    [later.value] = await Promise.all([import("./later.tsx"), loadTexts("customer-later")]);
   } catch {
     isMissing.value = true;
   }

@@ -6,6 +6,7 @@ import { nameDevice } from "../core/device.ts";
 import { findLanguage } from "../core/language.ts";
 import { account, learnMe, me, startSession } from "../core/session.ts";
 import { forgetOldContent } from "../core/store.ts";
+import { loadTexts } from "../core/texts/files.ts";
 import { followCity, loadCity } from "./city.ts";
 import { keepApp } from "./version.ts";
 
@@ -30,7 +31,7 @@ export const startApp = ({ name, path, touch, page: Page }: App) => {
   const root = document.getElementById("app");
   if (!root) throw new Error('index.html has no <div id="app">');
   void followCity();
-  render(<Page />, root);
+  void loadTexts(name).then(() => render(<Page />, root));
   setInterval(() => {
     if (connection.value !== "on" && !document.hidden) void loadCity();
   }, LOOK_MS);

@@ -12,7 +12,7 @@ const PATH = "APP_PATH";
 /** Folder of this version. The node replaces only this whole path. */
 const ASSETS = "/assets/HASH/";
 const VERSION = ASSETS.split("/")[2] ?? "";
-/** Scripts that the app asks for after its first page. */
+/** Texts in each language, and scripts that the app asks for after its first page. */
 const LATER: string[] = ["APP_LATER"];
 const CACHE = `fd-${APP}-${VERSION}`;
 const FILES = [

@@ -9,18 +9,19 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { build, transformWithOxc } from "vite";
 import { APPS, type App } from "./apps.ts";
+import { textFiles } from "./texts.ts";
 
 /** Files that the build has written for an app, without its HTML page. */
 const filesOf = (name: string): string[] =>
   readdirSync("dist/assets").filter((file) => new RegExp(`^${name}[.-]`).test(file));
 
 const writeApp = async ({ name, path }: App) => {
-  await build({ mode: name, logLevel: "warn" });
+  await build({ mode: name, logLevel: "warn", plugins: [textFiles()] });
   const [from, to] = [`src/${name}`, `dist/${name}`];
   mkdirSync(to, { recursive: true });
   for (const file of ["index.html", "app.webmanifest"]) cpSync(`${from}/${file}`, `${to}/${file}`);
   for (const type of ["svg", "png"]) cpSync(`${from}/icon.${type}`, `dist/assets/${name}.${type}`);
-  const later = filesOf(name).filter((file) => file.startsWith(`${name}-`));
+  const later = filesOf(name).filter((file) => !/^\w+\.\w+$/.test(file));
   const worker = readFileSync("src/sw/worker.ts", "utf8");
   const own = worker
     .replace('"APP_NAME"', `"${name}"`)

@@ -50,26 +50,31 @@ export type Speak<English> = {
 /** Creates the function that returns these texts in the current language. */
 export const speak = <English extends Record<string, Text>>(
   all: Record<Exclude<Language, "en">, Translation<English>> & { en: English },
-): Speak<English> => {
-  const textOf = (key: keyof English, values: Record<string, unknown>): string => {
-    const text: Text = (all[language.value] as English)[key] as Text;
+): Speak<English> =>
+  speakWith((key) => (Object.hasOwn(all.en, key) ? all[language.value][key] : undefined));
+
+/** Creates the function that fills in the texts which `lookUp` finds by their names. */
+export const speakWith = <English>(lookUp: (key: string) => Text | undefined): Speak<English> => {
+  const textOf = (key: string, values: Record<string, unknown>): string => {
+    // During an upgrade, a node of another version may have sent the texts.
+    const text = lookUp(key) ?? key;
     if (typeof text === "string") return text;
     // In Brazil, unlike in Portugal, zero takes the singular.
     const tag = language.value === "pt" ? "pt-PT" : language.value;
     const form = new Intl.PluralRules(tag).select(Number(values.count));
     return text[form as keyof Plural] ?? text.other;
   };
-  const parts = (key: keyof English, values: Record<string, unknown> = {}): unknown[] =>
+  const parts = (key: string, values: Record<string, unknown> = {}): unknown[] =>
     // After splitting, every second piece is the name of a placeholder.
     textOf(key, values)
       .split(/\{(\w+)\}/)
       .map((piece, at) => (at % 2 === 0 ? piece : shown(values[piece])))
       .filter((piece) => piece !== "");
   const find = (name: string) => {
-    const text: unknown = Object.hasOwn(all.en, name) ? all[language.value][name] : undefined;
+    const text = lookUp(name);
     return typeof text === "string" && !text.includes("{") ? text : undefined;
   };
-  const say = (key: keyof English, values?: Record<string, unknown>) => parts(key, values).join("");
+  const say = (key: string, values?: Record<string, unknown>) => parts(key, values).join("");
   return Object.assign(say, { parts, find }) as unknown as Speak<English>;
 };
 

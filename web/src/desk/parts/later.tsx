@@ -3,6 +3,7 @@
 import { signal } from "@preact/signals";
 import { type ComponentType, h } from "preact";
 import { useEffect } from "preact/hooks";
+import { loadTexts } from "../../core/texts/files.ts";
 import { problem } from "../../core/texts/problems/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { Button } from "../../ui/button.tsx";
@@ -22,7 +23,7 @@ const isLost = signal(false);
 export const loadLater = async (): Promise<void> => {
   isLost.value = false;
   try {
-    script.value = await import("../later.ts");
+    [script.value] = await Promise.all([import("../later.ts"), loadTexts("desk-later")]);
   } catch {
     isLost.value = true;
   }
