@@ -9,6 +9,7 @@ import { Shown } from "../../start/shown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { avoided } from "../avoid.ts";
+import { isOrderable } from "../find/sample.ts";
 import { inWords } from "../menus.ts";
 import { pages } from "../pages.ts";
 import { Recommended } from "../recommended/recommended.tsx";
@@ -77,7 +78,7 @@ const Dishes = ({ menu }: { menu: Menu }) => {
   if (all.length === 0) return <Empty icon="list" title={t("menu_empty")} />;
   return (
     <>
-      <Recommended menu={menu} />
+      {isOrderable(restaurantOf(menu.restaurant_id).value) && <Recommended menu={menu} />}
       {sections.length > 1 && <CategoryBar sections={sections} />}
       {hidden > 0 && (
         <p class="side left-out" role="status">
