@@ -5,6 +5,7 @@ import { account, learnMe, logOut, me, needLogin, readMe } from "../core/session
 import { t } from "../core/texts/desk/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { city } from "../start/city.ts";
+import { LegalLinks, SupportContact } from "../start/company.tsx";
 import { Frame } from "../start/frame.tsx";
 import { Lost } from "../start/lost.tsx";
 import { startApp } from "../start/start.tsx";
@@ -68,8 +69,10 @@ const Content = ({ place }: { place: Place }) => {
       return <Found text={place.query.get("q") ?? ""} key={place.query.get("q")} />;
     case "account":
       return (
-        <div class="own-account">
+        <div class="own-account stack">
           <Later page="AccountSettings" />
+          <SupportContact />
+          <LegalLinks />
         </div>
       );
     case "orders":
