@@ -6,6 +6,7 @@ import { t } from "../core/texts/courier/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { city } from "../start/city.ts";
 import { Frame } from "../start/frame.tsx";
+import { LoginSheet } from "../start/login/sheet.tsx";
 import { Button } from "../ui/button.tsx";
 import type { Way } from "../ui/shell.tsx";
 import { unread } from "./news.ts";
@@ -61,6 +62,7 @@ export const Screen = ({ children, ...screen }: Screen) => {
   const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value).length;
   return (
     <Frame
+      login={LoginSheet}
       app={city().value?.name ?? t("app")}
       ways={ways}
       connectionDetail={waiting > 0 ? t("steps_wait", { count: waiting }) : undefined}

@@ -3,10 +3,12 @@
  * page.
  */
 
+export { LoginSheet } from "../start/login/sheet.tsx";
 export { FilterSheet } from "./find/filter-sheet.tsx";
 export { Found } from "./find/found.tsx";
 export { Liked } from "./find/liked.tsx";
 export { NobodyOpen } from "./find/nobody-open.tsx";
+export { Where } from "./find/where.tsx";
 export { WithoutMap } from "./find/without-map.tsx";
 export { AddressesPage } from "./me/addresses.tsx";
 export { CardsPage } from "./me/cards.tsx";

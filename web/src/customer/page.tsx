@@ -1,17 +1,22 @@
 /** Selects the page for the current address and adds the frame of the app. */
 
 import { useEffect } from "preact/hooks";
-import { account } from "../core/session.ts";
+import { type Asking, account } from "../core/session.ts";
 import { t } from "../core/texts/customer/index.ts";
 import { city } from "../start/city.ts";
 import { Frame } from "../start/frame.tsx";
 import type { Way } from "../ui/shell.tsx";
 import { loadFavourites } from "./favourites.ts";
+import { FromLater } from "./from-later.tsx";
 import { headOf } from "./heads.tsx";
 import { loadOrders, openOrders } from "./orders.ts";
 import { pages } from "./pages.ts";
 import { Screen } from "./screen.tsx";
 import "./customer.css";
+
+const Login = ({ asked }: { asked: Asking }) => (
+  <FromLater>{({ LoginSheet }) => <LoginSheet asked={asked} />}</FromLater>
+);
 
 export const Page = () => {
   const place = pages.now.value;
@@ -37,6 +42,7 @@ export const Page = () => {
   return (
     <Frame
       {...head}
+      login={Login}
       app={city().value?.name ?? t("app")}
       ways={ways}
       menu={isStep ? "step" : "side"}

@@ -7,6 +7,7 @@ import { shared } from "../core/texts/shared/index.ts";
 import { city } from "../start/city.ts";
 import { LegalLinks, SupportContact } from "../start/company.tsx";
 import { Frame } from "../start/frame.tsx";
+import { LoginSheet } from "../start/login/sheet.tsx";
 import { Lost } from "../start/lost.tsx";
 import { startApp } from "../start/start.tsx";
 import { Button, ButtonLink } from "../ui/button.tsx";
@@ -131,6 +132,8 @@ const Door = () => {
   );
 };
 
+const Login: typeof LoginSheet = ({ asked }) => <LoginSheet asked={asked} first="password" />;
+
 const Page = () => {
   const place = pages.now.value;
   const isAtWork = me.value?.operator != null;
@@ -180,7 +183,7 @@ const Page = () => {
           </>
         )
       }
-      login={{ first: "password" }}
+      login={Login}
       over={over.value}
     >
       {isAtWork ? <Content place={place} /> : <Door />}

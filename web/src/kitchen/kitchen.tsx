@@ -8,6 +8,7 @@ import { t } from "../core/texts/kitchen/index.ts";
 import { m } from "../core/texts/kitchen-manage/index.ts";
 import { Brand, LegalLinks, SupportContact } from "../start/company.tsx";
 import { Frame } from "../start/frame.tsx";
+import { LoginSheet } from "../start/login/sheet.tsx";
 import { Badge, Count } from "../ui/badge.tsx";
 import { Button, ButtonLink } from "../ui/button.tsx";
 import type { Way } from "../ui/shell.tsx";
@@ -23,6 +24,7 @@ import "./kitchen.css";
 /** Frame of pages before the start of a shift. It has no menu. */
 export const Quiet = ({ title, children }: { title: string; children: ComponentChildren }) => (
   <Frame
+    login={LoginSheet}
     title={title}
     app={t("app")}
     menu="none"
@@ -49,6 +51,7 @@ export const OnBoard = ({ children }: { children: ComponentChildren }) => {
   const out = (stock.content().value ?? []).filter(isOut).length;
   return (
     <Frame
+      login={LoginSheet}
       full
       title={t("board")}
       app={workplace()?.name ?? t("app")}
@@ -91,6 +94,7 @@ type Managed = {
 /** Frame of all other pages. It also announces new orders. */
 export const Managed = ({ title, ways, up, children }: Managed) => (
   <Frame
+    login={LoginSheet}
     title={title}
     app={workplace()?.name ?? t("app")}
     menu={ways ? "side" : "none"}

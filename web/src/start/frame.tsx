@@ -3,21 +3,20 @@
  * dialog.
  */
 
-import type { ComponentProps } from "preact";
+import type { ComponentProps, ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
 import { connection } from "../core/connection.ts";
-import { loginAsked } from "../core/session.ts";
+import { type Asking, loginAsked } from "../core/session.ts";
 import { contentRevision } from "../core/store.ts";
 import { needsSupport } from "../core/support.ts";
 import { SheetEnd } from "../ui/sheet.tsx";
 import { Shell } from "../ui/shell.tsx";
 import { city } from "./city.ts";
 import { SupportAfterError } from "./company.tsx";
-import { LoginSheet } from "./login/sheet.tsx";
 
 type Frame = Omit<ComponentProps<typeof Shell>, "connection"> & {
-  /** Way to log in that this app offers first, if it is not a code. */
-  login?: Pick<ComponentProps<typeof LoginSheet>, "first">;
+  /** Login dialog. Each app names it, so that it can be in a later script. */
+  login: ComponentType<{ asked: Asking }>;
 };
 
 /** Puts the brand in place of the city's name, or after any other name. */
@@ -27,7 +26,7 @@ const branded = (app: string): string => {
   return app === name ? company.brand : `${app} · ${company.brand}`;
 };
 
-export const Frame = ({ login, over, children, ...shell }: Frame) => {
+export const Frame = ({ login: Login, over, children, ...shell }: Frame) => {
   useEffect(() => {
     needsSupport.value = false;
   }, [shell.title]);
@@ -40,7 +39,7 @@ export const Frame = ({ login, over, children, ...shell }: Frame) => {
         over={
           <>
             {over}
-            {loginAsked.value && <LoginSheet {...login} asked={loginAsked.value} />}
+            {loginAsked.value && <Login asked={loginAsked.value} />}
           </>
         }
       >

@@ -1,6 +1,7 @@
 /** Photos of restaurants and dishes, and the drawings that stand in for them. */
 
 import { useSignal } from "@preact/signals";
+import { useInView } from "./in-view.ts";
 import { hashOf, type Scene } from "./scenes.ts";
 import "./picture.css";
 
@@ -52,16 +53,21 @@ export const Picture = ({ src, srcset, drawing, alt = "", size = "plain" }: Pict
       />
     );
   }
-  if (!drawing) return null;
+  return drawing ? <Drawing drawing={drawing} size={size} /> : null;
+};
+
+const Drawing = ({ drawing, size }: { drawing: string | Scene; size: PictureSize }) => {
+  const { ref, isWanted } = useInView();
   const { drawings, seed } =
     typeof drawing === "string" ? { drawings: [drawing], seed: drawing } : drawing;
   const one = (kind: string, count: number) => `${kind}-${hashOf(kind + seed) % count}`;
   const table = drawings.length > 1 ? `laid ${one("cloth", CLOTHS)} ${one("laid", LAYOUTS)}` : "";
   return (
-    <span class={`picture drawn size-${size} ${one("tint", TINTS)} ${table}`}>
-      {drawings.map((name) => (
-        <img key={name} loading="lazy" src={`${DRAWINGS}${name}.svg`} alt="" onError={hide} />
-      ))}
+    <span ref={ref} class={`picture drawn size-${size} ${one("tint", TINTS)} ${table}`}>
+      {isWanted &&
+        drawings.map((name) => (
+          <img key={name} loading="lazy" src={`${DRAWINGS}${name}.svg`} alt="" onError={hide} />
+        ))}
     </span>
   );
 };

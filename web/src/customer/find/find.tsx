@@ -20,10 +20,10 @@ import { ForYou } from "../recommended/for-you.tsx";
 import { wish, wishFor } from "../wish.ts";
 import { Browse } from "./browse.tsx";
 import { isFiltered } from "./chosen.ts";
+import { Doors } from "./doors.tsx";
 import { Filters } from "./filters.tsx";
 import { PlaceSearch } from "./place-search.tsx";
 import { SearchBox } from "./search.tsx";
-import { Doors, Where } from "./where.tsx";
 import "./find.css";
 
 /** Head of the page: the brand, and a button with the address and the time of the delivery. */
@@ -51,7 +51,11 @@ export const FindHead = () => {
           <Icon name="down" />
         </button>
       </div>
-      {isOpen.value && <Where done={t("show_restaurants")} onClose={open(false)} />}
+      {isOpen.value && (
+        <FromLater>
+          {({ Where }) => <Where done={t("show_restaurants")} onClose={open(false)} />}
+        </FromLater>
+      )}
     </>
   );
 };
