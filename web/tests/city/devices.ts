@@ -9,7 +9,7 @@ import { findBrowser, openBrowser, watch } from "../browser.ts";
 import { distFiles } from "../stand-in/dist.ts";
 
 /** Reads a variable that describes the city. */
-const told = (name: string): string => {
+export const told = (name: string): string => {
   const value = process.env[name];
   assert.ok(value, `${name} is missing: CONTRIBUTING.md says how to run this`);
   return value;
@@ -19,7 +19,7 @@ const told = (name: string): string => {
 export const MARKUP = process.env.FD_MARKUP ?? "";
 
 export type Login = { login: string; password: string };
-const loginOf = (who: string, password = "FD_PASSWORD"): Login => ({
+export const loginOf = (who: string, password = "FD_PASSWORD"): Login => ({
   login: told(who),
   password: told(password),
 });
@@ -99,6 +99,8 @@ export class Devices {
     const device = await (await this.#browser).newContext({
       locale: "en-GB",
       reducedMotion: "reduce",
+      // A service worker would fetch the pages of the node.
+      serviceWorkers: process.env.FD_PAGES === "dist" ? "block" : "allow",
       ...look,
     });
     device.setDefaultTimeout(PATIENCE_MS);

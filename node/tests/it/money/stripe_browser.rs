@@ -6,25 +6,17 @@ use crate::couriers::{ready, says, takes};
 use crate::fake_stripe::{Bank, FakeStripe};
 use crate::money::gateways::PaymentCity;
 use crate::people::{KITCHEN, PASSWORD, TestCourier, order, point};
-use crate::site::apps::missing;
+use crate::site::browser::{run_stories, web_folder};
 use futures_util::future::join_all;
 use serde_json::{Value, json};
-use std::path::Path;
-use std::time::Duration;
 use tokio::process::Command;
 
-/// Maximum time for all tests in the browser, on a busy machine.
-const STORIES_WITHIN: Duration = Duration::from_secs(300);
 const CURRENCIES: [&str; 5] = ["HUF", "COP", "IDR", "JPY", "KWD"];
 
 /// Runs `web/tests/money`. Its name puts it among the tests that need a browser.
 #[tokio::test(flavor = "multi_thread")]
 async fn people_use_the_apps() {
-    let web = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web");
-    if let Some(missing) = missing(&web).await {
-        test_needs::skip(format!("no {missing}: run `cargo xtask peers`"));
-        return;
-    }
+    let Some(web) = web_folder().await else { return };
     let stripe = FakeStripe::start().await;
     let setup = setup(&stripe, "public_key = \"pk_test_1\"\n");
     let cities = join_all(CURRENCIES.map(|currency| open(currency, &setup))).await;
@@ -48,16 +40,12 @@ async fn people_use_the_apps() {
         told[currency] = json!({"node": city.url(1), "kitchen": login(&kitchen.staff.login)});
     }
     let nodes: Vec<_> = cities.iter().map(|paying| paying.city.url(1)).collect();
-    let run = Command::new("node")
+    let mut stories = Command::new("node");
+    stories
         .args(["--import", "tsx", "--test-reporter=spec", "tests/money/money.story.ts"])
         .current_dir(&web)
-        .envs([("FD_NODES", nodes.join(",")), ("FD_CITIES", told.to_string())])
-        .kill_on_drop(true)
-        .output();
-    let run = tokio::time::timeout(STORIES_WITHIN, run).await.expect("in time").unwrap();
-    let said = String::from_utf8_lossy(&[run.stdout, run.stderr].concat()).into_owned();
-    assert!(run.status.success(), "{said}");
-    eprintln!("{said}");
+        .envs([("FD_NODES", nodes.join(",")), ("FD_CITIES", told.to_string())]);
+    run_stories(stories).await;
 
     assert_eq!([asks, saved, once].map(|card| stripe.owner(&card).is_some()), [false, true, false]);
     let taken: Vec<Value> =

@@ -1,5 +1,6 @@
 //! Tests for the web apps: how nodes serve them, and how people use them in a real browser.
 
+use super::browser::{MARKUP, run_stories, web_folder};
 use crate::city::{FOUNDER, FOUNDER_PASSWORD, TestCity, until};
 use crate::http::{HttpResponse, send};
 use crate::people::{PASSWORD, TestKitchen, TestPerson, menu};
@@ -8,14 +9,7 @@ use api::codes::Code;
 use reqwest::Method;
 use serde_json::json;
 use std::collections::BTreeSet;
-use std::path::Path;
-use std::time::Duration;
 use tokio::process::Command;
-
-/// Maximum time for all tests in the browser, on a busy machine.
-const STORIES_WITHIN: Duration = Duration::from_secs(420);
-/// HTML that is added to names in the browser tests. Pages must show it as text, not render it.
-const MARKUP: &str = "<q>&amp;</q>";
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_node_serves_the_web_apps() {
@@ -122,11 +116,7 @@ async fn browsers_are_led_to_the_first_app_and_programs_are_not(city: &TestCity)
 /// each app. Skipped if a tool is missing.
 #[tokio::test(flavor = "multi_thread")]
 async fn people_use_the_apps() {
-    let web = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web");
-    if let Some(missing) = missing(&web).await {
-        test_needs::skip(format!("no {missing}: run `cargo xtask peers`"));
-        return;
-    }
+    let Some(web) = web_folder().await else { return };
     let mut city = TestCity::start().await;
     let founder = city.founder().await;
     let kitchen = city.kitchen(&founder, &format!("Casa Marisol {MARKUP}")).await;
@@ -146,7 +136,8 @@ async fn people_use_the_apps() {
         (answer.status == 200).then_some(())
     })
     .await;
-    let run = Command::new("npm")
+    let mut stories = Command::new("npm");
+    stories
         .args(["run", "city"])
         .current_dir(&web)
         .env("FD_NODES", [1, 2, 3].map(|node| city.url(node)).join(","))
@@ -154,13 +145,8 @@ async fn people_use_the_apps() {
         .envs([("FD_CUSTOMER", &customer.login), ("FD_KITCHEN", &kitchen.staff.login)])
         .envs([("FD_COURIER", &*courier.person.login), ("FD_OPERATOR", FOUNDER)])
         .envs([("FD_PASSWORD", PASSWORD), ("FD_MARKUP", MARKUP)])
-        .env("FD_OPERATOR_PASSWORD", FOUNDER_PASSWORD)
-        .kill_on_drop(true)
-        .output();
-    let run = tokio::time::timeout(STORIES_WITHIN, run).await.expect("in time").unwrap();
-    let said = String::from_utf8_lossy(&[run.stdout, run.stderr].concat()).into_owned();
-    assert!(run.status.success(), "{said}");
-    eprintln!("{said}");
+        .env("FD_OPERATOR_PASSWORD", FOUNDER_PASSWORD);
+    run_stories(stories).await;
     city.end().await;
 }
 
@@ -180,17 +166,6 @@ async fn add_markup(
     for person in people {
         city.by(1, person).patch("/v1/me", json!({"name": format!("Ana{MARKUP}")})).await.ok(200);
     }
-}
-
-/// Name of a tool that the browser tests need and this machine does not have. `None` if all are
-/// installed.
-pub(crate) async fn missing(web: &Path) -> Option<&'static str> {
-    let browser = Command::new("chromium").arg("--version").output().await;
-    let named = std::env::var_os("CHROMIUM").is_some();
-    if browser.is_err() && !named {
-        return Some("chromium");
-    }
-    (!web.join("node_modules").is_dir()).then_some("packages in web/node_modules")
 }
 
 fn varies_by_encoding(answer: &HttpResponse) -> bool {

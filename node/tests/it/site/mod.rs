@@ -1,8 +1,10 @@
 //! Tests of the web apps, the map and the API document.
 
-pub(crate) mod apps;
+mod apps;
 mod apps_api;
+pub(crate) mod browser;
 mod company;
+mod launch;
 mod map;
 mod openapi;
 mod opening;
