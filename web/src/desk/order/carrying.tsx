@@ -16,7 +16,7 @@ import { Empty } from "../../ui/empty.tsx";
 import { useText } from "../../ui/field.tsx";
 import { couriers, load, readCouriers } from "../now/overview.ts";
 import { Deed, Reason } from "../parts/deed.tsx";
-import { shortOf } from "../parts/short.ts";
+import { courierName } from "../plans/courier-name.ts";
 import { restaurant } from "../people/restaurants.ts";
 
 type Done = { onDone?: () => unknown };
@@ -65,7 +65,7 @@ export const OfferDeed = (props: { deliveryId: string; from: string } & Done) =>
           value={chosen.value}
           options={near.map(({ courier, metres }) => ({
             value: courier.courier_id,
-            text: `${say("vehicle", courier.vehicle)} ${shortOf(courier.courier_id)}`,
+            text: `${courierName(courier.courier_id)} · ${say("vehicle", courier.vehicle)}`,
             detail:
               courier.carrying.length === 0
                 ? t("free")

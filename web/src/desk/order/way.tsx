@@ -16,6 +16,7 @@ import { Facts } from "../parts/facts.tsx";
 import { openOver } from "../parts/over.ts";
 import { Photo } from "../parts/photo.tsx";
 import { shortOf } from "../parts/short.ts";
+import { courierName } from "../plans/courier-name.ts";
 import { ShowContact } from "../people/contact.tsx";
 import { restaurant, useRestaurants } from "../people/restaurants.ts";
 import { may, mayJudge } from "../rights.ts";
@@ -104,7 +105,7 @@ export const Way = ({ order, onDone }: { order: Order; onDone: () => unknown }) 
       )}
       <Facts
         of={[
-          [t("courier"), courier && party("courier", courier)],
+          [t("courier"), courier && party("courier", courier, courierName(courier))],
           [t("customer"), order.account_id && party("customer", order.account_id)],
           [t("address"), address && <bdi>{address.lines}</bdi>],
           [t("door_note"), address?.door_note && <bdi>{address.door_note}</bdi>],

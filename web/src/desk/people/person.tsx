@@ -22,6 +22,7 @@ import { openOver } from "../parts/over.ts";
 import { useRows } from "../parts/rows.ts";
 import { saveFile } from "../parts/save.ts";
 import { shortOf } from "../parts/short.ts";
+import { courierName } from "../plans/courier-name.ts";
 import { may } from "../rights.ts";
 import { BanState } from "./ban.tsx";
 import { ShowContact } from "./contact.tsx";
@@ -72,7 +73,7 @@ const PersonView = ({ id, name, since }: { id: string; name: string; since: stri
             [t("role"), role && say("role", role.role)],
             [
               t("courier"),
-              rider && <a href={pageOf(rider.courier_id)}>{shortOf(rider.courier_id)}</a>,
+              rider && <a href={pageOf(rider.courier_id)}>{courierName(rider.courier_id)}</a>,
             ],
             [t("charged_orders"), owed && count(owed.charged_orders)],
             [t("debt"), owed && money(owed.debt)],
