@@ -64,7 +64,7 @@ export const Books = () => {
           value={account}
           options={[{ value: "", text: t("only_all") }, ...accounts]}
         />
-        <div class="grow broad">
+        <div class="grow">
           <Field
             label={t("books_of")}
             value={typed}

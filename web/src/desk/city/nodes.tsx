@@ -97,7 +97,7 @@ export const NodesView = ({ of, onDone }: { of: City; onDone: () => unknown }) =
   return (
     <div class="stack apart">
       <section class="card side wrap">
-        <div class="grow broad">
+        <div class="grow">
           <h2>{t("level", { level: `${level.level}` })}</h2>
           <p class="soft">
             {level.held && `${t("held")} `}

@@ -67,7 +67,7 @@ const Compare = ({ onDone }: { onDone: () => unknown }) => {
   return (
     <section class="card stack">
       <div class="side wrap">
-        <p class="grow broad">{t("compare_what")}</p>
+        <p class="grow">{t("compare_what")}</p>
         <Button onPress={() => compare(true)}>{t("compare")}</Button>
         {may("support") && typeof value === "object" && value.repaired.length > 0 && (
           <Button onPress={() => compare(false)}>{t("repair")}</Button>
