@@ -3,9 +3,10 @@
 
 use crate::accounts::codes::code;
 use crate::city::{CitySetup, TestCity, until};
-use crate::http::Api;
+use crate::http::{Api, HttpResponse, send};
 use crate::people::{TestPerson, menu, profile};
 use domain::ids::{CityNumber, RestaurantId};
+use reqwest::Method;
 use serde_json::{Value, json};
 
 const ACCEPT: &str = "/v1/me/invitations/accept";
@@ -29,6 +30,11 @@ async fn by_code(city: &TestCity, founder: &TestPerson, login: &str, purpose: &s
     let body = json!({"login": login, "purpose": purpose, "code": code, "name": "Zoe"});
     let tokens = city.at(1).post("/v1/otp/verify", body).await.ok(200);
     city.at(1).with(tokens["access_token"].as_str().unwrap())
+}
+
+async fn put_menu(owner: &Api, path: &str, version: u64, menu: Value) -> HttpResponse {
+    let request = owner.request(Method::PUT, &format!("{path}/menu"));
+    send(request.header("If-Match", format!("\"{version}\"")).json(&menu)).await
 }
 
 async fn accepted_role(person: &Api) -> Value {
@@ -138,11 +144,12 @@ async fn sample_mark_ends_when_the_menu_is_replaced_or_confirmed() {
         owner.put(&path, profile("Tasca")).await.ok(200);
         let mut repriced = menu();
         repriced["dishes"][0]["price"] = json!(999);
-        let before = shown(owner.put(&format!("{path}/menu"), repriced).await.index()).await;
+        let before = shown(put_menu(&owner, &path, 1, repriced).await.index()).await;
         assert_eq!(before["sample"], true, "{way}");
         let done = if way == "replace" {
-            let own = json!({"dishes": [{"ref": "soup", "title": {"en": "Soup"}, "price": 400}]});
-            owner.put(&format!("{path}/menu"), own).await
+            let own = json!({"dishes": [{"ref": "soup", "title": {"en": "Soup"}, "price": 400}],
+                "categories": [{"ref": "all", "title": {"en": "All"}, "dishes": ["soup"]}]});
+            put_menu(&owner, &path, 2, own).await
         } else {
             let checked = json!({"version": before["menu_version"]});
             owner.post(&format!("{path}/confirm-menu"), checked).await

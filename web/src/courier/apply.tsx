@@ -53,7 +53,9 @@ export const Apply = () => {
 
 /** Page of a courier who waits for approval or was rejected. */
 export const Applied = ({ courier }: { courier: Courier }) =>
-  courier.rejection == null ? <InReview /> : (
+  courier.rejection == null ? (
+    <InReview />
+  ) : (
     <Stage>
       <div class="stack apply">
         <Rejection reason={courier.rejection} />
@@ -69,17 +71,23 @@ const Form = ({ first, action, onSend }: Form) => {
   // Phones often reload the page while its user reads the code.
   const vehicle = useSignal(first ?? small.read<Vehicle>("vehicle") ?? "bicycle");
   const isUnconfirmed = useUnconfirmed() !== undefined;
-  const send = () => onSend(vehicle.value).catch((error) => toast({ text: explain(error).text, kind: "bad" }));
+  const send = () =>
+    onSend(vehicle.value).catch((error) => toast({ text: explain(error).text, kind: "bad" }));
   return (
     <>
-      <OneOf label={t("vehicle")} value={vehicle.value} options={VEHICLES.map((value) => ({ value, text: t(value) }))}
+      <OneOf
+        label={t("vehicle")}
+        value={vehicle.value}
+        options={VEHICLES.map((value) => ({ value, text: t(value) }))}
         onChange={(value) => {
           vehicle.value = value;
           small.write("vehicle", value);
         }}
       />
       <ConfirmContact />
-      <Button kind="main" wide large disabled={isUnconfirmed} onPress={send}>{action}</Button>
+      <Button kind="main" wide large disabled={isUnconfirmed} onPress={send}>
+        {action}
+      </Button>
     </>
   );
 };

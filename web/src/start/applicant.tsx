@@ -19,7 +19,10 @@ export const useUnconfirmed = (): string | undefined => {
 export const ConfirmContact = () => {
   const contact = useUnconfirmed();
   if (!contact) return null;
-  const confirm = () => sendCode(contact, "login").then(askForCode, (error) => toast({ text: explain(error).text, kind: "bad" }));
+  const confirm = () =>
+    sendCode(contact, "login").then(askForCode, (error) =>
+      toast({ text: explain(error).text, kind: "bad" }),
+    );
   return (
     <div class="stack applicant-note">
       <p>{a("unconfirmed", { contact })}</p>
@@ -31,7 +34,9 @@ export const ConfirmContact = () => {
 export const Rejection = ({ reason }: { reason: string }) => (
   <>
     <h2>{a("rejected")}</h2>
-    <blockquote class="applicant-note" dir="auto">{reason}</blockquote>
+    <blockquote class="applicant-note" dir="auto">
+      {reason}
+    </blockquote>
     <p class="soft">{a("mend")}</p>
   </>
 );

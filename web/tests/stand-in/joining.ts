@@ -13,13 +13,25 @@ export const madeSetup = (): RestaurantSetup => ({
 
 export const joiningPart = (): Part => {
   const setup = madeSetup();
-  const owner = { account_id: idOf("acc", 3), name: "Lola", role: "owner", verified: true } as const;
+  const owner = {
+    account_id: idOf("acc", 3),
+    name: "Lola",
+    role: "owner",
+    verified: true,
+  } as const;
   return {
     "POST /v1/me/invitations/accept": () => ({ restaurants: [] }),
     "GET /v1/restaurant/{id}/setup": () => setup,
-    "GET /v1/admin/applications": () => ({ data: restaurants.slice(4, 5).map((place) => ({ ...place, dish_count: 42, owners: [owner] })) }),
+    "GET /v1/admin/applications": () => ({
+      data: restaurants.slice(4, 5).map((place) => ({ ...place, dish_count: 42, owners: [owner] })),
+    }),
     "POST /v1/restaurant/{id}/invitations": ({ body: { contact, role } }) => {
-      setup.invitations.push({ number: Date.now(), hint: `${contact.slice(0, 4)}…`, role, expires_at });
+      setup.invitations.push({
+        number: Date.now(),
+        hint: `${contact.slice(0, 4)}…`,
+        role,
+        expires_at,
+      });
       return { joined: false, sent: true, link: "/kitchen/" };
     },
     "DELETE /v1/restaurant/{id}/invitations/{number}": ({ path }) => {

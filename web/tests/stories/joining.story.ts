@@ -2,7 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { City, Profile, Restaurant, RestaurantSetup, Workplace } from "../../src/core/schema.ts";
+import type {
+  City,
+  Profile,
+  Restaurant,
+  RestaurantSetup,
+  Workplace,
+} from "../../src/core/schema.ts";
 import { cityPart } from "../stand-in/city.ts";
 import { madeRestaurant } from "../stand-in/kitchen/house.ts";
 import type { Part } from "../stand-in/server.ts";
@@ -15,7 +21,10 @@ const strictCity = () => {
   const restaurants: Workplace[] = [];
   const sent: Profile[] = [];
   const part: Part = {
-    "GET /v1/city": async (...asked) => ({ ...((await cityPart()["GET /v1/city"]?.(...asked)) as City), map: null }),
+    "GET /v1/city": (...asked) => ({
+      ...((cityPart()["GET /v1/city"]?.(...asked)) as City),
+      map: null,
+    }),
     "GET /v1/me": ({ account = "" }) => ({ account_id: account, contact: account, restaurants }),
     "GET /v1/restaurants/{id}": () => place,
     "GET /v1/restaurant/{id}/setup": () => setup,
@@ -48,7 +57,10 @@ test("owner registers without a map, mends the profile and is approved", { skip 
   await page.locator("[aria-invalid]:focus").fill("43,55; -5,92");
   await press("Register");
   await page.getByText("No <b>VAT</b> ID").waitFor();
-  assert.deepEqual(sent.map(({ position }) => position), [{ lat: 43.55, lng: -5.92 }]);
+  assert.deepEqual(
+    sent.map(({ position }) => position),
+    [{ lat: 43.55, lng: -5.92 }],
+  );
 
   await page.getByRole("link", { name: /^Profile/ }).click();
   await page.getByLabel("VAT ID").fill("ESB12345678");

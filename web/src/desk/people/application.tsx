@@ -24,8 +24,12 @@ export type Person = Pick<StaffMember, "account_id" | "name" | "verified">;
 /** Name of a person, whether their contact is confirmed, and the button that shows it. */
 export const PersonContact = ({ of: { account_id, name, verified } }: { of: Person }) => (
   <div class="side wrap">
-    <a href={pageOf(account_id)}><bdi>{name ?? shortOf(account_id)}</bdi></a>
-    <Badge kind={verified ? "good" : "warm"} icon={verified ? "check" : "alert"}>{j(verified ? "confirmed" : "unconfirmed")}</Badge>
+    <a href={pageOf(account_id)}>
+      <bdi>{name ?? shortOf(account_id)}</bdi>
+    </a>
+    <Badge kind={verified ? "good" : "warm"} icon={verified ? "check" : "alert"}>
+      {j(verified ? "confirmed" : "unconfirmed")}
+    </Badge>
     <ShowContact account={account_id} />
   </div>
 );
@@ -37,7 +41,8 @@ export const Decide = (props: Decide) => {
   const { id, name, rejection, onDone } = props;
   const approve = async () => {
     try {
-      if (id.startsWith("res_")) await call("POST /v1/admin/restaurant/{id}/approve", { path: { id } });
+      if (id.startsWith("res_"))
+        await call("POST /v1/admin/restaurant/{id}/approve", { path: { id } });
       else await call("POST /v1/admin/courier/{id}/approve", { path: { id } });
       toast({ text: t("approved"), kind: "good" });
       await onDone();
@@ -47,12 +52,26 @@ export const Decide = (props: Decide) => {
     }
   };
   const reject = may("operator") ? (
-    <Button label={`${j("reject")}: ${name}`} onPress={() => openOver(<Reject {...props} />)}>{j("reject")}</Button>
-  ) : <Badge kind="warm">{t("is_new")}</Badge>;
+    <Button label={`${j("reject")}: ${name}`} onPress={() => openOver(<Reject {...props} />)}>
+      {j("reject")}
+    </Button>
+  ) : (
+    <Badge kind="warm">{t("is_new")}</Badge>
+  );
   return (
     <div class="side wrap">
-      {may("operator") && <Button kind="main" label={`${t("approve")}: ${name}`} onPress={approve}>{t("approve")}</Button>}
-      {rejection == null ? reject : <p><Badge kind="bad">{j("rejected")}</Badge> <bdi>{rejection}</bdi></p>}
+      {may("operator") && (
+        <Button kind="main" label={`${t("approve")}: ${name}`} onPress={approve}>
+          {t("approve")}
+        </Button>
+      )}
+      {rejection == null ? (
+        reject
+      ) : (
+        <p>
+          <Badge kind="bad">{j("rejected")}</Badge> <bdi>{rejection}</bdi>
+        </p>
+      )}
     </div>
   );
 };
@@ -67,7 +86,14 @@ const Reject = ({ id, name, onDone }: Decide) => {
     await load();
   };
   return (
-    <Deed bad title={j("reject_title", { name })} act={j("reject")} done={j("rejected")} waits={reason.value.trim() === ""} onDo={reject}>
+    <Deed
+      bad
+      title={j("reject_title", { name })}
+      act={j("reject")}
+      done={j("rejected")}
+      waits={reason.value.trim() === ""}
+      onDo={reject}
+    >
       <Reason value={reason} hint={j("reject_hint")} />
     </Deed>
   );

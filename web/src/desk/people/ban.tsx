@@ -16,9 +16,9 @@ import { useTold } from "../parts/live.ts";
 import { endOf } from "../parts/local.ts";
 import { openOver } from "../parts/over.ts";
 import { shortOf } from "../parts/short.ts";
-import { nameOf } from "./restaurants.ts";
 import { Until } from "../parts/until.tsx";
 import { may } from "../rights.ts";
+import { nameOf } from "./restaurants.ts";
 
 const KINDS: Record<string, string> = {
   acc: "account",
@@ -55,7 +55,11 @@ export const BanDeed = ({ subject, onDone }: Banned) => {
   return (
     <Deed
       bad
-      title={t("ban_title", { who: /^(cou|res)_/.test(subject) ? nameOf(subject) : `${say("kind", kind)} ${shortOf(subject)}` })}
+      title={t("ban_title", {
+        who: /^(cou|res)_/.test(subject)
+          ? nameOf(subject)
+          : `${say("kind", kind)} ${shortOf(subject)}`,
+      })}
       what={say("banned", kind)}
       act={t("ban")}
       done={t("banned")}

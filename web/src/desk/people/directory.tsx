@@ -2,28 +2,30 @@
 
 import { count } from "../../core/format.ts";
 import type { Courier, RestaurantSummary } from "../../core/schema.ts";
+import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
+import { j } from "../../core/texts/desk-join/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
+import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { readCouriers } from "../now/overview.ts";
 import { pageOf } from "../pages.ts";
+import { Later } from "../parts/later.tsx";
 import { Tabled } from "../parts/listed.tsx";
 import { useTold } from "../parts/live.ts";
+import { openOver } from "../parts/over.ts";
 import { useRows } from "../parts/rows.ts";
 import { courierName } from "../plans/courier-name.ts";
-import { Later } from "../parts/later.tsx";
-import { openOver } from "../parts/over.ts";
 import { may } from "../rights.ts";
-import { Button } from "../../ui/button.tsx";
-import { j } from "../../core/texts/desk-join/index.ts";
-import { useContent } from "../../core/store.ts";
 import { readApplications } from "./application.tsx";
 import { like, restaurants } from "./restaurants.ts";
 
 export const Restaurants = () => {
   const words = useText();
-  const rows = useRows<RestaurantSummary>("all", async () => ({ data: await restaurants("fresh") }));
+  const rows = useRows<RestaurantSummary>("all", async () => ({
+    data: await restaurants("fresh"),
+  }));
   const applications = useContent("applications/all", readApplications).value?.data;
   const state = ({ restaurant_id: id, open, sample }: RestaurantSummary) => {
     const applied = applications?.find(({ restaurant_id }) => restaurant_id === id);
@@ -33,7 +35,13 @@ export const Restaurants = () => {
   };
   return (
     <div class="stack">
-{may("operator") && <div class="side"><Button icon="add" onPress={() => openOver(<Later page="NewRestaurantSheet" />)}>{j("new_restaurant")}</Button></div>}
+      {may("operator") && (
+        <div class="side">
+          <Button icon="add" onPress={() => openOver(<Later page="NewRestaurantSheet" />)}>
+            {j("new_restaurant")}
+          </Button>
+        </div>
+      )}
       <Field bare icon="search" label={t("narrow")} placeholder={t("narrow")} value={words} />
       <Tabled
         label={t("restaurants")}
@@ -45,7 +53,7 @@ export const Restaurants = () => {
         columns={[
           { text: t("name"), width: 2, show: ({ name }) => <bdi>{name}</bdi> },
           { text: t("address"), width: 2, show: ({ address }) => <bdi>{address}</bdi> },
-{ text: t("state"), width: 1.5, show: state },
+          { text: t("state"), width: 1.5, show: state },
           {
             text: t("stars"),
             width: "7rem",
@@ -60,7 +68,11 @@ export const Restaurants = () => {
 };
 
 const Unapproved = ({ rejection }: Pick<Courier, "rejection">) =>
-  rejection == null ? <Badge kind="warm">{t("is_new")}</Badge> : <Badge kind="bad">{j("rejected")}</Badge>;
+  rejection == null ? (
+    <Badge kind="warm">{t("is_new")}</Badge>
+  ) : (
+    <Badge kind="bad">{j("rejected")}</Badge>
+  );
 
 const stateOf = (of: Courier) => {
   const { approved, awaits_approval, rejection, online, carrying, offered } = of;
@@ -96,7 +108,11 @@ export const Couriers = () => {
         keyOf={({ courier_id }) => courier_id}
         href={({ courier_id: id }) => pageOf(id)}
         columns={[
-          { text: t("courier"), width: 2, show: ({ courier_id: id, name }) => <bdi>{name ?? courierName(id)}</bdi> },
+          {
+            text: t("courier"),
+            width: 2,
+            show: ({ courier_id: id, name }) => <bdi>{name ?? courierName(id)}</bdi>,
+          },
           { text: t("vehicle"), show: ({ vehicle }) => say("vehicle", vehicle) },
           { text: t("state"), width: 1.5, show: stateOf },
         ]}

@@ -10,6 +10,7 @@ import { t } from "../../core/texts/desk/index.ts";
 import { j } from "../../core/texts/desk-join/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { r } from "../../core/texts/restaurant/index.ts";
+import { DAYS, dayName } from "../../core/week.ts";
 import { NewRestaurant, ProfileEditor } from "../../start/restaurant/editor.tsx";
 import { StaffList } from "../../start/restaurant/staff.tsx";
 import { Shown } from "../../start/shown.tsx";
@@ -24,7 +25,6 @@ import { closeOver, openOver } from "../parts/over.ts";
 import { may } from "../rights.ts";
 import { PersonContact } from "./application.tsx";
 import { restaurants } from "./restaurants.ts";
-import { DAYS, dayName } from "../../core/week.ts";
 
 export const NewRestaurantSheet = () => {
   const created = async (id: string) => {
@@ -46,10 +46,16 @@ const Invented = () => <Badge kind="warm">{j("invented")}</Badge>;
 const given = (text?: string | null) => (text ? <bdi>{text}</bdi> : <Missing />);
 
 export const RestaurantCards = ({ place, onChange }: Shows & { onChange: () => unknown }) => (
-<div class="columns">
-<div class="stack">{may("support") && <StaffCard id={place.restaurant_id} />}<ProfileCard place={place} onChange={onChange} /></div>
-<div class="stack"><HoursCard place={place} /><MenuCard place={place} /></div>
-</div>
+  <div class="columns">
+    <div class="stack">
+      {may("support") && <StaffCard id={place.restaurant_id} />}
+      <ProfileCard place={place} onChange={onChange} />
+    </div>
+    <div class="stack">
+      <HoursCard place={place} />
+      <MenuCard place={place} />
+    </div>
+  </div>
 );
 
 const ProfileCard = ({ place, onChange }: Shows & { onChange: () => unknown }) => {
@@ -59,27 +65,45 @@ const ProfileCard = ({ place, onChange }: Shows & { onChange: () => unknown }) =
     await Promise.all([onChange(), restaurants("fresh")]);
     closeOver();
   };
-  const edit = () => openOver(<Sheet title={j("edit_profile")} onClose={closeOver}><ProfileEditor id={id} onDone={saved} /></Sheet>);
+  const edit = () =>
+    openOver(
+      <Sheet title={j("edit_profile")} onClose={closeOver}>
+        <ProfileEditor id={id} onDone={saved} />
+      </Sheet>,
+    );
   return (
     <section class="card stack">
       {cover && <Picture size="wide" src={addressOf(cover)} alt={r("cover")} />}
       {place.description && <p dir="auto">{place.description}</p>}
-      <MapView still label={t("address")} pins={[{ name: id, at: place.position, label: place.name, icon: "pot" }]} />
-      <Facts of={[
-        [t("state"), t(place.open ? "is_open" : "is_closed")],
-        [t("why"), place.delivery.reason && say("closed", place.delivery.reason)],
-        [t("address"), given(place.address)],
-        [r("cuisines"), given(cuisineNames(place.cuisines))],
-        [r("phone"), place.phone ? <a href={`tel:${place.phone}`}>{place.phone}</a> : <Missing />],
-        [r("legal_name"), given(place.legal_name)],
-        [r("vat_id"), given(place.vat_id)],
-        [r("minimum"), money(place.minimum)],
-        [r("delivery_fee"), money(place.delivery_fee)],
-        [r("delivery_radius_m"), distance(place.delivery_radius_m)],
-        [r("preparation_minutes"), place.preparation_minutes],
-        [t("id"), <code key="id">{id}</code>],
-      ]} />
-      {may("operator") && <Button icon="edit" onPress={edit}>{j("edit_profile")}</Button>}
+      <MapView
+        still
+        label={t("address")}
+        pins={[{ name: id, at: place.position, label: place.name, icon: "pot" }]}
+      />
+      <Facts
+        of={[
+          [t("state"), t(place.open ? "is_open" : "is_closed")],
+          [t("why"), place.delivery.reason && say("closed", place.delivery.reason)],
+          [t("address"), given(place.address)],
+          [r("cuisines"), given(cuisineNames(place.cuisines))],
+          [
+            r("phone"),
+            place.phone ? <a href={`tel:${place.phone}`}>{place.phone}</a> : <Missing />,
+          ],
+          [r("legal_name"), given(place.legal_name)],
+          [r("vat_id"), given(place.vat_id)],
+          [r("minimum"), money(place.minimum)],
+          [r("delivery_fee"), money(place.delivery_fee)],
+          [r("delivery_radius_m"), distance(place.delivery_radius_m)],
+          [r("preparation_minutes"), place.preparation_minutes],
+          [t("id"), <code key="id">{id}</code>],
+        ]}
+      />
+      {may("operator") && (
+        <Button icon="edit" onPress={edit}>
+          {j("edit_profile")}
+        </Button>
+      )}
     </section>
   );
 };
@@ -87,28 +111,47 @@ const ProfileCard = ({ place, onChange }: Shows & { onChange: () => unknown }) =
 const StaffCard = ({ id }: { id: string }) => (
   <section class="card stack">
     <h2>{r("staff")}</h2>
-    <StaffList id={id} canChange={may("operator")} show={(member) => <PersonContact of={member} />} />
+    <StaffList
+      id={id}
+      canChange={may("operator")}
+      show={(member) => <PersonContact of={member} />}
+    />
   </section>
 );
 
 const HoursCard = ({ place: { hours, sample_hours } }: Shows) => (
   <section class="card stack">
-    <h2>{j("hours")} {sample_hours && <Invented />}</h2>
+    <h2>
+      {j("hours")} {sample_hours && <Invented />}
+    </h2>
     {DAYS.some((day) => hours[day]?.length) ? (
-      <Facts of={DAYS.map((day) => [dayName(day, language.value), hours[day]?.join(", ") || t("is_closed")])} />
-    ) : <p><Missing /></p>}
+      <Facts
+        of={DAYS.map((day) => [
+          dayName(day, language.value),
+          hours[day]?.join(", ") || t("is_closed"),
+        ])}
+      />
+    ) : (
+      <p>
+        <Missing />
+      </p>
+    )}
   </section>
 );
 
 const MenuCard = ({ place }: Shows) => (
   <section class="card stack">
-    <h2>{t("menu")} {place.sample && <Invented />}</h2>
+    <h2>
+      {t("menu")} {place.sample && <Invented />}
+    </h2>
     {place.dish_count > 0 && may("support") ? (
       <details open={!place.approved}>
         <summary>{t("dishes", { count: place.dish_count })}</summary>
         <Dishes key={place.menu_version} id={place.restaurant_id} />
       </details>
-    ) : <p>{place.dish_count > 0 ? t("dishes", { count: place.dish_count }) : <Missing />}</p>}
+    ) : (
+      <p>{place.dish_count > 0 ? t("dishes", { count: place.dish_count }) : <Missing />}</p>
+    )}
   </section>
 );
 
@@ -116,7 +159,9 @@ const named = (words: Dish["title"]) => words[language.value] ?? Object.values(w
 
 const Dishes = ({ id }: { id: string }) => {
   const path = { id };
-  const taxes = useContent("dish-taxes", () => answer("GET /v1/restaurant/{id}/taxes", { path })).value;
+  const taxes = useContent("dish-taxes", () =>
+    answer("GET /v1/restaurant/{id}/taxes", { path }),
+  ).value;
   const rateOf = ({ tax_class }: Dish) => {
     const rate = taxes?.classes[tax_class ?? "standard"];
     return rate === undefined ? undefined : taxRate(rate);
@@ -129,7 +174,9 @@ const Dishes = ({ id }: { id: string }) => {
             <div key={dish.dish_id} class="side">
               <div class="grow">
                 <bdi>{named(dish.title)}</bdi>
-                <p class="soft small" dir="auto">{named(dish.description)}</p>
+                <p class="soft small" dir="auto">
+                  {named(dish.description)}
+                </p>
               </div>
               <span class="number">{money(dish.price)}</span>
               <span class="number soft small">{rateOf(dish)}</span>

@@ -3,7 +3,6 @@
  * pages.
  */
 
-import { courierName } from "../plans/courier-name.ts";
 import { useEffect } from "preact/hooks";
 import { now } from "../../core/clock.ts";
 import { call } from "../../core/nodes.ts";
@@ -12,6 +11,7 @@ import { type Content, contentOf } from "../../core/store.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { PAGE } from "../parts/rows.ts";
 import { shortOf } from "../parts/short.ts";
+import { courierName } from "../plans/courier-name.ts";
 
 const FRESH_MS = 10 * 60_000;
 

@@ -1,8 +1,5 @@
 /** Page of a restaurant or courier: state, quality and orders. */
 
-import { courierName } from "../plans/courier-name.ts";
-import { Later } from "../parts/later.tsx";
-import { Decide, PersonContact, readApplications } from "./application.tsx";
 import { answer } from "../../core/nodes.ts";
 import type { Courier, Quality, Restaurant } from "../../core/schema.ts";
 import { contentOf, useContent } from "../../core/store.ts";
@@ -13,7 +10,10 @@ import { MapView } from "../../ui/map-view.tsx";
 import { couriers, readCouriers } from "../now/overview.ts";
 import { OrdersOf } from "../order/orders.tsx";
 import { Facts } from "../parts/facts.tsx";
+import { Later } from "../parts/later.tsx";
 import { useTold } from "../parts/live.ts";
+import { courierName } from "../plans/courier-name.ts";
+import { Decide, PersonContact, readApplications } from "./application.tsx";
 import { BanState } from "./ban.tsx";
 import { QualityCard } from "./quality.tsx";
 
@@ -43,7 +43,14 @@ const Application = ({ place, onDone }: { place: Restaurant; onDone: () => unkno
   const again = () => all.refresh(readApplications);
   useTold({ types: ["restaurant."], id }, again);
   const { rejection } = all.value?.data.find(({ restaurant_id }) => restaurant_id === id) ?? {};
-  return <Decide id={id} name={place.name} rejection={rejection} onDone={() => Promise.all([onDone(), again()])} />;
+  return (
+    <Decide
+      id={id}
+      name={place.name}
+      rejection={rejection}
+      onDone={() => Promise.all([onDone(), again()])}
+    />
+  );
 };
 
 const RestaurantPage = ({ id }: { id: string }) => {
@@ -59,8 +66,8 @@ const RestaurantPage = ({ id }: { id: string }) => {
             {!place.approved && <Application place={place} onDone={again} />}
             <BanState subject={id} />
           </header>
-<Later page="RestaurantCards" place={place} onChange={again} />
-{place.approved && <Marks id={id} />}
+          <Later page="RestaurantCards" place={place} onChange={again} />
+          {place.approved && <Marks id={id} />}
           <h2>{t("orders")}</h2>
           <OrdersOf restaurant_id={id} />
         </div>
@@ -81,12 +88,19 @@ const CourierPage = ({ id }: { id: string }) => {
         return (
           <div class="stack apart">
             <header class="side wrap ends">
-              {(courier.awaits_approval || courier.rejection != null) && <Decide id={id} name={courierName(id)} rejection={courier.rejection} onDone={again} />}
+              {(courier.awaits_approval || courier.rejection != null) && (
+                <Decide
+                  id={id}
+                  name={courierName(id)}
+                  rejection={courier.rejection}
+                  onDone={again}
+                />
+              )}
               <BanState subject={id} />
             </header>
             <div class="columns">
               <section class="card stack">
-<PersonContact of={courier} />
+                <PersonContact of={courier} />
                 {position && (
                   <MapView
                     still

@@ -8,7 +8,8 @@ import { shortOf } from "../parts/short.ts";
 
 /** Name of a courier. It is "Courier K7P2" until the names are loaded, and for erased people. */
 export const courierName = (id: string): string =>
-  couriers().value?.data.find(({ courier_id }) => courier_id === id)?.name ?? t("courier_name", { id: shortOf(id) });
+  couriers().value?.data.find(({ courier_id }) => courier_id === id)?.name ??
+  t("courier_name", { id: shortOf(id) });
 
 /** Loads the names when an operator has logged in, and again when they change. */
 export const useCourierNames = (isAtWork: boolean) => {

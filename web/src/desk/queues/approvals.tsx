@@ -15,15 +15,22 @@ type Newcomer = { id: string; name: string; detail: string; people: Person[] };
 
 const read = async (): Promise<{ data: Newcomer[] }> => {
   const [couriers, restaurants] = await Promise.all([readCouriers(), readApplications()]);
-  const people = couriers.value.data.filter(({ awaits_approval }) => awaits_approval).map((courier) => ({
-    id: courier.courier_id,
-    name: courier.name ?? courierName(courier.courier_id),
-    detail: `${t("courier")} · ${say("vehicle", courier.vehicle)}`,
-    people: [courier],
-  }));
-  const places = restaurants.value.data.filter(({ rejection }) => rejection == null).map(({ restaurant_id: id, name, address, dish_count: count, owners }) => ({
-    id, name, detail: `${address} · ${t("dishes", { count })}`, people: owners,
-  }));
+  const people = couriers.value.data
+    .filter(({ awaits_approval }) => awaits_approval)
+    .map((courier) => ({
+      id: courier.courier_id,
+      name: courier.name ?? courierName(courier.courier_id),
+      detail: `${t("courier")} · ${say("vehicle", courier.vehicle)}`,
+      people: [courier],
+    }));
+  const places = restaurants.value.data
+    .filter(({ rejection }) => rejection == null)
+    .map(({ restaurant_id: id, name, address, dish_count: count, owners }) => ({
+      id,
+      name,
+      detail: `${address} · ${t("dishes", { count })}`,
+      people: owners,
+    }));
   return { data: [...people, ...places] };
 };
 
@@ -39,10 +46,16 @@ export const Approvals = () => {
         <div class="cards">
           {all.map(({ id, name, detail, people }) => (
             <article key={id} class="card stack" aria-label={name}>
-              <h2><bdi>{name}</bdi></h2>
-              <p class="soft"><bdi>{detail}</bdi></p>
+              <h2>
+                <bdi>{name}</bdi>
+              </h2>
+              <p class="soft">
+                <bdi>{detail}</bdi>
+              </p>
               {id.startsWith("res_") && <a href={pageOf(id)}>{j("review")}</a>}
-              {people.map((person) => <PersonContact key={person.account_id} of={person} />)}
+              {people.map((person) => (
+                <PersonContact key={person.account_id} of={person} />
+              ))}
               <Decide id={id} name={name} onDone={again} />
             </article>
           ))}

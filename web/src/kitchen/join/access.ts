@@ -27,8 +27,11 @@ const readAccess = async () => {
   // After a failure the known restaurants stay, until the next look.
   await call("POST /v1/me/invitations/accept").catch(() => undefined);
   if (account.peek()) await readMe().catch(() => undefined);
-  const added = me.peek()?.restaurants.find(({ restaurant_id: id }) => before && !before.includes(id));
+  const added = me
+    .peek()
+    ?.restaurants.find(({ restaurant_id: id }) => before && !before.includes(id));
   if (added && !isOnShift()) changeTablet({ restaurant_id: added.restaurant_id });
 };
 
-export const useAccess = () => useLooking(readAccess, !workplace(), `${account.value} ${me.value?.verified}`);
+export const useAccess = () =>
+  useLooking(readAccess, !workplace(), `${account.value} ${me.value?.verified}`);

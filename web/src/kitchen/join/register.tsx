@@ -2,11 +2,11 @@
 
 import { me, needLogin, readMe } from "../../core/session.ts";
 import { j } from "../../core/texts/kitchen-join/index.ts";
+import { shared } from "../../core/texts/shared/index.ts";
 import { AccountSettings } from "../../start/account.tsx";
 import { ConfirmContact } from "../../start/applicant.tsx";
 import { NewRestaurant } from "../../start/restaurant/editor.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
-import { shared } from "../../core/texts/shared/index.ts";
 import { pages } from "../pages.ts";
 import { changeTablet, isOnShift, workplace } from "../shift/tablet.ts";
 import "./join.css";
@@ -17,9 +17,13 @@ export const RegisterButton = () => {
     if (await needLogin()) pages.go(pages.to("register"));
   };
   return workplace() ? (
-    <Button kind="quiet" icon="add" onPress={open}>{j("register_another")}</Button>
+    <Button kind="quiet" icon="add" onPress={open}>
+      {j("register_another")}
+    </Button>
   ) : (
-    <Button large kind={me.value ? "main" : "plain"} onPress={open}>{j("register")}</Button>
+    <Button large kind={me.value ? "main" : "plain"} onPress={open}>
+      {j("register")}
+    </Button>
   );
 };
 
@@ -37,12 +41,16 @@ export const RegisterPage = () => (
     {!workplace() && <h2>{j("register")}</h2>}
     <p class="soft">{j("register_hint")}</p>
     <NewRestaurant action={j("send")} onDone={registered} />
-    <ButtonLink kind="quiet" href={pages.to("board")}>{shared("cancel")}</ButtonLink>
+    <ButtonLink kind="quiet" href={pages.to("board")}>
+      {shared("cancel")}
+    </ButtonLink>
   </div>
 );
 
 export const NoRestaurant = () =>
-  pages.now.value.name === "register" ? <RegisterPage /> : (
+  pages.now.value.name === "register" ? (
+    <RegisterPage />
+  ) : (
     <div class="stack joining">
       <section class="card stack">
         <h2>{j("nowhere")}</h2>

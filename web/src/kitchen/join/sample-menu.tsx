@@ -17,12 +17,15 @@ export const SampleMenu = ({ version }: { version: number }) => {
   const opened = useSignal<Way | undefined>();
   if (!house.content().value?.sample) return null;
   const way = opened.value;
-  const open = (to?: Way) => () => { opened.value = to; };
+  const open = (to?: Way) => () => {
+    opened.value = to;
+  };
   const act = async () => {
     const path = here();
     const headers = { "If-Match": `"${version}"` };
     try {
-      if (way === "clear") await call("PUT /v1/restaurant/{id}/menu", { path, headers, body: { dishes: [] } });
+      if (way === "clear")
+        await call("PUT /v1/restaurant/{id}/menu", { path, headers, body: { categories: [], dishes: [] } });
       else await call("POST /v1/restaurant/{id}/confirm-menu", { path, body: { version } });
       opened.value = undefined;
     } finally {
@@ -34,12 +37,18 @@ export const SampleMenu = ({ version }: { version: number }) => {
       <h2>{j("sample")}</h2>
       <p>{j("menu_invented")}</p>
       <div class="side wrap">
-        <Button icon="erase" onPress={open("clear")}>{j("clear")}</Button>
-        <Button icon="check" onPress={open("confirm")}>{j("confirm")}</Button>
+        <Button icon="erase" onPress={open("clear")}>
+          {j("clear")}
+        </Button>
+        <Button icon="check" onPress={open("confirm")}>
+          {j("confirm")}
+        </Button>
       </div>
       {way && (
         <Sheet title={j(way)} onClose={open()}>
-          <AccountForm action={j(`${way}_act`)} onSend={act}>{() => <p>{j(`${way}_what`)}</p>}</AccountForm>
+          <AccountForm action={j(`${way}_act`)} onSend={act}>
+            {() => <p>{j(`${way}_what`)}</p>}
+          </AccountForm>
         </Sheet>
       )}
     </section>

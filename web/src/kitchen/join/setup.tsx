@@ -23,14 +23,23 @@ import { useLooking } from "./access.ts";
 import { isUnfinished, stepsOf } from "./steps.ts";
 import "./join.css";
 
-const setup = followed<RestaurantSetup>(() => `setup/${here().id}`, () => answer("GET /v1/restaurant/{id}/setup", { path: here() }));
+const setup = followed<RestaurantSetup>(
+  () => `setup/${here().id}`,
+  () => answer("GET /v1/restaurant/{id}/setup", { path: here() }),
+);
 
 /** Returns whether the restaurant is known to lack its approval. A shift is then useless. */
 export const lacksApproval = (): boolean => house.content().value?.approved === false;
 
-export const ProfilePage = () => <ProfileEditor id={here().id} onDone={() => Promise.all([house.refresh(), readMe()])} />;
+export const ProfilePage = () => (
+  <ProfileEditor id={here().id} onDone={() => Promise.all([house.refresh(), readMe()])} />
+);
 
-export const SetupPage = () => <div class="card joining"><Setup always /></div>;
+export const SetupPage = () => (
+  <div class="card joining">
+    <Setup always />
+  </div>
+);
 
 /** Shows nothing when the restaurant can sell, unless `always` is set. */
 export const Setup = ({ always }: { always?: boolean }) => {
@@ -40,7 +49,8 @@ export const Setup = ({ always }: { always?: boolean }) => {
   useLooking(look, isWaiting, here().id);
   const waiting = useRef<string | undefined>(undefined);
   useEffect(() => {
-    if (place?.approved && waiting.current === here().id) toast({ text: j("approved"), kind: "good" });
+    if (place?.approved && waiting.current === here().id)
+      toast({ text: j("approved"), kind: "good" });
     waiting.current = isWaiting ? here().id : undefined;
   });
   if (!(place && (always || isUnfinished(place)))) return null;
@@ -49,7 +59,9 @@ export const Setup = ({ always }: { always?: boolean }) => {
 };
 
 const reapply = async () => {
-  await call("POST /v1/restaurant/{id}/reapply", { path: here() }).catch((error: unknown) => toast({ text: explain(error).text, kind: "bad" }));
+  await call("POST /v1/restaurant/{id}/reapply", { path: here() }).catch((error: unknown) =>
+    toast({ text: explain(error).text, kind: "bad" }),
+  );
   await setup.refresh();
 };
 
@@ -72,10 +84,28 @@ const Steps = ({ place }: { place: Restaurant }) => {
       {!place.approved && <ConfirmContact />}
       <Rows>
         {steps.map(({ page, icon, task }) => (
-          <Row key={page} href={pages.to(page)} picture={<Icon name={icon} />} title={m(`way_${page}`)} detail={task ? j(task) : <Badge kind="good" icon="check">{j("done")}</Badge>} />
+          <Row
+            key={page}
+            href={pages.to(page)}
+            picture={<Icon name={icon} />}
+            title={m(`way_${page}`)}
+            detail={
+              task ? (
+                j(task)
+              ) : (
+                <Badge kind="good" icon="check">
+                  {j("done")}
+                </Badge>
+              )
+            }
+          />
         ))}
       </Rows>
-      {reason != null && <Button kind="main" large onPress={reapply}>{a("again")}</Button>}
+      {reason != null && (
+        <Button kind="main" large onPress={reapply}>
+          {a("again")}
+        </Button>
+      )}
     </div>
   );
 };
@@ -84,7 +114,8 @@ const Steps = ({ place }: { place: Restaurant }) => {
 export const SetupBar = () => {
   const place = house.content().value;
   const { name } = pages.now.value;
-  if (!(place && manages() && isUnfinished(place)) || name === "setup" || name === "register") return null;
+  if (!(place && manages() && isUnfinished(place)) || name === "setup" || name === "register")
+    return null;
   const state = place.approved ? "unfinished" : "not_approved";
   return (
     <div class="bar warm">

@@ -17,7 +17,11 @@ const menuTask = ({ sample, dish_count }: Restaurant) => {
 /** Lists the page of each step, with the text for its task. That is `undefined` when it is done. */
 export const stepsOf = (place: Restaurant) =>
   [
-    { page: "profile", icon: "home", task: place.phone && place.legal_name ? undefined : "profile_missing" },
+    {
+      page: "profile",
+      icon: "home",
+      task: place.phone && place.legal_name ? undefined : "profile_missing",
+    },
     { page: "hours", icon: "clock", task: hoursTask(place) },
     { page: "menu", icon: "list", task: menuTask(place) },
   ] as const;

@@ -10,7 +10,9 @@ import { AccountForm } from "../login/form.tsx";
 
 export const AlertPhoneCard = ({ id, canChange = true }: { id: string; canChange?: boolean }) => {
   const path = { id };
-  const content = useContent(`alert-phone/${id}`, () => answer("GET /v1/restaurant/{id}/alert-phone", { path }));
+  const content = useContent(`alert-phone/${id}`, () =>
+    answer("GET /v1/restaurant/{id}/alert-phone", { path }),
+  );
   const isOpen = useSignal(false);
   const phone = useText();
   const toggle = () => {
@@ -30,7 +32,15 @@ export const AlertPhoneCard = ({ id, canChange = true }: { id: string; canChange
       {canChange && !isOpen.value && <Button onPress={toggle}>{r("change_number")}</Button>}
       {isOpen.value && (
         <AccountForm action={r("change_number")} onSend={save}>
-          {(problems) => <Field type="tel" label={r("new_number")} hint={digits ? r("alert_owners") : undefined} value={phone} problem={problems["/phone"]} />}
+          {(problems) => (
+            <Field
+              type="tel"
+              label={r("new_number")}
+              hint={digits ? r("alert_owners") : undefined}
+              value={phone}
+              problem={problems["/phone"]}
+            />
+          )}
         </AccountForm>
       )}
     </section>

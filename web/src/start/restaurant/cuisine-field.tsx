@@ -20,8 +20,21 @@ export const CuisineField = (props: { values: string[]; onChange: (values: strin
   const offered = new Set([...(typed ? matches : COMMON), ...props.values]);
   return (
     <>
-      <AnyOf {...props} chips label={r("cuisines")} most={MOST} options={[...offered].map((value) => ({ value, text: cuisineName(value) }))} />
-      <Field bare icon="search" maxLength={40} label={r("find_cuisine")} placeholder={r("find_cuisine")} value={search} />
+      <AnyOf
+        {...props}
+        chips
+        label={r("cuisines")}
+        most={MOST}
+        options={[...offered].map((value) => ({ value, text: cuisineName(value) }))}
+      />
+      <Field
+        bare
+        icon="search"
+        maxLength={40}
+        label={r("find_cuisine")}
+        placeholder={r("find_cuisine")}
+        value={search}
+      />
     </>
   );
 };

@@ -10,8 +10,8 @@ import { r } from "../../core/texts/restaurant/index.ts";
 import { toast } from "../../ui/toast.tsx";
 import { Shown } from "../shown.tsx";
 import { AlertPhoneCard } from "./alert-phone.tsx";
-import { ProfileForm } from "./profile-form.tsx";
 import { profileOf } from "./profile.ts";
+import { ProfileForm } from "./profile-form.tsx";
 
 export const NewRestaurant = (props: { action: string; onDone: (id: string) => unknown }) => {
   // All attempts have one key, so that a lost answer creates no second restaurant.

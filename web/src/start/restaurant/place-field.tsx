@@ -50,8 +50,12 @@ const useSuggestions = (q: string): PlaceFound[] => {
 
 const positionOfDevice = () =>
   new Promise<Point>((resolve, reject) => {
-    const found = ({ coords }: GeolocationPosition) => resolve({ lat: coords.latitude, lng: coords.longitude });
-    navigator.geolocation.getCurrentPosition(found, reject, { enableHighAccuracy: true, timeout: POSITION_MS });
+    const found = ({ coords }: GeolocationPosition) =>
+      resolve({ lat: coords.latitude, lng: coords.longitude });
+    navigator.geolocation.getCurrentPosition(found, reject, {
+      enableHighAccuracy: true,
+      timeout: POSITION_MS,
+    });
   });
 
 export const PlaceField = ({ address, position, isChecked, problem, onChange }: PlaceField) => {
@@ -74,14 +78,22 @@ export const PlaceField = ({ address, position, isChecked, problem, onChange }: 
     onChange({ address: street.value });
     jump(at);
   };
-  const locate = () => positionOfDevice().then(jump, () => toast({ text: r("no_position"), kind: "bad" }));
+  const locate = () =>
+    positionOfDevice().then(jump, () => toast({ text: r("no_position"), kind: "bad" }));
   const lacksPin = map && !position ? r("pin_missing") : undefined;
   const lacking = address ? lacksPin : r("required");
   const example = r("coordinates_hint", { example: pointText(centre) });
   const pin = { name: "entrance", label: r("entrance"), icon: "pot", onMove: move } as const;
   return (
     <>
-      <Field label={r("address")} icon="place" autocomplete="off" maxLength={200} value={street} invalid={isChecked ? lacking : undefined} problem={problem}
+      <Field
+        label={r("address")}
+        icon="place"
+        autocomplete="off"
+        maxLength={200}
+        value={street}
+        invalid={isChecked ? lacking : undefined}
+        problem={problem}
         onInput={(text) => {
           searched.value = text.trim();
           onChange({ address: text.trim() });
@@ -90,19 +102,38 @@ export const PlaceField = ({ address, position, isChecked, problem, onChange }: 
       {suggestions.length > 0 && (
         <Rows>
           {suggestions.map((place) => (
-            <Row key={`${place.label}${pointText(place.position)}`} title={<bdi>{place.label}</bdi>} detail={<bdi>{place.detail}</bdi>} onPress={() => choose(place)} />
+            <Row
+              key={`${place.label}${pointText(place.position)}`}
+              title={<bdi>{place.label}</bdi>}
+              detail={<bdi>{place.detail}</bdi>}
+              onPress={() => choose(place)}
+            />
           ))}
         </Rows>
       )}
       {map ? (
         <>
-          <MapView key={pointText(middle.value ?? centre)} label={r("entrance")} fit={[middle.value ?? centre]} pins={position ? [{ ...pin, at: position }] : []} onPlace={move} />
+          <MapView
+            key={pointText(middle.value ?? centre)}
+            label={r("entrance")}
+            fit={[middle.value ?? centre]}
+            pins={position ? [{ ...pin, at: position }] : []}
+            onPlace={move}
+          />
           <p class="soft small">{r("pin_hint")}</p>
         </>
       ) : (
-        <Field label={r("coordinates")} value={coordinates} hint={example} invalid={isChecked && !position ? example : undefined} onInput={(text) => move(pointOf(text))} />
+        <Field
+          label={r("coordinates")}
+          value={coordinates}
+          hint={example}
+          invalid={isChecked && !position ? example : undefined}
+          onInput={(text) => move(pointOf(text))}
+        />
       )}
-      <Button icon="map" onPress={locate}>{r("use_position")}</Button>
+      <Button icon="map" onPress={locate}>
+        {r("use_position")}
+      </Button>
     </>
   );
 };

@@ -41,7 +41,10 @@ export const ProfileForm = ({ place, capacity, action, onSave, children }: Profi
   const wrong = useSignal<Explained | undefined>();
   const failures = useSignal(0);
   const form = useRef<HTMLDivElement>(null);
-  useEffect(() => form.current?.querySelector<HTMLElement>("[aria-invalid]")?.focus(), [failures.value]);
+  useEffect(
+    () => form.current?.querySelector<HTMLElement>("[aria-invalid]")?.focus(),
+    [failures.value],
+  );
   const draft: Changes = { ...(place ? profileOf(place) : DEFAULTS), ...changes.value };
   const change = (more: Changes) => {
     changes.value = { ...changes.value, ...more };
@@ -81,8 +84,17 @@ export const ProfileForm = ({ place, capacity, action, onSave, children }: Profi
     <div class="stack profile-form" ref={form}>
       <section class="card stack">
         <h2>{r("about")}</h2>
-        <TextField {...text("name")} invalid={isChecked && !draft.name ? r("required") : undefined} />
-        <PlaceField address={draft.address} position={draft.position} isChecked={isChecked} problem={problems["/position"] ? r("outside") : problems["/address"]} onChange={change} />
+        <TextField
+          {...text("name")}
+          invalid={isChecked && !draft.name ? r("required") : undefined}
+        />
+        <PlaceField
+          address={draft.address}
+          position={draft.position}
+          isChecked={isChecked}
+          problem={problems["/position"] ? r("outside") : problems["/address"]}
+          onChange={change}
+        />
         <CuisineField values={draft.cuisines ?? []} onChange={(cuisines) => change({ cuisines })} />
         <TextField {...text("description")} optional lines={3} maxLength={500} />
         <Cover url={cover} photo={photo} onRemove={() => change({ picture: "" })} />
@@ -101,10 +113,21 @@ export const ProfileForm = ({ place, capacity, action, onSave, children }: Profi
         <NumberField {...number("delivery_radius_m")} unit="metres" least={100} most={50_000} />
         <NumberField {...number("preparation_minutes")} unit="count" least={1} most={180} />
         {capacity && <CapacityFields capacity={capacity} />}
-        <Switch label={r("auto_accept")} detail={r("auto_accept_hint")} on={draft.auto_accept ?? false} onChange={(auto_accept) => change({ auto_accept })} />
+        <Switch
+          label={r("auto_accept")}
+          detail={r("auto_accept_hint")}
+          on={draft.auto_accept ?? false}
+          onChange={(auto_accept) => change({ auto_accept })}
+        />
       </section>
-      {wrong.value && <p class="problem" role="alert">{wrong.value.text}</p>}
-      <Button kind="main" large wide onPress={save}>{action}</Button>
+      {wrong.value && (
+        <p class="problem" role="alert">
+          {wrong.value.text}
+        </p>
+      )}
+      <Button kind="main" large wide onPress={save}>
+        {action}
+      </Button>
       {children}
     </div>
   );
@@ -112,7 +135,9 @@ export const ProfileForm = ({ place, capacity, action, onSave, children }: Profi
 
 type TextField = Omit<ComponentProps<typeof Field>, "value"> & { first: string };
 
-const TextField = ({ first, ...field }: TextField) => <Field maxLength={200} {...field} value={useText(first)} />;
+const TextField = ({ first, ...field }: TextField) => (
+  <Field maxLength={200} {...field} value={useText(first)} />
+);
 
 type Cover = { url?: string; photo: Signal<Blob | undefined>; onRemove: () => void };
 
@@ -121,10 +146,18 @@ const Cover = ({ url, photo, onRemove }: Cover) => (
     {url && !photo.value && (
       <div class="side wrap">
         <Picture size="large" src={addressOf(url)} alt={r("cover")} />
-        <Button kind="quiet" onPress={onRemove}>{shared("remove_photo")}</Button>
+        <Button kind="quiet" onPress={onRemove}>
+          {shared("remove_photo")}
+        </Button>
       </div>
     )}
-    <PhotoInput label={r("cover")} value={photo.value} onChange={(chosen) => { photo.value = chosen; }} />
+    <PhotoInput
+      label={r("cover")}
+      value={photo.value}
+      onChange={(chosen) => {
+        photo.value = chosen;
+      }}
+    />
   </>
 );
 
@@ -134,7 +167,9 @@ const CapacityFields = ({ capacity }: { capacity: Signal<Capacity> }) => {
     value: capacity.value[field],
     empty: r("no_limit"),
     least: 1,
-    onChange: (value: number | null) => { capacity.value = { ...capacity.value, [field]: value }; },
+    onChange: (value: number | null) => {
+      capacity.value = { ...capacity.value, [field]: value };
+    },
   });
   return (
     <>

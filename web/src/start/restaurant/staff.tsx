@@ -55,7 +55,9 @@ export const StaffList = (props: StaffList) => (
 const Team = ({ id, canChange, show, members, invitations }: StaffList & People) => {
   const opened = useSignal<StaffMember | "new" | undefined>();
   const unsent = useSignal<string | undefined>();
-  const open = (what?: StaffMember | "new") => () => { opened.value = what; };
+  const open = (what?: StaffMember | "new") => () => {
+    opened.value = what;
+  };
   useEffect(() => {
     if (invitations.length === 0) return undefined;
     const timer = setInterval(() => document.hidden || refresh(id), LOOK_MS);
@@ -75,7 +77,8 @@ const Team = ({ id, canChange, show, members, invitations }: StaffList & People)
   const owners = members.filter(({ role }) => role === "owner");
   const hasOwner = owners.length > 0;
   // The last owner must not lock themselves out.
-  const isFixed = (member: StaffMember) => member.account_id === account.value && owners.every((owner) => owner === member) && hasOwner;
+  const isFixed = (member: StaffMember) =>
+    member.account_id === account.value && owners.every((owner) => owner === member) && hasOwner;
   const add = r(hasOwner ? "add_person" : "add_owner");
   const isFull = invitations.length >= INVITATIONS;
   return (
@@ -87,31 +90,62 @@ const Team = ({ id, canChange, show, members, invitations }: StaffList & People)
             <p class="soft small">{r(`role_${member.role}`)}</p>
             {show?.(member) ?? <bdi class="strong">{nameOf(member)}</bdi>}
           </div>
-          {canChange && !isFixed(member) && <Button icon="edit" label={r("edit_person", { name: nameOf(member) })} onPress={open(member)} />}
+          {canChange && !isFixed(member) && (
+            <Button
+              icon="edit"
+              label={r("edit_person", { name: nameOf(member) })}
+              onPress={open(member)}
+            />
+          )}
         </div>
       ))}
       {invitations.map(({ number, hint, role, expires_at }) => (
         <div key={number}>
-          <p class="soft small">{r("invited_until", { role: r(`role_${role}`), date: date(expires_at) })}</p>
-          <p class="strong"><bdi dir="ltr">{hint}</bdi></p>
-          {canChange && <Button label={`${r("withdraw")}: ${hint}`} onPress={() => withdraw(number)}>{r("withdraw")}</Button>}
+          <p class="soft small">
+            {r("invited_until", { role: r(`role_${role}`), date: date(expires_at) })}
+          </p>
+          <p class="strong">
+            <bdi dir="ltr">{hint}</bdi>
+          </p>
+          {canChange && (
+            <Button label={`${r("withdraw")}: ${hint}`} onPress={() => withdraw(number)}>
+              {r("withdraw")}
+            </Button>
+          )}
         </div>
       ))}
       {unsent.value && <p role="alert">{r("not_sent", { link: unsent.value })}</p>}
       {isFull && <p class="soft">{r("too_many")}</p>}
-      {canChange && <Button icon="add" disabled={isFull} onPress={open("new")}>{add}</Button>}
+      {canChange && (
+        <Button icon="add" disabled={isFull} onPress={open("new")}>
+          {add}
+        </Button>
+      )}
       {opened.value === "new" && (
         <Sheet title={add} onClose={open()}>
           <Invite id={id} first={hasOwner ? "kitchen" : "owner"} onDone={invited} />
         </Sheet>
       )}
-      {typeof opened.value === "object" && <MemberSheet id={id} member={opened.value} onClose={open()} />}
+      {typeof opened.value === "object" && (
+        <MemberSheet id={id} member={opened.value} onClose={open()} />
+      )}
     </div>
   );
 };
 
 const RoleChoice = ({ role }: { role: Signal<StaffRole> }) => (
-  <OneOf label={r("role")} value={role.value} options={ROLES.map((value) => ({ value, text: r(`role_${value}`), detail: r(`role_${value}_hint`) }))} onChange={(chosen) => { role.value = chosen; }} />
+  <OneOf
+    label={r("role")}
+    value={role.value}
+    options={ROLES.map((value) => ({
+      value,
+      text: r(`role_${value}`),
+      detail: r(`role_${value}_hint`),
+    }))}
+    onChange={(chosen) => {
+      role.value = chosen;
+    }}
+  />
 );
 
 type Invite = { id: string; first: StaffRole; onDone: (result: InviteAnswer) => void };
@@ -129,7 +163,14 @@ const Invite = ({ id, first, onDone }: Invite) => {
     <AccountForm action={r("invite")} onSend={send}>
       {(problems) => (
         <>
-          <Field label={shared("contact")} inputMode="email" autocomplete="off" hint={r("invite_hint")} value={contact} problem={problems["/contact"] && problem("field_login")} />
+          <Field
+            label={shared("contact")}
+            inputMode="email"
+            autocomplete="off"
+            hint={r("invite_hint")}
+            value={contact}
+            problem={problems["/contact"] && problem("field_login")}
+          />
           <RoleChoice role={role} />
         </>
       )}
@@ -150,8 +191,12 @@ const MemberSheet = ({ id, member, onClose }: MemberSheet) => {
   };
   return (
     <Sheet title={nameOf(member)} onClose={onClose}>
-      <AccountForm action={r("save")} onSend={() => give(role.value)}>{() => <RoleChoice role={role} />}</AccountForm>
-      <Button kind="bad" onPress={() => give(null).catch(complain)}>{r("remove_person")}</Button>
+      <AccountForm action={r("save")} onSend={() => give(role.value)}>
+        {() => <RoleChoice role={role} />}
+      </AccountForm>
+      <Button kind="bad" onPress={() => give(null).catch(complain)}>
+        {r("remove_person")}
+      </Button>
     </Sheet>
   );
 };
