@@ -115,6 +115,9 @@ export const CodeSteps = ({ awaited, isTest, children }: CodeSteps) => {
             <Field
               label={shared("code", { contact: awaited.contact })}
               value={code}
+              onInput={(typed) => {
+                code.value = digitsOf(typed) ?? typed;
+              }}
               hint={shared(isTest ? "test_codes" : hint)}
               problem={wrong.value}
               inputMode="numeric"

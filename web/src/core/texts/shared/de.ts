@@ -48,7 +48,7 @@ export const de: Translation<typeof en> = {
   zoom_in: "Vergrößern",
   zoom_out: "Verkleinern",
   map_keys: "Karte: mit den Pfeiltasten verschieben, mit + und − zoomen",
-  login_hint: "Neu hier? Mit demselben Code erstellen Sie Ihr Konto.",
+  login_hint: "Wir senden Ihnen einen Code, ob Sie ein Konto haben oder neu hier sind.",
   contact_email: "E-Mail",
   contact_sms: "Handynummer",
   only_email: "Wir können Codes nur per E-Mail senden.",

@@ -47,7 +47,7 @@ export const en = {
   zoom_in: "Zoom in",
   zoom_out: "Zoom out",
   map_keys: "Map: move it with the arrow keys, zoom with + and −",
-  login_hint: "New here? The same code creates your account.",
+  login_hint: "We send you a code, whether you have an account or are new here.",
   contact_email: "E-mail",
   contact_sms: "Mobile number",
   only_email: "We can send codes only by e-mail.",

@@ -48,7 +48,7 @@ export const es: Translation<typeof en> = {
   zoom_in: "Acercar",
   zoom_out: "Alejar",
   map_keys: "Mapa: muévalo con las flechas y amplíe con + y −",
-  login_hint: "¿Es su primera vez? El mismo código crea su cuenta.",
+  login_hint: "Le enviamos un código, tanto si tiene cuenta como si es su primera vez.",
   contact_email: "Correo electrónico",
   contact_sms: "Móvil",
   only_email: "Solo podemos enviar códigos por correo.",

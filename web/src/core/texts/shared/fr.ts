@@ -45,7 +45,7 @@ export const fr: Translation<typeof en> = {
   zoom_in: "Zoomer",
   zoom_out: "Dézoomer",
   map_keys: "Carte : déplacez-la avec les flèches, zoomez avec + et −",
-  login_hint: "Première visite ? Le même code crée votre compte.",
+  login_hint: "Nous vous envoyons un code, que vous ayez déjà un compte ou non.",
   contact_email: "E-mail",
   contact_sms: "Numéro de mobile",
   only_email: "Nous n’envoyons les codes que par e-mail.",

@@ -47,7 +47,7 @@ export const pt: Translation<typeof en> = {
   zoom_in: "Aproximar",
   zoom_out: "Afastar",
   map_keys: "Mapa: mova com as setas, amplie com + e −",
-  login_hint: "É a primeira vez? O mesmo código cria a sua conta.",
+  login_hint: "Enviamos-lhe um código, quer já tenha conta quer seja a primeira vez.",
   contact_email: "E-mail",
   contact_sms: "Telemóvel",
   only_email: "Só podemos enviar códigos por e-mail.",
