@@ -60,6 +60,7 @@ const bundle = (name: string, input: string, outDir: string): UserConfig => ({
     reportCompressedSize: false,
     rolldownOptions: {
       input,
+      checks: { pluginTimings: false },
       output: {
         // Keeps the names of the sources in exports between the first script and the later one.
         minifyInternalExports: false,

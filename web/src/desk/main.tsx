@@ -31,7 +31,7 @@ import { PeoplePage } from "./people/page.tsx";
 import { Person, personName } from "./people/person.tsx";
 import { Work, workName } from "./people/work.tsx";
 import { useCourierNames } from "./plans/courier-name.ts";
-import { firstWaiting, QueuesPage, waiting } from "./queues/page.tsx";
+import { firstWaiting, QueuesPage, useCounts, waiting } from "./queues/page.tsx";
 import "./desk.css";
 
 type Section = "now" | "orders" | "plans" | "queues" | "people" | "city";
@@ -147,6 +147,7 @@ const Page = () => {
   useEffect(() => {
     if (account.value !== undefined) void readMe().catch(() => undefined);
   }, []);
+  useCounts(isAtWork && place.name !== "now");
   useCourierNames(isAtWork);
   useTold({ types: ["role."] }, () => readMe().catch(() => undefined));
   useEffect(closeOver, [place]);

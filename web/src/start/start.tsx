@@ -35,6 +35,8 @@ export const startApp = ({ name, path, touch, page: Page }: App) => {
   setInterval(() => {
     if (connection.value !== "on" && !document.hidden) void loadCity();
   }, LOOK_MS);
+  // Apps stay open for days, while operators change the support contact or the legal texts.
+  document.addEventListener("visibilitychange", () => document.hidden || loadCity());
   // This is done later, so that the first page appears sooner.
   const later = () => {
     void forgetOldContent();

@@ -28,7 +28,7 @@ type Sheet = {
 /** Content at the end of every dialog. The page behind a dialog cannot be used. */
 export const SheetEnd = createContext<ComponentChildren>(null);
 
-const FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file])";
+const FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 
 /** Shows the dialog as long as it is rendered: `{open.value && <Sheet ..>}`. */
 export const Sheet = ({ title, onClose, children, foot, head, aside }: Sheet) => {

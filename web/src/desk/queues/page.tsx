@@ -1,10 +1,11 @@
 /** Lists of open decisions: complaints, fraud, messages, approvals and payments. */
 
+import { useEffect } from "preact/hooks";
 import type { Counts } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { r } from "../../core/texts/reviews/index.ts";
 import { Lost } from "../../start/lost.tsx";
-import { overview, readOverview } from "../now/overview.ts";
+import { load, overview } from "../now/overview.ts";
 import { pages } from "../pages.ts";
 import { Later } from "../parts/later.tsx";
 import { useTold } from "../parts/live.ts";
@@ -41,10 +42,18 @@ export const firstWaiting = (counts: Counts | undefined): string => {
   return part ? pages.to("queue", { part }) : pages.to("queues");
 };
 
+const EVENTS = ["claim.", "rating.", "fraud.", "courier.", "restaurant."];
+
+/** Keeps the numbers of open decisions in the menu current, on pages that do not load them. */
+export const useCounts = (isWanted: boolean) => {
+  const count = async () => {
+    if (isWanted) await load();
+  };
+  useEffect(() => void count(), [isWanted]);
+  useTold({ types: EVENTS }, count);
+};
+
 export const QueuesPage = ({ part = "complaints" }: { part?: string }) => {
-  useTold({ types: ["claim.", "rating.", "fraud.", "courier.", "restaurant."] }, () =>
-    overview().load(readOverview),
-  );
   const open = NAMES.find((name) => name === part);
   if (!open) return <Lost start={pages.to("queues")} />;
   const { counts } = overview().value ?? {};

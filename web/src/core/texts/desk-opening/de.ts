@@ -86,7 +86,7 @@ export const de: Translation<typeof en> = {
   change_taxes: "Steuern ändern",
   change_fees: "Gebühren ändern",
   change_pay: "Provision und Lohn ändern",
-  standard_rate: "Regelsatz",
+  standard_rate: "Speisen, Standard",
   tax_included: "Die Preise enthalten die Steuer.",
   tax_added: "Die Steuer kommt zu den Preisen hinzu.",
   delivery_fee: "Liefergebühr",

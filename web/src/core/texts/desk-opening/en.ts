@@ -84,7 +84,7 @@ export const en = {
   change_taxes: "Change taxes",
   change_fees: "Change fees",
   change_pay: "Change commission and pay",
-  standard_rate: "Standard rate",
+  standard_rate: "Food, standard",
   tax_included: "Prices include tax.",
   tax_added: "Tax is added to prices.",
   delivery_fee: "Delivery fee",

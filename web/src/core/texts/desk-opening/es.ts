@@ -84,7 +84,7 @@ export const es: Translation<typeof en> = {
   change_taxes: "Cambiar impuestos",
   change_fees: "Cambiar tarifas",
   change_pay: "Cambiar comisión y paga",
-  standard_rate: "Tipo general",
+  standard_rate: "Comida, estándar",
   tax_included: "Los precios incluyen impuestos.",
   tax_added: "Los impuestos se suman a los precios.",
   delivery_fee: "Gastos de envío",

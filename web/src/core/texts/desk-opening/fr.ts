@@ -85,7 +85,7 @@ export const fr: Translation<typeof en> = {
   change_taxes: "Modifier les taxes",
   change_fees: "Modifier les frais",
   change_pay: "Modifier commission et rémunération",
-  standard_rate: "Taux normal",
+  standard_rate: "Plats, standard",
   tax_included: "Les prix incluent les taxes.",
   tax_added: "Les taxes s'ajoutent aux prix.",
   delivery_fee: "Frais de livraison",

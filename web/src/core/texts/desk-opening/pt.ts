@@ -85,7 +85,7 @@ export const pt: Translation<typeof en> = {
   change_taxes: "Alterar impostos",
   change_fees: "Alterar taxas",
   change_pay: "Alterar comissão e remuneração",
-  standard_rate: "Taxa normal",
+  standard_rate: "Comida, padrão",
   tax_included: "Os preços incluem imposto.",
   tax_added: "O imposto acresce aos preços.",
   delivery_fee: "Taxa de entrega",

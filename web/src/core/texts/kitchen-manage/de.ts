@@ -92,7 +92,7 @@ export const de: Translation<typeof en> = {
   min_age: "Mindestalter",
   any_age: "Keines",
   tax_class: "Steuersatz",
-  tax_standard: "Regelsatz",
+  tax_standard: "Standard",
   dish_is_option:
     "Dieses Gericht ist eine Option in {names}. Entfernen Sie zuerst diese Option, oder verstecken Sie das Gericht.",
   hide: "Gericht verstecken",

@@ -90,7 +90,7 @@ export const es: Translation<typeof en> = {
   min_age: "Edad mínima",
   any_age: "Ninguna",
   tax_class: "Tipo de impuesto",
-  tax_standard: "General",
+  tax_standard: "Estándar",
   dish_is_option:
     "Este plato es una opción de {names}. Quite primero esa opción u oculte el plato.",
   hide: "Ocultar el plato",

@@ -86,7 +86,7 @@ export const fr: Translation<typeof en> = {
   min_age: "Âge minimum",
   any_age: "Aucun",
   tax_class: "Taux de taxe",
-  tax_standard: "Normal",
+  tax_standard: "Standard",
   dish_is_option:
     "Ce plat est une option de {names}. Retirez d’abord cette option, ou masquez le plat.",
   hide: "Masquer le plat",

@@ -90,7 +90,7 @@ export const pt: Translation<typeof en> = {
   min_age: "Idade mínima",
   any_age: "Nenhuma",
   tax_class: "Taxa de imposto",
-  tax_standard: "Normal",
+  tax_standard: "Padrão",
   dish_is_option:
     "Este prato é uma opção de {names}. Remova primeiro essa opção ou oculte o prato.",
   hide: "Ocultar o prato",
