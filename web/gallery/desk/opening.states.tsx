@@ -1,5 +1,5 @@
 import { OpeningView } from "../../src/desk/opening/page.tsx";
-import { checklistOf, STEP_NAMES } from "../../tests/stand-in/desk/opening.ts";
+import { checklistOf, STEP_NAMES } from "../../tests/stand-in/desk/company.ts";
 import type { States } from "../states.ts";
 import { atWork } from "./at-work.tsx";
 

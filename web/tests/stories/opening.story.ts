@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { company, openingPart, STEP_NAMES } from "../stand-in/desk/opening.ts";
+import { company, STEP_NAMES } from "../stand-in/desk/company.ts";
+import { openingPart } from "../stand-in/desk/opening.ts";
 import { deskPart } from "../stand-in/desk.ts";
 import { type Part, refuse } from "../stand-in/server.ts";
 import { openApps, skip } from "./opened.ts";

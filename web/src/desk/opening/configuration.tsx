@@ -56,7 +56,8 @@ const recipes = ({ slug, centre }: City, publicUrl: string): Record<string, Reci
       lines: [
         "[backup]",
         `to = "s3://fd-backup/${slug}"`,
-        `vault = { to = "s3://fd-vault/${slug}" }`,
+        'credentials_file = "secrets/backup-credentials"',
+        `vault = { to = "s3://fd-vault/${slug}", credentials_file = "secrets/vault-credentials" }`,
       ],
       manual: "backup",
     },

@@ -19,7 +19,7 @@ export const Copyable = ({ text }: { text: string }) => {
   };
   return (
     <div class="side wrap">
-      <pre class="grow broad" dir="ltr">
+      <pre class="grow" dir="ltr">
         {text}
       </pre>
       <Button onPress={copy}>{t("copy")}</Button>

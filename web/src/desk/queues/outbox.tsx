@@ -12,7 +12,7 @@ const SHOWN = 10;
 
 export const Outbox = () => {
   const rows = useRows("outbox", async () => ({
-    data: (await call("GET /v1/admin/notices/outbox")).messages.slice(0, SHOWN),
+    data: (await call("GET /v1/admin/notices/unsent")).messages.slice(0, SHOWN),
   }));
   useNow(LOOK_MS, () => rows.again());
   if (!rows.all?.length) return null;
@@ -21,10 +21,10 @@ export const Outbox = () => {
       <h2>{t("test_messages")}</h2>
       <p class="soft">{t("test_messages_about")}</p>
       <Rows>
-        {rows.all.map(({ notice_id, channel, title, text }) => (
+        {rows.all.map(({ at, hint, channel, title, text }) => (
           <Row
-            key={notice_id}
-            title={`${say("channel", channel)}: ${title}`}
+            key={`${at} ${hint} ${text}`}
+            title={`${say("channel", channel)} ${hint}: ${title}`}
             detail={<bdi>{text}</bdi>}
           />
         ))}

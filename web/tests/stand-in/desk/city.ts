@@ -111,7 +111,6 @@ export const cityTerms = (onChange: (version: number) => void): Part => {
       set = body;
       return { version: 3 };
     },
-    "GET /v1/admin/notices/outbox": () => ({ messages: [] }),
     ...integrationsPart(),
     "GET /v1/admin/coupons": ({ query }) => page(coupons, query),
     "GET /v1/admin/balances": ({ query }) => page(balances, query),

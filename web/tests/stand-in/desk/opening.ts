@@ -1,34 +1,8 @@
 /** Answers of the fake server about the company and the opening checklist. */
 
-import type { Company, CompanyWithTexts, OpeningChecklist } from "../../../src/core/schema.ts";
+import type { Company, CompanyWithTexts } from "../../../src/core/schema.ts";
 import { type Part, refuse } from "../server.ts";
-
-export const STEP_NAMES =
-  "company support legal taxes fees payments messages map backup restaurant courier".split(" ");
-
-export const company: Company = {
-  version: 1,
-  brand: "Marisol Eats",
-  colour: "",
-  legal_name: "Marisol Reparto S.L.",
-  address: "Calle del Puerto 1\n33400 Marisol",
-  vat_id: "ESB12345674",
-  support_phone: "+34911000000",
-  support_email: "help@marisol.example",
-  legal: ["terms", "privacy"],
-};
-
-export const checklistOf = (left: string[]): OpeningChecklist => ({
-  public_url: "https://marisol.example",
-  steps: STEP_NAMES.map((step) => ({
-    step,
-    done: !left.includes(step),
-    test_only: left.includes(step) && ["payments", "messages"].includes(step),
-    required: false,
-    in_health: false,
-    lacks: left.includes(step) && step === "legal" ? ["imprint"] : [],
-  })),
-});
+import { checklistOf, company } from "./company.ts";
 
 /** A test changes `saved` to act as another operator. */
 export const openingPart = (
