@@ -116,7 +116,8 @@ const wordsOf = (title: string): string =>
     .trim();
 
 /** Side dishes, sauces and styles, which follow the dish itself. */
-const EXTRAS = / (with|without|in|on|of|mit|ohne|auf|co[mn]|sem|sin|e[mn]|avec|sans|a[lou]?|aux) .*/;
+const EXTRAS =
+  / (with|without|in|on|of|mit|ohne|auf|co[mn]|sem|sin|e[mn]|avec|sans|a[lou]?|aux) .*/;
 const AND = / (and|und|e|y|et) /;
 /** Kinds of which a category with that name has nothing else. */
 const CATEGORIES =

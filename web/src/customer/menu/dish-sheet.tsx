@@ -158,17 +158,18 @@ export const DishSheet = ({ menu, dish, name, onClose, line, place }: Shown) => 
       <div ref={body} class="stack dish-sheet">
         {restaurant?.sample && <p class="card notice small">{store("sample_hint")}</p>}
         <Facts dish={dish} contents={contents} />
-        {questions.map((group) => (
-          <Question
-            key={group.option_group_id}
-            group={group}
-            chosen={chosen.value}
-            isAsked={isAsked.value}
-            onChange={(next) => {
-              chosen.value = next;
-            }}
-          />
-        ))}
+        {isOrderable(restaurant) &&
+          questions.map((group) => (
+            <Question
+              key={group.option_group_id}
+              group={group}
+              chosen={chosen.value}
+              isAsked={isAsked.value}
+              onChange={(next) => {
+                chosen.value = next;
+              }}
+            />
+          ))}
         {!refusal && <Wishes note={note} instead={instead} />}
         <LikeDish restaurant_id={menu.restaurant_id} dish_id={dish.dish_id} />
       </div>
