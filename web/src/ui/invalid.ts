@@ -7,10 +7,13 @@
 export const showInvalidField = (button: Element): boolean => {
   const around = button.closest("form, dialog") ?? document;
   // A date that is half typed has an empty value, which would be saved as no date.
-  const field = around.querySelector<HTMLElement>("[data-invalid]:enabled, [type=date]:invalid");
+  const field = around.querySelector<HTMLInputElement>(
+    "[data-invalid]:enabled, [type=date]:invalid",
+  );
   if (!field) return false;
   field.closest("details")?.setAttribute("open", "");
   field.focus();
   field.scrollIntoView({ block: "center" });
+  if (field.type === "date") field.reportValidity();
   return true;
 };

@@ -64,6 +64,8 @@ export const Sheet = ({ title, onClose, children, foot, head, aside }: Sheet) =>
       aria-labelledby={id}
       onClick={closeOutside}
       onCancel={(event) => {
+        // Leaving the file picker of a photo field sends this event, too.
+        if (event.target !== dialog.current) return;
         event.preventDefault();
         onClose();
       }}

@@ -84,10 +84,11 @@ async fn restaurant_pays_for_its_own_coupons_of_every_kind() {
     let street = Street::start().await;
     let coupons = street.path("coupons");
     let dishes = street.earned(&street.delivered(None).await, "dishes").await;
-    for (code, gives, off_dishes, off_delivery) in [
-        ("FIXED", json!({"fixed": {"amount": 300}}), 300, 0),
-        ("HALF", json!({"percent": {"millionths": 500_000, "up_to": 400}}), 400, 0),
-        ("FREE", json!("free_delivery"), 0, 250),
+    // Prices include 10 % tax, which the restaurant would not have earned.
+    for (code, gives, discount, off_dishes, off_delivery) in [
+        ("FIXED", json!({"fixed": {"amount": 300}}), 300, 272, 0),
+        ("HALF", json!({"percent": {"millionths": 500_000, "up_to": 400}}), 400, 363, 0),
+        ("FREE", json!("free_delivery"), 250, 0, 250),
     ] {
         street.owner.post(&coupons, json!({"code": code, "gives": gives})).await.ok(201);
         let id = street.delivered(Some(code)).await;
@@ -95,7 +96,7 @@ async fn restaurant_pays_for_its_own_coupons_of_every_kind() {
         assert_eq!(street.earned(&id, "coupon").await, -off_delivery, "{code}");
         let newest = &rows(&street.owner, &coupons).await[0];
         assert_eq!(newest["used"], 1);
-        assert_eq!(newest["spent"]["amount"], off_dishes + off_delivery);
+        assert_eq!(newest["spent"]["amount"], discount);
     }
     let mut elsewhere = order(&street.rival, 1);
     elsewhere["coupon_code"] = json!("FIXED");
@@ -161,7 +162,7 @@ async fn reported_review_stays_hidden_after_an_edit_until_an_operator_shows_it()
     assert!(outcome["text"].is_null() && outcome["text_hidden"] == true, "{outcome}");
     assert!(rows(desk, "/v1/admin/reviews").await.is_empty());
     assert_eq!(rows(desk, "/v1/admin/reviews?hidden=true").await[0]["text"], "Still a fool");
-    let audit = desk.get("/v1/admin/audit?command=moderate_review").await.text();
+    let audit = desk.get("/v1/admin/audit/find?command=moderate_review").await.text();
     assert!(audit.contains("both insult"), "{audit}");
 
     desk.post(&moderate, json!({"text_hidden": false, "reason": "an opinion"})).await.ok(200);

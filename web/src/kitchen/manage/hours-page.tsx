@@ -83,7 +83,9 @@ const Hours = (props: { restaurant: Restaurant; onSaved: (days: NextDay[]) => vo
       <h2>{m("hours_week")}</h2>
       {DAYS.every((day) => week.value[day].length === 0) && <p class="soft">{m("no_hours")}</p>}
       <WeekFields week={week.value} onChange={into(week)} />
-      <LastOrder minutes={last} />
+      <div class="wrapped">
+        <LastOrder minutes={last} />
+      </div>
       <Switch
         label={m("pickup_hours")}
         on={pickup.value !== undefined}

@@ -8,6 +8,7 @@ import type { ModeratedReview, ReportReason } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { r } from "../../core/texts/reviews/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { type Page, Paged } from "../../start/paged.tsx";
 import { ReviewState } from "../../start/review-state.tsx";
 import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
@@ -20,7 +21,6 @@ import { Problem } from "../board/problem.tsx";
 import { into } from "../into.ts";
 import { house } from "../shift/house.ts";
 import { here, manages } from "../shift/tablet.ts";
-import { type Page, Paged } from "../../start/paged.tsx";
 import "./cards.css";
 
 const PAGE = 30;
@@ -52,7 +52,7 @@ export const ReviewsPage = () => (
 );
 
 const Mean = () => {
-  const { rating, rating_count: people } = house.content().value ?? {};
+  const { rating, rating_count: people = 0 } = house.content().value ?? {};
   return rating == null ? null : (
     <p class="mean">
       <Rating value={rating} people={people} />

@@ -58,7 +58,7 @@ const Sections = ({ menu: known }: { menu: Menu }) => {
   return (
     <div class="menu-page">
       <SampleMenu version={known.version} />
-      <div class="side wrap">
+      <div class="side wrap menu-tools">
         {!isEmpty && (
           <>
             <Button kind="main" icon="add" onPress={open({ what: "dish" })}>

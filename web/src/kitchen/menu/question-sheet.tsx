@@ -81,7 +81,10 @@ export const QuestionSheet = ({ menu, group, onMade, onClose }: QuestionProps) =
     }
     problem.value = await change(putGroup({ ...key, ...numbers, title: words, options: answered }));
     if (problem.value) return;
-    const made = saved.content().value?.option_groups.find(({ ref }) => ref && ref === key.ref);
+    const known = menu.option_groups.map((one) => one.option_group_id);
+    const made = saved
+      .content()
+      .value?.option_groups.findLast((one) => !known.includes(one.option_group_id));
     if (made) onMade?.(made.option_group_id);
     onClose();
   };

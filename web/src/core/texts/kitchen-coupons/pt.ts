@@ -14,7 +14,7 @@ export const pt: Translation<typeof en> = {
   percent: "Percentagem",
   fixed: "Valor fixo",
   free_delivery: "Entrega grátis",
-  free_hint: "A taxa de entrega de cada pedido é descontada dos seus ganhos.",
+  free_hint: "A taxa de entrega de cada pedido é descontada das suas receitas.",
   discount: "Desconto",
   up_to: "Desconto máximo por pedido",
   minimum: "Pedido mínimo",

@@ -306,4 +306,6 @@ export const de: Translation<typeof en> = {
   unsaved: "Noch nicht gespeichert",
   before_first: "Wählen Sie den ersten Tag oder einen späteren.",
   day_over: "Wählen Sie heute oder einen späteren Tag.",
+  part_cash: "Von Ihnen bar kassiert",
+  entry_cash_collected: "Bargeld für Bestellung",
 };

@@ -300,4 +300,6 @@ export const en = {
   unsaved: "Not saved yet",
   before_first: "Choose the first day or a later one.",
   day_over: "Choose today or a later day.",
+  part_cash: "Cash that you took",
+  entry_cash_collected: "Cash for order",
 } as const;

@@ -298,4 +298,6 @@ export const es: Translation<typeof en> = {
   unsaved: "Aún sin guardar",
   before_first: "Elija el primer día o uno posterior.",
   day_over: "Elija hoy o un día posterior.",
+  part_cash: "Efectivo que cobró",
+  entry_cash_collected: "Efectivo del pedido",
 };

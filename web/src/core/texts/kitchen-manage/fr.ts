@@ -300,4 +300,6 @@ export const fr: Translation<typeof en> = {
   unsaved: "Pas encore enregistré",
   before_first: "Choisissez le premier jour ou un jour suivant.",
   day_over: "Choisissez aujourd’hui ou un jour suivant.",
+  part_cash: "Espèces encaissées",
+  entry_cash_collected: "Espèces de la commande",
 };

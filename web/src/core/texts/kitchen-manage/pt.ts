@@ -181,7 +181,7 @@ export const pt: Translation<typeof en> = {
   to: "Até às",
   add_range: "Adicionar horas: {day}",
   remove_range: "Remover das {from} às {to}",
-  as_on: "Como em {day}",
+  as_on: "Igual a {day}",
   last_order: "Último pedido",
   last_order_hint: "Quando a cozinha deixa de aceitar pedidos",
   until_closing: "À hora de fecho",
@@ -298,4 +298,6 @@ export const pt: Translation<typeof en> = {
   unsaved: "Ainda por guardar",
   before_first: "Escolha o primeiro dia ou um posterior.",
   day_over: "Escolha hoje ou um dia posterior.",
+  part_cash: "Dinheiro que recebeu",
+  entry_cash_collected: "Dinheiro do pedido",
 };
