@@ -38,7 +38,7 @@ export const orderTitle = (id: string): string => {
 };
 
 export const OrderPage = ({ id }: { id: string }) => {
-  const load = () => contentOf<Order>(nameOf(id)).load(read(id));
+  const load = () => contentOf<Order>(nameOf(id)).refresh(read(id));
   useTold({ id }, load);
   return (
     <Shown<Order> name={nameOf(id)} read={read(id)}>

@@ -39,7 +39,7 @@ export const DetailSheet = ({ order, onReject, onReplace, onClose }: Details) =>
       </dl>
       {order.recipient && (
         <p class="side wrap strong">
-          <bdi class="grow">{order.recipient}</bdi>
+          <bdi>{order.recipient}</bdi>
           {order.phone && (
             <a class="button plain" href={`tel:${order.phone}`} dir="ltr">
               {order.phone}

@@ -100,7 +100,7 @@ export const pt: Translation<typeof en> = {
   hand_over: "Entregue a comida",
   delivered: "Entregue",
   was_delivered: "{number} está entregue",
-  take_cash: "Receba {amount} em dinheiro",
+  take_cash: "Cobre {amount} em dinheiro",
   take_cash_detail: "É descontado no seu próximo pagamento.",
   has_cash: "Tenho o dinheiro",
   check_age: "Confirme a idade do cliente",
