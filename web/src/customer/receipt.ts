@@ -38,6 +38,10 @@ export const feesOf = (bill: Bill, tip = 0): Lines => {
   return lines;
 };
 
+/** Lines below a list of dishes. Their sum is left out, because it would look like one more. */
+export const belowDishes = (bill: Bill): Lines =>
+  feesOf(bill).filter(({ text }) => text !== t("dishes"));
+
 /** Taxes that the prices contain, with one line such as "VAT 10 %" for each rate. */
 export const taxesOf = (bill: Bill): Lines =>
   bill.taxes

@@ -2,6 +2,7 @@
 
 import { language } from "../core/language.ts";
 import { addressOf } from "../core/nodes.ts";
+import { spacedPhone } from "../core/phone.ts";
 import { pathOf } from "../core/requests.ts";
 import type { LegalPage } from "../core/schema.ts";
 import { needsSupport } from "../core/support.ts";
@@ -38,7 +39,7 @@ export const SupportContact = () => {
       {phone && (
         <a href={`tel:${phone}`}>
           <Icon name="phone" />
-          <bdi>{phone}</bdi>
+          <bdi>{spacedPhone(phone)}</bdi>
         </a>
       )}
       {mail && (

@@ -2,6 +2,7 @@
 
 import { date, weekday } from "../../core/format.ts";
 import { answer } from "../../core/nodes.ts";
+import { spacedPhone } from "../../core/phone.ts";
 import type { Hours, Restaurant, Review, Reviews } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
@@ -43,7 +44,7 @@ export const AboutSheet = ({ of, onClose }: { of: Restaurant; onClose: () => voi
     )}
     {of.phone && (
       <a class="side" href={`tel:${of.phone.replace(/[^+\d]/g, "")}`}>
-        <Icon name="phone" /> <bdi dir="ltr">{of.phone}</bdi>
+        <Icon name="phone" /> <bdi dir="ltr">{spacedPhone(of.phone)}</bdi>
       </a>
     )}
     <section class="stack">

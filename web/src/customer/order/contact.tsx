@@ -1,5 +1,6 @@
 /** Ways to reach the courier, the restaurant and the support, and the place of a pickup. */
 
+import { spacedPhone } from "../../core/phone.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { wayTo } from "../../core/way-to.ts";
@@ -23,7 +24,7 @@ export const Contacts = ({ order, status }: { order: Order; status?: OrderStatus
               key={title}
               picture={<Icon name="phone" />}
               title={title}
-              detail={<bdi>{phone}</bdi>}
+              detail={<bdi>{spacedPhone(phone)}</bdi>}
               href={`tel:${phone}`}
             />
           ))}

@@ -17,7 +17,7 @@ import { endedAt, happeningOf, openUntil } from "../order-state.ts";
 import { orderAgain } from "../orders.ts";
 import { pages } from "../pages.ts";
 import { isRated } from "../rated.ts";
-import { feesOf } from "../receipt.ts";
+import { belowDishes } from "../receipt.ts";
 import { wishFor } from "../wish.ts";
 import { ReceiptSheet } from "./receipt-sheet.tsx";
 import { Tips } from "./tips.tsx";
@@ -118,9 +118,7 @@ export const Ended = ({ order }: { order: Order }) => {
       <Tips order={order} />
       <Next order={order} />
       <section class="card" aria-label={t("receipt")}>
-        <Receipt
-          lines={[...linesOf(order), ...(isGood ? feesOf(order.receipt).filter(isNoSum) : [])]}
-        />
+        <Receipt lines={[...linesOf(order), ...(isGood ? belowDishes(order.receipt) : [])]} />
         <Refunds order={order} />
         <Button
           kind="quiet"
@@ -151,9 +149,6 @@ export const Ended = ({ order }: { order: Order }) => {
     </div>
   );
 };
-
-/** The sum of the dishes is left out, because it would look like one more dish. */
-const isNoSum = ({ text }: { text: unknown }) => text !== t("dishes");
 
 const linesOf = ({ receipt }: Order) =>
   receipt.lines.map(({ title, quantity, total }) => ({

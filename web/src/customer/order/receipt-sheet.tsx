@@ -8,7 +8,7 @@ import { Seller } from "../../start/seller.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
-import { feesOf, taxesOf } from "../receipt.ts";
+import { belowDishes, taxesOf } from "../receipt.ts";
 import { useRestaurantOf } from "./live.ts";
 
 const Business = ({ of }: { of: Restaurant }) => (
@@ -57,7 +57,7 @@ export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => 
           </>
         )}
       </p>
-      <Receipt lines={[...lines, ...feesOf(receipt)]} />
+      <Receipt lines={[...lines, ...belowDishes(receipt)]} />
       {back.length > 0 && <Receipt lines={back} />}
       <div class="small soft">
         <Receipt lines={taxesOf(receipt)} />

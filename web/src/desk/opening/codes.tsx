@@ -2,7 +2,10 @@
 
 import { time } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
+import type { OpeningStep } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
+import { may } from "../rights.ts";
+import { checklist, openingPage } from "./checklist.ts";
 import { Fresh } from "./fresh.tsx";
 
 const LOOK_MS = 3_000;
@@ -26,3 +29,9 @@ export const Codes = () => (
     </Fresh>
   </>
 );
+
+/** Link to the codes, for operators of a city that sends no messages. */
+export const CodesLink = ({ steps = checklist().value?.steps }: { steps?: OpeningStep[] }) =>
+  may("operator") && steps?.some(({ step, test_only }) => step === "messages" && test_only) ? (
+    <a href={openingPage("codes")}>{t("codes")}</a>
+  ) : null;

@@ -11,9 +11,8 @@ import { ButtonLink } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { pages } from "../pages.ts";
-import { may } from "../rights.ts";
 import { checklist, openingPage, readChecklist } from "./checklist.ts";
-import { Codes } from "./codes.tsx";
+import { Codes, CodesLink } from "./codes.tsx";
 import { appLink, Copyable } from "./copyable.tsx";
 import { STEPS } from "./steps.ts";
 import "./opening.css";
@@ -63,7 +62,6 @@ const StepRow = ({ step, number }: { step: OpeningStep; number: number }) => {
 
 const Steps = ({ steps, public_url }: OpeningChecklist) => {
   const done = steps.filter((step) => step.done).length;
-  const hasCodes = may("operator") && steps.some((it) => it.step === "messages" && it.test_only);
   return (
     <>
       <section class="card stack">
@@ -73,7 +71,7 @@ const Steps = ({ steps, public_url }: OpeningChecklist) => {
           <progress value={done} max={steps.length} />
         </label>
         {steps.some((step) => step.test_only) && <p class="soft">{t("still_testing")}</p>}
-        {hasCodes && <a href={openingPage("codes")}>{t("codes")}</a>}
+        <CodesLink steps={steps} />
       </section>
       <Rows>
         {steps.map((step, at) => (

@@ -2,6 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { call } from "../../core/nodes.ts";
+import { spacedPhone } from "../../core/phone.ts";
 import type { ContactCard, OrderParty } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-order/index.ts";
 import { Button } from "../../ui/button.tsx";
@@ -62,7 +63,7 @@ const Link = ({ to, note }: { to: string; note: string }) => {
   return (
     <p>
       <a href={to.includes("@") ? mail : `tel:${to}`} dir="ltr">
-        {to}
+        {spacedPhone(to)}
       </a>{" "}
       <small class="soft">{note}</small>
     </p>

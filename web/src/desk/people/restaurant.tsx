@@ -4,6 +4,7 @@ import { cuisineNames } from "../../core/cuisines.ts";
 import { distance, money, taxRate } from "../../core/format.ts";
 import { language } from "../../core/language.ts";
 import { addressOf, answer } from "../../core/nodes.ts";
+import { spacedPhone } from "../../core/phone.ts";
 import type { Dish, Menu, Restaurant } from "../../core/schema.ts";
 import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
@@ -88,7 +89,11 @@ const ProfileCard = ({ place, onChange }: Shows & { onChange: () => unknown }) =
           [r("cuisines"), given(cuisineNames(place.cuisines))],
           [
             r("phone"),
-            place.phone ? <a href={`tel:${place.phone}`}>{place.phone}</a> : <Missing />,
+            place.phone ? (
+              <a href={`tel:${place.phone}`}>{spacedPhone(place.phone)}</a>
+            ) : (
+              <Missing />
+            ),
           ],
           [r("legal_name"), given(place.legal_name)],
           [r("vat_id"), given(place.vat_id)],

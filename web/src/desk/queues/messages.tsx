@@ -10,6 +10,7 @@ import { say } from "../../core/texts/desk-terms/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
 import { sendAgain } from "../now/needs.tsx";
+import { CodesLink } from "../opening/codes.tsx";
 import { pageOf } from "../pages.ts";
 import { Tabled } from "../parts/listed.tsx";
 import { PAGE, useRows } from "../parts/rows.ts";
@@ -17,7 +18,6 @@ import { ServerText } from "../parts/server-text.tsx";
 import { shortOf } from "../parts/short.ts";
 import type { Column } from "../parts/table.tsx";
 import { may } from "../rights.ts";
-import { Outbox } from "./outbox.tsx";
 
 /** Names a message. One without a name of its own is named by its subject, except in English. */
 const nameOf = (kind: string): string => {
@@ -60,7 +60,7 @@ export const Messages = () => {
   }
   return (
     <div class="stack">
-      {may("operator") && <Outbox />}
+      <CodesLink />
       <OneOf
         chips
         bare

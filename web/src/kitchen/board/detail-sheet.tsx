@@ -3,6 +3,7 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { day, minutes, money, span, time } from "../../core/format.ts";
+import { spacedPhone } from "../../core/phone.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { Button } from "../../ui/button.tsx";
@@ -42,7 +43,7 @@ export const DetailSheet = ({ order, onReject, onReplace, onClose }: Details) =>
           <bdi>{order.recipient}</bdi>
           {order.phone && (
             <a class="button plain" href={`tel:${order.phone}`} dir="ltr">
-              {order.phone}
+              {spacedPhone(order.phone)}
             </a>
           )}
         </p>

@@ -14,7 +14,7 @@ export const pt: Translation<typeof en> = {
   nothing_kept:
     "Este navegador não consegue guardar dados no telemóvel. Feche a janela privada e abra a página numa normal.",
 
-  welcome: "Faça entregas em {city}",
+  welcome: "{city}: faça entregas",
   promise_pay: "Vê o pagamento e a distância antes de aceitar.",
   promise_no: "Pode recusar ofertas sem qualquer prejuízo.",
   promise_offline: "A aplicação também funciona sem ligação.",
@@ -49,7 +49,7 @@ export const pt: Translation<typeof en> = {
     "Permita a localização a esta página nas definições do navegador. Sem ela não recebe ofertas.",
   place_lost: "O seu telemóvel não encontra a localização",
   place_lost_detail: "Vá para o exterior, onde o sinal é melhor. Depois volta a receber ofertas.",
-  place_outside: "Está fora de {city}",
+  place_outside: "Está fora da cidade ({city})",
   place_outside_detail: "Volta a receber ofertas quando regressar.",
   wait_near: "Esperam-se encomendas perto de {name}",
   wait_near_detail: "Aí deverá receber uma oferta mais cedo. Não tem de ir.",

@@ -164,6 +164,4 @@ export const de: Translation<typeof en> = {
     "Diese Gewichte sortieren, was Kunden finden. Ein höheres rückt solche Treffer nach oben. Zum Start musst du nichts ändern.",
   integrations: "Anbindungen",
   zones_have_fees: "Wenn du Zonen hast, stelle deren Liefergebühr unter Zonen ein.",
-  test_messages: "Testnachrichten",
-  test_messages_about: "Ohne Anbieter wurden diese nicht gesendet. Die neueste steht oben. Ein Code öffnet ein Konto: Nenne ihn nur dem Inhaber.",
 };

@@ -169,6 +169,4 @@ export const en = {
     "These weights sort what customers find. A higher one moves such matches up. You need not change them to open.",
   integrations: "Integrations",
   zones_have_fees: "If you have zones, set the delivery fee of each under Zones.",
-  test_messages: "Test messages",
-  test_messages_about: "No provider is set up, so these were not sent. The newest is first. A code opens an account, so tell it only to its owner.",
 } as const;

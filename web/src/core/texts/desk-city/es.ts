@@ -164,6 +164,4 @@ export const es: Translation<typeof en> = {
     "Estos pesos ordenan lo que encuentran los clientes. Uno mayor sube esos resultados. No hace falta cambiarlos para abrir.",
   integrations: "Integraciones",
   zones_have_fees: "Si tienes zonas, fija el envío de cada una en Zonas.",
-  test_messages: "Mensajes de prueba",
-  test_messages_about: "No hay proveedor, así que no se enviaron. El más reciente va primero. Un código abre una cuenta: díselo solo a su titular.",
 };

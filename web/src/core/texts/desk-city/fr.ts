@@ -166,6 +166,4 @@ export const fr: Translation<typeof en> = {
     "Ces poids classent ce que trouvent les clients. Un poids plus fort fait monter ces résultats. Inutile de les changer pour ouvrir.",
   integrations: "Intégrations",
   zones_have_fees: "Si vous avez des zones, fixez leurs frais de livraison dans Zones.",
-  test_messages: "Messages de test",
-  test_messages_about: "Sans prestataire, ils n’ont pas été envoyés. Le plus récent est en haut. Un code ouvre un compte : ne le donnez qu’à son titulaire.",
 };

@@ -163,6 +163,4 @@ export const pt: Translation<typeof en> = {
     "Estes pesos ordenam o que os clientes encontram. Um peso maior faz subir esses resultados. Não precisa de os mudar para abrir.",
   integrations: "Integrações",
   zones_have_fees: "Se tiver zonas, defina a taxa de entrega de cada uma em Zonas.",
-  test_messages: "Mensagens de teste",
-  test_messages_about: "Sem fornecedor, estas não foram enviadas. A mais recente vem primeiro. Um código abre uma conta: diga-o só ao titular.",
 };
