@@ -22,7 +22,7 @@ const strictCity = () => {
   const sent: Profile[] = [];
   const part: Part = {
     "GET /v1/city": (...asked) => ({
-      ...((cityPart()["GET /v1/city"]?.(...asked)) as City),
+      ...(cityPart()["GET /v1/city"]?.(...asked) as City),
       map: null,
     }),
     "GET /v1/me": ({ account = "" }) => ({ account_id: account, contact: account, restaurants }),
@@ -66,7 +66,7 @@ test("owner registers without a map, mends the profile and is approved", { skip 
   await page.getByLabel("VAT ID").fill("ESB12345678");
   place.hours = { monday: ["09:00-10:00"] };
   await press("Save");
-  await page.getByText("Saved.").waitFor();
+  await page.getByText("Saved.").first().waitFor();
   assert.equal(sent[1]?.vat_id, "ESB12345678");
   assert.deepEqual(sent[1]?.hours, place.hours, "hours that were changed meanwhile are kept");
 

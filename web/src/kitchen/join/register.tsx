@@ -3,7 +3,6 @@
 import { me, needLogin, readMe } from "../../core/session.ts";
 import { j } from "../../core/texts/kitchen-join/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
-import { AccountSettings } from "../../start/account.tsx";
 import { ConfirmContact } from "../../start/applicant.tsx";
 import { NewRestaurant } from "../../start/restaurant/editor.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
@@ -58,6 +57,5 @@ export const NoRestaurant = () =>
         <p class="soft">{j("nowhere_hint", { contact: me.value?.contact ?? "" })}</p>
         <ConfirmContact />
       </section>
-      <AccountSettings />
     </div>
   );

@@ -25,7 +25,11 @@ export const SampleMenu = ({ version }: { version: number }) => {
     const headers = { "If-Match": `"${version}"` };
     try {
       if (way === "clear")
-        await call("PUT /v1/restaurant/{id}/menu", { path, headers, body: { categories: [], dishes: [] } });
+        await call("PUT /v1/restaurant/{id}/menu", {
+          path,
+          headers,
+          body: { categories: [], dishes: [] },
+        });
       else await call("POST /v1/restaurant/{id}/confirm-menu", { path, body: { version } });
       opened.value = undefined;
     } finally {

@@ -9,9 +9,10 @@ import { a } from "../../core/texts/applying/index.ts";
 import { j } from "../../core/texts/kitchen-join/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { ConfirmContact, Rejection } from "../../start/applicant.tsx";
+import { city } from "../../start/city.ts";
 import { ProfileEditor } from "../../start/restaurant/editor.tsx";
 import { Badge } from "../../ui/badge.tsx";
-import { Button, ButtonLink } from "../../ui/button.tsx";
+import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { toast } from "../../ui/toast.tsx";
@@ -116,11 +117,12 @@ export const SetupBar = () => {
   const { name } = pages.now.value;
   if (!(place && manages() && isUnfinished(place)) || name === "setup" || name === "register")
     return null;
-  const state = place.approved ? "unfinished" : "not_approved";
+  // A city that is being tried out sells invented menus.
+  if (name === "board" && place.sample && !city().value?.samples_blocked) return null;
   return (
-    <div class="bar warm">
-      <p class="grow">{j(name === "hours" && place.sample_hours ? "hours_invented" : state)}</p>
-      <ButtonLink href={pages.to(isOnShift() ? "setup" : "board")}>{j("to_steps")}</ButtonLink>
-    </div>
+    <a class="bar warm setup-bar" href={pages.to(isOnShift() ? "setup" : "board")}>
+      <span>{j(place.approved ? "unfinished" : "not_approved")}</span>
+      <span>{j("to_steps")}</span>
+    </a>
   );
 };

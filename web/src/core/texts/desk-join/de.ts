@@ -3,7 +3,8 @@ import type { en } from "./en.ts";
 
 export const de: Translation<typeof en> = {
   new_restaurant: "Neues Restaurant",
-  new_hint: "Es braucht keine Freigabe. Der Inhaber wird danach eingeladen und ergänzt Öffnungszeiten und Speisekarte.",
+  new_hint:
+    "Es braucht keine Freigabe. Der Inhaber wird danach eingeladen und ergänzt Öffnungszeiten und Speisekarte.",
   create: "Restaurant anlegen",
   edit_profile: "Profil bearbeiten",
   reject: "Ablehnen",

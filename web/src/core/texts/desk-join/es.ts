@@ -3,7 +3,8 @@ import type { en } from "./en.ts";
 
 export const es: Translation<typeof en> = {
   new_restaurant: "Nuevo restaurante",
-  new_hint: "No necesita aprobación. Después se invita al propietario, que añade el horario y la carta.",
+  new_hint:
+    "No necesita aprobación. Después se invita al propietario, que añade el horario y la carta.",
   create: "Crear el restaurante",
   edit_profile: "Editar el perfil",
   reject: "Rechazar",

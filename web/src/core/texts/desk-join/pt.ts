@@ -3,7 +3,8 @@ import type { en } from "./en.ts";
 
 export const pt: Translation<typeof en> = {
   new_restaurant: "Novo restaurante",
-  new_hint: "Não precisa de aprovação. O proprietário, convidado a seguir, junta o horário e a ementa.",
+  new_hint:
+    "Não precisa de aprovação. O proprietário, convidado a seguir, junta o horário e a ementa.",
   create: "Criar o restaurante",
   edit_profile: "Editar o perfil",
   reject: "Recusar",

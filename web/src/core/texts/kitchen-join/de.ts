@@ -4,13 +4,16 @@ import type { en } from "./en.ts";
 export const de: Translation<typeof en> = {
   register: "Restaurant registrieren",
   register_another: "Weiteres Restaurant registrieren",
-  register_hint: "Danach folgen Öffnungszeiten und Speisekarte. Gäste sehen das Restaurant nach unserer Freigabe.",
+  register_hint:
+    "Danach folgen Öffnungszeiten und Speisekarte. Gäste sehen das Restaurant nach unserer Freigabe.",
   send: "Registrieren",
   nowhere: "Sie haben noch kein Restaurant",
-  nowhere_hint: "Ihr Restaurant ist schon dabei? Bitten Sie den Inhaber oder unseren Support, {contact} einzuladen. Diese Seite aktualisiert sich von selbst.",
+  nowhere_hint:
+    "Ihr Restaurant ist schon dabei? Bitten Sie den Inhaber oder unseren Support, {contact} einzuladen. Diese Seite aktualisiert sich von selbst.",
   waiting: "Wartet auf Freigabe",
   waiting_steps: "Bitte erledigen Sie diese Schritte, damit wir Ihr Restaurant freigeben können.",
-  waiting_done: "Alles erledigt. Nach unserer Entscheidung bekommen Sie eine Nachricht, und diese Seite aktualisiert sich von selbst.",
+  waiting_done:
+    "Alles erledigt. Nach unserer Entscheidung bekommen Sie eine Nachricht, und diese Seite aktualisiert sich von selbst.",
   not_approved: "Noch nicht freigegeben",
   approved: "Ihr Restaurant ist freigegeben",
   unfinished: "Einrichtung abschließen",
@@ -27,7 +30,8 @@ export const de: Translation<typeof en> = {
   clear_what: "Alle Gerichte werden entfernt, auch die, die Sie angelegt oder geändert haben.",
   clear_act: "Alle Gerichte entfernen",
   confirm: "Ich habe die Speisekarte korrigiert",
-  confirm_what: "Gäste verlassen sich auf alle Gerichte, Preise, Allergene und Ernährungsangaben. Bestätigen Sie nur, wenn Sie alles geprüft haben.",
+  confirm_what:
+    "Gäste verlassen sich auf alle Gerichte, Preise, Allergene und Ernährungsangaben. Bestätigen Sie nur, wenn Sie alles geprüft haben.",
   confirm_act: "Alles stimmt",
   staff_later: "Nach der Freigabe können Sie Ihr Team einladen.",
 };

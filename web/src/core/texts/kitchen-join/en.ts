@@ -3,13 +3,16 @@
 export const en = {
   register: "Register your restaurant",
   register_another: "Register another restaurant",
-  register_hint: "Opening hours and menu come next. Customers see the restaurant once we have approved it.",
+  register_hint:
+    "Opening hours and menu come next. Customers see the restaurant once we have approved it.",
   send: "Register",
   nowhere: "You have no restaurant yet",
-  nowhere_hint: "Is your restaurant already listed? Ask its owner or our support to invite {contact}. This page updates by itself.",
+  nowhere_hint:
+    "Is your restaurant already listed? Ask its owner or our support to invite {contact}. This page updates by itself.",
   waiting: "Waiting for approval",
   waiting_steps: "Please finish these steps, so that we can approve your restaurant.",
-  waiting_done: "All steps are done. You get a message when we have decided, and this page updates by itself.",
+  waiting_done:
+    "All steps are done. You get a message when we have decided, and this page updates by itself.",
   not_approved: "Not approved yet",
   approved: "Your restaurant is approved",
   unfinished: "Finish setting up",
@@ -26,7 +29,8 @@ export const en = {
   clear_what: "All dishes are removed, also those that you have added or changed.",
   clear_act: "Remove all dishes",
   confirm: "I have corrected this menu",
-  confirm_what: "Customers will rely on every dish, price, allergen and diet in this menu. Confirm only if you have checked them all.",
+  confirm_what:
+    "Customers will rely on every dish, price, allergen and diet in this menu. Confirm only if you have checked them all.",
   confirm_act: "Everything is correct",
   staff_later: "You can invite staff once the restaurant is approved.",
 } as const;

@@ -4,13 +4,16 @@ import type { en } from "./en.ts";
 export const es: Translation<typeof en> = {
   register: "Registrar su restaurante",
   register_another: "Registrar otro restaurante",
-  register_hint: "Después vienen el horario y la carta. Los clientes verán el restaurante cuando lo aprobemos.",
+  register_hint:
+    "Después vienen el horario y la carta. Los clientes verán el restaurante cuando lo aprobemos.",
   send: "Registrar",
   nowhere: "Aún no tiene ningún restaurante",
-  nowhere_hint: "¿Su restaurante ya aparece? Pida al propietario o a nuestro soporte que invite a {contact}. Esta página se actualiza sola.",
+  nowhere_hint:
+    "¿Su restaurante ya aparece? Pida al propietario o a nuestro soporte que invite a {contact}. Esta página se actualiza sola.",
   waiting: "Pendiente de aprobación",
   waiting_steps: "Complete estos pasos para que podamos aprobar su restaurante.",
-  waiting_done: "Todo listo. Recibirá un mensaje cuando decidamos, y esta página se actualizará sola.",
+  waiting_done:
+    "Todo listo. Recibirá un mensaje cuando decidamos, y esta página se actualizará sola.",
   not_approved: "Aún sin aprobar",
   approved: "Su restaurante está aprobado",
   unfinished: "Termine la configuración",
@@ -27,7 +30,8 @@ export const es: Translation<typeof en> = {
   clear_what: "Se quitan todos los platos, también los que haya añadido o cambiado.",
   clear_act: "Quitar todos los platos",
   confirm: "He corregido esta carta",
-  confirm_what: "Los clientes confiarán en cada plato, precio, alérgeno y dieta de esta carta. Confirme solo si lo ha comprobado todo.",
+  confirm_what:
+    "Los clientes confiarán en cada plato, precio, alérgeno y dieta de esta carta. Confirme solo si lo ha comprobado todo.",
   confirm_act: "Todo es correcto",
   staff_later: "Podrá invitar a su equipo cuando el restaurante esté aprobado.",
 };

@@ -4,13 +4,16 @@ import type { en } from "./en.ts";
 export const fr: Translation<typeof en> = {
   register: "Inscrire votre restaurant",
   register_another: "Inscrire un autre restaurant",
-  register_hint: "Viennent ensuite les horaires et la carte. Les clients verront le restaurant après notre validation.",
+  register_hint:
+    "Viennent ensuite les horaires et la carte. Les clients verront le restaurant après notre validation.",
   send: "Inscrire",
   nowhere: "Vous n’avez pas encore de restaurant",
-  nowhere_hint: "Votre restaurant est déjà présent ? Demandez à son propriétaire ou à notre assistance d’inviter {contact}. Cette page s’actualise seule.",
+  nowhere_hint:
+    "Votre restaurant est déjà présent ? Demandez à son propriétaire ou à notre assistance d’inviter {contact}. Cette page s’actualise seule.",
   waiting: "En attente de validation",
   waiting_steps: "Terminez ces étapes pour que nous puissions valider votre restaurant.",
-  waiting_done: "Tout est prêt. Vous recevrez un message après notre décision, et cette page s’actualisera seule.",
+  waiting_done:
+    "Tout est prêt. Vous recevrez un message après notre décision, et cette page s’actualisera seule.",
   not_approved: "Pas encore validé",
   approved: "Votre restaurant est validé",
   unfinished: "Terminez la configuration",
@@ -27,7 +30,8 @@ export const fr: Translation<typeof en> = {
   clear_what: "Tous les plats seront retirés, y compris ceux que vous avez ajoutés ou modifiés.",
   clear_act: "Retirer tous les plats",
   confirm: "J’ai corrigé cette carte",
-  confirm_what: "Les clients se fieront à chaque plat, prix, allergène et régime de cette carte. Ne confirmez que si vous avez tout vérifié.",
+  confirm_what:
+    "Les clients se fieront à chaque plat, prix, allergène et régime de cette carte. Ne confirmez que si vous avez tout vérifié.",
   confirm_act: "Tout est exact",
   staff_later: "Vous pourrez inviter votre équipe une fois le restaurant validé.",
 };

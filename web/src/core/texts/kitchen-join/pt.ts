@@ -4,20 +4,23 @@ import type { en } from "./en.ts";
 export const pt: Translation<typeof en> = {
   register: "Registar o seu restaurante",
   register_another: "Registar outro restaurante",
-  register_hint: "Seguem-se o horário e a ementa. Os clientes veem o restaurante depois de o aprovarmos.",
+  register_hint:
+    "Seguem-se o horário e a ementa. Os clientes veem o restaurante depois de o aprovarmos.",
   send: "Registar",
   nowhere: "Ainda não tem nenhum restaurante",
-  nowhere_hint: "O seu restaurante já está na lista? Peça ao proprietário ou ao nosso apoio que convide {contact}. Esta página atualiza-se sozinha.",
+  nowhere_hint:
+    "O seu restaurante já está na lista? Peça ao proprietário ou ao nosso apoio que convide {contact}. Esta página atualiza-se sozinha.",
   waiting: "A aguardar aprovação",
   waiting_steps: "Conclua estes passos para podermos aprovar o seu restaurante.",
-  waiting_done: "Está tudo pronto. Recebe uma mensagem quando decidirmos, e esta página atualiza-se sozinha.",
+  waiting_done:
+    "Está tudo pronto. Recebe uma mensagem quando decidirmos, e esta página atualiza-se sozinha.",
   not_approved: "Ainda não aprovado",
   approved: "O seu restaurante foi aprovado",
   unfinished: "Conclua a configuração",
   to_steps: "Próximos passos",
   done: "Concluído",
   profile_missing: "Indique o telefone e a denominação social.",
-  hours_missing: "Indique quando aceita pedidos.",
+  hours_missing: "Indique quando aceita encomendas.",
   hours_invented: "Este horário é uma estimativa. Corrija-o e guarde.",
   hours_imported: "Este horário foi importado. Verifique-o.",
   menu_missing: "Adicione pratos com a taxa de IVA, à mão ou de um ficheiro.",
@@ -27,7 +30,8 @@ export const pt: Translation<typeof en> = {
   clear_what: "Todos os pratos são removidos, incluindo os que adicionou ou alterou.",
   clear_act: "Remover todos os pratos",
   confirm: "Já corrigi esta ementa",
-  confirm_what: "Os clientes vão confiar em cada prato, preço, alergénio e dieta desta ementa. Confirme só se verificou tudo.",
+  confirm_what:
+    "Os clientes vão confiar em cada prato, preço, alergénio e dieta desta ementa. Confirme só se verificou tudo.",
   confirm_act: "Está tudo correto",
   staff_later: "Pode convidar a equipa depois de o restaurante ser aprovado.",
 };

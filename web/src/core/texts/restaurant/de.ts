@@ -56,10 +56,12 @@ export const de: Translation<typeof en> = {
   role_manager_hint: "Auch Profil, Speisekarte, Öffnungszeiten, Beschwerden und Einnahmen",
   role_owner: "Inhaber",
   role_owner_hint: "Alles, auch das Team",
-  invite_hint: "Die Person bekommt einen Link und meldet sich mit einem Code an. Ein Konto ist noch nicht nötig.",
+  invite_hint:
+    "Die Person bekommt einen Link und meldet sich mit einem Code an. Ein Konto ist noch nicht nötig.",
   invite: "Einladung senden",
   invited: "Die Einladung ist gesendet.",
-  not_sent: "Gespeichert, aber es wurde keine Nachricht gesendet. Bitte diesen Link weitergeben: {link}",
+  not_sent:
+    "Gespeichert, aber es wurde keine Nachricht gesendet. Bitte diesen Link weitergeben: {link}",
   invited_until: "{role} · eingeladen bis {date}",
   too_many: "Zu viele Einladungen sind offen. Bitte zuerst eine zurückziehen.",
   withdraw: "Einladung zurückziehen",
