@@ -5,7 +5,7 @@
 
 import type { Order, RejectReason } from "../../src/core/schema.ts";
 import { type OrderBook, orderBook } from "./kitchen/book.ts";
-import { couponPart } from "./kitchen/coupons.ts";
+import { couponPart } from "./kitchen/coupon-part.ts";
 import { madeRestaurant } from "./kitchen/house.ts";
 import { type Known, managePart } from "./kitchen/manage.ts";
 import { madeMenu, madeStock } from "./kitchen/menu.ts";
