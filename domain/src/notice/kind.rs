@@ -76,8 +76,6 @@ macro_rules! kinds {
 // Columns: stored name, topic, reach, urgent, minutes of use.
 kinds! {
     OrderAccepted = "order_accepted": Orders Person false 30;
-    /// The receipt of a new order. From feature level 3 on.
-    OrderConfirmed = "order_confirmed": Orders Document true 1440;
     OrderRejected = "order_rejected": Orders Person true 120;
     OrderExpired = "order_expired": Orders Person true 120;
     OrderCancelled = "order_cancelled": Orders Person true 1440;
@@ -111,11 +109,6 @@ kinds! {
     KitchenPaused = "kitchen_paused": Work Person true 10080;
     /// The restrictions on a restaurant for low quality have ended.
     KitchenFreed = "kitchen_freed": Work Person false 10080;
-    /// Answers to applications, sent from feature level 3 on.
-    KitchenApproved = "kitchen_approved": Work Person false 10080;
-    KitchenRejected = "kitchen_rejected": Work Person false 10080;
-    CourierApproved = "courier_approved": Work Person false 10080;
-    CourierRejected = "courier_rejected": Work Person false 10080;
     CourierOffer = "courier_offer": Work Apps true 2;
     CourierReady = "courier_ready": Work Apps true 30;
     CourierReleased = "courier_released": Work Apps true 30;
@@ -137,6 +130,13 @@ kinds! {
     WebhookEnded = "webhook_ended": Work Person false 10080;
     /// The courier has tried to reach the customer. From feature level 3 on.
     CourierCalling = "courier_calling": Orders Person true 10;
+    /// The receipt of a new order. From feature level 3 on.
+    OrderConfirmed = "order_confirmed": Orders Document true 1440;
+    /// Answers to applications, sent from feature level 3 on.
+    KitchenApproved = "kitchen_approved": Work Person false 10080;
+    KitchenRejected = "kitchen_rejected": Work Person false 10080;
+    CourierApproved = "courier_approved": Work Person false 10080;
+    CourierRejected = "courier_rejected": Work Person false 10080;
 }
 
 #[cfg(test)]
