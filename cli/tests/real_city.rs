@@ -41,7 +41,7 @@ fn yes(output: &Output) -> String {
 /// test, since several can run at once. Tests of other crates use other ports.
 fn base_port(test: u16) -> u16 {
     let free = |port: u16| TcpListener::bind(("127.0.0.1", port)).is_ok();
-    let first = 14_000 + test * 250 + (std::process::id() % 150) as u16;
+    let first = 14_000 + test * 200 + (std::process::id() % 100) as u16;
     (first..first + 90).find(|port| free(port + 1) && free(port + 1_001)).unwrap()
 }
 
@@ -171,4 +171,40 @@ fn city_is_backed_up_and_restored_with_fdctl() {
     yes(&city.fdctl(&["backup", "restore", "--config", config, "--from", from]));
     let _node = city.start();
     yes(&city.fdctl(&["city", "open"]));
+}
+
+#[test]
+fn operator_enters_the_company_that_doctor_asks_for_and_invites_an_owner() {
+    let Some(city) = SingleNodeCity::new(4) else { return };
+    let _node = city.start();
+    let run = |line: &str| yes(&city.fdctl(&line.split(' ').collect::<Vec<_>>()));
+    let doctor = || String::from_utf8(city.fdctl(&["doctor"]).stdout).unwrap();
+    let until = Instant::now() + PATIENCE;
+    while !doctor().contains("WRONG  legal: ") {
+        assert!(Instant::now() < until, "{}", doctor());
+    }
+    run("company set --brand Ya --legal-name Ya,SL --address Mayor --vat-id ESB1");
+    run("company set --support-phone 985000000 --support-email help@example.org");
+    let file = city.home.path().join("input");
+    let path = file.to_str().unwrap();
+    std::fs::write(&file, "\u{feff}Artículo 1\r\n\r\nEntregamos.\r\n").unwrap();
+    for page in ["terms", "privacy", "imprint"] {
+        yes(&city.fdctl(&["company", "legal", page, "es", path]));
+    }
+    assert!(run("company show --json").contains(r#""Artículo 1\n\nEntregamos."#));
+    run("company confirm taxes");
+    let said = doctor();
+    for line in ["good   company", "good   support", "good   legal", "good   taxes", "to do  fees"]
+    {
+        assert!(said.contains(line), "{said}");
+    }
+
+    let samples = include_str!("../../cluster-config/cities/marisol.ndjson");
+    let file = file.with_extension("ndjson");
+    std::fs::write(&file, samples.lines().next().unwrap()).unwrap();
+    yes(&city.fdctl(&["restaurant", "import", file.to_str().unwrap()]));
+    let audit = run("audit find --newest-first --command put_restaurant");
+    let id = audit.split_whitespace().find(|word| word.starts_with("res_")).unwrap();
+    assert!(run(&format!("restaurant staff add {id} ines@example.org")).contains("/kitchen/"));
+    assert!(run(&format!("restaurant staff list {id}")).contains("in…@example.org"));
 }
