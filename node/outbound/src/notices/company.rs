@@ -56,7 +56,12 @@ impl People<'_> {
     ) -> Result<OutgoingMessage, storage::Error> {
         let confirmed = notice.about.order_id.filter(|_| notice.kind == NoticeKind::OrderConfirmed);
         let Some(order) = confirmed.map(|id| self.view.order(id)).transpose()?.flatten() else {
-            return Ok(message.signed(self.view.company()?.as_deref(), language));
+            let company = self.view.company()?;
+            let has_brand = company.as_ref().is_some_and(|it| !it.details.brand.is_empty());
+            if has_brand && message.title == self.facts.slug {
+                message.title.clear();
+            }
+            return Ok(message.signed(company.as_deref(), language));
         };
         let company = self.company_of(&order)?.unwrap_or_default();
         let your_order = format!("{} {}", Label::YourOrder.text(language), order.id.number());
