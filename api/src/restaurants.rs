@@ -194,8 +194,8 @@ pub struct Profile {
     /// Whether orders are accepted automatically.
     #[serde(default)]
     pub auto_accept: bool,
-    /// Whether this is sample data and not a real restaurant. `PUT /v1/restaurant/{id}` does not
-    /// end this mark: replace or confirm the menu.
+    /// Whether this is sample data and not a real restaurant. Replacing or confirming the menu ends
+    /// this mark, too.
     #[serde(default)]
     pub sample: bool,
     /// Description for customers, up to 500 characters. If absent, it does not change; if empty, it

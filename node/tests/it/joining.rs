@@ -128,7 +128,7 @@ async fn sample_mark_ends_when_the_menu_is_replaced_or_confirmed() {
     let operator = city.by(1, &founder);
     let person = city.somebody().await;
     let owner = city.by(1, &person);
-    for way in ["replace", "confirm"] {
+    for way in ["replace", "confirm", "profile"] {
         let id = RestaurantId::derive(CityNumber(1), &[way.as_bytes()]);
         let path = format!("/v1/restaurant/{id}");
         let shown = async |index: u64| {
@@ -141,7 +141,9 @@ async fn sample_mark_ends_when_the_menu_is_replaced_or_confirmed() {
         let grant = json!({"account_id": person.account_id, "role": "owner"});
         operator.post(&format!("{path}/staff"), grant).await.ok(200);
 
-        owner.put(&path, profile("Tasca")).await.ok(200);
+        let mut renamed = profile("Tasca");
+        renamed["sample"] = json!(true);
+        owner.put(&path, renamed).await.ok(200);
         let mut repriced = menu();
         repriced["dishes"][0]["price"] = json!(999);
         let before = shown(put_menu(&owner, &path, 1, repriced).await.index()).await;
@@ -150,6 +152,8 @@ async fn sample_mark_ends_when_the_menu_is_replaced_or_confirmed() {
             let own = json!({"dishes": [{"ref": "soup", "title": {"en": "Soup"}, "price": 400}],
                 "categories": [{"ref": "all", "title": {"en": "All"}, "dishes": ["soup"]}]});
             put_menu(&owner, &path, 2, own).await
+        } else if way == "profile" {
+            owner.put(&path, profile("Tasca")).await
         } else {
             let checked = json!({"version": before["menu_version"]});
             owner.post(&format!("{path}/confirm-menu"), checked).await

@@ -230,17 +230,10 @@ pub(super) async fn update(
     State(facts): State<Arc<CityFacts>>,
     staff: Staff,
     log: Log,
-    reads: Reads,
     Json(body): Json<shape::Profile>,
 ) -> ApiResult<impl IntoResponse> {
     let area = places::CityArea::of(&kitchens, &facts);
-    let mut wish = restaurant_wish(area, &contacts, staff.restaurant_id, body, "")?;
-    let view = reads.newest().await?.view;
-    // Saving a profile does not make invented dishes true. Below level 3 nothing else can.
-    if view.level()?.is_some_and(|it| it.level >= domain::Level::THREE) {
-        let before = view.restaurant(staff.restaurant_id)?;
-        wish.profile.sample |= before.is_some_and(|it| it.profile.sample);
-    }
+    let wish = restaurant_wish(area, &contacts, staff.restaurant_id, body, "")?;
     let command = Command::PutRestaurant(Box::new(wish));
     let done = log.propose(staff.caller.actor(), command).await?;
     Ok((done, axum::Json(Confirmation { index: done.index })))

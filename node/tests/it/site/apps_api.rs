@@ -137,7 +137,8 @@ async fn restaurant_shows_its_profile_and_staff() {
     assert_eq!((shown.get("description"), shown.get("picture")), (None, None), "{shown}");
 
     let team = staff.get(&format!("{path}/staff")).await.ok(200);
-    let manager = json!({"account_id": kitchen.staff.account_id, "name": "Ana", "role": "manager"});
+    let manager = json!({"account_id": kitchen.staff.account_id, "name": "Ana", "role": "manager",
+        "verified": false});
     assert_eq!(team["data"], json!([manager]));
     city.end().await;
 }
