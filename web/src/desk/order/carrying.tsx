@@ -16,8 +16,8 @@ import { Empty } from "../../ui/empty.tsx";
 import { useText } from "../../ui/field.tsx";
 import { couriers, load, readCouriers } from "../now/overview.ts";
 import { Deed, Reason } from "../parts/deed.tsx";
-import { courierName } from "../plans/courier-name.ts";
 import { restaurant } from "../people/restaurants.ts";
+import { courierName } from "../plans/courier-name.ts";
 
 type Done = { onDone?: () => unknown };
 

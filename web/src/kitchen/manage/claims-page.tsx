@@ -10,6 +10,7 @@ import { explain } from "../../core/problems.ts";
 import type { Claim, Order, Page_Claim } from "../../core/schema.ts";
 import { contentOf, useContent } from "../../core/store.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { Paged } from "../../start/paged.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
@@ -17,7 +18,6 @@ import { Field, useText } from "../../ui/field.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { numberOf } from "../board/view.ts";
 import { here } from "../shift/tablet.ts";
-import { Paged } from "../../start/paged.tsx";
 import "./cards.css";
 
 const PAGE = 30;

@@ -6,6 +6,7 @@ import { answer } from "../../core/nodes.ts";
 import type { Order, OrderState } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { type Page, Paged } from "../../start/paged.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
@@ -18,7 +19,6 @@ import { numberOf } from "../board/view.ts";
 import { into } from "../into.ts";
 import { printTicket } from "../print/print.tsx";
 import { here } from "../shift/tablet.ts";
-import { type Page, Paged } from "../../start/paged.tsx";
 
 const STATES: OrderState[] = [
   "handed_off",

@@ -33,9 +33,12 @@ export const Start = () => {
         icon="pot"
         title={t("start_title")}
         action={
-          <><Button kind="main" large onPress={needLogin}>
-            {shared("log_in")}
-          </Button><RegisterButton /></>
+          <>
+            <Button kind="main" large onPress={needLogin}>
+              {shared("log_in")}
+            </Button>
+            <RegisterButton />
+          </>
         }
       >
         {t("log_in_hint")}
@@ -71,20 +74,22 @@ const Choose = ({ places }: { places: Workplace[] }) => {
         />
       )}
       <Setup />
-{!lacksApproval() && (<>
-      <Switch
-        label={t("prints")}
-        detail={t("prints_hint")}
-        on={prints.value}
-        onChange={into(prints)}
-      />
-      <Button kind="main" large wide icon="bell" onPress={start}>
-        {t("start_shift")}
-      </Button>
-      <p class="soft">{t("start_hint")}</p>
-      {!canStayAwake() && <p class="soft">{t("screen_hint")}</p>}
-      <Phone key={id} id={id} />
-</>)}
+      {!lacksApproval() && (
+        <>
+          <Switch
+            label={t("prints")}
+            detail={t("prints_hint")}
+            on={prints.value}
+            onChange={into(prints)}
+          />
+          <Button kind="main" large wide icon="bell" onPress={start}>
+            {t("start_shift")}
+          </Button>
+          <p class="soft">{t("start_hint")}</p>
+          {!canStayAwake() && <p class="soft">{t("screen_hint")}</p>}
+          <Phone key={id} id={id} />
+        </>
+      )}
       <ButtonLink large wide icon="settings" href={pages.to("manage")}>
         {t("manage")}
       </ButtonLink>
