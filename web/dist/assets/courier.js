@@ -19,52 +19,9 @@ var learnTime = (date, asked, came) => {
 	range = both.from <= both.to ? both : told;
 	if (difference < range.from || difference > range.to) difference = (range.from + range.to) / 2;
 };
-// src/core/ask-in-turn.ts
-var askInTurn = (all, how) => {
-	const answers = [];
-	const stop = new AbortController();
-	let asked = 0;
-	return new Promise((resolve, reject) => {
-		const askNext = () => {
-			const isLate = asked > 0 && Date.now() >= how.until;
-			if (stop.signal.aborted || asked >= all.length || isLate) return;
-			const one = all[asked++];
-			const silence = setTimeout(() => {
-				isSilent = true;
-				how.onSilent();
-				askNext();
-			}, how.silent_ms);
-			let isSilent = false;
-			const hear = (answer) => {
-				answers.push(answer);
-				if (how.isWanted(answer)) return resolve(answers);
-				if (!isSilent) askNext();
-				if (answers.length === asked) resolve(answers);
-			};
-			how.ask(one, stop.signal).finally(() => clearTimeout(silence)).then(hear).catch(reject);
-		};
-		askNext();
-	}).finally(() => stop.abort());
-};
-// src/core/call-error.ts
-var CallError = class extends Error {
-	name = "CallError";
-	failure;
-	constructor(failure) {
-		super(failure.kind === "refused" ? failure.problem.code : `${failure.kind}: ${failure.last}`);
-		this.failure = failure;
-	}
-	get code() {
-		return "problem" in this.failure ? this.failure.problem?.code : void 0;
-	}
-	get key() {
-		return this.failure.kind === "unknown" ? this.failure.key : void 0;
-	}
-};
-var isRefused = (error, ...codes) => error instanceof CallError && error.failure.kind === "refused" && (codes.length === 0 || codes.includes(error.failure.problem.code));
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$3;
+var t$5;
 var r$2;
 var i$2;
 var f$3;
@@ -73,7 +30,8 @@ var o$3;
 var e$2;
 var l$2;
 var c$2;
-var a$3;
+var a$4;
+var s$1;
 var h$3 = Symbol.for("pv");
 var p$2 = {};
 var y$3 = [];
@@ -101,7 +59,7 @@ function m$3(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$3,
+		__v: o || ++t$5,
 		__i: -1,
 		__u: 0
 	};
@@ -180,7 +138,7 @@ function P$1(n, t, r, i, f) {
 		if ("string" == typeof i && (n.style.cssText = i = ""), i) for (t in i) r && t in r || O$2(n.style, t);
 		if (r) for (t in r) i && r[t] === i[t] || O$2(n.style, t, r[t]);
 	}
-	else if ("o" == t[0] && "n" == t[1]) "function" != typeof r && (r = null), (n.__e || (n.__e = {}))[t] = r, r && "function" == typeof i || (o = a$3[t] || (a$3[t] = T(t)), (n.__a || (n.__a = {}))[t] = c$2, u = t != (t = t.replace(l$2, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), r ? n.addEventListener(t, o, u) : n.removeEventListener(t, o, u));
+	else if ("o" == t[0] && "n" == t[1]) "function" != typeof r && (r = null), (n.__e || (n.__e = {}))[t] = r, r && "function" == typeof i || (o = a$4[t] || (a$4[t] = T$1(t)), (n.__a || (n.__a = {}))[t] = c$2, u = t != (t = t.replace(l$2, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), r ? n.addEventListener(t, o, u) : n.removeEventListener(t, o, u));
 	else {
 		if ("http://www.w3.org/2000/svg" == f) t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if ("width" != t && "height" != t && "href" != t && "list" != t && "form" != t && "tabIndex" != t && "download" != t && "rowSpan" != t && "colSpan" != t && "role" != t && "popover" != t && t in n) try {
@@ -191,7 +149,7 @@ function P$1(n, t, r, i, f) {
 		null == r || !1 === r && "-" != t[4] ? n.removeAttribute(t) : n.setAttribute(t, "popover" == t && 1 == r ? "" : r);
 	}
 }
-function T(t) {
+function T$1(t) {
 	return function(r) {
 		var i = this.__e;
 		if (i) {
@@ -322,6 +280,27 @@ function J(t, r) {
 	var i, f, u, o;
 	n$1.__ && n$1.__(t, r), 9 == r.nodeType && (r = r.documentElement), f = (i = t && 32 & t.__u) ? null : r.__k, r.__k = m$3($, { children: [t] }), u = [], o = [], N(r, r.__k, f || p$2, p$2, r.namespaceURI, f ? null : r.firstChild ? d$3.call(r.childNodes) : null, u, f ? f.__e : r.firstChild, i, o), B$1(u, r.__k, o), r.__k.props.children = null;
 }
+function Q(n) {
+	function t(n) {
+		var r, i;
+		return this.getChildContext || (r = new Set(), (i = {})[t.__c] = this, this.getChildContext = function() {
+			return i;
+		}, this.shouldComponentUpdate = function(n) {
+			this.props.value != n.value && r.forEach(function(n) {
+				n.__g |= 4, C$1(n);
+			});
+		}, this.sub = function(n) {
+			r.add(n);
+			var t = n.componentWillUnmount;
+			n.componentWillUnmount = function() {
+				r.delete(n), t && t.call(n);
+			};
+		}), n.children;
+	}
+	return t.__c = "__cC" + s$1++, t.__ = n, t.Provider = (t.Consumer = function(n, t) {
+		return n.children(t);
+	}).contextType = t, t;
+}
 n$1 = { __e: function(n, t, r, i) {
 	for (var f, o, e; t = t.__;) if ((f = t.__c) && (t = f.__v) && !(1 & f.__g)) {
 		f.__g |= 4;
@@ -332,7 +311,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$3 = 0, r$2 = function(n) {
+} }, t$5 = 0, r$2 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -341,9 +320,9 @@ n$1 = { __e: function(n, t, r, i) {
 	this.__v && (this.__g |= 4, n && this.__h.push(n), C$1(this));
 }, x$2.prototype.render = $, i$2 = [], u$2 = 0, o$3 = function(n, t) {
 	return n.__v.__b - t.__v.__b;
-}, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$3 = {};
+}, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$4 = {}, s$1 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$2;
+var t$4;
 var r$1;
 var u$1;
 var o$2 = Object.is;
@@ -351,12 +330,12 @@ var i$1 = 0;
 var f$2 = [];
 var c$1 = [];
 var e$1 = n$1;
-var a$2 = e$1.__r;
+var a$3 = e$1.__r;
 var v$1 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$2(n) {
-	var u = t$2++;
+	var u = t$4++;
 	e$1.__h && e$1.__h(r$1, u, i$1 || n), i$1 = 0;
 	var o = r$1.__H || (r$1.__H = {
 		__: [],
@@ -380,6 +359,10 @@ function _$1(n) {
 function A$1(n, t) {
 	var r = m$2(7);
 	return C(r.__H, t) && (r.__ = n(), r.__H = t), r.__;
+}
+function T(n) {
+	var t = r$1.context[n.__c], u = m$2(9);
+	return u.c = n, t ? (u.__ ?? (u.__ = !0, t.sub(r$1)), t.props.value) : n.__;
 }
 function j$1() {
 	for (var n = m$2(11), t = r$1.__v; !n.__;) {
@@ -414,11 +397,11 @@ function O$1() {
 	while (c$1.length);
 }
 e$1.__k = x$1, e$1.__r = function(n) {
-	a$2 && a$2(n);
+	a$3 && a$3(n);
 	var u = n.__c, o = u.__H;
 	o && (r$1 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$1 = u, t$2 = 0;
+	})), r$1 = u, t$4 = 0;
 }, e$1.diffed = function(n) {
 	v$1 && v$1(n);
 	var t = n.__c;
@@ -477,7 +460,7 @@ function C(n, t) {
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$1() {
+function t$3() {
 	if (!(v > 1)) {
 		var i, t = !1;
 		(function() {
@@ -522,7 +505,7 @@ function r(i) {
 	try {
 		return i();
 	} finally {
-		t$1();
+		t$3();
 	}
 }
 var n;
@@ -544,7 +527,7 @@ var s = 0;
 var e = 0;
 var u = 0;
 var c = void 0;
-var a$1 = 0;
+var a$2 = 0;
 function d$1(i) {
 	if (void 0 !== o$1) {
 		var t = i.n;
@@ -673,12 +656,12 @@ Object.defineProperty(l.prototype, "value", {
 			})(this);
 			this.v = i;
 			this.i++;
-			a$1++;
+			a$2++;
 			v++;
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$1();
+				t$3();
 			}
 		}
 	}
@@ -721,7 +704,7 @@ function j(i, t) {
 	l.call(this, void 0, t);
 	this.x = i;
 	this.s = void 0;
-	this.g = a$1 - 1;
+	this.g = a$2 - 1;
 	this.f = 4;
 }
 j.prototype = new l();
@@ -730,8 +713,8 @@ j.prototype.h = function() {
 	if (1 & this.f) return !1;
 	if (32 == (36 & this.f)) return !0;
 	this.f &= -5;
-	if (this.g === a$1) return !0;
-	this.g = a$1;
+	if (this.g === a$2) return !0;
+	this.g = a$2;
 	this.f |= 1;
 	if (this.i > 0 && !w$1(this)) {
 		this.f &= -2;
@@ -806,7 +789,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$1();
+			t$3();
 		}
 	}
 }
@@ -824,7 +807,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$1();
+		t$3();
 	}
 }
 function m$1(i, t) {
@@ -1120,32 +1103,22 @@ function F() {
 function M() {
 	if (1 === g.push(this)) (n$1.requestAnimationFrame || A)(F);
 }
-// src/core/connection.ts
-var QUIET_MS = 3e3;
-var state = y$1("on");
-var waiting$1;
-var connection = state;
-var isOnline = () => typeof navigator === "undefined" || navigator.onLine !== false;
-var reached = () => {
-	clearTimeout(waiting$1);
-	waiting$1 = void 0;
-	state.value = "on";
-};
-var missed$1 = () => {
-	if (!isOnline()) {
-		state.value = "off";
-		return;
+// src/core/call-error.ts
+var CallError = class extends Error {
+	name = "CallError";
+	failure;
+	constructor(failure) {
+		super(failure.kind === "refused" ? failure.problem.code : `${failure.kind}: ${failure.last}`);
+		this.failure = failure;
 	}
-	waiting$1 ??= setTimeout(() => {
-		if (state.value === "on") state.value = "searching";
-	}, QUIET_MS);
+	get code() {
+		return "problem" in this.failure ? this.failure.problem?.code : void 0;
+	}
+	get key() {
+		return this.failure.kind === "unknown" ? this.failure.key : void 0;
+	}
 };
-if (typeof window !== "undefined") {
-	window.addEventListener("offline", missed$1);
-	window.addEventListener("online", () => {
-		if (state.value === "off") state.value = "searching";
-	});
-}
+var isRefused = (error, ...codes) => error instanceof CallError && error.failure.kind === "refused" && (codes.length === 0 || codes.includes(error.failure.problem.code));
 // src/core/device.ts
 var app = "fd";
 var nameDevice = (name) => {
@@ -1221,6 +1194,59 @@ var large = {
 	forget: (shelf, key) => within(shelf, "readwrite", (store) => store.delete(key)),
 	clear: (shelf) => within(shelf, "readwrite", (store) => store.clear())
 };
+// src/core/ask-in-turn.ts
+var askInTurn = (all, how) => {
+	const answers = [];
+	const stop = new AbortController();
+	let asked = 0;
+	return new Promise((resolve, reject) => {
+		const askNext = () => {
+			const isLate = asked > 0 && Date.now() >= how.until;
+			if (stop.signal.aborted || asked >= all.length || isLate) return;
+			const one = all[asked++];
+			const silence = setTimeout(() => {
+				isSilent = true;
+				how.onSilent();
+				askNext();
+			}, how.silent_ms);
+			let isSilent = false;
+			const hear = (answer) => {
+				answers.push(answer);
+				if (how.isWanted(answer)) return resolve(answers);
+				if (!isSilent) askNext();
+				if (answers.length === asked) resolve(answers);
+			};
+			how.ask(one, stop.signal).finally(() => clearTimeout(silence)).then(hear).catch(reject);
+		};
+		askNext();
+	}).finally(() => stop.abort());
+};
+// src/core/connection.ts
+var QUIET_MS = 3e3;
+var state = y$1("on");
+var waiting$1;
+var connection = state;
+var isOnline = () => typeof navigator === "undefined" || navigator.onLine !== false;
+var reached = () => {
+	clearTimeout(waiting$1);
+	waiting$1 = void 0;
+	state.value = "on";
+};
+var missed$1 = () => {
+	if (!isOnline()) {
+		state.value = "off";
+		return;
+	}
+	waiting$1 ??= setTimeout(() => {
+		if (state.value === "on") state.value = "searching";
+	}, QUIET_MS);
+};
+if (typeof window !== "undefined") {
+	window.addEventListener("offline", missed$1);
+	window.addEventListener("online", () => {
+		if (state.value === "off") state.value = "searching";
+	});
+}
 // src/core/language.ts
 var LANGUAGES = [
 	"en",
@@ -1324,6 +1350,7 @@ var knowNodes = (urls, slug) => {
 var speakFor = (who) => {
 	identity = who;
 };
+var addressOf$1 = (path) => (nodes[preferred] ?? "") + path;
 var call = async (route, ...options) => (await ask$1(route, options)).value;
 var answer = async (route, ...options) => await ask$1(route, options);
 var ask$1 = async (route, options) => {
@@ -1516,6 +1543,42 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 	}, ms * (.5 + Math.random() / 2));
 	signal?.addEventListener("abort", end, { once: true });
 });
+// src/core/codes.ts
+var NAME$4 = "code";
+var KEEP_MS$1 = 9e5;
+var awaited = y$1();
+var awaitedCode = awaited;
+var recallCode = () => {
+	const kept = small.read(NAME$4);
+	if (kept && kept.sent_at > now() - KEEP_MS$1) awaited.value = kept;
+	else forgetCode();
+	return awaited.peek() !== void 0;
+};
+var forgetCode = () => {
+	awaited.value = void 0;
+	small.forget(NAME$4);
+};
+var sendCode = async (typed, purpose) => {
+	let login = typed.trim();
+	if (purpose === "reset") await call("POST /v1/otp", {
+		body: {
+			login,
+			purpose
+		},
+		anonymous: true
+	});
+	else ({login} = await call("POST /v1/login/otp", {
+		body: { login },
+		anonymous: true
+	}));
+	awaited.value = {
+		contact: login,
+		purpose,
+		sent_at: now()
+	};
+	small.write(NAME$4, awaited.value);
+};
+var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
 // src/core/until-answered.ts
 var FIRST_MS = 2e3;
 var LONGEST_MS = 15e3;
@@ -1644,6 +1707,7 @@ var REFRESH_MS = 27e3;
 var login = y$1();
 var person = y$1();
 var asked = y$1();
+var clearers = new Set();
 var account = O(() => login.value?.account_id);
 var me = O(() => person.value?.account_id === account.value ? person.value : void 0);
 var owner = O(() => account.value ?? person.value?.account_id);
@@ -1655,6 +1719,7 @@ var startSession = () => {
 		header,
 		renew
 	});
+	if (recallCode()) askForCode();
 	if (typeof window === "undefined") return;
 	window.addEventListener("storage", (event) => {
 		if (event.key === keptAs("login")) login.value = small.read("login");
@@ -1668,38 +1733,37 @@ var logIn = async (contact, password) => enter(await call("POST /v1/login", {
 	},
 	anonymous: true
 }));
-var signUp = async (name, contact, password) => {
-	const to = contact.includes("@") ? { email: contact } : { phone: contact };
-	await enter(await call("POST /v1/signup", {
+var enterCode = async (said) => {
+	const answer = await call("POST /v1/login/otp/verify", {
 		body: {
-			name,
-			password,
-			locale: language.peek(),
-			...to
-		},
-		anonymous: true
-	}));
-};
-var sendCode = async (contact, purpose) => {
-	await call("POST /v1/otp", {
-		body: {
-			login: contact,
-			purpose
-		},
-		anonymous: true
-	});
-};
-var enterCode = async (contact, code, name) => {
-	await enter(await call("POST /v1/otp/verify", {
-		body: {
-			login: contact,
-			code,
-			purpose: name === void 0 ? "log_in" : "sign_up",
-			name,
+			...said,
 			locale: language.peek()
 		},
 		anonymous: true
+	});
+	if (!answer.session) return answer.needs_name ? "name" : "password";
+	await enter(answer.session);
+};
+var askForCode = () => void askLogin("needed");
+var resetPassword = async (contact, code, password) => {
+	await enter(await call("POST /v1/password/reset", {
+		body: {
+			login: contact,
+			code,
+			password
+		},
+		anonymous: true
 	}));
+};
+var changePassword = async (old, password) => {
+	const tokens = await call("PUT /v1/me/password", { body: {
+		old,
+		new: password
+	} });
+	if (login.value) keep({
+		...tokens,
+		account_id: login.value.account_id
+	});
 };
 var readMe = async () => {
 	person.value = await call("GET /v1/me");
@@ -1737,6 +1801,7 @@ var forget = async () => {
 		"me",
 		"last"
 	]) small.forget(name);
+	for (const clear of clearers) clear();
 	await forgetContent();
 };
 var headerOf = (held) => held && `Bearer ${held.access}`;
@@ -1795,6 +1860,7 @@ var askLogin = (why) => {
 	}).finally(() => {
 		asked.value = void 0;
 		asking$1 = void 0;
+		forgetCode();
 	});
 	return asking$1;
 };
@@ -1912,15 +1978,16 @@ var countdown = (seconds) => {
 	return `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}`;
 };
 // src/core/texts/speak.ts
-var speak$1 = (all) => {
+var speakWith = (lookUp) => {
 	const textOf = (key, values) => {
-		const text = all[language.value][key];
+		const text = lookUp(key) ?? key;
 		if (typeof text === "string") return text;
-		return text[new Intl.PluralRules(language.value).select(Number(values.count))] ?? text.other;
+		const tag = language.value === "pt" ? "pt-PT" : language.value;
+		return text[new Intl.PluralRules(tag).select(Number(values.count))] ?? text.other;
 	};
-	const parts = (key, values = {}) => textOf(key, values).split(/\{(\w+)\}/).map((piece, at) => at % 2 === 0 ? piece : shown$1(values[piece])).filter((piece) => piece !== "");
+	const parts = (key, values = {}) => textOf(key, values).split(/\{(\w+)\}/).map((piece, at) => at % 2 === 0 ? piece : shown$2(values[piece])).filter((piece) => piece !== "");
 	const find = (name) => {
-		const text = Object.hasOwn(all.en, name) ? all[language.value][name] : void 0;
+		const text = lookUp(name);
 		return typeof text === "string" && !text.includes("{") ? text : void 0;
 	};
 	const say = (key, values) => parts(key, values).join("");
@@ -1930,1401 +1997,38 @@ var speak$1 = (all) => {
 	});
 };
 var RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/;
-var shown$1 = (value) => {
+var shown$2 = (value) => {
 	if (typeof value === "number") return count$1(value);
 	return typeof value === "string" && RIGHT_TO_LEFT.test(value) ? `\u2068${value}\u2069` : value;
 };
+// src/core/texts/files.ts
+var RETRY_MS$1 = 2e3;
+var areas = y$1({});
+var scripts = new Map();
+var speakLoaded = (...names) => speakWith((key) => {
+	return names.map((name) => areas.value[name] ?? {}).find((texts) => Object.hasOwn(texts, key))?.[key];
+});
+var load = async (script, wanted, done, attempt = 0) => {
+	const module = await import(`/assets/HASH/${script}.${wanted}.js${attempt ? `?${attempt}` : ""}`).catch(() => void 0);
+	if (wanted !== language.peek()) return;
+	if (module) {
+		areas.value = {
+			...areas.peek(),
+			...module.default
+		};
+		done();
+	} else setTimeout(load, RETRY_MS$1, script, wanted, done, attempt + 1);
+};
+var loadTexts = async (script) => {
+	if (!script.startsWith("courier")) return;
+	const follow = (done) => x(() => void load(script, language.value, done));
+	if (!scripts.has(script)) scripts.set(script, new Promise(follow));
+	await scripts.get(script);
+};
 // src/core/texts/courier/index.ts
-var t = speak$1({
-	de: {
-		app: "Kurier",
-		shift: "Schicht",
-		pay: "Verdienst",
-		messages: "Nachrichten",
-		me: "Konto",
-		menu: "Menü",
-		steps_wait: {
-			one: "Eine Meldung wird noch gesendet",
-			other: "{count} Meldungen werden noch gesendet"
-		},
-		steps_wait_login: "Ihre Meldungen sind auf diesem Handy gespeichert. Melden Sie sich an, um sie zu senden.",
-		nothing_kept: "Dieser Browser kann auf dem Handy nichts speichern. Schließen Sie das private Fenster und öffnen Sie die Seite in einem normalen.",
-		welcome: "Ausliefern in {city}",
-		promise_pay: "Sie sehen Lohn und Strecke, bevor Sie annehmen.",
-		promise_no: "Sie können Angebote ohne Nachteile ablehnen.",
-		promise_offline: "Die App funktioniert auch ohne Verbindung.",
-		apply: "Kurier werden",
-		apply_detail: "Wir prüfen jede Bewerbung. Sobald Sie zugelassen sind, können Sie anfangen.",
-		send_application: "Bewerbung senden",
-		has_account: "Ich habe ein Konto",
-		phone_or_mail: "Handynummer oder E-Mail",
-		vehicle: "Womit liefern Sie aus?",
-		foot: "Zu Fuß",
-		bicycle: "Fahrrad",
-		scooter: "Roller",
-		car: "Auto",
-		in_review: "Wir prüfen Ihre Bewerbung",
-		in_review_detail: "Diese Seite wird aktualisiert, sobald Sie anfangen können.",
-		on_shift: "Im Dienst",
-		off_shift: "Außer Dienst",
-		on_detail: "Sie erhalten Angebote auf diesem Handy",
-		off_detail: "Einschalten für Angebote",
-		starting: "Schicht beginnt",
-		ending: "Schicht endet",
-		waiting: "Warten auf Angebote",
-		today: "Heute",
-		deliveries: {
-			one: "Eine Lieferung",
-			other: "{count} Lieferungen"
-		},
-		you_are_here: "Sie sind hier",
-		stays_on: "Der Bildschirm bleibt an, weil Ihr Standort nur übertragen wird, solange diese Seite geöffnet ist.",
-		goes_dark: "Stellen Sie Ihr Handy so ein, dass der Bildschirm anbleibt. Ist er aus, erhalten wir Ihren Standort nicht, und Sie erhalten keine Angebote.",
-		is_silent: "Tippen Sie einmal auf den Bildschirm, um den Ton für Angebote einzuschalten.",
-		place_denied: "Der Standortzugriff ist aus",
-		place_denied_detail: "Erlauben Sie dieser Seite in den Einstellungen des Browsers den Standort. Ohne ihn erhalten Sie keine Angebote.",
-		place_lost: "Ihr Handy findet seinen Standort nicht",
-		place_lost_detail: "Gehen Sie ins Freie, dort ist das Signal besser. Dann erhalten Sie wieder Angebote.",
-		place_outside: "Sie sind außerhalb von {city}",
-		place_outside_detail: "Sie erhalten wieder Angebote, wenn Sie zurück sind.",
-		wait_near: "Bei {name} werden Bestellungen erwartet",
-		wait_near_detail: "Dort erhalten Sie wahrscheinlich früher ein Angebot. Sie müssen nicht hinfahren.",
-		new_delivery: "Neue Lieferung",
-		in_all: "{distance} insgesamt",
-		ready_at: "Fertig um {time}",
-		ready: "Fertig",
-		kitchen: "Restaurant",
-		customer: "Kunde",
-		from_here: "{distance} von hier",
-		further: "{distance} weiter",
-		you_carry_one: "Sie haben schon eine andere Lieferung",
-		same_kitchen: "Gleiches Restaurant wie {numbers}",
-		you_carry_some: "Sie haben schon {count} andere Lieferungen",
-		take: "Annehmen",
-		decline: "Ablehnen",
-		offer_heard: "Neue Lieferung: {pay}, {distance}",
-		offer_gone: "Diese Lieferung ist nicht mehr verfügbar",
-		pick_up: "Abholen",
-		at_kitchen: "Ich bin am Restaurant",
-		ask_for: "Fragen Sie nach",
-		check_bag: "Ist alles in der Tüte?",
-		has_food: "Ich habe das Essen",
-		ask_kitchen_number: "Fragen Sie das Restaurant nach dem Code",
-		ask_kitchen_number_detail: "Das Essen ist noch nicht als fertig gemeldet. Mit dem vierstelligen Code können Sie es trotzdem mitnehmen.",
-		is_ready_there: "Das Restaurant hat es als fertig gemeldet",
-		kitchen_number: "Code des Restaurants",
-		bring_to: "Liefern an",
-		expected: "Erwartet {span}",
-		at_door: "Ich bin an der Tür",
-		navigate: "Navigation",
-		next_turn: "Nächste Abbiegung",
-		speak_turns: "Weg ansagen",
-		off_route: "Sie haben die Route verlassen.",
-		straight_line: "Die Karte zeigt die Luftlinie, nicht den Weg.",
-		later_stops: "Weitere Stopps",
-		visit_pickup: "{number} abholen",
-		visit_drop: "{number} liefern",
-		visit_back: "{number} zurückbringen",
-		call: "Anrufen",
-		problem: "Problem",
-		nobody_opens: "Niemand öffnet",
-		hand_over: "Übergeben Sie das Essen",
-		delivered: "Übergeben",
-		was_delivered: "{number} ist übergeben",
-		take_cash: "{amount} in bar kassieren",
-		take_cash_detail: "Der Betrag wird von Ihrer nächsten Auszahlung abgezogen.",
-		has_cash: "Ich habe das Geld",
-		check_age: "Prüfen Sie das Alter des Kunden",
-		check_age_detail: "Diese Bestellung enthält etwas nur für Erwachsene. Prüfen Sie vor der Übergabe einen Ausweis.",
-		is_old_enough: "Alt genug",
-		is_too_young: "Zu jung oder kein Ausweis",
-		ask_pin: "Fragen Sie nach der PIN",
-		ask_pin_detail: "Der Kunde hat eine vierstellige PIN in der App.",
-		let_sign: "Lassen Sie den Kunden hier unterschreiben",
-		sign_field: "Unterschrift",
-		clear: "Löschen",
-		take_photo: "Foto machen",
-		photo_at_door: "Stellen Sie das Essen an die Tür und machen Sie ein Foto davon.",
-		photo_far: "Ihr Handy ist weit von dieser Adresse entfernt. Machen Sie ein Foto als Nachweis.",
-		photo_for_support: "Die PIN war fünfmal falsch. Machen Sie an der Tür ein Foto vom Essen. Unser Support schließt die Lieferung dann ab.",
-		send_photo: "Foto senden",
-		with_support: "Unser Support prüft es",
-		with_support_detail: "Danach endet diese Lieferung automatisch. Sie müssen hier nicht warten.",
-		try_twice: "Klingeln, klopfen oder anrufen, mindestens zweimal",
-		tried: "Ich habe es versucht",
-		tried_at: "Versuche: {times}",
-		wait_until: "An der Tür warten bis {time}",
-		what_then: "Was dann geschieht",
-		paid_and_back: "Die Fahrt wird Ihnen bezahlt. Bringen Sie das Essen zurück zu {kitchen}.",
-		nobody_came: "Niemand kam",
-		not_yet: "Möglich nach zwei Versuchen und 8 Minuten an der Tür.",
-		what_is_wrong: "Was ist los?",
-		report: "Melden",
-		refused: "Der Kunde nimmt die Bestellung nicht an",
-		wrong_address: "Die Adresse stimmt nicht",
-		unsafe: "Ich fühle mich hier nicht sicher",
-		damaged: "Das Essen ist beschädigt",
-		lost: "Das Essen ist verloren",
-		accident: "Ich hatte einen Unfall",
-		vehicle_broken: "Mein Fahrzeug ist kaputt",
-		then_unsafe: "Gehen Sie zuerst an einen sicheren Ort. Ihre Fahrt wird bezahlt, und wir informieren sofort unseren Support.",
-		then_accident: "Ist jemand verletzt? Rufen Sie zuerst 112 an. Wir informieren sofort unseren Support.",
-		then_unpaid: "Wir informieren sofort unseren Support. Diese Lieferung wird Ihnen nicht bezahlt.",
-		call_emergency: "112 anrufen",
-		give_back: "Lieferung zurückgeben",
-		give_back_detail: "Wir suchen einen anderen Kurier. Das senkt Ihre Qualitätspunkte, außer wenn das Restaurant Sie warten lässt.",
-		bring_back: "Essen zurückbringen",
-		bring_back_detail: "Unser Support ist informiert. Entscheidet er anders, wird diese Seite automatisch aktualisiert.",
-		riding_back: "Ich bin auf dem Rückweg",
-		has_given_back: "Ich habe das Essen zurückgegeben",
-		ask_return_number: "Das Restaurant nennt Ihnen einen vierstelligen Code, wenn es das Essen zurückhat.",
-		step_at_store: "„Am Restaurant“ wurde nicht angenommen",
-		step_picked_up: "„Ich habe das Essen“ wurde nicht angenommen",
-		step_at_door: "„An der Tür“ wurde nicht angenommen",
-		step_delivered: "„Übergeben“ wurde nicht angenommen",
-		step_failed: "Ihre Meldung wurde nicht angenommen",
-		step_returning: "„Auf dem Rückweg“ wurde nicht angenommen",
-		step_returned: "„Essen zurückgegeben“ wurde nicht angenommen",
-		step_dropped: "Die Lieferung ließ sich nicht zurückgeben",
-		step_picture: "Das Foto konnte nicht gesendet werden",
-		step_attempt: "Ein Versuch an der Tür wurde nicht angenommen",
-		do_bring_back: "Diese Lieferung hat jetzt ein anderer Kurier. Haben Sie das Essen noch, bringen Sie es zurück zum Restaurant.",
-		do_ask_kitchen: "Das Restaurant hatte das Essen nicht als fertig gemeldet. Bitten Sie darum, und senden Sie es dann noch einmal.",
-		do_wait: "Sie müssen 8 Minuten an der Tür warten und zweimal versuchen, den Kunden zu erreichen.",
-		do_show: "Der Zustellnachweis fehlt noch. Die Seite fragt jetzt danach.",
-		do_pin: "Die PIN war falsch. Fragen Sie noch einmal danach.",
-		do_support: "Das ist zu lange her. Wenden Sie sich wegen {number} an unseren Support.",
-		send_again: "Noch einmal senden",
-		ok: "OK",
-		day: "Tag",
-		week: "Woche",
-		earlier: "Zurück",
-		later: "Weiter",
-		next_payout: "Nächste Auszahlung",
-		cash_in_hand: "Ihr Bargeld",
-		cash_detail: "Der Betrag wird von Ihrer nächsten Auszahlung abgezogen.",
-		you_owe: "Sie haben mehr Bargeld als Verdienst. Zahlen Sie bei der nächsten Abrechnung {amount} ein.",
-		nothing_earned: "Keine Lieferungen in diesem Zeitraum",
-		nothing_earned_detail: "Kurz nach jeder Lieferung steht Ihr Verdienst hier.",
-		save_table: "CSV herunterladen",
-		part_delivery_base: "Lieferungen",
-		part_distance: "Strecke",
-		part_tip: "Trinkgeld",
-		part_call_out: "Fahrten ohne Zustellung",
-		part_other: "Anderes",
-		row_payout: "Auszahlung",
-		row_order: "Bestellung {number}",
-		row_other: "Korrektur",
-		no_messages: "Keine Nachrichten",
-		no_messages_detail: "Hier stehen Trinkgeld, Auszahlungen und Änderungen an Ihren Lieferungen.",
-		news_approved: "Sie sind zugelassen. Sie können jetzt ausliefern.",
-		news_banned: "Ihr Konto ist gesperrt. Wenden Sie sich an unseren Support.",
-		news_unbanned: "Sie können wieder ausliefern.",
-		news_measured: "Ihre Qualitätspunkte ändern, was Sie tun können. Einzelheiten stehen unter „Konto“.",
-		news_disposed: "Sie müssen das Essen von {number} nicht zurückbringen. Die Lieferung ist beendet.",
-		news_lost: "Unser Support hat {number} geschlossen.",
-		news_resumed: "{number} wird fortgesetzt: Liefern Sie an die Tür.",
-		news_unassigned: "{number} ist Ihnen nicht mehr zugeteilt.",
-		news_withdrawn: "Das Angebot für {number} wurde zurückgezogen.",
-		news_joined: "{number} ist dazugekommen. Holen Sie es zusammen mit {other} ab.",
-		news_swapped: "Holen Sie im selben Restaurant {number} statt {other} ab.",
-		news_tipped: "{amount} Trinkgeld für {number}",
-		news_delayed: "{number} ist um {time} fertig.",
-		news_ready: "{number} ist fertig.",
-		news_paid_out: "{amount} sind auf dem Weg zu Ihrer Bank.",
-		quality: "Ihre Qualitätspunkte",
-		quality_detail: "Von 1.000 Punkten, über die letzten {count} Tage. Abgelehnte Angebote zählen nicht.",
-		quality_none: "Ihre Punkte erscheinen nach 20 Lieferungen.",
-		lost_failed: "Von Ihnen verursachte Fehlzustellungen",
-		lost_given_back: "Zurückgegebene Lieferungen",
-		lost_late: "Zu spät an der Tür",
-		lost_stars: "Bewertungen",
-		lost_other: "Anderes",
-		points: "−{count}",
-		measure_warn: "Das ist eine Warnung.",
-		measure_limit: "Sie bekommen immer nur eine Lieferung.",
-		measure_pause: "Sie bekommen zurzeit keine Angebote.",
-		measure_hide: "Sie bekommen zurzeit keine Angebote.",
-		measure_until: "Bis {time}",
-		auto_accept: "Bestellungen ohne Nachfrage hinzufügen",
-		auto_accept_detail: "In dem Restaurant, zu dem Sie fahren, dürfen wir eine Bestellung hinzufügen oder Ihre gegen eine andere tauschen. Die App sagt es Ihnen sofort.",
-		reach_me: "Benachrichtigung bei geschlossener App per",
-		sms: "SMS",
-		email: "E-Mail",
-		look: "Anzeige",
-		look_auto: "Wie auf dem Handy eingestellt",
-		look_light: "Hell, für die Sonne",
-		look_dark: "Dunkel",
-		log_out_everywhere: "Auf allen Geräten abmelden",
-		saved: "Gespeichert"
-	},
-	en: {
-		app: "Courier",
-		shift: "Shift",
-		pay: "Earnings",
-		messages: "Messages",
-		me: "Account",
-		menu: "Menu",
-		steps_wait: {
-			one: "One update is waiting to be sent",
-			other: "{count} updates are waiting to be sent"
-		},
-		steps_wait_login: "Your updates are saved on this phone. Log in to send them.",
-		nothing_kept: "This browser cannot save data on the phone. Close the private window and open this page in a normal one.",
-		welcome: "Deliver in {city}",
-		promise_pay: "You see the pay and the distance before you accept.",
-		promise_no: "You can decline offers without any disadvantage.",
-		promise_offline: "The app also works without a connection.",
-		apply: "Become a courier",
-		apply_detail: "We review every application. You can start as soon as you are approved.",
-		send_application: "Send the application",
-		has_account: "I have an account",
-		phone_or_mail: "Mobile number or e-mail",
-		vehicle: "How do you deliver?",
-		foot: "On foot",
-		bicycle: "Bicycle",
-		scooter: "Scooter",
-		car: "Car",
-		in_review: "We are reviewing your application",
-		in_review_detail: "This page updates as soon as you can start.",
-		on_shift: "On shift",
-		off_shift: "Off shift",
-		on_detail: "You get offers on this phone",
-		off_detail: "Turn it on to get offers",
-		starting: "Starting your shift",
-		ending: "Ending your shift",
-		waiting: "Waiting for offers",
-		today: "Today",
-		deliveries: {
-			one: "One delivery",
-			other: "{count} deliveries"
-		},
-		you_are_here: "You are here",
-		stays_on: "The screen stays on, because your location is shared only while this page is open.",
-		goes_dark: "Set your phone to keep the screen on. When the screen is off, we do not get your location and you get no offers.",
-		is_silent: "Tap the screen once to turn on the sound for offers.",
-		place_denied: "Location access is off",
-		place_denied_detail: "Allow this page to use your location in the browser settings. Without it you get no offers.",
-		place_lost: "Your phone cannot find its location",
-		place_lost_detail: "Go outside, where the signal is better. You then get offers again.",
-		place_outside: "You are outside {city}",
-		place_outside_detail: "You get offers again when you are back.",
-		wait_near: "Orders are expected near {name}",
-		wait_near_detail: "There you will probably get an offer sooner. You do not have to go.",
-		new_delivery: "New delivery",
-		in_all: "{distance} in total",
-		ready_at: "Ready at {time}",
-		ready: "Ready",
-		kitchen: "Restaurant",
-		customer: "Customer",
-		from_here: "{distance} from here",
-		further: "{distance} further",
-		you_carry_one: "You already have another delivery",
-		same_kitchen: "Same restaurant as {numbers}",
-		you_carry_some: "You already have {count} other deliveries",
-		take: "Accept",
-		decline: "Decline",
-		offer_heard: "New delivery: {pay}, {distance}",
-		offer_gone: "This delivery is no longer available",
-		pick_up: "Pick up",
-		at_kitchen: "I am at the restaurant",
-		ask_for: "Ask for",
-		check_bag: "Is everything in the bag?",
-		has_food: "I have the food",
-		ask_kitchen_number: "Ask the restaurant for the code",
-		ask_kitchen_number_detail: "The food is not marked as ready yet. With the four-digit code you can still take it.",
-		is_ready_there: "The restaurant has marked it as ready",
-		kitchen_number: "Code from the restaurant",
-		bring_to: "Deliver to",
-		expected: "Expected {span}",
-		at_door: "I am at the door",
-		navigate: "Navigate",
-		next_turn: "Next turn",
-		speak_turns: "Speak the directions",
-		off_route: "You have left the route.",
-		straight_line: "The map shows a straight line, not the streets to take.",
-		later_stops: "Stops after this one",
-		visit_pickup: "Pick up {number}",
-		visit_drop: "Deliver {number}",
-		visit_back: "Return {number}",
-		call: "Call",
-		problem: "Problem",
-		nobody_opens: "Nobody answers the door",
-		hand_over: "Hand over the food",
-		delivered: "Delivered",
-		was_delivered: "{number} is delivered",
-		take_cash: "Collect {amount} in cash",
-		take_cash_detail: "It is deducted from your next payout.",
-		has_cash: "I have the money",
-		check_age: "Check the customer’s age",
-		check_age_detail: "This order contains something for adults only. Check an ID before you hand it over.",
-		is_old_enough: "Old enough",
-		is_too_young: "Too young, or no ID",
-		ask_pin: "Ask for the PIN",
-		ask_pin_detail: "The customer has a four-digit PIN in the app.",
-		let_sign: "Ask the customer to sign here",
-		sign_field: "Signature",
-		clear: "Clear",
-		take_photo: "Take a photo",
-		photo_at_door: "Leave the food at the door and take a photo of it.",
-		photo_far: "Your phone is far from this address. Take a photo as proof of delivery.",
-		photo_for_support: "The PIN was wrong five times. Take a photo of the food at the door. Our support then completes the delivery.",
-		send_photo: "Send the photo",
-		with_support: "Our support is checking it",
-		with_support_detail: "After that, the delivery ends automatically. You do not need to wait here.",
-		try_twice: "Ring, knock or call, at least twice",
-		tried: "I have tried",
-		tried_at: "Attempts: {times}",
-		wait_until: "Wait at the door until {time}",
-		what_then: "What happens next",
-		paid_and_back: "You are paid for the trip. Take the food back to {kitchen}.",
-		nobody_came: "Nobody came",
-		not_yet: "Available after two attempts and 8 minutes at the door.",
-		what_is_wrong: "What is wrong?",
-		report: "Report",
-		refused: "The customer refuses the order",
-		wrong_address: "The address is wrong",
-		unsafe: "I do not feel safe here",
-		damaged: "The food is damaged",
-		lost: "The food is lost",
-		accident: "I had an accident",
-		vehicle_broken: "My vehicle has broken down",
-		then_unsafe: "Go to a safe place first. You are paid for the trip, and we inform our support at once.",
-		then_accident: "Is anybody hurt? Call 112 first. We inform our support at once.",
-		then_unpaid: "We inform our support at once. You are not paid for this delivery.",
-		call_emergency: "Call 112",
-		give_back: "Give the delivery back",
-		give_back_detail: "We look for another courier. This lowers your quality score, unless the restaurant keeps you waiting.",
-		bring_back: "Return the food",
-		bring_back_detail: "Our support has been informed. If they decide otherwise, this page updates automatically.",
-		riding_back: "I am on my way back",
-		has_given_back: "I have returned the food",
-		ask_return_number: "The restaurant gives you a four-digit code when it has the food back.",
-		step_at_store: "“At the restaurant” was not accepted",
-		step_picked_up: "“I have the food” was not accepted",
-		step_at_door: "“At the door” was not accepted",
-		step_delivered: "“Delivered” was not accepted",
-		step_failed: "Your report was not accepted",
-		step_returning: "“On my way back” was not accepted",
-		step_returned: "“I have returned the food” was not accepted",
-		step_dropped: "The delivery could not be given back",
-		step_picture: "The photo could not be sent",
-		step_attempt: "An attempt to reach the customer was not accepted",
-		do_bring_back: "Another courier has this delivery now. If you still have the food, take it back to the restaurant.",
-		do_ask_kitchen: "The restaurant had not marked the food as ready. Ask them to do so, then send it again.",
-		do_wait: "You must wait 8 minutes at the door and try twice to reach the customer.",
-		do_show: "Proof of delivery is missing. The page asks for it now.",
-		do_pin: "The PIN was wrong. Ask the customer for it again.",
-		do_support: "This was too long ago. Contact our support about {number}.",
-		send_again: "Send again",
-		ok: "OK",
-		day: "Day",
-		week: "Week",
-		earlier: "Previous",
-		later: "Next",
-		next_payout: "Next payout",
-		cash_in_hand: "Cash on hand",
-		cash_detail: "It is deducted from your next payout.",
-		you_owe: "You have more cash than earnings. Pay in {amount} at the next settlement.",
-		nothing_earned: "No deliveries in this period",
-		nothing_earned_detail: "Your earnings appear here shortly after each delivery.",
-		save_table: "Download CSV",
-		part_delivery_base: "Deliveries",
-		part_distance: "Distance",
-		part_tip: "Tips",
-		part_call_out: "Trips without delivery",
-		part_other: "Other",
-		row_payout: "Payout",
-		row_order: "Order {number}",
-		row_other: "Correction",
-		no_messages: "No messages",
-		no_messages_detail: "Tips, payouts and changes to your deliveries appear here.",
-		news_approved: "You are approved. You can start delivering.",
-		news_banned: "Your account is blocked. Contact our support.",
-		news_unbanned: "You can deliver again.",
-		news_measured: "Your quality score has changed what you can do. See “Account” for details.",
-		news_disposed: "You do not have to return the food of {number}. The delivery has ended.",
-		news_lost: "{number} was closed by our support.",
-		news_resumed: "{number} continues: deliver it to the door.",
-		news_unassigned: "{number} is no longer assigned to you.",
-		news_withdrawn: "The offer for {number} was withdrawn.",
-		news_joined: "{number} was added. Pick it up together with {other}.",
-		news_swapped: "Pick up {number} instead of {other}, at the same restaurant.",
-		news_tipped: "{amount} tip for {number}",
-		news_delayed: "{number} will be ready at {time}.",
-		news_ready: "{number} is ready.",
-		news_paid_out: "{amount} is on the way to your bank.",
-		quality: "Your quality score",
-		quality_detail: "Out of 1,000 points, over the last {count} days. Declined offers do not count.",
-		quality_none: "Your score appears after 20 deliveries.",
-		lost_failed: "Failed deliveries caused by you",
-		lost_given_back: "Deliveries that you gave back",
-		lost_late: "Late at the door",
-		lost_stars: "Ratings",
-		lost_other: "Other",
-		points: "−{count}",
-		measure_warn: "This is a warning.",
-		measure_limit: "You get one delivery at a time.",
-		measure_pause: "You get no offers at the moment.",
-		measure_hide: "You get no offers at the moment.",
-		measure_until: "Until {time}",
-		auto_accept: "Add orders without asking",
-		auto_accept_detail: "At the restaurant that you are going to, we may add an order or exchange yours for another one. The app tells you at once.",
-		reach_me: "When this app is closed, notify me by",
-		sms: "Text message",
-		email: "E-mail",
-		look: "Display",
-		look_auto: "Use phone setting",
-		look_light: "Light, for sunlight",
-		look_dark: "Dark",
-		log_out_everywhere: "Log out on all devices",
-		saved: "Saved"
-	},
-	es: {
-		app: "Repartidor",
-		shift: "Turno",
-		pay: "Ganancias",
-		messages: "Mensajes",
-		me: "Cuenta",
-		menu: "Menú",
-		steps_wait: {
-			one: "Un aviso por enviar",
-			other: "{count} avisos por enviar"
-		},
-		steps_wait_login: "Sus avisos están guardados en este teléfono. Inicie sesión para enviarlos.",
-		nothing_kept: "Este navegador no puede guardar datos en el teléfono. Cierre la ventana privada y abra la página en una normal.",
-		welcome: "Reparta en {city}",
-		promise_pay: "Ve el pago y la distancia antes de aceptar.",
-		promise_no: "Puede rechazar ofertas sin que le perjudique.",
-		promise_offline: "La aplicación también funciona sin conexión.",
-		apply: "Hacerme repartidor",
-		apply_detail: "Revisamos cada solicitud. Podrá empezar en cuanto la aprobemos.",
-		send_application: "Enviar la solicitud",
-		has_account: "Tengo cuenta",
-		phone_or_mail: "Móvil o correo electrónico",
-		vehicle: "¿Cómo reparte?",
-		foot: "A pie",
-		bicycle: "Bicicleta",
-		scooter: "Moto",
-		car: "Coche",
-		in_review: "Estamos revisando su solicitud",
-		in_review_detail: "Esta página se actualizará en cuanto pueda empezar.",
-		on_shift: "En turno",
-		off_shift: "Fuera de turno",
-		on_detail: "Recibe ofertas en este teléfono",
-		off_detail: "Actívelo para recibir ofertas",
-		starting: "Empezando el turno",
-		ending: "Terminando el turno",
-		waiting: "Esperando ofertas",
-		today: "Hoy",
-		deliveries: {
-			one: "Una entrega",
-			other: "{count} entregas"
-		},
-		you_are_here: "Usted está aquí",
-		stays_on: "La pantalla sigue encendida porque su ubicación solo se comparte mientras esta página está abierta.",
-		goes_dark: "Ajuste el teléfono para que la pantalla no se apague. Si se apaga, no recibimos su ubicación y usted no recibe ofertas.",
-		is_silent: "Toque la pantalla una vez para activar el sonido de las ofertas.",
-		place_denied: "El acceso a la ubicación está desactivado",
-		place_denied_detail: "Permita la ubicación a esta página en los ajustes del navegador. Sin ella no recibe ofertas.",
-		place_lost: "Su teléfono no encuentra su ubicación",
-		place_lost_detail: "Salga al aire libre, donde la señal es mejor. Entonces volverá a recibir ofertas.",
-		place_outside: "Está fuera de {city}",
-		place_outside_detail: "Volverá a recibir ofertas cuando regrese.",
-		wait_near: "Se esperan pedidos cerca de {name}",
-		wait_near_detail: "Allí probablemente recibirá antes una oferta. No tiene que ir.",
-		new_delivery: "Nueva entrega",
-		in_all: "{distance} en total",
-		ready_at: "Listo a las {time}",
-		ready: "Listo",
-		kitchen: "Restaurante",
-		customer: "Cliente",
-		from_here: "a {distance} de aquí",
-		further: "{distance} más",
-		you_carry_one: "Ya tiene otra entrega",
-		same_kitchen: "Mismo restaurante que {numbers}",
-		you_carry_some: "Ya tiene otras {count} entregas",
-		take: "Aceptar",
-		decline: "Rechazar",
-		offer_heard: "Nueva entrega: {pay}, {distance}",
-		offer_gone: "Esta entrega ya no está disponible",
-		pick_up: "Recoger",
-		at_kitchen: "Estoy en el restaurante",
-		ask_for: "Pregunte por",
-		check_bag: "¿Está todo en la bolsa?",
-		has_food: "Tengo la comida",
-		ask_kitchen_number: "Pida el código al restaurante",
-		ask_kitchen_number_detail: "La comida aún no está marcada como lista. Con el código de cuatro cifras puede llevársela igualmente.",
-		is_ready_there: "El restaurante lo ha marcado como listo",
-		kitchen_number: "Código del restaurante",
-		bring_to: "Entregar a",
-		expected: "Se espera {span}",
-		at_door: "Estoy en la puerta",
-		navigate: "Cómo llegar",
-		next_turn: "Próximo giro",
-		speak_turns: "Leer las indicaciones en voz alta",
-		off_route: "Se ha salido de la ruta.",
-		straight_line: "El mapa muestra una línea recta, no el camino.",
-		later_stops: "Paradas siguientes",
-		visit_pickup: "Recoger {number}",
-		visit_drop: "Entregar {number}",
-		visit_back: "Devolver {number}",
-		call: "Llamar",
-		problem: "Problema",
-		nobody_opens: "Nadie abre",
-		hand_over: "Entregue la comida",
-		delivered: "Entregado",
-		was_delivered: "{number} está entregado",
-		take_cash: "Cobre {amount} en efectivo",
-		take_cash_detail: "Se descuenta de su próximo pago.",
-		has_cash: "Tengo el dinero",
-		check_age: "Compruebe la edad del cliente",
-		check_age_detail: "Este pedido contiene algo solo para adultos. Compruebe un documento de identidad antes de entregarlo.",
-		is_old_enough: "Es mayor de edad",
-		is_too_young: "Menor o sin documento",
-		ask_pin: "Pida el PIN",
-		ask_pin_detail: "El cliente tiene un PIN de cuatro cifras en la aplicación.",
-		let_sign: "Pida al cliente que firme aquí",
-		sign_field: "Firma",
-		clear: "Borrar",
-		take_photo: "Haga una foto",
-		photo_at_door: "Deje la comida en la puerta y hágale una foto.",
-		photo_far: "Su teléfono está lejos de esta dirección. Haga una foto como prueba de la entrega.",
-		photo_for_support: "El PIN ha fallado cinco veces. Haga una foto de la comida en la puerta y nuestro soporte cerrará la entrega.",
-		send_photo: "Enviar la foto",
-		with_support: "Nuestro soporte lo está comprobando",
-		with_support_detail: "Después, esta entrega terminará automáticamente. No hace falta que espere aquí.",
-		try_twice: "Llame al timbre, a la puerta o por teléfono, al menos dos veces",
-		tried: "Lo he intentado",
-		tried_at: "Intentos: {times}",
-		wait_until: "Espere en la puerta hasta las {time}",
-		what_then: "Qué pasa después",
-		paid_and_back: "Le pagamos el viaje. Devuelva la comida a {kitchen}.",
-		nobody_came: "No ha salido nadie",
-		not_yet: "Se puede después de dos intentos y 8 minutos en la puerta.",
-		what_is_wrong: "¿Qué ocurre?",
-		report: "Avisar",
-		refused: "El cliente rechaza el pedido",
-		wrong_address: "La dirección está mal",
-		unsafe: "No me siento seguro aquí",
-		damaged: "La comida está dañada",
-		lost: "La comida se ha perdido",
-		accident: "He tenido un accidente",
-		vehicle_broken: "Mi vehículo se ha averiado",
-		then_unsafe: "Primero vaya a un lugar seguro. Le pagamos el desplazamiento y avisamos enseguida a nuestro soporte.",
-		then_accident: "¿Hay heridos? Llame primero al 112. Avisamos enseguida a nuestro soporte.",
-		then_unpaid: "Avisamos enseguida a nuestro soporte. Esta entrega no se le paga.",
-		call_emergency: "Llamar al 112",
-		give_back: "Devolver la entrega",
-		give_back_detail: "Buscamos a otro repartidor. Esto baja su puntuación de calidad, salvo si el restaurante le hace esperar.",
-		bring_back: "Devolver la comida",
-		bring_back_detail: "Nuestro soporte está avisado. Si decide otra cosa, esta página se actualizará automáticamente.",
-		riding_back: "Estoy de vuelta al restaurante",
-		has_given_back: "He devuelto la comida",
-		ask_return_number: "El restaurante le dará un código de cuatro cifras cuando tenga la comida.",
-		step_at_store: "«En el restaurante» no se ha aceptado",
-		step_picked_up: "«Tengo la comida» no se ha aceptado",
-		step_at_door: "«En la puerta» no se ha aceptado",
-		step_delivered: "«Entregado» no se ha aceptado",
-		step_failed: "Su aviso no se ha aceptado",
-		step_returning: "«De vuelta» no se ha aceptado",
-		step_returned: "«He devuelto la comida» no se ha aceptado",
-		step_dropped: "No se pudo devolver la entrega",
-		step_picture: "No se ha podido enviar la foto",
-		step_attempt: "Un intento de avisar al cliente no se ha aceptado",
-		do_bring_back: "Otro repartidor tiene ahora esta entrega. Si aún lleva la comida, devuélvala al restaurante.",
-		do_ask_kitchen: "El restaurante no había marcado la comida como lista. Pídale que lo haga y envíelo de nuevo.",
-		do_wait: "Debe esperar 8 minutos en la puerta e intentar avisar al cliente dos veces.",
-		do_show: "Falta la prueba de entrega. La página se la pide ahora.",
-		do_pin: "El PIN no era correcto. Pídalo otra vez al cliente.",
-		do_support: "Hace demasiado tiempo de esto. Contacte con nuestro soporte sobre {number}.",
-		send_again: "Enviar de nuevo",
-		ok: "De acuerdo",
-		day: "Día",
-		week: "Semana",
-		earlier: "Anterior",
-		later: "Siguiente",
-		next_payout: "Próximo pago",
-		cash_in_hand: "Efectivo que lleva",
-		cash_detail: "Se descuenta de su próximo pago.",
-		you_owe: "Lleva más efectivo del que ha ganado. Ingrese {amount} en la próxima liquidación.",
-		nothing_earned: "Ninguna entrega en este periodo",
-		nothing_earned_detail: "Lo que gana aparece aquí poco después de cada entrega.",
-		save_table: "Descargar CSV",
-		part_delivery_base: "Entregas",
-		part_distance: "Distancia",
-		part_tip: "Propinas",
-		part_call_out: "Viajes sin entrega",
-		part_other: "Otros",
-		row_payout: "Pago",
-		row_order: "Pedido {number}",
-		row_other: "Corrección",
-		no_messages: "No hay mensajes",
-		no_messages_detail: "Aquí verá propinas, pagos y cambios en sus entregas.",
-		news_approved: "Su solicitud está aprobada. Ya puede repartir.",
-		news_banned: "Su cuenta está bloqueada. Contacte con nuestro soporte.",
-		news_unbanned: "Puede volver a repartir.",
-		news_measured: "Su puntuación de calidad cambia lo que puede hacer. Vea los detalles en «Cuenta».",
-		news_disposed: "No tiene que devolver la comida de {number}. La entrega ha terminado.",
-		news_lost: "Nuestro soporte ha cerrado {number}.",
-		news_resumed: "{number} sigue adelante: llévelo a la puerta.",
-		news_unassigned: "{number} ya no está asignado a usted.",
-		news_withdrawn: "La oferta de {number} se ha retirado.",
-		news_joined: "Se ha añadido {number}. Recójalo junto con {other}.",
-		news_swapped: "Recoja {number} en lugar de {other}, en el mismo restaurante.",
-		news_tipped: "{amount} de propina por {number}",
-		news_delayed: "{number} estará listo a las {time}.",
-		news_ready: "{number} está listo.",
-		news_paid_out: "{amount} van camino de su banco.",
-		quality: "Su puntuación de calidad",
-		quality_detail: "De 1.000 puntos, en los últimos {count} días. Las ofertas rechazadas no cuentan.",
-		quality_none: "Su puntuación aparece después de 20 entregas.",
-		lost_failed: "Entregas fallidas por su causa",
-		lost_given_back: "Entregas que devolvió",
-		lost_late: "Retrasos en la puerta",
-		lost_stars: "Valoraciones",
-		lost_other: "Otros",
-		points: "−{count}",
-		measure_warn: "Esto es un aviso.",
-		measure_limit: "Recibe las entregas de una en una.",
-		measure_pause: "Ahora mismo no recibe ofertas.",
-		measure_hide: "Ahora mismo no recibe ofertas.",
-		measure_until: "Hasta {time}",
-		auto_accept: "Añadir pedidos sin preguntar",
-		auto_accept_detail: "En el restaurante al que va, podemos añadir un pedido o cambiar el suyo por otro. La aplicación le avisa al momento.",
-		reach_me: "Con la aplicación cerrada, avísenme por",
-		sms: "SMS",
-		email: "Correo electrónico",
-		look: "Pantalla",
-		look_auto: "Según el teléfono",
-		look_light: "Clara, para el sol",
-		look_dark: "Oscura",
-		log_out_everywhere: "Cerrar sesión en todos los dispositivos",
-		saved: "Guardado"
-	},
-	fr: {
-		app: "Coursier",
-		shift: "Service",
-		pay: "Gains",
-		messages: "Messages",
-		me: "Compte",
-		menu: "Menu",
-		steps_wait: {
-			one: "Une mise à jour à envoyer",
-			other: "{count} mises à jour à envoyer"
-		},
-		steps_wait_login: "Vos mises à jour sont enregistrées sur ce téléphone. Connectez-vous pour les envoyer.",
-		nothing_kept: "Ce navigateur ne peut rien enregistrer sur le téléphone. Fermez la fenêtre privée et ouvrez la page dans une fenêtre normale.",
-		welcome: "Livrez à {city}",
-		promise_pay: "Vous voyez le gain et la distance avant d’accepter.",
-		promise_no: "Vous pouvez refuser des offres sans conséquence.",
-		promise_offline: "L’application fonctionne aussi sans connexion.",
-		apply: "Devenir coursier",
-		apply_detail: "Nous examinons chaque candidature. Vous pouvez commencer dès qu’elle est acceptée.",
-		send_application: "Envoyer la candidature",
-		has_account: "J’ai un compte",
-		phone_or_mail: "Mobile ou e-mail",
-		vehicle: "Comment livrez-vous ?",
-		foot: "À pied",
-		bicycle: "Vélo",
-		scooter: "Scooter",
-		car: "Voiture",
-		in_review: "Nous examinons votre candidature",
-		in_review_detail: "Cette page se met à jour dès que vous pouvez commencer.",
-		on_shift: "En service",
-		off_shift: "Hors service",
-		on_detail: "Vous recevez des offres sur ce téléphone",
-		off_detail: "Activez pour recevoir des offres",
-		starting: "Début du service",
-		ending: "Fin du service",
-		waiting: "En attente d’offres",
-		today: "Aujourd’hui",
-		deliveries: {
-			one: "Une livraison",
-			other: "{count} livraisons"
-		},
-		you_are_here: "Vous êtes ici",
-		stays_on: "L’écran reste allumé, car votre position n’est partagée que lorsque cette page est ouverte.",
-		goes_dark: "Réglez votre téléphone pour que l’écran reste allumé. S’il est éteint, nous ne recevons pas votre position et vous ne recevez pas d’offres.",
-		is_silent: "Touchez l’écran une fois pour activer le son des offres.",
-		place_denied: "L’accès à la position est désactivé",
-		place_denied_detail: "Autorisez la position pour cette page dans les réglages du navigateur. Sans elle, vous ne recevez pas d’offres.",
-		place_lost: "Votre téléphone ne trouve pas sa position",
-		place_lost_detail: "Allez à l’extérieur, où le signal est meilleur. Vous recevrez alors de nouveau des offres.",
-		place_outside: "Vous êtes hors de {city}",
-		place_outside_detail: "Vous recevrez de nouveau des offres à votre retour.",
-		wait_near: "Des commandes sont attendues près de {name}",
-		wait_near_detail: "Vous y recevrez sans doute une offre plus tôt. Rien ne vous oblige à y aller.",
-		new_delivery: "Nouvelle livraison",
-		in_all: "{distance} au total",
-		ready_at: "Prêt à {time}",
-		ready: "Prêt",
-		kitchen: "Restaurant",
-		customer: "Client",
-		from_here: "à {distance} d’ici",
-		further: "{distance} de plus",
-		you_carry_one: "Vous avez déjà une autre livraison",
-		same_kitchen: "Même restaurant que {numbers}",
-		you_carry_some: "Vous avez déjà {count} autres livraisons",
-		take: "Accepter",
-		decline: "Refuser",
-		offer_heard: "Nouvelle livraison : {pay}, {distance}",
-		offer_gone: "Cette livraison n’est plus disponible",
-		pick_up: "À récupérer",
-		at_kitchen: "Je suis au restaurant",
-		ask_for: "Demandez",
-		check_bag: "Tout est dans le sac ?",
-		has_food: "J’ai le repas",
-		ask_kitchen_number: "Demandez le code au restaurant",
-		ask_kitchen_number_detail: "Le repas n’est pas encore indiqué comme prêt. Avec le code à quatre chiffres, vous pouvez quand même l’emporter.",
-		is_ready_there: "Le restaurant l’a indiqué comme prêt",
-		kitchen_number: "Code du restaurant",
-		bring_to: "Livrer à",
-		expected: "Attendu {span}",
-		at_door: "Je suis à la porte",
-		navigate: "Itinéraire",
-		next_turn: "Prochain changement de direction",
-		speak_turns: "Lire l’itinéraire à voix haute",
-		off_route: "Vous avez quitté l’itinéraire.",
-		straight_line: "La carte montre une ligne droite, pas le chemin à suivre.",
-		later_stops: "Arrêts suivants",
-		visit_pickup: "Récupérer {number}",
-		visit_drop: "Livrer {number}",
-		visit_back: "Rapporter {number}",
-		call: "Appeler",
-		problem: "Problème",
-		nobody_opens: "Personne n’ouvre",
-		hand_over: "Remettez le repas",
-		delivered: "Livré",
-		was_delivered: "{number} est livrée",
-		take_cash: "Encaissez {amount} en espèces",
-		take_cash_detail: "C’est déduit de votre prochain versement.",
-		has_cash: "J’ai l’argent",
-		check_age: "Vérifiez l’âge du client",
-		check_age_detail: "Cette commande contient un produit réservé aux adultes. Vérifiez une pièce d’identité avant de la remettre.",
-		is_old_enough: "Majeur",
-		is_too_young: "Mineur ou sans pièce",
-		ask_pin: "Demandez le code PIN",
-		ask_pin_detail: "Le client a un code PIN à quatre chiffres dans l’application.",
-		let_sign: "Demandez au client de signer ici",
-		sign_field: "Signature",
-		clear: "Effacer",
-		take_photo: "Prenez une photo",
-		photo_at_door: "Laissez le repas à la porte et prenez-le en photo.",
-		photo_far: "Votre téléphone est loin de cette adresse. Prenez une photo comme preuve de livraison.",
-		photo_for_support: "Le code PIN était faux cinq fois. Prenez le repas en photo à la porte : notre assistance clôturera la livraison.",
-		send_photo: "Envoyer la photo",
-		with_support: "Notre assistance vérifie",
-		with_support_detail: "Ensuite, cette livraison se termine automatiquement. Inutile d’attendre ici.",
-		try_twice: "Sonnez, frappez ou appelez, au moins deux fois",
-		tried: "J’ai essayé",
-		tried_at: "Essais : {times}",
-		wait_until: "Attendez à la porte jusqu’à {time}",
-		what_then: "Ce qui se passe ensuite",
-		paid_and_back: "Le trajet vous est payé. Rapportez le repas à {kitchen}.",
-		nobody_came: "Personne n’est venu",
-		not_yet: "Possible après deux essais et 8 minutes à la porte.",
-		what_is_wrong: "Que se passe-t-il ?",
-		report: "Signaler",
-		refused: "Le client refuse la commande",
-		wrong_address: "L’adresse est fausse",
-		unsafe: "Je ne me sens pas en sécurité ici",
-		damaged: "Le repas est abîmé",
-		lost: "Le repas est perdu",
-		accident: "J’ai eu un accident",
-		vehicle_broken: "Mon véhicule est en panne",
-		then_unsafe: "Mettez-vous d’abord en sécurité. Votre déplacement est payé et notre assistance est prévenue aussitôt.",
-		then_accident: "Y a-t-il un blessé ? Appelez d’abord le 112. Notre assistance est prévenue aussitôt.",
-		then_unpaid: "Notre assistance est prévenue aussitôt. Cette livraison ne vous est pas payée.",
-		call_emergency: "Appeler le 112",
-		give_back: "Rendre la livraison",
-		give_back_detail: "Nous cherchons un autre coursier. Votre note de qualité baisse, sauf si le restaurant vous fait attendre.",
-		bring_back: "Rapporter le repas",
-		bring_back_detail: "Notre assistance est prévenue. Si elle en décide autrement, cette page se met à jour automatiquement.",
-		riding_back: "Je suis sur le retour",
-		has_given_back: "J’ai rendu le repas",
-		ask_return_number: "Le restaurant vous donne un code à quatre chiffres quand il a récupéré le repas.",
-		step_at_store: "« Au restaurant » n’a pas été accepté",
-		step_picked_up: "« J’ai le repas » n’a pas été accepté",
-		step_at_door: "« À la porte » n’a pas été accepté",
-		step_delivered: "« Livré » n’a pas été accepté",
-		step_failed: "Votre signalement n’a pas été accepté",
-		step_returning: "« Sur le retour » n’a pas été accepté",
-		step_returned: "« J’ai rendu le repas » n’a pas été accepté",
-		step_dropped: "La livraison n’a pas pu être rendue",
-		step_picture: "La photo n’a pas pu être envoyée",
-		step_attempt: "Un essai de joindre le client n’a pas été accepté",
-		do_bring_back: "Un autre coursier a maintenant cette livraison. Si vous avez encore le repas, rapportez-le au restaurant.",
-		do_ask_kitchen: "Le restaurant n’avait pas indiqué que le repas était prêt. Demandez-lui de le faire, puis renvoyez.",
-		do_wait: "Vous devez attendre 8 minutes à la porte et essayer deux fois de joindre le client.",
-		do_show: "Il manque la preuve de livraison. La page la demande maintenant.",
-		do_pin: "Le code PIN était faux. Redemandez-le au client.",
-		do_support: "C’était il y a trop longtemps. Contactez notre assistance au sujet de {number}.",
-		send_again: "Renvoyer",
-		ok: "OK",
-		day: "Jour",
-		week: "Semaine",
-		earlier: "Précédent",
-		later: "Suivant",
-		next_payout: "Prochain versement",
-		cash_in_hand: "Espèces que vous avez",
-		cash_detail: "C’est déduit de votre prochain versement.",
-		you_owe: "Vous avez plus d’espèces que de gains. Versez {amount} au prochain décompte.",
-		nothing_earned: "Aucune livraison sur cette période",
-		nothing_earned_detail: "Vos gains apparaissent ici peu après chaque livraison.",
-		save_table: "Télécharger en CSV",
-		part_delivery_base: "Livraisons",
-		part_distance: "Distance",
-		part_tip: "Pourboires",
-		part_call_out: "Trajets sans livraison",
-		part_other: "Autres",
-		row_payout: "Versement",
-		row_order: "Commande {number}",
-		row_other: "Correction",
-		no_messages: "Aucun message",
-		no_messages_detail: "Vous trouverez ici pourboires, versements et changements de vos livraisons.",
-		news_approved: "Votre candidature est acceptée. Vous pouvez livrer.",
-		news_banned: "Votre compte est bloqué. Contactez notre assistance.",
-		news_unbanned: "Vous pouvez de nouveau livrer.",
-		news_measured: "Votre note de qualité change ce que vous pouvez faire. Voir les détails dans « Compte ».",
-		news_disposed: "Vous n’avez pas à rapporter le repas de {number}. La livraison est terminée.",
-		news_lost: "Notre assistance a clôturé {number}.",
-		news_resumed: "{number} continue : livrez-la à la porte.",
-		news_unassigned: "{number} ne vous est plus attribuée.",
-		news_withdrawn: "L’offre pour {number} a été retirée.",
-		news_joined: "{number} a été ajoutée. Récupérez-la avec {other}.",
-		news_swapped: "Récupérez {number} au lieu de {other}, au même restaurant.",
-		news_tipped: "{amount} de pourboire pour {number}",
-		news_delayed: "{number} sera prête à {time}.",
-		news_ready: "{number} est prête.",
-		news_paid_out: "{amount} sont en route vers votre banque.",
-		quality: "Votre note de qualité",
-		quality_detail: "Sur 1 000 points, pour les {count} derniers jours. Les offres refusées ne comptent pas.",
-		quality_none: "Votre note apparaît après 20 livraisons.",
-		lost_failed: "Livraisons échouées de votre fait",
-		lost_given_back: "Livraisons rendues",
-		lost_late: "Retards à la porte",
-		lost_stars: "Notes",
-		lost_other: "Autres",
-		points: "−{count}",
-		measure_warn: "Ceci est un avertissement.",
-		measure_limit: "Vous recevez une livraison à la fois.",
-		measure_pause: "Vous ne recevez pas d’offres en ce moment.",
-		measure_hide: "Vous ne recevez pas d’offres en ce moment.",
-		measure_until: "Jusqu’à {time}",
-		auto_accept: "Ajouter des commandes sans me demander",
-		auto_accept_detail: "Au restaurant où vous allez, nous pouvons ajouter une commande ou échanger la vôtre contre une autre. L’application vous prévient aussitôt.",
-		reach_me: "Quand l’application est fermée, prévenez-moi par",
-		sms: "SMS",
-		email: "E-mail",
-		look: "Affichage",
-		look_auto: "Selon le téléphone",
-		look_light: "Clair, pour le soleil",
-		look_dark: "Sombre",
-		log_out_everywhere: "Se déconnecter de tous les appareils",
-		saved: "Enregistré"
-	},
-	pt: {
-		app: "Estafeta",
-		shift: "Turno",
-		pay: "Ganhos",
-		messages: "Mensagens",
-		me: "Conta",
-		menu: "Menu",
-		steps_wait: {
-			one: "Uma atualização por enviar",
-			other: "{count} atualizações por enviar"
-		},
-		steps_wait_login: "As suas atualizações estão guardadas neste telemóvel. Inicie sessão para as enviar.",
-		nothing_kept: "Este navegador não consegue guardar dados no telemóvel. Feche a janela privada e abra a página numa normal.",
-		welcome: "Faça entregas em {city}",
-		promise_pay: "Vê o pagamento e a distância antes de aceitar.",
-		promise_no: "Pode recusar ofertas sem qualquer prejuízo.",
-		promise_offline: "A aplicação também funciona sem ligação.",
-		apply: "Ser estafeta",
-		apply_detail: "Analisamos cada candidatura. Pode começar assim que for aprovado.",
-		send_application: "Enviar a candidatura",
-		has_account: "Tenho conta",
-		phone_or_mail: "Telemóvel ou e-mail",
-		vehicle: "Como faz as entregas?",
-		foot: "A pé",
-		bicycle: "Bicicleta",
-		scooter: "Mota",
-		car: "Carro",
-		in_review: "Estamos a analisar a sua candidatura",
-		in_review_detail: "Esta página é atualizada assim que puder começar.",
-		on_shift: "De serviço",
-		off_shift: "Fora de serviço",
-		on_detail: "Recebe ofertas neste telemóvel",
-		off_detail: "Ligue para receber ofertas",
-		starting: "A começar o turno",
-		ending: "A terminar o turno",
-		waiting: "À espera de ofertas",
-		today: "Hoje",
-		deliveries: {
-			one: "Uma entrega",
-			other: "{count} entregas"
-		},
-		you_are_here: "Está aqui",
-		stays_on: "O ecrã fica ligado, porque a sua localização só é partilhada enquanto esta página estiver aberta.",
-		goes_dark: "Ajuste o telemóvel para o ecrã não se apagar. Com o ecrã apagado não recebemos a sua localização e não recebe ofertas.",
-		is_silent: "Toque uma vez no ecrã para ativar o som das ofertas.",
-		place_denied: "O acesso à localização está desativado",
-		place_denied_detail: "Permita a localização a esta página nas definições do navegador. Sem ela não recebe ofertas.",
-		place_lost: "O seu telemóvel não encontra a localização",
-		place_lost_detail: "Vá para o exterior, onde o sinal é melhor. Depois volta a receber ofertas.",
-		place_outside: "Está fora de {city}",
-		place_outside_detail: "Volta a receber ofertas quando regressar.",
-		wait_near: "Esperam-se encomendas perto de {name}",
-		wait_near_detail: "Aí deverá receber uma oferta mais cedo. Não tem de ir.",
-		new_delivery: "Nova entrega",
-		in_all: "{distance} no total",
-		ready_at: "Pronto às {time}",
-		ready: "Pronto",
-		kitchen: "Restaurante",
-		customer: "Cliente",
-		from_here: "a {distance} daqui",
-		further: "mais {distance}",
-		you_carry_one: "Já tem outra entrega",
-		same_kitchen: "O mesmo restaurante que {numbers}",
-		you_carry_some: "Já tem outras {count} entregas",
-		take: "Aceitar",
-		decline: "Recusar",
-		offer_heard: "Nova entrega: {pay}, {distance}",
-		offer_gone: "Esta entrega já não está disponível",
-		pick_up: "Recolher",
-		at_kitchen: "Estou no restaurante",
-		ask_for: "Pergunte por",
-		check_bag: "Está tudo no saco?",
-		has_food: "Tenho a comida",
-		ask_kitchen_number: "Peça o código ao restaurante",
-		ask_kitchen_number_detail: "A comida ainda não está marcada como pronta. Com o código de quatro algarismos pode levá-la na mesma.",
-		is_ready_there: "O restaurante marcou-a como pronta",
-		kitchen_number: "Código do restaurante",
-		bring_to: "Entregar a",
-		expected: "Previsto {span}",
-		at_door: "Estou à porta",
-		navigate: "Navegar",
-		next_turn: "Próxima viragem",
-		speak_turns: "Ler as indicações em voz alta",
-		off_route: "Saiu do percurso.",
-		straight_line: "O mapa mostra uma linha reta, não o caminho.",
-		later_stops: "Paragens seguintes",
-		visit_pickup: "Recolher {number}",
-		visit_drop: "Entregar {number}",
-		visit_back: "Devolver {number}",
-		call: "Ligar",
-		problem: "Problema",
-		nobody_opens: "Ninguém abre",
-		hand_over: "Entregue a comida",
-		delivered: "Entregue",
-		was_delivered: "{number} está entregue",
-		take_cash: "Receba {amount} em dinheiro",
-		take_cash_detail: "É descontado no seu próximo pagamento.",
-		has_cash: "Tenho o dinheiro",
-		check_age: "Confirme a idade do cliente",
-		check_age_detail: "Esta encomenda contém algo só para adultos. Verifique um documento de identificação antes de entregar.",
-		is_old_enough: "É maior de idade",
-		is_too_young: "Menor ou sem documento",
-		ask_pin: "Peça o PIN",
-		ask_pin_detail: "O cliente tem um PIN de quatro algarismos na aplicação.",
-		let_sign: "Peça ao cliente que assine aqui",
-		sign_field: "Assinatura",
-		clear: "Limpar",
-		take_photo: "Tire uma fotografia",
-		photo_at_door: "Deixe a comida à porta e tire-lhe uma fotografia.",
-		photo_far: "O seu telemóvel está longe desta morada. Tire uma fotografia como prova da entrega.",
-		photo_for_support: "O PIN falhou cinco vezes. Tire uma fotografia da comida à porta: o nosso apoio conclui então a entrega.",
-		send_photo: "Enviar a fotografia",
-		with_support: "O nosso apoio está a verificar",
-		with_support_detail: "Depois, esta entrega termina automaticamente. Não precisa de esperar aqui.",
-		try_twice: "Toque, bata ou telefone, pelo menos duas vezes",
-		tried: "Já tentei",
-		tried_at: "Tentativas: {times}",
-		wait_until: "Espere à porta até às {time}",
-		what_then: "O que acontece depois",
-		paid_and_back: "O percurso é-lhe pago. Devolva a comida a {kitchen}.",
-		nobody_came: "Ninguém apareceu",
-		not_yet: "Possível após duas tentativas e 8 minutos à porta.",
-		what_is_wrong: "O que se passa?",
-		report: "Comunicar",
-		refused: "O cliente recusa a encomenda",
-		wrong_address: "A morada está errada",
-		unsafe: "Não me sinto seguro aqui",
-		damaged: "A comida está danificada",
-		lost: "A comida perdeu-se",
-		accident: "Tive um acidente",
-		vehicle_broken: "O meu veículo avariou",
-		then_unsafe: "Vá primeiro para um lugar seguro. A deslocação é-lhe paga e o nosso apoio é avisado de imediato.",
-		then_accident: "Há feridos? Ligue primeiro para o 112. O nosso apoio é avisado de imediato.",
-		then_unpaid: "O nosso apoio é avisado de imediato. Esta entrega não lhe é paga.",
-		call_emergency: "Ligar para o 112",
-		give_back: "Devolver a entrega",
-		give_back_detail: "Procuramos outro estafeta. Isto baixa a sua pontuação de qualidade, a não ser que o restaurante o faça esperar.",
-		bring_back: "Devolver a comida",
-		bring_back_detail: "O nosso apoio foi avisado. Se decidir de outra forma, esta página é atualizada automaticamente.",
-		riding_back: "Estou a caminho de volta",
-		has_given_back: "Já devolvi a comida",
-		ask_return_number: "O restaurante dá-lhe um código de quatro algarismos quando tiver a comida de volta.",
-		step_at_store: "«No restaurante» não foi aceite",
-		step_picked_up: "«Tenho a comida» não foi aceite",
-		step_at_door: "«À porta» não foi aceite",
-		step_delivered: "«Entregue» não foi aceite",
-		step_failed: "O seu aviso não foi aceite",
-		step_returning: "«A caminho de volta» não foi aceite",
-		step_returned: "«Já devolvi a comida» não foi aceite",
-		step_dropped: "Não foi possível devolver a entrega",
-		step_picture: "Não foi possível enviar a fotografia",
-		step_attempt: "Uma tentativa de chamar o cliente não foi aceite",
-		do_bring_back: "Outro estafeta tem agora esta entrega. Se ainda tem a comida, devolva-a ao restaurante.",
-		do_ask_kitchen: "O restaurante não tinha marcado a comida como pronta. Peça-lhe que o faça e envie de novo.",
-		do_wait: "Tem de esperar 8 minutos à porta e tentar chamar o cliente duas vezes.",
-		do_show: "Falta a prova de entrega. A página pede-a agora.",
-		do_pin: "O PIN estava errado. Peça-o outra vez ao cliente.",
-		do_support: "Isto foi há demasiado tempo. Contacte o nosso apoio sobre {number}.",
-		send_again: "Enviar de novo",
-		ok: "OK",
-		day: "Dia",
-		week: "Semana",
-		earlier: "Anterior",
-		later: "Seguinte",
-		next_payout: "Próximo pagamento",
-		cash_in_hand: "Dinheiro que tem consigo",
-		cash_detail: "É descontado no seu próximo pagamento.",
-		you_owe: "Tem mais dinheiro do que ganhou. Entregue {amount} no próximo acerto de contas.",
-		nothing_earned: "Nenhuma entrega neste período",
-		nothing_earned_detail: "O que ganha aparece aqui pouco depois de cada entrega.",
-		save_table: "Descarregar CSV",
-		part_delivery_base: "Entregas",
-		part_distance: "Distância",
-		part_tip: "Gorjetas",
-		part_call_out: "Viagens sem entrega",
-		part_other: "Outros",
-		row_payout: "Pagamento",
-		row_order: "Encomenda {number}",
-		row_other: "Correção",
-		no_messages: "Sem mensagens",
-		no_messages_detail: "Aqui vê gorjetas, pagamentos e alterações às suas entregas.",
-		news_approved: "A sua candidatura foi aprovada. Já pode começar.",
-		news_banned: "A sua conta está bloqueada. Contacte o nosso apoio.",
-		news_unbanned: "Pode voltar a fazer entregas.",
-		news_measured: "A sua pontuação de qualidade altera o que pode fazer. Veja os detalhes em «Conta».",
-		news_disposed: "Não tem de devolver a comida de {number}. A entrega terminou.",
-		news_lost: "O nosso apoio encerrou {number}.",
-		news_resumed: "{number} continua: leve-a à porta.",
-		news_unassigned: "{number} já não lhe está atribuída.",
-		news_withdrawn: "A oferta de {number} foi retirada.",
-		news_joined: "{number} foi acrescentada. Recolha-a juntamente com {other}.",
-		news_swapped: "Recolha {number} em vez de {other}, no mesmo restaurante.",
-		news_tipped: "{amount} de gorjeta por {number}",
-		news_delayed: "{number} fica pronta às {time}.",
-		news_ready: "{number} está pronta.",
-		news_paid_out: "{amount} vão a caminho do seu banco.",
-		quality: "A sua pontuação de qualidade",
-		quality_detail: "De 1.000 pontos, nos últimos {count} dias. As ofertas recusadas não contam.",
-		quality_none: "A sua pontuação aparece depois de 20 entregas.",
-		lost_failed: "Entregas falhadas por sua causa",
-		lost_given_back: "Entregas que devolveu",
-		lost_late: "Atrasos à porta",
-		lost_stars: "Avaliações",
-		lost_other: "Outros",
-		points: "−{count}",
-		measure_warn: "Isto é um aviso.",
-		measure_limit: "Recebe uma entrega de cada vez.",
-		measure_pause: "De momento não recebe ofertas.",
-		measure_hide: "De momento não recebe ofertas.",
-		measure_until: "Até {time}",
-		auto_accept: "Acrescentar encomendas sem perguntar",
-		auto_accept_detail: "No restaurante para onde vai, podemos acrescentar uma encomenda ou trocar a sua por outra. A aplicação avisa de imediato.",
-		reach_me: "Com a aplicação fechada, avisem-me por",
-		sms: "SMS",
-		email: "E-mail",
-		look: "Ecrã",
-		look_auto: "Segundo o telemóvel",
-		look_light: "Claro, para o sol",
-		look_dark: "Escuro",
-		log_out_everywhere: "Terminar sessão em todos os dispositivos",
-		saved: "Guardado"
-	}
-});
+var t$2 = speakLoaded("courier");
 // src/core/texts/shared/index.ts
-var shared = speak$1({
-	de: {
-		back: "Zurück",
-		close: "Schließen",
-		cancel: "Abbrechen",
-		try_again: "Noch einmal versuchen",
-		loading: "Wird geladen",
-		sending: "Wird gesendet",
-		main_menu: "Hauptmenü",
-		to_content: "Zum Inhalt",
-		connecting: "Verbindung wird gesucht",
-		offline: "Sie sind offline",
-		as_of: "Stand: {ago}",
-		new_version: "Eine neue Version ist verfügbar.",
-		load_version: "Aktualisieren",
-		page_unknown: "Seite nicht gefunden",
-		to_start: "Zur Startseite",
-		language: "Sprache",
-		log_out: "Abmelden",
-		log_in: "Anmelden",
-		login_ended: "Sie wurden abgemeldet. Melden Sie sich wieder an, um fortzufahren. Ihre Eingaben bleiben erhalten.",
-		have_account: "Ich habe ein Konto",
-		new_here: "Konto erstellen",
-		contact: "Handynummer oder E-Mail",
-		your_name: "Ihr Name",
-		password: "Passwort",
-		send_code: "Code senden",
-		code: "Sechsstelliger Code, gesendet an {contact}",
-		code_hint: "Kein Code? Prüfen Sie die Nummer oder E-Mail-Adresse und ob Sie ein Konto haben.",
-		other_contact: "Andere Nummer oder E-Mail verwenden",
-		with_password: "Mit Passwort anmelden",
-		with_code: "Mit Code statt Passwort",
-		one_more: "Eins hinzufügen: {name}",
-		one_less: "Eins entfernen: {name}",
-		optional: "optional",
-		rated: {
-			one: "{stars} von 5 Sternen, eine Bewertung",
-			other: "{stars} von 5 Sternen, {count} Bewertungen"
-		},
-		stars: {
-			one: "Ein Stern",
-			other: "{count} Sterne"
-		},
-		add_photo: "Foto hinzufügen",
-		other_photo: "Anderes Foto",
-		remove_photo: "Foto entfernen",
-		photo_unreadable: "Dieses Foto lässt sich nicht öffnen. Wählen Sie ein anderes.",
-		delete_digit: "Letzte Ziffer löschen",
-		digits_entered: {
-			one: "Eine von {length} Ziffern",
-			other: "{count} von {length} Ziffern"
-		},
-		zoom_in: "Vergrößern",
-		zoom_out: "Verkleinern",
-		map_keys: "Karte: mit den Pfeiltasten verschieben, mit + und − zoomen"
-	},
-	en: {
-		back: "Back",
-		close: "Close",
-		cancel: "Cancel",
-		try_again: "Try again",
-		loading: "Loading",
-		sending: "Sending",
-		main_menu: "Main menu",
-		to_content: "Skip to content",
-		connecting: "Connecting",
-		offline: "You are offline",
-		as_of: "Last updated {ago}",
-		new_version: "A new version is available.",
-		load_version: "Update",
-		page_unknown: "Page not found",
-		to_start: "Go to the start page",
-		language: "Language",
-		log_out: "Log out",
-		log_in: "Log in",
-		login_ended: "You have been logged out. Log in again to continue. What you have entered is still here.",
-		have_account: "I have an account",
-		new_here: "Create an account",
-		contact: "Mobile number or e-mail",
-		your_name: "Your name",
-		password: "Password",
-		send_code: "Send code",
-		code: "Six-digit code sent to {contact}",
-		code_hint: "No code? Check the number or e-mail address, and whether you have an account.",
-		other_contact: "Use another number or e-mail",
-		with_password: "Use a password",
-		with_code: "Use a code instead",
-		one_more: "Add one: {name}",
-		one_less: "Remove one: {name}",
-		optional: "optional",
-		rated: {
-			one: "{stars} of 5 stars, one rating",
-			other: "{stars} of 5 stars, {count} ratings"
-		},
-		stars: {
-			one: "One star",
-			other: "{count} stars"
-		},
-		add_photo: "Add a photo",
-		other_photo: "Take another photo",
-		remove_photo: "Remove the photo",
-		photo_unreadable: "This photo cannot be opened. Choose another one.",
-		delete_digit: "Delete the last digit",
-		digits_entered: {
-			one: "One of {length} digits",
-			other: "{count} of {length} digits"
-		},
-		zoom_in: "Zoom in",
-		zoom_out: "Zoom out",
-		map_keys: "Map: move it with the arrow keys, zoom with + and −"
-	},
-	es: {
-		back: "Atrás",
-		close: "Cerrar",
-		cancel: "Cancelar",
-		try_again: "Reintentar",
-		loading: "Cargando",
-		sending: "Enviando",
-		main_menu: "Menú principal",
-		to_content: "Ir al contenido",
-		connecting: "Conectando",
-		offline: "Sin conexión",
-		as_of: "Datos de {ago}",
-		new_version: "Hay una nueva versión disponible.",
-		load_version: "Actualizar",
-		page_unknown: "Página no encontrada",
-		to_start: "Ir a la página de inicio",
-		language: "Idioma",
-		log_out: "Cerrar sesión",
-		log_in: "Iniciar sesión",
-		login_ended: "Su sesión ha caducado. Vuelva a iniciarla para continuar. Lo que ha escrito se conserva.",
-		have_account: "Tengo cuenta",
-		new_here: "Crear una cuenta",
-		contact: "Móvil o correo electrónico",
-		your_name: "Su nombre",
-		password: "Contraseña",
-		send_code: "Enviar código",
-		code: "Código de seis cifras enviado a {contact}",
-		code_hint: "¿No ha recibido el código? Compruebe el número o el correo y si tiene cuenta.",
-		other_contact: "Usar otro número o correo",
-		with_password: "Usar contraseña",
-		with_code: "Usar un código",
-		one_more: "Añadir uno: {name}",
-		one_less: "Quitar uno: {name}",
-		optional: "opcional",
-		rated: {
-			one: "{stars} de 5 estrellas, una valoración",
-			other: "{stars} de 5 estrellas, {count} valoraciones"
-		},
-		stars: {
-			one: "Una estrella",
-			other: "{count} estrellas"
-		},
-		add_photo: "Añadir una foto",
-		other_photo: "Otra foto",
-		remove_photo: "Quitar la foto",
-		photo_unreadable: "No se puede abrir esta foto. Elija otra.",
-		delete_digit: "Borrar la última cifra",
-		digits_entered: {
-			one: "Una de {length} cifras",
-			other: "{count} de {length} cifras"
-		},
-		zoom_in: "Acercar",
-		zoom_out: "Alejar",
-		map_keys: "Mapa: muévalo con las flechas y amplíe con + y −"
-	},
-	fr: {
-		back: "Retour",
-		close: "Fermer",
-		cancel: "Annuler",
-		try_again: "Réessayer",
-		loading: "Chargement",
-		sending: "Envoi en cours",
-		main_menu: "Menu principal",
-		to_content: "Aller au contenu",
-		connecting: "Connexion en cours",
-		offline: "Vous êtes hors ligne",
-		as_of: "Données d’{ago}",
-		new_version: "Une nouvelle version est disponible.",
-		load_version: "Mettre à jour",
-		page_unknown: "Page introuvable",
-		to_start: "Aller à l’accueil",
-		language: "Langue",
-		log_out: "Se déconnecter",
-		log_in: "Se connecter",
-		login_ended: "Votre session a expiré. Reconnectez-vous pour continuer. Votre saisie est conservée.",
-		have_account: "J’ai un compte",
-		new_here: "Créer un compte",
-		contact: "Mobile ou e-mail",
-		your_name: "Votre nom",
-		password: "Mot de passe",
-		send_code: "Envoyer un code",
-		code: "Code à six chiffres envoyé à {contact}",
-		code_hint: "Pas de code ? Vérifiez le numéro ou l’e-mail, et si vous avez un compte.",
-		other_contact: "Utiliser un autre numéro ou e-mail",
-		with_password: "Utiliser un mot de passe",
-		with_code: "Utiliser un code",
-		one_more: "En ajouter un : {name}",
-		one_less: "En retirer un : {name}",
-		optional: "facultatif",
-		rated: {
-			one: "{stars} étoiles sur 5, un avis",
-			other: "{stars} étoiles sur 5, {count} avis"
-		},
-		stars: {
-			one: "Une étoile",
-			other: "{count} étoiles"
-		},
-		add_photo: "Ajouter une photo",
-		other_photo: "Une autre photo",
-		remove_photo: "Retirer la photo",
-		photo_unreadable: "Impossible d’ouvrir cette photo. Choisissez-en une autre.",
-		delete_digit: "Effacer le dernier chiffre",
-		digits_entered: {
-			one: "Un chiffre sur {length}",
-			other: "{count} chiffres sur {length}"
-		},
-		zoom_in: "Zoomer",
-		zoom_out: "Dézoomer",
-		map_keys: "Carte : déplacez-la avec les flèches, zoomez avec + et −"
-	},
-	pt: {
-		back: "Voltar",
-		close: "Fechar",
-		cancel: "Cancelar",
-		try_again: "Tentar novamente",
-		loading: "A carregar",
-		sending: "A enviar",
-		main_menu: "Menu principal",
-		to_content: "Ir para o conteúdo",
-		connecting: "A ligar",
-		offline: "Sem ligação",
-		as_of: "Dados de {ago}",
-		new_version: "Está disponível uma nova versão.",
-		load_version: "Atualizar",
-		page_unknown: "Página não encontrada",
-		to_start: "Ir para a página inicial",
-		language: "Idioma",
-		log_out: "Terminar sessão",
-		log_in: "Iniciar sessão",
-		login_ended: "A sua sessão expirou. Inicie-a novamente para continuar. O que escreveu mantém-se.",
-		have_account: "Tenho conta",
-		new_here: "Criar conta",
-		contact: "Telemóvel ou e-mail",
-		your_name: "O seu nome",
-		password: "Palavra-passe",
-		send_code: "Enviar código",
-		code: "Código de seis algarismos enviado para {contact}",
-		code_hint: "Não recebeu o código? Verifique o número ou o e-mail e se tem conta.",
-		other_contact: "Usar outro número ou e-mail",
-		with_password: "Usar palavra-passe",
-		with_code: "Usar um código",
-		one_more: "Adicionar um: {name}",
-		one_less: "Retirar um: {name}",
-		optional: "opcional",
-		rated: {
-			one: "{stars} de 5 estrelas, uma avaliação",
-			other: "{stars} de 5 estrelas, {count} avaliações"
-		},
-		stars: {
-			one: "Uma estrela",
-			other: "{count} estrelas"
-		},
-		add_photo: "Adicionar uma foto",
-		other_photo: "Outra foto",
-		remove_photo: "Remover a foto",
-		photo_unreadable: "Não é possível abrir esta foto. Escolha outra.",
-		delete_digit: "Apagar o último algarismo",
-		digits_entered: {
-			one: "Um de {length} algarismos",
-			other: "{count} de {length} algarismos"
-		},
-		zoom_in: "Aproximar",
-		zoom_out: "Afastar",
-		map_keys: "Mapa: mova com as setas, amplie com + e −"
-	}
-});
+var shared = speakLoaded("shared");
 // src/map/tiles.ts
 var UNITS = 4096;
 var MOST_TILES = 96;
@@ -3384,6 +2088,62 @@ var read$2 = ({ l: labels = [], ...paths }) => {
 	};
 };
 var ground = y$1();
+// src/core/palette.ts
+var CONTRAST = 5;
+var [BLACK, WHITE] = ["#000000", "#ffffff"];
+var channels = (colour) => [
+	1,
+	3,
+	5
+].map((at) => Number.parseInt(colour.slice(at, at + 2), 16));
+var mix = (colour, other, share) => {
+	const to = channels(other);
+	return `#${channels(colour).map((it, at) => Math.round(it + ((to[at] ?? 0) - it) * share)).map((it) => it.toString(16).padStart(2, "0")).join("")}`;
+};
+var luminance = (colour) => {
+	const [red = 0, green = 0, blue = 0] = channels(colour).map((it) => it / 255).map((it) => it <= .04045 ? it / 12.92 : ((it + .055) / 1.055) ** 2.4);
+	return .2126 * red + .7152 * green + .0722 * blue;
+};
+var contrast = (one, other) => {
+	const ratio = (luminance(one) + .05) / (luminance(other) + .05);
+	return Math.max(ratio, 1 / ratio);
+};
+var readable = (colour, towards, surfaces) => {
+	for (let share = 0; share < 1; share += .02) {
+		const tried = mix(colour, towards, share);
+		if (surfaces.every((surface) => contrast(tried, surface) >= CONTRAST)) return tried;
+	}
+	return towards;
+};
+var paletteOf = (brand) => {
+	const soft = [mix(brand, WHITE, .88), mix(brand, "#121518", .84)];
+	const light = readable(brand, BLACK, ["#efeae1", soft[0]]);
+	const dark = readable(brand, WHITE, ["#232a2f", soft[1]]);
+	return {
+		"--act": [light, dark],
+		"--act-deep": [mix(light, BLACK, .25), mix(dark, WHITE, .25)],
+		"--on-act": [WHITE, mix(brand, BLACK, .9)],
+		"--act-soft": soft
+	};
+};
+// src/start/brand.ts
+var coloured = [];
+var link = (rel) => document.querySelector(`link[rel=${rel}]`);
+var applyBrand = ({ company, slug }) => {
+	if (!company) return;
+	const { style } = document.documentElement;
+	for (const name of coloured) style.removeProperty(name);
+	const palette = company.colour ? paletteOf(company.colour) : {};
+	coloured = Object.keys(palette);
+	for (const name of coloured) style.setProperty(name, `light-dark(${palette[name]})`);
+	const logo = company.logo?.urls[0]?.url;
+	if (logo) for (const rel of ["icon", "apple-touch-icon"]) {
+		link(rel)?.removeAttribute("type");
+		link(rel)?.setAttribute("href", addressOf$1(logo));
+	}
+	const manifest = link("manifest");
+	manifest?.setAttribute("href", `${manifest.getAttribute("href")?.split("?")[0]}?city=${slug}`);
+};
 // src/start/city.ts
 var known$1 = new Content("city");
 var city = () => known$1;
@@ -3399,6 +2159,7 @@ var followCity = () => {
 		knowNodes(value.nodes, value.slug);
 		setRegion(value.time_zone, value.country ?? void 0, value.currency, value.decimals);
 		findLanguage(value.language);
+		applyBrand(value);
 		follow$1(value.map ?? void 0);
 	});
 	return city().loadUntilAnswered(read$1);
@@ -3416,7 +2177,7 @@ var follow$1 = (map) => {
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var f = Symbol.for("pv");
 var o = 0;
-function a(t, e, n, u, a, i) {
+function a$1(t, e, n, u, a, i) {
 	e || (e = {});
 	var c, l, p = e;
 	if ("ref" in p && "function" != typeof t) for (l in p = {}, e) "ref" == l ? c = e[l] : p[l] = e[l];
@@ -3478,6 +2239,7 @@ var LINES = {
 	receipt: "M6 3.500h12v17l-2-1.5-2 1.5-2-1.5-2 1.5-2-1.5-2 1.500zM9 8h6M9 12h6",
 	search: "M11 4a7 7 0 1 0 0 14 7 7 0 0 0 0-14M20 20l-4-4",
 	settings: "M4 7h9M17 7h3M15 9.200a2.2 2.2 0 1 0 0-4.4 2.2 2.2 0 0 0 0 4.400M4 17h3M11 17h9M9 19.200a2.2 2.2 0 1 0 0-4.4 2.2 2.2 0 0 0 0 4.4",
+	share: "M12 15V3.5M8 7l4-3.5L16 7M8 11H5v9.5h14V11h-3",
 	shield: "M12 3.500l7.5 2.800v5.200c0 4.7-3 7.7-7.5 9.3-4.5-1.6-7.5-4.6-7.5-9.300V6.300z",
 	sound: "M4 9.500h3.500L12 5.500v13l-4.500-4H4zM15.500 9a4 4 0 0 1 0 6M18 6a8 8 0 0 1 0 12",
 	star: "M12 3.800l2.6 5.3 5.8.8-4.2 4.1 1 5.8-5.2-2.7-5.2 2.7 1-5.8-4.2-4.1 5.8-.8z",
@@ -3487,12 +2249,22 @@ var LINES = {
 	way: "M12 3.500l6.5 16L12 16l-6.5 3.500z",
 	wifi_off: "M4 4l16 16M8.5 13.300a5 5 0 0 1 3-1.300M5 9.800c1-.9 2.1-1.6 3.3-2M12 7c2.7 0 5 1 7 2.800M15 12.900l.5.400M12 17.500v.01"
 };
-var Icon = ({ name, filled }) => a("svg", {
+var Icon = ({ name, filled }) => a$1("svg", {
 	class: filled ? "icon filled" : "icon",
 	viewBox: "0 0 24 24",
 	"aria-hidden": "true",
-	children: a("path", { d: LINES[name] })
+	children: a$1("path", { d: LINES[name] })
 });
+// src/ui/invalid.ts
+var showInvalidField = (button) => {
+	const field = (button.closest("form, dialog") ?? document).querySelector("[data-invalid]:enabled, [type=date]:invalid");
+	if (!field) return false;
+	field.closest("details")?.setAttribute("open", "");
+	field.focus();
+	field.scrollIntoView({ block: "center" });
+	if (field.type === "date") field.reportValidity();
+	return true;
+};
 // src/ui/button.tsx
 var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 	"button",
@@ -3503,8 +2275,9 @@ var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 ].filter(Boolean).join(" ");
 var Button = (props) => {
 	const isBusy = useSignal(false);
-	const press = async () => {
+	const press = async ({ currentTarget }) => {
 		if (isBusy.value || props.disabled) return;
+		if ((props.saves ?? props.kind === "main") && showInvalidField(currentTarget)) return;
 		const done = props.onPress();
 		if (!(done instanceof Promise)) return;
 		isBusy.value = true;
@@ -3514,7 +2287,7 @@ var Button = (props) => {
 			isBusy.value = false;
 		}
 	};
-	return a("button", {
+	return a$1("button", {
 		type: "button",
 		class: classOf(props),
 		disabled: props.disabled,
@@ -3522,18 +2295,18 @@ var Button = (props) => {
 		"aria-pressed": props.pressed,
 		"aria-label": props.label,
 		onClick: press,
-		children: [isBusy.value ? a(Busy, {}) : props.icon && a(Icon, { name: props.icon }), props.children]
+		children: [isBusy.value ? a$1(Busy, {}) : props.icon && a$1(Icon, { name: props.icon }), props.children]
 	});
 };
-var Busy = () => a("span", {
+var Busy = () => a$1("span", {
 	class: "busy",
 	role: "status",
-	children: a("span", {
+	children: a$1("span", {
 		class: "heard",
 		children: shared("sending")
 	})
 });
-var Submit = (props) => a("button", {
+var Submit = (props) => a$1("button", {
 	type: "submit",
 	class: classOf({
 		kind: "main",
@@ -3541,24 +2314,27 @@ var Submit = (props) => a("button", {
 	}),
 	disabled: props.disabled,
 	"aria-disabled": props.busy || void 0,
-	children: [props.busy ? a(Busy, {}) : props.icon && a(Icon, { name: props.icon }), props.children]
+	onClick: (event) => {
+		if (showInvalidField(event.currentTarget)) event.preventDefault();
+	},
+	children: [props.busy ? a$1(Busy, {}) : props.icon && a$1(Icon, { name: props.icon }), props.children]
 });
-var ButtonLink = (props) => a("a", {
+var ButtonLink = (props) => a$1("a", {
 	class: classOf(props),
 	href: props.href,
 	"aria-label": props.label,
-	children: [props.icon && a(Icon, { name: props.icon }), props.children]
+	children: [props.icon && a$1(Icon, { name: props.icon }), props.children]
 });
 // src/ui/empty.tsx
-var Empty = ({ icon, title, children, action }) => a("div", {
+var Empty = ({ icon, title, children, action }) => a$1("div", {
 	class: "empty",
 	children: [
-		a("span", {
+		a$1("span", {
 			class: "sign",
-			children: a(Icon, { name: icon })
+			children: a$1(Icon, { name: icon })
 		}),
-		a("h2", { children: title }),
-		children && a("p", {
+		a$1("h2", { children: title }),
+		children && a$1("p", {
 			class: "soft",
 			children
 		}),
@@ -3566,10 +2342,10 @@ var Empty = ({ icon, title, children, action }) => a("div", {
 	]
 });
 // src/start/lost.tsx
-var Lost = ({ start }) => a(Empty, {
+var Lost = ({ start }) => a$1(Empty, {
 	icon: "map",
 	title: shared("page_unknown"),
-	action: a(ButtonLink, {
+	action: a$1(ButtonLink, {
 		href: start,
 		children: shared("to_start")
 	})
@@ -3612,10 +2388,11 @@ var startApp = ({ name, path, touch, page: Page }) => {
 	const root = document.getElementById("app");
 	if (!root) throw new Error("index.html has no <div id=\"app\">");
 	followCity();
-	J(a(Page, {}), root);
+	loadTexts(name).then(() => J(a$1(Page, {}), root));
 	setInterval(() => {
 		if (connection.value !== "on" && !document.hidden) loadCity();
 	}, LOOK_MS);
+	document.addEventListener("visibilitychange", () => document.hidden || loadCity());
 	const later = () => {
 		forgetOldContent();
 		keepApp(path).catch(() => void 0);
@@ -3624,13 +2401,13 @@ var startApp = ({ name, path, touch, page: Page }) => {
 	else window.addEventListener("load", later, { once: true });
 };
 // src/ui/skeleton.tsx
-var Skeleton = ({ rows = 4, plain }) => a("div", {
+var Skeleton = ({ rows = 4, plain }) => a$1("div", {
 	class: "skeleton",
 	role: "status",
-	children: [a("span", {
+	children: [a$1("span", {
 		class: "heard",
 		children: shared("loading")
-	}), Array.from({ length: rows }, (_, row) => a("div", { class: plain ? "grey text" : "grey entry" }, row))]
+	}), Array.from({ length: rows }, (_, row) => a$1("div", { class: plain ? "grey text" : "grey entry" }, row))]
 });
 // src/ui/toast.tsx
 var SHOWN_MS = 5e3;
@@ -3639,12 +2416,12 @@ var SIGNS$1 = {
 	good: "check",
 	bad: "alert"
 };
-var shown = y$1([]);
+var shown$1 = y$1([]);
 var heard = y$1("");
 var count = 0;
 var toast = (message) => {
 	const id = ++count;
-	shown.value = [...shown.value.filter(({ text }) => text !== message.text), {
+	shown$1.value = [...shown$1.value.filter(({ text }) => text !== message.text), {
 		...message,
 		id
 	}];
@@ -3655,30 +2432,30 @@ var announce = (text) => {
 	heard.value = text;
 };
 var remove = (id) => {
-	shown.value = shown.value.filter((one) => one.id !== id);
+	shown$1.value = shown$1.value.filter((one) => one.id !== id);
 };
 var Toasts = () => {
 	const box = _$1(null);
-	const newest = shown.value.at(-1)?.id;
+	const newest = shown$1.value.at(-1)?.id;
 	y$2(() => {
 		if (box.current?.matches(":popover-open")) box.current.hidePopover();
 		if (newest !== void 0) box.current?.showPopover();
 	}, [newest]);
-	return a($, { children: [a("div", {
+	return a$1($, { children: [a$1("div", {
 		ref: box,
 		class: "toasts",
 		popover: "manual",
 		role: "status",
 		"aria-live": "off",
-		children: shown.value.map(({ id, text, kind, action }) => a("p", {
+		children: shown$1.value.map(({ id, text, kind, action }) => a$1("p", {
 			class: kind ? `toast ${kind}` : "toast",
 			children: [
-				kind && a(Icon, { name: SIGNS$1[kind] }),
-				a("span", {
+				kind && a$1(Icon, { name: SIGNS$1[kind] }),
+				a$1("span", {
 					class: "grow",
 					children: text
 				}),
-				action && a("button", {
+				action && a$1("button", {
 					type: "button",
 					onClick: () => {
 						remove(id);
@@ -3688,7 +2465,7 @@ var Toasts = () => {
 				})
 			]
 		}, id))
-	}), a("p", {
+	}), a$1("p", {
 		class: "heard",
 		"aria-live": "polite",
 		children: heard.value
@@ -3769,389 +2546,21 @@ var chime = (on, to, from) => {
 		note.stop(begin + 2 * NOTE_S);
 	}
 };
+// src/core/support.ts
+var CODES = [
+	"banned",
+	"order_declined",
+	"internal"
+];
+var noted = new WeakSet();
+var needsSupport = y$1(false);
+var noteForSupport = (problem) => {
+	if (!CODES.includes(problem.code) || noted.has(problem)) return;
+	noted.add(problem);
+	needsSupport.value = true;
+};
 // src/core/texts/problems/index.ts
-var problem$1 = speak$1({
-	de: {
-		no_node: "Der Dienst ist gerade nicht erreichbar. Bitte versuchen Sie es noch einmal.",
-		offline: "Sie sind offline. Es wurde nichts gesendet. Prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
-		outcome_unknown: "Wir prüfen noch, ob das angekommen ist. Bitte warten Sie. Es wird nicht doppelt ausgeführt.",
-		unreadable: "Diese Seite ist veraltet. Bitte laden Sie sie neu.",
-		token_missing: "Bitte melden Sie sich zuerst an.",
-		token_expired: "Sie wurden abgemeldet. Bitte melden Sie sich wieder an.",
-		credentials_wrong: "Telefonnummer, E-Mail oder Passwort ist falsch. Bitte versuchen Sie es noch einmal.",
-		code_wrong: "Dieser Code ist falsch oder abgelaufen. Fordern Sie einen neuen an.",
-		forbidden: "Dazu haben Sie keine Berechtigung.",
-		order_declined: "Wir können diese Bestellung nicht annehmen. Es wurde nichts abgebucht. Wenn Sie das für einen Fehler halten, wenden Sie sich an unseren Support.",
-		banned: "Dieses Konto ist gesperrt. Wenden Sie sich an unseren Support.",
-		gone: "Das gibt es nicht mehr.",
-		restaurant_unknown: "Dieses Restaurant ist nicht mehr verfügbar.",
-		dish_unknown: "Ein Gericht in Ihrem Warenkorb steht nicht mehr auf der Karte.",
-		order_unknown: "Diese Bestellung gibt es in Ihrem Konto nicht.",
-		coupon_unknown: "Gutschein nicht gefunden. Prüfen Sie den Code.",
-		no_city: "Hier liefern wir noch nicht.",
-		contact_taken: "Mit dieser Telefonnummer oder E-Mail gibt es schon ein Konto. Melden Sie sich damit an.",
-		restaurant_closed: "Das Restaurant hat geschlossen.",
-		restaurant_closed_until: "Das Restaurant hat geschlossen. Es öffnet {day} um {time}.",
-		restaurant_paused: "Das Restaurant nimmt zurzeit keine Bestellungen an.",
-		restaurant_paused_until: "Das Restaurant nimmt bis {time} keine Bestellungen an.",
-		fulfilment_off: "Das bietet das Restaurant gerade nicht an. Wählen Sie stattdessen Lieferung oder Abholung.",
-		slot_full: "Das Restaurant kann für diese Zeit keine Bestellungen mehr annehmen. Wählen Sie eine andere Zeit.",
-		coupon_refused: "Dieser Gutschein gilt für diese Bestellung nicht.",
-		cash_barred: "Für eine frühere Barbestellung sind noch {amount} offen. Zahlen Sie mit Karte, oder begleichen Sie den Betrag zuerst.",
-		not_deliverable: "Das Restaurant liefert nicht an diese Adresse. Wählen Sie eine andere Adresse oder Abholung.",
-		out_of_stock: "Etwas in Ihrem Warenkorb ist ausverkauft. Entfernen Sie es, oder wählen Sie etwas anderes.",
-		price_changed: "Der Preis hat sich geändert. Bitte prüfen Sie die neue Summe.",
-		quote_expired: "Dieser Preis ist abgelaufen. Bitte prüfen Sie die neue Summe.",
-		quote_used: "Diese Bestellung wurde schon aufgegeben.",
-		orders_open: "Sie haben noch offene Bestellungen. Versuchen Sie es wieder, wenn sie abgeschlossen sind.",
-		order_moved_on: "Der Status der Bestellung hat sich geändert. Das ist nicht mehr möglich.",
-		too_late: "Dafür ist es zu spät.",
-		too_early: "Dafür ist es zu früh. Versuchen Sie es um {time} wieder.",
-		offer_closed: "Diese Lieferung ist nicht mehr verfügbar.",
-		not_yours: "Diese Lieferung hat ein anderer Kurier.",
-		not_offerable: "Die Lieferung hat schon einen Kurier, oder der Kurier ist nicht verfügbar.",
-		courier_not_ready: "Dieser Kurier ist noch nicht zugelassen oder gerade unterwegs.",
-		courier_paused: "Sie können zurzeit keine Lieferungen annehmen. Den Grund zeigt die Qualitätsseite.",
-		payment_open: "Ihre Bank hat noch nicht geantwortet. Bitte warten Sie einen Moment.",
-		payment_moved_on: "Der Status der Zahlung hat sich geändert. Das ist nicht mehr möglich.",
-		tip_too_high: "Das Trinkgeld darf höchstens {amount} betragen.",
-		over_captured: "Höchstens {amount} können noch erstattet werden.",
-		not_rateable: "Nur wer bezahlt hat, kann diese Bestellung bewerten, bis 30 Tage nach ihrem Ende.",
-		pin_wrong: {
-			one: "Diese PIN ist falsch. Noch ein Versuch.",
-			other: "Diese PIN ist falsch. Noch {count} Versuche."
-		},
-		proof_missing: "Der Zustellnachweis fehlt. Bitte fügen Sie ihn hinzu.",
-		proposal_open: "Der Kunde hat den letzten Vorschlag noch nicht beantwortet. Bitte warten Sie.",
-		case_closed: "Das wurde schon entschieden.",
-		limit_reached: {
-			one: "Sie können nur eines speichern. Löschen Sie es zuerst.",
-			other: "Sie können höchstens {count} speichern. Löschen Sie zuerst eines."
-		},
-		last_operator: "Das ist die letzte Person mit dieser Rolle. Geben Sie sie zuerst jemand anderem.",
-		operator_not_banned: "Wer die Stadt betreibt, kann nicht gesperrt werden. Beenden Sie zuerst die Rolle.",
-		version_changed: "Jemand anderes hat das geändert. Prüfen Sie es vor dem Speichern noch einmal.",
-		too_large: "Diese Datei ist zu groß. Wählen Sie eine kleinere.",
-		field_invalid: "Bitte prüfen Sie die markierten Felder.",
-		basket_invalid: "Etwas in Ihrem Warenkorb kann so nicht bestellt werden. Bitte prüfen Sie das markierte Gericht.",
-		below_minimum: "Der Mindestbestellwert dieses Restaurants ist {amount}.",
-		rate_limited: "Zu viele Versuche. Bitte warten Sie einen Moment.",
-		rate_limited_until: "Zu viele Versuche. Versuchen Sie es um {time} wieder.",
-		feature_waits: "Der Dienst wird gerade aktualisiert. Bitte versuchen Sie es später noch einmal.",
-		city_closed: "Wir nehmen gerade keine Bestellungen an. Bitte versuchen Sie es später noch einmal.",
-		internal: "Bei uns ist etwas schiefgegangen. Bitte versuchen Sie es noch einmal. Wenn es wieder passiert, nennen Sie unserem Support diese Nummer: {request}",
-		field: "Bitte prüfen Sie dieses Feld.",
-		field_login: "Geben Sie eine Telefonnummer oder E-Mail-Adresse ein.",
-		field_phone: "Geben Sie eine gültige Telefonnummer ein.",
-		field_email: "Geben Sie eine gültige E-Mail-Adresse ein.",
-		field_password: "Verwenden Sie mindestens 8 Zeichen, die schwer zu erraten sind.",
-		field_name: "Bitte geben Sie einen Namen ein."
-	},
-	en: {
-		no_node: "We cannot be reached at the moment. Please try again.",
-		offline: "You are offline. Nothing was sent. Check your connection and try again.",
-		outcome_unknown: "We are still checking whether this was received. Please wait. It will not be sent twice.",
-		unreadable: "This page is out of date. Please reload it.",
-		token_missing: "Please log in first.",
-		token_expired: "You have been logged out. Please log in again.",
-		credentials_wrong: "The phone number, e-mail or password is wrong. Please try again.",
-		code_wrong: "This code is wrong or has expired. Request a new one.",
-		forbidden: "You do not have permission to do this.",
-		order_declined: "We cannot accept this order. Nothing was charged. If you think this is a mistake, contact our support.",
-		banned: "This account is blocked. Contact our support.",
-		gone: "This no longer exists.",
-		restaurant_unknown: "This restaurant is no longer available.",
-		dish_unknown: "A dish in your basket is no longer on the menu.",
-		order_unknown: "We cannot find this order in your account.",
-		coupon_unknown: "Coupon not found. Check the code.",
-		no_city: "We do not deliver here yet.",
-		contact_taken: "An account with this phone number or e-mail already exists. Log in instead.",
-		restaurant_closed: "The restaurant is closed.",
-		restaurant_closed_until: "The restaurant is closed. It opens {day} at {time}.",
-		restaurant_paused: "The restaurant is not taking orders at the moment.",
-		restaurant_paused_until: "The restaurant is not taking orders until {time}.",
-		fulfilment_off: "The restaurant does not offer this at the moment. Choose delivery or pickup instead.",
-		slot_full: "The restaurant cannot take more orders for this time. Choose another time.",
-		coupon_refused: "This coupon is not valid for this order.",
-		cash_barred: "You still owe {amount} for an earlier cash order. Pay by card, or settle it first.",
-		not_deliverable: "The restaurant does not deliver to this address. Choose another address or pickup.",
-		out_of_stock: "Something in your basket is sold out. Remove it or choose something else.",
-		price_changed: "The price has changed. Please check the new total.",
-		quote_expired: "This price has expired. Please check the new total.",
-		quote_used: "This order has already been placed.",
-		orders_open: "You still have open orders. Try again when they are finished.",
-		order_moved_on: "The status of the order has changed, so this is no longer possible.",
-		too_late: "It is too late for this.",
-		too_early: "It is too early for this. Try again at {time}.",
-		offer_closed: "This delivery is no longer available.",
-		not_yours: "Another courier has this delivery.",
-		not_offerable: "The delivery already has a courier, or the courier is not available.",
-		courier_not_ready: "This courier is not approved yet, or has a delivery in progress.",
-		courier_paused: "You cannot accept deliveries at the moment. Your quality page explains why.",
-		payment_open: "Your bank has not answered yet. Please wait a moment.",
-		payment_moved_on: "The status of the payment has changed, so this is no longer possible.",
-		tip_too_high: "The tip can be at most {amount}.",
-		over_captured: "At most {amount} can still be refunded.",
-		not_rateable: "Only the person who paid can rate this order, up to 30 days after it ended.",
-		pin_wrong: {
-			one: "This PIN is wrong. One attempt left.",
-			other: "This PIN is wrong. {count} attempts left."
-		},
-		proof_missing: "Proof of delivery is missing. Please add it.",
-		proposal_open: "The customer has not answered the last suggestion yet. Please wait.",
-		case_closed: "This has already been decided.",
-		limit_reached: {
-			one: "You can save only one. Delete it first.",
-			other: "You can save up to {count}. Delete one first."
-		},
-		last_operator: "This is the last operator. Give somebody else that role first.",
-		operator_not_banned: "An operator cannot be blocked. Remove their role first.",
-		version_changed: "Somebody else has changed this. Check it again before you save.",
-		too_large: "This file is too large. Choose a smaller one.",
-		field_invalid: "Please check the marked fields.",
-		basket_invalid: "Something in your basket cannot be ordered like this. Please check the marked dish.",
-		below_minimum: "The minimum order at this restaurant is {amount}.",
-		rate_limited: "Too many attempts. Please wait a moment.",
-		rate_limited_until: "Too many attempts. Try again at {time}.",
-		feature_waits: "The service is being updated. Please try again later.",
-		city_closed: "We are not taking orders at the moment. Please try again later.",
-		internal: "Something went wrong on our side. Please try again. If it happens again, give our support this number: {request}",
-		field: "Please check this field.",
-		field_login: "Enter a phone number or e-mail address.",
-		field_phone: "Enter a valid phone number.",
-		field_email: "Enter a valid e-mail address.",
-		field_password: "Use at least 8 characters that are hard to guess.",
-		field_name: "Please enter a name."
-	},
-	es: {
-		no_node: "El servicio no está disponible en este momento. Inténtelo de nuevo.",
-		offline: "No tiene conexión. No se ha enviado nada. Compruebe su conexión e inténtelo de nuevo.",
-		outcome_unknown: "Estamos comprobando si se ha recibido. Espere. No se hará dos veces.",
-		unreadable: "Esta página está desactualizada. Vuelva a cargarla.",
-		token_missing: "Inicie sesión primero.",
-		token_expired: "Su sesión ha caducado. Vuelva a iniciarla.",
-		credentials_wrong: "El teléfono, el correo o la contraseña no son correctos. Inténtelo de nuevo.",
-		code_wrong: "Este código es incorrecto o ha caducado. Pida otro.",
-		forbidden: "No tiene permiso para hacerlo.",
-		order_declined: "No podemos aceptar este pedido. No se ha cobrado nada. Si cree que es un error, contacte con nuestro equipo de ayuda.",
-		banned: "Esta cuenta está bloqueada. Contacte con nuestro equipo de ayuda.",
-		gone: "Esto ya no existe.",
-		restaurant_unknown: "Este restaurante ya no está disponible.",
-		dish_unknown: "Un plato de su cesta ya no está en la carta.",
-		order_unknown: "No encontramos este pedido en su cuenta.",
-		coupon_unknown: "Cupón no encontrado. Compruebe el código.",
-		no_city: "Todavía no llegamos hasta aquí.",
-		contact_taken: "Ya hay una cuenta con este teléfono o correo. Inicie sesión con ella.",
-		restaurant_closed: "El restaurante está cerrado.",
-		restaurant_closed_until: "El restaurante está cerrado. Abre {day} a las {time}.",
-		restaurant_paused: "El restaurante no acepta pedidos en este momento.",
-		restaurant_paused_until: "El restaurante no acepta pedidos hasta las {time}.",
-		fulfilment_off: "El restaurante no lo ofrece en este momento. Elija entrega o recogida.",
-		slot_full: "El restaurante no acepta más pedidos para esta hora. Elija otra.",
-		coupon_refused: "Este cupón no vale para este pedido.",
-		cash_barred: "Aún debe {amount} de un pedido en efectivo. Pague con tarjeta o liquídelo antes.",
-		not_deliverable: "El restaurante no reparte en esta dirección. Elija otra o la recogida.",
-		out_of_stock: "Algo de su cesta se ha agotado. Quítelo o elija otra cosa.",
-		price_changed: "El precio ha cambiado. Revise el nuevo total.",
-		quote_expired: "Este precio ha caducado. Revise el nuevo total.",
-		quote_used: "Este pedido ya está hecho.",
-		orders_open: "Aún tiene pedidos en curso. Inténtelo de nuevo cuando terminen.",
-		order_moved_on: "El estado del pedido ha cambiado y esto ya no es posible.",
-		too_late: "Es demasiado tarde para esto.",
-		too_early: "Es demasiado pronto. Inténtelo a las {time}.",
-		offer_closed: "Esta entrega ya no está disponible.",
-		not_yours: "Otro repartidor tiene esta entrega.",
-		not_offerable: "La entrega ya tiene repartidor, o el repartidor no está disponible.",
-		courier_not_ready: "Este repartidor aún no está aprobado o tiene una entrega en curso.",
-		courier_paused: "No puede aceptar entregas en este momento. La página de calidad explica por qué.",
-		payment_open: "Su banco aún no ha respondido. Espere un momento.",
-		payment_moved_on: "El estado del pago ha cambiado y esto ya no es posible.",
-		tip_too_high: "La propina puede ser de {amount} como máximo.",
-		over_captured: "Solo se pueden reembolsar {amount}.",
-		not_rateable: "Solo quien pagó puede valorar este pedido, hasta 30 días después.",
-		pin_wrong: {
-			one: "Este PIN no es correcto. Queda un intento.",
-			other: "Este PIN no es correcto. Quedan {count} intentos."
-		},
-		proof_missing: "Falta la prueba de entrega. Añádala.",
-		proposal_open: "El cliente aún no ha respondido a la última propuesta. Espere.",
-		case_closed: "Esto ya está decidido.",
-		limit_reached: {
-			one: "Solo se puede guardar uno. Bórrelo antes.",
-			other: "Se pueden guardar {count} como máximo. Borre uno antes."
-		},
-		last_operator: "Es la última persona con esta función. Désela antes a otra.",
-		operator_not_banned: "No se puede bloquear a un operador. Quítele antes la función.",
-		version_changed: "Otra persona lo ha cambiado. Revíselo antes de guardar.",
-		too_large: "Este archivo es demasiado grande. Elija uno más pequeño.",
-		field_invalid: "Revise los campos marcados.",
-		basket_invalid: "Algo de su cesta no se puede pedir así. Revise el plato marcado.",
-		below_minimum: "El pedido mínimo de este restaurante es de {amount}.",
-		rate_limited: "Demasiados intentos. Espere un momento.",
-		rate_limited_until: "Demasiados intentos. Pruebe de nuevo a las {time}.",
-		feature_waits: "El servicio se está actualizando. Inténtelo de nuevo más tarde.",
-		city_closed: "No aceptamos pedidos en este momento. Inténtelo de nuevo más tarde.",
-		internal: "Algo ha fallado por nuestra parte. Inténtelo de nuevo. Si se repite, dé este número a nuestro equipo de ayuda: {request}",
-		field: "Revise este campo.",
-		field_login: "Escriba un teléfono o un correo electrónico.",
-		field_phone: "Escriba un número de teléfono válido.",
-		field_email: "Escriba un correo electrónico válido.",
-		field_password: "Use al menos 8 caracteres difíciles de adivinar.",
-		field_name: "Escriba un nombre."
-	},
-	fr: {
-		no_node: "Le service est injoignable pour le moment. Réessayez.",
-		offline: "Vous êtes hors ligne. Rien n’a été envoyé. Vérifiez votre connexion et réessayez.",
-		outcome_unknown: "Nous vérifions si cela a été reçu. Patientez. Rien ne sera fait deux fois.",
-		unreadable: "Cette page n’est plus à jour. Rechargez-la.",
-		token_missing: "Connectez-vous d’abord.",
-		token_expired: "Votre session a expiré. Reconnectez-vous.",
-		credentials_wrong: "Le numéro, l’e-mail ou le mot de passe est incorrect. Réessayez.",
-		code_wrong: "Ce code est incorrect ou a expiré. Demandez-en un autre.",
-		forbidden: "Vous n’avez pas l’autorisation de faire cela.",
-		order_declined: "Nous ne pouvons pas accepter cette commande. Rien n’a été débité. Si c’est une erreur, contactez notre assistance.",
-		banned: "Ce compte est bloqué. Contactez notre assistance.",
-		gone: "Cela n’existe plus.",
-		restaurant_unknown: "Ce restaurant n’est plus disponible.",
-		dish_unknown: "Un plat de votre panier n’est plus à la carte.",
-		order_unknown: "Cette commande est introuvable dans votre compte.",
-		coupon_unknown: "Bon introuvable. Vérifiez le code.",
-		no_city: "Nous ne livrons pas encore ici.",
-		contact_taken: "Un compte existe déjà avec ce numéro ou cet e-mail. Connectez-vous.",
-		restaurant_closed: "Le restaurant est fermé.",
-		restaurant_closed_until: "Le restaurant est fermé. Il ouvre {day} à {time}.",
-		restaurant_paused: "Le restaurant ne prend pas de commandes pour le moment.",
-		restaurant_paused_until: "Le restaurant ne prend pas de commandes jusqu’à {time}.",
-		fulfilment_off: "Le restaurant ne le propose pas pour le moment. Choisissez livraison ou retrait.",
-		slot_full: "Le restaurant ne prend plus de commandes pour cette heure. Choisissez-en une autre.",
-		coupon_refused: "Ce bon n’est pas valable pour cette commande.",
-		cash_barred: "Vous devez encore {amount} pour une commande en espèces. Payez par carte ou réglez-la d’abord.",
-		not_deliverable: "Le restaurant ne livre pas à cette adresse. Choisissez-en une autre ou le retrait.",
-		out_of_stock: "Un article de votre panier est épuisé. Retirez-le ou choisissez autre chose.",
-		price_changed: "Le prix a changé. Vérifiez le nouveau total.",
-		quote_expired: "Ce prix a expiré. Vérifiez le nouveau total.",
-		quote_used: "Cette commande est déjà passée.",
-		orders_open: "Vous avez encore des commandes en cours. Réessayez quand elles seront terminées.",
-		order_moved_on: "Le statut de la commande a changé : ce n’est plus possible.",
-		too_late: "Il est trop tard pour cela.",
-		too_early: "Il est trop tôt. Réessayez à {time}.",
-		offer_closed: "Cette livraison n’est plus disponible.",
-		not_yours: "Un autre coursier a cette livraison.",
-		not_offerable: "La livraison a déjà un coursier, ou le coursier n’est pas disponible.",
-		courier_not_ready: "Ce coursier n’est pas encore agréé ou a une livraison en cours.",
-		courier_paused: "Vous ne pouvez pas accepter de livraisons pour le moment. La page qualité explique pourquoi.",
-		payment_open: "Votre banque n’a pas encore répondu. Patientez un instant.",
-		payment_moved_on: "Le statut du paiement a changé : ce n’est plus possible.",
-		tip_too_high: "Le pourboire ne peut pas dépasser {amount}.",
-		over_captured: "Au plus {amount} peuvent encore être remboursés.",
-		not_rateable: "Seule la personne qui a payé peut noter cette commande, pendant 30 jours.",
-		pin_wrong: {
-			one: "Ce code PIN est faux. Il reste un essai.",
-			other: "Ce code PIN est faux. Il reste {count} essais."
-		},
-		proof_missing: "Il manque la preuve de livraison. Ajoutez-la.",
-		proposal_open: "Le client n’a pas encore répondu à la dernière proposition. Patientez.",
-		case_closed: "C’est déjà décidé.",
-		limit_reached: {
-			one: "Vous ne pouvez en enregistrer qu’un. Supprimez-le d’abord.",
-			other: "Vous pouvez en enregistrer {count} au plus. Supprimez-en un d’abord."
-		},
-		last_operator: "C’est la dernière personne avec ce rôle. Donnez-le d’abord à quelqu’un d’autre.",
-		operator_not_banned: "Un opérateur ne peut pas être bloqué. Retirez-lui d’abord son rôle.",
-		version_changed: "Quelqu’un d’autre l’a modifié. Vérifiez avant d’enregistrer.",
-		too_large: "Ce fichier est trop volumineux. Choisissez-en un plus petit.",
-		field_invalid: "Vérifiez les champs signalés.",
-		basket_invalid: "Un article de votre panier ne peut pas être commandé ainsi. Vérifiez le plat signalé.",
-		below_minimum: "Le minimum de commande de ce restaurant est de {amount}.",
-		rate_limited: "Trop de tentatives. Patientez un instant.",
-		rate_limited_until: "Trop de tentatives. Réessayez à {time}.",
-		feature_waits: "Le service est en cours de mise à jour. Réessayez plus tard.",
-		city_closed: "Nous ne prenons pas de commandes pour le moment. Réessayez plus tard.",
-		internal: "Un problème est survenu chez nous. Réessayez. S’il se répète, donnez ce numéro à notre assistance : {request}",
-		field: "Vérifiez ce champ.",
-		field_login: "Saisissez un numéro ou une adresse e-mail.",
-		field_phone: "Saisissez un numéro de téléphone valide.",
-		field_email: "Saisissez une adresse e-mail valide.",
-		field_password: "Utilisez au moins 8 caractères difficiles à deviner.",
-		field_name: "Saisissez un nom."
-	},
-	pt: {
-		no_node: "O serviço não está disponível de momento. Tente novamente.",
-		offline: "Está sem ligação. Nada foi enviado. Verifique a ligação e tente novamente.",
-		outcome_unknown: "Estamos a verificar se isto foi recebido. Aguarde. Não será feito duas vezes.",
-		unreadable: "Esta página está desatualizada. Carregue-a novamente.",
-		token_missing: "Inicie sessão primeiro.",
-		token_expired: "A sua sessão expirou. Inicie-a novamente.",
-		credentials_wrong: "O telefone, o e-mail ou a palavra-passe está errado. Tente novamente.",
-		code_wrong: "Este código está errado ou expirou. Peça outro.",
-		forbidden: "Não tem permissão para fazer isto.",
-		order_declined: "Não podemos aceitar esta encomenda. Nada foi cobrado. Se acha que é um erro, contacte o nosso apoio.",
-		banned: "Esta conta está bloqueada. Contacte o nosso apoio.",
-		gone: "Isto já não existe.",
-		restaurant_unknown: "Este restaurante já não está disponível.",
-		dish_unknown: "Um prato do seu carrinho já não está na ementa.",
-		order_unknown: "Não encontramos esta encomenda na sua conta.",
-		coupon_unknown: "Cupão não encontrado. Verifique o código.",
-		no_city: "Ainda não chegamos aqui.",
-		contact_taken: "Já existe uma conta com este telefone ou e-mail. Inicie sessão com ela.",
-		restaurant_closed: "O restaurante está fechado.",
-		restaurant_closed_until: "O restaurante está fechado. Abre {day} às {time}.",
-		restaurant_paused: "De momento o restaurante não aceita encomendas.",
-		restaurant_paused_until: "O restaurante não aceita encomendas até às {time}.",
-		fulfilment_off: "O restaurante não oferece isto de momento. Escolha entrega ou recolha.",
-		slot_full: "O restaurante não aceita mais encomendas para esta hora. Escolha outra.",
-		coupon_refused: "Este cupão não é válido para esta encomenda.",
-		cash_barred: "Ainda deve {amount} de uma encomenda em dinheiro. Pague com cartão ou liquide-a primeiro.",
-		not_deliverable: "O restaurante não entrega nesta morada. Escolha outra ou a recolha.",
-		out_of_stock: "Algo no seu carrinho está esgotado. Retire-o ou escolha outra coisa.",
-		price_changed: "O preço mudou. Verifique o novo total.",
-		quote_expired: "Este preço expirou. Verifique o novo total.",
-		quote_used: "Esta encomenda já foi feita.",
-		orders_open: "Ainda tem encomendas em curso. Tente novamente quando terminarem.",
-		order_moved_on: "O estado da encomenda mudou e isto já não é possível.",
-		too_late: "É demasiado tarde para isto.",
-		too_early: "Ainda é cedo. Tente novamente às {time}.",
-		offer_closed: "Esta entrega já não está disponível.",
-		not_yours: "Outro estafeta tem esta entrega.",
-		not_offerable: "A entrega já tem estafeta, ou o estafeta não está disponível.",
-		courier_not_ready: "Este estafeta ainda não foi aprovado ou tem uma entrega em curso.",
-		courier_paused: "De momento não pode aceitar entregas. A página de qualidade explica porquê.",
-		payment_open: "O seu banco ainda não respondeu. Aguarde um momento.",
-		payment_moved_on: "O estado do pagamento mudou e isto já não é possível.",
-		tip_too_high: "A gorjeta pode ser no máximo de {amount}.",
-		over_captured: "Só podem ser reembolsados {amount}.",
-		not_rateable: "Só quem pagou pode avaliar esta encomenda, até 30 dias depois.",
-		pin_wrong: {
-			one: "Este PIN está errado. Resta uma tentativa.",
-			other: "Este PIN está errado. Restam {count} tentativas."
-		},
-		proof_missing: "Falta a prova de entrega. Adicione-a.",
-		proposal_open: "O cliente ainda não respondeu à última proposta. Aguarde.",
-		case_closed: "Isto já está decidido.",
-		limit_reached: {
-			one: "Só pode guardar um. Apague-o primeiro.",
-			other: "Pode guardar no máximo {count}. Apague um primeiro."
-		},
-		last_operator: "É a última pessoa com esta função. Dê-a primeiro a outra.",
-		operator_not_banned: "Não é possível bloquear um operador. Retire-lhe primeiro a função.",
-		version_changed: "Outra pessoa alterou isto. Reveja antes de guardar.",
-		too_large: "Este ficheiro é demasiado grande. Escolha um mais pequeno.",
-		field_invalid: "Verifique os campos assinalados.",
-		basket_invalid: "Algo no seu carrinho não pode ser pedido assim. Verifique o prato assinalado.",
-		below_minimum: "O pedido mínimo deste restaurante é de {amount}.",
-		rate_limited: "Demasiadas tentativas. Aguarde um momento.",
-		rate_limited_until: "Demasiadas tentativas. Tente novamente às {time}.",
-		feature_waits: "O serviço está a ser atualizado. Tente novamente mais tarde.",
-		city_closed: "De momento não aceitamos encomendas. Tente novamente mais tarde.",
-		internal: "Algo falhou do nosso lado. Tente novamente. Se voltar a acontecer, indique este número ao nosso apoio: {request}",
-		field: "Verifique este campo.",
-		field_login: "Escreva um telefone ou um e-mail.",
-		field_phone: "Escreva um número de telefone válido.",
-		field_email: "Escreva um endereço de e-mail válido.",
-		field_password: "Use pelo menos 8 caracteres difíceis de adivinhar.",
-		field_name: "Escreva um nome."
-	}
-});
+var problem$1 = speakLoaded("problems");
 // src/core/problems.ts
 var SAME = {
 	refresh_reused: "token_expired",
@@ -4219,6 +2628,7 @@ var explain = (error) => {
 	};
 };
 var explainProblem = (problem) => {
+	noteForSupport(problem);
 	const fields = (problem.errors ?? []).map(({ pointer }) => [pointer, fieldText(pointer)]);
 	return {
 		text: textOf(problem),
@@ -4236,8 +2646,12 @@ var fieldText = (pointer) => {
 	const last = FIELDS.find((name) => pointer.endsWith(`/${name}`));
 	return last ? problem$1(`field_${last}`) : problem$1("field");
 };
+// src/core/texts/applying/index.ts
+var a = speakLoaded("applying");
+// src/core/texts/account/index.ts
+var t$1 = speakLoaded("account");
 // src/ui/choice.tsx
-var OneOf = (props) => a(Options, {
+var OneOf = (props) => a$1(Options, {
 	...props,
 	type: "radio",
 	isChosen: (value) => value === props.value,
@@ -4247,7 +2661,7 @@ var AnyOf = (props) => {
 	const { values, most, onChange } = props;
 	const toggle = (value) => onChange(values.includes(value) ? values.filter((v) => v !== value) : [...values, value]);
 	const isFull = most !== void 0 && values.length >= most;
-	return a(Options, {
+	return a$1(Options, {
 		...props,
 		type: "checkbox",
 		isFull,
@@ -4258,39 +2672,39 @@ var AnyOf = (props) => {
 var Options = (props) => {
 	const id = j$1();
 	const { label, hint, problem, options, chips, bare, type, isChosen, isFull, onToggle } = props;
-	return a("fieldset", {
+	return a$1("fieldset", {
 		class: chips ? "options chips" : "options",
 		"aria-describedby": hint || problem ? id : void 0,
 		children: [
-			a("legend", {
+			a$1("legend", {
 				class: bare ? "heard" : "strong",
 				children: label
 			}),
-			(hint || problem) && a("p", {
+			(hint || problem) && a$1("p", {
 				id,
 				class: problem ? "problem" : "soft small",
 				children: problem ?? hint
 			}),
-			a("div", {
+			a$1("div", {
 				class: "all",
-				children: options.map(({ value, text, detail, end, disabled }) => a("label", {
+				children: options.map(({ value, text, detail, end, disabled }) => a$1("label", {
 					class: "option",
 					children: [
-						a("input", {
+						a$1("input", {
 							type,
 							name: id,
 							checked: isChosen(value),
 							disabled: disabled || isFull && !isChosen(value),
 							onChange: () => onToggle(value)
 						}),
-						a("span", {
+						a$1("span", {
 							class: "grow",
-							children: [text, detail && a("span", {
+							children: [text, detail && a$1("span", {
 								class: "soft small detail",
 								children: detail
 							})]
 						}),
-						end && a("span", {
+						end && a$1("span", {
 							class: "number soft",
 							children: end
 						})
@@ -4300,18 +2714,18 @@ var Options = (props) => {
 		]
 	});
 };
-var Switch = (props) => a("label", {
+var Switch = (props) => a$1("label", {
 	class: "switch",
-	children: [a("span", {
+	children: [a$1("span", {
 		class: "grow",
-		children: [a("span", {
+		children: [a$1("span", {
 			class: "strong",
 			children: props.label
-		}), props.detail && a("span", {
+		}), props.detail && a$1("span", {
 			class: "soft small detail",
 			children: props.detail
 		})]
-	}), a("input", {
+	}), a$1("input", {
 		type: "checkbox",
 		role: "switch",
 		"aria-checked": props.on,
@@ -4323,7 +2737,8 @@ var Switch = (props) => a("label", {
 // src/ui/field.tsx
 var Field = (field) => {
 	const id = j$1();
-	const { label, value, hint, problem, icon, lines, bare, optional } = field;
+	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
+	const problem = invalid || field.problem;
 	const onInput = ({ currentTarget }) => {
 		value.value = currentTarget.value;
 		field.onInput?.(currentTarget.value);
@@ -4335,16 +2750,17 @@ var Field = (field) => {
 		maxLength: field.maxLength,
 		disabled: field.disabled,
 		value: value.value,
+		"data-invalid": invalid ? "" : void 0,
 		"aria-invalid": problem ? true : void 0,
 		"aria-describedby": hint || problem ? `${id}-more` : void 0
 	};
-	return a("div", {
+	return a$1("div", {
 		class: problem ? "field wrong" : "field",
 		children: [
-			a("label", {
+			a$1("label", {
 				for: id,
 				class: bare ? "heard" : "name",
-				children: [label, optional && a("span", {
+				children: [label, optional && a$1("span", {
 					class: "soft",
 					children: [
 						" (",
@@ -4353,27 +2769,549 @@ var Field = (field) => {
 					]
 				})]
 			}),
-			a("div", {
+			a$1("div", {
 				class: "box",
-				children: [icon && a(Icon, { name: icon }), lines ? a("textarea", {
+				children: [icon && a$1(Icon, { name: icon }), lines ? a$1("textarea", {
 					...own,
 					rows: lines
-				}) : a("input", {
+				}) : a$1("input", {
 					...own,
 					type: field.type ?? "text",
 					autocomplete: field.autocomplete,
 					inputMode: field.inputMode
 				})]
 			}),
-			(problem || hint) && a("p", {
+			(problem || hint) && a$1("p", {
 				id: `${id}-more`,
 				class: problem ? "problem" : "soft small",
-				children: [problem ? a(Icon, { name: "alert" }) : null, problem ?? hint]
+				children: [problem ? a$1(Icon, { name: "alert" }) : null, problem ?? hint]
 			})
 		]
 	});
 };
 var useText = (first = "") => useSignal(first);
+// src/core/history.ts
+var entry = () => history.state ?? {};
+var dialogs = [];
+var shown;
+var remember$1 = () => {
+	shown = {
+		...entry(),
+		address: location.href
+	};
+};
+var addSecondEntry = () => {
+	const { steps = 0, half } = entry();
+	if (!shown || half === "second") return;
+	history.replaceState({
+		steps,
+		half: "first"
+	}, "");
+	history.scrollRestoration = "manual";
+	history.pushState({
+		steps,
+		half: "second"
+	}, "");
+	history.scrollRestoration = "auto";
+	remember$1();
+};
+var closeByBack = (close) => {
+	dialogs.push(close);
+	addSecondEntry();
+	return () => void dialogs.splice(dialogs.indexOf(close), 1);
+};
+var followHistory = (onPage) => {
+	remember$1();
+	window.addEventListener("popstate", () => {
+		const { steps, half } = entry();
+		if (shown?.half === "second" && half === "first" && steps === shown.steps) {
+			history.replaceState(entry(), "", shown.address);
+			const close = dialogs.at(-1);
+			if (close) close();
+			else history.back();
+			setTimeout(() => {
+				history.scrollRestoration = "auto";
+				if (dialogs.length > 0) addSecondEntry();
+			});
+		} else onPage();
+		remember$1();
+	});
+};
+var visit = (address, how) => {
+	if (how) history.replaceState(entry(), "", address);
+	else history.pushState({ steps: (entry().steps ?? 0) + 1 }, "", address);
+	remember$1();
+};
+var goBack = () => {
+	const { steps, half } = entry();
+	if (steps) history.go(half === "second" ? -2 : -1);
+	return Boolean(steps);
+};
+// src/ui/sheet.tsx
+var SheetEnd = Q(null);
+var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
+var Sheet = ({ title, onClose, children, foot, head, aside }) => {
+	const dialog = _$1(null);
+	const id = j$1();
+	const end = T(SheetEnd);
+	const close = _$1(onClose);
+	close.current = onClose;
+	d$2(() => closeByBack(() => close.current()), []);
+	y$2(() => {
+		const { current } = dialog;
+		const opener = document.activeElement;
+		if (!current?.open) current?.showModal();
+		const field = current?.querySelector(FIELD);
+		const isBelow = field?.matches("textarea") && current?.querySelector("input");
+		(field && !isBelow ? field : current?.querySelector("h2"))?.focus();
+		return () => {
+			current?.close();
+			if (opener instanceof HTMLElement) opener.focus();
+		};
+	}, []);
+	const closeOutside = (event) => {
+		if (event.target === dialog.current) onClose();
+	};
+	return a$1("dialog", {
+		ref: dialog,
+		class: aside ? "sheet aside" : "sheet",
+		"aria-labelledby": id,
+		onClick: closeOutside,
+		onCancel: (event) => {
+			if (event.target !== dialog.current) return;
+			event.preventDefault();
+			onClose();
+		},
+		children: a$1("div", {
+			class: "inside",
+			children: [
+				head,
+				a$1("header", {
+					class: "side",
+					children: [a$1("h2", {
+						id,
+						class: "grow",
+						tabIndex: -1,
+						children: title
+					}), a$1("button", {
+						type: "button",
+						class: "shut",
+						"aria-label": shared("close"),
+						onClick: onClose,
+						children: a$1(Icon, { name: "close" })
+					})]
+				}),
+				a$1("div", {
+					class: "body stack",
+					children: [children, end]
+				}),
+				foot && a$1("footer", {
+					class: "side",
+					children: foot
+				})
+			]
+		})
+	});
+};
+// src/start/login/channels.ts
+var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
+	sms: true,
+	email: true,
+	test_mode: false
+};
+var limitOf = ({ sms, email }) => {
+	if (sms) return email ? void 0 : shared("only_sms");
+	return shared(email ? "only_email" : "no_codes");
+};
+var whyNoCode = (channels, contact) => channels[contact.includes("@") ? "email" : "sms"] ? void 0 : limitOf(channels);
+// src/start/login/form.tsx
+var AccountForm = ({ action, onSend, children }) => {
+	const problems = useSignal({});
+	const isBusy = useSignal(false);
+	const form = _$1(null);
+	y$2(() => form.current?.querySelector("input")?.focus(), []);
+	const submit = async (event) => {
+		event.preventDefault();
+		if (isBusy.value) return;
+		isBusy.value = true;
+		problems.value = {};
+		try {
+			problems.value = await onSend() ?? {};
+		} catch (error) {
+			const { text, fields } = explain(error);
+			problems.value = Object.keys(fields).length > 0 ? fields : { "": text };
+		} finally {
+			isBusy.value = false;
+		}
+	};
+	return a$1("form", {
+		ref: form,
+		class: "stack",
+		onSubmit: submit,
+		children: [
+			children(problems.value),
+			problems.value[""] && a$1("p", {
+				class: "problem",
+				role: "alert",
+				children: problems.value[""]
+			}),
+			a$1(Submit, {
+				wide: true,
+				large: true,
+				busy: isBusy.value,
+				children: action
+			})
+		]
+	});
+};
+// src/start/account.tsx
+var AccountSettings = ({ onLogOut = () => logOut(), children }) => a$1("div", {
+	class: "stack",
+	children: [
+		account.value && a$1(Person, {}),
+		children,
+		a$1("section", {
+			class: "card",
+			children: a$1(OneOf, {
+				label: shared("language"),
+				value: language.value,
+				options: LANGUAGES.map((value) => ({
+					value,
+					text: a$1("span", {
+						lang: value,
+						children: NAMES[value]
+					})
+				})),
+				onChange: speak$1
+			})
+		}),
+		account.value && a$1(Button, {
+			wide: true,
+			onPress: onLogOut,
+			children: shared("log_out")
+		})
+	]
+});
+var NAMES = {
+	en: "English",
+	de: "Deutsch",
+	es: "Español",
+	pt: "Português",
+	fr: "Français"
+};
+var complain$1 = (error) => toast({
+	text: explain(error).text,
+	kind: "bad"
+});
+var speak$1 = (chosen) => {
+	chooseLanguage(chosen);
+	if (account.value) call("PATCH /v1/me", { body: { locale: chosen } }).catch(complain$1);
+};
+var Person = () => {
+	const open = useSignal();
+	const channels = useChannels();
+	y$2(() => void learnMe(), []);
+	const show = (sheet) => () => {
+		open.value = sheet;
+	};
+	const contact = me.value?.contact ?? "";
+	const setByCode = async () => {
+		open.value = void 0;
+		const why = whyNoCode(channels, contact);
+		if (why) toast({
+			text: why,
+			kind: "bad"
+		});
+		else await sendCode(contact, "reset").then(askForCode, complain$1);
+	};
+	const hasPassword = me.value?.has_password;
+	return a$1("section", {
+		class: "card stack",
+		children: [
+			a$1("div", {
+				class: "side",
+				children: [a$1("div", {
+					class: "grow",
+					children: [a$1("p", {
+						class: "strong",
+						children: a$1("bdi", { children: me.value?.name })
+					}), a$1("p", {
+						class: "soft small",
+						children: a$1("bdi", { children: contact })
+					})]
+				}), a$1(Button, {
+					icon: "edit",
+					label: t$1("change_name"),
+					onPress: show("name")
+				})]
+			}),
+			a$1(Button, {
+				icon: "lock",
+				onPress: hasPassword ? show("password") : setByCode,
+				children: hasPassword ? t$1("change_password") : shared("set_password")
+			}),
+			open.value === "name" && a$1(NameSheet, { onClose: show() }),
+			open.value === "password" && a$1(PasswordSheet, {
+				onClose: show(),
+				onForgot: setByCode
+			})
+		]
+	});
+};
+var NameSheet = ({ onClose }) => {
+	const name = useText(me.value?.name ?? "");
+	const save = async () => {
+		await call("PATCH /v1/me", { body: { name: name.value.trim() } });
+		await readMe();
+		onClose();
+	};
+	return a$1(Sheet, {
+		title: t$1("change_name"),
+		onClose,
+		children: a$1(AccountForm, {
+			action: t$1("save"),
+			onSend: save,
+			children: (problems) => a$1(Field, {
+				label: shared("your_name"),
+				autocomplete: "name",
+				maxLength: 200,
+				value: name,
+				invalid: name.value.trim() ? void 0 : problem$1("field_name"),
+				problem: problems["/name"]
+			})
+		})
+	});
+};
+var PasswordSheet = ({ onClose, onForgot }) => {
+	const old = useText();
+	const password = useText();
+	const save = async () => {
+		try {
+			await changePassword(old.value, password.value);
+		} catch (error) {
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$1("old_wrong") };
+			throw error;
+		}
+		toast({
+			text: shared("password_saved"),
+			kind: "good"
+		});
+		onClose();
+	};
+	return a$1(Sheet, {
+		title: t$1("change_password"),
+		onClose,
+		children: [a$1(AccountForm, {
+			action: shared("save_password"),
+			onSend: save,
+			children: (problems) => a$1($, { children: [a$1(Field, {
+				label: t$1("old_password"),
+				type: "password",
+				autocomplete: "current-password",
+				value: old,
+				problem: problems["/old"]
+			}), a$1(Field, {
+				label: shared("new_password"),
+				type: "password",
+				autocomplete: "new-password",
+				value: password,
+				hint: shared("password_hint"),
+				problem: problems["/new"] && problem$1("field_password")
+			})] })
+		}), a$1(Button, {
+			kind: "quiet",
+			onPress: onForgot,
+			children: shared("forgot_password")
+		})]
+	});
+};
+// src/start/applicant.tsx
+var useUnconfirmed = () => {
+	const channels = useChannels();
+	const { contact, verified } = me.value ?? {};
+	return contact && verified === false && !whyNoCode(channels, contact) ? contact : void 0;
+};
+var ConfirmContact = () => {
+	const contact = useUnconfirmed();
+	if (!contact) return null;
+	const confirm = () => sendCode(contact, "login").then(askForCode, (error) => toast({
+		text: explain(error).text,
+		kind: "bad"
+	}));
+	return a$1("div", {
+		class: "stack applicant-note",
+		children: [a$1("p", { children: a("unconfirmed", { contact }) }), a$1(Button, {
+			onPress: confirm,
+			children: a("confirm")
+		})]
+	});
+};
+var Rejection = ({ reason }) => a$1($, { children: [
+	a$1("h2", { children: a("rejected") }),
+	a$1("blockquote", {
+		class: "applicant-note",
+		dir: "auto",
+		children: reason
+	}),
+	a$1("p", {
+		class: "soft",
+		children: a("mend")
+	})
+] });
+// src/core/phone.ts
+var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
+var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
+// src/core/texts/company/index.ts
+var t = speakLoaded("company");
+// src/start/company.tsx
+var company = () => city().value?.company;
+var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
+var SupportContact = () => {
+	if (!hasSupport()) return null;
+	const { support_phone: phone, support_email: mail } = company() ?? {};
+	return a$1("p", {
+		class: "company-links support-contact",
+		children: [
+			a$1("b", { children: t("support") }),
+			phone && a$1("a", {
+				href: `tel:${phone}`,
+				children: [a$1(Icon, { name: "phone" }), a$1("bdi", { children: spacedPhone(phone) })]
+			}),
+			mail && a$1("a", {
+				href: `mailto:${mail.split("@").map(encodeURIComponent).join("@")}`,
+				children: [a$1(Icon, { name: "note" }), mail]
+			})
+		]
+	});
+};
+var SupportAfterError = () => {
+	if (!(needsSupport.value && hasSupport())) return null;
+	const close = () => {
+		needsSupport.value = false;
+	};
+	return a$1("div", {
+		class: "support-after-error side",
+		role: "status",
+		children: [a$1(SupportContact, {}), a$1(Button, {
+			kind: "quiet",
+			icon: "close",
+			label: shared("close"),
+			onPress: close
+		})]
+	});
+};
+var LegalLink = ({ page, version }) => {
+	const query = {
+		city: city().value?.slug,
+		lang: language.value,
+		version
+	};
+	return a$1("a", {
+		href: pathOf("GET /legal/{page}", { page }, query),
+		target: "_blank",
+		rel: "noopener",
+		children: t(page)
+	});
+};
+var LegalLinks = () => {
+	const pages = company()?.legal ?? [];
+	if (pages.length === 0) return null;
+	return a$1("p", {
+		class: "company-links small",
+		children: pages.map((page) => a$1(LegalLink, { page }, page))
+	});
+};
+var LegalConsent = () => {
+	const pages = ["terms", "privacy"].filter((it) => company()?.legal.includes(it));
+	if (pages.length === 0) return null;
+	return a$1("p", {
+		class: "soft small",
+		children: pages.map((page) => [t.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
+	});
+};
+// src/core/router.ts
+var router = (base, pages) => {
+	const now = y$1(placeAt(base, pages, location.href));
+	const look = () => {
+		now.value = placeAt(base, pages, location.href);
+	};
+	const go = (address, how) => {
+		visit(address, how);
+		look();
+		if (!how) scrollTo(0, 0);
+	};
+	followHistory(look);
+	document.addEventListener("click", (event) => {
+		const address = linkOf(event, base);
+		if (address === void 0) return;
+		event.preventDefault();
+		if (address !== location.href) go(address);
+	});
+	return {
+		now,
+		go,
+		to: (name, ...[values, query]) => addressOf(base, pages[name] ?? "", values, query),
+		back: (otherwise) => {
+			if (!goBack()) go(otherwise, "replace");
+		}
+	};
+};
+var placeAt = (base, pages, address) => {
+	const { pathname, searchParams: query } = new URL(address);
+	const parts = pathname.slice(base.length).replace(/\/$/, "").split("/");
+	for (const [name, path] of Object.entries(pages)) {
+		const values = valuesOf(path.split("/"), parts);
+		if (values) return {
+			name,
+			values,
+			query
+		};
+	}
+	return {
+		name: "lost",
+		values: {},
+		query
+	};
+};
+var valuesOf = (path, parts) => {
+	if (path.length !== parts.length) return void 0;
+	const values = {};
+	for (const [at, wanted] of path.entries()) {
+		const part = parts[at] ?? "";
+		if (!wanted.startsWith(":")) {
+			if (wanted !== part) return void 0;
+		} else {
+			if (part === "") return void 0;
+			try {
+				values[wanted.slice(1)] = decodeURIComponent(part);
+			} catch {
+				return;
+			}
+		}
+	}
+	return values;
+};
+var addressOf = (base, path, values = {}, query = {}) => {
+	const filled = path.replace(/:(\w+)/g, (_, name) => encodeURIComponent(values[name] ?? ""));
+	const search = new URLSearchParams(query).toString();
+	return base + filled + (search && `?${search}`);
+};
+var linkOf = (event, base) => {
+	const isPlain = event.button === 0 && !(event.metaKey || event.ctrlKey || event.shiftKey);
+	if (event.defaultPrevented || !isPlain || !(event.target instanceof Element)) return void 0;
+	const link = event.target.closest("a");
+	if (!link?.href || link.target || link.hasAttribute("download")) return void 0;
+	const { origin, pathname, hash } = new URL(link.href);
+	return origin === location.origin && `${pathname}/`.startsWith(base) && hash === "" ? link.href : void 0;
+};
+// src/courier/pages.ts
+var pages = router("/courier/", {
+	shift: "",
+	pay: "pay",
+	messages: "messages",
+	me: "me",
+	apply: "apply"
+});
 var EARTH_M = 40075017;
 var spotOf = ({ lat, lng }) => {
 	const sine = Math.sin(lat * Math.PI / 180);
@@ -4983,11 +3921,11 @@ var MapView = (props) => {
 		if (at && isStill && isGround && event.detail < 2) onPlace?.(at);
 	};
 	const zoom = (by) => () => map.current?.zoomBy(by);
-	return a("section", {
+	return a$1("section", {
 		class: still ? "map still" : "map",
 		"aria-label": label,
 		children: [
-			a("div", {
+			a$1("div", {
 				ref: host,
 				class: onPlace ? "ground pressed" : "ground",
 				tabIndex: still ? void 0 : 0,
@@ -5000,43 +3938,43 @@ var MapView = (props) => {
 					};
 				},
 				onClick: onPlace && press,
-				children: [around && a("svg", {
+				children: [around && a$1("svg", {
 					class: "areas",
 					"aria-hidden": "true",
-					children: a("g", {
+					children: a$1("g", {
 						ref: cover,
-						children: areas.map(({ name, corners, chosen }) => a("polygon", {
+						children: areas.map(({ name, corners, chosen }) => a$1("polygon", {
 							points: pointsOf(corners, around),
 							class: chosen ? "chosen" : void 0
 						}, name))
 					})
-				}), pins.map((pin) => a(PinSign, {
+				}), pins.map((pin) => a$1(PinSign, {
 					...pin,
 					placeAt
 				}, pin.name))]
 			}),
-			a("p", {
+			a$1("p", {
 				class: "scale number",
 				"aria-hidden": "true",
 				style: { width: `${scale.value.width}px` },
 				children: distance(scale.value.metres)
 			}),
-			own && a("p", {
+			own && a$1("p", {
 				class: "credit",
 				children: own.attribution
 			}),
-			!still && a("div", {
+			!still && a$1("div", {
 				class: "zoom",
-				children: [a("button", {
+				children: [a$1("button", {
 					type: "button",
 					"aria-label": shared("zoom_in"),
 					onClick: zoom(1),
-					children: a(Icon, { name: "add" })
-				}), a("button", {
+					children: a$1(Icon, { name: "add" })
+				}), a$1("button", {
 					type: "button",
 					"aria-label": shared("zoom_out"),
 					onClick: zoom(-1),
-					children: a(Icon, { name: "less" })
+					children: a$1(Icon, { name: "less" })
 				})]
 			}),
 			children
@@ -5073,10 +4011,10 @@ var moves = ({ onMove, placeAt }) => {
 };
 var PinSign = (pin) => {
 	const { label, icon, mark, kind = "plain", onPress, onMove, inList } = pin;
-	const sign = mark ?? (icon && !kind.startsWith("dot") ? a(Icon, { name: icon }) : null);
-	return a("div", {
+	const sign = mark ?? (icon && !kind.startsWith("dot") ? a$1(Icon, { name: icon }) : null);
+	return a$1("div", {
 		class: "pin",
-		children: onPress || onMove ? a("button", {
+		children: onPress || onMove ? a$1("button", {
 			type: "button",
 			class: `sign ${kind}`,
 			"aria-label": label,
@@ -5085,7 +4023,7 @@ var PinSign = (pin) => {
 			onClick: onPress,
 			...moves(pin),
 			children: sign
-		}) : a("span", {
+		}) : a$1("span", {
 			class: `sign ${kind}`,
 			role: "img",
 			"aria-label": label,
@@ -5094,23 +4032,428 @@ var PinSign = (pin) => {
 	});
 };
 // src/courier/stage.tsx
-var Stage = ({ map, ways, foot, children }) => a("div", {
+var Stage = ({ map, ways, foot, children }) => a$1("div", {
 	class: map ? "stage" : "stage bare",
-	children: [map, a("div", {
+	children: [map, a$1("div", {
 		class: "panel",
 		children: [
-			a("div", {
+			a$1("div", {
 				class: "stack",
 				children
 			}),
 			ways,
-			foot && a("div", {
+			foot && a$1("div", {
 				class: "foot",
 				children: foot
 			})
 		]
 	})]
 });
+// src/core/way-to.ts
+var wayTo = ({ point: { lat, lng }, label }, agent) => {
+	const place = `${lat},${lng}`;
+	if (/iPhone|iPad|Macintosh/.test(agent)) return `maps:?daddr=${place}`;
+	return `geo:${place}?q=${place}(${encodeURIComponent(label ?? "")})`;
+};
+// src/courier/stop-head.tsx
+var StopHead = ({ what, small, far, aside, name, address, bell, note }) => a$1("div", {
+	class: small ? "stop-head small-head" : "stop-head",
+	children: [
+		what && a$1("p", {
+			class: "side wrap",
+			children: [a$1("span", {
+				class: "what grow",
+				children: [what, far !== void 0 && a$1("span", {
+					class: "number far",
+					children: distance(far)
+				})]
+			}), aside]
+		}),
+		a$1("h2", { children: a$1("bdi", { children: name }) }),
+		address && a$1("p", {
+			class: "address",
+			children: a$1("bdi", { children: address })
+		}),
+		bell && a$1("p", {
+			class: "address side strong",
+			children: [a$1(Icon, { name: "bell" }), a$1("bdi", {
+				class: "grow",
+				children: bell
+			})]
+		}),
+		note && a$1("p", {
+			class: "note",
+			children: [a$1(Icon, { name: "note" }), a$1("bdi", { children: note })]
+		})
+	]
+});
+var Ways = ({ ways }) => a$1("div", {
+	class: "ways",
+	children: ways.map((way) => {
+		const inside = a$1($, { children: [a$1(Icon, { name: way.icon }), way.text] });
+		return "href" in way ? a$1("a", {
+			href: way.href,
+			children: inside
+		}, way.text) : a$1("button", {
+			type: "button",
+			onClick: way.onPress,
+			children: inside
+		}, way.text);
+	})
+});
+var navigationTo = (stop) => ({
+	text: t$2("navigate"),
+	icon: "way",
+	href: wayTo(stop, navigator.userAgent)
+});
+// src/courier/shift.tsx
+var VEHICLES = [
+	"foot",
+	"bicycle",
+	"scooter",
+	"car"
+];
+var Shift = (shift) => {
+	const { isOn, city, here, today, vehicle, payHref, onVehicle } = shift;
+	const at = isOn && here || city.centre;
+	const me = {
+		name: "me",
+		at,
+		label: t$2("you_are_here"),
+		icon: "bike",
+		kind: "warm"
+	};
+	const waitAt = isOn ? shift.waitAt : void 0;
+	const pins = isOn && here ? [me] : [];
+	if (waitAt) pins.push({
+		name: "wait",
+		at: waitAt.point,
+		label: waitAt.label,
+		icon: "pot"
+	});
+	return a$1(Stage, {
+		map: a$1(MapView, {
+			label: city.name,
+			pins,
+			fit: waitAt ? [at, waitAt.point] : [at]
+		}),
+		ways: waitAt && a$1(Ways, { ways: [navigationTo(waitAt)] }),
+		foot: a$1(ShiftSwitch, {
+			isOn,
+			onTurn: shift.onTurn
+		}),
+		children: [
+			isOn && a$1("p", {
+				class: "looking",
+				role: "status",
+				children: t$2("waiting")
+			}),
+			a$1("a", {
+				class: "today",
+				href: payHref,
+				children: [
+					a$1("span", {
+						class: "grow",
+						children: [a$1("span", {
+							class: "soft",
+							children: t$2("today")
+						}), a$1("b", {
+							class: "number",
+							children: today ? money(today.earned) : "–"
+						})]
+					}),
+					a$1("span", {
+						class: "number",
+						children: today && t$2("deliveries", { count: today.deliveries })
+					}),
+					a$1(Icon, { name: "next" })
+				]
+			}),
+			a$1(Hints, { ...shift }),
+			a$1("div", {
+				"aria-live": "polite",
+				children: waitAt && a$1(Hint, {
+					icon: "place",
+					title: t$2("wait_near", { name: waitAt.label }),
+					children: [here && a$1("span", {
+						class: "number",
+						"aria-live": "off",
+						children: [
+							t$2("from_here", { distance: distance(metresBetween(here, waitAt.point)) }),
+							".",
+							" "
+						]
+					}), t$2("wait_near_detail")]
+				})
+			}),
+			!isOn && vehicle && a$1(OneOf, {
+				chips: true,
+				label: t$2("vehicle"),
+				value: vehicle,
+				options: VEHICLES.map((value) => ({
+					value,
+					text: t$2(value)
+				})),
+				onChange: onVehicle
+			})
+		]
+	});
+};
+var Hints = ({ isOn, trouble, isAwake, isSilent, city, phone }) => a$1($, { children: [
+	trouble && a$1(Hint, {
+		icon: "place",
+		isBad: true,
+		title: t$2(`place_${trouble}`, { city: city.name }),
+		children: t$2(`place_${trouble}_detail`)
+	}),
+	!isOn && phone && a$1(Hint, {
+		icon: "phone",
+		children: [phone.number && `${t$2("own_phone_seen")} `, a$1("a", {
+			href: phone.href,
+			children: a$1("bdi", { children: phone.number ?? t$2("own_phone_missing") })
+		})]
+	}),
+	isOn && isSilent && a$1(Hint, {
+		icon: "bell",
+		children: t$2("is_silent")
+	}),
+	isOn && !trouble && a$1(Hint, {
+		icon: "sun",
+		children: t$2(isAwake ? "stays_on" : "goes_dark")
+	})
+] });
+var Hint = ({ icon, title, isBad, children }) => a$1("p", {
+	class: isBad ? "hint bad" : "hint",
+	role: isBad ? "alert" : void 0,
+	children: [a$1(Icon, { name: icon }), a$1("span", { children: [title && a$1("b", { children: title }), children] })]
+});
+var ShiftSwitch = ({ isOn, onTurn }) => {
+	const turned = useSignal();
+	const turn = async () => {
+		if (turned.value !== void 0) return;
+		turned.value = !isOn;
+		await Promise.resolve(onTurn(!isOn)).finally(() => {
+			turned.value = void 0;
+		});
+	};
+	const busy = turned.value === void 0 ? void 0 : t$2(turned.value ? "starting" : "ending");
+	return a$1("button", {
+		type: "button",
+		role: "switch",
+		class: "shift-switch",
+		"aria-checked": isOn,
+		"aria-disabled": busy !== void 0 || void 0,
+		onClick: turn,
+		children: [a$1("span", {
+			class: "grow",
+			children: [a$1("b", { children: busy ?? t$2(isOn ? "on_shift" : "off_shift") }), a$1("span", { children: t$2(isOn ? "on_detail" : "off_detail") })]
+		}), a$1("span", {
+			class: "track",
+			children: busy ? a$1("span", { class: "busy" }) : null
+		})]
+	});
+};
+// src/courier/welcome.tsx
+var Welcome = ({ city, centre, applyHref, onLogIn }) => a$1(Stage, {
+	map: centre && a$1(MapView, {
+		still: true,
+		label: city,
+		pins: [],
+		fit: [centre]
+	}),
+	ways: a$1(ButtonLink, {
+		large: true,
+		wide: true,
+		href: applyHref,
+		children: t$2("apply")
+	}),
+	foot: a$1(Button, {
+		kind: "main",
+		large: true,
+		wide: true,
+		onPress: onLogIn,
+		children: shared("log_in")
+	}),
+	children: a$1("div", {
+		class: "welcome",
+		children: [a$1("h2", { children: city ? t$2("welcome", { city }) : t$2("app") }), a$1("ul", { children: [
+			a$1(Point, {
+				icon: "map",
+				text: t$2("promise_pay")
+			}),
+			a$1(Point, {
+				icon: "heart",
+				text: t$2("promise_no")
+			}),
+			a$1(Point, {
+				icon: "wifi_off",
+				text: t$2("promise_offline")
+			})
+		] })]
+	})
+});
+var Point = ({ icon, text }) => a$1("li", { children: [a$1(Icon, { name: icon }), text] });
+var InReview = () => a$1(Stage, { children: a$1("div", {
+	class: "welcome alone",
+	children: [
+		a$1("span", {
+			class: "sign",
+			children: a$1(Icon, { name: "clock" })
+		}),
+		a$1("h2", { children: t$2("in_review") }),
+		a$1("p", {
+			class: "soft",
+			children: t$2("in_review_detail")
+		})
+	]
+}) });
+// src/core/event-frames.ts
+var frameReader = () => {
+	let rest = "";
+	return (piece) => {
+		const text = rest + piece;
+		const held = text.endsWith("\r") ? "\r" : "";
+		const frames = text.slice(0, text.length - held.length).replace(/\r\n?/g, "\n").split("\n\n");
+		rest = (frames.pop() ?? "") + held;
+		return frames.map(frame).filter((one) => one.data !== "" || one.id !== void 0);
+	};
+};
+var frame = (text) => {
+	const found = {
+		type: "message",
+		data: ""
+	};
+	const data = [];
+	for (const line of text.split("\n")) {
+		const colon = line.indexOf(":");
+		const name = colon < 0 ? line : line.slice(0, colon);
+		const value = colon < 0 ? "" : line.slice(colon + 1).replace(/^ /, "");
+		if (name === "event") found.type = value;
+		else if (name === "data") data.push(value);
+		else if (name === "id") found.id = value;
+	}
+	found.data = data.join("\n");
+	return found;
+};
+// src/core/follow.ts
+var SILENT_MS = 15e3;
+var PAUSE_FIRST_MS$1 = 250;
+var PAUSE_LONGEST_MS$1 = 5e3;
+var follow = async (route, asked, listener) => {
+	const { path, query, signal } = asked;
+	const address = pathOf(route, path, query);
+	let after;
+	for (let misses = 0; !signal.aborted;) {
+		const isOver = await readOnce(address, after, signal, listener, (id) => {
+			after = id;
+			misses = 0;
+		});
+		if (signal.aborted) return;
+		if (isOver === "again") continue;
+		listener.onLost?.();
+		missed$1();
+		leaveNode();
+		await pauseFor(Math.min(PAUSE_FIRST_MS$1 * 2 ** misses++, PAUSE_LONGEST_MS$1), signal).catch(() => void 0);
+	}
+};
+var readOnce = async (address, after, signal, listener, onId) => {
+	if (!listener.whileHidden) await visible(signal);
+	const watch = new AbortController();
+	const stop = () => watch.abort();
+	const hide = () => document.hidden && stop();
+	signal.addEventListener("abort", stop);
+	if (!listener.whileHidden && typeof document !== "undefined") document.addEventListener("visibilitychange", hide);
+	let silence = setTimeout(stop, SILENT_MS);
+	try {
+		const { response, who } = await openStream(address, after, watch.signal);
+		if (!response.ok || !response.body) return await refused(response, who);
+		reached();
+		listener.onOpen?.();
+		const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+		const frames = frameReader();
+		for (;;) {
+			const { done, value } = await reader.read();
+			if (done) return "lost";
+			clearTimeout(silence);
+			silence = setTimeout(stop, SILENT_MS);
+			listener.onAlive?.();
+			for (const { type, data, id } of frames(value)) {
+				if (id) onId(id);
+				if (type === "end") return await ended(JSON.parse(data), who);
+				if (type === "resync") return "again";
+				if (type === "position") listener.onPosition?.(JSON.parse(data));
+				else if (data) listener.onEvent(JSON.parse(data));
+			}
+		}
+	} catch (error) {
+		if (error instanceof CallError) throw error;
+		return typeof document !== "undefined" && document.hidden && !listener.whileHidden ? "again" : "lost";
+	} finally {
+		clearTimeout(silence);
+		signal.removeEventListener("abort", stop);
+		if (typeof document !== "undefined") document.removeEventListener("visibilitychange", hide);
+	}
+};
+var refused = async (response, who) => {
+	const problem = await response.json().catch(() => void 0);
+	return problem?.code ? ended(problem, who) : "lost";
+};
+var ended = async (problem, who) => {
+	if (await renewed(who, problem.code)) return "again";
+	if (problem.retryable) return "lost";
+	throw new CallError({
+		kind: "refused",
+		problem
+	});
+};
+var visible = (signal) => new Promise((resolve) => {
+	if (typeof document === "undefined" || !document.hidden || signal.aborted) return resolve();
+	const look = () => {
+		if (document.hidden && !signal.aborted) return;
+		document.removeEventListener("visibilitychange", look);
+		signal.removeEventListener("abort", look);
+		resolve();
+	};
+	document.addEventListener("visibilitychange", look);
+	signal.addEventListener("abort", look);
+});
+// src/courier/memory.ts
+var NAME$3 = "deliveries";
+var NOTHING = {
+	attempts: [],
+	needed: []
+};
+var kept = y$1({});
+var openMemory = () => {
+	kept.value = small.read(NAME$3) ?? {};
+};
+var memoryOf = (order_id) => kept.value[order_id] ?? NOTHING;
+var remember = (order_id, more) => {
+	write({
+		...kept.peek(),
+		[order_id]: {
+			...NOTHING,
+			...kept.peek()[order_id],
+			...more
+		}
+	});
+};
+var rememberOnly = (deliveries) => {
+	const own = deliveries.map(({ order_id, stops }) => {
+		const known = kept.peek()[order_id] ?? NOTHING;
+		return [order_id, {
+			...known,
+			kitchen: stops.find(isKitchen) ?? known.kitchen
+		}];
+	});
+	write(Object.fromEntries(own));
+};
+var isKitchen = ({ kind }) => kind === "pickup";
+var write = (memories) => {
+	if (JSON.stringify(memories) === JSON.stringify(kept.peek())) return;
+	kept.value = memories;
+	small.write(NAME$3, memories);
+};
 // src/courier/steps.ts
 var STATES = [
 	"assigned",
@@ -5154,380 +4497,37 @@ var nextOf = (deliveries, here, chosen, planned) => {
 	return own ?? sorted.find(isAtStop) ?? sorted[0];
 };
 var numberOf = (order_id) => order_id.slice(-4).toUpperCase();
-// src/courier/task.ts
-var PROOFS = [
-	"age_check",
-	"pin",
-	"signature",
-	"photo"
-];
-var NEAR_M = 150;
-var needsOf = ({ delivery, order, memory, here }) => {
-	const asked = new Set([...delivery.proof ?? [], ...memory.needed]);
-	const [door] = delivery.stops;
-	const isShown = [
-		"pin",
-		"signature",
-		"photo"
-	].some((proof) => asked.has(proof));
-	const isFar = here && door && metresBetween(here, door.point) > NEAR_M;
-	if (!isShown && isFar) asked.add("photo");
-	if (memory.tries_left === 0 && asked.delete("pin")) asked.add("photo");
-	const proofs = PROOFS.filter((proof) => asked.has(proof));
-	return order?.payment_state === "cash_due" ? ["cash", ...proofs] : proofs;
-};
-var kitchenOf = ({ delivery, memory }) => delivery.stops.find(({ kind }) => kind === "pickup") ?? memory.kitchen;
-var doorOf = ({ delivery }) => delivery.stops.find(({ kind }) => kind === "drop");
-var nameOf = ({ delivery }) => delivery.number || numberOf(delivery.order_id);
-var signOf = (stop, order) => {
-	const name = order?.restaurant_name;
-	const label = stop?.label ?? name ?? "";
-	if (name && label.startsWith(`${name}, `)) return [name, label.slice(name.length + 2)];
-	const comma = label.indexOf(", ");
-	return comma < 0 ? [label, ""] : [label.slice(0, comma), label.slice(comma + 2)];
-};
-var cashOf = ({ order }) => order?.payment_state === "cash_due" ? order.receipt.total : void 0;
-var arrivedAt = ({ order, memory }) => {
-	const step = order?.timeline.find(({ what }) => what === "delivery.at_door");
-	return memory.at_door ?? (step && Date.parse(step.occurred_at ?? step.at));
-};
-var isCooking = ({ order }) => order !== void 0 && ["accepted", "preparing"].includes(order.state);
-var callTo = (stop) => {
-	const phone = stop?.phone;
-	return phone ? [{
-		text: t("call"),
-		icon: "phone",
-		href: `tel:${phone}`
-	}] : [];
-};
-var wayTo = ({ point: { lat, lng }, label }, agent) => {
-	const place = `${lat},${lng}`;
-	if (/iPhone|iPad|Macintosh/.test(agent)) return `maps:?daddr=${place}`;
-	return `geo:${place}?q=${place}(${encodeURIComponent(label ?? "")})`;
-};
-// src/courier/stop-head.tsx
-var StopHead = ({ what, small, far, aside, name, address, note }) => a("div", {
-	class: small ? "stop-head small-head" : "stop-head",
-	children: [
-		what && a("p", {
-			class: "side wrap",
-			children: [a("span", {
-				class: "what grow",
-				children: [what, far !== void 0 && a("span", {
-					class: "number far",
-					children: distance(far)
-				})]
-			}), aside]
-		}),
-		a("h2", { children: a("bdi", { children: name }) }),
-		address && a("p", {
-			class: "address",
-			children: a("bdi", { children: address })
-		}),
-		note && a("p", {
-			class: "note",
-			children: [a(Icon, { name: "note" }), a("bdi", { children: note })]
-		})
-	]
-});
-var Ways = ({ ways }) => a("div", {
-	class: "ways",
-	children: ways.map((way) => {
-		const inside = a($, { children: [a(Icon, { name: way.icon }), way.text] });
-		return "href" in way ? a("a", {
-			href: way.href,
-			children: inside
-		}, way.text) : a("button", {
-			type: "button",
-			onClick: way.onPress,
-			children: inside
-		}, way.text);
-	})
-});
-var navigationTo = (stop) => ({
-	text: t("navigate"),
-	icon: "way",
-	href: wayTo(stop, navigator.userAgent)
-});
-// src/courier/shift.tsx
-var VEHICLES = [
-	"foot",
-	"bicycle",
-	"scooter",
-	"car"
-];
-var Shift = (shift) => {
-	const { isOn, city, here, today, vehicle, payHref, onVehicle } = shift;
-	const at = isOn && here || city.centre;
-	const me = {
-		name: "me",
-		at,
-		label: t("you_are_here"),
-		icon: "bike",
-		kind: "warm"
+// src/courier/assignments.ts
+var assignments = () => contentOf("work");
+var since = [];
+var asking;
+var isOutdated$1 = false;
+var read = async () => {
+	since = [];
+	const done = await answer("GET /v1/delivery/assignments");
+	rememberOnly(done.value.deliveries);
+	return {
+		...done,
+		value: moved(done.value, since)
 	};
-	const waitAt = isOn ? shift.waitAt : void 0;
-	const pins = isOn && here ? [me] : [];
-	if (waitAt) pins.push({
-		name: "wait",
-		at: waitAt.point,
-		label: waitAt.label,
-		icon: "pot"
-	});
-	return a(Stage, {
-		map: a(MapView, {
-			label: city.name,
-			pins,
-			fit: waitAt ? [at, waitAt.point] : [at]
-		}),
-		ways: waitAt && a(Ways, { ways: [navigationTo(waitAt)] }),
-		foot: a(ShiftSwitch, {
-			isOn,
-			onTurn: shift.onTurn
-		}),
-		children: [
-			isOn && a("p", {
-				class: "looking",
-				role: "status",
-				children: t("waiting")
-			}),
-			a("a", {
-				class: "today",
-				href: payHref,
-				children: [
-					a("span", {
-						class: "grow",
-						children: [a("span", {
-							class: "soft",
-							children: t("today")
-						}), a("b", {
-							class: "number",
-							children: today ? money(today.earned) : "–"
-						})]
-					}),
-					a("span", {
-						class: "number",
-						children: today && t("deliveries", { count: today.deliveries })
-					}),
-					a(Icon, { name: "next" })
-				]
-			}),
-			a(Hints, { ...shift }),
-			a("div", {
-				"aria-live": "polite",
-				children: waitAt && a(Hint, {
-					icon: "place",
-					title: t("wait_near", { name: waitAt.label }),
-					children: [here && a("span", {
-						class: "number",
-						"aria-live": "off",
-						children: [
-							t("from_here", { distance: distance(metresBetween(here, waitAt.point)) }),
-							".",
-							" "
-						]
-					}), t("wait_near_detail")]
-				})
-			}),
-			!isOn && vehicle && a(OneOf, {
-				chips: true,
-				label: t("vehicle"),
-				value: vehicle,
-				options: VEHICLES.map((value) => ({
-					value,
-					text: t(value)
-				})),
-				onChange: onVehicle
-			})
-		]
-	});
 };
-var Hints = ({ isOn, trouble, isAwake, isSilent, city }) => a($, { children: [
-	trouble && a(Hint, {
-		icon: "place",
-		isBad: true,
-		title: t(`place_${trouble}`, { city: city.name }),
-		children: t(`place_${trouble}_detail`)
-	}),
-	isOn && isSilent && a(Hint, {
-		icon: "bell",
-		children: t("is_silent")
-	}),
-	isOn && !trouble && a(Hint, {
-		icon: "sun",
-		children: t(isAwake ? "stays_on" : "goes_dark")
-	})
-] });
-var Hint = ({ icon, title, isBad, children }) => a("p", {
-	class: isBad ? "hint bad" : "hint",
-	role: isBad ? "alert" : void 0,
-	children: [a(Icon, { name: icon }), a("span", { children: [title && a("b", { children: title }), children] })]
-});
-var ShiftSwitch = ({ isOn, onTurn }) => {
-	const turned = useSignal();
-	const turn = async () => {
-		if (turned.value !== void 0) return;
-		turned.value = !isOn;
-		await Promise.resolve(onTurn(!isOn)).finally(() => {
-			turned.value = void 0;
-		});
-	};
-	const busy = turned.value === void 0 ? void 0 : t(turned.value ? "starting" : "ending");
-	return a("button", {
-		type: "button",
-		role: "switch",
-		class: "shift-switch",
-		"aria-checked": isOn,
-		"aria-disabled": busy !== void 0 || void 0,
-		onClick: turn,
-		children: [a("span", {
-			class: "grow",
-			children: [a("b", { children: busy ?? t(isOn ? "on_shift" : "off_shift") }), a("span", { children: t(isOn ? "on_detail" : "off_detail") })]
-		}), a("span", {
-			class: "track",
-			children: busy ? a("span", { class: "busy" }) : null
-		})]
+var refresh = () => {
+	isOutdated$1 = true;
+	asking ??= ask().finally(() => {
+		asking = void 0;
 	});
+	return asking;
 };
-// src/courier/apply.tsx
-var Apply = ({ isKnown, onApply, onLogIn }) => {
-	const [name, contact, password] = [
-		useText(),
-		useText(),
-		useText()
-	];
-	const vehicle = useSignal("bicycle");
-	const wrong = useSignal();
-	const isBusy = useSignal(false);
-	const submit = async (event) => {
-		event.preventDefault();
-		if (isBusy.value) return;
-		isBusy.value = true;
-		wrong.value = void 0;
-		try {
-			const [who, to, secret] = [
-				name.value,
-				contact.value,
-				password.value
-			];
-			await onApply({
-				name: who,
-				contact: to,
-				password: secret,
-				vehicle: vehicle.value
-			});
-		} catch (error) {
-			wrong.value = {
-				...explain(error),
-				isKnown: isRefused(error, "contact_taken")
-			};
-		} finally {
-			isBusy.value = false;
-		}
-	};
-	const fields = wrong.value?.fields ?? {};
-	const isAbout = Object.keys(fields).length > 0;
-	return a("form", {
-		class: "stack apply",
-		onSubmit: submit,
-		children: [
-			a("p", {
-				class: "soft",
-				children: t("apply_detail")
-			}),
-			!isKnown && a($, { children: [
-				a(Field, {
-					label: shared("your_name"),
-					value: name,
-					autocomplete: "name",
-					problem: fields["/name"]
-				}),
-				a(Field, {
-					label: t("phone_or_mail"),
-					value: contact,
-					autocomplete: "username",
-					problem: fields["/phone"] ?? fields["/email"]
-				}),
-				a(Field, {
-					label: shared("password"),
-					type: "password",
-					value: password,
-					autocomplete: "new-password",
-					problem: fields["/password"]
-				})
-			] }),
-			a(OneOf, {
-				label: t("vehicle"),
-				value: vehicle.value,
-				options: VEHICLES.map((value) => ({
-					value,
-					text: t(value)
-				})),
-				onChange: (value) => {
-					vehicle.value = value;
-				}
-			}),
-			wrong.value && !isAbout && a("p", {
-				class: "problem",
-				role: "alert",
-				children: [a(Icon, { name: "alert" }), wrong.value.text]
-			}),
-			wrong.value?.isKnown && a(Button, {
-				large: true,
-				wide: true,
-				onPress: onLogIn,
-				children: shared("log_in")
-			}),
-			a(Submit, {
-				wide: true,
-				large: true,
-				busy: isBusy.value,
-				children: t("send_application")
-			}),
-			!isKnown && a(Button, {
-				kind: "quiet",
-				onPress: onLogIn,
-				children: t("has_account")
-			})
-		]
-	});
-};
-// src/ui/loaded.tsx
-var FRESH_MS$1 = 6e4;
-var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
-	const retry = a(Button, {
-		onPress: onRetry,
-		children: shared("try_again")
-	});
-	if (value === void 0 || lacksRegion.value) {
-		if (!problem) return a($, { children: waiting ?? a(Skeleton, {}) });
-		return a(Empty, {
-			icon: "alert",
-			title: problem,
-			action: retry
-		});
+var ask = async () => {
+	while (isOutdated$1) {
+		isOutdated$1 = false;
+		await assignments().load(read);
 	}
-	return a($, { children: [problem !== void 0 && at !== void 0 && now() - at > FRESH_MS$1 && a("p", {
-		class: "aged",
-		role: "status",
-		children: [a("span", {
-			class: "grow",
-			children: shared("as_of", { ago: ago(at) })
-		}), retry]
-	}), children(value)] });
 };
-// src/start/shown.tsx
-var Shown = ({ name, read, waiting, children }) => {
-	const content = useContent(name, read);
-	const { value, at, error } = content;
-	return a(Loaded, {
-		value,
-		at,
-		problem: error === void 0 ? void 0 : explain(error).text,
-		onRetry: () => content.load(read),
-		waiting,
-		children
-	});
+var taken = (steps) => {
+	since.push(...steps);
+	const { value, at } = assignments();
+	if (value) assignments().set(moved(value, steps), at);
 };
 // src/courier/awake.ts
 var isKept = y$1(false);
@@ -5547,6 +4547,813 @@ var keepAwake = (signal) => {
 	document.addEventListener("visibilitychange", hold, { signal });
 	signal.addEventListener("abort", () => void held?.release());
 	hold();
+};
+// src/courier/news.ts
+var KINDS = {
+	"courier.approved": "approved",
+	"courier.banned": "banned",
+	"courier.unbanned": "unbanned",
+	"courier.measured": "measured",
+	"delivery.disposed": "disposed",
+	"delivery.lost": "lost",
+	"delivery.resumed": "resumed",
+	"delivery.unassigned": "unassigned",
+	"offer.withdrawn": "withdrawn",
+	"order.courier_tipped": "tipped",
+	"order.delayed": "delayed",
+	"order.ready": "ready",
+	"payout.made_to_courier": "paid_out"
+};
+var MOST$1 = 60;
+var GO_ON_MS = 864e5;
+var news = () => contentOf("news");
+var known = () => news().value ?? { items: [] };
+var lastHeard = () => {
+	const { at } = news();
+	return at !== void 0 && now() - at < GO_ON_MS ? known().last : void 0;
+};
+var hear = (event, currency) => {
+	const item = itemOf(event, currency);
+	const before = known();
+	const isNew = item && !before.items.some(({ id }) => id === item.id);
+	const items = isNew ? [item, ...before.items].slice(0, MOST$1) : before.items;
+	news().set({
+		...before,
+		last: event.id,
+		items
+	});
+	return isNew ? item : void 0;
+};
+var noteUnasked = ({ kind, delivery, other }) => {
+	const { order_id, fence, number } = delivery;
+	const at = new Date(now()).toISOString();
+	const item = {
+		id: `${order_id} ${fence}`,
+		kind,
+		at,
+		number,
+		other: other.number,
+		order_id
+	};
+	const before = known();
+	const others = before.items.filter(({ id }) => id !== item.id);
+	news().set({
+		...before,
+		items: [item, ...others].slice(0, MOST$1)
+	}, news().at);
+	return item;
+};
+var itemOf = (event, currency) => {
+	const kind = KINDS[event.type];
+	if (!kind) return void 0;
+	const data = event.data;
+	const { order_id, amount } = data;
+	const until = data.ready_at ?? data.until;
+	return {
+		id: event.id,
+		kind,
+		at: event.at,
+		order_id,
+		number: order_id && numberOf(order_id),
+		amount: amount === void 0 ? void 0 : {
+			amount,
+			currency
+		},
+		until: typeof until === "number" ? until : void 0
+	};
+};
+var unread = () => {
+	const { items, read } = known();
+	const at = items.findIndex(({ id }) => id === read);
+	return at < 0 ? items.length : at;
+};
+var markRead = () => {
+	const before = known();
+	const [newest] = before.items;
+	if (newest && newest.id !== before.read) news().set({
+		...before,
+		read: newest.id
+	});
+};
+// src/core/queue.ts
+var PAUSE_FIRST_MS = 1e3;
+var PAUSE_LONGEST_MS = 3e4;
+var Queue = class {
+	#settings;
+	#waiting = y$1([]);
+	#refused = y$1([]);
+	#wake = () => {};
+	#read;
+	#newest = 0;
+	constructor(settings) {
+		this.#settings = settings;
+	}
+	get waiting() {
+		return this.#waiting;
+	}
+	get refused() {
+		return this.#refused;
+	}
+	open() {
+		return this.#begin();
+	}
+	async add(owner, work) {
+		await this.#begin();
+		const at = Date.now();
+		this.#newest = Math.max(this.#newest + 1, at);
+		const entry = {
+			key: `${this.#newest.toString().padStart(15, "0")}-${drawKey()}`,
+			owner,
+			at,
+			work
+		};
+		await large.write("work", this.#place(entry.key), entry);
+		this.#waiting.value = [...this.#waiting.value, entry];
+		this.#wake();
+		small.write(this.#settings.name, entry.key);
+		return entry;
+	}
+	async dismiss(key) {
+		await large.forget("work", this.#place(key));
+		this.#refused.value = this.#refused.value.filter((entry) => entry.key !== key);
+	}
+	async run(owner, signal) {
+		const wake = () => this.#wake();
+		const look = ({ key }) => {
+			if (key === keptAs(this.#settings.name)) this.#look().then(wake);
+		};
+		if (typeof window !== "undefined") {
+			window.addEventListener("online", wake, { signal });
+			window.addEventListener("storage", look, { signal });
+		}
+		signal.addEventListener("abort", wake);
+		const work = () => this.#run(owner, signal);
+		await ((typeof navigator === "undefined" ? void 0 : navigator.locks)?.request(keptAs(`queue.${this.#settings.name}`), { signal }, work) ?? work()).catch((error) => {
+			if (!signal.aborted) throw error;
+		});
+	}
+	async #run(owner, signal) {
+		await this.#look();
+		for (let pause = PAUSE_FIRST_MS; !signal.aborted;) {
+			const mine = this.#waiting.value.filter((entry) => entry.owner === owner);
+			if (mine.length === 0) {
+				await this.#rest();
+				continue;
+			}
+			try {
+				const { most = 1 } = this.#settings;
+				const count = typeof most === "number" ? most : most(mine);
+				await this.#send(mine.slice(0, Math.max(count, 1)), signal);
+				pause = PAUSE_FIRST_MS;
+			} catch {
+				if (signal.aborted) return;
+				await this.#rest(pause);
+				pause = Math.min(pause * 2, PAUSE_LONGEST_MS);
+			}
+		}
+	}
+	async #send(entries, signal) {
+		const refusal = (error) => {
+			if (!(error instanceof CallError && error.failure.kind === "refused")) throw error;
+			const { problem } = error.failure;
+			return entries.map(() => problem);
+		};
+		const results = await this.#settings.send(entries, signal).catch(refusal);
+		for (const [place, entry] of entries.entries()) {
+			const refused = results[place];
+			const name = this.#place(entry.key);
+			await (refused ? large.write("work", name, {
+				...entry,
+				refused
+			}) : large.forget("work", name));
+			if (refused) this.#refused.value = [...this.#refused.value, {
+				...entry,
+				refused
+			}];
+			this.#waiting.value = this.#waiting.value.filter((one) => one.key !== entry.key);
+		}
+	}
+	async #rest(ms) {
+		const woken = new AbortController();
+		this.#wake = () => woken.abort();
+		const forever = new Promise((resolve) => {
+			woken.signal.addEventListener("abort", () => resolve());
+		});
+		await (ms === void 0 ? forever : pauseFor(ms, woken.signal).catch(() => void 0));
+	}
+	#begin() {
+		this.#read ??= this.#look();
+		return this.#read;
+	}
+	async #look() {
+		const entries = await large.all("work", this.#place(""));
+		this.#newest = Math.max(this.#newest, Number.parseInt(entries.at(-1)?.key ?? "0", 10));
+		this.#waiting.value = entries.filter((entry) => !entry.refused);
+		this.#refused.value = entries.filter((entry) => entry.refused);
+	}
+	#place(key) {
+		return `${this.#settings.name}/${key}`;
+	}
+};
+// src/courier/outbox.ts
+var MOST_STEPS = 100;
+var LAST_STEP = "last_step";
+var together = (waiting) => {
+	const other = waiting.findIndex(({ work }) => work.kind !== "step");
+	return Math.min(other < 0 ? waiting.length : other, MOST_STEPS);
+};
+var send$1 = async (entries, signal) => {
+	try {
+		const [first] = entries;
+		if (!first || first.work.kind === "step") return await sendSteps(entries, signal);
+		await sendOne(first, signal);
+		return [];
+	} catch (error) {
+		if (error instanceof CallError && error.failure.kind === "refused" && error.failure.problem.status === 401) throw new Error(error.code);
+		throw error;
+	}
+};
+var sendOne = async ({ key, work }, signal) => {
+	const { order_id, fence } = work;
+	const path = {
+		id: "me",
+		order_id
+	};
+	if (work.kind === "picture") await call("POST /v1/delivery/{id}/order/{order_id}/proof", {
+		path,
+		query: {
+			kind: work.shows,
+			fence
+		},
+		body: work.image,
+		key,
+		signal
+	});
+	else await call("POST /v1/delivery/{id}/order/{order_id}/contact", {
+		path,
+		body: {
+			event_id: key,
+			fence
+		},
+		key,
+		signal
+	});
+};
+var sendPlaces = async (entries, signal) => {
+	const positions = entries.flatMap(({ work }) => work.kind === "step" && work.place ? {
+		point: work.place,
+		occurred_at: work.occurred_at
+	} : []);
+	if (positions.length === 0) return;
+	await call("POST /v1/delivery/{id}/positions", {
+		path: { id: "me" },
+		body: { positions },
+		signal
+	}).catch((error) => {
+		if (!(error instanceof CallError && error.failure.kind === "refused")) throw error;
+	});
+};
+var sendSteps = async (entries, signal) => {
+	await sendPlaces(entries, signal);
+	const ask = async () => {
+		return (await call("POST /v1/delivery/{id}/batch", {
+			path: { id: "me" },
+			body: { events: entries.flatMap(eventOf) },
+			signal
+		})).results;
+	};
+	let results = await ask();
+	if (results.some(isAtWrongTime)) results = await ask();
+	const again = results.find(({ problem }) => problem?.retryable);
+	if (again) throw new Error(again.problem?.code);
+	const problems = results.map(({ problem }) => problem ?? void 0);
+	taken(entries.flatMap(eventOf).filter((_, at) => !problems[at]));
+	for (const [at, { work }] of entries.entries()) learn(work, problems[at]);
+	refresh();
+	return problems;
+};
+var eventOf = ({ key, work }) => {
+	if (work.kind !== "step") return [];
+	const { order_id, fence, status, proof, reason } = work;
+	return [{
+		event_id: key,
+		order_id,
+		fence,
+		status,
+		occurred_at: new Date(Math.min(Date.parse(work.occurred_at), now())).toISOString(),
+		proof,
+		reason
+	}];
+};
+var isAtWrongTime = ({ problem }) => problem?.errors?.some(({ pointer }) => pointer.endsWith("/occurred_at")) ?? false;
+var learn = ({ order_id }, problem) => {
+	if (problem?.code === "pin_wrong") remember(order_id, { tries_left: Number(problem.tries_left) });
+	if (problem?.code === "proof_missing" && Array.isArray(problem.needed)) remember(order_id, { needed: [...new Set([...memoryOf(order_id).needed, ...problem.needed.map(String)])] });
+};
+var outbox = new Queue({
+	name: "said",
+	most: together,
+	send: send$1
+});
+var momentOfStep = () => {
+	const at = Math.max(now(), (small.read(LAST_STEP) ?? 0) + 1);
+	small.write(LAST_STEP, at);
+	return new Date(at).toISOString();
+};
+// src/courier/track.ts
+var MOST = 100;
+var Track = class {
+	#points;
+	constructor(points = []) {
+		this.#points = points;
+	}
+	get points() {
+		return this.#points;
+	}
+	add(point) {
+		this.#points = [...this.#points, point];
+		if (this.#points.length <= MOST) return;
+		this.#points = this.#points.filter((_, at) => at >= MOST / 2 || at % 2 === 0);
+	}
+	forget(sent) {
+		this.#points = this.#points.filter((point) => !sent.includes(point));
+	}
+};
+// src/courier/riding.ts
+var EVERY_MS = 5e3;
+var FRESH_MS$1 = 4e3;
+var PATIENCE_MS = 4500;
+var CHECK_MS = 3e4;
+var STILL_MPS = 1;
+var SEND_MS = 1e4;
+var LOST_MS = 6e4;
+var COARSE_M = 200;
+var NAME$2 = "track";
+var fix = y$1();
+var problem = y$1();
+var isCoarse = O(() => (fix.value?.accuracy ?? 0) > COARSE_M);
+var reported = y$1();
+var here = O(() => {
+	const own = problem.value === "outside" ? void 0 : fix.value?.place;
+	return reported.value ?? own;
+});
+var trouble = O(() => reported.value ? void 0 : problem.value);
+var measured = () => {
+	const last = fix.peek();
+	return last && (last.isStill || Date.now() - last.at <= EVERY_MS) ? last.place : void 0;
+};
+var learnReported = async (signal) => {
+	const hasOwn = () => fix.peek() !== void 0 && problem.peek() === void 0;
+	const asked = {
+		path: { id: "me" },
+		signal,
+		within_ms: EVERY_MS
+	};
+	const known = hasOwn() ? void 0 : await call("GET /v1/delivery/{id}", asked).catch(() => void 0);
+	reported.value = (known?.age_ms ?? Number.POSITIVE_INFINITY) < CHECK_MS && !hasOwn() && known?.position || void 0;
+};
+var found = ({ coords }) => {
+	const round = (degrees) => Math.round(degrees * 1e5) / 1e5;
+	const place = {
+		lat: round(coords.latitude),
+		lng: round(coords.longitude)
+	};
+	const isStill = (coords.speed ?? 0) < STILL_MPS;
+	fix.value = {
+		place,
+		at: Date.now(),
+		accuracy: coords.accuracy,
+		isStill
+	};
+	if (problem.value !== "outside") problem.value = void 0;
+};
+var missed = ({ code, PERMISSION_DENIED, TIMEOUT }) => {
+	const last = fix.peek();
+	if (code === PERMISSION_DENIED) problem.value = "denied";
+	else if (code === TIMEOUT && last?.isStill) return;
+	else if (Date.now() - (last?.at ?? 0) > LOST_MS) problem.value = "lost";
+	if (last) fix.value = {
+		...last,
+		isStill: false
+	};
+};
+var look$1 = (enableHighAccuracy) => new Promise((resolve) => {
+	const options = {
+		enableHighAccuracy,
+		maximumAge: FRESH_MS$1,
+		timeout: PATIENCE_MS
+	};
+	navigator.geolocation.getCurrentPosition((position) => resolve(found(position)), (error) => resolve(missed(error)), options);
+});
+var askForPlace = () => look$1(false);
+var ride = (isCarrying, signal) => {
+	const track = new Track(small.read(NAME$2));
+	small.forget(NAME$2);
+	let isSending = false;
+	let checked = 0;
+	const tell = async () => {
+		const isOld = (than) => Date.now() - (fix.peek()?.at ?? 0) > than;
+		if (isOld(CHECK_MS) && Date.now() - checked > CHECK_MS) {
+			checked = Date.now();
+			await look$1(isExact.peek());
+		}
+		learnReported(signal);
+		const point = measured();
+		if (!point || signal.aborted) return;
+		track.add({
+			point,
+			occurred_at: new Date(now()).toISOString()
+		});
+		if (isSending) return;
+		isSending = true;
+		await send(track, signal);
+		isSending = false;
+	};
+	const keep = () => {
+		if (document.hidden && track.points.length > 0) small.write(NAME$2, track.points);
+		else small.forget(NAME$2);
+	};
+	const isExact = O(() => isCarrying.value || isCoarse.value);
+	const end = x(() => {
+		const options = {
+			enableHighAccuracy: isExact.value,
+			maximumAge: FRESH_MS$1
+		};
+		const watch = navigator.geolocation.watchPosition(found, missed, options);
+		return () => navigator.geolocation.clearWatch(watch);
+	});
+	const timer = setInterval(tell, EVERY_MS);
+	tell();
+	document.addEventListener("visibilitychange", keep, { signal });
+	signal.addEventListener("abort", () => {
+		clearInterval(timer);
+		reported.value = void 0;
+		end();
+	});
+};
+var send = async (track, signal) => {
+	const positions = track.points;
+	const isNow = ({ occurred_at }) => now() - Date.parse(occurred_at ?? "") < EVERY_MS;
+	const body = { positions: positions.length === 1 && positions.every(isNow) ? positions.map(({ point }) => ({ point })) : positions };
+	try {
+		await call("POST /v1/delivery/{id}/positions", {
+			path: { id: "me" },
+			body,
+			signal,
+			within_ms: SEND_MS
+		});
+		problem.value = void 0;
+	} catch (error) {
+		if (!(error instanceof CallError && error.failure.kind === "refused") || error.failure.problem.status === 401) return;
+		if (error.code === "field_invalid") problem.value = "outside";
+	}
+	track.forget(positions);
+};
+// src/courier/turns.ts
+var OLD_MS = 6e5;
+var turns = new Queue({
+	name: "shift",
+	send: async ([entry], signal) => {
+		if (!entry) return [];
+		const { online } = entry.work;
+		if (online && Date.now() - entry.at > OLD_MS) return [];
+		await call("PUT /v1/delivery/{id}/online", {
+			path: { id: "me" },
+			body: { online },
+			signal
+		});
+		await refresh();
+		return [];
+	}
+});
+var turning = O(() => turns.waiting.value.findLast((entry) => entry.owner === owner.value)?.work.online);
+var isOnShift = () => turning.value !== false && (assignments().value?.online ?? false);
+// src/courier/unasked.ts
+var restaurantOf = ({ stops }) => stops.find(({ kind }) => kind === "pickup")?.restaurant_id ?? void 0;
+var has = (all, { order_id }) => all.some((one) => one.order_id === order_id);
+var unaskedIn = (before, after) => after.deliveries.flatMap((delivery) => {
+	const from = restaurantOf(delivery);
+	if (!from || has(before.deliveries, delivery) || has(before.offers, delivery)) return [];
+	const there = before.deliveries.filter((one) => restaurantOf(one) === from);
+	const gone = there.find((one) => !has(after.deliveries, one));
+	const other = gone ?? there[0];
+	return other ? [{
+		kind: gone ? "swapped" : "joined",
+		delivery,
+		other
+	}] : [];
+});
+// src/courier/work.ts
+var VERDICT_MS = 3e3;
+var WAITING_MS = 3e4;
+var checked = y$1();
+var opened = y$1(false);
+var isOpen = opened;
+var assigned = O(() => contentRevision.value >= 0 ? assignments().value : void 0);
+var work = O(() => {
+	const said = assigned.value;
+	const held = checked.value;
+	const steps = outbox.waiting.value.flatMap(({ owner: whose, work: step }) => {
+		const isHeld = step.kind === "step" && step.status === held?.status;
+		return step.kind === "step" && !(isHeld && step.order_id === held?.order_id) && whose === owner.value ? [step] : [];
+	});
+	return said && moved(said, steps);
+});
+var isCarrying = O(() => (work.value?.deliveries.length ?? 0) > 0);
+var isAtWork = O(() => isOnShift() || isCarrying.value);
+var orderOf = (order_id) => contentOf(`order/${order_id}`);
+var readOrder = async (order_id) => {
+	const content = orderOf(order_id);
+	await content.load(async () => {
+		const done = await answer("GET /v1/order/{order_id}", { path: { order_id } });
+		return {
+			...done,
+			value: {
+				...done.value,
+				phone: null,
+				recipient: null,
+				address: null
+			}
+		};
+	});
+	if (!content.value || memoryOf(order_id).kitchen_phone !== void 0) return;
+	const { name, address, position, phone } = await call("GET /v1/restaurants/{id}", { path: { id: content.value.restaurant_id } });
+	const kitchen = {
+		kind: "pickup",
+		point: position,
+		label: `${name}, ${address}`
+	};
+	remember(order_id, {
+		kitchen: memoryOf(order_id).kitchen ?? kitchen,
+		kitchen_phone: phone ?? null
+	});
+};
+var readQuietly = (order_id) => void readOrder(order_id).catch(() => void 0);
+var readCourier = () => answer("GET /v1/delivery/{id}", { path: { id: "me" } });
+var put = async (about, what) => {
+	const { order_id, fence, number = numberOf(order_id) } = about;
+	const said = {
+		order_id,
+		fence,
+		number,
+		...what
+	};
+	try {
+		return (await outbox.add(owner.peek() ?? "", said)).key;
+	} catch {
+		toast({
+			text: t$2("nothing_kept"),
+			kind: "bad"
+		});
+		return;
+	}
+};
+var say = async (delivery, status, more = {}) => {
+	if (status === "at_door") remember(delivery.order_id, { at_door: now() });
+	const place = status === "delivered" ? measured() : void 0;
+	return put(delivery, {
+		kind: "step",
+		status,
+		occurred_at: momentOfStep(),
+		place,
+		...more
+	});
+};
+var sayNumber = async (delivery, status, more) => {
+	if (connection.peek() === "on") checked.value = {
+		order_id: delivery.order_id,
+		status
+	};
+	try {
+		const key = await say(delivery, status, more);
+		if (key && checked.peek()) await answered(key);
+		const entry = outbox.refused.peek().find((one) => one.key === key);
+		if (!key || entry?.refused?.code !== "pin_wrong") return void 0;
+		await outbox.dismiss(key);
+		return entry.refused;
+	} finally {
+		checked.value = void 0;
+	}
+};
+var answered = (key) => new Promise((resolve) => {
+	const timer = setTimeout(resolve, VERDICT_MS);
+	const end = outbox.waiting.subscribe((waiting) => {
+		if (waiting.some((entry) => entry.key === key)) return;
+		clearTimeout(timer);
+		resolve();
+		queueMicrotask(() => end());
+	});
+});
+var show = async (delivery, shows, image) => {
+	await put(delivery, {
+		kind: "picture",
+		shows,
+		image
+	});
+};
+var tellAttempt = async (delivery, attempts) => {
+	remember(delivery.order_id, { attempts: [...attempts, now()] });
+	await put(delivery, { kind: "attempt" });
+};
+var sayAgain = async (order_id) => {
+	for (const { key, owner: whose, work: said } of outbox.refused.peek()) {
+		if (said.order_id !== order_id) continue;
+		await outbox.add(whose, said);
+		await outbox.dismiss(key);
+	}
+};
+var listen$1 = async (whileHidden, onNews, signal) => {
+	const onEvent = (event) => {
+		const item = hear(event, city().value?.currency ?? "EUR");
+		const { order_id } = event.data;
+		if (order_id && event.type.startsWith("order.")) readQuietly(order_id);
+		if (event.type.startsWith("courier.")) contentOf("courier").load(readCourier);
+		if (item) onNews(item);
+		refresh();
+	};
+	const asked = {
+		path: { id: "me" },
+		query: { after: lastHeard() },
+		signal
+	};
+	const onOpen = () => {
+		const courier = contentOf("courier");
+		if (!courier.value?.approved) courier.refresh(readCourier);
+		refresh();
+	};
+	await follow("GET /v1/delivery/{id}/stream", asked, {
+		onEvent,
+		onOpen,
+		whileHidden
+	}).catch((error) => {
+		if (!(error instanceof CallError)) throw error;
+	});
+};
+var during = (isSo, act) => x(() => {
+	if (!isSo()) return void 0;
+	const stop = new AbortController();
+	f$1(() => act(stop.signal));
+	return () => stop.abort();
+});
+var tellUnasked = (onNews) => {
+	let before;
+	assigned.subscribe((after) => {
+		const changes = before && after ? unaskedIn(before, after) : [];
+		before = after;
+		for (const change of changes) onNews(noteUnasked(change));
+	});
+};
+var startWork = async (onNews) => {
+	openMemory();
+	const kept = [
+		outbox.open(),
+		turns.open(),
+		news().recall(),
+		assignments().recall()
+	];
+	await Promise.all(kept).catch(() => void 0);
+	opened.value = true;
+	during(() => account.value, (signal) => {
+		const who = account.peek() ?? "";
+		outbox.run(who, signal);
+		turns.run(who, signal);
+		readMe().catch(() => void 0);
+	});
+	const listener = O(() => me.value?.courier_id && `${me.value.courier_id} ${isAtWork.value}`);
+	during(() => listener.value, (signal) => void listen$1(isAtWork.peek(), onNews, signal));
+	during(() => isAtWork.value, (signal) => {
+		ride(isCarrying, signal);
+		keepAwake(signal);
+	});
+	const carried = O(() => work.value?.deliveries.map((it) => it.order_id).join());
+	during(() => carried.value, () => {
+		for (const { order_id } of work.peek()?.deliveries ?? []) readQuietly(order_id);
+	});
+	const isIdle = O(() => isOnShift() && !isCarrying.value);
+	during(() => isIdle.value, (signal) => {
+		const timer = setInterval(() => document.hidden || refresh(), WAITING_MS);
+		signal.addEventListener("abort", () => clearInterval(timer));
+	});
+	tellUnasked(onNews);
+	window.addEventListener("online", () => void refresh());
+};
+// src/courier/apply.tsx
+var apply$1 = async (vehicle) => {
+	if (!account.peek()) {
+		if (!await needLogin() || me.peek()?.verified === false) return;
+	}
+	await call("POST /v1/delivery/signup", { body: { vehicle } });
+	await readMe();
+	pages.go(pages.to("shift"), "replace");
+};
+var reapply = async (vehicle) => {
+	await call("POST /v1/delivery/{id}/reapply", {
+		path: { id: "me" },
+		body: { vehicle }
+	});
+	await contentOf("courier").refresh(readCourier);
+};
+var Apply = () => {
+	y$2(() => {
+		if (account.peek()) learnMe();
+	}, []);
+	return a$1("div", {
+		class: "stack apply",
+		children: [
+			a$1("p", {
+				class: "soft",
+				children: t$2("apply_detail")
+			}),
+			a$1(Form, {
+				action: t$2("send_application"),
+				onSend: apply$1
+			}),
+			account.value ? a$1(AccountSettings, {}) : a$1("p", {
+				class: "soft",
+				children: a("code_next")
+			})
+		]
+	});
+};
+var Applied = ({ courier }) => courier.rejection == null ? a$1(InReview, {}) : a$1(Stage, { children: a$1("div", {
+	class: "stack apply",
+	children: [
+		a$1(Rejection, { reason: courier.rejection }),
+		a$1(Form, {
+			first: courier.vehicle,
+			action: a("again"),
+			onSend: reapply
+		}),
+		a$1(SupportContact, {})
+	]
+}) });
+var Form = ({ first, action, onSend }) => {
+	const vehicle = useSignal(first ?? small.read("vehicle") ?? "bicycle");
+	const isUnconfirmed = useUnconfirmed() !== void 0;
+	const send = () => onSend(vehicle.value).catch((error) => toast({
+		text: explain(error).text,
+		kind: "bad"
+	}));
+	return a$1($, { children: [
+		a$1(OneOf, {
+			label: t$2("vehicle"),
+			value: vehicle.value,
+			options: VEHICLES.map((value) => ({
+				value,
+				text: t$2(value)
+			})),
+			onChange: (value) => {
+				vehicle.value = value;
+				small.write("vehicle", value);
+			}
+		}),
+		a$1(ConfirmContact, {}),
+		a$1(Button, {
+			kind: "main",
+			wide: true,
+			large: true,
+			disabled: isUnconfirmed,
+			onPress: send,
+			children: action
+		})
+	] });
+};
+// src/ui/loaded.tsx
+var FRESH_MS = 6e4;
+var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
+	const retry = a$1(Button, {
+		onPress: onRetry,
+		children: shared("try_again")
+	});
+	if (value === void 0 || lacksRegion.value) {
+		if (!problem) return a$1($, { children: waiting ?? a$1(Skeleton, {}) });
+		return a$1(Empty, {
+			icon: "alert",
+			title: problem,
+			action: retry
+		});
+	}
+	return a$1($, { children: [problem !== void 0 && at !== void 0 && now() - at > FRESH_MS && a$1("p", {
+		class: "aged",
+		role: "status",
+		children: [a$1("span", {
+			class: "grow",
+			children: shared("as_of", { ago: ago(at) })
+		}), retry]
+	}), children(value)] });
+};
+// src/start/shown.tsx
+var Shown = ({ name, read, waiting, children }) => {
+	const content = useContent(name, read);
+	const { value, at, error } = content;
+	return a$1(Loaded, {
+		value,
+		at,
+		problem: error === void 0 ? void 0 : explain(error).text,
+		onRetry: () => content.load(read),
+		waiting,
+		children
+	});
 };
 // src/courier/days.ts
 var DAY_MS = 864e5;
@@ -5597,39 +5404,39 @@ var PinPad = ({ label, length = 4, value, onChange, onDone, problem }) => {
 		document.addEventListener("keydown", type);
 		return () => document.removeEventListener("keydown", type);
 	});
-	return a("div", {
+	return a$1("div", {
 		class: "pin-pad",
 		role: "group",
 		"aria-label": label,
 		children: [
-			a("p", {
+			a$1("p", {
 				class: problem ? "digits wrong" : "digits",
 				"aria-live": "polite",
-				children: [a("span", {
+				children: [a$1("span", {
 					class: "heard",
 					children: shared("digits_entered", {
 						count: value.length,
 						length
 					})
-				}), Array.from({ length }, (_, at) => a("span", {
+				}), Array.from({ length }, (_, at) => a$1("span", {
 					class: "number",
 					"aria-hidden": "true",
 					children: value[at] ?? ""
 				}, at))]
 			}),
-			problem && a("p", {
+			problem && a$1("p", {
 				class: "problem",
 				role: "alert",
-				children: [a(Icon, { name: "alert" }), problem]
+				children: [a$1(Icon, { name: "alert" }), problem]
 			}),
-			a("div", {
+			a$1("div", {
 				class: "keys",
-				children: KEYS.map((key) => key === "" ? a("span", {}, "none") : a("button", {
+				children: KEYS.map((key) => key === "" ? a$1("span", {}, "none") : a$1("button", {
 					type: "button",
 					class: "number",
 					"aria-label": key === "delete" ? shared("delete_digit") : void 0,
 					onClick: () => press(key),
-					children: key === "delete" ? a(Icon, { name: "erase" }) : key
+					children: key === "delete" ? a$1(Icon, { name: "erase" }) : key
 				}, key))
 			})
 		]
@@ -5656,15 +5463,157 @@ var NextStep = ({ text, icon, disabled, onPress }) => {
 			isBusy.value = false;
 		}
 	};
-	return a("button", {
+	return a$1("button", {
 		type: "button",
 		class: "button main large wide",
 		disabled,
 		"aria-disabled": !isSettled.value || isBusy.value || void 0,
 		onClick: press,
-		children: [isBusy.value ? a("span", { class: "busy" }) : icon && a(Icon, { name: icon }), text]
+		children: [isBusy.value ? a$1("span", { class: "busy" }) : icon && a$1(Icon, { name: icon }), text]
 	});
 };
+// src/courier/task.ts
+var PROOFS = [
+	"age_check",
+	"pin",
+	"signature",
+	"photo"
+];
+var NEAR_M = 150;
+var needsOf = ({ delivery, order, memory, here }) => {
+	const asked = new Set([...delivery.proof ?? [], ...memory.needed]);
+	const [door] = delivery.stops;
+	const isShown = [
+		"pin",
+		"signature",
+		"photo"
+	].some((proof) => asked.has(proof));
+	const isFar = here && door && metresBetween(here, door.point) > NEAR_M;
+	if (!isShown && isFar) asked.add("photo");
+	if (memory.tries_left === 0 && asked.delete("pin")) asked.add("photo");
+	const proofs = PROOFS.filter((proof) => asked.has(proof));
+	return order?.payment_state === "cash_due" ? ["cash", ...proofs] : proofs;
+};
+var kitchenOf = ({ delivery, memory }) => delivery.stops.find(({ kind }) => kind === "pickup") ?? memory.kitchen;
+var doorOf = ({ delivery }) => delivery.stops.find(({ kind }) => kind === "drop");
+var nameOf = ({ delivery }) => delivery.number || numberOf(delivery.order_id);
+var signOf = (stop, order) => {
+	const name = order?.restaurant_name;
+	const label = stop?.label ?? name ?? "";
+	if (name && label.startsWith(`${name}, `)) return [name, label.slice(name.length + 2)];
+	const comma = label.indexOf(", ");
+	return comma < 0 ? [label, ""] : [label.slice(0, comma), label.slice(comma + 2)];
+};
+var cashOf = ({ order }) => order?.payment_state === "cash_due" ? order.receipt.total : void 0;
+var arrivedAt = ({ order, memory }) => {
+	const step = order?.timeline.find(({ what }) => what === "delivery.at_door");
+	return memory.at_door ?? (step && Date.parse(step.occurred_at ?? step.at));
+};
+var isCooking = ({ order }) => order !== void 0 && ["accepted", "preparing"].includes(order.state);
+var callTo = (phone) => phone ? [{
+	text: t$2("call"),
+	icon: "phone",
+	href: `tel:${phone}`
+}] : [];
+// src/courier/problem-sheet.tsx
+var REASONS = [
+	"refused",
+	"wrong_address",
+	"unsafe",
+	"damaged",
+	"lost",
+	"accident",
+	"vehicle"
+];
+var ProblemSheet = ({ task, says, onClose, first }) => {
+	const reason = useSignal(first);
+	const report = async () => {
+		if (!reason.value) return;
+		await says.step("failed", { reason: reason.value });
+		onClose();
+	};
+	const [kitchen] = signOf(kitchenOf(task), task.order);
+	return a$1(Sheet, {
+		title: t$2("what_is_wrong"),
+		onClose,
+		foot: a$1("div", {
+			class: "report",
+			children: [reason.value && a$1(Then, {
+				reason: reason.value,
+				kitchen
+			}), a$1(Button, {
+				kind: "main",
+				large: true,
+				wide: true,
+				disabled: !reason.value,
+				onPress: report,
+				children: t$2("report")
+			})]
+		}),
+		children: [a$1(Calls, { task }), a$1(OneOf, {
+			bare: true,
+			label: t$2("what_is_wrong"),
+			value: reason.value,
+			options: REASONS.map((value) => ({
+				value,
+				text: value === "vehicle" ? t$2("vehicle_broken") : t$2(value)
+			})),
+			onChange: (value) => {
+				reason.value = value;
+			}
+		})]
+	});
+};
+var Calls = ({ task: { memory } }) => a$1($, { children: [memory.kitchen_phone && a$1(ButtonLink, {
+	wide: true,
+	icon: "phone",
+	href: `tel:${memory.kitchen_phone}`,
+	children: t$2("call_kitchen")
+}), a$1(SupportContact, {})] });
+var Then = ({ reason, kitchen }) => {
+	const isTheirs = reason === "refused" || reason === "wrong_address";
+	return a$1("div", {
+		class: "then",
+		role: "status",
+		children: [
+			isTheirs && a$1("p", { children: t$2("paid_and_back", { kitchen }) }),
+			reason === "unsafe" && a$1("p", { children: t$2("then_unsafe") }),
+			reason === "accident" && a$1("p", {
+				class: "side wrap",
+				children: [a$1("span", {
+					class: "grow",
+					children: t$2("then_accident")
+				}), a$1("a", {
+					class: "button bad large",
+					href: "tel:112",
+					children: [a$1(Icon, { name: "phone" }), t$2("call_emergency")]
+				})]
+			}),
+			!isTheirs && reason !== "unsafe" && a$1("p", { children: t$2("then_unpaid") })
+		]
+	});
+};
+var GiveBack = (props) => a$1(Sheet, {
+	title: t$2("problem"),
+	onClose: props.onClose,
+	foot: a$1($, { children: [a$1(Button, {
+		large: true,
+		wide: true,
+		onPress: props.onClose,
+		children: shared("cancel")
+	}), a$1(Button, {
+		kind: "bad",
+		large: true,
+		wide: true,
+		onPress: props.onGiveBack,
+		children: t$2("give_back")
+	})] }),
+	children: [
+		a$1(SupportContact, {}),
+		a$1("h3", { children: t$2("give_back") }),
+		a$1("p", { children: t$2("give_back_detail") })
+	]
+});
 // src/ui/stop-pins.ts
 var stopPins = (stops) => {
 	const isNumbered = stops.filter(({ isDoor }) => isDoor).length > 1 || stops.length > 2;
@@ -5780,15 +5729,15 @@ var callOf = (progress) => {
 	return progress.turn?.calls.findLast(({ before_m }) => metres <= before_m + EARLY_M);
 };
 // src/courier/voice.ts
-var NAME$3 = "voice";
+var NAME$1 = "voice";
 var isOn = y$1(false);
 var canSpeak = () => "speechSynthesis" in globalThis;
 var isSpeaking = isOn;
 var startVoice = () => {
-	isOn.value = canSpeak() && small.read(NAME$3) === true;
+	isOn.value = canSpeak() && small.read(NAME$1) === true;
 };
 var chooseVoice = (on) => {
-	small.write(NAME$3, on);
+	small.write(NAME$1, on);
 	if (!on) speechSynthesis.cancel();
 	isOn.value = on;
 };
@@ -5805,11 +5754,11 @@ var WayMap = ({ label, stops, here, line = [] }) => {
 	if (here) pins.push({
 		name: "me",
 		at: here,
-		label: t("you_are_here"),
+		label: t$2("you_are_here"),
 		icon: "bike",
 		kind: "warm"
 	});
-	return a(MapView, {
+	return a$1(MapView, {
 		label,
 		pins,
 		line,
@@ -5823,9 +5772,9 @@ var ROOM = {
 	bottom: 76,
 	left: 40
 };
-var visitText = ({ kind, number }) => t(`visit_${kind}`, { number });
+var visitText = ({ kind, number }) => t$2(`visit_${kind}`, { number });
 var RouteMap = ({ label, task: { guide, here } }) => {
-	return a(WayMap, {
+	return a$1(WayMap, {
 		label,
 		stops: (guide?.visits ?? []).map((visit) => ({
 			point: visit.point,
@@ -5852,38 +5801,38 @@ var arrowOf = ({ type, modifier }) => {
 	return ARROWS[word] ?? ARROWS.turn;
 };
 var Arrow = ({ turn }) => {
-	return a("svg", {
+	return a$1("svg", {
 		class: turn.type !== "roundabout" && turn.modifier?.endsWith("left") ? "icon mirrored" : "icon",
 		viewBox: "0 0 24 24",
 		"aria-hidden": "true",
-		children: a("path", { d: arrowOf(turn) })
+		children: a$1("path", { d: arrowOf(turn) })
 	});
 };
 var NextTurn = ({ task: { guide, here } }) => {
 	const progress = guide?.progress;
-	if (!progress?.turn) return here ? a("p", {
+	if (!progress?.turn) return here ? a$1("p", {
 		class: "soft small",
-		children: t("straight_line")
+		children: t$2("straight_line")
 	}) : null;
 	const { turn, isOff } = progress;
-	return a("section", {
+	return a$1("section", {
 		class: isOff ? "next-turn off" : "next-turn",
-		"aria-label": t("next_turn"),
+		"aria-label": t$2("next_turn"),
 		children: [
-			!isOff && a(Arrow, { turn }),
-			a("p", {
+			!isOff && a$1(Arrow, { turn }),
+			a$1("p", {
 				class: "grow",
-				children: [!isOff && a("b", {
+				children: [!isOff && a$1("b", {
 					class: "number",
 					children: distance(metresToTurn(progress))
-				}), a("span", {
+				}), a$1("span", {
 					"aria-live": isSpeaking.value ? "off" : "polite",
-					children: isOff ? t("off_route") : a("bdi", { children: turn.instruction })
+					children: isOff ? t$2("off_route") : a$1("bdi", { children: turn.instruction })
 				})]
 			}),
-			canSpeak() && a(Button, {
+			canSpeak() && a$1(Button, {
 				icon: "sound",
-				label: t("speak_turns"),
+				label: t$2("speak_turns"),
 				pressed: isSpeaking.value,
 				onPress: () => chooseVoice(!isSpeaking.value)
 			})
@@ -5893,29 +5842,29 @@ var NextTurn = ({ task: { guide, here } }) => {
 var LaterStops = ({ task: { guide, delivery } }) => {
 	const [, ...later] = guide?.visits ?? [];
 	if (later.every(({ order_id }) => order_id === delivery.order_id)) return null;
-	return a("ol", {
+	return a$1("ol", {
 		class: "later-stops",
-		"aria-label": t("later_stops"),
+		"aria-label": t$2("later_stops"),
 		start: 2,
-		children: later.map((visit, at) => a("li", {
+		children: later.map((visit, at) => a$1("li", {
 			class: "side",
 			children: [
-				a("b", {
+				a$1("b", {
 					class: "mark number",
 					children: at + 2
 				}),
-				a("span", {
+				a$1("span", {
 					class: "grow",
 					children: [
-						a("b", { children: visitText(visit) }),
+						a$1("b", { children: visitText(visit) }),
 						" ",
-						a("bdi", {
+						a$1("bdi", {
 							class: "soft",
 							children: visit.label
 						})
 					]
 				}),
-				visit.at && a("span", {
+				visit.at && a$1("span", {
 					class: "number",
 					children: time(visit.at)
 				})
@@ -5924,43 +5873,65 @@ var LaterStops = ({ task: { guide, delivery } }) => {
 	});
 };
 // src/courier/back-stop.tsx
-var BackStop = ({ task, says }) => task.delivery.state === "failed" ? a(Failed, {
+var BackStop = ({ task, says }) => task.delivery.state === "failed" ? a$1(Failed, {
 	task,
 	says
-}) : a(Returning, {
+}) : a$1(Returning, {
 	task,
 	says
 });
+var BackWays = ({ task }) => {
+	const stop = kitchenOf(task);
+	const isOpen = useSignal(false);
+	const open = (is) => () => {
+		isOpen.value = is;
+	};
+	return a$1($, { children: [a$1(Ways, { ways: [
+		...stop ? [navigationTo(stop)] : [],
+		...callTo(doorOf(task)?.phone).map((way) => ({
+			...way,
+			text: t$2("customer")
+		})),
+		{
+			text: t$2("problem"),
+			icon: "help",
+			onPress: open(true)
+		}
+	] }), isOpen.value && a$1(Sheet, {
+		title: t$2("problem"),
+		onClose: open(false),
+		children: a$1(Calls, { task })
+	})] });
+};
 var Failed = ({ task, says }) => {
 	const { order } = task;
 	const stop = kitchenOf(task);
 	const [name, address] = signOf(stop, order);
-	return a(Stage, {
-		map: a(RouteMap, {
-			label: t("bring_back"),
+	return a$1(Stage, {
+		map: a$1(RouteMap, {
+			label: t$2("bring_back"),
 			task
 		}),
-		ways: stop && a(Ways, { ways: [navigationTo(stop)] }),
-		foot: a(NextStep, {
-			text: t("riding_back"),
+		ways: a$1(BackWays, { task }),
+		foot: a$1(NextStep, {
+			text: t$2("riding_back"),
 			onPress: () => says.step("returning")
 		}),
 		children: [
-			a(NextTurn, { task }),
-			a(StopHead, {
-				what: t("bring_back"),
+			a$1(NextTurn, { task }),
+			a$1(StopHead, {
+				what: t$2("bring_back"),
 				far: metresTo(stop, task),
 				name: name || (order?.restaurant_name ?? ""),
 				address
 			}),
-			a("p", { children: t("bring_back_detail") }),
-			a(LaterStops, { task })
+			a$1("p", { children: t$2("bring_back_detail") }),
+			a$1(LaterStops, { task })
 		]
 	});
 };
 var Returning = ({ task, says }) => {
-	const stop = kitchenOf(task);
-	const [name, address] = signOf(stop, task.order);
+	const [name, address] = signOf(kitchenOf(task), task.order);
 	const code = useSignal("");
 	const problem = useSignal();
 	const give = async () => {
@@ -5968,25 +5939,25 @@ var Returning = ({ task, says }) => {
 		problem.value = wrong && explainProblem(wrong).text;
 		code.value = "";
 	};
-	return a(Stage, {
-		ways: stop && a(Ways, { ways: [navigationTo(stop)] }),
-		foot: a(NextStep, {
-			text: t("has_given_back"),
+	return a$1(Stage, {
+		ways: a$1(BackWays, { task }),
+		foot: a$1(NextStep, {
+			text: t$2("has_given_back"),
 			icon: "check",
 			disabled: code.value.length < 4,
 			onPress: give
 		}),
 		children: [
-			task.guide?.progress && a(NextTurn, { task }),
-			a(StopHead, {
+			task.guide?.progress && a$1(NextTurn, { task }),
+			a$1(StopHead, {
 				small: true,
-				what: t("bring_back"),
+				what: t$2("bring_back"),
 				name,
 				address
 			}),
-			a("p", { children: t("ask_return_number") }),
-			a(PinPad, {
-				label: t("kitchen_number"),
+			a$1("p", { children: t$2("ask_return_number") }),
+			a$1(PinPad, {
+				label: t$2("kitchen_number"),
 				value: code.value,
 				problem: problem.value,
 				onChange: (value) => {
@@ -5998,162 +5969,13 @@ var Returning = ({ task, says }) => {
 	});
 };
 // src/ui/badge.tsx
-var Badge = ({ kind = "plain", icon, children }) => a("span", {
+var Badge = ({ kind = "plain", icon, children }) => a$1("span", {
 	class: `badge ${kind}`,
-	children: [icon && a(Icon, { name: icon }), children]
+	children: [icon && a$1(Icon, { name: icon }), children]
 });
-var Count = ({ value }) => a("span", {
+var Count = ({ value }) => a$1("span", {
 	class: "count number",
 	children: count$1(value)
-});
-// src/ui/sheet.tsx
-var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file])";
-var Sheet = ({ title, onClose, children, foot, head, aside }) => {
-	const dialog = _$1(null);
-	const id = j$1();
-	y$2(() => {
-		const { current } = dialog;
-		const opener = document.activeElement;
-		if (!current?.open) current?.showModal();
-		const field = current?.querySelector(FIELD);
-		const isBelow = field?.matches("textarea") && current?.querySelector("input");
-		(field && !isBelow ? field : current?.querySelector("h2"))?.focus();
-		return () => {
-			current?.close();
-			if (opener instanceof HTMLElement) opener.focus();
-		};
-	}, []);
-	const closeOutside = (event) => {
-		if (event.target === dialog.current) onClose();
-	};
-	return a("dialog", {
-		ref: dialog,
-		class: aside ? "sheet aside" : "sheet",
-		"aria-labelledby": id,
-		onClick: closeOutside,
-		onCancel: (event) => {
-			event.preventDefault();
-			onClose();
-		},
-		children: a("div", {
-			class: "inside",
-			children: [
-				head,
-				a("header", {
-					class: "side",
-					children: [a("h2", {
-						id,
-						class: "grow",
-						tabIndex: -1,
-						children: title
-					}), a("button", {
-						type: "button",
-						class: "shut",
-						"aria-label": shared("close"),
-						onClick: onClose,
-						children: a(Icon, { name: "close" })
-					})]
-				}),
-				a("div", {
-					class: "body stack",
-					children
-				}),
-				foot && a("footer", {
-					class: "side",
-					children: foot
-				})
-			]
-		})
-	});
-};
-// src/courier/problem-sheet.tsx
-var REASONS = [
-	"refused",
-	"wrong_address",
-	"unsafe",
-	"damaged",
-	"lost",
-	"accident",
-	"vehicle"
-];
-var ProblemSheet = ({ task, says, onClose, first }) => {
-	const reason = useSignal(first);
-	const report = async () => {
-		if (!reason.value) return;
-		await says.step("failed", { reason: reason.value });
-		onClose();
-	};
-	const [kitchen] = signOf(kitchenOf(task), task.order);
-	return a(Sheet, {
-		title: t("what_is_wrong"),
-		onClose,
-		foot: a("div", {
-			class: "report",
-			children: [reason.value && a(Then, {
-				reason: reason.value,
-				kitchen
-			}), a(Button, {
-				kind: "main",
-				large: true,
-				wide: true,
-				disabled: !reason.value,
-				onPress: report,
-				children: t("report")
-			})]
-		}),
-		children: a(OneOf, {
-			bare: true,
-			label: t("what_is_wrong"),
-			value: reason.value,
-			options: REASONS.map((value) => ({
-				value,
-				text: value === "vehicle" ? t("vehicle_broken") : t(value)
-			})),
-			onChange: (value) => {
-				reason.value = value;
-			}
-		})
-	});
-};
-var Then = ({ reason, kitchen }) => {
-	const isTheirs = reason === "refused" || reason === "wrong_address";
-	return a("div", {
-		class: "then",
-		role: "status",
-		children: [
-			isTheirs && a("p", { children: t("paid_and_back", { kitchen }) }),
-			reason === "unsafe" && a("p", { children: t("then_unsafe") }),
-			reason === "accident" && a("p", {
-				class: "side wrap",
-				children: [a("span", {
-					class: "grow",
-					children: t("then_accident")
-				}), a("a", {
-					class: "button bad large",
-					href: "tel:112",
-					children: [a(Icon, { name: "phone" }), t("call_emergency")]
-				})]
-			}),
-			!isTheirs && reason !== "unsafe" && a("p", { children: t("then_unpaid") })
-		]
-	});
-};
-var GiveBack = (props) => a(Sheet, {
-	title: t("give_back"),
-	onClose: props.onClose,
-	foot: a($, { children: [a(Button, {
-		large: true,
-		wide: true,
-		onPress: props.onClose,
-		children: shared("cancel")
-	}), a(Button, {
-		kind: "bad",
-		large: true,
-		wide: true,
-		onPress: props.onGiveBack,
-		children: t("give_back")
-	})] }),
-	children: a("p", { children: t("give_back_detail") })
 });
 // src/courier/door-stop.tsx
 var ToDoor = ({ task, says }) => {
@@ -6164,43 +5986,44 @@ var ToDoor = ({ task, says }) => {
 	const open = (is) => () => {
 		isWrong.value = is;
 	};
-	return a(Stage, {
-		map: a(RouteMap, {
-			label: t("bring_to"),
+	return a$1(Stage, {
+		map: a$1(RouteMap, {
+			label: t$2("bring_to"),
 			task
 		}),
-		ways: a(Ways, { ways: [
+		ways: a$1(Ways, { ways: [
 			...stop ? [navigationTo(stop)] : [],
-			...callTo(stop),
+			...callTo(stop?.phone),
 			{
-				text: t("problem"),
+				text: t$2("problem"),
 				icon: "help",
 				onPress: open(true)
 			}
 		] }),
-		foot: a(NextStep, {
-			text: t("at_door"),
+		foot: a$1(NextStep, {
+			text: t$2("at_door"),
 			onPress: () => says.step("at_door")
 		}),
 		children: [
-			a(NextTurn, { task }),
-			a(StopHead, {
-				what: t("bring_to"),
+			a$1(NextTurn, { task }),
+			a$1(StopHead, {
+				what: t$2("bring_to"),
 				far: metresTo(stop, task),
-				aside: order && a("span", {
+				aside: order && a$1("span", {
 					class: "number",
-					children: t("expected", { span: span(order.promised.from, order.promised.to) })
+					children: t$2("expected", { span: span(order.promised.from, order.promised.to) })
 				}),
-				name: stop?.label ?? t("customer"),
+				name: stop?.label ?? t$2("customer"),
+				bell: stop?.recipient,
 				note: stop?.door_note
 			}),
-			cash && a("p", { children: a(Badge, {
+			cash && a$1("p", { children: a$1(Badge, {
 				kind: "warm",
 				icon: "card",
-				children: t("take_cash", { amount: money(cash) })
+				children: t$2("take_cash", { amount: money(cash) })
 			}) }),
-			a(LaterStops, { task }),
-			isWrong.value && a(ProblemSheet, {
+			a$1(LaterStops, { task }),
+			isWrong.value && a$1(ProblemSheet, {
 				task,
 				says,
 				onClose: open(false)
@@ -6245,36 +6068,36 @@ var PhotoInput = ({ label, value, onChange, camera }) => {
 		if (photo) onChange(photo);
 		input.value = "";
 	};
-	return a("div", {
+	return a$1("div", {
 		class: "photo",
 		children: [
-			shown.value && a("img", {
+			shown.value && a$1("img", {
 				src: shown.value,
 				alt: label ?? shared("other_photo")
 			}),
-			a("label", {
+			a$1("label", {
 				class: value ? "button" : "take",
 				children: [
-					a("input", {
+					a$1("input", {
 						type: "file",
 						accept: "image/*",
 						capture: camera ? "environment" : void 0,
 						onChange: ({ currentTarget }) => take(currentTarget)
 					}),
-					a(Icon, { name: "camera" }),
+					a$1(Icon, { name: "camera" }),
 					value ? shared("other_photo") : label ?? shared("add_photo")
 				]
 			}),
-			value && a("button", {
+			value && a$1("button", {
 				type: "button",
 				class: "button quiet",
 				onClick: () => onChange(void 0),
 				children: shared("remove_photo")
 			}),
-			problem.value && a("p", {
+			problem.value && a$1("p", {
 				class: "problem",
 				role: "alert",
-				children: [a(Icon, { name: "alert" }), problem.value]
+				children: [a$1(Icon, { name: "alert" }), problem.value]
 			})
 		]
 	});
@@ -6293,7 +6116,7 @@ var Countdown = ({ until, urgent_s = 30, onEnd }) => {
 		tick();
 		return () => clearTimeout(timer);
 	}, [end]);
-	return a("time", {
+	return a$1("time", {
 		class: left.value <= urgent_s ? "countdown number urgent" : "countdown number",
 		dateTime: new Date(end).toISOString(),
 		title: time(end),
@@ -6314,36 +6137,43 @@ var NobodySheet = (props) => {
 		await says.step("failed", { reason: "customer_absent" });
 		onClose();
 	};
-	return a(Sheet, {
-		title: t("nobody_opens"),
+	return a$1(Sheet, {
+		title: t$2("nobody_opens"),
 		onClose,
-		foot: a(Button, {
+		foot: a$1(Button, {
 			kind: "main",
 			large: true,
 			wide: true,
 			disabled: !isPossible,
 			onPress: report,
-			children: t("nobody_came")
+			children: t$2("nobody_came")
 		}),
-		children: [a("ol", {
+		children: [a$1("ol", {
 			class: "nobody",
 			children: [
-				a(Part, {
+				a$1(Part, {
 					isDone: attempts.length >= ATTEMPTS,
-					title: t("try_twice"),
-					children: [attempts.length > 0 && a("p", {
-						class: "soft number",
-						children: t("tried_at", { times: list(attempts.map(time)) })
-					}), a(Ways, { ways: [...callTo(doorOf(task)), {
-						text: t("tried"),
-						icon: "bell",
-						onPress: () => void says.attempt()
-					}] })]
+					title: t$2("try_twice"),
+					children: [
+						a$1("p", {
+							class: "soft",
+							children: t$2("attempt_tells")
+						}),
+						attempts.length > 0 && a$1("p", {
+							class: "soft number",
+							children: t$2("tried_at", { times: list(attempts.map(time)) })
+						}),
+						a$1(Ways, { ways: [...callTo(doorOf(task)?.phone), {
+							text: t$2("tried"),
+							icon: "bell",
+							onPress: () => void says.attempt()
+						}] })
+					]
 				}),
-				a(Part, {
+				a$1(Part, {
 					isDone: isOver.value,
-					title: t("wait_until", { time: time(until) }),
-					children: !isOver.value && a(Countdown, {
+					title: t$2("wait_until", { time: time(until) }),
+					children: !isOver.value && a$1(Countdown, {
 						until,
 						urgent_s: 0,
 						onEnd: () => {
@@ -6351,20 +6181,20 @@ var NobodySheet = (props) => {
 						}
 					})
 				}),
-				a(Part, {
-					title: t("what_then"),
-					children: a("p", { children: t("paid_and_back", { kitchen }) })
+				a$1(Part, {
+					title: t$2("what_then"),
+					children: a$1("p", { children: t$2("paid_and_back", { kitchen }) })
 				})
 			]
-		}), !isPossible && a("p", {
+		}), !isPossible && a$1("p", {
 			class: "soft small",
-			children: t("not_yet")
+			children: t$2("not_yet")
 		})]
 	});
 };
-var Part = ({ title, isDone, children }) => a("li", {
+var Part = ({ title, isDone, children }) => a$1("li", {
 	class: isDone ? "done" : void 0,
-	children: [a("h3", { children: [isDone && a(Icon, { name: "check" }), title] }), children]
+	children: [a$1("h3", { children: [isDone && a$1(Icon, { name: "check" }), title] }), children]
 });
 // src/courier/signature-field.tsx
 var WIDTH = 1e3;
@@ -6386,25 +6216,25 @@ var SignatureField = (props) => {
 	y$2(() => {
 		clear();
 		const stop = new AbortController();
-		if (canvas.current) listen$1(canvas.current, line.current, onChange, stop.signal);
+		if (canvas.current) listen(canvas.current, line.current, onChange, stop.signal);
 		return () => stop.abort();
 	}, []);
-	return a("div", {
+	return a$1("div", {
 		class: "signature",
-		children: [a("canvas", {
+		children: [a$1("canvas", {
 			ref: canvas,
 			width: WIDTH,
 			height: HEIGHT,
 			role: "img",
-			"aria-label": t("sign_field")
-		}), a(Button, {
+			"aria-label": t$2("sign_field")
+		}), a$1(Button, {
 			kind: "quiet",
 			onPress: clear,
-			children: t("clear")
+			children: t$2("clear")
 		})]
 	});
 };
-var listen$1 = (canvas, line, onChange, signal) => {
+var listen = (canvas, line, onChange, signal) => {
 	const context = canvas.getContext("2d");
 	if (!context) return;
 	context.lineWidth = PEN;
@@ -6463,23 +6293,23 @@ var HandOver = ({ task, says }) => {
 		isLast: open.length <= 1,
 		onDone: go
 	};
-	if (task.memory.is_with_support) return a(WithSupport, { ...step });
-	if (need === "cash") return a(Cash, { ...step });
-	if (need === "age_check") return a(Age, { ...step });
-	if (need === "pin") return a(Pin, {
+	if (task.memory.is_with_support) return a$1(WithSupport, { ...step });
+	if (need === "cash") return a$1(Cash, { ...step });
+	if (need === "age_check") return a$1(Age, { ...step });
+	if (need === "pin") return a$1(Pin, {
 		...step,
 		problem: problem.value
 	});
-	if (need === "signature") return a(Signature, { ...step });
-	if (need === "photo") return a(Photo, { ...step });
-	return a(AtDoor, {
+	if (need === "signature") return a$1(Signature, { ...step });
+	if (need === "photo") return a$1(Photo, { ...step });
+	return a$1(AtDoor, {
 		...step,
-		foot: a(NextStep, {
-			text: t("delivered"),
+		foot: a$1(NextStep, {
+			text: t$2("delivered"),
 			icon: "check",
 			onPress: () => go()
 		}),
-		children: a("h2", { children: t("hand_over") })
+		children: a$1("h2", { children: t$2("hand_over") })
 	});
 };
 var AtDoor = (props) => {
@@ -6494,51 +6324,52 @@ var AtDoor = (props) => {
 		says,
 		onClose: turn(void 0)
 	};
-	return a(Stage, {
-		ways: a(Ways, { ways: [
-			...callTo(stop),
+	return a$1(Stage, {
+		ways: a$1(Ways, { ways: [
+			...callTo(stop?.phone),
 			{
-				text: t("nobody_opens"),
+				text: t$2("nobody_opens"),
 				icon: "bell",
 				onPress: turn("nobody")
 			},
 			{
-				text: t("problem"),
+				text: t$2("problem"),
 				icon: "help",
 				onPress: turn("problem")
 			}
 		] }),
 		foot,
 		children: [
-			a(StopHead, {
+			a$1(StopHead, {
 				small: true,
-				name: stop?.label ?? t("customer"),
+				name: stop?.label ?? t$2("customer"),
+				bell: stop?.recipient,
 				note: stop?.door_note
 			}),
-			a("section", {
+			a$1("section", {
 				class: "proof",
 				children
 			}),
-			sheet.value === "nobody" && a(NobodySheet, { ...sheetProps }),
-			sheet.value === "problem" && a(ProblemSheet, { ...sheetProps })
+			sheet.value === "nobody" && a$1(NobodySheet, { ...sheetProps }),
+			sheet.value === "problem" && a$1(ProblemSheet, { ...sheetProps })
 		]
 	});
 };
 var Cash = (step) => {
 	const cash = cashOf(step.task);
-	return a(AtDoor, {
+	return a$1(AtDoor, {
 		...step,
-		foot: a(NextStep, {
-			text: t("has_cash"),
+		foot: a$1(NextStep, {
+			text: t$2("has_cash"),
 			icon: "check",
 			onPress: () => step.onDone()
 		}),
-		children: [a("h2", {
+		children: [a$1("h2", {
 			class: "amount",
-			children: cash && t("take_cash", { amount: money(cash) })
-		}), a("p", {
+			children: cash && t$2("take_cash", { amount: money(cash) })
+		}), a$1("p", {
 			class: "soft",
-			children: t("take_cash_detail")
+			children: t$2("take_cash_detail")
 		})]
 	});
 };
@@ -6547,20 +6378,20 @@ var Age = (step) => {
 	const open = (is) => () => {
 		isRefused.value = is;
 	};
-	return a(AtDoor, {
+	return a$1(AtDoor, {
 		...step,
-		foot: a($, { children: [a(Button, {
+		foot: a$1($, { children: [a$1(Button, {
 			large: true,
 			onPress: open(true),
-			children: t("is_too_young")
-		}), a(NextStep, {
-			text: t("is_old_enough"),
+			children: t$2("is_too_young")
+		}), a$1(NextStep, {
+			text: t$2("is_old_enough"),
 			onPress: () => step.onDone()
 		})] }),
 		children: [
-			a("h2", { children: t("check_age") }),
-			a("p", { children: t("check_age_detail") }),
-			isRefused.value && a(ProblemSheet, {
+			a$1("h2", { children: t$2("check_age") }),
+			a$1("p", { children: t$2("check_age_detail") }),
+			isRefused.value && a$1(ProblemSheet, {
 				...step,
 				first: "refused",
 				onClose: open(false)
@@ -6577,22 +6408,22 @@ var Pin = ({ problem, ...step }) => {
 		isNew.value = false;
 	};
 	const isFull = pin.value.length === 4;
-	return a(AtDoor, {
+	return a$1(AtDoor, {
 		...step,
-		foot: a(NextStep, {
-			text: t("delivered"),
+		foot: a$1(NextStep, {
+			text: t$2("delivered"),
 			icon: "check",
 			disabled: !isFull,
 			onPress: send
 		}),
 		children: [
-			a("h2", { children: t("ask_pin") }),
-			a("p", {
+			a$1("h2", { children: t$2("ask_pin") }),
+			a$1("p", {
 				class: "soft aside",
-				children: t("ask_pin_detail")
+				children: t$2("ask_pin_detail")
 			}),
-			a(PinPad, {
-				label: t("ask_pin"),
+			a$1(PinPad, {
+				label: t$2("ask_pin"),
 				value: pin.value,
 				problem: isNew.value ? void 0 : problem,
 				onChange: (value) => {
@@ -6606,15 +6437,15 @@ var Pin = ({ problem, ...step }) => {
 var Signature = (step) => {
 	const image = useSignal();
 	const send = () => step.onDone(void 0, image.value);
-	return a(AtDoor, {
+	return a$1(AtDoor, {
 		...step,
-		foot: a(NextStep, {
-			text: t("delivered"),
+		foot: a$1(NextStep, {
+			text: t$2("delivered"),
 			icon: "check",
 			disabled: !image.value,
 			onPress: send
 		}),
-		children: [a("h2", { children: t("let_sign") }), a(SignatureField, { onChange: (signature) => {
+		children: [a$1("h2", { children: t$2("let_sign") }), a$1(SignatureField, { onChange: (signature) => {
 			image.value = signature;
 		} })]
 	});
@@ -6624,23 +6455,24 @@ var Photo = (step) => {
 	const image = useSignal();
 	const isForSupport = memory.tries_left === 0;
 	const isAsked = delivery.proof?.includes("photo");
-	const why = isForSupport ? "photo_for_support" : isAsked ? "photo_at_door" : "photo_far";
-	const text = t(isForSupport ? "send_photo" : "delivered");
+	const asked = step.task.order?.payment_state === "cash_due" ? "photo_in_person" : "photo_at_door";
+	const why = isForSupport ? "photo_for_support" : isAsked ? asked : "photo_far";
+	const text = t$2(isForSupport ? "send_photo" : "delivered");
 	const send = () => step.onDone(void 0, image.value);
-	return a(AtDoor, {
+	return a$1(AtDoor, {
 		...step,
-		foot: a(NextStep, {
+		foot: a$1(NextStep, {
 			text,
 			icon: "check",
 			disabled: !image.value,
 			onPress: send
 		}),
 		children: [
-			a("h2", { children: t("take_photo") }),
-			a("p", { children: t(why) }),
-			a(PhotoInput, {
+			a$1("h2", { children: t$2("take_photo") }),
+			a$1("p", { children: t$2(why) }),
+			a$1(PhotoInput, {
 				camera: true,
-				label: t("take_photo"),
+				label: t$2("take_photo"),
 				value: image.value,
 				onChange: (photo) => {
 					image.value = photo;
@@ -6649,19 +6481,23 @@ var Photo = (step) => {
 		]
 	});
 };
-var WithSupport = (step) => a(AtDoor, {
+var WithSupport = (step) => a$1(AtDoor, {
 	...step,
-	children: [a("h2", { children: t("with_support") }), a("p", { children: t("with_support_detail") })]
+	children: [
+		a$1("h2", { children: t$2("with_support") }),
+		a$1("p", { children: t$2("with_support_detail") }),
+		a$1(SupportContact, {})
+	]
 });
 // src/courier/kitchen-stop.tsx
-var Readiness = ({ task }) => task.order && !isCooking(task) ? a(Badge, {
+var Readiness = ({ task }) => task.order && !isCooking(task) ? a$1(Badge, {
 	kind: "good",
 	icon: "check",
-	children: t("ready")
-}) : a(Badge, {
+	children: t$2("ready")
+}) : a$1(Badge, {
 	kind: "warm",
 	icon: "clock",
-	children: t("ready_at", { time: time(task.delivery.ready_at) })
+	children: t$2("ready_at", { time: time(task.delivery.ready_at) })
 });
 var ToKitchen = ({ task, says }) => {
 	const { order } = task;
@@ -6672,31 +6508,35 @@ var ToKitchen = ({ task, says }) => {
 		isGivingBack.value = is;
 	};
 	const far = metresTo(stop, task);
-	return a(Stage, {
-		map: a(RouteMap, {
-			label: t("pick_up"),
+	return a$1(Stage, {
+		map: a$1(RouteMap, {
+			label: t$2("pick_up"),
 			task
 		}),
-		ways: a(Ways, { ways: [...stop ? [navigationTo(stop)] : [], {
-			text: t("problem"),
-			icon: "help",
-			onPress: open(true)
-		}] }),
-		foot: a(NextStep, {
-			text: t("at_kitchen"),
+		ways: a$1(Ways, { ways: [
+			...stop ? [navigationTo(stop)] : [],
+			...callTo(task.memory.kitchen_phone),
+			{
+				text: t$2("problem"),
+				icon: "help",
+				onPress: open(true)
+			}
+		] }),
+		foot: a$1(NextStep, {
+			text: t$2("at_kitchen"),
 			onPress: () => says.step("at_store")
 		}),
 		children: [
-			a(NextTurn, { task }),
-			a(StopHead, {
-				what: t("pick_up"),
+			a$1(NextTurn, { task }),
+			a$1(StopHead, {
+				what: t$2("pick_up"),
 				far,
-				aside: a(Readiness, { task }),
+				aside: a$1(Readiness, { task }),
 				name,
 				address
 			}),
-			a(LaterStops, { task }),
-			isGivingBack.value && a(GiveBack, {
+			a$1(LaterStops, { task }),
+			isGivingBack.value && a$1(GiveBack, {
 				onClose: open(false),
 				onGiveBack: () => says.step("dropped")
 			})
@@ -6714,7 +6554,7 @@ var AtKitchen = ({ task, says }) => {
 		const back = () => {
 			isAsking.value = false;
 		};
-		return a(TakeEarly, {
+		return a$1(TakeEarly, {
 			says,
 			onBack: back
 		});
@@ -6723,52 +6563,52 @@ var AtKitchen = ({ task, says }) => {
 		if (!isCooking(task)) return says.step("picked_up");
 		isAsking.value = true;
 	};
-	return a(Stage, {
-		ways: a(Ways, { ways: [{
-			text: t("problem"),
+	return a$1(Stage, {
+		ways: a$1(Ways, { ways: [...callTo(task.memory.kitchen_phone), {
+			text: t$2("problem"),
 			icon: "help",
 			onPress: open(true)
 		}] }),
-		foot: a(NextStep, {
-			text: t("has_food"),
+		foot: a$1(NextStep, {
+			text: t$2("has_food"),
 			icon: "bag",
 			onPress: take
 		}),
 		children: [
-			a("div", {
+			a$1("div", {
 				class: "ask-for",
 				children: [
-					a("p", {
+					a$1("p", {
 						class: "side",
-						children: [a("span", {
+						children: [a$1("span", {
 							class: "grow",
-							children: t("ask_for")
-						}), a(Readiness, { task })]
+							children: t$2("ask_for")
+						}), a$1(Readiness, { task })]
 					}),
-					a("p", {
+					a$1("p", {
 						class: "order-number number",
 						children: nameOf(task)
 					}),
-					a("p", { children: a("bdi", { children: name }) })
+					a$1("p", { children: a$1("bdi", { children: name }) })
 				]
 			}),
-			task.order && a(Bag, { order: task.order }),
-			a(LaterStops, { task }),
-			isGivingBack.value && a(GiveBack, {
+			task.order && a$1(Bag, { order: task.order }),
+			a$1(LaterStops, { task }),
+			isGivingBack.value && a$1(GiveBack, {
 				onClose: open(false),
 				onGiveBack: () => says.step("dropped")
 			})
 		]
 	});
 };
-var Bag = ({ order }) => a("section", {
+var Bag = ({ order }) => a$1("section", {
 	class: "bag",
-	children: [a("h2", { children: t("check_bag") }), a("ul", { children: order.receipt.lines.map(({ quantity, title, options }, at) => a("li", { children: [a("b", {
+	children: [a$1("h2", { children: t$2("check_bag") }), a$1("ul", { children: order.receipt.lines.map(({ quantity, title, options }, at) => a$1("li", { children: [a$1("b", {
 		class: "number",
 		children: [count$1(quantity), "×"]
-	}), a("span", { children: [a("bdi", { children: title }), options.length > 0 && a("span", {
+	}), a$1("span", { children: [a$1("bdi", { children: title }), options.length > 0 && a$1("span", {
 		class: "soft detail",
-		children: a("bdi", { children: options.map((option) => option.title).join(" · ") })
+		children: a$1("bdi", { children: options.map((option) => option.title).join(" · ") })
 	})] })] }, at)) })]
 });
 var TakeEarly = ({ says, onBack }) => {
@@ -6779,24 +6619,24 @@ var TakeEarly = ({ says, onBack }) => {
 		problem.value = wrong && explainProblem(wrong).text;
 		code.value = "";
 	};
-	return a(Stage, {
-		foot: a($, { children: [a(Button, {
+	return a$1(Stage, {
+		foot: a$1($, { children: [a$1(Button, {
 			large: true,
 			onPress: onBack,
 			children: shared("back")
-		}), a(NextStep, {
-			text: t("has_food"),
+		}), a$1(NextStep, {
+			text: t$2("has_food"),
 			disabled: code.value.length < 4,
 			onPress: take
 		})] }),
 		children: [
-			a("h2", { children: t("ask_kitchen_number") }),
-			a("p", {
+			a$1("h2", { children: t$2("ask_kitchen_number") }),
+			a$1("p", {
 				class: "soft",
-				children: t("ask_kitchen_number_detail")
+				children: t$2("ask_kitchen_number_detail")
 			}),
-			a(PinPad, {
-				label: t("kitchen_number"),
+			a$1(PinPad, {
+				label: t$2("kitchen_number"),
 				value: code.value,
 				problem: problem.value,
 				onChange: (value) => {
@@ -6804,230 +6644,26 @@ var TakeEarly = ({ says, onBack }) => {
 					if (value) problem.value = void 0;
 				}
 			}),
-			a(Button, {
+			a$1(Button, {
 				kind: "quiet",
 				large: true,
 				wide: true,
 				onPress: () => says.step("picked_up"),
-				children: t("is_ready_there")
-			})
-		]
-	});
-};
-// src/core/router.ts
-var router = (base, pages) => {
-	const now = y$1(placeAt(base, pages, location.href));
-	const look = () => {
-		now.value = placeAt(base, pages, location.href);
-	};
-	const go = (address, how) => {
-		const steps = Number(history.state?.steps ?? 0);
-		if (how) history.replaceState({ steps }, "", address);
-		else history.pushState({ steps: steps + 1 }, "", address);
-		look();
-		if (!how) scrollTo(0, 0);
-	};
-	window.addEventListener("popstate", look);
-	document.addEventListener("click", (event) => {
-		const address = linkOf(event, base);
-		if (address === void 0) return;
-		event.preventDefault();
-		if (address !== location.href) go(address);
-	});
-	return {
-		now,
-		go,
-		to: (name, ...[values, query]) => addressOf(base, pages[name] ?? "", values, query),
-		back: (otherwise) => history.state?.steps > 0 ? history.back() : go(otherwise, "replace")
-	};
-};
-var placeAt = (base, pages, address) => {
-	const { pathname, searchParams: query } = new URL(address);
-	const parts = pathname.slice(base.length).replace(/\/$/, "").split("/");
-	for (const [name, path] of Object.entries(pages)) {
-		const values = valuesOf(path.split("/"), parts);
-		if (values) return {
-			name,
-			values,
-			query
-		};
-	}
-	return {
-		name: "lost",
-		values: {},
-		query
-	};
-};
-var valuesOf = (path, parts) => {
-	if (path.length !== parts.length) return void 0;
-	const values = {};
-	for (const [at, wanted] of path.entries()) {
-		const part = parts[at] ?? "";
-		if (!wanted.startsWith(":")) {
-			if (wanted !== part) return void 0;
-		} else {
-			if (part === "") return void 0;
-			try {
-				values[wanted.slice(1)] = decodeURIComponent(part);
-			} catch {
-				return;
-			}
-		}
-	}
-	return values;
-};
-var addressOf = (base, path, values = {}, query = {}) => {
-	const filled = path.replace(/:(\w+)/g, (_, name) => encodeURIComponent(values[name] ?? ""));
-	const search = new URLSearchParams(query).toString();
-	return base + filled + (search && `?${search}`);
-};
-var linkOf = (event, base) => {
-	const isPlain = event.button === 0 && !(event.metaKey || event.ctrlKey || event.shiftKey);
-	if (event.defaultPrevented || !isPlain || !(event.target instanceof Element)) return void 0;
-	const link = event.target.closest("a");
-	if (!link?.href || link.target || link.hasAttribute("download")) return void 0;
-	const { origin, pathname, hash } = new URL(link.href);
-	return origin === location.origin && `${pathname}/`.startsWith(base) && hash === "" ? link.href : void 0;
-};
-// src/courier/pages.ts
-var pages = router("/courier/", {
-	shift: "",
-	pay: "pay",
-	messages: "messages",
-	me: "me",
-	apply: "apply"
-});
-// src/ui/login-sheet.tsx
-var LoginSheet = (props) => {
-	const step = useSignal(props.first === "password" ? "password" : "contact");
-	const who = useSignal("known");
-	const contact = useText();
-	const name = useText();
-	const secret = useText();
-	const problem = useSignal();
-	const isBusy = useSignal(false);
-	const isNew = who.value === "new";
-	const form = _$1(null);
-	const isFirst = _$1(true);
-	y$2(() => {
-		if (!isFirst.current) form.current?.querySelector(".box input")?.focus();
-		isFirst.current = false;
-	}, [step.value]);
-	const send = async () => {
-		if (step.value === "password") return props.onPassword(contact.value, secret.value);
-		if (step.value === "code") return props.onCode(contact.value, secret.value, isNew ? name.value : void 0);
-		const refused = await props.onSendCode(contact.value, isNew);
-		if (!refused) turn("code");
-		return refused;
-	};
-	const submit = async (event) => {
-		event.preventDefault();
-		if (isBusy.value) return;
-		isBusy.value = true;
-		problem.value = void 0;
-		problem.value = await send().finally(() => {
-			isBusy.value = false;
-		});
-	};
-	const turn = (to) => {
-		step.value = to;
-		secret.value = "";
-		problem.value = void 0;
-	};
-	const wrong = problem.value;
-	return a(Sheet, {
-		title: shared("log_in"),
-		onClose: props.onClose,
-		children: [
-			props.why === "ended" && a("p", {
-				class: "soft",
-				children: shared("login_ended")
-			}),
-			a("form", {
-				ref: form,
-				class: "stack",
-				onSubmit: submit,
-				children: [
-					step.value === "code" ? a(Field, {
-						label: shared("code", { contact: contact.value }),
-						value: secret,
-						problem: wrong,
-						hint: shared("code_hint"),
-						inputMode: "numeric",
-						autocomplete: "one-time-code",
-						maxLength: 6
-					}) : a($, { children: [
-						props.newcomers && step.value === "contact" && a(OneOf, {
-							chips: true,
-							bare: true,
-							label: shared("log_in"),
-							value: who.value,
-							options: [{
-								value: "known",
-								text: shared("have_account")
-							}, {
-								value: "new",
-								text: shared("new_here")
-							}],
-							onChange: (value) => {
-								who.value = value;
-							}
-						}),
-						isNew && a(Field, {
-							label: shared("your_name"),
-							value: name,
-							autocomplete: "name"
-						}),
-						a(Field, {
-							label: shared("contact"),
-							value: contact,
-							autocomplete: "username",
-							problem: step.value === "contact" ? wrong : void 0
-						})
-					] }),
-					step.value === "password" && a(Field, {
-						label: shared("password"),
-						type: "password",
-						value: secret,
-						problem: wrong,
-						autocomplete: "current-password"
-					}),
-					a(Submit, {
-						wide: true,
-						large: true,
-						busy: isBusy.value,
-						children: shared(step.value === "contact" ? "send_code" : "log_in")
-					})
-				]
-			}),
-			step.value === "code" && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("contact"),
-				children: shared("other_contact")
-			}),
-			step.value === "contact" && !isNew && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("password"),
-				children: shared("with_password")
-			}),
-			step.value === "password" && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("contact"),
-				children: shared("with_code")
+				children: t$2("is_ready_there")
 			})
 		]
 	});
 };
 // src/ui/connection-bar.tsx
-var ConnectionBar = ({ state, detail }) => a("div", {
+var ConnectionBar = ({ state, detail }) => a$1("div", {
 	class: "connection",
 	role: "status",
-	children: state !== "on" && a("p", {
+	children: state !== "on" && a$1("p", {
 		class: state,
 		children: [
-			state === "off" ? a(Icon, { name: "wifi_off" }) : a("span", { class: "busy" }),
+			state === "off" ? a$1(Icon, { name: "wifi_off" }) : a$1("span", { class: "busy" }),
 			shared(state === "off" ? "offline" : "connecting"),
-			detail && a("span", {
+			detail && a$1("span", {
 				class: "soft",
 				children: detail
 			})
@@ -7044,35 +6680,35 @@ var Shell = (props) => {
 		if (!isFirst.current) heading.current?.focus({ preventScroll: true });
 		isFirst.current = false;
 	}, [title, app]);
-	return a("div", {
+	return a$1("div", {
 		class: `shell menu-${menu === "step" ? "side menu-step" : menu}${full ? " full" : ""}`,
 		children: [
-			a("a", {
+			a$1("a", {
 				class: "skip",
 				href: "#content",
 				children: shared("to_content")
 			}),
-			a("div", {
+			a$1("div", {
 				class: "top",
-				children: [a(ConnectionBar, {
+				children: [a$1(ConnectionBar, {
 					state: props.connection,
 					detail: props.connectionDetail
-				}), a("header", {
+				}), a$1("header", {
 					class: "side",
 					children: [
-						back && a("a", {
+						back && a$1("a", {
 							class: "back",
 							href: back.href,
 							"aria-label": shared("back"),
-							children: a(Icon, { name: "back" })
+							children: a$1(Icon, { name: "back" })
 						}),
-						a("h1", {
+						a$1("h1", {
 							ref: heading,
 							tabIndex: -1,
 							class: head ? "heard" : "grow",
 							children: title
 						}),
-						head && a("div", {
+						head && a$1("div", {
 							class: "grow",
 							children: head
 						}),
@@ -7080,479 +6716,293 @@ var Shell = (props) => {
 					]
 				})]
 			}),
-			menu !== "none" && ways.length > 0 && a("nav", {
+			menu !== "none" && ways.length > 0 && a$1("nav", {
 				"aria-label": shared("main_menu"),
-				children: [(menu === "side" || menu === "step") && a("b", {
+				children: [(menu === "side" || menu === "step") && a$1("b", {
 					class: "name",
 					children: app
-				}), ways.map(({ text, href, icon, open, count }) => a("a", {
+				}), ways.map(({ text, href, icon, open, count }) => a$1("a", {
 					href,
 					"aria-current": open ? "page" : void 0,
-					children: [a("span", {
+					children: [a$1("span", {
 						class: "sign",
-						children: [a(Icon, { name: icon }), count ? a(Count, { value: count }) : null]
+						children: [a$1(Icon, { name: icon }), count ? a$1(Count, { value: count }) : null]
 					}), text]
 				}, href))]
 			}),
-			a("main", {
+			a$1("main", {
 				id: "content",
 				children: props.children
 			}),
-			a(Toasts, {}),
+			a$1(Toasts, {}),
 			props.over
 		]
 	});
 };
 // src/start/frame.tsx
-var Frame = ({ login, over, children, ...shell }) => a(Shell, {
-	...shell,
-	connection: connection.value,
-	over: a($, { children: [over, a(Login, { ...login })] }),
-	children: a("div", {
-		class: "page",
+var branded = (app) => {
+	const { name, company } = city().value ?? {};
+	if (!company?.brand || app === company.brand) return app;
+	return app === name ? company.brand : `${app} · ${company.brand}`;
+};
+var Frame = ({ login: Login, over, children, ...shell }) => {
+	y$2(() => {
+		needsSupport.value = false;
+	}, [shell.title]);
+	return a$1(SheetEnd.Provider, {
+		value: a$1(SupportAfterError, {}),
+		children: a$1(Shell, {
+			...shell,
+			app: branded(shell.app),
+			connection: connection.value,
+			over: a$1($, { children: [over, loginAsked.value && a$1(Login, { asked: loginAsked.value })] }),
+			children: [a$1("div", {
+				class: "page",
+				children
+			}, contentRevision.value), a$1(SupportAfterError, {})]
+		})
+	});
+};
+// src/start/login/code.tsx
+var useCodeSteps = ({ contact, purpose }) => {
+	const step = useSignal("code");
+	const code = useText();
+	const name = useText();
+	const password = useText();
+	const wrong = useSignal();
+	const isResent = useSignal(false);
+	const redeem = async (digits) => {
+		if (purpose === "reset") {
+			await resetPassword(contact, digits, password.value);
+			toast({
+				text: shared("password_saved"),
+				kind: "good"
+			});
+			return;
+		}
+		const missing = await enterCode({
+			login: contact,
+			code: digits,
+			name: step.value === "name" ? name.value.trim() : void 0,
+			password: step.value === "password" ? password.value : void 0
+		});
+		if (missing) step.value = missing;
+	};
+	const send = async () => {
+		const digits = digitsOf(code.value);
+		wrong.value = digits ? void 0 : shared("code_short");
+		try {
+			if (digits) await redeem(digits);
+		} catch (error) {
+			if (!isRefused(error, "code_wrong")) throw error;
+			step.value = "code";
+			wrong.value = explain(error).text;
+		}
+	};
+	const sendAgain = async () => {
+		isResent.value = false;
+		wrong.value = void 0;
+		try {
+			await sendCode(contact, purpose);
+			code.value = "";
+			isResent.value = true;
+		} catch (error) {
+			wrong.value = explain(error).text;
+		}
+	};
+	return {
+		step,
+		code,
+		name,
+		password,
+		wrong,
+		isResent,
+		send,
+		sendAgain
+	};
+};
+var CodeSteps = ({ awaited, isTest, children }) => {
+	const { step, code, name, password, wrong, isResent, send, sendAgain } = useCodeSteps(awaited);
+	const isReset = awaited.purpose === "reset";
+	const passwordField = (problem) => a$1(Field, {
+		label: shared(isReset ? "new_password" : "password"),
+		type: "password",
+		autocomplete: isReset ? "new-password" : "current-password",
+		value: password,
+		hint: shared("password_hint"),
+		problem
+	});
+	if (step.value === "name") return a$1(AccountForm, {
+		action: shared("create_account"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [
+			a$1("p", { children: shared("welcome") }),
+			a$1(Field, {
+				label: shared("your_name"),
+				value: name,
+				autocomplete: "name",
+				maxLength: 200,
+				problem: problems["/name"]
+			}),
+			a$1(LegalConsent, {})
+		] })
+	}, "name");
+	if (step.value === "password") return a$1(AccountForm, {
+		action: shared("save_password"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [a$1("p", { children: shared("keep_password") }), passwordField(problems["/password"])] })
+	}, "password");
+	const hint = isReset && !account.value ? "reset_hint" : "code_hint";
+	return a$1($, { children: [
+		a$1(AccountForm, {
+			action: shared(isReset ? "save_password" : "log_in"),
+			onSend: send,
+			children: (problems) => a$1($, { children: [
+				a$1(Field, {
+					label: shared("code", { contact: awaited.contact }),
+					value: code,
+					onInput: (typed) => {
+						code.value = digitsOf(typed) ?? typed;
+					},
+					hint: shared(isTest ? "test_codes" : hint),
+					problem: wrong.value,
+					inputMode: "numeric",
+					autocomplete: "one-time-code"
+				}),
+				isResent.value && a$1("p", {
+					role: "status",
+					children: shared("sent_again")
+				}),
+				isReset && passwordField(problems["/password"])
+			] })
+		}),
+		a$1(Button, {
+			kind: "quiet",
+			onPress: sendAgain,
+			children: shared("send_again")
+		}),
 		children
-	}, contentRevision.value)
-});
-var said = async (act) => {
-	try {
-		await act;
-		return;
-	} catch (error) {
-		const { text, fields } = explain(error);
-		return Object.values(fields)[0] ?? text;
-	}
+	] });
 };
-var Login = (look) => {
-	const asked = loginAsked.value;
-	if (!asked) return null;
-	return a(LoginSheet, {
-		...look,
-		why: asked.why,
-		onSendCode: (contact, isNew) => said(sendCode(contact, isNew ? "sign_up" : "log_in")),
-		onCode: (contact, code, name) => said(enterCode(contact, code, name)),
-		onPassword: (contact, password) => said(logIn(contact, password)),
-		onClose: () => asked.answer(false)
-	});
-};
-// src/courier/news.ts
-var KINDS = {
-	"courier.approved": "approved",
-	"courier.banned": "banned",
-	"courier.unbanned": "unbanned",
-	"courier.measured": "measured",
-	"delivery.disposed": "disposed",
-	"delivery.lost": "lost",
-	"delivery.resumed": "resumed",
-	"delivery.unassigned": "unassigned",
-	"offer.withdrawn": "withdrawn",
-	"order.courier_tipped": "tipped",
-	"order.delayed": "delayed",
-	"order.ready": "ready",
-	"payout.made_to_courier": "paid_out"
-};
-var MOST$1 = 60;
-var GO_ON_MS = 864e5;
-var news = () => contentOf("news");
-var known = () => news().value ?? { items: [] };
-var lastHeard = () => {
-	const { at } = news();
-	return at !== void 0 && now() - at < GO_ON_MS ? known().last : void 0;
-};
-var hear = (event, currency) => {
-	const item = itemOf(event, currency);
-	const before = known();
-	const isNew = item && !before.items.some(({ id }) => id === item.id);
-	const items = isNew ? [item, ...before.items].slice(0, MOST$1) : before.items;
-	news().set({
-		...before,
-		last: event.id,
-		items
-	});
-	return isNew ? item : void 0;
-};
-var noteUnasked = ({ kind, delivery, other }) => {
-	const { order_id, fence, number } = delivery;
-	const at = new Date(now()).toISOString();
-	const item = {
-		id: `${order_id} ${fence}`,
-		kind,
-		at,
-		number,
-		other: other.number,
-		order_id
-	};
-	const before = known();
-	const others = before.items.filter(({ id }) => id !== item.id);
-	news().set({
-		...before,
-		items: [item, ...others].slice(0, MOST$1)
-	}, news().at);
-	return item;
-};
-var itemOf = (event, currency) => {
-	const kind = KINDS[event.type];
-	if (!kind) return void 0;
-	const data = event.data;
-	const { order_id, amount } = data;
-	const until = data.ready_at ?? data.until;
-	return {
-		id: event.id,
-		kind,
-		at: event.at,
-		order_id,
-		number: order_id && numberOf(order_id),
-		amount: amount === void 0 ? void 0 : {
-			amount,
-			currency
+// src/start/login/sheet.tsx
+var LoginSheet = ({ asked, first }) => {
+	const awaited = awaitedCode.value;
+	const way = useSignal(awaited?.purpose ?? first ?? "login");
+	const contact = useText(awaited?.contact);
+	const channels = useChannels();
+	const link = (to, text) => a$1(Button, {
+		kind: "quiet",
+		onPress: () => {
+			forgetCode();
+			way.value = to;
 		},
-		until: typeof until === "number" ? until : void 0
+		children: text
+	});
+	return a$1(Sheet, {
+		title: shared(way.value === "reset" ? "set_password" : "log_in"),
+		onClose: () => asked.answer(false),
+		children: [asked.why === "ended" && a$1("p", {
+			class: "soft",
+			children: shared("login_ended")
+		}), awaited ? a$1(CodeSteps, {
+			awaited,
+			isTest: channels.test_mode,
+			children: !account.value && link(way.value, shared("other_contact"))
+		}) : way.value === "password" ? a$1($, { children: [
+			a$1(PasswordStep, { contact }),
+			link("reset", shared("forgot_password")),
+			link("login", shared("with_code"))
+		] }) : a$1($, { children: [a$1(ContactStep, {
+			contact,
+			purpose: way.value,
+			channels
+		}), link("password", shared("with_password"))] })]
+	});
+};
+var ContactStep = ({ contact, purpose, channels }) => {
+	const { sms, email } = channels;
+	if (!(sms || email)) return a$1($, { children: [a$1("p", { children: limitOf(channels) }), a$1(SupportContact, {})] });
+	const send = async () => {
+		const why = whyNoCode(channels, contact.value);
+		if (!why) await sendCode(contact.value, purpose);
+		return { "/login": why };
 	};
-};
-var unread = () => {
-	const { items, read } = known();
-	const at = items.findIndex(({ id }) => id === read);
-	return at < 0 ? items.length : at;
-};
-var markRead = () => {
-	const before = known();
-	const [newest] = before.items;
-	if (newest && newest.id !== before.read) news().set({
-		...before,
-		read: newest.id
+	return a$1(AccountForm, {
+		action: shared("send_code"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [purpose === "login" && a$1("p", {
+			class: "soft",
+			children: shared("login_hint")
+		}), a$1(Field, {
+			label: shared(sms && email ? "contact" : sms ? "contact_sms" : "contact_email"),
+			value: contact,
+			hint: limitOf(channels),
+			inputMode: email ? "email" : "tel",
+			autocomplete: "username",
+			problem: problems["/login"]
+		})] })
 	});
 };
-// src/core/queue.ts
-var PAUSE_FIRST_MS$1 = 1e3;
-var PAUSE_LONGEST_MS$1 = 3e4;
-var Queue = class {
-	#settings;
-	#waiting = y$1([]);
-	#refused = y$1([]);
-	#wake = () => {};
-	#read;
-	#newest = 0;
-	constructor(settings) {
-		this.#settings = settings;
-	}
-	get waiting() {
-		return this.#waiting;
-	}
-	get refused() {
-		return this.#refused;
-	}
-	open() {
-		return this.#begin();
-	}
-	async add(owner, work) {
-		await this.#begin();
-		const at = Date.now();
-		this.#newest = Math.max(this.#newest + 1, at);
-		const entry = {
-			key: `${this.#newest.toString().padStart(15, "0")}-${drawKey()}`,
-			owner,
-			at,
-			work
-		};
-		await large.write("work", this.#place(entry.key), entry);
-		this.#waiting.value = [...this.#waiting.value, entry];
-		this.#wake();
-		small.write(this.#settings.name, entry.key);
-		return entry;
-	}
-	async dismiss(key) {
-		await large.forget("work", this.#place(key));
-		this.#refused.value = this.#refused.value.filter((entry) => entry.key !== key);
-	}
-	async run(owner, signal) {
-		const wake = () => this.#wake();
-		const look = ({ key }) => {
-			if (key === keptAs(this.#settings.name)) this.#look().then(wake);
-		};
-		if (typeof window !== "undefined") {
-			window.addEventListener("online", wake, { signal });
-			window.addEventListener("storage", look, { signal });
-		}
-		signal.addEventListener("abort", wake);
-		const work = () => this.#run(owner, signal);
-		await ((typeof navigator === "undefined" ? void 0 : navigator.locks)?.request(keptAs(`queue.${this.#settings.name}`), { signal }, work) ?? work()).catch((error) => {
-			if (!signal.aborted) throw error;
-		});
-	}
-	async #run(owner, signal) {
-		await this.#look();
-		for (let pause = PAUSE_FIRST_MS$1; !signal.aborted;) {
-			const mine = this.#waiting.value.filter((entry) => entry.owner === owner);
-			if (mine.length === 0) {
-				await this.#rest();
-				continue;
-			}
-			try {
-				const { most = 1 } = this.#settings;
-				const count = typeof most === "number" ? most : most(mine);
-				await this.#send(mine.slice(0, Math.max(count, 1)), signal);
-				pause = PAUSE_FIRST_MS$1;
-			} catch {
-				if (signal.aborted) return;
-				await this.#rest(pause);
-				pause = Math.min(pause * 2, PAUSE_LONGEST_MS$1);
-			}
-		}
-	}
-	async #send(entries, signal) {
-		const refusal = (error) => {
-			if (!(error instanceof CallError && error.failure.kind === "refused")) throw error;
-			const { problem } = error.failure;
-			return entries.map(() => problem);
-		};
-		const results = await this.#settings.send(entries, signal).catch(refusal);
-		for (const [place, entry] of entries.entries()) {
-			const refused = results[place];
-			const name = this.#place(entry.key);
-			await (refused ? large.write("work", name, {
-				...entry,
-				refused
-			}) : large.forget("work", name));
-			if (refused) this.#refused.value = [...this.#refused.value, {
-				...entry,
-				refused
-			}];
-			this.#waiting.value = this.#waiting.value.filter((one) => one.key !== entry.key);
-		}
-	}
-	async #rest(ms) {
-		const woken = new AbortController();
-		this.#wake = () => woken.abort();
-		const forever = new Promise((resolve) => {
-			woken.signal.addEventListener("abort", () => resolve());
-		});
-		await (ms === void 0 ? forever : pauseFor(ms, woken.signal).catch(() => void 0));
-	}
-	#begin() {
-		this.#read ??= this.#look();
-		return this.#read;
-	}
-	async #look() {
-		const entries = await large.all("work", this.#place(""));
-		this.#newest = Math.max(this.#newest, Number.parseInt(entries.at(-1)?.key ?? "0", 10));
-		this.#waiting.value = entries.filter((entry) => !entry.refused);
-		this.#refused.value = entries.filter((entry) => entry.refused);
-	}
-	#place(key) {
-		return `${this.#settings.name}/${key}`;
-	}
-};
-// src/courier/memory.ts
-var NAME$2 = "deliveries";
-var NOTHING = {
-	attempts: [],
-	needed: []
-};
-var kept = y$1({});
-var openMemory = () => {
-	kept.value = small.read(NAME$2) ?? {};
-};
-var memoryOf = (order_id) => kept.value[order_id] ?? NOTHING;
-var remember = (order_id, more) => {
-	write({
-		...kept.peek(),
-		[order_id]: {
-			...NOTHING,
-			...kept.peek()[order_id],
-			...more
-		}
+var PasswordStep = ({ contact }) => {
+	const password = useText();
+	const send = () => logIn(contact.value, password.value);
+	return a$1(AccountForm, {
+		action: shared("log_in"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [a$1(Field, {
+			label: shared("contact"),
+			value: contact,
+			inputMode: "email",
+			autocomplete: "username",
+			problem: problems["/login"]
+		}), a$1(Field, {
+			label: shared("password"),
+			type: "password",
+			value: password,
+			autocomplete: "current-password",
+			problem: problems["/password"]
+		})] })
 	});
-};
-var rememberOnly = (deliveries) => {
-	const own = deliveries.map(({ order_id, stops }) => {
-		const known = kept.peek()[order_id] ?? NOTHING;
-		return [order_id, {
-			...known,
-			kitchen: stops.find(isKitchen) ?? known.kitchen
-		}];
-	});
-	write(Object.fromEntries(own));
-};
-var isKitchen = ({ kind }) => kind === "pickup";
-var write = (memories) => {
-	if (JSON.stringify(memories) === JSON.stringify(kept.peek())) return;
-	kept.value = memories;
-	small.write(NAME$2, memories);
-};
-// src/courier/assignments.ts
-var assignments = () => contentOf("work");
-var since = [];
-var asking;
-var isOutdated$1 = false;
-var read = async () => {
-	since = [];
-	const done = await answer("GET /v1/delivery/assignments");
-	rememberOnly(done.value.deliveries);
-	return {
-		...done,
-		value: moved(done.value, since)
-	};
-};
-var refresh = () => {
-	isOutdated$1 = true;
-	asking ??= ask().finally(() => {
-		asking = void 0;
-	});
-	return asking;
-};
-var ask = async () => {
-	while (isOutdated$1) {
-		isOutdated$1 = false;
-		await assignments().load(read);
-	}
-};
-var taken = (steps) => {
-	since.push(...steps);
-	const { value, at } = assignments();
-	if (value) assignments().set(moved(value, steps), at);
-};
-// src/courier/outbox.ts
-var MOST_STEPS = 100;
-var LAST_STEP = "last_step";
-var together = (waiting) => {
-	const other = waiting.findIndex(({ work }) => work.kind !== "step");
-	return Math.min(other < 0 ? waiting.length : other, MOST_STEPS);
-};
-var send$1 = async (entries, signal) => {
-	try {
-		const [first] = entries;
-		if (!first || first.work.kind === "step") return await sendSteps(entries, signal);
-		await sendOne(first, signal);
-		return [];
-	} catch (error) {
-		if (error instanceof CallError && error.failure.kind === "refused" && error.failure.problem.status === 401) throw new Error(error.code);
-		throw error;
-	}
-};
-var sendOne = async ({ key, work }, signal) => {
-	const { order_id, fence } = work;
-	const path = {
-		id: "me",
-		order_id
-	};
-	if (work.kind === "picture") await call("POST /v1/delivery/{id}/order/{order_id}/proof", {
-		path,
-		query: {
-			kind: work.shows,
-			fence
-		},
-		body: work.image,
-		key,
-		signal
-	});
-	else await call("POST /v1/delivery/{id}/order/{order_id}/contact", {
-		path,
-		body: {
-			event_id: key,
-			fence
-		},
-		key,
-		signal
-	});
-};
-var sendPlaces = async (entries, signal) => {
-	const positions = entries.flatMap(({ work }) => work.kind === "step" && work.place ? {
-		point: work.place,
-		occurred_at: work.occurred_at
-	} : []);
-	if (positions.length === 0) return;
-	await call("POST /v1/delivery/{id}/positions", {
-		path: { id: "me" },
-		body: { positions },
-		signal
-	}).catch((error) => {
-		if (!(error instanceof CallError && error.failure.kind === "refused")) throw error;
-	});
-};
-var sendSteps = async (entries, signal) => {
-	await sendPlaces(entries, signal);
-	const ask = async () => {
-		return (await call("POST /v1/delivery/{id}/batch", {
-			path: { id: "me" },
-			body: { events: entries.flatMap(eventOf) },
-			signal
-		})).results;
-	};
-	let results = await ask();
-	if (results.some(isAtWrongTime)) results = await ask();
-	const again = results.find(({ problem }) => problem?.retryable);
-	if (again) throw new Error(again.problem?.code);
-	const problems = results.map(({ problem }) => problem ?? void 0);
-	taken(entries.flatMap(eventOf).filter((_, at) => !problems[at]));
-	for (const [at, { work }] of entries.entries()) learn(work, problems[at]);
-	refresh();
-	return problems;
-};
-var eventOf = ({ key, work }) => {
-	if (work.kind !== "step") return [];
-	const { order_id, fence, status, proof, reason } = work;
-	return [{
-		event_id: key,
-		order_id,
-		fence,
-		status,
-		occurred_at: new Date(Math.min(Date.parse(work.occurred_at), now())).toISOString(),
-		proof,
-		reason
-	}];
-};
-var isAtWrongTime = ({ problem }) => problem?.errors?.some(({ pointer }) => pointer.endsWith("/occurred_at")) ?? false;
-var learn = ({ order_id }, problem) => {
-	if (problem?.code === "pin_wrong") remember(order_id, { tries_left: Number(problem.tries_left) });
-	if (problem?.code === "proof_missing" && Array.isArray(problem.needed)) remember(order_id, { needed: [...new Set([...memoryOf(order_id).needed, ...problem.needed.map(String)])] });
-};
-var outbox = new Queue({
-	name: "said",
-	most: together,
-	send: send$1
-});
-var momentOfStep = () => {
-	const at = Math.max(now(), (small.read(LAST_STEP) ?? 0) + 1);
-	small.write(LAST_STEP, at);
-	return new Date(at).toISOString();
 };
 // src/courier/refused.tsx
 var Refused = ({ entries, onAgain, onDismiss }) => {
 	const orders = [...new Set(entries.map(({ work }) => work.order_id))];
 	if (orders.length === 0) return null;
-	return a("div", {
+	return a$1("div", {
 		class: "refusals",
 		role: "alert",
 		children: orders.map((order_id) => {
 			const first = entries.find(({ work }) => work.order_id === order_id);
 			if (!first?.refused) return null;
 			const { text, canRepeat } = adviceFor(first.refused, first.work);
-			return a("section", {
+			return a$1("section", {
 				class: "refusal",
 				children: [
-					a("h2", { children: [
-						a(Icon, { name: "alert" }),
-						a("span", {
+					a$1("h2", { children: [
+						a$1(Icon, { name: "alert" }),
+						a$1("span", {
 							class: "grow",
 							children: titleOf$1(first.work)
 						}),
-						a("span", {
+						a$1("span", {
 							class: "number",
 							children: first.work.number
 						})
 					] }),
-					a("p", { children: text }),
-					a("div", {
+					a$1("p", { children: text }),
+					!canRepeat && a$1(SupportContact, {}),
+					a$1("div", {
 						class: "side",
-						children: [canRepeat && a(Button, {
+						children: [canRepeat && a$1(Button, {
 							large: true,
 							wide: true,
 							onPress: () => onAgain(order_id),
-							children: t("send_again")
-						}), a(Button, {
+							children: t$2("send_again")
+						}), a$1(Button, {
 							large: true,
 							wide: true,
 							onPress: () => onDismiss(order_id),
-							children: t("ok")
+							children: t$2("ok")
 						})]
 					})
 				]
@@ -7561,9 +7011,9 @@ var Refused = ({ entries, onAgain, onDismiss }) => {
 	});
 };
 var titleOf$1 = (said) => {
-	if (said.kind !== "step") return t(said.kind === "picture" ? "step_picture" : "step_attempt");
+	if (said.kind !== "step") return t$2(said.kind === "picture" ? "step_picture" : "step_attempt");
 	const { status } = said;
-	return status === "accepted" || status === "declined" ? status : t(`step_${status}`);
+	return status === "accepted" || status === "declined" ? status : t$2(`step_${status}`);
 };
 var adviceFor = (problem, { number }) => {
 	const { code, errors = [] } = problem;
@@ -7572,485 +7022,19 @@ var adviceFor = (problem, { number }) => {
 		text,
 		canRepeat: false
 	});
-	if (code === "not_yours" || code === "order_unknown") return once(t("do_bring_back"));
-	if (code === "proof_missing") return once(t("do_show"));
-	if (code === "pin_wrong") return once(t("do_pin"));
-	if (isAbout("/reason")) return once(t("do_wait"));
-	if (isAbout("/occurred_at")) return once(t("do_support", { number }));
+	if (code === "not_yours" || code === "order_unknown") return once(t$2("do_bring_back"));
+	if (code === "proof_missing") return once(t$2("do_show"));
+	if (code === "pin_wrong") return once(t$2("do_pin"));
+	if (isAbout("/reason")) return once(t$2("do_wait"));
+	if (isAbout("/occurred_at")) return once(t$2("do_support", { number }));
 	if (code === "out_of_order" && problem.state !== "delivered") return {
-		text: t("do_ask_kitchen"),
+		text: t$2("do_ask_kitchen"),
 		canRepeat: true
 	};
 	return {
 		text: explainProblem(problem).text,
 		canRepeat: code !== "out_of_order"
 	};
-};
-// src/core/event-frames.ts
-var frameReader = () => {
-	let rest = "";
-	return (piece) => {
-		const text = rest + piece;
-		const held = text.endsWith("\r") ? "\r" : "";
-		const frames = text.slice(0, text.length - held.length).replace(/\r\n?/g, "\n").split("\n\n");
-		rest = (frames.pop() ?? "") + held;
-		return frames.map(frame).filter((one) => one.data !== "" || one.id !== void 0);
-	};
-};
-var frame = (text) => {
-	const found = {
-		type: "message",
-		data: ""
-	};
-	const data = [];
-	for (const line of text.split("\n")) {
-		const colon = line.indexOf(":");
-		const name = colon < 0 ? line : line.slice(0, colon);
-		const value = colon < 0 ? "" : line.slice(colon + 1).replace(/^ /, "");
-		if (name === "event") found.type = value;
-		else if (name === "data") data.push(value);
-		else if (name === "id") found.id = value;
-	}
-	found.data = data.join("\n");
-	return found;
-};
-// src/core/follow.ts
-var SILENT_MS = 15e3;
-var PAUSE_FIRST_MS = 250;
-var PAUSE_LONGEST_MS = 5e3;
-var follow = async (route, asked, listener) => {
-	const { path, query, signal } = asked;
-	const address = pathOf(route, path, query);
-	let after;
-	for (let misses = 0; !signal.aborted;) {
-		const isOver = await readOnce(address, after, signal, listener, (id) => {
-			after = id;
-			misses = 0;
-		});
-		if (signal.aborted) return;
-		if (isOver === "again") continue;
-		listener.onLost?.();
-		missed$1();
-		leaveNode();
-		await pauseFor(Math.min(PAUSE_FIRST_MS * 2 ** misses++, PAUSE_LONGEST_MS), signal).catch(() => void 0);
-	}
-};
-var readOnce = async (address, after, signal, listener, onId) => {
-	if (!listener.whileHidden) await visible(signal);
-	const watch = new AbortController();
-	const stop = () => watch.abort();
-	const hide = () => document.hidden && stop();
-	signal.addEventListener("abort", stop);
-	if (!listener.whileHidden && typeof document !== "undefined") document.addEventListener("visibilitychange", hide);
-	let silence = setTimeout(stop, SILENT_MS);
-	try {
-		const { response, who } = await openStream(address, after, watch.signal);
-		if (!response.ok || !response.body) return await refused(response, who);
-		reached();
-		listener.onOpen?.();
-		const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-		const frames = frameReader();
-		for (;;) {
-			const { done, value } = await reader.read();
-			if (done) return "lost";
-			clearTimeout(silence);
-			silence = setTimeout(stop, SILENT_MS);
-			listener.onAlive?.();
-			for (const { type, data, id } of frames(value)) {
-				if (id) onId(id);
-				if (type === "end") return await ended(JSON.parse(data), who);
-				if (type === "resync") return "again";
-				if (type === "position") listener.onPosition?.(JSON.parse(data));
-				else if (data) listener.onEvent(JSON.parse(data));
-			}
-		}
-	} catch (error) {
-		if (error instanceof CallError) throw error;
-		return typeof document !== "undefined" && document.hidden && !listener.whileHidden ? "again" : "lost";
-	} finally {
-		clearTimeout(silence);
-		signal.removeEventListener("abort", stop);
-		if (typeof document !== "undefined") document.removeEventListener("visibilitychange", hide);
-	}
-};
-var refused = async (response, who) => {
-	const problem = await response.json().catch(() => void 0);
-	return problem?.code ? ended(problem, who) : "lost";
-};
-var ended = async (problem, who) => {
-	if (await renewed(who, problem.code)) return "again";
-	if (problem.retryable) return "lost";
-	throw new CallError({
-		kind: "refused",
-		problem
-	});
-};
-var visible = (signal) => new Promise((resolve) => {
-	if (typeof document === "undefined" || !document.hidden || signal.aborted) return resolve();
-	const look = () => {
-		if (document.hidden && !signal.aborted) return;
-		document.removeEventListener("visibilitychange", look);
-		signal.removeEventListener("abort", look);
-		resolve();
-	};
-	document.addEventListener("visibilitychange", look);
-	signal.addEventListener("abort", look);
-});
-// src/courier/track.ts
-var MOST = 100;
-var Track = class {
-	#points;
-	constructor(points = []) {
-		this.#points = points;
-	}
-	get points() {
-		return this.#points;
-	}
-	add(point) {
-		this.#points = [...this.#points, point];
-		if (this.#points.length <= MOST) return;
-		this.#points = this.#points.filter((_, at) => at >= MOST / 2 || at % 2 === 0);
-	}
-	forget(sent) {
-		this.#points = this.#points.filter((point) => !sent.includes(point));
-	}
-};
-// src/courier/riding.ts
-var EVERY_MS = 5e3;
-var FRESH_MS = 4e3;
-var PATIENCE_MS = 4500;
-var CHECK_MS = 3e4;
-var STILL_MPS = 1;
-var SEND_MS = 1e4;
-var LOST_MS = 6e4;
-var COARSE_M = 200;
-var NAME$1 = "track";
-var fix = y$1();
-var problem = y$1();
-var isCoarse = O(() => (fix.value?.accuracy ?? 0) > COARSE_M);
-var reported = y$1();
-var here = O(() => {
-	const own = problem.value === "outside" ? void 0 : fix.value?.place;
-	return reported.value ?? own;
-});
-var trouble = O(() => reported.value ? void 0 : problem.value);
-var measured = () => {
-	const last = fix.peek();
-	return last && (last.isStill || Date.now() - last.at <= EVERY_MS) ? last.place : void 0;
-};
-var learnReported = async (signal) => {
-	const hasOwn = () => fix.peek() !== void 0 && problem.peek() === void 0;
-	const asked = {
-		path: { id: "me" },
-		signal,
-		within_ms: EVERY_MS
-	};
-	const known = hasOwn() ? void 0 : await call("GET /v1/delivery/{id}", asked).catch(() => void 0);
-	reported.value = (known?.age_ms ?? Number.POSITIVE_INFINITY) < CHECK_MS && !hasOwn() && known?.position || void 0;
-};
-var found = ({ coords }) => {
-	const round = (degrees) => Math.round(degrees * 1e5) / 1e5;
-	const place = {
-		lat: round(coords.latitude),
-		lng: round(coords.longitude)
-	};
-	const isStill = (coords.speed ?? 0) < STILL_MPS;
-	fix.value = {
-		place,
-		at: Date.now(),
-		accuracy: coords.accuracy,
-		isStill
-	};
-	if (problem.value !== "outside") problem.value = void 0;
-};
-var missed = ({ code, PERMISSION_DENIED, TIMEOUT }) => {
-	const last = fix.peek();
-	if (code === PERMISSION_DENIED) problem.value = "denied";
-	else if (code === TIMEOUT && last?.isStill) return;
-	else if (Date.now() - (last?.at ?? 0) > LOST_MS) problem.value = "lost";
-	if (last) fix.value = {
-		...last,
-		isStill: false
-	};
-};
-var look$1 = (enableHighAccuracy) => new Promise((resolve) => {
-	const options = {
-		enableHighAccuracy,
-		maximumAge: FRESH_MS,
-		timeout: PATIENCE_MS
-	};
-	navigator.geolocation.getCurrentPosition((position) => resolve(found(position)), (error) => resolve(missed(error)), options);
-});
-var askForPlace = () => look$1(false);
-var ride = (isCarrying, signal) => {
-	const track = new Track(small.read(NAME$1));
-	small.forget(NAME$1);
-	let isSending = false;
-	let checked = 0;
-	const tell = async () => {
-		const isOld = (than) => Date.now() - (fix.peek()?.at ?? 0) > than;
-		if (isOld(CHECK_MS) && Date.now() - checked > CHECK_MS) {
-			checked = Date.now();
-			await look$1(isExact.peek());
-		}
-		learnReported(signal);
-		const point = measured();
-		if (!point || signal.aborted) return;
-		track.add({
-			point,
-			occurred_at: new Date(now()).toISOString()
-		});
-		if (isSending) return;
-		isSending = true;
-		await send(track, signal);
-		isSending = false;
-	};
-	const keep = () => {
-		if (document.hidden && track.points.length > 0) small.write(NAME$1, track.points);
-		else small.forget(NAME$1);
-	};
-	const isExact = O(() => isCarrying.value || isCoarse.value);
-	const end = x(() => {
-		const options = {
-			enableHighAccuracy: isExact.value,
-			maximumAge: FRESH_MS
-		};
-		const watch = navigator.geolocation.watchPosition(found, missed, options);
-		return () => navigator.geolocation.clearWatch(watch);
-	});
-	const timer = setInterval(tell, EVERY_MS);
-	tell();
-	document.addEventListener("visibilitychange", keep, { signal });
-	signal.addEventListener("abort", () => {
-		clearInterval(timer);
-		reported.value = void 0;
-		end();
-	});
-};
-var send = async (track, signal) => {
-	const positions = track.points;
-	const isNow = ({ occurred_at }) => now() - Date.parse(occurred_at ?? "") < EVERY_MS;
-	const body = { positions: positions.length === 1 && positions.every(isNow) ? positions.map(({ point }) => ({ point })) : positions };
-	try {
-		await call("POST /v1/delivery/{id}/positions", {
-			path: { id: "me" },
-			body,
-			signal,
-			within_ms: SEND_MS
-		});
-		problem.value = void 0;
-	} catch (error) {
-		if (!(error instanceof CallError && error.failure.kind === "refused") || error.failure.problem.status === 401) return;
-		if (error.code === "field_invalid") problem.value = "outside";
-	}
-	track.forget(positions);
-};
-// src/courier/turns.ts
-var OLD_MS = 6e5;
-var turns = new Queue({
-	name: "shift",
-	send: async ([entry], signal) => {
-		if (!entry) return [];
-		const { online } = entry.work;
-		if (online && Date.now() - entry.at > OLD_MS) return [];
-		await call("PUT /v1/delivery/{id}/online", {
-			path: { id: "me" },
-			body: { online },
-			signal
-		});
-		await refresh();
-		return [];
-	}
-});
-var turning = O(() => turns.waiting.value.findLast((entry) => entry.owner === owner.value)?.work.online);
-var isOnShift = () => turning.value !== false && (assignments().value?.online ?? false);
-// src/courier/unasked.ts
-var restaurantOf = ({ stops }) => stops.find(({ kind }) => kind === "pickup")?.restaurant_id ?? void 0;
-var has = (all, { order_id }) => all.some((one) => one.order_id === order_id);
-var unaskedIn = (before, after) => after.deliveries.flatMap((delivery) => {
-	const from = restaurantOf(delivery);
-	if (!from || has(before.deliveries, delivery) || has(before.offers, delivery)) return [];
-	const there = before.deliveries.filter((one) => restaurantOf(one) === from);
-	const gone = there.find((one) => !has(after.deliveries, one));
-	const other = gone ?? there[0];
-	return other ? [{
-		kind: gone ? "swapped" : "joined",
-		delivery,
-		other
-	}] : [];
-});
-// src/courier/work.ts
-var VERDICT_MS = 3e3;
-var WAITING_MS = 3e4;
-var checked = y$1();
-var opened = y$1(false);
-var isOpen = opened;
-var assigned = O(() => contentRevision.value >= 0 ? assignments().value : void 0);
-var work = O(() => {
-	const said = assigned.value;
-	const held = checked.value;
-	const steps = outbox.waiting.value.flatMap(({ owner: whose, work: step }) => {
-		const isHeld = step.kind === "step" && step.status === held?.status;
-		return step.kind === "step" && !(isHeld && step.order_id === held?.order_id) && whose === owner.value ? [step] : [];
-	});
-	return said && moved(said, steps);
-});
-var isCarrying = O(() => (work.value?.deliveries.length ?? 0) > 0);
-var isAtWork = O(() => isOnShift() || isCarrying.value);
-var orderOf = (order_id) => contentOf(`order/${order_id}`);
-var readOrder = async (order_id) => {
-	const content = orderOf(order_id);
-	await content.load(() => answer("GET /v1/order/{order_id}", { path: { order_id } }));
-	if (!content.value || memoryOf(order_id).kitchen) return;
-	const { name, address, position } = await call("GET /v1/restaurants/{id}", { path: { id: content.value.restaurant_id } });
-	remember(order_id, { kitchen: {
-		kind: "pickup",
-		point: position,
-		label: `${name}, ${address}`
-	} });
-};
-var readQuietly = (order_id) => void readOrder(order_id).catch(() => void 0);
-var readCourier = () => answer("GET /v1/delivery/{id}", { path: { id: "me" } });
-var put = async (about, what) => {
-	const { order_id, fence, number = numberOf(order_id) } = about;
-	const said = {
-		order_id,
-		fence,
-		number,
-		...what
-	};
-	try {
-		return (await outbox.add(owner.peek() ?? "", said)).key;
-	} catch {
-		toast({
-			text: t("nothing_kept"),
-			kind: "bad"
-		});
-		return;
-	}
-};
-var say = async (delivery, status, more = {}) => {
-	if (status === "at_door") remember(delivery.order_id, { at_door: now() });
-	const place = status === "delivered" ? measured() : void 0;
-	return put(delivery, {
-		kind: "step",
-		status,
-		occurred_at: momentOfStep(),
-		place,
-		...more
-	});
-};
-var sayNumber = async (delivery, status, more) => {
-	if (connection.peek() === "on") checked.value = {
-		order_id: delivery.order_id,
-		status
-	};
-	try {
-		const key = await say(delivery, status, more);
-		if (key && checked.peek()) await answered(key);
-		const entry = outbox.refused.peek().find((one) => one.key === key);
-		if (!key || entry?.refused?.code !== "pin_wrong") return void 0;
-		await outbox.dismiss(key);
-		return entry.refused;
-	} finally {
-		checked.value = void 0;
-	}
-};
-var answered = (key) => new Promise((resolve) => {
-	const timer = setTimeout(resolve, VERDICT_MS);
-	const end = outbox.waiting.subscribe((waiting) => {
-		if (waiting.some((entry) => entry.key === key)) return;
-		clearTimeout(timer);
-		resolve();
-		queueMicrotask(() => end());
-	});
-});
-var show = async (delivery, shows, image) => {
-	await put(delivery, {
-		kind: "picture",
-		shows,
-		image
-	});
-};
-var tellAttempt = async (delivery, attempts) => {
-	remember(delivery.order_id, { attempts: [...attempts, now()] });
-	await put(delivery, { kind: "attempt" });
-};
-var sayAgain = async (order_id) => {
-	for (const { key, owner: whose, work: said } of outbox.refused.peek()) {
-		if (said.order_id !== order_id) continue;
-		await outbox.add(whose, said);
-		await outbox.dismiss(key);
-	}
-};
-var listen = async (whileHidden, onNews, signal) => {
-	const onEvent = (event) => {
-		const item = hear(event, city().value?.currency ?? "EUR");
-		const { order_id } = event.data;
-		if (order_id && event.type.startsWith("order.")) readQuietly(order_id);
-		if (event.type.startsWith("courier.")) contentOf("courier").load(readCourier);
-		if (item) onNews(item);
-		refresh();
-	};
-	await follow("GET /v1/delivery/{id}/stream", {
-		path: { id: "me" },
-		query: { after: lastHeard() },
-		signal
-	}, {
-		onEvent,
-		onOpen: () => void refresh(),
-		whileHidden
-	}).catch((error) => {
-		if (!(error instanceof CallError)) throw error;
-	});
-};
-var during = (isSo, act) => x(() => {
-	if (!isSo()) return void 0;
-	const stop = new AbortController();
-	f$1(() => act(stop.signal));
-	return () => stop.abort();
-});
-var tellUnasked = (onNews) => {
-	let before;
-	assigned.subscribe((after) => {
-		const changes = before && after ? unaskedIn(before, after) : [];
-		before = after;
-		for (const change of changes) onNews(noteUnasked(change));
-	});
-};
-var startWork = async (onNews) => {
-	openMemory();
-	const kept = [
-		outbox.open(),
-		turns.open(),
-		news().recall(),
-		assignments().recall()
-	];
-	await Promise.all(kept).catch(() => void 0);
-	opened.value = true;
-	during(() => account.value, (signal) => {
-		const who = account.peek() ?? "";
-		outbox.run(who, signal);
-		turns.run(who, signal);
-		if (!me.peek()) readMe().catch(() => void 0);
-	});
-	const listener = O(() => me.value?.courier_id && `${me.value.courier_id} ${isAtWork.value}`);
-	during(() => listener.value, (signal) => void listen(isAtWork.peek(), onNews, signal));
-	during(() => isAtWork.value, (signal) => {
-		ride(isCarrying, signal);
-		keepAwake(signal);
-	});
-	const carried = O(() => work.value?.deliveries.map((it) => it.order_id).join());
-	during(() => carried.value, () => {
-		for (const { order_id } of work.peek()?.deliveries ?? []) readQuietly(order_id);
-	});
-	const isIdle = O(() => isOnShift() && !isCarrying.value);
-	during(() => isIdle.value, (signal) => {
-		const timer = setInterval(() => document.hidden || refresh(), WAITING_MS);
-		signal.addEventListener("abort", () => clearInterval(timer));
-	});
-	tellUnasked(onNews);
-	window.addEventListener("online", () => void refresh());
 };
 // src/courier/screen.tsx
 var Pending = () => {
@@ -8059,19 +7043,19 @@ var Pending = () => {
 		const entries = own.filter(({ work: said }) => said.order_id === order_id);
 		await Promise.all(entries.map(({ key }) => outbox.dismiss(key)));
 	};
-	return a($, { children: [owner.value && !account.value && a("section", {
+	return a$1($, { children: [owner.value && !account.value && a$1("section", {
 		class: "refusals",
-		children: [a("p", {
+		children: [a$1("p", {
 			class: "refusal",
-			children: t("steps_wait_login")
-		}), a(Button, {
+			children: t$2("steps_wait_login")
+		}), a$1(Button, {
 			kind: "main",
 			large: true,
 			wide: true,
 			onPress: needLogin,
 			children: shared("log_in")
 		})]
-	}), a(Refused, {
+	}), a$1(Refused, {
 		entries: own,
 		onAgain: sayAgain,
 		onDismiss: dismiss
@@ -8081,40 +7065,40 @@ var Screen = ({ children, ...screen }) => {
 	const { name } = pages.now.value;
 	const ways = [
 		{
-			text: t("shift"),
+			text: t$2("shift"),
 			href: pages.to("shift"),
 			icon: "bike",
 			open: name === "shift",
 			count: work.value?.deliveries.length
 		},
 		{
-			text: t("pay"),
+			text: t$2("pay"),
 			href: pages.to("pay"),
 			icon: "card",
 			open: name === "pay"
 		},
 		{
-			text: t("messages"),
+			text: t$2("messages"),
 			href: pages.to("messages"),
 			icon: "bell",
 			open: name === "messages",
 			count: unread()
 		},
 		{
-			text: t("me"),
+			text: t$2("me"),
 			href: pages.to("me"),
 			icon: "person",
 			open: name === "me"
 		}
 	];
 	const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value).length;
-	return a(Frame, {
-		app: city().value?.name ?? t("app"),
+	return a$1(Frame, {
+		login: LoginSheet,
+		app: city().value?.name ?? t$2("app"),
 		ways,
-		login: { first: "password" },
-		connectionDetail: waiting > 0 ? t("steps_wait", { count: waiting }) : void 0,
+		connectionDetail: waiting > 0 ? t$2("steps_wait", { count: waiting }) : void 0,
 		...screen,
-		children: [a(Pending, {}), children]
+		children: [a$1(Pending, {}), children]
 	});
 };
 // src/courier/delivery.tsx
@@ -8147,32 +7131,32 @@ var STEPS = {
 var Delivery = ({ task, says, all, onChoose }) => {
 	const { order_id, state } = task.delivery;
 	const { title, Page } = STEPS[state] ?? STEPS.picked_up;
-	return a(Screen, {
+	return a$1(Screen, {
 		full: true,
 		menu: "none",
-		title: `${nameOf(task)} · ${t(title)}`,
-		head: a(Numbers, {
+		title: `${nameOf(task)} · ${t$2(title)}`,
+		head: a$1(Numbers, {
 			all,
 			open: order_id,
 			onChoose
 		}),
-		tools: a(ButtonLink, {
+		tools: a$1(ButtonLink, {
 			icon: "list",
-			label: t("menu"),
+			label: t$2("menu"),
 			href: pages.to("messages")
 		}),
-		children: a(Page, {
+		children: a$1(Page, {
 			task,
 			says
 		}, `${order_id} ${state}`)
 	});
 };
-var Numbers = ({ all, open, onChoose }) => a("p", {
+var Numbers = ({ all, open, onChoose }) => a$1("p", {
 	class: "numbers",
-	children: all.map(({ order_id, number = numberOf(order_id) }) => all.length === 1 ? a("b", {
+	children: all.map(({ order_id, number = numberOf(order_id) }) => all.length === 1 ? a$1("b", {
 		class: "number",
 		children: number
-	}, order_id) : a("button", {
+	}, order_id) : a$1("button", {
 		type: "button",
 		class: "number",
 		"aria-pressed": order_id === open,
@@ -8229,69 +7213,74 @@ var Offer = ({ offer, here, carried, onTake, onDecline, onEnd }) => {
 	const isReady = Date.parse(ready_at) <= now();
 	const stops = [{
 		point: pickup.point,
-		label: t("kitchen"),
+		label: t$2("kitchen"),
 		isDoor: false
 	}, {
 		point: drop.point,
-		label: t("customer"),
+		label: t$2("customer"),
 		isDoor: true
 	}];
-	return a(Stage, {
-		map: a(WayMap, {
-			label: t("new_delivery"),
+	return a$1(Stage, {
+		map: a$1(WayMap, {
+			label: t$2("new_delivery"),
 			stops,
 			here
 		}),
-		foot: a($, { children: [a(Button, {
+		foot: a$1($, { children: [a$1(Button, {
 			large: true,
 			onPress: onDecline,
-			children: t("decline")
-		}), a(NextStep, {
-			text: t("take"),
+			children: t$2("decline")
+		}), a$1(NextStep, {
+			text: t$2("take"),
 			onPress: onTake
 		})] }),
-		children: a("div", {
+		children: a$1("div", {
 			class: "offer",
 			children: [
-				a("p", {
+				a$1("p", {
 					class: "side",
-					children: [a("span", {
+					children: [a$1("span", {
 						class: "grow",
-						children: a(Badge, {
+						children: a$1(Badge, {
 							kind: "warm",
 							icon: "bell",
-							children: t("new_delivery")
+							children: t$2("new_delivery")
 						})
-					}), a(Countdown, {
+					}), a$1(Countdown, {
 						until: expires_at,
 						urgent_s: 10,
 						onEnd
 					})]
 				}),
-				a("p", {
+				a$1("p", {
 					class: "side wrap",
-					children: [pay && a("b", {
+					children: [pay && a$1("b", {
 						class: "pay number",
 						children: money(pay)
-					}), a("span", {
+					}), a$1("span", {
 						class: "facts",
-						children: [a("b", { children: t("in_all", { distance: distance(wholeWay(offer, here)) }) }), a("span", { children: isReady ? t("ready") : t("ready_at", { time: time(ready_at) }) })]
+						children: [a$1("b", { children: t$2("in_all", { distance: distance(wholeWay(offer, here)) }) }), a$1("span", { children: isReady ? t$2("ready") : t$2("ready_at", { time: time(ready_at) }) })]
 					})]
 				}),
-				a("ol", {
+				offer.cash && a$1("p", { children: a$1(Badge, {
+					kind: "warm",
+					icon: "card",
+					children: t$2("take_cash", { amount: money(offer.cash) })
+				}) }),
+				a$1("ol", {
 					class: "stops",
-					children: [a(Leg, {
+					children: [a$1(Leg, {
 						icon: "pot",
 						name,
 						more: address,
-						children: toKitchen === void 0 ? void 0 : t("from_here", { distance: distance(toKitchen) })
-					}), a(Leg, {
+						children: toKitchen === void 0 ? void 0 : t$2("from_here", { distance: distance(toKitchen) })
+					}), a$1(Leg, {
 						icon: "home",
-						name: t("customer"),
-						children: t("further", { distance: distance(wholeWay(offer)) })
+						name: t$2("customer"),
+						children: t$2("further", { distance: distance(wholeWay(offer)) })
 					})]
 				}),
-				a(Carried, {
+				a$1(Carried, {
 					offer,
 					carried
 				})
@@ -8301,36 +7290,36 @@ var Offer = ({ offer, here, carried, onTake, onDecline, onEnd }) => {
 };
 var Carried = ({ offer, carried }) => {
 	const together = carried.filter((one) => restaurantOf(one) === offer.pickup.restaurant_id);
-	if (together.length > 0) return a("p", { children: a(Badge, {
+	if (together.length > 0) return a$1("p", { children: a$1(Badge, {
 		kind: "good",
 		icon: "bag",
-		children: t("same_kitchen", { numbers: list(together.map(({ number }) => number)) })
+		children: t$2("same_kitchen", { numbers: list(together.map(({ number }) => number)) })
 	}) });
 	const count = carried.length;
 	if (count === 0) return null;
-	return a("p", {
+	return a$1("p", {
 		class: "soft",
-		children: count === 1 ? t("you_carry_one") : t("you_carry_some", { count })
+		children: count === 1 ? t$2("you_carry_one") : t$2("you_carry_some", { count })
 	});
 };
-var Leg = ({ icon, name, more, children }) => a("li", {
+var Leg = ({ icon, name, more, children }) => a$1("li", {
 	class: "side",
 	children: [
-		a("span", {
+		a$1("span", {
 			class: "sign",
-			children: a(Icon, { name: icon })
+			children: a$1(Icon, { name: icon })
 		}),
-		a("span", {
+		a$1("span", {
 			class: "grow",
-			children: [a("bdi", {
+			children: [a$1("bdi", {
 				class: "strong",
 				children: name
-			}), more && a("span", {
+			}), more && a$1("span", {
 				class: "soft more",
-				children: a("bdi", { children: more })
+				children: a$1("bdi", { children: more })
 			})]
 		}),
-		a("span", {
+		a$1("span", {
 			class: "number",
 			children
 		})
@@ -8360,7 +7349,7 @@ var reply = async (offer, status) => {
 			within_ms
 		});
 	} catch (error) {
-		const text = isRefused(error, "offer_closed", "not_offerable") ? t("offer_gone") : explain(error).text;
+		const text = isRefused(error, "offer_closed", "not_offerable") ? t$2("offer_gone") : explain(error).text;
 		if (status === "accepted") toast({
 			text,
 			kind: "bad"
@@ -8378,7 +7367,7 @@ var ringForOffers = () => {
 			const offer = offered.peek();
 			if (!offer) return;
 			const { pay, distance_m = 0, expires_at } = offer;
-			announce(t("offer_heard", {
+			announce(t$2("offer_heard", {
 				pay: pay ? money(pay) : "",
 				distance: distance(distance_m)
 			}));
@@ -8478,7 +7467,7 @@ var followLeg = (signal) => {
 		const [place, before] = [here.value, progress.peek()];
 		const now = place && progressOn(own, place, before);
 		progress.value = now;
-		if (now?.isOff && !before?.isOff) speak(t("off_route"));
+		if (now?.isOff && !before?.isOff) speak(t$2("off_route"));
 	});
 	const tell = x(() => {
 		const due = isSpeaking.value && progress.value && callOf(progress.value);
@@ -8608,60 +7597,6 @@ var startRoute = async () => {
 	during(() => isCarrying.value, keepRoute);
 	during(() => isRiding.value && leg.value, followLeg);
 };
-// src/courier/welcome.tsx
-var Welcome = ({ city, centre, applyHref, onLogIn }) => a(Stage, {
-	map: centre && a(MapView, {
-		still: true,
-		label: city,
-		pins: [],
-		fit: [centre]
-	}),
-	ways: a(ButtonLink, {
-		large: true,
-		wide: true,
-		href: applyHref,
-		children: t("apply")
-	}),
-	foot: a(Button, {
-		kind: "main",
-		large: true,
-		wide: true,
-		onPress: onLogIn,
-		children: shared("log_in")
-	}),
-	children: a("div", {
-		class: "welcome",
-		children: [a("h2", { children: city ? t("welcome", { city }) : t("app") }), a("ul", { children: [
-			a(Point, {
-				icon: "map",
-				text: t("promise_pay")
-			}),
-			a(Point, {
-				icon: "heart",
-				text: t("promise_no")
-			}),
-			a(Point, {
-				icon: "wifi_off",
-				text: t("promise_offline")
-			})
-		] })]
-	})
-});
-var Point = ({ icon, text }) => a("li", { children: [a(Icon, { name: icon }), text] });
-var InReview = () => a(Stage, { children: a("div", {
-	class: "welcome alone",
-	children: [
-		a("span", {
-			class: "sign",
-			children: a(Icon, { name: "clock" })
-		}),
-		a("h2", { children: t("in_review") }),
-		a("p", {
-			class: "soft",
-			children: t("in_review_detail")
-		})
-	]
-}) });
 // src/courier/at-work.tsx
 var says = (delivery) => {
 	const { order_id } = delivery;
@@ -8669,7 +7604,7 @@ var says = (delivery) => {
 		const isOver = !work.peek()?.deliveries.some((one) => one.order_id === order_id);
 		const number = delivery.number ?? numberOf(order_id);
 		if (status === "delivered" && isOver) toast({
-			text: t("was_delivered", { number }),
+			text: t$2("was_delivered", { number }),
 			kind: "good"
 		});
 	};
@@ -8691,11 +7626,11 @@ var says = (delivery) => {
 var OfferPage = () => {
 	const offer = offered.value;
 	if (!offer) return null;
-	return a(Screen, {
-		title: t("new_delivery"),
+	return a$1(Screen, {
+		title: t$2("new_delivery"),
 		full: true,
 		menu: "none",
-		children: a(Offer, {
+		children: a$1(Offer, {
 			offer,
 			here: here.value,
 			carried: work.value?.deliveries ?? [],
@@ -8708,12 +7643,12 @@ var OfferPage = () => {
 var AtWork = () => {
 	const deliveries = work.value?.deliveries ?? [];
 	const { next } = itinerary.value;
-	if (!next) return a(Screen, {
-		title: t("shift"),
+	if (!next) return a$1(Screen, {
+		title: t$2("shift"),
 		full: true,
-		children: a(OnOrOff, {})
+		children: a$1(OnOrOff, {})
 	});
-	return a(Delivery, {
+	return a$1(Delivery, {
 		task: {
 			delivery: next,
 			order: orderOf(next.order_id).value,
@@ -8726,16 +7661,16 @@ var AtWork = () => {
 		onChoose: choose
 	});
 };
-var OnOrOff = () => a(Shown, {
+var OnOrOff = () => a$1(Shown, {
 	name: "courier",
 	read: readCourier,
 	children: (courier) => {
 		const known = city().value;
-		if (!courier.approved) return a(InReview, {});
-		return known ? a(LiveShift, {
+		if (!courier.approved) return a$1(Applied, { courier });
+		return known ? a$1(LiveShift, {
 			courier,
 			city: known
-		}) : a(Skeleton, {});
+		}) : a$1(Skeleton, {});
 	}
 });
 var LiveShift = ({ courier, city: { name, centre, time_zone } }) => {
@@ -8746,8 +7681,8 @@ var LiveShift = ({ courier, city: { name, centre, time_zone } }) => {
 			path: { id: "me" },
 			query: { from }
 		};
-		today.load(() => answer("GET /v1/delivery/{id}/earnings", asked));
-	}, [from]);
+		today.refresh(() => answer("GET /v1/delivery/{id}/earnings", asked));
+	}, [from, assigned.value]);
 	const turn = async (online) => {
 		if (online) await askForPlace();
 		const { key } = await turns.add(courier.account_id, { online });
@@ -8775,7 +7710,7 @@ var LiveShift = ({ courier, city: { name, centre, time_zone } }) => {
 	};
 	const earned = today.value && earnedIn(today.value);
 	const place = work.value?.wait_at;
-	return a(Shift, {
+	return a$1(Shift, {
 		isOn: isOnShift(),
 		city: {
 			name,
@@ -8791,6 +7726,10 @@ var LiveShift = ({ courier, city: { name, centre, time_zone } }) => {
 		trouble: trouble.value,
 		isAwake: isAwake.value,
 		isSilent: isSilent.value,
+		phone: me.value && {
+			number: me.value.phone,
+			href: pages.to("me")
+		},
 		payHref: pages.to("pay"),
 		onTurn: turn,
 		onVehicle: ride
@@ -8820,48 +7759,48 @@ var LOOKS = [
 var NAME = "look";
 var chosen = y$1("auto");
 var look = chosen;
-var apply$1 = (next) => {
+var apply = (next) => {
 	chosen.value = next;
 	if (next === "auto") delete document.documentElement.dataset.scheme;
 	else document.documentElement.dataset.scheme = next;
 };
-var startLook = () => apply$1(small.read(NAME) ?? "auto");
+var startLook = () => apply(small.read(NAME) ?? "auto");
 var chooseLook = (next) => {
 	small.write(NAME, next);
-	apply$1(next);
+	apply(next);
 };
 // src/ui/row.tsx
-var Rows = ({ children, apart }) => a("ul", {
+var Rows = ({ children, apart }) => a$1("ul", {
 	class: apart ? "rows apart" : "rows card",
 	children
 });
 var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
-	const inside = a($, { children: [
+	const inside = a$1($, { children: [
 		picture,
-		a("span", {
+		a$1("span", {
 			class: "grow",
-			children: [a("span", {
+			children: [a$1("span", {
 				class: "title",
 				children: title
-			}), detail && a("span", {
+			}), detail && a$1("span", {
 				class: "soft detail",
 				children: detail
 			})]
 		}),
 		end,
-		(href ?? onPress) && !end ? a(Icon, { name: "next" }) : null
+		(href ?? onPress) && !end ? a$1(Icon, { name: "next" }) : null
 	] });
 	const look = pale ? "row pale" : "row";
-	return a("li", { children: href !== void 0 ? a("a", {
+	return a$1("li", { children: href !== void 0 ? a$1("a", {
 		class: look,
 		href,
 		children: inside
-	}) : onPress ? a("button", {
+	}) : onPress ? a$1("button", {
 		type: "button",
 		class: look,
 		onClick: onPress,
 		children: inside
-	}) : a("div", {
+	}) : a$1("div", {
 		class: look,
 		children: inside
 	}) });
@@ -8886,90 +7825,118 @@ var SIGNS = {
 };
 var newsText = ({ kind, number = "", other = "", amount, until }) => {
 	switch (kind) {
-		case "tipped": return t("news_tipped", {
+		case "tipped": return t$2("news_tipped", {
 			number,
 			amount: amount ? money(amount) : ""
 		});
-		case "paid_out": return t("news_paid_out", { amount: amount ? money(amount) : "" });
-		case "delayed": return t("news_delayed", {
+		case "paid_out": return t$2("news_paid_out", { amount: amount ? money(amount) : "" });
+		case "delayed": return t$2("news_delayed", {
 			number,
 			time: until ? time(until) : ""
 		});
 		case "joined":
-		case "swapped": return t(`news_${kind}`, {
+		case "swapped": return t$2(`news_${kind}`, {
 			number,
 			other
 		});
 		case "approved":
 		case "banned":
 		case "unbanned":
-		case "measured": return t(`news_${kind}`);
-		default: return t(`news_${kind}`, { number });
+		case "measured": return t$2(`news_${kind}`);
+		default: return t$2(`news_${kind}`, { number });
 	}
 };
-var Messages = ({ items }) => items.length === 0 ? a(Empty, {
+var Messages = ({ items }) => items.length === 0 ? a$1(Empty, {
 	icon: "bell",
-	title: t("no_messages"),
-	children: t("no_messages_detail")
-}) : a(Rows, { children: items.map((item) => a(Row, {
-	picture: a(Icon, { name: SIGNS[item.kind] }),
+	title: t$2("no_messages"),
+	children: t$2("no_messages_detail")
+}) : a$1(Rows, { children: items.map((item) => a$1(Row, {
+	picture: a$1(Icon, { name: SIGNS[item.kind] }),
 	title: newsText(item),
-	detail: ago(item.at)
+	detail: [ago(item.at), item.kind === "banned" && a$1(SupportContact, {}, "support")]
 }, item.id)) });
+// src/courier/own-phone.tsx
+var OwnPhone = () => {
+	const saved = me.value?.phone ?? "";
+	const phone = useText(saved);
+	const problem = useSignal();
+	const isBusy = useSignal(false);
+	y$2(() => {
+		phone.value = saved;
+	}, [saved]);
+	const save = async (event) => {
+		event.preventDefault();
+		if (isBusy.value) return;
+		isBusy.value = true;
+		problem.value = void 0;
+		try {
+			phone.value = (await call("PATCH /v1/me", { body: { phone: phone.value } })).phone ?? "";
+			await readMe();
+			toast({
+				text: t$2("saved"),
+				kind: "good"
+			});
+		} catch (error) {
+			const { text, fields } = explain(error);
+			problem.value = fields["/phone"] ? t$2("own_phone_wrong") : text;
+		} finally {
+			isBusy.value = false;
+		}
+	};
+	return a$1("form", {
+		class: "card stack",
+		onSubmit: save,
+		children: [a$1(Field, {
+			label: t$2("own_phone"),
+			type: "tel",
+			autocomplete: "tel",
+			value: phone,
+			hint: t$2("own_phone_seen"),
+			problem: problem.value
+		}), a$1(Submit, {
+			kind: "plain",
+			busy: isBusy.value,
+			children: t$2("save_phone")
+		})]
+	});
+};
 // src/courier/me.tsx
 var Me = (props) => {
-	const { name, contact, quality, notifications, onNotifications, onLogOut } = props;
-	return a("div", {
+	const { quality, notifications, onNotifications, onLogOut } = props;
+	return a$1("div", {
 		class: "me-page",
 		children: [
-			a("p", { children: [a("span", {
-				class: "name",
-				children: a("bdi", { children: name })
-			}), a("bdi", {
-				class: "soft",
-				children: contact
-			})] }),
-			quality && a(Score, { of: quality }),
-			a(Riding, { ...props }),
-			notifications && a(Reach, {
-				notifications,
-				onChange: onNotifications
+			a$1(AccountSettings, {
+				onLogOut: () => onLogOut("here"),
+				children: [
+					a$1(OwnPhone, {}),
+					quality && a$1(Score, { of: quality }),
+					a$1(Riding, { ...props }),
+					notifications && a$1(Reach, {
+						notifications,
+						onChange: onNotifications
+					}),
+					a$1("section", {
+						class: "card",
+						children: a$1(OneOf, {
+							label: t$2("look"),
+							value: look.value,
+							options: LOOKS.map((value) => ({
+								value,
+								text: t$2(`look_${value}`)
+							})),
+							onChange: chooseLook
+						})
+					})
+				]
 			}),
-			a("section", {
-				class: "card",
-				children: a(OneOf, {
-					label: t("look"),
-					value: look.value,
-					options: LOOKS.map((value) => ({
-						value,
-						text: t(`look_${value}`)
-					})),
-					onChange: chooseLook
-				})
-			}),
-			a("section", {
-				class: "card",
-				children: a(OneOf, {
-					label: shared("language"),
-					value: language.value,
-					options: LANGUAGES.map((value) => ({
-						value,
-						text: nameOfLanguage(value)
-					})),
-					onChange: chooseLanguage
-				})
-			}),
-			a(Button, {
-				large: true,
-				wide: true,
-				onPress: () => onLogOut("here"),
-				children: shared("log_out")
-			}),
-			a(Button, {
+			a$1(Button, {
 				kind: "quiet",
 				onPress: () => onLogOut("everywhere"),
-				children: t("log_out_everywhere")
-			})
+				children: t$2("log_out_everywhere")
+			}),
+			a$1(SupportContact, {}),
+			a$1(LegalLinks, {})
 		]
 	});
 };
@@ -8980,32 +7947,28 @@ var Riding = ({ autoAccept, onAutoAccept }) => {
 		await onAutoAccept(isOn);
 		isSending.value = false;
 	};
-	return a("section", {
+	return a$1("section", {
 		class: "card stack",
 		children: [
-			a(Switch, {
-				label: t("auto_accept"),
-				detail: t("auto_accept_detail"),
+			a$1(Switch, {
+				label: t$2("auto_accept"),
+				detail: t$2("auto_accept_detail"),
 				on: autoAccept ?? false,
 				disabled: autoAccept === void 0,
 				onChange: (isOn) => isSending.value || change(isOn)
 			}),
-			isSending.value && a("p", {
+			isSending.value && a$1("p", {
 				class: "soft small",
 				role: "status",
 				children: shared("sending")
 			}),
-			canSpeak() && a(Switch, {
-				label: t("speak_turns"),
+			canSpeak() && a$1(Switch, {
+				label: t$2("speak_turns"),
 				on: isSpeaking.value,
 				onChange: chooseVoice
 			})
 		]
 	});
-};
-var nameOfLanguage = (tag) => {
-	const name = new Intl.DisplayNames(tag, { type: "language" }).of(tag) ?? tag;
-	return name.charAt(0).toLocaleUpperCase(tag) + name.slice(1);
 };
 var LOST = [
 	"failed",
@@ -9013,35 +7976,35 @@ var LOST = [
 	"late",
 	"stars"
 ];
-var lostText = (part) => t(`lost_${LOST.find((known) => known === part) ?? "other"}`);
-var Score = ({ of: { score, window_days, parts, measure } }) => a("section", {
+var lostText = (part) => t$2(`lost_${LOST.find((known) => known === part) ?? "other"}`);
+var Score = ({ of: { score, window_days, parts, measure } }) => a$1("section", {
 	class: "card score",
 	children: [
-		a("h2", { children: t("quality") }),
-		typeof score === "number" ? a($, { children: [
-			a("p", {
+		a$1("h2", { children: t$2("quality") }),
+		typeof score === "number" ? a$1($, { children: [
+			a$1("p", {
 				class: "points number",
 				children: count$1(score)
 			}),
-			a("p", {
+			a$1("p", {
 				class: "soft",
-				children: t("quality_detail", { count: window_days })
+				children: t$2("quality_detail", { count: window_days })
 			}),
-			a("ul", { children: parts.filter(({ lost }) => lost > 0).map(({ part, lost }) => a("li", {
+			a$1("ul", { children: parts.filter(({ lost }) => lost > 0).map(({ part, lost }) => a$1("li", {
 				class: "side",
-				children: [a("span", {
+				children: [a$1("span", {
 					class: "grow",
 					children: lostText(part)
-				}), a("b", {
+				}), a$1("b", {
 					class: "number",
-					children: t("points", { count: lost })
+					children: t$2("points", { count: lost })
 				})]
 			}, part)) })
-		] }) : a("p", {
+		] }) : a$1("p", {
 			class: "soft",
-			children: t("quality_none")
+			children: t$2("quality_none")
 		}),
-		measure && a(Holds, { measure })
+		measure && a$1(Holds, { measure })
 	]
 });
 var MEASURES = [
@@ -9050,15 +8013,15 @@ var MEASURES = [
 	"pause",
 	"hide"
 ];
-var Holds = ({ measure: { action, until, reason } }) => a("div", {
+var Holds = ({ measure: { action, until, reason } }) => a$1("div", {
 	class: "measure",
-	children: [a(Icon, { name: "alert" }), a("p", { children: [
-		a("b", { children: t(`measure_${MEASURES.find((known) => known === action) ?? "warn"}`) }),
+	children: [a$1(Icon, { name: "alert" }), a$1("p", { children: [
+		a$1("b", { children: t$2(`measure_${MEASURES.find((known) => known === action) ?? "warn"}`) }),
 		" ",
-		until && t("measure_until", { time: `${day(until)} ${time(until)}` }),
-		reason && a("span", {
+		until && t$2("measure_until", { time: `${day(until)} ${time(until)}` }),
+		reason && a$1("span", {
 			class: "detail",
-			children: a("bdi", { children: reason })
+			children: a$1("bdi", { children: reason })
 		})
 	] })]
 });
@@ -9085,140 +8048,140 @@ var Reach = (props) => {
 			channels
 		});
 	};
-	return a("section", {
+	return a$1("section", {
 		class: "card",
-		children: a(AnyOf, {
-			label: t("reach_me"),
+		children: a$1(AnyOf, {
+			label: t$2("reach_me"),
 			values: chosen.value,
 			options: CHANNELS.map((value) => ({
 				value,
-				text: t(value)
+				text: t$2(value)
 			})),
 			onChange: change
 		})
 	});
 };
 // src/ui/money.tsx
-var Money = ({ of }) => a("span", {
+var Money = ({ of }) => a$1("span", {
 	class: "number money",
 	children: money(of)
 });
-var Receipt = ({ lines }) => a("dl", {
+var Receipt = ({ lines }) => a$1("dl", {
 	class: "receipt",
-	children: lines.map(({ text, detail, amount, total }, at) => a("div", {
+	children: lines.map(({ text, detail, amount, total }, at) => a$1("div", {
 		class: total ? "total" : void 0,
-		children: [a("dt", { children: [text, detail && a("span", {
+		children: [a$1("dt", { children: [text, detail && a$1("span", {
 			class: "soft small detail",
 			children: detail
-		})] }), a("dd", { children: a(Money, { of: amount }) })]
+		})] }), a$1("dd", { children: a$1(Money, { of: amount }) })]
 	}, at))
 });
 // src/courier/pay.tsx
 var Pay = ({ earnings, onSave }) => {
 	const { total, deliveries, parts, rows } = earnedIn(earnings);
 	const lines = parts.map(({ name, amount }) => ({
-		text: t(`part_${name}`),
+		text: t$2(`part_${name}`),
 		amount
 	}));
-	return a("div", {
+	return a$1("div", {
 		class: "pay-page",
 		children: [
-			a("p", {
+			a$1("p", {
 				class: "total",
-				children: [a("b", {
+				children: [a$1("b", {
 					class: "number",
 					children: money(total)
-				}), a("span", {
+				}), a$1("span", {
 					class: "number",
-					children: t("deliveries", { count: deliveries })
+					children: t$2("deliveries", { count: deliveries })
 				})]
 			}),
-			rows.length === 0 ? a(Empty, {
+			rows.length === 0 ? a$1(Empty, {
 				icon: "bike",
-				title: t("nothing_earned"),
-				children: t("nothing_earned_detail")
-			}) : a("section", {
+				title: t$2("nothing_earned"),
+				children: t$2("nothing_earned_detail")
+			}) : a$1("section", {
 				class: "card",
-				children: a(Receipt, { lines })
+				children: a$1(Receipt, { lines })
 			}),
-			a(Next, { earnings }),
-			rows.length > 0 && a($, { children: [a(Rows, { children: rows.map((row, at) => a(Row, {
+			a$1(Next, { earnings }),
+			rows.length > 0 && a$1($, { children: [a$1(Rows, { children: rows.map((row, at) => a$1(Row, {
 				title: titleOf(row),
 				detail: `${day(row.at)} ${time(row.at)}`,
-				end: a(Money, { of: row.amount })
-			}, at)) }), a(Button, {
+				end: a$1(Money, { of: row.amount })
+			}, at)) }), a$1(Button, {
 				large: true,
 				wide: true,
 				icon: "list",
 				onPress: onSave,
-				children: t("save_table")
+				children: t$2("save_table")
 			})] })
 		]
 	});
 };
 var titleOf = ({ what, order_id }) => {
-	if (what === "paid_out") return t("row_payout");
-	return order_id ? t("row_order", { number: numberOf(order_id) }) : t("row_other");
+	if (what === "paid_out") return t$2("row_payout");
+	return order_id ? t$2("row_order", { number: numberOf(order_id) }) : t$2("row_other");
 };
 var Next = ({ earnings }) => {
 	const next = payoutOf(earnings);
 	const { cash } = earnings;
-	return a("section", {
+	return a$1("section", {
 		class: "card next",
 		children: [
-			a("p", {
+			a$1("p", {
 				class: "side",
-				children: [a("b", {
+				children: [a$1("b", {
 					class: "grow",
-					children: t("next_payout")
-				}), a("b", { children: a(Money, { of: {
+					children: t$2("next_payout")
+				}), a$1("b", { children: a$1(Money, { of: {
 					...next,
 					amount: Math.max(next.amount, 0)
 				} }) })]
 			}),
-			cash && cash.amount > 0 && a("p", {
+			cash && cash.amount > 0 && a$1("p", {
 				class: "side",
-				children: [a("span", {
+				children: [a$1("span", {
 					class: "grow",
-					children: [t("cash_in_hand"), a("span", {
+					children: [t$2("cash_in_hand"), a$1("span", {
 						class: "soft small detail",
-						children: t("cash_detail")
+						children: t$2("cash_detail")
 					})]
-				}), a(Money, { of: cash })]
+				}), a$1(Money, { of: cash })]
 			}),
-			next.amount < 0 && a("p", { children: t("you_owe", { amount: money({
+			next.amount < 0 && a$1("p", { children: t$2("you_owe", { amount: money({
 				...next,
 				amount: -next.amount
 			}) }) })
 		]
 	});
 };
-var PeriodBar = ({ unit, back, name, onTurn }) => a("div", {
+var PeriodBar = ({ unit, back, name, onTurn }) => a$1("div", {
 	class: "period",
-	children: [a("fieldset", {
+	children: [a$1("fieldset", {
 		class: "side",
 		"aria-label": name,
-		children: ["day", "week"].map((one) => a(Button, {
+		children: ["day", "week"].map((one) => a$1(Button, {
 			pressed: one === unit,
 			onPress: () => onTurn(one, 0),
-			children: t(one)
+			children: t$2(one)
 		}, one))
-	}), a("div", {
+	}), a$1("div", {
 		class: "side",
 		children: [
-			a(Button, {
+			a$1(Button, {
 				icon: "back",
-				label: t("earlier"),
+				label: t$2("earlier"),
 				onPress: () => onTurn(unit, back + 1)
 			}),
-			a("b", {
+			a$1("b", {
 				class: "grow",
 				"aria-live": "polite",
 				children: name
 			}),
-			a(Button, {
+			a$1(Button, {
 				icon: "next",
-				label: t("later"),
+				label: t$2("later"),
 				disabled: back === 0,
 				onPress: () => onTurn(unit, back - 1)
 			})
@@ -9237,6 +8200,12 @@ var PayPage = () => {
 		from: new Date(from).toISOString(),
 		to: new Date(to).toISOString()
 	};
+	const name = `earned/${query.from}/${unit.value}`;
+	const read = () => answer("GET /v1/delivery/{id}/earnings", {
+		path,
+		query
+	});
+	y$2(() => void contentOf(name).load(read), [assigned.value]);
 	const save = async () => {
 		const table = await call("GET /v1/delivery/{id}/earnings", {
 			path,
@@ -9251,7 +8220,7 @@ var PayPage = () => {
 		link.click();
 		URL.revokeObjectURL(link.href);
 	};
-	return a($, { children: [a(PeriodBar, {
+	return a$1($, { children: [a$1(PeriodBar, {
 		unit: unit.value,
 		back: back.value,
 		name: unit.value === "day" ? day(from) : `${day(from)} – ${day(to - 1)}`,
@@ -9259,17 +8228,14 @@ var PayPage = () => {
 			unit.value = next;
 			back.value = weeks;
 		}
-	}), a(Shown, {
-		name: `earned/${query.from}/${unit.value}`,
-		read: () => answer("GET /v1/delivery/{id}/earnings", {
-			path,
-			query
-		}),
-		children: (earnings) => a(Pay, {
+	}), a$1(Shown, {
+		name,
+		read,
+		children: (earnings) => a$1(Pay, {
 			earnings,
 			onSave: () => save().catch(complain)
 		})
-	}, query.from + query.to)] });
+	}, name)] });
 };
 var complain = (error) => toast({
 	text: explain(error).text,
@@ -9277,7 +8243,7 @@ var complain = (error) => toast({
 });
 var MessagesPage = () => {
 	y$2(() => markRead, []);
-	return a(Messages, { items: news().value?.items ?? [] });
+	return a$1(Messages, { items: news().value?.items ?? [] });
 };
 var MePage = () => {
 	const quality = useContent("quality", () => answer("GET /v1/delivery/{id}/quality", { path }));
@@ -9287,7 +8253,7 @@ var MePage = () => {
 			await call("PUT /v1/me/notifications", { body: next });
 			contentOf("notifications").set(next);
 			toast({
-				text: t("saved"),
+				text: t$2("saved"),
 				kind: "good"
 			});
 		} catch (error) {
@@ -9303,16 +8269,14 @@ var MePage = () => {
 			});
 			await courier.refresh(readCourier);
 			toast({
-				text: t("saved"),
+				text: t$2("saved"),
 				kind: "good"
 			});
 		} catch (error) {
 			complain(error);
 		}
 	};
-	return a(Me, {
-		name: me.value?.name ?? "",
-		contact: me.value?.contact,
+	return a$1(Me, {
 		quality: quality.value,
 		notifications: notifications.value,
 		onNotifications: change,
@@ -9323,20 +8287,14 @@ var MePage = () => {
 };
 // src/courier/main.tsx
 var NEW_MS = 6e4;
-var apply = async ({ name, contact, password, vehicle }) => {
-	if (!account.peek()) await signUp(name, contact, password);
-	await call("POST /v1/delivery/signup", { body: { vehicle } });
-	await readMe();
-	pages.go(pages.to("shift"), "replace");
-};
 var Stranger = () => {
 	if (!(pages.now.value.name === "apply" || account.value !== void 0)) {
 		const { name = "", centre } = city().value ?? {};
-		return a(Screen, {
-			title: t("app"),
+		return a$1(Screen, {
+			title: t$2("app"),
 			full: true,
 			menu: "none",
-			children: a(Welcome, {
+			children: a$1(Welcome, {
 				city: name,
 				centre,
 				applyHref: pages.to("apply"),
@@ -9345,46 +8303,42 @@ var Stranger = () => {
 		});
 	}
 	const back = account.value ? void 0 : { href: pages.to("shift") };
-	return a(Screen, {
-		title: t("apply"),
+	return a$1(Screen, {
+		title: t$2("apply"),
 		menu: "none",
 		back,
-		children: a(Apply, {
-			isKnown: account.value !== void 0,
-			onApply: apply,
-			onLogIn: needLogin
-		})
+		children: a$1(Apply, {})
 	});
 };
 var Page = () => {
-	if (!isOpen.value) return a(Skeleton, {});
+	if (!isOpen.value) return a$1(Skeleton, {});
 	const isCourier = me.value?.courier_id || work.value;
 	const isApplying = pages.now.value.name === "apply";
-	if (account.value && !me.value && !isCourier && !isApplying) return a(Screen, {
-		title: t("app"),
+	if (account.value && !me.value && !isCourier && !isApplying) return a$1(Screen, {
+		title: t$2("app"),
 		menu: "none",
-		children: a(Skeleton, {})
+		children: a$1(Skeleton, {})
 	});
-	if (!owner.value || !isCourier) return a(Stranger, {});
-	if (offered.value) return a(OfferPage, {});
+	if (!owner.value || !isCourier) return a$1(Stranger, {});
+	if (offered.value) return a$1(OfferPage, {});
 	switch (pages.now.value.name) {
-		case "pay": return a(Screen, {
-			title: t("pay"),
-			children: a(PayPage, {})
+		case "pay": return a$1(Screen, {
+			title: t$2("pay"),
+			children: a$1(PayPage, {})
 		});
-		case "messages": return a(Screen, {
-			title: t("messages"),
-			children: a(MessagesPage, {})
+		case "messages": return a$1(Screen, {
+			title: t$2("messages"),
+			children: a$1(MessagesPage, {})
 		});
-		case "me": return a(Screen, {
-			title: t("me"),
-			children: a(MePage, {})
+		case "me": return a$1(Screen, {
+			title: t$2("me"),
+			children: a$1(MePage, {})
 		});
-		case "lost": return a(Screen, {
+		case "lost": return a$1(Screen, {
 			title: shared("page_unknown"),
-			children: a(Lost, { start: pages.to("shift") })
+			children: a$1(Lost, { start: pages.to("shift") })
 		});
-		default: return a(AtWork, {});
+		default: return a$1(AtWork, {});
 	}
 };
 var tell = (item) => {

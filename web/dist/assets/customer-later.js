@@ -1,4 +1,257 @@
-import { $, AnyOf, Badge, Button, ButtonLink, CallError, Count, DeliveryFee, Doors, Empty, Field, Icon, LANGUAGES, Loaded, NoMatch, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantRow, Row, Rows, STEPS as STEPS$1, Sheet, Shown, Skeleton, Stars, Submit, Switch, TEST_CARDS, Times, UNITS, Where, _, a, account, addressOf, ago, amountOf, announce, answer, avoid, avoided, call, changesAt, choose, chooseLanguage, chosen, city, clearFilters, contentOf, count, countAvoided, countChosen, countOf, countdown, cuisineName, date, day, decimalsOf, distance, doorLines, doorOf, drawKey, endedAt, explain, explainProblem, forgetDoors, ground, happeningOf, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOver, isRefused, language, leaveForGood, leaveNode, linesOf as linesOf$1, list, loadOrders, logOut, me, menuName, menuOf, minutes, minutesLeft, minutesRange, missed, money, needLogin, now, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, placeOrder, preferCard, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, small, sourceOf, span, speak as speak$1, stateOf, stepOf, summaryOf, t as t$3, taxRate, testCardsOf, time, timeZone, toast, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y as y$1, y$1 as y } from "./customer.js";
+import { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, Count, Cover, Doors, Empty, Facts as Facts$1, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS as STEPS$1, Sheet, Shown, Skeleton, Stars, Submit, SupportContact, Switch, TEST_CARDS, Trip, UNITS, _, a, account, addressOf, ago, amountOf, announce, answer, applyCoupon, askForCode, avoid, avoided, awaitedCode, blocksSamples, call, changePassword, changesAt, checkoutOf, choose, chooseLanguage, chosen, city, clearFilters, conditionsOf, contentOf, count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, endedAt, enterCode, explain, explainProblem, favourites, forgetCode, ground, happeningOf, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOrderable, isOver, isRefused, j, language, learnMe, leaveForGood, leaveNode, linesOf as linesOf$1, list, loadFavourites, loadOrders, logIn, logOut, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, photoOf, placeOrder, preferCard, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t as t$9, t$1 as t$8, taxRate, testCardsOf, time, timeZone, toast, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y as y$1, y$1 as y } from "./customer.js";
+// src/start/login/channels.ts
+var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
+	sms: true,
+	email: true,
+	test_mode: false
+};
+var limitOf = ({ sms, email }) => {
+	if (sms) return email ? void 0 : shared("only_sms");
+	return shared(email ? "only_email" : "no_codes");
+};
+var whyNoCode = (channels, contact) => channels[contact.includes("@") ? "email" : "sms"] ? void 0 : limitOf(channels);
+// src/start/login/form.tsx
+var AccountForm = ({ action, onSend, children }) => {
+	const problems = useSignal({});
+	const isBusy = useSignal(false);
+	const form = _(null);
+	y(() => form.current?.querySelector("input")?.focus(), []);
+	const submit = async (event) => {
+		event.preventDefault();
+		if (isBusy.value) return;
+		isBusy.value = true;
+		problems.value = {};
+		try {
+			problems.value = await onSend() ?? {};
+		} catch (error) {
+			const { text, fields } = explain(error);
+			problems.value = Object.keys(fields).length > 0 ? fields : { "": text };
+		} finally {
+			isBusy.value = false;
+		}
+	};
+	return a("form", {
+		ref: form,
+		class: "stack",
+		onSubmit: submit,
+		children: [
+			children(problems.value),
+			problems.value[""] && a("p", {
+				class: "problem",
+				role: "alert",
+				children: problems.value[""]
+			}),
+			a(Submit, {
+				wide: true,
+				large: true,
+				busy: isBusy.value,
+				children: action
+			})
+		]
+	});
+};
+// src/start/login/code.tsx
+var useCodeSteps = ({ contact, purpose }) => {
+	const step = useSignal("code");
+	const code = useText();
+	const name = useText();
+	const password = useText();
+	const wrong = useSignal();
+	const isResent = useSignal(false);
+	const redeem = async (digits) => {
+		if (purpose === "reset") {
+			await resetPassword(contact, digits, password.value);
+			toast({
+				text: shared("password_saved"),
+				kind: "good"
+			});
+			return;
+		}
+		const missing = await enterCode({
+			login: contact,
+			code: digits,
+			name: step.value === "name" ? name.value.trim() : void 0,
+			password: step.value === "password" ? password.value : void 0
+		});
+		if (missing) step.value = missing;
+	};
+	const send = async () => {
+		const digits = digitsOf(code.value);
+		wrong.value = digits ? void 0 : shared("code_short");
+		try {
+			if (digits) await redeem(digits);
+		} catch (error) {
+			if (!isRefused(error, "code_wrong")) throw error;
+			step.value = "code";
+			wrong.value = explain(error).text;
+		}
+	};
+	const sendAgain = async () => {
+		isResent.value = false;
+		wrong.value = void 0;
+		try {
+			await sendCode(contact, purpose);
+			code.value = "";
+			isResent.value = true;
+		} catch (error) {
+			wrong.value = explain(error).text;
+		}
+	};
+	return {
+		step,
+		code,
+		name,
+		password,
+		wrong,
+		isResent,
+		send,
+		sendAgain
+	};
+};
+var CodeSteps = ({ awaited, isTest, children }) => {
+	const { step, code, name, password, wrong, isResent, send, sendAgain } = useCodeSteps(awaited);
+	const isReset = awaited.purpose === "reset";
+	const passwordField = (problem) => a(Field, {
+		label: shared(isReset ? "new_password" : "password"),
+		type: "password",
+		autocomplete: isReset ? "new-password" : "current-password",
+		value: password,
+		hint: shared("password_hint"),
+		problem
+	});
+	if (step.value === "name") return a(AccountForm, {
+		action: shared("create_account"),
+		onSend: send,
+		children: (problems) => a($, { children: [
+			a("p", { children: shared("welcome") }),
+			a(Field, {
+				label: shared("your_name"),
+				value: name,
+				autocomplete: "name",
+				maxLength: 200,
+				problem: problems["/name"]
+			}),
+			a(LegalConsent, {})
+		] })
+	}, "name");
+	if (step.value === "password") return a(AccountForm, {
+		action: shared("save_password"),
+		onSend: send,
+		children: (problems) => a($, { children: [a("p", { children: shared("keep_password") }), passwordField(problems["/password"])] })
+	}, "password");
+	const hint = isReset && !account.value ? "reset_hint" : "code_hint";
+	return a($, { children: [
+		a(AccountForm, {
+			action: shared(isReset ? "save_password" : "log_in"),
+			onSend: send,
+			children: (problems) => a($, { children: [
+				a(Field, {
+					label: shared("code", { contact: awaited.contact }),
+					value: code,
+					onInput: (typed) => {
+						code.value = digitsOf(typed) ?? typed;
+					},
+					hint: shared(isTest ? "test_codes" : hint),
+					problem: wrong.value,
+					inputMode: "numeric",
+					autocomplete: "one-time-code"
+				}),
+				isResent.value && a("p", {
+					role: "status",
+					children: shared("sent_again")
+				}),
+				isReset && passwordField(problems["/password"])
+			] })
+		}),
+		a(Button, {
+			kind: "quiet",
+			onPress: sendAgain,
+			children: shared("send_again")
+		}),
+		children
+	] });
+};
+// src/start/login/sheet.tsx
+var LoginSheet = ({ asked, first }) => {
+	const awaited = awaitedCode.value;
+	const way = useSignal(awaited?.purpose ?? first ?? "login");
+	const contact = useText(awaited?.contact);
+	const channels = useChannels();
+	const link = (to, text) => a(Button, {
+		kind: "quiet",
+		onPress: () => {
+			forgetCode();
+			way.value = to;
+		},
+		children: text
+	});
+	const title = shared(way.value === "reset" ? "set_password" : "log_in");
+	return a(Sheet, {
+		title,
+		onClose: () => asked.answer(false),
+		children: [asked.why === "ended" && a("p", {
+			class: "soft",
+			children: shared("login_ended")
+		}), awaited ? a(CodeSteps, {
+			awaited,
+			isTest: channels.test_mode,
+			children: !account.value && link(way.value, shared("other_contact"))
+		}) : way.value === "password" ? a($, { children: [
+			a(PasswordStep, { contact }),
+			link("reset", shared("forgot_password")),
+			link("login", shared("with_code"))
+		] }) : a($, { children: [a(ContactStep, {
+			contact,
+			purpose: way.value,
+			channels
+		}), link("password", shared("with_password"))] })]
+	});
+};
+var ContactStep = ({ contact, purpose, channels }) => {
+	const { sms, email } = channels;
+	if (!(sms || email)) return a($, { children: [a("p", { children: limitOf(channels) }), a(SupportContact, {})] });
+	const send = async () => {
+		const why = whyNoCode(channels, contact.value);
+		if (!why) await sendCode(contact.value, purpose);
+		return { "/login": why };
+	};
+	return a(AccountForm, {
+		action: shared("send_code"),
+		onSend: send,
+		children: (problems) => a($, { children: [purpose === "login" && a("p", {
+			class: "soft",
+			children: shared("login_hint")
+		}), a(Field, {
+			label: shared(sms && email ? "contact" : sms ? "contact_sms" : "contact_email"),
+			value: contact,
+			hint: limitOf(channels),
+			inputMode: email ? "email" : "tel",
+			autocomplete: "username",
+			problem: problems["/login"]
+		})] })
+	});
+};
+var PasswordStep = ({ contact }) => {
+	const password = useText();
+	const send = () => logIn(contact.value, password.value);
+	return a(AccountForm, {
+		action: shared("log_in"),
+		onSend: send,
+		children: (problems) => a($, { children: [a(Field, {
+			label: shared("contact"),
+			value: contact,
+			inputMode: "email",
+			autocomplete: "username",
+			problem: problems["/login"]
+		}), a(Field, {
+			label: shared("password"),
+			type: "password",
+			value: password,
+			autocomplete: "current-password",
+			problem: problems["/password"]
+		})] })
+	});
+};
 // src/core/contents.ts
 var ALLERGENS = [
 	"gluten",
@@ -30,723 +283,7 @@ var contentsOf = (...parts) => {
 var foundIn = ({ declared, named }, allergens) => [...declared, ...named].filter((one) => allergens.includes(one));
 var isFreeOf = (contents, allergens) => allergens.length === 0 || contents.isStated && foundIn(contents, allergens).length === 0;
 // src/core/texts/customer-menu/index.ts
-var t$2 = speak$1({
-	de: {
-		about: "Über das Restaurant",
-		minimum: "Mindestbestellwert {amount}",
-		no_delivery: "Zurzeit keine Lieferung",
-		no_pickup: "Zurzeit keine Abholung",
-		take_delivery: "Zu Lieferung wechseln",
-		take_pickup: "Zu Abholung wechseln",
-		order_for_later: "Für später bestellen",
-		hours: "Öffnungszeiten",
-		closed: "Geschlossen",
-		closed_from_to: "Andere Zeiten: {from} – {to}",
-		reviews: "Bewertungen",
-		no_reviews: "Noch keine geschriebenen Bewertungen.",
-		answer: "Antwort des Restaurants:",
-		categories: "Kategorien",
-		more_to_eat: "Weitere Gerichte",
-		menu_empty: "Diese Speisekarte ist zurzeit leer",
-		sold_out: "Ausverkauft",
-		not_then: "Zu dieser Zeit nicht verfügbar",
-		add_dish: "{dish} hinzufügen",
-		add_another: {
-			one: "{dish} noch einmal hinzufügen: {count} im Warenkorb",
-			other: "{dish} noch einmal hinzufügen: {count} im Warenkorb"
-		},
-		added: "{dish} wurde zum Warenkorb hinzugefügt",
-		vegan: "Vegan",
-		vegetarian: "Vegetarisch",
-		halal: "Halal",
-		kosher: "Koscher",
-		gluten_free: "Glutenfrei",
-		lactose_free: "Laktosefrei",
-		low_sugar: "Wenig Zucker",
-		organic: "Bio",
-		avoid: "Allergene und Ernährung",
-		allergens: "Allergene und Ernährung",
-		avoid_chosen: {
-			one: "Allergene und Ernährung: eines ausgewählt",
-			other: "Allergene und Ernährung: {count} ausgewählt"
-		},
-		avoid_hint: "Speisekarten blenden aus, was nicht passt. Grundlage sind die Angaben der Restaurants. Fragen Sie bei einer schweren Allergie auch das Restaurant.",
-		i_eat: "Ernährung",
-		without: "Ohne",
-		show_menu: "Speisekarte zeigen",
-		dishes_left_out: {
-			one: "Ein Gericht passt nicht zu Ihrer Auswahl.",
-			other: "{count} Gerichte passen nicht zu Ihrer Auswahl."
-		},
-		show_all: "Alle zeigen",
-		hide_again: "Ausblenden",
-		not_stated_left_out: "Dazu zählen Gerichte ohne Angaben zu Allergenen.",
-		has_gluten: "Gluten",
-		has_crustaceans: "Krebstiere",
-		has_eggs: "Eier",
-		has_fish: "Fisch",
-		has_peanuts: "Erdnüsse",
-		has_soybeans: "Soja",
-		has_milk: "Milch",
-		has_nuts: "Schalenfrüchte",
-		has_celery: "Sellerie",
-		has_mustard: "Senf",
-		has_sesame: "Sesam",
-		has_sulphites: "Sulfite",
-		has_lupin: "Lupinen",
-		has_molluscs: "Weichtiere",
-		contains: "Enthält {allergens}.",
-		contains_nothing: "Laut Restaurant ohne Allergene.",
-		adds_nothing: "Keine zusätzlichen Allergene.",
-		not_stated: "Angaben zu Allergenen fehlen.",
-		partly_stated: "Weitere Allergene sind möglich.",
-		text_names: "Der Text der Karte deutet auf {allergens} hin.",
-		risky_options: "Prüfen Sie die Allergene der Optionen.",
-		risk_found: "Nicht sicher, wenn Sie {allergens} meiden.",
-		risk_not_stated: "Kann enthalten, was Sie meiden. Fragen Sie zuerst das Restaurant.",
-		new_since: "{dish} kann jetzt auch {allergens} enthalten.",
-		not_stated_now: "Für {dish} fehlen jetzt Angaben zu Allergenen.",
-		calories: "{count} kcal.",
-		from_age: "Ab {age} Jahren, mit Ausweis.",
-		choose_exactly: {
-			one: "Wählen Sie eines",
-			other: "Wählen Sie {count}"
-		},
-		choose_range: "Wählen Sie {min} bis {max}",
-		none_of_these: "Nichts davon",
-		choose_up_to: {
-			one: "Eines wählen (optional)",
-			other: "Bis zu {count} wählen"
-		},
-		free_options: {
-			one: "Das günstigste ist gratis.",
-			other: "Die {count} günstigsten sind gratis."
-		},
-		note: "Hinweis für die Küche",
-		note_example: "Bitte ohne Zwiebeln",
-		if_unavailable: "Falls dieses Gericht ausverkauft ist",
-		if_remove: "Aus der Bestellung entfernen",
-		if_substitute: "Restaurant schlägt Ersatz vor",
-		if_cancel: "Ganze Bestellung stornieren",
-		add_for: "Hinzufügen · {price}",
-		add_anyway: "Trotzdem hinzufügen · {price}",
-		change_for: "Ändern · {price}",
-		basket: "Warenkorb",
-		basket_empty: "Ihr Warenkorb ist leer. Wählen Sie ein Gericht.",
-		gone: "Nicht mehr auf der Karte",
-		lacking: "Noch {amount} bis zum Mindestbestellwert",
-		to_pay: "Zur Kasse · {amount}",
-		view_basket: "Warenkorb ansehen",
-		restaurants: "Restaurants",
-		dishes: "Gerichte",
-		more_dishes: {
-			one: "und ein weiteres Gericht",
-			other: "und {count} weitere Gerichte"
-		},
-		similar_dishes: "Ähnliche Gerichte",
-		left_out: "Kein genauer Treffer. Ergebnisse ohne: {words}",
-		nothing_found: "Keine Ergebnisse für „{words}“",
-		nothing_found_hint: "Suchen Sie nach etwas anderem, zum Beispiel einem Gericht oder einer Küche.",
-		only_open: "Jetzt geöffnet",
-		only_offers: "Mit Angebot ({count})",
-		price_limit: "Höchstpreis eines Gerichts, in {currency}",
-		sort: "Sortieren nach",
-		sort_distance: "Entfernung",
-		sort_rating: "Bewertung",
-		sort_delivery_fee: "Liefergebühr",
-		diet_hint: "Nach Angabe der Restaurants.",
-		show_results: "Ergebnisse anzeigen",
-		more_results: "Weitere Ergebnisse",
-		did_you_mean: "Meinten Sie {words}?",
-		understood: "Ergebnisse für: {words}",
-		only_cuisine: "Kein genauer Treffer. Ergebnisse für die Küche: {cuisine}",
-		elsewhere: "Gefunden, aber gerade ohne Lieferung an diese Adresse: {names}",
-		sort_match: "Relevanz",
-		sort_minutes: "Am schnellsten",
-		sort_minimum: "Mindestbestellwert",
-		any: "Egal",
-		within: "Dauer, höchstens",
-		least_stars: "Bewertung, mindestens",
-		price_level: "Preise",
-		level_1: "Günstig",
-		level_2: "Mittel",
-		level_3: "Gehoben",
-		level_4: "Am höchsten",
-		without_hint: "Findet nur Gerichte mit Angaben zu Allergenen. Gilt auch für Speisekarten und bleibt, bis Sie es abwählen."
-	},
-	en: {
-		about: "About the restaurant",
-		minimum: "Minimum order {amount}",
-		no_delivery: "No delivery at the moment",
-		no_pickup: "No pickup at the moment",
-		take_delivery: "Switch to delivery",
-		take_pickup: "Switch to pickup",
-		order_for_later: "Order for later",
-		hours: "Opening hours",
-		closed: "Closed",
-		closed_from_to: "Other hours: {from} – {to}",
-		reviews: "Reviews",
-		no_reviews: "No written reviews yet.",
-		answer: "Reply from the restaurant:",
-		categories: "Categories",
-		more_to_eat: "More dishes",
-		menu_empty: "This menu is empty at the moment",
-		sold_out: "Sold out",
-		not_then: "Not available at this time",
-		add_dish: "Add {dish}",
-		add_another: {
-			one: "Add another {dish}: {count} is in your basket",
-			other: "Add another {dish}: {count} are in your basket"
-		},
-		added: "{dish} was added to your basket",
-		vegan: "Vegan",
-		vegetarian: "Vegetarian",
-		halal: "Halal",
-		kosher: "Kosher",
-		gluten_free: "Gluten-free",
-		lactose_free: "Lactose-free",
-		low_sugar: "Low in sugar",
-		organic: "Organic",
-		avoid: "Allergens and diets",
-		allergens: "Allergens and diets",
-		avoid_chosen: {
-			one: "Allergens and diets: one selected",
-			other: "Allergens and diets: {count} selected"
-		},
-		avoid_hint: "Menus hide dishes that do not match, based on what restaurants tell us. If you have a severe allergy, ask the restaurant too.",
-		i_eat: "Diet",
-		without: "Without",
-		show_menu: "Show the menu",
-		dishes_left_out: {
-			one: "One dish does not match your choice.",
-			other: "{count} dishes do not match your choice."
-		},
-		show_all: "Show all",
-		hide_again: "Hide",
-		not_stated_left_out: "This includes dishes whose allergens are not stated.",
-		has_gluten: "gluten",
-		has_crustaceans: "crustaceans",
-		has_eggs: "eggs",
-		has_fish: "fish",
-		has_peanuts: "peanuts",
-		has_soybeans: "soya",
-		has_milk: "milk",
-		has_nuts: "nuts",
-		has_celery: "celery",
-		has_mustard: "mustard",
-		has_sesame: "sesame",
-		has_sulphites: "sulphites",
-		has_lupin: "lupin",
-		has_molluscs: "molluscs",
-		contains: "Contains {allergens}.",
-		contains_nothing: "No allergens, says the restaurant.",
-		adds_nothing: "Adds no allergens.",
-		not_stated: "Allergens not stated.",
-		partly_stated: "There may be other allergens.",
-		text_names: "The menu text suggests {allergens}.",
-		risky_options: "Check the allergens of the options.",
-		risk_found: "Not safe if you avoid {allergens}.",
-		risk_not_stated: "May contain what you avoid. Ask the restaurant first.",
-		new_since: "{dish} may now also contain {allergens}.",
-		not_stated_now: "The allergens of {dish} are not stated now.",
-		calories: "{count} kcal.",
-		from_age: "Ages {age} and over, with ID.",
-		choose_exactly: {
-			one: "Choose one",
-			other: "Choose {count}"
-		},
-		choose_range: "Choose {min} to {max}",
-		none_of_these: "None of these",
-		choose_up_to: {
-			one: "Choose one (optional)",
-			other: "Choose up to {count}"
-		},
-		free_options: {
-			one: "The cheapest one is free.",
-			other: "The {count} cheapest ones are free."
-		},
-		note: "Note for the kitchen",
-		note_example: "No onions, please",
-		if_unavailable: "If this dish is sold out",
-		if_remove: "Remove it from the order",
-		if_substitute: "Let the restaurant suggest a replacement",
-		if_cancel: "Cancel the whole order",
-		add_for: "Add · {price}",
-		add_anyway: "Add anyway · {price}",
-		change_for: "Update · {price}",
-		basket: "Basket",
-		basket_empty: "Your basket is empty. Choose a dish to start.",
-		gone: "No longer on the menu",
-		lacking: "{amount} to the minimum order",
-		to_pay: "Checkout · {amount}",
-		view_basket: "View basket",
-		restaurants: "Restaurants",
-		dishes: "Dishes",
-		more_dishes: {
-			one: "and one more dish",
-			other: "and {count} more dishes"
-		},
-		similar_dishes: "Similar dishes",
-		left_out: "No exact match. Results without: {words}",
-		nothing_found: "No results for “{words}”",
-		nothing_found_hint: "Search for something else, for example a dish or a cuisine.",
-		only_open: "Open now",
-		only_offers: "With an offer ({count})",
-		price_limit: "Highest price of a dish, in {currency}",
-		sort: "Sort by",
-		sort_distance: "Distance",
-		sort_rating: "Rating",
-		sort_delivery_fee: "Delivery fee",
-		diet_hint: "According to the restaurants.",
-		show_results: "Show results",
-		more_results: "More results",
-		did_you_mean: "Did you mean {words}?",
-		understood: "Results for: {words}",
-		only_cuisine: "No exact match. Results for the cuisine: {cuisine}",
-		elsewhere: "Found, but no delivery to you now: {names}",
-		sort_match: "Best match",
-		sort_minutes: "Fastest",
-		sort_minimum: "Minimum order",
-		any: "Any",
-		within: "Time, at most",
-		least_stars: "Rating, at least",
-		price_level: "Prices",
-		level_1: "Low",
-		level_2: "Medium",
-		level_3: "High",
-		level_4: "Highest",
-		without_hint: "Finds only dishes whose allergens are stated. Also applies to menus, and stays until you deselect it."
-	},
-	es: {
-		about: "Sobre el restaurante",
-		minimum: "Pedido mínimo {amount}",
-		no_delivery: "Sin entrega en este momento",
-		no_pickup: "Sin recogida en este momento",
-		take_delivery: "Cambiar a entrega",
-		take_pickup: "Cambiar a recogida",
-		order_for_later: "Pedir para más tarde",
-		hours: "Horario",
-		closed: "Cerrado",
-		closed_from_to: "Otro horario: {from} – {to}",
-		reviews: "Opiniones",
-		no_reviews: "Todavía no hay opiniones escritas.",
-		answer: "Respuesta del restaurante:",
-		categories: "Categorías",
-		more_to_eat: "Más platos",
-		menu_empty: "Esta carta está vacía por ahora",
-		sold_out: "Agotado",
-		not_then: "No disponible a esta hora",
-		add_dish: "Añadir {dish}",
-		add_another: {
-			one: "Añadir otro {dish}: {count} en su cesta",
-			other: "Añadir otro {dish}: {count} en su cesta"
-		},
-		added: "{dish} se ha añadido a su cesta",
-		vegan: "Vegano",
-		vegetarian: "Vegetariano",
-		halal: "Halal",
-		kosher: "Kosher",
-		gluten_free: "Sin gluten",
-		lactose_free: "Sin lactosa",
-		low_sugar: "Bajo en azúcar",
-		organic: "Ecológico",
-		avoid: "Alérgenos y dietas",
-		allergens: "Alérgenos y dietas",
-		avoid_chosen: {
-			one: "Alérgenos y dietas: uno seleccionado",
-			other: "Alérgenos y dietas: {count} seleccionados"
-		},
-		avoid_hint: "Las cartas ocultan los platos que no coinciden, según lo que indican los restaurantes. Si su alergia es grave, pregunte también al restaurante.",
-		i_eat: "Dieta",
-		without: "Sin",
-		show_menu: "Ver la carta",
-		dishes_left_out: {
-			one: "Un plato no coincide con su selección.",
-			other: "{count} platos no coinciden con su selección."
-		},
-		show_all: "Mostrar todo",
-		hide_again: "Ocultar",
-		not_stated_left_out: "Se incluyen los platos sin información sobre alérgenos.",
-		has_gluten: "gluten",
-		has_crustaceans: "crustáceos",
-		has_eggs: "huevo",
-		has_fish: "pescado",
-		has_peanuts: "cacahuetes",
-		has_soybeans: "soja",
-		has_milk: "leche",
-		has_nuts: "frutos de cáscara",
-		has_celery: "apio",
-		has_mustard: "mostaza",
-		has_sesame: "sésamo",
-		has_sulphites: "sulfitos",
-		has_lupin: "altramuces",
-		has_molluscs: "moluscos",
-		contains: "Contiene {allergens}.",
-		contains_nothing: "Sin alérgenos, según el restaurante.",
-		adds_nothing: "No añade alérgenos.",
-		not_stated: "Falta la información sobre alérgenos.",
-		partly_stated: "Puede haber otros alérgenos.",
-		text_names: "El texto de la carta sugiere {allergens}.",
-		risky_options: "Revise los alérgenos de las opciones.",
-		risk_found: "No es seguro si evita {allergens}.",
-		risk_not_stated: "Puede contener lo que usted evita. Pregunte antes al restaurante.",
-		new_since: "{dish} ahora también puede contener {allergens}.",
-		not_stated_now: "Ahora falta la información sobre alérgenos de {dish}.",
-		calories: "{count} kcal.",
-		from_age: "A partir de {age} años, con documento.",
-		choose_exactly: {
-			one: "Elija una opción",
-			other: "Elija {count}"
-		},
-		choose_range: "Elija de {min} a {max}",
-		none_of_these: "Ninguna opción",
-		choose_up_to: {
-			one: "Elija una (opcional)",
-			other: "Elija hasta {count}"
-		},
-		free_options: {
-			one: "La más barata es gratis.",
-			other: "Las {count} más baratas son gratis."
-		},
-		note: "Nota para la cocina",
-		note_example: "Sin cebolla, por favor",
-		if_unavailable: "Si este plato está agotado",
-		if_remove: "Quitarlo del pedido",
-		if_substitute: "Que el restaurante proponga otro",
-		if_cancel: "Cancelar todo el pedido",
-		add_for: "Añadir · {price}",
-		add_anyway: "Añadir igualmente · {price}",
-		change_for: "Cambiar · {price}",
-		basket: "Cesta",
-		basket_empty: "Su cesta está vacía. Elija un plato.",
-		gone: "Ya no está en la carta",
-		lacking: "Faltan {amount} para el pedido mínimo",
-		to_pay: "Tramitar pedido · {amount}",
-		view_basket: "Ver cesta",
-		restaurants: "Restaurantes",
-		dishes: "Platos",
-		more_dishes: {
-			one: "y un plato más",
-			other: "y {count} platos más"
-		},
-		similar_dishes: "Platos parecidos",
-		left_out: "Sin coincidencias exactas. Resultados sin: {words}",
-		nothing_found: "No hay resultados para «{words}»",
-		nothing_found_hint: "Busque otra cosa, por ejemplo un plato o un tipo de cocina.",
-		only_open: "Abiertos ahora",
-		only_offers: "Con oferta ({count})",
-		price_limit: "Precio máximo de un plato, en {currency}",
-		sort: "Ordenar por",
-		sort_distance: "Distancia",
-		sort_rating: "Valoración",
-		sort_delivery_fee: "Gastos de entrega",
-		diet_hint: "Según indican los restaurantes.",
-		show_results: "Ver resultados",
-		more_results: "Más resultados",
-		did_you_mean: "¿Quería decir {words}?",
-		understood: "Resultados de: {words}",
-		only_cuisine: "Sin coincidencias exactas. Resultados de la cocina: {cuisine}",
-		elsewhere: "Encontrado, pero ahora sin entrega en esta dirección: {names}",
-		sort_match: "Relevancia",
-		sort_minutes: "Más rápido",
-		sort_minimum: "Pedido mínimo",
-		any: "Cualquiera",
-		within: "Tiempo máximo",
-		least_stars: "Valoración mínima",
-		price_level: "Precios",
-		level_1: "Bajos",
-		level_2: "Medios",
-		level_3: "Altos",
-		level_4: "Los más altos",
-		without_hint: "Solo busca platos con información sobre alérgenos. Vale también para las cartas y se mantiene hasta que lo desmarque."
-	},
-	fr: {
-		about: "À propos du restaurant",
-		minimum: "Minimum de commande {amount}",
-		no_delivery: "Pas de livraison en ce moment",
-		no_pickup: "Pas de retrait en ce moment",
-		take_delivery: "Passer à la livraison",
-		take_pickup: "Passer au retrait",
-		order_for_later: "Commander pour plus tard",
-		hours: "Horaires",
-		closed: "Fermé",
-		closed_from_to: "Horaires modifiés : {from} – {to}",
-		reviews: "Avis",
-		no_reviews: "Pas encore d’avis écrits.",
-		answer: "Réponse du restaurant :",
-		categories: "Catégories",
-		more_to_eat: "Autres plats",
-		menu_empty: "Cette carte est vide pour le moment",
-		sold_out: "Épuisé",
-		not_then: "Indisponible à cette heure",
-		add_dish: "Ajouter {dish}",
-		add_another: {
-			one: "Ajouter un autre {dish} : {count} dans votre panier",
-			other: "Ajouter un autre {dish} : {count} dans votre panier"
-		},
-		added: "{dish} a été ajouté à votre panier",
-		vegan: "Végan",
-		vegetarian: "Végétarien",
-		halal: "Halal",
-		kosher: "Casher",
-		gluten_free: "Sans gluten",
-		lactose_free: "Sans lactose",
-		low_sugar: "Peu sucré",
-		organic: "Bio",
-		avoid: "Allergènes et régimes",
-		allergens: "Allergènes et régimes",
-		avoid_chosen: {
-			one: "Allergènes et régimes : un sélectionné",
-			other: "Allergènes et régimes : {count} sélectionnés"
-		},
-		avoid_hint: "Les cartes masquent ce qui ne convient pas, selon les indications des restaurants. En cas d’allergie grave, demandez aussi au restaurant.",
-		i_eat: "Régime",
-		without: "Sans",
-		show_menu: "Voir la carte",
-		dishes_left_out: {
-			one: "Un plat ne correspond pas à vos choix.",
-			other: "{count} plats ne correspondent pas à vos choix."
-		},
-		show_all: "Tout afficher",
-		hide_again: "Masquer",
-		not_stated_left_out: "Y compris les plats dont les allergènes ne sont pas renseignés.",
-		has_gluten: "gluten",
-		has_crustaceans: "crustacés",
-		has_eggs: "œufs",
-		has_fish: "poisson",
-		has_peanuts: "arachides",
-		has_soybeans: "soja",
-		has_milk: "lait",
-		has_nuts: "fruits à coque",
-		has_celery: "céleri",
-		has_mustard: "moutarde",
-		has_sesame: "sésame",
-		has_sulphites: "sulfites",
-		has_lupin: "lupin",
-		has_molluscs: "mollusques",
-		contains: "Contient : {allergens}.",
-		contains_nothing: "Sans allergènes, selon le restaurant.",
-		adds_nothing: "N’ajoute aucun allergène.",
-		not_stated: "Allergènes non renseignés.",
-		partly_stated: "D’autres allergènes sont possibles.",
-		text_names: "Le texte de la carte évoque : {allergens}.",
-		risky_options: "Vérifiez les allergènes des options.",
-		risk_found: "Déconseillé si vous évitez : {allergens}.",
-		risk_not_stated: "Peut contenir ce que vous évitez. Demandez d’abord au restaurant.",
-		new_since: "{dish} peut désormais aussi contenir : {allergens}.",
-		not_stated_now: "Les allergènes de {dish} ne sont pas renseignés actuellement.",
-		calories: "{count} kcal.",
-		from_age: "Dès {age} ans, avec pièce d’identité.",
-		choose_exactly: {
-			one: "Choisissez une option",
-			other: "Choisissez-en {count}"
-		},
-		choose_range: "Choisissez-en de {min} à {max}",
-		none_of_these: "Aucune option",
-		choose_up_to: {
-			one: "Choisissez une option (facultatif)",
-			other: "Choisissez-en jusqu’à {count}"
-		},
-		free_options: {
-			one: "La moins chère est offerte.",
-			other: "Les {count} moins chères sont offertes."
-		},
-		note: "Mot pour la cuisine",
-		note_example: "Sans oignons, s’il vous plaît",
-		if_unavailable: "Si ce plat est épuisé",
-		if_remove: "Le retirer de la commande",
-		if_substitute: "Laisser le restaurant proposer un autre plat",
-		if_cancel: "Annuler toute la commande",
-		add_for: "Ajouter · {price}",
-		add_anyway: "Ajouter quand même · {price}",
-		change_for: "Modifier · {price}",
-		basket: "Panier",
-		basket_empty: "Votre panier est vide. Choisissez un plat.",
-		gone: "N’est plus à la carte",
-		lacking: "Encore {amount} pour le minimum de commande",
-		to_pay: "Commander · {amount}",
-		view_basket: "Voir le panier",
-		restaurants: "Restaurants",
-		dishes: "Plats",
-		more_dishes: {
-			one: "et un autre plat",
-			other: "et {count} autres plats"
-		},
-		similar_dishes: "Plats similaires",
-		left_out: "Aucun résultat exact. Résultats sans : {words}",
-		nothing_found: "Aucun résultat pour « {words} »",
-		nothing_found_hint: "Cherchez autre chose, par exemple un plat ou une cuisine.",
-		only_open: "Ouverts maintenant",
-		only_offers: "Avec une offre ({count})",
-		price_limit: "Prix maximum d’un plat, en {currency}",
-		sort: "Trier par",
-		sort_distance: "Distance",
-		sort_rating: "Note",
-		sort_delivery_fee: "Frais de livraison",
-		diet_hint: "Selon les restaurants.",
-		show_results: "Voir les résultats",
-		more_results: "Plus de résultats",
-		did_you_mean: "Vouliez-vous dire {words} ?",
-		understood: "Résultats pour : {words}",
-		only_cuisine: "Aucun résultat exact. Résultats pour la cuisine : {cuisine}",
-		elsewhere: "Trouvé, mais sans livraison à cette adresse pour le moment : {names}",
-		sort_match: "Pertinence",
-		sort_minutes: "Le plus rapide",
-		sort_minimum: "Minimum de commande",
-		any: "Peu importe",
-		within: "Délai maximum",
-		least_stars: "Note minimum",
-		price_level: "Prix",
-		level_1: "Bas",
-		level_2: "Moyens",
-		level_3: "Élevés",
-		level_4: "Les plus élevés",
-		without_hint: "Ne trouve que les plats dont les allergènes sont renseignés. Vaut aussi pour les cartes, jusqu’à ce que vous le décochiez."
-	},
-	pt: {
-		about: "Sobre o restaurante",
-		minimum: "Pedido mínimo {amount}",
-		no_delivery: "Sem entregas de momento",
-		no_pickup: "Sem recolha de momento",
-		take_delivery: "Mudar para entrega",
-		take_pickup: "Mudar para recolha",
-		order_for_later: "Pedir para mais tarde",
-		hours: "Horário",
-		closed: "Fechado",
-		closed_from_to: "Outro horário: {from} – {to}",
-		reviews: "Avaliações",
-		no_reviews: "Ainda não há avaliações escritas.",
-		answer: "Resposta do restaurante:",
-		categories: "Categorias",
-		more_to_eat: "Mais pratos",
-		menu_empty: "Esta ementa está vazia de momento",
-		sold_out: "Esgotado",
-		not_then: "Indisponível a esta hora",
-		add_dish: "Adicionar {dish}",
-		add_another: {
-			one: "Adicionar outro {dish}: {count} no carrinho",
-			other: "Adicionar outro {dish}: {count} no carrinho"
-		},
-		added: "{dish} foi adicionado ao carrinho",
-		vegan: "Vegano",
-		vegetarian: "Vegetariano",
-		halal: "Halal",
-		kosher: "Kosher",
-		gluten_free: "Sem glúten",
-		lactose_free: "Sem lactose",
-		low_sugar: "Baixo teor de açúcar",
-		organic: "Biológico",
-		avoid: "Alergénios e dietas",
-		allergens: "Alergénios e dietas",
-		avoid_chosen: {
-			one: "Alergénios e dietas: um selecionado",
-			other: "Alergénios e dietas: {count} selecionados"
-		},
-		avoid_hint: "As ementas ocultam os pratos que não correspondem, segundo o que os restaurantes indicam. Se a alergia for grave, pergunte também ao restaurante.",
-		i_eat: "Dieta",
-		without: "Sem",
-		show_menu: "Ver a ementa",
-		dishes_left_out: {
-			one: "Um prato não corresponde à sua escolha.",
-			other: "{count} pratos não correspondem à sua escolha."
-		},
-		show_all: "Mostrar tudo",
-		hide_again: "Ocultar",
-		not_stated_left_out: "Inclui os pratos sem informação sobre alergénios.",
-		has_gluten: "glúten",
-		has_crustaceans: "crustáceos",
-		has_eggs: "ovos",
-		has_fish: "peixe",
-		has_peanuts: "amendoins",
-		has_soybeans: "soja",
-		has_milk: "leite",
-		has_nuts: "frutos de casca rija",
-		has_celery: "aipo",
-		has_mustard: "mostarda",
-		has_sesame: "sésamo",
-		has_sulphites: "sulfitos",
-		has_lupin: "tremoço",
-		has_molluscs: "moluscos",
-		contains: "Contém {allergens}.",
-		contains_nothing: "Sem alergénios, segundo o restaurante.",
-		adds_nothing: "Não acrescenta alergénios.",
-		not_stated: "Falta a informação sobre alergénios.",
-		partly_stated: "Pode haver outros alergénios.",
-		text_names: "O texto da ementa sugere {allergens}.",
-		risky_options: "Verifique os alergénios das opções.",
-		risk_found: "Não é seguro se evita {allergens}.",
-		risk_not_stated: "Pode conter o que evita. Pergunte primeiro ao restaurante.",
-		new_since: "{dish} agora também pode conter {allergens}.",
-		not_stated_now: "Agora falta a informação sobre alergénios de {dish}.",
-		calories: "{count} kcal.",
-		from_age: "A partir dos {age} anos, com identificação.",
-		choose_exactly: {
-			one: "Escolha uma opção",
-			other: "Escolha {count}"
-		},
-		choose_range: "Escolha de {min} a {max}",
-		none_of_these: "Nenhuma opção",
-		choose_up_to: {
-			one: "Escolha uma (opcional)",
-			other: "Escolha até {count}"
-		},
-		free_options: {
-			one: "A mais barata é grátis.",
-			other: "As {count} mais baratas são grátis."
-		},
-		note: "Nota para a cozinha",
-		note_example: "Sem cebola, por favor",
-		if_unavailable: "Se este prato estiver esgotado",
-		if_remove: "Retirar da encomenda",
-		if_substitute: "O restaurante propõe outro prato",
-		if_cancel: "Cancelar toda a encomenda",
-		add_for: "Adicionar · {price}",
-		add_anyway: "Adicionar mesmo assim · {price}",
-		change_for: "Alterar · {price}",
-		basket: "Carrinho",
-		basket_empty: "O carrinho está vazio. Escolha um prato.",
-		gone: "Já não está na ementa",
-		lacking: "Faltam {amount} para o pedido mínimo",
-		to_pay: "Finalizar pedido · {amount}",
-		view_basket: "Ver carrinho",
-		restaurants: "Restaurantes",
-		dishes: "Pratos",
-		more_dishes: {
-			one: "e mais um prato",
-			other: "e mais {count} pratos"
-		},
-		similar_dishes: "Pratos parecidos",
-		left_out: "Sem correspondência exata. Resultados sem: {words}",
-		nothing_found: "Sem resultados para «{words}»",
-		nothing_found_hint: "Procure outra coisa, por exemplo um prato ou um tipo de cozinha.",
-		only_open: "Abertos agora",
-		only_offers: "Com promoção ({count})",
-		price_limit: "Preço máximo de um prato, em {currency}",
-		sort: "Ordenar por",
-		sort_distance: "Distância",
-		sort_rating: "Avaliação",
-		sort_delivery_fee: "Taxa de entrega",
-		diet_hint: "Segundo os restaurantes.",
-		show_results: "Ver resultados",
-		more_results: "Mais resultados",
-		did_you_mean: "Queria dizer {words}?",
-		understood: "Resultados para: {words}",
-		only_cuisine: "Sem correspondência exata. Resultados da cozinha: {cuisine}",
-		elsewhere: "Encontrado, mas agora sem entrega nesta morada: {names}",
-		sort_match: "Relevância",
-		sort_minutes: "Mais rápido",
-		sort_minimum: "Pedido mínimo",
-		any: "Qualquer",
-		within: "Tempo máximo",
-		least_stars: "Avaliação mínima",
-		price_level: "Preços",
-		level_1: "Baixos",
-		level_2: "Médios",
-		level_3: "Altos",
-		level_4: "Os mais altos",
-		without_hint: "Só encontra pratos com informação sobre alergénios. Vale também para as ementas e mantém-se até o desmarcar."
-	}
-});
+var t$7 = speakLoaded("customer-menu");
 // src/customer/menu/allergens.ts
 var DIETS = [
 	"vegan",
@@ -756,7 +293,7 @@ var DIETS = [
 	"gluten_free",
 	"lactose_free"
 ];
-var allergenWords = (names) => names.map((name) => t$2.find(`has_${name}`) ?? name.replaceAll("_", " "));
+var allergenWords = (names) => names.map((name) => t$7.find(`has_${name}`) ?? name.replaceAll("_", " "));
 // src/customer/find/filter-sheet.tsx
 var SORTS = [
 	"distance",
@@ -789,7 +326,7 @@ var Limit = ({ label, field, values, textOf }) => a(OneOf, {
 	value: `${chosen.value[field] ?? ANY}`,
 	options: [{
 		value: ANY,
-		text: t$2("any")
+		text: t$7("any")
 	}, ...values.map((value) => ({
 		value: `${value}`,
 		text: textOf(value)
@@ -805,7 +342,7 @@ var PriceLimit = () => {
 		if (limit === void 0 && read(typed.peek())) typed.value = "";
 	});
 	return a(Field, {
-		label: t$2("price_limit", { currency }),
+		label: t$7("price_limit", { currency }),
 		inputMode: "decimal",
 		autocomplete: "off",
 		value: typed,
@@ -817,11 +354,11 @@ var Sort = ({ isSearch }) => {
 	const sorts = isSearch ? ["match", ...SORTS] : SORTS;
 	return a(OneOf, {
 		chips: true,
-		label: t$2("sort"),
+		label: t$7("sort"),
 		value: chosen.value.sort ?? usual,
 		options: sorts.map((value) => ({
 			value,
-			text: t$2(`sort_${value}`)
+			text: t$7(`sort_${value}`)
 		})),
 		onChange: (value) => choose({ sort: value === usual ? void 0 : value })
 	});
@@ -830,16 +367,16 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 	const { open = false, free = false, levels = [], diets = [] } = chosen.value;
 	const { offers = false } = chosen.value;
 	return a(Sheet, {
-		title: t$3("filters"),
+		title: t$8("filters"),
 		onClose,
 		foot: a($, { children: [a(Button, {
 			onPress: clearFilters,
-			children: t$3("no_filters")
+			children: t$8("no_filters")
 		}), a(Button, {
 			kind: "main",
 			wide: true,
 			onPress: onClose,
-			children: t$2("show_results")
+			children: t$7("show_results")
 		})] }),
 		children: a("div", {
 			class: "filter-sheet stack",
@@ -847,63 +384,63 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 				a(Sort, { isSearch }),
 				a("div", { children: [
 					a(Switch, {
-						label: t$2("only_open"),
+						label: t$7("only_open"),
 						on: open,
 						onChange: (on) => choose({ open: on })
 					}),
-					(free || wish().fulfilment === "delivery") && a(Switch, {
-						label: t$3("free_delivery"),
+					(free || wish().door && wish().fulfilment === "delivery") && a(Switch, {
+						label: t$8("free_delivery"),
 						on: free,
 						onChange: (on) => choose({ free: on })
 					}),
 					(offers || withOffers > 0) && a(Switch, {
-						label: t$2("only_offers", { count: withOffers }),
+						label: t$7("only_offers", { count: withOffers }),
 						on: offers,
 						onChange: (on) => choose({ offers: on })
 					})
 				] }),
 				a(PriceLimit, {}),
 				a(Limit, {
-					label: t$2("within"),
+					label: t$7("within"),
 					field: "max_minutes",
 					values: MINUTES,
 					textOf: minutes
 				}),
 				a(Limit, {
-					label: t$2("least_stars"),
+					label: t$7("least_stars"),
 					field: "min_rating",
 					values: STARS,
 					textOf: (stars) => `★ ${count(stars, 1)}`
 				}),
 				(hasLevels || levels.length > 0) && a(AnyOf, {
 					chips: true,
-					label: t$2("price_level"),
+					label: t$7("price_level"),
 					values: levels,
 					options: LEVELS.map((value) => ({
 						value,
-						text: t$2(`level_${value}`)
+						text: t$7(`level_${value}`)
 					})),
 					onChange: (values) => choose({ levels: values })
 				}),
 				a(AnyOf, {
 					chips: true,
-					label: t$2("i_eat"),
-					hint: t$2("diet_hint"),
+					label: t$7("i_eat"),
+					hint: t$7("diet_hint"),
 					values: diets,
 					options: DIETS.map((value) => ({
 						value,
-						text: t$2(value)
+						text: t$7(value)
 					})),
 					onChange: (values) => choose({ diets: values })
 				}),
 				a(AnyOf, {
 					chips: true,
-					label: t$2("without"),
-					hint: t$2("without_hint"),
+					label: t$7("without"),
+					hint: t$7("without_hint"),
 					values: avoided().allergens,
 					options: ALLERGENS.map((value) => ({
 						value,
-						text: t$2(`has_${value}`)
+						text: t$7(`has_${value}`)
 					})),
 					onChange: (values) => avoid({ allergens: values })
 				})
@@ -911,6 +448,132 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 		})
 	});
 };
+// src/core/texts/storefront/index.ts
+var t$6 = speakLoaded("storefront");
+// src/ui/dishes.ts
+var KINDS$3 = `pizza: *pizza margherita
+burger: *burger ^hamburguer ^hamburguesa
+francesinha: francesinha
+hotdog: hot_?dog ^cachorro ^cachorrinho ^perrito
+sandwich: *sandwich ^sande ^sanduiche ^bocadillo ^bocata ^bifana panini banh_mi
+wrap: wrap burrito durum doner shawarma
+tacos: taco
+poke: poke
+sushi: sushi nigiri *maki sashimi california_roll
+ramen: ramen tantanmen
+caldo: caldo_verde
+soup: soup$ *suppe$ ^sopa ^soupe ^potage ^veloute ^canja gazpacho minestrone
+fruit: fruit_salad obstsalat ^salada_de_fruta ^salade_de_fruit ^ensalada_de_fruta ^fruta ^fruit$
+salad: salad$ *salat$ ^salada ^salade ^ensalada ^insalata
+noodles: noodle$ udon *soba pad_thai chow_mein
+pasta: pasta$ spaghetti ^esparguete ^espagueti tagliatelle linguine fettuccine penne
+curry: *curry$ ^curry ^caril korma tikka_masala vindaloo rogan_josh butter_chicken
+paella: paella ^arroz_de_marisco seafood_rice
+rice: rice$ ^reis$ bratreis ^arroz ^riz *risotto biryani
+stew: stew$ *eintopf *gulasch goulash ^feijoada ^fabada ^guiso ^estofado ^cozido ^cocido ^ragout
+tagine: tagine tajine
+dumplings: dumpling gyoza dim_sum momo
+rolls: spring_roll fruhlingsrolle ^rollito ^nem
+croquettes: croquett?e ^croqueta *krokette codfish_cake ^(bolinhos?|pasteis|pastel)_de_bacalhau
+pasties: empanadilla empanada ^rissol ^rissois
+mezze: falafel hummus houmous mezze
+skewers: skewer *spiess ^espetada ^brocheta ^brochette souvlaki
+schnitzel: *schnitzel ^cachopo
+fries: fries$ ^pommes$ ^(pommes_)?frites ^[bp]atatas?_frita
+omelette: omelett?e? ^tortilla$ ^tortilla_(de_patata|espanola)
+nata: ^paste(l|is)_de_nata custard_tart
+ice: ice_cream$ ^gelado ^helado ^glace gelato sorbet ^eis$ eisbecher (vanille|schoko|erdbeer)eis
+chocolate: chocolate_cake brownie schoko*kuchen ^(bolo|tarta|gateau)_de_chocolate?
+cake: cake$ cheesecake *kuchen$ *torte$ ^bolo ^tarta ^gateau
+pudding: ^pudim ^flan creme_caramel
+pancakes: pancake$ ^panqueca ^tortita
+waffle: waffle$ *waffel$ ^gofre ^gaufre
+donut: donut doughnut
+cookies: cookie$ *keks$ ^bolacha ^galleta
+croissant: *croissant
+shake: *shake$ ^batido smoothie
+lemonade: lemonade$ ^limonada *limonade$
+juice: juice$ *saft$ ^sumo_(de|natural) ^sumo$ ^zumo ^jus
+cola: cola$ cola_(zero|light) coke$ pepsi
+water: water$ ^wasser$ (mineral|tafel|stilles_)wasser ^agua ^eau
+beer: beer$ *bier$ lager$ pils$ ipa$ ^cerveja ^cerveza ^biere super_bock
+whitewine: white_wine$ weisswein$ ^vinho_(branco|verde) ^vino_blanco ^vin_blanc
+wine: wine$ ^wein$ (rot|haus|port)wein$ ^vinho ^vino ^vin
+cocktail: ^cocktail$ mojito caipirinha negroni
+latte: cappuccino$ ^latte$ latte_macchiato caffe_latte milchkaffee flat_white ^galao ^meia_de_leite
+coffee: coffee$ *kaffee$ espresso$ ^cafe ^cimbalino ^americano$
+tea: tea$ ^tee$ (gruner_|schwarzer_|krauter|minz)tee ^(cha|te|the)$ ^(cha|te|the)_(verde|vert|preto|negro|noir|de)`;
+var FOODS = `cod: cod$ codfish$ ^bacalhau ^bacalao ^morue ^cabillaud kabeljau$
+sardines: sardine$ ^sardines ^sardinha ^sardina
+fish: fish$ bream$ bass$ hake$ trout$ ^fisch$ forelle$ ^peixe ^pescad[oa] ^poisson ^dou?rad[ae] ^robalo ^lubina ^merluza
+octopus: octopus$ oktopus$ ^polvo ^pulpo ^poulpe
+prawns: prawn$ shrimp$ *garnele$ ^gamba ^camarao ^camaroes ^crevette
+mussels: mussel$ miesmuschel$ ^mexilhao ^mexilhoes ^mejillon ^moule
+chicken: chicken$ wings$ *hahnchen$ ^frango ^pollo ^poulet
+steak: ^steak$ (beef|rump|rinder|sirloin|fillet)_?steak rib_?eye entrecote? ^bife$ ^bitoque ^picanha ^chuleton
+sausage: sausage$ (brat|curry|bock)wurst$ ^salsicha ^salchicha ^saucisse
+eggs: fried_egg$ spiegelei(er)? ^ovos?_estrelado ^huevos?_frito
+vegetables: vegetables$ *gemuse$ ^legumes ^verduras
+olives: olive$ ^azeitona ^aceituna
+cheese: ^cheese$ cheese_(board|plate) kaseplatte ^(tabua_de_)?queijo ^(tabla_de_)?queso ^fromage$
+bread: bread$ *brot$ ^pao$ ^pan$ ^pain$ ^broa ^pao_de_alho ^pan_de_ajo`;
+var MISLEADING = `(fish|crab|rice|potato)_cake (flamm|pfann|zwiebel|reibe|leb)kuchen bolo_do_caco
+arroz_(doce|con_leche) riz_au_lait sticky_rice (ginger|root)_beer (iced?|bubble)_(tea|coffee|latte)
+eau_de_vie pain_aux? (russian|potato|octopus|egg)_salad (kartoffel|wurst|nudel)salat cerveza_de_jengibre
+salada_(russa|de_polvo) banana_bread kimchi_pancake burrito_bowl doner_(plate|teller) pizzabro*`;
+var ANIMAL = /cod|sardines|fish|octopus|prawns|mussels|chicken|steak|sausage|paella|ramen|sushi|poke|caldo|sandwich|skewers/;
+var patternOf = (words) => {
+	const all = words.split(/\s/).map((word) => word.replace(/\$?$/, "(?:e?s|e|n)?\\b$&"));
+	return new RegExp(`\\b(?:${all.join("|").replaceAll("*", "\\w*").replaceAll("_", " ")})`);
+};
+var finder = (table) => {
+	const rows = table.split("\n").map((line) => {
+		const [name, words = ""] = line.split(": ");
+		return {
+			name,
+			pattern: patternOf(words)
+		};
+	});
+	return (words) => rows.find(({ pattern }) => pattern.test(words))?.name;
+};
+var [kindOf, foodOf, misleading] = [
+	finder(KINDS$3),
+	finder(FOODS),
+	patternOf(MISLEADING)
+];
+var wordsOf$1 = (title) => title.toLowerCase().normalize("NFD").replace(/\p{M}/gu, "").replaceAll("ß", "ss").replace(/\d[\d.,]*\s?([cm]?l\b|k?g\b|x\b|pcs\b)?/g, " ").replace(/[,(].*/, "").replace(/[&+]/g, " and ").replace(/\P{L}+/gu, " ").trim();
+var EXTRAS = / (with|without|in|on|of|mit|ohne|auf|co[mn]|sem|sin|e[mn]|avec|sans|a[lou]?|aux) .*/;
+var AND = / (and|und|e|y|et) /;
+var CATEGORIES = /^(pizza|burger|sandwich|wrap|tacos|sushi|soup|salad|pasta|curry|ice|beer|cocktail)$/;
+var drawingOf = (title, { category = "", isVegetarian } = {}) => {
+	const words = wordsOf$1(title);
+	const dish = words.replace(EXTRAS, "");
+	if (misleading.test(words) || /\b(\w*sauce|\w*sosse|molho|salsa|dip)\b/.test(dish)) return void 0;
+	const [first = "", second] = dish.split(AND);
+	const group = /^\p{L}+$/u.test(category) ? kindOf(wordsOf$1(category))?.match(CATEGORIES)?.[0] : void 0;
+	const last = second && kindOf(dish)?.match(/pizza|burger|sandwich|wrap|soup/)?.[0];
+	const name = kindOf(first) ?? last ?? group ?? (second ? void 0 : foodOf(dish));
+	return (isVegetarian || /\b(vegan|veget[ae]ri|veggie|tofu|seitan)/.test(words)) && ANIMAL.test(name ?? "") ? void 0 : name;
+};
+// src/customer/dish-picture.tsx
+var DishPicture = ({ photo, title, size, always, ...hints }) => {
+	const drawing = drawingOf(title, hints) ?? (always ? "cloche" : void 0);
+	return a(Picture, {
+		...photoOf(photo),
+		drawing,
+		size
+	});
+};
+// src/customer/find/no-match.tsx
+var NoMatch = () => a(Empty, {
+	icon: "settings",
+	title: t$8("nobody_like_this"),
+	action: isFiltered() && a(Button, {
+		onPress: clearFilters,
+		children: t$8("no_filters")
+	}),
+	children: avoided().allergens.length > 0 && t$8("only_stated")
+});
 // src/customer/find/found.tsx
 var LIMIT$1 = 20;
 var MOST_ELSEWHERE = 3;
@@ -930,64 +593,100 @@ var Found = ({ words, point }) => {
 		read: () => answer("GET /v1/search", { query }),
 		children: (found) => a(Results, {
 			words,
+			point,
 			found,
 			next
 		})
 	}, name);
 };
-var Results = ({ words, found, next }) => {
+var Samples = ({ words, point, otherwise }) => {
+	const query = {
+		q: words,
+		...queryAt(point),
+		sample: true,
+		limit: LIMIT$1
+	};
+	const read = () => answer("GET /v1/search", { query });
+	const found = useContent(`search/${JSON.stringify(query)}`, read).value;
+	if (!found?.restaurants.length) return a($, { children: otherwise });
+	return a(RestaurantList, {
+		title: t$8("no_orders_yet"),
+		of: found.restaurants
+	});
+};
+var keepAllergens = ({ without = [] }) => {
+	const { allergens } = avoided();
+	const added = without.filter((one) => !allergens.includes(one));
+	if (added.length === 0) return;
+	avoid({ allergens: [...allergens, ...added] });
+	toast({ text: t$6("allergens_kept", { allergens: list(allergenWords(added)) }) });
+};
+var Results = ({ words, point, found, next }) => {
 	const more = useSignal([]);
 	const all = [found, ...more.value];
 	const restaurants = all.flatMap((page) => page.restaurants);
 	const dishes = all.flatMap((page) => page.dishes);
 	const cursor = all.at(-1)?.next_cursor;
 	const elsewhere = found.understood ? [] : (found.elsewhere ?? []).slice(0, MOST_ELSEWHERE);
+	const nothing = restaurants.length + dishes.length === 0 && a(Nothing, {
+		words,
+		elsewhere,
+		hasWishes: Boolean(found.understood)
+	});
+	const onOpen = () => keepAllergens(found);
 	const load = async (from) => {
 		more.value = [...more.value, await next(from)];
 	};
 	return a($, { children: [
 		a(Hints, { found }),
-		restaurants.length + dishes.length === 0 && a(Nothing, {
-			words,
-			elsewhere,
-			hasWishes: Boolean(found.understood)
-		}),
-		restaurants.length > 0 && a(Restaurants, {
-			title: t$2("restaurants"),
-			of: restaurants
-		}),
-		a(Dishes$1, {
-			title: t$2("dishes"),
-			of: dishes
+		a("div", {
+			class: dishes.length > 0 ? "shelf" : void 0,
+			hidden: restaurants.length === 0,
+			children: a(RestaurantList, {
+				title: t$7("restaurants"),
+				of: restaurants,
+				onOpen
+			})
 		}),
 		a(Dishes$1, {
-			title: t$2("similar_dishes"),
-			of: all.flatMap((page) => page.similar_dishes ?? [])
+			title: t$7("dishes"),
+			of: dishes,
+			onOpen
+		}),
+		a(Dishes$1, {
+			title: t$7("similar_dishes"),
+			of: all.flatMap((page) => page.similar_dishes ?? []),
+			onOpen
 		}),
 		cursor && a(Button, {
 			onPress: () => load(cursor),
-			children: t$2("more_results")
-		})
+			children: t$7("more_results")
+		}),
+		blocksSamples() ? a(Samples, {
+			words,
+			point,
+			otherwise: nothing
+		}) : nothing
 	] });
 };
 var Hints = ({ found }) => {
 	const { did_you_mean: other, understood, cuisine, left_out: left } = found;
 	return a($, { children: [
-		other && a("p", { children: t$2.parts("did_you_mean", { words: a("a", {
+		other && a("p", { children: t$7.parts("did_you_mean", { words: a("a", {
 			href: pages.to("find", {}, { q: other }),
 			children: a("bdi", { children: other })
 		}) }) }),
 		understood && a("p", {
 			class: "soft",
-			children: t$2("understood", { words: understood })
+			children: t$7("understood", { words: understood })
 		}),
 		cuisine && a("p", {
 			class: "soft",
-			children: t$2("only_cuisine", { cuisine: cuisineName(cuisine) })
+			children: t$7("only_cuisine", { cuisine: cuisineName(cuisine) })
 		}),
 		!cuisine && left.length > 0 && a("p", {
 			class: "soft",
-			children: t$2("left_out", { words: left.join(" ") })
+			children: t$7("left_out", { words: left.join(" ") })
 		})
 	] });
 };
@@ -997,431 +696,287 @@ var Nothing = ({ words, elsewhere, hasWishes }) => {
 		const pickUp = () => wishFor({ fulfilment: "pickup" });
 		const action = a(Button, {
 			onPress: pickUp,
-			children: t$3("pick_up")
+			children: t$8("pick_up")
 		});
 		return a(Empty, {
 			icon: "map",
-			title: t$2("nothing_found", { words }),
+			title: t$7("nothing_found", { words }),
 			action,
-			children: t$2("elsewhere", { names: list(elsewhere.map(({ name }) => name)) })
+			children: t$7("elsewhere", { names: list(elsewhere.map(({ name }) => name)) })
 		});
 	}
 	const action = a(Button, {
 		onPress: () => pages.go(pages.to("find")),
-		children: t$2("show_all")
+		children: t$7("show_all")
 	});
 	return a(Empty, {
 		icon: "search",
-		title: t$2("nothing_found", { words }),
+		title: t$7("nothing_found", { words }),
 		action,
 		children: [
-			t$2("nothing_found_hint"),
+			t$7("nothing_found_hint"),
 			" ",
-			hasWishes && t$3("only_stated")
+			hasWishes && t$8("only_stated")
 		]
 	});
 };
-var Restaurants = ({ title, of }) => a("section", {
-	class: "stack",
-	children: [a("h2", { children: title }), a("ul", {
-		class: "restaurants",
-		children: of.map((one) => a(RestaurantRow, { restaurant: one }, one.restaurant_id))
-	})]
-});
-var Dishes$1 = ({ title: heading, of }) => of.length === 0 ? null : a("section", {
+var Dishes$1 = ({ title: heading, of, onOpen }) => of.length === 0 ? null : a("section", {
 	class: "stack",
 	children: [a("h2", { children: heading }), a("ul", {
-		class: "restaurants",
-		children: of.map(({ dish_id, title, price, restaurant, more }) => a(RestaurantRow, {
-			restaurant,
-			dish: dish_id,
-			children: [a("b", {
-				class: "found",
+		class: "restaurants found",
+		children: of.map(({ dish_id: dish, title, price, picture, restaurant, more }) => a("li", { children: a("a", {
+			class: restaurant.open ? "restaurant" : "restaurant shut",
+			href: pages.to("menu", { id: restaurant.restaurant_id }, { dish }),
+			onClick: onOpen,
+			onAuxClick: onOpen,
+			children: [a("span", {
+				class: "grow",
 				children: [
-					a("bdi", { children: title }),
-					" · ",
-					a("span", {
+					a("bdi", {
+						class: "title",
+						children: title
+					}),
+					a("b", {
 						class: "number",
 						children: money(price)
-					})
+					}),
+					" ",
+					more > 0 && a("span", {
+						class: "soft small",
+						children: t$7("more_dishes", { count: more })
+					}),
+					a("bdi", {
+						class: "said soft",
+						children: restaurant.name
+					}),
+					a(Facts$1, { of: restaurant })
 				]
-			}), more > 0 && ` ${t$2("more_dishes", { count: more })}`]
-		}, dish_id))
+			}), a(DishPicture, {
+				photo: picture,
+				title,
+				size: "large"
+			})]
+		}) }, dish))
 	})]
 });
-// src/core/texts/customer-me/index.ts
-var t$1 = speak$1({
-	de: {
-		nobody: "Sie sind nicht angemeldet",
-		nobody_hint: "Restaurants können Sie auch ohne Konto ansehen. Mit Konto speichern Sie Adressen, Karten und Bestellungen.",
-		log_in: "Anmelden",
-		log_out: "Abmelden",
-		language: "Sprache",
-		name: "Ihr Name",
-		change_name: "Namen ändern",
-		save: "Speichern",
-		saved: "Gespeichert",
-		delete: "Löschen",
-		change: "Bearbeiten",
-		orders_of_whom: "Melden Sie sich an, um Ihre Bestellungen zu sehen",
-		orders_hint: "Hier finden Sie Ihre Bestellungen und Belege.",
-		no_orders: "Noch keine Bestellungen",
-		find_something: "Restaurant suchen",
-		under_way: "Laufende Bestellungen",
-		earlier: "Frühere Bestellungen",
-		older_orders: "Ältere Bestellungen",
-		order_again: "Noch einmal bestellen",
-		order_again_at: "Noch einmal bei {name} bestellen",
-		addresses: "Adressen",
-		add_address: "Adresse hinzufügen",
-		change_address: "Adresse bearbeiten",
-		no_addresses: "Noch keine Adressen",
-		no_addresses_hint: "Speichern Sie Ihre Privat- oder Arbeitsadresse, um schneller zu bestellen.",
-		address_name: "Name der Adresse",
-		address_names: "Zum Beispiel „Zuhause“ oder „Arbeit“",
-		number_and_floor: "Hausnummer und Etage",
-		floor: "Etage, Wohnung oder Firma",
-		door_note: "Hinweis für den Kurier",
-		cards: "Karten",
-		no_cards: "Noch keine Karten",
-		no_cards_hint: "Sie können eine Karte beim Bezahlen speichern.",
-		used_first: "Standardkarte",
-		use_first: "Als Standard festlegen",
-		card_hint: "Wir speichern nur Marke und letzte Ziffern. Die ganze Nummer hat nur der Zahlungsdienst.",
-		messages: "Benachrichtigungen",
-		about_orders: "Neues zu Bestellungen",
-		about_orders_hint: "Wenn Ihre Bestellung angenommen, unterwegs oder geändert ist.",
-		by_push: "Auf diesem Gerät",
-		by_sms: "SMS",
-		by_email: "E-Mail",
-		about_offers: "Angebote und Rabatte",
-		about_offers_hint: "Per E-Mail, nur wenn Sie es einschalten.",
-		quiet_hours: "Ruhezeit",
-		quiet_hint: "In dieser Zeit erhalten Sie nur dringende Nachrichten.",
-		from: "Von",
-		to: "Bis",
-		logins: "Anmeldung und Sicherheit",
-		some_device: "Unbekanntes Gerät",
-		this_device: "Dieses Gerät",
-		seen: "Zuletzt verwendet {ago}",
-		log_out_everywhere: "Auf allen Geräten abmelden",
-		password: "Passwort",
-		password_hint: "Mit einem Code können Sie sich immer anmelden. Für ein Passwort geben Sie den Code ein, den wir an {contact} senden. Andere Geräte werden dann abgemeldet.",
-		send_code: "Code senden",
-		code: "Sechsstelliger Code",
-		new_password: "Neues Passwort",
-		set_password: "Passwort festlegen",
-		password_set: "Ihr Passwort ist festgelegt",
-		my_data: "Meine Daten",
-		export: "Ihre Daten herunterladen",
-		export_hint: "Bestellungen, Adressen, Bewertungen, Nachrichten und Anmeldungen in einer Datei.",
-		download: "Herunterladen",
-		leave: "Mein Konto löschen",
-		leave_hint: "Ihre Daten werden endgültig gelöscht.",
-		leave_what: "Ihre Adressen, Karten, Bestellungen und Bewertungen werden gelöscht. Das lässt sich nicht rückgängig machen.",
-		leave_now: "Endgültig löschen",
-		no_password: "Code statt Passwort verwenden",
-		password_wrong: "Dieses Passwort ist falsch. Versuchen Sie es noch einmal.",
-		code_sent: "Sechsstelliger Code, gesendet an {contact}",
-		left: "Ihr Konto ist gelöscht"
-	},
-	en: {
-		nobody: "You are not logged in",
-		nobody_hint: "You can look at restaurants without an account. With one, you can save addresses, cards and orders.",
-		log_in: "Log in",
-		log_out: "Log out",
-		language: "Language",
-		name: "Your name",
-		change_name: "Edit your name",
-		save: "Save",
-		saved: "Saved",
-		delete: "Delete",
-		change: "Edit",
-		orders_of_whom: "Log in to see your orders",
-		orders_hint: "Your orders and receipts appear here.",
-		no_orders: "No orders yet",
-		find_something: "Find a restaurant",
-		under_way: "Current orders",
-		earlier: "Past orders",
-		older_orders: "Older orders",
-		order_again: "Order again",
-		order_again_at: "Order again at {name}",
-		addresses: "Addresses",
-		add_address: "Add an address",
-		change_address: "Edit the address",
-		no_addresses: "No addresses yet",
-		no_addresses_hint: "Save your home or work address to order faster.",
-		address_name: "Name of the address",
-		address_names: "For example “Home” or “Work”",
-		number_and_floor: "House number and floor",
-		floor: "Floor, flat or company",
-		door_note: "Note for the courier",
-		cards: "Cards",
-		no_cards: "No cards yet",
-		no_cards_hint: "You can save a card when you pay with it.",
-		used_first: "Default",
-		use_first: "Set as default",
-		card_hint: "We store only the brand and the last digits. The payment service keeps the full number.",
-		messages: "Notifications",
-		about_orders: "Order updates",
-		about_orders_hint: "When your order is accepted, on the way or changed.",
-		by_push: "On this device",
-		by_sms: "Text message",
-		by_email: "E-mail",
-		about_offers: "Offers and discounts",
-		about_offers_hint: "By e-mail, only if you turn this on.",
-		quiet_hours: "Quiet hours",
-		quiet_hint: "During this time you get only urgent messages.",
-		from: "From",
-		to: "To",
-		logins: "Login and security",
-		some_device: "Unknown device",
-		this_device: "This device",
-		seen: "Last used {ago}",
-		log_out_everywhere: "Log out on all devices",
-		password: "Password",
-		password_hint: "You can always log in with a code. To set a password, enter the code that we send to {contact}. Your other devices are then logged out.",
-		send_code: "Send code",
-		code: "Six-digit code",
-		new_password: "New password",
-		set_password: "Set password",
-		password_set: "Your password is set",
-		my_data: "My data",
-		export: "Download your data",
-		export_hint: "Orders, addresses, ratings, messages and logins in one file.",
-		download: "Download",
-		leave: "Delete my account",
-		leave_hint: "Your data is permanently deleted.",
-		leave_what: "Your addresses, cards, orders and ratings will be deleted. This cannot be undone.",
-		leave_now: "Delete permanently",
-		no_password: "Use a code instead of a password",
-		password_wrong: "This password is wrong. Try again.",
-		code_sent: "Six-digit code sent to {contact}",
-		left: "Your account is deleted"
-	},
-	es: {
-		nobody: "No ha iniciado sesión",
-		nobody_hint: "Puede ver los restaurantes sin cuenta. Con una cuenta guarda sus direcciones, tarjetas y pedidos.",
-		log_in: "Entrar",
-		log_out: "Cerrar sesión",
-		language: "Idioma",
-		name: "Su nombre",
-		change_name: "Cambiar su nombre",
-		save: "Guardar",
-		saved: "Guardado",
-		delete: "Eliminar",
-		change: "Editar",
-		orders_of_whom: "Entre para ver sus pedidos",
-		orders_hint: "Aquí verá sus pedidos y recibos.",
-		no_orders: "Aún no hay pedidos",
-		find_something: "Buscar un restaurante",
-		under_way: "Pedidos en curso",
-		earlier: "Pedidos anteriores",
-		older_orders: "Pedidos más antiguos",
-		order_again: "Pedir de nuevo",
-		order_again_at: "Pedir de nuevo en {name}",
-		addresses: "Direcciones",
-		add_address: "Añadir una dirección",
-		change_address: "Editar la dirección",
-		no_addresses: "Aún no hay direcciones",
-		no_addresses_hint: "Guarde la dirección de su casa o del trabajo para pedir más rápido.",
-		address_name: "Nombre de la dirección",
-		address_names: "Por ejemplo, «Casa» o «Trabajo»",
-		number_and_floor: "Número y piso",
-		floor: "Piso, puerta o empresa",
-		door_note: "Nota para el repartidor",
-		cards: "Tarjetas",
-		no_cards: "Aún no hay tarjetas",
-		no_cards_hint: "Puede guardar una tarjeta al pagar con ella.",
-		used_first: "Predeterminada",
-		use_first: "Usar como predeterminada",
-		card_hint: "Solo guardamos la marca y las últimas cifras. El número completo lo tiene el servicio de pago.",
-		messages: "Notificaciones",
-		about_orders: "Estado de los pedidos",
-		about_orders_hint: "Cuando su pedido se acepta, está en camino o cambia.",
-		by_push: "En este dispositivo",
-		by_sms: "SMS",
-		by_email: "Correo electrónico",
-		about_offers: "Ofertas y descuentos",
-		about_offers_hint: "Por correo, solo si lo activa.",
-		quiet_hours: "Horas de silencio",
-		quiet_hint: "En ese horario solo recibe mensajes urgentes.",
-		from: "Desde",
-		to: "Hasta",
-		logins: "Acceso y seguridad",
-		some_device: "Dispositivo desconocido",
-		this_device: "Este dispositivo",
-		seen: "Último uso {ago}",
-		log_out_everywhere: "Cerrar sesión en todos los dispositivos",
-		password: "Contraseña",
-		password_hint: "Siempre puede entrar con un código. Para poner una contraseña, escriba el código que enviamos a {contact}. Después se cierran las demás sesiones.",
-		send_code: "Enviar código",
-		code: "Código de seis cifras",
-		new_password: "Nueva contraseña",
-		set_password: "Guardar contraseña",
-		password_set: "Su contraseña está guardada",
-		my_data: "Mis datos",
-		export: "Descargar sus datos",
-		export_hint: "Pedidos, direcciones, opiniones, mensajes y sesiones en un archivo.",
-		download: "Descargar",
-		leave: "Eliminar mi cuenta",
-		leave_hint: "Sus datos se eliminan de forma definitiva.",
-		leave_what: "Se eliminarán sus direcciones, tarjetas, pedidos y opiniones. Esta acción no se puede deshacer.",
-		leave_now: "Eliminar definitivamente",
-		no_password: "Usar un código en lugar de contraseña",
-		password_wrong: "Esta contraseña no es correcta. Inténtelo de nuevo.",
-		code_sent: "Código de seis cifras enviado a {contact}",
-		left: "Su cuenta se ha eliminado"
-	},
-	fr: {
-		nobody: "Vous n’êtes pas connecté",
-		nobody_hint: "Vous pouvez voir les restaurants sans compte. Avec un compte, vous enregistrez adresses, cartes et commandes.",
-		log_in: "Se connecter",
-		log_out: "Se déconnecter",
-		language: "Langue",
-		name: "Votre nom",
-		change_name: "Modifier votre nom",
-		save: "Enregistrer",
-		saved: "Enregistré",
-		delete: "Supprimer",
-		change: "Modifier",
-		orders_of_whom: "Connectez-vous pour voir vos commandes",
-		orders_hint: "Vos commandes et vos reçus apparaissent ici.",
-		no_orders: "Pas encore de commandes",
-		find_something: "Trouver un restaurant",
-		under_way: "Commandes en cours",
-		earlier: "Commandes passées",
-		older_orders: "Commandes plus anciennes",
-		order_again: "Recommander",
-		order_again_at: "Recommander chez {name}",
-		addresses: "Adresses",
-		add_address: "Ajouter une adresse",
-		change_address: "Modifier l’adresse",
-		no_addresses: "Pas encore d’adresses",
-		no_addresses_hint: "Enregistrez l’adresse de votre domicile ou de votre travail pour commander plus vite.",
-		address_name: "Nom de l’adresse",
-		address_names: "Par exemple « Maison » ou « Travail »",
-		number_and_floor: "Numéro et étage",
-		floor: "Étage, appartement ou société",
-		door_note: "Mot pour le livreur",
-		cards: "Cartes",
-		no_cards: "Pas encore de cartes",
-		no_cards_hint: "Vous pouvez enregistrer une carte au moment de payer.",
-		used_first: "Par défaut",
-		use_first: "Définir par défaut",
-		card_hint: "Nous n’enregistrons que la marque et les derniers chiffres. Le numéro complet reste au service de paiement.",
-		messages: "Notifications",
-		about_orders: "Suivi des commandes",
-		about_orders_hint: "Quand votre commande est acceptée, en route ou modifiée.",
-		by_push: "Sur cet appareil",
-		by_sms: "SMS",
-		by_email: "E-mail",
-		about_offers: "Offres et réductions",
-		about_offers_hint: "Par e-mail, seulement si vous l’activez.",
-		quiet_hours: "Heures calmes",
-		quiet_hint: "Pendant ces heures, vous ne recevez que les messages urgents.",
-		from: "De",
-		to: "À",
-		logins: "Connexion et sécurité",
-		some_device: "Appareil inconnu",
-		this_device: "Cet appareil",
-		seen: "Dernière utilisation {ago}",
-		log_out_everywhere: "Se déconnecter de tous les appareils",
-		password: "Mot de passe",
-		password_hint: "Vous pouvez toujours vous connecter avec un code. Pour définir un mot de passe, saisissez le code envoyé à {contact}. Vos autres appareils sont ensuite déconnectés.",
-		send_code: "Envoyer un code",
-		code: "Code à six chiffres",
-		new_password: "Nouveau mot de passe",
-		set_password: "Définir le mot de passe",
-		password_set: "Votre mot de passe est défini",
-		my_data: "Mes données",
-		export: "Télécharger vos données",
-		export_hint: "Commandes, adresses, avis, messages et connexions dans un fichier.",
-		download: "Télécharger",
-		leave: "Supprimer mon compte",
-		leave_hint: "Vos données sont supprimées définitivement.",
-		leave_what: "Vos adresses, cartes, commandes et avis seront supprimés. Cette action est irréversible.",
-		leave_now: "Supprimer définitivement",
-		no_password: "Utiliser un code au lieu du mot de passe",
-		password_wrong: "Ce mot de passe est incorrect. Réessayez.",
-		code_sent: "Code à six chiffres envoyé à {contact}",
-		left: "Votre compte est supprimé"
-	},
-	pt: {
-		nobody: "Não tem sessão iniciada",
-		nobody_hint: "Pode ver os restaurantes sem conta. Com uma conta guarda moradas, cartões e encomendas.",
-		log_in: "Entrar",
-		log_out: "Terminar sessão",
-		language: "Idioma",
-		name: "O seu nome",
-		change_name: "Alterar o nome",
-		save: "Guardar",
-		saved: "Guardado",
-		delete: "Eliminar",
-		change: "Editar",
-		orders_of_whom: "Entre para ver as suas encomendas",
-		orders_hint: "Aqui aparecem as suas encomendas e recibos.",
-		no_orders: "Ainda sem encomendas",
-		find_something: "Procurar um restaurante",
-		under_way: "Encomendas em curso",
-		earlier: "Encomendas anteriores",
-		older_orders: "Encomendas mais antigas",
-		order_again: "Pedir de novo",
-		order_again_at: "Pedir de novo em {name}",
-		addresses: "Moradas",
-		add_address: "Adicionar morada",
-		change_address: "Editar a morada",
-		no_addresses: "Ainda sem moradas",
-		no_addresses_hint: "Guarde a morada de casa ou do trabalho para encomendar mais depressa.",
-		address_name: "Nome da morada",
-		address_names: "Por exemplo, «Casa» ou «Trabalho»",
-		number_and_floor: "Número e andar",
-		floor: "Andar, porta ou empresa",
-		door_note: "Nota para o estafeta",
-		cards: "Cartões",
-		no_cards: "Ainda sem cartões",
-		no_cards_hint: "Pode guardar um cartão quando pagar com ele.",
-		used_first: "Predefinido",
-		use_first: "Predefinir",
-		card_hint: "Só guardamos a marca e os últimos algarismos. O número completo fica no serviço de pagamento.",
-		messages: "Notificações",
-		about_orders: "Estado das encomendas",
-		about_orders_hint: "Quando a encomenda é aceite, vai a caminho ou muda.",
-		by_push: "Neste dispositivo",
-		by_sms: "SMS",
-		by_email: "E-mail",
-		about_offers: "Ofertas e descontos",
-		about_offers_hint: "Por e-mail, só se ativar.",
-		quiet_hours: "Horas de silêncio",
-		quiet_hint: "Neste horário só recebe mensagens urgentes.",
-		from: "Das",
-		to: "Às",
-		logins: "Acesso e segurança",
-		some_device: "Dispositivo desconhecido",
-		this_device: "Este dispositivo",
-		seen: "Última utilização {ago}",
-		log_out_everywhere: "Terminar sessão em todos os dispositivos",
-		password: "Palavra-passe",
-		password_hint: "Pode sempre entrar com um código. Para definir uma palavra-passe, escreva o código que enviamos para {contact}. As outras sessões terminam depois.",
-		send_code: "Enviar código",
-		code: "Código de seis algarismos",
-		new_password: "Nova palavra-passe",
-		set_password: "Definir palavra-passe",
-		password_set: "A palavra-passe está definida",
-		my_data: "Os meus dados",
-		export: "Descarregar os seus dados",
-		export_hint: "Encomendas, moradas, avaliações, mensagens e sessões num ficheiro.",
-		download: "Descarregar",
-		leave: "Eliminar a minha conta",
-		leave_hint: "Os seus dados são eliminados definitivamente.",
-		leave_what: "As suas moradas, cartões, encomendas e avaliações serão eliminados. Esta ação não pode ser anulada.",
-		leave_now: "Eliminar definitivamente",
-		no_password: "Usar um código em vez da palavra-passe",
-		password_wrong: "Esta palavra-passe está errada. Tente de novo.",
-		code_sent: "Código de seis algarismos enviado para {contact}",
-		left: "A sua conta foi eliminada"
-	}
+// src/customer/find/liked.tsx
+var read$2 = async (ids, point) => {
+	const asked = ids.map((id) => call("GET /v1/restaurants/{id}", {
+		path: { id },
+		query: point
+	}));
+	return {
+		value: (await Promise.allSettled(asked)).flatMap((one) => one.status === "fulfilled" ? [one.value] : []),
+		status: 200,
+		replayed: false
+	};
+};
+var Liked = ({ point }) => {
+	y(() => {
+		loadFavourites();
+	}, []);
+	const known = favourites().value;
+	if (!known) return a(Skeleton, {});
+	const ids = known.restaurant_ids.slice(-20).reverse();
+	if (ids.length === 0) return a(Empty, {
+		icon: "heart",
+		title: t$8("none_liked"),
+		children: t$8("none_liked_hint")
+	});
+	return a(Shown, {
+		name: `liked/${point.lat},${point.lng}/${ids.join()}`,
+		read: () => read$2(ids, point),
+		children: (restaurants) => a(RestaurantList, { of: restaurants })
+	}, ids.join());
+};
+// src/customer/find/nobody-open.tsx
+var NobodyOpen = ({ point, closed }) => {
+	if (closed.length > 0) return a(AllClosed, { of: closed });
+	if (isFiltered() || countChosen() > 0) return a(NoMatch, {});
+	const query = {
+		...city().value?.centre ?? point,
+		...onlyOrderable(),
+		fulfilment: "pickup",
+		limit: 1
+	};
+	return a(Shown, {
+		name: "restaurants/any",
+		read: () => answer("GET /v1/restaurants", { query }),
+		children: ({ data }) => data.length > 0 ? a(OutOfReach, {}) : a(NoRestaurants, {})
+	});
+};
+var AllClosed = ({ of }) => {
+	const at = Math.min(...of.flatMap(({ next_open: next }) => next ? Date.parse(next) : []));
+	return a("div", {
+		class: "card notice",
+		role: "status",
+		children: [a("p", {
+			class: "strong",
+			children: t$6("all_closed")
+		}), a("p", { children: Number.isFinite(at) ? t$6("all_closed_hint", {
+			day: day(at),
+			time: time(at)
+		}) : t$6("come_back") })]
+	});
+};
+var OutOfReach = () => {
+	const { door, fulfilment } = wish();
+	if (!door) return a(Empty, {
+		icon: "place",
+		title: t$6("address_first")
+	});
+	if (fulfilment === "pickup") return a(Empty, {
+		icon: "map",
+		title: t$6("no_pickup_here")
+	});
+	const pickUp = a(Button, {
+		onPress: () => wishFor({ fulfilment: "pickup" }),
+		children: t$8("pick_up")
+	});
+	return a(Empty, {
+		icon: "map",
+		title: t$8("nobody_here"),
+		action: pickUp,
+		children: t$8("nobody_here_hint")
+	});
+};
+var NoRestaurants = () => a(Empty, {
+	icon: "pot",
+	title: t$6("no_restaurants"),
+	action: a("a", {
+		href: "/kitchen/",
+		children: t$6("register")
+	}),
+	children: t$6("come_back")
 });
+// src/customer/find/times.tsx
+var Times = ({ possible, value, onChange }) => {
+	const id = j();
+	const chosen = value && possible.includes(value) ? value : possible[0];
+	const days = new Map();
+	for (const at of possible) if (!days.has(date(at))) days.set(date(at), at);
+	const chosenDay = chosen && date(chosen);
+	return a("div", {
+		class: "times stack",
+		children: [a(OneOf, {
+			chips: true,
+			bare: true,
+			label: t$8("day"),
+			value: chosenDay,
+			options: [...days].map(([value, first]) => ({
+				value,
+				text: day(first)
+			})),
+			onChange: (name) => onChange(days.get(name) ?? name)
+		}), a("div", {
+			class: "field",
+			children: [a("label", {
+				class: "name",
+				for: id,
+				children: t$8("time")
+			}), a("div", {
+				class: "box",
+				children: [a(Icon, { name: "clock" }), a("select", {
+					id,
+					value: chosen,
+					onChange: ({ currentTarget }) => onChange(currentTarget.value),
+					children: possible.filter((at) => date(at) === chosenDay).map((at) => a("option", {
+						value: at,
+						children: time(at)
+					}, at))
+				})]
+			})]
+		})]
+	});
+};
+// src/customer/find/where.tsx
+var HALF_HOUR_MS = 18e5;
+var DAYS_MS = 5184e5;
+var halfHours = () => {
+	const first = Math.ceil((now() + HALF_HOUR_MS) / HALF_HOUR_MS) * HALF_HOUR_MS;
+	return Array.from({ length: Math.floor(DAYS_MS / HALF_HOUR_MS) }, (_, at) => new Date(first + at * HALF_HOUR_MS).toISOString());
+};
+var When = () => {
+	const { at } = wish();
+	const halves = useSignal(halfHours()).value;
+	const possible = at && !halves.includes(at) ? [...halves, at].sort((a, b) => a.localeCompare(b)) : halves;
+	return a("div", {
+		class: "stack",
+		children: [a(OneOf, {
+			chips: true,
+			label: t$8("when"),
+			value: at ? "later" : "soon",
+			options: [{
+				value: "soon",
+				text: t$8("soon")
+			}, {
+				value: "later",
+				text: t$8("later")
+			}],
+			onChange: (value) => wishFor({ at: value === "soon" ? void 0 : possible[0] })
+		}), at && a(Times, {
+			possible,
+			value: at,
+			onChange: (chosen) => wishFor({ at: chosen })
+		})]
+	});
+};
+var Where = ({ done, onClose }) => {
+	const choose = (door) => {
+		wishFor({ door });
+		onClose();
+	};
+	return a(Sheet, {
+		title: t$8("where_and_when"),
+		onClose,
+		foot: a(Button, {
+			kind: "main",
+			wide: true,
+			large: true,
+			onPress: onClose,
+			children: done
+		}),
+		children: [
+			a(OneOf, {
+				chips: true,
+				bare: true,
+				label: t$8("way"),
+				value: wish().fulfilment,
+				options: [{
+					value: "delivery",
+					text: t$8("delivery")
+				}, {
+					value: "pickup",
+					text: t$8("pickup")
+				}],
+				onChange: (fulfilment) => wishFor({ fulfilment })
+			}),
+			a(PlaceSearch, { onChoose: choose }),
+			a(Doors, { onChoose: choose }),
+			a(When, {})
+		]
+	});
+};
+// src/customer/find/without-map.tsx
+var WithoutMap = ({ street, onChoose }) => {
+	const point = city().value?.centre;
+	if (!point) return null;
+	const door = {
+		street,
+		point,
+		lacksNumber: !/\d/.test(street),
+		note: t$6("no_position_note")
+	};
+	return a($, { children: [a(Button, {
+		onPress: () => onChoose(door),
+		children: t$6("no_position")
+	}), a("p", {
+		class: "soft small",
+		children: t$6("no_position_hint")
+	})] });
+};
+// src/core/texts/customer-me/index.ts
+var t$5 = speakLoaded("customer-me");
 // src/customer/me/addresses.tsx
 var NAME$3 = "addresses";
 var read$1 = () => answer("GET /v1/me/addresses");
@@ -1437,7 +992,7 @@ var AddressesPage = () => {
 		onPress: () => {
 			open.value = "new";
 		},
-		children: t$1("add_address")
+		children: t$5("add_address")
 	});
 	return a("div", {
 		class: "column stack",
@@ -1446,9 +1001,9 @@ var AddressesPage = () => {
 			read: read$1,
 			children: ({ addresses }) => addresses.length === 0 ? a(Empty, {
 				icon: "home",
-				title: t$1("no_addresses"),
+				title: t$5("no_addresses"),
 				action: add,
-				children: t$1("no_addresses_hint")
+				children: t$5("no_addresses_hint")
 			}) : a($, { children: [a(Rows, { children: addresses.map(doorOf).map((door) => a(Row, {
 				picture: a(Icon, { name: "home" }),
 				title: a("bdi", { children: door.label ?? door.street }),
@@ -1484,7 +1039,7 @@ var Place = ({ of, unit }) => {
 		}), a(Button, {
 			kind: "quiet",
 			onPress: () => choose(void 0),
-			children: t$1("change")
+			children: t$5("change")
 		})]
 	});
 };
@@ -1519,22 +1074,22 @@ var Edit = ({ door, onClose }) => {
 			await load$1();
 			onClose();
 		} catch (error) {
-			problem.value = explain(error).text;
+			problem.value = explain(error);
 		}
 	};
 	return a(Sheet, {
-		title: door ? t$1("change_address") : t$1("add_address"),
+		title: door ? t$5("change_address") : t$5("add_address"),
 		onClose,
 		foot: a($, { children: [id && a(Button, {
 			kind: "bad",
 			onPress: () => finish(call("DELETE /v1/me/addresses/{id}", { path: { id } })),
-			children: t$1("delete")
+			children: t$5("delete")
 		}), a(Button, {
 			kind: "main",
 			wide: true,
 			disabled: !isWhole,
 			onPress: save,
-			children: t$1("save")
+			children: t$5("save")
 		})] }),
 		children: [
 			a(Place, {
@@ -1542,1238 +1097,35 @@ var Edit = ({ door, onClose }) => {
 				unit
 			}),
 			value && !value.address_id && a(Field, {
-				label: value.lacksNumber ? t$1("number_and_floor") : t$1("floor"),
+				label: value.lacksNumber ? t$5("number_and_floor") : t$5("floor"),
 				optional: !value.lacksNumber,
-				value: unit
+				value: unit,
+				problem: problem.value?.fields["/lines"]
 			}),
 			a(Field, {
-				label: t$1("address_name"),
+				label: t$5("address_name"),
 				optional: true,
-				placeholder: t$1("address_names"),
-				value: label
+				placeholder: t$5("address_names"),
+				value: label,
+				problem: problem.value?.fields["/label"]
 			}),
 			a(Field, {
-				label: t$1("door_note"),
+				label: t$5("door_note"),
 				optional: true,
 				value: note,
+				problem: problem.value?.fields["/door_note"],
 				maxLength: 300
 			}),
 			problem.value && a("p", {
 				class: "problem",
 				role: "alert",
-				children: problem.value
+				children: problem.value.text
 			})
 		]
 	});
 };
 // src/core/texts/customer-order/index.ts
-var t = speak$1({
-	de: {
-		basket: "Ihre Bestellung",
-		basket_empty: "Ihr Warenkorb ist leer",
-		to_menu: "Zur Speisekarte von {name}",
-		add_more: "Weitere Gerichte",
-		sold_out: "Das ist ausverkauft.",
-		option_sold_out: "Eine Ihrer Optionen ist ausverkauft. Wählen Sie eine andere.",
-		line_gone: "Nicht mehr auf der Karte",
-		line_not_then: "Zu dieser Zeit nicht verfügbar.",
-		line_options: "Die Optionen haben sich geändert. Öffnen Sie das Gericht und wählen Sie neu.",
-		without_these: "Diese Gerichte entfernen",
-		price_was: "{dish} kostet jetzt {now} statt {was}.",
-		left_out_dish: "{dish} ist nicht verfügbar und wurde entfernt.",
-		for_kitchen: "Hinweis für das Restaurant",
-		kitchen_example: "Bitte ohne Besteck",
-		bring_to: "Lieferung an",
-		pick_up_at: "Abholen bei",
-		change: "Ändern",
-		choose_address: "Adresse wählen",
-		take_delivery: "Zu Lieferung wechseln",
-		take_pickup: "Zu Abholung wechseln",
-		other_address: "Andere Adresse",
-		other_restaurants: "Andere Restaurants",
-		floor: "Etage, Wohnung oder Firma",
-		number_and_floor: "Hausnummer und Etage",
-		whole_address: "Straße, Hausnummer und Etage",
-		move_map: "Verschieben Sie die Karte, bis die Markierung auf Ihrer Tür liegt.",
-		number_missing: "Geben Sie die Hausnummer für den Kurier ein.",
-		door_note: "Hinweis für den Kurier",
-		door_note_example: "Die Klingel geht nicht",
-		handing_over: "Übergabe",
-		into_my_hands: "Mir übergeben",
-		at_the_door: "Vor die Tür stellen",
-		for_a_pin: "Übergabe mit PIN",
-		for_a_pin_hint: "Sie erhalten eine vierstellige PIN. Der Kurier fragt Sie danach.",
-		when: "Wann?",
-		as_soon_as_possible: "So bald wie möglich",
-		later: "Später",
-		at_time: "{day}, {time}",
-		time_not_free: "Diese Zeit ist nicht verfügbar. Wählen Sie eine andere.",
-		no_slots: "In den nächsten Tagen ist keine Zeit verfügbar.",
-		who: "Ihre Angaben",
-		who_hint: "Sie brauchen kein Konto. Wir brauchen nur Ihren Namen und senden einen Code an Ihr Handy.",
-		log_in_or_guest: "Anmelden oder als Gast bestellen",
-		pay_with: "Bezahlen mit",
-		card: "Karte",
-		wallet: "Wallet",
-		new_card: "Andere Karte",
-		cash: "Bar",
-		keep_card: "Diese Karte speichern",
-		card_form_missing: "Das Kartenformular konnte nicht geladen werden. Prüfen Sie Ihre Verbindung, oder wählen Sie eine andere Zahlungsart.",
-		test_city: "Testmodus: Es wird nichts abgebucht.",
-		test_accepted: "Testkarte",
-		test_confirmed: "Testkarte, die die Bank bestätigt",
-		test_declined: "Testkarte, die abgelehnt wird",
-		tip: "Trinkgeld für den Kurier",
-		no_tip: "Keins",
-		other_amount: "Anderer Betrag",
-		amount_unreadable: "Geben Sie einen gültigen Betrag ein.",
-		coupon: "Gutschein",
-		coupon_code: "Gutscheincode",
-		use: "Einlösen",
-		remove: "Entfernen",
-		without_coupon: "Ohne Gutschein fortfahren",
-		coupon_saves: "Sie sparen {amount}.",
-		coupon_unknown: "Gutschein nicht gefunden. Prüfen Sie den Code.",
-		coupon_not_yet: "Dieser Gutschein gilt noch nicht.",
-		coupon_over: "Dieser Gutschein ist abgelaufen.",
-		coupon_elsewhere: "Dieser Gutschein gilt nicht für dieses Restaurant.",
-		coupon_below_minimum: "Ihre Bestellung ist zu klein für diesen Gutschein.",
-		coupon_first_order_only: "Dieser Gutschein gilt nur für die erste Bestellung.",
-		coupon_used_by_person: "Sie haben diesen Gutschein schon eingelöst.",
-		coupon_used_up: "Dieser Gutschein ist nicht mehr verfügbar.",
-		coupon_nothing: "Dieser Gutschein bringt für diese Bestellung keinen Rabatt.",
-		dishes: "Gerichte",
-		delivery: "Lieferung",
-		delivery_discount: "Rabatt auf die Lieferung",
-		service_fee: "Servicegebühr",
-		small_order_fee: "Zuschlag für kleine Bestellungen",
-		bag_fee: "Tasche",
-		tax_added: "Steuer",
-		tax: "Enthält {rate} Steuer",
-		total: "Gesamt",
-		total_later: "Weitere Gebühren werden vor dem Bestellen angezeigt.",
-		price_changed: "Der Preis hat sich geändert: {now} statt {was}.",
-		go_on: "Weiter",
-		order_for: "Bestellen · {total}",
-		look_above: "Zeigen, was fehlt",
-		pricing: "Preis wird berechnet",
-		price_again: "Noch einmal versuchen",
-		checking: "Ihre Bestellung wird geprüft",
-		checking_hint: "Lassen Sie diese Seite offen. Ihre Bestellung wird nur einmal aufgegeben.",
-		state: "Bestellstatus",
-		order_number: "Bestellung {number}",
-		map: "Karte Ihrer Lieferung",
-		your_door: "Ihre Tür",
-		courier: "Kurier",
-		seen_ago: "Standort aktualisiert: {ago}.",
-		in_about: "in etwa {minutes}",
-		now_paying: "Ihre Zahlung wird verarbeitet.",
-		now_confirm: "Bitte bestätigen Sie die Zahlung bei Ihrer Bank.",
-		now_declined: "Ihre Bank hat die Zahlung abgelehnt. Wählen Sie eine andere Karte, um fortzufahren.",
-		now_asked: "Das Restaurant muss Ihre Bestellung noch annehmen.",
-		now_accepted: "Das Restaurant hat Ihre Bestellung angenommen.",
-		now_cooking: "Ihr Essen wird zubereitet.",
-		now_ready: "Ihr Essen ist fertig. Der Kurier holt es gleich ab.",
-		now_at_kitchen: "Der Kurier ist im Restaurant.",
-		now_on_the_way: "Ihr Essen ist unterwegs.",
-		now_at_door: "Der Kurier steht vor Ihrer Tür.",
-		now_stuck: "Es gibt ein Problem mit Ihrer Lieferung. Unser Support kümmert sich darum.",
-		now_coming_back: "Ihr Essen konnte nicht zugestellt werden und wird zum Restaurant zurückgebracht.",
-		now_to_pick_up: "Ihr Essen ist abholbereit.",
-		now_delivered: "Guten Appetit!",
-		now_picked_up: "Guten Appetit!",
-		now_rejected: "Das Restaurant konnte Ihre Bestellung nicht annehmen",
-		now_expired: "Das Restaurant hat nicht rechtzeitig geantwortet",
-		now_cancelled: "Diese Bestellung wurde storniert",
-		now_no_show: "Diese Bestellung wurde nicht abgeholt",
-		named_on_the_way: "{name} ist unterwegs.",
-		named_at_door: "{name} steht vor Ihrer Tür.",
-		named_at_kitchen: "{name} ist im Restaurant.",
-		step_taken: "Angenommen",
-		step_cooking: "In der Küche",
-		step_way: "Unterwegs",
-		step_door: "An Ihrer Tür",
-		step_counter: "Abholbereit",
-		done: "erledigt",
-		say_at_door: "PIN für den Kurier",
-		say_at_counter: "PIN für die Abholung",
-		confirm_title: "Bei Ihrer Bank bestätigen",
-		confirm_hint: "Danach senden wir Ihre Bestellung an das Restaurant.",
-		confirm: "Bestätigen",
-		declined_title: "Die Zahlung wurde abgelehnt",
-		pay_amount: "{amount} bezahlen",
-		decline_card_declined: "Ihre Bank hat diese Karte abgelehnt. Versuchen Sie eine andere.",
-		decline_insufficient_funds: "Auf dieser Karte ist nicht genug Geld. Versuchen Sie eine andere.",
-		decline_expired_card: "Diese Karte ist abgelaufen. Verwenden Sie eine andere.",
-		decline_incorrect_number: "Die Kartennummer stimmt nicht. Bitte prüfen Sie sie.",
-		decline_incorrect_cvc: "Der Sicherheitscode stimmt nicht. Bitte prüfen Sie ihn.",
-		decline_authentication_required: "Die Zahlung wurde bei Ihrer Bank nicht bestätigt. Versuchen Sie es noch einmal.",
-		decline_card_not_supported: "Diese Karte wird hier nicht akzeptiert. Verwenden Sie eine andere.",
-		decline_try_again: "Ihre Bank war nicht erreichbar. Versuchen Sie es noch einmal.",
-		decline_amount_too_small: "Für eine Karte ist der Betrag zu klein. Zahlen Sie bar.",
-		decline_card_unusable: "Diese Karte kann nicht mehr verwendet werden. Geben Sie sie neu ein, oder verwenden Sie eine andere.",
-		proposal: "Das Restaurant schlägt eine Änderung vor",
-		proposal_title: "{dish} ist ausverkauft",
-		proposal_instead: "Vorschlag stattdessen:",
-		proposal_fewer: "Noch verfügbar:",
-		new_allergens: "Enthält zusätzlich: {allergens}.",
-		take_it: "Annehmen",
-		leave_it_out: "Entfernen · −{amount}",
-		cancel_all: "Ganze Bestellung stornieren",
-		cancel_order: "Bestellung stornieren",
-		keep_order: "Bestellung behalten",
-		cancel_free: "Sie können kostenlos stornieren.",
-		cancel_late: "Ihre Bestellung ist verspätet. Sie können daher kostenlos stornieren.",
-		cancel_costs: "Das Restaurant hat schon begonnen. Wenn Sie jetzt stornieren, zahlen Sie {amount}.",
-		cancel_why: "Grund",
-		because_customer_changed_mind: "Ich habe es mir anders überlegt",
-		because_too_slow: "Es dauert zu lange",
-		because_wrong_address: "Die Adresse stimmt nicht",
-		because_duplicate: "Ich habe doppelt bestellt",
-		rejected_closing_early: "Das Restaurant schließt heute früher.",
-		rejected_busy: "Das Restaurant hat gerade zu viele Bestellungen.",
-		rejected_out_of_stock: "Etwas aus Ihrer Bestellung ist ausverkauft.",
-		rejected_too_far: "Ihre Adresse ist zu weit weg.",
-		rejected_cannot_read_note: "Das Restaurant konnte Ihren Hinweis nicht umsetzen.",
-		rejected_equipment: "Das Restaurant hat ein technisches Problem.",
-		cancelled_out_of_stock: "Etwas aus Ihrer Bestellung ist ausverkauft.",
-		cancelled_restaurant_closed: "Das Restaurant musste schließen.",
-		cancelled_no_courier: "Es war kein Kurier verfügbar.",
-		cancelled_payment_failed: "Sie wurde nicht rechtzeitig bezahlt.",
-		cancelled_undeliverable: "Sie konnte nicht zugestellt werden.",
-		pays_nothing: "Sie zahlen nichts.",
-		pays: "Sie zahlen {amount}.",
-		other_stars: "Bewertung ändern",
-		how_was_it: "Bestellung bewerten",
-		same_again: "Noch einmal bestellen",
-		receipt: "Beleg",
-		whole_receipt: "Beleg mit Steuern",
-		print: "Drucken oder speichern",
-		refunded: "Erstattet",
-		refund: "{amount} Erstattung",
-		refund_pending: "In Bearbeitung",
-		refund_done: "Abgeschlossen",
-		refund_failed: "Fehlgeschlagen",
-		refund_by_hand: "In bar",
-		something_wrong: "Problem melden",
-		claims_made: "Status Ihrer Beschwerde ansehen",
-		expected: "Voraussichtliche Zeit: {window}",
-		late_rule: "Kommt Ihre Bestellung mehr als 20 Minuten zu spät, erstatten wir die Liefergebühr.",
-		cancel_hint: "Sie sehen die Kosten, bevor Sie bestätigen.",
-		after_it_came: "Etwas fehlt, ist falsch oder kalt?",
-		after_hint: "Melden Sie es hier, sobald die Bestellung da ist. Sie können ein Foto hinzufügen.",
-		claims_over: "Sie können ein Problem bis 48 Stunden nach dem Ende einer Bestellung melden.",
-		what_is_wrong: "Was stimmt nicht?",
-		wrong_missing: "Etwas fehlt",
-		wrong_wrong: "Ich habe ein falsches Gericht bekommen",
-		wrong_quality: "Das Essen war kalt oder schlecht",
-		wrong_allergy: "Es enthielt etwas, wogegen ich allergisch bin",
-		wrong_late: "Es kam viel zu spät",
-		wrong_never_came: "Meine Bestellung kam nie an",
-		allergy_hint: "Wenn es Ihnen schlecht geht, rufen Sie zuerst einen Arzt oder die 112.",
-		which_dishes: "Welche Gerichte?",
-		in_your_words: "Beschreiben Sie das Problem",
-		choose_kind: "Wählen Sie, was nicht stimmt.",
-		choose_lines: "Wählen Sie die betroffenen Gerichte.",
-		claimed_before: "Zu diesen Gerichten haben Sie schon ein Problem gemeldet.",
-		claim_next: "Das Restaurant hat einen Tag Zeit für die Antwort. Sonst entscheiden wir zu Ihren Gunsten.",
-		claim_next_amount: "Sie beantragen eine Erstattung von {amount}. Das Restaurant hat einen Tag Zeit für die Antwort. Sonst entscheiden wir zu Ihren Gunsten.",
-		claim_open: "Sie beantragen eine Erstattung von {amount}. Das Restaurant antwortet bis {day}, {time}.",
-		claim_contested: "Das Restaurant widerspricht. Unser Support entscheidet.",
-		claim_settled: "Sie erhalten eine Erstattung von {amount}.",
-		claim_refused: "Dafür erhalten Sie keine Erstattung.",
-		claim_is_open: "In Prüfung",
-		claim_is_contested: "Beim Support",
-		claim_is_settled: "Erledigt",
-		claim_is_refused: "Abgelehnt",
-		send: "Senden",
-		restaurant: "Restaurant",
-		liked_it: "{dish}: gut",
-		not_liked: "{dish}: nicht gut",
-		your_review: "Ihre Bewertung in Worten",
-		stars_first: "Bewerten Sie zuerst das Restaurant.",
-		tips: "Trinkgelder",
-		tip_of: "Trinkgeld von {amount}",
-		tip_paying: "Zahlung läuft",
-		tip_confirm: "Noch nicht bestätigt",
-		tip_paid: "Bezahlt. Vielen Dank!",
-		tip_unpaid: "Nicht bezahlt",
-		tip_disputed: "Bei Ihrer Bank angefochten",
-		tip_confirm_hint: "Erst danach wird das Trinkgeld bezahlt.",
-		tip_question: "{amount} Trinkgeld geben?",
-		tip_above_order: "Das ist mehr als die Bestellung, die {total} kostet.",
-		tip_meant: "Trinkgeld geben",
-		tip_change: "Trinkgeld ändern",
-		tip_at_least: "Ein Trinkgeld per Karte muss mindestens {amount} betragen.",
-		tips_used_up: "Für diese Bestellung ist kein weiteres Trinkgeld möglich.",
-		send_with_tip: "Senden, mit {amount} Trinkgeld",
-		thanks: "Vielen Dank!"
-	},
-	en: {
-		basket: "Your order",
-		basket_empty: "Your basket is empty",
-		to_menu: "Go to the menu of {name}",
-		add_more: "Add more dishes",
-		sold_out: "This is sold out.",
-		option_sold_out: "One of your options is sold out. Choose another one.",
-		line_gone: "No longer on the menu",
-		line_not_then: "Not available at that time.",
-		line_options: "The options have changed. Open the dish and choose again.",
-		without_these: "Remove these dishes",
-		price_was: "{dish} now costs {now} instead of {was}.",
-		left_out_dish: "{dish} is not available and was removed.",
-		for_kitchen: "Note for the restaurant",
-		kitchen_example: "No cutlery, please",
-		bring_to: "Delivery to",
-		pick_up_at: "Pick up at",
-		change: "Change",
-		choose_address: "Choose an address",
-		take_delivery: "Switch to delivery",
-		take_pickup: "Switch to pickup",
-		other_address: "Another address",
-		other_restaurants: "Other restaurants",
-		floor: "Floor, flat or company",
-		number_and_floor: "House number and floor",
-		whole_address: "Street, number and floor",
-		move_map: "Move the map until the pin is on your door.",
-		number_missing: "Enter the house number for the courier.",
-		door_note: "Note for the courier",
-		door_note_example: "The bell does not work",
-		handing_over: "Delivery options",
-		into_my_hands: "Hand it to me",
-		at_the_door: "Leave it at the door",
-		for_a_pin: "Hand it over with a PIN",
-		for_a_pin_hint: "You get a four-digit PIN. The courier asks you for it.",
-		when: "When?",
-		as_soon_as_possible: "As soon as possible",
-		later: "Later",
-		at_time: "{day}, {time}",
-		time_not_free: "This time is not available. Choose another one.",
-		no_slots: "No times are available in the next few days.",
-		who: "Your details",
-		who_hint: "You do not need an account. We only need your name and send a code to your phone.",
-		log_in_or_guest: "Log in or order as a guest",
-		pay_with: "Pay with",
-		card: "Card",
-		wallet: "Wallet",
-		new_card: "Another card",
-		cash: "Cash",
-		keep_card: "Save this card",
-		card_form_missing: "The card form could not be loaded. Check your connection, or choose another way to pay.",
-		test_city: "Test mode: you will not be charged.",
-		test_accepted: "Test card",
-		test_confirmed: "Test card that the bank confirms",
-		test_declined: "Test card that is declined",
-		tip: "Tip for the courier",
-		no_tip: "No tip",
-		other_amount: "Other amount",
-		amount_unreadable: "Enter a valid amount.",
-		coupon: "Coupon",
-		coupon_code: "Coupon code",
-		use: "Apply",
-		remove: "Remove",
-		without_coupon: "Continue without the coupon",
-		coupon_saves: "You save {amount}.",
-		coupon_unknown: "Coupon not found. Check the code.",
-		coupon_not_yet: "This coupon is not valid yet.",
-		coupon_over: "This coupon has expired.",
-		coupon_elsewhere: "This coupon is not valid at this restaurant.",
-		coupon_below_minimum: "Your order is too small for this coupon.",
-		coupon_first_order_only: "This coupon is only valid for your first order.",
-		coupon_used_by_person: "You have already used this coupon.",
-		coupon_used_up: "This coupon is no longer available.",
-		coupon_nothing: "This coupon gives no discount on this order.",
-		dishes: "Dishes",
-		delivery: "Delivery",
-		delivery_discount: "Delivery discount",
-		service_fee: "Service fee",
-		small_order_fee: "Small order fee",
-		bag_fee: "Bag",
-		tax_added: "Tax",
-		tax: "Contains {rate} tax",
-		total: "Total",
-		total_later: "Any other fees are shown before you order.",
-		price_changed: "The price has changed: {now} instead of {was}.",
-		go_on: "Continue",
-		order_for: "Place order · {total}",
-		look_above: "Show what is missing",
-		pricing: "Calculating the price",
-		price_again: "Try again",
-		checking: "Checking your order",
-		checking_hint: "Keep this page open. Your order will be placed only once.",
-		state: "Order status",
-		order_number: "Order {number}",
-		map: "Map of your delivery",
-		your_door: "Your door",
-		courier: "Courier",
-		seen_ago: "Location updated {ago}.",
-		in_about: "in about {minutes}",
-		now_paying: "Your payment is being processed.",
-		now_confirm: "Please confirm the payment with your bank.",
-		now_declined: "Your bank declined the payment. Choose another card to continue.",
-		now_asked: "Waiting for the restaurant to accept your order.",
-		now_accepted: "The restaurant has accepted your order.",
-		now_cooking: "Your food is being prepared.",
-		now_ready: "Your food is ready. The courier will pick it up soon.",
-		now_at_kitchen: "The courier is at the restaurant.",
-		now_on_the_way: "Your food is on the way.",
-		now_at_door: "The courier is at your door.",
-		now_stuck: "There is a problem with your delivery. Our support is working on it.",
-		now_coming_back: "Your food could not be delivered and is being returned to the restaurant.",
-		now_to_pick_up: "Your food is ready for pickup.",
-		now_delivered: "Enjoy your meal!",
-		now_picked_up: "Enjoy your meal!",
-		now_rejected: "The restaurant could not accept your order",
-		now_expired: "The restaurant did not answer in time",
-		now_cancelled: "This order was cancelled",
-		now_no_show: "This order was not collected",
-		named_on_the_way: "{name} is on the way.",
-		named_at_door: "{name} is at your door.",
-		named_at_kitchen: "{name} is at the restaurant.",
-		step_taken: "Accepted",
-		step_cooking: "Preparing",
-		step_way: "On the way",
-		step_door: "At your door",
-		step_counter: "Ready",
-		done: "done",
-		say_at_door: "PIN for the courier",
-		say_at_counter: "PIN for the pickup",
-		confirm_title: "Confirm with your bank",
-		confirm_hint: "After that, we send your order to the restaurant.",
-		confirm: "Confirm",
-		declined_title: "The payment was declined",
-		pay_amount: "Pay {amount}",
-		decline_card_declined: "Your bank declined this card. Try another card.",
-		decline_insufficient_funds: "There is not enough money on this card. Try another card.",
-		decline_expired_card: "This card has expired. Use another card.",
-		decline_incorrect_number: "The card number is wrong. Please check it.",
-		decline_incorrect_cvc: "The security code is wrong. Please check it.",
-		decline_authentication_required: "The payment was not confirmed with your bank. Try again.",
-		decline_card_not_supported: "This card is not accepted here. Use another card.",
-		decline_try_again: "Your bank could not be reached. Try again.",
-		decline_amount_too_small: "This amount is too small for a card. Pay in cash.",
-		decline_card_unusable: "This card can no longer be used. Enter it again, or use another one.",
-		proposal: "The restaurant suggests a change",
-		proposal_title: "{dish} is sold out",
-		proposal_instead: "Suggested instead:",
-		proposal_fewer: "Still available:",
-		new_allergens: "Also contains: {allergens}.",
-		take_it: "Accept",
-		leave_it_out: "Remove · −{amount}",
-		cancel_all: "Cancel the whole order",
-		cancel_order: "Cancel the order",
-		keep_order: "Keep the order",
-		cancel_free: "You can cancel free of charge.",
-		cancel_late: "Your order is late, so you can cancel free of charge.",
-		cancel_costs: "The restaurant has already started. If you cancel now, you pay {amount}.",
-		cancel_why: "Reason",
-		because_customer_changed_mind: "I have changed my mind",
-		because_too_slow: "It takes too long",
-		because_wrong_address: "The address is wrong",
-		because_duplicate: "I ordered twice",
-		rejected_closing_early: "The restaurant closes early today.",
-		rejected_busy: "The restaurant is too busy at the moment.",
-		rejected_out_of_stock: "Something in your order is sold out.",
-		rejected_too_far: "Your address is too far away.",
-		rejected_cannot_read_note: "The restaurant could not follow your note.",
-		rejected_equipment: "The restaurant has a technical problem.",
-		cancelled_out_of_stock: "Something in your order is sold out.",
-		cancelled_restaurant_closed: "The restaurant had to close.",
-		cancelled_no_courier: "No courier was available.",
-		cancelled_payment_failed: "It was not paid in time.",
-		cancelled_undeliverable: "It could not be delivered.",
-		pays_nothing: "You pay nothing.",
-		pays: "You pay {amount}.",
-		other_stars: "Change my rating",
-		how_was_it: "Rate your order",
-		same_again: "Order again",
-		receipt: "Receipt",
-		whole_receipt: "Receipt with taxes",
-		print: "Print or save",
-		refunded: "Refunded",
-		refund: "{amount} refund",
-		refund_pending: "In progress",
-		refund_done: "Completed",
-		refund_failed: "Failed",
-		refund_by_hand: "In cash",
-		something_wrong: "Report a problem",
-		claims_made: "See the status of your complaint",
-		expected: "Expected time: {window}",
-		late_rule: "If your order is more than 20 minutes late, you get the delivery fee back.",
-		cancel_hint: "You see the cost before you confirm.",
-		after_it_came: "Something missing, wrong or cold?",
-		after_hint: "Tell us here after your order has arrived. You can add a photo.",
-		claims_over: "You can report a problem up to 48 hours after an order has ended.",
-		what_is_wrong: "What is wrong?",
-		wrong_missing: "Something is missing",
-		wrong_wrong: "I got the wrong dish",
-		wrong_quality: "The food was cold or bad",
-		wrong_allergy: "It contained something I am allergic to",
-		wrong_late: "It arrived much too late",
-		wrong_never_came: "My order never arrived",
-		allergy_hint: "If you feel unwell, call a doctor or 112 first.",
-		which_dishes: "Which dishes?",
-		in_your_words: "Describe the problem",
-		choose_kind: "Choose what is wrong.",
-		choose_lines: "Choose the dishes with the problem.",
-		claimed_before: "You have already reported a problem with these dishes.",
-		claim_next: "The restaurant has one day to answer. If it does not, we decide in your favour.",
-		claim_next_amount: "You are asking for a refund of {amount}. The restaurant has one day to answer. If it does not, we decide in your favour.",
-		claim_open: "You are asking for a refund of {amount}. The restaurant answers by {day}, {time}.",
-		claim_contested: "The restaurant disagrees. Our support will decide.",
-		claim_settled: "You get a refund of {amount}.",
-		claim_refused: "You get no refund for this.",
-		claim_is_open: "In review",
-		claim_is_contested: "With our support",
-		claim_is_settled: "Settled",
-		claim_is_refused: "Declined",
-		send: "Send",
-		restaurant: "Restaurant",
-		liked_it: "{dish}: good",
-		not_liked: "{dish}: not good",
-		your_review: "Your review",
-		stars_first: "Rate the restaurant first.",
-		tips: "Tips",
-		tip_of: "Tip of {amount}",
-		tip_paying: "Payment in progress",
-		tip_confirm: "Not confirmed yet",
-		tip_paid: "Paid. Thank you!",
-		tip_unpaid: "Not paid",
-		tip_disputed: "Disputed with your bank",
-		tip_confirm_hint: "The tip is paid only after that.",
-		tip_question: "Give a tip of {amount}?",
-		tip_above_order: "That is more than the order, which costs {total}.",
-		tip_meant: "Give this tip",
-		tip_change: "Change the tip",
-		tip_at_least: "A tip by card must be at least {amount}.",
-		tips_used_up: "No more tips can be added to this order.",
-		send_with_tip: "Send, with {amount} tip",
-		thanks: "Thank you!"
-	},
-	es: {
-		basket: "Su pedido",
-		basket_empty: "Su cesta está vacía",
-		to_menu: "Ir a la carta de {name}",
-		add_more: "Añadir más platos",
-		sold_out: "Está agotado.",
-		option_sold_out: "Una de sus opciones está agotada. Elija otra.",
-		line_gone: "Ya no está en la carta",
-		line_not_then: "No disponible a esa hora.",
-		line_options: "Las opciones han cambiado. Abra el plato y elija de nuevo.",
-		without_these: "Quitar estos platos",
-		price_was: "{dish} cuesta ahora {now} en lugar de {was}.",
-		left_out_dish: "{dish} no está disponible y se ha quitado.",
-		for_kitchen: "Nota para el restaurante",
-		kitchen_example: "Sin cubiertos, por favor",
-		bring_to: "Entrega en",
-		pick_up_at: "Recoger en",
-		change: "Cambiar",
-		choose_address: "Elegir dirección",
-		take_delivery: "Cambiar a entrega",
-		take_pickup: "Cambiar a recogida",
-		other_address: "Otra dirección",
-		other_restaurants: "Otros restaurantes",
-		floor: "Piso, puerta o empresa",
-		number_and_floor: "Número y piso",
-		whole_address: "Calle, número y piso",
-		move_map: "Mueva el mapa hasta que el marcador esté en su puerta.",
-		number_missing: "Escriba el número para el repartidor.",
-		door_note: "Nota para el repartidor",
-		door_note_example: "El timbre no funciona",
-		handing_over: "Forma de entrega",
-		into_my_hands: "En mano",
-		at_the_door: "Dejar en la puerta",
-		for_a_pin: "Entregar con PIN",
-		for_a_pin_hint: "Recibe un PIN de cuatro cifras. El repartidor se lo pedirá.",
-		when: "¿Cuándo?",
-		as_soon_as_possible: "Lo antes posible",
-		later: "Más tarde",
-		at_time: "{day}, {time}",
-		time_not_free: "Esta hora no está disponible. Elija otra.",
-		no_slots: "No hay horas disponibles en los próximos días.",
-		who: "Sus datos",
-		who_hint: "No necesita cuenta. Solo necesitamos su nombre y le enviamos un código al móvil.",
-		log_in_or_guest: "Entrar o pedir como invitado",
-		pay_with: "Pagar con",
-		card: "Tarjeta",
-		wallet: "Monedero digital",
-		new_card: "Otra tarjeta",
-		cash: "Efectivo",
-		keep_card: "Guardar esta tarjeta",
-		card_form_missing: "No se ha podido cargar el formulario de la tarjeta. Compruebe su conexión o elija otra forma de pago.",
-		test_city: "Modo de prueba: no se le cobrará nada.",
-		test_accepted: "Tarjeta de prueba",
-		test_confirmed: "Tarjeta de prueba que el banco confirma",
-		test_declined: "Tarjeta de prueba que se rechaza",
-		tip: "Propina para el repartidor",
-		no_tip: "Sin propina",
-		other_amount: "Otra cantidad",
-		amount_unreadable: "Escriba una cantidad válida.",
-		coupon: "Cupón",
-		coupon_code: "Código del cupón",
-		use: "Aplicar",
-		remove: "Quitar",
-		without_coupon: "Continuar sin el cupón",
-		coupon_saves: "Ahorra {amount}.",
-		coupon_unknown: "Cupón no encontrado. Compruebe el código.",
-		coupon_not_yet: "Este cupón aún no es válido.",
-		coupon_over: "Este cupón ha caducado.",
-		coupon_elsewhere: "Este cupón no es válido en este restaurante.",
-		coupon_below_minimum: "Su pedido es demasiado pequeño para este cupón.",
-		coupon_first_order_only: "Este cupón solo vale para el primer pedido.",
-		coupon_used_by_person: "Ya ha usado este cupón.",
-		coupon_used_up: "Este cupón ya no está disponible.",
-		coupon_nothing: "Este cupón no descuenta nada en este pedido.",
-		dishes: "Platos",
-		delivery: "Entrega",
-		delivery_discount: "Descuento en la entrega",
-		service_fee: "Gastos de servicio",
-		small_order_fee: "Suplemento por pedido pequeño",
-		bag_fee: "Bolsa",
-		tax_added: "Impuestos",
-		tax: "Incluye {rate} de impuestos",
-		total: "Total",
-		total_later: "Si hay otros gastos, se muestran antes de pedir.",
-		price_changed: "El precio ha cambiado: {now} en lugar de {was}.",
-		go_on: "Continuar",
-		order_for: "Pedir · {total}",
-		look_above: "Ver qué falta",
-		pricing: "Calculando el precio",
-		price_again: "Reintentar",
-		checking: "Comprobando su pedido",
-		checking_hint: "Deje esta página abierta. El pedido se hará una sola vez.",
-		state: "Estado del pedido",
-		order_number: "Pedido {number}",
-		map: "Mapa de su entrega",
-		your_door: "Su puerta",
-		courier: "Repartidor",
-		seen_ago: "Ubicación actualizada {ago}.",
-		in_about: "en unos {minutes}",
-		now_paying: "Estamos procesando su pago.",
-		now_confirm: "Confirme el pago con su banco.",
-		now_declined: "Su banco ha rechazado el pago. Elija otra tarjeta para continuar.",
-		now_asked: "Esperando a que el restaurante acepte su pedido.",
-		now_accepted: "El restaurante ha aceptado su pedido.",
-		now_cooking: "Están preparando su comida.",
-		now_ready: "Su comida está lista. El repartidor la recoge enseguida.",
-		now_at_kitchen: "El repartidor está en el restaurante.",
-		now_on_the_way: "Su comida está en camino.",
-		now_at_door: "El repartidor está en su puerta.",
-		now_stuck: "Hay un problema con su entrega. Nuestro equipo se ocupa de ello.",
-		now_coming_back: "No se ha podido entregar su comida y vuelve al restaurante.",
-		now_to_pick_up: "Su comida está lista para recoger.",
-		now_delivered: "¡Buen provecho!",
-		now_picked_up: "¡Buen provecho!",
-		now_rejected: "El restaurante no ha podido aceptar su pedido",
-		now_expired: "El restaurante no ha respondido a tiempo",
-		now_cancelled: "Este pedido se ha cancelado",
-		now_no_show: "Este pedido no se ha recogido",
-		named_on_the_way: "{name} está en camino.",
-		named_at_door: "{name} está en su puerta.",
-		named_at_kitchen: "{name} está en el restaurante.",
-		step_taken: "Aceptado",
-		step_cooking: "En cocina",
-		step_way: "En camino",
-		step_door: "En su puerta",
-		step_counter: "Listo",
-		done: "hecho",
-		say_at_door: "PIN para el repartidor",
-		say_at_counter: "PIN para la recogida",
-		confirm_title: "Confirme con su banco",
-		confirm_hint: "Después enviamos su pedido al restaurante.",
-		confirm: "Confirmar",
-		declined_title: "El pago se ha rechazado",
-		pay_amount: "Pagar {amount}",
-		decline_card_declined: "Su banco ha rechazado esta tarjeta. Pruebe con otra.",
-		decline_insufficient_funds: "No hay saldo suficiente en esta tarjeta. Pruebe con otra.",
-		decline_expired_card: "Esta tarjeta ha caducado. Use otra.",
-		decline_incorrect_number: "El número de la tarjeta no es correcto. Compruébelo.",
-		decline_incorrect_cvc: "El código de seguridad no es correcto. Compruébelo.",
-		decline_authentication_required: "El pago no se ha confirmado con su banco. Inténtelo de nuevo.",
-		decline_card_not_supported: "Esta tarjeta no se acepta aquí. Use otra.",
-		decline_try_again: "No se ha podido contactar con su banco. Inténtelo de nuevo.",
-		decline_amount_too_small: "El importe es demasiado pequeño para una tarjeta. Pague en efectivo.",
-		decline_card_unusable: "Esta tarjeta ya no sirve. Introdúzcala de nuevo o use otra.",
-		proposal: "El restaurante propone un cambio",
-		proposal_title: "Agotado: {dish}",
-		proposal_instead: "Se propone en su lugar:",
-		proposal_fewer: "Aún disponible:",
-		new_allergens: "Contiene además {allergens}.",
-		take_it: "Aceptar",
-		leave_it_out: "Quitar · −{amount}",
-		cancel_all: "Cancelar todo el pedido",
-		cancel_order: "Cancelar el pedido",
-		keep_order: "Mantener el pedido",
-		cancel_free: "Puede cancelar sin coste.",
-		cancel_late: "Su pedido lleva retraso, así que puede cancelar sin coste.",
-		cancel_costs: "El restaurante ya ha empezado. Si cancela ahora, paga {amount}.",
-		cancel_why: "Motivo",
-		because_customer_changed_mind: "He cambiado de idea",
-		because_too_slow: "Tarda demasiado",
-		because_wrong_address: "La dirección no es correcta",
-		because_duplicate: "He pedido dos veces",
-		rejected_closing_early: "El restaurante cierra antes hoy.",
-		rejected_busy: "El restaurante tiene demasiados pedidos en este momento.",
-		rejected_out_of_stock: "Algo de su pedido está agotado.",
-		rejected_too_far: "Su dirección está demasiado lejos.",
-		rejected_cannot_read_note: "El restaurante no ha podido seguir su nota.",
-		rejected_equipment: "El restaurante tiene un problema técnico.",
-		cancelled_out_of_stock: "Algo de su pedido está agotado.",
-		cancelled_restaurant_closed: "El restaurante ha tenido que cerrar.",
-		cancelled_no_courier: "No había repartidores disponibles.",
-		cancelled_payment_failed: "No se ha pagado a tiempo.",
-		cancelled_undeliverable: "No se ha podido entregar.",
-		pays_nothing: "No paga nada.",
-		pays: "Paga {amount}.",
-		other_stars: "Cambiar mi valoración",
-		how_was_it: "Valorar el pedido",
-		same_again: "Pedir de nuevo",
-		receipt: "Recibo",
-		whole_receipt: "Recibo con impuestos",
-		print: "Imprimir o guardar",
-		refunded: "Reembolsado",
-		refund: "Reembolso de {amount}",
-		refund_pending: "En curso",
-		refund_done: "Completado",
-		refund_failed: "Fallido",
-		refund_by_hand: "En efectivo",
-		something_wrong: "Informar de un problema",
-		claims_made: "Ver el estado de su reclamación",
-		expected: "Hora prevista: {window}",
-		late_rule: "Si llega más de 20 minutos tarde, le devolvemos los gastos de entrega.",
-		cancel_hint: "Verá el coste antes de confirmar.",
-		after_it_came: "¿Falta algo, está mal o frío?",
-		after_hint: "Díganoslo aquí cuando llegue el pedido. Puede añadir una foto.",
-		claims_over: "Puede informar de un problema hasta 48 horas después del pedido.",
-		what_is_wrong: "¿Qué ha pasado?",
-		wrong_missing: "Falta algo",
-		wrong_wrong: "He recibido un plato equivocado",
-		wrong_quality: "La comida estaba fría o mala",
-		wrong_allergy: "Llevaba algo a lo que soy alérgico",
-		wrong_late: "Llegó demasiado tarde",
-		wrong_never_came: "Mi pedido no ha llegado",
-		allergy_hint: "Si se encuentra mal, llame antes a un médico o al 112.",
-		which_dishes: "¿Qué platos?",
-		in_your_words: "Describa el problema",
-		choose_kind: "Elija qué ha pasado.",
-		choose_lines: "Elija los platos afectados.",
-		claimed_before: "Ya ha informado de un problema con estos platos.",
-		claim_next: "El restaurante tiene un día para responder. Si no, decidimos a su favor.",
-		claim_next_amount: "Pide un reembolso de {amount}. El restaurante tiene un día para responder. Si no, decidimos a su favor.",
-		claim_open: "Pide un reembolso de {amount}. El restaurante responde como tarde {day}, {time}.",
-		claim_contested: "El restaurante no está de acuerdo. Decide nuestro equipo.",
-		claim_settled: "Recibe un reembolso de {amount}.",
-		claim_refused: "No hay reembolso en este caso.",
-		claim_is_open: "En revisión",
-		claim_is_contested: "Con nuestro equipo",
-		claim_is_settled: "Resuelto",
-		claim_is_refused: "Rechazado",
-		send: "Enviar",
-		restaurant: "Restaurante",
-		liked_it: "{dish}: bien",
-		not_liked: "{dish}: mal",
-		your_review: "Su opinión",
-		stars_first: "Valore primero el restaurante.",
-		tips: "Propinas",
-		tip_of: "Propina de {amount}",
-		tip_paying: "Pago en curso",
-		tip_confirm: "Aún sin confirmar",
-		tip_paid: "Pagada. ¡Gracias!",
-		tip_unpaid: "No pagada",
-		tip_disputed: "Reclamada a su banco",
-		tip_confirm_hint: "La propina solo se paga después.",
-		tip_question: "¿Dar una propina de {amount}?",
-		tip_above_order: "Es más que el pedido, que cuesta {total}.",
-		tip_meant: "Dar esta propina",
-		tip_change: "Cambiar la propina",
-		tip_at_least: "Una propina con tarjeta debe ser de al menos {amount}.",
-		tips_used_up: "No se pueden añadir más propinas a este pedido.",
-		send_with_tip: "Enviar, con {amount} de propina",
-		thanks: "¡Gracias!"
-	},
-	fr: {
-		basket: "Votre commande",
-		basket_empty: "Votre panier est vide",
-		to_menu: "Voir la carte de {name}",
-		add_more: "Ajouter des plats",
-		sold_out: "C’est épuisé.",
-		option_sold_out: "L’une de vos options est épuisée. Choisissez-en une autre.",
-		line_gone: "N’est plus à la carte",
-		line_not_then: "Indisponible à cette heure-là.",
-		line_options: "Les options ont changé. Ouvrez le plat et choisissez à nouveau.",
-		without_these: "Retirer ces plats",
-		price_was: "{dish} coûte maintenant {now} au lieu de {was}.",
-		left_out_dish: "{dish} n’est pas disponible et a été retiré.",
-		for_kitchen: "Mot pour le restaurant",
-		kitchen_example: "Sans couverts, s’il vous plaît",
-		bring_to: "Livraison à",
-		pick_up_at: "Retrait à",
-		change: "Modifier",
-		choose_address: "Choisir une adresse",
-		take_delivery: "Passer à la livraison",
-		take_pickup: "Passer au retrait",
-		other_address: "Autre adresse",
-		other_restaurants: "Autres restaurants",
-		floor: "Étage, appartement ou société",
-		number_and_floor: "Numéro et étage",
-		whole_address: "Rue, numéro et étage",
-		move_map: "Déplacez la carte jusqu’à ce que le repère soit sur votre porte.",
-		number_missing: "Saisissez le numéro pour le livreur.",
-		door_note: "Mot pour le livreur",
-		door_note_example: "La sonnette ne marche pas",
-		handing_over: "Remise de la commande",
-		into_my_hands: "En main propre",
-		at_the_door: "Laisser devant la porte",
-		for_a_pin: "Remise avec code PIN",
-		for_a_pin_hint: "Vous recevez un code PIN à quatre chiffres. Le livreur vous le demande.",
-		when: "Quand ?",
-		as_soon_as_possible: "Dès que possible",
-		later: "Plus tard",
-		at_time: "{day}, {time}",
-		time_not_free: "Cette heure n’est pas disponible. Choisissez-en une autre.",
-		no_slots: "Aucun créneau disponible ces prochains jours.",
-		who: "Vos coordonnées",
-		who_hint: "Pas besoin de compte. Indiquez votre nom, et nous envoyons un code sur votre mobile.",
-		log_in_or_guest: "Se connecter ou commander en invité",
-		pay_with: "Payer avec",
-		card: "Carte",
-		wallet: "Portefeuille",
-		new_card: "Une autre carte",
-		cash: "Espèces",
-		keep_card: "Enregistrer cette carte",
-		card_form_missing: "Le formulaire de carte n’a pas pu être chargé. Vérifiez votre connexion ou choisissez un autre moyen de paiement.",
-		test_city: "Mode test : rien ne sera débité.",
-		test_accepted: "Carte de test",
-		test_confirmed: "Carte de test confirmée par la banque",
-		test_declined: "Carte de test refusée",
-		tip: "Pourboire pour le livreur",
-		no_tip: "Aucun",
-		other_amount: "Autre montant",
-		amount_unreadable: "Saisissez un montant valide.",
-		coupon: "Bon de réduction",
-		coupon_code: "Code du bon",
-		use: "Appliquer",
-		remove: "Retirer",
-		without_coupon: "Continuer sans le bon",
-		coupon_saves: "Vous économisez {amount}.",
-		coupon_unknown: "Bon introuvable. Vérifiez le code.",
-		coupon_not_yet: "Ce bon n’est pas encore valable.",
-		coupon_over: "Ce bon a expiré.",
-		coupon_elsewhere: "Ce bon n’est pas valable dans ce restaurant.",
-		coupon_below_minimum: "Votre commande est trop petite pour ce bon.",
-		coupon_first_order_only: "Ce bon n’est valable que pour la première commande.",
-		coupon_used_by_person: "Vous avez déjà utilisé ce bon.",
-		coupon_used_up: "Ce bon n’est plus disponible.",
-		coupon_nothing: "Ce bon ne donne aucune réduction sur cette commande.",
-		dishes: "Plats",
-		delivery: "Livraison",
-		delivery_discount: "Remise sur la livraison",
-		service_fee: "Frais de service",
-		small_order_fee: "Supplément petite commande",
-		bag_fee: "Sac",
-		tax_added: "Taxes",
-		tax: "Dont {rate} de taxes",
-		total: "Total",
-		total_later: "Les autres frais éventuels sont affichés avant la commande.",
-		price_changed: "Le prix a changé : {now} au lieu de {was}.",
-		go_on: "Continuer",
-		order_for: "Commander · {total}",
-		look_above: "Voir ce qui manque",
-		pricing: "Calcul du prix",
-		price_again: "Réessayer",
-		checking: "Vérification de votre commande",
-		checking_hint: "Gardez cette page ouverte. La commande ne sera passée qu’une fois.",
-		state: "Statut de la commande",
-		order_number: "Commande {number}",
-		map: "Carte de votre livraison",
-		your_door: "Votre porte",
-		courier: "Livreur",
-		seen_ago: "Position mise à jour {ago}.",
-		in_about: "dans environ {minutes}",
-		now_paying: "Votre paiement est en cours.",
-		now_confirm: "Confirmez le paiement auprès de votre banque.",
-		now_declined: "Votre banque a refusé le paiement. Choisissez une autre carte pour continuer.",
-		now_asked: "Le restaurant doit encore accepter votre commande.",
-		now_accepted: "Le restaurant a accepté votre commande.",
-		now_cooking: "Votre repas est en préparation.",
-		now_ready: "Votre repas est prêt. Le livreur vient le chercher.",
-		now_at_kitchen: "Le livreur est au restaurant.",
-		now_on_the_way: "Votre repas est en route.",
-		now_at_door: "Le livreur est devant chez vous.",
-		now_stuck: "Il y a un problème avec votre livraison. Notre équipe s’en occupe.",
-		now_coming_back: "Votre repas n’a pas pu être livré et retourne au restaurant.",
-		now_to_pick_up: "Votre repas est prêt à être retiré.",
-		now_delivered: "Bon appétit !",
-		now_picked_up: "Bon appétit !",
-		now_rejected: "Le restaurant n’a pas pu accepter votre commande",
-		now_expired: "Le restaurant n’a pas répondu à temps",
-		now_cancelled: "Cette commande a été annulée",
-		now_no_show: "Cette commande n’a pas été récupérée",
-		named_on_the_way: "{name} est en route.",
-		named_at_door: "{name} est devant chez vous.",
-		named_at_kitchen: "{name} est au restaurant.",
-		step_taken: "Acceptée",
-		step_cooking: "En cuisine",
-		step_way: "En route",
-		step_door: "À votre porte",
-		step_counter: "Prête",
-		done: "fait",
-		say_at_door: "Code PIN pour le livreur",
-		say_at_counter: "Code PIN pour le retrait",
-		confirm_title: "Confirmez auprès de votre banque",
-		confirm_hint: "Ensuite, nous envoyons votre commande au restaurant.",
-		confirm: "Confirmer",
-		declined_title: "Le paiement a été refusé",
-		pay_amount: "Payer {amount}",
-		decline_card_declined: "Votre banque a refusé cette carte. Essayez-en une autre.",
-		decline_insufficient_funds: "Le solde de cette carte est insuffisant. Essayez-en une autre.",
-		decline_expired_card: "Cette carte a expiré. Utilisez-en une autre.",
-		decline_incorrect_number: "Le numéro de carte est incorrect. Vérifiez-le.",
-		decline_incorrect_cvc: "Le code de sécurité est incorrect. Vérifiez-le.",
-		decline_authentication_required: "Le paiement n’a pas été confirmé auprès de votre banque. Réessayez.",
-		decline_card_not_supported: "Cette carte n’est pas acceptée ici. Utilisez-en une autre.",
-		decline_try_again: "Votre banque était injoignable. Réessayez.",
-		decline_amount_too_small: "Ce montant est trop petit pour une carte. Payez en espèces.",
-		decline_card_unusable: "Cette carte n’est plus utilisable. Saisissez-la à nouveau ou utilisez-en une autre.",
-		proposal: "Le restaurant propose un changement",
-		proposal_title: "Épuisé : {dish}",
-		proposal_instead: "Proposé à la place :",
-		proposal_fewer: "Encore disponible :",
-		new_allergens: "Contient en plus : {allergens}.",
-		take_it: "Accepter",
-		leave_it_out: "Retirer · −{amount}",
-		cancel_all: "Annuler toute la commande",
-		cancel_order: "Annuler la commande",
-		keep_order: "Garder la commande",
-		cancel_free: "Vous pouvez annuler gratuitement.",
-		cancel_late: "Votre commande est en retard, vous pouvez donc annuler gratuitement.",
-		cancel_costs: "Le restaurant a déjà commencé. Si vous annulez maintenant, vous payez {amount}.",
-		cancel_why: "Motif",
-		because_customer_changed_mind: "J’ai changé d’avis",
-		because_too_slow: "C’est trop long",
-		because_wrong_address: "L’adresse est fausse",
-		because_duplicate: "J’ai commandé deux fois",
-		rejected_closing_early: "Le restaurant ferme plus tôt aujourd’hui.",
-		rejected_busy: "Le restaurant a trop de commandes en ce moment.",
-		rejected_out_of_stock: "Un article de votre commande est épuisé.",
-		rejected_too_far: "Votre adresse est trop éloignée.",
-		rejected_cannot_read_note: "Le restaurant n’a pas pu suivre votre mot.",
-		rejected_equipment: "Le restaurant a un problème technique.",
-		cancelled_out_of_stock: "Un article de votre commande est épuisé.",
-		cancelled_restaurant_closed: "Le restaurant a dû fermer.",
-		cancelled_no_courier: "Aucun livreur n’était disponible.",
-		cancelled_payment_failed: "Elle n’a pas été payée à temps.",
-		cancelled_undeliverable: "Elle n’a pas pu être livrée.",
-		pays_nothing: "Vous ne payez rien.",
-		pays: "Vous payez {amount}.",
-		other_stars: "Modifier mon avis",
-		how_was_it: "Noter la commande",
-		same_again: "Commander à nouveau",
-		receipt: "Reçu",
-		whole_receipt: "Reçu avec taxes",
-		print: "Imprimer ou enregistrer",
-		refunded: "Remboursé",
-		refund: "Remboursement de {amount}",
-		refund_pending: "En cours",
-		refund_done: "Effectué",
-		refund_failed: "Échoué",
-		refund_by_hand: "En espèces",
-		something_wrong: "Signaler un problème",
-		claims_made: "Voir le statut de votre réclamation",
-		expected: "Heure prévue : {window}",
-		late_rule: "Si elle arrive plus de 20 minutes en retard, les frais de livraison vous sont remboursés.",
-		cancel_hint: "Vous voyez le coût avant de confirmer.",
-		after_it_came: "Un plat manque, n’est pas le bon ou est froid ?",
-		after_hint: "Dites-le-nous ici quand la commande est arrivée. Vous pouvez ajouter une photo.",
-		claims_over: "Vous pouvez signaler un problème jusqu’à 48 heures après la commande.",
-		what_is_wrong: "Quel est le problème ?",
-		wrong_missing: "Il manque quelque chose",
-		wrong_wrong: "J’ai reçu le mauvais plat",
-		wrong_quality: "Le repas était froid ou mauvais",
-		wrong_allergy: "Il contenait un allergène pour moi",
-		wrong_late: "C’est arrivé beaucoup trop tard",
-		wrong_never_came: "Ma commande n’est jamais arrivée",
-		allergy_hint: "Si vous vous sentez mal, appelez d’abord un médecin ou le 112.",
-		which_dishes: "Quels plats ?",
-		in_your_words: "Décrivez le problème",
-		choose_kind: "Choisissez le problème.",
-		choose_lines: "Choisissez les plats concernés.",
-		claimed_before: "Vous avez déjà signalé un problème pour ces plats.",
-		claim_next: "Le restaurant a un jour pour répondre. Sinon, nous tranchons en votre faveur.",
-		claim_next_amount: "Vous demandez un remboursement de {amount}. Le restaurant a un jour pour répondre. Sinon, nous tranchons en votre faveur.",
-		claim_open: "Vous demandez un remboursement de {amount}. Le restaurant répond au plus tard {day}, {time}.",
-		claim_contested: "Le restaurant n’est pas d’accord. Notre équipe tranche.",
-		claim_settled: "Vous recevez un remboursement de {amount}.",
-		claim_refused: "Il n’y a pas de remboursement.",
-		claim_is_open: "En cours",
-		claim_is_contested: "Chez notre équipe",
-		claim_is_settled: "Réglé",
-		claim_is_refused: "Refusé",
-		send: "Envoyer",
-		restaurant: "Restaurant",
-		liked_it: "{dish} : bien",
-		not_liked: "{dish} : pas bien",
-		your_review: "Votre avis",
-		stars_first: "Notez d’abord le restaurant.",
-		tips: "Pourboires",
-		tip_of: "Pourboire de {amount}",
-		tip_paying: "Paiement en cours",
-		tip_confirm: "Pas encore confirmé",
-		tip_paid: "Payé. Merci\xA0!",
-		tip_unpaid: "Non payé",
-		tip_disputed: "Contesté auprès de votre banque",
-		tip_confirm_hint: "Le pourboire ne sera payé qu’ensuite.",
-		tip_question: "Donner un pourboire de {amount}\xA0?",
-		tip_above_order: "C’est plus que la commande, qui coûte {total}.",
-		tip_meant: "Donner ce pourboire",
-		tip_change: "Modifier le pourboire",
-		tip_at_least: "Un pourboire par carte doit être d’au moins {amount}.",
-		tips_used_up: "Vous ne pouvez plus ajouter de pourboire à cette commande.",
-		send_with_tip: "Envoyer, avec {amount} de pourboire",
-		thanks: "Merci !"
-	},
-	pt: {
-		basket: "A sua encomenda",
-		basket_empty: "O carrinho está vazio",
-		to_menu: "Ir para a ementa de {name}",
-		add_more: "Adicionar mais pratos",
-		sold_out: "Está esgotado.",
-		option_sold_out: "Uma das opções está esgotada. Escolha outra.",
-		line_gone: "Já não está na ementa",
-		line_not_then: "Indisponível a essa hora.",
-		line_options: "As opções mudaram. Abra o prato e escolha de novo.",
-		without_these: "Retirar estes pratos",
-		price_was: "{dish} custa agora {now} em vez de {was}.",
-		left_out_dish: "{dish} não está disponível e foi retirado.",
-		for_kitchen: "Nota para o restaurante",
-		kitchen_example: "Sem talheres, por favor",
-		bring_to: "Entrega em",
-		pick_up_at: "Recolher em",
-		change: "Alterar",
-		choose_address: "Escolher morada",
-		take_delivery: "Mudar para entrega",
-		take_pickup: "Mudar para recolha",
-		other_address: "Outra morada",
-		other_restaurants: "Outros restaurantes",
-		floor: "Andar, porta ou empresa",
-		number_and_floor: "Número e andar",
-		whole_address: "Rua, número e andar",
-		move_map: "Mova o mapa até o marcador ficar na sua porta.",
-		number_missing: "Escreva o número da porta para o estafeta.",
-		door_note: "Nota para o estafeta",
-		door_note_example: "A campainha não funciona",
-		handing_over: "Forma de entrega",
-		into_my_hands: "Em mão",
-		at_the_door: "Deixar à porta",
-		for_a_pin: "Entregar com PIN",
-		for_a_pin_hint: "Recebe um PIN de quatro algarismos. O estafeta pede-lho.",
-		when: "Quando?",
-		as_soon_as_possible: "Assim que possível",
-		later: "Mais tarde",
-		at_time: "{day}, {time}",
-		time_not_free: "Esta hora não está disponível. Escolha outra.",
-		no_slots: "Não há horas disponíveis nos próximos dias.",
-		who: "Os seus dados",
-		who_hint: "Não precisa de conta. Só precisamos do seu nome e enviamos um código para o telemóvel.",
-		log_in_or_guest: "Entrar ou encomendar como convidado",
-		pay_with: "Pagar com",
-		card: "Cartão",
-		wallet: "Carteira digital",
-		new_card: "Outro cartão",
-		cash: "Dinheiro",
-		keep_card: "Guardar este cartão",
-		card_form_missing: "Não foi possível carregar o formulário do cartão. Verifique a ligação ou escolha outra forma de pagamento.",
-		test_city: "Modo de teste: nada será cobrado.",
-		test_accepted: "Cartão de teste",
-		test_confirmed: "Cartão de teste que o banco confirma",
-		test_declined: "Cartão de teste que é recusado",
-		tip: "Gorjeta para o estafeta",
-		no_tip: "Sem gorjeta",
-		other_amount: "Outro valor",
-		amount_unreadable: "Escreva um valor válido.",
-		coupon: "Cupão",
-		coupon_code: "Código do cupão",
-		use: "Aplicar",
-		remove: "Retirar",
-		without_coupon: "Continuar sem o cupão",
-		coupon_saves: "Poupa {amount}.",
-		coupon_unknown: "Cupão não encontrado. Verifique o código.",
-		coupon_not_yet: "Este cupão ainda não é válido.",
-		coupon_over: "Este cupão expirou.",
-		coupon_elsewhere: "Este cupão não é válido neste restaurante.",
-		coupon_below_minimum: "A encomenda é pequena demais para este cupão.",
-		coupon_first_order_only: "Este cupão só é válido para a primeira encomenda.",
-		coupon_used_by_person: "Já usou este cupão.",
-		coupon_used_up: "Este cupão já não está disponível.",
-		coupon_nothing: "Este cupão não desconta nada nesta encomenda.",
-		dishes: "Pratos",
-		delivery: "Entrega",
-		delivery_discount: "Desconto na entrega",
-		service_fee: "Taxa de serviço",
-		small_order_fee: "Taxa de encomenda pequena",
-		bag_fee: "Saco",
-		tax_added: "Imposto",
-		tax: "Inclui {rate} de imposto",
-		total: "Total",
-		total_later: "Outras taxas são mostradas antes de encomendar.",
-		price_changed: "O preço mudou: {now} em vez de {was}.",
-		go_on: "Continuar",
-		order_for: "Encomendar · {total}",
-		look_above: "Ver o que falta",
-		pricing: "A calcular o preço",
-		price_again: "Tentar de novo",
-		checking: "A verificar a sua encomenda",
-		checking_hint: "Deixe esta página aberta. A encomenda será feita uma só vez.",
-		state: "Estado da encomenda",
-		order_number: "Encomenda {number}",
-		map: "Mapa da sua entrega",
-		your_door: "A sua porta",
-		courier: "Estafeta",
-		seen_ago: "Localização atualizada {ago}.",
-		in_about: "daqui a cerca de {minutes}",
-		now_paying: "O seu pagamento está a ser processado.",
-		now_confirm: "Confirme o pagamento no seu banco.",
-		now_declined: "O seu banco recusou o pagamento. Escolha outro cartão para continuar.",
-		now_asked: "À espera que o restaurante aceite a encomenda.",
-		now_accepted: "O restaurante aceitou a encomenda.",
-		now_cooking: "A comida está a ser preparada.",
-		now_ready: "A comida está pronta. O estafeta vai já buscá-la.",
-		now_at_kitchen: "O estafeta está no restaurante.",
-		now_on_the_way: "A comida vai a caminho.",
-		now_at_door: "O estafeta está à sua porta.",
-		now_stuck: "Há um problema com a sua entrega. A nossa equipa está a tratar do assunto.",
-		now_coming_back: "A comida não pôde ser entregue e volta ao restaurante.",
-		now_to_pick_up: "A comida está pronta para recolher.",
-		now_delivered: "Bom apetite!",
-		now_picked_up: "Bom apetite!",
-		now_rejected: "O restaurante não pôde aceitar a encomenda",
-		now_expired: "O restaurante não respondeu a tempo",
-		now_cancelled: "Esta encomenda foi cancelada",
-		now_no_show: "Esta encomenda não foi recolhida",
-		named_on_the_way: "{name} vem a caminho.",
-		named_at_door: "{name} está à sua porta.",
-		named_at_kitchen: "{name} está no restaurante.",
-		step_taken: "Aceite",
-		step_cooking: "Na cozinha",
-		step_way: "A caminho",
-		step_door: "À sua porta",
-		step_counter: "Pronta",
-		done: "feito",
-		say_at_door: "PIN para o estafeta",
-		say_at_counter: "PIN para a recolha",
-		confirm_title: "Confirme no seu banco",
-		confirm_hint: "Depois enviamos a encomenda ao restaurante.",
-		confirm: "Confirmar",
-		declined_title: "O pagamento foi recusado",
-		pay_amount: "Pagar {amount}",
-		decline_card_declined: "O banco recusou este cartão. Tente outro.",
-		decline_insufficient_funds: "Não há saldo suficiente neste cartão. Tente outro.",
-		decline_expired_card: "Este cartão expirou. Use outro.",
-		decline_incorrect_number: "O número do cartão está errado. Verifique-o.",
-		decline_incorrect_cvc: "O código de segurança está errado. Verifique-o.",
-		decline_authentication_required: "O pagamento não foi confirmado no seu banco. Tente de novo.",
-		decline_card_not_supported: "Este cartão não é aceite aqui. Use outro.",
-		decline_try_again: "Não foi possível contactar o banco. Tente de novo.",
-		decline_amount_too_small: "O valor é pequeno demais para um cartão. Pague em dinheiro.",
-		decline_card_unusable: "Este cartão já não serve. Introduza-o de novo ou use outro.",
-		proposal: "O restaurante propõe uma alteração",
-		proposal_title: "Esgotado: {dish}",
-		proposal_instead: "Proposta em alternativa:",
-		proposal_fewer: "Ainda disponível:",
-		new_allergens: "Contém também {allergens}.",
-		take_it: "Aceitar",
-		leave_it_out: "Retirar · −{amount}",
-		cancel_all: "Cancelar toda a encomenda",
-		cancel_order: "Cancelar a encomenda",
-		keep_order: "Manter a encomenda",
-		cancel_free: "Pode cancelar sem custos.",
-		cancel_late: "O seu pedido está atrasado, por isso pode cancelar sem custos.",
-		cancel_costs: "O restaurante já começou. Se cancelar agora, paga {amount}.",
-		cancel_why: "Motivo",
-		because_customer_changed_mind: "Mudei de ideias",
-		because_too_slow: "Demora demais",
-		because_wrong_address: "A morada está errada",
-		because_duplicate: "Encomendei duas vezes",
-		rejected_closing_early: "O restaurante fecha mais cedo hoje.",
-		rejected_busy: "De momento o restaurante tem demasiadas encomendas.",
-		rejected_out_of_stock: "Algo da encomenda está esgotado.",
-		rejected_too_far: "A sua morada fica longe demais.",
-		rejected_cannot_read_note: "O restaurante não conseguiu seguir a sua nota.",
-		rejected_equipment: "O restaurante tem um problema técnico.",
-		cancelled_out_of_stock: "Algo da encomenda está esgotado.",
-		cancelled_restaurant_closed: "O restaurante teve de fechar.",
-		cancelled_no_courier: "Não havia estafetas disponíveis.",
-		cancelled_payment_failed: "Não foi paga a tempo.",
-		cancelled_undeliverable: "Não pôde ser entregue.",
-		pays_nothing: "Não paga nada.",
-		pays: "Paga {amount}.",
-		other_stars: "Alterar a minha avaliação",
-		how_was_it: "Avaliar a encomenda",
-		same_again: "Pedir de novo",
-		receipt: "Recibo",
-		whole_receipt: "Recibo com impostos",
-		print: "Imprimir ou guardar",
-		refunded: "Reembolsado",
-		refund: "Reembolso de {amount}",
-		refund_pending: "Em curso",
-		refund_done: "Concluído",
-		refund_failed: "Falhou",
-		refund_by_hand: "Em dinheiro",
-		something_wrong: "Comunicar um problema",
-		claims_made: "Ver o estado da sua reclamação",
-		expected: "Hora prevista: {window}",
-		late_rule: "Se chegar mais de 20 minutos atrasada, devolvemos a taxa de entrega.",
-		cancel_hint: "Vê o custo antes de confirmar.",
-		after_it_came: "Falta algo, está errado ou frio?",
-		after_hint: "Diga-nos aqui quando a encomenda chegar. Pode adicionar uma foto.",
-		claims_over: "Pode comunicar um problema até 48 horas depois da encomenda.",
-		what_is_wrong: "O que está errado?",
-		wrong_missing: "Falta algo",
-		wrong_wrong: "Recebi o prato errado",
-		wrong_quality: "A comida estava fria ou má",
-		wrong_allergy: "Tinha algo a que sou alérgico",
-		wrong_late: "Chegou tarde demais",
-		wrong_never_came: "A minha encomenda não chegou",
-		allergy_hint: "Se se sentir mal, ligue primeiro a um médico ou para o 112.",
-		which_dishes: "Que pratos?",
-		in_your_words: "Descreva o problema",
-		choose_kind: "Escolha o que está errado.",
-		choose_lines: "Escolha os pratos afetados.",
-		claimed_before: "Já comunicou um problema com estes pratos.",
-		claim_next: "O restaurante tem um dia para responder. Se não, decidimos a seu favor.",
-		claim_next_amount: "Pede um reembolso de {amount}. O restaurante tem um dia para responder. Se não, decidimos a seu favor.",
-		claim_open: "Pede um reembolso de {amount}. O restaurante responde até {day}, {time}.",
-		claim_contested: "O restaurante não concorda. A nossa equipa decide.",
-		claim_settled: "Recebe um reembolso de {amount}.",
-		claim_refused: "Neste caso não há reembolso.",
-		claim_is_open: "Em análise",
-		claim_is_contested: "Com a nossa equipa",
-		claim_is_settled: "Resolvido",
-		claim_is_refused: "Recusado",
-		send: "Enviar",
-		restaurant: "Restaurante",
-		liked_it: "{dish}: bom",
-		not_liked: "{dish}: mau",
-		your_review: "A sua opinião",
-		stars_first: "Avalie primeiro o restaurante.",
-		tips: "Gorjetas",
-		tip_of: "Gorjeta de {amount}",
-		tip_paying: "Pagamento em curso",
-		tip_confirm: "Ainda por confirmar",
-		tip_paid: "Paga. Obrigado!",
-		tip_unpaid: "Não paga",
-		tip_disputed: "Contestada no seu banco",
-		tip_confirm_hint: "A gorjeta só é paga depois disso.",
-		tip_question: "Dar uma gorjeta de {amount}?",
-		tip_above_order: "É mais do que a encomenda, que custa {total}.",
-		tip_meant: "Dar esta gorjeta",
-		tip_change: "Alterar a gorjeta",
-		tip_at_least: "Uma gorjeta com cartão tem de ser de pelo menos {amount}.",
-		tips_used_up: "Não é possível adicionar mais gorjetas a esta encomenda.",
-		send_with_tip: "Enviar, com {amount} de gorjeta",
-		thanks: "Obrigado!"
-	}
-});
+var t$4 = speakLoaded("customer-order");
 // src/customer/pay/stripe.ts
 var SCRIPT = `https://js.stripe.com/endive/stripe.js`;
 var SECRET = "stripe:";
@@ -2845,7 +1197,7 @@ var confirmPayment = async (key, url) => {
 var cards = () => contentOf("cards");
 var loadCards = () => cards().refresh(() => answer("GET /v1/me/payment-methods"));
 var cardName = ({ brand, last_four: four, method }) => {
-	const name = brand ? brand.slice(0, 1).toUpperCase() + brand.slice(1) : t(method ?? "card");
+	const name = brand ? brand.slice(0, 1).toUpperCase() + brand.slice(1) : t$4(method ?? "card");
 	return four ? `${name} ·· ${four}` : name;
 };
 var usable = ({ named }) => (cards().value?.payment_methods ?? []).filter((card) => !named || paymentOf({
@@ -2867,13 +1219,13 @@ var readMeans = async (wallet) => {
 	if (choice === "card") {
 		const form = wallet.form.current;
 		const key = city().value?.payment.public_key ?? "";
-		const card = form ? await readCard(key, form) : t("card_form_missing");
+		const card = form ? await readCard(key, form) : t$4("card_form_missing");
 		if (typeof card !== "string") return {
 			kind: "new",
 			card,
 			keep
 		};
-		wallet.problem.value = card || t("card_form_missing");
+		wallet.problem.value = card || t$4("card_form_missing");
 		return;
 	}
 	const [kind, name = ""] = choice.split(":");
@@ -2882,6 +1234,7 @@ var readMeans = async (wallet) => {
 		card: TEST_CARDS[name],
 		keep
 	};
+	if (!cards().value) await loadCards();
 	const card = usable(wallet).find((one) => one.payment_method_id === name);
 	return card && {
 		kind: "saved",
@@ -2890,57 +1243,62 @@ var readMeans = async (wallet) => {
 };
 var useWallet = (how = {}) => {
 	const choice = useSignal();
-	const keep = useSignal(true);
+	const keep = useSignal(false);
 	const problem = useSignal();
 	const form = _(null);
 	y(() => {
 		if (account.value) loadCards();
 	}, [account.value]);
-	const { cash = false, named = false } = how;
 	const whole = {
 		choice,
 		keep,
 		problem,
 		form,
-		cash,
-		named,
+		cash: false,
+		named: false,
+		...how,
 		ready: () => readMeans(whole)
 	};
 	return whole;
 };
-var Ways = ({ wallet }) => {
+var optionsOf = (wallet) => {
 	const gateway = city().value?.payment.gateway ?? "embedded";
-	const choice = choiceOf(wallet);
 	const options = usable(wallet).map((card) => ({
 		value: `saved:${card.payment_method_id}`,
 		text: cardName(card)
 	}));
 	if (gateway === "stripe") options.push({
 		value: "card",
-		text: t("new_card")
+		text: t$4(options.length > 0 ? "new_card" : "card")
 	});
 	else for (const name of testCardsOf(gateway)) options.push({
 		value: `test:${name}`,
-		text: t(`test_${name}`),
+		text: t$4(`test_${name}`),
 		detail: cardName(TEST_CARDS[name])
 	});
 	if (wallet.cash) options.push({
 		value: "cash",
-		text: t("cash")
+		text: t$4("cash")
 	});
+	return options;
+};
+var isChoiceGone = (wallet) => Boolean(city().value && cards().value) && !optionsOf(wallet).some(({ value }) => value === choiceOf(wallet));
+var Ways = ({ wallet }) => {
+	const gateway = city().value?.payment.gateway;
+	const choice = choiceOf(wallet);
 	const isNew = choice === "card" || choice.startsWith("test:");
 	return a("div", {
 		class: "stack",
 		children: [
 			gateway !== "stripe" && a("p", {
 				class: "soft small",
-				children: t("test_city")
+				children: t$4("test_city")
 			}),
 			a(OneOf, {
 				bare: true,
-				label: t("pay_with"),
+				label: t$4("pay_with"),
 				value: choice,
-				options,
+				options: optionsOf(wallet),
 				onChange: (value) => {
 					wallet.choice.value = value;
 					wallet.problem.value = void 0;
@@ -2948,7 +1306,7 @@ var Ways = ({ wallet }) => {
 			}),
 			choice === "card" && a(CardForm, { wallet }),
 			isNew && a(Switch, {
-				label: t("keep_card"),
+				label: t$4("keep_card"),
 				on: wallet.keep.value,
 				onChange: (on) => {
 					wallet.keep.value = on;
@@ -2978,7 +1336,7 @@ var CardForm = ({ wallet }) => {
 			});
 		};
 		show().catch(() => {
-			wallet.problem.value = t("card_form_missing");
+			wallet.problem.value = t$4("card_form_missing");
 		});
 		return () => {
 			isGone = true;
@@ -3001,13 +1359,13 @@ var CardsPage = () => {
 			read: () => answer("GET /v1/me/payment-methods"),
 			children: ({ payment_methods: all }) => all.length === 0 ? a(Empty, {
 				icon: "card",
-				title: t$1("no_cards"),
-				children: t$1("no_cards_hint")
+				title: t$5("no_cards"),
+				children: t$5("no_cards_hint")
 			}) : a(Rows, { children: all.map((card) => a(Row, {
 				title: cardName(card),
 				end: card.default ? a(Badge, {
 					kind: "good",
-					children: t$1("used_first")
+					children: t$5("used_first")
 				}) : void 0,
 				onPress: () => {
 					open.value = card;
@@ -3040,16 +1398,16 @@ var CardSheet = ({ card, onClose }) => {
 			kind: "bad",
 			wide: true,
 			onPress: () => change(call("DELETE /v1/me/payment-methods/{id}", { path })),
-			children: t$1("delete")
+			children: t$5("delete")
 		}), !card.default && a(Button, {
 			kind: "main",
 			wide: true,
 			onPress: () => change(call("PUT /v1/me/payment-methods/{id}/default", { path })),
-			children: t$1("use_first")
+			children: t$5("use_first")
 		})] }),
 		children: [a("p", {
 			class: "soft",
-			children: t$1("card_hint")
+			children: t$5("card_hint")
 		}), problem.value && a("p", {
 			class: "problem",
 			role: "alert",
@@ -3083,15 +1441,15 @@ var DataPage = () => {
 			a("section", {
 				class: "card stack",
 				children: [
-					a("h2", { children: t$1("export") }),
+					a("h2", { children: t$5("export") }),
 					a("p", {
 						class: "soft",
-						children: t$1("export_hint")
+						children: t$5("export_hint")
 					}),
 					a(Button, {
 						icon: "receipt",
 						onPress: take,
-						children: t$1("download")
+						children: t$5("download")
 					}),
 					problem.value && a("p", {
 						class: "problem",
@@ -3103,17 +1461,17 @@ var DataPage = () => {
 			a("section", {
 				class: "card stack",
 				children: [
-					a("h2", { children: t$1("leave") }),
+					a("h2", { children: t$5("leave") }),
 					a("p", {
 						class: "soft",
-						children: t$1("leave_hint")
+						children: t$5("leave_hint")
 					}),
 					a(Button, {
 						kind: "bad",
 						onPress: () => {
 							isLeaving.value = true;
 						},
-						children: t$1("leave")
+						children: t$5("leave")
 					})
 				]
 			}),
@@ -3135,24 +1493,29 @@ var useLeaving = () => {
 		try {
 			await act();
 		} catch (error) {
-			const { text, fields } = explain(error);
-			problem.value = fields["/password"] ? t$1("password_wrong") : text;
+			problem.value = isRefused(error, "credentials_wrong") ? t$5("password_wrong") : explain(error).text;
 		}
 	};
 	const sendIt = () => attempt(async () => {
-		await sendCode(contact, "reset");
+		await call("POST /v1/otp", {
+			body: {
+				login: contact,
+				purpose: "reset"
+			},
+			anonymous: true
+		});
 		secret.value = "";
 		way.value = "code";
 	});
+	const forgot = () => attempt(() => sendCode(contact, "reset").then(askForCode));
 	const leave = () => attempt(async () => {
 		if (isByCode && !drawn.current) {
 			const password = drawKey();
-			await resetPassword(contact, secret.value, password);
+			await resetPassword(contact, digitsOf(secret.value) ?? secret.value, password);
 			drawn.current = password;
 		}
 		await leaveForGood(drawn.current ?? secret.value);
-		forgetDoors();
-		toast({ text: t$1("left") });
+		toast({ text: t$5("left") });
 		pages.go(pages.to("find"));
 	});
 	return {
@@ -3161,13 +1524,15 @@ var useLeaving = () => {
 		secret,
 		problem,
 		sendIt,
+		forgot,
 		leave
 	};
 };
 var Leave = ({ onClose }) => {
-	const { contact, isByCode, secret, problem, sendIt, leave } = useLeaving();
+	const { contact, isByCode, secret, problem, sendIt, forgot, leave } = useLeaving();
+	const hasPassword = me.value?.has_password;
 	return a(Sheet, {
-		title: t$1("leave"),
+		title: t$5("leave"),
 		onClose,
 		foot: a(Button, {
 			kind: "bad",
@@ -3175,30 +1540,33 @@ var Leave = ({ onClose }) => {
 			large: true,
 			disabled: !secret.value,
 			onPress: leave,
-			children: t$1("leave_now")
+			children: t$5("leave_now")
 		}),
 		children: [
 			a("p", { children: [
 				a(Icon, { name: "alert" }),
 				" ",
-				t$1("leave_what")
+				t$5("leave_what")
 			] }),
 			isByCode ? a(Field, {
-				label: t$1("code_sent", { contact }),
+				label: t$5("code_sent", { contact }),
 				inputMode: "numeric",
 				autocomplete: "one-time-code",
-				maxLength: 6,
 				value: secret
-			}, "code") : a($, { children: [a(Field, {
-				label: t$1("password"),
+			}, "code") : hasPassword ? a(Field, {
+				label: t$5("password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: secret
-			}, "password"), a(Button, {
+			}, "password") : a("p", { children: t$5("leave_code", { contact }) }),
+			hasPassword && !isByCode ? a(Button, {
 				kind: "quiet",
+				onPress: forgot,
+				children: shared("forgot_password")
+			}) : a(Button, {
 				onPress: sendIt,
-				children: t$1("no_password")
-			})] }),
+				children: shared(isByCode ? "send_again" : "send_code")
+			}),
 			problem.value && a("p", {
 				class: "problem",
 				role: "alert",
@@ -3232,22 +1600,22 @@ var deviceName = (agent) => {
 // src/customer/me/logins.tsx
 var NAME$2 = "sessions";
 var read = () => answer("GET /v1/me/sessions");
+var complain$1 = (error) => toast({
+	text: explain(error).text,
+	kind: "bad"
+});
 var LoginsPage = () => a("div", {
 	class: "column stack",
-	children: [
-		a(Shown, {
-			name: NAME$2,
-			read,
-			children: ({ sessions }) => a(Rows, { children: sessions.map((session) => a(Login, { session }, session.session_id)) })
-		}),
-		a(Button, {
-			kind: "bad",
-			wide: true,
-			onPress: () => logOut("everywhere"),
-			children: t$1("log_out_everywhere")
-		}),
-		a(Password, {})
-	]
+	children: [a(Shown, {
+		name: NAME$2,
+		read,
+		children: ({ sessions }) => a(Rows, { children: sessions.map((session) => a(Login, { session }, session.session_id)) })
+	}), a(Button, {
+		kind: "bad",
+		wide: true,
+		onPress: () => logOut("everywhere").catch(complain$1),
+		children: t$5("log_out_everywhere")
+	})]
 });
 var Login = ({ session }) => {
 	const end = async () => {
@@ -3256,82 +1624,47 @@ var Login = ({ session }) => {
 	};
 	const isHere = session.this_login;
 	return a(Row, {
-		title: a("bdi", { children: session.device ? deviceName(session.device) : t$1("some_device") }),
-		detail: t$1("seen", { ago: ago(session.seen_at ?? session.opened_at) }),
+		title: a("bdi", { children: session.device ? deviceName(session.device) : t$5("some_device") }),
+		detail: t$5("seen", { ago: ago(session.seen_at ?? session.opened_at) }),
 		end: isHere ? a(Badge, {
 			kind: "good",
-			children: t$1("this_device")
+			children: t$5("this_device")
 		}) : a(Button, {
-			onPress: end,
-			children: t$1("log_out")
+			onPress: () => end().catch(complain$1),
+			children: t$5("log_out")
 		})
 	});
 };
-var Password = () => {
-	const isSent = useSignal(false);
-	const code = useText();
-	const password = useText();
-	const problem = useSignal();
-	const contact = me.value?.contact ?? "";
-	const attempt = async (act) => {
-		problem.value = void 0;
-		try {
-			await act();
-		} catch (error) {
-			const { text, fields } = explain(error);
-			problem.value = Object.values(fields)[0] ?? text;
-		}
-	};
-	const ask = () => attempt(async () => {
-		await sendCode(contact, "reset");
-		isSent.value = true;
-	});
-	const set = () => attempt(async () => {
-		await resetPassword(contact, code.value, password.value);
-		isSent.value = false;
-		toast({
-			text: t$1("password_set"),
-			kind: "good"
-		});
-	});
-	return a("section", {
-		class: "card stack",
-		"aria-label": t$1("password"),
-		children: [
-			a("h2", { children: t$1("password") }),
-			a("p", {
-				class: "soft",
-				children: t$1("password_hint", { contact })
-			}),
-			isSent.value && a($, { children: [a(Field, {
-				label: t$1("code"),
-				inputMode: "numeric",
-				autocomplete: "one-time-code",
-				maxLength: 6,
-				value: code
-			}), a(Field, {
-				label: t$1("new_password"),
-				type: "password",
-				autocomplete: "new-password",
-				value: password
-			})] }),
-			problem.value && a("p", {
-				class: "problem",
-				role: "alert",
-				children: problem.value
-			}),
-			isSent.value ? a(Button, {
-				kind: "main",
-				onPress: set,
-				children: t$1("set_password")
-			}) : a(Button, {
-				onPress: ask,
-				children: t$1("send_code")
+// src/core/texts/account/index.ts
+var t$3 = speakLoaded("account");
+// src/start/account.tsx
+var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
+	class: "stack",
+	children: [
+		account.value && a(Person, {}),
+		children,
+		a("section", {
+			class: "card",
+			children: a(OneOf, {
+				label: shared("language"),
+				value: language.value,
+				options: LANGUAGES.map((value) => ({
+					value,
+					text: a("span", {
+						lang: value,
+						children: NAMES[value]
+					})
+				})),
+				onChange: speak
 			})
-		]
-	});
-};
-// src/customer/me/me.tsx
+		}),
+		account.value && a(Button, {
+			wide: true,
+			onPress: onLogOut,
+			children: shared("log_out")
+		})
+	]
+});
 var NAMES = {
 	en: "English",
 	de: "Deutsch",
@@ -3339,385 +1672,129 @@ var NAMES = {
 	pt: "Português",
 	fr: "Français"
 };
-var MePage = () => a("div", {
-	class: "column stack",
-	children: [account.value ? a(Person, {}, account.value) : a("section", {
-		class: "card stack",
-		children: [
-			a("h2", { children: t$1("nobody") }),
-			a("p", {
-				class: "soft",
-				children: t$1("nobody_hint")
-			}),
-			a(Button, {
-				kind: "main",
-				wide: true,
-				large: true,
-				icon: "person",
-				onPress: needLogin,
-				children: t$1("log_in")
-			})
-		]
-	}), a("section", {
-		class: "card",
-		children: a(OneOf, {
-			label: t$1("language"),
-			value: language.value,
-			options: LANGUAGES.map((value) => ({
-				value,
-				text: a("span", {
-					lang: value,
-					children: NAMES[value]
-				})
-			})),
-			onChange: speak
-		})
-	})]
+var complain = (error) => toast({
+	text: explain(error).text,
+	kind: "bad"
 });
 var speak = (chosen) => {
 	chooseLanguage(chosen);
-	if (account.value) call("PATCH /v1/me", { body: { locale: chosen } }).catch(() => void 0);
+	if (account.value) call("PATCH /v1/me", { body: { locale: chosen } }).catch(complain);
 };
-var leave = async () => {
-	await logOut();
-	forgetDoors();
-};
-var Person = () => a($, { children: [
-	a(Name, {}),
-	a(Rows, { children: [
-		a(Row, {
-			picture: a(Icon, { name: "home" }),
-			title: t$1("addresses"),
-			href: pages.to("addresses")
-		}),
-		a(Row, {
-			picture: a(Icon, { name: "card" }),
-			title: t$1("cards"),
-			href: pages.to("cards")
-		}),
-		a(Row, {
-			picture: a(Icon, { name: "bell" }),
-			title: t$1("messages"),
-			href: pages.to("messages")
-		}),
-		a(Row, {
-			picture: a(Icon, { name: "lock" }),
-			title: t$1("logins"),
-			href: pages.to("logins")
-		}),
-		a(Row, {
-			picture: a(Icon, { name: "shield" }),
-			title: t$1("my_data"),
-			href: pages.to("data")
-		})
-	] }),
-	a(Button, {
-		wide: true,
-		onPress: leave,
-		children: t$1("log_out")
-	})
-] });
-var Name = () => {
-	const isEdited = useSignal(false);
-	const person = me.value;
-	const name = useText(person?.name ?? "");
-	const problem = useSignal();
-	const save = async () => {
-		try {
-			await call("PATCH /v1/me", { body: { name: name.value.trim() } });
-			await readMe();
-			isEdited.value = false;
-			toast({
-				text: t$1("saved"),
-				kind: "good"
-			});
-		} catch (error) {
-			const { text, fields } = explain(error);
-			problem.value = fields["/name"] ?? text;
-		}
+var Person = () => {
+	const open = useSignal();
+	const channels = useChannels();
+	y(() => void learnMe(), []);
+	const show = (sheet) => () => {
+		open.value = sheet;
 	};
-	if (isEdited.value) return a("section", {
-		class: "card stack",
-		children: [a(Field, {
-			label: t$1("name"),
-			autocomplete: "name",
-			value: name,
-			problem: problem.value
-		}), a(Button, {
-			kind: "main",
-			onPress: save,
-			children: t$1("save")
-		})]
-	});
+	const contact = me.value?.contact ?? "";
+	const setByCode = async () => {
+		open.value = void 0;
+		const why = whyNoCode(channels, contact);
+		if (why) toast({
+			text: why,
+			kind: "bad"
+		});
+		else await sendCode(contact, "reset").then(askForCode, complain);
+	};
+	const hasPassword = me.value?.has_password;
 	return a("section", {
-		class: "card side",
+		class: "card stack",
 		children: [
-			a("span", {
-				class: "face",
-				"aria-hidden": "true",
-				children: (person?.name ?? "?").slice(0, 1).toUpperCase()
-			}),
-			a("span", {
-				class: "grow",
-				children: [a("bdi", {
-					class: "strong",
-					children: person?.name
-				}), a("bdi", {
-					class: "soft small detail",
-					children: person?.contact
+			a("div", {
+				class: "side",
+				children: [a("div", {
+					class: "grow",
+					children: [a("p", {
+						class: "strong",
+						children: a("bdi", { children: me.value?.name })
+					}), a("p", {
+						class: "soft small",
+						children: a("bdi", { children: contact })
+					})]
+				}), a(Button, {
+					icon: "edit",
+					label: t$3("change_name"),
+					onPress: show("name")
 				})]
 			}),
 			a(Button, {
-				icon: "edit",
-				label: t$1("change_name"),
-				onPress: () => {
-					name.value = person?.name ?? "";
-					isEdited.value = true;
-				}
+				icon: "lock",
+				onPress: hasPassword ? show("password") : setByCode,
+				children: hasPassword ? t$3("change_password") : shared("set_password")
+			}),
+			open.value === "name" && a(NameSheet, { onClose: show() }),
+			open.value === "password" && a(PasswordSheet, {
+				onClose: show(),
+				onForgot: setByCode
 			})
 		]
 	});
 };
-// src/customer/me/messages.tsx
-var NAME$1 = "notifications";
-var CHANNELS = [
-	"push",
-	"sms",
-	"email"
-];
-var USUAL = [
-	"push",
-	"sms",
-	"email"
-];
-var MessagesPage = () => a(Shown, {
-	name: NAME$1,
-	read: () => answer("GET /v1/me/notifications"),
-	children: (known) => a(Messages, { known })
-});
-var channelsOf = ({ channels }, topic) => {
-	const chosen = channels?.[topic];
-	return chosen && CHANNELS.filter((one) => chosen.includes(one));
-};
-var Messages = ({ known }) => {
-	const problem = useSignal();
-	const from = useText(known.quiet_hours?.from ?? "22:00");
-	const to = useText(known.quiet_hours?.to ?? "08:00");
-	const save = async (change) => {
-		problem.value = void 0;
-		try {
-			const body = {
-				...known,
-				...change
-			};
-			contentOf(NAME$1).set(await call("PUT /v1/me/notifications", { body }));
-			toast({
-				text: t$1("saved"),
-				kind: "good"
-			});
-		} catch (error) {
-			problem.value = explain(error).text;
-		}
+var NameSheet = ({ onClose }) => {
+	const name = useText(me.value?.name ?? "");
+	const save = async () => {
+		await call("PATCH /v1/me", { body: { name: name.value.trim() } });
+		await readMe();
+		onClose();
 	};
-	const choose = (topic, channels) => save({ channels: {
-		...known.channels,
-		[topic]: channels
-	} });
-	const quiet = known.quiet_hours;
-	const setQuiet = () => save({ quiet_hours: {
-		from: from.value,
-		to: to.value
-	} });
-	const options = CHANNELS.map((value) => ({
-		value,
-		text: t$1(`by_${value}`)
-	}));
-	const hasOffers = (channelsOf(known, "offers") ?? []).length > 0;
-	return a("div", {
-		class: "column stack",
-		children: [
-			a("section", {
-				class: "card",
-				children: a(AnyOf, {
-					label: t$1("about_orders"),
-					hint: t$1("about_orders_hint"),
-					values: channelsOf(known, "orders") ?? USUAL,
-					options,
-					onChange: (values) => choose("orders", values)
-				})
-			}),
-			a("section", {
-				class: "card",
-				children: a(Switch, {
-					label: t$1("about_offers"),
-					detail: t$1("about_offers_hint"),
-					on: hasOffers,
-					onChange: (on) => choose("offers", on ? ["email"] : [])
-				})
-			}),
-			a("section", {
-				class: "card stack",
-				children: [a(Switch, {
-					label: t$1("quiet_hours"),
-					detail: t$1("quiet_hint"),
-					on: quiet != null,
-					onChange: (on) => on ? setQuiet() : save({ quiet_hours: null })
-				}), quiet && a("div", {
-					class: "side",
-					onChange: setQuiet,
-					children: [a(Field, {
-						type: "time",
-						label: t$1("from"),
-						value: from
-					}), a(Field, {
-						type: "time",
-						label: t$1("to"),
-						value: to
-					})]
-				})]
-			}),
-			problem.value && a("p", {
-				class: "problem",
-				role: "alert",
-				children: problem.value
+	return a(Sheet, {
+		title: t$3("change_name"),
+		onClose,
+		children: a(AccountForm, {
+			action: t$3("save"),
+			onSend: save,
+			children: (problems) => a(Field, {
+				label: shared("your_name"),
+				autocomplete: "name",
+				maxLength: 200,
+				value: name,
+				invalid: name.value.trim() ? void 0 : problem("field_name"),
+				problem: problems["/name"]
 			})
-		]
-	});
-};
-// src/customer/me/orders.tsx
-var LIMIT = 20;
-var OrdersPage = () => {
-	y(() => {
-		loadOrders();
-	}, [account.value]);
-	if (!account.value) {
-		const log = a(Button, {
-			onPress: needLogin,
-			children: t$1("log_in")
-		});
-		return a(Empty, {
-			icon: "bag",
-			title: t$1("orders_of_whom"),
-			action: log,
-			children: t$1("orders_hint")
-		});
-	}
-	const { value, at, error } = ownOrders();
-	const problem = error === void 0 ? void 0 : explain(error).text;
-	return a(Loaded, {
-		value,
-		at,
-		problem,
-		onRetry: loadOrders,
-		children: ({ data, next_cursor: next }) => a(Orders, {
-			first: data,
-			next: next ?? void 0
 		})
 	});
 };
-var Orders = ({ first, next }) => {
-	const older = useSignal({
-		orders: [],
-		next
-	});
-	const all = [...first, ...older.value.orders];
-	if (all.length === 0) {
-		const find = a(ButtonLink, {
-			kind: "main",
-			href: pages.to("find"),
-			children: t$1("find_something")
+var PasswordSheet = ({ onClose, onForgot }) => {
+	const old = useText();
+	const password = useText();
+	const save = async () => {
+		try {
+			await changePassword(old.value, password.value);
+		} catch (error) {
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$3("old_wrong") };
+			throw error;
+		}
+		toast({
+			text: shared("password_saved"),
+			kind: "good"
 		});
-		return a(Empty, {
-			icon: "bag",
-			title: t$1("no_orders"),
-			action: find,
-			children: t$1("orders_hint")
-		});
-	}
-	const load = async () => {
-		const query = {
-			limit: LIMIT,
-			cursor: older.value.next
-		};
-		const page = await call("GET /v1/orders", { query });
-		const orders = [...older.value.orders, ...page.data];
-		older.value = {
-			orders,
-			next: page.next_cursor ?? void 0
-		};
+		onClose();
 	};
-	const open = all.filter((order) => !isOver(order));
-	const ended = all.filter(isOver);
-	return a("div", {
-		class: "column stack",
-		children: [
-			open.length > 0 && a("section", {
-				class: "stack",
-				children: [a("h2", { children: t$1("under_way") }), a("ul", {
-					class: "stack",
-					children: open.map((order) => a(OrderCard, { order }, order.order_id))
-				})]
-			}),
-			ended.length > 0 && a("section", {
-				class: "stack",
-				children: [a("h2", { children: t$1("earlier") }), a("ul", {
-					class: "stack",
-					children: ended.map((order) => a(OrderCard, { order }, order.order_id))
-				})]
-			}),
-			older.value.next && a(Button, {
-				onPress: load,
-				children: t$1("older_orders")
-			})
-		]
-	});
-};
-var OrderCard = ({ order }) => {
-	const isEnded = isOver(order);
-	const kind = !isEnded ? "warm" : order.state === "completed" ? "good" : "plain";
-	return a("li", {
-		class: "card order-card",
-		children: [a("a", {
-			class: "side",
-			href: pages.to("order", { id: order.order_id }),
-			children: [a(Picture, {
-				size: "small",
-				cuisines: [order.restaurant_name ?? "", summaryOf(order)]
-			}), a("span", {
-				class: "grow",
-				children: [
-					a("bdi", {
-						class: "title",
-						children: order.restaurant_name
-					}),
-					a("bdi", {
-						class: "soft small detail",
-						children: summaryOf(order)
-					}),
-					a("span", {
-						class: "small number",
-						children: [
-							isEnded ? date(order.placed_at) : span(order.promised.from, order.promised.to),
-							" ·",
-							" ",
-							money(order.receipt.total)
-						]
-					})
-				]
-			})]
-		}), a("div", {
-			class: "side wrap",
-			children: [a("span", {
-				class: "grow",
-				children: a(Badge, {
-					kind,
-					children: stateOf(order)
-				})
-			}), isEnded && a(Button, {
-				label: t$1("order_again_at", { name: order.restaurant_name ?? "" }),
-				onPress: () => orderAgain(order),
-				children: t$1("order_again")
-			})]
+	return a(Sheet, {
+		title: t$3("change_password"),
+		onClose,
+		children: [a(AccountForm, {
+			action: shared("save_password"),
+			onSend: save,
+			children: (problems) => a($, { children: [a(Field, {
+				label: t$3("old_password"),
+				type: "password",
+				autocomplete: "current-password",
+				value: old,
+				problem: problems["/old"]
+			}), a(Field, {
+				label: shared("new_password"),
+				type: "password",
+				autocomplete: "new-password",
+				value: password,
+				hint: shared("password_hint"),
+				problem: problems["/new"] && problem("field_password")
+			})] })
+		}), a(Button, {
+			kind: "quiet",
+			onPress: onForgot,
+			children: shared("forgot_password")
 		})]
 	});
 };
@@ -3831,244 +1908,395 @@ var shownLines = (menu, lines, fulfilment, at) => lines.map((line) => {
 	};
 });
 var sumOf = (lines) => lines.reduce((sum, { total }) => sum + (total ?? 0), 0);
-// src/customer/menu/avoid.tsx
-var Avoid = () => {
-	const isOpen = useSignal(false);
-	const open = (value) => () => {
-		isOpen.value = value;
+// src/customer/me/liked-dishes.tsx
+var likeDish = async ({ restaurant_id: id, dish_id }, on) => {
+	if (!await needLogin()) return;
+	const path = {
+		id,
+		dish_id
 	};
-	const count = countAvoided();
-	const { allergens, diets } = avoided();
-	return a($, { children: [a(Button, {
-		icon: "shield",
-		pressed: count > 0,
-		onPress: open(true),
-		children: count > 0 ? t$2("avoid_chosen", { count }) : t$2("allergens")
-	}), isOpen.value && a(Sheet, {
-		title: t$2("avoid"),
-		onClose: open(false),
-		foot: a(Button, {
+	try {
+		if (on) await call("PUT /v1/me/favourites/restaurants/{id}/dishes/{dish_id}", { path });
+		else await call("DELETE /v1/me/favourites/restaurants/{id}/dishes/{dish_id}", { path });
+		await loadFavourites();
+	} catch (error) {
+		toast({
+			text: explain(error).text,
+			kind: "bad"
+		});
+	}
+};
+var LikeDish = (dish) => {
+	const isOn = favourites().value?.dishes.some(({ dish_id }) => dish_id === dish.dish_id);
+	return a(Button, {
+		kind: "quiet",
+		icon: "heart",
+		onPress: () => likeDish(dish, !isOn),
+		children: t$5(isOn ? "unlike_dish" : "like_dish")
+	});
+};
+var LikedDishes = ({ onClose }) => a(Sheet, {
+	title: t$5("liked_dishes"),
+	onClose,
+	children: a(Shown, {
+		name: "favourites",
+		read: () => answer("GET /v1/me/favourites"),
+		children: ({ dishes }) => dishes.length === 0 ? a("p", {
+			class: "soft",
+			children: t$5("liked_dishes_hint")
+		}) : a("ul", {
+			class: "stack",
+			children: dishes.map((dish) => a(LikedDish, { ...dish }, dish.dish_id))
+		})
+	})
+});
+var LikedDish = (liked) => {
+	const id = liked.restaurant_id;
+	const menu = useContent(menuName(id), readMenu(id));
+	const restaurant = useContent(restaurantName(id), readRestaurant(id)).value;
+	const dish = menu.value?.dishes.find(({ dish_id }) => dish_id === liked.dish_id);
+	const unread = menu.error ? explain(menu.error).text : shared("loading");
+	return a("li", {
+		class: "side",
+		children: [a("a", {
+			class: "grow",
+			href: pages.to("menu", { id }, { dish: liked.dish_id }),
+			children: [a("bdi", {
+				class: "strong",
+				children: dish ? inWords(dish.title) : menu.value ? t$5("dish_gone") : unread
+			}), a("bdi", {
+				class: "soft small detail",
+				children: restaurant?.name
+			})]
+		}), a(Button, {
+			icon: "close",
+			label: t$5("unlike_dish"),
+			onPress: () => likeDish(liked, false)
+		})]
+	});
+};
+// src/customer/me/me.tsx
+var MePage = () => a("div", {
+	class: "column stack",
+	children: [
+		a(AccountSettings, { children: account.value ? a(Links, {}) : a(LoggedOut, {}) }),
+		a(SupportContact, {}),
+		a(LegalLinks, {})
+	]
+});
+var LoggedOut = () => a("section", {
+	class: "card stack",
+	children: [
+		a("h2", { children: t$5("nobody") }),
+		a("p", {
+			class: "soft",
+			children: t$5("nobody_hint")
+		}),
+		a(Button, {
 			kind: "main",
 			wide: true,
 			large: true,
-			onPress: open(false),
-			children: t$2("show_menu")
-		}),
-		children: [
-			a("p", {
-				class: "soft",
-				children: t$2("avoid_hint")
-			}),
-			a(AnyOf, {
-				label: t$2("i_eat"),
-				values: diets,
-				options: DIETS.map((value) => ({
-					value,
-					text: t$2(value)
-				})),
-				onChange: (values) => avoid({ diets: values })
-			}),
-			a(AnyOf, {
-				label: t$2("without"),
-				values: allergens,
-				options: ALLERGENS.map((value) => ({
-					value,
-					text: t$2(`has_${value}`)
-				})),
-				onChange: (values) => avoid({ allergens: values })
-			})
-		]
-	})] });
-};
-// src/customer/menu/about.tsx
-var About = ({ restaurant: of }) => {
+			icon: "person",
+			onPress: needLogin,
+			children: t$5("log_in")
+		})
+	]
+});
+var Links = () => {
 	const isOpen = useSignal(false);
-	const { fulfilment, at } = wish();
-	const state = fulfilment === "pickup" ? of.pickup : of.delivery;
-	const source = sourceOf(of.picture, 1280);
-	return a("section", {
-		class: "about stack",
-		"aria-label": t$2("about"),
+	const show = (on) => () => {
+		isOpen.value = on;
+	};
+	return a($, { children: [a(Rows, { children: [
+		a(Row, {
+			picture: a(Icon, { name: "home" }),
+			title: t$5("addresses"),
+			href: pages.to("addresses")
+		}),
+		a(Row, {
+			picture: a(Icon, { name: "card" }),
+			title: t$5("cards"),
+			href: pages.to("cards")
+		}),
+		a(Row, {
+			picture: a(Icon, { name: "heart" }),
+			title: t$5("liked_dishes"),
+			onPress: show(true)
+		}),
+		a(Row, {
+			picture: a(Icon, { name: "bell" }),
+			title: t$5("messages"),
+			href: pages.to("messages")
+		}),
+		a(Row, {
+			picture: a(Icon, { name: "lock" }),
+			title: t$5("logins"),
+			href: pages.to("logins")
+		}),
+		a(Row, {
+			picture: a(Icon, { name: "shield" }),
+			title: t$5("my_data"),
+			href: pages.to("data")
+		})
+	] }), isOpen.value && a(LikedDishes, { onClose: show(false) })] });
+};
+// src/customer/me/messages.tsx
+var NAME$1 = "notifications";
+var CHANNELS = [
+	"push",
+	"sms",
+	"email"
+];
+var USUAL = [
+	"push",
+	"sms",
+	"email"
+];
+var MessagesPage = () => a(Shown, {
+	name: NAME$1,
+	read: () => answer("GET /v1/me/notifications"),
+	children: (known) => a(Messages, { known })
+});
+var channelsOf = ({ channels }, topic) => {
+	const chosen = channels?.[topic];
+	return chosen && CHANNELS.filter((one) => chosen.includes(one));
+};
+var Messages = ({ known }) => {
+	const problem = useSignal();
+	const from = useText(known.quiet_hours?.from ?? "22:00");
+	const to = useText(known.quiet_hours?.to ?? "08:00");
+	const save = async (change) => {
+		problem.value = void 0;
+		try {
+			const body = {
+				...known,
+				...change
+			};
+			contentOf(NAME$1).set(await call("PUT /v1/me/notifications", { body }));
+			toast({
+				text: t$5("saved"),
+				kind: "good"
+			});
+		} catch (error) {
+			problem.value = explain(error).text;
+		}
+	};
+	const choose = (topic, channels) => save({ channels: {
+		...known.channels,
+		[topic]: channels
+	} });
+	const quiet = known.quiet_hours;
+	const missing = (text) => text ? void 0 : t$5("time_missing");
+	const wrongEnd = () => missing(to.value) ?? (to.value === from.value ? t$5("same_time") : void 0);
+	const setQuiet = async () => {
+		if (from.value && !wrongEnd()) await save({ quiet_hours: {
+			from: from.value,
+			to: to.value
+		} });
+	};
+	const endQuiet = () => {
+		from.value = quiet?.from ?? from.value;
+		to.value = quiet?.to ?? to.value;
+		return save({ quiet_hours: null });
+	};
+	const options = CHANNELS.map((value) => ({
+		value,
+		text: t$5(`by_${value}`)
+	}));
+	const hasOffers = (channelsOf(known, "offers") ?? []).length > 0;
+	return a("div", {
+		class: "column stack",
 		children: [
-			a(Picture, {
-				src: source,
-				cuisines: of.cuisines,
-				size: "wide"
+			a("section", {
+				class: "card",
+				children: a(AnyOf, {
+					label: t$5("about_orders"),
+					hint: t$5("about_orders_hint"),
+					values: channelsOf(known, "orders") ?? USUAL,
+					options,
+					onChange: (values) => choose("orders", values)
+				})
 			}),
-			a("div", {
-				class: "side",
-				children: [a("p", {
-					class: "grow soft",
-					children: a("bdi", { children: of.description ?? of.cuisines.map(cuisineName).join(" · ") })
-				}), a("button", {
-					type: "button",
-					class: "more",
-					onClick: () => {
-						isOpen.value = true;
-					},
-					children: [of.rating ? a(Rating, {
-						value: of.rating,
-						people: of.rating_count
-					}) : t$2("about"), a(Icon, { name: "next" })]
+			a("section", {
+				class: "card",
+				children: a(Switch, {
+					label: t$5("about_offers"),
+					detail: t$5("about_offers_hint"),
+					on: hasOffers,
+					onChange: (on) => choose("offers", on ? ["email"] : [])
+				})
+			}),
+			a("section", {
+				class: "card stack",
+				children: [a(Switch, {
+					label: t$5("quiet_hours"),
+					detail: t$5("quiet_hint"),
+					on: quiet != null,
+					onChange: (on) => on ? setQuiet() : endQuiet()
+				}), quiet && a("div", {
+					class: "side",
+					onChange: setQuiet,
+					children: [a(Field, {
+						type: "time",
+						label: t$5("from"),
+						value: from,
+						invalid: missing(from.value)
+					}), a(Field, {
+						type: "time",
+						label: t$5("to"),
+						value: to,
+						invalid: wrongEnd()
+					})]
 				})]
 			}),
-			a("p", {
-				class: "side wrap facts",
-				children: [
-					of.minutes && !at ? a("b", {
-						class: "number",
-						children: minutesRange(of)
-					}) : null,
-					fulfilment === "delivery" && a(DeliveryFee, { of }),
-					of.minimum.amount > 0 && a("span", {
-						class: "soft",
-						children: t$2("minimum", { amount: money(of.minimum) })
-					})
-				]
-			}),
-			a("div", {
-				class: "side wrap",
-				children: a(Avoid, {})
-			}),
-			!at && !state.open && a(Closed, {
-				of,
-				state
-			}),
-			isOpen.value && a(AboutSheet, {
-				of,
-				onClose: () => {
-					isOpen.value = false;
-				}
+			problem.value && a("p", {
+				class: "problem",
+				role: "alert",
+				children: problem.value
 			})
 		]
 	});
 };
-var Closed = ({ of, state }) => {
-	const { fulfilment } = wish();
-	const other = fulfilment === "pickup" ? "delivery" : "pickup";
-	const isOtherOpen = of[other].open;
+// src/customer/me/orders.tsx
+var LIMIT = 20;
+var OrdersPage = () => {
+	y(() => {
+		loadOrders();
+	}, [account.value]);
+	if (!account.value) {
+		const log = a(Button, {
+			onPress: needLogin,
+			children: t$5("log_in")
+		});
+		return a(Empty, {
+			icon: "bag",
+			title: t$5("orders_of_whom"),
+			action: log,
+			children: t$5("orders_hint")
+		});
+	}
+	const { value, at, error } = ownOrders();
+	const problem = error === void 0 ? void 0 : explain(error).text;
+	return a(Loaded, {
+		value,
+		at,
+		problem,
+		onRetry: loadOrders,
+		children: ({ data, next_cursor: next }) => a(Orders, {
+			first: data,
+			next: next ?? void 0
+		})
+	});
+};
+var Orders = ({ first, next }) => {
+	const older = useSignal({
+		orders: [],
+		next
+	});
+	const all = [...first, ...older.value.orders];
+	if (all.length === 0) {
+		const find = a(ButtonLink, {
+			kind: "main",
+			href: pages.to("find"),
+			children: t$5("find_something")
+		});
+		return a(Empty, {
+			icon: "bag",
+			title: t$5("no_orders"),
+			action: find,
+			children: t$5("orders_hint")
+		});
+	}
+	const load = async () => {
+		const query = {
+			limit: LIMIT,
+			cursor: older.value.next
+		};
+		const page = await call("GET /v1/orders", { query });
+		const orders = [...older.value.orders, ...page.data];
+		older.value = {
+			orders,
+			next: page.next_cursor ?? void 0
+		};
+	};
+	const open = all.filter((order) => !isOver(order));
+	const ended = all.filter(isOver);
 	return a("div", {
-		class: "card stack notice",
-		role: "status",
-		children: [a("p", {
-			class: "strong",
-			children: [
-				a(Icon, { name: "clock" }),
-				" ",
-				state.reason === "off" ? t$2(`no_${fulfilment}`) : opening(state.next_open)
-			]
+		class: "column stack",
+		children: [
+			open.length > 0 && a("section", {
+				class: "stack",
+				children: [a("h2", { children: t$5("under_way") }), a("ul", {
+					class: "stack",
+					children: open.map((order) => a(OrderCard, { order }, order.order_id))
+				})]
+			}),
+			ended.length > 0 && a("section", {
+				class: "stack",
+				children: [a("h2", { children: t$5("earlier") }), a("ul", {
+					class: "stack",
+					children: ended.map((order) => a(OrderCard, { order }, order.order_id))
+				})]
+			}),
+			older.value.next && a(Button, {
+				onPress: load,
+				children: t$5("older_orders")
+			})
+		]
+	});
+};
+var OrderCard = ({ order }) => {
+	const isEnded = isOver(order);
+	const kind = !isEnded ? "warm" : order.state === "completed" ? "good" : "plain";
+	return a("li", {
+		class: "card order-card",
+		children: [a("a", {
+			class: "side",
+			href: pages.to("order", { id: order.order_id }),
+			children: [a(DishPicture, {
+				size: "small",
+				title: order.receipt.lines[0]?.title ?? "",
+				always: true
+			}), a("span", {
+				class: "grow",
+				children: [
+					a("bdi", {
+						class: "title",
+						children: order.restaurant_name
+					}),
+					a("bdi", {
+						class: "soft small detail",
+						children: summaryOf(order)
+					}),
+					a("span", {
+						class: "small number",
+						children: [
+							isEnded ? date(order.placed_at) : span(order.promised.from, order.promised.to),
+							" ·",
+							" ",
+							money(order.receipt.total)
+						]
+					})
+				]
+			})]
 		}), a("div", {
 			class: "side wrap",
-			children: [isOtherOpen && a(Button, {
-				onPress: () => wishFor({ fulfilment: other }),
-				children: t$2(`take_${other}`)
-			}), state.next_open && a(Button, {
-				onPress: () => wishFor({ at: state.next_open ?? void 0 }),
-				children: t$2("order_for_later")
+			children: [a("span", {
+				class: "grow",
+				children: a(Badge, {
+					kind,
+					children: stateOf(order)
+				})
+			}), isEnded && a(Button, {
+				label: t$5("order_again_at", { name: order.restaurant_name ?? "" }),
+				onPress: () => orderAgain(order),
+				children: t$5("order_again")
 			})]
 		})]
 	});
 };
-var DAYS = [
-	"monday",
-	"tuesday",
-	"wednesday",
-	"thursday",
-	"friday",
-	"saturday",
-	"sunday"
-];
-var MONDAY = Date.UTC(2024, 0, 1, 12);
-var DAY_MS = 864e5;
-var HoursTable = ({ hours }) => a("dl", {
-	class: "hours",
-	children: DAYS.map((name, at) => a("div", { children: [a("dt", { children: weekday(MONDAY + at * DAY_MS) }), a("dd", {
-		class: "number",
-		children: (hours[name] ?? []).join(", ") || t$2("closed")
-	})] }, name))
-});
-var AboutSheet = ({ of, onClose }) => a(Sheet, {
-	title: of.name,
-	onClose,
-	children: [
-		a("p", { children: [
-			a(Icon, { name: "place" }),
-			" ",
-			a("bdi", { children: of.address })
-		] }),
-		a("section", {
-			class: "stack",
-			children: [
-				a("h3", { children: t$2("hours") }),
-				a(HoursTable, { hours: of.hours }),
-				(of.closings ?? []).map(({ closing_id: id, from, to, reason }) => a("p", {
-					class: "small",
-					children: [
-						a(Badge, {
-							icon: "alert",
-							kind: "warm",
-							children: t$2("closed_from_to", {
-								from: date(`${from}T12:00Z`),
-								to: date(`${to}T12:00Z`)
-							})
-						}),
-						" ",
-						a("bdi", { children: reason })
-					]
-				}, id))
-			]
-		}),
-		a(ReviewList, { id: of.restaurant_id })
-	]
-});
-var ReviewList = ({ id }) => a("section", {
-	class: "stack",
-	children: [a("h3", { children: t$2("reviews") }), a(Shown, {
-		name: `reviews/${id}`,
-		read: () => answer("GET /v1/restaurants/{id}/reviews", {
-			path: { id },
-			query: { limit: 20 }
-		}),
-		children: ({ data }) => a("ul", {
-			class: "stack",
-			children: [data.length === 0 && a("li", {
-				class: "soft",
-				children: t$2("no_reviews")
-			}), data.map((review) => a(Said, { review }, review.rating_id))]
-		})
-	})]
-});
-var Said = ({ review: { stars, rated_at: at, text, reply } }) => a("li", {
-	class: "review",
-	children: [
-		a("p", {
-			class: "side",
-			children: [a("span", {
-				class: "rating number",
-				children: [
-					a(Icon, {
-						name: "star",
-						filled: true
-					}),
-					" ",
-					a("b", { children: stars })
-				]
-			}), a("span", {
-				class: "soft small",
-				children: date(at)
-			})]
-		}),
-		text && a("p", { children: a("bdi", { children: text }) }),
-		reply && a("p", {
-			class: "reply soft",
-			children: [
-				a("b", { children: t$2("answer") }),
-				" ",
-				a("bdi", { children: reply })
-			]
-		})
-	]
-});
+// src/core/texts/recommended/index.ts
+var t$2 = speakLoaded("recommended");
 // src/ui/stepper.tsx
 var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 	class: "stepper",
@@ -4098,11 +2326,11 @@ var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 // src/customer/menu/contents-note.tsx
 var isRisky = (contents) => !isFreeOf(contents, avoided().allergens);
 var wordsOf = ({ declared, named, isStated, age }, isOption = false) => [
-	declared.length > 0 && t$2("contains", { allergens: list(allergenWords(declared)) }),
-	!isStated && t$2(declared.length > 0 ? "partly_stated" : "not_stated"),
-	named.length > 0 && t$2("text_names", { allergens: list(allergenWords(named)) }),
-	isStated && declared.length + named.length === 0 && t$2(isOption ? "adds_nothing" : "contains_nothing"),
-	age > 0 && t$2("from_age", { age })
+	declared.length > 0 && t$7("contains", { allergens: list(allergenWords(declared)) }),
+	!isStated && t$7(declared.length > 0 ? "partly_stated" : "not_stated"),
+	named.length > 0 && t$7("text_names", { allergens: list(allergenWords(named)) }),
+	isStated && declared.length + named.length === 0 && t$7(isOption ? "adds_nothing" : "contains_nothing"),
+	age > 0 && t$7("from_age", { age })
 ].filter(Boolean).join(" ");
 var Caution = ({ text }) => a("span", {
 	class: "caution small detail",
@@ -4122,7 +2350,7 @@ var RiskWarning = ({ of }) => {
 	return a("p", {
 		class: "problem",
 		role: "alert",
-		children: [a(Icon, { name: "alert" }), found.length > 0 ? t$2("risk_found", { allergens: list(allergenWords(found)) }) : t$2("risk_not_stated")]
+		children: [a(Icon, { name: "alert" }), found.length > 0 ? t$7("risk_found", { allergens: list(allergenWords(found)) }) : t$7("risk_not_stated")]
 	});
 };
 // src/customer/menu/fit.ts
@@ -4134,217 +2362,6 @@ var dietsOf = (dish, contents = contentsOf(dish)) => (dish.diet ?? []).filter((o
 var isFit = (menu, dish, { allergens, diets }) => isFreeOf(contentsOf(dish), allergens) && groupsOf(menu, dish).every((group) => canAvoid(group, allergens)) && diets.every((one) => dietsOf(dish).includes(one));
 var hasRiskyOptions = (menu, dish, allergens) => groupsOf(menu, dish).some((group) => !canAvoid(group, allergens) || preselected(group).some((option) => !isFreeOf(contentsOf(option), allergens)));
 var contentsOfLine = (menu, line, priced) => contentsOf(...partsOf(menu, line), ...priced ? [priced] : []);
-// src/customer/menu/basket-bar.tsx
-var BasketBar = ({ id }) => {
-	const menu = menuOf(id).value;
-	const lines = linesOf$1(id);
-	if (!menu) return null;
-	const { fulfilment } = wish();
-	const shown = shownLines(menu, lines, fulfilment, wantedAt());
-	const sum = sumOf(shown);
-	const least = restaurantOf(id).value?.minimum.amount ?? 0;
-	const lacking = fulfilment === "delivery" && sum < least ? least - sum : 0;
-	const count = countOf(lines);
-	const href = pages.to("pay", { id });
-	const lack = lacking > 0 && t$2("lacking", { amount: money(inCurrency(lacking)) });
-	return a("aside", {
-		class: count > 0 ? "basket" : "basket bare",
-		"aria-label": t$2("basket"),
-		children: [a("div", {
-			class: "whole card stack",
-			children: [
-				a("h2", { children: t$2("basket") }),
-				count === 0 && a("p", {
-					class: "soft",
-					children: t$2("basket_empty")
-				}),
-				a("ul", {
-					class: "stack",
-					children: shown.map(({ line, title, options, total }, place) => a("li", {
-						class: "side",
-						children: [a("span", {
-							class: "grow",
-							children: [
-								a("bdi", { children: title || t$2("gone") }),
-								options && a("bdi", {
-									class: "soft small detail",
-									children: options
-								}),
-								a(ContentsNote, { of: contentsOfLine(menu, line) }),
-								a("span", {
-									class: "number small detail",
-									children: money(inCurrency(total ?? 0))
-								})
-							]
-						}), a(Stepper, {
-							name: title,
-							value: line.quantity ?? 1,
-							most: 99,
-							onChange: (quantity) => setQuantity(id, place, quantity)
-						})]
-					}, `${line.dish_id}${place}`))
-				}),
-				lack && a("p", {
-					class: "small soft",
-					children: lack
-				}),
-				count > 0 && a(ButtonLink, {
-					kind: "main",
-					large: true,
-					wide: true,
-					href,
-					children: t$2("to_pay", { amount: money(inCurrency(sum)) })
-				})
-			]
-		}), count > 0 && a("a", {
-			class: "bar",
-			href,
-			children: [
-				a(Count, { value: count }),
-				a("span", {
-					class: "grow",
-					children: [t$2("view_basket"), lack && a("span", {
-						class: "small detail",
-						children: lack
-					})]
-				}),
-				a("span", {
-					class: "number",
-					children: money(inCurrency(sum))
-				})
-			]
-		})]
-	});
-};
-// src/customer/menu/category-bar.tsx
-var sectionId = (id) => `section-${id}`;
-var CategoryBar = ({ sections }) => {
-	const bar = _(null);
-	const read = useSignal(sections[0]?.id);
-	const names = sections.map(({ id }) => id).join();
-	y(() => {
-		const seen = new Set();
-		const look = (entries) => {
-			for (const { target, isIntersecting } of entries) if (isIntersecting) seen.add(target.id);
-			else seen.delete(target.id);
-			const first = sections.find(({ id }) => seen.has(sectionId(id)));
-			if (first) read.value = first.id;
-		};
-		const watch = new IntersectionObserver(look, { rootMargin: "-25% 0px -60% 0px" });
-		for (const { id } of sections) {
-			const section = document.getElementById(sectionId(id));
-			if (section) watch.observe(section);
-		}
-		return () => watch.disconnect();
-	}, [names]);
-	y(() => {
-		const current = bar.current?.querySelector("[aria-current]");
-		if (!(current && bar.current)) return;
-		const middle = current.offsetLeft - (bar.current.clientWidth - current.clientWidth) / 2;
-		bar.current.scrollTo({
-			left: middle,
-			behavior: "smooth"
-		});
-	}, [read.value]);
-	const go = (id) => () => {
-		const section = document.getElementById(sectionId(id));
-		section?.scrollIntoView({
-			behavior: "smooth",
-			block: "start"
-		});
-		section?.querySelector("button")?.focus({ preventScroll: true });
-	};
-	return a("nav", {
-		class: "categories",
-		"aria-label": t$2("categories"),
-		children: a("div", {
-			ref: bar,
-			class: "bar",
-			children: sections.map(({ id, title }) => a("button", {
-				type: "button",
-				"aria-current": read.value === id ? "true" : void 0,
-				onClick: go(id),
-				children: a("bdi", { children: title })
-			}, id))
-		})
-	});
-};
-// src/customer/menu/dish-row.tsx
-var MARKED = ["vegan", "vegetarian"];
-var DishRow = ({ menu, dish, name, onOpen }) => {
-	const why = whyNot(menu, dish, wantedAt());
-	const title = inWords(dish.title);
-	const words = inWords(dish.description);
-	const mark = MARKED.find((one) => dish.diet?.includes(one));
-	const source = sourceOf(dish.image, 320);
-	const lines = linesOf$1(menu.restaurant_id).filter((line) => line.dish_id === dish.dish_id);
-	const count = countOf(lines);
-	const contents = contentsOf(dish);
-	const asks = groupsOf(menu, dish).length > 0 || contents.age > 0 || isRisky(contents);
-	const add = () => {
-		if (asks) return onOpen();
-		putLine(menu.restaurant_id, name, {
-			dish_id: dish.dish_id,
-			quantity: 1
-		});
-		announce(t$2("added", { dish: title }));
-	};
-	return a("li", {
-		id: `dish-${dish.dish_id}`,
-		class: why ? "dish shut" : "dish",
-		children: [a("button", {
-			type: "button",
-			class: "open",
-			onClick: onOpen,
-			children: [a("span", {
-				class: "grow",
-				children: [
-					a("bdi", {
-						class: "title",
-						children: title
-					}),
-					words && a("bdi", {
-						class: "words soft",
-						children: words
-					}),
-					a(ContentsNote, { of: contents }),
-					!isRisky(contents) && hasRiskyOptions(menu, dish, avoided().allergens) && a(Caution, { text: t$2("risky_options") }),
-					a("span", {
-						class: "facts",
-						children: [
-							a("span", {
-								class: "number strong",
-								children: money(inCurrency(priceOf(dish, wish().fulfilment, wantedAt())))
-							}),
-							why && a(Badge, {
-								icon: "clock",
-								children: t$2(why)
-							}),
-							!why && mark && a(Badge, {
-								kind: "good",
-								children: t$2(mark)
-							})
-						]
-					})
-				]
-			}), source && a("img", {
-				class: "picture large",
-				src: source,
-				alt: "",
-				loading: "lazy"
-			})]
-		}), !why && a("button", {
-			type: "button",
-			class: "add",
-			"aria-label": count > 0 ? t$2("add_another", {
-				dish: title,
-				count
-			}) : t$2("add_dish", { dish: title }),
-			onClick: add,
-			children: count > 0 ? a(Count, { value: count }) : a(Icon, { name: "add" })
-		})]
-	});
-};
 // src/customer/menu/question.tsx
 var defaultsOf = (group) => preselected(group).map(({ option_id }) => ({
 	option_id,
@@ -4358,13 +2375,13 @@ var isAnswered = (group, chosen) => {
 	return units >= group.min && units <= group.max;
 };
 var hintOf = ({ min, max, free = 0 }) => {
-	const given = free > 0 ? ` ${t$2("free_options", { count: free })}` : "";
-	if (min === max) return t$2("choose_exactly", { count: min }) + given;
-	if (min > 0) return t$2("choose_range", {
+	const given = free > 0 ? ` ${t$7("free_options", { count: free })}` : "";
+	if (min === max) return t$7("choose_exactly", { count: min }) + given;
+	if (min > 0) return t$7("choose_range", {
 		min,
 		max
 	}) + given;
-	return t$2("choose_up_to", { count: max }) + given;
+	return t$7("choose_up_to", { count: max }) + given;
 };
 var shown = (option) => {
 	const isGone = !isThere(option.stock);
@@ -4372,7 +2389,7 @@ var shown = (option) => {
 	return {
 		value: option.option_id,
 		text: a("bdi", { children: inWords(option.title) }),
-		detail: isGone ? t$2("sold_out") : a(ContentsNote, {
+		detail: isGone ? t$7("sold_out") : a(ContentsNote, {
 			isOption: true,
 			of: contentsOf(option)
 		}),
@@ -4396,7 +2413,7 @@ var Question = ({ group, chosen, isAsked, onChange }) => {
 	}))]);
 	const refusal = group.min === 0 ? [{
 		value: NONE,
-		text: t$2("none_of_these")
+		text: t$7("none_of_these")
 	}] : [];
 	const isCounted = group.options.some((option) => (option.max_quantity ?? 1) > 1);
 	return a("div", {
@@ -4479,38 +2496,38 @@ var Facts = ({ dish, contents }) => a($, { children: [
 	}),
 	a("p", {
 		class: "small",
-		children: [a(ContentsNote, { of: contents }), dish.calories ? t$2("calories", { count: dish.calories }) : null]
+		children: [a(ContentsNote, { of: contents }), dish.calories ? t$7("calories", { count: dish.calories }) : null]
 	}),
 	a("p", {
 		class: "side wrap badges",
 		children: dietsOf(dish, contents).map((name) => a(Badge, {
 			kind: "good",
-			children: t$2.find(name) ?? name
+			children: t$7.find(name) ?? name
 		}, name))
 	})
 ] });
 var Wishes = ({ note, instead }) => a($, { children: [a(Field, {
-	label: t$2("note"),
+	label: t$7("note"),
 	optional: true,
 	lines: 2,
 	value: note,
 	maxLength: NOTE_LETTERS,
-	placeholder: t$2("note_example")
+	placeholder: t$7("note_example")
 }), a(OneOf, {
-	label: t$2("if_unavailable"),
+	label: t$7("if_unavailable"),
 	value: instead.value,
 	options: [
 		{
 			value: "remove",
-			text: t$2("if_remove")
+			text: t$7("if_remove")
 		},
 		{
 			value: "substitute",
-			text: t$2("if_substitute")
+			text: t$7("if_substitute")
 		},
 		{
 			value: "cancel_order",
-			text: t$2("if_cancel")
+			text: t$7("if_cancel")
 		}
 	],
 	onChange: (value) => {
@@ -4556,9 +2573,11 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 		putLine(menu.restaurant_id, name, wanted, place);
 		onClose();
 	};
-	const foot = why ? a("p", {
+	const restaurant = restaurantOf(menu.restaurant_id).value;
+	const refusal = isOrderable(restaurant) ? why && t$7(why) : t$6("sample_blocked");
+	const foot = refusal ? a("p", {
 		class: "strong grow",
-		children: t$2(why)
+		children: refusal
 	}) : a("div", {
 		class: "stack grow",
 		children: [a(RiskWarning, { of: [contents] }), a("div", {
@@ -4576,7 +2595,7 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 				wide: true,
 				large: true,
 				onPress: add,
-				children: t$2(line ? "change_for" : adding, { price })
+				children: t$7(line ? "change_for" : adding, { price })
 			})]
 		})]
 	});
@@ -4585,18 +2604,22 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 		onClose,
 		foot,
 		head: dish.image && a(Picture, {
-			src: sourceOf(dish.image, 640),
+			...photoOf(dish.image),
 			size: "wide"
 		}),
 		children: a("div", {
 			ref: body,
 			class: "stack dish-sheet",
 			children: [
+				restaurant?.sample && a("p", {
+					class: "card notice small",
+					children: t$6("sample_hint")
+				}),
 				a(Facts, {
 					dish,
 					contents
 				}),
-				questions.map((group) => a(Question, {
+				isOrderable(restaurant) && questions.map((group) => a(Question, {
 					group,
 					chosen: chosen.value,
 					isAsked: isAsked.value,
@@ -4604,12 +2627,803 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 						chosen.value = next;
 					}
 				}, group.option_group_id)),
-				a(Wishes, {
+				!refusal && a(Wishes, {
 					note,
 					instead
+				}),
+				a(LikeDish, {
+					restaurant_id: menu.restaurant_id,
+					dish_id: dish.dish_id
 				})
 			]
 		})
+	});
+};
+// src/customer/recommended/shelf.tsx
+var Shelf = ({ title, dishes, onAdd, ...actions }) => {
+	const section = _(null);
+	const add = (dish) => {
+		section.current?.focus({ preventScroll: true });
+		onAdd(dish);
+	};
+	return a("section", {
+		ref: section,
+		class: "shelf",
+		"aria-label": title,
+		tabIndex: -1,
+		children: [a("h2", { children: title }), a("ul", { children: dishes.map((dish) => a(Card, {
+			dish,
+			onAdd: add,
+			...actions
+		}, dish.dish_id)) })]
+	});
+};
+var hintsOf = ({ restaurant_id, dish_id }) => {
+	const menu = menuOf(restaurant_id).value;
+	const diet = menu?.dishes.find((one) => one.dish_id === dish_id)?.diet;
+	return {
+		category: inWords(menu?.categories.find((one) => one.dish_ids.includes(dish_id))?.title),
+		isVegetarian: diet?.some((one) => one === "vegan" || one === "vegetarian")
+	};
+};
+var Card = ({ dish, onOpen, onAdd, namesRestaurants }) => {
+	const title = inWords(dish.title);
+	const count = countOf(linesOf$1(dish.restaurant_id).filter((one) => one.dish_id === dish.dish_id));
+	const label = t$2("to_basket", { dish: title });
+	return a("li", { children: [a("button", {
+		type: "button",
+		class: "shelf-card",
+		onClick: () => onOpen(dish),
+		children: [
+			a(DishPicture, {
+				photo: dish.picture,
+				title,
+				size: "large",
+				always: true,
+				...hintsOf(dish)
+			}),
+			a("bdi", {
+				class: "strong",
+				children: title
+			}),
+			namesRestaurants && a("bdi", {
+				class: "soft small",
+				children: dish.restaurant_name
+			}),
+			a("span", {
+				class: "number",
+				children: money(dish.price)
+			}),
+			dish.reason === "order_again" && a(Badge, {
+				kind: "good",
+				children: t$2("order_again")
+			}),
+			dish.reason === "popular" && a(Badge, { children: t$2("popular") })
+		]
+	}), a("button", {
+		type: "button",
+		class: "shelf-add",
+		"aria-label": label,
+		onClick: () => onAdd(dish),
+		children: count > 0 ? a(Count, { value: count }) : a(Icon, { name: "add" })
+	})] });
+};
+// src/customer/recommended/recommended.tsx
+var CARDS = 6;
+var SHORT_MENU = 12;
+var suitable = (menu, id) => {
+	const dish = menu.dishes.find((one) => one.dish_id === id);
+	if (!dish || whyNot(menu, dish, wantedAt()) || contentsOf(dish).age > 0) return void 0;
+	return isFit(menu, dish, avoided()) ? dish : void 0;
+};
+var addAtOnce = (menu, { dish_id, restaurant_name }) => {
+	const dish = suitable(menu, dish_id);
+	if (!dish || groupsOf(menu, dish).length > 0) return false;
+	putLine(menu.restaurant_id, restaurant_name, {
+		dish_id,
+		quantity: 1
+	});
+	announce(t$7("added", { dish: inWords(dish.title) }));
+	return true;
+};
+var has = (dishes, reason) => dishes.some((dish) => dish.reason === reason);
+var HomeShelf = ({ dishes }) => {
+	const isAdding = _(false);
+	const open = ({ restaurant_id: id, dish_id }) => pages.go(`${pages.to("menu", { id })}?dish=${dish_id}`);
+	const add = async (dish) => {
+		if (isAdding.current) return;
+		const id = dish.restaurant_id;
+		isAdding.current = true;
+		await menuOf(id).load(readMenu(id));
+		isAdding.current = false;
+		const menu = menuOf(id).value;
+		if (menu && addAtOnce(menu, dish)) pages.go(pages.to("menu", { id }));
+		else open(dish);
+	};
+	const title = t$2(has(dishes, "order_again") ? "for_you" : "popular_near");
+	return a(Shelf, {
+		title,
+		dishes,
+		namesRestaurants: true,
+		onOpen: open,
+		onAdd: add
+	});
+};
+var useRecommended = (menu, basket) => {
+	const path = { id: menu.restaurant_id };
+	const query = {
+		...dishQuery(),
+		with: basket.join() || void 0,
+		limit: CARDS
+	};
+	const content = contentOf(`${query.with ? "goes-well" : "popular"}/${path.id}`);
+	const newest = _(query);
+	newest.current = query;
+	y(() => {
+		content.refresh(() => answer("GET /v1/restaurants/{id}/recommendations", {
+			path,
+			query: newest.current
+		}));
+	}, [
+		content,
+		JSON.stringify(query),
+		menu.version
+	]);
+	return content.value?.data ?? (content.error ? [] : void 0);
+};
+var selection = (menu, all, forBasket) => {
+	if (forBasket) return {
+		title: t$2(all[0]?.reason === "goes_well" ? "goes_well" : "anything_else"),
+		dishes: all
+	};
+	const dishes = all.filter((dish) => dish.reason !== "from_menu");
+	if (dishes.length > 0) return {
+		title: t$2(has(dishes, "order_again") ? "for_you" : "popular_here"),
+		dishes
+	};
+	return {
+		title: t$2("from_menu"),
+		dishes: menu.dishes.length > SHORT_MENU ? all : []
+	};
+};
+var Recommended = ({ menu, forBasket = false }) => {
+	const opened = useSignal();
+	const basket = forBasket ? linesOf$1(menu.restaurant_id).map((line) => line.dish_id) : [];
+	const all = useRecommended(menu, basket);
+	if (!all) return a(Awaited, {});
+	const { title, dishes } = selection(menu, all.filter(({ dish_id: id }) => !basket.includes(id) && suitable(menu, id)), forBasket);
+	const open = (one) => {
+		opened.value = one;
+	};
+	const add = (one) => addAtOnce(menu, one) || open(one);
+	const dish = menu.dishes.find((one) => one.dish_id === opened.value?.dish_id);
+	const name = opened.value?.restaurant_name ?? "";
+	return a($, { children: [dishes.length > 0 && a("div", {
+		class: "shelf-room",
+		children: a(Shelf, {
+			title,
+			dishes,
+			onOpen: open,
+			onAdd: add
+		})
+	}), dish && a(DishSheet, {
+		menu,
+		dish,
+		name,
+		onClose: () => open()
+	})] });
+};
+// src/core/texts/paged/index.ts
+var t$1 = speakLoaded("paged");
+// src/start/paged.tsx
+var EMPTY_PAGES = 20;
+var Paged = ({ name, read, children }) => {
+	const more = useSignal([]);
+	const cursor = useSignal();
+	const readFilled = async (from, left = EMPTY_PAGES) => {
+		const page = await read(from);
+		const { data, next_cursor: next } = page.value;
+		return data.length === 0 && next && left > 0 ? readFilled(next, left - 1) : page;
+	};
+	return a(Shown, {
+		name,
+		read: () => readFilled(),
+		children: (first) => {
+			const next = cursor.value ?? first.next_cursor ?? "";
+			const rows = [...first.data, ...more.value];
+			const load = async () => {
+				try {
+					const { value } = await readFilled(next);
+					more.value = [...more.value, ...value.data];
+					cursor.value = value.next_cursor ?? "";
+				} catch (error) {
+					toast({
+						text: explain(error).text,
+						kind: "bad"
+					});
+				}
+			};
+			return a($, { children: [(rows.length > 0 || !next) && children(rows, first), next && a(Button, {
+				onPress: load,
+				children: t$1("show_more")
+			})] });
+		}
+	}, name);
+};
+// src/customer/menu/about-sheet.tsx
+var DAYS = [
+	"monday",
+	"tuesday",
+	"wednesday",
+	"thursday",
+	"friday",
+	"saturday",
+	"sunday"
+];
+var MONDAY = Date.UTC(2024, 0, 1, 12);
+var DAY_MS = 864e5;
+var HoursTable = ({ hours }) => a("dl", {
+	class: "hours",
+	children: DAYS.map((name, at) => a("div", { children: [a("dt", { children: weekday(MONDAY + at * DAY_MS) }), a("dd", {
+		class: "number",
+		children: (hours[name] ?? []).join(", ") || t$7("closed")
+	})] }, name))
+});
+var AboutSheet = ({ of, onClose }) => a(Sheet, {
+	title: of.name,
+	onClose,
+	children: [
+		of.address && a("p", {
+			class: "side",
+			children: [
+				a(Icon, { name: "place" }),
+				" ",
+				a("bdi", {
+					class: "grow",
+					children: of.address
+				})
+			]
+		}),
+		of.phone && a("a", {
+			class: "side",
+			href: `tel:${of.phone.replace(/[^+\d]/g, "")}`,
+			children: [
+				a(Icon, { name: "phone" }),
+				" ",
+				a("bdi", {
+					dir: "ltr",
+					children: spacedPhone(of.phone)
+				})
+			]
+		}),
+		a("section", {
+			class: "stack",
+			children: [
+				a("h3", { children: t$7("hours") }),
+				of.sample_hours && a("p", {
+					class: "soft",
+					children: t$6("hours_guessed")
+				}),
+				a(HoursTable, { hours: of.hours }),
+				(of.closings ?? []).map(({ closing_id: id, from, to, reason }) => a("p", {
+					class: "small",
+					children: [
+						a(Badge, {
+							icon: "alert",
+							kind: "warm",
+							children: t$7("closed_from_to", {
+								from: date(`${from}T12:00Z`),
+								to: date(`${to}T12:00Z`)
+							})
+						}),
+						" ",
+						a("bdi", { children: reason })
+					]
+				}, id))
+			]
+		}),
+		(of.legal_name || of.vat_id) && a("section", { children: [
+			a("h3", { children: t$6("run_by") }),
+			a("p", { children: a("bdi", { children: of.legal_name }) }),
+			of.vat_id && a("p", { children: t$6("vat_id", { id: of.vat_id }) })
+		] }),
+		a(ReviewList, { id: of.restaurant_id })
+	]
+});
+var ReviewList = ({ id }) => a("section", {
+	class: "stack",
+	children: [a("h3", { children: t$7("reviews") }), a(Paged, {
+		name: `reviews/${id}`,
+		read: (cursor) => answer("GET /v1/restaurants/{id}/reviews", {
+			path: { id },
+			query: {
+				limit: 20,
+				cursor
+			}
+		}),
+		children: (data) => a("ul", {
+			class: "stack",
+			children: [data.length === 0 && a("li", {
+				class: "soft",
+				children: t$7("no_reviews")
+			}), data.map((review) => a(Said, { review }, review.rating_id))]
+		})
+	})]
+});
+var Said = ({ review: { stars, rated_at: at, text, reply } }) => a("li", {
+	class: "review",
+	children: [
+		a("p", {
+			class: "side",
+			children: [a("span", {
+				class: "rating number",
+				children: [
+					a(Icon, {
+						name: "star",
+						filled: true
+					}),
+					" ",
+					a("b", { children: stars })
+				]
+			}), a("span", {
+				class: "soft small",
+				children: date(at)
+			})]
+		}),
+		text && a("p", { children: a("bdi", { children: text }) }),
+		reply && a("p", {
+			class: "reply soft",
+			children: [
+				a("b", { children: t$7("answer") }),
+				" ",
+				a("bdi", { children: reply })
+			]
+		})
+	]
+});
+// src/customer/menu/avoid.tsx
+var Avoid = () => {
+	const isOpen = useSignal(false);
+	const open = (value) => () => {
+		isOpen.value = value;
+	};
+	const count = countAvoided();
+	const { allergens, diets } = avoided();
+	return a($, { children: [a(Button, {
+		icon: "shield",
+		pressed: count > 0,
+		onPress: open(true),
+		children: count > 0 ? t$7("avoid_chosen", { count }) : t$7("allergens")
+	}), isOpen.value && a(Sheet, {
+		title: t$7("avoid"),
+		onClose: open(false),
+		foot: a(Button, {
+			kind: "main",
+			wide: true,
+			large: true,
+			onPress: open(false),
+			children: t$7("show_menu")
+		}),
+		children: [
+			a("p", {
+				class: "soft",
+				children: t$7("avoid_hint")
+			}),
+			a(AnyOf, {
+				label: t$7("i_eat"),
+				values: diets,
+				options: DIETS.map((value) => ({
+					value,
+					text: t$7(value)
+				})),
+				onChange: (values) => avoid({ diets: values })
+			}),
+			a(AnyOf, {
+				label: t$7("without"),
+				values: allergens,
+				options: ALLERGENS.map((value) => ({
+					value,
+					text: t$7(`has_${value}`)
+				})),
+				onChange: (values) => avoid({ allergens: values })
+			})
+		]
+	})] });
+};
+// src/customer/menu/offers.tsx
+var Offers$1 = ({ of }) => a("div", {
+	class: "deals",
+	children: offersOf(of).map((offer) => {
+		const { code, until } = offer;
+		const isOn = couponOf(of.restaurant_id).toUpperCase() === code.toUpperCase();
+		const end = until ? [t$6("offer_until", { date: date(Date.parse(until) - 1) })] : [];
+		return a("button", {
+			type: "button",
+			class: "side",
+			"aria-pressed": isOn,
+			onClick: () => applyCoupon(of.restaurant_id, isOn ? "" : code),
+			children: [
+				a("span", {
+					class: "grow",
+					children: [a("b", { children: discountOf(offer) }), a("span", {
+						class: "small detail",
+						children: [
+							code,
+							...conditionsOf(offer),
+							...end
+						].join(" · ")
+					})]
+				}),
+				isOn && a(Icon, { name: "check" }),
+				a("b", {
+					class: "small",
+					children: t$6(isOn ? "offer_kept" : "offer_use")
+				})
+			]
+		}, code);
+	})
+});
+// src/customer/menu/share.tsx
+var share = async ({ restaurant_id: id, name: title }) => {
+	const slug = city().value?.slug;
+	const url = location.origin + pages.to("menu", { id }, slug ? { city: slug } : {});
+	try {
+		if (navigator.share) return await navigator.share({
+			title,
+			url
+		});
+		await navigator.clipboard.writeText(url);
+		toast({ text: t$6("link_copied") });
+	} catch (error) {
+		if (!(error instanceof DOMException && error.name === "AbortError")) toast({ text: t$6("link_not_copied") });
+	}
+};
+var ShareButton = ({ of }) => a(Button, {
+	icon: "share",
+	label: t$6("share"),
+	onPress: () => void share(of)
+});
+// src/customer/menu/about.tsx
+var About = ({ restaurant: of }) => {
+	const sheet = useSignal();
+	const show = (name) => () => {
+		sheet.value = name;
+	};
+	const { fulfilment, at } = wish();
+	const state = of[fulfilment];
+	const takesOrders = isOrderable(of);
+	return a("section", {
+		class: "about stack",
+		"aria-label": t$7("about"),
+		children: [
+			a(Cover, {
+				of,
+				size: "wide"
+			}),
+			a(ShareButton, { of }),
+			a("p", {
+				class: "side wrap facts",
+				children: [
+					of.rating ? a(Rating, {
+						value: of.rating,
+						people: of.rating_count
+					}) : null,
+					a("bdi", {
+						class: "strong",
+						children: cuisineNames(of.cuisines)
+					}),
+					of.sample_hours && a(Badge, { children: t$8("sample_hours") })
+				]
+			}),
+			of.description && a("p", {
+				class: "soft",
+				children: a("bdi", { children: of.description })
+			}),
+			takesOrders && a(Terms, { of }),
+			takesOrders && a("button", {
+				type: "button",
+				class: "more",
+				onClick: show("where"),
+				children: [
+					a(Icon, { name: fulfilment === "pickup" ? "bag" : "place" }),
+					a("bdi", { children: whereAndWhen() }),
+					a(Icon, { name: "down" })
+				]
+			}),
+			a("div", {
+				class: "side wrap actions",
+				children: [a(Avoid, {}), a(Button, {
+					onPress: show("about"),
+					children: t$6("info")
+				})]
+			}),
+			of.sample && a("div", {
+				class: "card notice",
+				children: [a("p", {
+					class: "strong",
+					children: t$8("sample")
+				}), a("p", { children: [
+					t$6("sample_hint"),
+					" ",
+					!takesOrders && t$6("sample_blocked")
+				] })]
+			}),
+			takesOrders && !at && !state.open && a(Closed, {
+				of,
+				state
+			}),
+			takesOrders && a(Offers$1, { of }),
+			sheet.value === "about" && a(AboutSheet, {
+				of,
+				onClose: show()
+			}),
+			sheet.value === "where" && a(Where, {
+				done: t$7("show_menu"),
+				onClose: show()
+			})
+		]
+	});
+};
+var whereAndWhen = () => {
+	const { door, fulfilment, at } = wish();
+	const address = door ? door.street || t$8("here") : t$6("fee_unknown");
+	const where = fulfilment === "pickup" ? t$8("pickup") : address;
+	return at ? `${where} · ${day(at)} ${time(at)}` : where;
+};
+var Terms = ({ of }) => {
+	if (wish().fulfilment === "pickup") return null;
+	const freeFrom = of.delivery_fee.amount > 0 && of.free_delivery_from;
+	return a("p", {
+		class: "side wrap facts",
+		children: [
+			a(Trip, { of }),
+			freeFrom && a("span", {
+				class: "soft",
+				children: t$6("free_from", { amount: money(freeFrom) })
+			}),
+			of.minimum.amount > 0 && a("span", {
+				class: "soft",
+				children: t$7("minimum", { amount: money(of.minimum) })
+			})
+		]
+	});
+};
+var Closed = ({ of, state }) => {
+	const { fulfilment } = wish();
+	const other = fulfilment === "pickup" ? "delivery" : "pickup";
+	const isOtherOpen = of[other].open;
+	return a("div", {
+		class: "card stack notice",
+		role: "status",
+		children: [a("p", {
+			class: "strong",
+			children: [
+				a(Icon, { name: "clock" }),
+				" ",
+				state.reason === "off" ? t$7(`no_${fulfilment}`) : opening(state.next_open)
+			]
+		}), a("div", {
+			class: "side wrap",
+			children: [isOtherOpen && a(Button, {
+				onPress: () => wishFor({ fulfilment: other }),
+				children: t$7(`take_${other}`)
+			}), state.next_open && a(Button, {
+				onPress: () => wishFor({ at: state.next_open ?? void 0 }),
+				children: t$7("order_for_later")
+			})]
+		})]
+	});
+};
+// src/customer/menu/basket-bar.tsx
+var BasketBar = ({ id }) => {
+	const menu = menuOf(id).value;
+	const lines = linesOf$1(id);
+	if (!menu || !isOrderable(restaurantOf(id).value)) return null;
+	const { fulfilment } = wish();
+	const shown = shownLines(menu, lines, fulfilment, wantedAt());
+	const sum = sumOf(shown);
+	const least = restaurantOf(id).value?.minimum.amount ?? 0;
+	const lacking = fulfilment === "delivery" && sum < least ? least - sum : 0;
+	const count = countOf(lines);
+	const href = pages.to("pay", { id });
+	const lack = lacking > 0 && t$7("lacking", { amount: money(inCurrency(lacking)) });
+	return a("aside", {
+		class: count > 0 ? "basket" : "basket bare",
+		"aria-label": t$7("basket"),
+		children: [a("div", {
+			class: "whole card stack",
+			children: [
+				a("h2", { children: t$7("basket") }),
+				count === 0 && a("p", {
+					class: "soft",
+					children: t$7("basket_empty")
+				}),
+				a("ul", {
+					class: "stack",
+					children: shown.map(({ line, title, options, total }, place) => a("li", {
+						class: "side",
+						children: [a("span", {
+							class: "grow",
+							children: [
+								a("bdi", { children: title || t$7("gone") }),
+								options && a("bdi", {
+									class: "soft small detail",
+									children: options
+								}),
+								a(ContentsNote, { of: contentsOfLine(menu, line) }),
+								a("span", {
+									class: "number small detail",
+									children: money(inCurrency(total ?? 0))
+								})
+							]
+						}), a(Stepper, {
+							name: title,
+							value: line.quantity ?? 1,
+							most: 99,
+							onChange: (quantity) => setQuantity(id, place, quantity)
+						})]
+					}, `${line.dish_id}${place}`))
+				}),
+				lack && a("p", {
+					class: "small soft",
+					children: lack
+				}),
+				count > 0 && a(ButtonLink, {
+					kind: "main",
+					large: true,
+					wide: true,
+					href,
+					children: t$7("to_pay", { amount: money(inCurrency(sum)) })
+				})
+			]
+		}), count > 0 && a("a", {
+			class: "bar",
+			href,
+			children: [
+				a(Count, { value: count }),
+				a("span", {
+					class: "grow",
+					children: [t$7("view_basket"), lack && a("span", {
+						class: "small detail",
+						children: lack
+					})]
+				}),
+				a("span", {
+					class: "number",
+					children: money(inCurrency(sum))
+				})
+			]
+		})]
+	});
+};
+// src/customer/menu/category-bar.tsx
+var sectionId = (id) => `section-${id}`;
+var CategoryBar = ({ sections }) => {
+	const bar = _(null);
+	const read = useSignal(sections[0]?.id);
+	const names = sections.map(({ id }) => id).join();
+	y(() => {
+		const seen = new Set();
+		const look = (entries) => {
+			for (const { target, isIntersecting } of entries) if (isIntersecting) seen.add(target.id);
+			else seen.delete(target.id);
+			const first = sections.find(({ id }) => seen.has(sectionId(id)));
+			if (first) read.value = first.id;
+		};
+		const watch = new IntersectionObserver(look, { rootMargin: "-25% 0px -60% 0px" });
+		for (const { id } of sections) {
+			const section = document.getElementById(sectionId(id));
+			if (section) watch.observe(section);
+		}
+		return () => watch.disconnect();
+	}, [names]);
+	y(() => {
+		const current = bar.current?.querySelector("[aria-current]");
+		if (!(current && bar.current)) return;
+		const middle = current.offsetLeft - (bar.current.clientWidth - current.clientWidth) / 2;
+		bar.current.scrollTo({
+			left: middle,
+			behavior: "smooth"
+		});
+	}, [read.value]);
+	const go = (id) => () => {
+		const section = document.getElementById(sectionId(id));
+		section?.scrollIntoView({
+			behavior: "smooth",
+			block: "start"
+		});
+		section?.querySelector("button")?.focus({ preventScroll: true });
+	};
+	return a("nav", {
+		class: "categories",
+		"aria-label": t$7("categories"),
+		children: a("div", {
+			ref: bar,
+			class: "bar",
+			children: sections.map(({ id, title }) => a("button", {
+				type: "button",
+				"aria-current": read.value === id ? "true" : void 0,
+				onClick: go(id),
+				children: a("bdi", { children: title })
+			}, id))
+		})
+	});
+};
+// src/customer/menu/dish-row.tsx
+var MARKED = ["vegan", "vegetarian"];
+var DishRow = ({ menu, dish, name, onOpen }) => {
+	const why = whyNot(menu, dish, wantedAt());
+	const title = inWords(dish.title);
+	const words = inWords(dish.description);
+	const mark = MARKED.find((one) => dish.diet?.includes(one));
+	const category = menu.categories.find(({ dish_ids: ids }) => ids.includes(dish.dish_id));
+	const lines = linesOf$1(menu.restaurant_id).filter((line) => line.dish_id === dish.dish_id);
+	const count = countOf(lines);
+	const contents = contentsOf(dish);
+	const asks = groupsOf(menu, dish).length > 0 || contents.age > 0 || isRisky(contents);
+	const add = () => {
+		if (asks) return onOpen();
+		putLine(menu.restaurant_id, name, {
+			dish_id: dish.dish_id,
+			quantity: 1
+		});
+		announce(t$7("added", { dish: title }));
+	};
+	return a("li", {
+		id: `dish-${dish.dish_id}`,
+		class: why ? "dish shut" : "dish",
+		children: [a("button", {
+			type: "button",
+			class: "open",
+			onClick: onOpen,
+			children: [a("span", {
+				class: "grow",
+				children: [
+					a("bdi", {
+						class: "title",
+						children: title
+					}),
+					words && a("bdi", {
+						class: "words soft",
+						children: words
+					}),
+					a(ContentsNote, { of: contents }),
+					!isRisky(contents) && hasRiskyOptions(menu, dish, avoided().allergens) && a(Caution, { text: t$7("risky_options") }),
+					a("span", {
+						class: "facts",
+						children: [
+							a("span", {
+								class: "number strong",
+								children: money(inCurrency(priceOf(dish, wish().fulfilment, wantedAt())))
+							}),
+							why && a(Badge, {
+								icon: "clock",
+								children: t$7(why)
+							}),
+							!why && mark && a(Badge, {
+								kind: "good",
+								children: t$7(mark)
+							})
+						]
+					})
+				]
+			}), a(DishPicture, {
+				photo: dish.image,
+				title,
+				category: inWords(category?.title),
+				isVegetarian: mark !== void 0,
+				size: "large"
+			})]
+		}), !why && isOrderable(restaurantOf(menu.restaurant_id).value) && a("button", {
+			type: "button",
+			class: "add",
+			"aria-label": count > 0 ? t$7("add_another", {
+				dish: title,
+				count
+			}) : t$7("add_dish", { dish: title }),
+			onClick: add,
+			children: count > 0 ? a(Count, { value: count }) : a(Icon, { name: "add" })
+		})]
 	});
 };
 // src/customer/menu/menu.tsx
@@ -4639,7 +3453,7 @@ var sectionsOf = (menu) => {
 	}));
 	sections.push({
 		id: "more",
-		title: t$2("more_to_eat"),
+		title: t$7("more_to_eat"),
 		dishes: others
 	});
 	return sections.filter(({ dishes }) => dishes.length > 0);
@@ -4663,25 +3477,26 @@ var Dishes = ({ menu }) => {
 	}, []);
 	if (all.length === 0) return a(Empty, {
 		icon: "list",
-		title: t$2("menu_empty")
+		title: t$7("menu_empty")
 	});
 	return a($, { children: [
-		a(CategoryBar, { sections }),
+		isOrderable(restaurantOf(menu.restaurant_id).value) && a(Recommended, { menu }),
+		sections.length > 1 && a(CategoryBar, { sections }),
 		hidden > 0 && a("p", {
 			class: "side left-out",
 			role: "status",
 			children: [a("span", {
 				class: "grow",
-				children: [t$2("dishes_left_out", { count: hidden }), lacksStatements && a("span", {
+				children: [t$7("dishes_left_out", { count: hidden }), lacksStatements && a("span", {
 					class: "small detail",
-					children: t$2("not_stated_left_out")
+					children: t$7("not_stated_left_out")
 				})]
 			}), a(Button, {
 				kind: "quiet",
 				onPress: () => {
 					showAll.value = !showAll.value;
 				},
-				children: showAll.value ? t$2("hide_again") : t$2("show_all")
+				children: showAll.value ? t$7("hide_again") : t$7("show_all")
 			})]
 		}),
 		sections.map((section) => a("section", {
@@ -4805,250 +3620,6 @@ var askedFor = ({ receipt }, lines) => lines.reduce((sum, { line, quantity }) =>
 	const paid = bought.total.amount - bought.discount.amount;
 	return sum + Math.round(paid * quantity / bought.quantity);
 }, 0);
-// src/customer/order/claim-card.tsx
-var KINDS$1 = {
-	open: "warm",
-	contested: "warm",
-	settled: "good",
-	refused: "bad"
-};
-var standing = ({ state, answer_by: until, asked, amount }) => {
-	if (state === "open" && until) return t("claim_open", {
-		day: day(until),
-		time: time(until),
-		amount: money(asked)
-	});
-	if (state === "settled" && amount) return t("claim_settled", { amount: money(amount) });
-	return state === "refused" ? t("claim_refused") : t("claim_contested");
-};
-var ClaimCard = ({ claim, order }) => {
-	const { state, kind, lines, answer, decision } = claim;
-	const dishes = lines.flatMap(({ line }) => order.receipt.lines[line]?.title ?? []).join(", ");
-	return a("section", {
-		class: "card stack",
-		children: [
-			a("div", {
-				class: "side",
-				children: [a("h2", {
-					class: "grow",
-					children: t.find(`wrong_${kind}`) ?? kind
-				}), a(Badge, {
-					kind: KINDS$1[state] ?? "plain",
-					children: t.find(`claim_is_${state}`) ?? state
-				})]
-			}),
-			dishes && a("p", {
-				class: "soft",
-				children: a("bdi", { children: dishes })
-			}),
-			a("p", { children: standing(claim) }),
-			answer && a("p", {
-				class: "reply soft",
-				children: [
-					a("b", { children: [order.restaurant_name, ":"] }),
-					" ",
-					a("bdi", { children: answer })
-				]
-			}),
-			decision && a("p", {
-				class: "reply soft",
-				children: a("bdi", { children: decision })
-			})
-		]
-	});
-};
-// src/customer/order/help.tsx
-var HelpPage = ({ id }) => a(Shown, {
-	name: `order/${id}`,
-	read: () => answer("GET /v1/order/{order_id}", { path: { order_id: id } }),
-	children: (order) => isOver(order) ? a(Complain, { order }) : a(WhileItIsOpen, { order })
-});
-var WhileItIsOpen = ({ order }) => {
-	const back = pages.to("order", { id: order.order_id });
-	return a("div", {
-		class: "column stack",
-		children: [a("section", {
-			class: "card stack",
-			children: [
-				a("h2", { children: t(`now_${happeningOf(order)}`) }),
-				a("p", { children: t("expected", { window: span(order.promised.from, order.promised.to) }) }),
-				a("p", {
-					class: "soft",
-					children: t("late_rule")
-				})
-			]
-		}), a(Rows, { children: [a(Row, {
-			picture: a(Icon, { name: "close" }),
-			title: t("cancel_order"),
-			detail: t("cancel_hint"),
-			href: back
-		}), a(Row, {
-			picture: a(Icon, { name: "bag" }),
-			title: t("after_it_came"),
-			detail: t("after_hint")
-		})] })]
-	});
-};
-var claimsOf = (id) => contentOf(`claims/${id}`);
-var loadClaims = (id) => claimsOf(id).refresh(() => answer("GET /v1/order/{order_id}/claims", { path: { order_id: id } }));
-var Complain = ({ order }) => {
-	const id = order.order_id;
-	y(() => {
-		loadClaims(id);
-	}, [id]);
-	const claims = claimsOf(id).value ?? [];
-	const isInTime = openUntil(order).claims(now());
-	return a("div", {
-		class: "column stack",
-		children: [claims.map((claim) => a(ClaimCard, {
-			claim,
-			order
-		}, claim.claim_id)), isInTime ? a(Form, { order }, claims.length) : a("p", {
-			class: "card soft",
-			children: t("claims_over")
-		})]
-	});
-};
-var useClaim = (order) => {
-	const problem = useSignal();
-	const isBusy = useSignal(false);
-	const key = _(drawKey());
-	const send = async (kind, lines, text, photo) => {
-		if (isBusy.value) return;
-		isBusy.value = true;
-		problem.value = void 0;
-		try {
-			const taken = photo && await call("POST /v1/images", {
-				query: { private: true },
-				body: photo
-			});
-			const photos = taken && [taken.hash];
-			await call("POST /v1/order/{order_id}/claims", {
-				path: { order_id: order.order_id },
-				body: {
-					kind,
-					lines,
-					photos,
-					text: text.trim() || void 0
-				},
-				key: key.current
-			});
-			await loadClaims(order.order_id);
-		} catch (error) {
-			const { text, fields } = explain(error);
-			problem.value = fields["/lines"] ? t("claimed_before") : text;
-		} finally {
-			isBusy.value = false;
-		}
-	};
-	return {
-		problem,
-		isBusy,
-		send
-	};
-};
-var Form = ({ order }) => {
-	const kind = useSignal();
-	const counts = useSignal({});
-	const photo = useSignal();
-	const text = useText();
-	const { problem, isBusy, send } = useClaim(order);
-	const lines = Object.entries(counts.value).filter(([, quantity]) => quantity > 0).map(([line, quantity]) => ({
-		line: Number(line),
-		quantity
-	}));
-	const chosen = kind.value;
-	const needsLines = chosen !== void 0 && isAboutLines(chosen);
-	const submit = (event) => {
-		event.preventDefault();
-		if (!chosen) problem.value = t("choose_kind");
-		else if (needsLines && lines.length === 0) problem.value = t("choose_lines");
-		else send(chosen, needsLines ? lines : [], text.value, photo.value);
-	};
-	return a("form", {
-		class: "card stack",
-		onSubmit: submit,
-		children: [
-			a(OneOf, {
-				label: t("what_is_wrong"),
-				value: chosen,
-				options: kindsFor(order).map((value) => ({
-					value,
-					text: t(`wrong_${value}`)
-				})),
-				onChange: (value) => {
-					kind.value = value;
-					problem.value = void 0;
-				}
-			}),
-			chosen === "allergy" && a("p", {
-				class: "problem",
-				children: t("allergy_hint")
-			}),
-			needsLines && a(Which, {
-				order,
-				counts
-			}),
-			chosen && a($, { children: [
-				a(Field, {
-					label: t("in_your_words"),
-					optional: true,
-					lines: 3,
-					value: text,
-					maxLength: 2e3
-				}),
-				a(PhotoInput, {
-					value: photo.value,
-					onChange: (taken) => {
-						photo.value = taken;
-					}
-				}),
-				a("p", {
-					class: "soft small",
-					children: needsLines && lines.length > 0 ? t("claim_next_amount", { amount: money(inCurrency(askedFor(order, lines))) }) : t("claim_next")
-				})
-			] }),
-			problem.value && a("p", {
-				class: "problem",
-				role: "alert",
-				children: [a(Icon, { name: "alert" }), problem.value]
-			}),
-			a(Submit, {
-				large: true,
-				wide: true,
-				busy: isBusy.value,
-				children: t("send")
-			})
-		]
-	});
-};
-var Which = ({ order, counts }) => a("fieldset", {
-	class: "options",
-	children: [a("legend", {
-		class: "strong",
-		children: t("which_dishes")
-	}), order.receipt.lines.map(({ title, quantity }, line) => a("div", {
-		class: "option",
-		children: [a("span", {
-			class: "grow",
-			children: [
-				quantity,
-				" × ",
-				a("bdi", { children: title })
-			]
-		}), a(Stepper, {
-			name: title,
-			value: counts.value[line] ?? 0,
-			most: quantity,
-			onChange: (count) => {
-				counts.value = {
-					...counts.value,
-					[line]: count
-				};
-			}
-		})]
-	}, `${line}${title}`))]
-});
 // src/customer/order/cancel.tsx
 var REASONS = [
 	"customer_changed_mind",
@@ -5093,24 +3664,24 @@ var Cancel = ({ order, overdue, onClose, onChange }) => {
 	const pays = cost.value?.customer_pays;
 	const isLate = (cost.value?.fault ?? "customer") !== "customer";
 	return a(Sheet, {
-		title: t("cancel_order"),
+		title: t$4("cancel_order"),
 		onClose,
 		foot: a($, { children: [a(Button, {
 			wide: true,
 			onPress: onClose,
-			children: t("keep_order")
+			children: t$4("keep_order")
 		}), a(Button, {
 			kind: "bad",
 			wide: true,
 			disabled: !pays,
 			onPress: cancel,
-			children: t("cancel_order")
+			children: t$4("cancel_order")
 		})] }),
 		children: [
 			pays && a("p", {
 				class: "strong",
 				role: "status",
-				children: pays.amount === 0 ? t(isLate ? "cancel_late" : "cancel_free") : t("cancel_costs", { amount: money(pays) })
+				children: pays.amount === 0 ? t$4(isLate ? "cancel_late" : "cancel_free") : t$4("cancel_costs", { amount: money(pays) })
 			}),
 			!pays && !problem.value && a(Skeleton, {
 				rows: 1,
@@ -5122,11 +3693,11 @@ var Cancel = ({ order, overdue, onClose, onChange }) => {
 				children: problem.value
 			}),
 			a(OneOf, {
-				label: t("cancel_why"),
+				label: t$4("cancel_why"),
 				value: reason.value,
 				options: REASONS.map((value) => ({
 					value,
-					text: t(`because_${value}`)
+					text: t$4(`because_${value}`)
 				})),
 				onChange: (value) => {
 					reason.value = value;
@@ -5135,123 +3706,63 @@ var Cancel = ({ order, overdue, onClose, onChange }) => {
 		]
 	});
 };
-// src/ui/money.tsx
-var Money = ({ of }) => a("span", {
-	class: "number money",
-	children: money(of)
-});
-var Receipt = ({ lines }) => a("dl", {
-	class: "receipt",
-	children: lines.map(({ text, detail, amount, total }, at) => a("div", {
-		class: total ? "total" : void 0,
-		children: [a("dt", { children: [text, detail && a("span", {
-			class: "soft small detail",
-			children: detail
-		})] }), a("dd", { children: a(Money, { of: amount }) })]
-	}, at))
-});
-// src/customer/rated.ts
-var NAME = "rated";
-var MOST = 30;
-var known = y$1();
-var all = () => {
-	known.value ??= small.read(NAME) ?? [];
-	return known.value;
+// src/customer/order/claim-card.tsx
+var KINDS$1 = {
+	open: "warm",
+	contested: "warm",
+	settled: "good",
+	refused: "bad"
 };
-var isRated = (order_id) => all().includes(order_id);
-var rememberRated = (order_id) => {
-	known.value = [order_id, ...all().filter((one) => one !== order_id)].slice(0, MOST);
-	small.write(NAME, known.value);
-};
-// src/customer/receipt.ts
-var minus = ({ amount, currency }) => ({
-	amount: -amount,
-	currency
-});
-var feesOf = (bill, tip = 0) => {
-	const { currency } = bill.total;
-	const lines = [
-		[t("dishes"), bill.dishes],
-		[t("coupon"), minus(bill.discount)],
-		[t("delivery"), bill.delivery_fee],
-		[t("delivery_discount"), minus(bill.delivery_discount)],
-		[t("service_fee"), bill.service_fee],
-		[t("small_order_fee"), bill.small_order_fee],
-		[t("bag_fee"), bill.bag_fee],
-		[t("tax_added"), bill.tax_added],
-		[t("tip"), {
-			amount: bill.tip.amount + tip,
-			currency
-		}]
-	].filter(([, { amount }]) => amount !== 0).map(([text, amount]) => ({
-		text,
-		amount
-	}));
-	lines.push({
-		text: t("total"),
-		amount: {
-			amount: bill.total.amount + tip,
-			currency
-		},
-		total: true
+var standing = ({ state, answer_by: until, asked, amount }) => {
+	if (state === "open" && until) return t$4("claim_open", {
+		day: day(until),
+		time: time(until),
+		amount: money(asked)
 	});
-	return lines;
+	if (state === "settled" && amount) return t$4("claim_settled", { amount: money(amount) });
+	return state === "refused" ? t$4("claim_refused") : t$4("claim_contested");
 };
-var taxesOf = (bill) => bill.taxes.filter(({ tax }) => tax.amount !== 0).map(({ millionths, tax }) => ({
-	text: t("tax", { rate: taxRate(millionths) }),
-	amount: tax
-}));
-// src/core/refunds.ts
-var refundsOfReceipt = ({ refunds = [], payments = [] }) => refunds.filter(({ state, payment_id: id }) => state !== "failed" && !payments.some((one) => one.tip_for && one.payment_id === id));
-// src/customer/order/receipt-sheet.tsx
-var ReceiptSheet = ({ order, onClose }) => {
-	const { receipt, placed_at: at, address } = order;
-	const lines = receipt.lines.map(({ title, quantity, options, total }) => ({
-		text: a($, { children: [
-			quantity,
-			" × ",
-			a("bdi", { children: title })
-		] }),
-		detail: options.map((one) => one.title).join(", ") || void 0,
-		amount: total
-	}));
-	const back = refundsOfReceipt(order).map(({ amount }) => ({
-		text: t("refunded"),
-		amount: {
-			...amount,
-			amount: -amount.amount
-		}
-	}));
-	return a(Sheet, {
-		title: t("receipt"),
-		onClose,
-		foot: a(Button, {
-			wide: true,
-			icon: "print",
-			onPress: () => print(),
-			children: t("print")
-		}),
+var ClaimCard = ({ claim, order }) => {
+	const { state, kind, lines, answer, decision } = claim;
+	const dishes = lines.flatMap(({ line }) => order.receipt.lines[line]?.title ?? []).join(", ");
+	return a("section", {
+		class: "card stack",
 		children: [
-			a("p", {
-				class: "soft small",
+			a("div", {
+				class: "side",
+				children: [a("h2", {
+					class: "grow",
+					children: t$4.find(`wrong_${kind}`) ?? kind
+				}), a(Badge, {
+					kind: KINDS$1[state] ?? "plain",
+					children: t$4.find(`claim_is_${state}`) ?? state
+				})]
+			}),
+			dishes && a("p", {
+				class: "soft",
+				children: a("bdi", { children: dishes })
+			}),
+			a("p", { children: standing(claim) }),
+			answer && a("p", {
+				class: "reply soft",
 				children: [
-					a("bdi", { children: order.restaurant_name }),
-					" · ",
-					date(at),
-					", ",
-					time(at),
-					order.number && ` · ${t("order_number", { number: order.number })}`,
-					address && a($, { children: [a("br", {}), a("bdi", { children: address.lines })] })
+					a("b", { children: [order.restaurant_name, ":"] }),
+					" ",
+					a("bdi", { children: answer })
 				]
 			}),
-			a(Receipt, { lines: [...lines, ...feesOf(receipt)] }),
-			back.length > 0 && a(Receipt, { lines: back }),
-			a("div", {
-				class: "small soft",
-				children: a(Receipt, { lines: taxesOf(receipt) })
+			decision && a("p", {
+				class: "reply soft",
+				children: a("bdi", { children: decision })
 			})
 		]
 	});
+};
+// src/core/way-to.ts
+var wayTo = ({ point: { lat, lng }, label }, agent) => {
+	const place = `${lat},${lng}`;
+	if (/iPhone|iPad|Macintosh/.test(agent)) return `maps:?daddr=${place}`;
+	return `geo:${place}?q=${place}(${encodeURIComponent(label ?? "")})`;
 };
 // src/core/event-frames.ts
 var frameReader = () => {
@@ -5371,6 +3882,7 @@ var seenOf = ({ position, age_ms: age }) => position ? {
 	at: position,
 	since: now() - (age ?? 0)
 } : void 0;
+var useRestaurantOf = ({ restaurant_id: id }) => useContent(`restaurant/${id}/`, () => answer("GET /v1/restaurants/{id}", { path: { id } })).value;
 var useLiveOrder = (id) => {
 	const order = orderOf(id);
 	const status = contentOf(`status/${id}`);
@@ -5413,11 +3925,468 @@ var useLiveOrder = (id) => {
 		load
 	};
 };
+// src/customer/order/contact.tsx
+var Contacts = ({ order, status }) => {
+	const calls = [{
+		title: t$4("call_courier"),
+		phone: status?.courier_phone
+	}, {
+		title: t$4("call_restaurant"),
+		phone: useRestaurantOf(order)?.phone
+	}].filter(({ phone }) => phone);
+	return a($, { children: [
+		calls.length > 0 && a(Rows, { children: calls.map(({ title, phone }) => a(Row, {
+			picture: a(Icon, { name: "phone" }),
+			title,
+			detail: a("bdi", { children: spacedPhone(phone) }),
+			href: `tel:${phone}`
+		}, title)) }),
+		a(SupportContact, {}),
+		a("p", {
+			class: "soft small",
+			children: t$4("name_the_order", { number: order.number })
+		})
+	] });
+};
+var PickupPlace = ({ order }) => {
+	const restaurant = useRestaurantOf(order);
+	if (!restaurant) return null;
+	const { name, address, position: point, phone } = restaurant;
+	return a($, { children: [a("p", { children: [
+		t$4("collect_at"),
+		" ",
+		a("bdi", {
+			class: "strong",
+			children: name
+		}),
+		a("br", {}),
+		a("bdi", { children: address })
+	] }), a("div", {
+		class: "side wrap ways",
+		children: [a(ButtonLink, {
+			icon: "way",
+			href: wayTo({
+				point,
+				label: name
+			}, navigator.userAgent),
+			children: t$4("directions")
+		}), phone && a(ButtonLink, {
+			icon: "phone",
+			href: `tel:${phone}`,
+			children: t$4("call_restaurant")
+		})]
+	})] });
+};
+// src/customer/order/help.tsx
+var HelpPage = ({ id }) => {
+	const live = useLiveOrder(id);
+	const { value, at, error } = live.order;
+	const problem = error === void 0 ? void 0 : explain(error).text;
+	return a(Loaded, {
+		value,
+		at,
+		problem,
+		onRetry: live.load,
+		children: (order) => isOver(order) ? a(Complain, { order }) : a(WhileItIsOpen, {
+			order,
+			live
+		})
+	});
+};
+var WhileItIsOpen = ({ order, live }) => {
+	const status = live.status.value;
+	const isCancelling = useSignal(false);
+	const open = (is) => () => {
+		isCancelling.value = is;
+	};
+	return a("div", {
+		class: "column stack",
+		children: [
+			a("section", {
+				class: "card stack",
+				children: [
+					a("h2", { children: t$4(`now_${happeningOf(order)}`) }),
+					a("p", { children: t$4("expected", { window: span(order.promised.from, order.promised.to) }) }),
+					order.fulfilment === "delivery" && a("p", {
+						class: "soft",
+						children: t$4("late_rule")
+					})
+				]
+			}),
+			a(Contacts, {
+				order,
+				status
+			}),
+			a(Rows, { children: [
+				["confirm", "declined"].includes(happeningOf(order)) && a(Row, {
+					picture: a(Icon, { name: "card" }),
+					title: t$4("finish_paying"),
+					href: pages.to("order", { id: order.order_id })
+				}),
+				(isCancellable(order) || status?.overdue) && a(Row, {
+					picture: a(Icon, { name: "close" }),
+					title: t$4("cancel_order"),
+					detail: t$4("cancel_hint"),
+					onPress: open(true)
+				}),
+				a(Row, {
+					picture: a(Icon, { name: "bag" }),
+					title: t$4("after_it_came"),
+					detail: t$4("after_hint")
+				})
+			] }),
+			isCancelling.value && a(Cancel, {
+				order,
+				overdue: status?.overdue,
+				onClose: open(false),
+				onChange: live.load
+			})
+		]
+	});
+};
+var claimsOf = (id) => contentOf(`claims/${id}`);
+var loadClaims = (id) => claimsOf(id).refresh(() => answer("GET /v1/order/{order_id}/claims", { path: { order_id: id } }));
+var Complain = ({ order }) => {
+	const id = order.order_id;
+	y(() => {
+		loadClaims(id);
+	}, [id]);
+	const claims = claimsOf(id).value ?? [];
+	const isInTime = openUntil(order).claims(now());
+	const isCharged = order.state === "completed" || order.bill?.customer_pays.amount !== 0;
+	return a("div", {
+		class: "column stack",
+		children: [
+			claims.map((claim) => a(ClaimCard, {
+				claim,
+				order
+			}, claim.claim_id)),
+			isInTime && isCharged && a(Form, { order }, claims.length),
+			!isInTime && isCharged && a("p", {
+				class: "card soft",
+				children: t$4("claims_over")
+			}),
+			!isCharged && a("p", {
+				class: "card",
+				children: t$4("pays_nothing")
+			}),
+			a(Contacts, { order })
+		]
+	});
+};
+var useClaim = (order) => {
+	const problem = useSignal();
+	const isBusy = useSignal(false);
+	const key = _(drawKey());
+	const send = async (kind, lines, text, photo) => {
+		if (isBusy.value) return;
+		isBusy.value = true;
+		problem.value = void 0;
+		try {
+			const taken = photo && await call("POST /v1/images", {
+				query: { private: true },
+				body: photo
+			});
+			const photos = taken && [taken.hash];
+			await call("POST /v1/order/{order_id}/claims", {
+				path: { order_id: order.order_id },
+				body: {
+					kind,
+					lines,
+					photos,
+					text: text.trim() || void 0
+				},
+				key: key.current
+			});
+			await loadClaims(order.order_id);
+		} catch (error) {
+			const { text, fields } = explain(error);
+			problem.value = fields["/lines"] ? t$4("claimed_before") : text;
+		} finally {
+			isBusy.value = false;
+		}
+	};
+	return {
+		problem,
+		isBusy,
+		send
+	};
+};
+var Form = ({ order }) => {
+	const kind = useSignal();
+	const counts = useSignal({});
+	const photo = useSignal();
+	const text = useText();
+	const { problem, isBusy, send } = useClaim(order);
+	const lines = Object.entries(counts.value).filter(([, quantity]) => quantity > 0).map(([line, quantity]) => ({
+		line: Number(line),
+		quantity
+	}));
+	const chosen = kind.value;
+	const needsLines = chosen !== void 0 && isAboutLines(chosen);
+	const submit = (event) => {
+		event.preventDefault();
+		if (!chosen) problem.value = t$4("choose_kind");
+		else if (needsLines && lines.length === 0) problem.value = t$4("choose_lines");
+		else send(chosen, needsLines ? lines : [], text.value, photo.value);
+	};
+	return a("form", {
+		class: "card stack",
+		onSubmit: submit,
+		children: [
+			a(OneOf, {
+				label: t$4("what_is_wrong"),
+				value: chosen,
+				options: kindsFor(order).map((value) => ({
+					value,
+					text: t$4(`wrong_${value}`)
+				})),
+				onChange: (value) => {
+					kind.value = value;
+					problem.value = void 0;
+				}
+			}),
+			chosen === "allergy" && a("p", {
+				class: "problem",
+				children: t$4("allergy_hint")
+			}),
+			needsLines && a(Which, {
+				order,
+				counts
+			}),
+			chosen && a($, { children: [
+				a(Field, {
+					label: t$4("in_your_words"),
+					optional: true,
+					lines: 3,
+					value: text,
+					maxLength: 2e3
+				}),
+				a(PhotoInput, {
+					value: photo.value,
+					onChange: (taken) => {
+						photo.value = taken;
+					}
+				}),
+				a("p", {
+					class: "soft small",
+					children: needsLines && lines.length > 0 ? t$4("claim_next_amount", { amount: money(inCurrency(askedFor(order, lines))) }) : t$4("claim_next")
+				})
+			] }),
+			problem.value && a("p", {
+				class: "problem",
+				role: "alert",
+				children: [a(Icon, { name: "alert" }), problem.value]
+			}),
+			a(Submit, {
+				large: true,
+				wide: true,
+				busy: isBusy.value,
+				children: t$4("send")
+			})
+		]
+	});
+};
+var Which = ({ order, counts }) => a("fieldset", {
+	class: "options",
+	children: [a("legend", {
+		class: "strong",
+		children: t$4("which_dishes")
+	}), order.receipt.lines.map(({ title, quantity }, line) => a("div", {
+		class: "option",
+		children: [a("span", {
+			class: "grow",
+			children: [
+				quantity,
+				" × ",
+				a("bdi", { children: title })
+			]
+		}), a(Stepper, {
+			name: title,
+			value: counts.value[line] ?? 0,
+			most: quantity,
+			onChange: (count) => {
+				counts.value = {
+					...counts.value,
+					[line]: count
+				};
+			}
+		})]
+	}, `${line}${title}`))]
+});
+// src/ui/money.tsx
+var Money = ({ of }) => a("span", {
+	class: "number money",
+	children: money(of)
+});
+var Receipt = ({ lines }) => a("dl", {
+	class: "receipt",
+	children: lines.map(({ text, detail, amount, total }, at) => a("div", {
+		class: total ? "total" : void 0,
+		children: [a("dt", { children: [text, detail && a("span", {
+			class: "soft small detail",
+			children: detail
+		})] }), a("dd", { children: a(Money, { of: amount }) })]
+	}, at))
+});
+// src/customer/rated.ts
+var NAME = "rated";
+var MOST = 30;
+var known = y$1();
+var all = () => {
+	known.value ??= small.read(NAME) ?? [];
+	return known.value;
+};
+var isRated = (order_id) => all().includes(order_id);
+var rememberRated = (order_id) => {
+	known.value = [order_id, ...all().filter((one) => one !== order_id)].slice(0, MOST);
+	small.write(NAME, known.value);
+};
+// src/customer/receipt.ts
+var minus = ({ amount, currency }) => ({
+	amount: -amount,
+	currency
+});
+var feesOf = (bill, tip = 0) => {
+	const { currency } = bill.total;
+	const lines = [
+		[t$4("dishes"), bill.dishes],
+		[t$4("coupon"), minus(bill.discount)],
+		[t$4("delivery"), bill.delivery_fee],
+		[t$4("delivery_discount"), minus(bill.delivery_discount)],
+		[t$4("service_fee"), bill.service_fee],
+		[t$4("small_order_fee"), bill.small_order_fee],
+		[t$4("bag_fee"), bill.bag_fee],
+		[t$4("tax_added"), bill.tax_added],
+		[t$4("tip"), {
+			amount: bill.tip.amount + tip,
+			currency
+		}]
+	].filter(([, { amount }]) => amount !== 0).map(([text, amount]) => ({
+		text,
+		amount
+	}));
+	lines.push({
+		text: t$4("total"),
+		amount: {
+			amount: bill.total.amount + tip,
+			currency
+		},
+		total: true
+	});
+	return lines;
+};
+var belowDishes = (bill) => feesOf(bill).filter(({ text }) => text !== t$4("dishes"));
+var taxesOf = (bill) => bill.taxes.filter(({ tax }) => tax.amount !== 0).map(({ millionths, tax }) => ({
+	text: t$4("tax", { rate: taxRate(millionths) }),
+	amount: tax
+}));
+// src/core/refunds.ts
+var refundsOfReceipt = ({ refunds = [], payments = [] }) => refunds.filter(({ state, payment_id: id }) => state !== "failed" && !payments.some((one) => one.tip_for && one.payment_id === id));
+// src/start/seller.tsx
+var details = ({ legal_name, brand, address, vat_id, legal, version }) => {
+	const lines = [
+		legal_name || brand,
+		address,
+		vat_id && `${t$9("vat_id")}: ${vat_id}`
+	];
+	return a("div", {
+		class: "small",
+		children: [
+			lines.some(Boolean) && a("b", { children: t$9("seller") }),
+			a("p", {
+				class: "company-address",
+				children: lines.filter(Boolean).join("\n")
+			}),
+			a("p", {
+				class: "company-links",
+				children: legal.map((page) => a(LegalLink, {
+					page,
+					version
+				}, page))
+			})
+		]
+	});
+};
+var Seller = ({ version }) => {
+	const { company, slug } = city().value ?? {};
+	if (!version) return null;
+	if (company?.version === version) return details(company);
+	const read = () => answer("GET /v1/company", { query: { version } });
+	return a(Shown, {
+		name: `company/${slug}/${version}`,
+		read,
+		children: (old) => details(old.company)
+	});
+};
+// src/customer/order/receipt-sheet.tsx
+var Business = ({ of }) => a("p", {
+	class: "soft small",
+	children: [
+		a("b", { children: t$4("food_from") }),
+		a("br", {}),
+		a("bdi", { children: [of.legal_name || of.name, of.address].filter(Boolean).join(", ") }),
+		a("br", {}),
+		of.vat_id && t$4("tax_number", { id: of.vat_id })
+	]
+});
+var ReceiptSheet = ({ order, onClose }) => {
+	const { receipt, placed_at: at, address } = order;
+	const restaurant = useRestaurantOf(order);
+	const lines = receipt.lines.map(({ title, quantity, options, total }) => ({
+		text: a($, { children: [
+			quantity,
+			" × ",
+			a("bdi", { children: title })
+		] }),
+		detail: options.map((one) => one.title).join(", ") || void 0,
+		amount: total
+	}));
+	const back = refundsOfReceipt(order).map(({ amount }) => ({
+		text: t$4("refunded"),
+		amount: {
+			...amount,
+			amount: -amount.amount
+		}
+	}));
+	return a(Sheet, {
+		title: t$4("receipt"),
+		onClose,
+		foot: a(Button, {
+			wide: true,
+			icon: "print",
+			onPress: () => print(),
+			children: t$4("print")
+		}),
+		children: [
+			a("p", {
+				class: "soft small",
+				children: [
+					a("bdi", { children: order.restaurant_name }),
+					" · ",
+					date(at),
+					", ",
+					time(at),
+					order.number && ` · ${t$4("order_number", { number: order.number })}`,
+					address && a($, { children: [a("br", {}), a("bdi", { children: address.lines })] })
+				]
+			}),
+			a(Receipt, { lines: [...lines, ...belowDishes(receipt)] }),
+			back.length > 0 && a(Receipt, { lines: back }),
+			a("div", {
+				class: "small soft",
+				children: a(Receipt, { lines: taxesOf(receipt) })
+			}),
+			restaurant && a(Business, { of: restaurant }),
+			a(Seller, { version: order.company_version })
+		]
+	});
+};
 // src/customer/order/pay-again.tsx
 var PayAgain = ({ order, payment, onChange }) => {
 	if (payment?.state === "action_required" && payment.action_url) return a(Confirm, {
 		url: payment.action_url,
-		hint: t("confirm_hint"),
+		hint: t$4("confirm_hint"),
 		onChange
 	});
 	if (payment?.state !== "failed") return null;
@@ -5427,7 +4396,7 @@ var PayAgain = ({ order, payment, onChange }) => {
 		onChange
 	});
 };
-var declineOf = ({ decline }) => t.find(`decline_${decline}`) ?? t("decline_card_declined");
+var declineOf = ({ decline }) => t$4.find(`decline_${decline}`) ?? t$4("decline_card_declined");
 var Confirm = ({ url, hint, waits = false, onChange }) => {
 	const problem = useSignal();
 	const isBegun = _(waits);
@@ -5435,7 +4404,7 @@ var Confirm = ({ url, hint, waits = false, onChange }) => {
 	const confirm = async () => {
 		const key = city().value?.payment.public_key ?? "";
 		problem.value = void 0;
-		problem.value = await confirmPayment(key, url).catch(() => t("card_form_missing"));
+		problem.value = await confirmPayment(key, url).catch(() => t$4("card_form_missing"));
 		await onChange();
 	};
 	y(() => {
@@ -5445,9 +4414,9 @@ var Confirm = ({ url, hint, waits = false, onChange }) => {
 	}, [isHere]);
 	return a("section", {
 		class: "card stack attention",
-		"aria-label": t("confirm_title"),
+		"aria-label": t$4("confirm_title"),
 		children: [
-			a("h2", { children: t("confirm_title") }),
+			a("h2", { children: t$4("confirm_title") }),
 			a("p", {
 				class: "soft",
 				children: hint
@@ -5461,20 +4430,20 @@ var Confirm = ({ url, hint, waits = false, onChange }) => {
 				kind: "main",
 				wide: true,
 				onPress: confirm,
-				children: t("confirm")
+				children: t$4("confirm")
 			}) : a("a", {
 				class: "button main wide",
 				href: url,
 				target: "_blank",
 				rel: "noopener",
-				children: [a(Icon, { name: "lock" }), t("confirm")]
+				children: [a(Icon, { name: "lock" }), t$4("confirm")]
 			})
 		]
 	});
 };
 var AnotherCard = ({ order, payment, onChange }) => {
 	const wallet = useWallet({
-		cash: true,
+		cash: !order.contactless,
 		named: true
 	});
 	const problem = useSignal();
@@ -5501,9 +4470,9 @@ var AnotherCard = ({ order, payment, onChange }) => {
 	};
 	return a("section", {
 		class: "card stack attention",
-		"aria-label": t("declined_title"),
+		"aria-label": t$4("declined_title"),
 		children: [
-			a("h2", { children: t("declined_title") }),
+			a("h2", { children: t$4("declined_title") }),
 			a("p", { children: declineOf(payment) }),
 			a(Ways, { wallet }),
 			problem.value && a("p", {
@@ -5516,7 +4485,7 @@ var AnotherCard = ({ order, payment, onChange }) => {
 				large: true,
 				wide: true,
 				onPress: pay,
-				children: t("pay_amount", { amount: money(payment.amount) })
+				children: t$4("pay_amount", { amount: money(payment.amount) })
 			})
 		]
 	});
@@ -5544,8 +4513,8 @@ var reload = ({ order_id }) => orderOf(order_id).refresh(() => answer("GET /v1/o
 var explainTip = (error) => {
 	if (error instanceof CallError && error.failure.kind === "refused") {
 		const { minimum, errors } = error.failure.problem;
-		if (typeof minimum === "number") return t("tip_at_least", { amount: money(inCurrency(minimum)) });
-		if (errors?.[0]?.pointer === "/tips") return t("tips_used_up");
+		if (typeof minimum === "number") return t$4("tip_at_least", { amount: money(inCurrency(minimum)) });
+		if (errors?.[0]?.pointer === "/tips") return t$4("tips_used_up");
 	}
 	return explain(error).text;
 };
@@ -5592,7 +4561,7 @@ var Tips = ({ order }) => {
 	if (tips.length === 0) return null;
 	return a("ul", {
 		class: "card stack",
-		"aria-label": t("tips"),
+		"aria-label": t$4("tips"),
 		children: tips.map((tip) => a(Tip, {
 			order,
 			tip,
@@ -5613,15 +4582,15 @@ var Tip = ({ order, tip, isLast }) => {
 				role: "status",
 				children: [a("span", {
 					class: "grow",
-					children: t("tip_of", { amount: money(tip.amount) })
+					children: t$4("tip_of", { amount: money(tip.amount) })
 				}), a(Badge, {
 					kind: KINDS[stage],
-					children: t(`tip_${stage}`)
+					children: t$4(`tip_${stage}`)
 				})]
 			}),
 			stage === "confirm" && tip.action_url && a(Confirm, {
 				url: tip.action_url,
-				hint: t("tip_confirm_hint"),
+				hint: t$4("tip_confirm_hint"),
 				waits: !isLast,
 				onChange: () => reload(order)
 			}),
@@ -5652,7 +4621,7 @@ var TipAgain = ({ order, tip }) => {
 		a(Button, {
 			wide: true,
 			onPress: pay,
-			children: t("pay_amount", { amount: money(tip.amount) })
+			children: t$4("pay_amount", { amount: money(tip.amount) })
 		})
 	] });
 };
@@ -5661,11 +4630,11 @@ var SIGNS = {
 	completed: "check",
 	no_show: "alert"
 };
-var reasonOf = ({ reject_reason: rejected, cancel_reason: cancelled }) => (rejected && t.find(`rejected_${rejected}`)) ?? (cancelled && t.find(`cancelled_${cancelled}`)) ?? void 0;
+var reasonOf = ({ reject_reason: rejected, cancel_reason: cancelled }) => (rejected && t$4.find(`rejected_${rejected}`)) ?? (cancelled && t$4.find(`cancelled_${cancelled}`)) ?? void 0;
 var costOf = (order) => {
 	if (order.state === "completed") return void 0;
 	const pays = order.bill?.customer_pays;
-	return !pays || pays.amount === 0 ? t("pays_nothing") : t("pays", { amount: money(pays) });
+	return !pays || pays.amount === 0 ? t$4("pays_nothing") : t$4("pays", { amount: money(pays) });
 };
 var IN_VAIN = [
 	"closing_early",
@@ -5694,7 +4663,7 @@ var Next = ({ order }) => {
 			wide: true,
 			icon: "star",
 			href: pages.to("rate", { id: order.order_id }),
-			children: isDone ? t("other_stars") : t("how_was_it")
+			children: isDone ? t$4("other_stars") : t$4("how_was_it")
 		}),
 		isInVain && a(ButtonLink, {
 			kind: "main",
@@ -5702,21 +4671,21 @@ var Next = ({ order }) => {
 			wide: true,
 			icon: "search",
 			href: pages.to("find"),
-			children: t("other_restaurants")
+			children: t$4("other_restaurants")
 		}),
 		isTooFar ? a(Button, {
 			large: true,
 			wide: true,
 			icon: "bag",
 			onPress: pickUp,
-			children: t("take_pickup")
+			children: t$4("take_pickup")
 		}) : a(Button, {
 			kind: isFirst ? "main" : "plain",
 			large: true,
 			wide: true,
 			icon: "turn",
 			onPress: () => orderAgain(order),
-			children: t("same_again")
+			children: t$4("same_again")
 		})
 	] });
 };
@@ -5733,13 +4702,13 @@ var Ended = ({ order }) => {
 		children: [
 			a("section", {
 				class: "stack outcome",
-				"aria-label": t("state"),
+				"aria-label": t$4("state"),
 				children: [
 					a("span", {
 						class: isGood ? "sign good" : "sign",
 						children: a(Icon, { name: SIGNS[order.state] ?? "close" })
 					}),
-					a("h2", { children: t(`now_${happening}`) }),
+					a("h2", { children: t$4(`now_${happening}`) }),
 					a("p", {
 						class: "soft",
 						children: [a("bdi", { children: order.restaurant_name }), ended && ` · ${date(ended)}, ${time(ended)}`]
@@ -5755,9 +4724,9 @@ var Ended = ({ order }) => {
 			a(Next, { order }),
 			a("section", {
 				class: "card",
-				"aria-label": t("receipt"),
+				"aria-label": t$4("receipt"),
 				children: [
-					a(Receipt, { lines: [...linesOf(order), ...isGood ? feesOf(order.receipt).filter(isNoSum) : []] }),
+					a(Receipt, { lines: [...linesOf(order), ...isGood ? belowDishes(order.receipt) : []] }),
 					a(Refunds, { order }),
 					a(Button, {
 						kind: "quiet",
@@ -5765,14 +4734,14 @@ var Ended = ({ order }) => {
 						onPress: () => {
 							isOpen.value = true;
 						},
-						children: t("whole_receipt")
+						children: t$4("whole_receipt")
 					})
 				]
 			}),
 			a(Rows, { children: a(Row, {
 				picture: a(Icon, { name: "help" }),
-				title: t("something_wrong"),
-				detail: order.claim_ids?.length ? t("claims_made") : void 0,
+				title: t$4("something_wrong"),
+				detail: order.claim_ids?.length ? t$4("claims_made") : void 0,
 				href: pages.to("help", path)
 			}) }),
 			isOpen.value && a(ReceiptSheet, {
@@ -5784,7 +4753,6 @@ var Ended = ({ order }) => {
 		]
 	});
 };
-var isNoSum = ({ text }) => text !== t("dishes");
 var linesOf = ({ receipt }) => receipt.lines.map(({ title, quantity, total }) => ({
 	text: a($, { children: [
 		quantity,
@@ -5799,10 +4767,10 @@ var Refunds = ({ order: { refunds = [] } }) => a("ul", {
 		class: "side",
 		children: [a("span", {
 			class: "grow",
-			children: t("refund", { amount: money(amount) })
+			children: t$4("refund", { amount: money(amount) })
 		}), a(Badge, {
 			kind: state === "done" ? "good" : state === "failed" ? "bad" : "warm",
-			children: t.find(`refund_${state}`) ?? state
+			children: t$4.find(`refund_${state}`) ?? state
 		})]
 	}, id))
 });
@@ -5816,12 +4784,12 @@ var Ago = ({ since }) => {
 		}, TICK_MS);
 		return () => clearInterval(timer);
 	}, [tick]);
-	return a("span", { children: t("seen_ago", { ago: ago(since) }) }, tick.value);
+	return a("span", { children: t$4("seen_ago", { ago: ago(since) }) }, tick.value);
 };
 var sentenceOf = (happening, status) => {
 	const name = status?.courier?.first_name;
-	if (name && (happening === "on_the_way" || happening === "at_door" || happening === "at_kitchen")) return t(`named_${happening}`, { name });
-	return t(`now_${happening}`);
+	if (name && (happening === "on_the_way" || happening === "at_door" || happening === "at_kitchen")) return t$4(`named_${happening}`, { name });
+	return t$4(`now_${happening}`);
 };
 var Now = ({ order, status, seen }) => {
 	const happening = happeningOf(order);
@@ -5836,11 +4804,11 @@ var Now = ({ order, status, seen }) => {
 	const isLater = day(window.from) !== day(Date.now());
 	return a("section", {
 		class: "now stack",
-		"aria-label": t("state"),
+		"aria-label": t$4("state"),
 		children: [
 			a("p", {
 				class: "soft small",
-				children: [order.number && `${t("order_number", { number: order.number })} · `, a("bdi", { children: order.restaurant_name })]
+				children: [order.number && `${t$4("order_number", { number: order.number })} · `, a("bdi", { children: order.restaurant_name })]
 			}),
 			a("p", {
 				class: "window number",
@@ -5849,10 +4817,10 @@ var Now = ({ order, status, seen }) => {
 						class: "day",
 						children: [day(window.from), " "]
 					}),
-					happening === "at_door" ? t("step_door") : span(window.from, window.to),
+					happening === "at_door" ? t$4("step_door") : span(window.from, window.to),
 					left && a("span", {
 						class: "left soft",
-						children: [" ", t("in_about", { minutes: minutes(left) })]
+						children: [" ", t$4("in_about", { minutes: minutes(left) })]
 					})
 				]
 			}),
@@ -5882,11 +4850,11 @@ var Steps = ({ order, happening }) => {
 			return a("li", {
 				class: isDone ? "done" : isNow ? "under-way" : void 0,
 				"aria-current": isNow ? "step" : void 0,
-				children: [t(`step_${step}`), isDone && a("span", {
+				children: [t$4(`step_${step}`), isDone && a("span", {
 					class: "heard",
 					children: [
 						" (",
-						t("done"),
+						t$4("done"),
 						")"
 					]
 				})]
@@ -6610,8 +5578,7 @@ var PinSign = (pin) => {
 };
 // src/customer/order/order-map.tsx
 var OrderMap = ({ order, courier, seen }) => {
-	const id = order.restaurant_id;
-	const restaurant = useContent(`restaurant/${id}/`, () => answer("GET /v1/restaurants/{id}", { path: { id } })).value;
+	const restaurant = useRestaurantOf(order);
 	const pins = [];
 	if (restaurant) pins.push({
 		name: "kitchen",
@@ -6624,13 +5591,13 @@ var OrderMap = ({ order, courier, seen }) => {
 		pins.push({
 			name: "door",
 			at,
-			label: t("your_door"),
+			label: t$4("your_door"),
 			icon: "home",
 			kind: "good"
 		});
 	}
 	if (seen) {
-		const label = courier ?? t("courier");
+		const label = courier ?? t$4("courier");
 		pins.push({
 			name: "courier",
 			at: seen.at,
@@ -6640,7 +5607,7 @@ var OrderMap = ({ order, courier, seen }) => {
 		});
 	}
 	return a(MapView, {
-		label: t("map"),
+		label: t$4("map"),
 		pins,
 		room: ROOM
 	});
@@ -6705,13 +5672,13 @@ var Proposal = ({ order, proposal, onChange }) => {
 	const isFewer = instead?.dish_id === before?.dish_id;
 	return a("section", {
 		class: "card stack attention",
-		"aria-label": t("proposal"),
+		"aria-label": t$4("proposal"),
 		children: [
 			a("div", {
 				class: "side",
 				children: [a("h2", {
 					class: "grow",
-					children: t("proposal_title", { dish })
+					children: t$4("proposal_title", { dish })
 				}), a(Countdown, {
 					until,
 					urgent_s: 60,
@@ -6719,7 +5686,7 @@ var Proposal = ({ order, proposal, onChange }) => {
 				})]
 			}),
 			instead && a("p", { children: [
-				isFewer ? t("proposal_fewer") : t("proposal_instead"),
+				isFewer ? t$4("proposal_fewer") : t$4("proposal_instead"),
 				" ",
 				a("b", { children: [
 					instead.quantity,
@@ -6737,7 +5704,7 @@ var Proposal = ({ order, proposal, onChange }) => {
 			] }),
 			allergens.length > 0 && a("p", {
 				class: "problem",
-				children: [a(Icon, { name: "alert" }), t("new_allergens", { allergens: list(allergenWords(allergens)) })]
+				children: [a(Icon, { name: "alert" }), t$4("new_allergens", { allergens: list(allergenWords(allergens)) })]
 			}),
 			contents && a(RiskWarning, { of: [contents] }),
 			problem.value && a("p", {
@@ -6752,19 +5719,19 @@ var Proposal = ({ order, proposal, onChange }) => {
 						kind: isAdvised ? "main" : "plain",
 						wide: true,
 						onPress: answer("accept"),
-						children: t("take_it")
+						children: t$4("take_it")
 					}),
 					a(Button, {
 						kind: isAdvised ? "plain" : "main",
 						wide: true,
 						onPress: answer("cancel_line"),
-						children: t("leave_it_out", { amount: before ? money(before.total) : "" })
+						children: t$4("leave_it_out", { amount: before ? money(before.total) : "" })
 					}),
 					a(Button, {
 						kind: "quiet",
 						wide: true,
 						onPress: answer("cancel_order"),
-						children: t("cancel_all")
+						children: t$4("cancel_all")
 					})
 				]
 			})
@@ -6830,27 +5797,37 @@ var UnderWay = ({ order, status, live }) => {
 					onChange: live.load
 				}, order.substitution.revision),
 				a(Pin, { order }),
+				order.payment_state === "cash_due" && happening !== "coming_back" && a("p", {
+					class: "pin-card strong",
+					children: t$4("cash_ready", { amount: money(order.receipt.total) })
+				}),
+				order.fulfilment === "pickup" && a(PickupPlace, { order }),
 				a("div", {
 					class: "side wrap ways",
 					children: [
+						status?.courier_phone && a(ButtonLink, {
+							icon: "phone",
+							href: `tel:${status.courier_phone}`,
+							children: t$4("call_courier")
+						}),
 						a(ButtonLink, {
 							icon: "help",
 							href: pages.to("help", { id: order.order_id }),
-							children: t("something_wrong")
+							children: t$4("something_wrong")
 						}),
 						a(Button, {
 							icon: "receipt",
 							onPress: () => {
 								sheet.value = "receipt";
 							},
-							children: t("receipt")
+							children: t$4("receipt")
 						}),
 						(isCancellable(order) || status?.overdue) && a(Button, {
 							kind: "quiet",
 							onPress: () => {
 								sheet.value = "cancel";
 							},
-							children: t("cancel_order")
+							children: t$4("cancel_order")
 						})
 					]
 				}),
@@ -6876,7 +5853,7 @@ var Pin = ({ order: { door_pin: door, pickup_pin: counter } }) => {
 		children: [
 			a("span", {
 				class: "small",
-				children: door ? t("say_at_door") : t("say_at_counter")
+				children: door ? t$4("say_at_door") : t$4("say_at_counter")
 			}),
 			a("b", {
 				class: "number",
@@ -6890,6 +5867,8 @@ var Pin = ({ order: { door_pin: door, pickup_pin: counter } }) => {
 		]
 	});
 };
+// src/core/texts/checkout/index.ts
+var t = speakLoaded("checkout");
 // src/customer/tips.ts
 var STEP = 50;
 var SHARES = [
@@ -6906,6 +5885,24 @@ var tipsFor = (dishes) => {
 	}
 	return amounts;
 };
+// src/customer/pay/entries.ts
+var entriesOf = (id) => {
+	const kept = checkoutOf(id);
+	const last = ownOrders().value?.data.find(({ phone }) => phone);
+	return {
+		...kept,
+		phone: kept.phone ?? last?.phone ?? me.value?.phone ?? "",
+		recipient: kept.recipient ?? last?.recipient ?? me.value?.name ?? ""
+	};
+};
+var entryOf = (id, key) => ({
+	get value() {
+		return entriesOf(id)[key];
+	},
+	set value(value) {
+		putCheckout(id, { [key]: value });
+	}
+});
 // src/customer/pay/part.tsx
 var Part = ({ title, tools, problem, answers, children }) => {
 	const part = _(null);
@@ -6944,68 +5941,99 @@ var Part = ({ title, tools, problem, answers, children }) => {
 	});
 };
 // src/customer/pay/extras.tsx
-var CouponPart = ({ coupon, quote, answer, problem }) => {
-	const text = useText(coupon.value);
+var CouponPart = ({ id, quote, answer, problem }) => {
+	const text = entryOf(id, "typedCoupon");
+	const applied = couponOf(id);
 	const isOurs = answer?.about === "coupon";
-	const why = isOurs && answer.why ? t.find(`coupon_${answer.why}`) : void 0;
+	const why = isOurs && answer.why ? t$4.find(`coupon_${answer.why}`) : void 0;
 	const used = quote?.receipt.coupon;
-	const take = (code) => {
-		coupon.value = code.trim();
-		text.value = code.trim();
-	};
+	const take = (code) => applyCoupon(id, code);
 	return a(Part, {
-		title: t("coupon"),
+		title: t$4("coupon"),
 		problem: isOurs ? why ?? problem : void 0,
 		answers: a(Button, {
 			onPress: () => take(""),
-			children: t("without_coupon")
+			children: t$4("without_coupon")
 		}),
-		children: [a("form", {
-			class: "side coupon",
-			onSubmit: (event) => {
-				event.preventDefault();
-				take(text.value);
-			},
-			children: [a("div", {
-				class: "grow",
-				children: a(Field, {
-					bare: true,
-					label: t("coupon"),
-					placeholder: t("coupon_code"),
-					value: text
-				})
-			}), used && !isOurs ? a(Button, {
-				onPress: () => take(""),
-				children: t("remove")
-			}) : a(Button, {
-				disabled: !text.value.trim(),
-				onPress: () => take(text.value),
-				children: t("use")
-			})]
-		}), used && !isOurs && a("p", {
-			class: "gain small",
-			role: "status",
-			children: t("coupon_saves", { amount: money(used.amount) })
-		})]
+		children: [
+			a("form", {
+				class: "side coupon",
+				onSubmit: (event) => {
+					event.preventDefault();
+					take(text.value);
+				},
+				children: [a("div", {
+					class: "grow",
+					children: a(Field, {
+						bare: true,
+						label: t$4("coupon"),
+						placeholder: t$4("coupon_code"),
+						value: text
+					})
+				}), applied && !isOurs && [applied, ""].includes(text.value.trim()) ? a(Button, {
+					onPress: () => take(""),
+					children: t$4("remove")
+				}) : a(Button, {
+					disabled: !text.value.trim(),
+					onPress: () => take(text.value),
+					children: t$4("use")
+				})]
+			}),
+			used && !isOurs && a("p", {
+				class: "gain small",
+				role: "status",
+				children: t$4("coupon_saves", { amount: money(used.amount) })
+			}),
+			applied && !quote && !isOurs && a("p", {
+				class: "soft small",
+				children: t("coupon_later")
+			}),
+			a(Offers, { id })
+		]
 	});
 };
-var TipChoice = ({ tip, dishes }) => {
-	const isOther = useSignal(false);
+var Offers = ({ id }) => {
+	const restaurant = restaurantOf(id).value;
+	const applied = couponOf(id).toUpperCase();
+	const offers = (restaurant ? offersOf(restaurant) : []).filter(({ code }) => code.toUpperCase() !== applied);
+	return a($, { children: offers.map((offer) => a("div", {
+		class: "side coupon",
+		children: [a("div", {
+			class: "grow",
+			children: [a("p", {
+				class: "gain strong",
+				children: discountOf(offer)
+			}), a("p", {
+				class: "soft small",
+				children: [offer.code, ...conditionsOf(offer)].join(" · ")
+			})]
+		}), a(Button, {
+			label: t("apply_offer", { code: offer.code }),
+			onPress: () => applyCoupon(id, offer.code),
+			children: t$4("use")
+		})]
+	}, offer.code)) });
+};
+var TipChoice = ({ tip, typed, dishes }) => {
+	const own = useSignal();
+	const other = typed ?? own;
 	const { currency } = inCurrency(0);
-	const other = useText();
+	const isOther = other.value !== void 0;
 	const offered = tipsFor(dishes);
-	const value = isOther.value ? "other" : String(offered.includes(tip.value) ? tip.value : 0);
+	if (!isOther && tip.value > 0 && !offered.includes(tip.value)) offered.push(tip.value);
+	offered.sort((a, b) => a - b);
+	const value = isOther ? "other" : String(tip.value);
 	return a("div", {
 		class: "stack",
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t("tip"),
+			label: t$4("tip"),
 			value,
 			options: [
 				{
 					value: "0",
-					text: t("no_tip")
+					text: t$4("no_tip")
 				},
 				...offered.map((amount) => ({
 					value: `${amount}`,
@@ -7013,19 +6041,20 @@ var TipChoice = ({ tip, dishes }) => {
 				})),
 				{
 					value: "other",
-					text: t("other_amount")
+					text: t$4("other_amount")
 				}
 			],
 			onChange: (chosen) => {
-				isOther.value = chosen === "other";
+				other.value = chosen === "other" ? "" : void 0;
 				tip.value = chosen === "other" ? 0 : Number(chosen);
 			}
-		}), isOther.value && a(Field, {
-			label: t("other_amount"),
-			value: other,
+		}), isOther && a(Field, {
+			label: t$4("other_amount"),
+			value: { value: other.value ?? "" },
 			inputMode: decimalsOf(currency) > 0 ? "decimal" : "numeric",
-			problem: other.value && !amountOf(other.value, currency) ? t("amount_unreadable") : void 0,
+			invalid: other.value?.trim() && !amountOf(other.value, currency) ? t$4("amount_unreadable") : void 0,
 			onInput: (text) => {
+				other.value = text;
 				tip.value = amountOf(text, currency)?.amount ?? 0;
 			}
 		})]
@@ -7049,19 +6078,19 @@ var useTipQuestion = () => {
 	return {
 		isMeant,
 		sheet: asked.value && a(Sheet, {
-			title: t("tip_question", { amount: asked.value.amount }),
+			title: t$4("tip_question", { amount: asked.value.amount }),
 			onClose: answer(false),
 			foot: a($, { children: [a(Button, {
 				wide: true,
 				onPress: answer(true),
-				children: t("tip_meant")
+				children: t$4("tip_meant")
 			}), a(Button, {
 				kind: "main",
 				wide: true,
 				onPress: answer(false),
-				children: t("tip_change")
+				children: t$4("tip_change")
 			})] }),
-			children: a("p", { children: t("tip_above_order", { total: asked.value.total }) })
+			children: a("p", { children: t$4("tip_above_order", { total: asked.value.total }) })
 		})
 	};
 };
@@ -7105,7 +6134,7 @@ var useRating = (order) => {
 	const { isMeant, sheet } = useTipQuestion();
 	const needsKitchen = !restaurant.value && (text.value.trim() || hasThumbs(dishes));
 	const send = async () => {
-		problem.value = needsKitchen ? t("stars_first") : void 0;
+		problem.value = needsKitchen ? t$4("stars_first") : void 0;
 		if (needsKitchen) return;
 		const { total, tip: before } = order.receipt;
 		if (!await isMeant(tip.value, total.amount - before.amount)) return;
@@ -7117,7 +6146,7 @@ var useRating = (order) => {
 				text: text.value
 			});
 			if (tip.value === 0) toast({
-				text: t("thanks"),
+				text: t$4("thanks"),
 				kind: "good"
 			});
 			else if (!await sendTip(tip.value)) return;
@@ -7155,7 +6184,7 @@ var Rate = ({ order }) => {
 				class: "card stack",
 				children: [
 					a(Given, {
-						label: order.restaurant_name ?? t("restaurant"),
+						label: order.restaurant_name ?? t$4("restaurant"),
 						stars: restaurant
 					}),
 					a(Thumbs, {
@@ -7163,7 +6192,7 @@ var Rate = ({ order }) => {
 						dishes
 					}),
 					a(Field, {
-						label: t("your_review"),
+						label: t$4("your_review"),
 						optional: true,
 						lines: 3,
 						value: text,
@@ -7174,15 +6203,15 @@ var Rate = ({ order }) => {
 			order.courier_id && a("section", {
 				class: "card stack",
 				children: a(Given, {
-					label: t("courier"),
+					label: t$4("courier"),
 					stars: courier
 				})
 			}),
 			openUntil(order).tips(now()) && a("section", {
 				class: "card stack",
-				"aria-label": t("tip"),
+				"aria-label": t$4("tip"),
 				children: [
-					a("h2", { children: t("tip") }),
+					a("h2", { children: t$4("tip") }),
 					a(TipChoice, {
 						tip,
 						dishes: order.receipt.dishes.amount
@@ -7200,7 +6229,7 @@ var Rate = ({ order }) => {
 				large: true,
 				wide: true,
 				onPress: send,
-				children: tip.value > 0 ? t("send_with_tip", { amount: money(inCurrency(tip.value)) }) : t("send")
+				children: tip.value > 0 ? t$4("send_with_tip", { amount: money(inCurrency(tip.value)) }) : t$4("send")
 			}),
 			sheet
 		]
@@ -7228,13 +6257,13 @@ var Thumbs = ({ order, dishes }) => a("ul", {
 				a(Button, {
 					icon: "like",
 					pressed: given === UP,
-					label: t("liked_it", { dish: title }),
+					label: t$4("liked_it", { dish: title }),
 					onPress: give(UP)
 				}),
 				a(Button, {
 					icon: "dislike",
 					pressed: given === DOWN,
-					label: t("not_liked", { dish: title }),
+					label: t$4("not_liked", { dish: title }),
 					onPress: give(DOWN)
 				})
 			]
@@ -7271,6 +6300,18 @@ var ofField = (problem) => {
 	if (pointer.startsWith("/when")) return {
 		about: "time",
 		slots: []
+	};
+	if (pointer === "/phone") return {
+		about: "contact",
+		field: "phone"
+	};
+	if (pointer === "/recipient") return {
+		about: "contact",
+		field: "recipient"
+	};
+	if (pointer.startsWith("/coupon")) return {
+		about: "coupon",
+		why: "unknown"
 	};
 	if (pointer.startsWith("/tip")) return { about: "tip" };
 	if (pointer.startsWith("/note")) return { about: "note" };
@@ -7330,6 +6371,67 @@ var BY_CODE = {
 	field_invalid: (problem) => ofField(problem)
 };
 var answerTo = (problem, basket) => BY_CODE[problem.code]?.(problem, basket) ?? { about: "nothing" };
+// src/customer/pay/conflicts.ts
+var conflictsOf = (id, wallet, contents) => {
+	const { contactless, means } = checkoutOf(id);
+	const isLeft = contactless && wish().fulfilment === "delivery";
+	const cash = isLeft && means === "cash" ? t("cash_at_door") : void 0;
+	const age = isLeft && contents.some((line) => line.age > 0) ? t("age_at_door") : void 0;
+	const card = isChoiceGone(wallet) ? t("card_gone") : void 0;
+	return {
+		cash,
+		age,
+		card,
+		hasAny: Boolean(cash ?? age ?? card ?? missedTime())
+	};
+};
+// src/customer/pay/contact.tsx
+var missingContact = (id) => {
+	const { phone, recipient } = entriesOf(id);
+	return {
+		phone: phone.trim() || wish().fulfilment === "pickup" ? void 0 : t("phone_missing"),
+		recipient: recipient.trim() ? void 0 : problem("field_name")
+	};
+};
+var ContactPart = ({ id, answer, isTried, onCorrect }) => {
+	const { fulfilment } = wish();
+	const refused = answer?.about === "contact" ? answer.field : void 0;
+	const missing = isTried ? missingContact(id) : {};
+	const fields = _(null);
+	y(() => {
+		if ((isTried || refused) && fields.current) showInvalidField(fields.current);
+	}, [isTried, refused]);
+	return a(Part, {
+		title: t("contact"),
+		children: a("div", {
+			ref: fields,
+			class: "stack",
+			children: [
+				a(Field, {
+					label: t(`name_${fulfilment}`),
+					autocomplete: "name",
+					maxLength: 200,
+					value: entryOf(id, "recipient"),
+					invalid: refused === "recipient" ? problem("field_name") : missing.recipient,
+					onInput: refused === "recipient" ? onCorrect : void 0
+				}),
+				a(Field, {
+					label: t("phone"),
+					type: "tel",
+					autocomplete: "tel",
+					optional: fulfilment === "pickup",
+					value: entryOf(id, "phone"),
+					invalid: refused === "phone" ? t("phone_wrong") : missing.phone,
+					onInput: refused === "phone" ? onCorrect : void 0
+				}),
+				a("p", {
+					class: "soft small",
+					children: t(`seen_${fulfilment}`)
+				})
+			]
+		})
+	});
+};
 // src/customer/pay/door.tsx
 var DoorPart = (props) => {
 	const { id, answer, problem, asked } = props;
@@ -7346,22 +6448,22 @@ var DoorPart = (props) => {
 	const isOurs = answer?.about === "door" || answer?.about === "fulfilment";
 	const other = fulfilment === "pickup" ? "delivery" : "pickup";
 	return a(Part, {
-		title: fulfilment === "pickup" ? t("pick_up_at") : t("bring_to"),
+		title: fulfilment === "pickup" ? t$4("pick_up_at") : t$4("bring_to"),
 		tools: a(Button, {
 			kind: "quiet",
 			onPress: open(true),
-			children: t("change")
+			children: t$4("change")
 		}),
-		problem: isOurs ? problem : void 0,
-		answers: a($, { children: [a(Button, {
+		problem: isOurs ? problem : props.conflict,
+		answers: !isOurs ? a(InPerson, { id }) : a($, { children: [a(Button, {
 			onPress: () => wishFor({ fulfilment: other }),
-			children: t(`take_${other}`)
+			children: t$4(`take_${other}`)
 		}), answer?.about === "door" && a($, { children: [a(Button, {
 			onPress: open(true),
-			children: t("other_address")
+			children: t$4("other_address")
 		}), a(ButtonLink, {
 			href: pages.to("find"),
-			children: t("other_restaurants")
+			children: t$4("other_restaurants")
 		})] })] }),
 		children: [fulfilment === "pickup" ? a("p", { children: [
 			a(Icon, { name: "place" }),
@@ -7374,11 +6476,15 @@ var DoorPart = (props) => {
 				door
 			}, door.street) : a(Choose, {})
 		}), isOpen.value && a(Where, {
-			done: t("use"),
+			done: t("address_done"),
 			onClose: open(false)
 		})]
 	});
 };
+var InPerson = ({ id }) => a(Button, {
+	onPress: () => putCheckout(id, { contactless: false }),
+	children: t$4("into_my_hands")
+});
 var Choose = () => {
 	const choose = (door) => wishFor({ door });
 	return a("div", {
@@ -7394,7 +6500,7 @@ var Spot = ({ door }) => {
 	return a("div", {
 		class: "spot",
 		children: [a(MapView, {
-			label: t("your_door"),
+			label: t$4("your_door"),
 			pins: [],
 			fit: [first],
 			onMove: (point) => wishFor({ door: {
@@ -7409,17 +6515,14 @@ var Spot = ({ door }) => {
 			})
 		}), a("p", {
 			class: "soft small",
-			children: t("move_map")
+			children: t$4("move_map")
 		})]
 	});
 };
-var DoorFields = ({ door, contactless, pin, asked }) => {
-	const unit = useText(door.unit ?? "");
-	const note = useText(door.note ?? "");
-	y(() => {
-		unit.value = wish().door?.unit ?? "";
-	}, [door.unit]);
-	const isLacking = door.lacksNumber && !unit.value.trim();
+var DoorFields = ({ id, door, asked }) => {
+	const contactless = entryOf(id, "contactless");
+	const pin = entryOf(id, "pin");
+	const isLacking = door.lacksNumber && !door.unit?.trim();
 	const change = (words) => wishFor({ door: {
 		...wish().door ?? door,
 		...words,
@@ -7438,39 +6541,39 @@ var DoorFields = ({ door, contactless, pin, asked }) => {
 			] }),
 			door.lacksNumber && a(Spot, { door }),
 			a(Field, {
-				label: !door.lacksNumber ? t("floor") : door.street ? t("number_and_floor") : t("whole_address"),
+				label: !door.lacksNumber ? t$4("floor") : door.street ? t$4("number_and_floor") : t$4("whole_address"),
 				optional: !door.lacksNumber,
-				value: unit,
-				problem: asked.value > 0 && isLacking ? t("number_missing") : void 0,
+				value: { value: door.unit ?? "" },
+				invalid: asked.value > 0 && isLacking ? t$4("number_missing") : void 0,
 				onInput: (value) => change({ unit: value })
 			}),
 			a(Field, {
-				label: t("door_note"),
+				label: t$4("door_note"),
 				optional: true,
-				value: note,
+				value: { value: door.note ?? "" },
 				maxLength: 300,
-				placeholder: t("door_note_example"),
+				placeholder: t$4("door_note_example"),
 				onInput: (value) => change({ note: value })
 			}),
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t("handing_over"),
+				label: t$4("handing_over"),
 				value: contactless.value ? "door" : "hand",
 				options: [{
 					value: "hand",
-					text: t("into_my_hands")
+					text: t$4("into_my_hands")
 				}, {
 					value: "door",
-					text: t("at_the_door")
+					text: t$4("at_the_door")
 				}],
 				onChange: (value) => {
 					contactless.value = value === "door";
 				}
 			}),
 			!contactless.value && a(Switch, {
-				label: t("for_a_pin"),
-				detail: t("for_a_pin_hint"),
+				label: t$4("for_a_pin"),
+				detail: t$4("for_a_pin_hint"),
 				on: pin.value,
 				onChange: (on) => {
 					pin.value = on;
@@ -7481,10 +6584,10 @@ var DoorFields = ({ door, contactless, pin, asked }) => {
 };
 // src/customer/pay/lines.tsx
 var troubleOf = (menu, { line }, trouble) => {
-	if (trouble !== "wrong") return t(trouble);
+	if (trouble !== "wrong") return t$4(trouble);
 	const dish = menu.dishes.find(({ dish_id }) => dish_id === line.dish_id);
-	if (!dish) return t("line_gone");
-	return whyNot(menu, dish, wantedAt()) === "not_then" ? t("line_not_then") : t("line_options");
+	if (!dish) return t$4("line_gone");
+	return whyNot(menu, dish, wantedAt()) === "not_then" ? t$4("line_not_then") : t$4("line_options");
 };
 var Lines = ({ id, answer, problem, priced, contents }) => {
 	const open = useSignal();
@@ -7500,18 +6603,18 @@ var Lines = ({ id, answer, problem, priced, contents }) => {
 		kind: "quiet",
 		icon: "add",
 		href: pages.to("menu", { id }),
-		children: t("add_more")
+		children: t$4("add_more")
 	});
 	const hasTroubles = Object.keys(troubles).length > 0;
 	const line = open.value === void 0 ? void 0 : lines[open.value];
 	const dish = menu.dishes.find(({ dish_id }) => dish_id === line?.dish_id);
 	return a(Part, {
-		title: t("basket"),
+		title: t$4("basket"),
 		tools: more,
 		problem: isOurs ? problem : void 0,
 		answers: hasTroubles && a(Button, {
 			onPress: keepOthers,
-			children: t("without_these")
+			children: t$4("without_these")
 		}),
 		children: [
 			a(Changes, { id }),
@@ -7556,7 +6659,7 @@ var Line = ({ shown, contents, trouble, total, onQuantity, onOpen }) => {
 				children: [
 					a("bdi", {
 						class: "strong",
-						children: title || t("line_gone")
+						children: title || t$4("line_gone")
 					}),
 					options && a("bdi", {
 						class: "soft small detail",
@@ -7601,18 +6704,18 @@ var Changes = ({ id }) => {
 			children: [
 				a(Icon, { name: "alert" }),
 				" ",
-				added.length > 0 && t$2("new_since", {
+				added.length > 0 && t$7("new_since", {
 					dish,
 					allergens: list(allergenWords(added))
 				}),
 				" ",
-				!isStated && t$2("not_stated_now", { dish })
+				!isStated && t$7("not_stated_now", { dish })
 			]
-		}, place)), changes.map(({ dish_id, title, what, was, now }) => a("li", { children: what === "price" && now ? t("price_was", {
+		}, place)), changes.map(({ dish_id, title, what, was, now }) => a("li", { children: what === "price" && now ? t$4("price_was", {
 			dish: title,
 			was: money(was),
 			now: money(now)
-		}) : t("left_out_dish", { dish: title }) }, dish_id))]
+		}) : t$4("left_out_dish", { dish: title }) }, dish_id))]
 	});
 };
 // src/customer/pay/pricing.ts
@@ -7693,17 +6796,20 @@ var usePricing = (wanted) => {
 	};
 };
 // src/customer/pay/ordering.ts
-var bodyOf = (pricing, said) => {
+var bodyOf = (id, pricing) => {
+	const said = entriesOf(id);
 	const quote = pricing.quote.peek();
 	const isDelivery = quote?.fulfilment === "delivery";
-	const tip = isDelivery ? said.tip.value : 0;
-	const isPutDown = isDelivery && said.contactless.value;
+	const tip = isDelivery ? said.tip : 0;
+	const isPutDown = isDelivery && said.contactless;
 	return {
 		quote_id: quote?.quote_id,
 		tip: tip || void 0,
-		note: said.note.value.trim() || void 0,
+		note: said.note.trim() || void 0,
+		phone: said.phone.trim() || void 0,
+		recipient: said.recipient.trim(),
 		contactless: isPutDown || void 0,
-		pin_at_door: isDelivery && !isPutDown && said.pin.value || void 0,
+		pin_at_door: isDelivery && !isPutDown && said.pin || void 0,
 		expected_total: (quote?.receipt.total.amount ?? 0) + tip
 	};
 };
@@ -7730,8 +6836,9 @@ var follow = async (id, pricing, placed) => {
 		return isOld && seen !== void 0 && seen === pricing.quote.peek()?.receipt.total.amount;
 	}
 };
-var sendOrder = async (id, pricing, said, wallet) => {
+var sendOrder = async (id, pricing, wallet) => {
 	if (!(pricing.isCurrent && pricing.quote.peek())) return pricing.refresh();
+	pricing.refused.value = void 0;
 	const means = await wallet.ready();
 	if (!means) return;
 	try {
@@ -7742,7 +6849,7 @@ var sendOrder = async (id, pricing, said, wallet) => {
 	}
 	const send = () => {
 		const body = {
-			...bodyOf(pricing, said),
+			...bodyOf(id, pricing),
 			payment: paymentFor(means)
 		};
 		const save = means.kind === "new" && means.keep ? means.card : void 0;
@@ -7763,11 +6870,11 @@ var firstLines = (id) => {
 	const { fulfilment } = wish();
 	const fee = fulfilment === "delivery" ? restaurantOf(id).value?.delivery_fee.amount ?? 0 : 0;
 	const lines = [{
-		text: t("dishes"),
+		text: t$4("dishes"),
 		amount: inCurrency(dishesSum(id))
 	}];
 	if (fee > 0) lines.push({
-		text: t("delivery"),
+		text: t$4("delivery"),
 		amount: inCurrency(fee)
 	});
 	return lines;
@@ -7792,7 +6899,7 @@ var Summary = (props) => {
 	const quote = pricing.quote.value;
 	const total = quote && money(inCurrency(quote.receipt.total.amount + tip));
 	const was = pricing.was.value;
-	const isRefused = pricing.refused.value !== void 0 && !quote;
+	const isRefused = pricing.refused.value !== void 0 && !quote || props.hasConflict === true;
 	const isWaiting = !pricing.isCurrent && (pricing.isAsking.value || quote !== void 0);
 	const next = nextOf({
 		isMissingDoor,
@@ -7802,44 +6909,49 @@ var Summary = (props) => {
 	});
 	return a("aside", {
 		class: "summary",
-		"aria-label": t("total"),
-		children: [a("div", {
-			class: "fees card",
-			children: [a(Receipt, { lines: quote ? feesOf(quote.receipt, tip) : firstLines(id) }), !account.value && a("p", {
-				class: "soft small",
-				children: t("total_later")
-			})]
-		}), a("div", {
-			class: "act stack",
-			children: [
-				a(RiskWarning, { of: props.contents }),
-				was && quote && a("p", {
-					class: "changed strong",
-					role: "status",
-					children: [a(Icon, { name: "alert" }), t("price_changed", {
-						was: money(was),
-						now: money(quote.receipt.total)
-					})]
-				}),
-				(problem ?? lost) && a("p", {
-					class: "problem",
-					role: "alert",
-					children: [a(Icon, { name: "alert" }), problem ?? lost]
-				}),
-				a(Button, {
-					kind: "main",
-					large: true,
-					wide: true,
-					disabled: isWaiting,
-					onPress: isRefused ? showWhy : onOrder,
-					children: t(next, { total: total ?? "" })
-				})
-			]
-		})]
+		"aria-label": t$4("total"),
+		children: [
+			a("div", {
+				class: "fees card",
+				children: [a(Receipt, { lines: quote ? feesOf(quote.receipt, tip) : firstLines(id) }), !account.value && a("p", {
+					class: "soft small",
+					children: t$4("total_later")
+				})]
+			}),
+			a(LegalConsent, {}),
+			a("div", {
+				class: "act stack",
+				children: [
+					a(RiskWarning, { of: props.contents }),
+					was && quote && a("p", {
+						class: "changed strong",
+						role: "status",
+						children: [a(Icon, { name: "alert" }), t$4("price_changed", {
+							was: money(was),
+							now: money(quote.receipt.total)
+						})]
+					}),
+					(problem ?? lost) && a("p", {
+						class: "problem",
+						role: "alert",
+						children: [a(Icon, { name: "alert" }), problem ?? lost]
+					}),
+					a(Button, {
+						kind: "main",
+						large: true,
+						wide: true,
+						disabled: isWaiting,
+						onPress: next === "look_above" ? showWhy : onOrder,
+						children: next === "order_for" ? t(next, { total: total ?? "" }) : t$4(next)
+					})
+				]
+			})
+		]
 	});
 };
 // src/customer/pay/time.tsx
 var OFFERED = 3;
+var isSameTime = (a, b = "") => Date.parse(a) === Date.parse(b);
 var useSlots = (id, isWanted) => {
 	const { door, fulfilment } = wish();
 	const query = {
@@ -7859,9 +6971,13 @@ var useSlots = (id, isWanted) => {
 var TimePart = ({ id, quote, answer, problem }) => {
 	const isOurs = answer?.about === "time";
 	const isChoosing = useSignal(false);
-	const { at } = wish();
+	const at = wish().at ?? missedTime();
 	const slots = useSlots(id, isOurs || isChoosing.value || at !== void 0);
-	const isFree = !at || !slots || slots.includes(at);
+	const isFree = !missedTime() && (slots?.some((one) => isSameTime(one, at)) ?? true);
+	const gone = at && !isFree ? t("time_gone", {
+		day: day(at),
+		time: time(at)
+	}) : void 0;
 	const next = slots?.find((one) => at && one >= at) ?? slots?.[0];
 	const offered = offeredTimes(answer, slots);
 	const first = slots?.[0];
@@ -7878,20 +6994,20 @@ var TimePart = ({ id, quote, answer, problem }) => {
 	};
 	const canBeSoon = restaurantOf(id).value?.[wish().fulfilment].open !== false;
 	return a(Part, {
-		title: t("when"),
-		problem: isOurs ? problem : !isFree ? t("time_not_free") : void 0,
+		title: t$4("when"),
+		problem: gone ?? (isOurs ? problem : void 0),
 		answers: a($, { children: [(isOurs ? offered : next ? [next] : []).map((from) => a(Button, {
 			onPress: () => choose(from),
-			children: t("at_time", {
+			children: t$4("at_time", {
 				day: day(from),
 				time: time(from)
 			})
 		}, from)), at && canBeSoon && a(Button, {
 			onPress: () => choose(void 0),
-			children: t("as_soon_as_possible")
+			children: t$4("as_soon_as_possible")
 		})] }),
 		children: [
-			quote && a("p", {
+			quote && !gone && a("p", {
 				class: "promised number",
 				children: [at && a("span", {
 					class: "soft",
@@ -7901,14 +7017,14 @@ var TimePart = ({ id, quote, answer, problem }) => {
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t("when"),
+				label: t$4("when"),
 				value: at || isChoosing.value ? "later" : "soon",
 				options: [{
 					value: "soon",
-					text: t("as_soon_as_possible")
+					text: t$4("as_soon_as_possible")
 				}, {
 					value: "later",
-					text: t("later")
+					text: t$4("later")
 				}],
 				onChange: (value) => {
 					isChoosing.value = value === "later";
@@ -7917,12 +7033,12 @@ var TimePart = ({ id, quote, answer, problem }) => {
 			}),
 			(at || isChoosing.value) && slots && slots.length > 0 && a(Times, {
 				possible: slots,
-				value: at,
+				value: slots.find((one) => isSameTime(one, at)),
 				onChange: (from) => wishFor({ at: from })
 			}),
 			(at || isChoosing.value) && slots?.length === 0 && a("p", {
 				class: "soft",
-				children: t("no_slots")
+				children: t$4("no_slots")
 			})
 		]
 	});
@@ -7964,21 +7080,15 @@ var questionOf = (id, menu, coupon) => {
 	};
 };
 var Pay = ({ id, menu }) => {
-	const coupon = useSignal("");
-	const tip = useSignal(0);
-	const contactless = useSignal(false);
-	const pin = useSignal(false);
+	const { coupon, tip } = checkoutOf(id);
 	const asked = useSignal(0);
-	const note = useText();
-	const said = {
-		coupon,
-		tip,
-		note,
-		contactless,
-		pin
-	};
-	const pricing = usePricing(questionOf(id, menu, coupon.value));
-	const wallet = useWallet({ cash: true });
+	const isTried = useSignal(false);
+	const pricing = usePricing(questionOf(id, menu, coupon));
+	const wallet = useWallet({
+		cash: true,
+		choice: entryOf(id, "means"),
+		keep: entryOf(id, "saveCard")
+	});
 	const { fulfilment, door } = wish();
 	const largeTip = useTipQuestion();
 	const problem = pricing.refused.value;
@@ -8000,13 +7110,21 @@ var Pay = ({ id, menu }) => {
 		problem: words,
 		quote
 	};
+	const conflicts = conflictsOf(id, wallet, contents);
+	const about = (section) => answer?.about === section ? words : void 0;
+	const order = async () => {
+		isTried.value = true;
+		if (Object.values(missingContact(id)).some(Boolean) || takeTypedCoupon(id)) return;
+		const total = fulfilment === "delivery" ? quote?.receipt.total.amount : void 0;
+		if (total !== void 0 && !await largeTip.isMeant(tip, total)) return;
+		await sendOrder(id, pricing, wallet);
+	};
 	const goOn = async () => {
 		if (isMissingDoor) asked.value++;
-		if (!isMissingDoor && (account.value || await needLogin())) {
-			const total = fulfilment === "delivery" ? quote?.receipt.total.amount : void 0;
-			if (total !== void 0 && !await largeTip.isMeant(tip.value, total)) return;
-			await sendOrder(id, pricing, said, wallet);
-		}
+		else await (account.value ? order() : needLogin());
+	};
+	const onCorrect = () => {
+		pricing.refused.value = void 0;
 	};
 	return a("div", {
 		class: "pay column",
@@ -8019,41 +7137,37 @@ var Pay = ({ id, menu }) => {
 						priced: quote?.receipt.lines,
 						contents
 					}),
+					a(Recommended, {
+						menu,
+						forBasket: true
+					}),
 					a(DoorPart, {
 						...part,
-						contactless,
-						pin,
+						conflict: conflicts.age,
 						asked
 					}),
 					a(TimePart, { ...part }),
 					account.value ? a($, { children: [
+						a(ContactPart, {
+							...part,
+							isTried: isTried.value,
+							onCorrect
+						}),
 						a(Part, {
-							title: t("pay_with"),
-							problem: answer?.about === "means" ? words : void 0,
+							title: t$4("pay_with"),
+							problem: conflicts.cash ?? conflicts.card ?? about("means"),
+							answers: conflicts.cash && a(InPerson, { id }),
 							children: a(Ways, { wallet })
 						}),
-						fulfilment === "delivery" && a(Part, {
-							title: t("tip"),
-							problem: answer?.about === "tip" ? words : void 0,
-							children: a(TipChoice, {
-								tip,
-								dishes: quote?.receipt.dishes.amount ?? dishesSum(id)
-							})
-						}),
-						a(CouponPart, {
+						a(TipPart, {
 							...part,
-							coupon
+							problem: about("tip")
 						})
 					] }) : a(Who, {}),
-					a(Part, {
-						title: t("for_kitchen"),
-						problem: answer?.about === "note" ? words : void 0,
-						children: a(Field, {
-							bare: true,
-							label: t("for_kitchen"),
-							placeholder: t("kitchen_example"),
-							value: note
-						})
+					a(CouponPart, { ...part }),
+					a(NotePart, {
+						id,
+						problem: about("note")
 					})
 				]
 			}),
@@ -8061,25 +7175,60 @@ var Pay = ({ id, menu }) => {
 				id,
 				pricing,
 				contents,
-				tip: fulfilment === "delivery" ? tip.value : 0,
-				problem: answer?.about === "nothing" ? words : void 0,
+				tip: fulfilment === "delivery" ? tip : 0,
+				problem: about("nothing"),
 				lost: pricing.lost.value ? explain(pricing.lost.value).text : void 0,
 				isMissingDoor,
+				hasConflict: conflicts.hasAny,
 				onOrder: goOn
 			}),
 			largeTip.sheet
 		]
 	});
 };
+var takeTypedCoupon = (id) => {
+	const { coupon, typedCoupon } = checkoutOf(id);
+	if ([coupon, ""].includes(typedCoupon.trim())) return false;
+	applyCoupon(id, typedCoupon);
+	toast({ text: t("coupon_first") });
+	return true;
+};
+var TipPart = ({ id, quote, problem }) => {
+	const tip = entryOf(id, "tip");
+	if (wish().fulfilment === "pickup") return tip.value > 0 ? a("p", {
+		class: "soft small",
+		children: t("tip_unused")
+	}) : null;
+	const dishes = quote?.receipt.dishes.amount ?? dishesSum(id);
+	return a(Part, {
+		title: t$4("tip"),
+		problem,
+		children: a(TipChoice, {
+			tip,
+			typed: entryOf(id, "typedTip"),
+			dishes
+		})
+	});
+};
+var NotePart = ({ id, problem }) => a(Part, {
+	title: t$4("for_kitchen"),
+	problem,
+	children: a(Field, {
+		bare: true,
+		label: t$4("for_kitchen"),
+		placeholder: t$4("kitchen_example"),
+		value: entryOf(id, "note")
+	})
+});
 var Who = () => a(Part, {
-	title: t("who"),
+	title: t$4("who"),
 	children: [a("p", {
 		class: "soft",
 		children: t("who_hint")
 	}), a(Button, {
 		icon: "person",
 		onPress: needLogin,
-		children: t("log_in_or_guest")
+		children: t("log_in_or_sign_up")
 	})]
 });
 var Checking = () => a("div", {
@@ -8087,10 +7236,10 @@ var Checking = () => a("div", {
 	role: "status",
 	children: [
 		a("span", { class: "busy" }),
-		a("h2", { children: t("checking") }),
+		a("h2", { children: t$4("checking") }),
 		a("p", {
 			class: "soft",
-			children: t("checking_hint")
+			children: t$4("checking_hint")
 		})
 	]
 });
@@ -8098,12 +7247,12 @@ var NothingThere = ({ id }) => {
 	const name = restaurantOf(id).value?.name ?? "";
 	return a(Empty, {
 		icon: "bag",
-		title: t("basket_empty"),
+		title: t$4("basket_empty"),
 		action: a(ButtonLink, {
 			kind: "main",
 			href: pages.to("menu", { id }),
-			children: t("to_menu", { name })
+			children: t$4("to_menu", { name })
 		})
 	});
 };
-export { AddressesPage, CardsPage, DataPage, FilterSheet, Found, HelpPage, LoginsPage, MePage, MenuPage, MessagesPage, OrderPage, OrdersPage, PayPage, RatePage };
+export { AddressesPage, CardsPage, DataPage, FilterSheet, Found, HelpPage, HomeShelf, Liked, LoginSheet, LoginsPage, MePage, MenuPage, MessagesPage, NobodyOpen, OrderPage, OrdersPage, PayPage, RatePage, Where, WithoutMap };

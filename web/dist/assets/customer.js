@@ -1,7 +1,7 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["customer-later.css"])))=>i.map(i=>d[i]);
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$3;
+var t$5;
 var r$2;
 var i$2;
 var f$3;
@@ -11,12 +11,13 @@ var e$2;
 var l$2;
 var c$2;
 var a$3;
+var s$1;
 var h$3 = Symbol.for("pv");
 var p$2 = {};
 var y$3 = [];
 var v$2 = /^m(i|n|o|s|text|space)$/;
 var w$2 = Array.isArray;
-var d$2 = y$3.slice;
+var d$3 = y$3.slice;
 var _$2 = Object.assign;
 function g$3(n) {
 	n && n.parentNode && n.remove();
@@ -24,7 +25,7 @@ function g$3(n) {
 function k$2(n, t, r) {
 	var i, f, u, o = {}, e = arguments.length;
 	for (u in t) "key" == u ? i = t[u] : "ref" == u && "function" != typeof n ? f = t[u] : o[u] = t[u];
-	return e > 2 && (o.children = e > 3 ? d$2.call(arguments, 2) : r), m$3(n, o, i, f, null);
+	return e > 2 && (o.children = e > 3 ? d$3.call(arguments, 2) : r), m$3(n, o, i, f, null);
 }
 function m$3(r, i, f, u, o) {
 	var e = {
@@ -38,7 +39,7 @@ function m$3(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$3,
+		__v: o || ++t$5,
 		__i: -1,
 		__u: 0
 	};
@@ -117,7 +118,7 @@ function P$1(n, t, r, i, f) {
 		if ("string" == typeof i && (n.style.cssText = i = ""), i) for (t in i) r && t in r || O$2(n.style, t);
 		if (r) for (t in r) i && r[t] === i[t] || O$2(n.style, t, r[t]);
 	}
-	else if ("o" == t[0] && "n" == t[1]) "function" != typeof r && (r = null), (n.__e || (n.__e = {}))[t] = r, r && "function" == typeof i || (o = a$3[t] || (a$3[t] = T(t)), (n.__a || (n.__a = {}))[t] = c$2, u = t != (t = t.replace(l$2, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), r ? n.addEventListener(t, o, u) : n.removeEventListener(t, o, u));
+	else if ("o" == t[0] && "n" == t[1]) "function" != typeof r && (r = null), (n.__e || (n.__e = {}))[t] = r, r && "function" == typeof i || (o = a$3[t] || (a$3[t] = T$1(t)), (n.__a || (n.__a = {}))[t] = c$2, u = t != (t = t.replace(l$2, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), r ? n.addEventListener(t, o, u) : n.removeEventListener(t, o, u));
 	else {
 		if ("http://www.w3.org/2000/svg" == f) t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if ("width" != t && "height" != t && "href" != t && "list" != t && "form" != t && "tabIndex" != t && "download" != t && "rowSpan" != t && "colSpan" != t && "role" != t && "popover" != t && t in n) try {
@@ -128,7 +129,7 @@ function P$1(n, t, r, i, f) {
 		null == r || !1 === r && "-" != t[4] ? n.removeAttribute(t) : n.setAttribute(t, "popover" == t && 1 == r ? "" : r);
 	}
 }
-function T(t) {
+function T$1(t) {
 	return function(r) {
 		var i = this.__e;
 		if (i) {
@@ -225,7 +226,7 @@ function D(t, r, i, f, u, o, e, l, c, a) {
 		t = m.createElementNS(u, x, $.is ? $ : a), l && (n$1.__m && n$1.__m(r, o), l = !1), o = null;
 	}
 	if (x) {
-		if (a = "template" == x && t.content || t, o = "textarea" == x && null != $.defaultValue ? null : o && d$2.call(a.childNodes), !l && o) for (M = {}, s = 0; s < t.attributes.length; s++) M[(_ = t.attributes[s]).name] = _.value;
+		if (a = "template" == x && t.content || t, o = "textarea" == x && null != $.defaultValue ? null : o && d$3.call(a.childNodes), !l && o) for (M = {}, s = 0; s < t.attributes.length; s++) M[(_ = t.attributes[s]).name] = _.value;
 		for (s in M) _ = M[s], "dangerouslySetInnerHTML" == s ? y = _ : "children" == s || s in $ || "value" == s && "defaultValue" in $ || "checked" == s && "defaultChecked" in $ || P$1(t, s, null, _, u);
 		for (s in $) _ = $[s], "children" == s ? w = _ : "dangerouslySetInnerHTML" == s ? h = _ : "value" == s ? k = _ : "checked" == s ? b = _ : l && "function" != typeof _ || M[s] === _ || P$1(t, s, _, M[s], u);
 		h ? (l || y && (h.__html == y.__html || h.__html == t.innerHTML) || (t.innerHTML = h.__html), r.__k = []) : (y && (t.textContent = ""), ("foreignObject" == x || "http://www.w3.org/1998/Math/MathML" == u && v$2.test(x)) && (u = "http://www.w3.org/1999/xhtml"), L(a, w, r, i, f, u, o, e, o ? o[0] : i.__k && S$1(i, 0), l, c), o && o.some(g$3)), l && "textarea" != x || (s = "value", "progress" == x && null == k ? t.removeAttribute(s) : null == k || k === t[s] && ("progress" != x || k) || P$1(t, s, k, M[s], u), s = "checked", null != b && b != t[s] && P$1(t, s, b, M[s], u));
@@ -257,7 +258,28 @@ function G(n, t, r) {
 }
 function J(t, r) {
 	var i, f, u, o;
-	n$1.__ && n$1.__(t, r), 9 == r.nodeType && (r = r.documentElement), f = (i = t && 32 & t.__u) ? null : r.__k, r.__k = m$3($, { children: [t] }), u = [], o = [], N(r, r.__k, f || p$2, p$2, r.namespaceURI, f ? null : r.firstChild ? d$2.call(r.childNodes) : null, u, f ? f.__e : r.firstChild, i, o), B$1(u, r.__k, o), r.__k.props.children = null;
+	n$1.__ && n$1.__(t, r), 9 == r.nodeType && (r = r.documentElement), f = (i = t && 32 & t.__u) ? null : r.__k, r.__k = m$3($, { children: [t] }), u = [], o = [], N(r, r.__k, f || p$2, p$2, r.namespaceURI, f ? null : r.firstChild ? d$3.call(r.childNodes) : null, u, f ? f.__e : r.firstChild, i, o), B$1(u, r.__k, o), r.__k.props.children = null;
+}
+function Q(n) {
+	function t(n) {
+		var r, i;
+		return this.getChildContext || (r = new Set(), (i = {})[t.__c] = this, this.getChildContext = function() {
+			return i;
+		}, this.shouldComponentUpdate = function(n) {
+			this.props.value != n.value && r.forEach(function(n) {
+				n.__g |= 4, C$1(n);
+			});
+		}, this.sub = function(n) {
+			r.add(n);
+			var t = n.componentWillUnmount;
+			n.componentWillUnmount = function() {
+				r.delete(n), t && t.call(n);
+			};
+		}), n.children;
+	}
+	return t.__c = "__cC" + s$1++, t.__ = n, t.Provider = (t.Consumer = function(n, t) {
+		return n.children(t);
+	}).contextType = t, t;
 }
 n$1 = { __e: function(n, t, r, i) {
 	for (var f, o, e; t = t.__;) if ((f = t.__c) && (t = f.__v) && !(1 & f.__g)) {
@@ -269,7 +291,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$3 = 0, r$2 = function(n) {
+} }, t$5 = 0, r$2 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -278,9 +300,9 @@ n$1 = { __e: function(n, t, r, i) {
 	this.__v && (this.__g |= 4, n && this.__h.push(n), C$1(this));
 }, x$2.prototype.render = $, i$2 = [], u$2 = 0, o$3 = function(n, t) {
 	return n.__v.__b - t.__v.__b;
-}, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$3 = {};
+}, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$3 = {}, s$1 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$2;
+var t$4;
 var r$1;
 var u$1;
 var o$2 = Object.is;
@@ -293,7 +315,7 @@ var v$1 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$2(n) {
-	var u = t$2++;
+	var u = t$4++;
 	e$1.__h && e$1.__h(r$1, u, i$1 || n), i$1 = 0;
 	var o = r$1.__H || (r$1.__H = {
 		__: [],
@@ -305,6 +327,10 @@ function y$2(n, t) {
 	var u = m$2(3);
 	!e$1.__s && C(u.__H, t) && (u.__P = !0, u.__ = n, u.u = t, r$1.__H.__h.push(u));
 }
+function d$2(n, t) {
+	var u = m$2(4);
+	!e$1.__s && C(u.__H, t) && (u.__P = !1, u.__ = n, u.u = t, r$1.__h.push(u));
+}
 function _$1(n) {
 	return i$1 = 5, A$1(function() {
 		return { current: n };
@@ -313,6 +339,10 @@ function _$1(n) {
 function A$1(n, t) {
 	var r = m$2(7);
 	return C(r.__H, t) && (r.__ = n(), r.__H = t), r.__;
+}
+function T(n) {
+	var t = r$1.context[n.__c], u = m$2(9);
+	return u.c = n, t ? (u.__ ?? (u.__ = !0, t.sub(r$1)), t.props.value) : n.__;
 }
 function j$1() {
 	for (var n = m$2(11), t = r$1.__v; !n.__;) {
@@ -351,7 +381,7 @@ e$1.__k = x$1, e$1.__r = function(n) {
 	var u = n.__c, o = u.__H;
 	o && (r$1 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$1 = u, t$2 = 0;
+	})), r$1 = u, t$4 = 0;
 }, e$1.diffed = function(n) {
 	v$1 && v$1(n);
 	var t = n.__c;
@@ -410,7 +440,7 @@ function C(n, t) {
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$1() {
+function t$3() {
 	if (!(v > 1)) {
 		var i, t = !1;
 		(function() {
@@ -455,7 +485,7 @@ function r(i) {
 	try {
 		return i();
 	} finally {
-		t$1();
+		t$3();
 	}
 }
 var n;
@@ -611,7 +641,7 @@ Object.defineProperty(l.prototype, "value", {
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$1();
+				t$3();
 			}
 		}
 	}
@@ -739,7 +769,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$1();
+			t$3();
 		}
 	}
 }
@@ -757,7 +787,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$1();
+		t$3();
 	}
 }
 function m$1(i, t) {
@@ -1167,15 +1197,15 @@ var language = spoken;
 var known$1 = (tag) => LANGUAGES.find((one) => tag?.toLowerCase().split("-")[0] === one);
 var chooseLanguage = (chosen) => {
 	small.write("language", chosen);
-	speak$1(chosen);
+	speak(chosen);
 };
-var speak$1 = (chosen) => {
+var speak = (chosen) => {
 	spoken.value = chosen;
 	if (typeof document !== "undefined") document.documentElement.lang = chosen;
 };
 var findLanguage = (ofCity) => {
 	const first = (typeof navigator === "undefined" ? [] : navigator.languages ?? []).map(known$1).find((one) => one !== void 0);
-	speak$1(known$1(small.read("language")) ?? first ?? known$1(ofCity) ?? "en");
+	speak(known$1(small.read("language")) ?? first ?? known$1(ofCity) ?? "en");
 };
 // src/core/call-error.ts
 var CallError = class extends Error {
@@ -1514,6 +1544,42 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 	}, ms * (.5 + Math.random() / 2));
 	signal?.addEventListener("abort", end, { once: true });
 });
+// src/core/codes.ts
+var NAME$5 = "code";
+var KEEP_MS$2 = 9e5;
+var awaited = y$1();
+var awaitedCode = awaited;
+var recallCode = () => {
+	const kept = small.read(NAME$5);
+	if (kept && kept.sent_at > now() - KEEP_MS$2) awaited.value = kept;
+	else forgetCode();
+	return awaited.peek() !== void 0;
+};
+var forgetCode = () => {
+	awaited.value = void 0;
+	small.forget(NAME$5);
+};
+var sendCode = async (typed, purpose) => {
+	let login = typed.trim();
+	if (purpose === "reset") await call("POST /v1/otp", {
+		body: {
+			login,
+			purpose
+		},
+		anonymous: true
+	});
+	else ({login} = await call("POST /v1/login/otp", {
+		body: { login },
+		anonymous: true
+	}));
+	awaited.value = {
+		contact: login,
+		purpose,
+		sent_at: now()
+	};
+	small.write(NAME$5, awaited.value);
+};
+var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
 // src/core/until-answered.ts
 var FIRST_MS = 2e3;
 var LONGEST_MS = 15e3;
@@ -1642,6 +1708,7 @@ var REFRESH_MS = 27e3;
 var login = y$1();
 var person = y$1();
 var asked = y$1();
+var clearers = new Set();
 var account = O(() => login.value?.account_id);
 var me = O(() => person.value?.account_id === account.value ? person.value : void 0);
 O(() => account.value ?? person.value?.account_id);
@@ -1653,6 +1720,7 @@ var startSession = () => {
 		header,
 		renew
 	});
+	if (recallCode()) askForCode();
 	if (typeof window === "undefined") return;
 	window.addEventListener("storage", (event) => {
 		if (event.key === keptAs("login")) login.value = small.read("login");
@@ -1666,27 +1734,19 @@ var logIn = async (contact, password) => enter(await call("POST /v1/login", {
 	},
 	anonymous: true
 }));
-var sendCode = async (contact, purpose) => {
-	await call("POST /v1/otp", {
+var enterCode = async (said) => {
+	const answer = await call("POST /v1/login/otp/verify", {
 		body: {
-			login: contact,
-			purpose
-		},
-		anonymous: true
-	});
-};
-var enterCode = async (contact, code, name) => {
-	await enter(await call("POST /v1/otp/verify", {
-		body: {
-			login: contact,
-			code,
-			purpose: name === void 0 ? "log_in" : "sign_up",
-			name,
+			...said,
 			locale: language.peek()
 		},
 		anonymous: true
-	}));
+	});
+	if (!answer.session) return answer.needs_name ? "name" : "password";
+	await enter(answer.session);
 };
+var askForCode = () => void askLogin("needed");
+var onForget = (clear) => void clearers.add(clear);
 var resetPassword = async (contact, code, password) => {
 	await enter(await call("POST /v1/password/reset", {
 		body: {
@@ -1696,6 +1756,16 @@ var resetPassword = async (contact, code, password) => {
 		},
 		anonymous: true
 	}));
+};
+var changePassword = async (old, password) => {
+	const tokens = await call("PUT /v1/me/password", { body: {
+		old,
+		new: password
+	} });
+	if (login.value) keep({
+		...tokens,
+		account_id: login.value.account_id
+	});
 };
 var readMe = async () => {
 	person.value = await call("GET /v1/me");
@@ -1737,6 +1807,7 @@ var forget = async () => {
 		"me",
 		"last"
 	]) small.forget(name);
+	for (const clear of clearers) clear();
 	await forgetContent();
 };
 var headerOf = (held) => held && `Bearer ${held.access}`;
@@ -1795,6 +1866,7 @@ var askLogin = (why) => {
 	}).finally(() => {
 		asked.value = void 0;
 		asking = void 0;
+		forgetCode();
 	});
 	return asking;
 };
@@ -1858,13 +1930,25 @@ var usualDecimals = (currency) => {
 	return once(find, "decimals", currency);
 };
 var decimalsOf = (code) => code === currency.value ? decimals.value : usualDecimals(code);
+var decimalOf = (text, digits) => {
+	const typed = text.trim().replace(/[\s'’]/g, " ");
+	const [, group, point] = /^[1-9]\d{0,2}([., ])\d{3}(?:\1\d{3})*(?:([.,])\d+)?$/.exec(typed) ?? [];
+	const mayBeDecimal = /^\d+[.,]\d+$/.test(typed) && (digits >= 3 || group === count$1(1.5, 1)[1]);
+	const plain = group && group !== point && !mayBeDecimal ? typed.replaceAll(group, "") : typed;
+	const [, whole, rest = ""] = /^(\d{1,9})(?:[.,](\d+))?$/.exec(plain) ?? [];
+	if (whole === void 0 || rest.length > digits) return void 0;
+	return Number(whole + rest.padEnd(digits, "0"));
+};
 var amountOf = (text, currency) => {
 	const digits = decimalsOf(currency);
-	const isGrouped = digits < 3 && usualDecimals(currency) === 0 && /^[1-9]\d{0,2}([.,\s]\d{3})+$/.test(text.trim());
-	const [, whole, rest = ""] = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(isGrouped ? text.replace(/\D/g, "") : text) ?? [];
-	if (whole === void 0 || rest.length > digits) return void 0;
-	return {
-		amount: Number(whole + rest.padEnd(digits, "0")),
+	const sign = money({
+		amount: 0,
+		currency
+	}).replace(/0([.,]0+)?/, "").trim();
+	const typed = text.replace(currency, " ").replace(sign, " ").trim();
+	const amount = decimalOf(digits < 3 && usualDecimals(currency) === 0 && /^\d+[.,]\d{3}$/.test(typed) ? typed.replace(/\D/, " ") : typed, digits);
+	return amount === void 0 ? void 0 : {
+		amount,
 		currency
 	};
 };
@@ -1929,6 +2013,54 @@ var countdown = (seconds) => {
 	const left = Math.max(0, Math.ceil(seconds));
 	return `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}`;
 };
+// src/core/texts/speak.ts
+var speakWith = (lookUp) => {
+	const textOf = (key, values) => {
+		const text = lookUp(key) ?? key;
+		if (typeof text === "string") return text;
+		const tag = language.value === "pt" ? "pt-PT" : language.value;
+		return text[new Intl.PluralRules(tag).select(Number(values.count))] ?? text.other;
+	};
+	const parts = (key, values = {}) => textOf(key, values).split(/\{(\w+)\}/).map((piece, at) => at % 2 === 0 ? piece : shown$2(values[piece])).filter((piece) => piece !== "");
+	const find = (name) => {
+		const text = lookUp(name);
+		return typeof text === "string" && !text.includes("{") ? text : void 0;
+	};
+	const say = (key, values) => parts(key, values).join("");
+	return Object.assign(say, {
+		parts,
+		find
+	});
+};
+var RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/;
+var shown$2 = (value) => {
+	if (typeof value === "number") return count$1(value);
+	return typeof value === "string" && RIGHT_TO_LEFT.test(value) ? `\u2068${value}\u2069` : value;
+};
+// src/core/texts/files.ts
+var RETRY_MS = 2e3;
+var areas = y$1({});
+var scripts = new Map();
+var speakLoaded = (...names) => speakWith((key) => {
+	return names.map((name) => areas.value[name] ?? {}).find((texts) => Object.hasOwn(texts, key))?.[key];
+});
+var load = async (script, wanted, done, attempt = 0) => {
+	const module = await import(`/assets/HASH/${script}.${wanted}.js${attempt ? `?${attempt}` : ""}`).catch(() => void 0);
+	if (wanted !== language.peek()) return;
+	if (module) {
+		areas.value = {
+			...areas.peek(),
+			...module.default
+		};
+		done();
+	} else setTimeout(load, RETRY_MS, script, wanted, done, attempt + 1);
+};
+var loadTexts = async (script) => {
+	if (!script.startsWith("customer")) return;
+	const follow = (done) => x(() => void load(script, language.value, done));
+	if (!scripts.has(script)) scripts.set(script, new Promise(follow));
+	await scripts.get(script);
+};
 // src/map/tiles.ts
 var UNITS = 4096;
 var MOST_TILES = 96;
@@ -1988,6 +2120,62 @@ var read$3 = ({ l: labels = [], ...paths }) => {
 	};
 };
 var ground = y$1();
+// src/core/palette.ts
+var CONTRAST = 5;
+var [BLACK, WHITE] = ["#000000", "#ffffff"];
+var channels = (colour) => [
+	1,
+	3,
+	5
+].map((at) => Number.parseInt(colour.slice(at, at + 2), 16));
+var mix = (colour, other, share) => {
+	const to = channels(other);
+	return `#${channels(colour).map((it, at) => Math.round(it + ((to[at] ?? 0) - it) * share)).map((it) => it.toString(16).padStart(2, "0")).join("")}`;
+};
+var luminance = (colour) => {
+	const [red = 0, green = 0, blue = 0] = channels(colour).map((it) => it / 255).map((it) => it <= .04045 ? it / 12.92 : ((it + .055) / 1.055) ** 2.4);
+	return .2126 * red + .7152 * green + .0722 * blue;
+};
+var contrast = (one, other) => {
+	const ratio = (luminance(one) + .05) / (luminance(other) + .05);
+	return Math.max(ratio, 1 / ratio);
+};
+var readable = (colour, towards, surfaces) => {
+	for (let share = 0; share < 1; share += .02) {
+		const tried = mix(colour, towards, share);
+		if (surfaces.every((surface) => contrast(tried, surface) >= CONTRAST)) return tried;
+	}
+	return towards;
+};
+var paletteOf = (brand) => {
+	const soft = [mix(brand, WHITE, .88), mix(brand, "#121518", .84)];
+	const light = readable(brand, BLACK, ["#efeae1", soft[0]]);
+	const dark = readable(brand, WHITE, ["#232a2f", soft[1]]);
+	return {
+		"--act": [light, dark],
+		"--act-deep": [mix(light, BLACK, .25), mix(dark, WHITE, .25)],
+		"--on-act": [WHITE, mix(brand, BLACK, .9)],
+		"--act-soft": soft
+	};
+};
+// src/start/brand.ts
+var coloured = [];
+var link = (rel) => document.querySelector(`link[rel=${rel}]`);
+var applyBrand = ({ company, slug }) => {
+	if (!company) return;
+	const { style } = document.documentElement;
+	for (const name of coloured) style.removeProperty(name);
+	const palette = company.colour ? paletteOf(company.colour) : {};
+	coloured = Object.keys(palette);
+	for (const name of coloured) style.setProperty(name, `light-dark(${palette[name]})`);
+	const logo = company.logo?.urls[0]?.url;
+	if (logo) for (const rel of ["icon", "apple-touch-icon"]) {
+		link(rel)?.removeAttribute("type");
+		link(rel)?.setAttribute("href", addressOf$2(logo));
+	}
+	const manifest = link("manifest");
+	manifest?.setAttribute("href", `${manifest.getAttribute("href")?.split("?")[0]}?city=${slug}`);
+};
 // src/start/city.ts
 var known = new Content("city");
 var city = () => known;
@@ -2003,6 +2191,7 @@ var followCity = () => {
 		knowNodes(value.nodes, value.slug);
 		setRegion(value.time_zone, value.country ?? void 0, value.currency, value.decimals);
 		findLanguage(value.language);
+		applyBrand(value);
 		follow(value.map ?? void 0);
 	});
 	return city().loadUntilAnswered(read$2);
@@ -2079,10 +2268,11 @@ var startApp = ({ name, path, touch, page: Page }) => {
 	const root = document.getElementById("app");
 	if (!root) throw new Error("index.html has no <div id=\"app\">");
 	followCity();
-	J(a(Page, {}), root);
+	loadTexts(name).then(() => J(a(Page, {}), root));
 	setInterval(() => {
 		if (connection.value !== "on" && !document.hidden) loadCity();
 	}, LOOK_MS);
+	document.addEventListener("visibilitychange", () => document.hidden || loadCity());
 	const later = () => {
 		forgetOldContent();
 		keepApp(path).catch(() => void 0);
@@ -2267,6 +2457,15 @@ var avoid = (change) => {
 };
 var countAvoided = () => kept$2.value.allergens.length + kept$2.value.diets.length;
 // src/customer/baskets.ts
+var UNTOUCHED = {
+	note: "",
+	coupon: "",
+	typedCoupon: "",
+	tip: 0,
+	saveCard: false,
+	contactless: false,
+	pin: false
+};
 var NAME$1 = "baskets";
 var KEEP_MS = 2592e5;
 var kept$1 = y$1({});
@@ -2280,21 +2479,48 @@ var recallBaskets = () => {
 		if (key === keptAs(NAME$1)) read$1();
 	});
 };
-var write = (basket) => {
-	const { [basket.restaurant_id]: _, ...others } = kept$1.value;
-	kept$1.value = basket.lines.length === 0 ? others : {
-		...others,
-		[basket.restaurant_id]: basket
-	};
-	small.write(NAME$1, kept$1.value);
+var store = (all) => {
+	kept$1.value = all;
+	small.write(NAME$1, all);
 };
-var baskets = () => Object.values(kept$1.value).sort((a, b) => b.changed_at - a.changed_at);
+onForget(() => store({}));
+var write = (restaurant_id, change) => {
+	const before = kept$1.value[restaurant_id] ?? {
+		restaurant_id,
+		name: "",
+		lines: []
+	};
+	store({
+		...kept$1.value,
+		[restaurant_id]: {
+			...before,
+			...change,
+			changed_at: now()
+		}
+	});
+};
+var forgetBasket = (restaurant_id) => {
+	const { [restaurant_id]: _, ...others } = kept$1.value;
+	store(others);
+};
+var checkoutOf = (restaurant_id) => ({
+	...UNTOUCHED,
+	...kept$1.value[restaurant_id]?.checkout
+});
+var putCheckout = (restaurant_id, change) => write(restaurant_id, { checkout: {
+	...checkoutOf(restaurant_id),
+	...change
+} });
+var applyCoupon = (restaurant_id, code) => putCheckout(restaurant_id, {
+	coupon: code.trim(),
+	typedCoupon: code.trim()
+});
+var couponOf = (restaurant_id) => checkoutOf(restaurant_id).coupon;
+var baskets = () => Object.values(kept$1.value).filter(({ lines }) => lines.length > 0).sort((a, b) => b.changed_at - a.changed_at);
 var linesOf = (restaurant_id) => kept$1.value[restaurant_id]?.lines ?? [];
-var putLines = (restaurant_id, name, lines) => write({
-	restaurant_id,
+var putLines = (restaurant_id, name, lines) => write(restaurant_id, {
 	name,
-	lines,
-	changed_at: now()
+	lines
 });
 var manner = ({ dish_id, options = [], note, if_unavailable }) => {
 	const sorted = options.map((one) => `${one.option_id}*${one.quantity ?? 1}`).sort((a, b) => a.localeCompare(b));
@@ -2328,800 +2554,10 @@ var setQuantity = (restaurant_id, place, quantity) => {
 	putLines(restaurant_id, basket.name, lines);
 };
 var countOf = (lines) => lines.reduce((sum, { quantity }) => sum + (quantity ?? 1), 0);
-// src/core/texts/speak.ts
-var speak = (all) => {
-	const textOf = (key, values) => {
-		const text = all[language.value][key];
-		if (typeof text === "string") return text;
-		return text[new Intl.PluralRules(language.value).select(Number(values.count))] ?? text.other;
-	};
-	const parts = (key, values = {}) => textOf(key, values).split(/\{(\w+)\}/).map((piece, at) => at % 2 === 0 ? piece : shown$1(values[piece])).filter((piece) => piece !== "");
-	const find = (name) => {
-		const text = Object.hasOwn(all.en, name) ? all[language.value][name] : void 0;
-		return typeof text === "string" && !text.includes("{") ? text : void 0;
-	};
-	const say = (key, values) => parts(key, values).join("");
-	return Object.assign(say, {
-		parts,
-		find
-	});
-};
-var RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/;
-var shown$1 = (value) => {
-	if (typeof value === "number") return count$1(value);
-	return typeof value === "string" && RIGHT_TO_LEFT.test(value) ? `\u2068${value}\u2069` : value;
-};
 // src/core/texts/customer/index.ts
-var t = speak({
-	de: {
-		app: "Essen bestellen",
-		find: "Suchen",
-		orders: "Bestellungen",
-		me: "Konto",
-		menu: "Speisekarte",
-		basket: "Warenkorb",
-		order: "Bestellung",
-		help: "Hilfe",
-		how_was_it: "Bestellung bewerten",
-		addresses: "Adressen",
-		cards: "Karten",
-		messages: "Benachrichtigungen",
-		logins: "Anmeldung und Sicherheit",
-		my_data: "Meine Daten",
-		like: "Favorit",
-		page_missing: "Diese Seite konnte nicht geladen werden. Prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
-		welcome: "Essen bestellen in {city}",
-		where_and_when: "Adresse und Zeit",
-		choose_address: "Adresse wählen",
-		here: "Aktueller Standort",
-		address: "Straße und Hausnummer",
-		address_example: "Adresse eingeben",
-		address_unknown: "Diese Adresse finden wir nicht. Prüfen Sie die Schreibweise, oder geben Sie nur die Straße ein.",
-		use_position: "Aktuellen Standort verwenden",
-		position_unknown: "Ihr Standort ist nicht verfügbar. Geben Sie stattdessen Ihre Adresse ein.",
-		way: "Lieferung oder Abholung",
-		delivery: "Lieferung",
-		pickup: "Abholung",
-		when: "Wann?",
-		now: "jetzt",
-		soon: "So bald wie möglich",
-		later: "Später",
-		day: "Tag",
-		time: "Uhrzeit",
-		search: "Gericht oder Restaurant",
-		show_restaurants: "Restaurants zeigen",
-		more_restaurants: "Weitere Restaurants",
-		bring_now: {
-			one: "Ein Restaurant liefert jetzt zu Ihnen",
-			other: "{count} Restaurants liefern jetzt zu Ihnen"
-		},
-		bring_now_many: "Diese Restaurants liefern jetzt zu Ihnen",
-		bring_then: "Zu dieser Zeit geöffnet",
-		for_pickup: "Abholung in Ihrer Nähe",
-		closed_now: "Zurzeit geschlossen",
-		minutes: "{from}–{to} min",
-		closed: "Geschlossen",
-		opens_at: "Öffnet um {time}",
-		opens_on: "Öffnet {day} um {time}",
-		free_delivery: "Kostenlose Lieferung",
-		delivery_fee: "{amount} Lieferung",
-		offer: "{discount} mit Code {code}",
-		offer_up_to: "bis {amount}",
-		offer_from: "ab {amount}",
-		offer_first: "erste Bestellung",
-		nobody_here: "Kein Restaurant liefert an diese Adresse",
-		nobody_here_hint: "Versuchen Sie eine andere Adresse oder Zeit, oder wählen Sie Abholung.",
-		pick_up: "Zu Abholung wechseln",
-		nobody_like_this: "Keine Restaurants passen zu Ihren Filtern",
-		only_stated: "Allergenfilter lassen Gerichte ohne Angaben zu Allergenen weg.",
-		filters: "Filter",
-		filters_chosen: {
-			one: "Filter, einer ausgewählt",
-			other: "Filter, {count} ausgewählt"
-		},
-		no_filters: "Zurücksetzen",
-		cuisine: "Küche",
-		all: "Alle",
-		liked: "Favoriten",
-		none_liked: "Noch keine Favoriten",
-		none_liked_hint: "Tippen Sie bei einem Restaurant auf das Herz, um es hier zu speichern.",
-		same_again: "Ihre letzte Bestellung",
-		order_again: "Noch einmal bestellen",
-		basket_waits: {
-			one: "Ein Gericht liegt im Warenkorb",
-			other: "{count} Gerichte liegen im Warenkorb"
-		},
-		is_paying: "Zahlung wird verarbeitet",
-		is_confirm: "Zahlung bestätigen",
-		is_declined: "Zahlung abgelehnt",
-		is_asked: "Ans Restaurant geschickt",
-		is_accepted: "Angenommen",
-		is_cooking: "Wird zubereitet",
-		is_ready: "Fertig, wartet auf den Kurier",
-		is_at_kitchen: "Kurier ist im Restaurant",
-		is_on_the_way: "Unterwegs",
-		is_at_door: "Vor Ihrer Tür",
-		is_stuck: "Verzögert",
-		is_coming_back: "Wird zum Restaurant zurückgebracht",
-		is_to_pick_up: "Abholbereit",
-		is_delivered: "Geliefert",
-		is_picked_up: "Abgeholt",
-		is_rejected: "Nicht angenommen",
-		is_expired: "Keine Antwort",
-		is_cancelled: "Storniert",
-		is_no_show: "Nicht abgeholt"
-	},
-	en: {
-		app: "Food delivery",
-		find: "Search",
-		orders: "Orders",
-		me: "Account",
-		menu: "Menu",
-		basket: "Basket",
-		order: "Order",
-		help: "Help",
-		how_was_it: "Rate your order",
-		addresses: "Addresses",
-		cards: "Cards",
-		messages: "Notifications",
-		logins: "Login and security",
-		my_data: "My data",
-		like: "Favourite",
-		page_missing: "This page could not be loaded. Check your connection and try again.",
-		welcome: "Food delivery in {city}",
-		where_and_when: "Address and time",
-		choose_address: "Choose an address",
-		here: "Current location",
-		address: "Street and number",
-		address_example: "Enter your address",
-		address_unknown: "We cannot find this address. Check the spelling, or enter only the street.",
-		use_position: "Use my current location",
-		position_unknown: "Your location is not available. Enter your address instead.",
-		way: "Delivery or pickup",
-		delivery: "Delivery",
-		pickup: "Pickup",
-		when: "When?",
-		now: "now",
-		soon: "As soon as possible",
-		later: "Later",
-		day: "Day",
-		time: "Time",
-		search: "Dish or restaurant",
-		show_restaurants: "Show restaurants",
-		more_restaurants: "More restaurants",
-		bring_now: {
-			one: "One restaurant delivers to you now",
-			other: "{count} restaurants deliver to you now"
-		},
-		bring_now_many: "These restaurants deliver to you now",
-		bring_then: "Open at that time",
-		for_pickup: "Pickup near you",
-		closed_now: "Currently closed",
-		minutes: "{from}–{to} min",
-		closed: "Closed",
-		opens_at: "Opens at {time}",
-		opens_on: "Opens {day} at {time}",
-		free_delivery: "Free delivery",
-		delivery_fee: "{amount} delivery",
-		offer: "{discount} with code {code}",
-		offer_up_to: "up to {amount}",
-		offer_from: "from {amount}",
-		offer_first: "first order",
-		nobody_here: "No restaurant delivers to this address",
-		nobody_here_hint: "Try another address or time, or choose pickup.",
-		pick_up: "Switch to pickup",
-		nobody_like_this: "No restaurants match your filters",
-		only_stated: "Allergen filters leave out dishes whose allergens are not stated.",
-		filters: "Filters",
-		filters_chosen: {
-			one: "Filters, one selected",
-			other: "Filters, {count} selected"
-		},
-		no_filters: "Reset",
-		cuisine: "Cuisine",
-		all: "All",
-		liked: "Favourites",
-		none_liked: "No favourites yet",
-		none_liked_hint: "Tap the heart on a restaurant to save it here.",
-		same_again: "Your last order",
-		order_again: "Order again",
-		basket_waits: {
-			one: "One dish is in your basket",
-			other: "{count} dishes are in your basket"
-		},
-		is_paying: "Payment is being processed",
-		is_confirm: "Confirm your payment",
-		is_declined: "Payment declined",
-		is_asked: "Sent to the restaurant",
-		is_accepted: "Accepted",
-		is_cooking: "Being prepared",
-		is_ready: "Ready, waiting for a courier",
-		is_at_kitchen: "Courier is at the restaurant",
-		is_on_the_way: "On the way",
-		is_at_door: "At your door",
-		is_stuck: "Delayed",
-		is_coming_back: "Being returned to the restaurant",
-		is_to_pick_up: "Ready to pick up",
-		is_delivered: "Delivered",
-		is_picked_up: "Picked up",
-		is_rejected: "Not accepted",
-		is_expired: "No response",
-		is_cancelled: "Cancelled",
-		is_no_show: "Not collected"
-	},
-	es: {
-		app: "Comida a domicilio",
-		find: "Buscar",
-		orders: "Pedidos",
-		me: "Cuenta",
-		menu: "Carta",
-		basket: "Cesta",
-		order: "Pedido",
-		help: "Ayuda",
-		how_was_it: "Valore su pedido",
-		addresses: "Direcciones",
-		cards: "Tarjetas",
-		messages: "Notificaciones",
-		logins: "Acceso y seguridad",
-		my_data: "Mis datos",
-		like: "Favorito",
-		page_missing: "No se ha podido cargar esta página. Compruebe su conexión e inténtelo de nuevo.",
-		welcome: "Comida a domicilio en {city}",
-		where_and_when: "Dirección y hora",
-		choose_address: "Elija una dirección",
-		here: "Ubicación actual",
-		address: "Calle y número",
-		address_example: "Escriba su dirección",
-		address_unknown: "No encontramos esta dirección. Revise cómo está escrita o escriba solo la calle.",
-		use_position: "Usar mi ubicación actual",
-		position_unknown: "Su ubicación no está disponible. Escriba su dirección.",
-		way: "Entrega o recogida",
-		delivery: "Entrega",
-		pickup: "Recogida",
-		when: "¿Cuándo?",
-		now: "ahora",
-		soon: "Lo antes posible",
-		later: "Más tarde",
-		day: "Día",
-		time: "Hora",
-		search: "Plato o restaurante",
-		show_restaurants: "Ver restaurantes",
-		more_restaurants: "Más restaurantes",
-		bring_now: {
-			one: "Un restaurante le sirve ahora",
-			other: "{count} restaurantes le sirven ahora"
-		},
-		bring_now_many: "Estos restaurantes le sirven ahora",
-		bring_then: "Abiertos a esa hora",
-		for_pickup: "Recogida cerca de usted",
-		closed_now: "Cerrados en este momento",
-		minutes: "{from}–{to} min",
-		closed: "Cerrado",
-		opens_at: "Abre a las {time}",
-		opens_on: "Abre {day} a las {time}",
-		free_delivery: "Entrega gratis",
-		delivery_fee: "{amount} de entrega",
-		offer: "{discount} con el código {code}",
-		offer_up_to: "hasta {amount}",
-		offer_from: "desde {amount}",
-		offer_first: "primer pedido",
-		nobody_here: "Ningún restaurante entrega en esta dirección",
-		nobody_here_hint: "Pruebe con otra dirección u otra hora, o elija la recogida.",
-		pick_up: "Cambiar a recogida",
-		nobody_like_this: "Ningún restaurante coincide con sus filtros",
-		only_stated: "Los filtros de alérgenos omiten los platos sin información sobre alérgenos.",
-		filters: "Filtros",
-		filters_chosen: {
-			one: "Filtros, uno seleccionado",
-			other: "Filtros, {count} seleccionados"
-		},
-		no_filters: "Quitar filtros",
-		cuisine: "Cocina",
-		all: "Todo",
-		liked: "Favoritos",
-		none_liked: "Aún no hay favoritos",
-		none_liked_hint: "Toque el corazón de un restaurante para guardarlo aquí.",
-		same_again: "Su último pedido",
-		order_again: "Pedir de nuevo",
-		basket_waits: {
-			one: "Hay un plato en su cesta",
-			other: "Hay {count} platos en su cesta"
-		},
-		is_paying: "Procesando el pago",
-		is_confirm: "Confirme el pago",
-		is_declined: "Pago rechazado",
-		is_asked: "Enviado al restaurante",
-		is_accepted: "Aceptado",
-		is_cooking: "En preparación",
-		is_ready: "Listo, esperando al repartidor",
-		is_at_kitchen: "El repartidor está en el restaurante",
-		is_on_the_way: "En camino",
-		is_at_door: "En su puerta",
-		is_stuck: "Con retraso",
-		is_coming_back: "Vuelve al restaurante",
-		is_to_pick_up: "Listo para recoger",
-		is_delivered: "Entregado",
-		is_picked_up: "Recogido",
-		is_rejected: "No aceptado",
-		is_expired: "Sin respuesta",
-		is_cancelled: "Cancelado",
-		is_no_show: "No recogido"
-	},
-	fr: {
-		app: "Livraison de repas",
-		find: "Chercher",
-		orders: "Commandes",
-		me: "Compte",
-		menu: "Carte",
-		basket: "Panier",
-		order: "Commande",
-		help: "Aide",
-		how_was_it: "Notez votre commande",
-		addresses: "Adresses",
-		cards: "Cartes",
-		messages: "Notifications",
-		logins: "Connexion et sécurité",
-		my_data: "Mes données",
-		like: "Favori",
-		page_missing: "Cette page n’a pas pu être chargée. Vérifiez votre connexion et réessayez.",
-		welcome: "Livraison de repas à {city}",
-		where_and_when: "Adresse et heure",
-		choose_address: "Choisir une adresse",
-		here: "Position actuelle",
-		address: "Rue et numéro",
-		address_example: "Saisissez votre adresse",
-		address_unknown: "Adresse introuvable. Vérifiez l’orthographe ou saisissez seulement la rue.",
-		use_position: "Utiliser ma position actuelle",
-		position_unknown: "Votre position n’est pas disponible. Saisissez votre adresse.",
-		way: "Livraison ou retrait",
-		delivery: "Livraison",
-		pickup: "Retrait",
-		when: "Quand ?",
-		now: "maintenant",
-		soon: "Dès que possible",
-		later: "Plus tard",
-		day: "Jour",
-		time: "Heure",
-		search: "Plat ou restaurant",
-		show_restaurants: "Voir les restaurants",
-		more_restaurants: "Plus de restaurants",
-		bring_now: {
-			one: "Un restaurant vous livre maintenant",
-			other: "{count} restaurants vous livrent maintenant"
-		},
-		bring_now_many: "Ces restaurants vous livrent maintenant",
-		bring_then: "Ouverts à cette heure-là",
-		for_pickup: "Retrait près de chez vous",
-		closed_now: "Fermés en ce moment",
-		minutes: "{from}–{to} min",
-		closed: "Fermé",
-		opens_at: "Ouvre à {time}",
-		opens_on: "Ouvre {day} à {time}",
-		free_delivery: "Livraison offerte",
-		delivery_fee: "{amount} de livraison",
-		offer: "{discount} avec le code {code}",
-		offer_up_to: "jusqu’à {amount}",
-		offer_from: "dès {amount}",
-		offer_first: "première commande",
-		nobody_here: "Aucun restaurant ne livre à cette adresse",
-		nobody_here_hint: "Essayez une autre adresse ou une autre heure, ou choisissez le retrait.",
-		pick_up: "Passer au retrait",
-		nobody_like_this: "Aucun restaurant ne correspond à vos filtres",
-		only_stated: "Les filtres d’allergènes écartent les plats dont les allergènes ne sont pas indiqués.",
-		filters: "Filtres",
-		filters_chosen: {
-			one: "Filtres, un sélectionné",
-			other: "Filtres, {count} sélectionnés"
-		},
-		no_filters: "Réinitialiser",
-		cuisine: "Cuisine",
-		all: "Tout",
-		liked: "Favoris",
-		none_liked: "Pas encore de favoris",
-		none_liked_hint: "Touchez le cœur d’un restaurant pour l’enregistrer ici.",
-		same_again: "Votre dernière commande",
-		order_again: "Commander à nouveau",
-		basket_waits: {
-			one: "Un plat est dans votre panier",
-			other: "{count} plats sont dans votre panier"
-		},
-		is_paying: "Paiement en cours",
-		is_confirm: "Confirmez le paiement",
-		is_declined: "Paiement refusé",
-		is_asked: "Envoyée au restaurant",
-		is_accepted: "Acceptée",
-		is_cooking: "En préparation",
-		is_ready: "Prête, en attente du livreur",
-		is_at_kitchen: "Le livreur est au restaurant",
-		is_on_the_way: "En route",
-		is_at_door: "Devant chez vous",
-		is_stuck: "Retardée",
-		is_coming_back: "Retour au restaurant",
-		is_to_pick_up: "Prête à retirer",
-		is_delivered: "Livrée",
-		is_picked_up: "Retirée",
-		is_rejected: "Non acceptée",
-		is_expired: "Sans réponse",
-		is_cancelled: "Annulée",
-		is_no_show: "Non récupérée"
-	},
-	pt: {
-		app: "Comida ao domicílio",
-		find: "Procurar",
-		orders: "Encomendas",
-		me: "Conta",
-		menu: "Ementa",
-		basket: "Carrinho",
-		order: "Encomenda",
-		help: "Ajuda",
-		how_was_it: "Avalie a encomenda",
-		addresses: "Moradas",
-		cards: "Cartões",
-		messages: "Notificações",
-		logins: "Acesso e segurança",
-		my_data: "Os meus dados",
-		like: "Favorito",
-		page_missing: "Não foi possível carregar esta página. Verifique a ligação e tente de novo.",
-		welcome: "Entrega de comida em {city}",
-		where_and_when: "Morada e hora",
-		choose_address: "Escolher morada",
-		here: "Localização atual",
-		address: "Rua e número",
-		address_example: "Escreva a sua morada",
-		address_unknown: "Não encontramos esta morada. Verifique como está escrita ou escreva só a rua.",
-		use_position: "Usar a minha localização atual",
-		position_unknown: "A sua localização não está disponível. Escreva a sua morada.",
-		way: "Entrega ou recolha",
-		delivery: "Entrega",
-		pickup: "Recolha",
-		when: "Quando?",
-		now: "agora",
-		soon: "Assim que possível",
-		later: "Mais tarde",
-		day: "Dia",
-		time: "Hora",
-		search: "Prato ou restaurante",
-		show_restaurants: "Ver restaurantes",
-		more_restaurants: "Mais restaurantes",
-		bring_now: {
-			one: "Um restaurante entrega agora em sua casa",
-			other: "{count} restaurantes entregam agora em sua casa"
-		},
-		bring_now_many: "Estes restaurantes entregam agora em sua casa",
-		bring_then: "Abertos a essa hora",
-		for_pickup: "Recolha perto de si",
-		closed_now: "Fechados de momento",
-		minutes: "{from}–{to} min",
-		closed: "Fechado",
-		opens_at: "Abre às {time}",
-		opens_on: "Abre {day} às {time}",
-		free_delivery: "Entrega grátis",
-		delivery_fee: "{amount} de entrega",
-		offer: "{discount} com o código {code}",
-		offer_up_to: "até {amount}",
-		offer_from: "a partir de {amount}",
-		offer_first: "primeira encomenda",
-		nobody_here: "Nenhum restaurante entrega nesta morada",
-		nobody_here_hint: "Tente outra morada ou outra hora, ou escolha a recolha.",
-		pick_up: "Mudar para recolha",
-		nobody_like_this: "Nenhum restaurante corresponde aos filtros",
-		only_stated: "Os filtros de alergénios omitem os pratos sem informação sobre alergénios.",
-		filters: "Filtros",
-		filters_chosen: {
-			one: "Filtros, um selecionado",
-			other: "Filtros, {count} selecionados"
-		},
-		no_filters: "Limpar",
-		cuisine: "Cozinha",
-		all: "Tudo",
-		liked: "Favoritos",
-		none_liked: "Ainda sem favoritos",
-		none_liked_hint: "Toque no coração de um restaurante para o guardar aqui.",
-		same_again: "A sua última encomenda",
-		order_again: "Pedir de novo",
-		basket_waits: {
-			one: "Tem um prato no carrinho",
-			other: "Tem {count} pratos no carrinho"
-		},
-		is_paying: "A processar o pagamento",
-		is_confirm: "Confirme o pagamento",
-		is_declined: "Pagamento recusado",
-		is_asked: "Enviada ao restaurante",
-		is_accepted: "Aceite",
-		is_cooking: "Em preparação",
-		is_ready: "Pronta, à espera do estafeta",
-		is_at_kitchen: "O estafeta está no restaurante",
-		is_on_the_way: "A caminho",
-		is_at_door: "À sua porta",
-		is_stuck: "Atrasada",
-		is_coming_back: "A voltar ao restaurante",
-		is_to_pick_up: "Pronta para recolher",
-		is_delivered: "Entregue",
-		is_picked_up: "Recolhida",
-		is_rejected: "Não aceite",
-		is_expired: "Sem resposta",
-		is_cancelled: "Cancelada",
-		is_no_show: "Não recolhida"
-	}
-});
+var t$2 = speakLoaded("customer");
 // src/core/texts/shared/index.ts
-var shared = speak({
-	de: {
-		back: "Zurück",
-		close: "Schließen",
-		cancel: "Abbrechen",
-		try_again: "Noch einmal versuchen",
-		loading: "Wird geladen",
-		sending: "Wird gesendet",
-		main_menu: "Hauptmenü",
-		to_content: "Zum Inhalt",
-		connecting: "Verbindung wird gesucht",
-		offline: "Sie sind offline",
-		as_of: "Stand: {ago}",
-		new_version: "Eine neue Version ist verfügbar.",
-		load_version: "Aktualisieren",
-		page_unknown: "Seite nicht gefunden",
-		to_start: "Zur Startseite",
-		language: "Sprache",
-		log_out: "Abmelden",
-		log_in: "Anmelden",
-		login_ended: "Sie wurden abgemeldet. Melden Sie sich wieder an, um fortzufahren. Ihre Eingaben bleiben erhalten.",
-		have_account: "Ich habe ein Konto",
-		new_here: "Konto erstellen",
-		contact: "Handynummer oder E-Mail",
-		your_name: "Ihr Name",
-		password: "Passwort",
-		send_code: "Code senden",
-		code: "Sechsstelliger Code, gesendet an {contact}",
-		code_hint: "Kein Code? Prüfen Sie die Nummer oder E-Mail-Adresse und ob Sie ein Konto haben.",
-		other_contact: "Andere Nummer oder E-Mail verwenden",
-		with_password: "Mit Passwort anmelden",
-		with_code: "Mit Code statt Passwort",
-		one_more: "Eins hinzufügen: {name}",
-		one_less: "Eins entfernen: {name}",
-		optional: "optional",
-		rated: {
-			one: "{stars} von 5 Sternen, eine Bewertung",
-			other: "{stars} von 5 Sternen, {count} Bewertungen"
-		},
-		stars: {
-			one: "Ein Stern",
-			other: "{count} Sterne"
-		},
-		add_photo: "Foto hinzufügen",
-		other_photo: "Anderes Foto",
-		remove_photo: "Foto entfernen",
-		photo_unreadable: "Dieses Foto lässt sich nicht öffnen. Wählen Sie ein anderes.",
-		delete_digit: "Letzte Ziffer löschen",
-		digits_entered: {
-			one: "Eine von {length} Ziffern",
-			other: "{count} von {length} Ziffern"
-		},
-		zoom_in: "Vergrößern",
-		zoom_out: "Verkleinern",
-		map_keys: "Karte: mit den Pfeiltasten verschieben, mit + und − zoomen"
-	},
-	en: {
-		back: "Back",
-		close: "Close",
-		cancel: "Cancel",
-		try_again: "Try again",
-		loading: "Loading",
-		sending: "Sending",
-		main_menu: "Main menu",
-		to_content: "Skip to content",
-		connecting: "Connecting",
-		offline: "You are offline",
-		as_of: "Last updated {ago}",
-		new_version: "A new version is available.",
-		load_version: "Update",
-		page_unknown: "Page not found",
-		to_start: "Go to the start page",
-		language: "Language",
-		log_out: "Log out",
-		log_in: "Log in",
-		login_ended: "You have been logged out. Log in again to continue. What you have entered is still here.",
-		have_account: "I have an account",
-		new_here: "Create an account",
-		contact: "Mobile number or e-mail",
-		your_name: "Your name",
-		password: "Password",
-		send_code: "Send code",
-		code: "Six-digit code sent to {contact}",
-		code_hint: "No code? Check the number or e-mail address, and whether you have an account.",
-		other_contact: "Use another number or e-mail",
-		with_password: "Use a password",
-		with_code: "Use a code instead",
-		one_more: "Add one: {name}",
-		one_less: "Remove one: {name}",
-		optional: "optional",
-		rated: {
-			one: "{stars} of 5 stars, one rating",
-			other: "{stars} of 5 stars, {count} ratings"
-		},
-		stars: {
-			one: "One star",
-			other: "{count} stars"
-		},
-		add_photo: "Add a photo",
-		other_photo: "Take another photo",
-		remove_photo: "Remove the photo",
-		photo_unreadable: "This photo cannot be opened. Choose another one.",
-		delete_digit: "Delete the last digit",
-		digits_entered: {
-			one: "One of {length} digits",
-			other: "{count} of {length} digits"
-		},
-		zoom_in: "Zoom in",
-		zoom_out: "Zoom out",
-		map_keys: "Map: move it with the arrow keys, zoom with + and −"
-	},
-	es: {
-		back: "Atrás",
-		close: "Cerrar",
-		cancel: "Cancelar",
-		try_again: "Reintentar",
-		loading: "Cargando",
-		sending: "Enviando",
-		main_menu: "Menú principal",
-		to_content: "Ir al contenido",
-		connecting: "Conectando",
-		offline: "Sin conexión",
-		as_of: "Datos de {ago}",
-		new_version: "Hay una nueva versión disponible.",
-		load_version: "Actualizar",
-		page_unknown: "Página no encontrada",
-		to_start: "Ir a la página de inicio",
-		language: "Idioma",
-		log_out: "Cerrar sesión",
-		log_in: "Iniciar sesión",
-		login_ended: "Su sesión ha caducado. Vuelva a iniciarla para continuar. Lo que ha escrito se conserva.",
-		have_account: "Tengo cuenta",
-		new_here: "Crear una cuenta",
-		contact: "Móvil o correo electrónico",
-		your_name: "Su nombre",
-		password: "Contraseña",
-		send_code: "Enviar código",
-		code: "Código de seis cifras enviado a {contact}",
-		code_hint: "¿No ha recibido el código? Compruebe el número o el correo y si tiene cuenta.",
-		other_contact: "Usar otro número o correo",
-		with_password: "Usar contraseña",
-		with_code: "Usar un código",
-		one_more: "Añadir uno: {name}",
-		one_less: "Quitar uno: {name}",
-		optional: "opcional",
-		rated: {
-			one: "{stars} de 5 estrellas, una valoración",
-			other: "{stars} de 5 estrellas, {count} valoraciones"
-		},
-		stars: {
-			one: "Una estrella",
-			other: "{count} estrellas"
-		},
-		add_photo: "Añadir una foto",
-		other_photo: "Otra foto",
-		remove_photo: "Quitar la foto",
-		photo_unreadable: "No se puede abrir esta foto. Elija otra.",
-		delete_digit: "Borrar la última cifra",
-		digits_entered: {
-			one: "Una de {length} cifras",
-			other: "{count} de {length} cifras"
-		},
-		zoom_in: "Acercar",
-		zoom_out: "Alejar",
-		map_keys: "Mapa: muévalo con las flechas y amplíe con + y −"
-	},
-	fr: {
-		back: "Retour",
-		close: "Fermer",
-		cancel: "Annuler",
-		try_again: "Réessayer",
-		loading: "Chargement",
-		sending: "Envoi en cours",
-		main_menu: "Menu principal",
-		to_content: "Aller au contenu",
-		connecting: "Connexion en cours",
-		offline: "Vous êtes hors ligne",
-		as_of: "Données d’{ago}",
-		new_version: "Une nouvelle version est disponible.",
-		load_version: "Mettre à jour",
-		page_unknown: "Page introuvable",
-		to_start: "Aller à l’accueil",
-		language: "Langue",
-		log_out: "Se déconnecter",
-		log_in: "Se connecter",
-		login_ended: "Votre session a expiré. Reconnectez-vous pour continuer. Votre saisie est conservée.",
-		have_account: "J’ai un compte",
-		new_here: "Créer un compte",
-		contact: "Mobile ou e-mail",
-		your_name: "Votre nom",
-		password: "Mot de passe",
-		send_code: "Envoyer un code",
-		code: "Code à six chiffres envoyé à {contact}",
-		code_hint: "Pas de code ? Vérifiez le numéro ou l’e-mail, et si vous avez un compte.",
-		other_contact: "Utiliser un autre numéro ou e-mail",
-		with_password: "Utiliser un mot de passe",
-		with_code: "Utiliser un code",
-		one_more: "En ajouter un : {name}",
-		one_less: "En retirer un : {name}",
-		optional: "facultatif",
-		rated: {
-			one: "{stars} étoiles sur 5, un avis",
-			other: "{stars} étoiles sur 5, {count} avis"
-		},
-		stars: {
-			one: "Une étoile",
-			other: "{count} étoiles"
-		},
-		add_photo: "Ajouter une photo",
-		other_photo: "Une autre photo",
-		remove_photo: "Retirer la photo",
-		photo_unreadable: "Impossible d’ouvrir cette photo. Choisissez-en une autre.",
-		delete_digit: "Effacer le dernier chiffre",
-		digits_entered: {
-			one: "Un chiffre sur {length}",
-			other: "{count} chiffres sur {length}"
-		},
-		zoom_in: "Zoomer",
-		zoom_out: "Dézoomer",
-		map_keys: "Carte : déplacez-la avec les flèches, zoomez avec + et −"
-	},
-	pt: {
-		back: "Voltar",
-		close: "Fechar",
-		cancel: "Cancelar",
-		try_again: "Tentar novamente",
-		loading: "A carregar",
-		sending: "A enviar",
-		main_menu: "Menu principal",
-		to_content: "Ir para o conteúdo",
-		connecting: "A ligar",
-		offline: "Sem ligação",
-		as_of: "Dados de {ago}",
-		new_version: "Está disponível uma nova versão.",
-		load_version: "Atualizar",
-		page_unknown: "Página não encontrada",
-		to_start: "Ir para a página inicial",
-		language: "Idioma",
-		log_out: "Terminar sessão",
-		log_in: "Iniciar sessão",
-		login_ended: "A sua sessão expirou. Inicie-a novamente para continuar. O que escreveu mantém-se.",
-		have_account: "Tenho conta",
-		new_here: "Criar conta",
-		contact: "Telemóvel ou e-mail",
-		your_name: "O seu nome",
-		password: "Palavra-passe",
-		send_code: "Enviar código",
-		code: "Código de seis algarismos enviado para {contact}",
-		code_hint: "Não recebeu o código? Verifique o número ou o e-mail e se tem conta.",
-		other_contact: "Usar outro número ou e-mail",
-		with_password: "Usar palavra-passe",
-		with_code: "Usar um código",
-		one_more: "Adicionar um: {name}",
-		one_less: "Retirar um: {name}",
-		optional: "opcional",
-		rated: {
-			one: "{stars} de 5 estrelas, uma avaliação",
-			other: "{stars} de 5 estrelas, {count} avaliações"
-		},
-		stars: {
-			one: "Uma estrela",
-			other: "{count} estrelas"
-		},
-		add_photo: "Adicionar uma foto",
-		other_photo: "Outra foto",
-		remove_photo: "Remover a foto",
-		photo_unreadable: "Não é possível abrir esta foto. Escolha outra.",
-		delete_digit: "Apagar o último algarismo",
-		digits_entered: {
-			one: "Um de {length} algarismos",
-			other: "{count} de {length} algarismos"
-		},
-		zoom_in: "Aproximar",
-		zoom_out: "Afastar",
-		map_keys: "Mapa: mova com as setas, amplie com + e −"
-	}
-});
+var shared = speakLoaded("shared");
 // src/ui/icon.tsx
 var LINES = {
 	add: "M12 5v14M5 12h14",
@@ -3163,6 +2599,7 @@ var LINES = {
 	receipt: "M6 3.500h12v17l-2-1.5-2 1.5-2-1.5-2 1.5-2-1.5-2 1.500zM9 8h6M9 12h6",
 	search: "M11 4a7 7 0 1 0 0 14 7 7 0 0 0 0-14M20 20l-4-4",
 	settings: "M4 7h9M17 7h3M15 9.200a2.2 2.2 0 1 0 0-4.4 2.2 2.2 0 0 0 0 4.400M4 17h3M11 17h9M9 19.200a2.2 2.2 0 1 0 0-4.4 2.2 2.2 0 0 0 0 4.4",
+	share: "M12 15V3.5M8 7l4-3.5L16 7M8 11H5v9.5h14V11h-3",
 	shield: "M12 3.500l7.5 2.800v5.200c0 4.7-3 7.7-7.5 9.3-4.5-1.6-7.5-4.6-7.5-9.300V6.300z",
 	sound: "M4 9.500h3.500L12 5.500v13l-4.500-4H4zM15.500 9a4 4 0 0 1 0 6M18 6a8 8 0 0 1 0 12",
 	star: "M12 3.800l2.6 5.3 5.8.8-4.2 4.1 1 5.8-5.2-2.7-5.2 2.7 1-5.8-4.2-4.1 5.8-.8z",
@@ -3178,6 +2615,16 @@ var Icon = ({ name, filled }) => a("svg", {
 	"aria-hidden": "true",
 	children: a("path", { d: LINES[name] })
 });
+// src/ui/invalid.ts
+var showInvalidField = (button) => {
+	const field = (button.closest("form, dialog") ?? document).querySelector("[data-invalid]:enabled, [type=date]:invalid");
+	if (!field) return false;
+	field.closest("details")?.setAttribute("open", "");
+	field.focus();
+	field.scrollIntoView({ block: "center" });
+	if (field.type === "date") field.reportValidity();
+	return true;
+};
 // src/ui/button.tsx
 var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 	"button",
@@ -3188,8 +2635,9 @@ var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 ].filter(Boolean).join(" ");
 var Button = (props) => {
 	const isBusy = useSignal(false);
-	const press = async () => {
+	const press = async ({ currentTarget }) => {
 		if (isBusy.value || props.disabled) return;
+		if ((props.saves ?? props.kind === "main") && showInvalidField(currentTarget)) return;
 		const done = props.onPress();
 		if (!(done instanceof Promise)) return;
 		isBusy.value = true;
@@ -3226,6 +2674,9 @@ var Submit = (props) => a("button", {
 	}),
 	disabled: props.disabled,
 	"aria-disabled": props.busy || void 0,
+	onClick: (event) => {
+		if (showInvalidField(event.currentTarget)) event.preventDefault();
+	},
 	children: [props.busy ? a(Busy, {}) : props.icon && a(Icon, { name: props.icon }), props.children]
 });
 var ButtonLink = (props) => a("a", {
@@ -3280,7 +2731,7 @@ var loadLater = async () => {
 	if (later.peek()) return;
 	isMissing.value = false;
 	try {
-		later.value = await __vitePreload(() => import("./customer-later.js"), __vite__mapDeps([0]));
+		[later.value] = await Promise.all([__vitePreload(() => import("./customer-later.js"), __vite__mapDeps([0])), loadTexts("customer-later")]);
 	} catch {
 		isMissing.value = true;
 	}
@@ -3297,7 +2748,7 @@ var FromLater = ({ children }) => {
 	});
 	return a(Empty, {
 		icon: "wifi_off",
-		title: t("page_missing"),
+		title: t$2("page_missing"),
 		action: again
 	});
 };
@@ -3390,6 +2841,63 @@ var openUntil = (order) => {
 		rating: (at) => order.state === "completed" && within(RATE_MS, at)
 	};
 };
+// src/core/history.ts
+var entry = () => history.state ?? {};
+var dialogs = [];
+var shown$1;
+var remember$1 = () => {
+	shown$1 = {
+		...entry(),
+		address: location.href
+	};
+};
+var addSecondEntry = () => {
+	const { steps = 0, half } = entry();
+	if (!shown$1 || half === "second") return;
+	history.replaceState({
+		steps,
+		half: "first"
+	}, "");
+	history.scrollRestoration = "manual";
+	history.pushState({
+		steps,
+		half: "second"
+	}, "");
+	history.scrollRestoration = "auto";
+	remember$1();
+};
+var closeByBack = (close) => {
+	dialogs.push(close);
+	addSecondEntry();
+	return () => void dialogs.splice(dialogs.indexOf(close), 1);
+};
+var followHistory = (onPage) => {
+	remember$1();
+	window.addEventListener("popstate", () => {
+		const { steps, half } = entry();
+		if (shown$1?.half === "second" && half === "first" && steps === shown$1.steps) {
+			history.replaceState(entry(), "", shown$1.address);
+			const close = dialogs.at(-1);
+			if (close) close();
+			else history.back();
+			setTimeout(() => {
+				history.scrollRestoration = "auto";
+				if (dialogs.length > 0) addSecondEntry();
+			});
+		} else onPage();
+		remember$1();
+	});
+};
+var visit = (address, how) => {
+	if (how) history.replaceState(entry(), "", address);
+	else history.pushState({ steps: (entry().steps ?? 0) + 1 }, "", address);
+	remember$1();
+};
+var goBack = () => {
+	const { steps, half } = entry();
+	if (steps) history.go(half === "second" ? -2 : -1);
+	return Boolean(steps);
+};
 // src/core/router.ts
 var router = (base, pages) => {
 	const now = y$1(placeAt(base, pages, location.href));
@@ -3397,13 +2905,11 @@ var router = (base, pages) => {
 		now.value = placeAt(base, pages, location.href);
 	};
 	const go = (address, how) => {
-		const steps = Number(history.state?.steps ?? 0);
-		if (how) history.replaceState({ steps }, "", address);
-		else history.pushState({ steps: steps + 1 }, "", address);
+		visit(address, how);
 		look();
 		if (!how) scrollTo(0, 0);
 	};
-	window.addEventListener("popstate", look);
+	followHistory(look);
 	document.addEventListener("click", (event) => {
 		const address = linkOf(event, base);
 		if (address === void 0) return;
@@ -3414,7 +2920,9 @@ var router = (base, pages) => {
 		now,
 		go,
 		to: (name, ...[values, query]) => addressOf$1(base, pages[name] ?? "", values, query),
-		back: (otherwise) => history.state?.steps > 0 ? history.back() : go(otherwise, "replace")
+		back: (otherwise) => {
+			if (!goBack()) go(otherwise, "replace");
+		}
 	};
 };
 var placeAt = (base, pages, address) => {
@@ -3481,6 +2989,70 @@ var pages = router("/app/", {
 	logins: "me/logins",
 	data: "me/data"
 });
+// src/customer/wish.ts
+var NAME = "wish";
+var DOORS = "doors";
+var MOST_DOORS = 5;
+var kept = y$1({ fulfilment: "delivery" });
+var doors = y$1([]);
+var recallWish = () => {
+	read();
+	window.addEventListener("storage", ({ key }) => {
+		if (key === keptAs(NAME) || key === keptAs(DOORS)) read();
+	});
+};
+var read = () => {
+	kept.value = small.read(NAME) ?? { fulfilment: "delivery" };
+	doors.value = small.read(DOORS) ?? [];
+};
+var wish = () => {
+	const { at, ...rest } = kept.value;
+	return at && Date.parse(at) > now() ? {
+		...rest,
+		at
+	} : rest;
+};
+var missedTime = () => wish().at ? void 0 : kept.value.at;
+var wantedAt = () => {
+	const { at } = wish();
+	return at ? Date.parse(at) : now();
+};
+var wishFor = (change) => {
+	kept.value = {
+		...kept.value,
+		...change
+	};
+	small.write(NAME, kept.value);
+	if (change.door) remember(change.door);
+};
+var recentDoors = () => doors.value;
+onForget(() => {
+	doors.value = [];
+	small.forget(DOORS);
+	wishFor({
+		door: void 0,
+		at: void 0,
+		fulfilment: "delivery"
+	});
+});
+var remember = (door) => {
+	doors.value = [door, ...doors.value.filter(({ street }) => street !== door.street)].slice(0, MOST_DOORS);
+	small.write(DOORS, doors.value);
+};
+var doorLines = ({ street, unit }) => [street, unit?.trim()].filter(Boolean).join(", ");
+var addressOf = (door) => ({
+	lines: doorLines(door),
+	point: door.point,
+	door_note: door.note?.trim() || void 0
+});
+var doorOf = (saved) => ({
+	street: saved.lines,
+	point: saved.point,
+	note: saved.door_note ?? void 0,
+	label: saved.label ?? void 0,
+	address_id: saved.address_id
+});
+var whenOf = ({ at }) => at ? { slot: at } : "asap";
 // src/customer/orders.ts
 var LIMIT$3 = 20;
 var ownOrders = () => contentOf("orders");
@@ -3490,10 +3062,11 @@ var loadOrders = async () => {
 };
 var openOrders = () => (account.value ? ownOrders().value?.data : void 0)?.filter((order) => !isOver(order)) ?? [];
 var lastOrder = () => account.value ? ownOrders().value?.data.find(({ state }) => state === "completed") : void 0;
-var stateOf = (order) => t(`is_${happeningOf(order)}`);
+var stateOf = (order) => t$2(`is_${happeningOf(order)}`);
 var summaryOf = ({ receipt }) => receipt.lines.map(({ title, quantity }) => quantity > 1 ? `${quantity} × ${title}` : title).join(", ");
 var openPlaced = (restaurant_id, order_id) => {
-	putLines(restaurant_id, "", []);
+	forgetBasket(restaurant_id);
+	wishFor({ at: void 0 });
 	loadOrders();
 	pages.go(pages.to("order", { id: order_id }), "replace");
 };
@@ -3535,616 +3108,29 @@ var whatChanged = async (order_id) => {
 		return { changes: Array.isArray(changes) ? changes : [] };
 	}
 };
-// src/core/texts/problems/index.ts
-var problem = speak({
-	de: {
-		no_node: "Der Dienst ist gerade nicht erreichbar. Bitte versuchen Sie es noch einmal.",
-		offline: "Sie sind offline. Es wurde nichts gesendet. Prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
-		outcome_unknown: "Wir prüfen noch, ob das angekommen ist. Bitte warten Sie. Es wird nicht doppelt ausgeführt.",
-		unreadable: "Diese Seite ist veraltet. Bitte laden Sie sie neu.",
-		token_missing: "Bitte melden Sie sich zuerst an.",
-		token_expired: "Sie wurden abgemeldet. Bitte melden Sie sich wieder an.",
-		credentials_wrong: "Telefonnummer, E-Mail oder Passwort ist falsch. Bitte versuchen Sie es noch einmal.",
-		code_wrong: "Dieser Code ist falsch oder abgelaufen. Fordern Sie einen neuen an.",
-		forbidden: "Dazu haben Sie keine Berechtigung.",
-		order_declined: "Wir können diese Bestellung nicht annehmen. Es wurde nichts abgebucht. Wenn Sie das für einen Fehler halten, wenden Sie sich an unseren Support.",
-		banned: "Dieses Konto ist gesperrt. Wenden Sie sich an unseren Support.",
-		gone: "Das gibt es nicht mehr.",
-		restaurant_unknown: "Dieses Restaurant ist nicht mehr verfügbar.",
-		dish_unknown: "Ein Gericht in Ihrem Warenkorb steht nicht mehr auf der Karte.",
-		order_unknown: "Diese Bestellung gibt es in Ihrem Konto nicht.",
-		coupon_unknown: "Gutschein nicht gefunden. Prüfen Sie den Code.",
-		no_city: "Hier liefern wir noch nicht.",
-		contact_taken: "Mit dieser Telefonnummer oder E-Mail gibt es schon ein Konto. Melden Sie sich damit an.",
-		restaurant_closed: "Das Restaurant hat geschlossen.",
-		restaurant_closed_until: "Das Restaurant hat geschlossen. Es öffnet {day} um {time}.",
-		restaurant_paused: "Das Restaurant nimmt zurzeit keine Bestellungen an.",
-		restaurant_paused_until: "Das Restaurant nimmt bis {time} keine Bestellungen an.",
-		fulfilment_off: "Das bietet das Restaurant gerade nicht an. Wählen Sie stattdessen Lieferung oder Abholung.",
-		slot_full: "Das Restaurant kann für diese Zeit keine Bestellungen mehr annehmen. Wählen Sie eine andere Zeit.",
-		coupon_refused: "Dieser Gutschein gilt für diese Bestellung nicht.",
-		cash_barred: "Für eine frühere Barbestellung sind noch {amount} offen. Zahlen Sie mit Karte, oder begleichen Sie den Betrag zuerst.",
-		not_deliverable: "Das Restaurant liefert nicht an diese Adresse. Wählen Sie eine andere Adresse oder Abholung.",
-		out_of_stock: "Etwas in Ihrem Warenkorb ist ausverkauft. Entfernen Sie es, oder wählen Sie etwas anderes.",
-		price_changed: "Der Preis hat sich geändert. Bitte prüfen Sie die neue Summe.",
-		quote_expired: "Dieser Preis ist abgelaufen. Bitte prüfen Sie die neue Summe.",
-		quote_used: "Diese Bestellung wurde schon aufgegeben.",
-		orders_open: "Sie haben noch offene Bestellungen. Versuchen Sie es wieder, wenn sie abgeschlossen sind.",
-		order_moved_on: "Der Status der Bestellung hat sich geändert. Das ist nicht mehr möglich.",
-		too_late: "Dafür ist es zu spät.",
-		too_early: "Dafür ist es zu früh. Versuchen Sie es um {time} wieder.",
-		offer_closed: "Diese Lieferung ist nicht mehr verfügbar.",
-		not_yours: "Diese Lieferung hat ein anderer Kurier.",
-		not_offerable: "Die Lieferung hat schon einen Kurier, oder der Kurier ist nicht verfügbar.",
-		courier_not_ready: "Dieser Kurier ist noch nicht zugelassen oder gerade unterwegs.",
-		courier_paused: "Sie können zurzeit keine Lieferungen annehmen. Den Grund zeigt die Qualitätsseite.",
-		payment_open: "Ihre Bank hat noch nicht geantwortet. Bitte warten Sie einen Moment.",
-		payment_moved_on: "Der Status der Zahlung hat sich geändert. Das ist nicht mehr möglich.",
-		tip_too_high: "Das Trinkgeld darf höchstens {amount} betragen.",
-		over_captured: "Höchstens {amount} können noch erstattet werden.",
-		not_rateable: "Nur wer bezahlt hat, kann diese Bestellung bewerten, bis 30 Tage nach ihrem Ende.",
-		pin_wrong: {
-			one: "Diese PIN ist falsch. Noch ein Versuch.",
-			other: "Diese PIN ist falsch. Noch {count} Versuche."
-		},
-		proof_missing: "Der Zustellnachweis fehlt. Bitte fügen Sie ihn hinzu.",
-		proposal_open: "Der Kunde hat den letzten Vorschlag noch nicht beantwortet. Bitte warten Sie.",
-		case_closed: "Das wurde schon entschieden.",
-		limit_reached: {
-			one: "Sie können nur eines speichern. Löschen Sie es zuerst.",
-			other: "Sie können höchstens {count} speichern. Löschen Sie zuerst eines."
-		},
-		last_operator: "Das ist die letzte Person mit dieser Rolle. Geben Sie sie zuerst jemand anderem.",
-		operator_not_banned: "Wer die Stadt betreibt, kann nicht gesperrt werden. Beenden Sie zuerst die Rolle.",
-		version_changed: "Jemand anderes hat das geändert. Prüfen Sie es vor dem Speichern noch einmal.",
-		too_large: "Diese Datei ist zu groß. Wählen Sie eine kleinere.",
-		field_invalid: "Bitte prüfen Sie die markierten Felder.",
-		basket_invalid: "Etwas in Ihrem Warenkorb kann so nicht bestellt werden. Bitte prüfen Sie das markierte Gericht.",
-		below_minimum: "Der Mindestbestellwert dieses Restaurants ist {amount}.",
-		rate_limited: "Zu viele Versuche. Bitte warten Sie einen Moment.",
-		rate_limited_until: "Zu viele Versuche. Versuchen Sie es um {time} wieder.",
-		feature_waits: "Der Dienst wird gerade aktualisiert. Bitte versuchen Sie es später noch einmal.",
-		city_closed: "Wir nehmen gerade keine Bestellungen an. Bitte versuchen Sie es später noch einmal.",
-		internal: "Bei uns ist etwas schiefgegangen. Bitte versuchen Sie es noch einmal. Wenn es wieder passiert, nennen Sie unserem Support diese Nummer: {request}",
-		field: "Bitte prüfen Sie dieses Feld.",
-		field_login: "Geben Sie eine Telefonnummer oder E-Mail-Adresse ein.",
-		field_phone: "Geben Sie eine gültige Telefonnummer ein.",
-		field_email: "Geben Sie eine gültige E-Mail-Adresse ein.",
-		field_password: "Verwenden Sie mindestens 8 Zeichen, die schwer zu erraten sind.",
-		field_name: "Bitte geben Sie einen Namen ein."
-	},
-	en: {
-		no_node: "We cannot be reached at the moment. Please try again.",
-		offline: "You are offline. Nothing was sent. Check your connection and try again.",
-		outcome_unknown: "We are still checking whether this was received. Please wait. It will not be sent twice.",
-		unreadable: "This page is out of date. Please reload it.",
-		token_missing: "Please log in first.",
-		token_expired: "You have been logged out. Please log in again.",
-		credentials_wrong: "The phone number, e-mail or password is wrong. Please try again.",
-		code_wrong: "This code is wrong or has expired. Request a new one.",
-		forbidden: "You do not have permission to do this.",
-		order_declined: "We cannot accept this order. Nothing was charged. If you think this is a mistake, contact our support.",
-		banned: "This account is blocked. Contact our support.",
-		gone: "This no longer exists.",
-		restaurant_unknown: "This restaurant is no longer available.",
-		dish_unknown: "A dish in your basket is no longer on the menu.",
-		order_unknown: "We cannot find this order in your account.",
-		coupon_unknown: "Coupon not found. Check the code.",
-		no_city: "We do not deliver here yet.",
-		contact_taken: "An account with this phone number or e-mail already exists. Log in instead.",
-		restaurant_closed: "The restaurant is closed.",
-		restaurant_closed_until: "The restaurant is closed. It opens {day} at {time}.",
-		restaurant_paused: "The restaurant is not taking orders at the moment.",
-		restaurant_paused_until: "The restaurant is not taking orders until {time}.",
-		fulfilment_off: "The restaurant does not offer this at the moment. Choose delivery or pickup instead.",
-		slot_full: "The restaurant cannot take more orders for this time. Choose another time.",
-		coupon_refused: "This coupon is not valid for this order.",
-		cash_barred: "You still owe {amount} for an earlier cash order. Pay by card, or settle it first.",
-		not_deliverable: "The restaurant does not deliver to this address. Choose another address or pickup.",
-		out_of_stock: "Something in your basket is sold out. Remove it or choose something else.",
-		price_changed: "The price has changed. Please check the new total.",
-		quote_expired: "This price has expired. Please check the new total.",
-		quote_used: "This order has already been placed.",
-		orders_open: "You still have open orders. Try again when they are finished.",
-		order_moved_on: "The status of the order has changed, so this is no longer possible.",
-		too_late: "It is too late for this.",
-		too_early: "It is too early for this. Try again at {time}.",
-		offer_closed: "This delivery is no longer available.",
-		not_yours: "Another courier has this delivery.",
-		not_offerable: "The delivery already has a courier, or the courier is not available.",
-		courier_not_ready: "This courier is not approved yet, or has a delivery in progress.",
-		courier_paused: "You cannot accept deliveries at the moment. Your quality page explains why.",
-		payment_open: "Your bank has not answered yet. Please wait a moment.",
-		payment_moved_on: "The status of the payment has changed, so this is no longer possible.",
-		tip_too_high: "The tip can be at most {amount}.",
-		over_captured: "At most {amount} can still be refunded.",
-		not_rateable: "Only the person who paid can rate this order, up to 30 days after it ended.",
-		pin_wrong: {
-			one: "This PIN is wrong. One attempt left.",
-			other: "This PIN is wrong. {count} attempts left."
-		},
-		proof_missing: "Proof of delivery is missing. Please add it.",
-		proposal_open: "The customer has not answered the last suggestion yet. Please wait.",
-		case_closed: "This has already been decided.",
-		limit_reached: {
-			one: "You can save only one. Delete it first.",
-			other: "You can save up to {count}. Delete one first."
-		},
-		last_operator: "This is the last operator. Give somebody else that role first.",
-		operator_not_banned: "An operator cannot be blocked. Remove their role first.",
-		version_changed: "Somebody else has changed this. Check it again before you save.",
-		too_large: "This file is too large. Choose a smaller one.",
-		field_invalid: "Please check the marked fields.",
-		basket_invalid: "Something in your basket cannot be ordered like this. Please check the marked dish.",
-		below_minimum: "The minimum order at this restaurant is {amount}.",
-		rate_limited: "Too many attempts. Please wait a moment.",
-		rate_limited_until: "Too many attempts. Try again at {time}.",
-		feature_waits: "The service is being updated. Please try again later.",
-		city_closed: "We are not taking orders at the moment. Please try again later.",
-		internal: "Something went wrong on our side. Please try again. If it happens again, give our support this number: {request}",
-		field: "Please check this field.",
-		field_login: "Enter a phone number or e-mail address.",
-		field_phone: "Enter a valid phone number.",
-		field_email: "Enter a valid e-mail address.",
-		field_password: "Use at least 8 characters that are hard to guess.",
-		field_name: "Please enter a name."
-	},
-	es: {
-		no_node: "El servicio no está disponible en este momento. Inténtelo de nuevo.",
-		offline: "No tiene conexión. No se ha enviado nada. Compruebe su conexión e inténtelo de nuevo.",
-		outcome_unknown: "Estamos comprobando si se ha recibido. Espere. No se hará dos veces.",
-		unreadable: "Esta página está desactualizada. Vuelva a cargarla.",
-		token_missing: "Inicie sesión primero.",
-		token_expired: "Su sesión ha caducado. Vuelva a iniciarla.",
-		credentials_wrong: "El teléfono, el correo o la contraseña no son correctos. Inténtelo de nuevo.",
-		code_wrong: "Este código es incorrecto o ha caducado. Pida otro.",
-		forbidden: "No tiene permiso para hacerlo.",
-		order_declined: "No podemos aceptar este pedido. No se ha cobrado nada. Si cree que es un error, contacte con nuestro equipo de ayuda.",
-		banned: "Esta cuenta está bloqueada. Contacte con nuestro equipo de ayuda.",
-		gone: "Esto ya no existe.",
-		restaurant_unknown: "Este restaurante ya no está disponible.",
-		dish_unknown: "Un plato de su cesta ya no está en la carta.",
-		order_unknown: "No encontramos este pedido en su cuenta.",
-		coupon_unknown: "Cupón no encontrado. Compruebe el código.",
-		no_city: "Todavía no llegamos hasta aquí.",
-		contact_taken: "Ya hay una cuenta con este teléfono o correo. Inicie sesión con ella.",
-		restaurant_closed: "El restaurante está cerrado.",
-		restaurant_closed_until: "El restaurante está cerrado. Abre {day} a las {time}.",
-		restaurant_paused: "El restaurante no acepta pedidos en este momento.",
-		restaurant_paused_until: "El restaurante no acepta pedidos hasta las {time}.",
-		fulfilment_off: "El restaurante no lo ofrece en este momento. Elija entrega o recogida.",
-		slot_full: "El restaurante no acepta más pedidos para esta hora. Elija otra.",
-		coupon_refused: "Este cupón no vale para este pedido.",
-		cash_barred: "Aún debe {amount} de un pedido en efectivo. Pague con tarjeta o liquídelo antes.",
-		not_deliverable: "El restaurante no reparte en esta dirección. Elija otra o la recogida.",
-		out_of_stock: "Algo de su cesta se ha agotado. Quítelo o elija otra cosa.",
-		price_changed: "El precio ha cambiado. Revise el nuevo total.",
-		quote_expired: "Este precio ha caducado. Revise el nuevo total.",
-		quote_used: "Este pedido ya está hecho.",
-		orders_open: "Aún tiene pedidos en curso. Inténtelo de nuevo cuando terminen.",
-		order_moved_on: "El estado del pedido ha cambiado y esto ya no es posible.",
-		too_late: "Es demasiado tarde para esto.",
-		too_early: "Es demasiado pronto. Inténtelo a las {time}.",
-		offer_closed: "Esta entrega ya no está disponible.",
-		not_yours: "Otro repartidor tiene esta entrega.",
-		not_offerable: "La entrega ya tiene repartidor, o el repartidor no está disponible.",
-		courier_not_ready: "Este repartidor aún no está aprobado o tiene una entrega en curso.",
-		courier_paused: "No puede aceptar entregas en este momento. La página de calidad explica por qué.",
-		payment_open: "Su banco aún no ha respondido. Espere un momento.",
-		payment_moved_on: "El estado del pago ha cambiado y esto ya no es posible.",
-		tip_too_high: "La propina puede ser de {amount} como máximo.",
-		over_captured: "Solo se pueden reembolsar {amount}.",
-		not_rateable: "Solo quien pagó puede valorar este pedido, hasta 30 días después.",
-		pin_wrong: {
-			one: "Este PIN no es correcto. Queda un intento.",
-			other: "Este PIN no es correcto. Quedan {count} intentos."
-		},
-		proof_missing: "Falta la prueba de entrega. Añádala.",
-		proposal_open: "El cliente aún no ha respondido a la última propuesta. Espere.",
-		case_closed: "Esto ya está decidido.",
-		limit_reached: {
-			one: "Solo se puede guardar uno. Bórrelo antes.",
-			other: "Se pueden guardar {count} como máximo. Borre uno antes."
-		},
-		last_operator: "Es la última persona con esta función. Désela antes a otra.",
-		operator_not_banned: "No se puede bloquear a un operador. Quítele antes la función.",
-		version_changed: "Otra persona lo ha cambiado. Revíselo antes de guardar.",
-		too_large: "Este archivo es demasiado grande. Elija uno más pequeño.",
-		field_invalid: "Revise los campos marcados.",
-		basket_invalid: "Algo de su cesta no se puede pedir así. Revise el plato marcado.",
-		below_minimum: "El pedido mínimo de este restaurante es de {amount}.",
-		rate_limited: "Demasiados intentos. Espere un momento.",
-		rate_limited_until: "Demasiados intentos. Pruebe de nuevo a las {time}.",
-		feature_waits: "El servicio se está actualizando. Inténtelo de nuevo más tarde.",
-		city_closed: "No aceptamos pedidos en este momento. Inténtelo de nuevo más tarde.",
-		internal: "Algo ha fallado por nuestra parte. Inténtelo de nuevo. Si se repite, dé este número a nuestro equipo de ayuda: {request}",
-		field: "Revise este campo.",
-		field_login: "Escriba un teléfono o un correo electrónico.",
-		field_phone: "Escriba un número de teléfono válido.",
-		field_email: "Escriba un correo electrónico válido.",
-		field_password: "Use al menos 8 caracteres difíciles de adivinar.",
-		field_name: "Escriba un nombre."
-	},
-	fr: {
-		no_node: "Le service est injoignable pour le moment. Réessayez.",
-		offline: "Vous êtes hors ligne. Rien n’a été envoyé. Vérifiez votre connexion et réessayez.",
-		outcome_unknown: "Nous vérifions si cela a été reçu. Patientez. Rien ne sera fait deux fois.",
-		unreadable: "Cette page n’est plus à jour. Rechargez-la.",
-		token_missing: "Connectez-vous d’abord.",
-		token_expired: "Votre session a expiré. Reconnectez-vous.",
-		credentials_wrong: "Le numéro, l’e-mail ou le mot de passe est incorrect. Réessayez.",
-		code_wrong: "Ce code est incorrect ou a expiré. Demandez-en un autre.",
-		forbidden: "Vous n’avez pas l’autorisation de faire cela.",
-		order_declined: "Nous ne pouvons pas accepter cette commande. Rien n’a été débité. Si c’est une erreur, contactez notre assistance.",
-		banned: "Ce compte est bloqué. Contactez notre assistance.",
-		gone: "Cela n’existe plus.",
-		restaurant_unknown: "Ce restaurant n’est plus disponible.",
-		dish_unknown: "Un plat de votre panier n’est plus à la carte.",
-		order_unknown: "Cette commande est introuvable dans votre compte.",
-		coupon_unknown: "Bon introuvable. Vérifiez le code.",
-		no_city: "Nous ne livrons pas encore ici.",
-		contact_taken: "Un compte existe déjà avec ce numéro ou cet e-mail. Connectez-vous.",
-		restaurant_closed: "Le restaurant est fermé.",
-		restaurant_closed_until: "Le restaurant est fermé. Il ouvre {day} à {time}.",
-		restaurant_paused: "Le restaurant ne prend pas de commandes pour le moment.",
-		restaurant_paused_until: "Le restaurant ne prend pas de commandes jusqu’à {time}.",
-		fulfilment_off: "Le restaurant ne le propose pas pour le moment. Choisissez livraison ou retrait.",
-		slot_full: "Le restaurant ne prend plus de commandes pour cette heure. Choisissez-en une autre.",
-		coupon_refused: "Ce bon n’est pas valable pour cette commande.",
-		cash_barred: "Vous devez encore {amount} pour une commande en espèces. Payez par carte ou réglez-la d’abord.",
-		not_deliverable: "Le restaurant ne livre pas à cette adresse. Choisissez-en une autre ou le retrait.",
-		out_of_stock: "Un article de votre panier est épuisé. Retirez-le ou choisissez autre chose.",
-		price_changed: "Le prix a changé. Vérifiez le nouveau total.",
-		quote_expired: "Ce prix a expiré. Vérifiez le nouveau total.",
-		quote_used: "Cette commande est déjà passée.",
-		orders_open: "Vous avez encore des commandes en cours. Réessayez quand elles seront terminées.",
-		order_moved_on: "Le statut de la commande a changé : ce n’est plus possible.",
-		too_late: "Il est trop tard pour cela.",
-		too_early: "Il est trop tôt. Réessayez à {time}.",
-		offer_closed: "Cette livraison n’est plus disponible.",
-		not_yours: "Un autre coursier a cette livraison.",
-		not_offerable: "La livraison a déjà un coursier, ou le coursier n’est pas disponible.",
-		courier_not_ready: "Ce coursier n’est pas encore agréé ou a une livraison en cours.",
-		courier_paused: "Vous ne pouvez pas accepter de livraisons pour le moment. La page qualité explique pourquoi.",
-		payment_open: "Votre banque n’a pas encore répondu. Patientez un instant.",
-		payment_moved_on: "Le statut du paiement a changé : ce n’est plus possible.",
-		tip_too_high: "Le pourboire ne peut pas dépasser {amount}.",
-		over_captured: "Au plus {amount} peuvent encore être remboursés.",
-		not_rateable: "Seule la personne qui a payé peut noter cette commande, pendant 30 jours.",
-		pin_wrong: {
-			one: "Ce code PIN est faux. Il reste un essai.",
-			other: "Ce code PIN est faux. Il reste {count} essais."
-		},
-		proof_missing: "Il manque la preuve de livraison. Ajoutez-la.",
-		proposal_open: "Le client n’a pas encore répondu à la dernière proposition. Patientez.",
-		case_closed: "C’est déjà décidé.",
-		limit_reached: {
-			one: "Vous ne pouvez en enregistrer qu’un. Supprimez-le d’abord.",
-			other: "Vous pouvez en enregistrer {count} au plus. Supprimez-en un d’abord."
-		},
-		last_operator: "C’est la dernière personne avec ce rôle. Donnez-le d’abord à quelqu’un d’autre.",
-		operator_not_banned: "Un opérateur ne peut pas être bloqué. Retirez-lui d’abord son rôle.",
-		version_changed: "Quelqu’un d’autre l’a modifié. Vérifiez avant d’enregistrer.",
-		too_large: "Ce fichier est trop volumineux. Choisissez-en un plus petit.",
-		field_invalid: "Vérifiez les champs signalés.",
-		basket_invalid: "Un article de votre panier ne peut pas être commandé ainsi. Vérifiez le plat signalé.",
-		below_minimum: "Le minimum de commande de ce restaurant est de {amount}.",
-		rate_limited: "Trop de tentatives. Patientez un instant.",
-		rate_limited_until: "Trop de tentatives. Réessayez à {time}.",
-		feature_waits: "Le service est en cours de mise à jour. Réessayez plus tard.",
-		city_closed: "Nous ne prenons pas de commandes pour le moment. Réessayez plus tard.",
-		internal: "Un problème est survenu chez nous. Réessayez. S’il se répète, donnez ce numéro à notre assistance : {request}",
-		field: "Vérifiez ce champ.",
-		field_login: "Saisissez un numéro ou une adresse e-mail.",
-		field_phone: "Saisissez un numéro de téléphone valide.",
-		field_email: "Saisissez une adresse e-mail valide.",
-		field_password: "Utilisez au moins 8 caractères difficiles à deviner.",
-		field_name: "Saisissez un nom."
-	},
-	pt: {
-		no_node: "O serviço não está disponível de momento. Tente novamente.",
-		offline: "Está sem ligação. Nada foi enviado. Verifique a ligação e tente novamente.",
-		outcome_unknown: "Estamos a verificar se isto foi recebido. Aguarde. Não será feito duas vezes.",
-		unreadable: "Esta página está desatualizada. Carregue-a novamente.",
-		token_missing: "Inicie sessão primeiro.",
-		token_expired: "A sua sessão expirou. Inicie-a novamente.",
-		credentials_wrong: "O telefone, o e-mail ou a palavra-passe está errado. Tente novamente.",
-		code_wrong: "Este código está errado ou expirou. Peça outro.",
-		forbidden: "Não tem permissão para fazer isto.",
-		order_declined: "Não podemos aceitar esta encomenda. Nada foi cobrado. Se acha que é um erro, contacte o nosso apoio.",
-		banned: "Esta conta está bloqueada. Contacte o nosso apoio.",
-		gone: "Isto já não existe.",
-		restaurant_unknown: "Este restaurante já não está disponível.",
-		dish_unknown: "Um prato do seu carrinho já não está na ementa.",
-		order_unknown: "Não encontramos esta encomenda na sua conta.",
-		coupon_unknown: "Cupão não encontrado. Verifique o código.",
-		no_city: "Ainda não chegamos aqui.",
-		contact_taken: "Já existe uma conta com este telefone ou e-mail. Inicie sessão com ela.",
-		restaurant_closed: "O restaurante está fechado.",
-		restaurant_closed_until: "O restaurante está fechado. Abre {day} às {time}.",
-		restaurant_paused: "De momento o restaurante não aceita encomendas.",
-		restaurant_paused_until: "O restaurante não aceita encomendas até às {time}.",
-		fulfilment_off: "O restaurante não oferece isto de momento. Escolha entrega ou recolha.",
-		slot_full: "O restaurante não aceita mais encomendas para esta hora. Escolha outra.",
-		coupon_refused: "Este cupão não é válido para esta encomenda.",
-		cash_barred: "Ainda deve {amount} de uma encomenda em dinheiro. Pague com cartão ou liquide-a primeiro.",
-		not_deliverable: "O restaurante não entrega nesta morada. Escolha outra ou a recolha.",
-		out_of_stock: "Algo no seu carrinho está esgotado. Retire-o ou escolha outra coisa.",
-		price_changed: "O preço mudou. Verifique o novo total.",
-		quote_expired: "Este preço expirou. Verifique o novo total.",
-		quote_used: "Esta encomenda já foi feita.",
-		orders_open: "Ainda tem encomendas em curso. Tente novamente quando terminarem.",
-		order_moved_on: "O estado da encomenda mudou e isto já não é possível.",
-		too_late: "É demasiado tarde para isto.",
-		too_early: "Ainda é cedo. Tente novamente às {time}.",
-		offer_closed: "Esta entrega já não está disponível.",
-		not_yours: "Outro estafeta tem esta entrega.",
-		not_offerable: "A entrega já tem estafeta, ou o estafeta não está disponível.",
-		courier_not_ready: "Este estafeta ainda não foi aprovado ou tem uma entrega em curso.",
-		courier_paused: "De momento não pode aceitar entregas. A página de qualidade explica porquê.",
-		payment_open: "O seu banco ainda não respondeu. Aguarde um momento.",
-		payment_moved_on: "O estado do pagamento mudou e isto já não é possível.",
-		tip_too_high: "A gorjeta pode ser no máximo de {amount}.",
-		over_captured: "Só podem ser reembolsados {amount}.",
-		not_rateable: "Só quem pagou pode avaliar esta encomenda, até 30 dias depois.",
-		pin_wrong: {
-			one: "Este PIN está errado. Resta uma tentativa.",
-			other: "Este PIN está errado. Restam {count} tentativas."
-		},
-		proof_missing: "Falta a prova de entrega. Adicione-a.",
-		proposal_open: "O cliente ainda não respondeu à última proposta. Aguarde.",
-		case_closed: "Isto já está decidido.",
-		limit_reached: {
-			one: "Só pode guardar um. Apague-o primeiro.",
-			other: "Pode guardar no máximo {count}. Apague um primeiro."
-		},
-		last_operator: "É a última pessoa com esta função. Dê-a primeiro a outra.",
-		operator_not_banned: "Não é possível bloquear um operador. Retire-lhe primeiro a função.",
-		version_changed: "Outra pessoa alterou isto. Reveja antes de guardar.",
-		too_large: "Este ficheiro é demasiado grande. Escolha um mais pequeno.",
-		field_invalid: "Verifique os campos assinalados.",
-		basket_invalid: "Algo no seu carrinho não pode ser pedido assim. Verifique o prato assinalado.",
-		below_minimum: "O pedido mínimo deste restaurante é de {amount}.",
-		rate_limited: "Demasiadas tentativas. Aguarde um momento.",
-		rate_limited_until: "Demasiadas tentativas. Tente novamente às {time}.",
-		feature_waits: "O serviço está a ser atualizado. Tente novamente mais tarde.",
-		city_closed: "De momento não aceitamos encomendas. Tente novamente mais tarde.",
-		internal: "Algo falhou do nosso lado. Tente novamente. Se voltar a acontecer, indique este número ao nosso apoio: {request}",
-		field: "Verifique este campo.",
-		field_login: "Escreva um telefone ou um e-mail.",
-		field_phone: "Escreva um número de telefone válido.",
-		field_email: "Escreva um endereço de e-mail válido.",
-		field_password: "Use pelo menos 8 caracteres difíceis de adivinhar.",
-		field_name: "Escreva um nome."
-	}
-});
-// src/core/problems.ts
-var SAME = {
-	refresh_reused: "token_expired",
-	session_unknown: "token_expired",
-	token_invalid: "token_expired",
-	quote_unknown: "quote_expired",
-	out_of_order: "order_moved_on",
-	proposal_closed: "order_moved_on",
-	claim_closed: "case_closed",
-	webhooks_too_many: "limit_reached",
-	no_leader: "no_node",
-	behind: "no_node",
-	warming: "no_node",
-	shedding: "no_node",
-	verdict_unknown: "outcome_unknown"
-};
-var WITH_VALUES = {
-	restaurant_closed: ({ next_open: at }) => isText(at) ? problem("restaurant_closed_until", {
-		day: day(at),
-		time: time(at)
-	}) : void 0,
-	restaurant_paused: ({ until }) => isText(until) ? problem("restaurant_paused_until", { time: time(until) }) : void 0,
-	too_early: ({ from }) => isText(from) ? problem("too_early", { time: time(from) }) : void 0,
-	cash_barred: ({ debt }) => withAmount(debt, (amount) => problem("cash_barred", { amount })),
-	over_captured: ({ left }) => withAmount(left, (amount) => problem("over_captured", { amount })),
-	below_minimum: ({ minimum }) => withAmount(minimum, (amount) => problem("below_minimum", { amount })),
-	tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => problem("tip_too_high", { amount })),
-	pin_wrong: ({ tries_left: left }) => problem("pin_wrong", { count: Number(left ?? 0) }),
-	limit_reached: ({ at_most: most }) => problem("limit_reached", { count: Number(most ?? 0) }),
-	internal: ({ request_id: request }) => problem("internal", { request: request ?? "–" }),
-	rate_limited: ({ retry_after_ms: wait }) => wait && wait > 6e4 ? problem("rate_limited_until", { time: time(now() + wait) }) : void 0
-};
-var FIELDS = [
-	"login",
-	"phone",
-	"email",
-	"password",
-	"name"
+// src/core/support.ts
+var CODES = [
+	"banned",
+	"order_declined",
+	"internal"
 ];
-var isText = (value) => typeof value === "string";
-var isAmount = (value) => typeof value === "object" && value !== null && "amount" in value && "currency" in value;
-var withAmount = (value, write) => {
-	if (typeof value === "number") return write(money(inCurrency(value)));
-	return isAmount(value) ? write(money(value)) : void 0;
+var noted = new WeakSet();
+var needsSupport = y$1(false);
+var noteForSupport = (problem) => {
+	if (!CODES.includes(problem.code) || noted.has(problem)) return;
+	noted.add(problem);
+	needsSupport.value = true;
 };
-var explain = (error) => {
-	if (!(error instanceof CallError)) return {
-		text: problem("unreadable"),
-		fields: {}
-	};
-	const { failure } = error;
-	if (failure.kind === "unknown") return {
-		text: problem("outcome_unknown"),
-		fields: {}
-	};
-	if (failure.kind === "unreadable") return {
-		text: problem("unreadable"),
-		fields: {}
-	};
-	if (failure.kind === "refused") return explainProblem(failure.problem);
-	if (failure.problem) return explainProblem(failure.problem);
-	return {
-		text: problem(failure.last === "no network" ? "offline" : "no_node"),
-		fields: {}
-	};
-};
-var explainProblem = (problem) => {
-	const fields = (problem.errors ?? []).map(({ pointer }) => [pointer, fieldText(pointer)]);
-	return {
-		text: textOf(problem),
-		fields: Object.fromEntries(fields)
-	};
-};
-var textOf = (problem$1) => {
-	const code = SAME[problem$1.code] ?? problem$1.code;
-	const text = WITH_VALUES[code]?.(problem$1) ?? problem.find(code);
-	if (text) return text;
-	if (problem$1.status === 404) return problem("gone");
-	return problem$1.detail ?? problem$1.title;
-};
-var fieldText = (pointer) => {
-	const last = FIELDS.find((name) => pointer.endsWith(`/${name}`));
-	return last ? problem(`field_${last}`) : problem("field");
-};
-// src/ui/choice.tsx
-var OneOf = (props) => a(Options, {
-	...props,
-	type: "radio",
-	isChosen: (value) => value === props.value,
-	onToggle: (value) => props.onChange(value)
-});
-var AnyOf = (props) => {
-	const { values, most, onChange } = props;
-	const toggle = (value) => onChange(values.includes(value) ? values.filter((v) => v !== value) : [...values, value]);
-	const isFull = most !== void 0 && values.length >= most;
-	return a(Options, {
-		...props,
-		type: "checkbox",
-		isFull,
-		isChosen: (value) => values.includes(value),
-		onToggle: toggle
-	});
-};
-var Options = (props) => {
-	const id = j$1();
-	const { label, hint, problem, options, chips, bare, type, isChosen, isFull, onToggle } = props;
-	return a("fieldset", {
-		class: chips ? "options chips" : "options",
-		"aria-describedby": hint || problem ? id : void 0,
-		children: [
-			a("legend", {
-				class: bare ? "heard" : "strong",
-				children: label
-			}),
-			(hint || problem) && a("p", {
-				id,
-				class: problem ? "problem" : "soft small",
-				children: problem ?? hint
-			}),
-			a("div", {
-				class: "all",
-				children: options.map(({ value, text, detail, end, disabled }) => a("label", {
-					class: "option",
-					children: [
-						a("input", {
-							type,
-							name: id,
-							checked: isChosen(value),
-							disabled: disabled || isFull && !isChosen(value),
-							onChange: () => onToggle(value)
-						}),
-						a("span", {
-							class: "grow",
-							children: [text, detail && a("span", {
-								class: "soft small detail",
-								children: detail
-							})]
-						}),
-						end && a("span", {
-							class: "number soft",
-							children: end
-						})
-					]
-				}, value))
-			})
-		]
-	});
-};
-var Switch = (props) => a("label", {
-	class: "switch",
-	children: [a("span", {
-		class: "grow",
-		children: [a("span", {
-			class: "strong",
-			children: props.label
-		}), props.detail && a("span", {
-			class: "soft small detail",
-			children: props.detail
-		})]
-	}), a("input", {
-		type: "checkbox",
-		role: "switch",
-		"aria-checked": props.on,
-		checked: props.on,
-		disabled: props.disabled,
-		onChange: ({ currentTarget }) => props.onChange(currentTarget.checked)
-	})]
-});
-// src/ui/field.tsx
-var Field = (field) => {
-	const id = j$1();
-	const { label, value, hint, problem, icon, lines, bare, optional } = field;
-	const onInput = ({ currentTarget }) => {
-		value.value = currentTarget.value;
-		field.onInput?.(currentTarget.value);
-	};
-	const own = {
-		id,
-		onInput,
-		placeholder: field.placeholder,
-		maxLength: field.maxLength,
-		disabled: field.disabled,
-		value: value.value,
-		"aria-invalid": problem ? true : void 0,
-		"aria-describedby": hint || problem ? `${id}-more` : void 0
-	};
-	return a("div", {
-		class: problem ? "field wrong" : "field",
-		children: [
-			a("label", {
-				for: id,
-				class: bare ? "heard" : "name",
-				children: [label, optional && a("span", {
-					class: "soft",
-					children: [
-						" (",
-						shared("optional"),
-						")"
-					]
-				})]
-			}),
-			a("div", {
-				class: "box",
-				children: [icon && a(Icon, { name: icon }), lines ? a("textarea", {
-					...own,
-					rows: lines
-				}) : a("input", {
-					...own,
-					type: field.type ?? "text",
-					autocomplete: field.autocomplete,
-					inputMode: field.inputMode
-				})]
-			}),
-			(problem || hint) && a("p", {
-				id: `${id}-more`,
-				class: problem ? "problem" : "soft small",
-				children: [problem ? a(Icon, { name: "alert" }) : null, problem ?? hint]
-			})
-		]
-	});
-};
-var useText = (first = "") => useSignal(first);
 // src/ui/sheet.tsx
-var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file])";
+var SheetEnd = Q(null);
+var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 	const dialog = _$1(null);
 	const id = j$1();
+	const end = T(SheetEnd);
+	const close = _$1(onClose);
+	close.current = onClose;
+	d$2(() => closeByBack(() => close.current()), []);
 	y$2(() => {
 		const { current } = dialog;
 		const opener = document.activeElement;
@@ -4166,6 +3152,7 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 		"aria-labelledby": id,
 		onClick: closeOutside,
 		onCancel: (event) => {
+			if (event.target !== dialog.current) return;
 			event.preventDefault();
 			onClose();
 		},
@@ -4190,7 +3177,7 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 				}),
 				a("div", {
 					class: "body stack",
-					children
+					children: [children, end]
 				}),
 				foot && a("footer", {
 					class: "side",
@@ -4198,127 +3185,6 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 				})
 			]
 		})
-	});
-};
-// src/ui/login-sheet.tsx
-var LoginSheet = (props) => {
-	const step = useSignal(props.first === "password" ? "password" : "contact");
-	const who = useSignal("known");
-	const contact = useText();
-	const name = useText();
-	const secret = useText();
-	const problem = useSignal();
-	const isBusy = useSignal(false);
-	const isNew = who.value === "new";
-	const form = _$1(null);
-	const isFirst = _$1(true);
-	y$2(() => {
-		if (!isFirst.current) form.current?.querySelector(".box input")?.focus();
-		isFirst.current = false;
-	}, [step.value]);
-	const send = async () => {
-		if (step.value === "password") return props.onPassword(contact.value, secret.value);
-		if (step.value === "code") return props.onCode(contact.value, secret.value, isNew ? name.value : void 0);
-		const refused = await props.onSendCode(contact.value, isNew);
-		if (!refused) turn("code");
-		return refused;
-	};
-	const submit = async (event) => {
-		event.preventDefault();
-		if (isBusy.value) return;
-		isBusy.value = true;
-		problem.value = void 0;
-		problem.value = await send().finally(() => {
-			isBusy.value = false;
-		});
-	};
-	const turn = (to) => {
-		step.value = to;
-		secret.value = "";
-		problem.value = void 0;
-	};
-	const wrong = problem.value;
-	return a(Sheet, {
-		title: shared("log_in"),
-		onClose: props.onClose,
-		children: [
-			props.why === "ended" && a("p", {
-				class: "soft",
-				children: shared("login_ended")
-			}),
-			a("form", {
-				ref: form,
-				class: "stack",
-				onSubmit: submit,
-				children: [
-					step.value === "code" ? a(Field, {
-						label: shared("code", { contact: contact.value }),
-						value: secret,
-						problem: wrong,
-						hint: shared("code_hint"),
-						inputMode: "numeric",
-						autocomplete: "one-time-code",
-						maxLength: 6
-					}) : a($, { children: [
-						props.newcomers && step.value === "contact" && a(OneOf, {
-							chips: true,
-							bare: true,
-							label: shared("log_in"),
-							value: who.value,
-							options: [{
-								value: "known",
-								text: shared("have_account")
-							}, {
-								value: "new",
-								text: shared("new_here")
-							}],
-							onChange: (value) => {
-								who.value = value;
-							}
-						}),
-						isNew && a(Field, {
-							label: shared("your_name"),
-							value: name,
-							autocomplete: "name"
-						}),
-						a(Field, {
-							label: shared("contact"),
-							value: contact,
-							autocomplete: "username",
-							problem: step.value === "contact" ? wrong : void 0
-						})
-					] }),
-					step.value === "password" && a(Field, {
-						label: shared("password"),
-						type: "password",
-						value: secret,
-						problem: wrong,
-						autocomplete: "current-password"
-					}),
-					a(Submit, {
-						wide: true,
-						large: true,
-						busy: isBusy.value,
-						children: shared(step.value === "contact" ? "send_code" : "log_in")
-					})
-				]
-			}),
-			step.value === "code" && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("contact"),
-				children: shared("other_contact")
-			}),
-			step.value === "contact" && !isNew && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("password"),
-				children: shared("with_password")
-			}),
-			step.value === "password" && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("contact"),
-				children: shared("with_code")
-			})
-		]
 	});
 };
 // src/ui/badge.tsx
@@ -4477,35 +3343,111 @@ var Shell = (props) => {
 		]
 	});
 };
-// src/start/frame.tsx
-var Frame = ({ login, over, children, ...shell }) => a(Shell, {
-	...shell,
-	connection: connection.value,
-	over: a($, { children: [over, a(Login, { ...login })] }),
-	children: a("div", {
-		class: "page",
-		children
-	}, contentRevision.value)
-});
-var said = async (act) => {
-	try {
-		await act;
-		return;
-	} catch (error) {
-		const { text, fields } = explain(error);
-		return Object.values(fields)[0] ?? text;
-	}
+// src/core/phone.ts
+var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
+var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
+// src/core/texts/company/index.ts
+var t$1 = speakLoaded("company");
+// src/start/company.tsx
+var company = () => city().value?.company;
+var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
+var Brand = () => {
+	const { brand, logo } = company() ?? {};
+	const source = logo?.urls[0]?.url;
+	if (!brand && !source) return null;
+	return a("span", {
+		class: "company-brand",
+		children: [source && a("img", {
+			src: addressOf$2(source),
+			alt: ""
+		}), a("bdi", { children: brand })]
+	});
 };
-var Login = (look) => {
-	const asked = loginAsked.value;
-	if (!asked) return null;
-	return a(LoginSheet, {
-		...look,
-		why: asked.why,
-		onSendCode: (contact, isNew) => said(sendCode(contact, isNew ? "sign_up" : "log_in")),
-		onCode: (contact, code, name) => said(enterCode(contact, code, name)),
-		onPassword: (contact, password) => said(logIn(contact, password)),
-		onClose: () => asked.answer(false)
+var SupportContact = () => {
+	if (!hasSupport()) return null;
+	const { support_phone: phone, support_email: mail } = company() ?? {};
+	return a("p", {
+		class: "company-links support-contact",
+		children: [
+			a("b", { children: t$1("support") }),
+			phone && a("a", {
+				href: `tel:${phone}`,
+				children: [a(Icon, { name: "phone" }), a("bdi", { children: spacedPhone(phone) })]
+			}),
+			mail && a("a", {
+				href: `mailto:${mail.split("@").map(encodeURIComponent).join("@")}`,
+				children: [a(Icon, { name: "note" }), mail]
+			})
+		]
+	});
+};
+var SupportAfterError = () => {
+	if (!(needsSupport.value && hasSupport())) return null;
+	const close = () => {
+		needsSupport.value = false;
+	};
+	return a("div", {
+		class: "support-after-error side",
+		role: "status",
+		children: [a(SupportContact, {}), a(Button, {
+			kind: "quiet",
+			icon: "close",
+			label: shared("close"),
+			onPress: close
+		})]
+	});
+};
+var LegalLink = ({ page, version }) => {
+	const query = {
+		city: city().value?.slug,
+		lang: language.value,
+		version
+	};
+	return a("a", {
+		href: pathOf("GET /legal/{page}", { page }, query),
+		target: "_blank",
+		rel: "noopener",
+		children: t$1(page)
+	});
+};
+var LegalLinks = () => {
+	const pages = company()?.legal ?? [];
+	if (pages.length === 0) return null;
+	return a("p", {
+		class: "company-links small",
+		children: pages.map((page) => a(LegalLink, { page }, page))
+	});
+};
+var LegalConsent = () => {
+	const pages = ["terms", "privacy"].filter((it) => company()?.legal.includes(it));
+	if (pages.length === 0) return null;
+	return a("p", {
+		class: "soft small",
+		children: pages.map((page) => [t$1.parts(`consent_${page}`, { link: a(LegalLink, { page }) }), " "])
+	});
+};
+// src/start/frame.tsx
+var branded = (app) => {
+	const { name, company } = city().value ?? {};
+	if (!company?.brand || app === company.brand) return app;
+	return app === name ? company.brand : `${app} · ${company.brand}`;
+};
+var Frame = ({ login: Login, over, children, ...shell }) => {
+	y$2(() => {
+		needsSupport.value = false;
+	}, [shell.title]);
+	return a(SheetEnd.Provider, {
+		value: a(SupportAfterError, {}),
+		children: a(Shell, {
+			...shell,
+			app: branded(shell.app),
+			connection: connection.value,
+			over: a($, { children: [over, loginAsked.value && a(Login, { asked: loginAsked.value })] }),
+			children: [a("div", {
+				class: "page",
+				children
+			}, contentRevision.value), a(SupportAfterError, {})]
+		})
 	});
 };
 // src/customer/favourites.ts
@@ -4521,201 +3463,319 @@ var like = async (restaurant_id, on) => {
 	else await call("DELETE /v1/me/favourites/restaurants/{id}", { path });
 	await loadFavourites();
 };
-// src/ui/dishes.ts
-var DISHES = {
-	ramen: [
-		["#78350f", "M35 23 53 4l2.2 1.800L39 24zM40 25 58 9l1.8 2.200L43 26z"],
-		["#fff7ed", "M9 30c2-7 11-10 23-10s21 3 23 10z"],
-		["#fbbf24", "M17 28a6 6 0 0 1 12 0z"],
-		["#fff", "M19 28a4 4 0 0 1 8 0z"],
-		["#16a34a", "M33 27l4-4 5 2-3 4z"],
-		["#9a3412", "M6 30h52c0 11-5 18-12 21v4H18v-4C11 48 6 41 6 30z"],
-		["#c2410c", "M6 30h52l-.6 5H6.600z"]
-	],
-	pizza: [
-		["#b45309", "M6 17c16-10 36-10 52 0l-3 7C40 15 24 15 9 24z"],
-		["#fcd34d", "M10 22c14-8 30-8 44 0L32 60z"],
-		["#fde68a", "M14 23c11-6 25-6 36 0l-2 3c-10-5-22-5-32 0z"],
-		["#dc2626", "M19 29a5 5 0 1 0 10 0 5 5 0 1 0-10 0M35 31a5 5 0 1 0 10 0 5 5 0 1 0-10 0M27 43a4.5 4.5 0 1 0 9 0 4.5 4.5 0 1 0-9 0"],
-		["#15803d", "M31 22l6 2-5 3zM25 38l5 1-4 3z"]
-	],
-	burger: [
-		["#d97706", "M8 28C8 14 18 8 32 8s24 6 24 20z"],
-		["#fde68a", "M21 17l5-2 1 2.5-5 2zM34 13l5 1-.8 2.5-5-1zM43 20l5 1-.8 2.5-5-1z"],
-		["#16a34a", "M6 30h52l-4 6-6-3-5 3-5-3-6 3-6-3-5 3-5-3-6 3z"],
-		["#fbbf24", "M12 36h40l-9 5H21z"],
-		["#78350f", "M8 40h48a0 0 0 0 1 0 0v3a4 4 0 0 1-4 4H12a4 4 0 0 1-4-4z"],
-		["#d97706", "M9 49h46v2a7 7 0 0 1-7 7H16a7 7 0 0 1-7-7z"]
-	],
-	sushi: [
-		["#fff", "M7 37c0-5 5-8 11-8h28c6 0 11 3 11 8v7c0 6-5 9-11 9H18C12 53 7 50 7 44z"],
-		["#cbd5e1", "M7 43c9 5 41 5 50 0v1c0 6-5 9-11 9H18C12 53 7 50 7 44z"],
-		["#fb923c", "M4 33c1-12 14-19 28-19s25 6 28 17c1 5-7 7-28 7S4 38 4 33z"],
-		["#ffedd5", "M13 22l8 15h-4l-7-12zM24 16l9 22h-4L20 18zM36 14l9 23-4 .5-9-23zM48 19l8 15-4 2-8-18z"]
-	],
-	fish: [
-		["#0e7490", "M4 32c9-16 31-18 43-4l13-9c-3 8-3 18 0 26l-13-9C35 50 13 48 4 32z"],
-		["#67e8f9", "M21 22c5 6 5 14 0 20 6 2 13 1 18-2 4-5 4-11 0-16-5-3-12-4-18-2z"],
-		["#cffafe", "M27 25c3 4 3 10 0 14M34 25c3 4 3 10 0 14"],
-		["#fff", "M11 29a3.5 3.5 0 1 0 7 0 3.5 3.5 0 1 0-7 0"],
-		["#083344", "M13 29a1.7 1.7 0 1 0 3.4 0 1.7 1.7 0 1 0-3.4 0"]
-	],
-	curry: [
-		["#fff7ed", "M8 32a24 20 0 0 1 24-18v34C18 48 8 42 8 32z"],
-		["#ea580c", "M32 14a24 20 0 0 1 0 36z"],
-		["#fdba74", "M37 24l6 2-2 5-6-2zM40 36l6-1 1 5-6 1z"],
-		["#15803d", "M35 31l5 3-4 2zM47 28l4 2-3 3z"],
-		["#92400e", "M4 34h56c-2 12-13 20-28 20S6 46 4 34z"]
-	],
-	taco: [
-		["#16a34a", "M9 40c1-5 5-4 6-9 3 1 4-4 8-5 2 2 5-3 9-2 3-1 5 3 9 3 2 4 6 3 7 7 4 1 5 4 6 7z"],
-		["#dc2626", "M17 31a4 4 0 1 0 8 0 4 4 0 1 0-8 0M31 26a4 4 0 1 0 8 0 4 4 0 1 0-8 0M43 33a4 4 0 1 0 8 0 4 4 0 1 0-8 0"],
-		["#f59e0b", "M4 48C4 33 16 24 32 24s28 9 28 24c0 3-2 4-5 4H9c-3 0-5-1-5-4z"],
-		["#fcd34d", "M9 47c1-11 11-18 23-18 6 0 11 2 15 4-18-2-31 4-34 15z"]
-	],
-	chicken: [
-		["#fff7ed", "M43 45l9 6a4 4 0 1 1 1 5 4 4 0 1 1-6 1l-8-8z"],
-		["#c2410c", "M10 26C10 14 20 7 31 9c12 2 18 12 16 23-2 10-8 17-15 17C18 49 10 39 10 26z"],
-		["#fb923c", "M15 25c1-8 8-13 15-12 5 1 9 4 10 8-8-5-19-3-22 9-2-1-3-3-3-5z"]
-	],
-	salad: [
-		["#22c55e", "M12 31c-3-8 4-13 9-10 1-8 12-9 14-2 6-5 15 0 12 8 5 0 6 4 4 6z"],
-		["#15803d", "M24 30c0-6 4-10 9-11-1 5-2 8-5 11z"],
-		["#ef4444", "M36 27a5 5 0 1 0 10 0 5 5 0 1 0-10 0M15 28a4 4 0 1 0 8 0 4 4 0 1 0-8 0"],
-		["#f1f5f9", "M5 32h54c0 13-10 22-27 22S5 45 5 32z"],
-		["#cbd5e1", "M5 32h54l-.5 4H5.500z"]
-	],
-	leaf: [["#15803d", "M9 52C4 25 23 7 57 9 59 41 38 60 14 49z"], ["#86efac", "M10 55c7-15 18-26 34-35l1.5 2.200C31 32 21 43 14 56z"]],
-	cake: [
-		["#fde68a", "M6 34 40 16l18 14v6H6z"],
-		["#f472b6", "M6 34 40 16l18 14-2 4z"],
-		["#fbbf24", "M6 36h52v6H6z"],
-		["#fff", "M6 42h52v4H6z"],
-		["#f59e0b", "M6 46h52v8H6z"],
-		["#dc2626", "M30 17a6 6 0 1 0 12 0 6 6 0 1 0-12 0"]
-	],
-	ice: [
-		["#f59e0b", "M18 32h28L32 61z"],
-		["#b45309", "M23 32l14 18-1.5 3L20 36zM41 32 27 50l1.5 3L44 36z"],
-		["#fda4af", "M14 27a10 10 0 0 1 13-9 10 10 0 0 1 0 17H20a8 8 0 0 1-6-8z"],
-		["#fff7ed", "M50 27a10 10 0 0 0-13-9 10 10 0 0 0 0 17h7a8 8 0 0 0 6-8z"],
-		["#92400e", "M22 17a10 10 0 0 1 20 0c0 6-4 9-10 9s-10-3-10-9z"]
-	],
-	breakfast: [
-		["#fff", "M9 33C5 22 15 15 23 17c3-8 19-8 22 1 9-1 15 8 10 16 3 10-8 17-16 13-6 7-18 5-19-3-8 0-13-5-11-11z"],
-		["#f59e0b", "M21 31a11 11 0 1 0 22 0 11 11 0 1 0-22 0"],
-		["#fde68a", "M25 28a7 7 0 0 1 7-5c-2 2-4 3-5 6z"]
-	],
-	plate: [
-		["#fff", "M10 34a22 22 0 1 0 44 0 22 22 0 1 0-44 0"],
-		["#f9d5dc", "M17 34a15 15 0 1 0 30 0 15 15 0 1 0-30 0"],
-		["#be123c", "M27 30c2-5 9-5 11 0 5 1 5 8 0 9-2 4-9 4-11 0-5-1-5-8 0-9z"],
-		["#16a34a", "M31 25l4-6 3 5-4 3z"]
-	]
+// src/ui/in-view.ts
+var isPageUsed = y$1(false);
+for (const type of [
+	"scroll",
+	"pointerdown",
+	"keydown"
+]) {
+	const note = () => {
+		isPageUsed.value = true;
+	};
+	globalThis.addEventListener?.(type, note, {
+		capture: true,
+		once: true,
+		passive: true
+	});
+}
+var useInView = () => {
+	const ref = _$1(null);
+	const wasSeen = useSignal(false);
+	const isWanted = isPageUsed.value || wasSeen.value;
+	y$2(() => {
+		if (isWanted || !ref.current) return;
+		const observer = new IntersectionObserver((entries) => {
+			if (entries.some((entry) => entry.isIntersecting)) wasSeen.value = true;
+		});
+		observer.observe(ref.current);
+		return () => observer.disconnect();
+	}, [isWanted]);
+	return {
+		ref,
+		isWanted
+	};
 };
-var WORDS = [
-	["ramen", /ramen|noodle|nudel|fideo|massa chin|nouille|chin|korea|corea|coréen|vietnam|thai|asia|dim sum/],
-	["sushi", /sushi|japan|japon/],
-	["pizza", /pizz|ital|pasta/],
-	["burger", /burger|hambur|americ|amerik|sandwich|sándwich|bocadill|kebab|döner/],
-	["taco", /taco|mexi|tex-mex|burrito|falafel|leban|liban/],
-	["curry", /curry|caril|afri|verdean|indi|nepal|pakist/],
-	["fish", /fish|fisch|pescad|peixe|poisson|seafood|marisc|meeres|fruits de mer|poke|peru|portug/],
-	["chicken", /chicken|wings|hähn|pollo|frango|poulet|grill|bbq|churrasc|steak/],
-	["salad", /salad|greek|grie|grec|grego|salat|ensalad|bowl|healthy|gesund/],
-	["leaf", /vegan|veget/],
-	["ice", /ice cream|eis\b|helad|gelad|glace|gelat/],
-	["cake", /cake|waffle|cr[eê]pe|kuchen|pastel|bolo|gâteau|dessert|postre|sobremesa|bak|bäck|panad|pastr/],
-	["breakfast", /breakfast|frühst|desayun|pequeno|petit-déj|brunch|caf|kaff|coffee/]
+// src/ui/scenes.ts
+var TABLES = `vegan vegetarian organic: vegetables salad mezze: soup fruit juice bread
+salad healthy: salad poke: juice fruit soup
+portuguese madeiran azorean: sardines cod caldo chicken francesinha: nata olives bread croquettes
+francesinha: francesinha: fries olives croquettes
+spanish andalusian catalan: paella omelette prawns: olives croquettes cheese
+tapas basque: croquettes omelette prawns: olives cheese bread
+galician: octopus mussels: pasties bread cheese
+seafood: prawns mussels octopus: fish bread salad
+fish scandinavian: fish sardines: salad bread soup
+fish_and_chips: fish: fries lemonade
+peruvian: fish skewers: rice lemonade salad
+mediterranean greek: salad skewers fish: olives bread cheese
+pizza: pizza: salad olives cola lemonade
+italian: pasta pizza: salad olives cheese bread
+pasta: pasta: salad cheese bread
+french bistro: cheese steak mussels: bread croissant soup
+swiss dutch: cheese: bread soup chocolate
+belgian: mussels waffle: fries chocolate
+german bavarian sausage: sausage: schnitzel bread salad
+austrian: schnitzel: chocolate salad soup
+british irish: stew eggs: tea fries pasties
+eastern_european polish russian ukrainian czech slovak hungarian romanian georgian asturian: stew soup: bread pasties salad
+burger: burger: fries cola shake salad
+american australian: hotdog burger: fries shake donut
+fast_food snack fries: fries burger sandwich: cola lemonade
+hot_dog: hotdog: fries cola
+sandwich deli bagel: sandwich: juice salad latte soup
+chicken: chicken: fries rice salad
+steak_house argentinian: steak: fries salad pasties
+grill: skewers steak chicken: fries salad bread
+brazilian: steak stew skewers: rice pasties lemonade
+mexican tex_mex: tacos wrap: rice lemonade salad
+latin_american chilean colombian venezuelan cuban caribbean: pasties stew: rice fruit juice
+kebab: wrap skewers: fries salad mezze
+turkish persian afghan balkan albanian bulgarian croatian armenian azerbaijani uzbek: skewers: rice salad tea bread
+middle_eastern arab lebanese syrian israeli jewish egyptian falafel: mezze wrap: olives salad tea
+moroccan algerian tunisian north_african: tagine: olives tea bread
+african angolan cape_verdean mozambican ethiopian eritrean: stew chicken: rice vegetables fruit
+indian pakistani nepalese bangladeshi srilankan curry: curry: rice pasties tea vegetables
+sushi: sushi: dumplings tea poke rolls
+japanese: ramen sushi: dumplings tea rice
+ramen: ramen: dumplings tea rice
+chinese taiwanese tibetan dumplings: dumplings noodles: rolls rice tea
+asian noodle korean filipino: noodles rice: dumplings rolls tea
+thai indonesian malaysian: noodles curry: rolls rice skewers
+vietnamese: rolls noodles: rice tea salad
+poke hawaiian: poke: fruit juice lemonade
+soup: soup: bread salad
+cafe: latte coffee croissant cake sandwich: cookies juice tea chocolate
+tea: tea: cookies cake croissant
+breakfast brunch: eggs pancakes: latte juice croissant fruit
+bakery: bread croissant: cookies latte
+pastry: croissant nata cake: coffee cookies
+cake dessert: cake chocolate pudding: latte cookies
+chocolate: chocolate: cookies latte
+donut: donut: latte shake
+pancake crepe: pancakes: fruit latte ice
+waffle: waffle: fruit latte ice
+ice_cream: ice: waffle shake fruit
+juice drinks bubble_tea: juice lemonade shake: fruit
+pub: beer: fries burger olives
+wine_bar: wine: cheese olives bread
+regional traditional: stew soup: bread salad cheese`.split("\n").map((line) => line.split(": ").map((part) => part.split(" ")));
+var ANY = [
+	[],
+	[
+		"cloche",
+		"soup",
+		"salad",
+		"rice",
+		"stew",
+		"vegetables"
+	],
+	[
+		"bread",
+		"lemonade",
+		"pudding"
+	]
 ];
-var dishOf = (cuisines) => {
-	return cuisines.map((cuisine) => cuisine.toLowerCase().replaceAll("_", " ")).map((word) => WORDS.find(([, pattern]) => pattern.test(word))).find((one) => one !== void 0)?.[0] ?? "plate";
+var tableOf = (cuisine) => TABLES.find(([cuisines]) => cuisines?.includes(cuisine));
+var hashOf = (text) => {
+	let hash = 0;
+	for (const letter of text) hash = Math.imul(hash ^ hash >>> 15 ^ letter.charCodeAt(0), 0x9e3779b1);
+	return hash >>> 12;
+};
+var signOf = (cuisine) => tableOf(cuisine)?.[1]?.[0] ?? "cloche";
+var sceneOf = (cuisines, seed) => {
+	const tables = cuisines.map(tableOf);
+	const [, mains = [], sides = []] = (tables.includes(TABLES[0]) ? TABLES[0] : tables.find(Boolean)) ?? ANY;
+	const shuffled = (names) => names.toSorted((a, b) => hashOf(a + seed) - hashOf(b + seed));
+	const [main = "cloche", ...others] = shuffled(mains);
+	return {
+		drawings: [main, ...shuffled([...others.slice(0, 1), ...sides]).slice(0, 2)],
+		seed
+	};
 };
 // src/ui/picture.tsx
-var Picture = ({ src, cuisines = [], alt = "", size = "plain" }) => {
-	const isLost = useSignal(false);
-	if (src && !isLost.value) {
+var DRAWINGS = "/assets/HASH/drawn-";
+var [TINTS, CLOTHS, LAYOUTS] = [
+	8,
+	4,
+	3
+];
+var WIDTHS = {
+	small: "3rem",
+	plain: "4.75rem",
+	large: "9rem",
+	card: "20rem",
+	wide: "min(100vw, 48rem)"
+};
+var Picture = ({ src, srcset, drawing, alt = "", size = "plain" }) => {
+	const lost = useSignal();
+	if (src && src !== lost.value) {
 		const lose = () => {
-			isLost.value = true;
+			lost.value = src;
 		};
 		return a("img", {
-			class: `picture ${size}`,
-			src,
-			alt,
+			class: `picture size-${size}`,
 			loading: "lazy",
 			decoding: "async",
+			sizes: WIDTHS[size],
+			srcset,
+			src,
+			alt,
 			onError: lose
 		});
 	}
-	return a(Drawn, {
-		cuisine: dishOf(cuisines),
+	return drawing ? a(Drawing, {
+		drawing,
 		size
+	}) : null;
+};
+var Drawing = ({ drawing, size }) => {
+	const { ref, isWanted } = useInView();
+	const { drawings, seed } = typeof drawing === "string" ? {
+		drawings: [drawing],
+		seed: drawing
+	} : drawing;
+	const one = (kind, count) => `${kind}-${hashOf(kind + seed) % count}`;
+	const table = drawings.length > 1 ? `laid ${one("cloth", CLOTHS)} ${one("laid", LAYOUTS)}` : "";
+	return a("span", {
+		ref,
+		class: `picture drawn size-${size} ${one("tint", TINTS)} ${table}`,
+		children: isWanted && drawings.map((name) => a("img", {
+			loading: "lazy",
+			src: `${DRAWINGS}${name}.svg`,
+			alt: "",
+			onError: hide
+		}, name))
 	});
 };
-var Drawn = ({ cuisine, size }) => a("span", {
-	class: `picture drawn ${size} ${cuisine}`,
-	"aria-hidden": "true",
-	children: a("svg", {
-		viewBox: "0 0 64 64",
-		children: [a("title", { children: cuisine }), DISHES[cuisine].map(([fill, line]) => a("path", {
-			fill,
-			d: line
-		}, line))]
-	})
-});
-// src/customer/wish.ts
-var NAME = "wish";
-var DOORS = "doors";
-var MOST_DOORS = 5;
-var kept = y$1({ fulfilment: "delivery" });
-var doors = y$1([]);
-var recallWish = () => {
-	kept.value = small.read(NAME) ?? { fulfilment: "delivery" };
-	doors.value = small.read(DOORS) ?? [];
+var hide = ({ currentTarget }) => {
+	currentTarget.hidden = true;
 };
-var wish = () => {
-	const { at, ...rest } = kept.value;
-	return at && Date.parse(at) > now() ? {
-		...rest,
-		at
-	} : rest;
+// src/customer/recommended/for-you.tsx
+var WAIT_MS = 700;
+var Awaited = () => {
+	const isLate = useSignal(false);
+	y$2(() => {
+		const timer = setTimeout(() => {
+			isLate.value = true;
+		}, WAIT_MS);
+		return () => clearTimeout(timer);
+	}, []);
+	return isLate.value ? null : a("div", {
+		class: "shelf-awaited",
+		hidden: true
+	});
 };
-var wantedAt = () => {
-	const { at } = wish();
-	return at ? Date.parse(at) : now();
-};
-var wishFor = (change) => {
-	kept.value = {
-		...kept.value,
-		...change
+var dishQuery = () => {
+	const { allergens, diets } = avoided();
+	const { fulfilment, at } = wish();
+	return {
+		fulfilment,
+		at,
+		without: allergens.join() || void 0,
+		diet: diets.join() || void 0
 	};
-	small.write(NAME, kept.value);
-	if (change.door) remember(change.door);
 };
-var recentDoors = () => doors.value;
-var forgetDoors = () => {
-	doors.value = [];
-	small.forget(DOORS);
-	wishFor({ door: void 0 });
+var ForYou = ({ point }) => {
+	const query = {
+		...point,
+		...dishQuery()
+	};
+	const { value, error } = useContent(`for-you/${JSON.stringify(query)}`, () => answer("GET /v1/recommendations", { query }));
+	if (!value) return error ? null : a(Awaited, {});
+	if (value.data.length === 0) return null;
+	return a("div", {
+		class: "shelf-room",
+		children: a(FromLater, { children: ({ HomeShelf }) => a(HomeShelf, { dishes: value.data }) })
+	});
 };
-var remember = (door) => {
-	doors.value = [door, ...doors.value.filter(({ street }) => street !== door.street)].slice(0, MOST_DOORS);
-	small.write(DOORS, doors.value);
+// src/core/texts/problems/index.ts
+var problem = speakLoaded("problems");
+// src/core/problems.ts
+var SAME = {
+	refresh_reused: "token_expired",
+	session_unknown: "token_expired",
+	token_invalid: "token_expired",
+	quote_unknown: "quote_expired",
+	out_of_order: "order_moved_on",
+	proposal_closed: "order_moved_on",
+	claim_closed: "case_closed",
+	webhooks_too_many: "limit_reached",
+	no_leader: "no_node",
+	behind: "no_node",
+	warming: "no_node",
+	shedding: "no_node",
+	verdict_unknown: "outcome_unknown"
 };
-var doorLines = ({ street, unit }) => [street, unit?.trim()].filter(Boolean).join(", ");
-var addressOf = (door) => ({
-	lines: doorLines(door),
-	point: door.point,
-	door_note: door.note?.trim() || void 0
-});
-var doorOf = (saved) => ({
-	street: saved.lines,
-	point: saved.point,
-	note: saved.door_note ?? void 0,
-	label: saved.label ?? void 0,
-	address_id: saved.address_id
-});
-var whenOf = ({ at }) => at ? { slot: at } : "asap";
+var WITH_VALUES = {
+	restaurant_closed: ({ next_open: at }) => isText(at) ? problem("restaurant_closed_until", {
+		day: day(at),
+		time: time(at)
+	}) : void 0,
+	restaurant_paused: ({ until }) => isText(until) ? problem("restaurant_paused_until", { time: time(until) }) : void 0,
+	too_early: ({ from }) => isText(from) ? problem("too_early", { time: time(from) }) : void 0,
+	cash_barred: ({ debt }) => withAmount(debt, (amount) => problem("cash_barred", { amount })),
+	over_captured: ({ left }) => withAmount(left, (amount) => problem("over_captured", { amount })),
+	below_minimum: ({ minimum }) => withAmount(minimum, (amount) => problem("below_minimum", { amount })),
+	tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => problem("tip_too_high", { amount })),
+	pin_wrong: ({ tries_left: left }) => problem("pin_wrong", { count: Number(left ?? 0) }),
+	limit_reached: ({ at_most: most }) => problem("limit_reached", { count: Number(most ?? 0) }),
+	internal: ({ request_id: request }) => problem("internal", { request: request ?? "–" }),
+	rate_limited: ({ retry_after_ms: wait }) => wait && wait > 6e4 ? problem("rate_limited_until", { time: time(now() + wait) }) : void 0
+};
+var FIELDS = [
+	"login",
+	"phone",
+	"email",
+	"password",
+	"name"
+];
+var isText = (value) => typeof value === "string";
+var isAmount = (value) => typeof value === "object" && value !== null && "amount" in value && "currency" in value;
+var withAmount = (value, write) => {
+	if (typeof value === "number") return write(money(inCurrency(value)));
+	return isAmount(value) ? write(money(value)) : void 0;
+};
+var explain = (error) => {
+	if (!(error instanceof CallError)) return {
+		text: problem("unreadable"),
+		fields: {}
+	};
+	const { failure } = error;
+	if (failure.kind === "unknown") return {
+		text: problem("outcome_unknown"),
+		fields: {}
+	};
+	if (failure.kind === "unreadable") return {
+		text: problem("unreadable"),
+		fields: {}
+	};
+	if (failure.kind === "refused") return explainProblem(failure.problem);
+	if (failure.problem) return explainProblem(failure.problem);
+	return {
+		text: problem(failure.last === "no network" ? "offline" : "no_node"),
+		fields: {}
+	};
+};
+var explainProblem = (problem) => {
+	noteForSupport(problem);
+	const fields = (problem.errors ?? []).map(({ pointer }) => [pointer, fieldText(pointer)]);
+	return {
+		text: textOf(problem),
+		fields: Object.fromEntries(fields)
+	};
+};
+var textOf = (problem$1) => {
+	const code = SAME[problem$1.code] ?? problem$1.code;
+	const text = WITH_VALUES[code]?.(problem$1) ?? problem.find(code);
+	if (text) return text;
+	if (problem$1.status === 404) return problem("gone");
+	return problem$1.detail ?? problem$1.title;
+};
+var fieldText = (pointer) => {
+	const last = FIELDS.find((name) => pointer.endsWith(`/${name}`));
+	return last ? problem(`field_${last}`) : problem("field");
+};
 // src/ui/loaded.tsx
 var FRESH_MS = 6e4;
 var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
@@ -4753,6 +3813,10 @@ var Shown = ({ name, read, waiting, children }) => {
 		children
 	});
 };
+// src/customer/find/sample.ts
+var blocksSamples = () => city().value?.samples_blocked ?? false;
+var isOrderable = (of) => !(of?.sample && blocksSamples());
+var onlyOrderable = () => ({ sample: blocksSamples() ? false : void 0 });
 // src/customer/find/chosen.ts
 var LIKED = "liked";
 var chosen = y$1({});
@@ -4777,6 +3841,7 @@ var queryAt = (point) => {
 	const joined = (values) => values?.join(",") || void 0;
 	return {
 		...point,
+		...onlyOrderable(),
 		fulfilment,
 		at,
 		cuisine: cuisine === "liked" ? void 0 : cuisine,
@@ -4792,6 +3857,78 @@ var queryAt = (point) => {
 		without: joined(avoided().allergens)
 	};
 };
+// src/core/texts/cuisines/index.ts
+var t = speakLoaded("cuisines");
+// src/core/cuisines.ts
+var MAIN_KEYS = new Map(`african west_african nigerian senegalese ghanaian south_african
+american diner southern soul_food cajun californian
+arab arabic yemeni iraqi
+argentinian argentine
+asian asia pan_asian singaporean burmese cambodian laotian wok
+austrian heuriger tyrolean viennese
+bakery bread padaria panaderia boulangerie backerei
+balkan serbian bosnian macedonian slovenian kosovan
+bistro bistrot brasserie
+brazilian brasilian rodizio
+british english scottish welsh
+burger hamburger
+cafe coffee_shop coffee cafeteria
+caribbean jamaican dominican creole puerto_rican
+chicken fried_chicken wings piri_piri
+chinese cantonese sichuan szechuan hotpot
+czech bohemian
+dessert sweets
+dumplings dumpling dim_sum
+eastern_european moldovan
+european western continental
+french alsatian breton provencal
+fries friture chips
+german swabian franconian saxon westphalian
+greek gyros souvlaki
+grill barbecue bbq churrascaria churrasqueira asador meat
+healthy bowls
+ice_cream gelato frozen_yogurt
+indian punjabi south_indian north_indian goan tandoori
+international internacional
+italian sicilian neapolitan roman trattoria
+japanese izakaya teppanyaki yakitori okonomiyaki beef_bowl tonkatsu
+juice smoothie
+kebab doner shawarma
+latin_american latin south_american uruguayan ecuadorian bolivian
+malaysian malay
+mediterranean cypriot
+mexican taqueria tacos
+middle_eastern near_east near_eastern middle_east levantine oriental
+mozambican mozambique
+nepalese nepali
+noodle udon soba
+north_african maghreb couscous
+pastry pastel patisserie confectionery pastelaria confeitaria pasteleria konditorei
+persian iranian
+peruvian nikkei
+pizza italian_pizza pizzeria pizzaria
+portuguese portuguesa tradicional_portuguesa
+pub gastropub brewery beer
+regional local
+sandwich sub toast
+scandinavian danish swedish norwegian finnish nordic icelandic
+seafood sea_food oyster marisqueira marisqueria
+spanish valencian navarrese canarian
+srilankan sri_lankan
+steak_house steak steakhouse
+tea teahouse
+traditional home_cooking
+wine_bar wine`.split("\n").flatMap((line) => {
+	const [main = "", ...others] = line.split(" ");
+	return others.map((other) => [other, main]);
+}));
+var spaced = (cuisine) => cuisine.replace(/[\s_]+/g, " ").trim();
+var cuisineKey = (cuisine) => {
+	const key = spaced(cuisine).toLowerCase().normalize("NFD").replace(/[\u0300-\u036f]/g, "").replace(/[ -]/g, "_");
+	return [key, key.replace(/s$/, "")].map((form) => MAIN_KEYS.get(form) ?? form).find((form) => t.find(form)) ?? key;
+};
+var cuisineName = (cuisine) => t.find(cuisineKey(cuisine)) ?? spaced(cuisine).replace(/^./u, (first) => first.toUpperCase());
+var cuisineNames = (cuisines) => [...new Set(cuisines.map(cuisineName))].filter(Boolean).join(" · ");
 // src/ui/stars.tsx
 var Rating = ({ value, people }) => a("span", {
 	class: "rating number",
@@ -4865,7 +4002,7 @@ var STEP_MIN = 5;
 var SOON_MIN = 90;
 var minutesRange = ({ minutes, minutes_from, minutes_to }) => {
 	const from = minutes_from ?? Math.ceil((minutes ?? 0) / STEP_MIN) * STEP_MIN;
-	return t("minutes", {
+	return t$2("minutes", {
 		from,
 		to: minutes_to ?? from + WINDOW_MIN
 	});
@@ -4875,76 +4012,111 @@ var minutesLeft = (arrival, now) => {
 	return left > 0 && left <= SOON_MIN ? left : void 0;
 };
 // src/customer/pictures.ts
-var sourceOf = (picture, width) => {
-	if (!picture) return void 0;
-	const found = picture.urls.find((one) => one.width >= width) ?? picture.urls.at(-1);
-	return found && addressOf$2(found.url);
+var photoOf = (picture) => ({
+	src: picture?.urls[0] && addressOf$2(picture.urls[0].url),
+	srcset: picture?.urls.map(({ url, width }) => `${addressOf$2(url)} ${width}w`).join(", ")
+});
+// src/customer/cover.tsx
+var REGIONAL = {
+	AT: "austrian",
+	BR: "brazilian",
+	DE: "german",
+	ES: "spanish",
+	FR: "french",
+	IT: "italian",
+	MX: "mexican",
+	PT: "portuguese"
+};
+var Cover = ({ of, size = "card" }) => {
+	const regional = REGIONAL[city().value?.country ?? ""];
+	const drawing = sceneOf([...of.cuisines, ...of.name.split(" ")].map(cuisineKey).map((key) => key === "regional" && regional || key), of.restaurant_id);
+	return a(Picture, {
+		...photoOf(of.picture ?? of.dish_picture),
+		drawing,
+		size
+	});
+};
+// src/customer/find/offer.ts
+var offersOf = (restaurant) => (restaurant?.offers ?? []).filter(({ gives }) => gives !== "free_delivery" || wish().fulfilment === "delivery");
+var discountOf = ({ gives }) => {
+	if (gives === "free_delivery") return t$2("free_delivery");
+	if ("fixed" in gives) return `−${money(inCurrency(gives.fixed.amount))}`;
+	const { millionths, up_to: most } = gives.percent;
+	const share = `−${percent(millionths / 1e6)}`;
+	return most ? `${share} ${t$2("offer_up_to", { amount: money(inCurrency(most)) })}` : share;
+};
+var conditionsOf = ({ minimum, first_order }) => [...minimum > 0 ? [t$2("offer_from", { amount: money(inCurrency(minimum)) })] : [], ...first_order ? [t$2("offer_first")] : []];
+var offerWords = (offer) => {
+	const discount = discountOf(offer);
+	return [offer.gives === "free_delivery" ? t$2("offer", {
+		discount,
+		code: offer.code
+	}) : discount, ...conditionsOf(offer)].join(" · ");
 };
 // src/customer/find/restaurant-row.tsx
-var cuisineName = (cuisine) => cuisine.slice(0, 1).toUpperCase() + cuisine.slice(1).replaceAll("_", " ");
 var opening = (at) => {
-	if (!at) return t("closed");
-	return day(at) === day(Date.now()) ? t("opens_at", { time: time(at) }) : t("opens_on", {
+	if (!at) return t$2("closed");
+	return day(at) === day(Date.now()) ? t$2("opens_at", { time: time(at) }) : t$2("opens_on", {
 		day: day(at),
 		time: time(at)
 	});
 };
-var DeliveryFee = ({ of }) => of.delivery_fee.amount === 0 ? a(Badge, {
-	kind: "good",
-	children: t("free_delivery")
-}) : a("span", {
-	class: "soft",
-	children: t("delivery_fee", { amount: money(of.delivery_fee) })
-});
-var discountOf = ({ gives }) => {
-	if (gives === "free_delivery") return t("free_delivery");
-	if ("fixed" in gives) return `−${money(inCurrency(gives.fixed.amount))}`;
-	const { millionths, up_to: most } = gives.percent;
-	const share = `−${percent(millionths / 1e6)}`;
-	return most ? `${share} ${t("offer_up_to", { amount: money(inCurrency(most)) })}` : share;
-};
-var Offer = ({ offer }) => {
-	const parts = [t("offer", {
-		discount: discountOf(offer),
-		code: offer.code
-	})];
-	if (offer.minimum > 0) parts.push(t("offer_from", { amount: money(inCurrency(offer.minimum)) }));
-	if (offer.first_order) parts.push(t("offer_first"));
-	return a(Badge, {
-		kind: "good",
-		children: parts.join(" · ")
-	});
-};
-var Facts = ({ of }) => {
-	const { fulfilment, at } = wish();
-	if (!of.open) return a(Badge, {
-		icon: "clock",
-		children: opening(of.next_open)
-	});
+var Trip = ({ of }) => {
+	const { door, fulfilment, at } = wish();
+	if (!door) return null;
 	const isPickup = fulfilment === "pickup";
-	return a($, { children: [
-		of.minutes && !at ? a("b", {
-			class: "number",
-			children: minutesRange(of)
-		}) : null,
-		isPickup && of.distance_m != null && a("span", {
-			class: "soft",
-			children: distance(of.distance_m)
-		}),
-		!isPickup && a(DeliveryFee, { of })
-	] });
+	if (!isPickup && of.delivers_there === false) return a(Badge, {
+		kind: "warm",
+		children: t$2("too_far")
+	});
+	const fee = of.delivery_fee.amount === 0 ? a(Badge, {
+		kind: "good",
+		children: t$2("free_delivery")
+	}) : a("span", {
+		class: "soft",
+		children: t$2("delivery_fee", { amount: money(of.delivery_fee) })
+	});
+	return a($, { children: [of.minutes && of.open && !at ? a("b", {
+		class: "number",
+		children: minutesRange(of)
+	}) : null, isPickup ? of.distance_m != null && a("span", {
+		class: "soft",
+		children: distance(of.distance_m)
+	}) : fee] });
 };
-var RestaurantRow = ({ restaurant: of, children, dish }) => {
-	const id = of.restaurant_id;
-	const address = pages.to("menu", { id }, dish ? { dish } : {});
-	const said = of.description ?? of.cuisines.map(cuisineName).join(" · ");
-	return a("li", { children: a("a", {
-		class: of.open ? "restaurant" : "restaurant shut",
-		href: address,
-		children: [a(Picture, {
-			src: sourceOf(of.picture, 320),
-			cuisines: of.cuisines
-		}), a("span", {
+var Facts = ({ of }) => a("span", {
+	class: "facts",
+	children: [
+		isOrderable(of) && (of.open ? a(Trip, { of }) : a(Badge, {
+			icon: "clock",
+			children: opening(of.next_open)
+		})),
+		of.sample && a(Badge, {
+			kind: "warm",
+			children: t$2("sample")
+		}),
+		of.sample_hours && a(Badge, { children: t$2("sample_hours") })
+	]
+});
+var RestaurantList = ({ of, title, onOpen }) => of.length === 0 ? null : a("section", {
+	class: "stack",
+	"aria-label": title,
+	children: [title && a("h2", { children: title }), a("ul", {
+		class: "restaurants",
+		children: of.map((one) => a(RestaurantRow, {
+			of: one,
+			onOpen
+		}, one.restaurant_id))
+	})]
+});
+var RestaurantRow = ({ of, onOpen }) => a("li", { children: a("a", {
+	class: of.open && isOrderable(of) ? "restaurant" : "restaurant shut",
+	href: pages.to("menu", { id: of.restaurant_id }),
+	onClick: onOpen,
+	onAuxClick: onOpen,
+	children: [
+		a(Cover, { of }),
+		a("span", {
 			class: "grow",
 			children: [
 				a("span", {
@@ -4959,69 +4131,28 @@ var RestaurantRow = ({ restaurant: of, children, dish }) => {
 				}),
 				a("span", {
 					class: "said soft",
-					children: children ?? a("bdi", { children: said })
+					children: a("bdi", { children: [cuisineNames(of.cuisines), of.description].filter(Boolean).join(" · ") || of.address })
 				}),
-				a("span", {
-					class: "facts",
-					children: [a(Facts, { of }), of.offer && a(Offer, { offer: of.offer })]
-				})
+				a(Facts, { of })
 			]
-		})]
-	}) });
-};
-// src/customer/find/liked.tsx
-var read = async (ids, point) => {
-	const asked = ids.map((id) => call("GET /v1/restaurants/{id}", {
-		path: { id },
-		query: point
-	}));
-	return {
-		value: (await Promise.allSettled(asked)).flatMap((one) => one.status === "fulfilled" ? [one.value] : []),
-		status: 200,
-		replayed: false
-	};
-};
-var Liked = ({ point }) => {
-	y$2(() => {
-		loadFavourites();
-	}, []);
-	const known = favourites().value;
-	if (!known) return a(Skeleton, {});
-	const ids = known.restaurant_ids.slice(-20).reverse();
-	if (ids.length === 0) return a(Empty, {
-		icon: "heart",
-		title: t("none_liked"),
-		children: t("none_liked_hint")
-	});
-	return a(Shown, {
-		name: `liked/${point.lat},${point.lng}/${ids.join()}`,
-		read: () => read(ids, point),
-		children: (restaurants) => a("ul", {
-			class: "restaurants",
-			children: restaurants.map((restaurant) => a(RestaurantRow, { restaurant }, restaurant.restaurant_id))
+		}),
+		of.offer && isOrderable(of) && a("span", {
+			class: "badge deal",
+			children: offerWords(of.offer)
 		})
-	}, ids.join());
-};
-// src/customer/find/no-match.tsx
-var NoMatch = () => a(Empty, {
-	icon: "settings",
-	title: t("nobody_like_this"),
-	action: isFiltered() && a(Button, {
-		onPress: clearFilters,
-		children: t("no_filters")
-	}),
-	children: avoided().allergens.length > 0 && t("only_stated")
-});
+	]
+}) });
 // src/customer/find/browse.tsx
 var LIMIT$2 = 30;
-var questionOf = (point, cursor) => ({
+var questionOf = ({ point, samples }, cursor) => ({
 	...queryAt(point),
+	...samples && { sample: true },
 	limit: LIMIT$2,
 	cursor
 });
-var Browse = ({ point }) => {
-	if (chosen.value.cuisine === "liked") return a(Liked, { point });
-	const query = questionOf(point);
+var Browse = (props) => {
+	if (chosen.value.cuisine === "liked") return a(FromLater, { children: ({ Liked }) => a(Liked, { point: props.point }) });
+	const query = questionOf(props);
 	const name = `restaurants/${JSON.stringify(query)}`;
 	const read = () => answer("GET /v1/restaurants", { query });
 	return a(Shown, {
@@ -5029,130 +4160,57 @@ var Browse = ({ point }) => {
 		read,
 		children: (page) => a(Restaurants, {
 			first: page,
-			point
+			...props
 		})
 	}, name);
 };
-var Restaurants = ({ first, point }) => {
+var Restaurants = ({ first, point, samples }) => {
 	const more = useSignal([]);
 	const all = [first, ...more.value];
 	const restaurants = all.flatMap(({ data }) => data);
 	const last = all.at(-1);
-	if (restaurants.length === 0) return a(Nobody, {});
 	const load = async () => {
-		const query = questionOf(point, last?.next_cursor ?? void 0);
+		const query = questionOf({
+			point,
+			samples
+		}, last?.next_cursor ?? void 0);
 		more.value = [...more.value, await call("GET /v1/restaurants", { query })];
 	};
+	const next = last?.has_more && a(Button, {
+		onPress: load,
+		children: t$2("more_restaurants")
+	});
+	if (samples) return a($, { children: [a(RestaurantList, {
+		title: t$2("no_orders_yet"),
+		of: restaurants
+	}), next] });
 	const open = restaurants.filter((one) => one.open);
 	const shut = restaurants.filter((one) => !one.open);
 	return a($, { children: [
-		open.length > 0 && a("section", {
-			class: "stack",
-			"aria-labelledby": "open",
-			children: [a("h2", {
-				id: "open",
-				children: headingOf(open.length, shut.length > 0 || !last?.has_more)
-			}), a(List, { of: open })]
+		open.length === 0 && a(FromLater, { children: ({ NobodyOpen }) => a(NobodyOpen, {
+			point,
+			closed: shut
+		}) }),
+		a(RestaurantList, {
+			title: headingOf(open.length, shut.length > 0 || !next),
+			of: open
 		}),
-		shut.length > 0 && a("section", {
-			class: "stack",
-			"aria-labelledby": "shut",
-			children: [a("h2", {
-				id: "shut",
-				children: t("closed_now")
-			}), a(List, { of: shut })]
+		a(RestaurantList, {
+			title: t$2("closed_now"),
+			of: shut
 		}),
-		last?.has_more && a(Button, {
-			onPress: load,
-			children: t("more_restaurants")
+		next || blocksSamples() && a(Browse, {
+			point,
+			samples: true
 		})
 	] });
 };
 var headingOf = (count, isAll) => {
-	const { fulfilment, at } = wish();
-	if (fulfilment === "pickup") return t("for_pickup");
-	if (at) return t("bring_then");
-	return isAll ? t("bring_now", { count }) : t("bring_now_many");
-};
-var List = ({ of }) => a("ul", {
-	class: "restaurants",
-	children: of.map((restaurant) => a(RestaurantRow, { restaurant }, restaurant.restaurant_id))
-});
-var Nobody = () => {
-	const { fulfilment } = wish();
-	if (isFiltered() || countChosen() > 0) return a(NoMatch, {});
-	const pickUp = a(Button, {
-		onPress: () => wishFor({ fulfilment: "pickup" }),
-		children: t("pick_up")
-	});
-	return a(Empty, {
-		icon: "map",
-		title: t("nobody_here"),
-		action: fulfilment === "delivery" ? pickUp : void 0,
-		children: t("nobody_here_hint")
-	});
-};
-// src/customer/find/filters.tsx
-var ALL = "";
-var MOST_CUISINES = 24;
-var Filters = ({ point, words }) => {
-	const isOpen = useSignal(false);
-	const open = (value) => () => {
-		isOpen.value = value;
-	};
-	const query = {
-		...point,
-		fulfilment: wish().fulfilment,
-		q: words || void 0
-	};
-	const near = useContent(`cuisines/${JSON.stringify(query)}`, () => answer("GET /v1/cuisines", { query })).value;
-	const { cuisine } = chosen.value;
-	const names = near?.cuisines.slice(0, MOST_CUISINES).map((one) => one.cuisine) ?? [];
-	if (cuisine && cuisine !== "liked" && !names.includes(cuisine)) names.unshift(cuisine);
-	const liked = {
-		value: LIKED,
-		text: a($, { children: [
-			a(Icon, { name: "heart" }),
-			" ",
-			t("liked")
-		] })
-	};
-	const count = countChosen();
-	return a("div", {
-		class: "filters",
-		children: [
-			a(Button, {
-				icon: "settings",
-				label: count > 0 ? t("filters_chosen", { count }) : t("filters"),
-				pressed: count > 0,
-				onPress: open(true)
-			}),
-			a(OneOf, {
-				chips: true,
-				bare: true,
-				label: t("cuisine"),
-				value: cuisine ?? ALL,
-				options: [
-					{
-						value: ALL,
-						text: t("all")
-					},
-					...account.value && !words ? [liked] : [],
-					...names.map((value) => ({
-						value,
-						text: a("bdi", { children: cuisineName(value) })
-					}))
-				],
-				onChange: (value) => choose({ cuisine: value || void 0 })
-			}),
-			isOpen.value && a(FromLater, { children: ({ FilterSheet }) => a(FilterSheet, {
-				isSearch: words !== "",
-				hasLevels: near?.price_levels.some(Boolean) ?? false,
-				withOffers: near?.offers ?? 0,
-				onClose: open(false)
-			}) })
-		]
-	});
+	const { door, fulfilment, at } = wish();
+	if (at) return t$2("bring_then");
+	if (!door) return t$2("open_now");
+	if (fulfilment === "pickup") return t$2("for_pickup");
+	return isAll ? t$2("bring_now", { count }) : t$2("bring_now_many");
 };
 // src/ui/row.tsx
 var Rows = ({ children, apart }) => a("ul", {
@@ -5190,6 +4248,243 @@ var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
 		children: inside
 	}) });
 };
+// src/customer/find/doors.tsx
+var useDoors = () => {
+	const saved = contentOf("addresses");
+	y$2(() => {
+		if (account.value) saved.load(() => answer("GET /v1/me/addresses"));
+	}, [account.value, saved]);
+	const own = account.value ? (saved.value?.addresses ?? []).map(doorOf) : [];
+	const others = recentDoors().filter(({ street }) => street && !own.some((door) => door.street === street));
+	return [...own, ...others];
+};
+var Doors = ({ onChoose, takesOnly }) => {
+	const doors = useDoors();
+	const only = takesOnly && doors.length === 1 ? doors[0] : void 0;
+	y$2(() => {
+		if (only?.address_id) onChoose(only);
+	}, [only?.address_id]);
+	if (doors.length === 0) return null;
+	return a(Rows, { children: doors.map((door) => a(Row, {
+		picture: a(Icon, { name: door.label ? "home" : "clock" }),
+		title: a("bdi", { children: door.label ?? doorLines(door) }),
+		detail: door.label && a("bdi", { children: doorLines(door) }),
+		onPress: () => onChoose(door)
+	}, `${door.address_id}${door.street}`)) });
+};
+// src/ui/choice.tsx
+var OneOf = (props) => a(Options, {
+	...props,
+	type: "radio",
+	isChosen: (value) => value === props.value,
+	onToggle: (value) => props.onChange(value)
+});
+var AnyOf = (props) => {
+	const { values, most, onChange } = props;
+	const toggle = (value) => onChange(values.includes(value) ? values.filter((v) => v !== value) : [...values, value]);
+	const isFull = most !== void 0 && values.length >= most;
+	return a(Options, {
+		...props,
+		type: "checkbox",
+		isFull,
+		isChosen: (value) => values.includes(value),
+		onToggle: toggle
+	});
+};
+var Options = (props) => {
+	const id = j$1();
+	const { label, hint, problem, options, chips, bare, type, isChosen, isFull, onToggle } = props;
+	return a("fieldset", {
+		class: chips ? "options chips" : "options",
+		"aria-describedby": hint || problem ? id : void 0,
+		children: [
+			a("legend", {
+				class: bare ? "heard" : "strong",
+				children: label
+			}),
+			(hint || problem) && a("p", {
+				id,
+				class: problem ? "problem" : "soft small",
+				children: problem ?? hint
+			}),
+			a("div", {
+				class: "all",
+				children: options.map(({ value, text, detail, end, disabled }) => a("label", {
+					class: "option",
+					children: [
+						a("input", {
+							type,
+							name: id,
+							checked: isChosen(value),
+							disabled: disabled || isFull && !isChosen(value),
+							onChange: () => onToggle(value)
+						}),
+						a("span", {
+							class: "grow",
+							children: [text, detail && a("span", {
+								class: "soft small detail",
+								children: detail
+							})]
+						}),
+						end && a("span", {
+							class: "number soft",
+							children: end
+						})
+					]
+				}, value))
+			})
+		]
+	});
+};
+var Switch = (props) => a("label", {
+	class: "switch",
+	children: [a("span", {
+		class: "grow",
+		children: [a("span", {
+			class: "strong",
+			children: props.label
+		}), props.detail && a("span", {
+			class: "soft small detail",
+			children: props.detail
+		})]
+	}), a("input", {
+		type: "checkbox",
+		role: "switch",
+		"aria-checked": props.on,
+		checked: props.on,
+		disabled: props.disabled,
+		onChange: ({ currentTarget }) => props.onChange(currentTarget.checked)
+	})]
+});
+// src/customer/find/filters.tsx
+var ALL = "";
+var MOST_CUISINES = 24;
+var merged = (near) => {
+	const spellings = new Map();
+	for (const { cuisine } of near?.cuisines ?? []) {
+		const key = cuisineKey(cuisine);
+		spellings.set(key, [...spellings.get(key) ?? [], cuisine]);
+	}
+	return [...spellings.values()].slice(0, MOST_CUISINES).map((all) => all.join());
+};
+var optionOf = (value) => {
+	const [cuisine = ""] = value.split(",");
+	return {
+		value,
+		text: a($, { children: [a(Picture, { drawing: signOf(cuisineKey(cuisine)) }), a("bdi", { children: cuisineName(cuisine) })] })
+	};
+};
+var iconOption = (value, icon, name) => ({
+	value,
+	text: a($, { children: [a("span", {
+		class: "picture",
+		children: a(Icon, { name: icon })
+	}), name] })
+});
+var Filters = ({ point, words }) => {
+	const isOpen = useSignal(false);
+	const open = (value) => () => {
+		isOpen.value = value;
+	};
+	const query = {
+		...point,
+		...onlyOrderable(),
+		fulfilment: wish().fulfilment,
+		q: words || void 0
+	};
+	const near = useContent(`cuisines/${JSON.stringify(query)}`, () => answer("GET /v1/cuisines", { query })).value;
+	const { cuisine } = chosen.value;
+	const names = merged(near);
+	if (cuisine && cuisine !== "liked" && !names.includes(cuisine)) names.unshift(cuisine);
+	const liked = account.value && !words ? [iconOption(LIKED, "heart", t$2("liked"))] : [];
+	const hasChoice = !near || cuisine || names.length + liked.length > 1;
+	const count = countChosen();
+	return a($, { children: [
+		a(Button, {
+			icon: "settings",
+			label: count > 0 ? t$2("filters_chosen", { count }) : t$2("filters"),
+			pressed: count > 0,
+			onPress: open(true)
+		}),
+		hasChoice && a("div", {
+			class: "cuisines",
+			children: a(OneOf, {
+				chips: true,
+				bare: true,
+				label: t$2("cuisine"),
+				value: cuisine ?? ALL,
+				options: [
+					iconOption(ALL, "pot", t$2("all")),
+					...liked,
+					...names.map(optionOf)
+				],
+				onChange: (value) => choose({ cuisine: value || void 0 })
+			})
+		}),
+		isOpen.value && a(FromLater, { children: ({ FilterSheet }) => a(FilterSheet, {
+			isSearch: words !== "",
+			hasLevels: near?.price_levels.some(Boolean) ?? false,
+			withOffers: near?.offers ?? 0,
+			onClose: open(false)
+		}) })
+	] });
+};
+// src/ui/field.tsx
+var Field = (field) => {
+	const id = j$1();
+	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
+	const problem = invalid || field.problem;
+	const onInput = ({ currentTarget }) => {
+		value.value = currentTarget.value;
+		field.onInput?.(currentTarget.value);
+	};
+	const own = {
+		id,
+		onInput,
+		placeholder: field.placeholder,
+		maxLength: field.maxLength,
+		disabled: field.disabled,
+		value: value.value,
+		"data-invalid": invalid ? "" : void 0,
+		"aria-invalid": problem ? true : void 0,
+		"aria-describedby": hint || problem ? `${id}-more` : void 0
+	};
+	return a("div", {
+		class: problem ? "field wrong" : "field",
+		children: [
+			a("label", {
+				for: id,
+				class: bare ? "heard" : "name",
+				children: [label, optional && a("span", {
+					class: "soft",
+					children: [
+						" (",
+						shared("optional"),
+						")"
+					]
+				})]
+			}),
+			a("div", {
+				class: "box",
+				children: [icon && a(Icon, { name: icon }), lines ? a("textarea", {
+					...own,
+					rows: lines
+				}) : a("input", {
+					...own,
+					type: field.type ?? "text",
+					autocomplete: field.autocomplete,
+					inputMode: field.inputMode
+				})]
+			}),
+			(problem || hint) && a("p", {
+				id: `${id}-more`,
+				class: problem ? "problem" : "soft small",
+				children: [problem ? a(Icon, { name: "alert" }) : null, problem ?? hint]
+			})
+		]
+	});
+};
+var useText = (first = "") => useSignal(first);
 // src/customer/find/typed-rest.ts
 var plain = (word) => word.toLowerCase().replace(/ß/g, "ss").normalize("NFD").replace(/[^\p{L}\d]|[ºª]/gu, "");
 var wordsOf = (text) => text.split(/\s+/).filter(plain);
@@ -5259,7 +4554,7 @@ var usePlaces = () => {
 		} catch (error) {
 			if (signal.aborted) return;
 			found.value = void 0;
-			problem.value = error instanceof CallError ? explain(error).text : t("position_unknown");
+			problem.value = error instanceof CallError ? explain(error).text : t$2("position_unknown");
 		}
 	};
 	return {
@@ -5272,9 +4567,11 @@ var PlaceSearch = ({ onChoose }) => {
 	const text = useText();
 	const { found, problem, ask } = usePlaces();
 	const typed = _$1("");
+	const hasMap = Boolean(city().value?.map);
+	const street = text.value.trim();
 	const search = (q) => {
 		typed.current = q;
-		if (q.trim().length < LEAST_LETTERS) {
+		if (!hasMap || q.trim().length < LEAST_LETTERS) {
 			found.value = void 0;
 			return;
 		}
@@ -5300,9 +4597,9 @@ var PlaceSearch = ({ onChoose }) => {
 			signal
 		});
 		if (data.length === 0) onChoose({
-			street: text.value.trim(),
+			street,
 			point: query,
-			lacksNumber: true
+			lacksNumber: !/\d/.test(street)
 		});
 		return data.slice(0, 3);
 	});
@@ -5311,11 +4608,11 @@ var PlaceSearch = ({ onChoose }) => {
 		class: "stack",
 		children: [
 			a(Field, {
-				label: t("address"),
+				label: t$2("address"),
 				icon: "place",
 				type: "search",
 				autocomplete: "street-address",
-				placeholder: t("address_example"),
+				placeholder: t$2("address_example"),
 				value: text,
 				onInput: search,
 				problem: problem.value
@@ -5325,7 +4622,7 @@ var PlaceSearch = ({ onChoose }) => {
 				class: "stack",
 				children: places.length === 0 && a("p", {
 					class: "soft",
-					children: t("address_unknown")
+					children: t$2("address_unknown")
 				})
 			}),
 			places && places.length > 0 && a(Rows, { children: places.map((place) => a(Row, {
@@ -5337,8 +4634,12 @@ var PlaceSearch = ({ onChoose }) => {
 			!places?.length && a(Button, {
 				icon: "map",
 				onPress: locate,
-				children: t("use_position")
-			})
+				children: t$2("use_position")
+			}),
+			!hasMap && street.length >= LEAST_LETTERS && a(FromLater, { children: ({ WithoutMap }) => a(WithoutMap, {
+				street,
+				onChoose
+			}) })
 		]
 	});
 };
@@ -5412,8 +4713,8 @@ var SearchBox = ({ words, point }) => {
 		},
 		children: [a(Field, {
 			bare: true,
-			label: t("search"),
-			placeholder: t("search"),
+			label: t$2("search"),
+			placeholder: t$2("search"),
 			icon: "search",
 			type: "search",
 			autocomplete: "off",
@@ -5430,172 +4731,48 @@ var SearchBox = ({ words, point }) => {
 		})]
 	});
 };
-// src/customer/find/times.tsx
-var Times = ({ possible, value, onChange }) => {
-	const id = j$1();
-	const chosen = value && possible.includes(value) ? value : possible[0];
-	const days = new Map();
-	for (const at of possible) if (!days.has(date(at))) days.set(date(at), at);
-	const chosenDay = chosen && date(chosen);
-	return a("div", {
-		class: "times stack",
-		children: [a(OneOf, {
-			chips: true,
-			bare: true,
-			label: t("day"),
-			value: chosenDay,
-			options: [...days].map(([value, first]) => ({
-				value,
-				text: day(first)
-			})),
-			onChange: (name) => onChange(days.get(name) ?? name)
-		}), a("div", {
-			class: "field",
-			children: [a("label", {
-				class: "name",
-				for: id,
-				children: t("time")
-			}), a("div", {
-				class: "box",
-				children: [a(Icon, { name: "clock" }), a("select", {
-					id,
-					value: chosen,
-					onChange: ({ currentTarget }) => onChange(currentTarget.value),
-					children: possible.filter((at) => date(at) === chosenDay).map((at) => a("option", {
-						value: at,
-						children: time(at)
-					}, at))
-				})]
-			})]
-		})]
-	});
-};
-// src/customer/find/where.tsx
-var HALF_HOUR_MS = 18e5;
-var DAYS_MS = 5184e5;
-var halfHours = () => {
-	const first = Math.ceil((now() + HALF_HOUR_MS) / HALF_HOUR_MS) * HALF_HOUR_MS;
-	return Array.from({ length: Math.floor(DAYS_MS / HALF_HOUR_MS) }, (_, at) => new Date(first + at * HALF_HOUR_MS).toISOString());
-};
-var useDoors = () => {
-	const saved = contentOf("addresses");
-	y$2(() => {
-		if (account.value) saved.load(() => answer("GET /v1/me/addresses"));
-	}, [account.value, saved]);
-	const own = account.value ? (saved.value?.addresses ?? []).map(doorOf) : [];
-	const others = recentDoors().filter(({ street }) => street && !own.some((door) => door.street === street));
-	return [...own, ...others];
-};
-var Doors = ({ onChoose, takesOnly }) => {
-	const doors = useDoors();
-	const only = takesOnly && doors.length === 1 ? doors[0] : void 0;
-	y$2(() => {
-		if (only?.address_id) onChoose(only);
-	}, [only?.address_id]);
-	if (doors.length === 0) return null;
-	return a(Rows, { children: doors.map((door) => a(Row, {
-		picture: a(Icon, { name: door.label ? "home" : "clock" }),
-		title: a("bdi", { children: door.label ?? doorLines(door) }),
-		detail: door.label && a("bdi", { children: doorLines(door) }),
-		onPress: () => onChoose(door)
-	}, `${door.address_id}${door.street}`)) });
-};
-var When = () => {
-	const { at } = wish();
-	const halves = useSignal(halfHours()).value;
-	const possible = at && !halves.includes(at) ? [...halves, at].sort((a, b) => a.localeCompare(b)) : halves;
-	return a("div", {
-		class: "stack",
-		children: [a(OneOf, {
-			chips: true,
-			label: t("when"),
-			value: at ? "later" : "soon",
-			options: [{
-				value: "soon",
-				text: t("soon")
-			}, {
-				value: "later",
-				text: t("later")
-			}],
-			onChange: (value) => wishFor({ at: value === "soon" ? void 0 : possible[0] })
-		}), at && a(Times, {
-			possible,
-			value: at,
-			onChange: (chosen) => wishFor({ at: chosen })
-		})]
-	});
-};
-var Where = ({ done, onClose }) => {
-	const choose = (door) => {
-		wishFor({ door });
-		onClose();
-	};
-	return a(Sheet, {
-		title: t("where_and_when"),
-		onClose,
-		foot: a(Button, {
-			kind: "main",
-			wide: true,
-			large: true,
-			onPress: onClose,
-			children: done
-		}),
-		children: [
-			a(OneOf, {
-				chips: true,
-				bare: true,
-				label: t("way"),
-				value: wish().fulfilment,
-				options: [{
-					value: "delivery",
-					text: t("delivery")
-				}, {
-					value: "pickup",
-					text: t("pickup")
-				}],
-				onChange: (fulfilment) => wishFor({ fulfilment })
-			}),
-			a(PlaceSearch, { onChoose: choose }),
-			a(Doors, { onChoose: choose }),
-			a(When, {})
-		]
-	});
-};
 // src/customer/find/find.tsx
-var WhereButton = () => {
+var FindHead = () => {
 	const isOpen = useSignal(false);
 	const { door, fulfilment, at } = wish();
-	const when = at ? time(at) : t("now");
+	const when = at ? time(at) : t$2("now");
 	const open = (value) => () => {
 		isOpen.value = value;
 	};
-	return a($, { children: [a("button", {
-		type: "button",
-		class: "where",
-		"aria-haspopup": "dialog",
-		onClick: open(true),
-		children: [
-			a(Icon, { name: fulfilment === "pickup" ? "bag" : "place" }),
-			a("span", {
-				class: "grow",
-				children: [
-					a("bdi", {
-						class: "strong",
-						children: door ? door.label || door.street || t("here") : t("choose_address")
-					}),
-					" ",
-					a("span", {
-						class: "soft",
-						children: ["· ", fulfilment === "pickup" ? t("pickup") : when]
-					})
-				]
-			}),
-			a(Icon, { name: "down" })
-		]
-	}), isOpen.value && a(Where, {
-		done: t("show_restaurants"),
+	return a($, { children: [a("div", {
+		class: "find-head side",
+		children: [a(Brand, {}), a("button", {
+			type: "button",
+			class: "where",
+			"aria-haspopup": "dialog",
+			onClick: open(true),
+			children: [
+				a(Icon, { name: fulfilment === "pickup" ? "bag" : "place" }),
+				a("span", {
+					class: "grow",
+					children: [
+						a("bdi", {
+							class: "strong",
+							children: door ? door.label || door.street || t$2("here") : t$2("choose_address")
+						}),
+						" ",
+						a("span", {
+							class: "soft small",
+							children: [
+								t$2(fulfilment),
+								" · ",
+								when
+							]
+						})
+					]
+				}),
+				a(Icon, { name: "down" })
+			]
+		})]
+	}), isOpen.value && a(FromLater, { children: ({ Where }) => a(Where, {
+		done: t$2("show_restaurants"),
 		onClose: open(false)
-	})] });
+	}) })] });
 };
 var Find = () => {
 	const words = pages.now.value.query.get("q") ?? "";
@@ -5609,26 +4786,30 @@ var Find = () => {
 		class: "find",
 		children: [
 			!door && a(Welcome, {}),
-			a(SearchBox, {
-				words,
-				point
+			a("div", {
+				class: "filters",
+				children: [a(SearchBox, {
+					words,
+					point
+				}), a(Filters, {
+					point,
+					words
+				})]
 			}),
 			!words && a(UnderWay, {}),
-			a(Filters, {
-				point,
-				words
-			}),
+			!(words || isFiltered()) && a(ForYou, { point }),
 			words ? a(FromLater, { children: ({ Found }) => a(Found, {
 				words,
 				point
-			}) }) : a(Browse, { point })
+			}) }) : a(Browse, { point }),
+			a("footer", { children: [a(SupportContact, {}), a(LegalLinks, {})] })
 		]
 	});
 };
 var Welcome = () => a("section", {
 	class: "welcome card stack",
 	children: [
-		a("h2", { children: t("welcome", { city: city().value?.name ?? "" }) }),
+		a("h2", { children: t$2("welcome", { city: city().value?.name ?? "" }) }),
 		a(PlaceSearch, { onChoose: (door) => wishFor({ door }) }),
 		a(Doors, {
 			takesOnly: true,
@@ -5654,7 +4835,7 @@ var UnderWay = () => {
 						class: "grow",
 						children: [a("b", { children: a("bdi", { children: name }) }), a("span", {
 							class: "soft small",
-							children: t("basket_waits", { count: countOf(lines) })
+							children: t$2("basket_waits", { count: countOf(lines) })
 						})]
 					}),
 					a(Icon, { name: "next" })
@@ -5685,15 +4866,15 @@ var OpenOrder = ({ order }) => a("a", {
 });
 var Again = ({ order }) => a("section", {
 	class: "tile again",
-	"aria-label": t("same_again"),
+	"aria-label": t$2("same_again"),
 	children: [
 		a(Picture, {
 			size: "small",
-			cuisines: [order.restaurant_name ?? "", summaryOf(order)]
+			drawing: "cloche"
 		}),
 		a("span", {
 			class: "grow",
-			children: [a("b", { children: t("same_again") }), a("span", {
+			children: [a("b", { children: t$2("same_again") }), a("span", {
 				class: "soft small",
 				children: [
 					a("bdi", { children: order.restaurant_name }),
@@ -5706,9 +4887,9 @@ var Again = ({ order }) => a("section", {
 		}),
 		a(Button, {
 			kind: "main",
-			label: t("order_again"),
+			label: t$2("order_again"),
 			onPress: () => orderAgain(order),
-			children: t("order")
+			children: t$2("order")
 		})
 	]
 });
@@ -5735,7 +4916,7 @@ var Heart = ({ id }) => {
 		type: "button",
 		class: isOn ? "heart on" : "heart",
 		"aria-pressed": isOn,
-		"aria-label": t("like"),
+		"aria-label": t$2("like"),
 		onClick: () => like(id, !isOn),
 		children: a(Icon, {
 			name: "heart",
@@ -5762,16 +4943,16 @@ var headOf = (place) => {
 	const { name } = place;
 	switch (name) {
 		case "find": return {
-			title: t("find"),
-			head: a(WhereButton, {})
+			title: t$2("find"),
+			head: a(FindHead, {})
 		};
-		case "orders": return { title: t("orders") };
-		case "me": return { title: t("me") };
+		case "orders": return { title: t$2("orders") };
+		case "me": return { title: t$2("me") };
 		case "lost": return { title: shared("page_unknown") };
 		case "menu": {
 			const { id } = place.values;
 			return {
-				title: restaurantOf(id).value?.name ?? t("menu"),
+				title: restaurantOf(id).value?.name ?? t$2("menu"),
 				tools: a(Heart, { id }),
 				back: { href: pages.to("find") },
 				isStep: true
@@ -5780,26 +4961,26 @@ var headOf = (place) => {
 		case "pay": {
 			const { id } = place.values;
 			return {
-				title: restaurantOf(id).value?.name ?? t("basket"),
+				title: restaurantOf(id).value?.name ?? t$2("basket"),
 				back: { href: pages.to("menu", { id }) },
 				isStep: true
 			};
 		}
 		case "order": return {
-			...ofOrder(place.values.id, t("order")),
+			...ofOrder(place.values.id, t$2("order")),
 			full: true
 		};
 		case "help":
 		case "rate": {
 			const { id } = place.values;
 			return {
-				title: name === "help" ? t("help") : t("how_was_it"),
+				title: name === "help" ? t$2("help") : t$2("how_was_it"),
 				back: { href: pages.to("order", { id }) },
 				isStep: true
 			};
 		}
 		default: return {
-			title: t(MINE[name]),
+			title: t$2(MINE[name]),
 			back: { href: pages.to("me") }
 		};
 	}
@@ -5840,6 +5021,7 @@ var Other = ({ screens }) => {
 	}
 };
 // src/customer/page.tsx
+var Login = ({ asked }) => a(FromLater, { children: ({ LoginSheet }) => a(LoginSheet, { asked }) });
 var Page = () => {
 	const place = pages.now.value;
 	const { name } = place;
@@ -5847,20 +5029,20 @@ var Page = () => {
 	const open = openOrders().length;
 	const ways = [
 		{
-			text: t("find"),
+			text: t$2("find"),
 			href: pages.to("find"),
 			icon: "search",
 			open: name === "find"
 		},
 		{
-			text: t("orders"),
+			text: t$2("orders"),
 			href: pages.to("orders"),
 			icon: "bag",
 			open: name === "orders",
 			count: open
 		},
 		{
-			text: t("me"),
+			text: t$2("me"),
 			href: pages.to("me"),
 			icon: "person",
 			open: name === "me"
@@ -5873,10 +5055,10 @@ var Page = () => {
 	}, [account.value]);
 	return a(Frame, {
 		...head,
-		app: city().value?.name ?? t("app"),
+		login: Login,
+		app: city().value?.name ?? t$2("app"),
 		ways,
 		menu: isStep ? "step" : "side",
-		login: { newcomers: true },
 		children: a(Screen, {})
 	});
 };
@@ -5900,4 +5082,4 @@ recallAvoided();
 goOn();
 var LATER_MS = 1e3;
 window.addEventListener("load", () => setTimeout(loadLater, LATER_MS), { once: true });
-export { $, AnyOf, Badge, Button, ButtonLink, CallError, Count, DeliveryFee, Doors, Empty, Field, Icon, LANGUAGES, Loaded, NoMatch, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantRow, Row, Rows, STEPS, Sheet, Shown, Skeleton, Stars, Submit, Switch, TEST_CARDS, Times, UNITS, Where, _$1 as _, a, account, addressOf, ago, amountOf, announce, answer, avoid, avoided, call, changesAt, choose, chooseLanguage, chosen, city, clearFilters, contentOf, count$1 as count, countAvoided, countChosen, countOf, countdown, cuisineName, date, day, decimalsOf, distance, doorLines, doorOf, drawKey, endedAt, explain, explainProblem, forgetDoors, ground, happeningOf, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOver, isRefused, language, leaveForGood, leaveNode, linesOf, list, loadOrders, logOut, me, menuName, menuOf, minutes, minutesLeft, minutesRange, missed, money, needLogin, now, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, placeOrder, preferCard, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, small, sourceOf, span, speak, stateOf, stepOf, summaryOf, t, taxRate, testCardsOf, time, timeZone, toast, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y$1 as y, y$2 as y$1 };
+export { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, Count, Cover, Doors, Empty, Facts, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS, Sheet, Shown, Skeleton, Stars, Submit, SupportContact, Switch, TEST_CARDS, Trip, UNITS, _$1 as _, a, account, addressOf, ago, amountOf, announce, answer, applyCoupon, askForCode, avoid, avoided, awaitedCode, blocksSamples, call, changePassword, changesAt, checkoutOf, choose, chooseLanguage, chosen, city, clearFilters, conditionsOf, contentOf, count$1 as count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, endedAt, enterCode, explain, explainProblem, favourites, forgetCode, ground, happeningOf, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOrderable, isOver, isRefused, j$1 as j, language, learnMe, leaveForGood, leaveNode, linesOf, list, loadFavourites, loadOrders, logIn, logOut, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, photoOf, placeOrder, preferCard, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t$1 as t, t$2 as t$1, taxRate, testCardsOf, time, timeZone, toast, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y$1 as y, y$2 as y$1 };

@@ -1,725 +1,1616 @@
-import { $, A, Badge, BanDeed, Button, ButtonLink, Cards, Deed, Empty, Facts, Field, Icon, Listed, Lost, MapView, OneOf, Parts, Reason, Row, Rows, SIGNS, Shown, Skeleton, Submit, Switch, Table, Tabled, Until, a, ago, answer, beginningOf, call, city, contentOf as contentOf$1, count, countdown, date, day, dayOf, de as de$4, de$1 as de$3, decimalsOf, en as en$4, en$1 as en$3, endOf, es as es$4, es$1 as es$3, fr as fr$4, fr$1 as fr$3, healthOf, inCurrency, isIn, isOptional, isRefused, language, lastDayOf, may, mayJudge, metresBetween, money, nameOf, now, numberOf, openOver, pageOf, pages, percent, placeOf, pt as pt$4, pt$1 as pt$3, said, saveFile, say as say$1, sayWith, shared, shortOf, speak, spotOf, t as t$2, time, toast, typedOf, unitOf, useNow, useRestaurants, useRows, useSignal, useText, useTold, y, y$1 } from "./desk.js";
-// src/core/texts/desk-city/de.ts
-var de$2 = {
-	zones: "Gebiete",
-	fees: "Gebühren",
-	policy: "Erstattungen und Trinkgeld",
-	settings: "Zeiten und Lohn",
-	taxes: "Steuern",
-	holidays: "Feiertage",
-	coupons: "Gutscheine",
-	rules: "Betrugsregeln",
-	payouts: "Auszahlungen",
-	books: "Buchungen",
-	audit: "Protokoll",
-	nodes: "Knoten",
-	only_operators: "Nur die Leitung kann das ändern.",
-	planned_from: "Gilt ab {date}, {time}. Bis dahin gelten die bisherigen Einstellungen.",
-	others_changed: "Jemand anderes hat diese Einstellungen geändert",
-	yours_stays: "dein Wert bleibt",
-	not_saved: "Deine Änderungen gelten noch nicht.",
-	take_back: "Änderungen verwerfen",
-	try_out: "Vorschau",
-	put_in_force: "Änderungen anwenden",
-	put_what: "Die Änderungen gelten für alle Bestellungen, die danach eingehen.",
-	in_force: "Die Änderungen wurden gespeichert.",
-	from_day: "Beginn",
-	at_once: "Leer lassen für sofort. Früher geplante Änderungen werden ersetzt.",
-	would_have: {
-		one: "Bei der letzten Bestellung: {dearer} teurer, {cheaper} billiger.",
-		other: "Von den letzten {count} Bestellungen wären {dearer} teurer und {cheaper} billiger gewesen."
-	},
-	would_not_deliver: {
-		one: "Eine wäre nicht geliefert worden.",
-		other: "{count} wären nicht geliefert worden."
-	},
-	totals: "Summe: {after} statt {before}.",
-	none: "Leer lassen für keine Grenze.",
-	count: "Zahl",
-	no_number: "Gib eine gültige Zahl ein.",
-	add: "Hinzufügen",
-	remove: "Entfernen",
-	change: "Bearbeiten",
-	no_zones: "Ohne Gebiete legt jedes Restaurant sein Liefergebiet selbst fest.",
-	add_zone: "Gebiet hinzufügen",
-	new_zone: "Neues Gebiet",
-	remove_zone: "Gebiet entfernen",
-	corner: "Punkt {number}",
-	add_corner: "Punkt hinzufügen",
-	remove_corner: "Punkt entfernen",
-	way_fee: "Allgemeine Liefergebühr",
-	platform_fee: "Plattformgebühren",
-	peaks: "Stoßzeiten",
-	add_peak: "Stoßzeit hinzufügen",
-	surcharge: "Aufschlag auf die Lieferung",
-	no_hours: "Gib Zeiten so ein: 18:00-22:00.",
-	tax_included: "Preise enthalten Steuer",
-	tax_included_more: "Sonst kommt sie zur Summe dazu.",
-	new_class: "Neue Steuerklasse",
-	fees_class: "Steuerklasse der Gebühren",
-	no_holidays: "Noch keine Feiertage. Restaurants öffnen wie an normalen Tagen.",
-	code: "Code",
-	code_hint: "3 bis 40 Buchstaben und Ziffern.",
-	gives: "Rabatt",
-	free_delivery: "freie Lieferung",
-	up_to: "{share}, höchstens {amount}",
-	used: "Genutzt",
-	cost: "Kosten",
-	is_off: "Inaktiv",
-	is_over: "Abgelaufen",
-	is_good: "Gültig",
-	add_coupon: "Gutschein hinzufügen",
-	no_coupons: "Noch keine Gutscheine",
-	coupon_saved: "Der Gutschein ist gespeichert.",
-	first_order: "Nur für die erste Bestellung",
-	public_coupon: "Allen als Angebot zeigen",
-	payer: "Bezahlt von",
-	switched_off: "Inaktiv",
-	rule: "Regel",
-	from_number: "Schwelle",
-	worth: "Punkte",
-	mode: "Modus",
-	unreviewed: "Wenn niemand rechtzeitig prüft",
-	rules_would: {
-		one: "Von einer Bestellung: {review} zu prüfen, {deny} abgelehnt. Derzeit {reviewed} und {denied}.",
-		other: "Von {count} Bestellungen aus 7 Tagen: {review} zu prüfen, {deny} abgelehnt. Derzeit {reviewed} und {denied}."
-	},
-	to_pay: "Auszuzahlen",
-	nothing_to_pay: "Keine fälligen Auszahlungen",
-	entries: "Einträge",
-	earned: "Verdient",
-	cash_kept: "Bargeld",
-	pay: "Auszahlen",
-	pay_what: "Bucht eine Auszahlung von {amount}. Die Überweisung musst du selbst ausführen.",
-	pay_in_what: "Bucht {amount}: Bargeld, das der Kurier eingezahlt hat.",
-	on_statement: "Wie auf dem Kontoauszug, zum Beispiel „Woche 12“.",
-	book: "Zahlung buchen",
-	booked: "Die Zahlung wurde gebucht.",
-	no_payouts: "Noch keine Auszahlungen",
-	books_of: "Bestellung oder Konto",
-	books_hint: "Eine ID oder eines von: platform, gateway, till, bank, tax, disputed.",
-	as_table: "CSV herunterladen",
-	no_entries: "Keine Einträge gefunden",
-	what: "Vorgang",
-	postings: "Kontoänderungen",
-	last_entry: "Letzter Eintrag",
-	seal: "Hash",
-	audit_more: "Jeder Eintrag enthält den Hash des vorigen. So fallen Änderungen an alten Einträgen auf.",
-	actor: "Benutzer",
-	subject: "Betrifft",
-	command: "Aktion",
-	entry: "Eintrag",
-	verdict: "Ergebnis",
-	level: "Stufe {level}",
-	held: "Die Leitung hält die Stadt auf dieser Stufe.",
-	rises_at: "Wechselt automatisch am {date} um {time} auf die nächste Stufe.",
-	waits_for: "Die nächste Stufe wartet auf: {what}.",
-	hold: "Auf dieser Stufe bleiben",
-	hold_what: "Die Stadt bleibt auf dieser Stufe, bis die Leitung die nächste erlaubt. Knoten können noch auf eine ältere Version zurück.",
-	release: "Nächste Stufe erlauben",
-	release_what: "Die Stadt wechselt auf die nächste Stufe, sobald alle Knoten sie unterstützen. Danach kann kein Knoten auf eine ältere Version zurück.",
-	transfer: "Leader wechseln",
-	transfer_what: "Knoten {id} wird Leader. Bestellungen warten einen Moment, keine geht verloren.",
-	transfer_none: "Kein anderer Knoten antwortet.",
-	node: "Knoten {id}",
-	no_answer: "Antwortet nicht",
-	not_ready: "Nicht bereit",
-	ready_but: "Bereit, mit Warnungen",
-	ready: "Bereit",
-	release_name: "Version",
-	supports: "Unterstützt Stufe",
-	lag: "Einträge zurück",
-	applied: "Letzter Eintrag",
-	index_at: "Suchindex bei",
-	test_only: "Nur für Tests"
+import { $, A, AccountForm, AnyOf, Badge, BanDeed, Button, ButtonLink, CallError, Cards, Choose, Deed, Empty, Facts, Field, Icon, LANGUAGES, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, Parts, PersonContact, Reason, Row, Rows, SIGNS, Sheet, Shown, Skeleton, Submit, Switch, Tabled, Until, _, a, account, addressOf, ago, answer, askForCode, beginningOf, call, changePassword, checklist, chooseLanguage, city, closeOver, contentOf as contentOf$2, count, countdown, courierName, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, healthOf, inCurrency, isIn, isOptional, isRefused, j, language, lastDayOf, learnMe, like, list, logOut, may, mayJudge, me, metresBetween, money, nameOf as nameOf$4, now, numberIn, openOver, openingPage, pageOf, pages, placeOf, problem, readChecklist, readMe, restaurant, restaurants, said, saveFile, say as say$1, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t as t$7, t$1 as t$8, taxRate, time, toast, typedOf, unitOf, useChannels, useComputed, useContent, useNow, useRestaurants, useRows, useSignal, useText, useTold, whyNoCode, y as y$1, y$1 as y } from "./desk.js";
+// src/core/texts/account/index.ts
+var t$6 = speakLoaded("account");
+// src/start/account.tsx
+var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
+	class: "stack",
+	children: [
+		account.value && a(Person, {}),
+		children,
+		a("section", {
+			class: "card",
+			children: a(OneOf, {
+				label: shared("language"),
+				value: language.value,
+				options: LANGUAGES.map((value) => ({
+					value,
+					text: a("span", {
+						lang: value,
+						children: NAMES$3[value]
+					})
+				})),
+				onChange: speak
+			})
+		}),
+		account.value && a(Button, {
+			wide: true,
+			onPress: onLogOut,
+			children: shared("log_out")
+		})
+	]
+});
+var NAMES$3 = {
+	en: "English",
+	de: "Deutsch",
+	es: "Español",
+	pt: "Português",
+	fr: "Français"
 };
-// src/core/texts/desk-city/en.ts
-var en$2 = {
-	zones: "Zones",
-	fees: "Fees",
-	policy: "Refunds and tips",
-	settings: "Times and pay",
-	taxes: "Taxes",
-	holidays: "Holidays",
-	coupons: "Coupons",
-	rules: "Fraud rules",
-	payouts: "Payouts",
-	books: "Ledger",
-	audit: "Audit log",
-	nodes: "Nodes",
-	only_operators: "Only operators can change this.",
-	planned_from: "Starts on {date} at {time}. Until then, the current settings apply.",
-	others_changed: "Somebody else has changed these settings",
-	yours_stays: "your value is kept",
-	not_saved: "You have changes that do not apply yet.",
-	take_back: "Discard changes",
-	try_out: "Preview",
-	put_in_force: "Apply changes",
-	put_what: "The changes apply to all orders placed after that.",
-	in_force: "The changes were saved.",
-	from_day: "Start date",
-	at_once: "Leave empty to start now. Earlier planned changes are replaced.",
-	would_have: {
-		one: "For the last order: {dearer} more expensive, {cheaper} cheaper.",
-		other: "Of the last {count} orders, {dearer} would have been more expensive and {cheaper} cheaper."
-	},
-	would_not_deliver: {
-		one: "One would not have been delivered.",
-		other: "{count} would not have been delivered."
-	},
-	totals: "Total: {after} instead of {before}.",
-	none: "Leave empty for no limit.",
-	count: "number",
-	no_number: "Enter a valid number.",
-	add: "Add",
-	remove: "Remove",
-	change: "Edit",
-	no_zones: "Without zones, each restaurant sets its own delivery area.",
-	add_zone: "Add a zone",
-	new_zone: "New zone",
-	remove_zone: "Remove the zone",
-	corner: "Point {number}",
-	add_corner: "Add a point",
-	remove_corner: "Remove the point",
-	way_fee: "Standard delivery fee",
-	platform_fee: "Platform fees",
-	peaks: "Busy hours",
-	add_peak: "Add busy hours",
-	surcharge: "Delivery surcharge",
-	no_hours: "Enter hours like this: 18:00-22:00.",
-	tax_included: "Prices include tax",
-	tax_included_more: "If not, it is added to the total.",
-	new_class: "New tax class",
-	fees_class: "Tax class of fees",
-	no_holidays: "No holidays yet. Restaurants open as on normal days.",
-	code: "Code",
-	code_hint: "3 to 40 letters and digits.",
-	gives: "Discount",
-	free_delivery: "free delivery",
-	up_to: "{share}, at most {amount}",
-	used: "Used",
-	cost: "Cost",
-	is_off: "Inactive",
-	is_over: "Expired",
-	is_good: "Valid",
-	add_coupon: "Add a coupon",
-	no_coupons: "No coupons yet",
-	coupon_saved: "The coupon is saved.",
-	first_order: "Only for the first order",
-	public_coupon: "Show to all customers as an offer",
-	payer: "Paid by",
-	switched_off: "Inactive",
-	rule: "Rule",
-	from_number: "Threshold",
-	worth: "Points",
-	mode: "Mode",
-	unreviewed: "If nobody reviews it in time",
-	rules_would: {
-		one: "Of one order: {review} to review, {deny} rejected. Currently {reviewed} and {denied}.",
-		other: "Of {count} orders in 7 days: {review} to review, {deny} rejected. Currently {reviewed} and {denied}."
-	},
-	to_pay: "To pay out",
-	nothing_to_pay: "No payouts due",
-	entries: "Entries",
-	earned: "Earned",
-	cash_kept: "Cash on hand",
-	pay: "Pay out",
-	pay_what: "This records a payout of {amount}. You have to make the bank transfer yourself.",
-	pay_in_what: "This records {amount} in cash that the courier has paid in.",
-	on_statement: "As on the bank statement, for example “week 12”.",
-	book: "Record the payment",
-	booked: "The payment was recorded.",
-	no_payouts: "No payouts yet",
-	books_of: "Order or account",
-	books_hint: "An ID, or one of: platform, gateway, till, bank, tax, disputed.",
-	as_table: "Download CSV",
-	no_entries: "No entries found",
-	what: "Entry",
-	postings: "Balance changes",
-	last_entry: "Last entry",
-	seal: "Hash",
-	audit_more: "Each entry contains the hash of the one before it, so that changes to old entries are noticed.",
-	actor: "User",
-	subject: "Subject",
-	command: "Action",
-	entry: "Entry",
-	verdict: "Result",
-	level: "Level {level}",
-	held: "An operator keeps the city at this level.",
-	rises_at: "Moves to the next level automatically on {date} at {time}.",
-	waits_for: "The next level is waiting for: {what}.",
-	hold: "Stay at this level",
-	hold_what: "The city stays at this level until an operator allows the next one. Nodes can still go back to an older release.",
-	release: "Allow the next level",
-	release_what: "The city moves to the next level when all nodes support it. After that, no node can go back to an older release.",
-	transfer: "Change the leader",
-	transfer_what: "Node {id} becomes the leader. Orders wait for a moment, and none is lost.",
-	transfer_none: "No other node responds.",
-	node: "Node {id}",
-	no_answer: "Not responding",
-	not_ready: "Not ready",
-	ready_but: "Ready, with warnings",
-	ready: "Ready",
-	release_name: "Release",
-	supports: "Supports level",
-	lag: "Entries behind",
-	applied: "Last entry",
-	index_at: "Search index at",
-	test_only: "For tests only"
+var complain$1 = (error) => toast({
+	text: explain(error).text,
+	kind: "bad"
+});
+var speak = (chosen) => {
+	chooseLanguage(chosen);
+	if (account.value) call("PATCH /v1/me", { body: { locale: chosen } }).catch(complain$1);
 };
-// src/core/texts/desk-city/es.ts
-var es$2 = {
-	zones: "Zonas",
-	fees: "Gastos",
-	policy: "Reembolsos y propinas",
-	settings: "Tiempos y pagos",
-	taxes: "Impuestos",
-	holidays: "Festivos",
-	coupons: "Cupones",
-	rules: "Reglas de fraude",
-	payouts: "Liquidaciones",
-	books: "Libro mayor",
-	audit: "Registro",
-	nodes: "Nodos",
-	only_operators: "Solo dirección puede cambiarlo.",
-	planned_from: "Se aplica desde el {date}, {time}. Hasta entonces valen los ajustes actuales.",
-	others_changed: "Otra persona ha cambiado estos ajustes",
-	yours_stays: "se mantiene tu valor",
-	not_saved: "Tienes cambios sin aplicar.",
-	take_back: "Descartar los cambios",
-	try_out: "Vista previa",
-	put_in_force: "Aplicar los cambios",
-	put_what: "Los cambios se aplican a todos los pedidos que se hagan después.",
-	in_force: "Los cambios se han guardado.",
-	from_day: "Fecha de inicio",
-	at_once: "Déjalo vacío para empezar ahora. Sustituye los cambios previstos antes.",
-	would_have: {
-		one: "Con el último pedido: {dearer} más caro, {cheaper} más barato.",
-		other: "De los últimos {count} pedidos, {dearer} habrían sido más caros y {cheaper} más baratos."
-	},
-	would_not_deliver: {
-		one: "Uno no se habría entregado.",
-		other: "{count} no se habrían entregado."
-	},
-	totals: "Total: {after} en lugar de {before}.",
-	none: "Déjalo vacío para no poner límite.",
-	count: "número",
-	no_number: "Escribe un número válido.",
-	add: "Añadir",
-	remove: "Quitar",
-	change: "Editar",
-	no_zones: "Sin zonas, cada restaurante fija su propia zona de reparto.",
-	add_zone: "Añadir una zona",
-	new_zone: "Zona nueva",
-	remove_zone: "Quitar la zona",
-	corner: "Punto {number}",
-	add_corner: "Añadir un punto",
-	remove_corner: "Quitar el punto",
-	way_fee: "Gastos de envío estándar",
-	platform_fee: "Gastos de la plataforma",
-	peaks: "Horas punta",
-	add_peak: "Añadir horas punta",
-	surcharge: "Recargo de envío",
-	no_hours: "Escribe las horas así: 18:00-22:00.",
-	tax_included: "Los precios incluyen el impuesto",
-	tax_included_more: "Si no, se añade al total.",
-	new_class: "Nueva clase de impuesto",
-	fees_class: "Clase de impuesto de los gastos",
-	no_holidays: "Aún no hay festivos. Los restaurantes abren como un día normal.",
-	code: "Código",
-	code_hint: "De 3 a 40 letras y cifras.",
-	gives: "Descuento",
-	free_delivery: "envío gratis",
-	up_to: "{share}, como máximo {amount}",
-	used: "Usado",
-	cost: "Coste",
-	is_off: "Inactivo",
-	is_over: "Caducado",
-	is_good: "Válido",
-	add_coupon: "Añadir un cupón",
-	no_coupons: "Aún no hay cupones",
-	coupon_saved: "El cupón está guardado.",
-	first_order: "Solo para el primer pedido",
-	public_coupon: "Mostrar a todos como oferta",
-	payer: "Lo paga",
-	switched_off: "Inactivo",
-	rule: "Regla",
-	from_number: "Umbral",
-	worth: "Puntos",
-	mode: "Modo",
-	unreviewed: "Si nadie lo revisa a tiempo",
-	rules_would: {
-		one: "De un pedido: {review} por revisar, {deny} rechazados. Actualmente {reviewed} y {denied}.",
-		other: "De {count} pedidos en 7 días: {review} por revisar, {deny} rechazados. Actualmente {reviewed} y {denied}."
-	},
-	to_pay: "Por liquidar",
-	nothing_to_pay: "No hay liquidaciones pendientes",
-	entries: "Entradas",
-	earned: "Ganado",
-	cash_kept: "Efectivo en mano",
-	pay: "Liquidar",
-	pay_what: "Anota una liquidación de {amount}. La transferencia tienes que hacerla tú.",
-	pay_in_what: "Anota {amount}: efectivo que ha ingresado el repartidor.",
-	on_statement: "Como en el extracto, por ejemplo «semana 12».",
-	book: "Anotar el pago",
-	booked: "El pago se ha anotado.",
-	no_payouts: "Aún no hay liquidaciones",
-	books_of: "Pedido o cuenta",
-	books_hint: "Un ID o uno de: platform, gateway, till, bank, tax, disputed.",
-	as_table: "Descargar CSV",
-	no_entries: "No se han encontrado entradas",
-	what: "Concepto",
-	postings: "Cambios de saldo",
-	last_entry: "Última entrada",
-	seal: "Hash",
-	audit_more: "Cada entrada contiene el hash de la anterior, para detectar cambios en entradas antiguas.",
-	actor: "Usuario",
-	subject: "Asunto",
-	command: "Acción",
-	entry: "Entrada",
-	verdict: "Resultado",
-	level: "Nivel {level}",
-	held: "Dirección mantiene la ciudad en este nivel.",
-	rises_at: "Pasa al siguiente nivel automáticamente el {date} a las {time}.",
-	waits_for: "El siguiente nivel espera a: {what}.",
-	hold: "Mantener este nivel",
-	hold_what: "La ciudad se queda en este nivel hasta que dirección permita el siguiente. Los nodos aún pueden volver a una versión anterior.",
-	release: "Permitir el siguiente nivel",
-	release_what: "La ciudad pasa al siguiente nivel cuando todos los nodos lo admitan. Después ninguno puede volver a una versión anterior.",
-	transfer: "Cambiar el líder",
-	transfer_what: "El nodo {id} pasa a ser el líder. Los pedidos esperan un momento y no se pierde ninguno.",
-	transfer_none: "No responde ningún otro nodo.",
-	node: "Nodo {id}",
-	no_answer: "No responde",
-	not_ready: "No está listo",
-	ready_but: "Listo, con avisos",
-	ready: "Listo",
-	release_name: "Versión",
-	supports: "Admite el nivel",
-	lag: "Entradas de retraso",
-	applied: "Última entrada",
-	index_at: "Índice de búsqueda en",
-	test_only: "Solo para pruebas"
+var Person = () => {
+	const open = useSignal();
+	const channels = useChannels();
+	y(() => void learnMe(), []);
+	const show = (sheet) => () => {
+		open.value = sheet;
+	};
+	const contact = me.value?.contact ?? "";
+	const setByCode = async () => {
+		open.value = void 0;
+		const why = whyNoCode(channels, contact);
+		if (why) toast({
+			text: why,
+			kind: "bad"
+		});
+		else await sendCode(contact, "reset").then(askForCode, complain$1);
+	};
+	const hasPassword = me.value?.has_password;
+	return a("section", {
+		class: "card stack",
+		children: [
+			a("div", {
+				class: "side",
+				children: [a("div", {
+					class: "grow",
+					children: [a("p", {
+						class: "strong",
+						children: a("bdi", { children: me.value?.name })
+					}), a("p", {
+						class: "soft small",
+						children: a("bdi", { children: contact })
+					})]
+				}), a(Button, {
+					icon: "edit",
+					label: t$6("change_name"),
+					onPress: show("name")
+				})]
+			}),
+			a(Button, {
+				icon: "lock",
+				onPress: hasPassword ? show("password") : setByCode,
+				children: hasPassword ? t$6("change_password") : shared("set_password")
+			}),
+			open.value === "name" && a(NameSheet, { onClose: show() }),
+			open.value === "password" && a(PasswordSheet, {
+				onClose: show(),
+				onForgot: setByCode
+			})
+		]
+	});
 };
-// src/core/texts/desk-city/fr.ts
-var fr$2 = {
-	zones: "Zones",
-	fees: "Frais",
-	policy: "Remboursements et pourboires",
-	settings: "Délais et paie",
-	taxes: "Taxes",
-	holidays: "Jours fériés",
-	coupons: "Codes promo",
-	rules: "Règles antifraude",
-	payouts: "Versements",
-	books: "Grand livre",
-	audit: "Registre",
-	nodes: "Nœuds",
-	only_operators: "Seule la direction peut modifier ceci.",
-	planned_from: "S’applique à partir du {date}, {time}. D’ici là, les réglages actuels restent valables.",
-	others_changed: "Quelqu’un d’autre a modifié ces réglages",
-	yours_stays: "votre valeur est conservée",
-	not_saved: "Vos changements ne sont pas encore appliqués.",
-	take_back: "Abandonner les changements",
-	try_out: "Aperçu",
-	put_in_force: "Appliquer les changements",
-	put_what: "Les changements s’appliquent à toutes les commandes passées ensuite.",
-	in_force: "Les changements sont enregistrés.",
-	from_day: "Date de début",
-	at_once: "Laissez vide pour commencer maintenant. Cela remplace les changements prévus.",
-	would_have: {
-		one: "Pour la dernière commande : {dearer} plus chère, {cheaper} moins chère.",
-		other: "Sur les {count} dernières commandes, {dearer} auraient été plus chères et {cheaper} moins chères."
-	},
-	would_not_deliver: {
-		one: "Une n’aurait pas été livrée.",
-		other: "{count} n’auraient pas été livrées."
-	},
-	totals: "Total : {after} au lieu de {before}.",
-	none: "Laissez vide pour ne pas fixer de limite.",
-	count: "nombre",
-	no_number: "Saisissez un nombre valide.",
-	add: "Ajouter",
-	remove: "Retirer",
-	change: "Modifier",
-	no_zones: "Sans zones, chaque restaurant fixe sa propre zone de livraison.",
-	add_zone: "Ajouter une zone",
-	new_zone: "Nouvelle zone",
-	remove_zone: "Retirer la zone",
-	corner: "Point {number}",
-	add_corner: "Ajouter un point",
-	remove_corner: "Retirer le point",
-	way_fee: "Frais de livraison standard",
-	platform_fee: "Frais de la plateforme",
-	peaks: "Heures de pointe",
-	add_peak: "Ajouter des heures de pointe",
-	surcharge: "Supplément de livraison",
-	no_hours: "Saisissez les heures ainsi : 18:00-22:00.",
-	tax_included: "Les prix incluent la taxe",
-	tax_included_more: "Sinon, elle s’ajoute au total.",
-	new_class: "Nouvelle classe de taxe",
-	fees_class: "Classe de taxe des frais",
-	no_holidays: "Pas encore de jours fériés. Les restaurants ouvrent comme d’habitude.",
-	code: "Code",
-	code_hint: "De 3 à 40 lettres et chiffres.",
-	gives: "Réduction",
-	free_delivery: "livraison offerte",
-	up_to: "{share}, au plus {amount}",
-	used: "Utilisé",
-	cost: "Coût",
-	is_off: "Inactif",
-	is_over: "Expiré",
-	is_good: "Valable",
-	add_coupon: "Ajouter un code",
-	no_coupons: "Pas encore de codes promo",
-	coupon_saved: "Le code est enregistré.",
-	first_order: "Seulement pour la première commande",
-	public_coupon: "Montrer à tous comme offre",
-	payer: "Payé par",
-	switched_off: "Inactif",
-	rule: "Règle",
-	from_number: "Seuil",
-	worth: "Points",
-	mode: "Mode",
-	unreviewed: "Si personne ne vérifie à temps",
-	rules_would: {
-		one: "Sur une commande : {review} à vérifier, {deny} refusées. Actuellement {reviewed} et {denied}.",
-		other: "Sur {count} commandes en 7 jours : {review} à vérifier, {deny} refusées. Actuellement {reviewed} et {denied}."
-	},
-	to_pay: "À verser",
-	nothing_to_pay: "Aucun versement à effectuer",
-	entries: "Entrées",
-	earned: "Gagné",
-	cash_kept: "Espèces en main",
-	pay: "Verser",
-	pay_what: "Enregistre un versement de {amount}. Vous devez faire le virement vous-même.",
-	pay_in_what: "Enregistre {amount} en espèces que le livreur a remises.",
-	on_statement: "Comme sur le relevé, par exemple « semaine 12 ».",
-	book: "Enregistrer le paiement",
-	booked: "Le paiement est enregistré.",
-	no_payouts: "Pas encore de versements",
-	books_of: "Commande ou compte",
-	books_hint: "Un ID ou l’un de : platform, gateway, till, bank, tax, disputed.",
-	as_table: "Télécharger en CSV",
-	no_entries: "Aucune entrée trouvée",
-	what: "Opération",
-	postings: "Mouvements de solde",
-	last_entry: "Dernière entrée",
-	seal: "Hachage",
-	audit_more: "Chaque entrée contient le hachage de la précédente, pour détecter toute modification d’anciennes entrées.",
-	actor: "Utilisateur",
-	subject: "Objet",
-	command: "Action",
-	entry: "Entrée",
-	verdict: "Résultat",
-	level: "Niveau {level}",
-	held: "La direction maintient la ville à ce niveau.",
-	rises_at: "Passe automatiquement au niveau suivant le {date} à {time}.",
-	waits_for: "Le niveau suivant attend : {what}.",
-	hold: "Rester à ce niveau",
-	hold_what: "La ville reste à ce niveau jusqu’à ce que la direction autorise le suivant. Les nœuds peuvent encore revenir à une ancienne version.",
-	release: "Autoriser le niveau suivant",
-	release_what: "La ville passe au niveau suivant quand tous les nœuds le prennent en charge. Ensuite, aucun ne peut revenir à une ancienne version.",
-	transfer: "Changer le leader",
-	transfer_what: "Le nœud {id} devient le leader. Les commandes attendent un instant, aucune n’est perdue.",
-	transfer_none: "Aucun autre nœud ne répond.",
-	node: "Nœud {id}",
-	no_answer: "Ne répond pas",
-	not_ready: "Pas prêt",
-	ready_but: "Prêt, avec avertissements",
-	ready: "Prêt",
-	release_name: "Version",
-	supports: "Prend en charge le niveau",
-	lag: "Entrées de retard",
-	applied: "Dernière entrée",
-	index_at: "Index de recherche à",
-	test_only: "Seulement pour les tests"
+var NameSheet = ({ onClose }) => {
+	const name = useText(me.value?.name ?? "");
+	const save = async () => {
+		await call("PATCH /v1/me", { body: { name: name.value.trim() } });
+		await readMe();
+		onClose();
+	};
+	return a(Sheet, {
+		title: t$6("change_name"),
+		onClose,
+		children: a(AccountForm, {
+			action: t$6("save"),
+			onSend: save,
+			children: (problems) => a(Field, {
+				label: shared("your_name"),
+				autocomplete: "name",
+				maxLength: 200,
+				value: name,
+				invalid: name.value.trim() ? void 0 : problem("field_name"),
+				problem: problems["/name"]
+			})
+		})
+	});
 };
-// src/core/texts/desk-city/pt.ts
-var pt$2 = {
-	zones: "Zonas",
-	fees: "Taxas",
-	policy: "Reembolsos e gorjetas",
-	settings: "Tempos e pagamentos",
-	taxes: "Impostos",
-	holidays: "Feriados",
-	coupons: "Cupões",
-	rules: "Regras de fraude",
-	payouts: "Pagamentos",
-	books: "Livro-razão",
-	audit: "Registo",
-	nodes: "Nós",
-	only_operators: "Só a direção pode alterar isto.",
-	planned_from: "Aplica-se a partir de {date}, {time}. Até lá valem as definições atuais.",
-	others_changed: "Outra pessoa alterou estas definições",
-	yours_stays: "mantém-se o seu valor",
-	not_saved: "Tem alterações por aplicar.",
-	take_back: "Descartar as alterações",
-	try_out: "Pré-visualizar",
-	put_in_force: "Aplicar as alterações",
-	put_what: "As alterações aplicam-se a todas as encomendas feitas depois.",
-	in_force: "As alterações foram guardadas.",
-	from_day: "Data de início",
-	at_once: "Deixe vazio para começar agora. Substitui as alterações previstas antes.",
-	would_have: {
-		one: "Com a última encomenda: {dearer} mais cara, {cheaper} mais barata.",
-		other: "Das últimas {count} encomendas, {dearer} seriam mais caras e {cheaper} mais baratas."
-	},
-	would_not_deliver: {
-		one: "Uma não seria entregue.",
-		other: "{count} não seriam entregues."
-	},
-	totals: "Total: {after} em vez de {before}.",
-	none: "Deixe vazio para não ter limite.",
-	count: "número",
-	no_number: "Escreva um número válido.",
-	add: "Acrescentar",
-	remove: "Retirar",
-	change: "Editar",
-	no_zones: "Sem zonas, cada restaurante define a sua própria área de entrega.",
-	add_zone: "Acrescentar uma zona",
-	new_zone: "Zona nova",
-	remove_zone: "Retirar a zona",
-	corner: "Ponto {number}",
-	add_corner: "Acrescentar um ponto",
-	remove_corner: "Retirar o ponto",
-	way_fee: "Taxa de entrega padrão",
-	platform_fee: "Taxas da plataforma",
-	peaks: "Horas de ponta",
-	add_peak: "Acrescentar horas de ponta",
-	surcharge: "Acréscimo na entrega",
-	no_hours: "Escreva as horas assim: 18:00-22:00.",
-	tax_included: "Os preços incluem o imposto",
-	tax_included_more: "Se não, é somado ao total.",
-	new_class: "Nova classe de imposto",
-	fees_class: "Classe de imposto das taxas",
-	no_holidays: "Ainda não há feriados. Os restaurantes abrem como num dia normal.",
-	code: "Código",
-	code_hint: "De 3 a 40 letras e algarismos.",
-	gives: "Desconto",
-	free_delivery: "entrega grátis",
-	up_to: "{share}, no máximo {amount}",
-	used: "Usado",
-	cost: "Custo",
-	is_off: "Inativo",
-	is_over: "Expirado",
-	is_good: "Válido",
-	add_coupon: "Acrescentar um cupão",
-	no_coupons: "Ainda não há cupões",
-	coupon_saved: "O cupão está guardado.",
-	first_order: "Só para a primeira encomenda",
-	public_coupon: "Mostrar a todos como promoção",
-	payer: "Pago por",
-	switched_off: "Inativo",
-	rule: "Regra",
-	from_number: "Limiar",
-	worth: "Pontos",
-	mode: "Modo",
-	unreviewed: "Se ninguém rever a tempo",
-	rules_would: {
-		one: "De uma encomenda: {review} para rever, {deny} recusadas. Atualmente {reviewed} e {denied}.",
-		other: "De {count} encomendas em 7 dias: {review} para rever, {deny} recusadas. Atualmente {reviewed} e {denied}."
-	},
-	to_pay: "Por pagar",
-	nothing_to_pay: "Sem pagamentos pendentes",
-	entries: "Entradas",
-	earned: "Ganho",
-	cash_kept: "Dinheiro em mão",
-	pay: "Pagar",
-	pay_what: "Regista um pagamento de {amount}. A transferência tem de ser feita por si.",
-	pay_in_what: "Regista {amount}: dinheiro que o estafeta entregou.",
-	on_statement: "Como no extrato, por exemplo “semana 12”.",
-	book: "Registar o pagamento",
-	booked: "O pagamento foi registado.",
-	no_payouts: "Ainda não há pagamentos",
-	books_of: "Encomenda ou conta",
-	books_hint: "Um ID ou um de: platform, gateway, till, bank, tax, disputed.",
-	as_table: "Descarregar CSV",
-	no_entries: "Nenhuma entrada encontrada",
-	what: "Movimento",
-	postings: "Alterações de saldo",
-	last_entry: "Última entrada",
-	seal: "Hash",
-	audit_more: "Cada entrada contém o hash da anterior, para detetar alterações em entradas antigas.",
-	actor: "Utilizador",
-	subject: "Assunto",
-	command: "Ação",
-	entry: "Entrada",
-	verdict: "Resultado",
-	level: "Nível {level}",
-	held: "A direção mantém a cidade neste nível.",
-	rises_at: "Passa ao próximo nível automaticamente em {date} às {time}.",
-	waits_for: "O próximo nível espera por: {what}.",
-	hold: "Manter este nível",
-	hold_what: "A cidade fica neste nível até a direção permitir o próximo. Os nós ainda podem voltar a uma versão anterior.",
-	release: "Permitir o próximo nível",
-	release_what: "A cidade passa ao próximo nível quando todos os nós o suportarem. Depois nenhum pode voltar a uma versão anterior.",
-	transfer: "Mudar o líder",
-	transfer_what: "O nó {id} passa a ser o líder. As encomendas esperam um momento e nenhuma se perde.",
-	transfer_none: "Nenhum outro nó responde.",
-	node: "Nó {id}",
-	no_answer: "Não responde",
-	not_ready: "Não está pronto",
-	ready_but: "Pronto, com avisos",
-	ready: "Pronto",
-	release_name: "Versão",
-	supports: "Suporta o nível",
-	lag: "Entradas de atraso",
-	applied: "Última entrada",
-	index_at: "Índice de pesquisa em",
-	test_only: "Só para testes"
+var PasswordSheet = ({ onClose, onForgot }) => {
+	const old = useText();
+	const password = useText();
+	const save = async () => {
+		try {
+			await changePassword(old.value, password.value);
+		} catch (error) {
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$6("old_wrong") };
+			throw error;
+		}
+		toast({
+			text: shared("password_saved"),
+			kind: "good"
+		});
+		onClose();
+	};
+	return a(Sheet, {
+		title: t$6("change_password"),
+		onClose,
+		children: [a(AccountForm, {
+			action: shared("save_password"),
+			onSend: save,
+			children: (problems) => a($, { children: [a(Field, {
+				label: t$6("old_password"),
+				type: "password",
+				autocomplete: "current-password",
+				value: old,
+				problem: problems["/old"]
+			}), a(Field, {
+				label: shared("new_password"),
+				type: "password",
+				autocomplete: "new-password",
+				value: password,
+				hint: shared("password_hint"),
+				problem: problems["/new"] && problem("field_password")
+			})] })
+		}), a(Button, {
+			kind: "quiet",
+			onPress: onForgot,
+			children: shared("forgot_password")
+		})]
+	});
 };
 // src/core/texts/desk-city/index.ts
-var t$1 = speak({
-	de: {
-		...de$3,
-		...de$2
-	},
-	en: {
-		...en$3,
-		...en$2
-	},
-	es: {
-		...es$3,
-		...es$2
-	},
-	fr: {
-		...fr$3,
-		...fr$2
-	},
-	pt: {
-		...pt$3,
-		...pt$2
+var t$5 = speakLoaded("desk-city", "desk");
+// src/core/texts/integrations/index.ts
+var t$4 = speakLoaded("integrations");
+// src/start/integrations/action.tsx
+var textOf = (error) => {
+	const { text, fields } = explain(error);
+	return t$4.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
+};
+var Action = ({ title, show, bad, waits, onDo, onDone, children }) => {
+	const problem = useSignal("");
+	const secret = useSignal(void 0);
+	const isBusy = useSignal(false);
+	const key = _(drawKey());
+	const submit = async (event) => {
+		event.preventDefault();
+		if (isBusy.value || waits) return;
+		isBusy.value = true;
+		try {
+			const result = await onDo(key.current);
+			onDone();
+			if (typeof result === "string" || result === null) secret.value = result;
+			else show(null);
+		} catch (error) {
+			if (error instanceof CallError && error.failure.kind === "refused") key.current = drawKey();
+			problem.value = textOf(error);
+		} finally {
+			isBusy.value = false;
+		}
+	};
+	return a(Sheet, {
+		title,
+		onClose: () => show(null),
+		children: secret.value === void 0 ? a("form", {
+			class: "stack",
+			onSubmit: submit,
+			children: [
+				children,
+				problem.value && a("p", {
+					class: "problem",
+					role: "alert",
+					children: problem.value
+				}),
+				a(Submit, {
+					kind: bad ? "bad" : "main",
+					busy: isBusy.value,
+					disabled: waits,
+					children: title
+				})
+			]
+		}) : a(Secret, { text: secret.value })
+	});
+};
+var Secret = ({ text }) => {
+	const isCopied = useSignal(false);
+	if (text === null) return a("p", {
+		role: "alert",
+		children: t$4("secret_lost")
+	});
+	const copy = async () => {
+		try {
+			await navigator.clipboard.writeText(text);
+			isCopied.value = true;
+		} catch {
+			toast({
+				text: t$4("copy_by_hand"),
+				kind: "bad"
+			});
+		}
+	};
+	return a($, { children: [
+		a("p", {
+			role: "status",
+			children: t$4("secret_once")
+		}),
+		a("code", {
+			class: "card",
+			children: text
+		}),
+		a(Button, {
+			kind: "main",
+			onPress: copy,
+			children: t$4(isCopied.value ? "copied" : "copy")
+		})
+	] });
+};
+// src/start/integrations/keys.tsx
+var SCOPES = [
+	"orders",
+	"menu",
+	"stock",
+	"events",
+	"webhooks"
+];
+var rightsOf = ({ scopes, fleet }) => fleet ? [...scopes, "fleet"] : scopes;
+var Keys = ({ restaurant_id, show }) => {
+	const name = `keys/${restaurant_id ?? "city"}`;
+	const query = { restaurant_id };
+	const read = () => answer("GET /v1/keys", { query });
+	const dialog = {
+		show,
+		onDone: () => contentOf$2(name).refresh(read)
+	};
+	const make = (old) => show(a(NewKey, {
+		...dialog,
+		...query,
+		old
+	}));
+	const revoke = ({ key_id: id, label }) => show(a(Action, {
+		...dialog,
+		bad: true,
+		title: t$4("revoke"),
+		onDo: () => call("DELETE /v1/keys/{id}", {
+			path: { id },
+			query
+		}),
+		children: a("p", { children: t$4("revoke_what", { label }) })
+	}));
+	return a("section", {
+		class: "stack",
+		children: [
+			a("h2", { children: t$4("keys") }),
+			a("p", {
+				class: "soft",
+				children: t$4("keys_about")
+			}),
+			a(Shown, {
+				name,
+				read,
+				children: ({ data }) => data.map((key) => a("article", {
+					class: "card stack",
+					children: [
+						a("h3", { children: a("bdi", { children: key.label }) }),
+						a("p", { children: list(rightsOf(key).map((right) => t$4(`may_${right}`))) }),
+						a("p", {
+							class: "soft small",
+							children: key.expires_at ? t$4("ends", {
+								date: date(key.expires_at),
+								time: time(key.expires_at)
+							}) : t$4("made", { date: date(key.made_at) })
+						}),
+						a("div", {
+							class: "side wrap",
+							children: [a(Button, {
+								onPress: () => make(key),
+								children: t$4("renew")
+							}), a(Button, {
+								kind: "bad",
+								onPress: () => revoke(key),
+								children: t$4("revoke")
+							})]
+						})
+					]
+				}, key.key_id))
+			}),
+			a("div", { children: a(Button, {
+				icon: "add",
+				onPress: () => make(),
+				children: t$4("add_key")
+			}) })
+		]
+	});
+};
+var NewKey = ({ restaurant_id, old, ...dialog }) => {
+	const label = useText(old?.label);
+	const rights = useSignal(old ? rightsOf(old) : []);
+	const make = async (key) => {
+		const body = {
+			restaurant_id,
+			label: label.value.trim(),
+			scopes: SCOPES.filter((scope) => rights.value.includes(scope)),
+			fleet: rights.value.includes("fleet"),
+			replaces: old?.key_id
+		};
+		return (await call("POST /v1/keys", {
+			body,
+			key
+		})).bearer ?? null;
+	};
+	const offered = restaurant_id ? SCOPES : [...SCOPES, "fleet"];
+	return a(Action, {
+		...dialog,
+		title: t$4(old ? "renew" : "add_key"),
+		waits: !label.value.trim() || rights.value.length === 0,
+		onDo: make,
+		children: [
+			old && a("p", { children: t$4("renew_what") }),
+			a(Field, {
+				label: t$4("label"),
+				value: label,
+				maxLength: 100,
+				autocomplete: "off"
+			}),
+			a(AnyOf, {
+				label: t$4("rights"),
+				values: rights.value,
+				options: offered.map((value) => ({
+					value,
+					text: t$4(`may_${value}`)
+				})),
+				onChange: (values) => {
+					rights.value = values;
+				}
+			})
+		]
+	});
+};
+// src/start/integrations/attempts.tsx
+var resultOf = ({ taken, status, problem }) => {
+	if (taken) return t$4("taken");
+	if (status) return t$4("refused", { status });
+	return t$4(problem === "address_refused" ? "wrong_url" : "no_answer");
+};
+var Attempts = ({ id, show }) => {
+	const path = { id };
+	const result = useSignal("");
+	const report = async (act) => {
+		result.value = "";
+		result.value = await act.catch((error) => explain(error).text);
+	};
+	const test = () => report(call("POST /v1/webhooks/{id}/test", { path }).then(resultOf));
+	const replay = (event) => report(call("POST /v1/webhooks/{id}/replay", {
+		path,
+		body: { event }
+	}).then(() => t$4("queued")));
+	const foot = a($, { children: [a("p", {
+		class: "grow",
+		role: "status",
+		children: result.value
+	}), a(Button, {
+		onPress: test,
+		children: t$4("test")
+	})] });
+	return a(Sheet, {
+		title: t$4("attempts"),
+		onClose: () => show(null),
+		foot,
+		children: a(Shown, {
+			name: `attempts/${id}`,
+			read: () => answer("GET /v1/webhooks/{id}/attempts", { path }),
+			children: ({ data }) => data.length === 0 ? a("p", {
+				class: "soft",
+				children: t$4("no_attempts")
+			}) : a(Rows, { children: data.map((one) => a(Row, {
+				title: resultOf(one),
+				detail: `${day(one.at)}, ${time(one.at)}`,
+				end: one.event && a(Button, {
+					onPress: () => replay(one.event),
+					children: t$4("replay")
+				})
+			}, one.at + one.event)) })
+		})
+	});
+};
+// src/start/integrations/webhooks.tsx
+var Webhooks = (owned) => {
+	const { restaurant_id, show } = owned;
+	const name = `webhooks/${restaurant_id ?? "city"}`;
+	const read = () => answer("GET /v1/webhooks", { query: { restaurant_id } });
+	const edited = {
+		...owned,
+		onDone: () => contentOf$2(name).refresh(read)
+	};
+	return a("section", {
+		class: "stack",
+		children: [
+			a("h2", { children: t$4("webhooks") }),
+			a("p", {
+				class: "soft",
+				children: t$4("webhooks_about")
+			}),
+			a(Shown, {
+				name,
+				read,
+				children: ({ data }) => data.map((hook) => a(Card, {
+					...edited,
+					hook
+				}, hook.webhook_id))
+			}),
+			a("div", { children: a(Button, {
+				icon: "add",
+				onPress: () => show(a(Form$1, { ...edited })),
+				children: t$4("add_webhook")
+			}) })
+		]
+	});
+};
+var Card = ({ hook, ...edited }) => {
+	const { url, types, state, off, failing, delivered, failed } = hook;
+	const { show } = edited;
+	const path = { id: hook.webhook_id };
+	const button = (name, onDo) => {
+		const bad = name === "remove";
+		const sheet = a(Action, {
+			...edited,
+			title: t$4(name),
+			bad,
+			onDo,
+			children: a("p", { children: t$4(`${name}_what`) })
+		});
+		return a(Button, {
+			kind: bad ? "bad" : "plain",
+			onPress: () => show(sheet),
+			children: t$4(name)
+		});
+	};
+	const isOn = state === "on";
+	const turn = () => call("PATCH /v1/webhooks/{id}", {
+		path,
+		body: { state: isOn ? "off" : "on" }
+	});
+	const renew = async (key) => (await call("POST /v1/webhooks/{id}/rotate", {
+		path,
+		key
+	})).secret;
+	const health = isOn && failing ? "failing" : state;
+	return a("article", {
+		class: "card stack",
+		children: [
+			a("h3", { children: url }),
+			a("p", { children: [
+				a(Badge, {
+					kind: health === "on" ? "good" : "warm",
+					children: t$4(`is_${health}`)
+				}),
+				" ",
+				off && t$4.find(`off_${off.why}`)
+			] }),
+			a("p", {
+				class: "soft small",
+				children: [
+					types.join(", ") || t$4("all_events"),
+					" · ",
+					t$4("counts", {
+						delivered,
+						failed
+					})
+				]
+			}),
+			a("div", {
+				class: "side wrap",
+				children: [
+					a(Button, {
+						onPress: () => show(a(Attempts, {
+							id: path.id,
+							show
+						})),
+						children: t$4("attempts")
+					}),
+					a(Button, {
+						onPress: () => show(a(Form$1, {
+							...edited,
+							old: hook
+						})),
+						children: t$4("edit")
+					}),
+					button(isOn ? "pause" : "resume", turn),
+					button("renew", renew),
+					button("remove", () => call("DELETE /v1/webhooks/{id}", { path }))
+				]
+			})
+		]
+	});
+};
+var Form$1 = ({ restaurant_id, old, ...dialog }) => {
+	const url = useText(old?.url);
+	const types = useText(old?.types.join(", ") ?? "order.*");
+	const save = async (key) => {
+		const body = {
+			url: url.value.trim(),
+			types: types.value.split(/[,;\s]+/).filter(Boolean)
+		};
+		if (!old) return (await call("POST /v1/webhooks", {
+			body: {
+				...body,
+				restaurant_id
+			},
+			key
+		})).secret;
+		const headers = { "If-Match": `"${old.version}"` };
+		return call("PATCH /v1/webhooks/{id}", {
+			path: { id: old.webhook_id },
+			body,
+			headers
+		}).finally(dialog.onDone);
+	};
+	return a(Action, {
+		...dialog,
+		title: t$4(old ? "save" : "add_webhook"),
+		waits: !url.value.trim(),
+		onDo: save,
+		children: [a(Field, {
+			label: t$4("url"),
+			value: url,
+			placeholder: "https://",
+			autocomplete: "off"
+		}), a(Field, {
+			label: t$4("types"),
+			value: types,
+			hint: t$4("types_hint"),
+			autocomplete: "off"
+		})]
+	});
+};
+// src/start/integrations/page.tsx
+var Integrations = ({ restaurantId }) => {
+	const sheet = useSignal(null);
+	const show = (next) => {
+		sheet.value = next;
+	};
+	return a("div", {
+		class: "stack",
+		children: [
+			a("p", {
+				class: "soft",
+				children: t$4("about")
+			}),
+			a(Keys, {
+				restaurant_id: restaurantId,
+				show
+			}),
+			a(Webhooks, {
+				restaurant_id: restaurantId,
+				show
+			}),
+			sheet.value
+		]
+	});
+};
+// src/core/texts/desk-opening/index.ts
+var t$3 = speakLoaded("desk-opening");
+// src/desk/opening/fresh.tsx
+var Fresh = ({ read, every_ms, children }) => {
+	const state = useSignal({});
+	const load = async () => {
+		try {
+			state.value = {
+				value: await read(),
+				at: now()
+			};
+		} catch (error) {
+			state.value = {
+				...state.peek(),
+				problem: explain(error).text
+			};
+		}
+	};
+	y(() => void load(), []);
+	y(() => {
+		const timer = every_ms && setTimeout(load, every_ms);
+		return () => clearTimeout(timer);
+	}, [state.value]);
+	const { value, at, problem } = state.value;
+	return a(Loaded, {
+		value,
+		at,
+		problem,
+		onRetry: load,
+		children
+	});
+};
+// src/desk/opening/codes.tsx
+var LOOK_MS$5 = 3e3;
+var Codes = () => a($, { children: [
+	a("h2", { children: t$3("codes") }),
+	a("p", {
+		class: "soft",
+		children: t$3("codes_about")
+	}),
+	a(Fresh, {
+		read: () => call("GET /v1/admin/notices/unsent"),
+		every_ms: LOOK_MS$5,
+		children: ({ messages }) => a("ul", {
+			class: "stack",
+			children: [messages.length === 0 && a("li", { children: t$3("no_codes") }), messages.map(({ at, hint, title, text }) => a("li", {
+				class: "opening-message",
+				children: [a("b", { children: [
+					time(at),
+					hint,
+					title
+				].filter(Boolean).join(" · ") }), a("p", { children: text })]
+			}, `${at} ${hint} ${text}`))]
+		})
+	})
+] });
+var CodesLink = ({ steps = checklist().value?.steps }) => may("operator") && steps?.some(({ step, test_only }) => step === "messages" && test_only) ? a("a", {
+	href: openingPage("codes"),
+	children: t$3("codes")
+}) : null;
+// src/desk/opening/copyable.tsx
+var appLink = (publicUrl, app) => `${publicUrl}/${app}/`;
+var Copyable = ({ text }) => {
+	const copy = async () => {
+		try {
+			await navigator.clipboard.writeText(text);
+			toast({
+				text: t$3("copied"),
+				kind: "good"
+			});
+		} catch {
+			toast({
+				text: t$3("copy_by_hand"),
+				kind: "bad"
+			});
+		}
+	};
+	return a("div", {
+		class: "side wrap",
+		children: [a("pre", {
+			class: "grow",
+			dir: "ltr",
+			children: text
+		}), a(Button, {
+			onPress: copy,
+			children: t$3("copy")
+		})]
+	});
+};
+// src/desk/opening/draft.ts
+var savedText = ({ company, legal }, pointer) => {
+	const [, name, page, language = ""] = pointer.split("/");
+	if (page) return legal[page]?.[language] ?? "";
+	return name === "logo" ? company.logo?.hash ?? "" : String(company[name]);
+};
+var CompanyDraft = class {
+	#saved;
+	#fields = new Map();
+	problems = y$1({});
+	constructor(saved) {
+		this.#saved = saved;
 	}
+	get version() {
+		return this.#saved.company.version;
+	}
+	field(pointer) {
+		const field = this.#fields.get(pointer) ?? y$1(savedText(this.#saved, pointer));
+		this.#fields.set(pointer, field);
+		return field;
+	}
+	change() {
+		const details = {};
+		const legal = {};
+		for (const [pointer, { value }] of this.#fields) {
+			if (value === savedText(this.#saved, pointer)) continue;
+			const [, name = "", page, language = ""] = pointer.split("/");
+			if (page) legal[page] = {
+				...legal[page],
+				[language]: value
+			};
+			else details[name] = value;
+		}
+		return {
+			...details,
+			legal
+		};
+	}
+	rebase(newer) {
+		const conflicts = [];
+		for (const [pointer, field] of this.#fields) {
+			const [before, theirs] = [savedText(this.#saved, pointer), savedText(newer, pointer)];
+			if (field.value === before) field.value = theirs;
+			else if (theirs !== before) conflicts.push([pointer, theirs]);
+		}
+		this.#saved = newer;
+		return conflicts;
+	}
+};
+// src/desk/opening/form.tsx
+var QUOTED = 300;
+var save = async (draft) => {
+	const headers = { "If-Match": `"${draft.version}"` };
+	const { company } = await call("PATCH /v1/admin/company", {
+		headers,
+		body: draft.change()
+	});
+	const known = city().value;
+	if (known) city().set({
+		...known,
+		company
+	});
+	await checklist().refresh(readChecklist);
+	toast({
+		text: t$3("saved"),
+		kind: "good"
+	});
+	pages.go(openingPage());
+};
+var markFields = async (draft, error) => {
+	const { text, fields } = explain(error);
+	if (isRefused(error, "version_changed")) {
+		const newer = await call("GET /v1/company").catch(() => void 0);
+		for (const [pointer, theirs] of newer ? draft.rebase(newer) : []) fields[pointer] = t$3("theirs", { text: theirs.slice(0, QUOTED) });
+	}
+	draft.problems.value = fields;
+	return fields["/legal"] ? t$3("all_too_long") : text;
+};
+var Form = ({ draft, children }) => {
+	const isBusy = useSignal(false);
+	const problem = useSignal("");
+	const submit = async (event) => {
+		event.preventDefault();
+		if (isBusy.value) return;
+		isBusy.value = true;
+		problem.value = await save(draft).then(() => "", (error) => markFields(draft, error));
+		isBusy.value = false;
+	};
+	return a("form", {
+		class: "stack",
+		onSubmit: submit,
+		noValidate: true,
+		children: [
+			a("fieldset", {
+				class: "stack",
+				disabled: !may("operator"),
+				children
+			}),
+			problem.value && a("p", {
+				class: "opening-error",
+				role: "alert",
+				children: problem.value
+			}),
+			may("operator") ? a(Submit, {
+				busy: isBusy.value,
+				children: t$3("save")
+			}) : a("p", {
+				class: "soft",
+				children: t$3("only_operators")
+			})
+		]
+	});
+};
+var CompanyForm = (props) => a(Fresh, {
+	read: async () => new CompanyDraft(await call("GET /v1/company")),
+	children: (draft) => a(Form, {
+		draft,
+		children: props.children(draft)
+	})
 });
+var DraftField = ({ draft, at, most = 300, ...field }) => {
+	const value = draft.field(at);
+	const { [at]: problem, ...others } = draft.problems.value;
+	const clear = () => {
+		if (problem) draft.problems.value = others;
+	};
+	const invalid = [...value.value].length > most ? t$3("too_long", { most }) : field.invalid;
+	return a(Field, {
+		...field,
+		value,
+		problem,
+		invalid,
+		onInput: clear
+	});
+};
+// src/ui/smaller-photo.ts
+var LONGEST_SIDE = 1600;
+var QUALITY = .82;
+var smallerPhoto = async (file) => {
+	const picture = await createImageBitmap(file).catch(() => void 0);
+	if (!picture) return void 0;
+	const scale = Math.min(1, LONGEST_SIDE / Math.max(picture.width, picture.height));
+	const canvas = document.createElement("canvas");
+	canvas.width = Math.round(picture.width * scale);
+	canvas.height = Math.round(picture.height * scale);
+	const context = canvas.getContext("2d");
+	if (!context) return void 0;
+	context.fillStyle = "#fff";
+	context.fillRect(0, 0, canvas.width, canvas.height);
+	context.drawImage(picture, 0, 0, canvas.width, canvas.height);
+	picture.close();
+	return new Promise((resolve) => {
+		canvas.toBlob((photo) => resolve(photo ?? void 0), "image/jpeg", QUALITY);
+	});
+};
+// src/ui/photo-input.tsx
+var PhotoInput = ({ label, value, onChange, camera }) => {
+	const problem = useSignal();
+	const shown = useSignal();
+	y(() => {
+		const address = value && URL.createObjectURL(value);
+		shown.value = address;
+		return () => address && URL.revokeObjectURL(address);
+	}, [value, shown]);
+	const take = async (input) => {
+		const [file] = input.files ?? [];
+		if (!file) return;
+		const photo = await smallerPhoto(file);
+		problem.value = photo ? void 0 : shared("photo_unreadable");
+		if (photo) onChange(photo);
+		input.value = "";
+	};
+	return a("div", {
+		class: "photo",
+		children: [
+			shown.value && a("img", {
+				src: shown.value,
+				alt: label ?? shared("other_photo")
+			}),
+			a("label", {
+				class: value ? "button" : "take",
+				children: [
+					a("input", {
+						type: "file",
+						accept: "image/*",
+						capture: camera ? "environment" : void 0,
+						onChange: ({ currentTarget }) => take(currentTarget)
+					}),
+					a(Icon, { name: "camera" }),
+					value ? shared("other_photo") : label ?? shared("add_photo")
+				]
+			}),
+			value && a("button", {
+				type: "button",
+				class: "button quiet",
+				onClick: () => onChange(void 0),
+				children: shared("remove_photo")
+			}),
+			problem.value && a("p", {
+				class: "problem",
+				role: "alert",
+				children: [a(Icon, { name: "alert" }), problem.value]
+			})
+		]
+	});
+};
+// src/desk/opening/logo.tsx
+var SIDE = 640;
+var squared = async (file) => {
+	const picture = await createImageBitmap(file);
+	const canvas = new OffscreenCanvas(SIDE, SIDE);
+	const context = canvas.getContext("2d");
+	if (!context) return file;
+	const scale = SIDE / Math.max(picture.width, picture.height);
+	const [width, height] = [picture.width * scale, picture.height * scale];
+	context.fillStyle = "#fff";
+	context.fillRect(0, 0, SIDE, SIDE);
+	context.drawImage(picture, (SIDE - width) / 2, (SIDE - height) / 2, width, height);
+	return canvas.convertToBlob();
+};
+var LogoField = ({ hash }) => {
+	const isSending = useSignal(false);
+	const choose = async (file) => {
+		isSending.value = true;
+		try {
+			hash.value = file ? (await call("POST /v1/images", { body: await squared(file) })).hash : "";
+		} catch (error) {
+			toast({
+				text: explain(error).text,
+				kind: "bad"
+			});
+		}
+		isSending.value = false;
+	};
+	if (isSending.value) return a("button", {
+		type: "button",
+		class: "button",
+		"data-invalid": "",
+		children: shared("sending")
+	});
+	if (!hash.value) return a(PhotoInput, {
+		label: t$3("choose_logo"),
+		value: void 0,
+		onChange: choose
+	});
+	return a("div", {
+		class: "side",
+		children: [a("img", {
+			class: "opening-logo",
+			src: addressOf(`/img/${hash.value}-320.jpg`),
+			alt: t$3("logo")
+		}), a(Button, {
+			onPress: () => choose(),
+			children: t$3("remove_logo")
+		})]
+	});
+};
+// src/desk/opening/company.tsx
+var USUAL_COLOUR = "#0b6650";
+var PAGES = [
+	"terms",
+	"privacy",
+	"imprint"
+];
+var ColourField = ({ draft }) => {
+	const colour = draft.field("/colour");
+	const typed = colour.value.trim();
+	const isColour = /^#[\da-f]{6}$/i.test(typed);
+	return a($, { children: [a(DraftField, {
+		draft,
+		at: "/colour",
+		label: t$3("colour"),
+		hint: t$3("colour_hint"),
+		placeholder: USUAL_COLOUR,
+		invalid: typed && !isColour ? t$3("colour_invalid") : void 0,
+		optional: true
+	}), a("label", {
+		class: "side",
+		children: [a("input", {
+			type: "color",
+			value: isColour ? typed : USUAL_COLOUR,
+			onInput: ({ currentTarget }) => {
+				colour.value = currentTarget.value;
+			}
+		}), t$3("pick_colour")]
+	})] });
+};
+var CompanyStep = () => a(CompanyForm, { children: (draft) => a($, { children: [
+	a(DraftField, {
+		draft,
+		at: "/brand",
+		label: t$3("brand"),
+		most: 60
+	}),
+	a(DraftField, {
+		draft,
+		at: "/legal_name",
+		label: t$3("legal_name")
+	}),
+	a(DraftField, {
+		draft,
+		at: "/address",
+		label: t$3("address"),
+		lines: 3
+	}),
+	a(DraftField, {
+		draft,
+		at: "/vat_id",
+		label: t$7("vat_id"),
+		most: 60
+	}),
+	a(ColourField, { draft }),
+	a(LogoField, { hash: draft.field("/logo") })
+] }) });
+var SupportStep = () => a(CompanyForm, { children: (draft) => a($, { children: [a(DraftField, {
+	draft,
+	at: "/support_phone",
+	label: t$3("support_phone"),
+	type: "tel"
+}), a(DraftField, {
+	draft,
+	at: "/support_email",
+	label: t$3("support_email"),
+	type: "email"
+})] }) });
+var LegalFields = ({ draft }) => {
+	const ofCity = city().value?.language.split("-")[0] ?? language.value;
+	const chosen = useSignal(ofCity);
+	const names = new Intl.DisplayNames([language.value], { type: "language" });
+	const options = [...new Set([ofCity, ...LANGUAGES])].map((tag) => {
+		const written = PAGES.filter((page) => draft.field(`/legal/${page}/${tag}`).value.trim());
+		return {
+			value: tag,
+			text: `${names.of(tag)} (${written.length}/${PAGES.length})`
+		};
+	});
+	return a($, { children: [
+		a(Choose, {
+			label: t$3("language"),
+			value: chosen,
+			options
+		}),
+		a("p", {
+			class: "soft small",
+			children: t$3("legal_hint")
+		}),
+		PAGES.map((page) => {
+			const at = `/legal/${page}/${chosen.value}`;
+			return a(DraftField, {
+				draft,
+				at,
+				label: t$7(page),
+				lines: 8,
+				most: 1e5
+			}, at);
+		}),
+		a(LegalLinks, {})
+	] });
+};
+var LegalStep = () => a(CompanyForm, { children: (draft) => a(LegalFields, { draft }) });
+// src/desk/opening/configuration.tsx
+var MAP_REACH = .15;
+var recipes = ({ slug, centre }, publicUrl) => {
+	const extract = `region.osm.pbf --bbox ${[-.15, MAP_REACH].flatMap((by) => [centre.lng + by, centre.lat + by]).map((it) => it.toFixed(2)).join(",")}`;
+	const url = publicUrl.startsWith("https:") ? publicUrl : `https://${slug}.example.net`;
+	return {
+		payments: {
+			first: [`${url}/v1/gateway/stripe`],
+			lines: [
+				"[payments]",
+				"gateway = \"stripe\"",
+				"public_key = \"pk_live_YOURS\"",
+				"key_file = \"secrets/stripe-key\"",
+				"webhook_secret_file = \"secrets/stripe-webhook\""
+			],
+			manual: "payments"
+		},
+		messages: {
+			lines: [
+				"[notices]",
+				"adapter = \"http\"",
+				"email_url = \"smtps://user@mail.example.net\"",
+				"mail_from = \"orders@example.net\"",
+				"mail_password_file = \"secrets/mail-password\"",
+				"",
+				"[http]",
+				`public_urls = ["${url}"]`
+			],
+			manual: "messages"
+		},
+		map: {
+			first: [`fdctl map make ${extract} --out ${slug}.map`, `fdctl map roads ${extract} --out ${slug}.roads`],
+			lines: [
+				"[map]",
+				`file = "${slug}.map"`,
+				`roads = "${slug}.roads"`
+			],
+			manual: "map"
+		},
+		backup: {
+			first: ["fdctl backup status"],
+			lines: [
+				"[backup]",
+				`to = "s3://fd-backup/${slug}"`,
+				"credentials_file = \"secrets/backup-credentials\"",
+				`vault = { to = "s3://fd-vault/${slug}", credentials_file = "secrets/vault-credentials" }`
+			],
+			manual: "backup"
+		},
+		webhooks: {
+			lines: ["[webhooks]", "plain_on_loopback = false"],
+			manual: "configuration"
+		}
+	};
+};
+var ConfigurationStep = ({ step: { step, test_only }, publicUrl }) => {
+	const known = city().value;
+	const recipe = known && recipes(known, publicUrl)[step];
+	if (!recipe) return null;
+	const how = t$3.find(`${step}_how`);
+	return a($, { children: [
+		step === "messages" && test_only && may("operator") && a("a", {
+			href: openingPage("codes"),
+			children: t$3("codes")
+		}),
+		how && a("p", { children: how }),
+		recipe.first && a(Copyable, { text: recipe.first.join("\n") }),
+		a("p", { children: t$3("configure") }),
+		a(Copyable, { text: recipe.lines.join("\n") }),
+		a("p", {
+			class: "soft small",
+			children: t$3("manual", { page: `docs/operate/${recipe.manual}.md` })
+		})
+	] });
+};
+// src/desk/opening/joining.tsx
+var JoiningStep = ({ step, publicUrl }) => {
+	const isCourier = step.step === "courier";
+	return a($, { children: [
+		a("p", { children: t$3(isCourier ? "courier_how" : "restaurant_how") }),
+		a(Copyable, { text: appLink(publicUrl, isCourier ? "courier" : "kitchen") }),
+		a("div", {
+			class: "side wrap",
+			children: [a(ButtonLink, {
+				kind: "main",
+				href: pages.to("queue", { part: "approvals" }),
+				children: t$3("applications")
+			}), !isCourier && a(ButtonLink, {
+				href: pages.to("list", { part: "restaurants" }),
+				children: t$3("add_yourself")
+			})]
+		})
+	] });
+};
+// src/desk/opening/prices.tsx
+var Decide$1 = ({ step, links }) => {
+	const keep = async () => {
+		try {
+			checklist().set(await call("POST /v1/admin/opening/confirm", { body: { step: step.step } }));
+			pages.go(openingPage());
+		} catch (error) {
+			toast({
+				text: explain(error).text,
+				kind: "bad"
+			});
+		}
+	};
+	if (!may("operator")) return null;
+	return a("div", {
+		class: "side wrap",
+		children: [!step.done && a(Button, {
+			kind: "main",
+			onPress: keep,
+			children: t$3("keep")
+		}), Object.entries(links).map(([part, text]) => a(ButtonLink, {
+			href: pages.to("part", { part }),
+			children: text
+		}, part))]
+	});
+};
+var TaxesStep = ({ step }) => a(Fresh, {
+	read: () => call("GET /v1/admin/taxes"),
+	children: ({ now }) => a("div", {
+		class: "stack",
+		children: [
+			a(Facts, { of: Object.entries(now.classes).map(([name, rate]) => [name === "standard" ? t$3("standard_rate") : name, taxRate(rate)]) }),
+			a("p", { children: t$3(now.included ? "tax_included" : "tax_added") }),
+			a(Decide$1, {
+				step,
+				links: { taxes: t$3("change_taxes") }
+			})
+		]
+	})
+});
+var amount$1 = (value) => money(inCurrency(value ?? 0));
+var plusShare = (millionths) => millionths ? ` + ${taxRate(millionths)}` : "";
+var FeesStep = ({ step }) => a(Fresh, {
+	read: () => Promise.all([call("GET /v1/admin/fees"), call("GET /v1/admin/settings")]),
+	children: ([{ now: fees }, { now: rules }]) => a("div", {
+		class: "stack",
+		children: [a(Facts, { of: [
+			[t$3("delivery_fee"), fees.delivery?.base == null ? t$3("by_restaurant") : amount$1(fees.delivery.base)],
+			[t$3("service_fee"), amount$1(fees.service) + plusShare(fees.service_millionths)],
+			[t$3("commission"), taxRate(rules.commission_millionths ?? 0)],
+			[t$3("courier_pay"), `${amount$1(rules.courier_base)} + ${amount$1(rules.courier_per_km)}/km`]
+		] }), a(Decide$1, {
+			step,
+			links: {
+				fees: t$3("change_fees"),
+				settings: t$3("change_pay")
+			}
+		})]
+	})
+});
+// src/desk/opening/steps.ts
+var STEPS = {
+	company: CompanyStep,
+	support: SupportStep,
+	legal: LegalStep,
+	taxes: TaxesStep,
+	fees: FeesStep,
+	payments: ConfigurationStep,
+	messages: ConfigurationStep,
+	map: ConfigurationStep,
+	backup: ConfigurationStep,
+	webhooks: ConfigurationStep,
+	restaurant: JoiningStep,
+	courier: JoiningStep
+};
+// src/desk/opening/page.tsx
+var LOOK_MS$4 = 1e4;
+var nameOf$3 = (name) => t$3.find(name) ?? t$7.find(name) ?? name;
+var aboutOf = ({ step, advice }) => t$3.find(`${step}_about`) ?? advice;
+var State = ({ step }) => {
+	if (step.test_only) return a(Badge, {
+		kind: "warm",
+		icon: "alert",
+		children: t$3("test_only")
+	});
+	return step.done ? a(Badge, {
+		kind: "good",
+		icon: "check",
+		children: t$3("done")
+	}) : a(Badge, { children: t$3("to_do") });
+};
+var StepRow = ({ step, number }) => {
+	const parts = step.lacks.map(nameOf$3).join(", ");
+	const left = parts ? t$3("lacks", { parts }) : aboutOf(step);
+	return a(Row, {
+		href: openingPage(step.step),
+		picture: a("span", {
+			class: step.done ? "opening-mark is-done" : "opening-mark",
+			"aria-hidden": "true",
+			children: step.done ? a(Icon, { name: "check" }) : number
+		}),
+		title: a($, { children: [
+			nameOf$3(step.step),
+			" ",
+			step.test_only && a(State, { step })
+		] }),
+		detail: step.done ? t$3("done") : left
+	});
+};
+var Steps = ({ steps, public_url }) => {
+	const done = steps.filter((step) => step.done).length;
+	return a($, { children: [
+		a("section", {
+			class: "card stack",
+			children: [
+				a("h2", { children: t$3(done === steps.length ? "all_done" : "title") }),
+				a("label", { children: [t$3("progress", {
+					done,
+					all: steps.length
+				}), a("progress", {
+					value: done,
+					max: steps.length
+				})] }),
+				steps.some((step) => step.test_only) && a("p", {
+					class: "soft",
+					children: t$3("still_testing")
+				}),
+				a(CodesLink, { steps })
+			]
+		}),
+		a(Rows, { children: steps.map((step, at) => a(StepRow, {
+			step,
+			number: at + 1
+		}, step.step)) }),
+		a("section", {
+			class: "card stack",
+			children: [a("h2", { children: t$3("customers_link") }), a(Copyable, { text: appLink(public_url, "app") })]
+		})
+	] });
+};
+var Detail = ({ children }) => a($, { children: [a("div", { children: a(ButtonLink, {
+	kind: "quiet",
+	icon: "back",
+	href: openingPage(),
+	children: t$3("all_steps")
+}) }), a("section", {
+	class: "card stack",
+	children
+})] });
+var contentOf$1 = (list, open) => {
+	if (open === "codes") return a(Detail, { children: a(Codes, {}) });
+	const step = list.steps.find((it) => it.step === open);
+	if (!step) return a(Steps, { ...list });
+	const Screen = STEPS[step.step];
+	return a(Detail, { children: [
+		a("div", {
+			class: "side wrap",
+			children: [a("h2", { children: nameOf$3(step.step) }), a(State, { step })]
+		}),
+		!step.done && a("p", {
+			class: "soft",
+			children: aboutOf(step)
+		}),
+		Screen && a(Screen, {
+			step,
+			publicUrl: list.public_url
+		})
+	] });
+};
+var OpeningView = ({ list, open }) => a("div", {
+	class: "opening stack",
+	children: contentOf$1(list, open)
+});
+var OpeningPage = () => {
+	const open = pages.now.value.query.get("step");
+	y(() => {
+		const timer = setInterval(() => document.hidden || checklist().load(readChecklist), LOOK_MS$4);
+		return () => clearInterval(timer);
+	}, []);
+	return a(Shown, {
+		name: "opening",
+		read: readChecklist,
+		children: (list) => a(OpeningView, {
+			list,
+			open
+		})
+	}, open);
+};
+// src/core/texts/desk-actions/en.ts
+var en$1 = {
+	accept_order: "Order: accept",
+	cancel_order: "Order: cancel",
+	delay_order: "Order: delay",
+	hand_over_order: "Order: hand over",
+	no_show_order: "Order: not collected",
+	place_order: "Order: create",
+	ready_order: "Order: ready",
+	refund_order: "Order: refund",
+	reject_order: "Order: reject",
+	seen_order: "Order: view",
+	start_order: "Order: prepare",
+	add_address: "Address: add",
+	change_address: "Address: change",
+	drop_address: "Address: remove",
+	add_node: "Node: add",
+	remove_node: "Node: remove",
+	add_payment_method: "Card: add",
+	drop_payment_method: "Card: remove",
+	prefer_payment_method: "Card: prefer",
+	advance_delivery: "Delivery: advance",
+	direct_delivery: "Delivery: decide",
+	drop_delivery: "Delivery: give back",
+	fail_delivery: "Delivery: failed",
+	join_delivery: "Delivery: combine",
+	swap_deliveries: "Delivery: swap",
+	unassign_delivery: "Delivery: unassign",
+	answer_claim: "Complaint: answer",
+	make_claim: "Complaint: create",
+	settle_claim: "Complaint: decide",
+	answer_substitution: "Replacement: answer",
+	propose_substitution: "Replacement: send",
+	approve_courier: "Courier: approve",
+	set_courier_rules: "Courier: settings",
+	sign_up_courier: "Courier: create",
+	approve_restaurant: "Restaurant: approve",
+	put_restaurant: "Restaurant: save",
+	ask_gateway: "Payment: check",
+	compare_payments: "Payment: compare",
+	retry_payment: "Payment: repeat",
+	ban_account: "Account: ban",
+	unban_account: "Account: unban",
+	change_profile: "Account: change",
+	erase_again: "Account: erase again",
+	erase_person: "Account: erase",
+	export_person: "Account: export",
+	find_people: "Account: search",
+	sign_up: "Account: create",
+	change_webhook: "Webhook: change",
+	drop_webhook: "Webhook: remove",
+	end_webhook: "Webhook: end",
+	put_webhook: "Webhook: save",
+	record_deliveries: "Webhook: send",
+	replay_webhook: "Webhook: repeat",
+	rotate_webhook: "Webhook: renew",
+	clear_debt: "Debt: remove",
+	decide_fraud_case: "Fraud case: decide",
+	put_fraud_rules: "Fraud rules: save",
+	decline_offer: "Offer: reject",
+	offer_delivery: "Offer: send",
+	offer_planned_delivery: "Offer: send as planned",
+	take_offer: "Offer: accept",
+	withdraw_offer: "Offer: cancel",
+	drop_dated_hours: "Special hours: remove",
+	put_dated_hours: "Special hours: save",
+	set_hours: "Opening hours: change",
+	drop_device: "Device: remove",
+	put_device: "Device: save",
+	edit_menu: "Menu: change",
+	put_menu: "Menu: save",
+	fire_deadline: "Deadline: end",
+	found_city: "City: create",
+	open_city: "City: open",
+	restore_city: "City: restore",
+	set_terms: "City: settings",
+	grant_role: "Role: add",
+	take_role: "Role: remove",
+	grant_staff: "Staff: change",
+	hold_level: "Level: hold",
+	raise_level: "Level: raise",
+	release_level: "Level: approve",
+	impose_ban: "Ban: add",
+	lift_ban: "Ban: remove",
+	make_key: "API key: create",
+	revoke_key: "API key: remove",
+	replace_lost_key: "Lost key: renew",
+	make_payout: "Payout: record",
+	make_quote: "Price quote: create",
+	make_snapshot: "Snapshot: create",
+	note_appeal: "Appeal: record",
+	put_coupon: "Coupon: save",
+	put_image: "Picture: save",
+	attach_proof: "Photo at the door: add",
+	rate_order: "Review: save",
+	reply_rating: "Review: answer",
+	read_trail: "Trail: view",
+	store_trail: "Trail: save",
+	rebuild_search: "Search index: renew",
+	record_arrival: "Arrival: record",
+	record_difference: "Payment difference: record",
+	record_gateway_answer: "Gateway answer: record",
+	record_gateway_event: "Gateway event: record",
+	record_notices: "Message: record",
+	retry_notice: "Message: repeat",
+	log_contact: "Contact: record",
+	recover_contact: "Contact: restore",
+	close_session: "Login: end",
+	open_session: "Login: open",
+	rotate_session: "Login: renew",
+	close_all_sessions: "All logins: end",
+	send_code: "Code: send",
+	use_code: "Code: use",
+	set_alert_phone: "Alert phone: change",
+	set_availability: "Availability: change",
+	set_capacity: "Capacity: change",
+	set_courier_online: "Shift: change",
+	set_favourite: "Favourite: change",
+	set_password: "Password: change",
+	count_wrong_password: "Wrong password: record",
+	set_preferences: "Notifications: change",
+	set_quarantine: "Quarantine: change",
+	set_stock: "Stock: change",
+	take_measure: "Restriction: change",
+	tip_order: "Tip: add",
+	transfer_leader: "Leader: change",
+	trim_feed: "Old events: remove",
+	accept_invitation: "Invitation: accept",
+	invite_staff: "Invitation: create",
+	withdraw_invitation: "Invitation: remove",
+	confirm_menu: "Menu: confirm",
+	confirm_opening_step: "Opening checklist: confirm",
+	moderate_review: "Review: decide",
+	report_review: "Review: report",
+	reapply_courier: "Courier: apply again",
+	reject_courier: "Courier: reject",
+	reapply_restaurant: "Restaurant: apply again",
+	reject_restaurant: "Restaurant: reject",
+	set_company: "Company: change",
+	show_contact: "Contact: view"
+};
+// src/core/texts/desk-actions/index.ts
+var t$2 = speakLoaded("desk-actions");
 // src/desk/city/audit.tsx
-var idOf$1 = (id) => {
-	if (!id) return void 0;
+var VERDICTS = ["yes", "repeat"];
+var OTHER = "other";
+var linkOf = (id, team) => {
+	const name = team.find((one) => one.account_id === id)?.name ?? restaurant(id)?.name;
 	const page = pageOf(id);
 	return page ? a("a", {
 		href: page,
-		children: shortOf(id)
-	}) : id;
+		children: [name ?? shortOf(id), " "]
+	}, id) : t$5.find(`actor_${id}`) ?? a("code", { children: [id, " "] }, id);
 };
-var Audit = () => {
-	const [actor, subject, command] = [
+var orderCalled = async (number, to) => {
+	for (let cursor;;) {
+		const page = await call("GET /v1/admin/orders", { query: {
+			number,
+			to,
+			cursor,
+			limit: 1
+		} });
+		if (page.data[0] || !page.next_cursor) return page.data[0]?.order_id;
+		cursor = page.next_cursor;
+	}
+};
+var searchOf = (filter) => {
+	let { subject } = filter;
+	return async (cursor) => {
+		const number = numberIn(subject ?? "");
+		const id = number && await orderCalled(number, filter.to);
+		if (number && !id) return { data: [] };
+		subject = id ?? subject;
+		const query = {
+			...filter,
+			subject,
+			cursor,
+			limit: 100,
+			newest_first: true
+		};
+		return call("GET /v1/admin/audit/find", { query });
+	};
+};
+var Filters = ({ team, onFind }) => {
+	const [actor, other, subject, command] = [
+		useText(),
 		useText(),
 		useText(),
 		useText()
 	];
-	const asked = useSignal({});
-	const rows = useRows(JSON.stringify(asked.value), (cursor) => call("GET /v1/admin/audit/find", { query: {
-		...asked.value,
-		cursor,
-		limit: 100
-	} }));
+	const [from, until] = [useText(), useText()];
 	const find = (event) => {
 		event.preventDefault();
-		const text = (value) => value.trim() || void 0;
+		onFind({
+			actor: (actor.value === OTHER ? other.value.trim() : actor.value) || void 0,
+			subject: subject.value.trim() || void 0,
+			command: command.value || void 0,
+			from: beginningOf(from.value),
+			to: endOf(until.value)
+		});
+	};
+	const all = {
+		value: "",
+		text: t$5("only_all")
+	};
+	const actors = [...team.map(({ account_id: value, name }) => ({
+		value,
+		text: name ?? shortOf(value)
+	})), ...[
+		"system",
+		"anyone",
+		OTHER
+	].map((value) => ({
+		value,
+		text: t$5(`actor_${value}`)
+	}))];
+	const commands = Object.keys(en$1).map((value) => ({
+		value,
+		text: commandName(value)
+	})).sort((a, b) => a.text.localeCompare(b.text));
+	return a("form", {
+		class: "fields audit",
+		onSubmit: find,
+		children: [
+			a(Until, {
+				value: from,
+				label: t$5("period_from"),
+				least: ""
+			}),
+			a(Until, {
+				value: until,
+				least: from.value
+			}),
+			a(Choose, {
+				label: t$5("actor"),
+				value: actor,
+				options: [all, ...actors]
+			}),
+			actor.value === OTHER && a(Field, {
+				label: t$5("id"),
+				value: other,
+				placeholder: "acc_…"
+			}),
+			a(Choose, {
+				label: t$5("command"),
+				value: command,
+				options: [all, ...commands]
+			}),
+			a(Field, {
+				label: t$5("number_or_id"),
+				value: subject,
+				autocomplete: "off"
+			}),
+			a(Submit, {
+				kind: "plain",
+				icon: "search",
+				children: t$5("find")
+			})
+		]
+	});
+};
+var commandName = (name) => t$2.find(name) ?? name.replaceAll("_", " ");
+var verdictOf = ({ verdict }) => {
+	const known = VERDICTS.find((one) => one === verdict);
+	if (known) return a(Badge, {
+		kind: known === "yes" ? "good" : "plain",
+		children: t$5(`verdict_${known}`)
+	});
+	return a($, { children: [
+		a(Badge, {
+			kind: "bad",
+			children: t$5("verdict_no")
+		}),
+		" ",
+		a("code", { children: verdict })
+	] });
+};
+var Audit = () => {
+	const asked = useSignal({
+		turn: 0,
+		filter: {}
+	});
+	const rows = useRows(`${asked.value.turn}`, searchOf(asked.value.filter));
+	const team = useRows("roles", () => call("GET /v1/admin/roles")).all?.filter(({ holds }) => holds) ?? [];
+	useRestaurants();
+	const find = (filter) => {
 		asked.value = {
-			actor: text(actor.value),
-			subject: text(subject.value),
-			command: text(command.value)
+			turn: asked.value.turn + 1,
+			filter
 		};
 	};
 	return a("div", {
@@ -728,798 +1619,270 @@ var Audit = () => {
 			a(Shown, {
 				name: "audit",
 				read: () => answer("GET /v1/admin/audit/head"),
-				children: ({ index, at, hash }) => a("section", {
+				children: ({ index, at, hash }) => a("details", {
 					class: "card",
-					children: [a(Facts, { of: [[t$1("last_entry"), `${index} · ${date(at)}, ${time(at)}`], [t$1("seal"), a("code", { children: hash }, "seal")]] }), a("p", {
-						class: "soft small",
-						children: t$1("audit_more")
-					})]
+					children: [
+						a("summary", { children: t$5("last_entry") }),
+						a(Facts, { of: [[t$5("entry"), `${index} · ${date(at)}, ${time(at)}`], [t$5("seal"), a("code", { children: hash }, "seal")]] }),
+						a("p", {
+							class: "soft small",
+							children: t$5("audit_more")
+						})
+					]
 				})
 			}),
-			a("form", {
-				class: "fields",
-				onSubmit: find,
-				children: [
-					a(Field, {
-						label: t$1("actor"),
-						value: actor,
-						placeholder: "acc_…",
-						autocomplete: "off"
-					}),
-					a(Field, {
-						label: t$1("subject"),
-						value: subject,
-						placeholder: "ord_…",
-						autocomplete: "off"
-					}),
-					a(Field, {
-						label: t$1("command"),
-						value: command,
-						placeholder: "refund_order",
-						autocomplete: "off"
-					}),
-					a("div", {
-						class: "all",
-						children: a(Submit, {
-							kind: "plain",
-							icon: "search",
-							children: t$1("find")
-						})
-					})
-				]
+			a(Filters, {
+				team,
+				onFind: find
 			}),
 			a(Tabled, {
-				label: t$1("audit"),
+				label: t$5("audit"),
 				of: rows,
 				keyOf: ({ index }) => `${index}`,
 				empty: {
 					icon: "shield",
-					title: t$1("no_entries")
+					title: t$5("no_entries"),
+					text: t$5("widen_search")
 				},
 				columns: [
 					{
-						text: t$1("entry"),
+						text: t$5("command"),
+						width: 1.8,
+						show: ({ command }) => a("b", { children: commandName(command) })
+					},
+					{
+						text: t$5("when"),
+						width: 1.6,
+						show: ({ at }) => `${date(at)}, ${time(at)}`
+					},
+					{
+						text: t$5("actor"),
+						show: ({ actor }) => linkOf(actor, team)
+					},
+					{
+						text: t$5("subject"),
+						show: ({ subject }) => subject?.split(" ").map((id) => linkOf(id, team))
+					},
+					{
+						text: t$5("reason"),
+						width: 1.5,
+						show: ({ reason }) => reason && a("bdi", { children: reason })
+					},
+					{
+						text: t$5("verdict"),
+						show: verdictOf
+					},
+					{
+						text: t$5("entry"),
 						width: "6rem",
+						number: true,
 						show: ({ index }) => index
-					},
-					{
-						text: t$1("when"),
-						width: 1.2,
-						show: ({ at }) => `${day(at)}, ${time(at)}`
-					},
-					{
-						text: t$1("actor"),
-						show: (entry) => idOf$1(entry.actor)
-					},
-					{
-						text: t$1("command"),
-						width: 1.3,
-						show: (entry) => entry.command.replaceAll("_", " ")
-					},
-					{
-						text: t$1("subject"),
-						show: (entry) => idOf$1(entry.subject)
-					},
-					{
-						text: t$1("reason"),
-						width: 2,
-						show: (entry) => a("bdi", { children: entry.reason })
-					},
-					{
-						text: t$1("verdict"),
-						show: ({ verdict }) => a(Badge, {
-							kind: verdict === "yes" ? "good" : "plain",
-							children: verdict
-						})
 					}
 				]
 			})
 		]
 	});
 };
-// src/core/texts/desk-terms/de.ts
-var de$1 = {
-	case_open: "Offen",
-	case_allowed: "Erlaubt",
-	case_denied: "Abgelehnt",
-	case_moot: "Vor der Entscheidung beendet",
-	fraud_allow: "Erlauben",
-	fraud_deny: "Ablehnen",
-	signal_account_orders_hour: "Bestellungen dieser Person in einer Stunde",
-	signal_account_orders_day: "Bestellungen dieser Person an einem Tag",
-	signal_account_orders_week: "Bestellungen dieser Person in einer Woche",
-	signal_device_orders_hour: "Bestellungen von diesem Gerät in einer Stunde",
-	signal_device_orders_day: "Bestellungen von diesem Gerät an einem Tag",
-	signal_card_orders_hour: "Bestellungen mit dieser Karte in einer Stunde",
-	signal_card_orders_day: "Bestellungen mit dieser Karte an einem Tag",
-	signal_address_orders_hour: "Bestellungen an diese Adresse in einer Stunde",
-	signal_address_orders_day: "Bestellungen an diese Adresse an einem Tag",
-	signal_device_accounts: "Personen, die von diesem Gerät bestellten",
-	signal_card_accounts: "Personen, die mit dieser Karte bestellten",
-	signal_address_accounts: "Personen, die an diese Adresse bestellten",
-	signal_new_account_total: "Bestellsumme eines heute erstellten Kontos",
-	signal_coupon_by_others: "Gutscheine, die andere mit diesem Gerät oder dieser Karte nutzten",
-	signal_declines_hour: "Abgelehnte Karten in einer Stunde",
-	signal_declines_day: "Abgelehnte Karten an einem Tag",
-	signal_refund_permille: "Anteil der Bestellungen mit Erstattung",
-	signal_claim_permille: "Anteil der Bestellungen mit Beschwerde",
-	signal_total_percent_of_median: "Summe im Vergleich zur üblichen",
-	signal_refused_on_the_way: "Bestellungen, die abgelehnt wurden, als das Essen unterwegs war",
-	signal_same_courier_week: "Lieferungen durch denselben Kurier in einer Woche",
-	signal_shares_device_with_courier: "Kuriere, die dieses Gerät nutzen",
-	signal_like_banned: "Gerät, Karte oder Adresse einer gesperrten Person",
-	signal_throwaway_mail: "Wegwerf-Adresse",
-	signal_no_device: "Neues Konto ohne Geräte-ID",
-	signal_impossible_ride_permille: "Anteil unmöglich schneller Fahrten",
-	mode_shadow: "Nur beobachten",
-	mode_enforce: "Bestellungen blockieren",
-	mode_more_shadow: "Punkte werden gespeichert. Keine Bestellung wird angehalten.",
-	mode_more_enforce: "Verdächtige Bestellungen warten auf deine Prüfung oder werden abgelehnt.",
-	unreviewed_cancel: "Bestellung stornieren",
-	unreviewed_release: "Bestellung erlauben",
-	holder_platform: "Plattform",
-	holder_gateway: "Zahlungsanbieter",
-	holder_till: "Bargeld",
-	holder_bank: "Bank",
-	holder_tax: "Steuern",
-	holder_disputed: "Angefochten",
-	posting_dishes: "Gerichte",
-	posting_coupon: "Gutschein",
-	posting_commission: "Provision",
-	posting_delivery_fee: "Liefergebühr",
-	posting_fees: "Gebühren",
-	posting_tax: "Steuer",
-	posting_tip: "Trinkgeld",
-	posting_delivery_base: "für die Lieferung",
-	posting_distance: "für die Strecke",
-	posting_call_out: "Fahrt ohne Zustellung",
-	posting_loss: "Verlust",
-	posting_capture: "Karte",
-	posting_cash: "bar",
-	posting_refund: "Erstattung",
-	posting_dispute: "Anfechtung",
-	posting_debt: "Schuld",
-	posting_payout: "Auszahlung",
-	ledger_order_ended: "Bestellung beendet",
-	ledger_captured: "Mit Karte bezahlt",
-	ledger_captured_unowed: "Zu viel eingezogen",
-	ledger_cash_collected: "Bar bezahlt",
-	ledger_tip_captured: "Trinkgeld",
-	ledger_refunded: "Erstattung",
-	ledger_refunded_by_hand: "Erstattung in bar",
-	ledger_refund_returned: "Erstattung fehlgeschlagen und zurückgebucht",
-	ledger_dispute_opened: "Anfechtung begonnen",
-	ledger_dispute_won: "Anfechtung gewonnen",
-	ledger_dispute_lost: "Anfechtung verloren",
-	ledger_debt_paid: "Schuld bezahlt",
-	ledger_debt_forgiven: "Schuld erlassen",
-	ledger_paid_out: "Ausgezahlt",
-	gives_percent: "Prozent",
-	gives_fixed: "Ein Betrag",
-	gives_free_delivery: "Freie Lieferung",
-	node_leader: "Leader",
-	node_follower: "Follower",
-	node_candidate: "Kandidat",
-	node_learner: "Holt auf",
-	node_stopped: "Angehalten",
-	field_base: "Grundgebühr",
-	field_included_m: "Enthaltene Strecke",
-	field_per_100m: "Je weitere 100 m",
-	field_free_from: "Frei ab",
-	field_service: "Servicegebühr",
-	field_service_millionths: "Prozentsatz der Gerichte",
-	field_service_at_most: "Maximale Servicegebühr",
-	field_small_below: "Kleine Bestellung unter",
-	field_small_fee: "Gebühr für kleine Bestellungen",
-	field_bag: "Tüte",
-	field_minimum: "Mindestbestellwert",
-	field_per_person: "Nutzungen je Person",
-	field_total: "Nutzungen insgesamt",
-	field_budget: "Budget",
-	field_amount: "Betrag",
-	field_millionths: "Prozentsatz der Gerichte",
-	field_up_to: "Maximum",
-	field_review_from: "Punkte zum Prüfen",
-	field_deny_from: "Punkte zum Ablehnen",
-	field_review_s: "Sekunden zum Prüfen",
-	field_quote_ms: "Preis gültig für",
-	field_pay_by_ms: "Zeit zum Zahlen",
-	field_accept_ms: "Zeit für die Antwort der Küche",
-	field_substitution_ms: "Zeit für die Antwort auf einen Vorschlag",
-	field_no_courier_ms: "Storniert ohne Kurier nach",
-	field_pin_from: "PIN an der Tür für Bestellungen ab",
-	field_alert_push_ms: "Tablets klingeln wieder nach",
-	field_alert_sms_ms: "SMS nach",
-	field_alert_call_ms: "Anruf nach",
-	field_alert_operators_ms: "Leitung wird informiert nach",
-	field_offer_ms: "Zeit für die Antwort auf ein Angebot",
-	field_courier_base: "Lohn je Lieferung",
-	field_courier_per_km: "Lohn je Kilometer",
-	field_callout_fee: "Lohn für eine Fahrt ohne Zustellung",
-	field_commission_millionths: "Provision auf Gerichte",
-	field_claim_answer_ms: "Zeit für die Antwort auf eine Beschwerde",
-	field_claim_limit: "Automatische Erstattung bis",
-	field_late_cancel_ms: "Kostenlos stornieren ab einer Verspätung von",
-	field_no_courier_cancel_ms: "Ohne Kurier ab einer Verspätung von",
-	field_commission_back_millionths: "Bei Erstattung zurückgegebene Provision",
-	field_courier_loss_millionths: "Höchster Abzug vom Lohn einer Lieferung",
-	field_tip_limit_millionths: "Höchstes Trinkgeld, vom Bestellwert",
-	field_tip_ms: "Zeit für Trinkgeld",
-	empty_base: "Leer lassen für die Gebühr des Restaurants.",
-	empty_free_from: "Leer lassen für nie.",
-	empty_pin_from: "Leer lassen für nie.",
-	group_orders: "Bestellungen",
-	group_alerts: "Wenn eine Küche nicht reagiert",
-	group_couriers: "Kuriere",
-	group_money: "Geld"
-};
-// src/core/texts/desk-terms/en.ts
-var en$1 = {
-	case_open: "To decide",
-	case_allowed: "Allowed",
-	case_denied: "Rejected",
-	case_moot: "Ended before a decision",
-	fraud_allow: "Allow",
-	fraud_deny: "Reject",
-	signal_account_orders_hour: "Orders of this person in an hour",
-	signal_account_orders_day: "Orders of this person in a day",
-	signal_account_orders_week: "Orders of this person in a week",
-	signal_device_orders_hour: "Orders from this device in an hour",
-	signal_device_orders_day: "Orders from this device in a day",
-	signal_card_orders_hour: "Orders with this card in an hour",
-	signal_card_orders_day: "Orders with this card in a day",
-	signal_address_orders_hour: "Orders to this address in an hour",
-	signal_address_orders_day: "Orders to this address in a day",
-	signal_device_accounts: "People who ordered from this device",
-	signal_card_accounts: "People who ordered with this card",
-	signal_address_accounts: "People who ordered to this address",
-	signal_new_account_total: "Order total of an account created today",
-	signal_coupon_by_others: "Coupons that other people used with this device or card",
-	signal_declines_hour: "Declined cards in an hour",
-	signal_declines_day: "Declined cards in a day",
-	signal_refund_permille: "Share of orders with a refund",
-	signal_claim_permille: "Share of orders with a complaint",
-	signal_total_percent_of_median: "Order total compared with their usual one",
-	signal_refused_on_the_way: "Orders refused while the food was on its way",
-	signal_same_courier_week: "Deliveries by the same courier in a week",
-	signal_shares_device_with_courier: "Couriers who use this device",
-	signal_like_banned: "Device, card or address of a banned person",
-	signal_throwaway_mail: "Disposable e-mail address",
-	signal_no_device: "New account without a device ID",
-	signal_impossible_ride_permille: "Share of impossibly fast trips",
-	mode_shadow: "Monitor only",
-	mode_enforce: "Block orders",
-	mode_more_shadow: "Points are recorded. No order is stopped.",
-	mode_more_enforce: "Suspicious orders wait for your review or are rejected.",
-	unreviewed_cancel: "Cancel the order",
-	unreviewed_release: "Allow the order",
-	holder_platform: "Platform",
-	holder_gateway: "Payment gateway",
-	holder_till: "Cash",
-	holder_bank: "Bank",
-	holder_tax: "Taxes",
-	holder_disputed: "Disputed",
-	posting_dishes: "dishes",
-	posting_coupon: "coupon",
-	posting_commission: "commission",
-	posting_delivery_fee: "delivery fee",
-	posting_fees: "fees",
-	posting_tax: "tax",
-	posting_tip: "tip",
-	posting_delivery_base: "for the delivery",
-	posting_distance: "for the distance",
-	posting_call_out: "trip without delivery",
-	posting_loss: "loss",
-	posting_capture: "card",
-	posting_cash: "cash",
-	posting_refund: "refund",
-	posting_dispute: "dispute",
-	posting_debt: "debt",
-	posting_payout: "payout",
-	ledger_order_ended: "Order ended",
-	ledger_captured: "Paid by card",
-	ledger_captured_unowed: "Charged too much",
-	ledger_cash_collected: "Paid in cash",
-	ledger_tip_captured: "Tip",
-	ledger_refunded: "Refund",
-	ledger_refunded_by_hand: "Refund in cash",
-	ledger_refund_returned: "Refund failed and returned",
-	ledger_dispute_opened: "Dispute opened",
-	ledger_dispute_won: "Dispute won",
-	ledger_dispute_lost: "Dispute lost",
-	ledger_debt_paid: "Debt paid",
-	ledger_debt_forgiven: "Debt forgiven",
-	ledger_paid_out: "Paid out",
-	gives_percent: "Percent",
-	gives_fixed: "An amount",
-	gives_free_delivery: "Free delivery",
-	node_leader: "Leader",
-	node_follower: "Follower",
-	node_candidate: "Candidate",
-	node_learner: "Catching up",
-	node_stopped: "Stopped",
-	field_base: "Base fee",
-	field_included_m: "Distance included",
-	field_per_100m: "Each additional 100 m",
-	field_free_from: "Free from",
-	field_service: "Service fee",
-	field_service_millionths: "Percentage of the dishes",
-	field_service_at_most: "Service fee limit",
-	field_small_below: "Small order below",
-	field_small_fee: "Fee for small orders",
-	field_bag: "Bag",
-	field_minimum: "Minimum order",
-	field_per_person: "Uses per person",
-	field_total: "Total uses",
-	field_budget: "Budget",
-	field_amount: "Amount",
-	field_millionths: "Percentage of the dishes",
-	field_up_to: "Maximum",
-	field_review_from: "Points to review an order",
-	field_deny_from: "Points to reject an order",
-	field_review_s: "Seconds to review it",
-	field_quote_ms: "Price valid for",
-	field_pay_by_ms: "Time to pay",
-	field_accept_ms: "Time for the kitchen to answer",
-	field_substitution_ms: "Time to answer a suggested change",
-	field_no_courier_ms: "Cancelled without a courier after",
-	field_pin_from: "PIN at the door for orders from",
-	field_alert_push_ms: "Tablets ring again after",
-	field_alert_sms_ms: "SMS after",
-	field_alert_call_ms: "Call after",
-	field_alert_operators_ms: "Operators are informed after",
-	field_offer_ms: "Time to answer an offer",
-	field_courier_base: "Pay for each delivery",
-	field_courier_per_km: "Pay for each kilometre",
-	field_callout_fee: "Pay for a trip without delivery",
-	field_commission_millionths: "Commission on dishes",
-	field_claim_answer_ms: "Time to answer a complaint",
-	field_claim_limit: "Automatic refund up to",
-	field_late_cancel_ms: "Free cancelling from a delay of",
-	field_no_courier_cancel_ms: "Without a courier, from a delay of",
-	field_commission_back_millionths: "Commission given back with a refund",
-	field_courier_loss_millionths: "Highest loss of a courier, of the delivery’s pay",
-	field_tip_limit_millionths: "Highest tip, of the order’s price",
-	field_tip_ms: "Time to tip",
-	empty_base: "Leave empty for the restaurant’s own fee.",
-	empty_free_from: "Leave empty for never.",
-	empty_pin_from: "Leave empty for never.",
-	group_orders: "Orders",
-	group_alerts: "When a kitchen does not respond",
-	group_couriers: "Couriers",
-	group_money: "Money"
-};
-// src/core/texts/desk-terms/es.ts
-var es$1 = {
-	case_open: "Por decidir",
-	case_allowed: "Permitidos",
-	case_denied: "Rechazados",
-	case_moot: "Terminados sin decisión",
-	fraud_allow: "Permitir",
-	fraud_deny: "Rechazar",
-	signal_account_orders_hour: "Pedidos de esta persona en una hora",
-	signal_account_orders_day: "Pedidos de esta persona en un día",
-	signal_account_orders_week: "Pedidos de esta persona en una semana",
-	signal_device_orders_hour: "Pedidos desde este dispositivo en una hora",
-	signal_device_orders_day: "Pedidos desde este dispositivo en un día",
-	signal_card_orders_hour: "Pedidos con esta tarjeta en una hora",
-	signal_card_orders_day: "Pedidos con esta tarjeta en un día",
-	signal_address_orders_hour: "Pedidos a esta dirección en una hora",
-	signal_address_orders_day: "Pedidos a esta dirección en un día",
-	signal_device_accounts: "Personas que pidieron desde este dispositivo",
-	signal_card_accounts: "Personas que pidieron con esta tarjeta",
-	signal_address_accounts: "Personas que pidieron a esta dirección",
-	signal_new_account_total: "Total del pedido de una cuenta creada hoy",
-	signal_coupon_by_others: "Cupones que otros usaron con este dispositivo o tarjeta",
-	signal_declines_hour: "Tarjetas rechazadas en una hora",
-	signal_declines_day: "Tarjetas rechazadas en un día",
-	signal_refund_permille: "Parte de los pedidos con reembolso",
-	signal_claim_permille: "Parte de los pedidos con queja",
-	signal_total_percent_of_median: "Total comparado con el habitual",
-	signal_refused_on_the_way: "Pedidos rechazados con la comida en camino",
-	signal_same_courier_week: "Entregas del mismo repartidor en una semana",
-	signal_shares_device_with_courier: "Repartidores que usan este dispositivo",
-	signal_like_banned: "Dispositivo, tarjeta o dirección de alguien bloqueado",
-	signal_throwaway_mail: "Correo desechable",
-	signal_no_device: "Cuenta nueva sin ID de dispositivo",
-	signal_impossible_ride_permille: "Parte de trayectos imposiblemente rápidos",
-	mode_shadow: "Solo observar",
-	mode_enforce: "Bloquear pedidos",
-	mode_more_shadow: "Los puntos se guardan. No se detiene ningún pedido.",
-	mode_more_enforce: "Los pedidos sospechosos esperan tu revisión o se rechazan.",
-	unreviewed_cancel: "Cancelar el pedido",
-	unreviewed_release: "Permitir el pedido",
-	holder_platform: "Plataforma",
-	holder_gateway: "Pasarela de pago",
-	holder_till: "Efectivo",
-	holder_bank: "Banco",
-	holder_tax: "Impuestos",
-	holder_disputed: "En disputa",
-	posting_dishes: "platos",
-	posting_coupon: "cupón",
-	posting_commission: "comisión",
-	posting_delivery_fee: "envío",
-	posting_fees: "gastos",
-	posting_tax: "impuestos",
-	posting_tip: "propina",
-	posting_delivery_base: "por la entrega",
-	posting_distance: "por la distancia",
-	posting_call_out: "viaje sin entrega",
-	posting_loss: "pérdida",
-	posting_capture: "tarjeta",
-	posting_cash: "efectivo",
-	posting_refund: "reembolso",
-	posting_dispute: "disputa",
-	posting_debt: "deuda",
-	posting_payout: "liquidación",
-	ledger_order_ended: "Pedido terminado",
-	ledger_captured: "Pagado con tarjeta",
-	ledger_captured_unowed: "Cobrado de más",
-	ledger_cash_collected: "Pagado en efectivo",
-	ledger_tip_captured: "Propina",
-	ledger_refunded: "Reembolso",
-	ledger_refunded_by_hand: "Reembolso en efectivo",
-	ledger_refund_returned: "Reembolso fallido y devuelto",
-	ledger_dispute_opened: "Disputa abierta",
-	ledger_dispute_won: "Disputa ganada",
-	ledger_dispute_lost: "Disputa perdida",
-	ledger_debt_paid: "Deuda pagada",
-	ledger_debt_forgiven: "Deuda perdonada",
-	ledger_paid_out: "Liquidado",
-	gives_percent: "Porcentaje",
-	gives_fixed: "Un importe",
-	gives_free_delivery: "Envío gratis",
-	node_leader: "Líder",
-	node_follower: "Seguidor",
-	node_candidate: "Candidato",
-	node_learner: "Se pone al día",
-	node_stopped: "Parado",
-	field_base: "Tarifa base",
-	field_included_m: "Distancia incluida",
-	field_per_100m: "Cada 100 m más",
-	field_free_from: "Gratis desde",
-	field_service: "Gastos de servicio",
-	field_service_millionths: "Porcentaje de los platos",
-	field_service_at_most: "Servicio máximo",
-	field_small_below: "Pedido pequeño por debajo de",
-	field_small_fee: "Recargo por pedido pequeño",
-	field_bag: "Bolsa",
-	field_minimum: "Pedido mínimo",
-	field_per_person: "Usos por persona",
-	field_total: "Usos en total",
-	field_budget: "Presupuesto",
-	field_amount: "Importe",
-	field_millionths: "Porcentaje de los platos",
-	field_up_to: "Máximo",
-	field_review_from: "Puntos para revisar un pedido",
-	field_deny_from: "Puntos para rechazar un pedido",
-	field_review_s: "Segundos para revisarlo",
-	field_quote_ms: "Precio válido durante",
-	field_pay_by_ms: "Tiempo para pagar",
-	field_accept_ms: "Tiempo de respuesta de la cocina",
-	field_substitution_ms: "Tiempo para responder a una propuesta",
-	field_no_courier_ms: "Se cancela sin repartidor tras",
-	field_pin_from: "PIN en la puerta para pedidos desde",
-	field_alert_push_ms: "Las tabletas suenan otra vez tras",
-	field_alert_sms_ms: "SMS tras",
-	field_alert_call_ms: "Llamada tras",
-	field_alert_operators_ms: "Se avisa a dirección tras",
-	field_offer_ms: "Tiempo para responder a una oferta",
-	field_courier_base: "Pago por entrega",
-	field_courier_per_km: "Pago por kilómetro",
-	field_callout_fee: "Pago por un viaje sin entrega",
-	field_commission_millionths: "Comisión sobre los platos",
-	field_claim_answer_ms: "Tiempo para responder a una queja",
-	field_claim_limit: "Reembolso automático hasta",
-	field_late_cancel_ms: "Cancelación gratuita desde un retraso de",
-	field_no_courier_cancel_ms: "Sin repartidor, desde un retraso de",
-	field_commission_back_millionths: "Comisión devuelta con un reembolso",
-	field_courier_loss_millionths: "Descuento máximo del pago de una entrega",
-	field_tip_limit_millionths: "Propina máxima, sobre el precio del pedido",
-	field_tip_ms: "Tiempo para dar propina",
-	empty_base: "Déjalo vacío para usar la tarifa del restaurante.",
-	empty_free_from: "Déjalo vacío para nunca.",
-	empty_pin_from: "Déjalo vacío para nunca.",
-	group_orders: "Pedidos",
-	group_alerts: "Si una cocina no responde",
-	group_couriers: "Repartidores",
-	group_money: "Dinero"
-};
-// src/core/texts/desk-terms/fr.ts
-var fr$1 = {
-	case_open: "À décider",
-	case_allowed: "Autorisés",
-	case_denied: "Refusés",
-	case_moot: "Terminés sans décision",
-	fraud_allow: "Autoriser",
-	fraud_deny: "Refuser",
-	signal_account_orders_hour: "Commandes de cette personne en une heure",
-	signal_account_orders_day: "Commandes de cette personne en un jour",
-	signal_account_orders_week: "Commandes de cette personne en une semaine",
-	signal_device_orders_hour: "Commandes de cet appareil en une heure",
-	signal_device_orders_day: "Commandes de cet appareil en un jour",
-	signal_card_orders_hour: "Commandes avec cette carte en une heure",
-	signal_card_orders_day: "Commandes avec cette carte en un jour",
-	signal_address_orders_hour: "Commandes à cette adresse en une heure",
-	signal_address_orders_day: "Commandes à cette adresse en un jour",
-	signal_device_accounts: "Personnes qui ont commandé avec cet appareil",
-	signal_card_accounts: "Personnes qui ont commandé avec cette carte",
-	signal_address_accounts: "Personnes qui ont commandé à cette adresse",
-	signal_new_account_total: "Total de la commande d’un compte créé aujourd’hui",
-	signal_coupon_by_others: "Codes que d’autres ont utilisés avec cet appareil ou cette carte",
-	signal_declines_hour: "Cartes refusées en une heure",
-	signal_declines_day: "Cartes refusées en un jour",
-	signal_refund_permille: "Part des commandes remboursées",
-	signal_claim_permille: "Part des commandes avec réclamation",
-	signal_total_percent_of_median: "Total comparé au total habituel",
-	signal_refused_on_the_way: "Commandes refusées alors que le repas était en route",
-	signal_same_courier_week: "Livraisons du même livreur en une semaine",
-	signal_shares_device_with_courier: "Livreurs qui utilisent cet appareil",
-	signal_like_banned: "Appareil, carte ou adresse d’une personne bloquée",
-	signal_throwaway_mail: "Adresse e-mail jetable",
-	signal_no_device: "Nouveau compte sans ID d’appareil",
-	signal_impossible_ride_permille: "Part des trajets impossibles car trop rapides",
-	mode_shadow: "Observer seulement",
-	mode_enforce: "Bloquer les commandes",
-	mode_more_shadow: "Les points sont enregistrés. Aucune commande n’est bloquée.",
-	mode_more_enforce: "Les commandes suspectes attendent votre vérification ou sont refusées.",
-	unreviewed_cancel: "Annuler la commande",
-	unreviewed_release: "Autoriser la commande",
-	holder_platform: "Plateforme",
-	holder_gateway: "Prestataire de paiement",
-	holder_till: "Espèces",
-	holder_bank: "Banque",
-	holder_tax: "Taxes",
-	holder_disputed: "Contesté",
-	posting_dishes: "plats",
-	posting_coupon: "code promo",
-	posting_commission: "commission",
-	posting_delivery_fee: "frais de livraison",
-	posting_fees: "frais",
-	posting_tax: "taxes",
-	posting_tip: "pourboire",
-	posting_delivery_base: "pour la livraison",
-	posting_distance: "pour la distance",
-	posting_call_out: "trajet sans livraison",
-	posting_loss: "perte",
-	posting_capture: "carte",
-	posting_cash: "espèces",
-	posting_refund: "remboursement",
-	posting_dispute: "contestation",
-	posting_debt: "dette",
-	posting_payout: "versement",
-	ledger_order_ended: "Commande terminée",
-	ledger_captured: "Payée par carte",
-	ledger_captured_unowed: "Encaissé en trop",
-	ledger_cash_collected: "Payée en espèces",
-	ledger_tip_captured: "Pourboire",
-	ledger_refunded: "Remboursement",
-	ledger_refunded_by_hand: "Remboursement en espèces",
-	ledger_refund_returned: "Remboursement échoué et retourné",
-	ledger_dispute_opened: "Contestation ouverte",
-	ledger_dispute_won: "Contestation gagnée",
-	ledger_dispute_lost: "Contestation perdue",
-	ledger_debt_paid: "Dette payée",
-	ledger_debt_forgiven: "Dette remise",
-	ledger_paid_out: "Versé",
-	gives_percent: "Pourcentage",
-	gives_fixed: "Un montant",
-	gives_free_delivery: "Livraison offerte",
-	node_leader: "Leader",
-	node_follower: "Suiveur",
-	node_candidate: "Candidat",
-	node_learner: "Rattrape",
-	node_stopped: "Arrêté",
-	field_base: "Tarif de base",
-	field_included_m: "Distance comprise",
-	field_per_100m: "Chaque 100 m de plus",
-	field_free_from: "Offerte à partir de",
-	field_service: "Frais de service",
-	field_service_millionths: "Pourcentage des plats",
-	field_service_at_most: "Frais de service maximaux",
-	field_small_below: "Petite commande en dessous de",
-	field_small_fee: "Frais de petite commande",
-	field_bag: "Sac",
-	field_minimum: "Minimum de commande",
-	field_per_person: "Usages par personne",
-	field_total: "Usages en tout",
-	field_budget: "Budget",
-	field_amount: "Montant",
-	field_millionths: "Pourcentage des plats",
-	field_up_to: "Maximum",
-	field_review_from: "Points pour vérifier une commande",
-	field_deny_from: "Points pour refuser une commande",
-	field_review_s: "Secondes pour la vérifier",
-	field_quote_ms: "Prix valable pendant",
-	field_pay_by_ms: "Temps pour payer",
-	field_accept_ms: "Temps de réponse de la cuisine",
-	field_substitution_ms: "Temps pour répondre à une proposition",
-	field_no_courier_ms: "Annulée sans livreur après",
-	field_pin_from: "Code PIN à la porte pour les commandes dès",
-	field_alert_push_ms: "Les tablettes sonnent encore après",
-	field_alert_sms_ms: "SMS après",
-	field_alert_call_ms: "Appel après",
-	field_alert_operators_ms: "La direction est prévenue après",
-	field_offer_ms: "Temps pour répondre à une offre",
-	field_courier_base: "Paie par livraison",
-	field_courier_per_km: "Paie par kilomètre",
-	field_callout_fee: "Paie pour un trajet sans livraison",
-	field_commission_millionths: "Commission sur les plats",
-	field_claim_answer_ms: "Temps pour répondre à une réclamation",
-	field_claim_limit: "Remboursement automatique jusqu’à",
-	field_late_cancel_ms: "Annulation gratuite dès un retard de",
-	field_no_courier_cancel_ms: "Sans livreur, dès un retard de",
-	field_commission_back_millionths: "Commission rendue lors d’un remboursement",
-	field_courier_loss_millionths: "Retenue maximale sur la paie d’une livraison",
-	field_tip_limit_millionths: "Pourboire maximal, sur le prix de la commande",
-	field_tip_ms: "Temps pour le pourboire",
-	empty_base: "Laissez vide pour le tarif du restaurant.",
-	empty_free_from: "Laissez vide pour jamais.",
-	empty_pin_from: "Laissez vide pour jamais.",
-	group_orders: "Commandes",
-	group_alerts: "Si une cuisine ne répond pas",
-	group_couriers: "Livreurs",
-	group_money: "Argent"
-};
-// src/core/texts/desk-terms/pt.ts
-var pt$1 = {
-	case_open: "Por decidir",
-	case_allowed: "Permitidos",
-	case_denied: "Recusados",
-	case_moot: "Terminados sem decisão",
-	fraud_allow: "Permitir",
-	fraud_deny: "Recusar",
-	signal_account_orders_hour: "Encomendas desta pessoa numa hora",
-	signal_account_orders_day: "Encomendas desta pessoa num dia",
-	signal_account_orders_week: "Encomendas desta pessoa numa semana",
-	signal_device_orders_hour: "Encomendas deste dispositivo numa hora",
-	signal_device_orders_day: "Encomendas deste dispositivo num dia",
-	signal_card_orders_hour: "Encomendas com este cartão numa hora",
-	signal_card_orders_day: "Encomendas com este cartão num dia",
-	signal_address_orders_hour: "Encomendas para esta morada numa hora",
-	signal_address_orders_day: "Encomendas para esta morada num dia",
-	signal_device_accounts: "Pessoas que encomendaram deste dispositivo",
-	signal_card_accounts: "Pessoas que encomendaram com este cartão",
-	signal_address_accounts: "Pessoas que encomendaram para esta morada",
-	signal_new_account_total: "Total da encomenda de uma conta criada hoje",
-	signal_coupon_by_others: "Cupões que outros usaram com este dispositivo ou cartão",
-	signal_declines_hour: "Cartões recusados numa hora",
-	signal_declines_day: "Cartões recusados num dia",
-	signal_refund_permille: "Parte das encomendas com reembolso",
-	signal_claim_permille: "Parte das encomendas com reclamação",
-	signal_total_percent_of_median: "Total comparado com o habitual",
-	signal_refused_on_the_way: "Encomendas recusadas com a comida a caminho",
-	signal_same_courier_week: "Entregas do mesmo estafeta numa semana",
-	signal_shares_device_with_courier: "Estafetas que usam este dispositivo",
-	signal_like_banned: "Dispositivo, cartão ou morada de alguém bloqueado",
-	signal_throwaway_mail: "E-mail descartável",
-	signal_no_device: "Conta nova sem ID de dispositivo",
-	signal_impossible_ride_permille: "Parte de trajetos impossivelmente rápidos",
-	mode_shadow: "Só observar",
-	mode_enforce: "Bloquear encomendas",
-	mode_more_shadow: "Os pontos são guardados. Nenhuma encomenda é parada.",
-	mode_more_enforce: "As encomendas suspeitas esperam pela sua revisão ou são recusadas.",
-	unreviewed_cancel: "Cancelar a encomenda",
-	unreviewed_release: "Permitir a encomenda",
-	holder_platform: "Plataforma",
-	holder_gateway: "Gateway de pagamento",
-	holder_till: "Dinheiro",
-	holder_bank: "Banco",
-	holder_tax: "Impostos",
-	holder_disputed: "Contestado",
-	posting_dishes: "pratos",
-	posting_coupon: "cupão",
-	posting_commission: "comissão",
-	posting_delivery_fee: "taxa de entrega",
-	posting_fees: "taxas",
-	posting_tax: "impostos",
-	posting_tip: "gorjeta",
-	posting_delivery_base: "pela entrega",
-	posting_distance: "pela distância",
-	posting_call_out: "viagem sem entrega",
-	posting_loss: "perda",
-	posting_capture: "cartão",
-	posting_cash: "dinheiro",
-	posting_refund: "reembolso",
-	posting_dispute: "contestação",
-	posting_debt: "dívida",
-	posting_payout: "pagamento",
-	ledger_order_ended: "Encomenda terminada",
-	ledger_captured: "Paga com cartão",
-	ledger_captured_unowed: "Cobrado a mais",
-	ledger_cash_collected: "Paga em dinheiro",
-	ledger_tip_captured: "Gorjeta",
-	ledger_refunded: "Reembolso",
-	ledger_refunded_by_hand: "Reembolso em dinheiro",
-	ledger_refund_returned: "Reembolso falhado e devolvido",
-	ledger_dispute_opened: "Contestação aberta",
-	ledger_dispute_won: "Contestação ganha",
-	ledger_dispute_lost: "Contestação perdida",
-	ledger_debt_paid: "Dívida paga",
-	ledger_debt_forgiven: "Dívida perdoada",
-	ledger_paid_out: "Pago",
-	gives_percent: "Percentagem",
-	gives_fixed: "Um valor",
-	gives_free_delivery: "Entrega grátis",
-	node_leader: "Líder",
-	node_follower: "Seguidor",
-	node_candidate: "Candidato",
-	node_learner: "A recuperar",
-	node_stopped: "Parado",
-	field_base: "Taxa base",
-	field_included_m: "Distância incluída",
-	field_per_100m: "Cada 100 m a mais",
-	field_free_from: "Grátis a partir de",
-	field_service: "Taxa de serviço",
-	field_service_millionths: "Percentagem dos pratos",
-	field_service_at_most: "Taxa de serviço máxima",
-	field_small_below: "Encomenda pequena abaixo de",
-	field_small_fee: "Taxa de encomenda pequena",
-	field_bag: "Saco",
-	field_minimum: "Pedido mínimo",
-	field_per_person: "Usos por pessoa",
-	field_total: "Usos no total",
-	field_budget: "Orçamento",
-	field_amount: "Valor",
-	field_millionths: "Percentagem dos pratos",
-	field_up_to: "Máximo",
-	field_review_from: "Pontos para rever uma encomenda",
-	field_deny_from: "Pontos para recusar uma encomenda",
-	field_review_s: "Segundos para a rever",
-	field_quote_ms: "Preço válido durante",
-	field_pay_by_ms: "Tempo para pagar",
-	field_accept_ms: "Tempo de resposta da cozinha",
-	field_substitution_ms: "Tempo para responder a uma proposta",
-	field_no_courier_ms: "Cancelada sem estafeta após",
-	field_pin_from: "PIN à porta para encomendas desde",
-	field_alert_push_ms: "Os tablets tocam de novo após",
-	field_alert_sms_ms: "SMS após",
-	field_alert_call_ms: "Chamada após",
-	field_alert_operators_ms: "A direção é avisada após",
-	field_offer_ms: "Tempo para responder a uma oferta",
-	field_courier_base: "Pagamento por entrega",
-	field_courier_per_km: "Pagamento por quilómetro",
-	field_callout_fee: "Pagamento por uma viagem sem entrega",
-	field_commission_millionths: "Comissão sobre os pratos",
-	field_claim_answer_ms: "Tempo para responder a uma reclamação",
-	field_claim_limit: "Reembolso automático até",
-	field_late_cancel_ms: "Cancelamento gratuito a partir de um atraso de",
-	field_no_courier_cancel_ms: "Sem estafeta, a partir de um atraso de",
-	field_commission_back_millionths: "Comissão devolvida num reembolso",
-	field_courier_loss_millionths: "Desconto máximo no pagamento de uma entrega",
-	field_tip_limit_millionths: "Gorjeta máxima, sobre o preço do pedido",
-	field_tip_ms: "Tempo para dar gorjeta",
-	empty_base: "Deixe vazio para a taxa do restaurante.",
-	empty_free_from: "Deixe vazio para nunca.",
-	empty_pin_from: "Deixe vazio para nunca.",
-	group_orders: "Encomendas",
-	group_alerts: "Se uma cozinha não responder",
-	group_couriers: "Estafetas",
-	group_money: "Dinheiro"
-};
 // src/core/texts/desk-terms/index.ts
-var say = sayWith(speak({
-	de: {
-		...de$4,
-		...de$1
-	},
-	en: {
-		...en$4,
-		...en$1
-	},
-	es: {
-		...es$4,
-		...es$1
-	},
-	fr: {
-		...fr$4,
-		...fr$1
-	},
-	pt: {
-		...pt$4,
-		...pt$1
+var say = sayWith(speakLoaded("desk-terms", "desk-words"));
+// src/desk/city/payable.ts
+var CASH = "cash:";
+var payables = (rows) => {
+	const amounts = new Map(rows.map(({ holder, amount }) => [holder, amount.amount]));
+	const found = new Map();
+	for (const { holder, amount } of rows) {
+		const payee = holder.replace(CASH, "");
+		if (!/^(res|cou)_/.test(payee) || found.has(payee)) continue;
+		const { currency } = amount;
+		const earned = -(amounts.get(payee) ?? 0);
+		const cash = amounts.get(CASH + payee) ?? 0;
+		if (earned === cash) continue;
+		found.set(payee, {
+			payee,
+			earned: {
+				amount: earned,
+				currency
+			},
+			cash: {
+				amount: cash,
+				currency
+			},
+			left: {
+				amount: earned - cash,
+				currency
+			}
+		});
 	}
-}));
+	return found;
+};
+// src/desk/city/money.tsx
+var readBalances = async () => {
+	const data = [];
+	for (let cursor;;) {
+		const page = await call("GET /v1/admin/balances", { query: {
+			cursor,
+			limit: 100
+		} });
+		data.push(...page.data);
+		if (!page.next_cursor) return { data };
+		cursor = page.next_cursor;
+	}
+};
+var OWN = [
+	"platform",
+	"gateway",
+	"till",
+	"bank",
+	"tax",
+	"disputed"
+];
+var MoneyPage = () => {
+	const balances = useRows("balances", readBalances);
+	const paid = useRows("payouts", (cursor) => call("GET /v1/admin/payouts", { query: {
+		cursor,
+		limit: 100
+	} }));
+	useRestaurants();
+	const again = () => Promise.all([balances.again(), paid.again()]);
+	useTold({ types: ["payout."] }, again);
+	const all = balances.all ?? [];
+	return a("div", {
+		class: "stack apart",
+		children: [
+			a("section", {
+				class: "card",
+				hidden: all.length === 0,
+				children: a(Facts, { of: all.filter(({ holder }) => OWN.includes(holder)).map(({ holder, amount }) => [say("holder", holder), money(amount)]) })
+			}),
+			a("h2", { children: t$5("to_pay") }),
+			a(ToPay, {
+				balances,
+				onDone: again
+			}),
+			a("h2", { children: t$5("payouts") }),
+			a(Tabled, {
+				label: t$5("payouts"),
+				of: paid,
+				keyOf: ({ payout_id }) => payout_id,
+				empty: {
+					icon: "card",
+					title: t$5("no_payouts")
+				},
+				columns: [
+					{
+						text: t$5("recipient"),
+						width: 2,
+						show: ({ payee }) => a("bdi", { children: nameOf$4(payee) })
+					},
+					{
+						text: t$5("when"),
+						show: ({ made_at: at }) => date(at)
+					},
+					{
+						text: t$5("reason"),
+						width: 2,
+						show: ({ reason }) => a("bdi", { children: reason })
+					},
+					{
+						text: t$5("amount"),
+						number: true,
+						show: ({ amount }) => money(amount)
+					}
+				]
+			})
+		]
+	});
+};
+var ToPay = ({ balances, onDone }) => {
+	const columns = [
+		{
+			text: t$5("recipient"),
+			width: 2,
+			show: ({ holder }) => a("bdi", { children: nameOf$4(holder) })
+		},
+		{
+			text: t$5("entries"),
+			number: true,
+			show: ({ entries }) => count(entries)
+		},
+		{
+			text: t$5("earned"),
+			number: true,
+			show: (row) => money(found(row).earned)
+		},
+		{
+			text: t$5("cash_kept"),
+			number: true,
+			show: (row) => money(found(row).cash)
+		},
+		{
+			text: t$5("to_pay"),
+			number: true,
+			show: (row) => a("b", { children: money(found(row).left) })
+		},
+		{
+			text: t$5("pay"),
+			acts: true,
+			show: (row) => {
+				const own = {
+					restaurant_id: row.holder,
+					courier_id: row.holder
+				};
+				const open = () => openOver(a(PayDeed, {
+					of: found(row),
+					onDone
+				}));
+				return mayJudge("operator", own) && a(Button, {
+					label: `${t$5("pay")}: ${nameOf$4(row.holder)}`,
+					onPress: open,
+					children: t$5("pay")
+				});
+			}
+		}
+	];
+	const open = payables(balances.all ?? []);
+	const found = ({ holder }) => open.get(holder);
+	return a(Tabled, {
+		label: t$5("to_pay"),
+		of: balances,
+		columns,
+		keyOf: ({ holder }) => holder,
+		href: ({ holder }) => pageOf(holder) ?? pages.to("part", { part: "books" }),
+		where: ({ holder }) => open.has(holder),
+		empty: {
+			icon: "check",
+			title: t$5("nothing_to_pay"),
+			text: t$5("nothing_to_pay_more")
+		}
+	});
+};
+var PayDeed = ({ of, onDone }) => {
+	const reason = useText();
+	const pay = async (key) => {
+		const body = {
+			payee: of.payee,
+			amount: of.left.amount,
+			reason: reason.value
+		};
+		await call("POST /v1/admin/payouts", {
+			body,
+			key
+		});
+		await onDone();
+	};
+	const amount = money(of.left);
+	return a(Deed, {
+		title: nameOf$4(of.payee),
+		what: of.left.amount < 0 ? t$5("pay_in_what", { amount }) : t$5("pay_what", { amount }),
+		act: t$5("book"),
+		done: t$5("booked"),
+		onDo: pay,
+		children: a(Reason, {
+			value: reason,
+			hint: t$5("on_statement")
+		})
+	});
+};
 // src/desk/city/books.tsx
 var about = (text) => {
 	if (text === "") return {};
@@ -1529,12 +1892,20 @@ var holderOf = (holder) => {
 	const page = pageOf(holder.replace("cash:", ""));
 	return page ? a("a", {
 		href: page,
-		children: shortOf(holder)
+		children: nameOf$4(holder.replace("cash:", ""))
 	}) : say("holder", holder);
 };
 var Books = () => {
-	const typed = useText();
-	const wanted = useSignal("");
+	const [typed, account, id] = [
+		useText(),
+		useText(),
+		useText()
+	];
+	const wanted = useComputed(() => account.value || id.value);
+	const accounts = OWN.map((value) => ({
+		value,
+		text: say("holder", value)
+	}));
 	const rows = useRows(wanted.value, (cursor) => call("GET /v1/admin/ledger", { query: {
 		...about(wanted.value),
 		cursor,
@@ -1564,40 +1935,53 @@ var Books = () => {
 			class: "side wrap end",
 			onSubmit: (event) => {
 				event.preventDefault();
-				wanted.value = typed.value.trim();
+				id.value = typed.value.trim();
+				account.value = "";
 			},
-			children: [a("div", {
-				class: "grow",
-				children: a(Field, {
-					label: t$1("books_of"),
-					value: typed,
-					hint: t$1("books_hint"),
-					autocomplete: "off"
+			children: [
+				a(Choose, {
+					label: t$5("account"),
+					value: account,
+					options: [{
+						value: "",
+						text: t$5("only_all")
+					}, ...accounts]
+				}),
+				a("div", {
+					class: "grow",
+					children: a(Field, {
+						label: t$5("books_of"),
+						value: typed,
+						placeholder: "ord_…, res_…, cou_…",
+						autocomplete: "off"
+					})
+				}),
+				a(Button, {
+					onPress: save,
+					children: t$5("as_table")
 				})
-			}), a(Button, {
-				onPress: save,
-				children: t$1("as_table")
-			})]
+			]
 		}), a(Tabled, {
-			label: t$1("books"),
+			label: t$5("books"),
 			of: rows,
 			keyOf: ({ place }) => place,
 			empty: {
 				icon: "list",
-				title: t$1("no_entries")
+				title: t$5("no_entries"),
+				text: t$5("books_empty")
 			},
 			columns: [
 				{
-					text: t$1("when"),
+					text: t$5("when"),
 					show: ({ at }) => `${day(at)}, ${time(at)}`
 				},
 				{
-					text: t$1("what"),
+					text: t$5("what"),
 					width: 1.3,
 					show: ({ what }) => say("ledger", what)
 				},
 				{
-					text: t$1("order"),
+					text: t$5("order"),
 					width: "4.5rem",
 					show: ({ order_id: id }) => id && a("a", {
 						href: pageOf(id),
@@ -1605,7 +1989,7 @@ var Books = () => {
 					})
 				},
 				{
-					text: t$1("postings"),
+					text: t$5("postings"),
 					width: 3,
 					show: ({ postings }) => a("ul", {
 						class: "postings",
@@ -1688,12 +2072,13 @@ var merge = (base, ours, theirs) => {
 // src/desk/parts/draft.ts
 var Draft = class {
 	value;
-	others = y([]);
+	others = y$1([]);
+	resets = y$1(0);
 	version;
 	#base;
 	constructor(value, version) {
-		this.value = y(value);
-		this.#base = y(value);
+		this.value = y$1(value);
+		this.#base = y$1(value);
 		this.version = version;
 	}
 	get base() {
@@ -1714,6 +2099,7 @@ var Draft = class {
 	reset() {
 		this.value.value = this.#base.peek();
 		this.others.value = [];
+		this.resets.value++;
 	}
 	set(members) {
 		this.value.value = {
@@ -1722,54 +2108,30 @@ var Draft = class {
 		};
 	}
 };
-// src/desk/parts/number-field.tsx
-var NumberField = (props) => {
-	const { label, unit, value, onChange, empty, hint, disabled } = props;
-	const currency = city().value?.currency ?? "EUR";
-	const typed = useSignal(typedOf(value, unit, currency));
-	const isWrong = useSignal(false);
-	y$1(() => {
-		if (numberOf(typed.peek(), unit, currency) !== (value ?? void 0)) {
-			typed.value = typedOf(value, unit, currency);
-			isWrong.value = false;
-		}
-	}, [value, currency]);
-	const read = (text) => {
-		const number = numberOf(text, unit, currency);
-		const isEmpty = text.trim() === "" && empty !== void 0;
-		isWrong.value = number === void 0 && !isEmpty;
-		if (!isWrong.value) onChange(number ?? null);
-	};
-	return a(Field, {
-		label: `${label} (${unit === "money" ? currency : SIGNS[unit] ?? t$1("count")})`,
-		value: typed,
-		onInput: read,
-		inputMode: "decimal",
-		autocomplete: "off",
-		maxLength: 14,
-		disabled,
-		hint: hint ?? (typed.value.trim() === "" ? empty : void 0),
-		problem: isWrong.value ? t$1("no_number") : void 0
-	});
-};
 // src/desk/parts/fields.tsx
+var SETTING_WORDS = {
+	name: (field) => say.find("field", field),
+	number: (field, value) => {
+		const { currency } = inCurrency(0);
+		const unit = unitOf(field);
+		const sign = unit === "money" ? currency : SIGNS[unit] ?? "";
+		return `${typedOf(value, unit, currency)} ${sign}`.trim();
+	}
+};
 var Fields = ({ of, names, onChange, disabled }) => a($, { children: names.map((name) => a(NumberField, {
 	label: say("field", name),
 	unit: unitOf(name),
-	value: of[name],
-	empty: isOptional(name) ? say.find("empty", name) ?? t$1("none") : void 0,
+	value: of[name] ?? (isOptional(name) ? null : 0),
+	empty: isOptional(name) ? say.find("empty", name) ?? t$5("none") : void 0,
+	hint: say.find("hint", name),
 	disabled,
 	onChange: (value) => onChange({ [name]: value ?? void 0 })
 }, name)) });
 // src/desk/city/others.tsx
 var shown = (value, field = "") => {
 	if (value === void 0 || value === null) return "–";
-	if (typeof value === "number") {
-		const currency = city().value?.currency ?? "EUR";
-		const unit = unitOf(field);
-		const sign = unit === "money" ? currency : SIGNS[unit] ?? "";
-		return `${typedOf(value, unit, currency)} ${sign}`.trim();
-	}
+	if (typeof value === "number") return SETTING_WORDS.number(field, value);
+	if (typeof value === "boolean") return value ? "✓" : "–";
 	if (typeof value !== "object") return `${value}`;
 	const { name } = value;
 	return typeof name === "string" ? name : "…";
@@ -1782,7 +2144,7 @@ var Others = ({ of }) => of.length === 0 ? null : a("section", {
 		children: [
 			a(Icon, { name: "alert" }),
 			" ",
-			t$1("others_changed")
+			t$5("others_changed")
 		]
 	}), a("ul", { children: of.map(({ path, was, is, isOurs }) => a("li", { children: [
 		a("bdi", { children: path.map((name) => say("field", name)).join(" › ") }),
@@ -1796,12 +2158,53 @@ var Others = ({ of }) => of.length === 0 ? null : a("section", {
 			class: "soft",
 			children: [
 				"(",
-				t$1("yours_stays"),
+				t$5("yours_stays"),
 				")"
 			]
 		})
 	] }, path.join())) })]
 });
+// src/desk/city/restaurant-choice.tsx
+var OFFERED = 12;
+var RestaurantChoice = ({ chosen, ...group }) => {
+	const words = useText();
+	const rows = useRows("restaurants", async () => ({ data: await restaurants("fresh") }));
+	return a(Listed, {
+		of: rows,
+		empty: {
+			icon: "pot",
+			title: t$8("no_restaurants"),
+			text: group.problem
+		},
+		children: (all) => {
+			const found = all.filter((one) => like(`${one.name} ${one.address}`, words.value));
+			const offered = found.slice(0, OFFERED);
+			const options = all.filter((one) => offered.includes(one) || chosen.includes(one.restaurant_id)).map(({ restaurant_id: value, name, address }) => ({
+				value,
+				text: a("bdi", { children: name }),
+				detail: address
+			}));
+			return a($, { children: [
+				all.length > OFFERED && a(Field, {
+					label: t$8("find_restaurant"),
+					icon: "search",
+					type: "search",
+					value: words
+				}),
+				a(AnyOf, {
+					...group,
+					label: t$8("restaurants"),
+					values: chosen,
+					options
+				}),
+				found.length === 0 && a("p", {
+					class: "soft",
+					children: t$8("nothing_found", { text: words.value })
+				})
+			] });
+		}
+	});
+};
 // src/desk/city/coupon.tsx
 var LIMITS$1 = [
 	"minimum",
@@ -1815,7 +2218,7 @@ var NEW = {
 	per_person: 1
 };
 var termsOf = (coupon) => {
-	const { coupon_id: _, spent: __, used: ___, version: ____, ...terms } = coupon;
+	const { coupon_id, spent, used, version, restaurant_id, locked, ...terms } = coupon;
 	return terms;
 };
 var kindOf = ({ gives }) => gives === "free_delivery" ? gives : "fixed" in gives ? "fixed" : "percent";
@@ -1824,6 +2227,7 @@ var FIRST$1 = {
 	fixed: { fixed: { amount: 500 } },
 	free_delivery: "free_delivery"
 };
+var lacksPayer = ({ payer, restaurants = [], disabled }) => payer === "restaurant" && restaurants.length === 0 && !disabled;
 var CouponDeed = ({ coupon, onDone }) => {
 	const { value: draft } = useSignal(new Draft(coupon ? termsOf(coupon) : NEW, coupon?.version ?? 0));
 	const change = async (id, body) => {
@@ -1852,10 +2256,11 @@ var CouponDeed = ({ coupon, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: coupon ? coupon.code : t$1("add_coupon"),
-		act: coupon ? t$1("change") : t$1("add_coupon"),
-		done: t$1("coupon_saved"),
-		waits: draft.value.value.code.length < 3,
+		title: coupon ? coupon.code : t$5("add_coupon"),
+		act: coupon ? t$5("change") : t$5("add_coupon"),
+		done: t$5("coupon_saved"),
+		words: SETTING_WORDS,
+		waits: draft.value.value.code.length < 3 || lacksPayer(draft.value.value),
 		onDo: save,
 		children: [
 			a(Others, { of: draft.others.value }),
@@ -1877,27 +2282,24 @@ var Named = ({ draft }) => {
 	const code = useText();
 	const from = useText();
 	const until = useText();
-	y$1(() => {
+	y(() => {
 		code.value = terms.code;
 		from.value = dayOf(terms.from);
 		until.value = lastDayOf(terms.until);
 	}, [draft.others.value]);
-	const read = () => draft.set({
-		code: code.value.trim(),
-		from: beginningOf(from.value),
-		until: endOf(until.value)
-	});
+	const read = () => draft.set({ code: code.value.trim() });
 	return a($, { children: [
 		a(Field, {
-			label: t$1("code"),
+			label: t$5("code"),
 			value: code,
-			hint: t$1("code_hint"),
+			hint: t$5("code_hint"),
 			maxLength: 40,
+			invalid: /[^\p{L}\p{N}_-]/u.test(code.value.trim()) ? t$5("code_hint") : void 0,
 			onInput: read
 		}),
 		a(OneOf, {
 			chips: true,
-			label: t$1("gives"),
+			label: t$5("gives"),
 			value: kindOf(terms),
 			options: [
 				"percent",
@@ -1915,13 +2317,14 @@ var Named = ({ draft }) => {
 		}),
 		a(Until, {
 			value: from,
-			label: t$1("from_day"),
-			hint: t$1("at_once"),
-			onInput: read
+			label: t$5("from_day"),
+			least: "",
+			onInput: () => draft.set({ from: beginningOf(from.value) })
 		}),
 		a(Until, {
 			value: until,
-			onInput: read
+			least: from.value,
+			onInput: () => draft.set({ until: endOf(until.value) })
 		})
 	] });
 };
@@ -1929,18 +2332,18 @@ var Bounds = ({ draft, isOld }) => {
 	const { first_order: isFirst, payer, disabled: isOff } = draft.value.value;
 	return a($, { children: [
 		a(Switch, {
-			label: t$1("first_order"),
+			label: t$5("first_order"),
 			on: isFirst ?? false,
 			onChange: (first_order) => draft.set({ first_order })
 		}),
 		a(Switch, {
-			label: t$1("public_coupon"),
+			label: t$5("public_coupon"),
 			on: draft.value.value.public ?? false,
 			onChange: (on) => draft.set({ public: on })
 		}),
 		a(OneOf, {
 			chips: true,
-			label: t$1("payer"),
+			label: t$5("payer"),
 			value: payer ?? "platform",
 			options: ["platform", "restaurant"].map((value) => ({
 				value,
@@ -1948,8 +2351,14 @@ var Bounds = ({ draft, isOld }) => {
 			})),
 			onChange: (who) => draft.set({ payer: who })
 		}),
+		a(RestaurantChoice, {
+			chosen: draft.value.value.restaurants ?? [],
+			hint: t$5(payer === "restaurant" ? "paying_restaurants" : "any_restaurant"),
+			problem: lacksPayer(draft.value.value) ? t$5("paying_restaurants") : void 0,
+			onChange: (restaurants) => draft.set({ restaurants })
+		}),
 		isOld && a(Switch, {
-			label: t$1("switched_off"),
+			label: t$5("switched_off"),
 			on: isOff ?? false,
 			onChange: (disabled) => draft.set({ disabled })
 		})
@@ -1977,29 +2386,31 @@ var amount = (value) => money({
 	currency: city().value?.currency ?? "EUR"
 });
 var givesOf = ({ gives }) => {
-	if (gives === "free_delivery") return t$1("free_delivery");
+	if (gives === "free_delivery") return t$5("free_delivery");
 	if ("fixed" in gives) return amount(gives.fixed.amount);
 	const { millionths, up_to: most } = gives.percent;
-	const share = percent(millionths / 1e6);
-	return most ? t$1("up_to", {
+	const share = taxRate(millionths);
+	return most ? t$5("up_to", {
 		share,
 		amount: amount(most)
 	}) : share;
 };
 var stateOf$1 = ({ disabled, until, from }) => {
 	const now = Date.now();
-	if (disabled) return a(Badge, { children: t$1("is_off") });
-	if (until && Date.parse(until) < now) return a(Badge, { children: t$1("is_over") });
+	if (disabled) return a(Badge, { children: t$5("is_off") });
+	if (until && Date.parse(until) < now) return a(Badge, { children: t$5("is_over") });
 	if (from && Date.parse(from) > now) return a(Badge, {
 		kind: "warm",
 		children: date(from)
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$1("is_good")
+		children: t$5("is_good")
 	});
 };
+var placesOf = ({ restaurants: ids = [] }) => ids.length > 3 ? count(ids.length) : ids.map((id) => nameOf$4(id)).join(", ") || t$5("only_all");
 var Coupons = () => {
+	useRestaurants();
 	const rows = useRows("coupons", (cursor) => call("GET /v1/admin/coupons", { query: {
 		cursor,
 		limit: 100
@@ -2008,56 +2419,66 @@ var Coupons = () => {
 	useTold({ types: ["coupon.put"] }, again);
 	const columns = [
 		{
-			text: t$1("code"),
+			text: t$5("code"),
 			show: ({ code }) => a("b", { children: code })
 		},
 		{
-			text: t$1("gives"),
+			text: t$5("gives"),
 			width: 1.5,
 			show: givesOf
 		},
 		{
-			text: t$1("state"),
+			text: t$5("restaurants"),
+			width: 1.5,
+			show: placesOf
+		},
+		{
+			text: t$5("payer"),
+			show: ({ payer }) => say("fault", payer ?? "platform")
+		},
+		{
+			text: t$5("state"),
 			show: stateOf$1
 		},
 		{
-			text: t$1("used"),
+			text: t$5("used"),
 			number: true,
 			show: ({ used, total }) => total ? `${count(used)} / ${count(total)}` : count(used)
 		},
 		{
-			text: t$1("cost"),
+			text: t$5("cost"),
 			number: true,
 			show: ({ spent }) => money(spent)
 		}
 	];
 	if (may("operator")) columns.push({
-		text: t$1("change"),
+		text: t$5("change"),
 		acts: true,
 		show: (coupon) => a(Button, {
-			label: `${t$1("change")}: ${coupon.code}`,
+			label: `${t$5("change")}: ${coupon.code}`,
 			onPress: () => openOver(a(CouponDeed, {
 				coupon,
 				onDone: again
 			})),
-			children: t$1("change")
+			children: t$5("change")
 		})
 	});
 	const add = may("operator") && a(Button, {
 		icon: "add",
 		onPress: () => openOver(a(CouponDeed, { onDone: again })),
-		children: t$1("add_coupon")
+		children: t$5("add_coupon")
 	});
 	return a("div", {
 		class: "stack",
 		children: [add && a("div", { children: add }), a(Tabled, {
-			label: t$1("coupons"),
+			label: t$5("coupons"),
 			of: rows,
 			columns,
 			keyOf: ({ coupon_id }) => coupon_id,
 			empty: {
 				icon: "receipt",
-				title: t$1("no_coupons")
+				title: t$5("no_coupons"),
+				text: t$5("no_coupons_more")
 			}
 		})]
 	});
@@ -2067,7 +2488,7 @@ var contentOf = ({ now, next }) => {
 	const { effective_from: _, ...content } = next ?? now;
 	return content;
 };
-var Terms = ({ read, put, children }) => {
+var Terms = ({ read, put, about, children }) => {
 	const section = useSignal(void 0);
 	const problem = useSignal(void 0);
 	const draft = useSignal(void 0);
@@ -2082,7 +2503,7 @@ var Terms = ({ read, put, children }) => {
 			problem.value = said(error);
 		}
 	};
-	y$1(() => void load(), []);
+	y(() => void load(), []);
 	useTold({ types: ["city.terms_changed"] }, load);
 	if (!(draft.value && section.value)) {
 		if (!problem.value) return a(Skeleton, {
@@ -2104,16 +2525,20 @@ var Terms = ({ read, put, children }) => {
 	return a("div", {
 		class: "terms",
 		children: [
+			about && a("p", {
+				class: "soft",
+				children: about
+			}),
 			from && a("p", {
 				class: "note",
-				children: t$1("planned_from", {
+				children: t$5("planned_from", {
 					date: date(from),
 					time: time(from)
 				})
 			}),
 			isFixed && a("p", {
 				class: "note",
-				children: t$1("only_operators")
+				children: t$5("only_operators")
 			}),
 			a(Others, { of: draft.value.others.value }),
 			children(draft.value, isFixed),
@@ -2124,7 +2549,7 @@ var Terms = ({ read, put, children }) => {
 				planned: from
 			})
 		]
-	});
+	}, draft.value.resets.value);
 };
 var ask = async ({ draft, put, onOld }, from, dry_run) => {
 	const headers = { "If-Match": `"${draft.version}"` };
@@ -2154,7 +2579,7 @@ var Foot = (props) => {
 		try {
 			tried.value = (await ask(props, void 0, true)).dry_run ?? void 0;
 		} catch (error) {
-			tried.value = said(error);
+			tried.value = said(error, SETTING_WORDS);
 		}
 	};
 	const { value } = tried;
@@ -2167,34 +2592,35 @@ var Foot = (props) => {
 				children: typeof value === "string" ? a("p", {
 					class: "problem",
 					children: value
-				}) : value ? a(Effect, { of: value }) : a("p", { children: t$1("not_saved") })
+				}) : value ? a(Effect, { of: value }) : a("p", { children: t$5("not_saved") })
 			}),
 			a(Button, {
 				kind: "quiet",
 				onPress: () => draft.reset(),
-				children: t$1("take_back")
+				children: t$5("take_back")
 			}),
 			a(Button, {
+				saves: true,
 				onPress: test,
-				children: t$1("try_out")
+				children: t$5("try_out")
 			}),
 			a(Button, {
 				kind: "main",
 				onPress: () => openOver(a(PutDeed, { ...props })),
-				children: t$1("put_in_force")
+				children: t$5("put_in_force")
 			})
 		]
 	});
 };
-var Effect = ({ of }) => a("p", { children: [
-	t$1("would_have", {
+var Effect = ({ of }) => of.orders === 0 ? a("p", { children: t$5("put_what") }) : a("p", { children: [
+	t$5("would_have", {
 		count: of.orders,
 		dearer: count(of.dearer),
 		cheaper: count(of.cheaper)
 	}),
 	" ",
-	of.not_deliverable > 0 && a("b", { children: [t$1("would_not_deliver", { count: of.not_deliverable }), " "] }),
-	t$1("totals", {
+	of.not_deliverable > 0 && a("b", { children: [t$5("would_not_deliver", { count: of.not_deliverable }), " "] }),
+	t$5("totals", {
 		before: money(of.before),
 		after: money(of.after)
 	})
@@ -2202,31 +2628,32 @@ var Effect = ({ of }) => a("p", { children: [
 var PutDeed = (props) => {
 	const from = useText(dayOf(props.planned));
 	const effect = useSignal(void 0);
-	y$1(() => {
+	y(() => {
 		ask(props, void 0, true).then(({ dry_run }) => {
 			effect.value = dry_run ?? void 0;
 		}, () => void 0);
 	}, []);
 	const save = async () => {
 		await ask(props, beginningOf(from.value));
-		props.draft.others.value = [];
 		await props.onOld();
+		props.draft.reset();
 	};
 	return a(Deed, {
-		title: t$1("put_in_force"),
-		what: effect.value ? a(Effect, { of: effect.value }) : t$1("put_what"),
-		act: t$1("put_in_force"),
-		done: t$1("in_force"),
+		title: t$5("put_in_force"),
+		what: effect.value ? a(Effect, { of: effect.value }) : t$5("put_what"),
+		act: t$5("put_in_force"),
+		done: t$5("in_force"),
+		words: SETTING_WORDS,
 		onDo: save,
 		children: a(Until, {
 			value: from,
-			label: t$1("from_day"),
-			hint: t$1("at_once")
+			label: t$5("from_day"),
+			hint: t$5("at_once")
 		})
 	});
 };
 // src/desk/city/week.tsx
-var DAYS = [
+var DAYS$1 = [
 	"monday",
 	"tuesday",
 	"wednesday",
@@ -2236,10 +2663,10 @@ var DAYS = [
 	"sunday"
 ];
 var FIRST = Date.UTC(2024, 0, 1, 12);
-var RANGE = /^([01]?\d|2[0-3]):[0-5]\d-([01]?\d|2[0-4]):[0-5]\d$/;
+var RANGE = /^([01]?\d|2[0-3]):[0-5]\d-(([01]?\d|2[0-3]):[0-5]\d|24:00)$/;
 var Week = ({ value, onChange }) => a("div", {
 	class: "weekdays",
-	children: DAYS.map((day, at) => a(Day, {
+	children: DAYS$1.map((day, at) => a(Day, {
 		name: new Intl.DateTimeFormat(language.value, {
 			weekday: "short",
 			timeZone: "UTC"
@@ -2251,12 +2678,12 @@ var Week = ({ value, onChange }) => a("div", {
 		})
 	}, day))
 });
-var rangesIn = (text) => text.replace(/\s*[–-]\s*/g, "-").split(/[,;\s]+/).filter(Boolean);
+var rangesIn = (text) => text.replace(/\s*[–-]\s*/g, "-").replace(/\b\d:/g, "0$&").split(/[,;\s]+/).filter(Boolean);
+var isValid = (text) => rangesIn(text).every((range) => RANGE.test(range));
 var Day = ({ name, ranges, onChange }) => {
 	const typed = useSignal(ranges.join(", "));
-	const isWrong = useSignal(false);
 	const there = ranges.join();
-	y$1(() => {
+	y(() => {
 		if (rangesIn(typed.peek()).join() !== there) typed.value = there.replaceAll(",", ", ");
 	}, [there]);
 	return a(Field, {
@@ -2264,11 +2691,9 @@ var Day = ({ name, ranges, onChange }) => {
 		value: typed,
 		placeholder: "18:00-22:00",
 		autocomplete: "off",
-		problem: isWrong.value ? t$1("no_hours") : void 0,
+		invalid: !isValid(typed.value) ? t$5("no_hours") : void 0,
 		onInput: (text) => {
-			const found = rangesIn(text);
-			isWrong.value = !found.every((range) => RANGE.test(range));
-			if (!isWrong.value) onChange(found);
+			if (isValid(text)) onChange(rangesIn(text));
 		}
 	});
 };
@@ -2280,15 +2705,19 @@ var WAY = [
 	"free_from"
 ];
 var FeesPage = () => a(Terms, {
+	about: t$5("fees_about"),
 	read: () => call("GET /v1/admin/fees"),
 	put: async (asked) => (await answer("PUT /v1/admin/fees", asked)).value,
 	children: (draft, isFixed) => {
 		const { delivery = {}, peaks = [], ...fees } = draft.value.value;
-		const setPeak = (at, peak) => draft.set({ peaks: peaks.flatMap((one, place) => place === at ? peak ?? [] : one) });
 		return a("div", {
 			class: "card fields",
 			children: [
-				a("h3", { children: t$1("way_fee") }),
+				a("h3", { children: t$5("way_fee") }),
+				a("p", {
+					class: "all soft small",
+					children: t$5("zones_have_fees")
+				}),
 				a(Fields, {
 					of: delivery,
 					names: WAY,
@@ -2298,7 +2727,7 @@ var FeesPage = () => a(Terms, {
 						...members
 					} })
 				}),
-				a("h3", { children: t$1("platform_fee") }),
+				a("h3", { children: t$5("platform_fee") }),
 				a(Fields, {
 					of: fees,
 					names: [
@@ -2312,50 +2741,62 @@ var FeesPage = () => a(Terms, {
 					disabled: isFixed,
 					onChange: (members) => draft.set(members)
 				}),
-				a("h3", { children: t$1("peaks") }),
-				peaks.map((peak, at) => a("fieldset", {
-					class: "all peak",
-					disabled: isFixed,
-					children: [
-						a("legend", {
-							class: "heard",
-							children: t$1("peaks")
-						}),
-						a(NumberField, {
-							label: t$1("surcharge"),
-							unit: "factor",
-							value: peak.factor_millionths,
-							onChange: (factor_millionths) => setPeak(at, {
-								...peak,
-								factor_millionths: factor_millionths ?? 1e6
-							})
-						}),
-						a(Week, {
-							value: peak.hours,
-							onChange: (hours) => setPeak(at, {
-								...peak,
-								hours
-							})
-						}),
-						!isFixed && a(Button, {
-							kind: "quiet",
-							onPress: () => setPeak(at),
-							children: t$1("remove")
-						})
-					]
-				}, `${at}of${peaks.length}`)),
-				!isFixed && a(Button, {
-					icon: "add",
-					onPress: () => draft.set({ peaks: [...peaks, {
-						hours: {},
-						factor_millionths: 125e4
-					}] }),
-					children: t$1("add_peak")
+				a("h3", { children: t$5("peaks") }),
+				a(Peaks, {
+					peaks,
+					isFixed,
+					onChange: (peaks) => draft.set({ peaks })
 				})
 			]
 		});
 	}
 });
+var Peaks = ({ peaks, isFixed, onChange }) => {
+	const { current: keys } = _([]);
+	while (keys.length < peaks.length) keys.push((keys.at(-1) ?? 0) + 1);
+	const remove = (at) => {
+		keys.splice(at, 1);
+		onChange(peaks.toSpliced(at, 1));
+	};
+	return a($, { children: [peaks.map((peak, at) => a("fieldset", {
+		class: "all peak",
+		disabled: isFixed,
+		children: [
+			a("legend", {
+				class: "heard",
+				children: t$5("peaks")
+			}),
+			a(NumberField, {
+				label: say("field", "factor_millionths"),
+				unit: "factor",
+				value: peak.factor_millionths,
+				onChange: (factor) => onChange(peaks.with(at, {
+					...peak,
+					factor_millionths: factor ?? 1e6
+				}))
+			}),
+			a(Week, {
+				value: peak.hours,
+				onChange: (hours) => onChange(peaks.with(at, {
+					...peak,
+					hours
+				}))
+			}),
+			!isFixed && a(Button, {
+				kind: "quiet",
+				onPress: () => remove(at),
+				children: t$5("remove")
+			})
+		]
+	}, keys[at])), !isFixed && a(Button, {
+		icon: "add",
+		onPress: () => onChange([...peaks, {
+			hours: {},
+			factor_millionths: 125e4
+		}]),
+		children: t$5("add_peak")
+	})] });
+};
 // src/desk/city/holidays.tsx
 var HolidaysPage = () => a(Terms, {
 	read: () => call("GET /v1/admin/holidays"),
@@ -2365,14 +2806,14 @@ var HolidaysPage = () => a(Terms, {
 		const put = (days) => draft.set({ holidays: [...new Set(days)].sort((a, b) => a.localeCompare(b)) });
 		return a($, { children: [!isFixed && a(Add, { onAdd: (day) => put([...holidays, day]) }), holidays.length === 0 ? a("p", {
 			class: "soft",
-			children: t$1("no_holidays")
+			children: t$5("no_holidays")
 		}) : a(Rows, { children: holidays.map((day) => a(Row, {
 			title: date(beginningOf(day) ?? day),
 			end: !isFixed && a(Button, {
 				kind: "quiet",
-				label: `${t$1("remove")}: ${day}`,
+				label: `${t$5("remove")}: ${day}`,
 				onPress: () => put(holidays.filter((one) => one !== day)),
-				children: t$1("remove")
+				children: t$5("remove")
 			})
 		}, day)) })] });
 	}
@@ -2384,217 +2825,32 @@ var Add = ({ onAdd }) => {
 		day.value = "";
 	};
 	return a("div", {
-		class: "side end",
+		class: "side wrap end",
 		children: [a(Field, {
-			label: t$1("day"),
+			label: t$5("day"),
 			type: "date",
-			value: day
+			value: day,
+			invalid: faultOfDay(day.value)
 		}), a(Button, {
+			saves: true,
 			icon: "add",
 			onPress: add,
 			disabled: !day.value,
-			children: t$1("add")
+			children: t$5("add")
 		})]
 	});
 };
-// src/desk/city/payable.ts
-var CASH = "cash:";
-var payables = (rows) => {
-	const amounts = new Map(rows.map(({ holder, amount }) => [holder, amount.amount]));
-	const found = new Map();
-	for (const { holder, amount } of rows) {
-		const payee = holder.replace(CASH, "");
-		if (!/^(res|cou)_/.test(payee) || found.has(payee)) continue;
-		const { currency } = amount;
-		const earned = -(amounts.get(payee) ?? 0);
-		const cash = amounts.get(CASH + payee) ?? 0;
-		if (earned === cash) continue;
-		found.set(payee, {
-			payee,
-			earned: {
-				amount: earned,
-				currency
-			},
-			cash: {
-				amount: cash,
-				currency
-			},
-			left: {
-				amount: earned - cash,
-				currency
-			}
-		});
-	}
-	return found;
-};
-// src/desk/city/money.tsx
-var readBalances = async () => {
-	const data = [];
-	for (let cursor;;) {
-		const page = await call("GET /v1/admin/balances", { query: {
-			cursor,
-			limit: 100
-		} });
-		data.push(...page.data);
-		if (!page.next_cursor) return { data };
-		cursor = page.next_cursor;
-	}
-};
-var OWN = [
-	"platform",
-	"gateway",
-	"till",
-	"bank",
-	"tax",
-	"disputed"
-];
-var MoneyPage = () => {
-	const balances = useRows("balances", readBalances);
-	const paid = useRows("payouts", (cursor) => call("GET /v1/admin/payouts", { query: {
-		cursor,
-		limit: 100
-	} }));
-	useRestaurants();
-	const again = () => Promise.all([balances.again(), paid.again()]);
-	useTold({ types: ["payout."] }, again);
-	const all = balances.all ?? [];
-	return a("div", {
-		class: "stack apart",
-		children: [
-			a("section", {
-				class: "card",
-				children: a(Facts, { of: all.filter(({ holder }) => OWN.includes(holder)).map(({ holder, amount }) => [say("holder", holder), money(amount)]) })
-			}),
-			a("h2", { children: t$1("to_pay") }),
-			a(ToPay, {
-				balances,
-				onDone: again
-			}),
-			a("h2", { children: t$1("payouts") }),
-			a(Tabled, {
-				label: t$1("payouts"),
-				of: paid,
-				keyOf: ({ payout_id }) => payout_id,
-				empty: {
-					icon: "card",
-					title: t$1("no_payouts")
-				},
-				columns: [
-					{
-						text: t$1("recipient"),
-						width: 2,
-						show: ({ payee }) => a("bdi", { children: nameOf(payee) })
-					},
-					{
-						text: t$1("when"),
-						show: ({ made_at: at }) => date(at)
-					},
-					{
-						text: t$1("reason"),
-						width: 2,
-						show: ({ reason }) => a("bdi", { children: reason })
-					},
-					{
-						text: t$1("amount"),
-						number: true,
-						show: ({ amount }) => money(amount)
-					}
-				]
-			})
-		]
-	});
-};
-var ToPay = ({ balances, onDone }) => {
-	const columns = [
-		{
-			text: t$1("recipient"),
-			width: 2,
-			show: ({ holder }) => a("bdi", { children: nameOf(holder) })
-		},
-		{
-			text: t$1("entries"),
-			number: true,
-			show: ({ entries }) => count(entries)
-		},
-		{
-			text: t$1("earned"),
-			number: true,
-			show: (row) => money(found(row).earned)
-		},
-		{
-			text: t$1("cash_kept"),
-			number: true,
-			show: (row) => money(found(row).cash)
-		},
-		{
-			text: t$1("to_pay"),
-			number: true,
-			show: (row) => a("b", { children: money(found(row).left) })
-		},
-		{
-			text: t$1("pay"),
-			acts: true,
-			show: (row) => {
-				const own = {
-					restaurant_id: row.holder,
-					courier_id: row.holder
-				};
-				const open = () => openOver(a(PayDeed, {
-					of: found(row),
-					onDone
-				}));
-				return mayJudge("operator", own) && a(Button, {
-					label: `${t$1("pay")}: ${nameOf(row.holder)}`,
-					onPress: open,
-					children: t$1("pay")
-				});
-			}
-		}
-	];
-	const open = payables(balances.all ?? []);
-	const found = ({ holder }) => open.get(holder);
-	return a(Tabled, {
-		label: t$1("to_pay"),
-		of: balances,
-		columns,
-		keyOf: ({ holder }) => holder,
-		href: ({ holder }) => pageOf(holder) ?? pages.to("part", { part: "books" }),
-		where: ({ holder }) => open.has(holder),
-		empty: {
-			icon: "check",
-			title: t$1("nothing_to_pay")
-		}
-	});
-};
-var PayDeed = ({ of, onDone }) => {
-	const reason = useText();
-	const pay = async (key) => {
-		const body = {
-			payee: of.payee,
-			amount: of.left.amount,
-			reason: reason.value
-		};
-		await call("POST /v1/admin/payouts", {
-			body,
-			key
-		});
-		await onDone();
-	};
-	const amount = money(of.left);
-	return a(Deed, {
-		title: nameOf(of.payee),
-		what: of.left.amount < 0 ? t$1("pay_in_what", { amount }) : t$1("pay_what", { amount }),
-		act: t$1("book"),
-		done: t$1("booked"),
-		onDo: pay,
-		children: a(Reason, {
-			value: reason,
-			hint: t$1("on_statement")
-		})
-	});
+// src/desk/parts/server-text.tsx
+var ServerText = ({ of }) => {
+	const lines = of.flatMap((text) => text ? a("p", {
+		lang: "en",
+		children: text
+	}, text) : []);
+	if (lines.length === 0 || language.value === "en") return a($, { children: lines });
+	return a("details", { children: [a("summary", { children: t$8("server_text") }), lines] });
 };
 // src/desk/city/nodes.tsx
-var LOOK_MS$2 = 5e3;
+var LOOK_MS$3 = 5e3;
 var settled = (promise) => promise.catch(() => void 0);
 var look = async () => {
 	const first = await call("GET /v1/admin/cluster");
@@ -2635,8 +2891,8 @@ var Nodes = () => {
 			problem.value = said(error);
 		}
 	};
-	y$1(() => void load(), []);
-	useNow(LOOK_MS$2, load);
+	y(() => void load(), []);
+	useNow(LOOK_MS$3, load);
 	if (!seen.value) return problem.value ? a(Empty, {
 		icon: "alert",
 		title: problem.value
@@ -2657,25 +2913,29 @@ var NodesView = ({ of, onDone }) => {
 			class: "card side wrap",
 			children: [a("div", {
 				class: "grow",
-				children: [a("h2", { children: t$1("level", { level: `${level.level}` }) }), a("p", {
-					class: "soft",
-					children: [level.held && `${t$1("held")} `, level.rises_at ? t$1("rises_at", {
-						date: date(level.rises_at),
-						time: time(level.rises_at)
-					}) : level.waits_for && t$1("waits_for", { what: level.waits_for })]
-				})]
+				children: [
+					a("h2", { children: t$5("level", { level: `${level.level}` }) }),
+					a("p", {
+						class: "soft",
+						children: [level.held && `${t$5("held")} `, level.rises_at ? t$5("rises_at", {
+							date: date(level.rises_at),
+							time: time(level.rises_at)
+						}) : level.waits_for && t$5("waits_for")]
+					}),
+					a(ServerText, { of: [level.waits_for] })
+				]
 			}), may("operator") && a($, { children: [a(Button, {
 				onPress: () => openOver(a(HoldDeed, {
 					hold: !level.held,
 					onDone
 				})),
-				children: t$1(level.held ? "release" : "hold")
+				children: t$5(level.held ? "release" : "hold")
 			}), a(Button, {
 				onPress: () => openOver(a(LeadDeed, {
 					nodes,
 					onDone
 				})),
-				children: t$1("transfer")
+				children: t$5("transfer")
 			})] })]
 		}), a("ul", {
 			class: "columns",
@@ -2686,19 +2946,19 @@ var NodesView = ({ of, onDone }) => {
 var stateOf = ({ own, health, level }) => {
 	if (!own && !health && !level?.answers) return a(Badge, {
 		kind: "bad",
-		children: t$1("no_answer")
+		children: t$5("no_answer")
 	});
 	if (health && !health.ready) return a(Badge, {
 		kind: "bad",
-		children: t$1("not_ready")
+		children: t$5("not_ready")
 	});
 	if (health?.warnings?.length) return a(Badge, {
 		kind: "warm",
-		children: t$1("ready_but")
+		children: t$5("ready_but")
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$1("ready")
+		children: t$5("ready")
 	});
 };
 var Node = ({ of }) => {
@@ -2708,11 +2968,11 @@ var Node = ({ of }) => {
 		class: "card stack",
 		children: [
 			a("header", {
-				class: "side",
+				class: "side wrap",
 				children: [
 					a("h3", {
 						class: "grow",
-						children: t$1("node", { id: `${id}` })
+						children: t$5("node", { id: `${id}` })
 					}),
 					a(Badge, {
 						kind: role === "leader" ? "good" : "plain",
@@ -2721,27 +2981,27 @@ var Node = ({ of }) => {
 					stateOf(of)
 				]
 			}),
-			complaints.length > 0 && a("ul", {
+			complaints.length > 0 && a("div", {
 				class: "note",
-				children: complaints.map((text) => a("li", { children: text }, text))
+				children: a(ServerText, { of: complaints })
 			}),
 			a(Facts, { of: [
-				[t$1("address"), address],
-				[t$1("release_name"), level?.release],
-				[t$1("supports"), level?.supported_level],
-				[t$1("lag"), lag != null && count(lag)],
-				[t$1("applied"), own && count(own.applied)],
-				[t$1("index_at"), own && count(own.derived)],
-				[t$1("test_only"), health?.test_only?.join("; ") || void 0]
+				[t$5("address"), address],
+				[t$5("release_name"), level?.release],
+				[t$5("supports"), level?.supported_level],
+				[t$5("lag"), lag != null && count(lag)],
+				[t$5("applied"), own && count(own.applied)],
+				[t$5("index_at"), own && count(own.derived)],
+				[t$5("test_only"), health?.test_only?.[0] && a(ServerText, { of: health.test_only }, "tests")]
 			] })
 		]
 	});
 };
 var HoldDeed = ({ hold, onDone }) => a(Deed, {
-	title: t$1(hold ? "hold" : "release"),
-	what: t$1(hold ? "hold_what" : "release_what"),
-	act: t$1(hold ? "hold" : "release"),
-	done: t$1("decided"),
+	title: t$5(hold ? "hold" : "release"),
+	what: t$5(hold ? "hold_what" : "release_what"),
+	act: t$5(hold ? "hold" : "release"),
+	done: t$5("decided"),
 	onDo: async () => {
 		await call("PUT /v1/admin/cluster/level/hold", { body: { hold } });
 		await onDone();
@@ -2750,10 +3010,10 @@ var HoldDeed = ({ hold, onDone }) => a(Deed, {
 var LeadDeed = ({ nodes, onDone }) => {
 	const next = nodes.filter(({ role, own }) => role === "follower" && own).toSorted((a, b) => (a.lag ?? 0) - (b.lag ?? 0))[0];
 	return a(Deed, {
-		title: t$1("transfer"),
-		what: next ? t$1("transfer_what", { id: `${next.id}` }) : t$1("transfer_none"),
-		act: t$1("transfer"),
-		done: t$1("decided"),
+		title: t$5("transfer"),
+		what: next ? t$5("transfer_what", { id: `${next.id}` }) : t$5("transfer_none"),
+		act: t$5("transfer"),
+		done: t$5("decided"),
 		waits: !next,
 		onDo: async () => {
 			await call("POST /v1/admin/cluster/transfer", { body: { to: next?.id } });
@@ -2762,7 +3022,7 @@ var LeadDeed = ({ nodes, onDone }) => {
 	});
 };
 // src/desk/city/policy.tsx
-var NAMES$1 = [
+var NAMES$2 = [
 	"late_cancel_ms",
 	"no_courier_cancel_ms",
 	"commission_back_millionths",
@@ -2772,6 +3032,35 @@ var NAMES$1 = [
 var PolicyPage = () => a(Terms, {
 	read: () => call("GET /v1/admin/policy"),
 	put: async (asked) => (await answer("PUT /v1/admin/policy", asked)).value,
+	children: (draft, isFixed) => a("div", {
+		class: "card fields",
+		children: a(Fields, {
+			of: draft.value.value,
+			names: NAMES$2,
+			disabled: isFixed,
+			onChange: (members) => draft.set(members)
+		})
+	})
+});
+// src/desk/city/ranking.tsx
+var NAMES$1 = [
+	"rating_millionths",
+	"half_score_m",
+	"name_millionths",
+	"cuisine_millionths",
+	"restaurant_name_millionths",
+	"description_millionths",
+	"area_millionths",
+	"concept_millionths",
+	"prefix_millionths",
+	"joined_millionths",
+	"one_typo_millionths",
+	"two_typos_millionths"
+];
+var RankingPage = () => a(Terms, {
+	about: t$5("ranking_about"),
+	read: () => call("GET /v1/admin/search/weights"),
+	put: (asked) => call("PUT /v1/admin/search/weights", asked),
 	children: (draft, isFixed) => a("div", {
 		class: "card fields",
 		children: a(Fields, {
@@ -2800,7 +3089,7 @@ var Rules = () => {
 			problem.value = said(error);
 		}
 	};
-	y$1(() => void load(), []);
+	y(() => void load(), []);
 	useTold({ types: ["fraud.rules_changed"] }, load);
 	if (!draft.value) return problem.value ? a("p", {
 		class: "problem",
@@ -2822,7 +3111,7 @@ var RulesView = ({ draft, onOld }) => {
 				class: "card fields",
 				children: [
 					a(OneOf, {
-						label: t$1("mode"),
+						label: t$5("mode"),
 						value: set.mode,
 						options: ["shadow", "enforce"].map((value) => ({
 							value,
@@ -2833,7 +3122,7 @@ var RulesView = ({ draft, onOld }) => {
 						onChange: (mode) => draft.set({ mode })
 					}),
 					a(OneOf, {
-						label: t$1("unreviewed"),
+						label: t$5("unreviewed"),
 						value: set.unreviewed,
 						options: ["cancel", "release"].map((value) => ({
 							value,
@@ -2850,7 +3139,7 @@ var RulesView = ({ draft, onOld }) => {
 					})
 				]
 			}),
-			a(RuleTable, {
+			a(RuleList, {
 				rules: set.rules,
 				isFixed,
 				onChange: (rules) => draft.set({ rules })
@@ -2860,12 +3149,12 @@ var RulesView = ({ draft, onOld }) => {
 				children: [
 					a("p", {
 						class: "grow",
-						children: t$1("not_saved")
+						children: t$5("not_saved")
 					}),
 					a(Button, {
 						kind: "quiet",
 						onPress: () => draft.reset(),
-						children: t$1("take_back")
+						children: t$5("take_back")
 					}),
 					a(Button, {
 						kind: "main",
@@ -2873,72 +3162,49 @@ var RulesView = ({ draft, onOld }) => {
 							draft,
 							onOld
 						})),
-						children: t$1("put_in_force")
+						children: t$5("put_in_force")
 					})
 				]
 			})
 		]
-	});
+	}, draft.resets.value);
 };
-var RuleTable = ({ rules, isFixed, onChange }) => {
+var RuleList = ({ rules, isFixed, onChange }) => {
 	const change = (rule, members) => onChange(rules.map((one) => one === rule ? {
 		...one,
 		...members
 	} : one));
-	const { currency } = inCurrency(0);
-	const isAmount = (rule) => rule.signal === "new_account_total";
-	return a(Table, {
-		label: t$1("rules"),
-		rows: rules.map((rule, at) => ({
-			rule,
-			at
-		})),
-		keyOf: ({ at }) => `${at}`,
-		columns: [
-			{
-				text: t$1("rule"),
-				width: 3,
-				show: ({ rule }) => say("signal", rule.signal) + (isAmount(rule) ? ` (${currency})` : "")
-			},
-			{
-				text: t$1("from_number"),
-				width: "9rem",
-				show: ({ rule }) => a(Cell, {
-					label: t$1("from_number"),
+	return a("div", {
+		class: "cards",
+		children: rules.map((rule, at) => a("fieldset", {
+			class: "card rule",
+			disabled: isFixed,
+			children: [
+				a("legend", {
+					class: "strong",
+					children: [say("signal", rule.signal), rule.signal.endsWith("permille") && " (‰)"]
+				}),
+				a(NumberField, {
+					label: say("field", "at_least"),
+					unit: rule.signal === "new_account_total" ? "money" : "count",
 					value: rule.at_least,
-					scale: isAmount(rule) ? 10 ** decimalsOf(currency) : 1,
-					disabled: isFixed,
-					onChange: (at_least) => change(rule, { at_least })
-				})
-			},
-			{
-				text: t$1("worth"),
-				width: "7rem",
-				show: ({ rule }) => a(Cell, {
-					label: t$1("worth"),
+					least: 1,
+					onChange: (value) => change(rule, { at_least: value ?? 1 })
+				}),
+				a(NumberField, {
+					label: say("field", "points"),
+					unit: "count",
 					value: rule.points,
-					disabled: isFixed,
-					onChange: (points) => change(rule, { points })
+					least: 1,
+					onChange: (value) => change(rule, { points: value ?? 1 })
 				})
-			}
-		]
+			]
+		}, `${rule.signal}${at}`))
 	});
 };
-var Cell = ({ label, value, scale = 1, disabled, onChange }) => a("input", {
-	class: "cell number",
-	type: "number",
-	min: 0,
-	"aria-label": label,
-	value: value / scale,
-	step: 1 / scale,
-	disabled,
-	onChange: ({ currentTarget }) => {
-		if (currentTarget.validity.valid) onChange(Math.round(currentTarget.valueAsNumber * scale) || 0);
-	}
-});
 var RulesDeed = ({ draft, onOld }) => {
 	const reason = useText();
-	const effect = useSignal(t$1("put_what"));
+	const effect = useSignal(t$5("put_what"));
 	const ask = async (dry_run) => {
 		const headers = { "If-Match": `"${draft.version}"` };
 		const query = {
@@ -2957,11 +3223,11 @@ var RulesDeed = ({ draft, onOld }) => {
 			throw error;
 		}
 	};
-	y$1(() => {
+	y(() => {
 		ask(true).then(({ dry_run: tried }) => {
 			if (!tried) return;
 			const { orders, now, then } = tried;
-			effect.value = t$1("rules_would", {
+			effect.value = t$5("rules_would", {
 				count: orders,
 				review: count(now.review),
 				deny: count(now.deny),
@@ -2969,14 +3235,15 @@ var RulesDeed = ({ draft, onOld }) => {
 				denied: count(then.deny)
 			});
 		}, (error) => {
-			effect.value = said(error);
+			effect.value = said(error, SETTING_WORDS);
 		});
 	}, []);
 	return a(Deed, {
-		title: t$1("put_in_force"),
+		title: t$5("put_in_force"),
 		what: effect.value,
-		act: t$1("put_in_force"),
-		done: t$1("in_force"),
+		act: t$5("put_in_force"),
+		done: t$5("in_force"),
+		words: SETTING_WORDS,
 		waits: !reason.value.trim(),
 		onDo: async () => {
 			await ask(false);
@@ -2988,6 +3255,18 @@ var RulesDeed = ({ draft, onOld }) => {
 };
 // src/desk/city/settings.tsx
 var GROUPS = {
+	money: [
+		"commission_millionths",
+		"claim_answer_ms",
+		"claim_limit",
+		"tip_ms"
+	],
+	couriers: [
+		"courier_base",
+		"courier_per_km",
+		"callout_fee",
+		"offer_ms"
+	],
 	orders: [
 		"quote_ms",
 		"pay_by_ms",
@@ -3001,18 +3280,6 @@ var GROUPS = {
 		"alert_sms_ms",
 		"alert_call_ms",
 		"alert_operators_ms"
-	],
-	couriers: [
-		"offer_ms",
-		"courier_base",
-		"courier_per_km",
-		"callout_fee"
-	],
-	money: [
-		"commission_millionths",
-		"claim_answer_ms",
-		"claim_limit",
-		"tip_ms"
 	]
 };
 var SettingsPage = () => a(Terms, {
@@ -3030,12 +3297,19 @@ var SettingsPage = () => a(Terms, {
 });
 // src/desk/city/taxes.tsx
 var STANDARD = "standard";
+var ALL = 1e6;
+var nameOf$2 = (name) => name === STANDARD ? t$5("standard_class") : name;
 var TaxesPage = () => a(Terms, {
+	about: t$5("taxes_about"),
 	read: () => call("GET /v1/admin/taxes"),
 	put: async (asked) => (await answer("PUT /v1/admin/taxes", asked)).value,
 	children: (draft, isFixed) => {
 		const { included, classes, fees_class: ofFees = STANDARD } = draft.value.value;
-		const names = Object.keys(classes);
+		const names = [...new Set([STANDARD, ...Object.keys(classes)])];
+		const setRate = (name, rate) => draft.set({ classes: {
+			...draft.value.peek().classes,
+			[name]: rate
+		} });
 		const remove = (name) => {
 			const { [name]: _, ...rest } = classes;
 			draft.set({
@@ -3049,46 +3323,53 @@ var TaxesPage = () => a(Terms, {
 				a("div", {
 					class: "all",
 					children: a(Switch, {
-						label: t$1("tax_included"),
-						detail: t$1("tax_included_more"),
+						label: t$5("tax_included"),
+						detail: t$5("tax_included_more"),
 						on: included,
 						disabled: isFixed,
 						onChange: (on) => draft.set({ included: on })
 					})
 				}),
 				names.map((name) => a("div", {
-					class: "side end",
+					class: "side rate",
 					children: [a("div", {
 						class: "grow",
 						children: a(NumberField, {
-							label: name,
+							label: nameOf$2(name),
+							most: ALL,
+							hint: t$5(name === STANDARD ? "standard_hint" : "class_hint"),
 							unit: "percent",
 							value: classes[name],
 							disabled: isFixed,
-							onChange: (rate) => draft.set({ classes: {
-								...classes,
-								[name]: rate ?? 0
-							} })
+							onChange: (rate) => setRate(name, rate ?? 0)
 						})
 					}), !isFixed && name !== STANDARD && a(Button, {
 						icon: "close",
-						label: `${t$1("remove")}: ${name}`,
+						label: `${t$5("remove")}: ${name}`,
 						onPress: () => remove(name)
 					})]
 				}, name)),
-				!isFixed && a(AddClass, { onAdd: (name) => draft.set({ classes: {
-					...classes,
-					[name]: 0
-				} }) }),
+				!isFixed && a("div", {
+					class: "all",
+					children: a(Button, {
+						icon: "add",
+						onPress: () => openOver(a(AddRate, {
+							taken: names,
+							onAdd: setRate
+						})),
+						children: t$5("new_class")
+					})
+				}),
 				a("div", {
 					class: "all",
 					children: a(OneOf, {
 						chips: true,
-						label: t$1("fees_class"),
+						label: t$5("fees_class"),
+						hint: t$5("fees_class_hint"),
 						value: ofFees,
 						options: names.map((name) => ({
 							value: name,
-							text: name,
+							text: `${nameOf$2(name)} · ${taxRate(classes[name] ?? 0)}`,
 							disabled: isFixed
 						})),
 						onChange: (name) => draft.set({ fees_class: name })
@@ -3098,26 +3379,30 @@ var TaxesPage = () => a(Terms, {
 		});
 	}
 });
-var AddClass = ({ onAdd }) => {
-	const name = useText();
-	const add = () => {
-		if (name.value.trim()) onAdd(name.value.trim());
-		name.value = "";
-	};
-	return a("div", {
-		class: "side end",
-		children: [a("div", {
-			class: "grow",
-			children: a(Field, {
-				label: t$1("new_class"),
-				value: name,
-				maxLength: 40,
-				autocomplete: "off"
-			})
-		}), a(Button, {
-			icon: "add",
-			label: t$1("add"),
-			onPress: add
+var AddRate = ({ taken, onAdd }) => {
+	const name = useText(taken.length === 1 ? t$5("drinks") : "");
+	const rate = useSignal(null);
+	const isTaken = taken.some((one) => one.toLowerCase() === name.value.trim().toLowerCase());
+	return a(Deed, {
+		title: t$5("new_class"),
+		act: t$5("add"),
+		waits: !name.value.trim() || rate.value === null,
+		onDo: async () => onAdd(name.value.trim(), rate.value ?? 0),
+		children: [a(Field, {
+			label: t$5("name"),
+			value: name,
+			hint: t$5("class_hint"),
+			invalid: isTaken ? t$5("own_name") : void 0,
+			maxLength: 40,
+			autocomplete: "off"
+		}), a(NumberField, {
+			label: t$5("tax"),
+			unit: "percent",
+			value: rate.value,
+			most: ALL,
+			onChange: (value) => {
+				rate.value = value;
+			}
 		})]
 	});
 };
@@ -3177,49 +3462,55 @@ var LEAST = 3;
 var ZonesPage = () => {
 	const chosen = useSignal(0);
 	return a(Terms, {
+		about: t$5("zones_about"),
 		read: () => call("GET /v1/admin/zones"),
 		put: async (asked) => (await answer("PUT /v1/admin/zones", asked)).value,
-		children: (draft, isFixed) => a(Editor, {
+		children: (draft, isFixed) => a(Editor$1, {
 			draft,
 			chosen,
 			isFixed
 		})
 	});
 };
-var Editor = ({ draft, chosen, isFixed }) => {
+var Editor$1 = ({ draft, chosen, isFixed }) => {
 	const { zones } = draft.value.value;
 	const at = Math.min(chosen.value, zones.length - 1);
 	const zone = zones[at];
 	const put = (changed) => draft.set({ zones: zones.flatMap((one, place) => place === at ? changed ?? [] : one) });
+	const fees = useContent("fees", () => answer("GET /v1/admin/fees"));
 	const add = () => {
 		const area = square(centreOf(zones));
+		const name = [t$5("new_zone"), ...zones.map((_, place) => `${t$5("new_zone")} ${place + 2}`)].find((free) => zones.every((one) => one.name !== free)) ?? "";
 		draft.set({ zones: [...zones, {
-			name: t$1("new_zone"),
+			name,
 			area,
-			fee: {}
+			fee: fees.value?.now.delivery ?? {}
 		}] });
 		chosen.value = zones.length;
+		scrollTo(0, 0);
 	};
+	const choose = (place) => {
+		if (!showInvalidField(document.body)) chosen.value = place;
+	};
+	const taken = zones.filter((one) => one !== zone).map(({ name }) => name);
 	return a("div", {
 		class: "zones",
 		children: [a(ZoneMap, {
 			zones,
 			at,
 			isFixed,
-			chosen,
+			onChoose: choose,
 			onChange: put
-		}), a("div", {
+		}, zones.length), a("div", {
 			class: "stack",
 			children: [
-				a("ol", {
+				zones.length > 0 && a("ol", {
 					class: "rows card",
 					children: zones.map(({ name, zone_id }, place) => a("li", { children: a("button", {
 						type: "button",
 						class: "row",
 						"aria-pressed": place === at,
-						onClick: () => {
-							chosen.value = place;
-						},
+						onClick: () => choose(place),
 						children: a("bdi", {
 							class: "grow",
 							children: name
@@ -3228,23 +3519,25 @@ var Editor = ({ draft, chosen, isFixed }) => {
 				}),
 				zones.length === 0 && a("p", {
 					class: "soft",
-					children: t$1("no_zones")
+					children: t$5("no_zones")
 				}),
 				!isFixed && a(Button, {
+					saves: true,
 					icon: "add",
 					onPress: add,
-					children: t$1("add_zone")
+					children: t$5("add_zone")
 				}),
 				zone && a("section", {
 					class: "card stack",
 					children: [a(ZoneFields, {
 						zone,
+						taken,
 						isFixed,
 						onChange: put
 					}), !isFixed && a(Button, {
 						kind: "bad",
 						onPress: () => put(),
-						children: t$1("remove_zone")
+						children: t$5("remove_zone")
 					})]
 				}, `${at}of${zones.length}`)
 			]
@@ -3255,10 +3548,10 @@ var centreOf = (zones) => city().value?.centre ?? zones[0]?.area[0] ?? {
 	lat: 0,
 	lng: 0
 };
-var ZoneMap = ({ zones, at, chosen, isFixed, onChange }) => {
+var ZoneMap = ({ zones, at, isFixed, onChoose, onChange }) => {
 	const corner = useSignal(void 0);
-	const fit = useSignal(zones.length > 0 ? zones.flatMap(({ area }) => area) : [centreOf(zones)]);
-	y$1(() => {
+	const fit = useSignal(zones.length > 0 ? zones.flatMap(({ area }) => area) : square(centreOf(zones)));
+	y(() => {
 		corner.value = void 0;
 	}, [at]);
 	const zone = zones[at];
@@ -3274,13 +3567,13 @@ var ZoneMap = ({ zones, at, chosen, isFixed, onChange }) => {
 	};
 	const press = (place) => {
 		const found = zones.findIndex((one) => isIn(place, one.area));
-		if (found >= 0 && found !== at) chosen.value = found;
+		if (found >= 0 && !isIn(place, area)) onChoose(found);
 		else if (!isFixed) shape(withCorner(area, place));
 	};
 	const pins = area.map((place, number) => ({
 		name: `${number}`,
 		at: place,
-		label: t$1("corner", { number: `${number + 1}` }),
+		label: t$5("corner", { number: `${number + 1}` }),
 		kind: number === corner.value ? "bad" : "dot",
 		onPress: () => {
 			corner.value = number;
@@ -3295,35 +3588,36 @@ var ZoneMap = ({ zones, at, chosen, isFixed, onChange }) => {
 	return a("div", {
 		class: "stack",
 		onKeyDown: ({ key }) => key === "Delete" && remove(),
-		children: [a(MapView, {
-			label: t$1("zones"),
+		children: [zone && !isFixed && a("div", {
+			class: "side",
+			children: [a(Button, {
+				onPress: () => shape(withMiddle(area)),
+				children: t$5("add_corner")
+			}), a(Button, {
+				disabled: !mayRemove,
+				onPress: remove,
+				children: t$5("remove_corner")
+			})]
+		}), a(MapView, {
+			label: t$5("zones"),
 			fit: fit.value,
 			areas,
 			onPlace: press,
 			pins: isFixed ? [] : pins
-		}), zone && !isFixed && a("div", {
-			class: "side wrap",
-			children: [a(Button, {
-				onPress: () => shape(withMiddle(area)),
-				children: t$1("add_corner")
-			}), a(Button, {
-				disabled: !mayRemove,
-				onPress: remove,
-				children: t$1("remove_corner")
-			})]
 		})]
 	});
 };
-var ZoneFields = ({ zone, isFixed, onChange }) => {
+var ZoneFields = ({ zone, taken, isFixed, onChange }) => {
 	const name = useSignal(zone.name);
 	return a($, { children: [a(Field, {
-		label: t$1("name"),
+		label: t$5("name"),
 		value: name,
 		disabled: isFixed,
 		maxLength: 80,
+		invalid: ["", ...taken].includes(name.value.trim()) ? t$5("own_name") : void 0,
 		onInput: (text) => onChange({
 			...zone,
-			name: text
+			name: text.trim()
 		})
 	}), a(Fields, {
 		of: zone.fee ?? {},
@@ -3340,6 +3634,7 @@ var ZoneFields = ({ zone, isFixed, onChange }) => {
 };
 // src/desk/city/page.tsx
 var PARTS = {
+	opening: OpeningPage,
 	zones: ZonesPage,
 	fees: FeesPage,
 	settings: SettingsPage,
@@ -3348,9 +3643,14 @@ var PARTS = {
 	holidays: HolidaysPage,
 	coupons: Coupons,
 	rules: Rules,
+	ranking: RankingPage,
 	payouts: MoneyPage,
 	books: Books,
 	audit: Audit,
+	integrations: () => may("operator") ? a(Integrations, {}) : a("p", {
+		class: "note",
+		children: t$5("only_operators")
+	}),
 	nodes: Nodes
 };
 var NAMES = Object.keys(PARTS);
@@ -3360,169 +3660,1313 @@ var CityPage = ({ part = "zones" }) => {
 	const Page = PARTS[open];
 	const parts = NAMES.map((name) => ({
 		name,
-		text: t$1(name),
+		text: t$5(name),
 		href: pages.to("part", { part: name })
 	}));
 	return a(Parts, {
-		label: t$1("city"),
+		label: t$5("city"),
 		parts,
 		open,
 		children: a(Page, {}, open)
 	});
 };
-// src/core/texts/desk-plans/index.ts
-var t = speak({
-	de: {
-		planned_ago: "Geplant: {ago}",
-		unplanned: {
-			one: "Für eine Lieferung gibt es keinen Kurier",
-			other: "Für {count} Lieferungen gibt es keinen Kurier"
-		},
-		no_plans: "Kein Kurier hat einen Stopp",
-		no_plans_detail: "Pläne erscheinen hier, wenn eine Küche eine Bestellung annimmt und ein Kurier im Dienst ist.",
-		unavailable: "Die Pläne sind nicht verfügbar",
-		map_of_plan: "Stopps von {name}",
-		show_plan: "Auf der Karte zeigen: {name}",
-		stop_pickup: "{number} abholen",
-		stop_drop: "{number} liefern",
-		is_accepted: "Angenommen",
-		is_offered: "Angeboten",
-		is_planned: "Geplant",
-		waits_at: "Vorschlag: bis {time} bei {name} warten",
-		why: "Warum dieser Kurier",
-		from_offer: "Diese Kuriere wurden für das Angebot um {time} verglichen.",
-		from_join: "Um {time} zu einer anderen Lieferung aus demselben Restaurant hinzugefügt.",
-		from_swap: "Zwei Kuriere haben um {time} Lieferungen dieses Restaurants getauscht.",
-		from_plan: "Noch wurde niemand gefragt. Der Plan von {time} kann sich ändern.",
-		no_reasons: "Für diese Lieferung gibt es keinen Vergleich der Kuriere.",
-		at_door: "an der Tür um {time}",
-		verdict_chosen: "Gewählt",
-		verdict_dearer: "Alle Kunden zusammen würden {time} länger warten.",
-		verdict_no_place: "Sie passt nicht zwischen die anderen Stopps.",
-		verdict_declined: "Hat diese Lieferung abgelehnt oder verloren.",
-		verdict_unfit: "Nicht im Dienst, pausiert oder ohne aktuellen Standort."
-	},
-	en: {
-		planned_ago: "Planned {ago}",
-		unplanned: {
-			one: "One delivery has no courier in the plan",
-			other: "{count} deliveries have no courier in the plan"
-		},
-		no_plans: "No courier has a stop",
-		no_plans_detail: "Plans appear here when a kitchen accepts an order and a courier is on shift.",
-		unavailable: "The plans are not available",
-		map_of_plan: "Stops of {name}",
-		show_plan: "Show on the map: {name}",
-		stop_pickup: "Pick up {number}",
-		stop_drop: "Deliver {number}",
-		is_accepted: "Accepted",
-		is_offered: "Offered",
-		is_planned: "Planned",
-		waits_at: "Suggestion: wait near {name} until {time}",
-		why: "Why this courier",
-		from_offer: "These couriers were compared for the offer at {time}.",
-		from_join: "Added at {time} to another delivery from the same restaurant.",
-		from_swap: "Two couriers exchanged deliveries of this restaurant at {time}.",
-		from_plan: "Nobody has been asked yet. The plan of {time} can still change.",
-		no_reasons: "There is no comparison of couriers for this delivery.",
-		at_door: "at the door by {time}",
-		verdict_chosen: "Chosen",
-		verdict_dearer: "All customers together would wait {time} longer.",
-		verdict_no_place: "It does not fit between their other stops.",
-		verdict_declined: "Has declined or lost this delivery.",
-		verdict_unfit: "Off shift, paused, or without a recent location."
-	},
-	es: {
-		planned_ago: "Planificado {ago}",
-		unplanned: {
-			one: "No hay repartidor para una entrega",
-			other: "No hay repartidor para {count} entregas"
-		},
-		no_plans: "Ningún repartidor tiene paradas",
-		no_plans_detail: "Los planes aparecen aquí cuando una cocina acepta un pedido y hay un repartidor de turno.",
-		unavailable: "Los planes no están disponibles",
-		map_of_plan: "Paradas de {name}",
-		show_plan: "Mostrar en el mapa: {name}",
-		stop_pickup: "Recoger {number}",
-		stop_drop: "Entregar {number}",
-		is_accepted: "Aceptada",
-		is_offered: "Ofrecida",
-		is_planned: "Planificada",
-		waits_at: "Sugerencia: esperar cerca de {name} hasta las {time}",
-		why: "Por qué este repartidor",
-		from_offer: "Estos repartidores se compararon para la oferta de las {time}.",
-		from_join: "Añadida a las {time} a otra entrega del mismo restaurante.",
-		from_swap: "Dos repartidores intercambiaron entregas de este restaurante a las {time}.",
-		from_plan: "Aún no se ha preguntado a nadie. El plan de las {time} puede cambiar.",
-		no_reasons: "No hay comparación de repartidores para esta entrega.",
-		at_door: "en la puerta a las {time}",
-		verdict_chosen: "Elegido",
-		verdict_dearer: "Entre todos, los clientes esperarían {time} más.",
-		verdict_no_place: "No cabe entre sus otras paradas.",
-		verdict_declined: "Ha rechazado o perdido esta entrega.",
-		verdict_unfit: "Fuera de turno, en pausa o sin ubicación reciente."
-	},
-	fr: {
-		planned_ago: "Planifié {ago}",
-		unplanned: {
-			one: "Aucun livreur pour une livraison",
-			other: "Aucun livreur pour {count} livraisons"
-		},
-		no_plans: "Aucun livreur n’a d’arrêt",
-		no_plans_detail: "Les tournées apparaissent ici quand une cuisine accepte une commande et qu’un livreur est en service.",
-		unavailable: "Les tournées ne sont pas disponibles",
-		map_of_plan: "Arrêts de {name}",
-		show_plan: "Afficher sur la carte : {name}",
-		stop_pickup: "Récupérer {number}",
-		stop_drop: "Livrer {number}",
-		is_accepted: "Acceptée",
-		is_offered: "Proposée",
-		is_planned: "Planifiée",
-		waits_at: "Suggestion : attendre près de {name} jusqu’à {time}",
-		why: "Pourquoi ce livreur",
-		from_offer: "Ces livreurs ont été comparés pour l’offre de {time}.",
-		from_join: "Ajoutée à {time} à une autre livraison du même restaurant.",
-		from_swap: "Deux livreurs ont échangé des livraisons de ce restaurant à {time}.",
-		from_plan: "Personne n’a encore été sollicité. Le plan de {time} peut changer.",
-		no_reasons: "Il n’y a pas de comparaison des livreurs pour cette livraison.",
-		at_door: "à la porte à {time}",
-		verdict_chosen: "Choisi",
-		verdict_dearer: "Au total, les clients attendraient {time} de plus.",
-		verdict_no_place: "Elle ne s’insère pas entre ses autres arrêts.",
-		verdict_declined: "A refusé ou perdu cette livraison.",
-		verdict_unfit: "Hors service, en pause ou sans position récente."
-	},
-	pt: {
-		planned_ago: "Planeado {ago}",
-		unplanned: {
-			one: "Não há estafeta para uma entrega",
-			other: "Não há estafeta para {count} entregas"
-		},
-		no_plans: "Nenhum estafeta tem paragens",
-		no_plans_detail: "Os planos aparecem aqui quando uma cozinha aceita uma encomenda e há um estafeta de turno.",
-		unavailable: "Os planos não estão disponíveis",
-		map_of_plan: "Paragens de {name}",
-		show_plan: "Mostrar no mapa: {name}",
-		stop_pickup: "Recolher {number}",
-		stop_drop: "Entregar {number}",
-		is_accepted: "Aceite",
-		is_offered: "Oferecida",
-		is_planned: "Planeada",
-		waits_at: "Sugestão: esperar perto de {name} até às {time}",
-		why: "Porquê este estafeta",
-		from_offer: "Estes estafetas foram comparados para a oferta das {time}.",
-		from_join: "Acrescentada às {time} a outra entrega do mesmo restaurante.",
-		from_swap: "Dois estafetas trocaram entregas deste restaurante às {time}.",
-		from_plan: "Ainda não se perguntou a ninguém. O plano das {time} pode mudar.",
-		no_reasons: "Não há comparação de estafetas para esta entrega.",
-		at_door: "à porta às {time}",
-		verdict_chosen: "Escolhido",
-		verdict_dearer: "No total, os clientes esperariam mais {time}.",
-		verdict_no_place: "Não cabe entre as outras paragens.",
-		verdict_declined: "Recusou ou perdeu esta entrega.",
-		verdict_unfit: "Fora de turno, em pausa ou sem localização recente."
+// src/core/texts/cuisines/en.ts
+var en = {
+	afghan: "Afghan",
+	african: "African",
+	albanian: "Albanian",
+	algerian: "Algerian",
+	american: "American",
+	andalusian: "Andalusian",
+	angolan: "Angolan",
+	arab: "Arab",
+	argentinian: "Argentinian",
+	armenian: "Armenian",
+	asian: "Asian",
+	asturian: "Asturian",
+	australian: "Australian",
+	austrian: "Austrian",
+	azerbaijani: "Azerbaijani",
+	azorean: "Azorean",
+	bagel: "Bagels",
+	bakery: "Bakery",
+	balkan: "Balkan",
+	bangladeshi: "Bangladeshi",
+	basque: "Basque",
+	bavarian: "Bavarian",
+	belgian: "Belgian",
+	bistro: "Bistro",
+	brazilian: "Brazilian",
+	breakfast: "Breakfast",
+	british: "British",
+	brunch: "Brunch",
+	bubble_tea: "Bubble tea",
+	buffet: "Buffet",
+	bulgarian: "Bulgarian",
+	burger: "Burgers",
+	cafe: "Café",
+	cake: "Cakes",
+	cape_verdean: "Cape Verdean",
+	caribbean: "Caribbean",
+	catalan: "Catalan",
+	chicken: "Chicken",
+	chilean: "Chilean",
+	chinese: "Chinese",
+	chocolate: "Chocolate",
+	colombian: "Colombian",
+	crepe: "Crêpes",
+	croatian: "Croatian",
+	cuban: "Cuban",
+	curry: "Curry",
+	czech: "Czech",
+	deli: "Deli",
+	dessert: "Desserts",
+	donut: "Doughnuts",
+	drinks: "Drinks",
+	dumplings: "Dumplings",
+	dutch: "Dutch",
+	eastern_european: "Eastern European",
+	egyptian: "Egyptian",
+	eritrean: "Eritrean",
+	ethiopian: "Ethiopian",
+	european: "European",
+	falafel: "Falafel",
+	fast_food: "Fast food",
+	filipino: "Filipino",
+	fine_dining: "Fine dining",
+	fish: "Fish",
+	fish_and_chips: "Fish and chips",
+	francesinha: "Francesinhas",
+	french: "French",
+	fries: "Fries",
+	fusion: "Fusion",
+	galician: "Galician",
+	georgian: "Georgian",
+	german: "German",
+	greek: "Greek",
+	grill: "Grill",
+	hawaiian: "Hawaiian",
+	healthy: "Healthy",
+	hot_dog: "Hot dogs",
+	hungarian: "Hungarian",
+	ice_cream: "Ice cream",
+	indian: "Indian",
+	indonesian: "Indonesian",
+	international: "International",
+	irish: "Irish",
+	israeli: "Israeli",
+	italian: "Italian",
+	japanese: "Japanese",
+	jewish: "Jewish",
+	juice: "Juices",
+	kebab: "Kebab",
+	korean: "Korean",
+	latin_american: "Latin American",
+	lebanese: "Lebanese",
+	madeiran: "Madeiran",
+	malaysian: "Malaysian",
+	mediterranean: "Mediterranean",
+	mexican: "Mexican",
+	middle_eastern: "Middle Eastern",
+	moroccan: "Moroccan",
+	mozambican: "Mozambican",
+	nepalese: "Nepalese",
+	noodle: "Noodles",
+	north_african: "North African",
+	organic: "Organic",
+	pakistani: "Pakistani",
+	pancake: "Pancakes",
+	pasta: "Pasta",
+	pastry: "Pastries",
+	persian: "Persian",
+	peruvian: "Peruvian",
+	pizza: "Pizza",
+	poke: "Poke",
+	polish: "Polish",
+	portuguese: "Portuguese",
+	pub: "Pub",
+	ramen: "Ramen",
+	regional: "Regional",
+	romanian: "Romanian",
+	russian: "Russian",
+	salad: "Salads",
+	sandwich: "Sandwiches",
+	sausage: "Sausages",
+	scandinavian: "Nordic",
+	seafood: "Seafood",
+	slovak: "Slovak",
+	snack: "Snacks",
+	soup: "Soups",
+	spanish: "Spanish",
+	srilankan: "Sri Lankan",
+	steak_house: "Steakhouse",
+	sushi: "Sushi",
+	swiss: "Swiss",
+	syrian: "Syrian",
+	taiwanese: "Taiwanese",
+	tapas: "Tapas",
+	tea: "Tea",
+	tex_mex: "Tex-Mex",
+	thai: "Thai",
+	tibetan: "Tibetan",
+	traditional: "Traditional",
+	tunisian: "Tunisian",
+	turkish: "Turkish",
+	ukrainian: "Ukrainian",
+	uzbek: "Uzbek",
+	vegan: "Vegan",
+	vegetarian: "Vegetarian",
+	venezuelan: "Venezuelan",
+	vietnamese: "Vietnamese",
+	waffle: "Waffles",
+	wine_bar: "Wine bar"
+};
+// src/core/texts/cuisines/index.ts
+var t$1 = speakLoaded("cuisines");
+// src/core/cuisines.ts
+var CUISINES = Object.keys(en);
+var MAIN_KEYS = new Map(`african west_african nigerian senegalese ghanaian south_african
+american diner southern soul_food cajun californian
+arab arabic yemeni iraqi
+argentinian argentine
+asian asia pan_asian singaporean burmese cambodian laotian wok
+austrian heuriger tyrolean viennese
+bakery bread padaria panaderia boulangerie backerei
+balkan serbian bosnian macedonian slovenian kosovan
+bistro bistrot brasserie
+brazilian brasilian rodizio
+british english scottish welsh
+burger hamburger
+cafe coffee_shop coffee cafeteria
+caribbean jamaican dominican creole puerto_rican
+chicken fried_chicken wings piri_piri
+chinese cantonese sichuan szechuan hotpot
+czech bohemian
+dessert sweets
+dumplings dumpling dim_sum
+eastern_european moldovan
+european western continental
+french alsatian breton provencal
+fries friture chips
+german swabian franconian saxon westphalian
+greek gyros souvlaki
+grill barbecue bbq churrascaria churrasqueira asador meat
+healthy bowls
+ice_cream gelato frozen_yogurt
+indian punjabi south_indian north_indian goan tandoori
+international internacional
+italian sicilian neapolitan roman trattoria
+japanese izakaya teppanyaki yakitori okonomiyaki beef_bowl tonkatsu
+juice smoothie
+kebab doner shawarma
+latin_american latin south_american uruguayan ecuadorian bolivian
+malaysian malay
+mediterranean cypriot
+mexican taqueria tacos
+middle_eastern near_east near_eastern middle_east levantine oriental
+mozambican mozambique
+nepalese nepali
+noodle udon soba
+north_african maghreb couscous
+pastry pastel patisserie confectionery pastelaria confeitaria pasteleria konditorei
+persian iranian
+peruvian nikkei
+pizza italian_pizza pizzeria pizzaria
+portuguese portuguesa tradicional_portuguesa
+pub gastropub brewery beer
+regional local
+sandwich sub toast
+scandinavian danish swedish norwegian finnish nordic icelandic
+seafood sea_food oyster marisqueira marisqueria
+spanish valencian navarrese canarian
+srilankan sri_lankan
+steak_house steak steakhouse
+tea teahouse
+traditional home_cooking
+wine_bar wine`.split("\n").flatMap((line) => {
+	const [main = "", ...others] = line.split(" ");
+	return others.map((other) => [other, main]);
+}));
+var spaced = (cuisine) => cuisine.replace(/[\s_]+/g, " ").trim();
+var cuisineKey = (cuisine) => {
+	const key = spaced(cuisine).toLowerCase().normalize("NFD").replace(/[\u0300-\u036f]/g, "").replace(/[ -]/g, "_");
+	return [key, key.replace(/s$/, "")].map((form) => MAIN_KEYS.get(form) ?? form).find((form) => t$1.find(form)) ?? key;
+};
+var cuisineName = (cuisine) => t$1.find(cuisineKey(cuisine)) ?? spaced(cuisine).replace(/^./u, (first) => first.toUpperCase());
+var cuisineNames = (cuisines) => [...new Set(cuisines.map(cuisineName))].filter(Boolean).join(" · ");
+// src/core/texts/restaurant/index.ts
+var r = speakLoaded("restaurant");
+// src/core/week.ts
+var DAYS = [
+	"monday",
+	"tuesday",
+	"wednesday",
+	"thursday",
+	"friday",
+	"saturday",
+	"sunday"
+];
+var dayName = (day, language) => {
+	const date = new Date(Date.UTC(2024, 0, 1 + DAYS.indexOf(day)));
+	return new Intl.DateTimeFormat(language, {
+		weekday: "long",
+		timeZone: "UTC"
+	}).format(date);
+};
+// src/start/restaurant/alert-phone.tsx
+var AlertPhoneCard = ({ id, canChange = true }) => {
+	const path = { id };
+	const content = useContent(`alert-phone/${id}`, () => answer("GET /v1/restaurant/{id}/alert-phone", { path }));
+	const isOpen = useSignal(false);
+	const phone = useText();
+	const toggle = () => {
+		isOpen.value = !isOpen.value;
+		phone.value = "";
+	};
+	const save = async () => {
+		const body = { phone: phone.value.trim() || null };
+		content.set(await call("PUT /v1/restaurant/{id}/alert-phone", {
+			path,
+			body
+		}));
+		toggle();
+	};
+	const digits = content.value?.phone_ends;
+	return a("section", {
+		class: "card stack",
+		children: [
+			a("h2", { children: r("alert_phone") }),
+			content.value && a("p", { children: digits ? r("alert_ends", { digits }) : r("alert_owners") }),
+			canChange && !isOpen.value && a(Button, {
+				onPress: toggle,
+				children: r("change_number")
+			}),
+			isOpen.value && a(AccountForm, {
+				action: r("change_number"),
+				onSend: save,
+				children: (problems) => a(Field, {
+					type: "tel",
+					label: r("new_number"),
+					hint: digits ? r("alert_owners") : void 0,
+					value: phone,
+					problem: problems["/phone"]
+				})
+			})
+		]
+	});
+};
+// src/start/restaurant/profile.ts
+var profileOf = (place) => ({
+	name: place.name,
+	address: place.address,
+	position: place.position,
+	cuisines: place.cuisines,
+	hours: place.hours,
+	delivery_radius_m: place.delivery_radius_m,
+	delivery_area: place.delivery_area,
+	delivery_fee: place.delivery_fee.amount,
+	minimum: place.minimum.amount,
+	preparation_minutes: place.preparation_minutes,
+	auto_accept: place.auto_accept,
+	sample: place.sample,
+	sample_hours: place.sample_hours
+});
+var pointOf = (typed) => {
+	const [lat, lng] = (/(-?\d+[.,]\d+)[\s,;/]+(-?\d+[.,]\d+)/.exec(typed.replaceAll("−", "-")) ?? []).slice(1).map((text) => Number(text.replace(",", ".")));
+	if (lat === void 0 || lng === void 0) return void 0;
+	return Math.abs(lat) <= 90 && Math.abs(lng) <= 180 ? {
+		lat,
+		lng
+	} : void 0;
+};
+var pointText = ({ lat, lng }) => `${lat.toFixed(5)}, ${lng.toFixed(5)}`;
+var withNumber = (street, typed) => {
+	const words = street.split(/[\s,]+/);
+	const isNumber = (word) => /^\d{1,4}[a-z]?$/i.test(word) && !words.includes(word);
+	const number = typed.split(/[\s,]+/).find(isNumber);
+	return number ? `${street} ${number}` : street;
+};
+// src/ui/in-view.ts
+var isPageUsed = y$1(false);
+for (const type of [
+	"scroll",
+	"pointerdown",
+	"keydown"
+]) {
+	const note = () => {
+		isPageUsed.value = true;
+	};
+	globalThis.addEventListener?.(type, note, {
+		capture: true,
+		once: true,
+		passive: true
+	});
+}
+var useInView = () => {
+	const ref = _(null);
+	const wasSeen = useSignal(false);
+	const isWanted = isPageUsed.value || wasSeen.value;
+	y(() => {
+		if (isWanted || !ref.current) return;
+		const observer = new IntersectionObserver((entries) => {
+			if (entries.some((entry) => entry.isIntersecting)) wasSeen.value = true;
+		});
+		observer.observe(ref.current);
+		return () => observer.disconnect();
+	}, [isWanted]);
+	return {
+		ref,
+		isWanted
+	};
+};
+`vegan vegetarian organic: vegetables salad mezze: soup fruit juice bread
+salad healthy: salad poke: juice fruit soup
+portuguese madeiran azorean: sardines cod caldo chicken francesinha: nata olives bread croquettes
+francesinha: francesinha: fries olives croquettes
+spanish andalusian catalan: paella omelette prawns: olives croquettes cheese
+tapas basque: croquettes omelette prawns: olives cheese bread
+galician: octopus mussels: pasties bread cheese
+seafood: prawns mussels octopus: fish bread salad
+fish scandinavian: fish sardines: salad bread soup
+fish_and_chips: fish: fries lemonade
+peruvian: fish skewers: rice lemonade salad
+mediterranean greek: salad skewers fish: olives bread cheese
+pizza: pizza: salad olives cola lemonade
+italian: pasta pizza: salad olives cheese bread
+pasta: pasta: salad cheese bread
+french bistro: cheese steak mussels: bread croissant soup
+swiss dutch: cheese: bread soup chocolate
+belgian: mussels waffle: fries chocolate
+german bavarian sausage: sausage: schnitzel bread salad
+austrian: schnitzel: chocolate salad soup
+british irish: stew eggs: tea fries pasties
+eastern_european polish russian ukrainian czech slovak hungarian romanian georgian asturian: stew soup: bread pasties salad
+burger: burger: fries cola shake salad
+american australian: hotdog burger: fries shake donut
+fast_food snack fries: fries burger sandwich: cola lemonade
+hot_dog: hotdog: fries cola
+sandwich deli bagel: sandwich: juice salad latte soup
+chicken: chicken: fries rice salad
+steak_house argentinian: steak: fries salad pasties
+grill: skewers steak chicken: fries salad bread
+brazilian: steak stew skewers: rice pasties lemonade
+mexican tex_mex: tacos wrap: rice lemonade salad
+latin_american chilean colombian venezuelan cuban caribbean: pasties stew: rice fruit juice
+kebab: wrap skewers: fries salad mezze
+turkish persian afghan balkan albanian bulgarian croatian armenian azerbaijani uzbek: skewers: rice salad tea bread
+middle_eastern arab lebanese syrian israeli jewish egyptian falafel: mezze wrap: olives salad tea
+moroccan algerian tunisian north_african: tagine: olives tea bread
+african angolan cape_verdean mozambican ethiopian eritrean: stew chicken: rice vegetables fruit
+indian pakistani nepalese bangladeshi srilankan curry: curry: rice pasties tea vegetables
+sushi: sushi: dumplings tea poke rolls
+japanese: ramen sushi: dumplings tea rice
+ramen: ramen: dumplings tea rice
+chinese taiwanese tibetan dumplings: dumplings noodles: rolls rice tea
+asian noodle korean filipino: noodles rice: dumplings rolls tea
+thai indonesian malaysian: noodles curry: rolls rice skewers
+vietnamese: rolls noodles: rice tea salad
+poke hawaiian: poke: fruit juice lemonade
+soup: soup: bread salad
+cafe: latte coffee croissant cake sandwich: cookies juice tea chocolate
+tea: tea: cookies cake croissant
+breakfast brunch: eggs pancakes: latte juice croissant fruit
+bakery: bread croissant: cookies latte
+pastry: croissant nata cake: coffee cookies
+cake dessert: cake chocolate pudding: latte cookies
+chocolate: chocolate: cookies latte
+donut: donut: latte shake
+pancake crepe: pancakes: fruit latte ice
+waffle: waffle: fruit latte ice
+ice_cream: ice: waffle shake fruit
+juice drinks bubble_tea: juice lemonade shake: fruit
+pub: beer: fries burger olives
+wine_bar: wine: cheese olives bread
+regional traditional: stew soup: bread salad cheese`.split("\n").map((line) => line.split(": ").map((part) => part.split(" ")));
+var hashOf = (text) => {
+	let hash = 0;
+	for (const letter of text) hash = Math.imul(hash ^ hash >>> 15 ^ letter.charCodeAt(0), 0x9e3779b1);
+	return hash >>> 12;
+};
+// src/ui/picture.tsx
+var DRAWINGS = "/assets/HASH/drawn-";
+var [TINTS, CLOTHS, LAYOUTS] = [
+	8,
+	4,
+	3
+];
+var WIDTHS = {
+	small: "3rem",
+	plain: "4.75rem",
+	large: "9rem",
+	card: "20rem",
+	wide: "min(100vw, 48rem)"
+};
+var Picture = ({ src, srcset, drawing, alt = "", size = "plain" }) => {
+	const lost = useSignal();
+	if (src && src !== lost.value) {
+		const lose = () => {
+			lost.value = src;
+		};
+		return a("img", {
+			class: `picture size-${size}`,
+			loading: "lazy",
+			decoding: "async",
+			sizes: WIDTHS[size],
+			srcset,
+			src,
+			alt,
+			onError: lose
+		});
+	}
+	return drawing ? a(Drawing, {
+		drawing,
+		size
+	}) : null;
+};
+var Drawing = ({ drawing, size }) => {
+	const { ref, isWanted } = useInView();
+	const { drawings, seed } = typeof drawing === "string" ? {
+		drawings: [drawing],
+		seed: drawing
+	} : drawing;
+	const one = (kind, count) => `${kind}-${hashOf(kind + seed) % count}`;
+	const table = drawings.length > 1 ? `laid ${one("cloth", CLOTHS)} ${one("laid", LAYOUTS)}` : "";
+	return a("span", {
+		ref,
+		class: `picture drawn size-${size} ${one("tint", TINTS)} ${table}`,
+		children: isWanted && drawings.map((name) => a("img", {
+			loading: "lazy",
+			src: `${DRAWINGS}${name}.svg`,
+			alt: "",
+			onError: hide
+		}, name))
+	});
+};
+var hide = ({ currentTarget }) => {
+	currentTarget.hidden = true;
+};
+// src/start/restaurant/cuisine-field.tsx
+var COMMON = [
+	"regional",
+	"pizza",
+	"burger",
+	"sushi",
+	"indian",
+	"chinese"
+];
+var MOST$1 = 12;
+var plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+var CuisineField = (props) => {
+	const search = useText();
+	const typed = search.value.trim().toLowerCase();
+	const found = CUISINES.filter((key) => plain(cuisineName(key)).includes(plain(typed)));
+	const matches = found.length > 0 ? found.slice(0, MOST$1) : [typed];
+	const offered = new Set([...typed ? matches : COMMON, ...props.values]);
+	return a($, { children: [a(AnyOf, {
+		...props,
+		chips: true,
+		label: r("cuisines"),
+		most: MOST$1,
+		options: [...offered].map((value) => ({
+			value,
+			text: cuisineName(value)
+		}))
+	}), a(Field, {
+		bare: true,
+		icon: "search",
+		maxLength: 40,
+		label: r("find_cuisine"),
+		placeholder: r("find_cuisine"),
+		value: search
+	})] });
+};
+// src/start/restaurant/place-field.tsx
+var REST_MS = 200;
+var LEAST_LETTERS = 3;
+var LIMIT = 5;
+var POSITION_MS = 15e3;
+var useSuggestions = (q) => {
+	const found = useSignal([]);
+	y(() => {
+		if (q.length < LEAST_LETTERS) {
+			found.value = [];
+			return;
+		}
+		const end = new AbortController();
+		const timer = setTimeout(async () => {
+			const asked = {
+				query: {
+					q,
+					limit: LIMIT,
+					...city().value?.centre
+				},
+				signal: end.signal
+			};
+			const places = await call("GET /v1/places", asked).catch(() => void 0);
+			if (!end.signal.aborted) found.value = places?.data ?? [];
+		}, REST_MS);
+		return () => {
+			clearTimeout(timer);
+			end.abort();
+		};
+	}, [q]);
+	return found.value;
+};
+var positionOfDevice = () => new Promise((resolve, reject) => {
+	const found = ({ coords }) => resolve({
+		lat: coords.latitude,
+		lng: coords.longitude
+	});
+	navigator.geolocation.getCurrentPosition(found, reject, {
+		enableHighAccuracy: true,
+		timeout: POSITION_MS
+	});
+});
+var PlaceField = ({ address, position, isChecked, problem, onChange }) => {
+	const { map, centre = {
+		lat: 0,
+		lng: 0
+	} } = city().value ?? {};
+	const street = useText(address);
+	const searched = useText();
+	const coordinates = useText(position && pointText(position));
+	const middle = useSignal(position);
+	const suggestions = useSuggestions(map ? searched.value : "");
+	const move = (to) => onChange({ position: to });
+	const jump = (to) => {
+		middle.value = to;
+		coordinates.value = pointText(to);
+		searched.value = "";
+		move(to);
+	};
+	const choose = ({ kind, label, position: at }) => {
+		street.value = kind === "street" ? withNumber(label, street.value) : label;
+		onChange({ address: street.value });
+		jump(at);
+	};
+	const locate = () => positionOfDevice().then(jump, () => toast({
+		text: r("no_position"),
+		kind: "bad"
+	}));
+	const lacksPin = map && !position ? r("pin_missing") : void 0;
+	const lacking = address ? lacksPin : r("required");
+	const example = r("coordinates_hint", { example: pointText(centre) });
+	const pin = {
+		name: "entrance",
+		label: r("entrance"),
+		icon: "pot",
+		onMove: move
+	};
+	return a($, { children: [
+		a(Field, {
+			label: r("address"),
+			icon: "place",
+			autocomplete: "off",
+			maxLength: 200,
+			value: street,
+			invalid: isChecked ? lacking : void 0,
+			problem,
+			onInput: (text) => {
+				searched.value = text.trim();
+				onChange({ address: text.trim() });
+			}
+		}),
+		suggestions.length > 0 && a(Rows, { children: suggestions.map((place) => a(Row, {
+			title: a("bdi", { children: place.label }),
+			detail: a("bdi", { children: place.detail }),
+			onPress: () => choose(place)
+		}, `${place.label}${pointText(place.position)}`)) }),
+		map ? a($, { children: [a(MapView, {
+			label: r("entrance"),
+			fit: [middle.value ?? centre],
+			pins: position ? [{
+				...pin,
+				at: position
+			}] : [],
+			onPlace: move
+		}, pointText(middle.value ?? centre)), a("p", {
+			class: "soft small",
+			children: r("pin_hint")
+		})] }) : a(Field, {
+			label: r("coordinates"),
+			value: coordinates,
+			hint: example,
+			invalid: isChecked && !position ? example : void 0,
+			onInput: (text) => move(pointOf(text))
+		}),
+		a(Button, {
+			icon: "map",
+			onPress: locate,
+			children: r("use_position")
+		})
+	] });
+};
+// src/start/restaurant/profile-form.tsx
+var DEFAULTS = {
+	minimum: 0,
+	delivery_fee: 0,
+	delivery_radius_m: 5e3,
+	preparation_minutes: 20
+};
+var MOST = 1e5;
+var ProfileForm = ({ place, capacity, action, onSave, children }) => {
+	const changes = useSignal({});
+	const photo = useSignal();
+	const wrong = useSignal();
+	const failures = useSignal(0);
+	const form = _(null);
+	y(() => form.current?.querySelector("[aria-invalid]")?.focus(), [failures.value]);
+	const draft = {
+		...place ? profileOf(place) : DEFAULTS,
+		...changes.value
+	};
+	const change = (more) => {
+		changes.value = {
+			...changes.value,
+			...more
+		};
+		wrong.value = void 0;
+	};
+	const save = async () => {
+		const { name, address, position } = draft;
+		if (!(name && address && position)) {
+			failures.value++;
+			return;
+		}
+		try {
+			const taken = photo.value && await call("POST /v1/images", { body: photo.value });
+			const changed = {
+				...changes.value,
+				...taken && { picture: taken.hash }
+			};
+			await onSave(changed, {
+				hours: {},
+				...draft,
+				...changed,
+				name,
+				address,
+				position
+			});
+		} catch (error) {
+			wrong.value = explain(error);
+			failures.value++;
+		}
+	};
+	const problems = wrong.value?.fields ?? {};
+	const isChecked = failures.value > 0;
+	const text = (field) => ({
+		label: r(field),
+		first: place?.[field] ?? "",
+		problem: problems[`/${field}`],
+		onInput: (typed) => change({ [field]: typed.trim() })
+	});
+	const number = (field) => ({
+		label: r(field),
+		value: draft[field],
+		problem: problems[`/${field}`],
+		onChange: (value) => change({ [field]: value })
+	});
+	const cover = draft.picture === "" ? void 0 : place?.picture?.urls.at(-1)?.url;
+	return a("div", {
+		class: "stack profile-form",
+		ref: form,
+		children: [
+			a("section", {
+				class: "card stack",
+				children: [
+					a("h2", { children: r("about") }),
+					a(TextField, {
+						...text("name"),
+						invalid: isChecked && !draft.name ? r("required") : void 0
+					}),
+					a(PlaceField, {
+						address: draft.address,
+						position: draft.position,
+						isChecked,
+						problem: problems["/position"] ? r("outside") : problems["/address"],
+						onChange: change
+					}),
+					a(CuisineField, {
+						values: draft.cuisines ?? [],
+						onChange: (cuisines) => change({ cuisines })
+					}),
+					a(TextField, {
+						...text("description"),
+						optional: true,
+						lines: 3,
+						maxLength: 500
+					}),
+					a(Cover, {
+						url: cover,
+						photo,
+						onRemove: () => change({ picture: "" })
+					})
+				]
+			}),
+			a("section", {
+				class: "card stack",
+				children: [
+					a("h2", { children: r("business") }),
+					a("p", {
+						class: "soft",
+						children: r("business_hint")
+					}),
+					a(TextField, {
+						...text("phone"),
+						type: "tel"
+					}),
+					a(TextField, { ...text("legal_name") }),
+					a(TextField, { ...text("vat_id") })
+				]
+			}),
+			a("section", {
+				class: "card stack",
+				children: [
+					a("h2", { children: r("orders") }),
+					a(NumberField, {
+						...number("minimum"),
+						unit: "money"
+					}),
+					a(NumberField, {
+						...number("delivery_fee"),
+						unit: "money",
+						hint: r("fee_hint")
+					}),
+					a(NumberField, {
+						...number("delivery_radius_m"),
+						unit: "metres",
+						least: 100,
+						most: 5e4
+					}),
+					a(NumberField, {
+						...number("preparation_minutes"),
+						unit: "count",
+						least: 1,
+						most: 180
+					}),
+					capacity && a(CapacityFields, { capacity }),
+					a(Switch, {
+						label: r("auto_accept"),
+						detail: r("auto_accept_hint"),
+						on: draft.auto_accept ?? false,
+						onChange: (auto_accept) => change({ auto_accept })
+					})
+				]
+			}),
+			wrong.value && a("p", {
+				class: "problem",
+				role: "alert",
+				children: wrong.value.text
+			}),
+			a(Button, {
+				kind: "main",
+				large: true,
+				wide: true,
+				onPress: save,
+				children: action
+			}),
+			children
+		]
+	});
+};
+var TextField = ({ first, ...field }) => a(Field, {
+	maxLength: 200,
+	...field,
+	value: useText(first)
+});
+var Cover = ({ url, photo, onRemove }) => a($, { children: [url && !photo.value && a("div", {
+	class: "side wrap",
+	children: [a(Picture, {
+		size: "large",
+		src: addressOf(url),
+		alt: r("cover")
+	}), a(Button, {
+		kind: "quiet",
+		onPress: onRemove,
+		children: shared("remove_photo")
+	})]
+}), a(PhotoInput, {
+	label: r("cover"),
+	value: photo.value,
+	onChange: (chosen) => {
+		photo.value = chosen;
+	}
+})] });
+var CapacityFields = ({ capacity }) => {
+	const limit = (field) => ({
+		label: r(`capacity_${field}`),
+		value: capacity.value[field],
+		empty: r("no_limit"),
+		least: 1,
+		onChange: (value) => {
+			capacity.value = {
+				...capacity.value,
+				[field]: value
+			};
+		}
+	});
+	return a($, { children: [
+		a(NumberField, {
+			...limit("orders"),
+			unit: "count",
+			most: MOST
+		}),
+		a(NumberField, {
+			...limit("dishes"),
+			unit: "count",
+			most: MOST
+		}),
+		a(NumberField, {
+			...limit("money"),
+			unit: "money"
+		})
+	] });
+};
+// src/start/restaurant/editor.tsx
+var NewRestaurant = (props) => {
+	const key = _(drawKey()).current;
+	const create = async (_, body) => props.onDone((await call("POST /v1/restaurant", {
+		body,
+		key
+	})).restaurant_id);
+	return a(ProfileForm, {
+		action: props.action,
+		onSave: create
+	});
+};
+var ProfileEditor = ({ id, onDone }) => {
+	const name = `profile/${id}`;
+	const read = async () => {
+		const [done, { capacity }] = await Promise.all([answer("GET /v1/restaurants/{id}", { path: { id } }), call("GET /v1/restaurant/{id}/setup", { path: { id } })]);
+		return {
+			...done,
+			value: {
+				place: done.value,
+				capacity
+			}
+		};
+	};
+	const saved = async () => {
+		await contentOf$2(name).refresh(read);
+		await onDone();
+		toast({
+			text: r("saved"),
+			kind: "good"
+		});
+	};
+	return a(Shown, {
+		name,
+		read,
+		children: (stored) => a(Editor, {
+			...stored,
+			onDone: saved
+		}, JSON.stringify(stored))
+	});
+};
+var Editor = ({ place, capacity, onDone }) => {
+	const path = { id: place.restaurant_id };
+	const limits = useSignal(capacity);
+	const save = async (changes) => {
+		const body = {
+			...profileOf(await call("GET /v1/restaurants/{id}", { path })),
+			...changes
+		};
+		await call("PUT /v1/restaurant/{id}", {
+			path,
+			body
+		});
+		if (JSON.stringify(limits.value) !== JSON.stringify(capacity)) await call("PUT /v1/restaurant/{id}/capacity", {
+			path,
+			body: limits.value
+		});
+		await onDone();
+	};
+	return a(ProfileForm, {
+		place,
+		capacity: limits,
+		action: r("save"),
+		onSave: save,
+		children: a(AlertPhoneCard, { id: path.id })
+	});
+};
+// src/start/restaurant/staff.tsx
+var ROLES = [
+	"kitchen",
+	"manager",
+	"owner"
+];
+var INVITATIONS = 20;
+var LOOK_MS$2 = 1e4;
+var reader = (id) => async () => {
+	const [done, { invitations }] = await Promise.all([answer("GET /v1/restaurant/{id}/staff", { path: { id } }), call("GET /v1/restaurant/{id}/setup", { path: { id } })]);
+	return {
+		...done,
+		value: {
+			members: done.value.data,
+			invitations
+		}
+	};
+};
+var refresh = (id) => contentOf$2(`team/${id}`).refresh(reader(id));
+var complain = (error) => toast({
+	text: explain(error).text,
+	kind: "bad"
+});
+var nameOf$1 = ({ name }) => name ?? r("no_name");
+var StaffList = (props) => a(Shown, {
+	name: `team/${props.id}`,
+	read: reader(props.id),
+	children: (people) => a(Team, {
+		...props,
+		...people
+	})
+});
+var Team = ({ id, canChange, show, members, invitations }) => {
+	const opened = useSignal();
+	const unsent = useSignal();
+	const open = (what) => () => {
+		opened.value = what;
+	};
+	y(() => {
+		if (invitations.length === 0) return void 0;
+		const timer = setInterval(() => document.hidden || refresh(id), LOOK_MS$2);
+		return () => clearInterval(timer);
+	}, [id, invitations.length]);
+	const withdraw = async (number) => {
+		const path = {
+			id,
+			number: `${number}`
+		};
+		await call("DELETE /v1/restaurant/{id}/invitations/{number}", { path }).catch(complain);
+		unsent.value = void 0;
+		await refresh(id);
+	};
+	const invited = ({ sent, link }) => {
+		opened.value = void 0;
+		unsent.value = sent ? void 0 : link;
+		if (sent) toast({
+			text: r("invited"),
+			kind: "good"
+		});
+	};
+	const owners = members.filter(({ role }) => role === "owner");
+	const hasOwner = owners.length > 0;
+	const isFixed = (member) => member.account_id === account.value && owners.every((owner) => owner === member) && hasOwner;
+	const add = r(hasOwner ? "add_person" : "add_owner");
+	const isFull = invitations.length >= INVITATIONS;
+	return a("div", {
+		class: "stack staff",
+		children: [
+			!hasOwner && a("p", {
+				class: "soft",
+				children: r("no_owner")
+			}),
+			members.map((member) => a("div", {
+				class: "side",
+				children: [a("div", {
+					class: "grow",
+					children: [a("p", {
+						class: "soft small",
+						children: r(`role_${member.role}`)
+					}), show?.(member) ?? a("bdi", {
+						class: "strong",
+						children: nameOf$1(member)
+					})]
+				}), canChange && !isFixed(member) && a(Button, {
+					icon: "edit",
+					label: r("edit_person", { name: nameOf$1(member) }),
+					onPress: open(member)
+				})]
+			}, member.account_id)),
+			invitations.map(({ number, hint, role, expires_at }) => a("div", { children: [
+				a("p", {
+					class: "soft small",
+					children: r("invited_until", {
+						role: r(`role_${role}`),
+						date: date(expires_at)
+					})
+				}),
+				a("p", {
+					class: "strong",
+					children: a("bdi", {
+						dir: "ltr",
+						children: hint
+					})
+				}),
+				canChange && a(Button, {
+					label: `${r("withdraw")}: ${hint}`,
+					onPress: () => withdraw(number),
+					children: r("withdraw")
+				})
+			] }, number)),
+			unsent.value && a("p", {
+				role: "alert",
+				children: r("not_sent", { link: unsent.value })
+			}),
+			isFull && a("p", {
+				class: "soft",
+				children: r("too_many")
+			}),
+			canChange && a(Button, {
+				icon: "add",
+				disabled: isFull,
+				onPress: open("new"),
+				children: add
+			}),
+			opened.value === "new" && a(Sheet, {
+				title: add,
+				onClose: open(),
+				children: a(Invite, {
+					id,
+					first: hasOwner ? "kitchen" : "owner",
+					onDone: invited
+				})
+			}),
+			typeof opened.value === "object" && a(MemberSheet, {
+				id,
+				member: opened.value,
+				onClose: open()
+			})
+		]
+	});
+};
+var RoleChoice = ({ role }) => a(OneOf, {
+	label: r("role"),
+	value: role.value,
+	options: ROLES.map((value) => ({
+		value,
+		text: r(`role_${value}`),
+		detail: r(`role_${value}_hint`)
+	})),
+	onChange: (chosen) => {
+		role.value = chosen;
 	}
 });
+var Invite = ({ id, first, onDone }) => {
+	const contact = useText();
+	const role = useSignal(first);
+	const send = async () => {
+		const body = {
+			contact: contact.value.trim(),
+			role: role.value
+		};
+		const result = await call("POST /v1/restaurant/{id}/invitations", {
+			path: { id },
+			body
+		});
+		await refresh(id);
+		onDone(result);
+	};
+	return a(AccountForm, {
+		action: r("invite"),
+		onSend: send,
+		children: (problems) => a($, { children: [a(Field, {
+			label: shared("contact"),
+			inputMode: "email",
+			autocomplete: "off",
+			hint: r("invite_hint"),
+			value: contact,
+			problem: problems["/contact"] && problem("field_login")
+		}), a(RoleChoice, { role })] })
+	});
+};
+var MemberSheet = ({ id, member, onClose }) => {
+	const { account_id } = member;
+	const role = useSignal(member.role);
+	const give = async (to) => {
+		await call("POST /v1/restaurant/{id}/staff", {
+			path: { id },
+			body: {
+				account_id,
+				role: to
+			}
+		});
+		if (account_id === account.value) await readMe();
+		await refresh(id);
+		onClose();
+	};
+	return a(Sheet, {
+		title: nameOf$1(member),
+		onClose,
+		children: [a(AccountForm, {
+			action: r("save"),
+			onSend: () => give(role.value),
+			children: () => a(RoleChoice, { role })
+		}), a(Button, {
+			kind: "bad",
+			onPress: () => give(null).catch(complain),
+			children: r("remove_person")
+		})]
+	});
+};
+// src/desk/people/restaurant.tsx
+var NewRestaurantSheet = () => {
+	const created = async (id) => {
+		await restaurants("fresh");
+		pages.go(pages.to("work", { id }));
+	};
+	return a(Sheet, {
+		title: j("new_restaurant"),
+		onClose: closeOver,
+		children: [a("p", {
+			class: "soft",
+			children: j("new_hint")
+		}), a(NewRestaurant, {
+			action: j("create"),
+			onDone: created
+		})]
+	});
+};
+var Missing = () => a(Badge, {
+	kind: "warm",
+	children: j("missing")
+});
+var Invented = () => a(Badge, {
+	kind: "warm",
+	children: j("invented")
+});
+var given = (text) => text ? a("bdi", { children: text }) : a(Missing, {});
+var RestaurantCards = ({ place, onChange }) => a("div", {
+	class: "columns",
+	children: [a("div", {
+		class: "stack",
+		children: [may("support") && a(StaffCard, { id: place.restaurant_id }), a(ProfileCard, {
+			place,
+			onChange
+		})]
+	}), a("div", {
+		class: "stack",
+		children: [a(HoursCard, { place }), a(MenuCard, { place })]
+	})]
+});
+var ProfileCard = ({ place, onChange }) => {
+	const id = place.restaurant_id;
+	const cover = place.picture?.urls.at(-1)?.url;
+	const saved = async () => {
+		await Promise.all([onChange(), restaurants("fresh")]);
+		closeOver();
+	};
+	const edit = () => openOver(a(Sheet, {
+		title: j("edit_profile"),
+		onClose: closeOver,
+		children: a(ProfileEditor, {
+			id,
+			onDone: saved
+		})
+	}));
+	return a("section", {
+		class: "card stack",
+		children: [
+			cover && a(Picture, {
+				size: "wide",
+				src: addressOf(cover),
+				alt: r("cover")
+			}),
+			place.description && a("p", {
+				dir: "auto",
+				children: place.description
+			}),
+			a(MapView, {
+				still: true,
+				label: t$8("address"),
+				pins: [{
+					name: id,
+					at: place.position,
+					label: place.name,
+					icon: "pot"
+				}]
+			}),
+			a(Facts, { of: [
+				[t$8("state"), t$8(place.open ? "is_open" : "is_closed")],
+				[t$8("why"), place.delivery.reason && say$1("closed", place.delivery.reason)],
+				[t$8("address"), given(place.address)],
+				[r("cuisines"), given(cuisineNames(place.cuisines))],
+				[r("phone"), place.phone ? a("a", {
+					href: `tel:${place.phone}`,
+					children: spacedPhone(place.phone)
+				}) : a(Missing, {})],
+				[r("legal_name"), given(place.legal_name)],
+				[r("vat_id"), given(place.vat_id)],
+				[r("minimum"), money(place.minimum)],
+				[r("delivery_fee"), money(place.delivery_fee)],
+				[r("delivery_radius_m"), distance(place.delivery_radius_m)],
+				[r("preparation_minutes"), place.preparation_minutes],
+				[t$8("id"), a("code", { children: id }, "id")]
+			] }),
+			may("operator") && a(Button, {
+				icon: "edit",
+				onPress: edit,
+				children: j("edit_profile")
+			})
+		]
+	});
+};
+var StaffCard = ({ id }) => a("section", {
+	class: "card stack",
+	children: [a("h2", { children: r("staff") }), a(StaffList, {
+		id,
+		canChange: may("operator"),
+		show: (member) => a(PersonContact, { of: member })
+	})]
+});
+var HoursCard = ({ place: { hours, sample_hours } }) => a("section", {
+	class: "card stack",
+	children: [a("h2", { children: [
+		j("hours"),
+		" ",
+		sample_hours && a(Invented, {})
+	] }), DAYS.some((day) => hours[day]?.length) ? a(Facts, { of: DAYS.map((day) => [dayName(day, language.value), hours[day]?.join(", ") || t$8("is_closed")]) }) : a("p", { children: a(Missing, {}) })]
+});
+var MenuCard = ({ place }) => a("section", {
+	class: "card stack",
+	children: [a("h2", { children: [
+		t$8("menu"),
+		" ",
+		place.sample && a(Invented, {})
+	] }), place.dish_count > 0 && may("support") ? a("details", {
+		open: !place.approved,
+		children: [a("summary", { children: t$8("dishes", { count: place.dish_count }) }), a(Dishes, { id: place.restaurant_id }, place.menu_version)]
+	}) : a("p", { children: place.dish_count > 0 ? t$8("dishes", { count: place.dish_count }) : a(Missing, {}) })]
+});
+var named = (words) => words[language.value] ?? Object.values(words)[0];
+var Dishes = ({ id }) => {
+	const path = { id };
+	const taxes = useContent("dish-taxes", () => answer("GET /v1/restaurant/{id}/taxes", { path })).value;
+	const rateOf = ({ tax_class }) => {
+		const rate = taxes?.classes[tax_class ?? "standard"];
+		return rate === void 0 ? void 0 : taxRate(rate);
+	};
+	return a(Shown, {
+		name: `menu/${id}`,
+		read: () => answer("GET /v1/restaurant/{id}/menu", { path }),
+		children: ({ dishes }) => a("div", {
+			class: "stack",
+			children: dishes.map((dish) => a("div", {
+				class: "side",
+				children: [
+					a("div", {
+						class: "grow",
+						children: [a("bdi", { children: named(dish.title) }), a("p", {
+							class: "soft small",
+							dir: "auto",
+							children: named(dish.description)
+						})]
+					}),
+					a("span", {
+						class: "number",
+						children: money(dish.price)
+					}),
+					a("span", {
+						class: "number soft small",
+						children: rateOf(dish)
+					})
+				]
+			}, dish.dish_id))
+		})
+	});
+};
+// src/core/texts/desk-plans/index.ts
+var t = speakLoaded("desk-plans");
 // src/ui/stop-pins.ts
 var stopPins = (stops) => {
 	const isNumbered = stops.filter(({ isDoor }) => isDoor).length > 1 || stops.length > 2;
@@ -3543,8 +4987,6 @@ var stopPins = (stops) => {
 	}
 	return [...pins.values()];
 };
-// src/desk/plans/courier-name.ts
-var courierName = (id) => t$2("courier_name", { id: shortOf(id) });
 // src/desk/plans/page.tsx
 var LOOK_MS$1 = 8e3;
 var PlansPage = () => {
@@ -3569,7 +5011,7 @@ var PlansPage = () => {
 	} : {
 		icon: "alert",
 		title: t("unavailable"),
-		text: note ?? void 0
+		action: a(ServerText, { of: [note] })
 	};
 	return a("div", {
 		class: "stack",
@@ -3688,7 +5130,7 @@ var PlanCard = ({ plan: { courier_id, vehicle, stops, wait_at }, isShown, onShow
 							" ",
 							stop.kind === "pickup" && a("bdi", {
 								class: "soft",
-								children: nameOf(stop.restaurant_id)
+								children: nameOf$4(stop.restaurant_id)
 							})
 						]
 					}),
@@ -3710,7 +5152,7 @@ var LOOK_MS = 15e3;
 var Why = ({ deliveryId: id }) => {
 	const name = `why/${id}`;
 	const read = () => answer("GET /v1/admin/delivery/{id}/why", { path: { id } });
-	const reasons = contentOf$1(name);
+	const reasons = contentOf$2(name);
 	useTold({ id }, () => reasons.refresh(read));
 	useNow(LOOK_MS, () => reasons.value?.state === "unassigned" && reasons.load(read));
 	return a("section", {
@@ -3728,19 +5170,15 @@ var SOURCES = [
 	"swap",
 	"plan"
 ];
-var Reasons = ({ of: { source, at, note, candidates } }) => {
+var WITHOUT = {
+	waiting: "not_asked",
+	unassigned: "not_planned"
+};
+var Reasons = ({ of: { source, at, state, candidates } }) => {
 	const known = SOURCES.find((one) => one === source);
 	return a("div", {
 		class: "stack",
-		children: [
-			a("p", { children: known && at ? t(`from_${known}`, { time: time(at) }) : t("no_reasons") }),
-			note && a("p", {
-				class: "soft small",
-				lang: "en",
-				children: note
-			}),
-			candidates.length > 0 && a("ol", { children: candidates.map((candidate) => a(Candidate, { of: candidate }, candidate.courier_id)) })
-		]
+		children: [a("p", { children: known && at ? t(`from_${known}`, { time: time(at) }) : t(WITHOUT[state] ?? "no_reasons") }), candidates.length > 0 && a("ol", { children: candidates.map((candidate) => a(Candidate, { of: candidate }, candidate.courier_id)) })]
 	});
 };
 var Candidate = ({ of }) => {
@@ -3769,7 +5207,7 @@ var Candidate = ({ of }) => {
 var Countdown = ({ until, urgent_s = 30, onEnd }) => {
 	const end = new Date(until).getTime();
 	const left = useSignal((end - now()) / 1e3);
-	y$1(() => {
+	y(() => {
 		let timer;
 		const tick = () => {
 			left.value = (end - now()) / 1e3;
@@ -3803,7 +5241,7 @@ var Fraud = () => {
 			children: [a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$1("which"),
+				label: t$5("which"),
 				value: state.value,
 				options: [
 					"open",
@@ -3821,13 +5259,14 @@ var Fraud = () => {
 				kind: "quiet",
 				icon: "settings",
 				href: pages.to("part", { part: "rules" }),
-				children: t$1("rules")
+				children: t$5("rules")
 			})]
 		}), a(Cards, {
 			of: rows,
 			empty: {
 				icon: "shield",
-				title: t$1("no_fraud")
+				title: t$5("no_fraud"),
+				text: t$5("no_fraud_more")
 			},
 			children: (one) => a(FraudCase, {
 				of: one,
@@ -3841,7 +5280,7 @@ var figureOf = ({ signal, value }, currency) => {
 		amount: value,
 		currency
 	});
-	if (signal.endsWith("permille")) return `${value / 10} %`;
+	if (signal.endsWith("permille")) return `${count(value / 10, 1)} %`;
 	return signal.includes("percent") ? `${value} %` : `${value}`;
 };
 var FraudCase = ({ of, onDone }) => {
@@ -3866,7 +5305,7 @@ var FraudCase = ({ of, onDone }) => {
 					}),
 					a(Badge, {
 						kind: points >= 80 ? "bad" : "warm",
-						children: t$1("points", { count: points })
+						children: t$5("points", { count: points })
 					})
 				]
 			}),
@@ -3893,7 +5332,7 @@ var FraudCase = ({ of, onDone }) => {
 			state === "open" && decide_by && a("p", {
 				class: "soft",
 				children: [
-					t$1("decide_by"),
+					t$5("decide_by"),
 					" ",
 					a(Countdown, {
 						until: decide_by,
@@ -3904,7 +5343,7 @@ var FraudCase = ({ of, onDone }) => {
 			reason && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t$1("reason"), ":"]
+					children: [t$5("reason"), ":"]
 				}),
 				" ",
 				a("bdi", { children: reason })
@@ -3923,11 +5362,11 @@ var FraudCase = ({ of, onDone }) => {
 					})] }),
 					state !== "denied" && a("a", {
 						href: pageOf(order_id),
-						children: t$1("order")
+						children: t$5("order")
 					}),
 					a("a", {
 						href: pageOf(account_id),
-						children: t$1("customer")
+						children: t$5("customer")
 					}),
 					may("operator") && [device, card].map((mark) => mark && a("button", {
 						type: "button",
@@ -3936,7 +5375,7 @@ var FraudCase = ({ of, onDone }) => {
 							subject: mark,
 							onDone
 						})),
-						children: t$1(mark === device ? "ban_device" : "ban_card")
+						children: t$5(mark === device ? "ban_device" : "ban_card")
 					}, mark))
 				]
 			})
@@ -3972,13 +5411,110 @@ var DecideDeed = ({ of, decision, onDone }) => {
 	const isOver = of.state === "denied";
 	return a(Deed, {
 		title: `${say("fraud", decision)}: ${shortOf(of.order_id)}`,
-		what: t$1(decision === "deny" ? "deny_what" : isOver ? "appeal_what" : "allow_what"),
+		what: t$5(decision === "deny" ? "deny_what" : isOver ? "appeal_what" : "allow_what"),
 		act: say("fraud", decision),
 		bad: decision === "deny",
-		done: t$1("decided"),
+		done: t$5("decided"),
 		waits: !reason.value.trim(),
 		onDo: decide,
 		children: a(Reason, { value: reason })
 	});
 };
-export { CityPage, Fraud, PlansPage, Why };
+// src/desk/queues/messages.tsx
+var nameOf = (kind) => {
+	const name = say("notice", kind);
+	if (language.value === "en" || name !== kind.replaceAll("_", " ")) return name;
+	return say("notice", kind.split("_")[0] ?? kind);
+};
+var Messages = () => {
+	const state = useSignal("failed");
+	const rows = useRows(state.value, (cursor) => call("GET /v1/admin/notices", { query: {
+		state: state.value,
+		cursor,
+		limit: 100
+	} }));
+	const retry = async (id) => {
+		await sendAgain(id);
+		await rows.again();
+	};
+	const columns = [
+		{
+			text: t$8("message"),
+			width: 1.4,
+			show: ({ kind }) => nameOf(kind)
+		},
+		{
+			text: t$8("by_way"),
+			show: ({ channel }) => say("channel", channel)
+		},
+		{
+			text: t$8("recipient"),
+			show: ({ recipient }) => a("a", {
+				href: pageOf(recipient),
+				children: shortOf(recipient)
+			})
+		},
+		{
+			text: t$8("order"),
+			show: ({ order_id: id }) => id && a("a", {
+				href: pageOf(id),
+				children: shortOf(id)
+			})
+		},
+		{
+			text: t$8("when"),
+			show: ({ at }) => ago(at)
+		},
+		{
+			text: t$8("tries"),
+			width: "5rem",
+			number: true,
+			show: ({ tries }) => count(tries)
+		},
+		{
+			text: t$8("problem"),
+			width: 2,
+			show: ({ error }) => a(ServerText, { of: [error] })
+		}
+	];
+	if (may("support")) columns.push({
+		text: t$8("send_again"),
+		width: "10rem",
+		acts: true,
+		show: ({ notice_id: id }) => a(Button, {
+			onPress: () => retry(id),
+			children: t$8("send_again")
+		})
+	});
+	return a("div", {
+		class: "stack",
+		children: [
+			a(CodesLink, {}),
+			a(OneOf, {
+				chips: true,
+				bare: true,
+				label: t$8("which"),
+				value: state.value,
+				options: ["failed", "waiting"].map((value) => ({
+					value,
+					text: say("notices", value)
+				})),
+				onChange: (value) => {
+					state.value = value;
+				}
+			}),
+			a(Tabled, {
+				label: t$8("messages"),
+				columns,
+				keyOf: ({ notice_id }) => notice_id,
+				of: rows,
+				empty: {
+					icon: "check",
+					title: t$8("no_messages"),
+					text: t$8("no_messages_more")
+				}
+			})
+		]
+	});
+};
+export { AccountSettings, CityPage, Fraud, Messages, NewRestaurantSheet, PlansPage, RestaurantCards, Why };

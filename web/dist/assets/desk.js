@@ -1,8 +1,8 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["desk-later.css"])))=>i.map(i=>d[i]);
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$3;
-var r$2;
+var t$6;
+var r$3;
 var i$2;
 var f$3;
 var u$2;
@@ -11,12 +11,13 @@ var e$2;
 var l$2;
 var c$2;
 var a$3;
+var s$1;
 var h$3 = Symbol.for("pv");
 var p$2 = {};
 var y$3 = [];
 var v$2 = /^m(i|n|o|s|text|space)$/;
 var w$2 = Array.isArray;
-var d$2 = y$3.slice;
+var d$3 = y$3.slice;
 var _$2 = Object.assign;
 function g$3(n) {
 	n && n.parentNode && n.remove();
@@ -24,7 +25,7 @@ function g$3(n) {
 function k$2(n, t, r) {
 	var i, f, u, o = {}, e = arguments.length;
 	for (u in t) "key" == u ? i = t[u] : "ref" == u && "function" != typeof n ? f = t[u] : o[u] = t[u];
-	return e > 2 && (o.children = e > 3 ? d$2.call(arguments, 2) : r), m$3(n, o, i, f, null);
+	return e > 2 && (o.children = e > 3 ? d$3.call(arguments, 2) : r), m$3(n, o, i, f, null);
 }
 function m$3(r, i, f, u, o) {
 	var e = {
@@ -38,7 +39,7 @@ function m$3(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$3,
+		__v: o || ++t$6,
 		__i: -1,
 		__u: 0
 	};
@@ -58,15 +59,15 @@ function S$1(n, t) {
 	return n.__ && S$1(n.__, n.__i + 1);
 }
 function C$1(t) {
-	(8 & t.__g || (t.__g |= 8, i$2.push(t), u$2++)) && f$3 == n$1.debounceRendering || ((f$3 = n$1.debounceRendering) || queueMicrotask)(j$2);
+	(8 & t.__g || (t.__g |= 8, i$2.push(t), u$2++)) && f$3 == n$1.debounceRendering || ((f$3 = n$1.debounceRendering) || queueMicrotask)(j$3);
 }
-function j$2() {
+function j$3() {
 	try {
 		for (var t, r, e, l, c, a, s, p = 1; i$2.length;) if (n$1.__k && n$1.__k(), i$2.length > p && i$2.sort(o$3), t = i$2.shift(), p = i$2.length, t && 8 & t.__g && (c = t.__P) && (l = (r = t.__v).__e, a = [], s = [], (e = _$2({ constructor: h$3 }, r)).__v = r.__v + 1, n$1.vnode && n$1.vnode(e), N(c, e, r, t.__n, c.namespaceURI, 32 & r.__u ? [l] : null, a, l || S$1(r), 32 & r.__u, s), e.__v = r.__v, e.__.__k[e.__i] = e, B$1(a, e, s), r.__ = r.__e = null, e.__e != l)) for (; (e = e.__) && e.__c && !e.props.__P;) e.__e = null, e.__k.some(function(n) {
 			return n && (e.__e = n.__e);
 		});
 	} finally {
-		(u$2 = i$2.length) && (f$3 || queueMicrotask)(j$2);
+		(u$2 = i$2.length) && (f$3 || queueMicrotask)(j$3);
 	}
 }
 function L(n, t, r, i, f, u, o, e, l, c, a) {
@@ -117,7 +118,7 @@ function P$1(n, t, r, i, f) {
 		if ("string" == typeof i && (n.style.cssText = i = ""), i) for (t in i) r && t in r || O$2(n.style, t);
 		if (r) for (t in r) i && r[t] === i[t] || O$2(n.style, t, r[t]);
 	}
-	else if ("o" == t[0] && "n" == t[1]) "function" != typeof r && (r = null), (n.__e || (n.__e = {}))[t] = r, r && "function" == typeof i || (o = a$3[t] || (a$3[t] = T(t)), (n.__a || (n.__a = {}))[t] = c$2, u = t != (t = t.replace(l$2, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), r ? n.addEventListener(t, o, u) : n.removeEventListener(t, o, u));
+	else if ("o" == t[0] && "n" == t[1]) "function" != typeof r && (r = null), (n.__e || (n.__e = {}))[t] = r, r && "function" == typeof i || (o = a$3[t] || (a$3[t] = T$1(t)), (n.__a || (n.__a = {}))[t] = c$2, u = t != (t = t.replace(l$2, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), r ? n.addEventListener(t, o, u) : n.removeEventListener(t, o, u));
 	else {
 		if ("http://www.w3.org/2000/svg" == f) t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if ("width" != t && "height" != t && "href" != t && "list" != t && "form" != t && "tabIndex" != t && "download" != t && "rowSpan" != t && "colSpan" != t && "role" != t && "popover" != t && t in n) try {
@@ -128,7 +129,7 @@ function P$1(n, t, r, i, f) {
 		null == r || !1 === r && "-" != t[4] ? n.removeAttribute(t) : n.setAttribute(t, "popover" == t && 1 == r ? "" : r);
 	}
 }
-function T(t) {
+function T$1(t) {
 	return function(r) {
 		var i = this.__e;
 		if (i) {
@@ -225,7 +226,7 @@ function D(t, r, i, f, u, o, e, l, c, a) {
 		t = m.createElementNS(u, x, $.is ? $ : a), l && (n$1.__m && n$1.__m(r, o), l = !1), o = null;
 	}
 	if (x) {
-		if (a = "template" == x && t.content || t, o = "textarea" == x && null != $.defaultValue ? null : o && d$2.call(a.childNodes), !l && o) for (M = {}, s = 0; s < t.attributes.length; s++) M[(_ = t.attributes[s]).name] = _.value;
+		if (a = "template" == x && t.content || t, o = "textarea" == x && null != $.defaultValue ? null : o && d$3.call(a.childNodes), !l && o) for (M = {}, s = 0; s < t.attributes.length; s++) M[(_ = t.attributes[s]).name] = _.value;
 		for (s in M) _ = M[s], "dangerouslySetInnerHTML" == s ? y = _ : "children" == s || s in $ || "value" == s && "defaultValue" in $ || "checked" == s && "defaultChecked" in $ || P$1(t, s, null, _, u);
 		for (s in $) _ = $[s], "children" == s ? w = _ : "dangerouslySetInnerHTML" == s ? h = _ : "value" == s ? k = _ : "checked" == s ? b = _ : l && "function" != typeof _ || M[s] === _ || P$1(t, s, _, M[s], u);
 		h ? (l || y && (h.__html == y.__html || h.__html == t.innerHTML) || (t.innerHTML = h.__html), r.__k = []) : (y && (t.textContent = ""), ("foreignObject" == x || "http://www.w3.org/1998/Math/MathML" == u && v$2.test(x)) && (u = "http://www.w3.org/1999/xhtml"), L(a, w, r, i, f, u, o, e, o ? o[0] : i.__k && S$1(i, 0), l, c), o && o.some(g$3)), l && "textarea" != x || (s = "value", "progress" == x && null == k ? t.removeAttribute(s) : null == k || k === t[s] && ("progress" != x || k) || P$1(t, s, k, M[s], u), s = "checked", null != b && b != t[s] && P$1(t, s, b, M[s], u));
@@ -257,7 +258,28 @@ function G(n, t, r) {
 }
 function J(t, r) {
 	var i, f, u, o;
-	n$1.__ && n$1.__(t, r), 9 == r.nodeType && (r = r.documentElement), f = (i = t && 32 & t.__u) ? null : r.__k, r.__k = m$3($, { children: [t] }), u = [], o = [], N(r, r.__k, f || p$2, p$2, r.namespaceURI, f ? null : r.firstChild ? d$2.call(r.childNodes) : null, u, f ? f.__e : r.firstChild, i, o), B$1(u, r.__k, o), r.__k.props.children = null;
+	n$1.__ && n$1.__(t, r), 9 == r.nodeType && (r = r.documentElement), f = (i = t && 32 & t.__u) ? null : r.__k, r.__k = m$3($, { children: [t] }), u = [], o = [], N(r, r.__k, f || p$2, p$2, r.namespaceURI, f ? null : r.firstChild ? d$3.call(r.childNodes) : null, u, f ? f.__e : r.firstChild, i, o), B$1(u, r.__k, o), r.__k.props.children = null;
+}
+function Q(n) {
+	function t(n) {
+		var r, i;
+		return this.getChildContext || (r = new Set(), (i = {})[t.__c] = this, this.getChildContext = function() {
+			return i;
+		}, this.shouldComponentUpdate = function(n) {
+			this.props.value != n.value && r.forEach(function(n) {
+				n.__g |= 4, C$1(n);
+			});
+		}, this.sub = function(n) {
+			r.add(n);
+			var t = n.componentWillUnmount;
+			n.componentWillUnmount = function() {
+				r.delete(n), t && t.call(n);
+			};
+		}), n.children;
+	}
+	return t.__c = "__cC" + s$1++, t.__ = n, t.Provider = (t.Consumer = function(n, t) {
+		return n.children(t);
+	}).contextType = t, t;
 }
 n$1 = { __e: function(n, t, r, i) {
 	for (var f, o, e; t = t.__;) if ((f = t.__c) && (t = f.__v) && !(1 & f.__g)) {
@@ -269,7 +291,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$3 = 0, r$2 = function(n) {
+} }, t$6 = 0, r$3 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -278,10 +300,10 @@ n$1 = { __e: function(n, t, r, i) {
 	this.__v && (this.__g |= 4, n && this.__h.push(n), C$1(this));
 }, x$2.prototype.render = $, i$2 = [], u$2 = 0, o$3 = function(n, t) {
 	return n.__v.__b - t.__v.__b;
-}, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$3 = {};
+}, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$3 = {}, s$1 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$2;
-var r$1;
+var t$5;
+var r$2;
 var u$1;
 var o$2 = Object.is;
 var i$1 = 0;
@@ -293,9 +315,9 @@ var v$1 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$2(n) {
-	var u = t$2++;
-	e$1.__h && e$1.__h(r$1, u, i$1 || n), i$1 = 0;
-	var o = r$1.__H || (r$1.__H = {
+	var u = t$5++;
+	e$1.__h && e$1.__h(r$2, u, i$1 || n), i$1 = 0;
+	var o = r$2.__H || (r$2.__H = {
 		__: [],
 		__h: []
 	});
@@ -303,7 +325,11 @@ function m$2(n) {
 }
 function y$2(n, t) {
 	var u = m$2(3);
-	!e$1.__s && C(u.__H, t) && (u.__P = !0, u.__ = n, u.u = t, r$1.__H.__h.push(u));
+	!e$1.__s && C(u.__H, t) && (u.__P = !0, u.__ = n, u.u = t, r$2.__H.__h.push(u));
+}
+function d$2(n, t) {
+	var u = m$2(4);
+	!e$1.__s && C(u.__H, t) && (u.__P = !1, u.__ = n, u.u = t, r$2.__h.push(u));
 }
 function _$1(n) {
 	return i$1 = 5, A$1(function() {
@@ -314,8 +340,12 @@ function A$1(n, t) {
 	var r = m$2(7);
 	return C(r.__H, t) && (r.__ = n(), r.__H = t), r.__;
 }
-function j$1() {
-	for (var n = m$2(11), t = r$1.__v; !n.__;) {
+function T(n) {
+	var t = r$2.context[n.__c], u = m$2(9);
+	return u.c = n, t ? (u.__ ?? (u.__ = !0, t.sub(r$2)), t.props.value) : n.__;
+}
+function j$2() {
+	for (var n = m$2(11), t = r$2.__v; !n.__;) {
 		var u = t.__c || t, o = u.__m || !t.__ && (u.__m = ["P0", 0]);
 		o && (n.__ = o[0] + "-" + o[1]++), t = t.__;
 	}
@@ -349,15 +379,15 @@ function O$1() {
 e$1.__k = x$1, e$1.__r = function(n) {
 	a$2 && a$2(n);
 	var u = n.__c, o = u.__H;
-	o && (r$1 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
+	o && (r$2 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$1 = u, t$2 = 0;
+	})), r$2 = u, t$5 = 0;
 }, e$1.diffed = function(n) {
 	v$1 && v$1(n);
 	var t = n.__c;
 	t && t.__H && (t.__H.__h.length && k$1(f$2.push(t)), t.__H.__.some(function(n) {
 		n.u && (n.__H = n.u);
-	})), r$1 = null;
+	})), r$2 = null;
 }, e$1.__c = function(n, t) {
 	t.some(function(n) {
 		try {
@@ -410,7 +440,7 @@ function C(n, t) {
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$1() {
+function t$4() {
 	if (!(v > 1)) {
 		var i, t = !1;
 		(function() {
@@ -448,14 +478,14 @@ function t$1() {
 		if (t) throw i;
 	} else v--;
 }
-function r(i) {
+function r$1(i) {
 	if (v > 0) return i();
 	u = ++e;
 	v++;
 	try {
 		return i();
 	} finally {
-		t$1();
+		t$4();
 	}
 }
 var n;
@@ -611,7 +641,7 @@ Object.defineProperty(l.prototype, "value", {
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$1();
+				t$4();
 			}
 		}
 	}
@@ -650,15 +680,15 @@ function _(i) {
 	}
 	i.s = r;
 }
-function j(i, t) {
+function j$1(i, t) {
 	l.call(this, void 0, t);
 	this.x = i;
 	this.s = void 0;
 	this.g = a$1 - 1;
 	this.f = 4;
 }
-j.prototype = new l();
-j.prototype.h = function() {
+j$1.prototype = new l();
+j$1.prototype.h = function() {
 	this.f &= -3;
 	if (1 & this.f) return !1;
 	if (32 == (36 & this.f)) return !0;
@@ -690,14 +720,14 @@ j.prototype.h = function() {
 	this.f &= -2;
 	return !0;
 };
-j.prototype.S = function(i) {
+j$1.prototype.S = function(i) {
 	if (void 0 === this.t) {
 		this.f |= 36;
 		for (var t = this.s; void 0 !== t; t = t.n) t.S.S(t);
 	}
 	l.prototype.S.call(this, i);
 };
-j.prototype.U = function(i) {
+j$1.prototype.U = function(i) {
 	if (void 0 !== this.t) {
 		l.prototype.U.call(this, i);
 		if (void 0 === this.t) {
@@ -706,13 +736,13 @@ j.prototype.U = function(i) {
 		}
 	}
 };
-j.prototype.N = function() {
+j$1.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var i = this.t; void 0 !== i; i = i.x) i.t.N();
 	}
 };
-Object.defineProperty(j.prototype, "value", { get: function() {
+Object.defineProperty(j$1.prototype, "value", { get: function() {
 	if (1 & this.f) throw new Error("Cycle detected");
 	var i = d$1(this);
 	this.h();
@@ -721,7 +751,7 @@ Object.defineProperty(j.prototype, "value", { get: function() {
 	return this.v;
 } });
 function O(i, t) {
-	return new j(i, t);
+	return new j$1(i, t);
 }
 function p$1(i) {
 	var r = i.j;
@@ -739,7 +769,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$1();
+			t$4();
 		}
 	}
 }
@@ -757,7 +787,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$1();
+		t$4();
 	}
 }
 function m$1(i, t) {
@@ -819,6 +849,7 @@ function x(i, t) {
 }
 // node_modules/@preact/signals/dist/signals.module.js
 var h;
+var d;
 var p;
 var m = "undefined" != typeof window && !!window.__PREACT_SIGNALS_DEVTOOLS__;
 var g = [];
@@ -850,7 +881,7 @@ function w(i) {
 			var i = t.value.value;
 			return 0 === i ? 0 : !0 === i ? "" : i || "";
 		}), e = O(function() {
-			return !Array.isArray(o.value) && !r$2(o.value);
+			return !Array.isArray(o.value) && !r$3(o.value);
 		}), u = x(function() {
 			this.N = M;
 			if (e.value) {
@@ -892,6 +923,7 @@ Object.defineProperties(l.prototype, {
 });
 b("__b", function(i, n) {
 	y();
+	d = void 0;
 	if ("string" == typeof n.type) {
 		var r, t = n.props;
 		for (var f in t) if ("children" !== f) {
@@ -928,15 +960,18 @@ b("__r", function(i, r) {
 				};
 			}(f), "function" == typeof r.type ? r.type.displayName || r.type.name : "");
 		}
+		d = f;
 		y(t);
 	}
 });
 b("__e", function(i, n, r, t) {
 	y();
+	d = void 0;
 	i(n, r, t);
 });
 b("diffed", function(i, n) {
 	y();
+	d = void 0;
 	var r;
 	if ("string" == typeof n.type && (r = n.__e)) {
 		var t = n.__np, f = n.props, o = r.U;
@@ -1039,13 +1074,23 @@ function useSignal(i, n) {
 		return y$1(i, n);
 	}, []);
 }
+function useComputed(i, n) {
+	var r = _$1(i);
+	r.current = i;
+	d.__$f |= 4;
+	return A$1(function() {
+		return O(function() {
+			return r.current();
+		}, n);
+	}, []);
+}
 var A = function(i) {
 	queueMicrotask(function() {
 		queueMicrotask(i);
 	});
 };
 function F() {
-	r(function() {
+	r$1(function() {
 		var i;
 		while (i = g.shift()) h.call(i);
 	});
@@ -1165,25 +1210,6 @@ var large = {
 	forget: (shelf, key) => within(shelf, "readwrite", (store) => store.delete(key)),
 	clear: (shelf) => within(shelf, "readwrite", (store) => store.clear())
 };
-// src/core/language.ts
-var LANGUAGES = [
-	"en",
-	"de",
-	"es",
-	"pt",
-	"fr"
-];
-var spoken = y$1("en");
-var language = spoken;
-var known$1 = (tag) => LANGUAGES.find((one) => tag?.toLowerCase().split("-")[0] === one);
-var speak$1 = (chosen) => {
-	spoken.value = chosen;
-	if (typeof document !== "undefined") document.documentElement.lang = chosen;
-};
-var findLanguage = (ofCity) => {
-	const first = (typeof navigator === "undefined" ? [] : navigator.languages ?? []).map(known$1).find((one) => one !== void 0);
-	speak$1(known$1(small.read("language")) ?? first ?? known$1(ofCity) ?? "en");
-};
 // src/core/ask-in-turn.ts
 var askInTurn = (all, how) => {
 	const answers = [];
@@ -1237,8 +1263,31 @@ if (typeof window !== "undefined") {
 		if (state.value === "off") state.value = "searching";
 	});
 }
+// src/core/language.ts
+var LANGUAGES = [
+	"en",
+	"de",
+	"es",
+	"pt",
+	"fr"
+];
+var spoken = y$1("en");
+var language = spoken;
+var known$1 = (tag) => LANGUAGES.find((one) => tag?.toLowerCase().split("-")[0] === one);
+var chooseLanguage = (chosen) => {
+	small.write("language", chosen);
+	speak(chosen);
+};
+var speak = (chosen) => {
+	spoken.value = chosen;
+	if (typeof document !== "undefined") document.documentElement.lang = chosen;
+};
+var findLanguage = (ofCity) => {
+	const first = (typeof navigator === "undefined" ? [] : navigator.languages ?? []).map(known$1).find((one) => one !== void 0);
+	speak(known$1(small.read("language")) ?? first ?? known$1(ofCity) ?? "en");
+};
 // src/core/requests.ts
-var pathOf = (route, path = {}, query = {}) => {
+var pathOf$1 = (route, path = {}, query = {}) => {
 	const filled = route.slice(route.indexOf(" ") + 1).replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(String(path[name])));
 	const given = Object.entries(query).filter(([, value]) => value !== void 0 && value !== null);
 	const text = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString();
@@ -1257,7 +1306,7 @@ var sentOf = (route, asked = {}, after = 0) => {
 	const isFeed = route.endsWith("/events");
 	return {
 		method,
-		path: pathOf(route, path, method === "GET" && !isFeed && after > 0 ? {
+		path: pathOf$1(route, path, method === "GET" && !isFeed && after > 0 ? {
 			after,
 			...query
 		} : query),
@@ -1318,6 +1367,7 @@ var knowNodes = (urls, slug) => {
 var speakFor = (who) => {
 	identity = who;
 };
+var addressOf$1 = (path) => (nodes[preferred] ?? "") + path;
 var call = async (route, ...options) => (await ask(route, options)).value;
 var answer = async (route, ...options) => await ask(route, options);
 var ask = async (route, options) => {
@@ -1525,6 +1575,42 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 	}, ms * (.5 + Math.random() / 2));
 	signal?.addEventListener("abort", end, { once: true });
 });
+// src/core/codes.ts
+var NAME = "code";
+var KEEP_MS$1 = 9e5;
+var awaited = y$1();
+var awaitedCode = awaited;
+var recallCode = () => {
+	const kept = small.read(NAME);
+	if (kept && kept.sent_at > now() - KEEP_MS$1) awaited.value = kept;
+	else forgetCode();
+	return awaited.peek() !== void 0;
+};
+var forgetCode = () => {
+	awaited.value = void 0;
+	small.forget(NAME);
+};
+var sendCode = async (typed, purpose) => {
+	let login = typed.trim();
+	if (purpose === "reset") await call("POST /v1/otp", {
+		body: {
+			login,
+			purpose
+		},
+		anonymous: true
+	});
+	else ({login} = await call("POST /v1/login/otp", {
+		body: { login },
+		anonymous: true
+	}));
+	awaited.value = {
+		contact: login,
+		purpose,
+		sent_at: now()
+	};
+	small.write(NAME, awaited.value);
+};
+var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
 // src/core/until-answered.ts
 var FIRST_MS = 2e3;
 var LONGEST_MS = 15e3;
@@ -1653,6 +1739,7 @@ var REFRESH_MS = 27e3;
 var login = y$1();
 var person = y$1();
 var asked = y$1();
+var clearers = new Set();
 var account = O(() => login.value?.account_id);
 var me = O(() => person.value?.account_id === account.value ? person.value : void 0);
 O(() => account.value ?? person.value?.account_id);
@@ -1664,6 +1751,7 @@ var startSession = () => {
 		header,
 		renew
 	});
+	if (recallCode()) askForCode();
 	if (typeof window === "undefined") return;
 	window.addEventListener("storage", (event) => {
 		if (event.key === keptAs("login")) login.value = small.read("login");
@@ -1677,32 +1765,48 @@ var logIn = async (contact, password) => enter(await call("POST /v1/login", {
 	},
 	anonymous: true
 }));
-var sendCode = async (contact, purpose) => {
-	await call("POST /v1/otp", {
+var enterCode = async (said) => {
+	const answer = await call("POST /v1/login/otp/verify", {
 		body: {
-			login: contact,
-			purpose
-		},
-		anonymous: true
-	});
-};
-var enterCode = async (contact, code, name) => {
-	await enter(await call("POST /v1/otp/verify", {
-		body: {
-			login: contact,
-			code,
-			purpose: name === void 0 ? "log_in" : "sign_up",
-			name,
+			...said,
 			locale: language.peek()
 		},
 		anonymous: true
+	});
+	if (!answer.session) return answer.needs_name ? "name" : "password";
+	await enter(answer.session);
+};
+var askForCode = () => void askLogin("needed");
+var resetPassword = async (contact, code, password) => {
+	await enter(await call("POST /v1/password/reset", {
+		body: {
+			login: contact,
+			code,
+			password
+		},
+		anonymous: true
 	}));
+};
+var changePassword = async (old, password) => {
+	const tokens = await call("PUT /v1/me/password", { body: {
+		old,
+		new: password
+	} });
+	if (login.value) keep({
+		...tokens,
+		account_id: login.value.account_id
+	});
 };
 var readMe = async () => {
 	person.value = await call("GET /v1/me");
 	small.write("me", person.value);
 };
 var learnMe = () => untilAnswered(readMe).catch(() => void 0);
+var logOut = async (where = "here") => {
+	if (where === "everywhere") await call("POST /v1/logout/all");
+	else await call("POST /v1/logout", { within_ms: 3e3 }).catch(() => void 0);
+	await forget();
+};
 var needLogin = async () => login.value !== void 0 || askLogin("needed");
 var enter = async (entered) => {
 	const before = login.value?.account_id ?? small.read("last");
@@ -1729,6 +1833,7 @@ var forget = async () => {
 		"me",
 		"last"
 	]) small.forget(name);
+	for (const clear of clearers) clear();
 	await forgetContent();
 };
 var headerOf = (held) => held && `Bearer ${held.access}`;
@@ -1787,6 +1892,7 @@ var askLogin = (why) => {
 	}).finally(() => {
 		asked.value = void 0;
 		asking = void 0;
+		forgetCode();
 	});
 	return asking;
 };
@@ -1849,18 +1955,33 @@ var usualDecimals = (currency) => {
 	return once(find, "decimals", currency);
 };
 var decimalsOf = (code) => code === currency.value ? decimals.value : usualDecimals(code);
+var decimalOf = (text, digits) => {
+	const typed = text.trim().replace(/[\s'’]/g, " ");
+	const [, group, point] = /^[1-9]\d{0,2}([., ])\d{3}(?:\1\d{3})*(?:([.,])\d+)?$/.exec(typed) ?? [];
+	const mayBeDecimal = /^\d+[.,]\d+$/.test(typed) && (digits >= 3 || group === count$1(1.5, 1)[1]);
+	const plain = group && group !== point && !mayBeDecimal ? typed.replaceAll(group, "") : typed;
+	const [, whole, rest = ""] = /^(\d{1,9})(?:[.,](\d+))?$/.exec(plain) ?? [];
+	if (whole === void 0 || rest.length > digits) return void 0;
+	return Number(whole + rest.padEnd(digits, "0"));
+};
 var amountOf = (text, currency) => {
 	const digits = decimalsOf(currency);
-	const isGrouped = digits < 3 && usualDecimals(currency) === 0 && /^[1-9]\d{0,2}([.,\s]\d{3})+$/.test(text.trim());
-	const [, whole, rest = ""] = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(isGrouped ? text.replace(/\D/g, "") : text) ?? [];
-	if (whole === void 0 || rest.length > digits) return void 0;
-	return {
-		amount: Number(whole + rest.padEnd(digits, "0")),
+	const sign = money({
+		amount: 0,
+		currency
+	}).replace(/0([.,]0+)?/, "").trim();
+	const typed = text.replace(currency, " ").replace(sign, " ").trim();
+	const amount = decimalOf(digits < 3 && usualDecimals(currency) === 0 && /^\d+[.,]\d{3}$/.test(typed) ? typed.replace(/\D/, " ") : typed, digits);
+	return amount === void 0 ? void 0 : {
+		amount,
 		currency
 	};
 };
 var count$1 = (value, digits = 0) => once((tag) => new Intl.NumberFormat(tag, { maximumFractionDigits: digits }), "count", `${digits}`).format(value);
-var percent = (share) => once((tag) => new Intl.NumberFormat(tag, { style: "percent" }), "percent").format(share);
+var taxRate = (millionths) => once((tag) => new Intl.NumberFormat(tag, {
+	style: "percent",
+	maximumFractionDigits: 4
+}), "tax rate").format(millionths / 1e6);
 var times = (name, options) => once((tag) => new Intl.DateTimeFormat(tag, {
 	...options,
 	timeZone: zone$1.value
@@ -1911,20 +2032,22 @@ var unit = (name, digits) => {
 };
 var minutes = (value) => `${count$1(Math.round(value))}\u00a0min`;
 var distance = (metres) => metres < 950 ? unit("meter", 0).format(Math.round(metres / 10) * 10) : unit("kilometer", 1).format(metres / 1e3);
+var list = (names) => once((tag) => new Intl.ListFormat(tag), "list").format(names);
 var countdown = (seconds) => {
 	const left = Math.max(0, Math.ceil(seconds));
 	return `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}`;
 };
 // src/core/texts/speak.ts
-var speak = (all) => {
+var speakWith = (lookUp) => {
 	const textOf = (key, values) => {
-		const text = all[language.value][key];
+		const text = lookUp(key) ?? key;
 		if (typeof text === "string") return text;
-		return text[new Intl.PluralRules(language.value).select(Number(values.count))] ?? text.other;
+		const tag = language.value === "pt" ? "pt-PT" : language.value;
+		return text[new Intl.PluralRules(tag).select(Number(values.count))] ?? text.other;
 	};
-	const parts = (key, values = {}) => textOf(key, values).split(/\{(\w+)\}/).map((piece, at) => at % 2 === 0 ? piece : shown$1(values[piece])).filter((piece) => piece !== "");
+	const parts = (key, values = {}) => textOf(key, values).split(/\{(\w+)\}/).map((piece, at) => at % 2 === 0 ? piece : shown$2(values[piece])).filter((piece) => piece !== "");
 	const find = (name) => {
-		const text = Object.hasOwn(all.en, name) ? all[language.value][name] : void 0;
+		const text = lookUp(name);
 		return typeof text === "string" && !text.includes("{") ? text : void 0;
 	};
 	const say = (key, values) => parts(key, values).join("");
@@ -1934,1676 +2057,38 @@ var speak = (all) => {
 	});
 };
 var RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/;
-var shown$1 = (value) => {
+var shown$2 = (value) => {
 	if (typeof value === "number") return count$1(value);
 	return typeof value === "string" && RIGHT_TO_LEFT.test(value) ? `\u2068${value}\u2069` : value;
 };
-// src/core/texts/desk/de.ts
-var de$3 = {
-	app: "Leitstelle",
-	now: "Übersicht",
-	orders: "Bestellungen",
-	plans: "Pläne",
-	queues: "Entscheidungen",
-	people: "Personen",
-	city: "Stadt",
-	for_operators: "Die Leitstelle ist nur für das Team der Plattform",
-	no_role: "Dieses Konto hat keinen Zugang zur Leitstelle",
-	ask_for_role: "Bitte die Leitung um Zugang, oder melde dich mit einem anderen Konto an.",
-	find: "Suche",
-	find_label: "Bestellung oder Person suchen",
-	find_hint: "Nummer, Telefon, E-Mail, Name oder ID",
-	find_help: "Personen findest du über die ganze Telefonnummer, die ganze E-Mail-Adresse oder den Namen, Bestellungen über ihre Nummer, zum Beispiel K7P2.",
-	find_people: "Kundinnen und Kunden findest du mit dem Feld oben auf der Seite.",
-	nothing_found: "Keine Ergebnisse für „{text}“",
-	narrow: "Name oder Adresse",
-	needs_you: "Zu erledigen",
-	all_well: "Keine offenen Probleme",
-	all_well_more: "Neue Probleme erscheinen hier automatisch.",
-	under_way: {
-		one: "laufende Bestellung",
-		other: "laufende Bestellungen"
-	},
-	late: "verspätet",
-	couriers_free: {
-		one: "Kurier, {free} frei",
-		other: "Kuriere, {free} frei"
-	},
-	kitchens_open: {
-		one: "Küche offen",
-		other: "Küchen offen"
-	},
-	map_of_city: "Karte der Kuriere und offenen Probleme",
-	free: "frei",
-	carries: {
-		one: "hat eine Bestellung",
-		other: "hat {count} Bestellungen"
-	},
-	hours: "{count} Std.",
-	look: "Ansehen",
-	decide: "Entscheiden",
-	answer: "Für die Küche antworten",
-	answer_short: "Antworten",
-	carrying: "unterwegs",
-	find_courier: "Kurier suchen",
-	send_again: "Neu senden",
-	sent_again: "Die Nachricht wird neu gesendet.",
-	more: "Mehr zeigen",
-	which: "Filter",
-	only_open: "Laufend",
-	only_late: "Verspätet",
-	only_unanswered: "Küche antwortet nicht",
-	only_all: "Alle",
-	day: "Tag",
-	no_orders: "Keine Bestellungen gefunden",
-	number: "Nummer",
-	state: "Status",
-	restaurant: "Restaurant",
-	placed: "Bestellt",
-	promised: "Zugesagt",
-	total: "Summe",
-	order: "Bestellung",
-	order_title: "Bestellung {number}",
-	promised_at: "zugesagt für {span}",
-	happened: "Verlauf",
-	told_at: "(gemeldet um {time})",
-	reason: "Grund",
-	receipt: "Beleg",
-	delivery_fee: "Lieferung",
-	service_fee: "Servicegebühr",
-	small_fee: "Kleine Bestellung",
-	bag: "Tüte",
-	coupon: "Gutschein",
-	tax: "Steuer",
-	tip: "Trinkgeld",
-	payment: "Zahlung",
-	amount: "Betrag",
-	taken: "Eingezogen",
-	given_back: "Erstattet",
-	disputed: "Angefochten",
-	id: "ID",
-	ours: "Bei uns",
-	theirs: "Zahlungsanbieter",
-	no_gateway: "Beim Zahlungsanbieter gibt es diese Zahlung nicht.",
-	ask_gateway: "Beim Anbieter erneut prüfen",
-	nothing_open: "Nichts ist offen.",
-	way: "Lieferung",
-	courier: "Kurier",
-	courier_name: "Kurier {id}",
-	courier_seen: "{ago} gesehen",
-	customer: "Kunde",
-	address: "Adresse",
-	proof: "Foto an der Tür",
-	door_note: "Hinweis für den Kurier",
-	reason_for: "Der Grund steht im Protokoll.",
-	reason_for_all: "Kunde und Restaurant können ihn auch lesen.",
-	reason_for_them: "Der Grund wird ihnen mitgeteilt.",
-	choose: "Bitte wählen …",
-	fault: "Wer zahlt",
-	borne_by: "zahlt: {who}",
-	refund: "Erstatten",
-	refund_of: "Erstattung für {number}",
-	refund_what: "Das Geld geht auf das ursprüngliche Zahlungsmittel zurück. Höchstens {most} können noch erstattet werden.",
-	refund_amount: "{amount} erstatten",
-	refund_done: "Die Erstattung ist unterwegs.",
-	by_lines: "Gerichte",
-	by_fees: "Gebühren",
-	tip_back: "Der Empfänger gibt das Trinkgeld zurück.",
-	by_amount: "Ein Betrag",
-	at_most: "Höchstens {amount} können noch erstattet werden.",
-	cancel_order: "Bestellung stornieren",
-	cancel_of: "Bestellung {number} stornieren",
-	cancel_what: "Wähle einen Grund, um zu sehen, wer was zahlt.",
-	cancelled: "Die Bestellung wurde storniert.",
-	customer_pays: "Der Kunde zahlt {amount}.",
-	customer_free: "Der Kunde zahlt nichts.",
-	kitchen_paid: "Das Restaurant bekommt die Gerichte bezahlt.",
-	kitchen_unpaid: "Das Restaurant bekommt nichts.",
-	courier_paid: "Der Kurier bekommt den Weg bezahlt.",
-	callout: "Der Kurier bekommt {amount} für die Fahrt ohne Zustellung.",
-	offer_title: "Lieferung einem Kurier anbieten",
-	offer_what: "Der Kurier hat die übliche Zeit für die Antwort. Ein laufendes Angebot an einen anderen Kurier wird ersetzt.",
-	offer: "Angebot senden",
-	offered: "Das Angebot wurde gesendet.",
-	nobody_free: "Kein Kurier verfügbar",
-	couriers: "Kuriere",
-	no_position: "Standort unbekannt",
-	unassign: "Kurier entfernen",
-	unassign_title: "Kurier von dieser Lieferung entfernen",
-	unassign_what: "Der Kurier verliert die Lieferung sofort, und ein anderer wird gesucht.",
-	unassigned: "Ein anderer Kurier wird gesucht.",
-	direct_title: "Was soll mit dem Essen geschehen?",
-	direct_what: "Der Kurier wird sofort informiert, der Kunde, wenn es ihn betrifft.",
-	what_now: "Nächster Schritt",
-	decided: "Die Entscheidung wurde gespeichert.",
-	answer_title: "Für die Küche antworten",
-	answer_what: "Nur nach einem Gespräch mit der Küche. Es gilt als Antwort der Küche.",
-	answered: "Die Antwort wurde gespeichert.",
-	ready_in: "Fertig in",
-	complaints: "Beschwerden",
-	fraud: "Betrug",
-	messages: "Nachrichten",
-	approvals: "Freigaben",
-	unsettled: "Zahlungen",
-	to_decide: "Offen",
-	done_ones: "Entschieden",
-	with_kitchen: "Wartet auf die Küche",
-	no_complaints: "Keine Beschwerden",
-	asks_for: "möchte {amount}",
-	photo_of: "Foto zur Beschwerde über {number}",
-	kitchen_says: "Die Küche sagt",
-	answer_by: "Die Küche hat bis {time} Zeit für die Antwort. Danach gilt die Beschwerde als angenommen.",
-	decision: "Entscheidung",
-	to_order: "Bestellung {number}",
-	refuse: "Ablehnen",
-	settle_what: "Der Kunde möchte {amount}. Der Betrag, den du eingibst, wird sofort erstattet.",
-	settle_no: "Der Kunde bekommt keine Erstattung und kann deinen Grund lesen.",
-	zero_refuses: "Gib 0 ein, um die Beschwerde abzulehnen.",
-	no_fraud: "Keine verdächtigen Bestellungen",
-	points: {
-		one: "ein Punkt",
-		other: "{count} Punkte"
-	},
-	decide_by: "Automatische Entscheidung in",
-	ban_device: "Gerät sperren",
-	ban_card: "Karte sperren",
-	allow_what: "Die Bestellung geht weiter. Der Kunde gilt einen Tag lang als vertrauenswürdig.",
-	deny_what: "Die Bestellung wird storniert. Es wird nichts abgebucht.",
-	appeal_what: "Der Kunde kann wieder bestellen. Die abgelehnte Bestellung wird nicht wiederhergestellt.",
-	message: "Nachricht",
-	by_way: "Kanal",
-	recipient: "Empfänger",
-	when: "Zeit",
-	tries: "Versuche",
-	problem: "Problem",
-	no_messages: "Keine Nachrichten gefunden",
-	nobody_new: "Keine offenen Freigaben",
-	dishes: {
-		one: "ein Gericht",
-		other: "{count} Gerichte"
-	},
-	approve: "Freigeben",
-	approved: "Freigegeben.",
-	all_settled: "Keine offenen Zahlungen",
-	since_when: "Seit",
-	compare_what: "Vergleicht die letzte Stunde beim Zahlungsanbieter mit unseren Daten.",
-	compare: "Jetzt vergleichen",
-	repair: "Fehlende Einträge hinzufügen",
-	checked: "Verglichen",
-	missed: "Fehlen hier",
-	differs: "bei uns: {ours}, dort: {theirs}",
-	restaurants: "Restaurants",
-	quality: "Qualität",
-	bans: "Sperren",
-	roles: "Rollen",
-	name: "Name",
-	stars: "Sterne",
-	is_open: "Offen",
-	is_closed: "Geschlossen",
-	is_new: "Wartet auf Freigabe",
-	is_asked: "Hat ein Angebot",
-	on_shift: "Im Dienst",
-	off_shift: "Nicht im Dienst",
-	no_restaurants: "Noch keine Restaurants",
-	no_couriers: "Noch keine Kuriere",
-	vehicle: "Fahrzeug",
-	account: "Konto",
-	since: "seit {date}",
-	person_gone: "Keine Person mit dieser ID",
-	person_gone_more: "Das Konto wurde gelöscht, oder es gab es nie.",
-	courier_gone: "Diesen Kurier gibt es nicht mehr.",
-	carries_now: "Aktuelle Lieferungen",
-	menu: "Karte",
-	why: "Grund",
-	role: "Rolle",
-	debt: "Schuldet",
-	charged_orders: "Bezahlte Bestellungen",
-	clear_debt: "Schuld ausgleichen",
-	debt_paid_what: "{amount} wurden bezahlt. Barzahlung ist wieder möglich.",
-	debt_gone_what: "Die Plattform zahlt {amount}. Barzahlung ist wieder möglich.",
-	debt_cleared: "Die Schuld ist ausgeglichen.",
-	until: "Bis",
-	for_good: "Leer lassen für eine dauerhafte Sperre.",
-	for_good_short: "dauerhaft",
-	ban: "Sperren",
-	ban_title: "Sperren: {who}",
-	banned: "Gesperrt",
-	banned_until: "Gesperrt bis {date}",
-	cancel_open: "Auch offene Bestellungen stornieren",
-	unban: "Sperre aufheben",
-	unban_what: "Die Plattform kann sofort wieder genutzt werden.",
-	unbanned: "Die Sperre ist aufgehoben.",
-	appeal: "Einspruch notieren",
-	appeal_note: "Der Einspruch gegen die Sperre. Sie gilt, bis jemand sie aufhebt.",
-	last_note: "Nur die letzte Notiz bleibt gespeichert.",
-	write_down: "Notiz speichern",
-	written: "Die Notiz wurde gespeichert.",
-	nobody_banned: "Keine Sperren",
-	no_roles: "Niemand hat eine Rolle",
-	given_by: "Von",
-	agree: "Zustimmen",
-	second_missing: "wartet auf eine zweite Stimme",
-	second_needed: "Eine zweite Person aus der Leitung muss innerhalb eines Tages zustimmen.",
-	role_of: "Rolle von {who}",
-	give_role: "Rolle geben",
-	role_given: "Die Rolle wurde gespeichert.",
-	end_role: "Rolle entfernen",
-	end_role_what: "Der Zugang zur Leitstelle endet sofort.",
-	role_ended: "Die Rolle wurde entfernt.",
-	score: "Wertung",
-	no_score: "Die Wertung erscheint nach 20 Bestellungen.",
-	orders_in_days: {
-		one: "Eine Bestellung in {days} Tagen",
-		other: "{count} Bestellungen in {days} Tagen"
-	},
-	lost_for: "Punktabzug für",
-	no_quality: "Noch keine Wertungen",
-	measure: "Maßnahme",
-	take_measure: "Maßnahme ergreifen",
-	measure_what: "Das ersetzt die aktuelle Maßnahme und wird mitgeteilt.",
-	until_taken_back: "Leer lassen, damit sie bis zur Aufhebung gilt.",
-	export: "Daten exportieren",
-	export_what: "Alle gespeicherten Daten dieser Person werden in einer Datei auf diesem Rechner gespeichert.",
-	export_act: "Datei speichern",
-	exported: "Die Datei ist gespeichert.",
-	letter: "Der Antrag dazu, zum Beispiel „Brief vom 1. März“.",
-	erase: "Löschen",
-	erase_title: "{name} löschen",
-	erase_what: "Name, Kontakte, Adressen und Nachrichten werden endgültig gelöscht, auch in Sicherungen. Beträge und Daten bleiben für das Finanzamt gespeichert. Das lässt sich nicht rückgängig machen.",
-	erase_act: "Endgültig löschen",
-	erased: "Gelöscht. Der Nachweis ist Eintrag {index} im Protokoll.",
-	type_again: "Tippe {end} zur Bestätigung"
+// src/core/texts/files.ts
+var RETRY_MS = 2e3;
+var areas = y$1({});
+var scripts = new Map();
+var speakLoaded = (...names) => speakWith((key) => {
+	return names.map((name) => areas.value[name] ?? {}).find((texts) => Object.hasOwn(texts, key))?.[key];
+});
+var load$1 = async (script, wanted, done, attempt = 0) => {
+	const module = await import(`/assets/HASH/${script}.${wanted}.js${attempt ? `?${attempt}` : ""}`).catch(() => void 0);
+	if (wanted !== language.peek()) return;
+	if (module) {
+		areas.value = {
+			...areas.peek(),
+			...module.default
+		};
+		done();
+	} else setTimeout(load$1, RETRY_MS, script, wanted, done, attempt + 1);
 };
-// src/core/texts/desk/en.ts
-var en$3 = {
-	app: "Desk",
-	now: "Overview",
-	orders: "Orders",
-	plans: "Plans",
-	queues: "Decisions",
-	people: "People",
-	city: "City",
-	for_operators: "The desk is only for staff of the platform",
-	no_role: "This account has no access to the desk",
-	ask_for_role: "Ask an operator for access, or log in with another account.",
-	find: "Search",
-	find_label: "Search for an order or a person",
-	find_hint: "Number, phone, e-mail, name or ID",
-	find_help: "Search for people by full phone number, full e-mail address or name. Search for orders by number, for example K7P2.",
-	find_people: "Search for customers with the field at the top of the page.",
-	nothing_found: "No results for “{text}”",
-	narrow: "Name or address",
-	needs_you: "Needs attention",
-	all_well: "No open problems",
-	all_well_more: "New problems appear here automatically.",
-	under_way: {
-		one: "open order",
-		other: "open orders"
-	},
-	late: "late",
-	couriers_free: {
-		one: "courier, {free} free",
-		other: "couriers, {free} free"
-	},
-	kitchens_open: {
-		one: "kitchen open",
-		other: "kitchens open"
-	},
-	map_of_city: "Map of couriers and open problems",
-	free: "free",
-	carries: {
-		one: "carries one order",
-		other: "carries {count} orders"
-	},
-	hours: "{count} h",
-	look: "View",
-	decide: "Decide",
-	answer: "Answer for the kitchen",
-	answer_short: "Answer",
-	carrying: "delivering",
-	find_courier: "Find a courier",
-	send_again: "Send again",
-	sent_again: "The message is sent again.",
-	more: "Show more",
-	which: "Filter",
-	only_open: "Open",
-	only_late: "Late",
-	only_unanswered: "No answer from kitchen",
-	only_all: "All",
-	day: "Day",
-	no_orders: "No orders found",
-	number: "Number",
-	state: "Status",
-	restaurant: "Restaurant",
-	placed: "Placed",
-	promised: "Promised",
-	total: "Total",
-	order: "Order",
-	order_title: "Order {number}",
-	promised_at: "promised for {span}",
-	happened: "History",
-	told_at: "(reported at {time})",
-	reason: "Reason",
-	receipt: "Receipt",
-	delivery_fee: "Delivery",
-	service_fee: "Service fee",
-	small_fee: "Small order",
-	bag: "Bag",
-	coupon: "Coupon",
-	tax: "Tax",
-	tip: "Tip",
-	payment: "Payment",
-	amount: "Amount",
-	taken: "Charged",
-	given_back: "Refunded",
-	disputed: "Disputed",
-	id: "ID",
-	ours: "Our records",
-	theirs: "Payment gateway",
-	no_gateway: "The payment gateway has no record of this payment.",
-	ask_gateway: "Check with the gateway again",
-	nothing_open: "Nothing is pending.",
-	way: "Delivery",
-	courier: "Courier",
-	courier_name: "Courier {id}",
-	courier_seen: "seen {ago}",
-	customer: "Customer",
-	address: "Address",
-	proof: "Photo at the door",
-	door_note: "Note for the courier",
-	reason_for: "The reason is recorded in the audit log.",
-	reason_for_all: "The customer and the restaurant can read it too.",
-	reason_for_them: "They can read the reason.",
-	choose: "Choose …",
-	fault: "Who pays",
-	borne_by: "paid by: {who}",
-	refund: "Refund",
-	refund_of: "Refund for {number}",
-	refund_what: "The money goes back to the original way of payment. At most {most} can still be refunded.",
-	refund_amount: "Refund {amount}",
-	refund_done: "The refund is on its way.",
-	by_lines: "Dishes",
-	by_fees: "Fees",
-	tip_back: "The recipient of the tip gives it back.",
-	by_amount: "An amount",
-	at_most: "At most {amount} can still be refunded.",
-	cancel_order: "Cancel the order",
-	cancel_of: "Cancel order {number}",
-	cancel_what: "Choose a reason to see who pays what.",
-	cancelled: "The order was cancelled.",
-	customer_pays: "The customer pays {amount}.",
-	customer_free: "The customer pays nothing.",
-	kitchen_paid: "The restaurant is paid for the dishes.",
-	kitchen_unpaid: "The restaurant is not paid.",
-	courier_paid: "The courier is paid for the trip.",
-	callout: "The courier gets {amount} for the trip without delivery.",
-	offer_title: "Offer the delivery to a courier",
-	offer_what: "The courier has the usual time to answer. This replaces any current offer to another courier.",
-	offer: "Send the offer",
-	offered: "The offer was sent.",
-	nobody_free: "No courier is available",
-	couriers: "Couriers",
-	no_position: "location unknown",
-	unassign: "Remove the courier",
-	unassign_title: "Remove the courier from this delivery",
-	unassign_what: "The courier loses this delivery at once, and we look for another one.",
-	unassigned: "Looking for another courier.",
-	direct_title: "What should happen to the food?",
-	direct_what: "The courier is informed at once, and the customer if it affects them.",
-	what_now: "Next step",
-	decided: "The decision was saved.",
-	answer_title: "Answer for the kitchen",
-	answer_what: "Do this only after you have talked to the kitchen. It counts as the kitchen’s own answer.",
-	answered: "The answer was saved.",
-	ready_in: "Ready in",
-	complaints: "Complaints",
-	fraud: "Fraud",
-	messages: "Messages",
-	approvals: "Approvals",
-	unsettled: "Payments",
-	to_decide: "To decide",
-	done_ones: "Decided",
-	with_kitchen: "Waiting for the kitchen",
-	no_complaints: "No complaints",
-	asks_for: "asks for {amount}",
-	photo_of: "Photo of the complaint about {number}",
-	kitchen_says: "The kitchen says",
-	answer_by: "The kitchen has until {time} to answer. After that, the complaint is accepted.",
-	decision: "Decision",
-	to_order: "Order {number}",
-	refuse: "Reject",
-	settle_what: "The customer asks for {amount}. The amount that you enter is refunded at once.",
-	settle_no: "The customer gets no refund and can read your reason.",
-	zero_refuses: "Enter 0 to reject the complaint.",
-	no_fraud: "No suspicious orders",
-	points: {
-		one: "one point",
-		other: "{count} points"
-	},
-	decide_by: "Decided automatically in",
-	ban_device: "Ban the device",
-	ban_card: "Ban the card",
-	allow_what: "The order continues. The customer is trusted for a day.",
-	deny_what: "The order is cancelled. Nothing is charged.",
-	appeal_what: "The customer can order again. The rejected order is not restored.",
-	message: "Message",
-	by_way: "Channel",
-	recipient: "Recipient",
-	when: "Time",
-	tries: "Attempts",
-	problem: "Problem",
-	no_messages: "No messages found",
-	nobody_new: "No approvals pending",
-	dishes: {
-		one: "one dish",
-		other: "{count} dishes"
-	},
-	approve: "Approve",
-	approved: "Approved.",
-	all_settled: "No payments pending",
-	since_when: "Since",
-	compare_what: "Compares the gateway’s records of the last hour with ours.",
-	compare: "Compare now",
-	repair: "Add the missing entries",
-	checked: "Compared",
-	missed: "Missing here",
-	differs: "ours: {ours}, theirs: {theirs}",
-	restaurants: "Restaurants",
-	quality: "Quality",
-	bans: "Bans",
-	roles: "Roles",
-	name: "Name",
-	stars: "Stars",
-	is_open: "Open",
-	is_closed: "Closed",
-	is_new: "Waiting for approval",
-	is_asked: "Has an offer",
-	on_shift: "On shift",
-	off_shift: "Off shift",
-	no_restaurants: "No restaurants yet",
-	no_couriers: "No couriers yet",
-	vehicle: "Vehicle",
-	account: "Account",
-	since: "since {date}",
-	person_gone: "No person with this ID",
-	person_gone_more: "The account was deleted or never existed.",
-	courier_gone: "This courier no longer exists.",
-	carries_now: "Current deliveries",
-	menu: "Menu",
-	why: "Reason",
-	role: "Role",
-	debt: "Owes",
-	charged_orders: "Paid orders",
-	clear_debt: "Clear the debt",
-	debt_paid_what: "{amount} was paid. The customer can pay in cash again.",
-	debt_gone_what: "The platform pays {amount}. The customer can pay in cash again.",
-	debt_cleared: "The debt is cleared.",
-	until: "Until",
-	for_good: "Leave empty for a permanent ban.",
-	for_good_short: "permanently",
-	ban: "Ban",
-	ban_title: "Ban: {who}",
-	banned: "Banned",
-	banned_until: "Banned until {date}",
-	cancel_open: "Also cancel their open orders",
-	unban: "Lift the ban",
-	unban_what: "They can use the platform again at once.",
-	unbanned: "The ban is lifted.",
-	appeal: "Record an appeal",
-	appeal_note: "Their objection to the ban. The ban stays until somebody lifts it.",
-	last_note: "Only the last note is kept.",
-	write_down: "Save the note",
-	written: "The note was saved.",
-	nobody_banned: "No bans",
-	no_roles: "Nobody has a role",
-	given_by: "Given by",
-	agree: "Approve",
-	second_missing: "waits for a second operator",
-	second_needed: "A second operator has to approve this within a day.",
-	role_of: "Role of {who}",
-	give_role: "Give a role",
-	role_given: "The role was saved.",
-	end_role: "Remove the role",
-	end_role_what: "They lose their access to the desk at once.",
-	role_ended: "The role was removed.",
-	score: "Score",
-	no_score: "The score appears after 20 orders.",
-	orders_in_days: {
-		one: "One order in {days} days",
-		other: "{count} orders in {days} days"
-	},
-	lost_for: "Points lost for",
-	no_quality: "No scores yet",
-	measure: "Restriction",
-	take_measure: "Set a restriction",
-	measure_what: "This replaces the current restriction. They are informed.",
-	until_taken_back: "Leave empty to keep it until it is removed.",
-	export: "Export their data",
-	export_what: "All data stored about this person is saved to a file on this computer.",
-	export_act: "Save the file",
-	exported: "The file is saved.",
-	letter: "The request behind this, for example “letter of 1 March”.",
-	erase: "Delete",
-	erase_title: "Delete {name}",
-	erase_what: "Name, contacts, addresses and messages are permanently deleted, in backups too. Amounts and dates are kept for tax purposes. This cannot be undone.",
-	erase_act: "Delete permanently",
-	erased: "Deleted. The proof is entry {index} of the audit log.",
-	type_again: "Type {end} to confirm"
-};
-// src/core/texts/desk/es.ts
-var es$3 = {
-	app: "Central",
-	now: "Resumen",
-	orders: "Pedidos",
-	plans: "Planes",
-	queues: "Decisiones",
-	people: "Personas",
-	city: "Ciudad",
-	for_operators: "La central es solo para el equipo de la plataforma",
-	no_role: "Esta cuenta no tiene acceso a la central",
-	ask_for_role: "Pide acceso a dirección o entra con otra cuenta.",
-	find: "Buscar",
-	find_label: "Buscar un pedido o a una persona",
-	find_hint: "Número, teléfono, correo, nombre o id",
-	find_help: "Busca personas por su teléfono completo, su correo completo o su nombre, y pedidos por su número, por ejemplo K7P2.",
-	find_people: "Los clientes se buscan con el campo de arriba.",
-	nothing_found: "No hay resultados para «{text}»",
-	narrow: "Nombre o dirección",
-	needs_you: "Requiere atención",
-	all_well: "No hay problemas pendientes",
-	all_well_more: "Los problemas nuevos aparecen aquí automáticamente.",
-	under_way: {
-		one: "pedido en curso",
-		other: "pedidos en curso"
-	},
-	late: "con retraso",
-	couriers_free: {
-		one: "repartidor, {free} libre",
-		other: "repartidores, {free} libres"
-	},
-	kitchens_open: {
-		one: "cocina abierta",
-		other: "cocinas abiertas"
-	},
-	map_of_city: "Mapa de repartidores y problemas pendientes",
-	free: "libre",
-	carries: {
-		one: "lleva un pedido",
-		other: "lleva {count} pedidos"
-	},
-	hours: "{count} h",
-	look: "Ver",
-	decide: "Decidir",
-	answer: "Responder por la cocina",
-	answer_short: "Responder",
-	carrying: "en reparto",
-	find_courier: "Buscar repartidor",
-	send_again: "Reenviar",
-	sent_again: "El mensaje se envía de nuevo.",
-	more: "Mostrar más",
-	which: "Filtro",
-	only_open: "En curso",
-	only_late: "Con retraso",
-	only_unanswered: "Cocina sin respuesta",
-	only_all: "Todos",
-	day: "Día",
-	no_orders: "No se han encontrado pedidos",
-	number: "Número",
-	state: "Estado",
-	restaurant: "Restaurante",
-	placed: "Pedido",
-	promised: "Prometido",
-	total: "Total",
-	order: "Pedido",
-	order_title: "Pedido {number}",
-	promised_at: "prometido para {span}",
-	happened: "Historial",
-	told_at: "(comunicado a las {time})",
-	reason: "Motivo",
-	receipt: "Recibo",
-	delivery_fee: "Envío",
-	service_fee: "Servicio",
-	small_fee: "Pedido pequeño",
-	bag: "Bolsa",
-	coupon: "Cupón",
-	tax: "Impuestos",
-	tip: "Propina",
-	payment: "Pago",
-	amount: "Importe",
-	taken: "Cobrado",
-	given_back: "Reembolsado",
-	disputed: "En disputa",
-	id: "ID",
-	ours: "Nuestros registros",
-	theirs: "Pasarela de pago",
-	no_gateway: "La pasarela no tiene este pago.",
-	ask_gateway: "Volver a comprobar en la pasarela",
-	nothing_open: "No hay nada pendiente.",
-	way: "Entrega",
-	courier: "Repartidor",
-	courier_name: "Repartidor {id}",
-	courier_seen: "visto {ago}",
-	customer: "Cliente",
-	address: "Dirección",
-	proof: "Foto en la puerta",
-	door_note: "Nota para el repartidor",
-	reason_for: "El motivo queda en el registro.",
-	reason_for_all: "El cliente y el restaurante también pueden leerlo.",
-	reason_for_them: "Se les comunica el motivo.",
-	choose: "Elige …",
-	fault: "Quién paga",
-	borne_by: "paga: {who}",
-	refund: "Reembolsar",
-	refund_of: "Reembolso de {number}",
-	refund_what: "El dinero se devuelve por el medio de pago original. Aún se pueden reembolsar {most} como máximo.",
-	refund_amount: "Reembolsar {amount}",
-	refund_done: "El reembolso está en curso.",
-	by_lines: "Platos",
-	by_fees: "Tarifas",
-	tip_back: "Quien recibió la propina la devuelve.",
-	by_amount: "Un importe",
-	at_most: "Aún se pueden reembolsar {amount} como máximo.",
-	cancel_order: "Cancelar el pedido",
-	cancel_of: "Cancelar el pedido {number}",
-	cancel_what: "Elige un motivo para ver quién paga qué.",
-	cancelled: "El pedido se ha cancelado.",
-	customer_pays: "El cliente paga {amount}.",
-	customer_free: "El cliente no paga nada.",
-	kitchen_paid: "El restaurante cobra los platos.",
-	kitchen_unpaid: "El restaurante no cobra.",
-	courier_paid: "El repartidor cobra el trayecto.",
-	callout: "El repartidor recibe {amount} por el viaje sin entrega.",
-	offer_title: "Ofrecer la entrega a un repartidor",
-	offer_what: "El repartidor tiene el tiempo habitual para responder. Sustituye la oferta actual a otro repartidor.",
-	offer: "Enviar la oferta",
-	offered: "La oferta se ha enviado.",
-	nobody_free: "No hay repartidores disponibles",
-	couriers: "Repartidores",
-	no_position: "ubicación desconocida",
-	unassign: "Quitar al repartidor",
-	unassign_title: "Quitar al repartidor de esta entrega",
-	unassign_what: "El repartidor pierde la entrega al momento y se busca a otro.",
-	unassigned: "Se busca a otro repartidor.",
-	direct_title: "¿Qué hacer con la comida?",
-	direct_what: "Se avisa al momento al repartidor, y al cliente si le afecta.",
-	what_now: "Siguiente paso",
-	decided: "La decisión se ha guardado.",
-	answer_title: "Responder por la cocina",
-	answer_what: "Solo después de hablar con la cocina. Cuenta como respuesta de la cocina.",
-	answered: "La respuesta se ha guardado.",
-	ready_in: "Listo en",
-	complaints: "Quejas",
-	fraud: "Fraude",
-	messages: "Mensajes",
-	approvals: "Aprobaciones",
-	unsettled: "Pagos",
-	to_decide: "Por decidir",
-	done_ones: "Decididas",
-	with_kitchen: "Espera a la cocina",
-	no_complaints: "No hay quejas",
-	asks_for: "pide {amount}",
-	photo_of: "Foto de la queja sobre {number}",
-	kitchen_says: "La cocina dice",
-	answer_by: "La cocina puede responder hasta las {time}. Después se acepta la queja.",
-	decision: "Decisión",
-	to_order: "Pedido {number}",
-	refuse: "Rechazar",
-	settle_what: "El cliente pide {amount}. El importe que indiques se reembolsa al momento.",
-	settle_no: "El cliente no recibe reembolso y puede leer tu motivo.",
-	zero_refuses: "Escribe 0 para rechazar la queja.",
-	no_fraud: "No hay pedidos sospechosos",
-	points: {
-		one: "un punto",
-		other: "{count} puntos"
-	},
-	decide_by: "Decisión automática en",
-	ban_device: "Bloquear el dispositivo",
-	ban_card: "Bloquear la tarjeta",
-	allow_what: "El pedido sigue. Se confía en el cliente durante un día.",
-	deny_what: "El pedido se cancela. No se cobra nada.",
-	appeal_what: "El cliente puede volver a pedir. El pedido rechazado no se recupera.",
-	message: "Mensaje",
-	by_way: "Canal",
-	recipient: "Destinatario",
-	when: "Hora",
-	tries: "Intentos",
-	problem: "Problema",
-	no_messages: "No se han encontrado mensajes",
-	nobody_new: "No hay aprobaciones pendientes",
-	dishes: {
-		one: "un plato",
-		other: "{count} platos"
-	},
-	approve: "Aprobar",
-	approved: "Aprobado.",
-	all_settled: "No hay pagos pendientes",
-	since_when: "Desde",
-	compare_what: "Compara la última hora de la pasarela con nuestros registros.",
-	compare: "Comparar ahora",
-	repair: "Añadir lo que falta",
-	checked: "Comparados",
-	missed: "Faltan aquí",
-	differs: "aquí: {ours}, allí: {theirs}",
-	restaurants: "Restaurantes",
-	quality: "Calidad",
-	bans: "Bloqueos",
-	roles: "Roles",
-	name: "Nombre",
-	stars: "Estrellas",
-	is_open: "Abierto",
-	is_closed: "Cerrado",
-	is_new: "Pendiente de aprobación",
-	is_asked: "Tiene una oferta",
-	on_shift: "De turno",
-	off_shift: "Fuera de turno",
-	no_restaurants: "Aún no hay restaurantes",
-	no_couriers: "Aún no hay repartidores",
-	vehicle: "Vehículo",
-	account: "Cuenta",
-	since: "desde el {date}",
-	person_gone: "No hay nadie con este ID",
-	person_gone_more: "La cuenta se borró o nunca existió.",
-	courier_gone: "Este repartidor ya no existe.",
-	carries_now: "Entregas actuales",
-	menu: "Carta",
-	why: "Motivo",
-	role: "Rol",
-	debt: "Debe",
-	charged_orders: "Pedidos pagados",
-	clear_debt: "Saldar la deuda",
-	debt_paid_what: "Se han pagado {amount}. El cliente puede volver a pagar en efectivo.",
-	debt_gone_what: "La plataforma paga {amount}. El cliente puede volver a pagar en efectivo.",
-	debt_cleared: "La deuda está saldada.",
-	until: "Hasta",
-	for_good: "Déjalo vacío para un bloqueo permanente.",
-	for_good_short: "de forma permanente",
-	ban: "Bloquear",
-	ban_title: "Bloquear: {who}",
-	banned: "Bloqueado",
-	banned_until: "Bloqueado hasta el {date}",
-	cancel_open: "Cancelar también sus pedidos en curso",
-	unban: "Levantar el bloqueo",
-	unban_what: "Puede volver a usar la plataforma al momento.",
-	unbanned: "El bloqueo está levantado.",
-	appeal: "Anotar un recurso",
-	appeal_note: "Lo que alegan contra el bloqueo. Sigue hasta que alguien lo levante.",
-	last_note: "Solo se guarda la última nota.",
-	write_down: "Guardar la nota",
-	written: "La nota se ha guardado.",
-	nobody_banned: "No hay bloqueos",
-	no_roles: "Nadie tiene un rol",
-	given_by: "Dado por",
-	agree: "Aprobar",
-	second_missing: "falta una segunda persona",
-	second_needed: "Otra persona de dirección tiene que aprobarlo en un día.",
-	role_of: "Rol de {who}",
-	give_role: "Dar un rol",
-	role_given: "El rol se ha guardado.",
-	end_role: "Quitar el rol",
-	end_role_what: "Pierde el acceso a la central al momento.",
-	role_ended: "El rol se ha quitado.",
-	score: "Puntuación",
-	no_score: "La puntuación aparece después de 20 pedidos.",
-	orders_in_days: {
-		one: "Un pedido en {days} días",
-		other: "{count} pedidos en {days} días"
-	},
-	lost_for: "Pierde puntos por",
-	no_quality: "Aún no hay puntuaciones",
-	measure: "Medida",
-	take_measure: "Tomar una medida",
-	measure_what: "Sustituye la medida actual y se les comunica.",
-	until_taken_back: "Déjalo vacío para que dure hasta que se retire.",
-	export: "Exportar sus datos",
-	export_what: "Todos los datos de esta persona se guardan en un archivo en este ordenador.",
-	export_act: "Guardar el archivo",
-	exported: "El archivo está guardado.",
-	letter: "La solicitud correspondiente, por ejemplo «carta del 1 de marzo».",
-	erase: "Eliminar",
-	erase_title: "Eliminar a {name}",
-	erase_what: "Nombre, contactos, direcciones y mensajes se eliminan definitivamente, también en las copias de seguridad. Importes y fechas se conservan para Hacienda. Esta acción no se puede deshacer.",
-	erase_act: "Eliminar definitivamente",
-	erased: "Eliminado. La prueba es la entrada {index} del registro.",
-	type_again: "Escribe {end} para confirmar"
-};
-// src/core/texts/desk/fr.ts
-var fr$3 = {
-	app: "Central",
-	now: "Aperçu",
-	orders: "Commandes",
-	plans: "Tournées",
-	queues: "Décisions",
-	people: "Personnes",
-	city: "Ville",
-	for_operators: "Le central est réservé à l’équipe de la plateforme",
-	no_role: "Ce compte n’a pas accès au central",
-	ask_for_role: "Demandez l’accès à la direction ou connectez-vous avec un autre compte.",
-	find: "Chercher",
-	find_label: "Chercher une commande ou une personne",
-	find_hint: "Numéro, téléphone, e-mail, nom ou id",
-	find_help: "Cherchez les personnes par téléphone complet, e-mail complet ou nom, et les commandes par numéro, par exemple K7P2.",
-	find_people: "Les clients se cherchent avec le champ en haut de la page.",
-	nothing_found: "Aucun résultat pour « {text} »",
-	narrow: "Nom ou adresse",
-	needs_you: "À traiter",
-	all_well: "Aucun problème en cours",
-	all_well_more: "Les nouveaux problèmes apparaissent ici automatiquement.",
-	under_way: {
-		one: "commande en cours",
-		other: "commandes en cours"
-	},
-	late: "en retard",
-	couriers_free: {
-		one: "livreur, {free} libre",
-		other: "livreurs, {free} libres"
-	},
-	kitchens_open: {
-		one: "cuisine ouverte",
-		other: "cuisines ouvertes"
-	},
-	map_of_city: "Carte des livreurs et des problèmes en cours",
-	free: "libre",
-	carries: {
-		one: "porte une commande",
-		other: "porte {count} commandes"
-	},
-	hours: "{count} h",
-	look: "Voir",
-	decide: "Décider",
-	answer: "Répondre pour la cuisine",
-	answer_short: "Répondre",
-	carrying: "en livraison",
-	find_courier: "Chercher un livreur",
-	send_again: "Renvoyer",
-	sent_again: "Le message est renvoyé.",
-	more: "Afficher plus",
-	which: "Filtre",
-	only_open: "En cours",
-	only_late: "En retard",
-	only_unanswered: "Cuisine sans réponse",
-	only_all: "Toutes",
-	day: "Jour",
-	no_orders: "Aucune commande trouvée",
-	number: "Numéro",
-	state: "Statut",
-	restaurant: "Restaurant",
-	placed: "Passée",
-	promised: "Promise",
-	total: "Total",
-	order: "Commande",
-	order_title: "Commande {number}",
-	promised_at: "promise pour {span}",
-	happened: "Historique",
-	told_at: "(signalé à {time})",
-	reason: "Motif",
-	receipt: "Reçu",
-	delivery_fee: "Livraison",
-	service_fee: "Frais de service",
-	small_fee: "Petite commande",
-	bag: "Sac",
-	coupon: "Code promo",
-	tax: "Taxes",
-	tip: "Pourboire",
-	payment: "Paiement",
-	amount: "Montant",
-	taken: "Encaissé",
-	given_back: "Remboursé",
-	disputed: "Contesté",
-	id: "ID",
-	ours: "Nos enregistrements",
-	theirs: "Le prestataire de paiement",
-	no_gateway: "Le prestataire n’a pas ce paiement.",
-	ask_gateway: "Vérifier à nouveau chez le prestataire",
-	nothing_open: "Rien n’est en attente.",
-	way: "Livraison",
-	courier: "Livreur",
-	courier_name: "Livreur {id}",
-	courier_seen: "vu {ago}",
-	customer: "Client",
-	address: "Adresse",
-	proof: "Photo à la porte",
-	door_note: "Mot pour le livreur",
-	reason_for: "Le motif figure au registre.",
-	reason_for_all: "Le client et le restaurant peuvent aussi le lire.",
-	reason_for_them: "Le motif leur est communiqué.",
-	choose: "Choisir …",
-	fault: "Qui paie",
-	borne_by: "payé par : {who}",
-	refund: "Rembourser",
-	refund_of: "Remboursement de {number}",
-	refund_what: "L’argent est rendu sur le moyen de paiement d’origine. Au plus {most} peuvent encore être remboursés.",
-	refund_amount: "Rembourser {amount}",
-	refund_done: "Le remboursement est en cours.",
-	by_lines: "Des plats",
-	by_fees: "Frais",
-	tip_back: "Le bénéficiaire rend le pourboire.",
-	by_amount: "Un montant",
-	at_most: "Au plus {amount} peuvent encore être remboursés.",
-	cancel_order: "Annuler la commande",
-	cancel_of: "Annuler la commande {number}",
-	cancel_what: "Choisissez un motif pour voir qui paie quoi.",
-	cancelled: "La commande a été annulée.",
-	customer_pays: "Le client paie {amount}.",
-	customer_free: "Le client ne paie rien.",
-	kitchen_paid: "Le restaurant est payé pour les plats.",
-	kitchen_unpaid: "Le restaurant n’est pas payé.",
-	courier_paid: "Le livreur est payé pour le trajet.",
-	callout: "Le livreur reçoit {amount} pour le trajet sans livraison.",
-	offer_title: "Proposer la livraison à un livreur",
-	offer_what: "Le livreur a le délai habituel pour répondre. Cela remplace l’offre en cours à un autre livreur.",
-	offer: "Envoyer l’offre",
-	offered: "L’offre a été envoyée.",
-	nobody_free: "Aucun livreur disponible",
-	couriers: "Livreurs",
-	no_position: "position inconnue",
-	unassign: "Retirer le livreur",
-	unassign_title: "Retirer le livreur de cette livraison",
-	unassign_what: "Le livreur perd aussitôt la livraison, et on en cherche un autre.",
-	unassigned: "On cherche un autre livreur.",
-	direct_title: "Que faire du repas ?",
-	direct_what: "Le livreur est prévenu aussitôt, et le client si cela le concerne.",
-	what_now: "Étape suivante",
-	decided: "La décision est enregistrée.",
-	answer_title: "Répondre pour la cuisine",
-	answer_what: "Seulement après avoir parlé à la cuisine. Cela compte comme la réponse de la cuisine.",
-	answered: "La réponse est enregistrée.",
-	ready_in: "Prêt dans",
-	complaints: "Réclamations",
-	fraud: "Fraude",
-	messages: "Messages",
-	approvals: "Approbations",
-	unsettled: "Paiements",
-	to_decide: "À décider",
-	done_ones: "Décidées",
-	with_kitchen: "En attente de la cuisine",
-	no_complaints: "Aucune réclamation",
-	asks_for: "demande {amount}",
-	photo_of: "Photo de la réclamation sur {number}",
-	kitchen_says: "La cuisine dit",
-	answer_by: "La cuisine a jusqu’à {time} pour répondre. Ensuite, la réclamation est acceptée.",
-	decision: "Décision",
-	to_order: "Commande {number}",
-	refuse: "Refuser",
-	settle_what: "Le client demande {amount}. Le montant que vous saisissez est remboursé aussitôt.",
-	settle_no: "Le client n’est pas remboursé et peut lire votre motif.",
-	zero_refuses: "Saisissez 0 pour refuser la réclamation.",
-	no_fraud: "Aucune commande suspecte",
-	points: {
-		one: "un point",
-		other: "{count} points"
-	},
-	decide_by: "Décision automatique dans",
-	ban_device: "Bloquer l’appareil",
-	ban_card: "Bloquer la carte",
-	allow_what: "La commande continue. Le client est considéré comme fiable pendant un jour.",
-	deny_what: "La commande est annulée. Rien n’est débité.",
-	appeal_what: "Le client peut de nouveau commander. La commande refusée n’est pas rétablie.",
-	message: "Message",
-	by_way: "Canal",
-	recipient: "Destinataire",
-	when: "Heure",
-	tries: "Essais",
-	problem: "Problème",
-	no_messages: "Aucun message trouvé",
-	nobody_new: "Aucune approbation en attente",
-	dishes: {
-		one: "un plat",
-		other: "{count} plats"
-	},
-	approve: "Approuver",
-	approved: "Approuvé.",
-	all_settled: "Aucun paiement en attente",
-	since_when: "Depuis",
-	compare_what: "Compare la dernière heure du prestataire avec nos enregistrements.",
-	compare: "Comparer",
-	repair: "Ajouter les entrées manquantes",
-	checked: "Comparés",
-	missed: "Manquants ici",
-	differs: "chez nous : {ours}, chez eux : {theirs}",
-	restaurants: "Restaurants",
-	quality: "Qualité",
-	bans: "Blocages",
-	roles: "Rôles",
-	name: "Nom",
-	stars: "Étoiles",
-	is_open: "Ouvert",
-	is_closed: "Fermé",
-	is_new: "En attente d’approbation",
-	is_asked: "A une offre",
-	on_shift: "En service",
-	off_shift: "Hors service",
-	no_restaurants: "Pas encore de restaurants",
-	no_couriers: "Pas encore de livreurs",
-	vehicle: "Véhicule",
-	account: "Compte",
-	since: "depuis le {date}",
-	person_gone: "Personne avec cet ID",
-	person_gone_more: "Le compte a été effacé ou n’a jamais existé.",
-	courier_gone: "Ce livreur n’existe plus.",
-	carries_now: "Livraisons en cours",
-	menu: "Carte",
-	why: "Motif",
-	role: "Rôle",
-	debt: "Doit",
-	charged_orders: "Commandes payées",
-	clear_debt: "Solder la dette",
-	debt_paid_what: "{amount} ont été payés. Le client peut de nouveau payer en espèces.",
-	debt_gone_what: "La plateforme paie {amount}. Le client peut de nouveau payer en espèces.",
-	debt_cleared: "La dette est soldée.",
-	until: "Jusqu’au",
-	for_good: "Laissez vide pour un blocage définitif.",
-	for_good_short: "définitivement",
-	ban: "Bloquer",
-	ban_title: "Bloquer : {who}",
-	banned: "Bloqué",
-	banned_until: "Bloqué jusqu’au {date}",
-	cancel_open: "Annuler aussi leurs commandes en cours",
-	unban: "Lever le blocage",
-	unban_what: "La plateforme est de nouveau accessible aussitôt.",
-	unbanned: "Le blocage est levé.",
-	appeal: "Noter un recours",
-	appeal_note: "Ce qui est dit contre le blocage. Il tient jusqu’à ce que quelqu’un le lève.",
-	last_note: "Seule la dernière note est conservée.",
-	write_down: "Enregistrer la note",
-	written: "La note est enregistrée.",
-	nobody_banned: "Aucun blocage",
-	no_roles: "Personne n’a de rôle",
-	given_by: "Donné par",
-	agree: "Approuver",
-	second_missing: "attend une deuxième personne",
-	second_needed: "Une autre personne de la direction doit l’approuver dans la journée.",
-	role_of: "Rôle de {who}",
-	give_role: "Donner un rôle",
-	role_given: "Le rôle est enregistré.",
-	end_role: "Retirer le rôle",
-	end_role_what: "L’accès au central prend fin aussitôt.",
-	role_ended: "Le rôle a été retiré.",
-	score: "Note",
-	no_score: "La note apparaît après 20 commandes.",
-	orders_in_days: {
-		one: "Une commande en {days} jours",
-		other: "{count} commandes en {days} jours"
-	},
-	lost_for: "Perd des points pour",
-	no_quality: "Pas encore de notes",
-	measure: "Mesure",
-	take_measure: "Prendre une mesure",
-	measure_what: "Cela remplace la mesure actuelle et leur est communiqué.",
-	until_taken_back: "Laissez vide pour la garder jusqu’à son retrait.",
-	export: "Exporter les données",
-	export_what: "Toutes les données de cette personne sont enregistrées dans un fichier sur cet ordinateur.",
-	export_act: "Enregistrer le fichier",
-	exported: "Le fichier est enregistré.",
-	letter: "La demande correspondante, par exemple « lettre du 1er mars ».",
-	erase: "Supprimer",
-	erase_title: "Supprimer {name}",
-	erase_what: "Nom, contacts, adresses et messages sont supprimés définitivement, aussi dans les sauvegardes. Montants et dates sont conservés pour les impôts. Cette action est irréversible.",
-	erase_act: "Supprimer définitivement",
-	erased: "Supprimé. La preuve est l’entrée {index} du registre.",
-	type_again: "Tapez {end} pour confirmer"
-};
-// src/core/texts/desk/pt.ts
-var pt$3 = {
-	app: "Central",
-	now: "Resumo",
-	orders: "Encomendas",
-	plans: "Planos",
-	queues: "Decisões",
-	people: "Pessoas",
-	city: "Cidade",
-	for_operators: "A central é só para a equipa da plataforma",
-	no_role: "Esta conta não tem acesso à central",
-	ask_for_role: "Peça acesso à direção ou entre com outra conta.",
-	find: "Procurar",
-	find_label: "Procurar uma encomenda ou uma pessoa",
-	find_hint: "Número, telefone, e-mail, nome ou id",
-	find_help: "Procure pessoas pelo telefone completo, pelo e-mail completo ou pelo nome, e encomendas pelo número, por exemplo K7P2.",
-	find_people: "Os clientes procuram-se no campo de cima.",
-	nothing_found: "Sem resultados para “{text}”",
-	narrow: "Nome ou morada",
-	needs_you: "Requer atenção",
-	all_well: "Sem problemas pendentes",
-	all_well_more: "Os novos problemas aparecem aqui automaticamente.",
-	under_way: {
-		one: "encomenda em curso",
-		other: "encomendas em curso"
-	},
-	late: "atrasadas",
-	couriers_free: {
-		one: "estafeta, {free} livre",
-		other: "estafetas, {free} livres"
-	},
-	kitchens_open: {
-		one: "cozinha aberta",
-		other: "cozinhas abertas"
-	},
-	map_of_city: "Mapa de estafetas e problemas pendentes",
-	free: "livre",
-	carries: {
-		one: "leva uma encomenda",
-		other: "leva {count} encomendas"
-	},
-	hours: "{count} h",
-	look: "Ver",
-	decide: "Decidir",
-	answer: "Responder pela cozinha",
-	answer_short: "Responder",
-	carrying: "em entrega",
-	find_courier: "Procurar estafeta",
-	send_again: "Reenviar",
-	sent_again: "A mensagem é enviada de novo.",
-	more: "Mostrar mais",
-	which: "Filtro",
-	only_open: "Em curso",
-	only_late: "Atrasadas",
-	only_unanswered: "Cozinha sem resposta",
-	only_all: "Todas",
-	day: "Dia",
-	no_orders: "Nenhuma encomenda encontrada",
-	number: "Número",
-	state: "Estado",
-	restaurant: "Restaurante",
-	placed: "Feita",
-	promised: "Prometida",
-	total: "Total",
-	order: "Encomenda",
-	order_title: "Encomenda {number}",
-	promised_at: "prometida para {span}",
-	happened: "Histórico",
-	told_at: "(comunicado às {time})",
-	reason: "Motivo",
-	receipt: "Recibo",
-	delivery_fee: "Entrega",
-	service_fee: "Serviço",
-	small_fee: "Encomenda pequena",
-	bag: "Saco",
-	coupon: "Cupão",
-	tax: "Impostos",
-	tip: "Gorjeta",
-	payment: "Pagamento",
-	amount: "Valor",
-	taken: "Cobrado",
-	given_back: "Reembolsado",
-	disputed: "Contestado",
-	id: "ID",
-	ours: "Os nossos registos",
-	theirs: "Gateway de pagamento",
-	no_gateway: "O gateway não tem este pagamento.",
-	ask_gateway: "Verificar de novo no gateway",
-	nothing_open: "Não há nada pendente.",
-	way: "Entrega",
-	courier: "Estafeta",
-	courier_name: "Estafeta {id}",
-	courier_seen: "visto {ago}",
-	customer: "Cliente",
-	address: "Morada",
-	proof: "Foto à porta",
-	door_note: "Nota para o estafeta",
-	reason_for: "O motivo fica no registo.",
-	reason_for_all: "O cliente e o restaurante também o podem ler.",
-	reason_for_them: "O motivo é-lhes comunicado.",
-	choose: "Escolha …",
-	fault: "Quem paga",
-	borne_by: "paga: {who}",
-	refund: "Reembolsar",
-	refund_of: "Reembolso de {number}",
-	refund_what: "O dinheiro é devolvido pelo meio de pagamento original. Ainda se pode reembolsar até {most}.",
-	refund_amount: "Reembolsar {amount}",
-	refund_done: "O reembolso está em curso.",
-	by_lines: "Pratos",
-	by_fees: "Taxas",
-	tip_back: "Quem recebeu a gorjeta devolve-a.",
-	by_amount: "Um valor",
-	at_most: "Ainda se pode reembolsar até {amount}.",
-	cancel_order: "Cancelar a encomenda",
-	cancel_of: "Cancelar a encomenda {number}",
-	cancel_what: "Escolha um motivo para ver quem paga o quê.",
-	cancelled: "A encomenda foi cancelada.",
-	customer_pays: "O cliente paga {amount}.",
-	customer_free: "O cliente não paga nada.",
-	kitchen_paid: "O restaurante recebe pelos pratos.",
-	kitchen_unpaid: "O restaurante não recebe.",
-	courier_paid: "O estafeta recebe pelo caminho.",
-	callout: "O estafeta recebe {amount} pela viagem sem entrega.",
-	offer_title: "Oferecer a entrega a um estafeta",
-	offer_what: "O estafeta tem o tempo habitual para responder. Substitui a oferta atual a outro estafeta.",
-	offer: "Enviar a oferta",
-	offered: "A oferta foi enviada.",
-	nobody_free: "Nenhum estafeta disponível",
-	couriers: "Estafetas",
-	no_position: "localização desconhecida",
-	unassign: "Retirar o estafeta",
-	unassign_title: "Retirar o estafeta desta entrega",
-	unassign_what: "O estafeta perde a entrega de imediato e procura-se outro.",
-	unassigned: "Procura-se outro estafeta.",
-	direct_title: "O que fazer com a comida?",
-	direct_what: "O estafeta é avisado de imediato, e o cliente se lhe disser respeito.",
-	what_now: "Próximo passo",
-	decided: "A decisão foi guardada.",
-	answer_title: "Responder pela cozinha",
-	answer_what: "Só depois de falar com a cozinha. Conta como resposta da cozinha.",
-	answered: "A resposta foi guardada.",
-	ready_in: "Pronto em",
-	complaints: "Reclamações",
-	fraud: "Fraude",
-	messages: "Mensagens",
-	approvals: "Aprovações",
-	unsettled: "Pagamentos",
-	to_decide: "Por decidir",
-	done_ones: "Decididas",
-	with_kitchen: "À espera da cozinha",
-	no_complaints: "Sem reclamações",
-	asks_for: "pede {amount}",
-	photo_of: "Foto da reclamação sobre {number}",
-	kitchen_says: "A cozinha diz",
-	answer_by: "A cozinha pode responder até às {time}. Depois a reclamação é aceite.",
-	decision: "Decisão",
-	to_order: "Encomenda {number}",
-	refuse: "Recusar",
-	settle_what: "O cliente pede {amount}. O valor que indicar é reembolsado de imediato.",
-	settle_no: "O cliente não recebe reembolso e pode ler o seu motivo.",
-	zero_refuses: "Escreva 0 para recusar a reclamação.",
-	no_fraud: "Sem encomendas suspeitas",
-	points: {
-		one: "um ponto",
-		other: "{count} pontos"
-	},
-	decide_by: "Decisão automática em",
-	ban_device: "Bloquear o dispositivo",
-	ban_card: "Bloquear o cartão",
-	allow_what: "A encomenda continua. Confia-se no cliente durante um dia.",
-	deny_what: "A encomenda é cancelada. Nada é cobrado.",
-	appeal_what: "O cliente pode voltar a encomendar. A encomenda recusada não é recuperada.",
-	message: "Mensagem",
-	by_way: "Canal",
-	recipient: "Destinatário",
-	when: "Hora",
-	tries: "Tentativas",
-	problem: "Problema",
-	no_messages: "Nenhuma mensagem encontrada",
-	nobody_new: "Sem aprovações pendentes",
-	dishes: {
-		one: "um prato",
-		other: "{count} pratos"
-	},
-	approve: "Aprovar",
-	approved: "Aprovado.",
-	all_settled: "Sem pagamentos pendentes",
-	since_when: "Desde",
-	compare_what: "Compara a última hora do gateway com os nossos registos.",
-	compare: "Comparar agora",
-	repair: "Acrescentar o que falta",
-	checked: "Comparados",
-	missed: "Em falta aqui",
-	differs: "aqui: {ours}, lá: {theirs}",
-	restaurants: "Restaurantes",
-	quality: "Qualidade",
-	bans: "Bloqueios",
-	roles: "Funções",
-	name: "Nome",
-	stars: "Estrelas",
-	is_open: "Aberto",
-	is_closed: "Fechado",
-	is_new: "À espera de aprovação",
-	is_asked: "Tem uma oferta",
-	on_shift: "De turno",
-	off_shift: "Fora de turno",
-	no_restaurants: "Ainda não há restaurantes",
-	no_couriers: "Ainda não há estafetas",
-	vehicle: "Veículo",
-	account: "Conta",
-	since: "desde {date}",
-	person_gone: "Ninguém com este ID",
-	person_gone_more: "A conta foi apagada ou nunca existiu.",
-	courier_gone: "Este estafeta já não existe.",
-	carries_now: "Entregas atuais",
-	menu: "Ementa",
-	why: "Motivo",
-	role: "Função",
-	debt: "Deve",
-	charged_orders: "Encomendas pagas",
-	clear_debt: "Saldar a dívida",
-	debt_paid_what: "{amount} foram pagos. O cliente pode voltar a pagar em dinheiro.",
-	debt_gone_what: "A plataforma paga {amount}. O cliente pode voltar a pagar em dinheiro.",
-	debt_cleared: "A dívida está saldada.",
-	until: "Até",
-	for_good: "Deixe vazio para um bloqueio permanente.",
-	for_good_short: "permanentemente",
-	ban: "Bloquear",
-	ban_title: "Bloquear: {who}",
-	banned: "Bloqueado",
-	banned_until: "Bloqueado até {date}",
-	cancel_open: "Cancelar também as encomendas em curso",
-	unban: "Levantar o bloqueio",
-	unban_what: "Pode voltar a usar a plataforma de imediato.",
-	unbanned: "O bloqueio está levantado.",
-	appeal: "Anotar um recurso",
-	appeal_note: "O que dizem contra o bloqueio. Mantém-se até alguém o levantar.",
-	last_note: "Só se guarda a última nota.",
-	write_down: "Guardar a nota",
-	written: "A nota foi guardada.",
-	nobody_banned: "Sem bloqueios",
-	no_roles: "Ninguém tem uma função",
-	given_by: "Dada por",
-	agree: "Aprovar",
-	second_missing: "falta uma segunda pessoa",
-	second_needed: "Outra pessoa da direção tem de o aprovar dentro de um dia.",
-	role_of: "Função de {who}",
-	give_role: "Dar uma função",
-	role_given: "A função foi guardada.",
-	end_role: "Retirar a função",
-	end_role_what: "Perde de imediato o acesso à central.",
-	role_ended: "A função foi retirada.",
-	score: "Pontuação",
-	no_score: "A pontuação aparece depois de 20 encomendas.",
-	orders_in_days: {
-		one: "Uma encomenda em {days} dias",
-		other: "{count} encomendas em {days} dias"
-	},
-	lost_for: "Perde pontos por",
-	no_quality: "Ainda sem pontuações",
-	measure: "Medida",
-	take_measure: "Tomar uma medida",
-	measure_what: "Substitui a medida atual e é-lhes comunicada.",
-	until_taken_back: "Deixe vazio para durar até ser retirada.",
-	export: "Exportar os dados",
-	export_what: "Todos os dados desta pessoa são guardados num ficheiro neste computador.",
-	export_act: "Guardar o ficheiro",
-	exported: "O ficheiro está guardado.",
-	letter: "O pedido correspondente, por exemplo “carta de 1 de março”.",
-	erase: "Eliminar",
-	erase_title: "Eliminar {name}",
-	erase_what: "Nome, contactos, moradas e mensagens são eliminados definitivamente, também nas cópias de segurança. Valores e datas ficam para as Finanças. Esta ação não pode ser anulada.",
-	erase_act: "Eliminar definitivamente",
-	erased: "Eliminado. A prova é a entrada {index} do registo.",
-	type_again: "Escreva {end} para confirmar"
+var loadTexts = async (script) => {
+	if (!script.startsWith("desk")) return;
+	const follow = (done) => x(() => void load$1(script, language.value, done));
+	if (!scripts.has(script)) scripts.set(script, new Promise(follow));
+	await scripts.get(script);
 };
 // src/core/texts/desk/index.ts
-var t = speak({
-	de: de$3,
-	en: en$3,
-	es: es$3,
-	fr: fr$3,
-	pt: pt$3
-});
+var t$3 = speakLoaded("desk");
 // src/core/texts/shared/index.ts
-var shared = speak({
-	de: {
-		back: "Zurück",
-		close: "Schließen",
-		cancel: "Abbrechen",
-		try_again: "Noch einmal versuchen",
-		loading: "Wird geladen",
-		sending: "Wird gesendet",
-		main_menu: "Hauptmenü",
-		to_content: "Zum Inhalt",
-		connecting: "Verbindung wird gesucht",
-		offline: "Sie sind offline",
-		as_of: "Stand: {ago}",
-		new_version: "Eine neue Version ist verfügbar.",
-		load_version: "Aktualisieren",
-		page_unknown: "Seite nicht gefunden",
-		to_start: "Zur Startseite",
-		language: "Sprache",
-		log_out: "Abmelden",
-		log_in: "Anmelden",
-		login_ended: "Sie wurden abgemeldet. Melden Sie sich wieder an, um fortzufahren. Ihre Eingaben bleiben erhalten.",
-		have_account: "Ich habe ein Konto",
-		new_here: "Konto erstellen",
-		contact: "Handynummer oder E-Mail",
-		your_name: "Ihr Name",
-		password: "Passwort",
-		send_code: "Code senden",
-		code: "Sechsstelliger Code, gesendet an {contact}",
-		code_hint: "Kein Code? Prüfen Sie die Nummer oder E-Mail-Adresse und ob Sie ein Konto haben.",
-		other_contact: "Andere Nummer oder E-Mail verwenden",
-		with_password: "Mit Passwort anmelden",
-		with_code: "Mit Code statt Passwort",
-		one_more: "Eins hinzufügen: {name}",
-		one_less: "Eins entfernen: {name}",
-		optional: "optional",
-		rated: {
-			one: "{stars} von 5 Sternen, eine Bewertung",
-			other: "{stars} von 5 Sternen, {count} Bewertungen"
-		},
-		stars: {
-			one: "Ein Stern",
-			other: "{count} Sterne"
-		},
-		add_photo: "Foto hinzufügen",
-		other_photo: "Anderes Foto",
-		remove_photo: "Foto entfernen",
-		photo_unreadable: "Dieses Foto lässt sich nicht öffnen. Wählen Sie ein anderes.",
-		delete_digit: "Letzte Ziffer löschen",
-		digits_entered: {
-			one: "Eine von {length} Ziffern",
-			other: "{count} von {length} Ziffern"
-		},
-		zoom_in: "Vergrößern",
-		zoom_out: "Verkleinern",
-		map_keys: "Karte: mit den Pfeiltasten verschieben, mit + und − zoomen"
-	},
-	en: {
-		back: "Back",
-		close: "Close",
-		cancel: "Cancel",
-		try_again: "Try again",
-		loading: "Loading",
-		sending: "Sending",
-		main_menu: "Main menu",
-		to_content: "Skip to content",
-		connecting: "Connecting",
-		offline: "You are offline",
-		as_of: "Last updated {ago}",
-		new_version: "A new version is available.",
-		load_version: "Update",
-		page_unknown: "Page not found",
-		to_start: "Go to the start page",
-		language: "Language",
-		log_out: "Log out",
-		log_in: "Log in",
-		login_ended: "You have been logged out. Log in again to continue. What you have entered is still here.",
-		have_account: "I have an account",
-		new_here: "Create an account",
-		contact: "Mobile number or e-mail",
-		your_name: "Your name",
-		password: "Password",
-		send_code: "Send code",
-		code: "Six-digit code sent to {contact}",
-		code_hint: "No code? Check the number or e-mail address, and whether you have an account.",
-		other_contact: "Use another number or e-mail",
-		with_password: "Use a password",
-		with_code: "Use a code instead",
-		one_more: "Add one: {name}",
-		one_less: "Remove one: {name}",
-		optional: "optional",
-		rated: {
-			one: "{stars} of 5 stars, one rating",
-			other: "{stars} of 5 stars, {count} ratings"
-		},
-		stars: {
-			one: "One star",
-			other: "{count} stars"
-		},
-		add_photo: "Add a photo",
-		other_photo: "Take another photo",
-		remove_photo: "Remove the photo",
-		photo_unreadable: "This photo cannot be opened. Choose another one.",
-		delete_digit: "Delete the last digit",
-		digits_entered: {
-			one: "One of {length} digits",
-			other: "{count} of {length} digits"
-		},
-		zoom_in: "Zoom in",
-		zoom_out: "Zoom out",
-		map_keys: "Map: move it with the arrow keys, zoom with + and −"
-	},
-	es: {
-		back: "Atrás",
-		close: "Cerrar",
-		cancel: "Cancelar",
-		try_again: "Reintentar",
-		loading: "Cargando",
-		sending: "Enviando",
-		main_menu: "Menú principal",
-		to_content: "Ir al contenido",
-		connecting: "Conectando",
-		offline: "Sin conexión",
-		as_of: "Datos de {ago}",
-		new_version: "Hay una nueva versión disponible.",
-		load_version: "Actualizar",
-		page_unknown: "Página no encontrada",
-		to_start: "Ir a la página de inicio",
-		language: "Idioma",
-		log_out: "Cerrar sesión",
-		log_in: "Iniciar sesión",
-		login_ended: "Su sesión ha caducado. Vuelva a iniciarla para continuar. Lo que ha escrito se conserva.",
-		have_account: "Tengo cuenta",
-		new_here: "Crear una cuenta",
-		contact: "Móvil o correo electrónico",
-		your_name: "Su nombre",
-		password: "Contraseña",
-		send_code: "Enviar código",
-		code: "Código de seis cifras enviado a {contact}",
-		code_hint: "¿No ha recibido el código? Compruebe el número o el correo y si tiene cuenta.",
-		other_contact: "Usar otro número o correo",
-		with_password: "Usar contraseña",
-		with_code: "Usar un código",
-		one_more: "Añadir uno: {name}",
-		one_less: "Quitar uno: {name}",
-		optional: "opcional",
-		rated: {
-			one: "{stars} de 5 estrellas, una valoración",
-			other: "{stars} de 5 estrellas, {count} valoraciones"
-		},
-		stars: {
-			one: "Una estrella",
-			other: "{count} estrellas"
-		},
-		add_photo: "Añadir una foto",
-		other_photo: "Otra foto",
-		remove_photo: "Quitar la foto",
-		photo_unreadable: "No se puede abrir esta foto. Elija otra.",
-		delete_digit: "Borrar la última cifra",
-		digits_entered: {
-			one: "Una de {length} cifras",
-			other: "{count} de {length} cifras"
-		},
-		zoom_in: "Acercar",
-		zoom_out: "Alejar",
-		map_keys: "Mapa: muévalo con las flechas y amplíe con + y −"
-	},
-	fr: {
-		back: "Retour",
-		close: "Fermer",
-		cancel: "Annuler",
-		try_again: "Réessayer",
-		loading: "Chargement",
-		sending: "Envoi en cours",
-		main_menu: "Menu principal",
-		to_content: "Aller au contenu",
-		connecting: "Connexion en cours",
-		offline: "Vous êtes hors ligne",
-		as_of: "Données d’{ago}",
-		new_version: "Une nouvelle version est disponible.",
-		load_version: "Mettre à jour",
-		page_unknown: "Page introuvable",
-		to_start: "Aller à l’accueil",
-		language: "Langue",
-		log_out: "Se déconnecter",
-		log_in: "Se connecter",
-		login_ended: "Votre session a expiré. Reconnectez-vous pour continuer. Votre saisie est conservée.",
-		have_account: "J’ai un compte",
-		new_here: "Créer un compte",
-		contact: "Mobile ou e-mail",
-		your_name: "Votre nom",
-		password: "Mot de passe",
-		send_code: "Envoyer un code",
-		code: "Code à six chiffres envoyé à {contact}",
-		code_hint: "Pas de code ? Vérifiez le numéro ou l’e-mail, et si vous avez un compte.",
-		other_contact: "Utiliser un autre numéro ou e-mail",
-		with_password: "Utiliser un mot de passe",
-		with_code: "Utiliser un code",
-		one_more: "En ajouter un : {name}",
-		one_less: "En retirer un : {name}",
-		optional: "facultatif",
-		rated: {
-			one: "{stars} étoiles sur 5, un avis",
-			other: "{stars} étoiles sur 5, {count} avis"
-		},
-		stars: {
-			one: "Une étoile",
-			other: "{count} étoiles"
-		},
-		add_photo: "Ajouter une photo",
-		other_photo: "Une autre photo",
-		remove_photo: "Retirer la photo",
-		photo_unreadable: "Impossible d’ouvrir cette photo. Choisissez-en une autre.",
-		delete_digit: "Effacer le dernier chiffre",
-		digits_entered: {
-			one: "Un chiffre sur {length}",
-			other: "{count} chiffres sur {length}"
-		},
-		zoom_in: "Zoomer",
-		zoom_out: "Dézoomer",
-		map_keys: "Carte : déplacez-la avec les flèches, zoomez avec + et −"
-	},
-	pt: {
-		back: "Voltar",
-		close: "Fechar",
-		cancel: "Cancelar",
-		try_again: "Tentar novamente",
-		loading: "A carregar",
-		sending: "A enviar",
-		main_menu: "Menu principal",
-		to_content: "Ir para o conteúdo",
-		connecting: "A ligar",
-		offline: "Sem ligação",
-		as_of: "Dados de {ago}",
-		new_version: "Está disponível uma nova versão.",
-		load_version: "Atualizar",
-		page_unknown: "Página não encontrada",
-		to_start: "Ir para a página inicial",
-		language: "Idioma",
-		log_out: "Terminar sessão",
-		log_in: "Iniciar sessão",
-		login_ended: "A sua sessão expirou. Inicie-a novamente para continuar. O que escreveu mantém-se.",
-		have_account: "Tenho conta",
-		new_here: "Criar conta",
-		contact: "Telemóvel ou e-mail",
-		your_name: "O seu nome",
-		password: "Palavra-passe",
-		send_code: "Enviar código",
-		code: "Código de seis algarismos enviado para {contact}",
-		code_hint: "Não recebeu o código? Verifique o número ou o e-mail e se tem conta.",
-		other_contact: "Usar outro número ou e-mail",
-		with_password: "Usar palavra-passe",
-		with_code: "Usar um código",
-		one_more: "Adicionar um: {name}",
-		one_less: "Retirar um: {name}",
-		optional: "opcional",
-		rated: {
-			one: "{stars} de 5 estrelas, uma avaliação",
-			other: "{stars} de 5 estrelas, {count} avaliações"
-		},
-		stars: {
-			one: "Uma estrela",
-			other: "{count} estrelas"
-		},
-		add_photo: "Adicionar uma foto",
-		other_photo: "Outra foto",
-		remove_photo: "Remover a foto",
-		photo_unreadable: "Não é possível abrir esta foto. Escolha outra.",
-		delete_digit: "Apagar o último algarismo",
-		digits_entered: {
-			one: "Um de {length} algarismos",
-			other: "{count} de {length} algarismos"
-		},
-		zoom_in: "Aproximar",
-		zoom_out: "Afastar",
-		map_keys: "Mapa: mova com as setas, amplie com + e −"
-	}
-});
+var shared = speakLoaded("shared");
 // src/map/tiles.ts
 var UNITS = 4096;
 var MOST_TILES = 96;
@@ -3646,7 +2131,7 @@ var Ground = class {
 	async #load(key, level, x, y) {
 		this.#tiles.set(key, "loading");
 		try {
-			this.#tiles.set(key, read$3(await this.#source.load(level, x, y) ?? {}));
+			this.#tiles.set(key, read$6(await this.#source.load(level, x, y) ?? {}));
 			const [oldest] = this.#tiles.keys();
 			if (this.#tiles.size > MOST_TILES && oldest) this.#tiles.delete(oldest);
 		} catch {
@@ -3655,7 +2140,7 @@ var Ground = class {
 		for (const onTile of this.#listeners) onTile();
 	}
 };
-var read$3 = ({ l: labels = [], ...paths }) => {
+var read$6 = ({ l: labels = [], ...paths }) => {
 	const shapes = Object.entries(paths).map(([kind, path]) => [kind, new Path2D(path)]);
 	return {
 		shapes: Object.fromEntries(shapes),
@@ -3663,11 +2148,67 @@ var read$3 = ({ l: labels = [], ...paths }) => {
 	};
 };
 var ground = y$1();
+// src/core/palette.ts
+var CONTRAST = 5;
+var [BLACK, WHITE] = ["#000000", "#ffffff"];
+var channels = (colour) => [
+	1,
+	3,
+	5
+].map((at) => Number.parseInt(colour.slice(at, at + 2), 16));
+var mix = (colour, other, share) => {
+	const to = channels(other);
+	return `#${channels(colour).map((it, at) => Math.round(it + ((to[at] ?? 0) - it) * share)).map((it) => it.toString(16).padStart(2, "0")).join("")}`;
+};
+var luminance = (colour) => {
+	const [red = 0, green = 0, blue = 0] = channels(colour).map((it) => it / 255).map((it) => it <= .04045 ? it / 12.92 : ((it + .055) / 1.055) ** 2.4);
+	return .2126 * red + .7152 * green + .0722 * blue;
+};
+var contrast = (one, other) => {
+	const ratio = (luminance(one) + .05) / (luminance(other) + .05);
+	return Math.max(ratio, 1 / ratio);
+};
+var readable = (colour, towards, surfaces) => {
+	for (let share = 0; share < 1; share += .02) {
+		const tried = mix(colour, towards, share);
+		if (surfaces.every((surface) => contrast(tried, surface) >= CONTRAST)) return tried;
+	}
+	return towards;
+};
+var paletteOf = (brand) => {
+	const soft = [mix(brand, WHITE, .88), mix(brand, "#121518", .84)];
+	const light = readable(brand, BLACK, ["#efeae1", soft[0]]);
+	const dark = readable(brand, WHITE, ["#232a2f", soft[1]]);
+	return {
+		"--act": [light, dark],
+		"--act-deep": [mix(light, BLACK, .25), mix(dark, WHITE, .25)],
+		"--on-act": [WHITE, mix(brand, BLACK, .9)],
+		"--act-soft": soft
+	};
+};
+// src/start/brand.ts
+var coloured = [];
+var link = (rel) => document.querySelector(`link[rel=${rel}]`);
+var applyBrand = ({ company, slug }) => {
+	if (!company) return;
+	const { style } = document.documentElement;
+	for (const name of coloured) style.removeProperty(name);
+	const palette = company.colour ? paletteOf(company.colour) : {};
+	coloured = Object.keys(palette);
+	for (const name of coloured) style.setProperty(name, `light-dark(${palette[name]})`);
+	const logo = company.logo?.urls[0]?.url;
+	if (logo) for (const rel of ["icon", "apple-touch-icon"]) {
+		link(rel)?.removeAttribute("type");
+		link(rel)?.setAttribute("href", addressOf$1(logo));
+	}
+	const manifest = link("manifest");
+	manifest?.setAttribute("href", `${manifest.getAttribute("href")?.split("?")[0]}?city=${slug}`);
+};
 // src/start/city.ts
 var known = new Content$1("city");
 var city = () => known;
-var read$2 = () => answer("GET /v1/city");
-var loadCity = () => city().load(read$2);
+var read$5 = () => answer("GET /v1/city");
+var loadCity = () => city().load(read$5);
 var followCity$1 = () => {
 	const named = new URLSearchParams(location.search).get("city");
 	if (named) knowNodes([], named);
@@ -3678,9 +2219,10 @@ var followCity$1 = () => {
 		knowNodes(value.nodes, value.slug);
 		setRegion(value.time_zone, value.country ?? void 0, value.currency, value.decimals);
 		findLanguage(value.language);
+		applyBrand(value);
 		follow$1(value.map ?? void 0);
 	});
-	return city().loadUntilAnswered(read$2);
+	return city().loadUntilAnswered(read$5);
 };
 var hash;
 var follow$1 = (map) => {
@@ -3692,473 +2234,24 @@ var follow$1 = (map) => {
 		load
 	});
 };
-// src/core/texts/problems/index.ts
-var problem = speak({
-	de: {
-		no_node: "Der Dienst ist gerade nicht erreichbar. Bitte versuchen Sie es noch einmal.",
-		offline: "Sie sind offline. Es wurde nichts gesendet. Prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
-		outcome_unknown: "Wir prüfen noch, ob das angekommen ist. Bitte warten Sie. Es wird nicht doppelt ausgeführt.",
-		unreadable: "Diese Seite ist veraltet. Bitte laden Sie sie neu.",
-		token_missing: "Bitte melden Sie sich zuerst an.",
-		token_expired: "Sie wurden abgemeldet. Bitte melden Sie sich wieder an.",
-		credentials_wrong: "Telefonnummer, E-Mail oder Passwort ist falsch. Bitte versuchen Sie es noch einmal.",
-		code_wrong: "Dieser Code ist falsch oder abgelaufen. Fordern Sie einen neuen an.",
-		forbidden: "Dazu haben Sie keine Berechtigung.",
-		order_declined: "Wir können diese Bestellung nicht annehmen. Es wurde nichts abgebucht. Wenn Sie das für einen Fehler halten, wenden Sie sich an unseren Support.",
-		banned: "Dieses Konto ist gesperrt. Wenden Sie sich an unseren Support.",
-		gone: "Das gibt es nicht mehr.",
-		restaurant_unknown: "Dieses Restaurant ist nicht mehr verfügbar.",
-		dish_unknown: "Ein Gericht in Ihrem Warenkorb steht nicht mehr auf der Karte.",
-		order_unknown: "Diese Bestellung gibt es in Ihrem Konto nicht.",
-		coupon_unknown: "Gutschein nicht gefunden. Prüfen Sie den Code.",
-		no_city: "Hier liefern wir noch nicht.",
-		contact_taken: "Mit dieser Telefonnummer oder E-Mail gibt es schon ein Konto. Melden Sie sich damit an.",
-		restaurant_closed: "Das Restaurant hat geschlossen.",
-		restaurant_closed_until: "Das Restaurant hat geschlossen. Es öffnet {day} um {time}.",
-		restaurant_paused: "Das Restaurant nimmt zurzeit keine Bestellungen an.",
-		restaurant_paused_until: "Das Restaurant nimmt bis {time} keine Bestellungen an.",
-		fulfilment_off: "Das bietet das Restaurant gerade nicht an. Wählen Sie stattdessen Lieferung oder Abholung.",
-		slot_full: "Das Restaurant kann für diese Zeit keine Bestellungen mehr annehmen. Wählen Sie eine andere Zeit.",
-		coupon_refused: "Dieser Gutschein gilt für diese Bestellung nicht.",
-		cash_barred: "Für eine frühere Barbestellung sind noch {amount} offen. Zahlen Sie mit Karte, oder begleichen Sie den Betrag zuerst.",
-		not_deliverable: "Das Restaurant liefert nicht an diese Adresse. Wählen Sie eine andere Adresse oder Abholung.",
-		out_of_stock: "Etwas in Ihrem Warenkorb ist ausverkauft. Entfernen Sie es, oder wählen Sie etwas anderes.",
-		price_changed: "Der Preis hat sich geändert. Bitte prüfen Sie die neue Summe.",
-		quote_expired: "Dieser Preis ist abgelaufen. Bitte prüfen Sie die neue Summe.",
-		quote_used: "Diese Bestellung wurde schon aufgegeben.",
-		orders_open: "Sie haben noch offene Bestellungen. Versuchen Sie es wieder, wenn sie abgeschlossen sind.",
-		order_moved_on: "Der Status der Bestellung hat sich geändert. Das ist nicht mehr möglich.",
-		too_late: "Dafür ist es zu spät.",
-		too_early: "Dafür ist es zu früh. Versuchen Sie es um {time} wieder.",
-		offer_closed: "Diese Lieferung ist nicht mehr verfügbar.",
-		not_yours: "Diese Lieferung hat ein anderer Kurier.",
-		not_offerable: "Die Lieferung hat schon einen Kurier, oder der Kurier ist nicht verfügbar.",
-		courier_not_ready: "Dieser Kurier ist noch nicht zugelassen oder gerade unterwegs.",
-		courier_paused: "Sie können zurzeit keine Lieferungen annehmen. Den Grund zeigt die Qualitätsseite.",
-		payment_open: "Ihre Bank hat noch nicht geantwortet. Bitte warten Sie einen Moment.",
-		payment_moved_on: "Der Status der Zahlung hat sich geändert. Das ist nicht mehr möglich.",
-		tip_too_high: "Das Trinkgeld darf höchstens {amount} betragen.",
-		over_captured: "Höchstens {amount} können noch erstattet werden.",
-		not_rateable: "Nur wer bezahlt hat, kann diese Bestellung bewerten, bis 30 Tage nach ihrem Ende.",
-		pin_wrong: {
-			one: "Diese PIN ist falsch. Noch ein Versuch.",
-			other: "Diese PIN ist falsch. Noch {count} Versuche."
-		},
-		proof_missing: "Der Zustellnachweis fehlt. Bitte fügen Sie ihn hinzu.",
-		proposal_open: "Der Kunde hat den letzten Vorschlag noch nicht beantwortet. Bitte warten Sie.",
-		case_closed: "Das wurde schon entschieden.",
-		limit_reached: {
-			one: "Sie können nur eines speichern. Löschen Sie es zuerst.",
-			other: "Sie können höchstens {count} speichern. Löschen Sie zuerst eines."
-		},
-		last_operator: "Das ist die letzte Person mit dieser Rolle. Geben Sie sie zuerst jemand anderem.",
-		operator_not_banned: "Wer die Stadt betreibt, kann nicht gesperrt werden. Beenden Sie zuerst die Rolle.",
-		version_changed: "Jemand anderes hat das geändert. Prüfen Sie es vor dem Speichern noch einmal.",
-		too_large: "Diese Datei ist zu groß. Wählen Sie eine kleinere.",
-		field_invalid: "Bitte prüfen Sie die markierten Felder.",
-		basket_invalid: "Etwas in Ihrem Warenkorb kann so nicht bestellt werden. Bitte prüfen Sie das markierte Gericht.",
-		below_minimum: "Der Mindestbestellwert dieses Restaurants ist {amount}.",
-		rate_limited: "Zu viele Versuche. Bitte warten Sie einen Moment.",
-		rate_limited_until: "Zu viele Versuche. Versuchen Sie es um {time} wieder.",
-		feature_waits: "Der Dienst wird gerade aktualisiert. Bitte versuchen Sie es später noch einmal.",
-		city_closed: "Wir nehmen gerade keine Bestellungen an. Bitte versuchen Sie es später noch einmal.",
-		internal: "Bei uns ist etwas schiefgegangen. Bitte versuchen Sie es noch einmal. Wenn es wieder passiert, nennen Sie unserem Support diese Nummer: {request}",
-		field: "Bitte prüfen Sie dieses Feld.",
-		field_login: "Geben Sie eine Telefonnummer oder E-Mail-Adresse ein.",
-		field_phone: "Geben Sie eine gültige Telefonnummer ein.",
-		field_email: "Geben Sie eine gültige E-Mail-Adresse ein.",
-		field_password: "Verwenden Sie mindestens 8 Zeichen, die schwer zu erraten sind.",
-		field_name: "Bitte geben Sie einen Namen ein."
-	},
-	en: {
-		no_node: "We cannot be reached at the moment. Please try again.",
-		offline: "You are offline. Nothing was sent. Check your connection and try again.",
-		outcome_unknown: "We are still checking whether this was received. Please wait. It will not be sent twice.",
-		unreadable: "This page is out of date. Please reload it.",
-		token_missing: "Please log in first.",
-		token_expired: "You have been logged out. Please log in again.",
-		credentials_wrong: "The phone number, e-mail or password is wrong. Please try again.",
-		code_wrong: "This code is wrong or has expired. Request a new one.",
-		forbidden: "You do not have permission to do this.",
-		order_declined: "We cannot accept this order. Nothing was charged. If you think this is a mistake, contact our support.",
-		banned: "This account is blocked. Contact our support.",
-		gone: "This no longer exists.",
-		restaurant_unknown: "This restaurant is no longer available.",
-		dish_unknown: "A dish in your basket is no longer on the menu.",
-		order_unknown: "We cannot find this order in your account.",
-		coupon_unknown: "Coupon not found. Check the code.",
-		no_city: "We do not deliver here yet.",
-		contact_taken: "An account with this phone number or e-mail already exists. Log in instead.",
-		restaurant_closed: "The restaurant is closed.",
-		restaurant_closed_until: "The restaurant is closed. It opens {day} at {time}.",
-		restaurant_paused: "The restaurant is not taking orders at the moment.",
-		restaurant_paused_until: "The restaurant is not taking orders until {time}.",
-		fulfilment_off: "The restaurant does not offer this at the moment. Choose delivery or pickup instead.",
-		slot_full: "The restaurant cannot take more orders for this time. Choose another time.",
-		coupon_refused: "This coupon is not valid for this order.",
-		cash_barred: "You still owe {amount} for an earlier cash order. Pay by card, or settle it first.",
-		not_deliverable: "The restaurant does not deliver to this address. Choose another address or pickup.",
-		out_of_stock: "Something in your basket is sold out. Remove it or choose something else.",
-		price_changed: "The price has changed. Please check the new total.",
-		quote_expired: "This price has expired. Please check the new total.",
-		quote_used: "This order has already been placed.",
-		orders_open: "You still have open orders. Try again when they are finished.",
-		order_moved_on: "The status of the order has changed, so this is no longer possible.",
-		too_late: "It is too late for this.",
-		too_early: "It is too early for this. Try again at {time}.",
-		offer_closed: "This delivery is no longer available.",
-		not_yours: "Another courier has this delivery.",
-		not_offerable: "The delivery already has a courier, or the courier is not available.",
-		courier_not_ready: "This courier is not approved yet, or has a delivery in progress.",
-		courier_paused: "You cannot accept deliveries at the moment. Your quality page explains why.",
-		payment_open: "Your bank has not answered yet. Please wait a moment.",
-		payment_moved_on: "The status of the payment has changed, so this is no longer possible.",
-		tip_too_high: "The tip can be at most {amount}.",
-		over_captured: "At most {amount} can still be refunded.",
-		not_rateable: "Only the person who paid can rate this order, up to 30 days after it ended.",
-		pin_wrong: {
-			one: "This PIN is wrong. One attempt left.",
-			other: "This PIN is wrong. {count} attempts left."
-		},
-		proof_missing: "Proof of delivery is missing. Please add it.",
-		proposal_open: "The customer has not answered the last suggestion yet. Please wait.",
-		case_closed: "This has already been decided.",
-		limit_reached: {
-			one: "You can save only one. Delete it first.",
-			other: "You can save up to {count}. Delete one first."
-		},
-		last_operator: "This is the last operator. Give somebody else that role first.",
-		operator_not_banned: "An operator cannot be blocked. Remove their role first.",
-		version_changed: "Somebody else has changed this. Check it again before you save.",
-		too_large: "This file is too large. Choose a smaller one.",
-		field_invalid: "Please check the marked fields.",
-		basket_invalid: "Something in your basket cannot be ordered like this. Please check the marked dish.",
-		below_minimum: "The minimum order at this restaurant is {amount}.",
-		rate_limited: "Too many attempts. Please wait a moment.",
-		rate_limited_until: "Too many attempts. Try again at {time}.",
-		feature_waits: "The service is being updated. Please try again later.",
-		city_closed: "We are not taking orders at the moment. Please try again later.",
-		internal: "Something went wrong on our side. Please try again. If it happens again, give our support this number: {request}",
-		field: "Please check this field.",
-		field_login: "Enter a phone number or e-mail address.",
-		field_phone: "Enter a valid phone number.",
-		field_email: "Enter a valid e-mail address.",
-		field_password: "Use at least 8 characters that are hard to guess.",
-		field_name: "Please enter a name."
-	},
-	es: {
-		no_node: "El servicio no está disponible en este momento. Inténtelo de nuevo.",
-		offline: "No tiene conexión. No se ha enviado nada. Compruebe su conexión e inténtelo de nuevo.",
-		outcome_unknown: "Estamos comprobando si se ha recibido. Espere. No se hará dos veces.",
-		unreadable: "Esta página está desactualizada. Vuelva a cargarla.",
-		token_missing: "Inicie sesión primero.",
-		token_expired: "Su sesión ha caducado. Vuelva a iniciarla.",
-		credentials_wrong: "El teléfono, el correo o la contraseña no son correctos. Inténtelo de nuevo.",
-		code_wrong: "Este código es incorrecto o ha caducado. Pida otro.",
-		forbidden: "No tiene permiso para hacerlo.",
-		order_declined: "No podemos aceptar este pedido. No se ha cobrado nada. Si cree que es un error, contacte con nuestro equipo de ayuda.",
-		banned: "Esta cuenta está bloqueada. Contacte con nuestro equipo de ayuda.",
-		gone: "Esto ya no existe.",
-		restaurant_unknown: "Este restaurante ya no está disponible.",
-		dish_unknown: "Un plato de su cesta ya no está en la carta.",
-		order_unknown: "No encontramos este pedido en su cuenta.",
-		coupon_unknown: "Cupón no encontrado. Compruebe el código.",
-		no_city: "Todavía no llegamos hasta aquí.",
-		contact_taken: "Ya hay una cuenta con este teléfono o correo. Inicie sesión con ella.",
-		restaurant_closed: "El restaurante está cerrado.",
-		restaurant_closed_until: "El restaurante está cerrado. Abre {day} a las {time}.",
-		restaurant_paused: "El restaurante no acepta pedidos en este momento.",
-		restaurant_paused_until: "El restaurante no acepta pedidos hasta las {time}.",
-		fulfilment_off: "El restaurante no lo ofrece en este momento. Elija entrega o recogida.",
-		slot_full: "El restaurante no acepta más pedidos para esta hora. Elija otra.",
-		coupon_refused: "Este cupón no vale para este pedido.",
-		cash_barred: "Aún debe {amount} de un pedido en efectivo. Pague con tarjeta o liquídelo antes.",
-		not_deliverable: "El restaurante no reparte en esta dirección. Elija otra o la recogida.",
-		out_of_stock: "Algo de su cesta se ha agotado. Quítelo o elija otra cosa.",
-		price_changed: "El precio ha cambiado. Revise el nuevo total.",
-		quote_expired: "Este precio ha caducado. Revise el nuevo total.",
-		quote_used: "Este pedido ya está hecho.",
-		orders_open: "Aún tiene pedidos en curso. Inténtelo de nuevo cuando terminen.",
-		order_moved_on: "El estado del pedido ha cambiado y esto ya no es posible.",
-		too_late: "Es demasiado tarde para esto.",
-		too_early: "Es demasiado pronto. Inténtelo a las {time}.",
-		offer_closed: "Esta entrega ya no está disponible.",
-		not_yours: "Otro repartidor tiene esta entrega.",
-		not_offerable: "La entrega ya tiene repartidor, o el repartidor no está disponible.",
-		courier_not_ready: "Este repartidor aún no está aprobado o tiene una entrega en curso.",
-		courier_paused: "No puede aceptar entregas en este momento. La página de calidad explica por qué.",
-		payment_open: "Su banco aún no ha respondido. Espere un momento.",
-		payment_moved_on: "El estado del pago ha cambiado y esto ya no es posible.",
-		tip_too_high: "La propina puede ser de {amount} como máximo.",
-		over_captured: "Solo se pueden reembolsar {amount}.",
-		not_rateable: "Solo quien pagó puede valorar este pedido, hasta 30 días después.",
-		pin_wrong: {
-			one: "Este PIN no es correcto. Queda un intento.",
-			other: "Este PIN no es correcto. Quedan {count} intentos."
-		},
-		proof_missing: "Falta la prueba de entrega. Añádala.",
-		proposal_open: "El cliente aún no ha respondido a la última propuesta. Espere.",
-		case_closed: "Esto ya está decidido.",
-		limit_reached: {
-			one: "Solo se puede guardar uno. Bórrelo antes.",
-			other: "Se pueden guardar {count} como máximo. Borre uno antes."
-		},
-		last_operator: "Es la última persona con esta función. Désela antes a otra.",
-		operator_not_banned: "No se puede bloquear a un operador. Quítele antes la función.",
-		version_changed: "Otra persona lo ha cambiado. Revíselo antes de guardar.",
-		too_large: "Este archivo es demasiado grande. Elija uno más pequeño.",
-		field_invalid: "Revise los campos marcados.",
-		basket_invalid: "Algo de su cesta no se puede pedir así. Revise el plato marcado.",
-		below_minimum: "El pedido mínimo de este restaurante es de {amount}.",
-		rate_limited: "Demasiados intentos. Espere un momento.",
-		rate_limited_until: "Demasiados intentos. Pruebe de nuevo a las {time}.",
-		feature_waits: "El servicio se está actualizando. Inténtelo de nuevo más tarde.",
-		city_closed: "No aceptamos pedidos en este momento. Inténtelo de nuevo más tarde.",
-		internal: "Algo ha fallado por nuestra parte. Inténtelo de nuevo. Si se repite, dé este número a nuestro equipo de ayuda: {request}",
-		field: "Revise este campo.",
-		field_login: "Escriba un teléfono o un correo electrónico.",
-		field_phone: "Escriba un número de teléfono válido.",
-		field_email: "Escriba un correo electrónico válido.",
-		field_password: "Use al menos 8 caracteres difíciles de adivinar.",
-		field_name: "Escriba un nombre."
-	},
-	fr: {
-		no_node: "Le service est injoignable pour le moment. Réessayez.",
-		offline: "Vous êtes hors ligne. Rien n’a été envoyé. Vérifiez votre connexion et réessayez.",
-		outcome_unknown: "Nous vérifions si cela a été reçu. Patientez. Rien ne sera fait deux fois.",
-		unreadable: "Cette page n’est plus à jour. Rechargez-la.",
-		token_missing: "Connectez-vous d’abord.",
-		token_expired: "Votre session a expiré. Reconnectez-vous.",
-		credentials_wrong: "Le numéro, l’e-mail ou le mot de passe est incorrect. Réessayez.",
-		code_wrong: "Ce code est incorrect ou a expiré. Demandez-en un autre.",
-		forbidden: "Vous n’avez pas l’autorisation de faire cela.",
-		order_declined: "Nous ne pouvons pas accepter cette commande. Rien n’a été débité. Si c’est une erreur, contactez notre assistance.",
-		banned: "Ce compte est bloqué. Contactez notre assistance.",
-		gone: "Cela n’existe plus.",
-		restaurant_unknown: "Ce restaurant n’est plus disponible.",
-		dish_unknown: "Un plat de votre panier n’est plus à la carte.",
-		order_unknown: "Cette commande est introuvable dans votre compte.",
-		coupon_unknown: "Bon introuvable. Vérifiez le code.",
-		no_city: "Nous ne livrons pas encore ici.",
-		contact_taken: "Un compte existe déjà avec ce numéro ou cet e-mail. Connectez-vous.",
-		restaurant_closed: "Le restaurant est fermé.",
-		restaurant_closed_until: "Le restaurant est fermé. Il ouvre {day} à {time}.",
-		restaurant_paused: "Le restaurant ne prend pas de commandes pour le moment.",
-		restaurant_paused_until: "Le restaurant ne prend pas de commandes jusqu’à {time}.",
-		fulfilment_off: "Le restaurant ne le propose pas pour le moment. Choisissez livraison ou retrait.",
-		slot_full: "Le restaurant ne prend plus de commandes pour cette heure. Choisissez-en une autre.",
-		coupon_refused: "Ce bon n’est pas valable pour cette commande.",
-		cash_barred: "Vous devez encore {amount} pour une commande en espèces. Payez par carte ou réglez-la d’abord.",
-		not_deliverable: "Le restaurant ne livre pas à cette adresse. Choisissez-en une autre ou le retrait.",
-		out_of_stock: "Un article de votre panier est épuisé. Retirez-le ou choisissez autre chose.",
-		price_changed: "Le prix a changé. Vérifiez le nouveau total.",
-		quote_expired: "Ce prix a expiré. Vérifiez le nouveau total.",
-		quote_used: "Cette commande est déjà passée.",
-		orders_open: "Vous avez encore des commandes en cours. Réessayez quand elles seront terminées.",
-		order_moved_on: "Le statut de la commande a changé : ce n’est plus possible.",
-		too_late: "Il est trop tard pour cela.",
-		too_early: "Il est trop tôt. Réessayez à {time}.",
-		offer_closed: "Cette livraison n’est plus disponible.",
-		not_yours: "Un autre coursier a cette livraison.",
-		not_offerable: "La livraison a déjà un coursier, ou le coursier n’est pas disponible.",
-		courier_not_ready: "Ce coursier n’est pas encore agréé ou a une livraison en cours.",
-		courier_paused: "Vous ne pouvez pas accepter de livraisons pour le moment. La page qualité explique pourquoi.",
-		payment_open: "Votre banque n’a pas encore répondu. Patientez un instant.",
-		payment_moved_on: "Le statut du paiement a changé : ce n’est plus possible.",
-		tip_too_high: "Le pourboire ne peut pas dépasser {amount}.",
-		over_captured: "Au plus {amount} peuvent encore être remboursés.",
-		not_rateable: "Seule la personne qui a payé peut noter cette commande, pendant 30 jours.",
-		pin_wrong: {
-			one: "Ce code PIN est faux. Il reste un essai.",
-			other: "Ce code PIN est faux. Il reste {count} essais."
-		},
-		proof_missing: "Il manque la preuve de livraison. Ajoutez-la.",
-		proposal_open: "Le client n’a pas encore répondu à la dernière proposition. Patientez.",
-		case_closed: "C’est déjà décidé.",
-		limit_reached: {
-			one: "Vous ne pouvez en enregistrer qu’un. Supprimez-le d’abord.",
-			other: "Vous pouvez en enregistrer {count} au plus. Supprimez-en un d’abord."
-		},
-		last_operator: "C’est la dernière personne avec ce rôle. Donnez-le d’abord à quelqu’un d’autre.",
-		operator_not_banned: "Un opérateur ne peut pas être bloqué. Retirez-lui d’abord son rôle.",
-		version_changed: "Quelqu’un d’autre l’a modifié. Vérifiez avant d’enregistrer.",
-		too_large: "Ce fichier est trop volumineux. Choisissez-en un plus petit.",
-		field_invalid: "Vérifiez les champs signalés.",
-		basket_invalid: "Un article de votre panier ne peut pas être commandé ainsi. Vérifiez le plat signalé.",
-		below_minimum: "Le minimum de commande de ce restaurant est de {amount}.",
-		rate_limited: "Trop de tentatives. Patientez un instant.",
-		rate_limited_until: "Trop de tentatives. Réessayez à {time}.",
-		feature_waits: "Le service est en cours de mise à jour. Réessayez plus tard.",
-		city_closed: "Nous ne prenons pas de commandes pour le moment. Réessayez plus tard.",
-		internal: "Un problème est survenu chez nous. Réessayez. S’il se répète, donnez ce numéro à notre assistance : {request}",
-		field: "Vérifiez ce champ.",
-		field_login: "Saisissez un numéro ou une adresse e-mail.",
-		field_phone: "Saisissez un numéro de téléphone valide.",
-		field_email: "Saisissez une adresse e-mail valide.",
-		field_password: "Utilisez au moins 8 caractères difficiles à deviner.",
-		field_name: "Saisissez un nom."
-	},
-	pt: {
-		no_node: "O serviço não está disponível de momento. Tente novamente.",
-		offline: "Está sem ligação. Nada foi enviado. Verifique a ligação e tente novamente.",
-		outcome_unknown: "Estamos a verificar se isto foi recebido. Aguarde. Não será feito duas vezes.",
-		unreadable: "Esta página está desatualizada. Carregue-a novamente.",
-		token_missing: "Inicie sessão primeiro.",
-		token_expired: "A sua sessão expirou. Inicie-a novamente.",
-		credentials_wrong: "O telefone, o e-mail ou a palavra-passe está errado. Tente novamente.",
-		code_wrong: "Este código está errado ou expirou. Peça outro.",
-		forbidden: "Não tem permissão para fazer isto.",
-		order_declined: "Não podemos aceitar esta encomenda. Nada foi cobrado. Se acha que é um erro, contacte o nosso apoio.",
-		banned: "Esta conta está bloqueada. Contacte o nosso apoio.",
-		gone: "Isto já não existe.",
-		restaurant_unknown: "Este restaurante já não está disponível.",
-		dish_unknown: "Um prato do seu carrinho já não está na ementa.",
-		order_unknown: "Não encontramos esta encomenda na sua conta.",
-		coupon_unknown: "Cupão não encontrado. Verifique o código.",
-		no_city: "Ainda não chegamos aqui.",
-		contact_taken: "Já existe uma conta com este telefone ou e-mail. Inicie sessão com ela.",
-		restaurant_closed: "O restaurante está fechado.",
-		restaurant_closed_until: "O restaurante está fechado. Abre {day} às {time}.",
-		restaurant_paused: "De momento o restaurante não aceita encomendas.",
-		restaurant_paused_until: "O restaurante não aceita encomendas até às {time}.",
-		fulfilment_off: "O restaurante não oferece isto de momento. Escolha entrega ou recolha.",
-		slot_full: "O restaurante não aceita mais encomendas para esta hora. Escolha outra.",
-		coupon_refused: "Este cupão não é válido para esta encomenda.",
-		cash_barred: "Ainda deve {amount} de uma encomenda em dinheiro. Pague com cartão ou liquide-a primeiro.",
-		not_deliverable: "O restaurante não entrega nesta morada. Escolha outra ou a recolha.",
-		out_of_stock: "Algo no seu carrinho está esgotado. Retire-o ou escolha outra coisa.",
-		price_changed: "O preço mudou. Verifique o novo total.",
-		quote_expired: "Este preço expirou. Verifique o novo total.",
-		quote_used: "Esta encomenda já foi feita.",
-		orders_open: "Ainda tem encomendas em curso. Tente novamente quando terminarem.",
-		order_moved_on: "O estado da encomenda mudou e isto já não é possível.",
-		too_late: "É demasiado tarde para isto.",
-		too_early: "Ainda é cedo. Tente novamente às {time}.",
-		offer_closed: "Esta entrega já não está disponível.",
-		not_yours: "Outro estafeta tem esta entrega.",
-		not_offerable: "A entrega já tem estafeta, ou o estafeta não está disponível.",
-		courier_not_ready: "Este estafeta ainda não foi aprovado ou tem uma entrega em curso.",
-		courier_paused: "De momento não pode aceitar entregas. A página de qualidade explica porquê.",
-		payment_open: "O seu banco ainda não respondeu. Aguarde um momento.",
-		payment_moved_on: "O estado do pagamento mudou e isto já não é possível.",
-		tip_too_high: "A gorjeta pode ser no máximo de {amount}.",
-		over_captured: "Só podem ser reembolsados {amount}.",
-		not_rateable: "Só quem pagou pode avaliar esta encomenda, até 30 dias depois.",
-		pin_wrong: {
-			one: "Este PIN está errado. Resta uma tentativa.",
-			other: "Este PIN está errado. Restam {count} tentativas."
-		},
-		proof_missing: "Falta a prova de entrega. Adicione-a.",
-		proposal_open: "O cliente ainda não respondeu à última proposta. Aguarde.",
-		case_closed: "Isto já está decidido.",
-		limit_reached: {
-			one: "Só pode guardar um. Apague-o primeiro.",
-			other: "Pode guardar no máximo {count}. Apague um primeiro."
-		},
-		last_operator: "É a última pessoa com esta função. Dê-a primeiro a outra.",
-		operator_not_banned: "Não é possível bloquear um operador. Retire-lhe primeiro a função.",
-		version_changed: "Outra pessoa alterou isto. Reveja antes de guardar.",
-		too_large: "Este ficheiro é demasiado grande. Escolha um mais pequeno.",
-		field_invalid: "Verifique os campos assinalados.",
-		basket_invalid: "Algo no seu carrinho não pode ser pedido assim. Verifique o prato assinalado.",
-		below_minimum: "O pedido mínimo deste restaurante é de {amount}.",
-		rate_limited: "Demasiadas tentativas. Aguarde um momento.",
-		rate_limited_until: "Demasiadas tentativas. Tente novamente às {time}.",
-		feature_waits: "O serviço está a ser atualizado. Tente novamente mais tarde.",
-		city_closed: "De momento não aceitamos encomendas. Tente novamente mais tarde.",
-		internal: "Algo falhou do nosso lado. Tente novamente. Se voltar a acontecer, indique este número ao nosso apoio: {request}",
-		field: "Verifique este campo.",
-		field_login: "Escreva um telefone ou um e-mail.",
-		field_phone: "Escreva um número de telefone válido.",
-		field_email: "Escreva um endereço de e-mail válido.",
-		field_password: "Use pelo menos 8 caracteres difíceis de adivinhar.",
-		field_name: "Escreva um nome."
-	}
-});
-// src/core/problems.ts
-var SAME = {
-	refresh_reused: "token_expired",
-	session_unknown: "token_expired",
-	token_invalid: "token_expired",
-	quote_unknown: "quote_expired",
-	out_of_order: "order_moved_on",
-	proposal_closed: "order_moved_on",
-	claim_closed: "case_closed",
-	webhooks_too_many: "limit_reached",
-	no_leader: "no_node",
-	behind: "no_node",
-	warming: "no_node",
-	shedding: "no_node",
-	verdict_unknown: "outcome_unknown"
-};
-var WITH_VALUES = {
-	restaurant_closed: ({ next_open: at }) => isText(at) ? problem("restaurant_closed_until", {
-		day: day(at),
-		time: time(at)
-	}) : void 0,
-	restaurant_paused: ({ until }) => isText(until) ? problem("restaurant_paused_until", { time: time(until) }) : void 0,
-	too_early: ({ from }) => isText(from) ? problem("too_early", { time: time(from) }) : void 0,
-	cash_barred: ({ debt }) => withAmount(debt, (amount) => problem("cash_barred", { amount })),
-	over_captured: ({ left }) => withAmount(left, (amount) => problem("over_captured", { amount })),
-	below_minimum: ({ minimum }) => withAmount(minimum, (amount) => problem("below_minimum", { amount })),
-	tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => problem("tip_too_high", { amount })),
-	pin_wrong: ({ tries_left: left }) => problem("pin_wrong", { count: Number(left ?? 0) }),
-	limit_reached: ({ at_most: most }) => problem("limit_reached", { count: Number(most ?? 0) }),
-	internal: ({ request_id: request }) => problem("internal", { request: request ?? "–" }),
-	rate_limited: ({ retry_after_ms: wait }) => wait && wait > 6e4 ? problem("rate_limited_until", { time: time(now() + wait) }) : void 0
-};
-var FIELDS$1 = [
-	"login",
-	"phone",
-	"email",
-	"password",
-	"name"
+// src/core/phone.ts
+var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
+var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
+// src/core/support.ts
+var CODES = [
+	"banned",
+	"order_declined",
+	"internal"
 ];
-var isText = (value) => typeof value === "string";
-var isAmount = (value) => typeof value === "object" && value !== null && "amount" in value && "currency" in value;
-var withAmount = (value, write) => {
-	if (typeof value === "number") return write(money(inCurrency(value)));
-	return isAmount(value) ? write(money(value)) : void 0;
+var noted = new WeakSet();
+var needsSupport = y$1(false);
+var noteForSupport = (problem) => {
+	if (!CODES.includes(problem.code) || noted.has(problem)) return;
+	noted.add(problem);
+	needsSupport.value = true;
 };
-var explain = (error) => {
-	if (!(error instanceof CallError)) return {
-		text: problem("unreadable"),
-		fields: {}
-	};
-	const { failure } = error;
-	if (failure.kind === "unknown") return {
-		text: problem("outcome_unknown"),
-		fields: {}
-	};
-	if (failure.kind === "unreadable") return {
-		text: problem("unreadable"),
-		fields: {}
-	};
-	if (failure.kind === "refused") return explainProblem(failure.problem);
-	if (failure.problem) return explainProblem(failure.problem);
-	return {
-		text: problem(failure.last === "no network" ? "offline" : "no_node"),
-		fields: {}
-	};
-};
-var explainProblem = (problem) => {
-	const fields = (problem.errors ?? []).map(({ pointer }) => [pointer, fieldText(pointer)]);
-	return {
-		text: textOf$1(problem),
-		fields: Object.fromEntries(fields)
-	};
-};
-var textOf$1 = (problem$1) => {
-	const code = SAME[problem$1.code] ?? problem$1.code;
-	const text = WITH_VALUES[code]?.(problem$1) ?? problem.find(code);
-	if (text) return text;
-	if (problem$1.status === 404) return problem("gone");
-	return problem$1.detail ?? problem$1.title;
-};
-var fieldText = (pointer) => {
-	const last = FIELDS$1.find((name) => pointer.endsWith(`/${name}`));
-	return last ? problem(`field_${last}`) : problem("field");
-};
+// src/core/texts/company/index.ts
+var t$2 = speakLoaded("company");
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var f = Symbol.for("pv");
 var o = 0;
@@ -4224,6 +2317,7 @@ var LINES = {
 	receipt: "M6 3.500h12v17l-2-1.5-2 1.5-2-1.5-2 1.5-2-1.5-2 1.500zM9 8h6M9 12h6",
 	search: "M11 4a7 7 0 1 0 0 14 7 7 0 0 0 0-14M20 20l-4-4",
 	settings: "M4 7h9M17 7h3M15 9.200a2.2 2.2 0 1 0 0-4.4 2.2 2.2 0 0 0 0 4.400M4 17h3M11 17h9M9 19.200a2.2 2.2 0 1 0 0-4.4 2.2 2.2 0 0 0 0 4.4",
+	share: "M12 15V3.5M8 7l4-3.5L16 7M8 11H5v9.5h14V11h-3",
 	shield: "M12 3.500l7.5 2.800v5.200c0 4.7-3 7.7-7.5 9.3-4.5-1.6-7.5-4.6-7.5-9.300V6.300z",
 	sound: "M4 9.500h3.500L12 5.500v13l-4.500-4H4zM15.500 9a4 4 0 0 1 0 6M18 6a8 8 0 0 1 0 12",
 	star: "M12 3.800l2.6 5.3 5.8.8-4.2 4.1 1 5.8-5.2-2.7-5.2 2.7 1-5.8-4.2-4.1 5.8-.8z",
@@ -4239,6 +2333,16 @@ var Icon = ({ name, filled }) => a("svg", {
 	"aria-hidden": "true",
 	children: a("path", { d: LINES[name] })
 });
+// src/ui/invalid.ts
+var showInvalidField = (button) => {
+	const field = (button.closest("form, dialog") ?? document).querySelector("[data-invalid]:enabled, [type=date]:invalid");
+	if (!field) return false;
+	field.closest("details")?.setAttribute("open", "");
+	field.focus();
+	field.scrollIntoView({ block: "center" });
+	if (field.type === "date") field.reportValidity();
+	return true;
+};
 // src/ui/button.tsx
 var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 	"button",
@@ -4249,8 +2353,9 @@ var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 ].filter(Boolean).join(" ");
 var Button = (props) => {
 	const isBusy = useSignal(false);
-	const press = async () => {
+	const press = async ({ currentTarget }) => {
 		if (isBusy.value || props.disabled) return;
+		if ((props.saves ?? props.kind === "main") && showInvalidField(currentTarget)) return;
 		const done = props.onPress();
 		if (!(done instanceof Promise)) return;
 		isBusy.value = true;
@@ -4287,6 +2392,9 @@ var Submit = (props) => a("button", {
 	}),
 	disabled: props.disabled,
 	"aria-disabled": props.busy || void 0,
+	onClick: (event) => {
+		if (showInvalidField(event.currentTarget)) event.preventDefault();
+	},
 	children: [props.busy ? a(Busy, {}) : props.icon && a(Icon, { name: props.icon }), props.children]
 });
 var ButtonLink = (props) => a("a", {
@@ -4295,137 +2403,139 @@ var ButtonLink = (props) => a("a", {
 	"aria-label": props.label,
 	children: [props.icon && a(Icon, { name: props.icon }), props.children]
 });
-// src/ui/choice.tsx
-var OneOf = (props) => a(Options, {
-	...props,
-	type: "radio",
-	isChosen: (value) => value === props.value,
-	onToggle: (value) => props.onChange(value)
-});
-var Options = (props) => {
-	const id = j$1();
-	const { label, hint, problem, options, chips, bare, type, isChosen, isFull, onToggle } = props;
-	return a("fieldset", {
-		class: chips ? "options chips" : "options",
-		"aria-describedby": hint || problem ? id : void 0,
+// src/start/company.tsx
+var company = () => city().value?.company;
+var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
+var SupportContact = () => {
+	if (!hasSupport()) return null;
+	const { support_phone: phone, support_email: mail } = company() ?? {};
+	return a("p", {
+		class: "company-links support-contact",
 		children: [
-			a("legend", {
-				class: bare ? "heard" : "strong",
-				children: label
+			a("b", { children: t$2("support") }),
+			phone && a("a", {
+				href: `tel:${phone}`,
+				children: [a(Icon, { name: "phone" }), a("bdi", { children: spacedPhone(phone) })]
 			}),
-			(hint || problem) && a("p", {
-				id,
-				class: problem ? "problem" : "soft small",
-				children: problem ?? hint
-			}),
-			a("div", {
-				class: "all",
-				children: options.map(({ value, text, detail, end, disabled }) => a("label", {
-					class: "option",
-					children: [
-						a("input", {
-							type,
-							name: id,
-							checked: isChosen(value),
-							disabled: disabled || isFull && !isChosen(value),
-							onChange: () => onToggle(value)
-						}),
-						a("span", {
-							class: "grow",
-							children: [text, detail && a("span", {
-								class: "soft small detail",
-								children: detail
-							})]
-						}),
-						end && a("span", {
-							class: "number soft",
-							children: end
-						})
-					]
-				}, value))
+			mail && a("a", {
+				href: `mailto:${mail.split("@").map(encodeURIComponent).join("@")}`,
+				children: [a(Icon, { name: "note" }), mail]
 			})
 		]
 	});
 };
-var Switch = (props) => a("label", {
-	class: "switch",
-	children: [a("span", {
-		class: "grow",
-		children: [a("span", {
-			class: "strong",
-			children: props.label
-		}), props.detail && a("span", {
-			class: "soft small detail",
-			children: props.detail
-		})]
-	}), a("input", {
-		type: "checkbox",
-		role: "switch",
-		"aria-checked": props.on,
-		checked: props.on,
-		disabled: props.disabled,
-		onChange: ({ currentTarget }) => props.onChange(currentTarget.checked)
-	})]
-});
-// src/ui/field.tsx
-var Field = (field) => {
-	const id = j$1();
-	const { label, value, hint, problem, icon, lines, bare, optional } = field;
-	const onInput = ({ currentTarget }) => {
-		value.value = currentTarget.value;
-		field.onInput?.(currentTarget.value);
-	};
-	const own = {
-		id,
-		onInput,
-		placeholder: field.placeholder,
-		maxLength: field.maxLength,
-		disabled: field.disabled,
-		value: value.value,
-		"aria-invalid": problem ? true : void 0,
-		"aria-describedby": hint || problem ? `${id}-more` : void 0
+var SupportAfterError = () => {
+	if (!(needsSupport.value && hasSupport())) return null;
+	const close = () => {
+		needsSupport.value = false;
 	};
 	return a("div", {
-		class: problem ? "field wrong" : "field",
-		children: [
-			a("label", {
-				for: id,
-				class: bare ? "heard" : "name",
-				children: [label, optional && a("span", {
-					class: "soft",
-					children: [
-						" (",
-						shared("optional"),
-						")"
-					]
-				})]
-			}),
-			a("div", {
-				class: "box",
-				children: [icon && a(Icon, { name: icon }), lines ? a("textarea", {
-					...own,
-					rows: lines
-				}) : a("input", {
-					...own,
-					type: field.type ?? "text",
-					autocomplete: field.autocomplete,
-					inputMode: field.inputMode
-				})]
-			}),
-			(problem || hint) && a("p", {
-				id: `${id}-more`,
-				class: problem ? "problem" : "soft small",
-				children: [problem ? a(Icon, { name: "alert" }) : null, problem ?? hint]
-			})
-		]
+		class: "support-after-error side",
+		role: "status",
+		children: [a(SupportContact, {}), a(Button, {
+			kind: "quiet",
+			icon: "close",
+			label: shared("close"),
+			onPress: close
+		})]
 	});
 };
-var useText = (first = "") => useSignal(first);
+var LegalLink = ({ page, version }) => {
+	const query = {
+		city: city().value?.slug,
+		lang: language.value,
+		version
+	};
+	return a("a", {
+		href: pathOf$1("GET /legal/{page}", { page }, query),
+		target: "_blank",
+		rel: "noopener",
+		children: t$2(page)
+	});
+};
+var LegalLinks = () => {
+	const pages = company()?.legal ?? [];
+	if (pages.length === 0) return null;
+	return a("p", {
+		class: "company-links small",
+		children: pages.map((page) => a(LegalLink, { page }, page))
+	});
+};
+var LegalConsent = () => {
+	const pages = ["terms", "privacy"].filter((it) => company()?.legal.includes(it));
+	if (pages.length === 0) return null;
+	return a("p", {
+		class: "soft small",
+		children: pages.map((page) => [t$2.parts(`consent_${page}`, { link: a(LegalLink, { page }) }), " "])
+	});
+};
+// src/core/history.ts
+var entry = () => history.state ?? {};
+var dialogs = [];
+var shown$1;
+var remember = () => {
+	shown$1 = {
+		...entry(),
+		address: location.href
+	};
+};
+var addSecondEntry = () => {
+	const { steps = 0, half } = entry();
+	if (!shown$1 || half === "second") return;
+	history.replaceState({
+		steps,
+		half: "first"
+	}, "");
+	history.scrollRestoration = "manual";
+	history.pushState({
+		steps,
+		half: "second"
+	}, "");
+	history.scrollRestoration = "auto";
+	remember();
+};
+var closeByBack = (close) => {
+	dialogs.push(close);
+	addSecondEntry();
+	return () => void dialogs.splice(dialogs.indexOf(close), 1);
+};
+var followHistory = (onPage) => {
+	remember();
+	window.addEventListener("popstate", () => {
+		const { steps, half } = entry();
+		if (shown$1?.half === "second" && half === "first" && steps === shown$1.steps) {
+			history.replaceState(entry(), "", shown$1.address);
+			const close = dialogs.at(-1);
+			if (close) close();
+			else history.back();
+			setTimeout(() => {
+				history.scrollRestoration = "auto";
+				if (dialogs.length > 0) addSecondEntry();
+			});
+		} else onPage();
+		remember();
+	});
+};
+var visit = (address, how) => {
+	if (how) history.replaceState(entry(), "", address);
+	else history.pushState({ steps: (entry().steps ?? 0) + 1 }, "", address);
+	remember();
+};
+var goBack = () => {
+	const { steps, half } = entry();
+	if (steps) history.go(half === "second" ? -2 : -1);
+	return Boolean(steps);
+};
 // src/ui/sheet.tsx
-var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file])";
+var SheetEnd = Q(null);
+var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 	const dialog = _$1(null);
-	const id = j$1();
+	const id = j$2();
+	const end = T(SheetEnd);
+	const close = _$1(onClose);
+	close.current = onClose;
+	d$2(() => closeByBack(() => close.current()), []);
 	y$2(() => {
 		const { current } = dialog;
 		const opener = document.activeElement;
@@ -4447,6 +2557,7 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 		"aria-labelledby": id,
 		onClick: closeOutside,
 		onCancel: (event) => {
+			if (event.target !== dialog.current) return;
 			event.preventDefault();
 			onClose();
 		},
@@ -4471,7 +2582,7 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 				}),
 				a("div", {
 					class: "body stack",
-					children
+					children: [children, end]
 				}),
 				foot && a("footer", {
 					class: "side",
@@ -4479,127 +2590,6 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 				})
 			]
 		})
-	});
-};
-// src/ui/login-sheet.tsx
-var LoginSheet = (props) => {
-	const step = useSignal(props.first === "password" ? "password" : "contact");
-	const who = useSignal("known");
-	const contact = useText();
-	const name = useText();
-	const secret = useText();
-	const problem = useSignal();
-	const isBusy = useSignal(false);
-	const isNew = who.value === "new";
-	const form = _$1(null);
-	const isFirst = _$1(true);
-	y$2(() => {
-		if (!isFirst.current) form.current?.querySelector(".box input")?.focus();
-		isFirst.current = false;
-	}, [step.value]);
-	const send = async () => {
-		if (step.value === "password") return props.onPassword(contact.value, secret.value);
-		if (step.value === "code") return props.onCode(contact.value, secret.value, isNew ? name.value : void 0);
-		const refused = await props.onSendCode(contact.value, isNew);
-		if (!refused) turn("code");
-		return refused;
-	};
-	const submit = async (event) => {
-		event.preventDefault();
-		if (isBusy.value) return;
-		isBusy.value = true;
-		problem.value = void 0;
-		problem.value = await send().finally(() => {
-			isBusy.value = false;
-		});
-	};
-	const turn = (to) => {
-		step.value = to;
-		secret.value = "";
-		problem.value = void 0;
-	};
-	const wrong = problem.value;
-	return a(Sheet, {
-		title: shared("log_in"),
-		onClose: props.onClose,
-		children: [
-			props.why === "ended" && a("p", {
-				class: "soft",
-				children: shared("login_ended")
-			}),
-			a("form", {
-				ref: form,
-				class: "stack",
-				onSubmit: submit,
-				children: [
-					step.value === "code" ? a(Field, {
-						label: shared("code", { contact: contact.value }),
-						value: secret,
-						problem: wrong,
-						hint: shared("code_hint"),
-						inputMode: "numeric",
-						autocomplete: "one-time-code",
-						maxLength: 6
-					}) : a($, { children: [
-						props.newcomers && step.value === "contact" && a(OneOf, {
-							chips: true,
-							bare: true,
-							label: shared("log_in"),
-							value: who.value,
-							options: [{
-								value: "known",
-								text: shared("have_account")
-							}, {
-								value: "new",
-								text: shared("new_here")
-							}],
-							onChange: (value) => {
-								who.value = value;
-							}
-						}),
-						isNew && a(Field, {
-							label: shared("your_name"),
-							value: name,
-							autocomplete: "name"
-						}),
-						a(Field, {
-							label: shared("contact"),
-							value: contact,
-							autocomplete: "username",
-							problem: step.value === "contact" ? wrong : void 0
-						})
-					] }),
-					step.value === "password" && a(Field, {
-						label: shared("password"),
-						type: "password",
-						value: secret,
-						problem: wrong,
-						autocomplete: "current-password"
-					}),
-					a(Submit, {
-						wide: true,
-						large: true,
-						busy: isBusy.value,
-						children: shared(step.value === "contact" ? "send_code" : "log_in")
-					})
-				]
-			}),
-			step.value === "code" && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("contact"),
-				children: shared("other_contact")
-			}),
-			step.value === "contact" && !isNew && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("password"),
-				children: shared("with_password")
-			}),
-			step.value === "password" && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("contact"),
-				children: shared("with_code")
-			})
-		]
 	});
 };
 // src/ui/badge.tsx
@@ -4759,34 +2749,422 @@ var Shell = (props) => {
 	});
 };
 // src/start/frame.tsx
-var Frame = ({ login, over, children, ...shell }) => a(Shell, {
-	...shell,
-	connection: connection.value,
-	over: a($, { children: [over, a(Login, { ...login })] }),
-	children: a("div", {
-		class: "page",
-		children
-	}, contentRevision.value)
-});
-var said$1 = async (act) => {
-	try {
-		await act;
-		return;
-	} catch (error) {
-		const { text, fields } = explain(error);
-		return Object.values(fields)[0] ?? text;
-	}
+var branded = (app) => {
+	const { name, company } = city().value ?? {};
+	if (!company?.brand || app === company.brand) return app;
+	return app === name ? company.brand : `${app} · ${company.brand}`;
 };
-var Login = (look) => {
-	const asked = loginAsked.value;
-	if (!asked) return null;
-	return a(LoginSheet, {
-		...look,
-		why: asked.why,
-		onSendCode: (contact, isNew) => said$1(sendCode(contact, isNew ? "sign_up" : "log_in")),
-		onCode: (contact, code, name) => said$1(enterCode(contact, code, name)),
-		onPassword: (contact, password) => said$1(logIn(contact, password)),
-		onClose: () => asked.answer(false)
+var Frame = ({ login: Login, over, children, ...shell }) => {
+	y$2(() => {
+		needsSupport.value = false;
+	}, [shell.title]);
+	return a(SheetEnd.Provider, {
+		value: a(SupportAfterError, {}),
+		children: a(Shell, {
+			...shell,
+			app: branded(shell.app),
+			connection: connection.value,
+			over: a($, { children: [over, loginAsked.value && a(Login, { asked: loginAsked.value })] }),
+			children: [a("div", {
+				class: "page",
+				children
+			}, contentRevision.value), a(SupportAfterError, {})]
+		})
+	});
+};
+// src/ui/field.tsx
+var Field = (field) => {
+	const id = j$2();
+	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
+	const problem = invalid || field.problem;
+	const onInput = ({ currentTarget }) => {
+		value.value = currentTarget.value;
+		field.onInput?.(currentTarget.value);
+	};
+	const own = {
+		id,
+		onInput,
+		placeholder: field.placeholder,
+		maxLength: field.maxLength,
+		disabled: field.disabled,
+		value: value.value,
+		"data-invalid": invalid ? "" : void 0,
+		"aria-invalid": problem ? true : void 0,
+		"aria-describedby": hint || problem ? `${id}-more` : void 0
+	};
+	return a("div", {
+		class: problem ? "field wrong" : "field",
+		children: [
+			a("label", {
+				for: id,
+				class: bare ? "heard" : "name",
+				children: [label, optional && a("span", {
+					class: "soft",
+					children: [
+						" (",
+						shared("optional"),
+						")"
+					]
+				})]
+			}),
+			a("div", {
+				class: "box",
+				children: [icon && a(Icon, { name: icon }), lines ? a("textarea", {
+					...own,
+					rows: lines
+				}) : a("input", {
+					...own,
+					type: field.type ?? "text",
+					autocomplete: field.autocomplete,
+					inputMode: field.inputMode
+				})]
+			}),
+			(problem || hint) && a("p", {
+				id: `${id}-more`,
+				class: problem ? "problem" : "soft small",
+				children: [problem ? a(Icon, { name: "alert" }) : null, problem ?? hint]
+			})
+		]
+	});
+};
+var useText = (first = "") => useSignal(first);
+// src/start/login/channels.ts
+var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
+	sms: true,
+	email: true,
+	test_mode: false
+};
+var limitOf = ({ sms, email }) => {
+	if (sms) return email ? void 0 : shared("only_sms");
+	return shared(email ? "only_email" : "no_codes");
+};
+var whyNoCode = (channels, contact) => channels[contact.includes("@") ? "email" : "sms"] ? void 0 : limitOf(channels);
+// src/core/texts/problems/index.ts
+var problem = speakLoaded("problems");
+// src/core/problems.ts
+var SAME = {
+	refresh_reused: "token_expired",
+	session_unknown: "token_expired",
+	token_invalid: "token_expired",
+	quote_unknown: "quote_expired",
+	out_of_order: "order_moved_on",
+	proposal_closed: "order_moved_on",
+	claim_closed: "case_closed",
+	webhooks_too_many: "limit_reached",
+	no_leader: "no_node",
+	behind: "no_node",
+	warming: "no_node",
+	shedding: "no_node",
+	verdict_unknown: "outcome_unknown"
+};
+var WITH_VALUES = {
+	restaurant_closed: ({ next_open: at }) => isText(at) ? problem("restaurant_closed_until", {
+		day: day(at),
+		time: time(at)
+	}) : void 0,
+	restaurant_paused: ({ until }) => isText(until) ? problem("restaurant_paused_until", { time: time(until) }) : void 0,
+	too_early: ({ from }) => isText(from) ? problem("too_early", { time: time(from) }) : void 0,
+	cash_barred: ({ debt }) => withAmount(debt, (amount) => problem("cash_barred", { amount })),
+	over_captured: ({ left }) => withAmount(left, (amount) => problem("over_captured", { amount })),
+	below_minimum: ({ minimum }) => withAmount(minimum, (amount) => problem("below_minimum", { amount })),
+	tip_too_high: ({ at_most }) => withAmount(at_most, (amount) => problem("tip_too_high", { amount })),
+	pin_wrong: ({ tries_left: left }) => problem("pin_wrong", { count: Number(left ?? 0) }),
+	limit_reached: ({ at_most: most }) => problem("limit_reached", { count: Number(most ?? 0) }),
+	internal: ({ request_id: request }) => problem("internal", { request: request ?? "–" }),
+	rate_limited: ({ retry_after_ms: wait }) => wait && wait > 6e4 ? problem("rate_limited_until", { time: time(now() + wait) }) : void 0
+};
+var FIELDS$1 = [
+	"login",
+	"phone",
+	"email",
+	"password",
+	"name"
+];
+var isText = (value) => typeof value === "string";
+var isAmount = (value) => typeof value === "object" && value !== null && "amount" in value && "currency" in value;
+var withAmount = (value, write) => {
+	if (typeof value === "number") return write(money(inCurrency(value)));
+	return isAmount(value) ? write(money(value)) : void 0;
+};
+var explain = (error) => {
+	if (!(error instanceof CallError)) return {
+		text: problem("unreadable"),
+		fields: {}
+	};
+	const { failure } = error;
+	if (failure.kind === "unknown") return {
+		text: problem("outcome_unknown"),
+		fields: {}
+	};
+	if (failure.kind === "unreadable") return {
+		text: problem("unreadable"),
+		fields: {}
+	};
+	if (failure.kind === "refused") return explainProblem(failure.problem);
+	if (failure.problem) return explainProblem(failure.problem);
+	return {
+		text: problem(failure.last === "no network" ? "offline" : "no_node"),
+		fields: {}
+	};
+};
+var explainProblem = (problem) => {
+	noteForSupport(problem);
+	const fields = (problem.errors ?? []).map(({ pointer }) => [pointer, fieldText(pointer)]);
+	return {
+		text: textOf$1(problem),
+		fields: Object.fromEntries(fields)
+	};
+};
+var textOf$1 = (problem$1) => {
+	const code = SAME[problem$1.code] ?? problem$1.code;
+	const text = WITH_VALUES[code]?.(problem$1) ?? problem.find(code);
+	if (text) return text;
+	if (problem$1.status === 404) return problem("gone");
+	return problem$1.detail ?? problem$1.title;
+};
+var fieldText = (pointer) => {
+	const last = FIELDS$1.find((name) => pointer.endsWith(`/${name}`));
+	return last ? problem(`field_${last}`) : problem("field");
+};
+// src/start/login/form.tsx
+var AccountForm = ({ action, onSend, children }) => {
+	const problems = useSignal({});
+	const isBusy = useSignal(false);
+	const form = _$1(null);
+	y$2(() => form.current?.querySelector("input")?.focus(), []);
+	const submit = async (event) => {
+		event.preventDefault();
+		if (isBusy.value) return;
+		isBusy.value = true;
+		problems.value = {};
+		try {
+			problems.value = await onSend() ?? {};
+		} catch (error) {
+			const { text, fields } = explain(error);
+			problems.value = Object.keys(fields).length > 0 ? fields : { "": text };
+		} finally {
+			isBusy.value = false;
+		}
+	};
+	return a("form", {
+		ref: form,
+		class: "stack",
+		onSubmit: submit,
+		children: [
+			children(problems.value),
+			problems.value[""] && a("p", {
+				class: "problem",
+				role: "alert",
+				children: problems.value[""]
+			}),
+			a(Submit, {
+				wide: true,
+				large: true,
+				busy: isBusy.value,
+				children: action
+			})
+		]
+	});
+};
+// src/start/login/code.tsx
+var useCodeSteps = ({ contact, purpose }) => {
+	const step = useSignal("code");
+	const code = useText();
+	const name = useText();
+	const password = useText();
+	const wrong = useSignal();
+	const isResent = useSignal(false);
+	const redeem = async (digits) => {
+		if (purpose === "reset") {
+			await resetPassword(contact, digits, password.value);
+			toast({
+				text: shared("password_saved"),
+				kind: "good"
+			});
+			return;
+		}
+		const missing = await enterCode({
+			login: contact,
+			code: digits,
+			name: step.value === "name" ? name.value.trim() : void 0,
+			password: step.value === "password" ? password.value : void 0
+		});
+		if (missing) step.value = missing;
+	};
+	const send = async () => {
+		const digits = digitsOf(code.value);
+		wrong.value = digits ? void 0 : shared("code_short");
+		try {
+			if (digits) await redeem(digits);
+		} catch (error) {
+			if (!isRefused(error, "code_wrong")) throw error;
+			step.value = "code";
+			wrong.value = explain(error).text;
+		}
+	};
+	const sendAgain = async () => {
+		isResent.value = false;
+		wrong.value = void 0;
+		try {
+			await sendCode(contact, purpose);
+			code.value = "";
+			isResent.value = true;
+		} catch (error) {
+			wrong.value = explain(error).text;
+		}
+	};
+	return {
+		step,
+		code,
+		name,
+		password,
+		wrong,
+		isResent,
+		send,
+		sendAgain
+	};
+};
+var CodeSteps = ({ awaited, isTest, children }) => {
+	const { step, code, name, password, wrong, isResent, send, sendAgain } = useCodeSteps(awaited);
+	const isReset = awaited.purpose === "reset";
+	const passwordField = (problem) => a(Field, {
+		label: shared(isReset ? "new_password" : "password"),
+		type: "password",
+		autocomplete: isReset ? "new-password" : "current-password",
+		value: password,
+		hint: shared("password_hint"),
+		problem
+	});
+	if (step.value === "name") return a(AccountForm, {
+		action: shared("create_account"),
+		onSend: send,
+		children: (problems) => a($, { children: [
+			a("p", { children: shared("welcome") }),
+			a(Field, {
+				label: shared("your_name"),
+				value: name,
+				autocomplete: "name",
+				maxLength: 200,
+				problem: problems["/name"]
+			}),
+			a(LegalConsent, {})
+		] })
+	}, "name");
+	if (step.value === "password") return a(AccountForm, {
+		action: shared("save_password"),
+		onSend: send,
+		children: (problems) => a($, { children: [a("p", { children: shared("keep_password") }), passwordField(problems["/password"])] })
+	}, "password");
+	const hint = isReset && !account.value ? "reset_hint" : "code_hint";
+	return a($, { children: [
+		a(AccountForm, {
+			action: shared(isReset ? "save_password" : "log_in"),
+			onSend: send,
+			children: (problems) => a($, { children: [
+				a(Field, {
+					label: shared("code", { contact: awaited.contact }),
+					value: code,
+					onInput: (typed) => {
+						code.value = digitsOf(typed) ?? typed;
+					},
+					hint: shared(isTest ? "test_codes" : hint),
+					problem: wrong.value,
+					inputMode: "numeric",
+					autocomplete: "one-time-code"
+				}),
+				isResent.value && a("p", {
+					role: "status",
+					children: shared("sent_again")
+				}),
+				isReset && passwordField(problems["/password"])
+			] })
+		}),
+		a(Button, {
+			kind: "quiet",
+			onPress: sendAgain,
+			children: shared("send_again")
+		}),
+		children
+	] });
+};
+// src/start/login/sheet.tsx
+var LoginSheet = ({ asked, first }) => {
+	const awaited = awaitedCode.value;
+	const way = useSignal(awaited?.purpose ?? first ?? "login");
+	const contact = useText(awaited?.contact);
+	const channels = useChannels();
+	const link = (to, text) => a(Button, {
+		kind: "quiet",
+		onPress: () => {
+			forgetCode();
+			way.value = to;
+		},
+		children: text
+	});
+	return a(Sheet, {
+		title: shared(way.value === "reset" ? "set_password" : "log_in"),
+		onClose: () => asked.answer(false),
+		children: [asked.why === "ended" && a("p", {
+			class: "soft",
+			children: shared("login_ended")
+		}), awaited ? a(CodeSteps, {
+			awaited,
+			isTest: channels.test_mode,
+			children: !account.value && link(way.value, shared("other_contact"))
+		}) : way.value === "password" ? a($, { children: [
+			a(PasswordStep, { contact }),
+			link("reset", shared("forgot_password")),
+			link("login", shared("with_code"))
+		] }) : a($, { children: [a(ContactStep, {
+			contact,
+			purpose: way.value,
+			channels
+		}), link("password", shared("with_password"))] })]
+	});
+};
+var ContactStep = ({ contact, purpose, channels }) => {
+	const { sms, email } = channels;
+	if (!(sms || email)) return a($, { children: [a("p", { children: limitOf(channels) }), a(SupportContact, {})] });
+	const send = async () => {
+		const why = whyNoCode(channels, contact.value);
+		if (!why) await sendCode(contact.value, purpose);
+		return { "/login": why };
+	};
+	return a(AccountForm, {
+		action: shared("send_code"),
+		onSend: send,
+		children: (problems) => a($, { children: [purpose === "login" && a("p", {
+			class: "soft",
+			children: shared("login_hint")
+		}), a(Field, {
+			label: shared(sms && email ? "contact" : sms ? "contact_sms" : "contact_email"),
+			value: contact,
+			hint: limitOf(channels),
+			inputMode: email ? "email" : "tel",
+			autocomplete: "username",
+			problem: problems["/login"]
+		})] })
+	});
+};
+var PasswordStep = ({ contact }) => {
+	const password = useText();
+	const send = () => logIn(contact.value, password.value);
+	return a(AccountForm, {
+		action: shared("log_in"),
+		onSend: send,
+		children: (problems) => a($, { children: [a(Field, {
+			label: shared("contact"),
+			value: contact,
+			inputMode: "email",
+			autocomplete: "username",
+			problem: problems["/login"]
+		}), a(Field, {
+			label: shared("password"),
+			type: "password",
+			value: password,
+			autocomplete: "current-password",
+			problem: problems["/password"]
+		})] })
 	});
 };
 // src/ui/empty.tsx
@@ -4852,10 +3230,11 @@ var startApp = ({ name, path, touch, page: Page }) => {
 	const root = document.getElementById("app");
 	if (!root) throw new Error("index.html has no <div id=\"app\">");
 	followCity$1();
-	J(a(Page, {}), root);
+	loadTexts(name).then(() => J(a(Page, {}), root));
 	setInterval(() => {
 		if (connection.value !== "on" && !document.hidden) loadCity();
 	}, LOOK_MS$1);
+	document.addEventListener("visibilitychange", () => document.hidden || loadCity());
 	const later = () => {
 		forgetOldContent();
 		keepApp(path).catch(() => void 0);
@@ -4879,13 +3258,11 @@ var router = (base, pages) => {
 		now.value = placeAt(base, pages, location.href);
 	};
 	const go = (address, how) => {
-		const steps = Number(history.state?.steps ?? 0);
-		if (how) history.replaceState({ steps }, "", address);
-		else history.pushState({ steps: steps + 1 }, "", address);
+		visit(address, how);
 		look();
 		if (!how) scrollTo(0, 0);
 	};
-	window.addEventListener("popstate", look);
+	followHistory(look);
 	document.addEventListener("click", (event) => {
 		const address = linkOf(event, base);
 		if (address === void 0) return;
@@ -4896,7 +3273,9 @@ var router = (base, pages) => {
 		now,
 		go,
 		to: (name, ...[values, query]) => addressOf(base, pages[name] ?? "", values, query),
-		back: (otherwise) => history.state?.steps > 0 ? history.back() : go(otherwise, "replace")
+		back: (otherwise) => {
+			if (!goBack()) go(otherwise, "replace");
+		}
 	};
 };
 var placeAt = (base, pages, address) => {
@@ -4951,6 +3330,7 @@ var linkOf = (event, base) => {
 var pages = router("/desk/", {
 	now: "",
 	find: "find",
+	account: "account",
 	orders: "orders",
 	order: "orders/:id",
 	plans: "plans",
@@ -5014,8 +3394,8 @@ var FindField = ({ text }) => {
 			bare: true,
 			icon: "search",
 			type: "search",
-			label: t("find_label"),
-			placeholder: t("find_hint"),
+			label: t$3("find_label"),
+			placeholder: t$3("find_hint"),
 			value: typed,
 			autocomplete: "off"
 		}), a("kbd", { children: "Ctrl K" })]
@@ -5057,906 +3437,6 @@ var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
 		children: inside
 	}) });
 };
-// src/core/texts/desk-words/de.ts
-var de = {
-	customer: "Kunde",
-	restaurant: "Restaurant",
-	courier: "Kurier",
-	platform: "Plattform",
-	kind_account: "Person",
-	kind_device: "Gerät",
-	kind_card: "Karte",
-	role_auditor: "Prüfung",
-	role_support: "Support",
-	role_operator: "Leitung",
-	can_auditor: "Die Prüfung kann alles sehen, aber nichts ändern.",
-	can_support: "Der Support hilft bei Bestellungen: Erstattungen, Kuriere, Beschwerden.",
-	can_operator: "Die Leitung kann alles ändern, auch Personen und Einstellungen der Stadt.",
-	staff_kitchen: "Küche",
-	staff_manager: "Betriebsleitung",
-	staff_owner: "Inhaber",
-	vehicle_foot: "Zu Fuß",
-	vehicle_bicycle: "Fahrrad",
-	vehicle_scooter: "Roller",
-	vehicle_car: "Auto",
-	need_delivery_failed: "Zustellung fehlgeschlagen",
-	need_pin_locked: "PIN zu oft falsch",
-	need_courier_missing: "Essen fertig, kein Kurier",
-	need_kitchen_silent: "Die Küche reagiert nicht",
-	need_order_late: "Verspätet",
-	need_fraud_case: "Betrugsverdacht",
-	need_claim: "Offene Beschwerde",
-	need_failed_notice: "Nachricht nicht gesendet",
-	order_pending: "Wartet auf Zahlung",
-	order_placed: "Wartet auf die Küche",
-	order_accepted: "Angenommen",
-	order_preparing: "In Zubereitung",
-	order_ready: "Fertig",
-	order_handed_off: "Unterwegs",
-	order_completed: "Abgeschlossen",
-	order_rejected: "Von der Küche abgelehnt",
-	order_expired: "Küche hat nicht geantwortet",
-	order_cancelled: "Storniert",
-	order_no_show: "Nicht abgeholt",
-	order_delayed: "Küche verspätet sich",
-	order_kitchen_due: "Zubereitung beginnt",
-	order_refunded: "Erstattet",
-	substitution_proposed: "Küche schlug eine Änderung vor",
-	substitution_answered: "Kunde hat auf den Vorschlag geantwortet",
-	fulfilment_delivery: "Lieferung",
-	fulfilment_pickup: "Abholung",
-	delivery_waiting: "Noch kein Kurier nötig",
-	delivery_unassigned: "Kurier wird gesucht",
-	delivery_offering: "Einem Kurier angeboten",
-	delivery_assigned: "Kurier auf dem Weg zur Küche",
-	delivery_at_store: "Kurier in der Küche",
-	delivery_picked_up: "Abgeholt",
-	delivery_at_door: "An der Tür",
-	delivery_delivered: "Zugestellt",
-	delivery_failed: "Zustellung fehlgeschlagen",
-	delivery_returning: "Auf dem Rückweg",
-	delivery_returned: "Zurück in der Küche",
-	delivery_disposed: "Weggeworfen",
-	delivery_cancelled: "Lieferung storniert",
-	delivery_lost: "Verloren",
-	payment_none: "Nichts zu zahlen",
-	payment_cash_due: "Bar an der Tür",
-	payment_cash_collected: "Bar bezahlt",
-	payment_authorizing: "Wartet auf die Bank",
-	payment_action_required: "Kunde muss bestätigen",
-	payment_authorized: "Reserviert",
-	payment_failed: "Abgelehnt",
-	payment_declined: "Abgelehnt",
-	payment_capturing: "Wird eingezogen",
-	payment_captured: "Bezahlt",
-	payment_voiding: "Wird freigegeben",
-	payment_voided: "Freigegeben",
-	payment_disputed: "Angefochten",
-	payment_lost: "Anfechtung verloren",
-	refund_pending: "Erstattung läuft",
-	refund_done: "Erstattet",
-	refund_failed: "Erstattung fehlgeschlagen",
-	refund_by_hand: "Bar zu erstatten",
-	refunded_partially_refunded: "Teilweise erstattet",
-	refunded_refunded: "Vollständig erstattet",
-	tip_courier: "Trinkgeld für den Kurier",
-	tip_kitchen: "Trinkgeld für die Küche",
-	debt_paid: "Bezahlt",
-	debt_forgiven: "Erlassen",
-	differs_only_theirs: "Nur beim Anbieter",
-	differs_only_ours: "Nur bei uns",
-	customer_changed_mind: "Kunde hat es sich anders überlegt",
-	wrong_address: "Falsche Adresse",
-	too_slow: "Dauert zu lange",
-	out_of_stock: "Ausverkauft",
-	restaurant_closed: "Restaurant ist geschlossen",
-	no_courier: "Kein Kurier",
-	reason_fraud: "Betrug",
-	undeliverable: "Nicht zustellbar",
-	duplicate: "Doppelte Bestellung",
-	reason_operator: "Anderer Grund",
-	closing_early: "Schließt früher",
-	busy: "Zu viel los",
-	too_far: "Zu weit",
-	equipment: "Technisches Problem",
-	reason_other: "Anderer Grund",
-	customer_absent: "Kunde nicht da",
-	fail_refused: "Annahme verweigert",
-	unsafe: "nicht sicher",
-	damaged: "beschädigt",
-	accident: "Unfall",
-	fail_vehicle: "Fahrzeug defekt",
-	to_resumed: "Zustellung erneut versuchen",
-	to_returning: "Zur Küche zurückbringen",
-	to_returned: "Schon in der Küche zurück",
-	to_disposed: "Wegwerfen",
-	to_lost: "Essen und Kurier nicht auffindbar",
-	to_delivered: "Als zugestellt markieren",
-	then_resumed: "Der Kurier versucht die Zustellung noch einmal.",
-	then_returning: "Der Kurier bringt es zurück.",
-	then_returned: "Die Bestellung endet. Kein Code ist nötig.",
-	then_disposed: "Die Bestellung endet. Der Kurier ist frei für andere Lieferungen.",
-	then_lost: "Die Bestellung endet. Den Fall musst du weiter verfolgen.",
-	then_delivered: "Die PIN war fünfmal falsch. Prüfe das Foto, bevor du bestätigst.",
-	kitchen_accepted: "Annehmen",
-	kitchen_rejected: "Ablehnen",
-	kitchen_ready: "Essen ist fertig",
-	kitchen_handed_over: "Übergeben",
-	kitchen_no_show: "Nicht abgeholt",
-	claim_missing: "Etwas fehlte",
-	claim_wrong: "Falsches Gericht",
-	claim_quality: "Schlechte Qualität",
-	claim_late: "Zu spät",
-	claim_never_came: "Kam nie an",
-	claim_allergy: "Allergen",
-	claim_state_contested: "Bestritten",
-	claim_state_open: "Wartet auf die Küche",
-	claim_state_settled: "Geregelt",
-	claim_state_refused: "Abgelehnt",
-	notices_failed: "Nicht gesendet",
-	notices_waiting: "Wartet",
-	channel_push: "App",
-	channel_sms: "SMS",
-	channel_email: "E-Mail",
-	channel_voice: "Anruf",
-	banned_account: "Sofort überall abgemeldet. Die Plattform kann nicht mehr genutzt werden.",
-	banned_restaurant: "Kunden können es nicht finden und dort nicht bestellen. Nicht angenommene Bestellungen werden abgelehnt.",
-	banned_courier: "Der Dienst endet sofort. Über die aktuellen Lieferungen musst du entscheiden.",
-	banned_device: "Bestellungen von diesem Gerät werden abgelehnt.",
-	banned_card: "Bestellungen mit dieser Karte werden abgelehnt.",
-	flaw_unfulfilled: "Abgelehnt oder storniert",
-	flaw_late: "Verspätet",
-	flaw_inaccurate: "Falsch oder unvollständig",
-	flaw_poor: "Schlechte Qualität",
-	flaw_failed: "Kam nie an",
-	flaw_given_back: "Vom Kurier zurückgegeben",
-	flaw_stars: "Bewertungen",
-	measure_warn: "Verwarnt",
-	measure_limit: "Begrenzt",
-	measure_pause: "Pausiert",
-	measure_hide: "Ausgeblendet",
-	do_warn: "Verwarnen",
-	do_limit: "Begrenzen",
-	do_pause: "Pausieren",
-	do_hide: "Ausblenden",
-	do_clear: "Maßnahme aufheben",
-	kitchen_warn: "Eine Verwarnung. Bestellungen sind weiter möglich.",
-	kitchen_limit: "Nur noch halb so viele Bestellungen auf einmal.",
-	kitchen_pause: "Keine neuen Bestellungen möglich.",
-	kitchen_hide: "Kunden können das Restaurant nicht finden.",
-	kitchen_clear: "Die Maßnahme endet. 7 Tage lang löst die Wertung keine neue aus.",
-	courier_warn: "Eine Verwarnung. Lieferungen sind weiter möglich.",
-	courier_limit: "Nur noch eine Lieferung auf einmal.",
-	courier_pause: "Aktuelle Lieferungen werden beendet. Danach endet der Dienst.",
-	courier_clear: "Die Maßnahme endet. 7 Tage lang löst die Wertung keine neue aus.",
-	closed_closed: "außerhalb der Öffnungszeiten",
-	closed_closing: "an diesem Tag geschlossen",
-	closed_special: "besondere Zeiten",
-	closed_holiday: "Feiertag",
-	closed_paused: "pausiert",
-	closed_off: "gerade keine Lieferung",
-	closed_not_approved: "wartet auf Freigabe"
-};
-// src/core/texts/desk-words/en.ts
-var en = {
-	customer: "customer",
-	restaurant: "restaurant",
-	courier: "courier",
-	platform: "platform",
-	kind_account: "person",
-	kind_device: "device",
-	kind_card: "card",
-	role_auditor: "Auditor",
-	role_support: "Support",
-	role_operator: "Operator",
-	can_auditor: "Auditors can see everything but change nothing.",
-	can_support: "Support can help with orders: refunds, couriers, complaints.",
-	can_operator: "Operators can change everything, including people and city settings.",
-	staff_kitchen: "Kitchen",
-	staff_manager: "Manager",
-	staff_owner: "Owner",
-	vehicle_foot: "On foot",
-	vehicle_bicycle: "Bicycle",
-	vehicle_scooter: "Scooter",
-	vehicle_car: "Car",
-	need_delivery_failed: "Delivery failed",
-	need_pin_locked: "Wrong PIN too often",
-	need_courier_missing: "Food is ready, no courier",
-	need_kitchen_silent: "The kitchen does not respond",
-	need_order_late: "Late",
-	need_fraud_case: "Suspected fraud",
-	need_claim: "Complaint to decide",
-	need_failed_notice: "Message not sent",
-	order_pending: "Waiting for payment",
-	order_placed: "Waiting for the kitchen",
-	order_accepted: "Accepted",
-	order_preparing: "Preparing",
-	order_ready: "Ready",
-	order_handed_off: "On the way",
-	order_completed: "Completed",
-	order_rejected: "Declined by the kitchen",
-	order_expired: "Kitchen did not answer",
-	order_cancelled: "Cancelled",
-	order_no_show: "Not picked up",
-	order_delayed: "Delayed by the kitchen",
-	order_kitchen_due: "Preparation starts",
-	order_refunded: "Refunded",
-	substitution_proposed: "Kitchen suggested a change",
-	substitution_answered: "Customer answered the suggestion",
-	fulfilment_delivery: "Delivery",
-	fulfilment_pickup: "Pickup",
-	delivery_waiting: "No courier needed yet",
-	delivery_unassigned: "Looking for a courier",
-	delivery_offering: "Offered to a courier",
-	delivery_assigned: "Courier on the way to the kitchen",
-	delivery_at_store: "Courier at the kitchen",
-	delivery_picked_up: "Picked up",
-	delivery_at_door: "At the door",
-	delivery_delivered: "Delivered",
-	delivery_failed: "Delivery failed",
-	delivery_returning: "Being returned",
-	delivery_returned: "Returned to the kitchen",
-	delivery_disposed: "Thrown away",
-	delivery_cancelled: "Delivery cancelled",
-	delivery_lost: "Lost",
-	payment_none: "Nothing to pay",
-	payment_cash_due: "Cash at the door",
-	payment_cash_collected: "Paid in cash",
-	payment_authorizing: "Waiting for the bank",
-	payment_action_required: "Customer has to confirm",
-	payment_authorized: "Reserved",
-	payment_failed: "Declined",
-	payment_declined: "Declined",
-	payment_capturing: "Being charged",
-	payment_captured: "Paid",
-	payment_voiding: "Being released",
-	payment_voided: "Released",
-	payment_disputed: "Disputed",
-	payment_lost: "Lost in a dispute",
-	refund_pending: "Refund in progress",
-	refund_done: "Refunded",
-	refund_failed: "Refund failed",
-	refund_by_hand: "To refund in cash",
-	refunded_partially_refunded: "Partly refunded",
-	refunded_refunded: "Fully refunded",
-	tip_courier: "tip for the courier",
-	tip_kitchen: "tip for the kitchen",
-	debt_paid: "Paid",
-	debt_forgiven: "Forgiven",
-	differs_only_theirs: "Only at the gateway",
-	differs_only_ours: "Only here",
-	customer_changed_mind: "Customer changed their mind",
-	wrong_address: "Wrong address",
-	too_slow: "Takes too long",
-	out_of_stock: "Sold out",
-	restaurant_closed: "Restaurant is closed",
-	no_courier: "No courier",
-	reason_fraud: "Fraud",
-	undeliverable: "Cannot be delivered",
-	duplicate: "Duplicate order",
-	reason_operator: "Another reason",
-	closing_early: "Closes early",
-	busy: "Too busy",
-	too_far: "Too far",
-	equipment: "Technical problem",
-	reason_other: "Another reason",
-	customer_absent: "customer not there",
-	fail_refused: "customer refused it",
-	unsafe: "not safe",
-	damaged: "damaged",
-	accident: "accident",
-	fail_vehicle: "vehicle broke down",
-	to_resumed: "Try to deliver again",
-	to_returning: "Return to the kitchen",
-	to_returned: "Already returned to the kitchen",
-	to_disposed: "Throw it away",
-	to_lost: "Food and courier cannot be found",
-	to_delivered: "Mark as delivered",
-	then_resumed: "The courier tries to deliver it again.",
-	then_returning: "The courier brings it back.",
-	then_returned: "The order ends. No code is needed.",
-	then_disposed: "The order ends. The courier is free for other deliveries.",
-	then_lost: "The order ends. You have to follow up the case.",
-	then_delivered: "The PIN was wrong five times. Check the photo before you confirm.",
-	kitchen_accepted: "Accept",
-	kitchen_rejected: "Decline",
-	kitchen_ready: "Food is ready",
-	kitchen_handed_over: "Handed over",
-	kitchen_no_show: "Not collected",
-	claim_missing: "Something was missing",
-	claim_wrong: "Wrong dish",
-	claim_quality: "Bad quality",
-	claim_late: "Too late",
-	claim_never_came: "Never arrived",
-	claim_allergy: "Allergen",
-	claim_state_contested: "Contested",
-	claim_state_open: "Waiting for the kitchen",
-	claim_state_settled: "Settled",
-	claim_state_refused: "Rejected",
-	notices_failed: "Not sent",
-	notices_waiting: "Waiting",
-	channel_push: "App",
-	channel_sms: "SMS",
-	channel_email: "E-mail",
-	channel_voice: "Call",
-	banned_account: "They are logged out everywhere at once and cannot use the platform.",
-	banned_restaurant: "Customers cannot find it or order there. Orders that it has not accepted are declined.",
-	banned_courier: "Their shift ends at once. You have to decide about their current deliveries.",
-	banned_device: "Orders from this device are rejected.",
-	banned_card: "Orders with this card are rejected.",
-	flaw_unfulfilled: "Declined or cancelled",
-	flaw_late: "Late",
-	flaw_inaccurate: "Wrong or missing",
-	flaw_poor: "Bad quality",
-	flaw_failed: "Never arrived",
-	flaw_given_back: "Given back by the courier",
-	flaw_stars: "Ratings",
-	measure_warn: "Warned",
-	measure_limit: "Limited",
-	measure_pause: "Paused",
-	measure_hide: "Hidden",
-	do_warn: "Warn",
-	do_limit: "Limit",
-	do_pause: "Pause",
-	do_hide: "Hide",
-	do_clear: "Remove restriction",
-	kitchen_warn: "They get a warning. They can still take orders.",
-	kitchen_limit: "They can take only half as many orders at a time.",
-	kitchen_pause: "They cannot take orders.",
-	kitchen_hide: "Customers cannot find the restaurant.",
-	kitchen_clear: "The restriction ends. The score sets no new one for 7 days.",
-	courier_warn: "They get a warning. They can still deliver.",
-	courier_limit: "They get one delivery at a time.",
-	courier_pause: "They finish their current deliveries. Then their shift ends.",
-	courier_clear: "The restriction ends. The score sets no new one for 7 days.",
-	closed_closed: "outside its hours",
-	closed_closing: "closed on this day",
-	closed_special: "special hours",
-	closed_holiday: "holiday",
-	closed_paused: "paused",
-	closed_off: "no delivery at the moment",
-	closed_not_approved: "waiting for approval"
-};
-// src/core/texts/desk-words/es.ts
-var es = {
-	customer: "cliente",
-	restaurant: "restaurante",
-	courier: "repartidor",
-	platform: "plataforma",
-	kind_account: "persona",
-	kind_device: "dispositivo",
-	kind_card: "tarjeta",
-	role_auditor: "Auditoría",
-	role_support: "Soporte",
-	role_operator: "Dirección",
-	can_auditor: "Auditoría puede verlo todo, pero no cambiar nada.",
-	can_support: "Soporte ayuda con los pedidos: devoluciones, repartidores, quejas.",
-	can_operator: "Dirección puede cambiarlo todo, también personas y ajustes de la ciudad.",
-	staff_kitchen: "Cocina",
-	staff_manager: "Encargado",
-	staff_owner: "Dueño",
-	vehicle_foot: "A pie",
-	vehicle_bicycle: "Bicicleta",
-	vehicle_scooter: "Moto",
-	vehicle_car: "Coche",
-	need_delivery_failed: "Entrega fallida",
-	need_pin_locked: "Demasiados PIN incorrectos",
-	need_courier_missing: "Comida lista, sin repartidor",
-	need_kitchen_silent: "La cocina no responde",
-	need_order_late: "Con retraso",
-	need_fraud_case: "Posible fraude",
-	need_claim: "Queja por decidir",
-	need_failed_notice: "Mensaje no enviado",
-	order_pending: "Espera el pago",
-	order_placed: "Espera a la cocina",
-	order_accepted: "Aceptado",
-	order_preparing: "En preparación",
-	order_ready: "Listo",
-	order_handed_off: "En camino",
-	order_completed: "Terminado",
-	order_rejected: "Rechazado por la cocina",
-	order_expired: "La cocina no respondió",
-	order_cancelled: "Cancelado",
-	order_no_show: "No recogido",
-	order_delayed: "La cocina se retrasa",
-	order_kitchen_due: "Empieza la preparación",
-	order_refunded: "Reembolsado",
-	substitution_proposed: "La cocina propuso un cambio",
-	substitution_answered: "El cliente respondió a la propuesta",
-	fulfilment_delivery: "A domicilio",
-	fulfilment_pickup: "Para recoger",
-	delivery_waiting: "Aún no hace falta repartidor",
-	delivery_unassigned: "Buscando repartidor",
-	delivery_offering: "Ofrecida a un repartidor",
-	delivery_assigned: "Repartidor de camino a la cocina",
-	delivery_at_store: "Repartidor en la cocina",
-	delivery_picked_up: "Recogido",
-	delivery_at_door: "En la puerta",
-	delivery_delivered: "Entregado",
-	delivery_failed: "Entrega fallida",
-	delivery_returning: "De vuelta",
-	delivery_returned: "De nuevo en la cocina",
-	delivery_disposed: "Tirado",
-	delivery_cancelled: "Entrega cancelada",
-	delivery_lost: "Perdido",
-	payment_none: "Nada que pagar",
-	payment_cash_due: "En efectivo en la puerta",
-	payment_cash_collected: "Pagado en efectivo",
-	payment_authorizing: "Esperando al banco",
-	payment_action_required: "El cliente debe confirmar",
-	payment_authorized: "Reservado",
-	payment_failed: "Rechazado",
-	payment_declined: "Rechazado",
-	payment_capturing: "Cobrándose",
-	payment_captured: "Pagado",
-	payment_voiding: "Liberándose",
-	payment_voided: "Liberado",
-	payment_disputed: "En disputa",
-	payment_lost: "Perdido en una disputa",
-	refund_pending: "Reembolso en curso",
-	refund_done: "Reembolsado",
-	refund_failed: "Reembolso fallido",
-	refund_by_hand: "Por reembolsar en efectivo",
-	refunded_partially_refunded: "Reembolsado en parte",
-	refunded_refunded: "Reembolsado por completo",
-	tip_courier: "propina para el repartidor",
-	tip_kitchen: "propina para la cocina",
-	debt_paid: "Pagada",
-	debt_forgiven: "Perdonada",
-	differs_only_theirs: "Solo en la pasarela",
-	differs_only_ours: "Solo aquí",
-	customer_changed_mind: "El cliente cambió de idea",
-	wrong_address: "Dirección equivocada",
-	too_slow: "Tarda demasiado",
-	out_of_stock: "Agotado",
-	restaurant_closed: "El restaurante está cerrado",
-	no_courier: "Sin repartidor",
-	reason_fraud: "Fraude",
-	undeliverable: "No se puede entregar",
-	duplicate: "Pedido duplicado",
-	reason_operator: "Otro motivo",
-	closing_early: "Cierra antes",
-	busy: "Demasiado trabajo",
-	too_far: "Demasiado lejos",
-	equipment: "Problema técnico",
-	reason_other: "Otro motivo",
-	customer_absent: "el cliente no está",
-	fail_refused: "el cliente lo rechazó",
-	unsafe: "no es seguro",
-	damaged: "dañado",
-	accident: "accidente",
-	fail_vehicle: "vehículo averiado",
-	to_resumed: "Intentar la entrega otra vez",
-	to_returning: "Devolver a la cocina",
-	to_returned: "Ya devuelto a la cocina",
-	to_disposed: "Tirarlo",
-	to_lost: "No se encuentran la comida ni el repartidor",
-	to_delivered: "Marcar como entregado",
-	then_resumed: "El repartidor intenta entregarlo otra vez.",
-	then_returning: "El repartidor lo devuelve.",
-	then_returned: "El pedido termina. No hace falta código.",
-	then_disposed: "El pedido termina. El repartidor queda libre para otras entregas.",
-	then_lost: "El pedido termina. Tienes que seguir el caso.",
-	then_delivered: "El PIN ha fallado cinco veces. Revisa la foto antes de confirmar.",
-	kitchen_accepted: "Aceptarlo",
-	kitchen_rejected: "Rechazarlo",
-	kitchen_ready: "La comida está lista",
-	kitchen_handed_over: "Entregado",
-	kitchen_no_show: "No recogido",
-	claim_missing: "Faltaba algo",
-	claim_wrong: "Plato equivocado",
-	claim_quality: "Mala calidad",
-	claim_late: "Demasiado tarde",
-	claim_never_came: "No llegó",
-	claim_allergy: "Alérgeno",
-	claim_state_contested: "Discutida",
-	claim_state_open: "Espera a la cocina",
-	claim_state_settled: "Resuelta",
-	claim_state_refused: "Rechazada",
-	notices_failed: "No enviados",
-	notices_waiting: "En espera",
-	channel_push: "App",
-	channel_sms: "SMS",
-	channel_email: "Correo",
-	channel_voice: "Llamada",
-	banned_account: "Se cierra su sesión en todas partes y no puede usar la plataforma.",
-	banned_restaurant: "Los clientes no lo encuentran ni pueden pedir. Los pedidos sin aceptar se rechazan.",
-	banned_courier: "Su turno termina al momento. Tienes que decidir sobre sus entregas actuales.",
-	banned_device: "Se rechazan los pedidos desde este dispositivo.",
-	banned_card: "Se rechazan los pedidos con esta tarjeta.",
-	flaw_unfulfilled: "Rechazados o cancelados",
-	flaw_late: "Retrasos",
-	flaw_inaccurate: "Errores o faltas",
-	flaw_poor: "Mala calidad",
-	flaw_failed: "No llegaron",
-	flaw_given_back: "Devueltos por el repartidor",
-	flaw_stars: "Valoraciones",
-	measure_warn: "Avisado",
-	measure_limit: "Limitado",
-	measure_pause: "En pausa",
-	measure_hide: "Oculto",
-	do_warn: "Avisar",
-	do_limit: "Limitar",
-	do_pause: "Pausar",
-	do_hide: "Ocultar",
-	do_clear: "Retirar la medida",
-	kitchen_warn: "Recibe un aviso. Puede seguir aceptando pedidos.",
-	kitchen_limit: "Aceptan la mitad de pedidos a la vez.",
-	kitchen_pause: "No puede aceptar pedidos.",
-	kitchen_hide: "Los clientes no encuentran el restaurante.",
-	kitchen_clear: "La medida termina. Durante 7 días la puntuación no activa otra.",
-	courier_warn: "Recibe un aviso. Puede seguir repartiendo.",
-	courier_limit: "Recibe las entregas de una en una.",
-	courier_pause: "Termina sus entregas actuales. Después acaba su turno.",
-	courier_clear: "La medida termina. Durante 7 días la puntuación no activa otra.",
-	closed_closed: "fuera de su horario",
-	closed_closing: "cerrado este día",
-	closed_special: "horario especial",
-	closed_holiday: "festivo",
-	closed_paused: "en una pausa",
-	closed_off: "ahora sin envíos",
-	closed_not_approved: "pendiente de aprobación"
-};
-// src/core/texts/desk-words/fr.ts
-var fr = {
-	customer: "client",
-	restaurant: "restaurant",
-	courier: "livreur",
-	platform: "plateforme",
-	kind_account: "personne",
-	kind_device: "appareil",
-	kind_card: "carte",
-	role_auditor: "Audit",
-	role_support: "Assistance",
-	role_operator: "Direction",
-	can_auditor: "L’audit peut tout voir, mais rien modifier.",
-	can_support: "L’assistance aide pour les commandes : remboursements, livreurs, réclamations.",
-	can_operator: "La direction peut tout modifier, y compris les personnes et les réglages de la ville.",
-	staff_kitchen: "Cuisine",
-	staff_manager: "Responsable",
-	staff_owner: "Propriétaire",
-	vehicle_foot: "À pied",
-	vehicle_bicycle: "Vélo",
-	vehicle_scooter: "Scooter",
-	vehicle_car: "Voiture",
-	need_delivery_failed: "Livraison échouée",
-	need_pin_locked: "Trop de codes PIN faux",
-	need_courier_missing: "Repas prêt, pas de livreur",
-	need_kitchen_silent: "La cuisine ne répond pas",
-	need_order_late: "En retard",
-	need_fraud_case: "Fraude suspectée",
-	need_claim: "Réclamation à décider",
-	need_failed_notice: "Message non envoyé",
-	order_pending: "Attend le paiement",
-	order_placed: "Attend la cuisine",
-	order_accepted: "Acceptée",
-	order_preparing: "En préparation",
-	order_ready: "Prête",
-	order_handed_off: "En route",
-	order_completed: "Terminée",
-	order_rejected: "Refusée par la cuisine",
-	order_expired: "La cuisine n’a pas répondu",
-	order_cancelled: "Annulée",
-	order_no_show: "Non retirée",
-	order_delayed: "La cuisine a du retard",
-	order_kitchen_due: "La préparation commence",
-	order_refunded: "Remboursée",
-	substitution_proposed: "La cuisine a proposé un changement",
-	substitution_answered: "Le client a répondu à la proposition",
-	fulfilment_delivery: "Livraison",
-	fulfilment_pickup: "À emporter",
-	delivery_waiting: "Pas encore besoin d’un livreur",
-	delivery_unassigned: "Recherche d’un livreur",
-	delivery_offering: "Proposée à un livreur",
-	delivery_assigned: "Livreur en route vers la cuisine",
-	delivery_at_store: "Livreur à la cuisine",
-	delivery_picked_up: "Emportée",
-	delivery_at_door: "À la porte",
-	delivery_delivered: "Livrée",
-	delivery_failed: "Livraison échouée",
-	delivery_returning: "Sur le retour",
-	delivery_returned: "De retour à la cuisine",
-	delivery_disposed: "Jetée",
-	delivery_cancelled: "Livraison annulée",
-	delivery_lost: "Perdue",
-	payment_none: "Rien à payer",
-	payment_cash_due: "En espèces à la porte",
-	payment_cash_collected: "Payé en espèces",
-	payment_authorizing: "En attente de la banque",
-	payment_action_required: "Le client doit confirmer",
-	payment_authorized: "Réservé",
-	payment_failed: "Refusé",
-	payment_declined: "Refusé",
-	payment_capturing: "En cours d’encaissement",
-	payment_captured: "Payé",
-	payment_voiding: "En cours de libération",
-	payment_voided: "Libéré",
-	payment_disputed: "Contesté",
-	payment_lost: "Perdu dans une contestation",
-	refund_pending: "Remboursement en cours",
-	refund_done: "Remboursé",
-	refund_failed: "Remboursement échoué",
-	refund_by_hand: "À rembourser en espèces",
-	refunded_partially_refunded: "Remboursée en partie",
-	refunded_refunded: "Entièrement remboursée",
-	tip_courier: "pourboire du livreur",
-	tip_kitchen: "pourboire de la cuisine",
-	debt_paid: "Payée",
-	debt_forgiven: "Remise",
-	differs_only_theirs: "Seulement chez le prestataire",
-	differs_only_ours: "Seulement chez nous",
-	customer_changed_mind: "Le client a changé d’avis",
-	wrong_address: "Mauvaise adresse",
-	too_slow: "Trop long",
-	out_of_stock: "Épuisé",
-	restaurant_closed: "Le restaurant est fermé",
-	no_courier: "Pas de livreur",
-	reason_fraud: "Fraude",
-	undeliverable: "Impossible à livrer",
-	duplicate: "Commande en double",
-	reason_operator: "Autre motif",
-	closing_early: "Ferme plus tôt",
-	busy: "Trop de travail",
-	too_far: "Trop loin",
-	equipment: "Problème technique",
-	reason_other: "Autre motif",
-	customer_absent: "client absent",
-	fail_refused: "refusée par le client",
-	unsafe: "dangereux",
-	damaged: "abîmée",
-	accident: "accident",
-	fail_vehicle: "véhicule en panne",
-	to_resumed: "Réessayer la livraison",
-	to_returning: "Rapporter à la cuisine",
-	to_returned: "Déjà rendue à la cuisine",
-	to_disposed: "La jeter",
-	to_lost: "Repas et livreur introuvables",
-	to_delivered: "Marquer comme livrée",
-	then_resumed: "Le livreur réessaie la livraison.",
-	then_returning: "Le livreur la rapporte.",
-	then_returned: "La commande se termine. Aucun code n’est nécessaire.",
-	then_disposed: "La commande se termine. Le livreur est libre pour d’autres livraisons.",
-	then_lost: "La commande se termine. Vous devez suivre le dossier.",
-	then_delivered: "Le code PIN était faux cinq fois. Vérifiez la photo avant de confirmer.",
-	kitchen_accepted: "L’accepter",
-	kitchen_rejected: "La refuser",
-	kitchen_ready: "Le repas est prêt",
-	kitchen_handed_over: "Remise",
-	kitchen_no_show: "Non récupérée",
-	claim_missing: "Il manquait quelque chose",
-	claim_wrong: "Mauvais plat",
-	claim_quality: "Mauvaise qualité",
-	claim_late: "Trop tard",
-	claim_never_came: "Jamais arrivée",
-	claim_allergy: "Allergène",
-	claim_state_contested: "Contestée",
-	claim_state_open: "En attente de la cuisine",
-	claim_state_settled: "Réglée",
-	claim_state_refused: "Refusée",
-	notices_failed: "Non envoyés",
-	notices_waiting: "En attente",
-	channel_push: "App",
-	channel_sms: "SMS",
-	channel_email: "E-mail",
-	channel_voice: "Appel",
-	banned_account: "Déconnexion immédiate partout. La plateforme n’est plus accessible.",
-	banned_restaurant: "Les clients ne le trouvent plus et ne peuvent pas y commander. Les commandes non acceptées sont refusées.",
-	banned_courier: "Le service s’arrête aussitôt. Vous devez décider des livraisons en cours.",
-	banned_device: "Les commandes de cet appareil sont refusées.",
-	banned_card: "Les commandes avec cette carte sont refusées.",
-	flaw_unfulfilled: "Refusées ou annulées",
-	flaw_late: "Retards",
-	flaw_inaccurate: "Erreurs ou oublis",
-	flaw_poor: "Mauvaise qualité",
-	flaw_failed: "Jamais arrivées",
-	flaw_given_back: "Rendues par le livreur",
-	flaw_stars: "Notes",
-	measure_warn: "Averti",
-	measure_limit: "Limité",
-	measure_pause: "En pause",
-	measure_hide: "Masqué",
-	do_warn: "Avertir",
-	do_limit: "Limiter",
-	do_pause: "Mettre en pause",
-	do_hide: "Masquer",
-	do_clear: "Retirer la mesure",
-	kitchen_warn: "Un avertissement. Les commandes restent possibles.",
-	kitchen_limit: "Moitié moins de commandes à la fois.",
-	kitchen_pause: "Aucune commande possible.",
-	kitchen_hide: "Les clients ne trouvent pas le restaurant.",
-	kitchen_clear: "La mesure prend fin. Pendant 7 jours, la note n’en déclenche pas d’autre.",
-	courier_warn: "Un avertissement. Les livraisons restent possibles.",
-	courier_limit: "Une seule livraison à la fois.",
-	courier_pause: "Les livraisons en cours sont terminées, puis le service s’arrête.",
-	courier_clear: "La mesure prend fin. Pendant 7 jours, la note n’en déclenche pas d’autre.",
-	closed_closed: "hors de ses heures",
-	closed_closing: "fermé ce jour-là",
-	closed_special: "horaires spéciaux",
-	closed_holiday: "jour férié",
-	closed_paused: "en pause",
-	closed_off: "pas de livraison en ce moment",
-	closed_not_approved: "en attente d’approbation"
-};
-// src/core/texts/desk-words/pt.ts
-var pt = {
-	customer: "cliente",
-	restaurant: "restaurante",
-	courier: "estafeta",
-	platform: "plataforma",
-	kind_account: "pessoa",
-	kind_device: "dispositivo",
-	kind_card: "cartão",
-	role_auditor: "Auditoria",
-	role_support: "Apoio",
-	role_operator: "Direção",
-	can_auditor: "A auditoria pode ver tudo, mas não alterar nada.",
-	can_support: "O apoio ajuda com as encomendas: devoluções, estafetas, reclamações.",
-	can_operator: "A direção pode alterar tudo, também pessoas e definições da cidade.",
-	staff_kitchen: "Cozinha",
-	staff_manager: "Gerente",
-	staff_owner: "Dono",
-	vehicle_foot: "A pé",
-	vehicle_bicycle: "Bicicleta",
-	vehicle_scooter: "Scooter",
-	vehicle_car: "Carro",
-	need_delivery_failed: "Entrega falhada",
-	need_pin_locked: "Demasiados PIN errados",
-	need_courier_missing: "Comida pronta, sem estafeta",
-	need_kitchen_silent: "A cozinha não responde",
-	need_order_late: "Atrasada",
-	need_fraud_case: "Suspeita de fraude",
-	need_claim: "Reclamação por decidir",
-	need_failed_notice: "Mensagem não enviada",
-	order_pending: "Espera o pagamento",
-	order_placed: "Espera a cozinha",
-	order_accepted: "Aceite",
-	order_preparing: "Em preparação",
-	order_ready: "Pronta",
-	order_handed_off: "A caminho",
-	order_completed: "Concluída",
-	order_rejected: "Recusada pela cozinha",
-	order_expired: "A cozinha não respondeu",
-	order_cancelled: "Cancelada",
-	order_no_show: "Não levantada",
-	order_delayed: "A cozinha está atrasada",
-	order_kitchen_due: "Começa a preparação",
-	order_refunded: "Reembolsada",
-	substitution_proposed: "A cozinha propôs uma troca",
-	substitution_answered: "O cliente respondeu à proposta",
-	fulfilment_delivery: "Entrega",
-	fulfilment_pickup: "Para levantar",
-	delivery_waiting: "Ainda não precisa de estafeta",
-	delivery_unassigned: "À procura de estafeta",
-	delivery_offering: "Oferecida a um estafeta",
-	delivery_assigned: "Estafeta a caminho da cozinha",
-	delivery_at_store: "Estafeta na cozinha",
-	delivery_picked_up: "Recolhida",
-	delivery_at_door: "À porta",
-	delivery_delivered: "Entregue",
-	delivery_failed: "Entrega falhada",
-	delivery_returning: "De volta",
-	delivery_returned: "De novo na cozinha",
-	delivery_disposed: "Deitada fora",
-	delivery_cancelled: "Entrega cancelada",
-	delivery_lost: "Perdida",
-	payment_none: "Nada a pagar",
-	payment_cash_due: "Em dinheiro à porta",
-	payment_cash_collected: "Pago em dinheiro",
-	payment_authorizing: "À espera do banco",
-	payment_action_required: "O cliente tem de confirmar",
-	payment_authorized: "Reservado",
-	payment_failed: "Recusado",
-	payment_declined: "Recusado",
-	payment_capturing: "A ser cobrado",
-	payment_captured: "Pago",
-	payment_voiding: "A ser libertado",
-	payment_voided: "Libertado",
-	payment_disputed: "Contestado",
-	payment_lost: "Perdido numa contestação",
-	refund_pending: "Reembolso em curso",
-	refund_done: "Reembolsado",
-	refund_failed: "Reembolso falhado",
-	refund_by_hand: "A reembolsar em dinheiro",
-	refunded_partially_refunded: "Reembolsada em parte",
-	refunded_refunded: "Totalmente reembolsada",
-	tip_courier: "gorjeta para o estafeta",
-	tip_kitchen: "gorjeta para a cozinha",
-	debt_paid: "Paga",
-	debt_forgiven: "Perdoada",
-	differs_only_theirs: "Só no gateway",
-	differs_only_ours: "Só aqui",
-	customer_changed_mind: "O cliente mudou de ideias",
-	wrong_address: "Morada errada",
-	too_slow: "Demora demais",
-	out_of_stock: "Esgotado",
-	restaurant_closed: "O restaurante está fechado",
-	no_courier: "Sem estafeta",
-	reason_fraud: "Fraude",
-	undeliverable: "Não se pode entregar",
-	duplicate: "Encomenda duplicada",
-	reason_operator: "Outro motivo",
-	closing_early: "Fecha mais cedo",
-	busy: "Demasiado trabalho",
-	too_far: "Longe demais",
-	equipment: "Problema técnico",
-	reason_other: "Outro motivo",
-	customer_absent: "cliente ausente",
-	fail_refused: "o cliente recusou",
-	unsafe: "não é seguro",
-	damaged: "danificada",
-	accident: "acidente",
-	fail_vehicle: "veículo avariado",
-	to_resumed: "Tentar a entrega de novo",
-	to_returning: "Devolver à cozinha",
-	to_returned: "Já devolvida à cozinha",
-	to_disposed: "Deitar fora",
-	to_lost: "Comida e estafeta não encontrados",
-	to_delivered: "Marcar como entregue",
-	then_resumed: "O estafeta tenta entregá-la mais uma vez.",
-	then_returning: "O estafeta leva-a de volta.",
-	then_returned: "A encomenda termina. Não é preciso código.",
-	then_disposed: "A encomenda termina. O estafeta fica livre para outras entregas.",
-	then_lost: "A encomenda termina. Tem de acompanhar o caso.",
-	then_delivered: "O PIN falhou cinco vezes. Verifique a foto antes de confirmar.",
-	kitchen_accepted: "Aceitar",
-	kitchen_rejected: "Recusar",
-	kitchen_ready: "A comida está pronta",
-	kitchen_handed_over: "Entregue",
-	kitchen_no_show: "Não levantada",
-	claim_missing: "Faltava algo",
-	claim_wrong: "Prato errado",
-	claim_quality: "Má qualidade",
-	claim_late: "Tarde demais",
-	claim_never_came: "Não chegou",
-	claim_allergy: "Alergénio",
-	claim_state_contested: "Contestada",
-	claim_state_open: "À espera da cozinha",
-	claim_state_settled: "Resolvida",
-	claim_state_refused: "Recusada",
-	notices_failed: "Não enviadas",
-	notices_waiting: "À espera",
-	channel_push: "App",
-	channel_sms: "SMS",
-	channel_email: "E-mail",
-	channel_voice: "Chamada",
-	banned_account: "A sessão termina em todo o lado e não pode usar a plataforma.",
-	banned_restaurant: "Os clientes não o encontram nem podem encomendar. As encomendas por aceitar são recusadas.",
-	banned_courier: "O turno termina de imediato. Tem de decidir sobre as entregas atuais.",
-	banned_device: "As encomendas deste dispositivo são recusadas.",
-	banned_card: "As encomendas com este cartão são recusadas.",
-	flaw_unfulfilled: "Recusadas ou canceladas",
-	flaw_late: "Atrasos",
-	flaw_inaccurate: "Erros ou faltas",
-	flaw_poor: "Má qualidade",
-	flaw_failed: "Não chegaram",
-	flaw_given_back: "Devolvidas pelo estafeta",
-	flaw_stars: "Avaliações",
-	measure_warn: "Avisado",
-	measure_limit: "Limitado",
-	measure_pause: "Em pausa",
-	measure_hide: "Oculto",
-	do_warn: "Avisar",
-	do_limit: "Limitar",
-	do_pause: "Pausar",
-	do_hide: "Ocultar",
-	do_clear: "Retirar a medida",
-	kitchen_warn: "Recebe um aviso. Pode continuar a aceitar encomendas.",
-	kitchen_limit: "Aceitam metade das encomendas de cada vez.",
-	kitchen_pause: "Não pode aceitar encomendas.",
-	kitchen_hide: "Os clientes não encontram o restaurante.",
-	kitchen_clear: "A medida termina. Durante 7 dias a pontuação não ativa outra.",
-	courier_warn: "Recebe um aviso. Pode continuar a fazer entregas.",
-	courier_limit: "Recebe uma entrega de cada vez.",
-	courier_pause: "Termina as entregas atuais. Depois acaba o turno.",
-	courier_clear: "A medida termina. Durante 7 dias a pontuação não ativa outra.",
-	closed_closed: "fora do horário",
-	closed_closing: "fechado neste dia",
-	closed_special: "horário especial",
-	closed_holiday: "feriado",
-	closed_paused: "em pausa",
-	closed_off: "agora sem entregas",
-	closed_not_approved: "à espera de aprovação"
-};
 // src/core/texts/desk-words/say.ts
 var sayWith = (words) => {
 	const find = (kind, word) => words.find(`${kind}_${word}`);
@@ -5964,13 +3444,91 @@ var sayWith = (words) => {
 	return Object.assign(say, { find });
 };
 // src/core/texts/desk-words/index.ts
-var say = sayWith(speak({
-	de,
-	en,
-	es,
-	fr,
-	pt
-}));
+var say = sayWith(speakLoaded("desk-words"));
+// src/ui/choice.tsx
+var OneOf = (props) => a(Options, {
+	...props,
+	type: "radio",
+	isChosen: (value) => value === props.value,
+	onToggle: (value) => props.onChange(value)
+});
+var AnyOf = (props) => {
+	const { values, most, onChange } = props;
+	const toggle = (value) => onChange(values.includes(value) ? values.filter((v) => v !== value) : [...values, value]);
+	const isFull = most !== void 0 && values.length >= most;
+	return a(Options, {
+		...props,
+		type: "checkbox",
+		isFull,
+		isChosen: (value) => values.includes(value),
+		onToggle: toggle
+	});
+};
+var Options = (props) => {
+	const id = j$2();
+	const { label, hint, problem, options, chips, bare, type, isChosen, isFull, onToggle } = props;
+	return a("fieldset", {
+		class: chips ? "options chips" : "options",
+		"aria-describedby": hint || problem ? id : void 0,
+		children: [
+			a("legend", {
+				class: bare ? "heard" : "strong",
+				children: label
+			}),
+			(hint || problem) && a("p", {
+				id,
+				class: problem ? "problem" : "soft small",
+				children: problem ?? hint
+			}),
+			a("div", {
+				class: "all",
+				children: options.map(({ value, text, detail, end, disabled }) => a("label", {
+					class: "option",
+					children: [
+						a("input", {
+							type,
+							name: id,
+							checked: isChosen(value),
+							disabled: disabled || isFull && !isChosen(value),
+							onChange: () => onToggle(value)
+						}),
+						a("span", {
+							class: "grow",
+							children: [text, detail && a("span", {
+								class: "soft small detail",
+								children: detail
+							})]
+						}),
+						end && a("span", {
+							class: "number soft",
+							children: end
+						})
+					]
+				}, value))
+			})
+		]
+	});
+};
+var Switch = (props) => a("label", {
+	class: "switch",
+	children: [a("span", {
+		class: "grow",
+		children: [a("span", {
+			class: "strong",
+			children: props.label
+		}), props.detail && a("span", {
+			class: "soft small detail",
+			children: props.detail
+		})]
+	}), a("input", {
+		type: "checkbox",
+		role: "switch",
+		"aria-checked": props.on,
+		checked: props.on,
+		disabled: props.disabled,
+		onChange: ({ currentTarget }) => props.onChange(currentTarget.checked)
+	})]
+});
 // src/desk/parts/clock.ts
 var useNow = (every_ms = 15e3, act) => {
 	const at = useSignal(now());
@@ -6028,7 +3586,7 @@ var step = (event) => {
 var Listed = ({ of, empty, children }) => {
 	const { all, problem, hasMore } = of;
 	const retry = a(Button, {
-		onPress: () => of.again(),
+		onPress: () => hasMore ? of.more() : of.again(),
 		children: shared("try_again")
 	});
 	if (all === void 0) return problem ? a(Empty, {
@@ -6036,7 +3594,7 @@ var Listed = ({ of, empty, children }) => {
 		title: problem,
 		action: retry
 	}) : a(Skeleton, { rows: 8 });
-	if (all.length === 0 && !problem) {
+	if (of.isEmpty) {
 		const { icon, title, text, action } = empty;
 		return a(Empty, {
 			icon,
@@ -6046,7 +3604,10 @@ var Listed = ({ of, empty, children }) => {
 		});
 	}
 	return a($, { children: [
-		children(all),
+		all.length > 0 ? children(all) : !problem && a("p", {
+			role: "status",
+			children: t$3("still_searching")
+		}),
 		problem && a("p", {
 			class: "side problem",
 			role: "alert",
@@ -6055,7 +3616,7 @@ var Listed = ({ of, empty, children }) => {
 				children: problem
 			}), retry]
 		}),
-		hasMore && !problem && a(More, { onPress: () => of.more() }, all.length)
+		hasMore && !problem && a(More, { onPress: () => of.more() }, of.cursor)
 	] });
 };
 var Tabled = (props) => {
@@ -6071,7 +3632,8 @@ var Tabled = (props) => {
 			});
 			return a(Empty, {
 				icon: empty.icon,
-				title: empty.title
+				title: empty.title,
+				children: empty.text
 			});
 		}
 	});
@@ -6089,7 +3651,7 @@ var More = ({ onPress }) => {
 		class: "more",
 		children: a(Button, {
 			onPress,
-			children: t("more")
+			children: t$3("more")
 		})
 	});
 };
@@ -6127,7 +3689,7 @@ var PAUSE_FIRST_MS = 250;
 var PAUSE_LONGEST_MS = 5e3;
 var follow = async (route, asked, listener) => {
 	const { path, query, signal } = asked;
-	const address = pathOf(route, path, query);
+	const address = pathOf$1(route, path, query);
 	let after;
 	for (let misses = 0; !signal.aborted;) {
 		const isOver = await readOnce(address, after, signal, listener, (id) => {
@@ -6211,6 +3773,7 @@ var TYPES$1 = [
 	"payment.*",
 	"refund.*",
 	"claim.*",
+	"rating.*",
 	"fraud.*",
 	"courier.*",
 	"restaurant.*",
@@ -6256,8 +3819,10 @@ var seldom = (act, rest = REST_MS$1) => {
 };
 var useTold = (about, look) => {
 	const { types = [""], id } = about;
+	const newest = _$1(look);
+	newest.current = look;
 	y$2(() => {
-		const { go, stop } = seldom(look);
+		const { go, stop } = seldom(() => newest.current());
 		const wants = ({ type, subject, data }) => types.some((beginning) => type.startsWith(beginning)) && (id === void 0 || subject === id || Object.values(data ?? {}).includes(id));
 		const listener = {
 			wants,
@@ -6270,14 +3835,74 @@ var useTold = (about, look) => {
 		};
 	}, [types.join(), id]);
 };
+// src/desk/parts/local.ts
+var DAY_MS = 864e5;
+var ahead = (at, timeZone) => {
+	const shown = new Intl.DateTimeFormat("en-CA", {
+		timeZone,
+		hourCycle: "h23",
+		dateStyle: "short",
+		timeStyle: "medium"
+	}).format(at).replace(", ", "T");
+	return Date.parse(`${shown}Z`) - Math.floor(at / 1e3) * 1e3;
+};
+var momentOf = (date, time, timeZone) => {
+	const wanted = Date.parse(`${date}T${time}:00Z`);
+	const near = wanted - ahead(wanted, timeZone);
+	return new Date(wanted - ahead(near, timeZone)).toISOString();
+};
+var localOf = (at, timeZone) => {
+	const moment = Date.parse(at);
+	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
+	return [shown.slice(0, 10), shown.slice(11, 16)];
+};
+var zone = () => city().value?.time_zone ?? "UTC";
+var isDay = (date) => /^2\d{3}-\d\d-\d\d$/.test(date);
+var endOf = (date) => {
+	if (!isDay(date)) return void 0;
+	return momentOf(new Date(Date.parse(`${date}T00:00:00Z`) + DAY_MS).toISOString().slice(0, 10), "00:00", zone());
+};
+var beginningOf = (date) => isDay(date) ? momentOf(date, "00:00", zone()) : void 0;
+var dayOf = (at) => at ? localOf(at, zone())[0] : "";
+var lastDayOf = (end) => end ? dayOf(new Date(Date.parse(end) - 1).toISOString()) : "";
 // src/desk/parts/said.ts
-var said = (error) => {
-	const { text } = explain(error);
+var PLAIN = {
+	name: (field) => t$3.find(field),
+	number: (_, value) => count$1(value)
+};
+var ruleOf = (rule, show) => {
+	const [, least, most, rest] = /from (\d+) to (\d+)( letters| of them)?$/.exec(rule) ?? [];
+	if (least && most) {
+		if (!rest) return t$3("rule_between", {
+			least: show(Number(least)),
+			most: show(Number(most))
+		});
+		return t$3(rest === " letters" ? "rule_letters" : "rule_items", {
+			least,
+			most
+		});
+	}
+	if (rule.endsWith("in the future")) return t$3("rule_future");
+	if (rule.endsWith("within a year")) return t$3("rule_year");
+	return t$3("rule_other", { rule });
+};
+var said = (error, words = PLAIN) => {
+	const { text, fields } = explain(error);
 	if (!(error instanceof CallError && error.failure.kind === "refused")) return text;
 	const rules = (error.failure.problem.errors ?? []).map(({ pointer, detail }) => {
-		return [pointer.split("/").filter((part) => !/^\d*$/.test(part)).at(-1)?.replaceAll("_", " "), detail].filter(Boolean).join(" ");
+		const field = pointer.split("/").findLast((part) => !/^\d*$/.test(part)) ?? "";
+		if (field === "q") return t$3("find_help");
+		if (field === "area") return t$3("rule_area");
+		if ([
+			"login",
+			"phone",
+			"email"
+		].includes(field)) return fields[pointer];
+		const rule = ruleOf(detail, (value) => words.number(field, value));
+		const name = words.name(field) ?? t$3.find(field) ?? field.replaceAll("_", " ");
+		return name ? `${name}: ${rule}` : rule;
 	});
-	return rules.length > 0 ? rules.join("; ") : text;
+	return rules.length > 0 ? rules.join(" ") : text;
 };
 // src/desk/parts/rows.ts
 var EMPTY_PAGES = 20;
@@ -6285,9 +3910,8 @@ var Rows = class {
 	#ask;
 	#all = y$1();
 	#problem = y$1();
-	#hasMore = y$1(false);
 	#isLoading = y$1(false);
-	#cursor;
+	#cursor = y$1();
 	#turn = 0;
 	constructor(ask) {
 		this.#ask = ask;
@@ -6299,7 +3923,13 @@ var Rows = class {
 		return this.#problem.value;
 	}
 	get hasMore() {
-		return this.#hasMore.value;
+		return this.cursor !== void 0;
+	}
+	get cursor() {
+		return this.#cursor.value;
+	}
+	get isEmpty() {
+		return this.all?.length === 0 && !this.hasMore && !this.problem;
 	}
 	get isLoading() {
 		return this.#isLoading;
@@ -6307,28 +3937,27 @@ var Rows = class {
 	async again() {
 		const turn = ++this.#turn;
 		const wanted = this.#all.peek()?.length ?? 0;
-		this.#cursor = void 0;
 		await this.#read(turn, [], wanted);
 	}
 	async more() {
-		if (this.#isLoading.peek()) return;
+		if (this.#isLoading.peek() || !this.hasMore) return;
 		const all = this.#all.peek() ?? [];
-		await this.#read(++this.#turn, all, all.length + 1);
+		await this.#read(++this.#turn, all, all.length + 1, this.cursor);
 	}
-	async #read(turn, before, wanted) {
+	async #read(turn, before, wanted, from) {
 		this.#isLoading.value = true;
 		this.#problem.value = void 0;
 		try {
 			let all = before;
+			let cursor = from;
 			for (let page = 0;; page++) {
-				const { data, next_cursor: next, has_more: hasMore } = await this.#ask(this.#cursor);
+				const { data, next_cursor: next, has_more: hasMore } = await this.#ask(cursor);
 				if (turn !== this.#turn) return;
 				all = [...all, ...data];
-				this.#cursor = next ?? void 0;
-				const isOver = !hasMore || this.#cursor === void 0;
-				if (!isOver && all.length < Math.max(wanted, 1) && page < EMPTY_PAGES) continue;
+				cursor = hasMore && next || void 0;
+				if (cursor && all.length < Math.max(wanted, 1) && page < EMPTY_PAGES) continue;
 				this.#all.value = all;
-				this.#hasMore.value = !isOver;
+				this.#cursor.value = cursor;
 				return;
 			}
 		} catch (error) {
@@ -6343,6 +3972,20 @@ var useRows = (name, ask) => {
 	y$2(() => void rows.again(), [rows]);
 	return rows;
 };
+// src/desk/parts/until.tsx
+var faultOfDay = (day, least = "") => {
+	if (day === "") return void 0;
+	if (!isDay(day)) return t$3("no_date");
+	const first = beginningOf(least);
+	return first && day < least ? t$3("not_before", { date: date(first) }) : void 0;
+};
+var Until = ({ label = t$3("until"), least, ...field }) => a(Field, {
+	...field,
+	optional: true,
+	label,
+	type: "date",
+	invalid: faultOfDay(field.value.value, least ?? dayOf(new Date(now()).toISOString()))
+});
 // src/core/refunds.ts
 var refundsOfReceipt = ({ refunds = [], payments = [] }) => refunds.filter(({ state, payment_id: id }) => state !== "failed" && !payments.some((one) => one.tip_for && one.payment_id === id));
 // src/desk/order/worth.ts
@@ -6422,6 +4065,7 @@ var UNDER_WAY = [
 	"ready",
 	"handed_off"
 ];
+var RECENT_MS = 15552e6;
 var OrderState = ({ of }) => {
 	const late = isLate$1(of, now());
 	const isStuck = of.delivery_state === "failed";
@@ -6438,7 +4082,7 @@ var OrderState = ({ of }) => {
 };
 var COLUMNS = () => [
 	{
-		text: t("number"),
+		text: t$3("number"),
 		width: "4.5rem",
 		show: ({ number }) => a("span", {
 			class: "number",
@@ -6446,34 +4090,34 @@ var COLUMNS = () => [
 		})
 	},
 	{
-		text: t("state"),
+		text: t$3("state"),
 		width: 1.6,
 		show: (order) => a(OrderState, { of: order })
 	},
 	{
-		text: t("restaurant"),
+		text: t$3("restaurant"),
 		width: 1.8,
 		show: (order) => a("bdi", { children: order.restaurant_name })
 	},
 	{
-		text: t("placed"),
+		text: t$3("placed"),
 		width: 1.2,
-		show: ({ placed_at: at }) => `${day(at)}, ${time(at)}`
+		show: ({ placed_at: at }) => `${now() - Date.parse(at) > RECENT_MS ? date(at) : day(at)}, ${time(at)}`
 	},
 	{
-		text: t("promised"),
+		text: t$3("promised"),
 		width: 1,
 		show: ({ promised }) => span(promised.from, promised.to)
 	},
 	{
-		text: t("total"),
+		text: t$3("total"),
 		width: "6rem",
 		number: true,
 		show: ({ receipt }) => money(receipt.total)
 	}
 ];
 var table = () => ({
-	label: t("orders"),
+	label: t$3("orders"),
 	columns: COLUMNS(),
 	keyOf: ({ order_id }) => order_id,
 	href: ({ order_id }) => pageOf(order_id)
@@ -6488,14 +4132,14 @@ var OrdersOf = (query) => {
 		cursor,
 		limit: 20
 	} }));
-	const columns = COLUMNS().filter(({ text }) => !query.restaurant_id || text !== t("restaurant"));
+	const columns = COLUMNS().filter(({ text }) => !query.restaurant_id || text !== t$3("restaurant"));
 	return a(Tabled, {
 		...table(),
 		columns,
 		of: rows,
 		empty: {
 			icon: "bag",
-			title: t("no_orders")
+			title: t$3("no_orders")
 		}
 	});
 };
@@ -6506,7 +4150,7 @@ var Orders = ({ query }) => {
 		const page = {
 			cursor,
 			limit: 100,
-			date: date.value || void 0
+			date: isDay(date.value) ? date.value : void 0
 		};
 		const which = {
 			open: { state: UNDER_WAY },
@@ -6527,7 +4171,7 @@ var Orders = ({ query }) => {
 		"all"
 	].map((value) => ({
 		value,
-		text: t(`only_${value}`)
+		text: t$3(`only_${value}`)
 	}));
 	return a("div", {
 		class: "stack",
@@ -6536,15 +4180,16 @@ var Orders = ({ query }) => {
 			children: [a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t("which"),
+				label: t$3("which"),
 				options,
 				value: only,
 				onChange: (value) => pages.go(pages.to("orders", {}, { only: value }), "replace")
 			}), a(Field, {
 				bare: true,
-				label: t("day"),
+				label: t$3("day"),
 				type: "date",
-				value: date
+				value: date,
+				invalid: faultOfDay(date.value)
 			})]
 		}), a(Tabled, {
 			...table(),
@@ -6552,13 +4197,33 @@ var Orders = ({ query }) => {
 			where: only === "late" ? (order) => isLate$1(order, now()) : void 0,
 			empty: {
 				icon: "receipt",
-				title: t("no_orders")
+				title: t$3("no_orders"),
+				text: t$3("no_orders_more")
 			}
 		})]
 	});
 };
 // src/desk/parts/short.ts
 var shortOf = (id) => id.slice(-4).toUpperCase();
+// src/desk/now/overview.ts
+var overview = () => contentOf("overview");
+var readOverview = () => answer("GET /v1/admin/overview");
+var couriers = () => contentOf("couriers");
+var readCouriers = () => answer("GET /v1/admin/couriers", { query: { all: true } });
+var load = () => overview().load(readOverview);
+// src/desk/plans/courier-name.ts
+var courierName = (id) => couriers().value?.data.find(({ courier_id }) => courier_id === id)?.name ?? t$3("courier_name", { id: shortOf(id) });
+var useCourierNames = (isAtWork) => {
+	const load = () => couriers().refresh(readCouriers);
+	y$2(() => {
+		if (isAtWork) load();
+	}, [isAtWork]);
+	useTold({ types: [
+		"courier.signed_up",
+		"account.renamed",
+		"account.erased"
+	] }, load);
+};
 // src/desk/people/restaurants.ts
 var FRESH_MS$1 = 6e5;
 var kept = () => contentOf("restaurants");
@@ -6587,105 +4252,104 @@ var restaurants = async (fresh) => {
 };
 var restaurant = (id) => kept().value?.find(({ restaurant_id }) => restaurant_id === id);
 var useRestaurants = () => y$2(() => void restaurants().catch(() => void 0), []);
-var nameOf$1 = (id) => restaurant(id)?.name ?? `${say("kind", id.startsWith("cou_") ? "courier" : "restaurant")} ${shortOf(id)}`;
+var nameOf$2 = (id) => {
+	if (id.startsWith("cou_")) return courierName(id);
+	if (!id.startsWith("res_")) return shortOf(id);
+	return restaurant(id)?.name ?? `${say("kind", "restaurant")} ${shortOf(id)}`;
+};
 var plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 var like = (name, words) => plain(words).split(/\s+/).every((word) => plain(name).includes(word));
-// src/desk/find/found.tsx
-var idOf = async (id) => {
-	if (!id.startsWith("pay_")) return pageOf(id);
-	const { ours } = await call("GET /v1/admin/payments/{id}", { path: { id } });
-	return pageOf(ours.order_id);
-};
-var look = async (text) => {
-	const { id, number, person } = wanted(text);
-	const page = id && await idOf(id);
-	if (page) return page;
-	const [orders, people, kitchens] = await Promise.all([
-		number ? call("GET /v1/admin/orders", { query: {
-			number,
-			limit: 50
-		} }) : void 0,
-		person ? call("GET /v1/admin/accounts", { query: {
-			q: person,
-			limit: 50
-		} }) : void 0,
-		person ? restaurants().then((all) => all.filter(({ name }) => like(name, person))) : []
-	]);
-	const hits = {
-		orders: orders?.data ?? [],
-		people: people?.accounts ?? [],
-		restaurants: kitchens
+// src/desk/find/people.ts
+var usePeople = (q = "") => useRows(q, async (cursor) => {
+	if (!q) return { data: [] };
+	const page = await call("GET /v1/admin/accounts", { query: {
+		q,
+		cursor,
+		limit: 50
+	} });
+	return {
+		...page,
+		data: page.accounts
 	};
-	const ids = [
-		...hits.orders.map(({ order_id }) => order_id),
-		...hits.people.map(({ account_id }) => account_id),
-		...hits.restaurants.map(({ restaurant_id }) => restaurant_id)
-	];
-	return ids.length === 1 && ids[0] && pageOf(ids[0]) || hits;
+});
+// src/desk/find/found.tsx
+var ordersOf = async ({ id, number }, cursor) => {
+	if (number) return call("GET /v1/admin/orders", { query: {
+		number,
+		cursor,
+		limit: 50
+	} });
+	if (!id?.startsWith("pay_")) return { data: [] };
+	const { ours } = await call("GET /v1/admin/payments/{id}", { path: { id } });
+	return { data: [await call("GET /v1/order/{order_id}", { path: { order_id: ours.order_id } })] };
 };
 var Found = ({ text }) => {
-	const hits = useSignal(void 0);
-	const problem = useSignal(void 0);
-	const find = async () => {
-		problem.value = void 0;
-		try {
-			const found = await look(text);
-			if (typeof found === "string") pages.go(found, "replace");
-			else hits.value = found;
-		} catch (error) {
-			problem.value = said(error);
-		}
-	};
-	y$2(() => void find(), []);
-	if (problem.value) {
-		const retry = a(Button, {
-			onPress: find,
-			children: shared("try_again")
-		});
-		return a(Empty, {
-			icon: "alert",
-			title: problem.value,
-			action: retry
-		});
-	}
-	return hits.value ? a(All, {
-		of: hits.value,
-		text
-	}) : a(Skeleton, {});
-};
-var All = ({ of, text }) => {
-	const { orders, people, restaurants: kitchens } = of;
-	if (orders.length + people.length + kitchens.length === 0) return a(Empty, {
+	const { id = "", number, person } = wanted(text);
+	const orders = useRows(text, (cursor) => ordersOf({
+		id,
+		number
+	}, cursor));
+	const people = usePeople(person);
+	const kitchens = useRows(text, async () => ({ data: person ? (await restaurants("fresh")).filter(({ name }) => like(name, person)) : [] }));
+	const lists = [
+		orders,
+		people,
+		kitchens
+	];
+	const [first, second] = [
+		orders.all?.map(({ order_id }) => order_id) ?? [],
+		people.all?.map(({ account_id }) => account_id) ?? [],
+		kitchens.all?.map(({ restaurant_id }) => restaurant_id) ?? []
+	].flat();
+	const only = pageOf(lists.every(({ all }) => all) && (!orders.hasMore || !orders.all?.every((one) => isOver(one))) && first && !second ? first : id);
+	y$2(() => {
+		if (only) pages.go(only, "replace");
+	}, [only]);
+	if (lists.every(({ isEmpty }) => isEmpty)) return a(Empty, {
 		icon: "search",
-		title: t("nothing_found", { text }),
-		children: t("find_help")
+		title: t$3("nothing_found", { text }),
+		children: t$3("find_help")
 	});
 	return a("div", {
-		class: "stack parts",
+		class: "stack apart",
 		children: [
-			orders.length > 0 && a("section", {
-				class: "stack",
-				children: [a("h2", { children: t("orders") }), a(OrderTable, { rows: orders })]
+			a(Hits, {
+				title: t$3("orders"),
+				of: orders,
+				children: (rows) => a(OrderTable, { rows })
 			}),
-			people.length > 0 && a("section", {
-				class: "stack",
-				children: [a("h2", { children: t("people") }), a(Rows$1, { children: people.map(({ account_id: id, name, created_at: since }) => a(Row, {
-					href: pageOf(id),
-					title: a("bdi", { children: name }),
-					detail: t("since", { date: date(since) })
-				}, id)) })]
-			}),
-			kitchens.length > 0 && a("section", {
-				class: "stack",
-				children: [a("h2", { children: t("restaurants") }), a(Rows$1, { children: kitchens.map(({ restaurant_id: id, name, address }) => a(Row, {
+			a(Hits, {
+				title: t$3("restaurants"),
+				of: kitchens,
+				children: (rows) => a(Rows$1, { children: rows.map(({ restaurant_id: id, name, address }) => a(Row, {
 					href: pageOf(id),
 					title: a("bdi", { children: name }),
 					detail: address
-				}, id)) })]
+				}, id)) })
+			}),
+			a(Hits, {
+				title: t$3("people"),
+				of: people,
+				children: (rows) => a(Rows$1, { children: rows.map(({ account_id: id, name, created_at: since }) => a(Row, {
+					href: pageOf(id),
+					title: a("bdi", { children: name }),
+					detail: t$3("since", { date: date(since) })
+				}, id)) })
 			})
 		]
 	});
 };
+var Hits = ({ title, of, children }) => of.isEmpty ? null : a("section", {
+	class: "stack",
+	children: [a("h2", { children: title }), a(Listed, {
+		of,
+		empty: {
+			icon: "search",
+			title
+		},
+		children
+	})]
+});
 // src/ui/loaded.tsx
 var FRESH_MS = 6e4;
 var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
@@ -7437,15 +5101,11 @@ var PinSign = (pin) => {
 		})
 	});
 };
-// src/desk/now/overview.ts
-var overview = () => contentOf("overview");
-var readOverview = () => answer("GET /v1/admin/overview");
-var couriers = () => contentOf("couriers");
-var readCouriers = () => answer("GET /v1/admin/couriers", { query: { all: true } });
-var load = () => overview().load(readOverview);
+// src/core/texts/desk-order/index.ts
+var t$1 = speakLoaded("desk-order");
 // src/desk/parts/choose.tsx
 var Choose = ({ label, value, options }) => {
-	const id = j$1();
+	const id = j$2();
 	return a("div", {
 		class: "field",
 		children: [a("label", {
@@ -7462,7 +5122,7 @@ var Choose = ({ label, value, options }) => {
 				},
 				children: [value.value === void 0 && a("option", {
 					value: "",
-					children: t("choose")
+					children: t$3("choose")
 				}), options.map((option) => a("option", {
 					value: option.value,
 					children: option.text
@@ -7480,7 +5140,7 @@ var closeOver = () => {
 	over.value = null;
 };
 // src/desk/parts/deed.tsx
-var Deed = ({ title, what, act, bad, done, onDo, waits, children }) => {
+var Deed = ({ title, what, act, bad, done, onDo, waits, words, children }) => {
 	const problem = useSignal();
 	const isBusy = useSignal(false);
 	const key = _$1(drawKey());
@@ -7492,13 +5152,14 @@ var Deed = ({ title, what, act, bad, done, onDo, waits, children }) => {
 		try {
 			const more = await onDo(key.current);
 			closeOver();
-			toast({
-				text: typeof more === "string" ? more : done,
+			const text = typeof more === "string" ? more : done;
+			if (text) toast({
+				text,
 				kind: "good"
 			});
 		} catch (error) {
 			if (!(error instanceof CallError && error.failure.kind === "unknown")) key.current = drawKey();
-			problem.value = said(error);
+			problem.value = said(error, words);
 		} finally {
 			isBusy.value = false;
 		}
@@ -7521,7 +5182,7 @@ var Deed = ({ title, what, act, bad, done, onDo, waits, children }) => {
 					children: problem.value
 				}),
 				a("div", {
-					class: "side",
+					class: "side wrap",
 					children: [a(Submit, {
 						kind: bad ? "bad" : "main",
 						busy: isBusy.value,
@@ -7538,11 +5199,11 @@ var Deed = ({ title, what, act, bad, done, onDo, waits, children }) => {
 	});
 };
 var Reason = ({ value, hint }) => a(Field, {
-	label: t("reason"),
+	label: t$3("reason"),
 	value,
 	lines: 2,
 	maxLength: 500,
-	hint: hint ?? t("reason_for")
+	hint: hint ?? t$3("reason_for")
 });
 // src/desk/order/answer.tsx
 var MINUTES = [
@@ -7562,11 +5223,12 @@ var REASONS$1 = [
 ];
 var NEXT = {
 	placed: ["accepted", "rejected"],
-	accepted: ["ready"],
+	accepted: ["ready", "preparing"],
 	preparing: ["ready"]
 };
 var AT_COUNTER = ["handed_over", "no_show"];
 var nextOf = (state, fulfilment) => state === "ready" && fulfilment === "pickup" ? AT_COUNTER : NEXT[state] ?? [];
+var nameOf$1 = (status) => status === "preparing" ? t$1("start_cooking") : say("kitchen", status);
 var AnswerDeed = (props) => {
 	const { orderId, restaurantId, next = nextOf("placed", ""), onDone = load } = props;
 	const status = useSignal(next[0]);
@@ -7587,22 +5249,22 @@ var AnswerDeed = (props) => {
 	};
 	const said = status.value;
 	return a(Deed, {
-		title: t("answer_title"),
-		what: t("answer_what"),
-		act: said ? say("kitchen", said) : t("answer"),
+		title: t$3("answer_title"),
+		what: t$3("answer_what"),
+		act: said ? nameOf$1(said) : t$3("answer"),
 		bad: said === "rejected" || said === "no_show",
-		done: t("answered"),
+		done: t$3("answered"),
 		waits: !said || said === "rejected" && !reason.value,
 		onDo: answer,
 		children: [
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t("what_now"),
+				label: t$3("what_now"),
 				value: said,
 				options: next.map((value) => ({
 					value,
-					text: say("kitchen", value)
+					text: nameOf$1(value)
 				})),
 				onChange: (value) => {
 					status.value = value;
@@ -7610,7 +5272,7 @@ var AnswerDeed = (props) => {
 			}),
 			said === "accepted" && a(OneOf, {
 				chips: true,
-				label: t("ready_in"),
+				label: t$3("ready_in"),
 				value: ready.value,
 				options: MINUTES.map((value) => ({
 					value,
@@ -7621,7 +5283,7 @@ var AnswerDeed = (props) => {
 				}
 			}),
 			said === "rejected" && a(Choose, {
-				label: t("reason"),
+				label: t$3("reason"),
 				value: reason,
 				options: REASONS$1.map((value) => ({
 					value,
@@ -7651,23 +5313,23 @@ var OfferDeed = (props) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t("offer_title"),
-		what: t("offer_what"),
-		act: t("offer"),
-		done: t("offered"),
+		title: t$3("offer_title"),
+		what: t$3("offer_what"),
+		act: t$3("offer"),
+		done: t$3("offered"),
 		waits: !chosen.value,
 		onDo: offer,
 		children: near.length === 0 ? a(Empty, {
 			icon: "bike",
-			title: t("nobody_free")
+			title: t$3("nobody_free")
 		}) : a(OneOf, {
-			label: t("couriers"),
+			label: t$3("couriers"),
 			value: chosen.value,
 			options: near.map(({ courier, metres }) => ({
 				value: courier.courier_id,
-				text: `${say("vehicle", courier.vehicle)} ${shortOf(courier.courier_id)}`,
-				detail: courier.carrying.length === 0 ? t("free") : t("carries", { count: courier.carrying.length }),
-				end: metres === void 0 ? t("no_position") : distance(metres)
+				text: `${courierName(courier.courier_id)} · ${say("vehicle", courier.vehicle)}`,
+				detail: courier.carrying.length === 0 ? t$3("free") : t$3("carries", { count: courier.carrying.length }),
+				end: metres === void 0 ? t$3("no_position") : distance(metres)
 			})),
 			onChange: (value) => {
 				chosen.value = value;
@@ -7687,10 +5349,10 @@ var UnassignDeed = ({ deliveryId: id, onDone = load }) => {
 	};
 	return a(Deed, {
 		bad: true,
-		title: t("unassign_title"),
-		what: t("unassign_what"),
-		act: t("unassign"),
-		done: t("unassigned"),
+		title: t$3("unassign_title"),
+		what: t$3("unassign_what"),
+		act: t$3("unassign"),
+		done: t$3("unassigned"),
 		waits: !reason.value.trim(),
 		onDo: take,
 		children: a(Reason, { value: reason })
@@ -7710,7 +5372,7 @@ var WAYS = {
 		"disposed",
 		"lost"
 	],
-	picked_up: ["lost"],
+	picked_up: ["delivered", "lost"],
 	at_door: ["delivered", "lost"]
 };
 var canBeDirected = (state) => (state ?? "") in WAYS;
@@ -7730,15 +5392,15 @@ var DirectDeed = (props) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t("direct_title"),
-		what: t("direct_what"),
-		act: to.value ? say("to", to.value) : t("decide"),
+		title: t$3("direct_title"),
+		what: t$3("direct_what"),
+		act: to.value ? say("to", to.value) : t$3("decide"),
 		bad: to.value === "lost" || to.value === "disposed",
-		done: t("decided"),
+		done: t$3("decided"),
 		waits: !(to.value && reason.value.trim()),
 		onDo: direct,
 		children: [a(OneOf, {
-			label: t("what_now"),
+			label: t$3("what_now"),
 			value: to.value,
 			options: (WAYS[state] ?? []).map((way) => ({
 				value: way,
@@ -7764,6 +5426,33 @@ var isOwn = ({ account_id, restaurant_id, courier_id }) => {
 	return own.account_id === account_id || courier_id != null && own.courier_id === courier_id || own.restaurants.some((place) => place.restaurant_id === restaurant_id);
 };
 var mayJudge = (least, concerned) => may(least) && !isOwn(concerned);
+// src/desk/now/reopen.tsx
+var read$4 = () => answer("GET /v1/admin/cluster");
+var Reopen = () => {
+	const cluster = useContent("cluster", read$4);
+	if (!cluster.value?.closed) return null;
+	const open = async () => {
+		await call("POST /v1/admin/cluster/open");
+		await cluster.refresh(read$4);
+	};
+	const deed = a(Deed, {
+		title: t$3("reopen"),
+		what: t$3("reopen_what"),
+		act: t$3("reopen"),
+		done: t$3("decided"),
+		onDo: open
+	});
+	return a("div", {
+		class: "card stack",
+		children: [a("p", {
+			class: "problem",
+			children: t$3("restored")
+		}), may("operator") && a(Button, {
+			onPress: () => openOver(deed),
+			children: t$3("reopen")
+		})]
+	});
+};
 // src/desk/now/needs.tsx
 var placeOf = ({ kind, order_id, case_id, claim_id }) => {
 	if (kind === "failed_notice") return pages.to("queue", { part: "messages" });
@@ -7774,21 +5463,25 @@ var placeOf = ({ kind, order_id, case_id, claim_id }) => {
 var Needs = ({ needs, at }) => a("section", {
 	class: "needs",
 	"aria-labelledby": "needs",
-	children: [a("h2", {
-		id: "needs",
-		children: t("needs_you")
-	}), needs.length === 0 ? a(Empty, {
-		icon: "check",
-		title: t("all_well"),
-		children: t("all_well_more")
-	}) : a("ul", {
-		class: "rows card",
-		onKeyDown: step,
-		children: needs.map((need) => a(One, {
-			need,
-			at
-		}, `${need.kind}${need.order_id}${need.notice_id}`))
-	})]
+	children: [
+		a("h2", {
+			id: "needs",
+			children: t$3("needs_you")
+		}),
+		a(Reopen, {}),
+		needs.length === 0 ? a(Empty, {
+			icon: "check",
+			title: t$3("all_well"),
+			children: t$3("all_well_more")
+		}) : a("ul", {
+			class: "rows card",
+			onKeyDown: step,
+			children: needs.map((need) => a(One, {
+				need,
+				at
+			}, `${need.kind}${need.order_id}${need.notice_id}`))
+		})
+	]
 });
 var URGENT = [
 	"delivery_failed",
@@ -7801,7 +5494,7 @@ var One = ({ need, at }) => {
 	const { kind, number, restaurant_name: kitchen, detail, since, title } = need;
 	const passed = minutesSince(since, at);
 	const isUrgent = URGENT.includes(kind);
-	const more = detail && say("fail", detail);
+	const more = kind !== "failed_notice" && detail && say("fail", detail);
 	return a("li", {
 		class: "need",
 		children: [
@@ -7831,7 +5524,7 @@ var One = ({ need, at }) => {
 				children: a("time", {
 					class: "number",
 					dateTime: since,
-					children: passed < 100 ? minutes(passed) : t("hours", { count: Math.round(passed / 60) })
+					children: passed < 100 ? minutes(passed) : t$3("hours", { count: Math.round(passed / 60) })
 				})
 			}),
 			a(Act, { need })
@@ -7842,8 +5535,8 @@ var Act = ({ need }) => {
 	const { kind, order_id, delivery_id, restaurant_id, notice_id } = need;
 	const look = a(ButtonLink, {
 		href: placeOf(need),
-		label: `${t("look")}: ${need.number ?? ""}`,
-		children: t("look")
+		label: `${t$3("look")}: ${need.number ?? ""}`,
+		children: t$3("look")
 	});
 	if (!may("support")) return look;
 	const button = (text, sheet) => a(Button, {
@@ -7851,15 +5544,15 @@ var Act = ({ need }) => {
 		onPress: () => openOver(sheet),
 		children: text
 	});
-	if (kind === "courier_missing" && delivery_id && restaurant_id) return button(t("find_courier"), a(OfferDeed, {
+	if (kind === "courier_missing" && delivery_id && restaurant_id) return button(t$3("find_courier"), a(OfferDeed, {
 		deliveryId: delivery_id,
 		from: restaurant_id
 	}));
-	if (kind === "delivery_failed" && delivery_id) return button(t("decide"), a(DirectDeed, {
+	if (kind === "delivery_failed" && delivery_id) return button(t$3("decide"), a(DirectDeed, {
 		deliveryId: delivery_id,
 		state: "failed"
 	}));
-	if (kind === "pin_locked" && delivery_id) return button(t("decide"), a(DirectDeed, {
+	if (kind === "pin_locked" && delivery_id) return button(t$3("decide"), a(DirectDeed, {
 		deliveryId: delivery_id,
 		state: "at_door"
 	}));
@@ -7868,11 +5561,11 @@ var Act = ({ need }) => {
 			orderId: order_id,
 			restaurantId: restaurant_id
 		});
-		return button(t("answer_short"), sheet);
+		return button(t$3("answer_short"), sheet);
 	}
 	if (kind === "failed_notice" && notice_id) return a(Button, {
 		onPress: () => sendAgain(notice_id),
-		children: t("send_again")
+		children: t$3("send_again")
 	});
 	return look;
 };
@@ -7880,7 +5573,7 @@ var sendAgain = async (id) => {
 	try {
 		await call("POST /v1/admin/notices/{id}/retry", { path: { id } });
 		toast({
-			text: t("sent_again"),
+			text: t$3("sent_again"),
 			kind: "good"
 		});
 		await load();
@@ -7904,11 +5597,11 @@ var courierPin = (courier) => {
 	const { courier_id: id, position, online, carrying, offered, vehicle, age_ms: age } = courier;
 	if (!(online && position) || (age ?? 0) > OLD_MS) return [];
 	const isFree = carrying.length === 0 && !offered;
-	const load = isFree ? t("free") : t("carries", { count: carrying.length });
+	const load = isFree ? t$3("free") : t$3("carries", { count: carrying.length });
 	return [{
 		name: id,
 		at: position,
-		label: `${say("vehicle", vehicle)}, ${load}`,
+		label: `${courier.name ?? t$3("courier")}, ${say("vehicle", vehicle)}, ${load}`,
 		kind: isFree ? "dot free" : "dot",
 		inList: true,
 		onPress: () => pages.go(pageOf(id) ?? "")
@@ -7940,15 +5633,15 @@ var CityView = ({ needs }) => {
 	const centre = city().value?.centre;
 	const fit = first.current.length > 0 ? first.current : centre ? [centre] : [];
 	return a(MapView, {
-		label: t("map_of_city"),
+		label: t$3("map_of_city"),
 		pins,
 		fit,
 		children: a("p", {
 			class: "legend",
 			children: [a("span", {
 				class: "free",
-				children: t("free")
-			}), a("span", { children: t("carrying") })]
+				children: t$3("free")
+			}), a("span", { children: t$3("carrying") })]
 		})
 	});
 };
@@ -8006,18 +5699,18 @@ var Strip = ({ of }) => {
 		children: [
 			[
 				of.open_orders,
-				t("under_way", { count: of.open_orders }),
+				t$3("under_way", { count: of.open_orders }),
 				pages.to("orders")
 			],
 			[
 				of.late_orders,
-				t("late"),
+				t$3("late"),
 				pages.to("orders", {}, { only: "late" }),
 				of.late_orders > 0
 			],
 			[
 				of.couriers_online,
-				t("couriers_free", {
+				t$3("couriers_free", {
 					count: of.couriers_online,
 					free: of.couriers_free
 				}),
@@ -8026,7 +5719,7 @@ var Strip = ({ of }) => {
 			],
 			[
 				of.restaurants_open,
-				t("kitchens_open", { count: of.restaurants_open }),
+				t$3("kitchens_open", { count: of.restaurants_open }),
 				pages.to("list", { part: "restaurants" })
 			]
 		].map(([count, text, href, isBad]) => a("li", { children: a("a", {
@@ -8042,6 +5735,27 @@ var Strip = ({ of }) => {
 			]
 		}) }, href))
 	});
+};
+// src/desk/opening/checklist.ts
+var checklist = () => contentOf("opening");
+var readChecklist = () => answer("GET /v1/opening");
+var openingPage = (step) => pages.to("part", { part: "opening" }, step ? { step } : void 0);
+var stepsLeft = () => checklist().value?.steps.filter(({ done }) => !done) ?? [];
+var useOpening = () => {
+	const isOperator = may("operator");
+	y$2(() => {
+		if (!isOperator) return;
+		const open = () => {
+			const left = stepsLeft().map(({ step }) => step);
+			if (left.includes("restaurant") && left.includes("courier") && pages.now.peek().name === "now") pages.go(openingPage(), "replace");
+		};
+		checklist().load(readChecklist).then(open);
+	}, [isOperator]);
+	const count = isOperator ? stepsLeft().length : 0;
+	return count > 0 ? {
+		href: openingPage(),
+		count
+	} : {};
 };
 // src/start/shown.tsx
 var Shown = ({ name, read, waiting, children }) => {
@@ -8076,7 +5790,7 @@ var isLost = y$1(false);
 var loadLater = async () => {
 	isLost.value = false;
 	try {
-		script.value = await __vitePreload(() => import("./desk-later.js"), __vite__mapDeps([0]));
+		[script.value] = await Promise.all([__vitePreload(() => import("./desk-later.js"), __vite__mapDeps([0])), loadTexts("desk-later")]);
 	} catch {
 		isLost.value = true;
 	}
@@ -8107,7 +5821,7 @@ var FAULTS = [
 var useFault = () => useSignal(void 0);
 var FaultChoice = ({ value }) => a(OneOf, {
 	chips: true,
-	label: t("fault"),
+	label: t$3("fault"),
 	value: value.value,
 	options: FAULTS.map((fault) => ({
 		value: fault,
@@ -8130,6 +5844,12 @@ var REASONS = [
 	"fraud",
 	"operator"
 ];
+var LATE_REASONS = [
+	"too_slow",
+	"customer_changed_mind",
+	"wrong_address",
+	"duplicate"
+];
 var OPEN = [
 	"pending",
 	"placed",
@@ -8137,10 +5857,12 @@ var OPEN = [
 	"preparing",
 	"ready"
 ];
-var canBeCancelled = ({ state }) => OPEN.includes(state);
+var canBeCancelled = ({ state, delivery_state }) => OPEN.includes(state) || delivery_state === "picked_up";
+var isMovedOn = (error) => error instanceof CallError && error.failure.kind === "refused" && error.failure.problem.code === "order_moved_on";
 var CancelDeed = ({ order, onDone }) => {
 	const { order_id: id, number } = order;
-	const reason = useSignal(void 0);
+	const isCarried = order.state === "handed_off";
+	const reason = useSignal(isCarried ? "too_slow" : void 0);
 	const fault = useFault();
 	const bill = useSignal(void 0);
 	const ask = (dry_run) => {
@@ -8158,7 +5880,7 @@ var CancelDeed = ({ order, onDone }) => {
 	y$2(() => {
 		if (!why) return;
 		let isOld = false;
-		ask(true).then((answer) => answer, said).then((answer) => {
+		ask(true).then((answer) => answer, (error) => isCarried && isMovedOn(error) ? t$1("cancel_carried") : said(error)).then((answer) => {
 			if (!isOld) bill.value = answer;
 		});
 		return () => {
@@ -8167,9 +5889,9 @@ var CancelDeed = ({ order, onDone }) => {
 	}, [why, who]);
 	return a(Deed, {
 		bad: true,
-		title: t("cancel_of", { number }),
-		act: t("cancel_order"),
-		done: t("cancelled"),
+		title: t$3("cancel_of", { number }),
+		act: t$3("cancel_order"),
+		done: t$3("cancelled"),
 		what: a(Cost, { of: bill.value }),
 		waits: !(why && typeof bill.value === "object"),
 		onDo: async () => {
@@ -8177,40 +5899,257 @@ var CancelDeed = ({ order, onDone }) => {
 			await onDone();
 		},
 		children: [a(Choose, {
-			label: t("reason"),
+			label: t$3("reason"),
 			value: reason,
-			options: REASONS.map((one) => ({
+			options: (isCarried ? LATE_REASONS : REASONS).map((one) => ({
 				value: one,
 				text: say("reason", one)
 			}))
-		}), a(FaultChoice, { value: fault })]
+		}), !isCarried && a(FaultChoice, { value: fault })]
 	});
 };
 var Cost = ({ of }) => {
-	if (of === void 0) return a("p", { children: t("cancel_what") });
+	if (of === void 0) return a("p", { children: t$3("cancel_what") });
 	if (typeof of === "string") return a("p", {
 		class: "problem",
 		children: of
 	});
 	const { customer_pays: pays, restaurant_paid, courier_paid, callout, fault } = of;
 	return a("ul", { children: [
-		a("li", { children: pays.amount > 0 ? t("customer_pays", { amount: money(pays) }) : t("customer_free") }),
-		a("li", { children: t(restaurant_paid ? "kitchen_paid" : "kitchen_unpaid") }),
-		courier_paid && a("li", { children: t("courier_paid") }),
-		callout.amount > 0 && a("li", { children: t("callout", { amount: money(callout) }) }),
-		fault && a("li", { children: t("borne_by", { who: say("fault", fault) }) })
+		a("li", { children: pays.amount > 0 ? t$3("customer_pays", { amount: money(pays) }) : t$3("customer_free") }),
+		a("li", { children: t$3(restaurant_paid ? "kitchen_paid" : "kitchen_unpaid") }),
+		courier_paid && a("li", { children: t$3("courier_paid") }),
+		callout.amount > 0 && a("li", { children: t$3("callout", { amount: money(callout) }) }),
+		fault && a("li", { children: t$3("borne_by", { who: say("fault", fault) }) })
 	] });
 };
-// src/desk/parts/amount.tsx
-var Amount = (field) => a(Field, {
-	...field,
-	inputMode: "decimal",
-	maxLength: 14,
-	autocomplete: "off"
+// src/desk/order/changes.tsx
+var DELAYS = [
+	5,
+	10,
+	15,
+	20,
+	30
+];
+var pathOf = ({ restaurant_id: id, order_id }) => ({
+	id,
+	order_id
 });
-var textOfAmount = ({ amount, currency }) => {
-	const decimals = decimalsOf(currency);
-	return (amount / 10 ** decimals).toFixed(decimals);
+var delayOf = (order) => ({
+	title: t$1("delay"),
+	what: t$3("answer_what"),
+	options: DELAYS.map((more) => ({
+		text: `+${minutes(more)}`,
+		send: () => {
+			const from = Math.max(order.ready_at ? Date.parse(order.ready_at) : 0, now());
+			const body = { ready_at: new Date(from + more * 6e4).toISOString() };
+			return call("POST /v1/restaurant/{id}/order/{order_id}/delay", {
+				path: pathOf(order),
+				body
+			});
+		}
+	}))
+});
+var soldOutOf = (order) => ({
+	title: t$1("sold_out"),
+	what: t$3("answer_what"),
+	options: order.receipt.lines.map(({ quantity, title }, line) => ({
+		text: `${quantity} × ${title}`,
+		send: () => call("POST /v1/restaurant/{id}/order/{order_id}/substitution", {
+			path: pathOf(order),
+			body: {
+				line,
+				instead: "remove"
+			}
+		})
+	}))
+});
+var answerOf = ({ order_id, receipt }, proposal) => {
+	const { line, instead, new_allergens: added, revision } = proposal;
+	const send = (answer) => () => call("POST /v1/order/{order_id}/substitution", {
+		path: { order_id },
+		body: {
+			answer,
+			revision
+		}
+	});
+	const options = [{
+		text: t$1("leave_out"),
+		send: send("cancel_line")
+	}, {
+		text: t$3("cancel_order"),
+		send: send("cancel_order")
+	}];
+	if (instead) {
+		const names = list(added.map((one) => t$1.find(`allergen_${one}`) ?? one));
+		options.unshift({
+			text: t$1("take_instead", { dish: `${instead.quantity} × ${instead.title}` }),
+			detail: names && t$1("new_allergens", { names }),
+			send: send("accept")
+		});
+	}
+	const what = t$1("for_customer_what", { dish: receipt.lines[line]?.title ?? "" });
+	return {
+		title: t$1("for_customer"),
+		what,
+		options
+	};
+};
+var Changes = ({ order, onDone }) => {
+	const isCooking = order.state === "accepted" || order.state === "preparing";
+	const changes = isCooking ? [delayOf(order)] : [];
+	if (order.substitution) changes.push(answerOf(order, order.substitution));
+	else if (isCooking) changes.push(soldOutOf(order));
+	return a($, { children: changes.map((change) => a(Button, {
+		onPress: () => openOver(a(ChangeDeed, {
+			...change,
+			onDone
+		})),
+		children: change.title
+	}, change.title)) });
+};
+var ChangeDeed = ({ title, what, options, onDone }) => {
+	const chosen = useSignal();
+	const send = async () => {
+		await options[Number(chosen.value)]?.send();
+		await onDone();
+	};
+	return a(Deed, {
+		title,
+		what,
+		act: title,
+		done: t$3("answered"),
+		waits: !chosen.value,
+		onDo: send,
+		children: a(OneOf, {
+			bare: true,
+			label: title,
+			value: chosen.value,
+			options: options.map(({ text, detail }, at) => ({
+				value: `${at}`,
+				text,
+				detail
+			})),
+			onChange: (value) => {
+				chosen.value = value;
+			}
+		})
+	});
+};
+// src/core/texts/numbers/index.ts
+var t = speakLoaded("numbers");
+// src/start/number.ts
+var SCALES = {
+	percent: {
+		by: 1e4,
+		digits: 4
+	},
+	factor: {
+		by: 1e4,
+		digits: 4
+	},
+	minutes: {
+		by: 6e4,
+		digits: 2
+	},
+	seconds: {
+		by: 1e3,
+		digits: 0
+	},
+	metres: {
+		by: 1,
+		digits: 0
+	},
+	count: {
+		by: 1,
+		digits: 0
+	}
+};
+var scaleOf = (unit, currency) => {
+	if (unit !== "money") return SCALES[unit];
+	const digits = decimalsOf(currency);
+	return {
+		by: 10 ** digits,
+		digits
+	};
+};
+var FIELDS = [
+	["money", `base per_100m free_from service service_at_most small_below small_fee bag minimum budget amount
+      up_to pin_from callout_fee courier_base courier_per_km claim_limit`],
+	["minutes", "late_cancel_ms no_courier_cancel_ms"],
+	["factor", "factor_millionths"],
+	["minutes", "quote_ms pay_by_ms accept_ms substitution_ms no_courier_ms claim_answer_ms tip_ms"],
+	["seconds", "review_ms offer_ms alert_push_ms alert_sms_ms alert_call_ms alert_operators_ms"],
+	["metres", "included_m half_score_m"]
+];
+var unitOf = (field) => FIELDS.find(([, names]) => names.split(/\s+/).includes(field))?.[0] ?? (field.endsWith("millionths") ? "percent" : "count");
+var OPTIONAL = "base free_from service_at_most pin_from per_person total budget up_to".split(" ");
+var isOptional = (field) => OPTIONAL.includes(field);
+var SIGNS = {
+	percent: "%",
+	factor: "%",
+	minutes: "min",
+	seconds: "s",
+	metres: "m"
+};
+var ONE = 1e6;
+var typedOf = (value, unit, currency) => {
+	if (value == null) return "";
+	const { by, digits } = scaleOf(unit, currency);
+	const number = (unit === "factor" ? value - ONE : value) / by;
+	return (unit === "money" ? number.toFixed(digits) : `${Number(number.toFixed(digits))}`).replace(".", count$1(1.5, 1).charAt(1));
+};
+var numberOf = (typed, unit, currency) => {
+	if (unit === "money") return amountOf(typed, currency)?.amount;
+	const { by, digits } = scaleOf(unit, currency);
+	const read = decimalOf(typed.replace(new RegExp(`${SIGNS[unit] ?? ""}\\s*$`), ""), digits);
+	if (read === void 0) return void 0;
+	const value = Math.round(read * by / 10 ** digits);
+	return unit === "factor" ? value + ONE : value;
+};
+// src/start/number-field.tsx
+var NumberField = (props) => {
+	const { label, unit, value, onChange, empty, least, most, hint, problem, disabled } = props;
+	const { currency } = inCurrency(0);
+	const shown = (number) => typedOf(number, unit, currency);
+	const typed = useSignal(shown(value));
+	const isEdited = useSignal(false);
+	const passed = useSignal(value ?? null);
+	y$2(() => {
+		if (isEdited.peek() && passed.peek() === (value ?? null)) return;
+		passed.value = value ?? null;
+		typed.value = shown(value);
+		isEdited.value = false;
+	}, [
+		value,
+		unit,
+		currency
+	]);
+	const faultOf = (text) => {
+		if (text.trim() === "" && empty !== void 0) return void 0;
+		const number = numberOf(text, unit, currency);
+		if (number === void 0) return t("no_number", { example: shown(numberOf("12.5", unit, currency)) || "12" });
+		if (least !== void 0 && number < least) return t("at_least", { number: shown(least) });
+		return most !== void 0 && number > most ? t("at_most", { number: shown(most) }) : void 0;
+	};
+	const read = (text) => {
+		isEdited.value = true;
+		if (faultOf(text)) return;
+		passed.value = numberOf(text, unit, currency) ?? null;
+		onChange(passed.value);
+	};
+	const sign = unit === "money" ? currency : SIGNS[unit];
+	return a(Field, {
+		label: sign ? `${label} (${sign})` : label,
+		value: typed,
+		onInput: read,
+		inputMode: "decimal",
+		autocomplete: "off",
+		disabled,
+		hint: typed.value.trim() === "" && empty || hint,
+		invalid: isEdited.value ? faultOf(typed.value) : void 0,
+		problem
+	});
 };
 // src/desk/parts/photo.tsx
 var Photo = ({ name, label, read }) => {
@@ -8254,7 +6193,7 @@ var ClaimCard = ({ claim, onDone }) => {
 					children: [
 						say("claim", kind),
 						" · ",
-						t("asks_for", { amount: money(claim.asked) })
+						t$3("asks_for", { amount: money(claim.asked) })
 					]
 				}), a(Badge, {
 					kind: claim.state === "contested" ? "warm" : "plain",
@@ -8266,7 +6205,7 @@ var ClaimCard = ({ claim, onDone }) => {
 				class: "side wrap",
 				children: photos.map((hash) => a(Photo, {
 					name: hash,
-					label: t("photo_of", { number: shortOf(order_id) }),
+					label: t$3("photo_of", { number: shortOf(order_id) }),
 					read: () => call("GET /v1/images/{hash}", {
 						path: { hash },
 						query: { width: 640 }
@@ -8276,24 +6215,24 @@ var ClaimCard = ({ claim, onDone }) => {
 			answer && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t("kitchen_says"), ":"]
+					children: [t$3("kitchen_says"), ":"]
 				}),
 				" ",
 				a("bdi", { children: answer })
 			] }),
 			claim.answer_by && isOpen(claim) && a("p", {
 				class: "soft small",
-				children: t("answer_by", { time: time(claim.answer_by) })
+				children: t$3("answer_by", { time: time(claim.answer_by) })
 			}),
 			amount && fault && a("p", { children: [
 				a("b", { children: money(amount) }),
 				" · ",
-				t("borne_by", { who: say("fault", fault) })
+				t$3("borne_by", { who: say("fault", fault) })
 			] }),
 			decision && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t("decision"), ":"]
+					children: [t$3("decision"), ":"]
 				}),
 				" ",
 				a("bdi", { children: decision })
@@ -8301,15 +6240,15 @@ var ClaimCard = ({ claim, onDone }) => {
 			a("footer", {
 				class: "side wrap",
 				children: [isOpen(claim) && mayJudge("support", claim) && a(Button, {
-					label: `${t("decide")}: ${shortOf(order_id)}`,
+					label: `${t$3("decide")}: ${shortOf(order_id)}`,
 					onPress: () => openOver(a(SettleDeed, {
 						claim,
 						onDone
 					}, claim_id)),
-					children: t("decide")
+					children: t$3("decide")
 				}), a("a", {
 					href: pageOf(order_id),
-					children: t("to_order", { number: shortOf(order_id) })
+					children: t$3("to_order", { number: shortOf(order_id) })
 				})]
 			})
 		]
@@ -8317,14 +6256,17 @@ var ClaimCard = ({ claim, onDone }) => {
 };
 var SettleDeed = ({ claim, onDone }) => {
 	const { claim_id: id, asked } = claim;
-	const typed = useText(textOfAmount(asked));
+	const typed = useSignal(asked.amount);
 	const fault = useFault();
 	const reason = useText();
-	const amount = amountOf(typed.value, asked.currency);
+	const amount = {
+		...asked,
+		amount: typed.value
+	};
 	const who = fault.value;
 	const settle = async (key) => {
 		const body = {
-			amount: amount?.amount ?? 0,
+			amount: amount.amount,
 			fault: who ?? "platform",
 			reason: reason.value
 		};
@@ -8335,25 +6277,29 @@ var SettleDeed = ({ claim, onDone }) => {
 		});
 		await onDone();
 	};
-	const isNo = amount?.amount === 0;
+	const isNo = amount.amount === 0;
 	return a(Deed, {
 		title: say("claim", claim.kind),
-		what: isNo ? t("settle_no") : t("settle_what", { amount: money(asked) }),
-		act: amount && !isNo ? t("refund_amount", { amount: money(amount) }) : t("refuse"),
+		what: isNo ? t$3("settle_no") : t$3("settle_what", { amount: money(asked) }),
+		act: !isNo ? t$3("refund_amount", { amount: money(amount) }) : t$3("refuse"),
 		bad: isNo,
-		done: t("decided"),
-		waits: !(amount && who && reason.value.trim()),
+		done: t$3("decided"),
+		waits: !(who && reason.value.trim()),
 		onDo: settle,
 		children: [
-			a(Amount, {
-				label: t("amount"),
-				value: typed,
-				hint: t("zero_refuses")
+			a(NumberField, {
+				label: t$3("amount"),
+				unit: "money",
+				value: typed.value,
+				onChange: (value) => {
+					typed.value = value ?? 0;
+				},
+				hint: t$3("zero_refuses")
 			}),
 			a(FaultChoice, { value: fault }),
 			a(Reason, {
 				value: reason,
-				hint: t("reason_for_all")
+				hint: t$3("reason_for_all")
 			})
 		]
 	});
@@ -8401,7 +6347,7 @@ var Facts = ({ of }) => a("dl", {
 });
 // src/desk/order/payment.tsx
 var PaymentSheet = ({ id }) => a(Sheet, {
-	title: t("payment"),
+	title: t$3("payment"),
 	onClose: closeOver,
 	children: [a(Shown, {
 		name: `payment/${id}`,
@@ -8409,27 +6355,34 @@ var PaymentSheet = ({ id }) => a(Sheet, {
 		children: (found) => a(Sides, { of: found })
 	}), may("support") && a(AskAgain, { id })]
 });
+var Report = ({ title, text }) => a("details", { children: [a("summary", { children: title }), a("code", {
+	lang: "en",
+	children: text
+})] });
 var Sides = ({ of: { ours, theirs, silence } }) => a($, { children: [
-	a("h3", { children: t("ours") }),
+	a("h3", { children: t$3("ours") }),
 	a(Facts, { of: [
-		[t("state"), say("payment", ours.state)],
-		[t("amount"), money(ours.amount)],
-		[t("taken"), money(ours.to_capture)],
-		[t("given_back"), money(ours.refunded)],
-		[t("id"), a("code", { children: ours.payment_id }, "id")]
+		[t$3("state"), say("payment", ours.state)],
+		[t$3("amount"), money(ours.amount)],
+		[t$3("taken"), money(ours.to_capture)],
+		[t$3("given_back"), money(ours.refunded)],
+		[t$3("id"), a("code", { children: ours.payment_id }, "id")]
 	] }),
-	a("h3", { children: t("theirs") }),
-	theirs.length === 0 && a("p", {
+	a("h3", { children: t$3("theirs") }),
+	theirs.length === 0 && (silence ? a(Report, {
+		title: t$1("gateway_silent"),
+		text: silence
+	}) : a("p", {
 		class: "soft",
-		children: silence ?? t("no_gateway")
-	}),
+		children: t$3("no_gateway")
+	})),
 	theirs.map((view) => a(Facts, { of: [
-		[t("state"), say("payment", view.state)],
-		[t("amount"), money(view.amount)],
-		[t("taken"), money(view.captured)],
-		[t("given_back"), money(view.refunded)],
-		[t("disputed"), view.disputed && money(view.disputed)],
-		[t("id"), a("code", { children: view.gateway_ref }, "id")]
+		[t$3("state"), say("payment", view.state)],
+		[t$3("amount"), money(view.amount)],
+		[t$3("taken"), money(view.captured)],
+		[t$3("given_back"), money(view.refunded)],
+		[t$3("disputed"), view.disputed && money(view.disputed)],
+		[t$3("id"), a("code", { children: view.gateway_ref }, "id")]
 	] }, view.gateway_ref))
 ] });
 var AskAgain = ({ id }) => {
@@ -8440,7 +6393,10 @@ var AskAgain = ({ id }) => {
 	const ask = async () => {
 		try {
 			const { asked } = await call("POST /v1/admin/payments/{id}/retry", { path: { id } });
-			heard.value = asked.length > 0 ? asked.join("; ") : t("nothing_open");
+			heard.value = asked.length > 0 ? a(Report, {
+				title: t$1("gateway_asked"),
+				text: asked.join("; ")
+			}) : t$3("nothing_open");
 		} catch (error) {
 			heard.value = said(error);
 		}
@@ -8449,8 +6405,8 @@ var AskAgain = ({ id }) => {
 		class: "side wrap",
 		children: [a(Button, {
 			onPress: ask,
-			children: t("ask_gateway")
-		}), a("span", {
+			children: t$3("ask_gateway")
+		}), a("div", {
 			role: "status",
 			children: heard.value
 		})]
@@ -8466,34 +6422,34 @@ var feesOf = (receipt) => {
 	};
 	return [
 		{
-			text: t("delivery_fee"),
+			text: t$3("delivery_fee"),
 			amount: fees.delivery_fee
 		},
 		{
-			text: t("service_fee"),
+			text: t$3("service_fee"),
 			amount: fees.service_fee
 		},
 		{
-			text: t("small_fee"),
+			text: t$3("small_fee"),
 			amount: fees.small_order_fee
 		},
 		{
-			text: t("bag"),
+			text: t$3("bag"),
 			amount: fees.bag_fee
 		},
 		{
-			text: t("coupon"),
+			text: t$3("coupon"),
 			amount: coupon ? less : {
 				...discount,
 				amount: 0
 			}
 		},
 		{
-			text: t("tax"),
+			text: t$3("tax"),
 			amount: fees.tax_added
 		},
 		{
-			text: t("tip"),
+			text: t$3("tip"),
 			amount: fees.tip
 		}
 	].filter(({ amount }) => amount.amount !== 0);
@@ -8501,7 +6457,7 @@ var feesOf = (receipt) => {
 var Priced = ({ order: { receipt, note } }) => a("section", {
 	class: "card stack",
 	children: [
-		a("h2", { children: t("receipt") }),
+		a("h2", { children: t$3("receipt") }),
 		note && a("p", {
 			class: "note",
 			children: a("bdi", { children: note })
@@ -8518,7 +6474,7 @@ var Priced = ({ order: { receipt, note } }) => a("section", {
 			})),
 			...feesOf(receipt),
 			{
-				text: t("total"),
+				text: t$3("total"),
 				amount: receipt.total,
 				total: true
 			}
@@ -8535,7 +6491,7 @@ var Paid = ({ order }) => {
 	return a("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: t("payment") }),
+			a("h2", { children: t$3("payment") }),
 			payments.length === 0 && a("p", { children: say("payment", state) }),
 			a("ul", {
 				class: "stack",
@@ -8563,7 +6519,7 @@ var Paid = ({ order }) => {
 					}), a(Button, {
 						kind: "quiet",
 						onPress: () => openOver(a(PaymentSheet, { id })),
-						children: t("look")
+						children: t$3("look")
 					})]
 				}, id)), refunds.map(({ refund_id: id, amount, state: how, fault, tip, made_at: at }) => a("li", { children: [
 					a("b", {
@@ -8582,7 +6538,7 @@ var Paid = ({ order }) => {
 							time(at),
 							" ·",
 							" ",
-							tip?.amount === amount.amount ? t("tip") : t("borne_by", { who: say("fault", fault) })
+							tip?.amount === amount.amount ? t$3("tip") : t$3("borne_by", { who: say("fault", fault) })
 						]
 					})
 				] }, id))]
@@ -8616,87 +6572,15 @@ var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 		})
 	]
 });
-// src/desk/parts/number.ts
-var SCALES = {
-	percent: {
-		by: 1e4,
-		digits: 4
-	},
-	factor: {
-		by: 1e4,
-		digits: 4
-	},
-	minutes: {
-		by: 6e4,
-		digits: 2
-	},
-	seconds: {
-		by: 1e3,
-		digits: 0
-	},
-	metres: {
-		by: 1,
-		digits: 0
-	},
-	count: {
-		by: 1,
-		digits: 0
-	}
-};
-var scaleOf = (unit, currency) => {
-	if (unit !== "money") return SCALES[unit];
-	const digits = decimalsOf(currency);
-	return {
-		by: 10 ** digits,
-		digits
-	};
-};
-var FIELDS = [
-	["money", `base per_100m free_from service service_at_most small_below small_fee bag minimum budget amount
-      up_to pin_from callout_fee courier_base courier_per_km claim_limit`],
-	["percent", "millionths service_millionths commission_millionths"],
-	["percent", "commission_back_millionths courier_loss_millionths tip_limit_millionths"],
-	["minutes", "late_cancel_ms no_courier_cancel_ms"],
-	["factor", "factor_millionths"],
-	["minutes", "quote_ms pay_by_ms accept_ms substitution_ms no_courier_ms claim_answer_ms tip_ms"],
-	["seconds", "offer_ms alert_push_ms alert_sms_ms alert_call_ms alert_operators_ms"],
-	["metres", "included_m"]
-];
-var unitOf = (field) => FIELDS.find(([, names]) => names.split(/\s+/).includes(field))?.[0] ?? "count";
-var OPTIONAL = "base free_from service_at_most pin_from per_person total budget up_to".split(" ");
-var isOptional = (field) => OPTIONAL.includes(field);
-var SIGNS = {
-	percent: "%",
-	factor: "%",
-	minutes: "min",
-	seconds: "s",
-	metres: "m"
-};
-var ONE = 1e6;
-var typedOf = (value, unit, currency) => {
-	if (value == null) return "";
-	const { by, digits } = scaleOf(unit, currency);
-	const number = (unit === "factor" ? value - ONE : value) / by;
-	return unit === "money" ? number.toFixed(digits) : `${Number(number.toFixed(digits))}`;
-};
-var numberOf = (typed, unit, currency) => {
-	if (unit === "money") return amountOf(typed, currency)?.amount;
-	const text = typed.trim().replace(",", ".");
-	const { by, digits } = scaleOf(unit, currency);
-	const [, rest = ""] = /^\d{1,9}(?:\.(\d*))?$/.exec(text) ?? [void 0];
-	if (!/^\d{1,9}(?:\.\d+)?$/.test(text) || rest.length > digits) return void 0;
-	const value = Math.round(Number(text) * by);
-	return unit === "factor" ? value + ONE : value;
-};
 // src/desk/order/refund.tsx
 var extrasOf = (order) => [{
 	value: "fees",
-	text: t("by_fees"),
+	text: t$3("by_fees"),
 	left: feesLeft(order),
 	what: { fees: true }
 }, ...tipsLeft(order).map(({ id, left }) => ({
 	value: id,
-	text: `${t("tip")} ${money(left)}`,
+	text: `${t$3("tip")} ${money(left)}`,
 	left,
 	what: { tip: id }
 }))].filter(({ left }) => left.amount > 0);
@@ -8739,26 +6623,26 @@ var RefundDeed = ({ order, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t("refund_of", { number }),
-		act: amount.amount > 0 ? t("refund_amount", { amount: money(amount) }) : t("refund"),
-		done: t("refund_done"),
+		title: t$3("refund_of", { number }),
+		act: amount.amount > 0 ? t$3("refund_amount", { amount: money(amount) }) : t$3("refund"),
+		done: t$3("refund_done"),
 		waits: amount.amount === 0 || isTooMuch || !who || !reason.value.trim(),
-		what: t("refund_what", { most: money(most) }),
+		what: t$3("refund_what", { most: money(most) }),
 		onDo: give,
 		children: [
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t("refund"),
+				label: t$3("refund"),
 				value: by.value,
 				options: [
 					{
 						value: "lines",
-						text: t("by_lines")
+						text: t$3("by_lines")
 					},
 					{
 						value: "amount",
-						text: t("by_amount")
+						text: t$3("by_amount")
 					},
 					...extras
 				],
@@ -8772,15 +6656,15 @@ var RefundDeed = ({ order, onDone }) => {
 				of: receipt.lines,
 				counts
 			}) : a(Field, {
-				label: t("amount"),
+				label: t$3("amount"),
 				value: typed,
 				inputMode: "decimal"
 			}),
 			isTooMuch && a("p", {
 				class: "problem",
-				children: t("at_most", { amount: money(most) })
+				children: t$3("at_most", { amount: money(most) })
 			}),
-			isTip ? a("p", { children: t("tip_back") }) : a(FaultChoice, { value: fault }),
+			isTip ? a("p", { children: t$3("tip_back") }) : a(FaultChoice, { value: fault }),
 			a(Reason, { value: reason })
 		]
 	});
@@ -8822,7 +6706,7 @@ var Timeline = ({ order }) => {
 	return a("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: t("happened") }),
+			a("h2", { children: t$3("happened") }),
 			a("ol", {
 				class: "timeline",
 				children: timeline.map(({ at, occurred_at: occurred, what }, place) => a("li", { children: [a("time", {
@@ -8831,20 +6715,86 @@ var Timeline = ({ order }) => {
 					children: time(occurred ?? at)
 				}), a("span", { children: [textOf(what), isLate(at, occurred) && a("small", {
 					class: "soft",
-					children: [" ", t("told_at", { time: time(at) })]
+					children: [" ", t$3("told_at", { time: time(at) })]
 				})] })] }, `${place}${what}`))
 			}),
 			why && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t("reason"), ":"]
+					children: [t$3("reason"), ":"]
 				}),
 				" ",
 				say("reason", why),
-				fault && `, ${t("borne_by", { who: say("fault", fault) })}`
+				fault && `, ${t$3("borne_by", { who: say("fault", fault) })}`
 			] })
 		]
 	});
+};
+// src/desk/people/contact.tsx
+var read$3 = (of) => "account" in of ? call("POST /v1/admin/people/{account_id}/contact", { path: { account_id: of.account } }) : call("POST /v1/admin/order/{id}/contact", {
+	path: { id: of.order },
+	body: { party: of.party }
+});
+var ShowContact = (of) => may("support") ? a(Contacts, { of }, Object.values(of).join()) : null;
+var Contacts = ({ of }) => {
+	const cards = useSignal();
+	const problem = useSignal();
+	const show = async () => {
+		problem.value = void 0;
+		try {
+			cards.value = (await read$3(of)).data;
+		} catch (error) {
+			problem.value = said(error);
+		}
+	};
+	const isCustomer = "party" in of && of.party === "customer";
+	return a("div", {
+		class: "contacts",
+		"aria-live": "polite",
+		children: [
+			cards.value?.map(({ account_id, name, phone, login, verified }) => a("div", { children: [
+				a("bdi", {
+					class: "strong",
+					children: name
+				}),
+				phone && a(Link, {
+					to: phone,
+					note: isCustomer && !account_id ? t$1("for_order") : ""
+				}),
+				login && a(Link, {
+					to: login,
+					note: t$1(verified ? "confirmed" : "unconfirmed")
+				})
+			] }, account_id ?? phone)),
+			cards.value ? a("p", {
+				class: "soft small",
+				children: t$1(cards.value.length > 0 ? "recorded" : "no_contact")
+			}) : a(Button, {
+				icon: "phone",
+				onPress: show,
+				children: t$1("show_contact")
+			}),
+			problem.value && a("p", {
+				class: "problem",
+				children: problem.value
+			})
+		]
+	});
+};
+var Link = ({ to, note }) => {
+	const mail = `mailto:${to.split("@").map(encodeURIComponent).join("@")}`;
+	return a("p", { children: [
+		a("a", {
+			href: to.includes("@") ? mail : `tel:${to}`,
+			dir: "ltr",
+			children: spacedPhone(to)
+		}),
+		" ",
+		a("small", {
+			class: "soft",
+			children: note
+		})
+	] });
 };
 // src/desk/order/way.tsx
 var useCourier = (order) => {
@@ -8903,7 +6853,7 @@ var Way = ({ order, onDone }) => {
 		kind: "good"
 	});
 	if (rider?.at) {
-		const label = t("courier_seen", { ago: ago(rider.seen ?? 0) });
+		const label = t$3("courier_seen", { ago: ago(rider.seen ?? 0) });
 		pins.push({
 			name: "courier",
 			at: rider.at,
@@ -8912,17 +6862,27 @@ var Way = ({ order, onDone }) => {
 			kind: "warm"
 		});
 	}
+	const party = (which, id, name = shortOf(id)) => a("div", {
+		class: "stack",
+		children: [a("a", {
+			href: pageOf(id),
+			children: a("bdi", { children: name })
+		}), a(ShowContact, {
+			order: order.order_id,
+			party: which
+		})]
+	}, id);
 	return a("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: t("way") }),
+			a("h2", { children: t$3("way") }),
 			pins.length > 0 && a(MapView, {
-				label: t("way"),
+				label: t$3("way"),
 				pins
 			}),
 			state && a("p", { children: [a("b", { children: say("delivery", state) }), rider?.seen && a("span", {
 				class: "soft",
-				children: [" · ", t("courier_seen", { ago: ago(rider.seen) })]
+				children: [" · ", t$3("courier_seen", { ago: ago(rider.seen) })]
 			})] }),
 			a(Carrying, {
 				order,
@@ -8930,28 +6890,19 @@ var Way = ({ order, onDone }) => {
 			}),
 			state === "delivered" && may("support") && a(Photo, {
 				name: order.order_id,
-				label: t("proof"),
+				label: t$3("proof"),
 				read: () => call("GET /v1/order/{order_id}/proof/{kind}", { path: {
 					order_id: order.order_id,
 					kind: "photo"
 				} })
 			}),
 			a(Facts, { of: [
-				[t("courier"), courier && a("a", {
-					href: pageOf(courier),
-					children: shortOf(courier)
-				})],
-				[t("customer"), order.account_id && a("a", {
-					href: pageOf(order.account_id),
-					children: shortOf(order.account_id)
-				})],
-				[t("address"), address && a("bdi", { children: address.lines })],
-				[t("door_note"), address?.door_note && a("bdi", { children: address.door_note })],
-				[t("restaurant"), a("a", {
-					href: pageOf(kitchen),
-					children: a("bdi", { children: order.restaurant_name })
-				}, "kitchen")],
-				[t("id"), a("code", { children: order.order_id }, "id")]
+				[t$3("courier"), courier && party("courier", courier, courierName(courier))],
+				[t$3("customer"), order.account_id && party("customer", order.account_id)],
+				[t$3("address"), address && a("bdi", { children: address.lines })],
+				[t$3("door_note"), address?.door_note && a("bdi", { children: address.door_note })],
+				[t$3("restaurant"), party("restaurant", kitchen, order.restaurant_name)],
+				[t$3("id"), a("code", { children: order.order_id }, "id")]
 			] })
 		]
 	});
@@ -8968,7 +6919,7 @@ var Carrying = ({ order, onDone }) => {
 		}));
 		return a(Button, {
 			onPress: open,
-			children: t("unassign")
+			children: t$3("unassign")
 		});
 	}
 	if (FREE.includes(state)) {
@@ -8979,7 +6930,7 @@ var Carrying = ({ order, onDone }) => {
 		}));
 		return a(Button, {
 			onPress: open,
-			children: t("find_courier")
+			children: t$3("find_courier")
 		});
 	}
 	if (!canBeDirected(state)) return null;
@@ -8990,22 +6941,22 @@ var Carrying = ({ order, onDone }) => {
 	}));
 	return a(Button, {
 		onPress: open,
-		children: t("decide")
+		children: t$3("decide")
 	});
 };
 // src/desk/order/page.tsx
 var nameOf = (id) => `order/${id}`;
-var read$1 = (id) => () => answer("GET /v1/order/{order_id}", { path: { order_id: id } });
+var read$2 = (id) => () => answer("GET /v1/order/{order_id}", { path: { order_id: id } });
 var orderTitle = (id) => {
 	const order = contentOf(nameOf(id)).value;
-	return order ? t("order_title", { number: order.number }) : t("order");
+	return order ? t$3("order_title", { number: order.number }) : t$3("order");
 };
 var OrderPage = ({ id }) => {
-	const load = () => contentOf(nameOf(id)).load(read$1(id));
+	const load = () => contentOf(nameOf(id)).refresh(read$2(id));
 	useTold({ id }, load);
 	return a(Shown, {
 		name: nameOf(id),
-		read: read$1(id),
+		read: read$2(id),
 		children: (order) => a(OrderView, {
 			order,
 			onChange: load
@@ -9031,7 +6982,7 @@ var OrderView = ({ order, onChange }) => {
 						date(order.placed_at),
 						" ·",
 						" ",
-						t("promised_at", { span: span(order.promised.from, order.promised.to) })
+						t$3("promised_at", { span: span(order.promised.from, order.promised.to) })
 					]
 				}),
 				a(Acts, {
@@ -9077,7 +7028,11 @@ var Acts = ({ order, onDone }) => {
 				next,
 				onDone
 			})),
-			children: t("answer")
+			children: t$3("answer")
+		}),
+		a(Changes, {
+			order,
+			onDone
 		}),
 		(refundable(order).amount > 0 || tipsLeft(order).length > 0) && a(Button, {
 			icon: "turn",
@@ -9085,7 +7040,7 @@ var Acts = ({ order, onDone }) => {
 				order,
 				onDone
 			})),
-			children: t("refund")
+			children: t$3("refund")
 		}),
 		canBeCancelled(order) && a(Button, {
 			kind: "bad",
@@ -9093,16 +7048,22 @@ var Acts = ({ order, onDone }) => {
 				order,
 				onDone
 			})),
-			children: t("cancel_order")
+			children: t$3("cancel_order")
 		})
 	] });
 };
 // src/desk/parts/forget.ts
 var forgetPeople = async () => {
-	const own = (await large.all("content", "").catch(() => [])).filter(({ name }) => name.includes("/"));
+	const own = (await large.all("content", "").catch(() => [])).filter(({ name }) => name.includes("/") || name === "couriers");
 	await Promise.all(own.map(({ name }) => large.forget("content", name))).catch(() => void 0);
 };
 // src/desk/parts/parts.tsx
+var reveal = (tab) => {
+	requestAnimationFrame(() => tab?.scrollIntoView({
+		block: "nearest",
+		inline: "center"
+	}));
+};
 var Parts = ({ label, parts, open, children }) => a("div", {
 	class: "parted",
 	children: [a("nav", {
@@ -9110,6 +7071,7 @@ var Parts = ({ label, parts, open, children }) => a("div", {
 		"aria-label": label,
 		children: parts.map(({ name, text, href, count }) => a("a", {
 			href,
+			ref: name === open ? reveal : void 0,
 			"aria-current": name === open ? "page" : void 0,
 			children: [
 				text,
@@ -9118,44 +7080,6 @@ var Parts = ({ label, parts, open, children }) => a("div", {
 			]
 		}, name))
 	}), children]
-});
-// src/desk/parts/local.ts
-var DAY_MS = 864e5;
-var ahead = (at, timeZone) => {
-	const shown = new Intl.DateTimeFormat("en-CA", {
-		timeZone,
-		hourCycle: "h23",
-		dateStyle: "short",
-		timeStyle: "medium"
-	}).format(at).replace(", ", "T");
-	return Date.parse(`${shown}Z`) - Math.floor(at / 1e3) * 1e3;
-};
-var momentOf = (date, time, timeZone) => {
-	const wanted = Date.parse(`${date}T${time}:00Z`);
-	const near = wanted - ahead(wanted, timeZone);
-	return new Date(wanted - ahead(near, timeZone)).toISOString();
-};
-var localOf = (at, timeZone) => {
-	const moment = Date.parse(at);
-	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
-	return [shown.slice(0, 10), shown.slice(11, 16)];
-};
-var zone = () => city().value?.time_zone ?? "UTC";
-var endOf = (date) => {
-	if (!date) return void 0;
-	return momentOf(new Date(Date.parse(`${date}T00:00:00Z`) + DAY_MS).toISOString().slice(0, 10), "00:00", zone());
-};
-var beginningOf = (date) => date ? momentOf(date, "00:00", zone()) : void 0;
-var dayOf = (at) => at ? localOf(at, zone())[0] : "";
-var lastDayOf = (end) => end ? dayOf(new Date(Date.parse(end) - 1).toISOString()) : "";
-// src/desk/parts/until.tsx
-var Until = ({ value, hint, label = t("until"), onInput }) => a(Field, {
-	optional: true,
-	label,
-	type: "date",
-	value,
-	hint,
-	onInput
 });
 // src/desk/people/ban.tsx
 var KINDS$1 = {
@@ -9186,20 +7110,20 @@ var BanDeed = ({ subject, onDone }) => {
 	};
 	return a(Deed, {
 		bad: true,
-		title: t("ban_title", { who: `${say("kind", kind)} ${shortOf(subject)}` }),
+		title: t$3("ban_title", { who: /^(cou|res)_/.test(subject) ? nameOf$2(subject) : `${say("kind", kind)} ${shortOf(subject)}` }),
 		what: say("banned", kind),
-		act: t("ban"),
-		done: t("banned"),
+		act: t$3("ban"),
+		done: t$3("banned"),
 		waits: !reason.value.trim(),
 		onDo: ban,
 		children: [
 			a(Reason, { value: reason }),
 			a(Until, {
 				value: until,
-				hint: t("for_good")
+				hint: t$3("for_good")
 			}),
 			(kind === "account" || kind === "restaurant") && a(Switch, {
-				label: t("cancel_open"),
+				label: t$3("cancel_open"),
 				on: cancel_open.value,
 				onChange: (on) => {
 					cancel_open.value = on;
@@ -9218,10 +7142,10 @@ var UnbanDeed = ({ subject, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t("unban"),
-		what: t("unban_what"),
-		act: t("unban"),
-		done: t("unbanned"),
+		title: t$3("unban"),
+		what: t$3("unban_what"),
+		act: t$3("unban"),
+		done: t$3("unbanned"),
 		waits: !reason.value.trim(),
 		onDo: lift,
 		children: a(Reason, { value: reason })
@@ -9237,15 +7161,15 @@ var AppealDeed = ({ subject, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t("appeal"),
-		what: t("appeal_note"),
-		act: t("write_down"),
-		done: t("written"),
+		title: t$3("appeal"),
+		what: t$3("appeal_note"),
+		act: t$3("write_down"),
+		done: t$3("written"),
 		waits: !note.value.trim(),
 		onDo: write,
 		children: a(Reason, {
 			value: note,
-			hint: t("last_note")
+			hint: t$3("last_note")
 		})
 	});
 };
@@ -9279,14 +7203,14 @@ var BanState = ({ subject }) => {
 		return a(Button, {
 			kind: "bad",
 			onPress: open,
-			children: t("ban")
+			children: t$3("ban")
 		});
 	}
 	return a($, { children: [a(Badge, {
 		kind: "bad",
 		icon: "lock",
 		children: [
-			value.expires_at ? t("banned_until", { date: date(value.expires_at) }) : t("banned"),
+			value.expires_at ? t$3("banned_until", { date: date(value.expires_at) }) : t$3("banned"),
 			":",
 			" ",
 			a("bdi", { children: value.reason })
@@ -9301,13 +7225,13 @@ var BanActs = ({ ban: { subject }, onDone }) => a($, { children: [may("support")
 		subject,
 		onDone
 	})),
-	children: t("appeal")
+	children: t$3("appeal")
 }), may("operator") && a(Button, {
 	onPress: () => openOver(a(UnbanDeed, {
 		subject,
 		onDone
 	})),
-	children: t("unban")
+	children: t$3("unban")
 })] });
 // src/desk/people/bans.tsx
 var KINDS = [
@@ -9334,31 +7258,31 @@ var Bans = () => {
 	const columns = [
 		{
 			text: say("kind", kind.value),
-			show: ({ subject }) => shortOf(subject)
+			show: ({ subject }) => nameOf$2(subject)
 		},
 		{
-			text: t("reason"),
+			text: t$3("reason"),
 			width: 2.5,
 			show: ({ reason }) => a("bdi", { children: reason })
 		},
 		{
-			text: t("since_when"),
+			text: t$3("since_when"),
 			width: "9.5rem",
 			show: ({ banned_at: at }) => date(at)
 		},
 		{
-			text: t("until"),
+			text: t$3("until"),
 			width: "9.5rem",
-			show: ({ expires_at: at }) => at ? date(at) : t("for_good_short")
+			show: ({ expires_at: at }) => at ? date(at) : t$3("for_good_short")
 		},
 		{
-			text: t("appeal"),
+			text: t$3("appeal"),
 			width: 2,
 			show: ({ appeal }) => appeal && a("bdi", { children: appeal })
 		}
 	];
 	if (may("support")) columns.push({
-		text: t("decide"),
+		text: t$3("decide"),
 		width: "19rem",
 		acts: true,
 		show: (ban) => a(BanActs, {
@@ -9371,7 +7295,7 @@ var Bans = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t("which"),
+			label: t$3("which"),
 			value: kind.value,
 			options: KINDS.map((value) => ({
 				value,
@@ -9381,129 +7305,241 @@ var Bans = () => {
 				kind.value = value;
 			}
 		}), a(Tabled, {
-			label: t("bans"),
+			label: t$3("bans"),
 			of: rows,
 			columns,
 			keyOf: ({ subject }) => subject,
 			href: ({ subject }) => pageOf(subject),
 			empty: {
 				icon: "shield",
-				title: t("nobody_banned")
+				title: t$3("nobody_banned"),
+				text: t$3("nobody_banned_more")
 			}
 		})]
+	});
+};
+// src/core/texts/desk-join/index.ts
+var j = speakLoaded("desk-join");
+// src/desk/people/application.tsx
+var readApplications = () => answer("GET /v1/admin/applications");
+var PersonContact = ({ of: { account_id, name, verified } }) => a("div", {
+	class: "side wrap",
+	children: [
+		a("a", {
+			href: pageOf(account_id),
+			children: a("bdi", { children: name ?? shortOf(account_id) })
+		}),
+		a(Badge, {
+			kind: verified ? "good" : "warm",
+			icon: verified ? "check" : "alert",
+			children: j(verified ? "confirmed" : "unconfirmed")
+		}),
+		a(ShowContact, { account: account_id })
+	]
+});
+var Decide$1 = (props) => {
+	const { id, name, rejection, onDone } = props;
+	const approve = async () => {
+		try {
+			if (id.startsWith("res_")) await call("POST /v1/admin/restaurant/{id}/approve", { path: { id } });
+			else await call("POST /v1/admin/courier/{id}/approve", { path: { id } });
+			toast({
+				text: t$3("approved"),
+				kind: "good"
+			});
+			await onDone();
+			await load();
+		} catch (error) {
+			toast({
+				text: said(error),
+				kind: "bad"
+			});
+		}
+	};
+	const reject = may("operator") ? a(Button, {
+		label: `${j("reject")}: ${name}`,
+		onPress: () => openOver(a(Reject, { ...props })),
+		children: j("reject")
+	}) : a(Badge, {
+		kind: "warm",
+		children: t$3("is_new")
+	});
+	return a("div", {
+		class: "side wrap",
+		children: [may("operator") && a(Button, {
+			kind: "main",
+			label: `${t$3("approve")}: ${name}`,
+			onPress: approve,
+			children: t$3("approve")
+		}), rejection == null ? reject : a("p", { children: [
+			a(Badge, {
+				kind: "bad",
+				children: j("rejected")
+			}),
+			" ",
+			a("bdi", { children: rejection })
+		] })]
+	});
+};
+var Reject = ({ id, name, onDone }) => {
+	const reason = useText();
+	const reject = async () => {
+		const asked = {
+			path: { id },
+			body: { reason: reason.value }
+		};
+		if (id.startsWith("res_")) await call("POST /v1/admin/restaurant/{id}/reject", asked);
+		else await call("POST /v1/admin/courier/{id}/reject", asked);
+		await onDone();
+		await load();
+	};
+	return a(Deed, {
+		bad: true,
+		title: j("reject_title", { name }),
+		act: j("reject"),
+		done: j("rejected"),
+		waits: reason.value.trim() === "",
+		onDo: reject,
+		children: a(Reason, {
+			value: reason,
+			hint: j("reject_hint")
+		})
 	});
 };
 // src/desk/people/directory.tsx
 var Restaurants = () => {
 	const words = useText();
-	const rows = useRows("all", async () => ({ data: await restaurants() }));
+	const rows = useRows("all", async () => ({ data: await restaurants("fresh") }));
+	const applications = useContent("applications/all", readApplications).value?.data;
+	const state = ({ restaurant_id: id, open, sample }) => {
+		const applied = applications?.find(({ restaurant_id }) => restaurant_id === id);
+		if (applied) return a(Unapproved, { rejection: applied.rejection });
+		if (sample) return a(Badge, { children: j("invented") });
+		return a(Badge, {
+			kind: open ? "good" : "plain",
+			children: t$3(open ? "is_open" : "is_closed")
+		});
+	};
 	return a("div", {
 		class: "stack",
-		children: [a(Field, {
-			bare: true,
-			icon: "search",
-			label: t("narrow"),
-			placeholder: t("narrow"),
-			value: words
-		}), a(Tabled, {
-			label: t("restaurants"),
-			of: rows,
-			where: ({ name, address }) => like(`${name} ${address}`, words.value),
-			empty: {
-				icon: "pot",
-				title: t("no_restaurants")
-			},
-			keyOf: ({ restaurant_id }) => restaurant_id,
-			href: ({ restaurant_id: id }) => pageOf(id),
-			columns: [
-				{
-					text: t("name"),
-					width: 2,
-					show: ({ name }) => a("bdi", { children: name })
+		children: [
+			may("operator") && a("div", {
+				class: "side",
+				children: a(Button, {
+					icon: "add",
+					onPress: () => openOver(a(Later, { page: "NewRestaurantSheet" })),
+					children: j("new_restaurant")
+				})
+			}),
+			a(Field, {
+				bare: true,
+				icon: "search",
+				label: t$3("narrow"),
+				placeholder: t$3("narrow"),
+				value: words
+			}),
+			a(Tabled, {
+				label: t$3("restaurants"),
+				of: rows,
+				where: ({ name, address }) => like(`${name} ${address}`, words.value),
+				empty: {
+					icon: "pot",
+					title: t$3("no_restaurants")
 				},
-				{
-					text: t("address"),
-					width: 2,
-					show: ({ address }) => a("bdi", { children: address })
-				},
-				{
-					text: t("state"),
-					show: ({ open }) => a(Badge, {
-						kind: open ? "good" : "plain",
-						children: t(open ? "is_open" : "is_closed")
-					})
-				},
-				{
-					text: t("stars"),
-					width: "7rem",
-					number: true,
-					show: ({ rating, rating_count: of }) => rating ? `${count$1(rating, 1)} (${count$1(of)})` : "–"
-				}
-			]
-		})]
+				keyOf: ({ restaurant_id }) => restaurant_id,
+				href: ({ restaurant_id: id }) => pageOf(id),
+				columns: [
+					{
+						text: t$3("name"),
+						width: 2,
+						show: ({ name }) => a("bdi", { children: name })
+					},
+					{
+						text: t$3("address"),
+						width: 2,
+						show: ({ address }) => a("bdi", { children: address })
+					},
+					{
+						text: t$3("state"),
+						width: 1.5,
+						show: state
+					},
+					{
+						text: t$3("stars"),
+						width: "7rem",
+						number: true,
+						show: ({ rating, rating_count: of }) => rating ? `${count$1(rating, 1)} (${count$1(of)})` : "–"
+					}
+				]
+			})
+		]
 	});
 };
-var stateOf = ({ approved, online, carrying, offered }) => {
-	if (!approved) return a(Badge, {
-		kind: "warm",
-		children: t("is_new")
+var Unapproved = ({ rejection }) => rejection == null ? a(Badge, {
+	kind: "warm",
+	children: t$3("is_new")
+}) : a(Badge, {
+	kind: "bad",
+	children: j("rejected")
+});
+var stateOf = (of) => {
+	const { approved, awaits_approval, rejection, online, carrying, offered } = of;
+	if (awaits_approval || rejection != null) return a(Unapproved, { rejection });
+	if (!approved) return a(Badge, { children: j("erased") });
+	if (of.quarantined) return a(Badge, {
+		kind: "bad",
+		children: t$3("quarantined")
 	});
-	if (!online) return a(Badge, { children: t("off_shift") });
+	if (!online) return a(Badge, { children: t$3("off_shift") });
 	if (carrying.length > 0) return a(Badge, {
 		kind: "warm",
-		children: t("carries", { count: carrying.length })
+		children: t$3("carries", { count: carrying.length })
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t(offered ? "is_asked" : "free")
+		children: t$3(offered ? "is_asked" : "free")
 	});
 };
-var read = async () => {
+var read$1 = async () => {
 	const { data } = (await readCouriers()).value;
 	return { data: data.toSorted((a, b) => Number(b.online) - Number(a.online)) };
 };
 var Couriers = () => {
 	const words = useText();
-	const rows = useRows("all", read);
+	const rows = useRows("all", read$1);
 	useTold({ types: ["courier.", "delivery."] }, () => rows.again());
 	return a("div", {
 		class: "stack",
 		children: [a(Field, {
 			bare: true,
 			icon: "search",
-			label: t("narrow"),
-			placeholder: t("narrow"),
+			label: t$3("narrow"),
+			placeholder: t$3("narrow"),
 			value: words
 		}), a(Tabled, {
-			label: t("couriers"),
+			label: t$3("couriers"),
 			of: rows,
-			where: ({ courier_id: id, vehicle }) => like(`${id} ${say("vehicle", vehicle)}`, words.value),
+			where: ({ courier_id: id, name, vehicle }) => like(`${name ?? ""} ${id} ${say("vehicle", vehicle)}`, words.value),
 			empty: {
 				icon: "bike",
-				title: t("no_couriers")
+				title: t$3("no_couriers")
 			},
 			keyOf: ({ courier_id }) => courier_id,
 			href: ({ courier_id: id }) => pageOf(id),
 			columns: [
 				{
-					text: t("courier"),
-					show: ({ courier_id: id }) => shortOf(id)
+					text: t$3("courier"),
+					width: 2,
+					show: ({ courier_id: id, name }) => a("bdi", { children: name ?? courierName(id) })
 				},
 				{
-					text: t("vehicle"),
+					text: t$3("vehicle"),
 					show: ({ vehicle }) => say("vehicle", vehicle)
 				},
 				{
-					text: t("state"),
+					text: t$3("state"),
 					width: 1.5,
 					show: stateOf
-				},
-				{
-					text: t("account"),
-					show: ({ account_id: id }) => a("a", {
-						href: pageOf(id),
-						children: shortOf(id)
-					})
 				}
 			]
 		})]
@@ -9522,7 +7558,7 @@ var Score = ({ of }) => {
 };
 var Held = ({ of: { measure } }) => measure ? a(Badge, {
 	kind: "bad",
-	children: [say("measure", measure.action), measure.until && `, ${t("until")} ${date(measure.until)}`]
+	children: [say("measure", measure.action), measure.until && `, ${t$3("until")} ${date(measure.until)}`]
 }) : null;
 var worst = ({ parts }) => parts.filter(({ lost }) => lost > 0).toSorted((a, b) => b.lost - a.lost).map(({ part, lost }) => `${say("flaw", part)} −${lost}`).join(", ");
 var QualityList = () => {
@@ -9538,46 +7574,47 @@ var QualityList = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t("which"),
+			label: t$3("which"),
 			value: kind.value,
 			options: ["restaurant", "courier"].map((value) => ({
 				value,
-				text: t(`${value}s`)
+				text: t$3(`${value}s`)
 			})),
 			onChange: (value) => {
 				kind.value = value;
 			}
 		}), a(Tabled, {
-			label: t("quality"),
+			label: t$3("quality"),
 			of: rows,
 			empty: {
 				icon: "chart",
-				title: t("no_quality")
+				title: t$3("no_quality"),
+				text: t$3("no_score")
 			},
 			keyOf: ({ subject }) => subject,
 			href: ({ subject }) => pageOf(subject),
 			columns: [
 				{
-					text: t("name"),
+					text: t$3("name"),
 					width: 1.5,
-					show: ({ subject }) => a("bdi", { children: nameOf$1(subject) })
+					show: ({ subject }) => a("bdi", { children: nameOf$2(subject) })
 				},
 				{
-					text: t("score"),
+					text: t$3("score"),
 					width: "5rem",
 					show: ({ score }) => a(Score, { of: score })
 				},
 				{
-					text: t("lost_for"),
+					text: t$3("lost_for"),
 					width: 2.5,
 					show: worst
 				},
 				{
-					text: t("measure"),
+					text: t$3("measure"),
 					show: (of) => a(Held, { of })
 				},
 				{
-					text: t("orders"),
+					text: t$3("orders"),
 					width: "5rem",
 					number: true,
 					show: ({ orders }) => count$1(orders)
@@ -9601,7 +7638,7 @@ var QualityCard = ({ of, onDone }) => {
 					a("h2", {
 						class: "grow",
 						children: [
-							t("quality"),
+							t$3("quality"),
 							" ",
 							a(Score, { of: score })
 						]
@@ -9612,14 +7649,14 @@ var QualityCard = ({ of, onDone }) => {
 							of,
 							onDone
 						})),
-						children: t("take_measure")
+						children: t$3("take_measure")
 					})
 				]
 			}),
 			measure?.reason && a("bdi", { children: measure.reason }),
 			a("p", {
 				class: "soft small",
-				children: score == null ? t("no_score") : t("orders_in_days", {
+				children: score == null ? t$3("no_score") : t$3("orders_in_days", {
 					count: orders,
 					days
 				})
@@ -9679,17 +7716,17 @@ var MeasureDeed = ({ of, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t("take_measure"),
-		what: value ? say(isCourier ? "courier" : "kitchen", value) : t("measure_what"),
-		act: value ? say("do", value) : t("take_measure"),
+		title: t$3("take_measure"),
+		what: value ? say(isCourier ? "courier" : "kitchen", value) : t$3("measure_what"),
+		act: value ? say("do", value) : t$3("take_measure"),
 		bad: value === "pause" || value === "hide",
-		done: t("decided"),
+		done: t$3("decided"),
 		waits: !(value && reason.value.trim()),
 		onDo: act,
 		children: [
 			a(OneOf, {
 				chips: true,
-				label: t("measure"),
+				label: t$3("measure"),
 				value,
 				options: options.map((one) => ({
 					value: one,
@@ -9701,16 +7738,59 @@ var MeasureDeed = ({ of, onDone }) => {
 			}),
 			value !== "clear" && a(Until, {
 				value: until,
-				hint: t("until_taken_back")
+				hint: t$3("until_taken_back")
 			}),
 			a(Reason, {
 				value: reason,
-				hint: t("reason_for_them")
+				hint: t$3("reason_for_them")
+			})
+		]
+	});
+};
+// src/desk/people/colleague.tsx
+var FindColleague = ({ onFound }) => {
+	const [typed, asked] = [useText(), useText()];
+	const people = usePeople(asked.value);
+	const find = (event) => {
+		event.preventDefault();
+		if (asked.value === typed.value.trim()) people.again();
+		asked.value = typed.value.trim();
+	};
+	const link = a("code", { children: location.origin + pages.to("now") });
+	return a(Sheet, {
+		title: t$3("add_colleague"),
+		onClose: closeOver,
+		children: [
+			a("p", { children: t$3.parts("colleague_steps", { link }) }),
+			a("form", {
+				class: "stack",
+				onSubmit: find,
+				children: [a(Field, {
+					label: t$3("colleague_contact"),
+					value: typed,
+					autocomplete: "off"
+				}), a(Submit, {
+					icon: "search",
+					children: t$3("find")
+				})]
+			}),
+			asked.value && a(Listed, {
+				of: people,
+				empty: {
+					icon: "person",
+					title: t$3("nothing_found", { text: asked.value })
+				},
+				children: (found) => a(Rows$1, { children: found.map((one) => a(Row, {
+					title: a("bdi", { children: one.name }),
+					detail: t$3("compare_id", { id: shortOf(one.account_id) }),
+					onPress: () => onFound(one)
+				}, one.account_id)) })
 			})
 		]
 	});
 };
 // src/desk/people/roles.tsx
+var FOUNDED = "founded the city";
 var ROLES = [
 	"auditor",
 	"support",
@@ -9720,112 +7800,128 @@ var Roles = () => {
 	const rows = useRows("roles", () => call("GET /v1/admin/roles"));
 	const again = () => rows.again();
 	useTold({ types: ["role."] }, again);
+	const give = ({ account_id, name }) => openOver(a(RoleDeed, {
+		id: account_id,
+		name,
+		onDone: again
+	}));
+	const nameOf = (id) => rows.all?.find((one) => one.account_id === id)?.name ?? shortOf(id);
 	const columns = [
 		{
-			text: t("account"),
-			show: ({ account_id: id }) => shortOf(id)
+			text: t$3("name"),
+			width: 1.5,
+			show: ({ account_id: id }) => a("bdi", { children: nameOf(id) })
 		},
 		{
-			text: t("role"),
+			text: t$3("role"),
 			width: 1.5,
 			show: ({ role, holds }) => a($, { children: [
 				say("role", role),
 				" ",
 				!holds && a(Badge, {
 					kind: "warm",
-					children: t("second_missing")
+					children: t$3("second_missing")
 				})
 			] })
 		},
 		{
-			text: t("reason"),
+			text: t$3("reason"),
 			width: 2,
-			show: ({ reason }) => a("bdi", { children: reason })
+			show: ({ reason }) => a("bdi", { children: reason === FOUNDED ? t$3("founded") : reason })
 		},
 		{
-			text: t("given_by"),
+			text: t$3("given_by"),
 			show: ({ by }) => a("a", {
 				href: pageOf(by),
-				children: shortOf(by)
+				children: nameOf(by)
 			})
 		},
 		{
-			text: t("until"),
+			text: t$3("until"),
 			width: "9.5rem",
-			show: ({ until }) => until ? date(until) : t("for_good_short")
+			show: ({ until }) => until ? date(until) : t$3("for_good_short")
 		}
 	];
 	if (may("operator")) columns.push({
-		text: t("decide"),
-		width: "13rem",
+		text: t$3("decide"),
+		width: "18rem",
 		acts: true,
 		show: (role) => a(RoleActs, {
 			of: role,
 			onDone: again
 		})
 	});
-	return a(Tabled, {
-		label: t("roles"),
-		of: rows,
-		columns,
-		keyOf: ({ account_id, holds }) => `${account_id}${holds}`,
-		href: ({ account_id: id }) => pageOf(id),
-		empty: {
-			icon: "people",
-			title: t("no_roles")
-		}
+	return a("div", {
+		class: "stack",
+		children: [may("operator") && a("div", { children: a(Button, {
+			icon: "add",
+			onPress: () => openOver(a(FindColleague, { onFound: give })),
+			children: t$3("add_colleague")
+		}) }), a(Tabled, {
+			label: t$3("roles"),
+			of: rows,
+			columns,
+			keyOf: ({ account_id, holds }) => `${account_id}${holds}`,
+			href: ({ account_id: id }) => pageOf(id),
+			empty: {
+				icon: "people",
+				title: t$3("no_roles")
+			}
+		})]
 	});
 };
 var RoleActs = ({ of, onDone }) => {
-	const { account_id: id, role, holds } = of;
-	return a($, { children: [!holds && a(Button, {
+	const { account_id: id, name, by, holds } = of;
+	return a($, { children: [!holds && by !== account.value && a(Button, {
 		onPress: () => openOver(a(RoleDeed, {
 			id,
-			first: role,
+			name,
+			asked: of,
 			onDone
 		})),
-		children: t("agree")
+		children: t$3("agree")
 	}), a(Button, {
 		kind: "bad",
 		onPress: () => openOver(a(EndRoleDeed, {
 			id,
+			name,
 			onDone
 		})),
-		children: t("end_role")
+		children: t$3("end_role")
 	})] });
 };
-var RoleDeed = ({ id, first, onDone }) => {
-	const role = useSignal(first);
-	const reason = useText();
-	const until = useText();
+var RoleDeed = ({ id, name, asked, onDone }) => {
+	const role = useSignal(asked?.role);
+	const reason = useText(asked?.reason ?? t$3("joins_team"));
+	const until = useText(lastDayOf(asked?.until));
 	const give = async () => {
+		const end = until.value === lastDayOf(asked?.until) ? asked?.until : endOf(until.value);
 		const body = {
 			role: role.value ?? "auditor",
 			reason: reason.value,
-			until: endOf(until.value)
+			until: end
 		};
 		const { holds } = await call("PUT /v1/admin/roles/{account_id}", {
 			path: { account_id: id },
 			body
 		});
 		await onDone();
-		return holds ? void 0 : t("second_needed");
+		return holds ? void 0 : t$3("second_needed");
 	};
 	return a(Deed, {
-		title: t("role_of", { who: shortOf(id) }),
-		what: say("can", role.value ?? "auditor"),
-		act: t("give_role"),
-		done: t("role_given"),
+		title: t$3("role_of", { who: name ?? shortOf(id) }),
+		act: t$3("give_role"),
+		done: t$3("role_given"),
 		waits: !(role.value && reason.value.trim()),
 		onDo: give,
 		children: [
 			a(OneOf, {
-				chips: true,
-				label: t("role"),
+				label: t$3("role"),
 				value: role.value,
 				options: ROLES.map((value) => ({
 					value,
-					text: say("role", value)
+					text: say("role", value),
+					detail: say("can", value)
 				})),
 				onChange: (value) => {
 					role.value = value;
@@ -9833,13 +7929,13 @@ var RoleDeed = ({ id, first, onDone }) => {
 			}),
 			a(Until, {
 				value: until,
-				hint: t("for_good")
+				hint: t$3("until_taken_back")
 			}),
 			a(Reason, { value: reason })
 		]
 	});
 };
-var EndRoleDeed = ({ id, onDone }) => {
+var EndRoleDeed = ({ id, name, onDone }) => {
 	const reason = useText();
 	const end = async () => {
 		const body = { reason: reason.value };
@@ -9851,10 +7947,10 @@ var EndRoleDeed = ({ id, onDone }) => {
 	};
 	return a(Deed, {
 		bad: true,
-		title: t("role_of", { who: shortOf(id) }),
-		what: t("end_role_what"),
-		act: t("end_role"),
-		done: t("role_ended"),
+		title: t$3("role_of", { who: name ?? shortOf(id) }),
+		what: t$3("end_role_what"),
+		act: t$3("end_role"),
+		done: t$3("role_ended"),
 		waits: !reason.value.trim(),
 		onDo: end,
 		children: a(Reason, { value: reason })
@@ -9874,17 +7970,17 @@ var PeoplePage = ({ part = "restaurants" }) => {
 	if (!open) return a(Lost, { start: pages.to("people") });
 	const parts = NAMES$1.map((name) => ({
 		name,
-		text: t(name),
+		text: t$3(name),
 		href: pages.to("list", { part: name })
 	}));
 	const Page = LISTS[open];
 	return a(Parts, {
-		label: t("people"),
+		label: t$3("people"),
 		parts,
 		open,
 		children: [a("p", {
 			class: "soft hint",
-			children: t("find_people")
+			children: t$3("find_people")
 		}), a(Page, {})]
 	});
 };
@@ -9897,7 +7993,7 @@ var saveFile = (name, text, type) => {
 	URL.revokeObjectURL(link.href);
 };
 // src/desk/people/person.tsx
-var personName = (id) => contentOf(`person/${id}`).value?.accounts[0]?.name ?? t("account");
+var personName = (id) => contentOf(`person/${id}`).value?.accounts[0]?.name ?? t$3("account");
 var Person = ({ id }) => a(Shown, {
 	name: `person/${id}`,
 	read: () => answer("GET /v1/admin/accounts", { query: { q: id } }),
@@ -9907,8 +8003,8 @@ var Person = ({ id }) => a(Shown, {
 		since: found.created_at
 	}) : a(Empty, {
 		icon: "person",
-		title: t("person_gone"),
-		children: t("person_gone_more")
+		title: t$3("person_gone"),
+		children: t$3("person_gone_more")
 	})
 });
 var PersonView = ({ id, name, since }) => {
@@ -9928,50 +8024,54 @@ var PersonView = ({ id, name, since }) => {
 		children: [
 			a("section", {
 				class: "card side wrap top",
-				children: [a(Facts, { of: [
-					[t("since_when"), date(since)],
-					[t("id"), a("code", { children: id }, "id")],
-					[t("role"), role && say("role", role.role)],
-					[t("courier"), rider && a("a", {
-						href: pageOf(rider.courier_id),
-						children: shortOf(rider.courier_id)
-					})],
-					[t("charged_orders"), owed && count$1(owed.charged_orders)],
-					[t("debt"), owed && money(owed.debt)]
-				] }), a("div", {
-					class: "side wrap grow ends",
-					children: [
-						may("support") && owed && owed.debt.amount > 0 && a(Button, {
-							onPress: () => openOver(a(DebtDeed, {
-								of: owed,
-								onDone: () => tab.again()
-							})),
-							children: t("clear_debt")
-						}),
-						may("operator") && a(Button, {
-							onPress: () => openOver(a(RoleDeed, {
+				children: [
+					a(Facts, { of: [
+						[t$3("since_when"), date(since)],
+						[t$3("id"), a("code", { children: id }, "id")],
+						[t$3("role"), role && say("role", role.role)],
+						[t$3("courier"), rider && a("a", {
+							href: pageOf(rider.courier_id),
+							children: courierName(rider.courier_id)
+						})],
+						[t$3("charged_orders"), owed && count$1(owed.charged_orders)],
+						[t$3("debt"), owed && money(owed.debt)]
+					] }),
+					a(ShowContact, { account: id }),
+					a("div", {
+						class: "side wrap grow ends",
+						children: [
+							may("support") && owed && owed.debt.amount > 0 && a(Button, {
+								onPress: () => openOver(a(DebtDeed, {
+									of: owed,
+									onDone: () => tab.again()
+								})),
+								children: t$3("clear_debt")
+							}),
+							may("operator") && a(Button, {
+								onPress: () => openOver(a(RoleDeed, {
+									id,
+									onDone: () => roles.again()
+								})),
+								children: t$3("give_role")
+							}),
+							may("operator") && role && a(Button, {
+								kind: "bad",
+								onPress: () => openOver(a(EndRoleDeed, {
+									id,
+									onDone: () => roles.again()
+								})),
+								children: t$3("end_role")
+							}),
+							may("operator") && a(Data, {
 								id,
-								onDone: () => roles.again()
-							})),
-							children: t("give_role")
-						}),
-						may("operator") && role && a(Button, {
-							kind: "bad",
-							onPress: () => openOver(a(EndRoleDeed, {
-								id,
-								onDone: () => roles.again()
-							})),
-							children: t("end_role")
-						}),
-						may("operator") && a(Data, {
-							id,
-							name
-						}),
-						a(BanState, { subject: id })
-					]
-				})]
+								name
+							}),
+							a(BanState, { subject: id })
+						]
+					})
+				]
 			}),
-			a("h2", { children: t("orders") }),
+			a("h2", { children: t$3("orders") }),
 			a(OrdersOf, { account_id: id })
 		]
 	});
@@ -9993,16 +8093,16 @@ var DebtDeed = ({ of, onDone }) => {
 	};
 	const amount = money(of.debt);
 	return a(Deed, {
-		title: t("clear_debt"),
-		what: how.value === "paid" ? t("debt_paid_what", { amount }) : t("debt_gone_what", { amount }),
-		act: t("clear_debt"),
-		done: t("debt_cleared"),
+		title: t$3("clear_debt"),
+		what: how.value === "paid" ? t$3("debt_paid_what", { amount }) : t$3("debt_gone_what", { amount }),
+		act: t$3("clear_debt"),
+		done: t$3("debt_cleared"),
 		waits: !reason.value.trim(),
 		onDo: clear,
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t("clear_debt"),
+			label: t$3("clear_debt"),
 			value: how.value,
 			options: ["paid", "forgiven"].map((value) => ({
 				value,
@@ -10016,14 +8116,14 @@ var DebtDeed = ({ of, onDone }) => {
 };
 var Data = ({ id, name }) => a($, { children: [a(Button, {
 	onPress: () => openOver(a(ExportDeed, { id })),
-	children: t("export")
+	children: t$3("export")
 }), a(Button, {
 	kind: "bad",
 	onPress: () => openOver(a(EraseDeed, {
 		id,
 		name
 	})),
-	children: t("erase")
+	children: t$3("erase")
 })] });
 var ExportDeed = ({ id }) => {
 	const reason = useText();
@@ -10036,15 +8136,15 @@ var ExportDeed = ({ id }) => {
 		saveFile(`${id}.json`, JSON.stringify(archive, null, 2), "application/json");
 	};
 	return a(Deed, {
-		title: t("export"),
-		what: t("export_what"),
-		act: t("export_act"),
-		done: t("exported"),
+		title: t$3("export"),
+		what: t$3("export_what"),
+		act: t$3("export_act"),
+		done: t$3("exported"),
 		waits: !reason.value.trim(),
 		onDo: read,
 		children: a(Reason, {
 			value: reason,
-			hint: t("letter")
+			hint: t$3("letter")
 		})
 	});
 };
@@ -10058,99 +8158,31 @@ var EraseDeed = ({ id, name }) => {
 			path: { account_id: id },
 			body
 		});
-		return t("erased", { index: `${index}` });
+		return t$3("erased", { index: `${index}` });
 	};
 	return a(Deed, {
 		bad: true,
-		title: t("erase_title", { name }),
-		what: t("erase_what"),
-		act: t("erase_act"),
-		done: t("decided"),
+		title: t$3("erase_title", { name }),
+		what: t$3("erase_what"),
+		act: t$3("erase_act"),
+		done: t$3("decided"),
 		waits: !reason.value.trim() || again.value.trim().toUpperCase() !== end,
 		onDo: erase,
 		children: [a(Reason, {
 			value: reason,
-			hint: t("letter")
+			hint: t$3("letter")
 		}), a(Field, {
-			label: t("type_again", { end }),
+			label: t$3("type_again", { end }),
 			value: again,
 			autocomplete: "off",
 			maxLength: 4
 		})]
 	});
 };
-// src/desk/queues/approvals.tsx
-var AT_ONCE = 8;
-var kitchens = async () => {
-	const closed = (await restaurants("fresh")).filter(({ open, next_open: next }) => !open && !next);
-	const found = [];
-	for (let at = 0; at < closed.length; at += AT_ONCE) {
-		const some = closed.slice(at, at + AT_ONCE);
-		const ask = ({ restaurant_id: id }) => call("GET /v1/restaurants/{id}", { path: { id } });
-		found.push(...await Promise.all(some.map(ask)));
-	}
-	return found.filter(({ approved }) => !approved).map(({ restaurant_id: id, name, address, dish_count: count }) => ({
-		id,
-		name,
-		detail: `${address} · ${t("dishes", { count })}`
-	}));
-};
-var riders = async () => {
-	const { value } = await readCouriers();
-	const isNew = ({ approved }) => !approved;
-	return value.data.filter(isNew).map(({ courier_id: id, vehicle }) => ({
-		id,
-		name: t("courier_name", { id: shortOf(id) }),
-		detail: say("vehicle", vehicle)
-	}));
-};
-var approve = async (id) => {
-	try {
-		if (id.startsWith("res_")) await call("POST /v1/admin/restaurant/{id}/approve", { path: { id } });
-		else await call("POST /v1/admin/courier/{id}/approve", { path: { id } });
-		toast({
-			text: t("approved"),
-			kind: "good"
-		});
-		await load();
-	} catch (error) {
-		toast({
-			text: said(error),
-			kind: "bad"
-		});
-	}
-};
-var Approvals = () => {
-	const rows = useRows("new", async () => ({ data: [...await riders(), ...await kitchens()] }));
-	const again = () => rows.again();
-	useTold({ types: ["restaurant.put", "courier.signed_up"] }, again);
-	return a(Listed, {
-		of: rows,
-		empty: {
-			icon: "check",
-			title: t("nobody_new")
-		},
-		children: (all) => a(Rows$1, { children: all.map(({ id, name, detail }) => a(Row, {
-			title: a("a", {
-				href: pageOf(id),
-				children: a("bdi", { children: name })
-			}),
-			detail,
-			end: may("operator") && a(Button, {
-				label: `${t("approve")}: ${name}`,
-				onPress: async () => {
-					await approve(id);
-					await again();
-				},
-				children: t("approve")
-			})
-		}, id)) })
-	});
-};
 // src/desk/people/work.tsx
 var workName = (id) => {
-	if (id.startsWith("cou_")) return t("courier_name", { id: shortOf(id) });
-	return contentOf(`restaurant/${id}`).value?.name ?? t("restaurant");
+	if (id.startsWith("cou_")) return courierName(id);
+	return contentOf(`restaurant/${id}`).value?.name ?? t$3("restaurant");
 };
 var Work = ({ id }) => id.startsWith("cou_") ? a(CourierPage, { id }) : a(RestaurantPage, { id });
 var Marks = ({ id }) => {
@@ -10167,24 +8199,26 @@ var Marks = ({ id }) => {
 		})
 	});
 };
-var Approve = ({ id, onDone }) => {
-	if (!may("operator")) return a(Badge, {
-		kind: "warm",
-		children: t("is_new")
-	});
-	return a(Button, {
-		kind: "main",
-		onPress: async () => {
-			await approve(id);
-			await onDone();
-		},
-		children: t("approve")
+var Application = ({ place, onDone }) => {
+	const id = place.restaurant_id;
+	const all = useContent("applications/all", readApplications);
+	const again = () => all.refresh(readApplications);
+	useTold({
+		types: ["restaurant."],
+		id
+	}, again);
+	const { rejection } = all.value?.data.find(({ restaurant_id }) => restaurant_id === id) ?? {};
+	return a(Decide$1, {
+		id,
+		name: place.name,
+		rejection,
+		onDone: () => Promise.all([onDone(), again()])
 	});
 };
 var RestaurantPage = ({ id }) => {
 	const name = `restaurant/${id}`;
 	const read = () => answer("GET /v1/restaurants/{id}", { path: { id } });
-	const again = () => contentOf(name).load(read);
+	const again = () => contentOf(name).refresh(read);
 	useTold({
 		types: ["restaurant."],
 		id
@@ -10197,53 +8231,25 @@ var RestaurantPage = ({ id }) => {
 			children: [
 				a("header", {
 					class: "side wrap ends",
-					children: [!place.approved && a(Approve, {
-						id,
+					children: [!place.approved && a(Application, {
+						place,
 						onDone: again
 					}), a(BanState, { subject: id })]
 				}),
-				a("div", {
-					class: "columns",
-					children: [a("section", {
-						class: "card stack",
-						children: [
-							a(MapView, {
-								still: true,
-								label: t("address"),
-								pins: [{
-									name: id,
-									at: place.position,
-									label: place.name,
-									icon: "pot"
-								}]
-							}),
-							a(Facts, { of: [
-								[t("state"), t(place.open ? "is_open" : "is_closed")],
-								[t("why"), place.delivery.reason && say("closed", place.delivery.reason)],
-								[t("address"), a("bdi", { children: place.address }, "address")],
-								[t("menu"), t("dishes", { count: place.dish_count })],
-								[t("id"), a("code", { children: id }, "id")]
-							] }),
-							may("support") && a(Staff, { id })
-						]
-					}), a(Marks, { id })]
+				a(Later, {
+					page: "RestaurantCards",
+					place,
+					onChange: again
 				}),
-				a("h2", { children: t("orders") }),
+				place.approved && a(Marks, { id }),
+				a("h2", { children: t$3("orders") }),
 				a(OrdersOf, { restaurant_id: id })
 			]
 		})
 	});
 };
-var Staff = ({ id }) => a(Shown, {
-	name: `staff/${id}`,
-	read: () => answer("GET /v1/restaurant/{id}/staff", { path: { id } }),
-	children: ({ data }) => a(Facts, { of: data.map(({ account_id: who, name, role }) => [say("staff", role), a("a", {
-		href: pageOf(who),
-		children: a("bdi", { children: name ?? shortOf(who) })
-	}, who)]) })
-});
 var CourierPage = ({ id }) => {
-	const again = () => couriers().load(readCouriers);
+	const again = () => couriers().refresh(readCouriers);
 	useTold({
 		types: ["courier.", "delivery."],
 		id
@@ -10253,43 +8259,106 @@ var CourierPage = ({ id }) => {
 		read: readCouriers,
 		children: ({ data }) => {
 			const courier = data.find(({ courier_id }) => courier_id === id);
-			if (!courier) return a("p", { children: t("courier_gone") });
-			const { account_id, approved, online, position, vehicle, carrying } = courier;
+			if (!courier) return a("p", { children: t$3("courier_gone") });
+			const { online, position, vehicle, carrying } = courier;
 			return a("div", {
 				class: "stack apart",
 				children: [a("header", {
 					class: "side wrap ends",
-					children: [!approved && a(Approve, {
+					children: [(courier.awaits_approval || courier.rejection != null) && a(Decide$1, {
 						id,
+						name: courierName(id),
+						rejection: courier.rejection,
 						onDone: again
 					}), a(BanState, { subject: id })]
 				}), a("div", {
 					class: "columns",
 					children: [a("section", {
 						class: "card stack",
-						children: [position && a(MapView, {
-							still: true,
-							label: t("courier"),
-							pins: [{
-								name: id,
-								at: position,
-								label: t("courier"),
-								icon: "bike"
-							}]
-						}), a(Facts, { of: [
-							[t("state"), t(online ? "on_shift" : "off_shift")],
-							[t("vehicle"), say("vehicle", vehicle)],
-							[t("carries_now"), carrying.length],
-							[t("account"), a("a", {
-								href: pageOf(account_id),
-								children: shortOf(account_id)
-							}, "account")],
-							[t("id"), a("code", { children: id }, "id")]
-						] })]
+						children: [
+							a(PersonContact, { of: courier }),
+							position && a(MapView, {
+								still: true,
+								label: t$3("courier"),
+								pins: [{
+									name: id,
+									at: position,
+									label: t$3("courier"),
+									icon: "bike"
+								}]
+							}),
+							a(Facts, { of: [
+								[t$3("state"), t$3(online ? "on_shift" : "off_shift")],
+								[t$3("vehicle"), say("vehicle", vehicle)],
+								[t$3("carries_now"), carrying.length],
+								[t$3("id"), a("code", { children: id }, "id")]
+							] })
+						]
 					}), a(Marks, { id })]
 				})]
 			});
 		}
+	});
+};
+// src/core/texts/reviews/index.ts
+var r = speakLoaded("reviews");
+// src/desk/queues/approvals.tsx
+var read = async () => {
+	const [couriers, restaurants] = await Promise.all([readCouriers(), readApplications()]);
+	const people = couriers.value.data.filter(({ awaits_approval }) => awaits_approval).map((courier) => ({
+		id: courier.courier_id,
+		name: courier.name ?? courierName(courier.courier_id),
+		detail: `${t$3("courier")} · ${say("vehicle", courier.vehicle)}`,
+		people: [courier]
+	}));
+	const places = restaurants.value.data.filter(({ rejection }) => rejection == null).map(({ restaurant_id: id, name, address, dish_count: count, owners }) => ({
+		id,
+		name,
+		detail: `${address} · ${t$3("dishes", { count })}`,
+		people: owners
+	}));
+	return { data: [...people, ...places] };
+};
+var EVENTS$1 = [
+	"restaurant.",
+	"courier.signed_up",
+	"courier.approved",
+	"courier.rejected"
+];
+var Approvals = () => {
+	const rows = useRows("new", read);
+	const again = () => rows.again();
+	useTold({ types: EVENTS$1 }, again);
+	return a(Listed, {
+		of: rows,
+		empty: {
+			icon: "check",
+			title: t$3("nobody_new")
+		},
+		children: (all) => a("div", {
+			class: "cards",
+			children: all.map(({ id, name, detail, people }) => a("article", {
+				class: "card stack",
+				"aria-label": name,
+				children: [
+					a("h2", { children: a("bdi", { children: name }) }),
+					a("p", {
+						class: "soft",
+						children: a("bdi", { children: detail })
+					}),
+					id.startsWith("res_") && a("a", {
+						href: pageOf(id),
+						children: j("review")
+					}),
+					people.map((person) => a(PersonContact, { of: person }, person.account_id)),
+					a(Decide$1, {
+						id,
+						name,
+						onDone: again
+					})
+				]
+			}, id))
+		})
 	});
 };
 // src/desk/parts/cards.tsx
@@ -10321,20 +8390,20 @@ var Complaints = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t("which"),
+			label: t$3("which"),
 			value: state.value,
 			options: [
 				{
 					value: "contested",
-					text: t("to_decide")
+					text: t$3("to_decide")
 				},
 				{
 					value: "open",
-					text: t("with_kitchen")
+					text: t$3("with_kitchen")
 				},
 				{
 					value: "settled",
-					text: t("done_ones")
+					text: t$3("done_ones")
 				}
 			],
 			onChange: (value) => {
@@ -10344,7 +8413,8 @@ var Complaints = () => {
 			of: rows,
 			empty: {
 				icon: "check",
-				title: t("no_complaints")
+				title: t$3("no_complaints"),
+				text: t$3("no_complaints_more")
 			},
 			children: (claim) => a(ClaimCard, {
 				claim,
@@ -10353,91 +8423,177 @@ var Complaints = () => {
 		})]
 	});
 };
-// src/desk/queues/messages.tsx
-var Messages = () => {
-	const state = useSignal("failed");
-	const rows = useRows(state.value, (cursor) => call("GET /v1/admin/notices", { query: {
-		state: state.value,
+// src/start/review-state.tsx
+var ReviewState = ({ review }) => {
+	const { report, text_hidden: isHidden, reply_hidden: isReplyHidden } = review;
+	if (!(report || isHidden || isReplyHidden)) return null;
+	return a("p", {
+		class: "side wrap",
+		children: [
+			report && !isHidden && a(Badge, {
+				kind: report.decided ? "plain" : "warm",
+				children: r(report.decided ? "kept" : "reported")
+			}),
+			isHidden && a(Badge, {
+				kind: "bad",
+				children: r("text_hidden")
+			}),
+			isReplyHidden && a(Badge, {
+				kind: "bad",
+				children: r("reply_hidden")
+			}),
+			report && a("span", {
+				class: "soft small",
+				children: r.find(report.reason)
+			})
+		]
+	});
+};
+// src/desk/queues/reviews.tsx
+var DECISIONS = {
+	hide_text: { text_hidden: true },
+	keep_text: { text_hidden: false },
+	show_text: { text_hidden: false },
+	hide_reply: { reply_hidden: true },
+	show_reply: { reply_hidden: false }
+};
+var Reviews = () => {
+	const chosen = useSignal("reported");
+	const places = useSignal([]);
+	y$2(() => {
+		restaurants().catch(() => []).then((all) => {
+			places.value = all;
+		});
+	}, []);
+	const options = [
+		{
+			value: "reported",
+			text: r("list_reported")
+		},
+		{
+			value: "hidden",
+			text: r("list_hidden")
+		},
+		...places.value.map(({ restaurant_id: value, name }) => ({
+			value,
+			text: r("list_of", { name })
+		}))
+	];
+	return a("div", {
+		class: "stack",
+		children: [a(Choose, {
+			label: r("show"),
+			value: chosen,
+			options
+		}), a(ReviewList, { list: chosen.value ?? "reported" }, chosen.value)]
+	});
+};
+var ReviewList = ({ list }) => {
+	const which = list.startsWith("res_") ? { restaurant_id: list } : { hidden: list === "hidden" };
+	const rows = useRows(list, (cursor) => call("GET /v1/admin/reviews", { query: {
+		...which,
 		cursor,
 		limit: 100
 	} }));
-	const retry = async (id) => {
-		await sendAgain(id);
-		await rows.again();
-	};
-	const columns = [
-		{
-			text: t("message"),
-			width: 1.4,
-			show: ({ kind }) => say("notice", kind)
+	const again = () => Promise.all([rows.again(), load()]);
+	useTold({ types: ["rating."] }, again);
+	return a(Cards, {
+		of: rows,
+		empty: {
+			icon: "check",
+			title: r("none")
 		},
-		{
-			text: t("by_way"),
-			show: ({ channel }) => say("channel", channel)
-		},
-		{
-			text: t("recipient"),
-			show: ({ recipient }) => a("a", {
-				href: pageOf(recipient),
-				children: shortOf(recipient)
-			})
-		},
-		{
-			text: t("order"),
-			show: ({ order_id: id }) => id && a("a", {
-				href: pageOf(id),
-				children: shortOf(id)
-			})
-		},
-		{
-			text: t("when"),
-			show: ({ at }) => ago(at)
-		},
-		{
-			text: t("tries"),
-			width: "4rem",
-			number: true,
-			show: ({ tries }) => count$1(tries)
-		},
-		{
-			text: t("problem"),
-			width: 2,
-			show: ({ error }) => error
-		}
-	];
-	if (may("support")) columns.push({
-		text: t("send_again"),
-		width: "10rem",
-		acts: true,
-		show: ({ notice_id: id }) => a(Button, {
-			onPress: () => retry(id),
-			children: t("send_again")
-		})
+		children: (review) => a(ReviewCard, {
+			review,
+			onDone: again
+		}, review.rating_id)
 	});
-	return a("div", {
-		class: "stack",
-		children: [a(OneOf, {
-			chips: true,
-			bare: true,
-			label: t("which"),
-			value: state.value,
-			options: ["failed", "waiting"].map((value) => ({
-				value,
-				text: say("notices", value)
-			})),
-			onChange: (value) => {
-				state.value = value;
-			}
-		}), a(Tabled, {
-			label: t("messages"),
-			columns,
-			keyOf: ({ notice_id }) => notice_id,
-			of: rows,
-			empty: {
-				icon: "check",
-				title: t("no_messages")
-			}
-		})]
+};
+var decisionsOf = ({ text, reply, report, text_hidden, reply_hidden }) => {
+	const possible = [];
+	const waits = report?.decided === false;
+	if (text_hidden) possible.push("show_text");
+	else if (text || waits) possible.push("hide_text");
+	if (waits) possible.push("keep_text");
+	if (reply) possible.push(reply_hidden ? "show_reply" : "hide_reply");
+	return possible;
+};
+var ReviewCard = (props) => {
+	const { review } = props;
+	const { text, reply, order_id: order } = review;
+	return a("article", {
+		class: "card stack",
+		children: [
+			a("h2", { children: a("a", {
+				href: pageOf(review.restaurant_id),
+				children: a("bdi", { children: review.restaurant_name })
+			}) }),
+			a("p", {
+				class: "soft side wrap",
+				children: [a("span", { children: [
+					shared("stars", { count: review.stars }),
+					" · ",
+					date(review.rated_at)
+				] }), order && a("a", {
+					href: pageOf(order),
+					children: [
+						t$3("order"),
+						" ",
+						shortOf(order)
+					]
+				})]
+			}),
+			text && a("bdi", { children: text }),
+			reply && a("p", { children: [
+				a("span", {
+					class: "soft",
+					children: [r("reply"), ":"]
+				}),
+				" ",
+				a("bdi", { children: reply })
+			] }),
+			a(ReviewState, { review }),
+			isOwn(review) && a("p", {
+				class: "soft",
+				children: r("own_matter")
+			}),
+			mayJudge("support", review) && a("div", {
+				class: "side wrap",
+				children: decisionsOf(review).map((decision) => a(Button, {
+					onPress: () => openOver(a(Decide, {
+						...props,
+						decision
+					})),
+					children: r(decision)
+				}, decision))
+			})
+		]
+	});
+};
+var Decide = ({ review, decision, onDone }) => {
+	const reason = useText();
+	const decide = async () => {
+		const body = {
+			...DECISIONS[decision],
+			reason: reason.value.trim()
+		};
+		await call("POST /v1/admin/reviews/{rating_id}/moderate", {
+			path: { rating_id: review.rating_id },
+			body
+		});
+		await onDone();
+	};
+	return a(Deed, {
+		title: r(decision),
+		what: r("decision_hint"),
+		act: r(decision),
+		done: r("decided"),
+		waits: !reason.value.trim(),
+		onDo: decide,
+		children: a(Reason, {
+			value: reason,
+			hint: r("reason_hint")
+		})
 	});
 };
 // src/desk/queues/unsettled.tsx
@@ -10446,16 +8602,17 @@ var Unsettled = () => {
 	return a("div", {
 		class: "stack",
 		children: [a(Compare, { onDone: () => rows.again() }), a(Tabled, {
-			label: t("unsettled"),
+			label: t$3("unsettled"),
 			of: rows,
 			empty: {
 				icon: "check",
-				title: t("all_settled")
+				title: t$3("all_settled"),
+				text: t$3("all_settled_more")
 			},
 			keyOf: ({ payment_id }) => payment_id,
 			columns: [
 				{
-					text: t("order"),
+					text: t$3("order"),
 					width: "5rem",
 					show: ({ order_id: id }) => a("a", {
 						href: pageOf(id),
@@ -10463,25 +8620,25 @@ var Unsettled = () => {
 					})
 				},
 				{
-					text: t("state"),
+					text: t$3("state"),
 					width: 1.5,
 					show: ({ state }) => say("payment", state)
 				},
 				{
-					text: t("since_when"),
+					text: t$3("since_when"),
 					show: ({ created_at: at }) => ago(at)
 				},
 				{
-					text: t("amount"),
+					text: t$3("amount"),
 					number: true,
 					show: ({ amount }) => money(amount)
 				},
 				{
-					text: t("look"),
+					text: t$3("look"),
 					acts: true,
 					show: ({ payment_id: id }) => a(Button, {
 						onPress: () => openOver(a(PaymentSheet, { id })),
-						children: t("look")
+						children: t$3("look")
 					})
 				}
 			]
@@ -10506,15 +8663,15 @@ var Compare = ({ onDone }) => {
 			children: [
 				a("p", {
 					class: "grow",
-					children: t("compare_what")
+					children: t$3("compare_what")
 				}),
 				a(Button, {
 					onPress: () => compare(true),
-					children: t("compare")
+					children: t$3("compare")
 				}),
 				may("support") && typeof value === "object" && value.repaired.length > 0 && a(Button, {
 					onPress: () => compare(false),
-					children: t("repair")
+					children: t$3("repair")
 				})
 			]
 		}), a("div", {
@@ -10523,9 +8680,9 @@ var Compare = ({ onDone }) => {
 				class: "problem",
 				children: value
 			}), typeof value === "object" && a(Facts, { of: [
-				[t("checked"), value.checked],
-				[t("missed"), value.repaired.length],
-				...value.differences.map((one) => [`${say("differs", one.kind)} ${one.gateway_ref}`, t("differs", {
+				[t$3("checked"), value.checked],
+				[t$3("missed"), value.repaired.length],
+				...value.differences.map((one) => [`${say("differs", one.kind)} ${one.gateway_ref}`, t$3("differs", {
 					ours: one.ours,
 					theirs: one.theirs
 				})])
@@ -10543,8 +8700,12 @@ var QUEUES = {
 		page: () => a(Later, { page: "Fraud" }),
 		count: ({ fraud_cases }) => fraud_cases
 	},
+	reviews: {
+		page: Reviews,
+		count: (of) => of.reported_reviews ?? 0
+	},
 	messages: {
-		page: Messages,
+		page: () => a(Later, { page: "Messages" }),
 		count: ({ failed_notices }) => failed_notices
 	},
 	approvals: {
@@ -10558,25 +8719,37 @@ var QUEUES = {
 };
 var NAMES = Object.keys(QUEUES);
 var waiting = (counts) => counts ? NAMES.reduce((sum, name) => sum + QUEUES[name].count(counts), 0) : 0;
+var firstWaiting = (counts) => {
+	const part = counts && NAMES.find((name) => QUEUES[name].count(counts) > 0);
+	return part ? pages.to("queue", { part }) : pages.to("queues");
+};
+var EVENTS = [
+	"claim.",
+	"rating.",
+	"fraud.",
+	"courier.",
+	"restaurant."
+];
+var useCounts = (isWanted) => {
+	const count = async () => {
+		if (isWanted) await load();
+	};
+	y$2(() => void count(), [isWanted]);
+	useTold({ types: EVENTS }, count);
+};
 var QueuesPage = ({ part = "complaints" }) => {
-	useTold({ types: [
-		"claim.",
-		"fraud.",
-		"courier.",
-		"restaurant."
-	] }, () => overview().load(readOverview));
 	const open = NAMES.find((name) => name === part);
 	if (!open) return a(Lost, { start: pages.to("queues") });
 	const { counts } = overview().value ?? {};
 	const parts = NAMES.map((name) => ({
 		name,
-		text: t(name),
+		text: name === "reviews" ? r(name) : t$3(name),
 		href: pages.to("queue", { part: name }),
 		count: counts && QUEUES[name].count(counts)
 	}));
 	const { page: Page } = QUEUES[open];
 	return a(Parts, {
-		label: t("queues"),
+		label: t$3("queues"),
 		parts,
 		open,
 		children: a(Page, {})
@@ -10593,7 +8766,8 @@ var titleOf = (place, ways) => {
 	if (place.name === "order") return orderTitle(place.values.id);
 	if (place.name === "person") return personName(place.values.id);
 	if (place.name === "work") return workName(place.values.id);
-	if (place.name === "find") return t("find");
+	if (place.name === "account") return t$3("my_account");
+	if (place.name === "find") return t$3("find");
 	return ways.find(({ open }) => open)?.text ?? shared("page_unknown");
 };
 var backOf = ({ name, values }) => {
@@ -10607,6 +8781,14 @@ var Content = ({ place }) => {
 	switch (place.name) {
 		case "now": return a(Now, {});
 		case "find": return a(Found, { text: place.query.get("q") ?? "" }, place.query.get("q"));
+		case "account": return a("div", {
+			class: "own-account stack",
+			children: [
+				a(Later, { page: "AccountSettings" }),
+				a(SupportContact, {}),
+				a(LegalLinks, {})
+			]
+		});
 		case "orders": return a(Orders, { query: place.query });
 		case "order": return a(OrderPage, { id: place.values.id }, place.values.id);
 		case "plans": return a(Later, { page: "PlansPage" });
@@ -10634,17 +8816,32 @@ var Door = () => {
 	});
 	if (account.value === void 0) return a(Empty, {
 		icon: "lock",
-		title: t("for_operators"),
+		title: t$3("for_operators"),
 		action: button
 	});
 	if (me.value === void 0) return a(Skeleton, {});
+	const actions = a($, { children: [a(Button, {
+		kind: "main",
+		onPress: learnMe,
+		children: shared("try_again")
+	}), a(Button, {
+		onPress: () => logOut(),
+		children: shared("log_out")
+	})] });
 	return a(Empty, {
 		icon: "lock",
-		title: t("no_role"),
-		action: button,
-		children: t("ask_for_role")
+		title: t$3("no_role"),
+		action: actions,
+		children: t$3("ask_for_role", {
+			contact: me.value.contact ?? account.value,
+			id: shortOf(account.value)
+		})
 	});
 };
+var Login = ({ asked }) => a(LoginSheet, {
+	asked,
+	first: "password"
+});
 var Page = () => {
 	const place = pages.now.value;
 	const isAtWork = me.value?.operator != null;
@@ -10657,12 +8854,15 @@ var Page = () => {
 	y$2(() => {
 		if (account.value !== void 0) readMe().catch(() => void 0);
 	}, []);
+	useCounts(isAtWork && place.name !== "now");
+	useCourierNames(isAtWork);
 	useTold({ types: ["role."] }, () => readMe().catch(() => void 0));
 	y$2(closeOver, [place]);
+	const opening = useOpening();
 	const open = wayOf(place);
 	const { needs = [], counts } = overview().value ?? {};
 	const way = (name, icon) => ({
-		text: t(name),
+		text: t$3(name),
 		href: pages.to(name),
 		icon,
 		open: name === open
@@ -10676,20 +8876,28 @@ var Page = () => {
 		way("plans", "map"),
 		{
 			...way("queues", "list"),
+			href: firstWaiting(counts),
 			count: waiting(counts)
 		},
 		way("people", "people"),
-		way("city", "city")
+		{
+			...way("city", "city"),
+			...opening
+		}
 	];
 	return a(Frame, {
 		title: titleOf(place, ways),
-		app: city().value?.name ?? t("app"),
+		app: city().value?.name ?? t$3("app"),
 		ways: isAtWork ? ways : [],
 		menu: "side",
 		back: isAtWork ? backOf(place) : void 0,
 		full: place.name === "now",
-		tools: isAtWork && a(FindField, { text: place.query.get("q") ?? "" }),
-		login: { first: "password" },
+		tools: isAtWork && a($, { children: [a(FindField, { text: place.query.get("q") ?? "" }), a(ButtonLink, {
+			icon: "person",
+			label: t$3("my_account"),
+			href: pages.to("account")
+		})] }),
+		login: Login,
 		over: over.value,
 		children: isAtWork ? a(Content, { place }) : a(Door, {})
 	});
@@ -10700,4 +8908,4 @@ startApp({
 	page: Page
 });
 forgetPeople();
-export { $, A$1 as A, Badge, BanDeed, Button, ButtonLink, Cards, Deed, Empty, Facts, Field, Icon, Listed, Lost, MapView, OneOf, Parts, Reason, Row, Rows$1 as Rows, SIGNS, Shown, Skeleton, Submit, Switch, Table, Tabled, Until, a, ago, answer, beginningOf, call, city, contentOf, count$1 as count, countdown, date, day, dayOf, de, de$3 as de$1, decimalsOf, en, en$3 as en$1, endOf, es, es$3 as es$1, fr, fr$3 as fr$1, healthOf, inCurrency, isIn, isOptional, isRefused, language, lastDayOf, may, mayJudge, metresBetween, money, nameOf$1 as nameOf, now, numberOf, openOver, pageOf, pages, percent, placeOf$1 as placeOf, pt, pt$3 as pt$1, said, saveFile, say, sayWith, shared, shortOf, speak, spotOf, t, time, toast, typedOf, unitOf, useNow, useRestaurants, useRows, useSignal, useText, useTold, y$1 as y, y$2 as y$1 };
+export { $, A$1 as A, AccountForm, AnyOf, Badge, BanDeed, Button, ButtonLink, CallError, Cards, Choose, Deed, Empty, Facts, Field, Icon, LANGUAGES, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, Parts, PersonContact, Reason, Row, Rows$1 as Rows, SIGNS, Sheet, Shown, Skeleton, Submit, Switch, Tabled, Until, _$1 as _, a, account, addressOf$1 as addressOf, ago, answer, askForCode, beginningOf, call, changePassword, checklist, chooseLanguage, city, closeOver, contentOf, count$1 as count, countdown, courierName, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, healthOf, inCurrency, isIn, isOptional, isRefused, j, language, lastDayOf, learnMe, like, list, logOut, may, mayJudge, me, metresBetween, money, nameOf$2 as nameOf, now, numberIn, openOver, openingPage, pageOf, pages, placeOf$1 as placeOf, problem, readChecklist, readMe, restaurant, restaurants, said, saveFile, say, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t$2 as t, t$3 as t$1, taxRate, time, toast, typedOf, unitOf, useChannels, useComputed, useContent, useNow, useRestaurants, useRows, useSignal, useText, useTold, whyNoCode, y$1 as y, y$2 as y$1 };

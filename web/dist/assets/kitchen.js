@@ -1,17 +1,18 @@
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$3;
-var r$2;
+var t$9;
+var r$4;
 var i$2;
 var f$3;
 var u$2;
 var o$3;
 var e$2;
 var l$2;
-var c$2;
-var a$3;
+var c$3;
+var a$4;
+var s$2;
 var h$3 = Symbol.for("pv");
-var p$2 = {};
+var p$3 = {};
 var y$3 = [];
 var v$2 = /^m(i|n|o|s|text|space)$/;
 var w$2 = Array.isArray;
@@ -37,7 +38,7 @@ function m$4(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$3,
+		__v: o || ++t$9,
 		__i: -1,
 		__u: 0
 	};
@@ -57,20 +58,20 @@ function S$1(n, t) {
 	return n.__ && S$1(n.__, n.__i + 1);
 }
 function C$1(t) {
-	(8 & t.__g || (t.__g |= 8, i$2.push(t), u$2++)) && f$3 == n$1.debounceRendering || ((f$3 = n$1.debounceRendering) || queueMicrotask)(j$2);
+	(8 & t.__g || (t.__g |= 8, i$2.push(t), u$2++)) && f$3 == n$1.debounceRendering || ((f$3 = n$1.debounceRendering) || queueMicrotask)(j$3);
 }
-function j$2() {
+function j$3() {
 	try {
 		for (var t, r, e, l, c, a, s, p = 1; i$2.length;) if (n$1.__k && n$1.__k(), i$2.length > p && i$2.sort(o$3), t = i$2.shift(), p = i$2.length, t && 8 & t.__g && (c = t.__P) && (l = (r = t.__v).__e, a = [], s = [], (e = _$2({ constructor: h$3 }, r)).__v = r.__v + 1, n$1.vnode && n$1.vnode(e), N(c, e, r, t.__n, c.namespaceURI, 32 & r.__u ? [l] : null, a, l || S$1(r), 32 & r.__u, s), e.__v = r.__v, e.__.__k[e.__i] = e, B$1(a, e, s), r.__ = r.__e = null, e.__e != l)) for (; (e = e.__) && e.__c && !e.props.__P;) e.__e = null, e.__k.some(function(n) {
 			return n && (e.__e = n.__e);
 		});
 	} finally {
-		(u$2 = i$2.length) && (f$3 || queueMicrotask)(j$2);
+		(u$2 = i$2.length) && (f$3 || queueMicrotask)(j$3);
 	}
 }
 function L(n, t, r, i, f, u, o, e, l, c, a) {
 	var s, h, v, d, _, g, k, b = i.__k || y$3;
-	for (w$2(t) || (t = [t]), l = H(r, t, b, l, g = t.length), s = 0; s < g; s++) null != (v = r.__k[s]) && (h = ~v.__i && b[v.__i] || p$2, v.__i = s, k = N(n, v, h, f, u, o, e, l, c, a), d = v.__e, (h.ref != v.ref || 8 & h.__u) && (h.ref && E(h.ref, null, v, h), v.ref && a.push(v.ref, v.__c || d, v)), _ = _ || d, !(4 & v.__u) || v.__v && l && l == h.__e && "function" == typeof v.type ? "function" == typeof v.type && void 0 !== k ? l = k : d && (l = d.nextSibling) : l = I(v, l, n, !h.__v), h.__ && (h.__ = h.__e = null), v.__u &= -21);
+	for (w$2(t) || (t = [t]), l = H(r, t, b, l, g = t.length), s = 0; s < g; s++) null != (v = r.__k[s]) && (h = ~v.__i && b[v.__i] || p$3, v.__i = s, k = N(n, v, h, f, u, o, e, l, c, a), d = v.__e, (h.ref != v.ref || 8 & h.__u) && (h.ref && E(h.ref, null, v, h), v.ref && a.push(v.ref, v.__c || d, v)), _ = _ || d, !(4 & v.__u) || v.__v && l && l == h.__e && "function" == typeof v.type ? "function" == typeof v.type && void 0 !== k ? l = k : d && (l = d.nextSibling) : l = I(v, l, n, !h.__v), h.__ && (h.__ = h.__e = null), v.__u &= -21);
 	return r.__e = _, l;
 }
 function H(n, t, r, i, f) {
@@ -116,7 +117,7 @@ function P$1(n, t, r, i, f) {
 		if ("string" == typeof i && (n.style.cssText = i = ""), i) for (t in i) r && t in r || O$2(n.style, t);
 		if (r) for (t in r) i && r[t] === i[t] || O$2(n.style, t, r[t]);
 	}
-	else if ("o" == t[0] && "n" == t[1]) "function" != typeof r && (r = null), (n.__e || (n.__e = {}))[t] = r, r && "function" == typeof i || (o = a$3[t] || (a$3[t] = T(t)), (n.__a || (n.__a = {}))[t] = c$2, u = t != (t = t.replace(l$2, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), r ? n.addEventListener(t, o, u) : n.removeEventListener(t, o, u));
+	else if ("o" == t[0] && "n" == t[1]) "function" != typeof r && (r = null), (n.__e || (n.__e = {}))[t] = r, r && "function" == typeof i || (o = a$4[t] || (a$4[t] = T$1(t)), (n.__a || (n.__a = {}))[t] = c$3, u = t != (t = t.replace(l$2, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), r ? n.addEventListener(t, o, u) : n.removeEventListener(t, o, u));
 	else {
 		if ("http://www.w3.org/2000/svg" == f) t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if ("width" != t && "height" != t && "href" != t && "list" != t && "form" != t && "tabIndex" != t && "download" != t && "rowSpan" != t && "colSpan" != t && "role" != t && "popover" != t && t in n) try {
@@ -127,11 +128,11 @@ function P$1(n, t, r, i, f) {
 		null == r || !1 === r && "-" != t[4] ? n.removeAttribute(t) : n.setAttribute(t, "popover" == t && 1 == r ? "" : r);
 	}
 }
-function T(t) {
+function T$1(t) {
 	return function(r) {
 		var i = this.__e;
 		if (i) {
-			if (i = i[t], null == r[e$2]) r[e$2] = c$2++;
+			if (i = i[t], null == r[e$2]) r[e$2] = c$3++;
 			else if (r[e$2] < this.__a[t]) return;
 			return i(n$1.event ? n$1.event(r) : r);
 		}
@@ -184,7 +185,7 @@ function N(t, r, i, f, u, o, e, l, c, a) {
 				n && (n.__ = r);
 			}), t && t.then || z$1(r), (s = i.__c) && s.__v != r && ((r.__c = s).__v = r), n$1.__e(t, r, i);
 		}
-	} else l = r.__e = D(i.__e, r, i, f, u, o, e, c, a, t);
+	} else l = r.__e = D$1(i.__e, r, i, f, u, o, e, c, a, t);
 	return (s = n$1.diffed) && s(r), l;
 }
 function V(n, t) {
@@ -211,8 +212,8 @@ function B$1(t, r, i) {
 		}
 	});
 }
-function D(t, r, i, f, u, o, e, l, c, a) {
-	var s, h, y, w, _, k, b, m, M = i.props || p$2, $ = r.props, x = r.type;
+function D$1(t, r, i, f, u, o, e, l, c, a) {
+	var s, h, y, w, _, k, b, m, M = i.props || p$3, $ = r.props, x = r.type;
 	if ("svg" == x ? u = "http://www.w3.org/2000/svg" : "math" == x ? u = "http://www.w3.org/1998/Math/MathML" : u || (u = "http://www.w3.org/1999/xhtml"), o) {
 		for (s = 0; s < o.length; s++) if ((_ = o[s]) && (x ? _.localName == x : 3 == _.nodeType)) {
 			t = _, o[s] = null;
@@ -256,7 +257,28 @@ function G(n, t, r) {
 }
 function J(t, r) {
 	var i, f, u, o;
-	n$1.__ && n$1.__(t, r), 9 == r.nodeType && (r = r.documentElement), f = (i = t && 32 & t.__u) ? null : r.__k, r.__k = m$4($, { children: [t] }), u = [], o = [], N(r, r.__k, f || p$2, p$2, r.namespaceURI, f ? null : r.firstChild ? d$3.call(r.childNodes) : null, u, f ? f.__e : r.firstChild, i, o), B$1(u, r.__k, o), r.__k.props.children = null;
+	n$1.__ && n$1.__(t, r), 9 == r.nodeType && (r = r.documentElement), f = (i = t && 32 & t.__u) ? null : r.__k, r.__k = m$4($, { children: [t] }), u = [], o = [], N(r, r.__k, f || p$3, p$3, r.namespaceURI, f ? null : r.firstChild ? d$3.call(r.childNodes) : null, u, f ? f.__e : r.firstChild, i, o), B$1(u, r.__k, o), r.__k.props.children = null;
+}
+function Q(n) {
+	function t(n) {
+		var r, i;
+		return this.getChildContext || (r = new Set(), (i = {})[t.__c] = this, this.getChildContext = function() {
+			return i;
+		}, this.shouldComponentUpdate = function(n) {
+			this.props.value != n.value && r.forEach(function(n) {
+				n.__g |= 4, C$1(n);
+			});
+		}, this.sub = function(n) {
+			r.add(n);
+			var t = n.componentWillUnmount;
+			n.componentWillUnmount = function() {
+				r.delete(n), t && t.call(n);
+			};
+		}), n.children;
+	}
+	return t.__c = "__cC" + s$2++, t.__ = n, t.Provider = (t.Consumer = function(n, t) {
+		return n.children(t);
+	}).contextType = t, t;
 }
 n$1 = { __e: function(n, t, r, i) {
 	for (var f, o, e; t = t.__;) if ((f = t.__c) && (t = f.__v) && !(1 & f.__g)) {
@@ -268,7 +290,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$3 = 0, r$2 = function(n) {
+} }, t$9 = 0, r$4 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -277,36 +299,57 @@ n$1 = { __e: function(n, t, r, i) {
 	this.__v && (this.__g |= 4, n && this.__h.push(n), C$1(this));
 }, x$2.prototype.render = $, i$2 = [], u$2 = 0, o$3 = function(n, t) {
 	return n.__v.__b - t.__v.__b;
-}, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$3 = {};
+}, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$3 = 0, a$4 = {}, s$2 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$2;
-var r$1;
+var t$8;
+var r$3;
 var u$1;
 var o$2 = Object.is;
 var i$1 = 0;
 var f$2 = [];
-var c$1 = [];
+var c$2 = [];
 var e$1 = n$1;
-var a$2 = e$1.__r;
+var a$3 = e$1.__r;
 var v$1 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$3(n) {
-	var u = t$2++;
-	e$1.__h && e$1.__h(r$1, u, i$1 || n), i$1 = 0;
-	var o = r$1.__H || (r$1.__H = {
+	var u = t$8++;
+	e$1.__h && e$1.__h(r$3, u, i$1 || n), i$1 = 0;
+	var o = r$3.__H || (r$3.__H = {
 		__: [],
 		__h: []
 	});
 	return o.__[u] || (o.__[u] = {});
 }
+function s$1(n) {
+	return i$1 = 1, p$2(D, n);
+}
+function p$2(n, t, u) {
+	var i, f = m$3(2);
+	return f.t = n, f.__c || (f.__ = [u ? u(t) : D(void 0, t), function(n) {
+		var t = (f.__N || f.__)[0], r = f.t(t, n);
+		o$2(t, r) || (f.__N = [r, f.__[1]], f.__c.setState({}));
+	}], f.__c = r$3, r$3.__f || (r$3.__f = !0, r$3.shouldComponentUpdate = (i = r$3.shouldComponentUpdate, function(n, t, r) {
+		var u = this.__H;
+		if (!u) return !0;
+		var f = !1, c = this.props != n;
+		if (u.__.some(function(n) {
+			n.__N && (f = !0, o$2(n.__[0], n.__N[0]) || (c = !0));
+		}), i) {
+			var e = i.call(this, n, t, r);
+			return f ? e || c : e;
+		}
+		return !f || c;
+	}))), f.__;
+}
 function y$2(n, t) {
 	var u = m$3(3);
-	!e$1.__s && C(u.__H, t) && (u.__P = !0, u.__ = n, u.u = t, r$1.__H.__h.push(u));
+	!e$1.__s && C(u.__H, t) && (u.__P = !0, u.__ = n, u.u = t, r$3.__H.__h.push(u));
 }
 function d$2(n, t) {
 	var u = m$3(4);
-	!e$1.__s && C(u.__H, t) && (u.__P = !1, u.__ = n, u.u = t, r$1.__h.push(u));
+	!e$1.__s && C(u.__H, t) && (u.__P = !1, u.__ = n, u.u = t, r$3.__h.push(u));
 }
 function _$1(n) {
 	return i$1 = 5, A$1(function() {
@@ -317,8 +360,12 @@ function A$1(n, t) {
 	var r = m$3(7);
 	return C(r.__H, t) && (r.__ = n(), r.__H = t), r.__;
 }
-function j$1() {
-	for (var n = m$3(11), t = r$1.__v; !n.__;) {
+function T(n) {
+	var t = r$3.context[n.__c], u = m$3(9);
+	return u.c = n, t ? (u.__ ?? (u.__ = !0, t.sub(r$3)), t.props.value) : n.__;
+}
+function j$2() {
+	for (var n = m$3(11), t = r$3.__v; !n.__;) {
 		var u = t.__c || t, o = u.__m || !t.__ && (u.__m = ["P0", 0]);
 		o && (n.__ = o[0] + "-" + o[1]++), t = t.__;
 	}
@@ -333,8 +380,8 @@ function x$1(n) {
 				throw u;
 			}, r.push(t));
 		}
-	}; t = c$1.shift();) u();
-	c$1 = r;
+	}; t = c$2.shift();) u();
+	c$2 = r;
 }
 function O$1() {
 	var n;
@@ -347,20 +394,20 @@ function O$1() {
 				t.__h = [], e$1.__e(r, n.__v);
 			}
 		}
-	while (c$1.length);
+	while (c$2.length);
 }
 e$1.__k = x$1, e$1.__r = function(n) {
-	a$2 && a$2(n);
+	a$3 && a$3(n);
 	var u = n.__c, o = u.__H;
-	o && (r$1 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
+	o && (r$3 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$1 = u, t$2 = 0;
+	})), r$3 = u, t$8 = 0;
 }, e$1.diffed = function(n) {
 	v$1 && v$1(n);
 	var t = n.__c;
 	t && t.__H && (t.__H.__h.length && k$1(f$2.push(t)), t.__H.__.some(function(n) {
 		n.u && (n.__H = n.u);
-	})), r$1 = null;
+	})), r$3 = null;
 }, e$1.__c = function(n, t) {
 	t.some(function(n) {
 		try {
@@ -383,7 +430,7 @@ e$1.__k = x$1, e$1.__r = function(n) {
 					for (r = n.__; r && (!r.__c || !r.__c.__P);) r = r.__;
 					r = r && r.__c;
 				}
-				u.__P = r, k$1(c$1.push(u));
+				u.__P = r, k$1(c$2.push(u));
 			} else z(u);
 		} catch (n) {
 			t = n;
@@ -410,6 +457,9 @@ function C(n, t) {
 	return !n || n.length != t.length || t.some(function(t, r) {
 		return !o$2(t, n[r]);
 	});
+}
+function D(n, t) {
+	return "function" == typeof t ? t(n) : t;
 }
 // src/core/device.ts
 var app = "fd";
@@ -488,12 +538,12 @@ var large = {
 };
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$1() {
+function t$7() {
 	if (!(v > 1)) {
 		var i, t = !1;
 		(function() {
-			var i = c;
-			c = void 0;
+			var i = c$1;
+			c$1 = void 0;
 			while (void 0 !== i) {
 				var t = i.S;
 				if (t.v === i.v) {
@@ -526,14 +576,14 @@ function t$1() {
 		if (t) throw i;
 	} else v--;
 }
-function r(i) {
+function r$2(i) {
 	if (v > 0) return i();
 	u = ++e;
 	v++;
 	try {
 		return i();
 	} finally {
-		t$1();
+		t$7();
 	}
 }
 var n;
@@ -554,8 +604,8 @@ var v = 0;
 var s = 0;
 var e = 0;
 var u = 0;
-var c = void 0;
-var a$1 = 0;
+var c$1 = void 0;
+var a$2 = 0;
 function d$1(i) {
 	if (void 0 !== o$1) {
 		var t = i.n;
@@ -673,23 +723,23 @@ Object.defineProperty(l.prototype, "value", {
 				if (0 !== v && 0 === s) {
 					if (i.l !== u) {
 						i.l = u;
-						c = {
+						c$1 = {
 							S: i,
 							v: i.v,
 							i: i.i,
-							o: c
+							o: c$1
 						};
 					}
 				}
 			})(this);
 			this.v = i;
 			this.i++;
-			a$1++;
+			a$2++;
 			v++;
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$1();
+				t$7();
 			}
 		}
 	}
@@ -728,21 +778,21 @@ function _(i) {
 	}
 	i.s = r;
 }
-function j(i, t) {
+function j$1(i, t) {
 	l.call(this, void 0, t);
 	this.x = i;
 	this.s = void 0;
-	this.g = a$1 - 1;
+	this.g = a$2 - 1;
 	this.f = 4;
 }
-j.prototype = new l();
-j.prototype.h = function() {
+j$1.prototype = new l();
+j$1.prototype.h = function() {
 	this.f &= -3;
 	if (1 & this.f) return !1;
 	if (32 == (36 & this.f)) return !0;
 	this.f &= -5;
-	if (this.g === a$1) return !0;
-	this.g = a$1;
+	if (this.g === a$2) return !0;
+	this.g = a$2;
 	this.f |= 1;
 	if (this.i > 0 && !w$1(this)) {
 		this.f &= -2;
@@ -768,14 +818,14 @@ j.prototype.h = function() {
 	this.f &= -2;
 	return !0;
 };
-j.prototype.S = function(i) {
+j$1.prototype.S = function(i) {
 	if (void 0 === this.t) {
 		this.f |= 36;
 		for (var t = this.s; void 0 !== t; t = t.n) t.S.S(t);
 	}
 	l.prototype.S.call(this, i);
 };
-j.prototype.U = function(i) {
+j$1.prototype.U = function(i) {
 	if (void 0 !== this.t) {
 		l.prototype.U.call(this, i);
 		if (void 0 === this.t) {
@@ -784,13 +834,13 @@ j.prototype.U = function(i) {
 		}
 	}
 };
-j.prototype.N = function() {
+j$1.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var i = this.t; void 0 !== i; i = i.x) i.t.N();
 	}
 };
-Object.defineProperty(j.prototype, "value", { get: function() {
+Object.defineProperty(j$1.prototype, "value", { get: function() {
 	if (1 & this.f) throw new Error("Cycle detected");
 	var i = d$1(this);
 	this.h();
@@ -799,7 +849,7 @@ Object.defineProperty(j.prototype, "value", { get: function() {
 	return this.v;
 } });
 function O(i, t) {
-	return new j(i, t);
+	return new j$1(i, t);
 }
 function p$1(i) {
 	var r = i.j;
@@ -817,7 +867,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$1();
+			t$7();
 		}
 	}
 }
@@ -835,7 +885,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$1();
+		t$7();
 	}
 }
 function m$2(i, t) {
@@ -929,7 +979,7 @@ function w(i) {
 			var i = t.value.value;
 			return 0 === i ? 0 : !0 === i ? "" : i || "";
 		}), e = O(function() {
-			return !Array.isArray(o.value) && !r$2(o.value);
+			return !Array.isArray(o.value) && !r$4(o.value);
 		}), u = x(function() {
 			this.N = M;
 			if (e.value) {
@@ -1138,7 +1188,7 @@ var A = function(i) {
 	});
 };
 function F() {
-	r(function() {
+	r$2(function() {
 		var i;
 		while (i = g.shift()) h.call(i);
 	});
@@ -1182,29 +1232,6 @@ var learnTime = (date, asked, came) => {
 	};
 	range = both.from <= both.to ? both : told;
 	if (difference < range.from || difference > range.to) difference = (range.from + range.to) / 2;
-};
-// src/core/language.ts
-var LANGUAGES = [
-	"en",
-	"de",
-	"es",
-	"pt",
-	"fr"
-];
-var spoken = y$1("en");
-var language = spoken;
-var known$2 = (tag) => LANGUAGES.find((one) => tag?.toLowerCase().split("-")[0] === one);
-var chooseLanguage = (chosen) => {
-	small.write("language", chosen);
-	speak$1(chosen);
-};
-var speak$1 = (chosen) => {
-	spoken.value = chosen;
-	if (typeof document !== "undefined") document.documentElement.lang = chosen;
-};
-var findLanguage = (ofCity) => {
-	const first = (typeof navigator === "undefined" ? [] : navigator.languages ?? []).map(known$2).find((one) => one !== void 0);
-	speak$1(known$2(small.read("language")) ?? first ?? known$2(ofCity) ?? "en");
 };
 // src/core/ask-in-turn.ts
 var askInTurn = (all, how) => {
@@ -1259,6 +1286,29 @@ if (typeof window !== "undefined") {
 		if (state.value === "off") state.value = "searching";
 	});
 }
+// src/core/language.ts
+var LANGUAGES = [
+	"en",
+	"de",
+	"es",
+	"pt",
+	"fr"
+];
+var spoken = y$1("en");
+var language = spoken;
+var known$2 = (tag) => LANGUAGES.find((one) => tag?.toLowerCase().split("-")[0] === one);
+var chooseLanguage = (chosen) => {
+	small.write("language", chosen);
+	speak$1(chosen);
+};
+var speak$1 = (chosen) => {
+	spoken.value = chosen;
+	if (typeof document !== "undefined") document.documentElement.lang = chosen;
+};
+var findLanguage = (ofCity) => {
+	const first = (typeof navigator === "undefined" ? [] : navigator.languages ?? []).map(known$2).find((one) => one !== void 0);
+	speak$1(known$2(small.read("language")) ?? first ?? known$2(ofCity) ?? "en");
+};
 // src/core/requests.ts
 var pathOf = (route, path = {}, query = {}) => {
 	const filled = route.slice(route.indexOf(" ") + 1).replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(String(path[name])));
@@ -1532,6 +1582,42 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 	}, ms * (.5 + Math.random() / 2));
 	signal?.addEventListener("abort", end, { once: true });
 });
+// src/core/codes.ts
+var NAME = "code";
+var KEEP_MS$1 = 9e5;
+var awaited = y$1();
+var awaitedCode = awaited;
+var recallCode = () => {
+	const kept = small.read(NAME);
+	if (kept && kept.sent_at > now() - KEEP_MS$1) awaited.value = kept;
+	else forgetCode();
+	return awaited.peek() !== void 0;
+};
+var forgetCode = () => {
+	awaited.value = void 0;
+	small.forget(NAME);
+};
+var sendCode = async (typed, purpose) => {
+	let login = typed.trim();
+	if (purpose === "reset") await call("POST /v1/otp", {
+		body: {
+			login,
+			purpose
+		},
+		anonymous: true
+	});
+	else ({login} = await call("POST /v1/login/otp", {
+		body: { login },
+		anonymous: true
+	}));
+	awaited.value = {
+		contact: login,
+		purpose,
+		sent_at: now()
+	};
+	small.write(NAME, awaited.value);
+};
+var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
 // src/core/until-answered.ts
 var FIRST_MS = 2e3;
 var LONGEST_MS = 15e3;
@@ -1660,6 +1746,7 @@ var REFRESH_MS = 27e3;
 var login = y$1();
 var person = y$1();
 var asked = y$1();
+var clearers = new Set();
 var account = O(() => login.value?.account_id);
 var me = O(() => person.value?.account_id === account.value ? person.value : void 0);
 O(() => account.value ?? person.value?.account_id);
@@ -1671,6 +1758,7 @@ var startSession = () => {
 		header,
 		renew
 	});
+	if (recallCode()) askForCode();
 	if (typeof window === "undefined") return;
 	window.addEventListener("storage", (event) => {
 		if (event.key === keptAs("login")) login.value = small.read("login");
@@ -1684,26 +1772,37 @@ var logIn = async (contact, password) => enter(await call("POST /v1/login", {
 	},
 	anonymous: true
 }));
-var sendCode = async (contact, purpose) => {
-	await call("POST /v1/otp", {
+var enterCode = async (said) => {
+	const answer = await call("POST /v1/login/otp/verify", {
 		body: {
-			login: contact,
-			purpose
-		},
-		anonymous: true
-	});
-};
-var enterCode = async (contact, code, name) => {
-	await enter(await call("POST /v1/otp/verify", {
-		body: {
-			login: contact,
-			code,
-			purpose: name === void 0 ? "log_in" : "sign_up",
-			name,
+			...said,
 			locale: language.peek()
 		},
 		anonymous: true
+	});
+	if (!answer.session) return answer.needs_name ? "name" : "password";
+	await enter(answer.session);
+};
+var askForCode = () => void askLogin("needed");
+var resetPassword = async (contact, code, password) => {
+	await enter(await call("POST /v1/password/reset", {
+		body: {
+			login: contact,
+			code,
+			password
+		},
+		anonymous: true
 	}));
+};
+var changePassword = async (old, password) => {
+	const tokens = await call("PUT /v1/me/password", { body: {
+		old,
+		new: password
+	} });
+	if (login.value) keep({
+		...tokens,
+		account_id: login.value.account_id
+	});
 };
 var readMe = async () => {
 	person.value = await call("GET /v1/me");
@@ -1741,22 +1840,23 @@ var forget = async () => {
 		"me",
 		"last"
 	]) small.forget(name);
+	for (const clear of clearers) clear();
 	await forgetContent();
 };
 var headerOf = (held) => held && `Bearer ${held.access}`;
 var header = async () => {
 	const held = login.value;
-	if (held && held.ends_at - now() < SOON_MS) await refresh(held).catch(() => void 0);
+	if (held && held.ends_at - now() < SOON_MS) await refresh$1(held).catch(() => void 0);
 	return headerOf(login.value);
 };
 var renew = async (refused) => {
 	const held = login.value;
 	if (held && headerOf(held) !== refused) return true;
-	if (held && await refresh(held)) return true;
+	if (held && await refresh$1(held)) return true;
 	const before = held?.account_id ?? small.read("last");
 	return await askLogin("ended") && account.peek() === before;
 };
-var refresh = (old) => alone(async () => {
+var refresh$1 = (old) => alone(async () => {
 	const held = small.read("login") ?? login.value;
 	if (held?.account_id !== old.account_id) return false;
 	if (held.refresh !== old.refresh) {
@@ -1799,6 +1899,7 @@ var askLogin = (why) => {
 	}).finally(() => {
 		asked.value = void 0;
 		asking = void 0;
+		forgetCode();
 	});
 	return asking;
 };
@@ -1819,6 +1920,7 @@ var inCurrency = (amount) => ({
 	amount,
 	currency: currency$1.value
 });
+var timeZone = () => zone.value;
 var WITHOUT_REGION = {
 	en: "en-GB",
 	pt: "pt-PT"
@@ -1861,13 +1963,25 @@ var usualDecimals = (currency) => {
 	return once(find, "decimals", currency);
 };
 var decimalsOf = (code) => code === currency$1.value ? decimals.value : usualDecimals(code);
+var decimalOf = (text, digits) => {
+	const typed = text.trim().replace(/[\s'’]/g, " ");
+	const [, group, point] = /^[1-9]\d{0,2}([., ])\d{3}(?:\1\d{3})*(?:([.,])\d+)?$/.exec(typed) ?? [];
+	const mayBeDecimal = /^\d+[.,]\d+$/.test(typed) && (digits >= 3 || group === count$1(1.5, 1)[1]);
+	const plain = group && group !== point && !mayBeDecimal ? typed.replaceAll(group, "") : typed;
+	const [, whole, rest = ""] = /^(\d{1,9})(?:[.,](\d+))?$/.exec(plain) ?? [];
+	if (whole === void 0 || rest.length > digits) return void 0;
+	return Number(whole + rest.padEnd(digits, "0"));
+};
 var amountOf = (text, currency) => {
 	const digits = decimalsOf(currency);
-	const isGrouped = digits < 3 && usualDecimals(currency) === 0 && /^[1-9]\d{0,2}([.,\s]\d{3})+$/.test(text.trim());
-	const [, whole, rest = ""] = /^\s*(\d{1,9})(?:[.,](\d+))?\s*$/.exec(isGrouped ? text.replace(/\D/g, "") : text) ?? [];
-	if (whole === void 0 || rest.length > digits) return void 0;
-	return {
-		amount: Number(whole + rest.padEnd(digits, "0")),
+	const sign = money({
+		amount: 0,
+		currency
+	}).replace(/0([.,]0+)?/, "").trim();
+	const typed = text.replace(currency, " ").replace(sign, " ").trim();
+	const amount = decimalOf(digits < 3 && usualDecimals(currency) === 0 && /^\d+[.,]\d{3}$/.test(typed) ? typed.replace(/\D/, " ") : typed, digits);
+	return amount === void 0 ? void 0 : {
+		amount,
 		currency
 	};
 };
@@ -1905,7 +2019,7 @@ var dayNumber = (at) => {
 	const plain = once(() => new Intl.DateTimeFormat("en-CA", { timeZone: zone.value }), "plain", zone.value);
 	return Date.parse(plain.format(new Date(at))) / 864e5;
 };
-var UNITS = [
+var UNITS$1 = [
 	["day", 864e5],
 	["hour", 36e5],
 	["minute", 6e4],
@@ -1913,26 +2027,36 @@ var UNITS = [
 ];
 var ago = (at) => {
 	const ms = new Date(at).getTime() - now();
-	const [unit, size] = UNITS.find(([, size]) => Math.abs(ms) >= size) ?? ["second", 1e3];
+	const [unit, size] = UNITS$1.find(([, size]) => Math.abs(ms) >= size) ?? ["second", 1e3];
 	const words = { numeric: "auto" };
 	return once((tag) => new Intl.RelativeTimeFormat(tag, words), "ago").format(Math.round(ms / size), unit);
 };
+var unit = (name, digits) => {
+	const options = {
+		style: "unit",
+		unit: name,
+		maximumFractionDigits: digits
+	};
+	return once((tag) => new Intl.NumberFormat(tag, options), name, `${digits}`);
+};
 var minutes = (value) => `${count$1(Math.round(value))}\u00a0min`;
+var distance = (metres) => metres < 950 ? unit("meter", 0).format(Math.round(metres / 10) * 10) : unit("kilometer", 1).format(metres / 1e3);
 var list = (names) => once((tag) => new Intl.ListFormat(tag), "list").format(names);
 var countdown = (seconds) => {
 	const left = Math.max(0, Math.ceil(seconds));
 	return `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}`;
 };
 // src/core/texts/speak.ts
-var speak = (all) => {
+var speakWith = (lookUp) => {
 	const textOf = (key, values) => {
-		const text = all[language.value][key];
+		const text = lookUp(key) ?? key;
 		if (typeof text === "string") return text;
-		return text[new Intl.PluralRules(language.value).select(Number(values.count))] ?? text.other;
+		const tag = language.value === "pt" ? "pt-PT" : language.value;
+		return text[new Intl.PluralRules(tag).select(Number(values.count))] ?? text.other;
 	};
-	const parts = (key, values = {}) => textOf(key, values).split(/\{(\w+)\}/).map((piece, at) => at % 2 === 0 ? piece : shown$1(values[piece])).filter((piece) => piece !== "");
+	const parts = (key, values = {}) => textOf(key, values).split(/\{(\w+)\}/).map((piece, at) => at % 2 === 0 ? piece : shown$2(values[piece])).filter((piece) => piece !== "");
 	const find = (name) => {
-		const text = Object.hasOwn(all.en, name) ? all[language.value][name] : void 0;
+		const text = lookUp(name);
 		return typeof text === "string" && !text.includes("{") ? text : void 0;
 	};
 	const say = (key, values) => parts(key, values).join("");
@@ -1942,824 +2066,38 @@ var speak = (all) => {
 	});
 };
 var RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/;
-var shown$1 = (value) => {
+var shown$2 = (value) => {
 	if (typeof value === "number") return count$1(value);
 	return typeof value === "string" && RIGHT_TO_LEFT.test(value) ? `\u2068${value}\u2069` : value;
 };
-// src/core/texts/kitchen/index.ts
-var t = speak({
-	de: {
-		app: "Küche",
-		board: "Bestellungen",
-		manage: "Verwalten",
-		tools: "Schnellzugriff",
-		start_title: "Schicht beginnen",
-		log_in_hint: "Melden Sie sich mit dem Konto an, das Zugang zu Ihrem Restaurant hat.",
-		where: "Wo arbeiten Sie heute?",
-		prints: "Bons auf diesem Tablet drucken",
-		prints_hint: "Nur auf einem Tablet einschalten.",
-		start_shift: "Schicht beginnen",
-		start_hint: "Sie hören einen Testton. Danach klingelt das Tablet bei jeder neuen Bestellung.",
-		screen_hint: "Dieser Browser kann den Bildschirm nicht anlassen. Schalten Sie den Ruhezustand in den Einstellungen des Tablets aus.",
-		heard: "So klingt eine neue Bestellung. Zu leise? Drehen Sie die Lautstärke auf.",
-		once_more: "Noch einmal abspielen",
-		we_call: "Reagiert niemand auf eine Bestellung, rufen wir die Nummer an, die auf {digits} endet.",
-		we_call_owners: "Reagiert niemand auf eine Bestellung, rufen wir die Inhaber an.",
-		nowhere: "Sie haben noch keinen Zugang zu einem Restaurant",
-		nowhere_hint: "Senden Sie diesen Link an den Inhaber Ihres Restaurants und bitten Sie um Zugang.",
-		copy_link: "Link kopieren",
-		link_copied: "Der Link ist kopiert.",
-		muted: "Der Ton ist aus. Tippen Sie hier, um neue Bestellungen zu hören.",
-		no_sound: "Dieses Tablet spielt keinen Ton ab. Prüfen Sie Lautsprecher und Lautstärke und tippen Sie dann hier. Achten Sie bis dahin auf den Bildschirm.",
-		silent: "Keine Verbindung seit {time}. Neue Bestellungen kommen auf diesem Tablet nicht an. Prüfen Sie das WLAN oder nehmen Sie ein anderes Gerät.",
-		quiet: "Alarm aus",
-		paused_until: "Keine neuen Bestellungen bis {time}",
-		open_again: "Bestellungen wieder annehmen",
-		busy: "Jede Bestellung dauert {longer} länger",
-		busy_until: "Jede Bestellung dauert bis {time} Uhr {longer} länger",
-		as_usual: "Wieder normal",
-		orders_wait: {
-			one: "Eine neue Bestellung wartet",
-			other: "{count} neue Bestellungen warten"
-		},
-		to_board: "Anzeigen",
-		open: "Geöffnet",
-		open_until: "Geöffnet bis {time}",
-		open_until_day: "Geöffnet bis {day}, {time}",
-		closed: "Geschlossen",
-		closed_until: "Geschlossen bis {time}",
-		closed_until_day: "Geschlossen bis {day}, {time}",
-		busy_button: "Viel los",
-		busy_title: "Längere Zubereitungszeit",
-		busy_hint: "Kunden sehen längere Zeiten, bevor sie bestellen.",
-		for_how_long: "Wie lange?",
-		longer_by: "{longer} länger pro Bestellung",
-		rest_of_day: "Für den Rest des Tages",
-		pause: "Pause",
-		pause_title: "Neue Bestellungen pausieren",
-		pause_hint: "Bereits eingegangene Bestellungen sind nicht betroffen.",
-		pause_until: "Für {minutes}, bis {time}",
-		new: "Neu",
-		no_new: "Keine neuen Bestellungen",
-		cooking: "In Zubereitung",
-		no_cooking: "Keine Bestellungen in Zubereitung",
-		ready: "Fertig",
-		no_ready: "Keine fertigen Bestellungen",
-		later: "Für später",
-		order: "Bestellung {number}",
-		details: "Details",
-		now: "jetzt",
-		allergy: "Allergie:",
-		ready_in: "Fertig in",
-		accept_for: "Annehmen für {day}, {time}",
-		cannot: "Ablehnen",
-		start: "Anfangen",
-		is_ready: "Fertig",
-		asked: "Antwort des Kunden steht aus",
-		delivery: "Lieferung",
-		pickup: "Abholung",
-		courier_sought: "Kurier wird gesucht",
-		courier_coming: "Kurier ist unterwegs",
-		courier_here: "Kurier ist da",
-		comes_back: "Kommt zurück",
-		say_code: "Nennen Sie dem Kurier diesen Code:",
-		hand_over: "Übergeben",
-		waits: "wartet {minutes}",
-		promised: "Dem Kunden zugesagt",
-		ready_at: "Fertig um",
-		total: "Summe",
-		courier_code: "Kuriercode",
-		needs_longer: "Dauert länger",
-		something_missing: "Etwas fehlt",
-		print: "Bon drucken",
-		cancel_this: "Bestellung stornieren",
-		reject: "Bestellung {number} ablehnen",
-		reject_hint: "Wählen Sie einen Grund. Der Kunde zahlt nichts und wird sofort informiert.",
-		cancel_order: "Bestellung {number} stornieren",
-		cancel_hint: "Wählen Sie einen Grund. Der Kunde bekommt den ganzen Betrag erstattet, und Ihre Qualitätspunkte sinken.",
-		because_busy: "Zu viele Bestellungen",
-		because_out_of_stock: "Etwas ist ausverkauft",
-		because_closing_early: "Wir schließen früher",
-		because_equipment: "Technisches Problem",
-		because_cannot_read_note: "Wir verstehen die Notiz nicht",
-		because_too_far: "Die Adresse ist zu weit weg",
-		because_other: "Ein anderer Grund",
-		because_too_slow: "Es würde zu lange dauern",
-		because_restaurant_closed: "Wir müssen schließen",
-		because_duplicate: "Doppelte Bestellung",
-		what_is_out: "Was ist ausverkauft?",
-		out_until_morning: "Kunden können es bis morgen früh nicht bestellen.",
-		hand_over_order: "Bestellung {number} übergeben",
-		ask_for_pin: "Fragen Sie den Kunden nach dem sechsstelligen Code in der App",
-		check_age: "Ausweis prüfen: ab {age} Jahren",
-		age_checked: "Ausweis geprüft: mindestens {age} Jahre",
-		age_hint: "Geben Sie die Bestellung sonst nicht heraus.",
-		nobody_came: "Nicht abgeholt",
-		to_pay: "Zu zahlen:",
-		what_is_missing: "Was fehlt?",
-		instead_of: "Statt {dish}",
-		propose_hint: "Der Kunde antwortet in wenigen Minuten und zahlt nie mehr.",
-		only_so_many: {
-			one: "Nur {count}",
-			other: "Nur {count}"
-		},
-		leave_out: "Gericht entfernen",
-		another_dish: "Ein anderes Gericht",
-		no_substitute: "Kein Gericht zu diesem Preis oder darunter",
-		contains_new: "Dieses Gericht enthält {allergens}. Der Kunde wird gefragt.",
-		contains: "Enthält {allergens}.",
-		contains_nothing: "Keine Allergene.",
-		not_stated: "Angaben zu Allergenen fehlen.",
-		partly_stated: "Weitere Allergene sind möglich.",
-		text_names: "Der Text deutet auf {allergens} hin.",
-		from_age: "Ab {age} Jahren.",
-		propose: "Kunden fragen",
-		placed_at: "bestellt um",
-		sold_out: "Ausverkauft",
-		find_dish: "Gericht suchen",
-		touch_to_take_off: "Tippen Sie auf ein Gericht, um es bis morgen früh als ausverkauft zu markieren.",
-		none_found: "Keine Gerichte gefunden. Versuchen Sie einen anderen Namen.",
-		no_dishes: "Die Karte ist leer",
-		no_dishes_hint: "Gerichte erscheinen hier, sobald sie auf der Karte stehen.",
-		there: "Verfügbar",
-		out_until: "Ausverkauft bis {day}, {time}",
-		portions_left: {
-			one: "Noch eine Portion",
-			other: "Noch {count} Portionen"
-		},
-		count: "Portionen",
-		count_dish: "Portionen übrig: {dish}",
-		count_hint: "Nach der letzten Portion wird das Gericht als ausverkauft markiert.",
-		sell_so_many: {
-			one: "Eine Portion verkaufen",
-			other: "{count} Portionen verkaufen"
-		},
-		do_not_count: "Begrenzung entfernen",
-		allergen_gluten: "Gluten",
-		allergen_crustaceans: "Krebstiere",
-		allergen_eggs: "Eier",
-		allergen_fish: "Fisch",
-		allergen_peanuts: "Erdnüsse",
-		allergen_soybeans: "Soja",
-		allergen_milk: "Milch",
-		allergen_nuts: "Schalenfrüchte",
-		allergen_celery: "Sellerie",
-		allergen_mustard: "Senf",
-		allergen_sesame: "Sesam",
-		allergen_sulphites: "Sulfite",
-		allergen_lupin: "Lupinen",
-		allergen_molluscs: "Weichtiere"
-	},
-	en: {
-		app: "Kitchen",
-		board: "Orders",
-		manage: "Manage",
-		tools: "Shortcuts",
-		start_title: "Start your shift",
-		log_in_hint: "Log in with the account that has access to your restaurant.",
-		where: "Where are you working today?",
-		prints: "Print tickets on this tablet",
-		prints_hint: "Turn this on for one tablet only.",
-		start_shift: "Start the shift",
-		start_hint: "You will hear a test sound. After that, the tablet rings for every new order.",
-		screen_hint: "This browser cannot keep the screen on. Turn off sleep mode in the settings of the tablet.",
-		heard: "This is how a new order sounds. Too quiet? Turn the volume up.",
-		once_more: "Play again",
-		we_call: "If nobody responds to an order, we call the number ending in {digits}.",
-		we_call_owners: "If nobody responds to an order, we call the owners.",
-		nowhere: "You do not have access to a restaurant yet",
-		nowhere_hint: "Send this link to the owner of your restaurant and ask for access.",
-		copy_link: "Copy the link",
-		link_copied: "The link is copied.",
-		muted: "The sound is off. Tap here to hear new orders.",
-		no_sound: "This tablet plays no sound. Check its speaker and volume, then tap here. Until then, watch this screen for new orders.",
-		silent: "No connection since {time}. New orders do not arrive on this tablet. Check the Wi-Fi, or use another device.",
-		quiet: "Stop the alarm",
-		paused_until: "No new orders until {time}",
-		open_again: "Resume orders",
-		busy: "Each order takes {longer} longer",
-		busy_until: "Each order takes {longer} longer until {time}",
-		as_usual: "Back to normal",
-		orders_wait: {
-			one: "A new order is waiting",
-			other: "{count} new orders are waiting"
-		},
-		to_board: "Show orders",
-		open: "Open",
-		open_until: "Open until {time}",
-		open_until_day: "Open until {day}, {time}",
-		closed: "Closed",
-		closed_until: "Closed until {time}",
-		closed_until_day: "Closed until {day}, {time}",
-		busy_button: "Busy",
-		busy_title: "Longer preparation time",
-		busy_hint: "Customers see the longer time before they order.",
-		for_how_long: "For how long?",
-		longer_by: "{longer} longer per order",
-		rest_of_day: "The rest of the day",
-		pause: "Pause",
-		pause_title: "Pause new orders",
-		pause_hint: "Orders that you already have are not affected.",
-		pause_until: "For {minutes}, until {time}",
-		new: "New",
-		no_new: "No new orders",
-		cooking: "Preparing",
-		no_cooking: "No orders in preparation",
-		ready: "Ready",
-		no_ready: "No orders ready",
-		later: "For later",
-		order: "Order {number}",
-		details: "Details",
-		now: "now",
-		allergy: "Allergy:",
-		ready_in: "Ready in",
-		accept_for: "Accept for {day}, {time}",
-		cannot: "Decline",
-		start: "Start",
-		is_ready: "Ready",
-		asked: "Waiting for the customer’s answer",
-		delivery: "Delivery",
-		pickup: "Pickup",
-		courier_sought: "Finding a courier",
-		courier_coming: "Courier on the way",
-		courier_here: "Courier is here",
-		comes_back: "Being returned",
-		say_code: "Tell the courier this code:",
-		hand_over: "Hand over",
-		waits: "{minutes} waiting",
-		promised: "Promised to the customer",
-		ready_at: "Ready at",
-		total: "Total",
-		courier_code: "Courier code",
-		needs_longer: "Needs more time",
-		something_missing: "Something is missing",
-		print: "Print the ticket",
-		cancel_this: "Cancel the order",
-		reject: "Decline order {number}",
-		reject_hint: "Choose a reason. The customer pays nothing and is informed at once.",
-		cancel_order: "Cancel order {number}",
-		cancel_hint: "Choose a reason. The customer gets a full refund, and your quality score goes down.",
-		because_busy: "Too many orders",
-		because_out_of_stock: "Something is sold out",
-		because_closing_early: "We close early",
-		because_equipment: "Equipment problem",
-		because_cannot_read_note: "We do not understand the note",
-		because_too_far: "The address is too far away",
-		because_other: "Another reason",
-		because_too_slow: "It would take too long",
-		because_restaurant_closed: "We have to close",
-		because_duplicate: "Duplicate order",
-		what_is_out: "What is sold out?",
-		out_until_morning: "Customers cannot order it until tomorrow morning.",
-		hand_over_order: "Hand over order {number}",
-		ask_for_pin: "Ask the customer for the six-digit code in their app",
-		check_age: "Check ID: {age} or older",
-		age_checked: "ID checked: {age} or older",
-		age_hint: "Otherwise do not hand the order over.",
-		nobody_came: "Not collected",
-		to_pay: "To pay:",
-		what_is_missing: "What is missing?",
-		instead_of: "Instead of {dish}",
-		propose_hint: "The customer answers within a few minutes, and never pays more.",
-		only_so_many: {
-			one: "Only {count}",
-			other: "Only {count}"
-		},
-		leave_out: "Remove the dish",
-		another_dish: "Another dish",
-		no_substitute: "No dish at this price or less",
-		contains_new: "This dish contains {allergens}. The customer will be asked.",
-		contains: "Contains {allergens}.",
-		contains_nothing: "No allergens.",
-		not_stated: "Allergens not stated.",
-		partly_stated: "There may be other allergens.",
-		text_names: "The text suggests {allergens}.",
-		from_age: "Ages {age} and over.",
-		propose: "Ask the customer",
-		placed_at: "ordered at",
-		sold_out: "Sold out",
-		find_dish: "Find a dish",
-		touch_to_take_off: "Tap a dish to mark it as sold out until tomorrow morning.",
-		none_found: "No dishes found. Try another name.",
-		no_dishes: "The menu is empty",
-		no_dishes_hint: "Dishes appear here as soon as they are on the menu.",
-		there: "Available",
-		out_until: "Sold out until {day}, {time}",
-		portions_left: {
-			one: "One portion left",
-			other: "{count} portions left"
-		},
-		count: "Portions",
-		count_dish: "Portions left: {dish}",
-		count_hint: "The dish is marked as sold out after the last portion.",
-		sell_so_many: {
-			one: "Sell one portion",
-			other: "Sell {count} portions"
-		},
-		do_not_count: "Remove the limit",
-		allergen_gluten: "gluten",
-		allergen_crustaceans: "crustaceans",
-		allergen_eggs: "eggs",
-		allergen_fish: "fish",
-		allergen_peanuts: "peanuts",
-		allergen_soybeans: "soybeans",
-		allergen_milk: "milk",
-		allergen_nuts: "nuts",
-		allergen_celery: "celery",
-		allergen_mustard: "mustard",
-		allergen_sesame: "sesame",
-		allergen_sulphites: "sulphites",
-		allergen_lupin: "lupin",
-		allergen_molluscs: "molluscs"
-	},
-	es: {
-		app: "Cocina",
-		board: "Pedidos",
-		manage: "Gestión",
-		tools: "Accesos rápidos",
-		start_title: "Empiece su turno",
-		log_in_hint: "Inicie sesión con la cuenta que tiene acceso a su restaurante.",
-		where: "¿Dónde trabaja hoy?",
-		prints: "Imprimir los tiques en esta tableta",
-		prints_hint: "Actívelo en una sola tableta.",
-		start_shift: "Empezar el turno",
-		start_hint: "Oirá un sonido de prueba. Después, la tableta suena con cada pedido nuevo.",
-		screen_hint: "Este navegador no puede mantener la pantalla encendida. Desactive la suspensión en los ajustes de la tableta.",
-		heard: "Así suena un pedido nuevo. ¿Se oye poco? Suba el volumen.",
-		once_more: "Escuchar otra vez",
-		we_call: "Si nadie atiende un pedido, llamamos al teléfono que acaba en {digits}.",
-		we_call_owners: "Si nadie atiende un pedido, llamamos a los propietarios.",
-		nowhere: "Todavía no tiene acceso a ningún restaurante",
-		nowhere_hint: "Envíe este enlace al propietario de su restaurante para que le dé acceso.",
-		copy_link: "Copiar el enlace",
-		link_copied: "Enlace copiado.",
-		muted: "El sonido está desactivado. Toque aquí para oír los pedidos nuevos.",
-		no_sound: "Esta tableta no emite sonido. Revise el altavoz y el volumen, y toque aquí. Mientras tanto, esté atento a la pantalla.",
-		silent: "Sin conexión desde las {time}. Los pedidos nuevos no llegan a esta tableta. Compruebe el wifi o use otro dispositivo.",
-		quiet: "Parar la alarma",
-		paused_until: "Sin pedidos nuevos hasta las {time}",
-		open_again: "Volver a aceptar pedidos",
-		busy: "Cada pedido tarda {longer} más",
-		busy_until: "Cada pedido tarda {longer} más hasta las {time}",
-		as_usual: "Volver a lo normal",
-		orders_wait: {
-			one: "Hay un pedido nuevo",
-			other: "Hay {count} pedidos nuevos"
-		},
-		to_board: "Ver pedidos",
-		open: "Abierto",
-		open_until: "Abierto hasta las {time}",
-		open_until_day: "Abierto hasta {day}, {time}",
-		closed: "Cerrado",
-		closed_until: "Cerrado hasta las {time}",
-		closed_until_day: "Cerrado hasta {day}, {time}",
-		busy_button: "Mucho trabajo",
-		busy_title: "Más tiempo de preparación",
-		busy_hint: "Los clientes ven tiempos más largos antes de pedir.",
-		for_how_long: "¿Durante cuánto tiempo?",
-		longer_by: "{longer} más por pedido",
-		rest_of_day: "El resto del día",
-		pause: "Pausa",
-		pause_title: "Pausar los pedidos nuevos",
-		pause_hint: "No afecta a los pedidos que ya tiene.",
-		pause_until: "{minutes}, hasta las {time}",
-		new: "Nuevos",
-		no_new: "No hay pedidos nuevos",
-		cooking: "En preparación",
-		no_cooking: "No hay pedidos en preparación",
-		ready: "Listos",
-		no_ready: "No hay pedidos listos",
-		later: "Para más tarde",
-		order: "Pedido {number}",
-		details: "Detalles",
-		now: "ahora",
-		allergy: "Alergia:",
-		ready_in: "Listo en",
-		accept_for: "Aceptar para {day}, {time}",
-		cannot: "Rechazar",
-		start: "Empezar",
-		is_ready: "Listo",
-		asked: "Esperando la respuesta del cliente",
-		delivery: "Entrega",
-		pickup: "Recogida",
-		courier_sought: "Buscando repartidor",
-		courier_coming: "Repartidor en camino",
-		courier_here: "El repartidor está aquí",
-		comes_back: "Vuelve al restaurante",
-		say_code: "Diga este código al repartidor:",
-		hand_over: "Entregar",
-		waits: "{minutes} esperando",
-		promised: "Prometido al cliente",
-		ready_at: "Listo a las",
-		total: "Total",
-		courier_code: "Código para el repartidor",
-		needs_longer: "Necesita más tiempo",
-		something_missing: "Falta algo",
-		print: "Imprimir el tique",
-		cancel_this: "Cancelar el pedido",
-		reject: "Rechazar el pedido {number}",
-		reject_hint: "Elija un motivo. El cliente no paga nada y se le avisa al momento.",
-		cancel_order: "Cancelar el pedido {number}",
-		cancel_hint: "Elija un motivo. Se reembolsa todo al cliente y baja su puntuación de calidad.",
-		because_busy: "Demasiados pedidos",
-		because_out_of_stock: "Se ha agotado algo",
-		because_closing_early: "Cerramos antes",
-		because_equipment: "Problema técnico",
-		because_cannot_read_note: "No entendemos la nota",
-		because_too_far: "La dirección está demasiado lejos",
-		because_other: "Otro motivo",
-		because_too_slow: "Tardaría demasiado",
-		because_restaurant_closed: "Tenemos que cerrar",
-		because_duplicate: "Pedido duplicado",
-		what_is_out: "¿Qué se ha agotado?",
-		out_until_morning: "Los clientes no pueden pedirlo hasta mañana por la mañana.",
-		hand_over_order: "Entregar el pedido {number}",
-		ask_for_pin: "Pida al cliente el código de seis cifras de su aplicación",
-		check_age: "Pida un documento: {age} años o más",
-		age_checked: "Documento comprobado: {age} años o más",
-		age_hint: "Si no, no entregue el pedido.",
-		nobody_came: "No recogido",
-		to_pay: "A pagar:",
-		what_is_missing: "¿Qué falta?",
-		instead_of: "En lugar de {dish}",
-		propose_hint: "El cliente responde en pocos minutos y nunca paga más.",
-		only_so_many: {
-			one: "Solo {count}",
-			other: "Solo {count}"
-		},
-		leave_out: "Quitar el plato",
-		another_dish: "Otro plato",
-		no_substitute: "No hay platos de este precio o menos",
-		contains_new: "Este plato contiene {allergens}. Se preguntará al cliente.",
-		contains: "Contiene {allergens}.",
-		contains_nothing: "Sin alérgenos.",
-		not_stated: "Falta la información sobre alérgenos.",
-		partly_stated: "Puede haber otros alérgenos.",
-		text_names: "El texto sugiere {allergens}.",
-		from_age: "A partir de {age} años.",
-		propose: "Preguntar al cliente",
-		placed_at: "pedido a las",
-		sold_out: "Agotado",
-		find_dish: "Buscar un plato",
-		touch_to_take_off: "Toque un plato para marcarlo como agotado hasta mañana por la mañana.",
-		none_found: "No se han encontrado platos. Pruebe con otro nombre.",
-		no_dishes: "La carta está vacía",
-		no_dishes_hint: "Los platos aparecen aquí en cuanto están en la carta.",
-		there: "Disponible",
-		out_until: "Agotado hasta {day}, {time}",
-		portions_left: {
-			one: "Queda una ración",
-			other: "Quedan {count} raciones"
-		},
-		count: "Raciones",
-		count_dish: "Raciones disponibles: {dish}",
-		count_hint: "El plato se marca como agotado después de la última ración.",
-		sell_so_many: {
-			one: "Vender una ración",
-			other: "Vender {count} raciones"
-		},
-		do_not_count: "Quitar el límite",
-		allergen_gluten: "gluten",
-		allergen_crustaceans: "crustáceos",
-		allergen_eggs: "huevos",
-		allergen_fish: "pescado",
-		allergen_peanuts: "cacahuetes",
-		allergen_soybeans: "soja",
-		allergen_milk: "leche",
-		allergen_nuts: "frutos de cáscara",
-		allergen_celery: "apio",
-		allergen_mustard: "mostaza",
-		allergen_sesame: "sésamo",
-		allergen_sulphites: "sulfitos",
-		allergen_lupin: "altramuces",
-		allergen_molluscs: "moluscos"
-	},
-	fr: {
-		app: "Cuisine",
-		board: "Commandes",
-		manage: "Gestion",
-		tools: "Raccourcis",
-		start_title: "Commencez votre service",
-		log_in_hint: "Connectez-vous avec le compte qui a accès à votre restaurant.",
-		where: "Où travaillez-vous aujourd’hui\xA0?",
-		prints: "Imprimer les tickets sur cette tablette",
-		prints_hint: "À activer sur une seule tablette.",
-		start_shift: "Commencer le service",
-		start_hint: "Vous entendrez un son de test. Ensuite, la tablette sonne à chaque nouvelle commande.",
-		screen_hint: "Ce navigateur ne peut pas garder l’écran allumé. Désactivez la veille dans les réglages de la tablette.",
-		heard: "Voici le son d’une nouvelle commande. Trop faible\xA0? Montez le volume.",
-		once_more: "Réécouter",
-		we_call: "Si personne ne réagit à une commande, nous appelons le numéro qui se termine par {digits}.",
-		we_call_owners: "Si personne ne réagit à une commande, nous appelons les propriétaires.",
-		nowhere: "Vous n’avez encore accès à aucun restaurant",
-		nowhere_hint: "Envoyez ce lien au propriétaire de votre restaurant pour qu’il vous donne accès.",
-		copy_link: "Copier le lien",
-		link_copied: "Le lien est copié.",
-		muted: "Le son est désactivé. Touchez ici pour entendre les nouvelles commandes.",
-		no_sound: "Cette tablette n’émet aucun son. Vérifiez le haut-parleur et le volume, puis touchez ici. En attendant, surveillez l’écran.",
-		silent: "Pas de connexion depuis {time}. Les nouvelles commandes n’arrivent pas sur cette tablette. Vérifiez le Wi-Fi ou utilisez un autre appareil.",
-		quiet: "Arrêter l’alarme",
-		paused_until: "Pas de nouvelles commandes jusqu’à {time}",
-		open_again: "Reprendre les commandes",
-		busy: "Chaque commande prend {longer} de plus",
-		busy_until: "Chaque commande prend {longer} de plus jusqu’à {time}",
-		as_usual: "Retour à la normale",
-		orders_wait: {
-			one: "Une nouvelle commande attend",
-			other: "{count} nouvelles commandes attendent"
-		},
-		to_board: "Voir les commandes",
-		open: "Ouvert",
-		open_until: "Ouvert jusqu’à {time}",
-		open_until_day: "Ouvert jusqu’à {day}, {time}",
-		closed: "Fermé",
-		closed_until: "Fermé jusqu’à {time}",
-		closed_until_day: "Fermé jusqu’à {day}, {time}",
-		busy_button: "Coup de feu",
-		busy_title: "Temps de préparation plus long",
-		busy_hint: "Les clients voient des délais plus longs avant de commander.",
-		for_how_long: "Pendant combien de temps\xA0?",
-		longer_by: "{longer} de plus par commande",
-		rest_of_day: "Le reste de la journée",
-		pause: "Pause",
-		pause_title: "Suspendre les nouvelles commandes",
-		pause_hint: "Les commandes déjà reçues ne changent pas.",
-		pause_until: "{minutes}, jusqu’à {time}",
-		new: "Nouvelles",
-		no_new: "Pas de nouvelle commande",
-		cooking: "En préparation",
-		no_cooking: "Aucune commande en préparation",
-		ready: "Prêtes",
-		no_ready: "Aucune commande prête",
-		later: "Pour plus tard",
-		order: "Commande {number}",
-		details: "Détails",
-		now: "maintenant",
-		allergy: "Allergie\xA0:",
-		ready_in: "Prête dans",
-		accept_for: "Accepter pour {day}, {time}",
-		cannot: "Refuser",
-		start: "Commencer",
-		is_ready: "Prête",
-		asked: "En attente de la réponse du client",
-		delivery: "Livraison",
-		pickup: "À emporter",
-		courier_sought: "Recherche d’un livreur",
-		courier_coming: "Livreur en route",
-		courier_here: "Le livreur est là",
-		comes_back: "Revient au restaurant",
-		say_code: "Donnez ce code au livreur\xA0:",
-		hand_over: "Remettre",
-		waits: "depuis {minutes}",
-		promised: "Promis au client",
-		ready_at: "Prête à",
-		total: "Total",
-		courier_code: "Code pour le livreur",
-		needs_longer: "Il faut plus de temps",
-		something_missing: "Il manque quelque chose",
-		print: "Imprimer le ticket",
-		cancel_this: "Annuler la commande",
-		reject: "Refuser la commande {number}",
-		reject_hint: "Choisissez une raison. Le client ne paie rien et il est prévenu tout de suite.",
-		cancel_order: "Annuler la commande {number}",
-		cancel_hint: "Choisissez une raison. Le client est entièrement remboursé, et votre note de qualité baisse.",
-		because_busy: "Trop de commandes",
-		because_out_of_stock: "Quelque chose est épuisé",
-		because_closing_early: "Nous fermons plus tôt",
-		because_equipment: "Problème technique",
-		because_cannot_read_note: "Nous ne comprenons pas la note",
-		because_too_far: "L’adresse est trop loin",
-		because_other: "Une autre raison",
-		because_too_slow: "Ce serait trop long",
-		because_restaurant_closed: "Nous devons fermer",
-		because_duplicate: "Commande en double",
-		what_is_out: "Qu’est-ce qui est épuisé\xA0?",
-		out_until_morning: "Les clients ne peuvent pas le commander jusqu’à demain matin.",
-		hand_over_order: "Remettre la commande {number}",
-		ask_for_pin: "Demandez au client le code à six chiffres de son application",
-		check_age: "Vérifiez l’identité : {age} ans ou plus",
-		age_checked: "Identité vérifiée : {age} ans ou plus",
-		age_hint: "Sinon, ne remettez pas la commande.",
-		nobody_came: "Non récupérée",
-		to_pay: "À payer\xA0:",
-		what_is_missing: "Que manque-t-il\xA0?",
-		instead_of: "À la place de {dish}",
-		propose_hint: "Le client répond en quelques minutes et ne paie jamais plus.",
-		only_so_many: {
-			one: "Seulement {count}",
-			other: "Seulement {count}"
-		},
-		leave_out: "Retirer le plat",
-		another_dish: "Un autre plat",
-		no_substitute: "Aucun plat à ce prix ou moins",
-		contains_new: "Ce plat contient\xA0: {allergens}. Le client sera consulté.",
-		contains: "Contient : {allergens}.",
-		contains_nothing: "Sans allergènes.",
-		not_stated: "Allergènes non renseignés.",
-		partly_stated: "D’autres allergènes sont possibles.",
-		text_names: "Le texte évoque : {allergens}.",
-		from_age: "Dès {age} ans.",
-		propose: "Demander au client",
-		placed_at: "commandée à",
-		sold_out: "Épuisé",
-		find_dish: "Chercher un plat",
-		touch_to_take_off: "Touchez un plat pour l’indiquer comme épuisé jusqu’à demain matin.",
-		none_found: "Aucun plat trouvé. Essayez un autre nom.",
-		no_dishes: "La carte est vide",
-		no_dishes_hint: "Les plats apparaissent ici dès qu’ils sont à la carte.",
-		there: "Disponible",
-		out_until: "Épuisé jusqu’à {day}, {time}",
-		portions_left: {
-			one: "Il reste une portion",
-			other: "Il reste {count} portions"
-		},
-		count: "Portions",
-		count_dish: "Portions restantes : {dish}",
-		count_hint: "Le plat est indiqué comme épuisé après la dernière portion.",
-		sell_so_many: {
-			one: "Vendre une portion",
-			other: "Vendre {count} portions"
-		},
-		do_not_count: "Retirer la limite",
-		allergen_gluten: "gluten",
-		allergen_crustaceans: "crustacés",
-		allergen_eggs: "œufs",
-		allergen_fish: "poisson",
-		allergen_peanuts: "arachides",
-		allergen_soybeans: "soja",
-		allergen_milk: "lait",
-		allergen_nuts: "fruits à coque",
-		allergen_celery: "céleri",
-		allergen_mustard: "moutarde",
-		allergen_sesame: "sésame",
-		allergen_sulphites: "sulfites",
-		allergen_lupin: "lupin",
-		allergen_molluscs: "mollusques"
-	},
-	pt: {
-		app: "Cozinha",
-		board: "Pedidos",
-		manage: "Gestão",
-		tools: "Atalhos",
-		start_title: "Comece o seu turno",
-		log_in_hint: "Inicie sessão com a conta que tem acesso ao seu restaurante.",
-		where: "Onde trabalha hoje?",
-		prints: "Imprimir os talões neste tablet",
-		prints_hint: "Ative isto num só tablet.",
-		start_shift: "Começar o turno",
-		start_hint: "Ouvirá um som de teste. Depois, o tablet toca a cada novo pedido.",
-		screen_hint: "Este navegador não consegue manter o ecrã ligado. Desative a suspensão nas definições do tablet.",
-		heard: "É assim que soa um novo pedido. Está baixo? Aumente o volume.",
-		once_more: "Ouvir outra vez",
-		we_call: "Se ninguém reagir a um pedido, ligamos para o número que termina em {digits}.",
-		we_call_owners: "Se ninguém reagir a um pedido, ligamos aos proprietários.",
-		nowhere: "Ainda não tem acesso a nenhum restaurante",
-		nowhere_hint: "Envie esta ligação ao proprietário do seu restaurante para que lhe dê acesso.",
-		copy_link: "Copiar a ligação",
-		link_copied: "Ligação copiada.",
-		muted: "O som está desligado. Toque aqui para ouvir os novos pedidos.",
-		no_sound: "Este tablet não emite som. Verifique o altifalante e o volume e toque aqui. Até lá, esteja atento ao ecrã.",
-		silent: "Sem ligação desde as {time}. Os novos pedidos não chegam a este tablet. Verifique o Wi-Fi ou use outro aparelho.",
-		quiet: "Parar o alarme",
-		paused_until: "Sem novos pedidos até às {time}",
-		open_again: "Voltar a aceitar pedidos",
-		busy: "Cada pedido demora mais {longer}",
-		busy_until: "Cada pedido demora mais {longer} até às {time}",
-		as_usual: "Voltar ao normal",
-		orders_wait: {
-			one: "Há um novo pedido à espera",
-			other: "Há {count} novos pedidos à espera"
-		},
-		to_board: "Ver pedidos",
-		open: "Aberto",
-		open_until: "Aberto até às {time}",
-		open_until_day: "Aberto até {day}, {time}",
-		closed: "Fechado",
-		closed_until: "Fechado até às {time}",
-		closed_until_day: "Fechado até {day}, {time}",
-		busy_button: "Muito trabalho",
-		busy_title: "Mais tempo de preparação",
-		busy_hint: "Os clientes veem tempos mais longos antes de pedir.",
-		for_how_long: "Durante quanto tempo?",
-		longer_by: "Mais {longer} por pedido",
-		rest_of_day: "O resto do dia",
-		pause: "Pausa",
-		pause_title: "Pausar novos pedidos",
-		pause_hint: "Não afeta os pedidos que já tem.",
-		pause_until: "{minutes}, até às {time}",
-		new: "Novos",
-		no_new: "Sem novos pedidos",
-		cooking: "Em preparação",
-		no_cooking: "Sem pedidos em preparação",
-		ready: "Prontos",
-		no_ready: "Sem pedidos prontos",
-		later: "Para mais tarde",
-		order: "Pedido {number}",
-		details: "Detalhes",
-		now: "agora",
-		allergy: "Alergia:",
-		ready_in: "Pronto em",
-		accept_for: "Aceitar para {day}, {time}",
-		cannot: "Recusar",
-		start: "Começar",
-		is_ready: "Pronto",
-		asked: "À espera da resposta do cliente",
-		delivery: "Entrega",
-		pickup: "Levantamento",
-		courier_sought: "À procura de estafeta",
-		courier_coming: "Estafeta a caminho",
-		courier_here: "O estafeta chegou",
-		comes_back: "Volta ao restaurante",
-		say_code: "Diga este código ao estafeta:",
-		hand_over: "Entregar",
-		waits: "{minutes} à espera",
-		promised: "Prometido ao cliente",
-		ready_at: "Pronto às",
-		total: "Total",
-		courier_code: "Código para o estafeta",
-		needs_longer: "Precisa de mais tempo",
-		something_missing: "Falta alguma coisa",
-		print: "Imprimir o talão",
-		cancel_this: "Cancelar o pedido",
-		reject: "Recusar o pedido {number}",
-		reject_hint: "Escolha um motivo. O cliente não paga nada e é avisado de imediato.",
-		cancel_order: "Cancelar o pedido {number}",
-		cancel_hint: "Escolha um motivo. O cliente é totalmente reembolsado e a sua pontuação de qualidade desce.",
-		because_busy: "Demasiados pedidos",
-		because_out_of_stock: "Algo esgotou",
-		because_closing_early: "Fechamos mais cedo",
-		because_equipment: "Problema técnico",
-		because_cannot_read_note: "Não percebemos a nota",
-		because_too_far: "A morada fica longe demais",
-		because_other: "Outro motivo",
-		because_too_slow: "Demoraria demasiado",
-		because_restaurant_closed: "Temos de fechar",
-		because_duplicate: "Pedido duplicado",
-		what_is_out: "O que esgotou?",
-		out_until_morning: "Os clientes não o podem pedir até amanhã de manhã.",
-		hand_over_order: "Entregar o pedido {number}",
-		ask_for_pin: "Peça ao cliente o código de seis algarismos da aplicação",
-		check_age: "Peça a identificação: {age} anos ou mais",
-		age_checked: "Identificação verificada: {age} anos ou mais",
-		age_hint: "Caso contrário, não entregue o pedido.",
-		nobody_came: "Não levantado",
-		to_pay: "A pagar:",
-		what_is_missing: "O que falta?",
-		instead_of: "Em vez de {dish}",
-		propose_hint: "O cliente responde em poucos minutos e nunca paga mais.",
-		only_so_many: {
-			one: "Só {count}",
-			other: "Só {count}"
-		},
-		leave_out: "Retirar o prato",
-		another_dish: "Outro prato",
-		no_substitute: "Nenhum prato a este preço ou menos",
-		contains_new: "Este prato contém {allergens}. Vamos perguntar ao cliente.",
-		contains: "Contém {allergens}.",
-		contains_nothing: "Sem alergénios.",
-		not_stated: "Falta a informação sobre alergénios.",
-		partly_stated: "Pode haver outros alergénios.",
-		text_names: "O texto sugere {allergens}.",
-		from_age: "A partir dos {age} anos.",
-		propose: "Perguntar ao cliente",
-		placed_at: "pedido às",
-		sold_out: "Esgotado",
-		find_dish: "Procurar um prato",
-		touch_to_take_off: "Toque num prato para o marcar como esgotado até amanhã de manhã.",
-		none_found: "Nenhum prato encontrado. Tente outro nome.",
-		no_dishes: "A ementa está vazia",
-		no_dishes_hint: "Os pratos aparecem aqui assim que estiverem na ementa.",
-		there: "Disponível",
-		out_until: "Esgotado até {day}, {time}",
-		portions_left: {
-			one: "Resta uma dose",
-			other: "Restam {count} doses"
-		},
-		count: "Doses",
-		count_dish: "Doses restantes: {dish}",
-		count_hint: "O prato é marcado como esgotado depois da última dose.",
-		sell_so_many: {
-			one: "Vender uma dose",
-			other: "Vender {count} doses"
-		},
-		do_not_count: "Retirar o limite",
-		allergen_gluten: "glúten",
-		allergen_crustaceans: "crustáceos",
-		allergen_eggs: "ovos",
-		allergen_fish: "peixe",
-		allergen_peanuts: "amendoins",
-		allergen_soybeans: "soja",
-		allergen_milk: "leite",
-		allergen_nuts: "frutos de casca rija",
-		allergen_celery: "aipo",
-		allergen_mustard: "mostarda",
-		allergen_sesame: "sésamo",
-		allergen_sulphites: "sulfitos",
-		allergen_lupin: "tremoço",
-		allergen_molluscs: "moluscos"
-	}
+// src/core/texts/files.ts
+var RETRY_MS = 2e3;
+var areas = y$1({});
+var scripts = new Map();
+var speakLoaded = (...names) => speakWith((key) => {
+	return names.map((name) => areas.value[name] ?? {}).find((texts) => Object.hasOwn(texts, key))?.[key];
 });
+var load = async (script, wanted, done, attempt = 0) => {
+	const module = await import(`/assets/HASH/${script}.${wanted}.js${attempt ? `?${attempt}` : ""}`).catch(() => void 0);
+	if (wanted !== language.peek()) return;
+	if (module) {
+		areas.value = {
+			...areas.peek(),
+			...module.default
+		};
+		done();
+	} else setTimeout(load, RETRY_MS, script, wanted, done, attempt + 1);
+};
+var loadTexts = async (script) => {
+	if (!script.startsWith("kitchen")) return;
+	const follow = (done) => x(() => void load(script, language.value, done));
+	if (!scripts.has(script)) scripts.set(script, new Promise(follow));
+	await scripts.get(script);
+};
+// src/core/texts/kitchen/index.ts
+var t$6 = speakLoaded("kitchen");
 // src/map/tiles.ts
+var UNITS = 4096;
 var MOST_TILES = 96;
 var Ground = class {
 	attribution;
@@ -2817,6 +2155,62 @@ var read$6 = ({ l: labels = [], ...paths }) => {
 	};
 };
 var ground = y$1();
+// src/core/palette.ts
+var CONTRAST = 5;
+var [BLACK, WHITE] = ["#000000", "#ffffff"];
+var channels = (colour) => [
+	1,
+	3,
+	5
+].map((at) => Number.parseInt(colour.slice(at, at + 2), 16));
+var mix = (colour, other, share) => {
+	const to = channels(other);
+	return `#${channels(colour).map((it, at) => Math.round(it + ((to[at] ?? 0) - it) * share)).map((it) => it.toString(16).padStart(2, "0")).join("")}`;
+};
+var luminance = (colour) => {
+	const [red = 0, green = 0, blue = 0] = channels(colour).map((it) => it / 255).map((it) => it <= .04045 ? it / 12.92 : ((it + .055) / 1.055) ** 2.4);
+	return .2126 * red + .7152 * green + .0722 * blue;
+};
+var contrast = (one, other) => {
+	const ratio = (luminance(one) + .05) / (luminance(other) + .05);
+	return Math.max(ratio, 1 / ratio);
+};
+var readable = (colour, towards, surfaces) => {
+	for (let share = 0; share < 1; share += .02) {
+		const tried = mix(colour, towards, share);
+		if (surfaces.every((surface) => contrast(tried, surface) >= CONTRAST)) return tried;
+	}
+	return towards;
+};
+var paletteOf = (brand) => {
+	const soft = [mix(brand, WHITE, .88), mix(brand, "#121518", .84)];
+	const light = readable(brand, BLACK, ["#efeae1", soft[0]]);
+	const dark = readable(brand, WHITE, ["#232a2f", soft[1]]);
+	return {
+		"--act": [light, dark],
+		"--act-deep": [mix(light, BLACK, .25), mix(dark, WHITE, .25)],
+		"--on-act": [WHITE, mix(brand, BLACK, .9)],
+		"--act-soft": soft
+	};
+};
+// src/start/brand.ts
+var coloured = [];
+var link = (rel) => document.querySelector(`link[rel=${rel}]`);
+var applyBrand = ({ company, slug }) => {
+	if (!company) return;
+	const { style } = document.documentElement;
+	for (const name of coloured) style.removeProperty(name);
+	const palette = company.colour ? paletteOf(company.colour) : {};
+	coloured = Object.keys(palette);
+	for (const name of coloured) style.setProperty(name, `light-dark(${palette[name]})`);
+	const logo = company.logo?.urls[0]?.url;
+	if (logo) for (const rel of ["icon", "apple-touch-icon"]) {
+		link(rel)?.removeAttribute("type");
+		link(rel)?.setAttribute("href", addressOf$1(logo));
+	}
+	const manifest = link("manifest");
+	manifest?.setAttribute("href", `${manifest.getAttribute("href")?.split("?")[0]}?city=${slug}`);
+};
 // src/start/city.ts
 var known$1 = new Content("city");
 var city = () => known$1;
@@ -2832,6 +2226,7 @@ var followCity = () => {
 		knowNodes(value.nodes, value.slug);
 		setRegion(value.time_zone, value.country ?? void 0, value.currency, value.decimals);
 		findLanguage(value.language);
+		applyBrand(value);
 		follow$1(value.map ?? void 0);
 	});
 	return city().loadUntilAnswered(read$5);
@@ -2847,7 +2242,7 @@ var follow$1 = (map) => {
 	});
 };
 // src/start/version.ts
-var LOOK_MS$2 = 36e5;
+var LOOK_MS$3 = 36e5;
 var waiting$1 = y$1();
 O(() => waiting$1.value !== void 0);
 var changeOver = () => waiting$1.value?.postMessage("change over");
@@ -2867,7 +2262,7 @@ var keepApp = async (path) => {
 			if (worker.state === "installed" && hadOne) waiting$1.value = worker;
 		});
 	});
-	setInterval(() => registration.update().catch(() => void 0), LOOK_MS$2);
+	setInterval(() => registration.update().catch(() => void 0), LOOK_MS$3);
 };
 var addressOfWorker = (address) => {
 	const { trustedTypes } = window;
@@ -2880,7 +2275,7 @@ var addressOfWorker = (address) => {
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var f = Symbol.for("pv");
 var o = 0;
-function a(t, e, n, u, a, i) {
+function a$1(t, e, n, u, a, i) {
 	e || (e = {});
 	var c, l, p = e;
 	if ("ref" in p && "function" != typeof t) for (l in p = {}, e) "ref" == l ? c = e[l] : p[l] = e[l];
@@ -2902,7 +2297,7 @@ function a(t, e, n, u, a, i) {
 	return (a || i) && (s.__source = a, s.__self = i), n$1.vnode && n$1.vnode(s), s;
 }
 // src/start/start.tsx
-var LOOK_MS$1 = 5e3;
+var LOOK_MS$2 = 5e3;
 var startApp = ({ name, path, touch, page: Page }) => {
 	nameDevice(name);
 	if (touch) document.documentElement.dataset.touch = touch;
@@ -2912,10 +2307,11 @@ var startApp = ({ name, path, touch, page: Page }) => {
 	const root = document.getElementById("app");
 	if (!root) throw new Error("index.html has no <div id=\"app\">");
 	followCity();
-	J(a(Page, {}), root);
+	loadTexts(name).then(() => J(a$1(Page, {}), root));
 	setInterval(() => {
 		if (connection.value !== "on" && !document.hidden) loadCity();
-	}, LOOK_MS$1);
+	}, LOOK_MS$2);
+	document.addEventListener("visibilitychange", () => document.hidden || loadCity());
 	const later = () => {
 		forgetOldContent();
 		keepApp(path).catch(() => void 0);
@@ -2923,389 +2319,21 @@ var startApp = ({ name, path, touch, page: Page }) => {
 	if (document.readyState === "complete") later();
 	else window.addEventListener("load", later, { once: true });
 };
+// src/core/support.ts
+var CODES = [
+	"banned",
+	"order_declined",
+	"internal"
+];
+var noted$1 = new WeakSet();
+var needsSupport = y$1(false);
+var noteForSupport = (problem) => {
+	if (!CODES.includes(problem.code) || noted$1.has(problem)) return;
+	noted$1.add(problem);
+	needsSupport.value = true;
+};
 // src/core/texts/problems/index.ts
-var problem = speak({
-	de: {
-		no_node: "Der Dienst ist gerade nicht erreichbar. Bitte versuchen Sie es noch einmal.",
-		offline: "Sie sind offline. Es wurde nichts gesendet. Prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
-		outcome_unknown: "Wir prüfen noch, ob das angekommen ist. Bitte warten Sie. Es wird nicht doppelt ausgeführt.",
-		unreadable: "Diese Seite ist veraltet. Bitte laden Sie sie neu.",
-		token_missing: "Bitte melden Sie sich zuerst an.",
-		token_expired: "Sie wurden abgemeldet. Bitte melden Sie sich wieder an.",
-		credentials_wrong: "Telefonnummer, E-Mail oder Passwort ist falsch. Bitte versuchen Sie es noch einmal.",
-		code_wrong: "Dieser Code ist falsch oder abgelaufen. Fordern Sie einen neuen an.",
-		forbidden: "Dazu haben Sie keine Berechtigung.",
-		order_declined: "Wir können diese Bestellung nicht annehmen. Es wurde nichts abgebucht. Wenn Sie das für einen Fehler halten, wenden Sie sich an unseren Support.",
-		banned: "Dieses Konto ist gesperrt. Wenden Sie sich an unseren Support.",
-		gone: "Das gibt es nicht mehr.",
-		restaurant_unknown: "Dieses Restaurant ist nicht mehr verfügbar.",
-		dish_unknown: "Ein Gericht in Ihrem Warenkorb steht nicht mehr auf der Karte.",
-		order_unknown: "Diese Bestellung gibt es in Ihrem Konto nicht.",
-		coupon_unknown: "Gutschein nicht gefunden. Prüfen Sie den Code.",
-		no_city: "Hier liefern wir noch nicht.",
-		contact_taken: "Mit dieser Telefonnummer oder E-Mail gibt es schon ein Konto. Melden Sie sich damit an.",
-		restaurant_closed: "Das Restaurant hat geschlossen.",
-		restaurant_closed_until: "Das Restaurant hat geschlossen. Es öffnet {day} um {time}.",
-		restaurant_paused: "Das Restaurant nimmt zurzeit keine Bestellungen an.",
-		restaurant_paused_until: "Das Restaurant nimmt bis {time} keine Bestellungen an.",
-		fulfilment_off: "Das bietet das Restaurant gerade nicht an. Wählen Sie stattdessen Lieferung oder Abholung.",
-		slot_full: "Das Restaurant kann für diese Zeit keine Bestellungen mehr annehmen. Wählen Sie eine andere Zeit.",
-		coupon_refused: "Dieser Gutschein gilt für diese Bestellung nicht.",
-		cash_barred: "Für eine frühere Barbestellung sind noch {amount} offen. Zahlen Sie mit Karte, oder begleichen Sie den Betrag zuerst.",
-		not_deliverable: "Das Restaurant liefert nicht an diese Adresse. Wählen Sie eine andere Adresse oder Abholung.",
-		out_of_stock: "Etwas in Ihrem Warenkorb ist ausverkauft. Entfernen Sie es, oder wählen Sie etwas anderes.",
-		price_changed: "Der Preis hat sich geändert. Bitte prüfen Sie die neue Summe.",
-		quote_expired: "Dieser Preis ist abgelaufen. Bitte prüfen Sie die neue Summe.",
-		quote_used: "Diese Bestellung wurde schon aufgegeben.",
-		orders_open: "Sie haben noch offene Bestellungen. Versuchen Sie es wieder, wenn sie abgeschlossen sind.",
-		order_moved_on: "Der Status der Bestellung hat sich geändert. Das ist nicht mehr möglich.",
-		too_late: "Dafür ist es zu spät.",
-		too_early: "Dafür ist es zu früh. Versuchen Sie es um {time} wieder.",
-		offer_closed: "Diese Lieferung ist nicht mehr verfügbar.",
-		not_yours: "Diese Lieferung hat ein anderer Kurier.",
-		not_offerable: "Die Lieferung hat schon einen Kurier, oder der Kurier ist nicht verfügbar.",
-		courier_not_ready: "Dieser Kurier ist noch nicht zugelassen oder gerade unterwegs.",
-		courier_paused: "Sie können zurzeit keine Lieferungen annehmen. Den Grund zeigt die Qualitätsseite.",
-		payment_open: "Ihre Bank hat noch nicht geantwortet. Bitte warten Sie einen Moment.",
-		payment_moved_on: "Der Status der Zahlung hat sich geändert. Das ist nicht mehr möglich.",
-		tip_too_high: "Das Trinkgeld darf höchstens {amount} betragen.",
-		over_captured: "Höchstens {amount} können noch erstattet werden.",
-		not_rateable: "Nur wer bezahlt hat, kann diese Bestellung bewerten, bis 30 Tage nach ihrem Ende.",
-		pin_wrong: {
-			one: "Diese PIN ist falsch. Noch ein Versuch.",
-			other: "Diese PIN ist falsch. Noch {count} Versuche."
-		},
-		proof_missing: "Der Zustellnachweis fehlt. Bitte fügen Sie ihn hinzu.",
-		proposal_open: "Der Kunde hat den letzten Vorschlag noch nicht beantwortet. Bitte warten Sie.",
-		case_closed: "Das wurde schon entschieden.",
-		limit_reached: {
-			one: "Sie können nur eines speichern. Löschen Sie es zuerst.",
-			other: "Sie können höchstens {count} speichern. Löschen Sie zuerst eines."
-		},
-		last_operator: "Das ist die letzte Person mit dieser Rolle. Geben Sie sie zuerst jemand anderem.",
-		operator_not_banned: "Wer die Stadt betreibt, kann nicht gesperrt werden. Beenden Sie zuerst die Rolle.",
-		version_changed: "Jemand anderes hat das geändert. Prüfen Sie es vor dem Speichern noch einmal.",
-		too_large: "Diese Datei ist zu groß. Wählen Sie eine kleinere.",
-		field_invalid: "Bitte prüfen Sie die markierten Felder.",
-		basket_invalid: "Etwas in Ihrem Warenkorb kann so nicht bestellt werden. Bitte prüfen Sie das markierte Gericht.",
-		below_minimum: "Der Mindestbestellwert dieses Restaurants ist {amount}.",
-		rate_limited: "Zu viele Versuche. Bitte warten Sie einen Moment.",
-		rate_limited_until: "Zu viele Versuche. Versuchen Sie es um {time} wieder.",
-		feature_waits: "Der Dienst wird gerade aktualisiert. Bitte versuchen Sie es später noch einmal.",
-		city_closed: "Wir nehmen gerade keine Bestellungen an. Bitte versuchen Sie es später noch einmal.",
-		internal: "Bei uns ist etwas schiefgegangen. Bitte versuchen Sie es noch einmal. Wenn es wieder passiert, nennen Sie unserem Support diese Nummer: {request}",
-		field: "Bitte prüfen Sie dieses Feld.",
-		field_login: "Geben Sie eine Telefonnummer oder E-Mail-Adresse ein.",
-		field_phone: "Geben Sie eine gültige Telefonnummer ein.",
-		field_email: "Geben Sie eine gültige E-Mail-Adresse ein.",
-		field_password: "Verwenden Sie mindestens 8 Zeichen, die schwer zu erraten sind.",
-		field_name: "Bitte geben Sie einen Namen ein."
-	},
-	en: {
-		no_node: "We cannot be reached at the moment. Please try again.",
-		offline: "You are offline. Nothing was sent. Check your connection and try again.",
-		outcome_unknown: "We are still checking whether this was received. Please wait. It will not be sent twice.",
-		unreadable: "This page is out of date. Please reload it.",
-		token_missing: "Please log in first.",
-		token_expired: "You have been logged out. Please log in again.",
-		credentials_wrong: "The phone number, e-mail or password is wrong. Please try again.",
-		code_wrong: "This code is wrong or has expired. Request a new one.",
-		forbidden: "You do not have permission to do this.",
-		order_declined: "We cannot accept this order. Nothing was charged. If you think this is a mistake, contact our support.",
-		banned: "This account is blocked. Contact our support.",
-		gone: "This no longer exists.",
-		restaurant_unknown: "This restaurant is no longer available.",
-		dish_unknown: "A dish in your basket is no longer on the menu.",
-		order_unknown: "We cannot find this order in your account.",
-		coupon_unknown: "Coupon not found. Check the code.",
-		no_city: "We do not deliver here yet.",
-		contact_taken: "An account with this phone number or e-mail already exists. Log in instead.",
-		restaurant_closed: "The restaurant is closed.",
-		restaurant_closed_until: "The restaurant is closed. It opens {day} at {time}.",
-		restaurant_paused: "The restaurant is not taking orders at the moment.",
-		restaurant_paused_until: "The restaurant is not taking orders until {time}.",
-		fulfilment_off: "The restaurant does not offer this at the moment. Choose delivery or pickup instead.",
-		slot_full: "The restaurant cannot take more orders for this time. Choose another time.",
-		coupon_refused: "This coupon is not valid for this order.",
-		cash_barred: "You still owe {amount} for an earlier cash order. Pay by card, or settle it first.",
-		not_deliverable: "The restaurant does not deliver to this address. Choose another address or pickup.",
-		out_of_stock: "Something in your basket is sold out. Remove it or choose something else.",
-		price_changed: "The price has changed. Please check the new total.",
-		quote_expired: "This price has expired. Please check the new total.",
-		quote_used: "This order has already been placed.",
-		orders_open: "You still have open orders. Try again when they are finished.",
-		order_moved_on: "The status of the order has changed, so this is no longer possible.",
-		too_late: "It is too late for this.",
-		too_early: "It is too early for this. Try again at {time}.",
-		offer_closed: "This delivery is no longer available.",
-		not_yours: "Another courier has this delivery.",
-		not_offerable: "The delivery already has a courier, or the courier is not available.",
-		courier_not_ready: "This courier is not approved yet, or has a delivery in progress.",
-		courier_paused: "You cannot accept deliveries at the moment. Your quality page explains why.",
-		payment_open: "Your bank has not answered yet. Please wait a moment.",
-		payment_moved_on: "The status of the payment has changed, so this is no longer possible.",
-		tip_too_high: "The tip can be at most {amount}.",
-		over_captured: "At most {amount} can still be refunded.",
-		not_rateable: "Only the person who paid can rate this order, up to 30 days after it ended.",
-		pin_wrong: {
-			one: "This PIN is wrong. One attempt left.",
-			other: "This PIN is wrong. {count} attempts left."
-		},
-		proof_missing: "Proof of delivery is missing. Please add it.",
-		proposal_open: "The customer has not answered the last suggestion yet. Please wait.",
-		case_closed: "This has already been decided.",
-		limit_reached: {
-			one: "You can save only one. Delete it first.",
-			other: "You can save up to {count}. Delete one first."
-		},
-		last_operator: "This is the last operator. Give somebody else that role first.",
-		operator_not_banned: "An operator cannot be blocked. Remove their role first.",
-		version_changed: "Somebody else has changed this. Check it again before you save.",
-		too_large: "This file is too large. Choose a smaller one.",
-		field_invalid: "Please check the marked fields.",
-		basket_invalid: "Something in your basket cannot be ordered like this. Please check the marked dish.",
-		below_minimum: "The minimum order at this restaurant is {amount}.",
-		rate_limited: "Too many attempts. Please wait a moment.",
-		rate_limited_until: "Too many attempts. Try again at {time}.",
-		feature_waits: "The service is being updated. Please try again later.",
-		city_closed: "We are not taking orders at the moment. Please try again later.",
-		internal: "Something went wrong on our side. Please try again. If it happens again, give our support this number: {request}",
-		field: "Please check this field.",
-		field_login: "Enter a phone number or e-mail address.",
-		field_phone: "Enter a valid phone number.",
-		field_email: "Enter a valid e-mail address.",
-		field_password: "Use at least 8 characters that are hard to guess.",
-		field_name: "Please enter a name."
-	},
-	es: {
-		no_node: "El servicio no está disponible en este momento. Inténtelo de nuevo.",
-		offline: "No tiene conexión. No se ha enviado nada. Compruebe su conexión e inténtelo de nuevo.",
-		outcome_unknown: "Estamos comprobando si se ha recibido. Espere. No se hará dos veces.",
-		unreadable: "Esta página está desactualizada. Vuelva a cargarla.",
-		token_missing: "Inicie sesión primero.",
-		token_expired: "Su sesión ha caducado. Vuelva a iniciarla.",
-		credentials_wrong: "El teléfono, el correo o la contraseña no son correctos. Inténtelo de nuevo.",
-		code_wrong: "Este código es incorrecto o ha caducado. Pida otro.",
-		forbidden: "No tiene permiso para hacerlo.",
-		order_declined: "No podemos aceptar este pedido. No se ha cobrado nada. Si cree que es un error, contacte con nuestro equipo de ayuda.",
-		banned: "Esta cuenta está bloqueada. Contacte con nuestro equipo de ayuda.",
-		gone: "Esto ya no existe.",
-		restaurant_unknown: "Este restaurante ya no está disponible.",
-		dish_unknown: "Un plato de su cesta ya no está en la carta.",
-		order_unknown: "No encontramos este pedido en su cuenta.",
-		coupon_unknown: "Cupón no encontrado. Compruebe el código.",
-		no_city: "Todavía no llegamos hasta aquí.",
-		contact_taken: "Ya hay una cuenta con este teléfono o correo. Inicie sesión con ella.",
-		restaurant_closed: "El restaurante está cerrado.",
-		restaurant_closed_until: "El restaurante está cerrado. Abre {day} a las {time}.",
-		restaurant_paused: "El restaurante no acepta pedidos en este momento.",
-		restaurant_paused_until: "El restaurante no acepta pedidos hasta las {time}.",
-		fulfilment_off: "El restaurante no lo ofrece en este momento. Elija entrega o recogida.",
-		slot_full: "El restaurante no acepta más pedidos para esta hora. Elija otra.",
-		coupon_refused: "Este cupón no vale para este pedido.",
-		cash_barred: "Aún debe {amount} de un pedido en efectivo. Pague con tarjeta o liquídelo antes.",
-		not_deliverable: "El restaurante no reparte en esta dirección. Elija otra o la recogida.",
-		out_of_stock: "Algo de su cesta se ha agotado. Quítelo o elija otra cosa.",
-		price_changed: "El precio ha cambiado. Revise el nuevo total.",
-		quote_expired: "Este precio ha caducado. Revise el nuevo total.",
-		quote_used: "Este pedido ya está hecho.",
-		orders_open: "Aún tiene pedidos en curso. Inténtelo de nuevo cuando terminen.",
-		order_moved_on: "El estado del pedido ha cambiado y esto ya no es posible.",
-		too_late: "Es demasiado tarde para esto.",
-		too_early: "Es demasiado pronto. Inténtelo a las {time}.",
-		offer_closed: "Esta entrega ya no está disponible.",
-		not_yours: "Otro repartidor tiene esta entrega.",
-		not_offerable: "La entrega ya tiene repartidor, o el repartidor no está disponible.",
-		courier_not_ready: "Este repartidor aún no está aprobado o tiene una entrega en curso.",
-		courier_paused: "No puede aceptar entregas en este momento. La página de calidad explica por qué.",
-		payment_open: "Su banco aún no ha respondido. Espere un momento.",
-		payment_moved_on: "El estado del pago ha cambiado y esto ya no es posible.",
-		tip_too_high: "La propina puede ser de {amount} como máximo.",
-		over_captured: "Solo se pueden reembolsar {amount}.",
-		not_rateable: "Solo quien pagó puede valorar este pedido, hasta 30 días después.",
-		pin_wrong: {
-			one: "Este PIN no es correcto. Queda un intento.",
-			other: "Este PIN no es correcto. Quedan {count} intentos."
-		},
-		proof_missing: "Falta la prueba de entrega. Añádala.",
-		proposal_open: "El cliente aún no ha respondido a la última propuesta. Espere.",
-		case_closed: "Esto ya está decidido.",
-		limit_reached: {
-			one: "Solo se puede guardar uno. Bórrelo antes.",
-			other: "Se pueden guardar {count} como máximo. Borre uno antes."
-		},
-		last_operator: "Es la última persona con esta función. Désela antes a otra.",
-		operator_not_banned: "No se puede bloquear a un operador. Quítele antes la función.",
-		version_changed: "Otra persona lo ha cambiado. Revíselo antes de guardar.",
-		too_large: "Este archivo es demasiado grande. Elija uno más pequeño.",
-		field_invalid: "Revise los campos marcados.",
-		basket_invalid: "Algo de su cesta no se puede pedir así. Revise el plato marcado.",
-		below_minimum: "El pedido mínimo de este restaurante es de {amount}.",
-		rate_limited: "Demasiados intentos. Espere un momento.",
-		rate_limited_until: "Demasiados intentos. Pruebe de nuevo a las {time}.",
-		feature_waits: "El servicio se está actualizando. Inténtelo de nuevo más tarde.",
-		city_closed: "No aceptamos pedidos en este momento. Inténtelo de nuevo más tarde.",
-		internal: "Algo ha fallado por nuestra parte. Inténtelo de nuevo. Si se repite, dé este número a nuestro equipo de ayuda: {request}",
-		field: "Revise este campo.",
-		field_login: "Escriba un teléfono o un correo electrónico.",
-		field_phone: "Escriba un número de teléfono válido.",
-		field_email: "Escriba un correo electrónico válido.",
-		field_password: "Use al menos 8 caracteres difíciles de adivinar.",
-		field_name: "Escriba un nombre."
-	},
-	fr: {
-		no_node: "Le service est injoignable pour le moment. Réessayez.",
-		offline: "Vous êtes hors ligne. Rien n’a été envoyé. Vérifiez votre connexion et réessayez.",
-		outcome_unknown: "Nous vérifions si cela a été reçu. Patientez. Rien ne sera fait deux fois.",
-		unreadable: "Cette page n’est plus à jour. Rechargez-la.",
-		token_missing: "Connectez-vous d’abord.",
-		token_expired: "Votre session a expiré. Reconnectez-vous.",
-		credentials_wrong: "Le numéro, l’e-mail ou le mot de passe est incorrect. Réessayez.",
-		code_wrong: "Ce code est incorrect ou a expiré. Demandez-en un autre.",
-		forbidden: "Vous n’avez pas l’autorisation de faire cela.",
-		order_declined: "Nous ne pouvons pas accepter cette commande. Rien n’a été débité. Si c’est une erreur, contactez notre assistance.",
-		banned: "Ce compte est bloqué. Contactez notre assistance.",
-		gone: "Cela n’existe plus.",
-		restaurant_unknown: "Ce restaurant n’est plus disponible.",
-		dish_unknown: "Un plat de votre panier n’est plus à la carte.",
-		order_unknown: "Cette commande est introuvable dans votre compte.",
-		coupon_unknown: "Bon introuvable. Vérifiez le code.",
-		no_city: "Nous ne livrons pas encore ici.",
-		contact_taken: "Un compte existe déjà avec ce numéro ou cet e-mail. Connectez-vous.",
-		restaurant_closed: "Le restaurant est fermé.",
-		restaurant_closed_until: "Le restaurant est fermé. Il ouvre {day} à {time}.",
-		restaurant_paused: "Le restaurant ne prend pas de commandes pour le moment.",
-		restaurant_paused_until: "Le restaurant ne prend pas de commandes jusqu’à {time}.",
-		fulfilment_off: "Le restaurant ne le propose pas pour le moment. Choisissez livraison ou retrait.",
-		slot_full: "Le restaurant ne prend plus de commandes pour cette heure. Choisissez-en une autre.",
-		coupon_refused: "Ce bon n’est pas valable pour cette commande.",
-		cash_barred: "Vous devez encore {amount} pour une commande en espèces. Payez par carte ou réglez-la d’abord.",
-		not_deliverable: "Le restaurant ne livre pas à cette adresse. Choisissez-en une autre ou le retrait.",
-		out_of_stock: "Un article de votre panier est épuisé. Retirez-le ou choisissez autre chose.",
-		price_changed: "Le prix a changé. Vérifiez le nouveau total.",
-		quote_expired: "Ce prix a expiré. Vérifiez le nouveau total.",
-		quote_used: "Cette commande est déjà passée.",
-		orders_open: "Vous avez encore des commandes en cours. Réessayez quand elles seront terminées.",
-		order_moved_on: "Le statut de la commande a changé : ce n’est plus possible.",
-		too_late: "Il est trop tard pour cela.",
-		too_early: "Il est trop tôt. Réessayez à {time}.",
-		offer_closed: "Cette livraison n’est plus disponible.",
-		not_yours: "Un autre coursier a cette livraison.",
-		not_offerable: "La livraison a déjà un coursier, ou le coursier n’est pas disponible.",
-		courier_not_ready: "Ce coursier n’est pas encore agréé ou a une livraison en cours.",
-		courier_paused: "Vous ne pouvez pas accepter de livraisons pour le moment. La page qualité explique pourquoi.",
-		payment_open: "Votre banque n’a pas encore répondu. Patientez un instant.",
-		payment_moved_on: "Le statut du paiement a changé : ce n’est plus possible.",
-		tip_too_high: "Le pourboire ne peut pas dépasser {amount}.",
-		over_captured: "Au plus {amount} peuvent encore être remboursés.",
-		not_rateable: "Seule la personne qui a payé peut noter cette commande, pendant 30 jours.",
-		pin_wrong: {
-			one: "Ce code PIN est faux. Il reste un essai.",
-			other: "Ce code PIN est faux. Il reste {count} essais."
-		},
-		proof_missing: "Il manque la preuve de livraison. Ajoutez-la.",
-		proposal_open: "Le client n’a pas encore répondu à la dernière proposition. Patientez.",
-		case_closed: "C’est déjà décidé.",
-		limit_reached: {
-			one: "Vous ne pouvez en enregistrer qu’un. Supprimez-le d’abord.",
-			other: "Vous pouvez en enregistrer {count} au plus. Supprimez-en un d’abord."
-		},
-		last_operator: "C’est la dernière personne avec ce rôle. Donnez-le d’abord à quelqu’un d’autre.",
-		operator_not_banned: "Un opérateur ne peut pas être bloqué. Retirez-lui d’abord son rôle.",
-		version_changed: "Quelqu’un d’autre l’a modifié. Vérifiez avant d’enregistrer.",
-		too_large: "Ce fichier est trop volumineux. Choisissez-en un plus petit.",
-		field_invalid: "Vérifiez les champs signalés.",
-		basket_invalid: "Un article de votre panier ne peut pas être commandé ainsi. Vérifiez le plat signalé.",
-		below_minimum: "Le minimum de commande de ce restaurant est de {amount}.",
-		rate_limited: "Trop de tentatives. Patientez un instant.",
-		rate_limited_until: "Trop de tentatives. Réessayez à {time}.",
-		feature_waits: "Le service est en cours de mise à jour. Réessayez plus tard.",
-		city_closed: "Nous ne prenons pas de commandes pour le moment. Réessayez plus tard.",
-		internal: "Un problème est survenu chez nous. Réessayez. S’il se répète, donnez ce numéro à notre assistance : {request}",
-		field: "Vérifiez ce champ.",
-		field_login: "Saisissez un numéro ou une adresse e-mail.",
-		field_phone: "Saisissez un numéro de téléphone valide.",
-		field_email: "Saisissez une adresse e-mail valide.",
-		field_password: "Utilisez au moins 8 caractères difficiles à deviner.",
-		field_name: "Saisissez un nom."
-	},
-	pt: {
-		no_node: "O serviço não está disponível de momento. Tente novamente.",
-		offline: "Está sem ligação. Nada foi enviado. Verifique a ligação e tente novamente.",
-		outcome_unknown: "Estamos a verificar se isto foi recebido. Aguarde. Não será feito duas vezes.",
-		unreadable: "Esta página está desatualizada. Carregue-a novamente.",
-		token_missing: "Inicie sessão primeiro.",
-		token_expired: "A sua sessão expirou. Inicie-a novamente.",
-		credentials_wrong: "O telefone, o e-mail ou a palavra-passe está errado. Tente novamente.",
-		code_wrong: "Este código está errado ou expirou. Peça outro.",
-		forbidden: "Não tem permissão para fazer isto.",
-		order_declined: "Não podemos aceitar esta encomenda. Nada foi cobrado. Se acha que é um erro, contacte o nosso apoio.",
-		banned: "Esta conta está bloqueada. Contacte o nosso apoio.",
-		gone: "Isto já não existe.",
-		restaurant_unknown: "Este restaurante já não está disponível.",
-		dish_unknown: "Um prato do seu carrinho já não está na ementa.",
-		order_unknown: "Não encontramos esta encomenda na sua conta.",
-		coupon_unknown: "Cupão não encontrado. Verifique o código.",
-		no_city: "Ainda não chegamos aqui.",
-		contact_taken: "Já existe uma conta com este telefone ou e-mail. Inicie sessão com ela.",
-		restaurant_closed: "O restaurante está fechado.",
-		restaurant_closed_until: "O restaurante está fechado. Abre {day} às {time}.",
-		restaurant_paused: "De momento o restaurante não aceita encomendas.",
-		restaurant_paused_until: "O restaurante não aceita encomendas até às {time}.",
-		fulfilment_off: "O restaurante não oferece isto de momento. Escolha entrega ou recolha.",
-		slot_full: "O restaurante não aceita mais encomendas para esta hora. Escolha outra.",
-		coupon_refused: "Este cupão não é válido para esta encomenda.",
-		cash_barred: "Ainda deve {amount} de uma encomenda em dinheiro. Pague com cartão ou liquide-a primeiro.",
-		not_deliverable: "O restaurante não entrega nesta morada. Escolha outra ou a recolha.",
-		out_of_stock: "Algo no seu carrinho está esgotado. Retire-o ou escolha outra coisa.",
-		price_changed: "O preço mudou. Verifique o novo total.",
-		quote_expired: "Este preço expirou. Verifique o novo total.",
-		quote_used: "Esta encomenda já foi feita.",
-		orders_open: "Ainda tem encomendas em curso. Tente novamente quando terminarem.",
-		order_moved_on: "O estado da encomenda mudou e isto já não é possível.",
-		too_late: "É demasiado tarde para isto.",
-		too_early: "Ainda é cedo. Tente novamente às {time}.",
-		offer_closed: "Esta entrega já não está disponível.",
-		not_yours: "Outro estafeta tem esta entrega.",
-		not_offerable: "A entrega já tem estafeta, ou o estafeta não está disponível.",
-		courier_not_ready: "Este estafeta ainda não foi aprovado ou tem uma entrega em curso.",
-		courier_paused: "De momento não pode aceitar entregas. A página de qualidade explica porquê.",
-		payment_open: "O seu banco ainda não respondeu. Aguarde um momento.",
-		payment_moved_on: "O estado do pagamento mudou e isto já não é possível.",
-		tip_too_high: "A gorjeta pode ser no máximo de {amount}.",
-		over_captured: "Só podem ser reembolsados {amount}.",
-		not_rateable: "Só quem pagou pode avaliar esta encomenda, até 30 dias depois.",
-		pin_wrong: {
-			one: "Este PIN está errado. Resta uma tentativa.",
-			other: "Este PIN está errado. Restam {count} tentativas."
-		},
-		proof_missing: "Falta a prova de entrega. Adicione-a.",
-		proposal_open: "O cliente ainda não respondeu à última proposta. Aguarde.",
-		case_closed: "Isto já está decidido.",
-		limit_reached: {
-			one: "Só pode guardar um. Apague-o primeiro.",
-			other: "Pode guardar no máximo {count}. Apague um primeiro."
-		},
-		last_operator: "É a última pessoa com esta função. Dê-a primeiro a outra.",
-		operator_not_banned: "Não é possível bloquear um operador. Retire-lhe primeiro a função.",
-		version_changed: "Outra pessoa alterou isto. Reveja antes de guardar.",
-		too_large: "Este ficheiro é demasiado grande. Escolha um mais pequeno.",
-		field_invalid: "Verifique os campos assinalados.",
-		basket_invalid: "Algo no seu carrinho não pode ser pedido assim. Verifique o prato assinalado.",
-		below_minimum: "O pedido mínimo deste restaurante é de {amount}.",
-		rate_limited: "Demasiadas tentativas. Aguarde um momento.",
-		rate_limited_until: "Demasiadas tentativas. Tente novamente às {time}.",
-		feature_waits: "O serviço está a ser atualizado. Tente novamente mais tarde.",
-		city_closed: "De momento não aceitamos encomendas. Tente novamente mais tarde.",
-		internal: "Algo falhou do nosso lado. Tente novamente. Se voltar a acontecer, indique este número ao nosso apoio: {request}",
-		field: "Verifique este campo.",
-		field_login: "Escreva um telefone ou um e-mail.",
-		field_phone: "Escreva um número de telefone válido.",
-		field_email: "Escreva um endereço de e-mail válido.",
-		field_password: "Use pelo menos 8 caracteres difíceis de adivinhar.",
-		field_name: "Escreva um nome."
-	}
-});
+var problem = speakLoaded("problems");
 // src/core/problems.ts
 var SAME = {
 	refresh_reused: "token_expired",
@@ -3373,13 +2401,14 @@ var explain = (error) => {
 	};
 };
 var explainProblem = (problem) => {
+	noteForSupport(problem);
 	const fields = (problem.errors ?? []).map(({ pointer }) => [pointer, fieldText(pointer)]);
 	return {
-		text: textOf$1(problem),
+		text: textOf$2(problem),
 		fields: Object.fromEntries(fields)
 	};
 };
-var textOf$1 = (problem$1) => {
+var textOf$2 = (problem$1) => {
 	const code = SAME[problem$1.code] ?? problem$1.code;
 	const text = WITH_VALUES[code]?.(problem$1) ?? problem.find(code);
 	if (text) return text;
@@ -3391,283 +2420,7 @@ var fieldText = (pointer) => {
 	return last ? problem(`field_${last}`) : problem("field");
 };
 // src/core/texts/shared/index.ts
-var shared = speak({
-	de: {
-		back: "Zurück",
-		close: "Schließen",
-		cancel: "Abbrechen",
-		try_again: "Noch einmal versuchen",
-		loading: "Wird geladen",
-		sending: "Wird gesendet",
-		main_menu: "Hauptmenü",
-		to_content: "Zum Inhalt",
-		connecting: "Verbindung wird gesucht",
-		offline: "Sie sind offline",
-		as_of: "Stand: {ago}",
-		new_version: "Eine neue Version ist verfügbar.",
-		load_version: "Aktualisieren",
-		page_unknown: "Seite nicht gefunden",
-		to_start: "Zur Startseite",
-		language: "Sprache",
-		log_out: "Abmelden",
-		log_in: "Anmelden",
-		login_ended: "Sie wurden abgemeldet. Melden Sie sich wieder an, um fortzufahren. Ihre Eingaben bleiben erhalten.",
-		have_account: "Ich habe ein Konto",
-		new_here: "Konto erstellen",
-		contact: "Handynummer oder E-Mail",
-		your_name: "Ihr Name",
-		password: "Passwort",
-		send_code: "Code senden",
-		code: "Sechsstelliger Code, gesendet an {contact}",
-		code_hint: "Kein Code? Prüfen Sie die Nummer oder E-Mail-Adresse und ob Sie ein Konto haben.",
-		other_contact: "Andere Nummer oder E-Mail verwenden",
-		with_password: "Mit Passwort anmelden",
-		with_code: "Mit Code statt Passwort",
-		one_more: "Eins hinzufügen: {name}",
-		one_less: "Eins entfernen: {name}",
-		optional: "optional",
-		rated: {
-			one: "{stars} von 5 Sternen, eine Bewertung",
-			other: "{stars} von 5 Sternen, {count} Bewertungen"
-		},
-		stars: {
-			one: "Ein Stern",
-			other: "{count} Sterne"
-		},
-		add_photo: "Foto hinzufügen",
-		other_photo: "Anderes Foto",
-		remove_photo: "Foto entfernen",
-		photo_unreadable: "Dieses Foto lässt sich nicht öffnen. Wählen Sie ein anderes.",
-		delete_digit: "Letzte Ziffer löschen",
-		digits_entered: {
-			one: "Eine von {length} Ziffern",
-			other: "{count} von {length} Ziffern"
-		},
-		zoom_in: "Vergrößern",
-		zoom_out: "Verkleinern",
-		map_keys: "Karte: mit den Pfeiltasten verschieben, mit + und − zoomen"
-	},
-	en: {
-		back: "Back",
-		close: "Close",
-		cancel: "Cancel",
-		try_again: "Try again",
-		loading: "Loading",
-		sending: "Sending",
-		main_menu: "Main menu",
-		to_content: "Skip to content",
-		connecting: "Connecting",
-		offline: "You are offline",
-		as_of: "Last updated {ago}",
-		new_version: "A new version is available.",
-		load_version: "Update",
-		page_unknown: "Page not found",
-		to_start: "Go to the start page",
-		language: "Language",
-		log_out: "Log out",
-		log_in: "Log in",
-		login_ended: "You have been logged out. Log in again to continue. What you have entered is still here.",
-		have_account: "I have an account",
-		new_here: "Create an account",
-		contact: "Mobile number or e-mail",
-		your_name: "Your name",
-		password: "Password",
-		send_code: "Send code",
-		code: "Six-digit code sent to {contact}",
-		code_hint: "No code? Check the number or e-mail address, and whether you have an account.",
-		other_contact: "Use another number or e-mail",
-		with_password: "Use a password",
-		with_code: "Use a code instead",
-		one_more: "Add one: {name}",
-		one_less: "Remove one: {name}",
-		optional: "optional",
-		rated: {
-			one: "{stars} of 5 stars, one rating",
-			other: "{stars} of 5 stars, {count} ratings"
-		},
-		stars: {
-			one: "One star",
-			other: "{count} stars"
-		},
-		add_photo: "Add a photo",
-		other_photo: "Take another photo",
-		remove_photo: "Remove the photo",
-		photo_unreadable: "This photo cannot be opened. Choose another one.",
-		delete_digit: "Delete the last digit",
-		digits_entered: {
-			one: "One of {length} digits",
-			other: "{count} of {length} digits"
-		},
-		zoom_in: "Zoom in",
-		zoom_out: "Zoom out",
-		map_keys: "Map: move it with the arrow keys, zoom with + and −"
-	},
-	es: {
-		back: "Atrás",
-		close: "Cerrar",
-		cancel: "Cancelar",
-		try_again: "Reintentar",
-		loading: "Cargando",
-		sending: "Enviando",
-		main_menu: "Menú principal",
-		to_content: "Ir al contenido",
-		connecting: "Conectando",
-		offline: "Sin conexión",
-		as_of: "Datos de {ago}",
-		new_version: "Hay una nueva versión disponible.",
-		load_version: "Actualizar",
-		page_unknown: "Página no encontrada",
-		to_start: "Ir a la página de inicio",
-		language: "Idioma",
-		log_out: "Cerrar sesión",
-		log_in: "Iniciar sesión",
-		login_ended: "Su sesión ha caducado. Vuelva a iniciarla para continuar. Lo que ha escrito se conserva.",
-		have_account: "Tengo cuenta",
-		new_here: "Crear una cuenta",
-		contact: "Móvil o correo electrónico",
-		your_name: "Su nombre",
-		password: "Contraseña",
-		send_code: "Enviar código",
-		code: "Código de seis cifras enviado a {contact}",
-		code_hint: "¿No ha recibido el código? Compruebe el número o el correo y si tiene cuenta.",
-		other_contact: "Usar otro número o correo",
-		with_password: "Usar contraseña",
-		with_code: "Usar un código",
-		one_more: "Añadir uno: {name}",
-		one_less: "Quitar uno: {name}",
-		optional: "opcional",
-		rated: {
-			one: "{stars} de 5 estrellas, una valoración",
-			other: "{stars} de 5 estrellas, {count} valoraciones"
-		},
-		stars: {
-			one: "Una estrella",
-			other: "{count} estrellas"
-		},
-		add_photo: "Añadir una foto",
-		other_photo: "Otra foto",
-		remove_photo: "Quitar la foto",
-		photo_unreadable: "No se puede abrir esta foto. Elija otra.",
-		delete_digit: "Borrar la última cifra",
-		digits_entered: {
-			one: "Una de {length} cifras",
-			other: "{count} de {length} cifras"
-		},
-		zoom_in: "Acercar",
-		zoom_out: "Alejar",
-		map_keys: "Mapa: muévalo con las flechas y amplíe con + y −"
-	},
-	fr: {
-		back: "Retour",
-		close: "Fermer",
-		cancel: "Annuler",
-		try_again: "Réessayer",
-		loading: "Chargement",
-		sending: "Envoi en cours",
-		main_menu: "Menu principal",
-		to_content: "Aller au contenu",
-		connecting: "Connexion en cours",
-		offline: "Vous êtes hors ligne",
-		as_of: "Données d’{ago}",
-		new_version: "Une nouvelle version est disponible.",
-		load_version: "Mettre à jour",
-		page_unknown: "Page introuvable",
-		to_start: "Aller à l’accueil",
-		language: "Langue",
-		log_out: "Se déconnecter",
-		log_in: "Se connecter",
-		login_ended: "Votre session a expiré. Reconnectez-vous pour continuer. Votre saisie est conservée.",
-		have_account: "J’ai un compte",
-		new_here: "Créer un compte",
-		contact: "Mobile ou e-mail",
-		your_name: "Votre nom",
-		password: "Mot de passe",
-		send_code: "Envoyer un code",
-		code: "Code à six chiffres envoyé à {contact}",
-		code_hint: "Pas de code ? Vérifiez le numéro ou l’e-mail, et si vous avez un compte.",
-		other_contact: "Utiliser un autre numéro ou e-mail",
-		with_password: "Utiliser un mot de passe",
-		with_code: "Utiliser un code",
-		one_more: "En ajouter un : {name}",
-		one_less: "En retirer un : {name}",
-		optional: "facultatif",
-		rated: {
-			one: "{stars} étoiles sur 5, un avis",
-			other: "{stars} étoiles sur 5, {count} avis"
-		},
-		stars: {
-			one: "Une étoile",
-			other: "{count} étoiles"
-		},
-		add_photo: "Ajouter une photo",
-		other_photo: "Une autre photo",
-		remove_photo: "Retirer la photo",
-		photo_unreadable: "Impossible d’ouvrir cette photo. Choisissez-en une autre.",
-		delete_digit: "Effacer le dernier chiffre",
-		digits_entered: {
-			one: "Un chiffre sur {length}",
-			other: "{count} chiffres sur {length}"
-		},
-		zoom_in: "Zoomer",
-		zoom_out: "Dézoomer",
-		map_keys: "Carte : déplacez-la avec les flèches, zoomez avec + et −"
-	},
-	pt: {
-		back: "Voltar",
-		close: "Fechar",
-		cancel: "Cancelar",
-		try_again: "Tentar novamente",
-		loading: "A carregar",
-		sending: "A enviar",
-		main_menu: "Menu principal",
-		to_content: "Ir para o conteúdo",
-		connecting: "A ligar",
-		offline: "Sem ligação",
-		as_of: "Dados de {ago}",
-		new_version: "Está disponível uma nova versão.",
-		load_version: "Atualizar",
-		page_unknown: "Página não encontrada",
-		to_start: "Ir para a página inicial",
-		language: "Idioma",
-		log_out: "Terminar sessão",
-		log_in: "Iniciar sessão",
-		login_ended: "A sua sessão expirou. Inicie-a novamente para continuar. O que escreveu mantém-se.",
-		have_account: "Tenho conta",
-		new_here: "Criar conta",
-		contact: "Telemóvel ou e-mail",
-		your_name: "O seu nome",
-		password: "Palavra-passe",
-		send_code: "Enviar código",
-		code: "Código de seis algarismos enviado para {contact}",
-		code_hint: "Não recebeu o código? Verifique o número ou o e-mail e se tem conta.",
-		other_contact: "Usar outro número ou e-mail",
-		with_password: "Usar palavra-passe",
-		with_code: "Usar um código",
-		one_more: "Adicionar um: {name}",
-		one_less: "Retirar um: {name}",
-		optional: "opcional",
-		rated: {
-			one: "{stars} de 5 estrelas, uma avaliação",
-			other: "{stars} de 5 estrelas, {count} avaliações"
-		},
-		stars: {
-			one: "Uma estrela",
-			other: "{count} estrelas"
-		},
-		add_photo: "Adicionar uma foto",
-		other_photo: "Outra foto",
-		remove_photo: "Remover a foto",
-		photo_unreadable: "Não é possível abrir esta foto. Escolha outra.",
-		delete_digit: "Apagar o último algarismo",
-		digits_entered: {
-			one: "Um de {length} algarismos",
-			other: "{count} de {length} algarismos"
-		},
-		zoom_in: "Aproximar",
-		zoom_out: "Afastar",
-		map_keys: "Mapa: mova com as setas, amplie com + e −"
-	}
-});
+var shared = speakLoaded("shared");
 // src/ui/icon.tsx
 var LINES = {
 	add: "M12 5v14M5 12h14",
@@ -3709,6 +2462,7 @@ var LINES = {
 	receipt: "M6 3.500h12v17l-2-1.5-2 1.5-2-1.5-2 1.5-2-1.5-2 1.500zM9 8h6M9 12h6",
 	search: "M11 4a7 7 0 1 0 0 14 7 7 0 0 0 0-14M20 20l-4-4",
 	settings: "M4 7h9M17 7h3M15 9.200a2.2 2.2 0 1 0 0-4.4 2.2 2.2 0 0 0 0 4.400M4 17h3M11 17h9M9 19.200a2.2 2.2 0 1 0 0-4.4 2.2 2.2 0 0 0 0 4.4",
+	share: "M12 15V3.5M8 7l4-3.5L16 7M8 11H5v9.5h14V11h-3",
 	shield: "M12 3.500l7.5 2.800v5.200c0 4.7-3 7.7-7.5 9.3-4.5-1.6-7.5-4.6-7.5-9.300V6.300z",
 	sound: "M4 9.500h3.500L12 5.500v13l-4.500-4H4zM15.500 9a4 4 0 0 1 0 6M18 6a8 8 0 0 1 0 12",
 	star: "M12 3.800l2.6 5.3 5.8.8-4.2 4.1 1 5.8-5.2-2.7-5.2 2.7 1-5.8-4.2-4.1 5.8-.8z",
@@ -3718,12 +2472,22 @@ var LINES = {
 	way: "M12 3.500l6.5 16L12 16l-6.5 3.500z",
 	wifi_off: "M4 4l16 16M8.5 13.300a5 5 0 0 1 3-1.300M5 9.800c1-.9 2.1-1.6 3.3-2M12 7c2.7 0 5 1 7 2.800M15 12.900l.5.400M12 17.500v.01"
 };
-var Icon = ({ name, filled }) => a("svg", {
+var Icon = ({ name, filled }) => a$1("svg", {
 	class: filled ? "icon filled" : "icon",
 	viewBox: "0 0 24 24",
 	"aria-hidden": "true",
-	children: a("path", { d: LINES[name] })
+	children: a$1("path", { d: LINES[name] })
 });
+// src/ui/invalid.ts
+var showInvalidField = (button) => {
+	const field = (button.closest("form, dialog") ?? document).querySelector("[data-invalid]:enabled, [type=date]:invalid");
+	if (!field) return false;
+	field.closest("details")?.setAttribute("open", "");
+	field.focus();
+	field.scrollIntoView({ block: "center" });
+	if (field.type === "date") field.reportValidity();
+	return true;
+};
 // src/ui/button.tsx
 var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 	"button",
@@ -3734,8 +2498,9 @@ var classOf = ({ kind = "plain", large, wide, icon, children }) => [
 ].filter(Boolean).join(" ");
 var Button = (props) => {
 	const isBusy = useSignal(false);
-	const press = async () => {
+	const press = async ({ currentTarget }) => {
 		if (isBusy.value || props.disabled) return;
+		if ((props.saves ?? props.kind === "main") && showInvalidField(currentTarget)) return;
 		const done = props.onPress();
 		if (!(done instanceof Promise)) return;
 		isBusy.value = true;
@@ -3745,7 +2510,7 @@ var Button = (props) => {
 			isBusy.value = false;
 		}
 	};
-	return a("button", {
+	return a$1("button", {
 		type: "button",
 		class: classOf(props),
 		disabled: props.disabled,
@@ -3753,18 +2518,18 @@ var Button = (props) => {
 		"aria-pressed": props.pressed,
 		"aria-label": props.label,
 		onClick: press,
-		children: [isBusy.value ? a(Busy, {}) : props.icon && a(Icon, { name: props.icon }), props.children]
+		children: [isBusy.value ? a$1(Busy, {}) : props.icon && a$1(Icon, { name: props.icon }), props.children]
 	});
 };
-var Busy = () => a("span", {
+var Busy = () => a$1("span", {
 	class: "busy",
 	role: "status",
-	children: a("span", {
+	children: a$1("span", {
 		class: "heard",
 		children: shared("sending")
 	})
 });
-var Submit = (props) => a("button", {
+var Submit = (props) => a$1("button", {
 	type: "submit",
 	class: classOf({
 		kind: "main",
@@ -3772,24 +2537,27 @@ var Submit = (props) => a("button", {
 	}),
 	disabled: props.disabled,
 	"aria-disabled": props.busy || void 0,
-	children: [props.busy ? a(Busy, {}) : props.icon && a(Icon, { name: props.icon }), props.children]
+	onClick: (event) => {
+		if (showInvalidField(event.currentTarget)) event.preventDefault();
+	},
+	children: [props.busy ? a$1(Busy, {}) : props.icon && a$1(Icon, { name: props.icon }), props.children]
 });
-var ButtonLink = (props) => a("a", {
+var ButtonLink = (props) => a$1("a", {
 	class: classOf(props),
 	href: props.href,
 	"aria-label": props.label,
-	children: [props.icon && a(Icon, { name: props.icon }), props.children]
+	children: [props.icon && a$1(Icon, { name: props.icon }), props.children]
 });
 // src/ui/empty.tsx
-var Empty = ({ icon, title, children, action }) => a("div", {
+var Empty = ({ icon, title, children, action }) => a$1("div", {
 	class: "empty",
 	children: [
-		a("span", {
+		a$1("span", {
 			class: "sign",
-			children: a(Icon, { name: icon })
+			children: a$1(Icon, { name: icon })
 		}),
-		a("h2", { children: title }),
-		children && a("p", {
+		a$1("h2", { children: title }),
+		children && a$1("p", {
 			class: "soft",
 			children
 		}),
@@ -3797,33 +2565,33 @@ var Empty = ({ icon, title, children, action }) => a("div", {
 	]
 });
 // src/ui/skeleton.tsx
-var Skeleton = ({ rows = 4, plain }) => a("div", {
+var Skeleton = ({ rows = 4, plain }) => a$1("div", {
 	class: "skeleton",
 	role: "status",
-	children: [a("span", {
+	children: [a$1("span", {
 		class: "heard",
 		children: shared("loading")
-	}), Array.from({ length: rows }, (_, row) => a("div", { class: plain ? "grey text" : "grey entry" }, row))]
+	}), Array.from({ length: rows }, (_, row) => a$1("div", { class: plain ? "grey text" : "grey entry" }, row))]
 });
 // src/ui/loaded.tsx
 var FRESH_MS = 6e4;
 var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
-	const retry = a(Button, {
+	const retry = a$1(Button, {
 		onPress: onRetry,
 		children: shared("try_again")
 	});
 	if (value === void 0 || lacksRegion.value) {
-		if (!problem) return a($, { children: waiting ?? a(Skeleton, {}) });
-		return a(Empty, {
+		if (!problem) return a$1($, { children: waiting ?? a$1(Skeleton, {}) });
+		return a$1(Empty, {
 			icon: "alert",
 			title: problem,
 			action: retry
 		});
 	}
-	return a($, { children: [problem !== void 0 && at !== void 0 && now() - at > FRESH_MS && a("p", {
+	return a$1($, { children: [problem !== void 0 && at !== void 0 && now() - at > FRESH_MS && a$1("p", {
 		class: "aged",
 		role: "status",
-		children: [a("span", {
+		children: [a$1("span", {
 			class: "grow",
 			children: shared("as_of", { ago: ago(at) })
 		}), retry]
@@ -3845,11 +2613,11 @@ var startClock = () => {
 	return () => clearInterval(timer);
 };
 // src/ui/badge.tsx
-var Badge = ({ kind = "plain", icon, children }) => a("span", {
+var Badge = ({ kind = "plain", icon, children }) => a$1("span", {
 	class: `badge ${kind}`,
-	children: [icon && a(Icon, { name: icon }), children]
+	children: [icon && a$1(Icon, { name: icon }), children]
 });
-var Count = ({ value }) => a("span", {
+var Count = ({ value }) => a$1("span", {
 	class: "count number",
 	children: count$1(value)
 });
@@ -3867,7 +2635,7 @@ var Countdown = ({ until, urgent_s = 30, onEnd }) => {
 		tick();
 		return () => clearTimeout(timer);
 	}, [end]);
-	return a("time", {
+	return a$1("time", {
 		class: left.value <= urgent_s ? "countdown number urgent" : "countdown number",
 		dateTime: new Date(end).toISOString(),
 		title: time$1(end),
@@ -3922,8 +2690,13 @@ var changeTablet = (change) => {
 	};
 	small.write("tablet", chosen$1.value);
 };
-var workplace = () => me.value?.restaurants?.find(({ restaurant_id: id }) => id === chosen$1.value?.restaurant_id);
-var here = () => ({ id: chosen$1.value?.restaurant_id ?? "" });
+var workplace = () => {
+	const places = me.value?.restaurants ?? [];
+	const found = places.find(({ restaurant_id: id }) => id === chosen$1.value?.restaurant_id);
+	return isOnShift() ? found : found ?? places[0];
+};
+var isOnShift = () => chosen$1.value?.isOn ?? false;
+var here = () => ({ id: (workplace() ?? chosen$1.value)?.restaurant_id ?? "" });
 var manages = () => {
 	const role = workplace()?.role;
 	return role === "manager" || role === "owner";
@@ -3959,16 +2732,16 @@ var sayHowItIs = async (said) => {
 // src/ui/toast.tsx
 var SHOWN_MS = 5e3;
 var WITH_ACTION_MS = 1e4;
-var SIGNS = {
+var SIGNS$1 = {
 	good: "check",
 	bad: "alert"
 };
-var shown = y$1([]);
+var shown$1 = y$1([]);
 var heard$1 = y$1("");
 var count = 0;
 var toast = (message) => {
 	const id = ++count;
-	shown.value = [...shown.value.filter(({ text }) => text !== message.text), {
+	shown$1.value = [...shown$1.value.filter(({ text }) => text !== message.text), {
 		...message,
 		id
 	}];
@@ -3979,30 +2752,30 @@ var announce = (text) => {
 	heard$1.value = text;
 };
 var remove = (id) => {
-	shown.value = shown.value.filter((one) => one.id !== id);
+	shown$1.value = shown$1.value.filter((one) => one.id !== id);
 };
 var Toasts = () => {
 	const box = _$1(null);
-	const newest = shown.value.at(-1)?.id;
+	const newest = shown$1.value.at(-1)?.id;
 	y$2(() => {
 		if (box.current?.matches(":popover-open")) box.current.hidePopover();
 		if (newest !== void 0) box.current?.showPopover();
 	}, [newest]);
-	return a($, { children: [a("div", {
+	return a$1($, { children: [a$1("div", {
 		ref: box,
 		class: "toasts",
 		popover: "manual",
 		role: "status",
 		"aria-live": "off",
-		children: shown.value.map(({ id, text, kind, action }) => a("p", {
+		children: shown$1.value.map(({ id, text, kind, action }) => a$1("p", {
 			class: kind ? `toast ${kind}` : "toast",
 			children: [
-				kind && a(Icon, { name: SIGNS[kind] }),
-				a("span", {
+				kind && a$1(Icon, { name: SIGNS$1[kind] }),
+				a$1("span", {
 					class: "grow",
 					children: text
 				}),
-				action && a("button", {
+				action && a$1("button", {
 					type: "button",
 					onClick: () => {
 						remove(id);
@@ -4012,7 +2785,7 @@ var Toasts = () => {
 				})
 			]
 		}, id))
-	}), a("p", {
+	}), a$1("p", {
 		class: "heard",
 		"aria-live": "polite",
 		children: heard$1.value
@@ -4089,17 +2862,17 @@ var ALLERGY = [
 	/حساسي|אלרגי|过敏|過敏|アレルギー|알레르기/
 ];
 var isAllergy = (note) => ALLERGY.some((words) => words.test(note.normalize("NFC")));
-var numberOf = (order) => order.number ?? order.order_id.slice(-4).toUpperCase();
+var numberOf$1 = (order) => order.number ?? order.order_id.slice(-4).toUpperCase();
 var ageToCheck = ({ fulfilment, receipt }) => fulfilment === "pickup" ? contentsOf(...receipt.lines).age : 0;
 // src/kitchen/board/orders.ts
-var STATES$2 = [
+var STATES$3 = [
 	"placed",
 	"accepted",
 	"preparing",
 	"ready",
 	"handed_off"
 ];
-var PAGE$2 = 100;
+var PAGE$4 = 100;
 var PAGES_MOST = 5;
 var MINUTE_MS$1 = 6e4;
 var answered = new Map();
@@ -4114,8 +2887,8 @@ var readAll$1 = async () => {
 	let cursor;
 	for (let page = 1;; page++) {
 		const query = {
-			state: STATES$2,
-			limit: PAGE$2,
+			state: STATES$3,
+			limit: PAGE$4,
 			cursor
 		};
 		const done = await answer("GET /v1/restaurant/{id}/orders", {
@@ -4201,100 +2974,100 @@ var touch = async (order) => {
 };
 // src/kitchen/board/ticket.tsx
 var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
-	const number = numberOf(order);
+	const number = numberOf$1(order);
 	const note = order.note ?? "";
 	const isUrgent = isAllergy(note);
 	const age = ageToCheck(order);
-	return a("article", {
+	return a$1("article", {
 		class: `ticket ${look ?? ""}`,
-		"aria-label": t("order", { number }),
+		"aria-label": t$6("order", { number }),
 		"data-moved": place % 4,
 		onPointerDown: onTouch,
-		children: a("div", {
+		children: a$1("div", {
 			class: "inside",
 			children: [
-				a("header", { children: [
-					a("h3", { children: onOpen ? a("button", {
+				a$1("header", { children: [
+					a$1("h3", { children: onOpen ? a$1("button", {
 						type: "button",
 						class: "open",
 						onClick: onOpen,
 						children: [
-							a("span", {
+							a$1("span", {
 								class: "number",
 								children: number
 							}),
-							a("span", {
+							a$1("span", {
 								class: "heard",
-								children: t("details")
+								children: t$6("details")
 							}),
-							a(Icon, { name: "next" })
+							a$1(Icon, { name: "next" })
 						]
-					}) : a("span", {
+					}) : a$1("span", {
 						class: "number",
 						children: number
 					}) }),
-					a("p", {
+					a$1("p", {
 						class: "way",
 						children: way
 					}),
-					a("div", {
+					a$1("div", {
 						class: "end",
 						children: end
 					})
 				] }),
-				a("div", {
+				a$1("div", {
 					class: "what",
 					children: [
-						isUrgent && a(Note, { text: note }),
-						a(Dishes$1, { lines: order.receipt.lines }),
-						note && !isUrgent && a(Note, { text: note }),
-						age > 0 && a(Note, {
+						isUrgent && a$1(Note, { text: note }),
+						a$1(Dishes$1, { lines: order.receipt.lines }),
+						note && !isUrgent && a$1(Note, { text: note }),
+						age > 0 && a$1(Note, {
 							urgent: false,
-							text: t("check_age", { age })
+							text: t$6("check_age", { age })
 						})
 					]
 				}),
-				children && a("footer", { children })
+				children && a$1("footer", { children })
 			]
 		})
 	});
 };
-var Dishes$1 = ({ lines }) => a("ul", {
+var Dishes$1 = ({ lines }) => a$1("ul", {
 	class: "dishes",
-	children: lines.map((line, place) => a("li", { children: [a("b", {
+	children: lines.map((line, place) => a$1("li", { children: [a$1("b", {
 		class: line.quantity > 1 ? "times many" : "times",
 		children: [line.quantity, "×"]
-	}), a("div", {
+	}), a$1("div", {
 		class: "grow",
 		children: [
-			a("bdi", {
+			a$1("bdi", {
 				class: "dish",
 				children: line.title
 			}),
-			line.options.length > 0 && a("p", {
+			line.options.length > 0 && a$1("p", {
 				class: "options-chosen",
-				children: line.options.map(({ option_id: id, title, quantity }) => a("span", { children: a("bdi", { children: quantity > 1 ? `${quantity}× ${title}` : title }) }, id))
+				children: line.options.map(({ option_id: id, title, quantity }) => a$1("span", { children: a$1("bdi", { children: quantity > 1 ? `${quantity}× ${title}` : title }) }, id))
 			}),
-			line.note && a(Note, { text: line.note })
+			line.note && a$1(Note, { text: line.note })
 		]
 	})] }, place))
 });
 var Note = ({ text, urgent }) => {
 	const isUrgent = urgent ?? isAllergy(text);
-	return a("p", {
+	return a$1("p", {
 		class: isUrgent ? "said allergy" : "said",
-		children: [a(Icon, { name: isUrgent ? "alert" : "note" }), a("span", { children: [isUrgent && a("b", { children: [t("allergy"), " "] }), a("bdi", { children: text })] })]
+		children: [a$1(Icon, { name: isUrgent ? "alert" : "note" }), a$1("span", { children: [isUrgent && a$1("b", { children: [t$6("allergy"), " "] }), a$1("bdi", { children: text })] })]
 	});
 };
 var Due = ({ at }) => {
 	const left = useComputed(() => minutesTo(at, second.value));
 	const isLate = left.value < 0;
-	return a("div", {
+	return a$1("div", {
 		class: isLate ? "due late" : "due",
-		children: [a("bdi", {
+		children: [a$1("bdi", {
 			class: "left number",
-			children: left.value === 0 ? t("now") : isLate ? `+${minutes(-left.value)}` : minutes(left.value)
-		}), a("time", {
+			children: left.value === 0 ? t$6("now") : isLate ? `+${minutes(-left.value)}` : minutes(left.value)
+		}), a$1("time", {
 			class: "number",
 			dateTime: at,
 			children: time$1(at)
@@ -4303,16 +3076,16 @@ var Due = ({ at }) => {
 };
 // src/kitchen/board/columns.tsx
 var URGENT_S = 60;
-var Column = (props) => a("section", {
+var Column = (props) => a$1("section", {
 	class: `column ${props.class}`,
 	"aria-label": props.name,
-	children: [a("h2", { children: [
-		a(Icon, { name: props.icon }),
+	children: [a$1("h2", { children: [
+		a$1(Icon, { name: props.icon }),
 		props.name,
-		props.count > 0 && a(Count, { value: props.count })
-	] }), a("div", {
+		props.count > 0 && a$1(Count, { value: props.count })
+	] }), a$1("div", {
 		class: "tickets",
-		children: [props.count === 0 && a("p", {
+		children: [props.count === 0 && a$1("p", {
 			class: "none",
 			children: props.empty
 		}), props.children]
@@ -4320,46 +3093,46 @@ var Column = (props) => a("section", {
 });
 var Columns = ({ places, onOpen }) => {
 	const { fresh, cooking, later, ready, returning } = places;
-	return a("div", {
+	return a$1("div", {
 		class: "board",
 		children: [
-			a(Column, {
-				name: t("new"),
+			a$1(Column, {
+				name: t$6("new"),
 				icon: "bell",
 				class: "fresh",
 				count: fresh.length,
-				empty: t("no_new"),
-				children: fresh.map((order, place) => a(Fresh, {
+				empty: t$6("no_new"),
+				children: fresh.map((order, place) => a$1(Fresh, {
 					order,
 					place,
 					onOpen
 				}, order.order_id))
 			}),
-			a(Column, {
-				name: t("cooking"),
+			a$1(Column, {
+				name: t$6("cooking"),
 				icon: "pot",
 				class: "cooking",
 				count: cooking.length,
-				empty: t("no_cooking"),
-				children: [cooking.map((order, place) => a(Cooking, {
+				empty: t$6("no_cooking"),
+				children: [cooking.map((order, place) => a$1(Cooking, {
 					order,
 					place,
 					onOpen
-				}, order.order_id)), later.length > 0 && a(Later, {
+				}, order.order_id)), later.length > 0 && a$1(Later, {
 					orders: later,
 					onOpen
 				})]
 			}),
-			a(Column, {
-				name: t("ready"),
+			a$1(Column, {
+				name: t$6("ready"),
 				icon: "bag",
 				class: "ready",
 				count: ready.length + returning.length,
-				empty: t("no_ready"),
-				children: [returning.map((order, place) => a(Returning, {
+				empty: t$6("no_ready"),
+				children: [returning.map((order, place) => a$1(Returning, {
 					order,
 					place
-				}, order.order_id)), ready.map((order, place) => a(Ready, {
+				}, order.order_id)), ready.map((order, place) => a$1(Ready, {
 					order,
 					place: place + returning.length,
 					onOpen
@@ -4377,54 +3150,54 @@ var Fresh = ({ order, place, onOpen }) => {
 		isSending.value = false;
 	};
 	const slot = order.when === "asap" ? void 0 : order.when.slot;
-	return a(Ticket, {
+	return a$1(Ticket, {
 		order,
 		place,
 		look: isRinging(order) ? "new" : void 0,
-		way: a(Way, { order }),
-		end: order.accept_by && a(Countdown, {
+		way: a$1(Way, { order }),
+		end: order.accept_by && a$1(Countdown, {
 			until: order.accept_by,
 			urgent_s: URGENT_S
 		}),
 		onTouch: () => void touch(order),
 		onOpen: () => onOpen("details", order),
-		children: [a("div", {
+		children: [a$1("div", {
 			class: "side",
-			children: [a("p", {
+			children: [a$1("p", {
 				class: "grow soft",
 				"aria-hidden": "true",
-				children: !slot && t("ready_in")
-			}), a("button", {
+				children: !slot && t$6("ready_in")
+			}), a$1("button", {
 				type: "button",
 				class: "cannot",
 				onClick: () => onOpen("reject", order),
-				children: t("cannot")
+				children: t$6("cannot")
 			})]
-		}), slot ? a(Button, {
+		}), slot ? a$1(Button, {
 			kind: "main",
 			large: true,
 			wide: true,
 			onPress: () => take(),
-			children: t("accept_for", {
+			children: t$6("accept_for", {
 				day: day(slot),
 				time: time$1(slot)
 			})
-		}) : a("fieldset", {
+		}) : a$1("fieldset", {
 			class: "ready-in",
 			disabled: isSending.value,
-			children: [a("legend", {
+			children: [a$1("legend", {
 				class: "heard",
-				children: t("ready_in")
-			}), READY_IN.map((answer) => a(Button, {
+				children: t$6("ready_in")
+			}), READY_IN.map((answer) => a$1(Button, {
 				large: true,
 				kind: answer === own ? "main" : "plain",
 				onPress: () => take(answer),
-				children: a("span", {
+				children: a$1("span", {
 					class: "answer number",
 					children: [
 						answer,
 						" ",
-						a("small", { children: "min" })
+						a$1("small", { children: "min" })
 					]
 				})
 			}, answer))]
@@ -4435,57 +3208,57 @@ var Cooking = ({ order, place, onOpen }) => {
 	const { ready_at: at, substitution } = order;
 	const isLate = useComputed(() => at != null && minutesTo(at, second.value) < 0);
 	const isWaiting = order.state === "accepted";
-	return a(Ticket, {
+	return a$1(Ticket, {
 		order,
 		place,
 		look: isRinging(order) ? "new" : isLate.value ? "late" : void 0,
-		way: a(Way, { order }),
-		end: at && a(Due, { at }),
+		way: a$1(Way, { order }),
+		end: at && a$1(Due, { at }),
 		onTouch: () => void touch(order),
 		onOpen: () => onOpen("details", order),
-		children: substitution ? a("p", {
+		children: substitution ? a$1("p", {
 			class: "asked",
 			role: "status",
-			children: [a("span", {
+			children: [a$1("span", {
 				class: "grow",
-				children: t("asked")
-			}), a(Countdown, {
+				children: t$6("asked")
+			}), a$1(Countdown, {
 				until: substitution.answer_by,
 				urgent_s: 0
 			})]
-		}) : a("div", {
+		}) : a$1("div", {
 			class: "steps",
-			children: [isWaiting && a(Button, {
+			children: [isWaiting && a$1(Button, {
 				kind: "main",
 				large: true,
 				icon: "pot",
 				onPress: () => told$1(say(order, { status: "preparing" })),
-				children: t("start")
-			}), a(Button, {
+				children: t$6("start")
+			}), a$1(Button, {
 				kind: isWaiting ? "plain" : "main",
 				large: true,
 				icon: "check",
 				onPress: () => told$1(say(order, { status: "ready" })),
-				children: t("is_ready")
+				children: t$6("is_ready")
 			})]
 		})
 	});
 };
-var Later = ({ orders, onOpen }) => a("section", {
+var Later = ({ orders, onOpen }) => a$1("section", {
 	class: "later",
-	children: [a("h3", { children: t("later") }), a("ul", { children: orders.map((order) => a("li", { children: a("button", {
+	children: [a$1("h3", { children: t$6("later") }), a$1("ul", { children: orders.map((order) => a$1("li", { children: a$1("button", {
 		type: "button",
 		onClick: () => onOpen("details", order),
 		children: [
-			a("b", {
+			a$1("b", {
 				class: "number",
-				children: numberOf(order)
+				children: numberOf$1(order)
 			}),
-			a("span", {
+			a$1("span", {
 				class: "grow",
 				children: order.receipt.lines.map(({ title }) => title).join(", ")
 			}),
-			order.ready_at && a("span", {
+			order.ready_at && a$1("span", {
 				class: "number",
 				children: [
 					day(order.ready_at),
@@ -4496,39 +3269,39 @@ var Later = ({ orders, onOpen }) => a("section", {
 		]
 	}) }, order.order_id)) })]
 });
-var Ready = ({ order, place, onOpen }) => a(Ticket, {
+var Ready = ({ order, place, onOpen }) => a$1(Ticket, {
 	order,
 	place,
 	look: "calm",
-	way: a(Way, { order }),
-	end: order.ready_at && a(Waits, { since: order.ready_at }),
+	way: a$1(Way, { order }),
+	end: order.ready_at && a$1(Waits, { since: order.ready_at }),
 	onOpen: () => onOpen("details", order),
-	children: order.fulfilment === "pickup" && a(Button, {
+	children: order.fulfilment === "pickup" && a$1(Button, {
 		kind: "main",
 		large: true,
 		wide: true,
 		onPress: () => onOpen("hand_over", order),
-		children: t("hand_over")
+		children: t$6("hand_over")
 	})
 });
 var Waits = ({ since }) => {
-	return a("bdi", {
+	return a$1("bdi", {
 		class: "waits number",
-		children: t("waits", { minutes: minutes(useComputed(() => Math.max(0, -minutesTo(since, second.value))).value) })
+		children: t$6("waits", { minutes: minutes(useComputed(() => Math.max(0, -minutesTo(since, second.value))).value) })
 	});
 };
-var Returning = ({ order, place }) => a(Ticket, {
+var Returning = ({ order, place }) => a$1(Ticket, {
 	order,
 	place,
 	look: "late",
-	way: t("comes_back"),
+	way: t$6("comes_back"),
 	end: null,
-	children: order.handover_code && a("p", {
+	children: order.handover_code && a$1("p", {
 		class: "code",
 		children: [
-			t("say_code"),
+			t$6("say_code"),
 			" ",
-			a("b", {
+			a$1("b", {
 				class: "number",
 				children: order.handover_code
 			})
@@ -4536,19 +3309,84 @@ var Returning = ({ order, place }) => a(Ticket, {
 	})
 });
 var Way = ({ order }) => {
-	if (order.fulfilment === "pickup") return a($, { children: t("pickup") });
-	if (order.state === "placed") return a($, { children: t("delivery") });
-	if (order.delivery_state === "at_store") return a("b", {
+	if (order.fulfilment === "pickup") return a$1($, { children: t$6("pickup") });
+	if (order.state === "placed") return a$1($, { children: t$6("delivery") });
+	if (order.delivery_state === "at_store") return a$1("b", {
 		class: "is-here",
-		children: [a(Icon, { name: "bike" }), t("courier_here")]
+		children: [a$1(Icon, { name: "bike" }), t$6("courier_here")]
 	});
-	return a($, { children: t(order.delivery_state === "assigned" ? "courier_coming" : "courier_sought") });
+	return a$1($, { children: t$6(order.delivery_state === "assigned" ? "courier_coming" : "courier_sought") });
+};
+// src/core/phone.ts
+var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
+var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
+// src/core/history.ts
+var entry = () => history.state ?? {};
+var dialogs = [];
+var shown;
+var remember = () => {
+	shown = {
+		...entry(),
+		address: location.href
+	};
+};
+var addSecondEntry = () => {
+	const { steps = 0, half } = entry();
+	if (!shown || half === "second") return;
+	history.replaceState({
+		steps,
+		half: "first"
+	}, "");
+	history.scrollRestoration = "manual";
+	history.pushState({
+		steps,
+		half: "second"
+	}, "");
+	history.scrollRestoration = "auto";
+	remember();
+};
+var closeByBack = (close) => {
+	dialogs.push(close);
+	addSecondEntry();
+	return () => void dialogs.splice(dialogs.indexOf(close), 1);
+};
+var followHistory = (onPage) => {
+	remember();
+	window.addEventListener("popstate", () => {
+		const { steps, half } = entry();
+		if (shown?.half === "second" && half === "first" && steps === shown.steps) {
+			history.replaceState(entry(), "", shown.address);
+			const close = dialogs.at(-1);
+			if (close) close();
+			else history.back();
+			setTimeout(() => {
+				history.scrollRestoration = "auto";
+				if (dialogs.length > 0) addSecondEntry();
+			});
+		} else onPage();
+		remember();
+	});
+};
+var visit = (address, how) => {
+	if (how) history.replaceState(entry(), "", address);
+	else history.pushState({ steps: (entry().steps ?? 0) + 1 }, "", address);
+	remember();
+};
+var goBack = () => {
+	const { steps, half } = entry();
+	if (steps) history.go(half === "second" ? -2 : -1);
+	return Boolean(steps);
 };
 // src/ui/sheet.tsx
-var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file])";
+var SheetEnd = Q(null);
+var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 	const dialog = _$1(null);
-	const id = j$1();
+	const id = j$2();
+	const end = T(SheetEnd);
+	const close = _$1(onClose);
+	close.current = onClose;
+	d$2(() => closeByBack(() => close.current()), []);
 	y$2(() => {
 		const { current } = dialog;
 		const opener = document.activeElement;
@@ -4564,39 +3402,40 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 	const closeOutside = (event) => {
 		if (event.target === dialog.current) onClose();
 	};
-	return a("dialog", {
+	return a$1("dialog", {
 		ref: dialog,
 		class: aside ? "sheet aside" : "sheet",
 		"aria-labelledby": id,
 		onClick: closeOutside,
 		onCancel: (event) => {
+			if (event.target !== dialog.current) return;
 			event.preventDefault();
 			onClose();
 		},
-		children: a("div", {
+		children: a$1("div", {
 			class: "inside",
 			children: [
 				head,
-				a("header", {
+				a$1("header", {
 					class: "side",
-					children: [a("h2", {
+					children: [a$1("h2", {
 						id,
 						class: "grow",
 						tabIndex: -1,
 						children: title
-					}), a("button", {
+					}), a$1("button", {
 						type: "button",
 						class: "shut",
 						"aria-label": shared("close"),
 						onClick: onClose,
-						children: a(Icon, { name: "close" })
+						children: a$1(Icon, { name: "close" })
 					})]
 				}),
-				a("div", {
+				a$1("div", {
 					class: "body stack",
-					children
+					children: [children, end]
 				}),
-				foot && a("footer", {
+				foot && a$1("footer", {
 					class: "side",
 					children: foot
 				})
@@ -4609,49 +3448,49 @@ var Paper = ({ order }) => {
 	const { receipt, note, ready_at: ready, when } = order;
 	const age = ageToCheck(order);
 	const isCash = order.payment_state === "cash_due" && order.fulfilment === "pickup";
-	return a($, { children: [
-		a("header", { children: [a("b", {
+	return a$1($, { children: [
+		a$1("header", { children: [a$1("b", {
 			class: "name",
-			children: numberOf(order)
-		}), ready && a("p", {
+			children: numberOf$1(order)
+		}), ready && a$1("p", {
 			class: "end",
-			children: [when !== "asap" && a("small", { children: day(ready) }), time$1(ready)]
+			children: [when !== "asap" && a$1("small", { children: day(ready) }), time$1(ready)]
 		})] }),
-		a("p", { children: [
-			t(order.fulfilment === "pickup" ? "pickup" : "delivery"),
+		a$1("p", { children: [
+			t$6(order.fulfilment === "pickup" ? "pickup" : "delivery"),
 			" · ",
-			t("placed_at"),
+			t$6("placed_at"),
 			" ",
 			time$1(order.placed_at)
 		] }),
-		note && a(Said, { text: note }),
-		a("ul", { children: receipt.lines.map((line, at) => a(Line$1, { line }, at)) }),
-		age > 0 && a("p", {
+		note && a$1(Said, { text: note }),
+		a$1("ul", { children: receipt.lines.map((line, at) => a$1(Line$1, { line }, at)) }),
+		age > 0 && a$1("p", {
 			class: "framed",
-			children: t("check_age", { age })
+			children: t$6("check_age", { age })
 		}),
-		isCash && a("p", {
+		isCash && a$1("p", {
 			class: "cash",
 			children: [
-				t("to_pay"),
+				t$6("to_pay"),
 				" ",
-				a("b", { children: money(receipt.total) })
+				a$1("b", { children: money(receipt.total) })
 			]
 		}),
-		a("footer", { children: order.restaurant_name })
+		a$1("footer", { children: order.restaurant_name })
 	] });
 };
-var Line$1 = ({ line }) => a("li", { children: [a("b", { children: [line.quantity, "×"] }), a("div", { children: [
-	a("bdi", {
+var Line$1 = ({ line }) => a$1("li", { children: [a$1("b", { children: [line.quantity, "×"] }), a$1("div", { children: [
+	a$1("bdi", {
 		class: "strong",
 		children: line.title
 	}),
-	line.options.map(({ option_id: id, title, quantity }) => a("p", { children: ["+ ", quantity > 1 ? `${quantity}× ${title}` : title] }, id)),
-	line.note && a(Said, { text: line.note })
+	line.options.map(({ option_id: id, title, quantity }) => a$1("p", { children: ["+ ", quantity > 1 ? `${quantity}× ${title}` : title] }, id)),
+	line.note && a$1(Said, { text: line.note })
 ] })] });
-var Said = ({ text }) => a("p", {
+var Said = ({ text }) => a$1("p", {
 	class: isAllergy(text) ? "framed warning" : "framed",
-	children: [isAllergy(text) && a("b", { children: [t("allergy"), " "] }), text]
+	children: [isAllergy(text) && a$1("b", { children: [t$6("allergy"), " "] }), text]
 });
 // src/kitchen/print/print.tsx
 var PATIENCE_MS$1 = 6e4;
@@ -4682,7 +3521,7 @@ var printOne = async (order) => {
 	const host = document.createElement("div");
 	host.className = "paper";
 	document.body.append(host);
-	J(a(Paper, { order }), host);
+	J(a$1(Paper, { order }), host);
 	const height = Math.ceil(host.offsetHeight * MM_PER_PX) + 1;
 	const page = new CSSStyleSheet();
 	page.replaceSync(`@page { size: ${WIDTH_MM}mm ${height}mm; margin: 0 }`);
@@ -4701,12 +3540,14 @@ var printOne = async (order) => {
 	host.remove();
 };
 // src/kitchen/board/problem.tsx
-var Problem = ({ text }) => a("div", {
+var reveal = (message) => message?.scrollIntoView({ block: "nearest" });
+var Problem = ({ text }) => a$1("div", {
 	role: "alert",
-	children: text && a("p", {
+	children: text && a$1("p", {
 		class: "problem",
-		children: [a(Icon, { name: "alert" }), text]
-	})
+		ref: reveal,
+		children: [a$1(Icon, { name: "alert" }), text]
+	}, text)
 });
 // src/kitchen/board/detail-sheet.tsx
 var LONGER$1 = [
@@ -4718,66 +3559,75 @@ var LONGER$1 = [
 var DetailSheet = ({ order, onReject, onReplace, onClose }) => {
 	const isCooking = order.state === "accepted" || order.state === "preparing";
 	const { note, promised, substitution, handover_code: code } = order;
-	return a(Sheet, {
+	return a$1(Sheet, {
 		aside: true,
-		title: t("order", { number: numberOf(order) }),
+		title: t$6("order", { number: numberOf$1(order) }),
 		onClose,
 		children: [
-			a("dl", {
+			a$1("dl", {
 				class: "facts",
 				children: [
-					a(Fact, {
-						name: t("promised"),
+					a$1(Fact, {
+						name: t$6("promised"),
 						children: [order.when === "asap" ? "" : `${day(promised.from)}, `, span(promised.from, promised.to)]
 					}),
-					order.ready_at && a(Fact, {
-						name: t("ready_at"),
+					order.ready_at && a$1(Fact, {
+						name: t$6("ready_at"),
 						children: time$1(order.ready_at)
 					}),
-					a(Fact, {
-						name: t("total"),
+					a$1(Fact, {
+						name: t$6("total"),
 						children: money(order.receipt.total)
 					}),
-					code && order.fulfilment === "delivery" && a(Fact, {
-						name: t("courier_code"),
+					code && order.fulfilment === "delivery" && a$1(Fact, {
+						name: t$6("courier_code"),
 						children: code
 					})
 				]
 			}),
-			note && a(Note, { text: note }),
-			a(Dishes$1, { lines: order.receipt.lines }),
-			substitution && a("p", {
-				class: "asked",
-				children: t("asked")
+			order.recipient && a$1("p", {
+				class: "side wrap strong",
+				children: [a$1("bdi", { children: order.recipient }), order.phone && a$1("a", {
+					class: "button plain",
+					href: `tel:${order.phone}`,
+					dir: "ltr",
+					children: spacedPhone(order.phone)
+				})]
 			}),
-			isCooking && !substitution && a($, { children: [a(Delay, { order }), a(Button, {
+			note && a$1(Note, { text: note }),
+			a$1(Dishes$1, { lines: order.receipt.lines }),
+			substitution && a$1("p", {
+				class: "asked",
+				children: t$6("asked")
+			}),
+			isCooking && !substitution && a$1($, { children: [a$1(Delay, { order }), a$1(Button, {
 				large: true,
 				wide: true,
 				icon: "turn",
 				onPress: onReplace,
-				children: t("something_missing")
+				children: t$6("something_missing")
 			})] }),
-			a(Button, {
+			a$1(Button, {
 				large: true,
 				wide: true,
 				icon: "print",
 				onPress: () => printTicket(order),
-				children: t("print")
+				children: t$6("print")
 			}),
-			a(Button, {
+			a$1(Button, {
 				kind: "bad",
 				large: true,
 				wide: true,
 				onPress: onReject,
-				children: t(order.state === "placed" ? "cannot" : "cancel_this")
+				children: t$6(order.state === "placed" ? "cannot" : "cancel_this")
 			})
 		]
 	});
 };
-var Fact = ({ name, children }) => a("div", { children: [a("dt", {
+var Fact = ({ name, children }) => a$1("div", { children: [a$1("dt", {
 	class: "soft",
 	children: name
-}), a("dd", {
+}), a$1("dd", {
 	class: "number strong",
 	children
 })] });
@@ -4786,24 +3636,24 @@ var Delay = ({ order }) => {
 	const needLonger = async (more) => {
 		problem.value = await delay(order, more);
 	};
-	return a("fieldset", {
+	return a$1("fieldset", {
 		class: "longer",
 		children: [
-			a("legend", { children: t("needs_longer") }),
-			LONGER$1.map((more) => a(Button, {
+			a$1("legend", { children: t$6("needs_longer") }),
+			LONGER$1.map((more) => a$1(Button, {
 				large: true,
 				onPress: () => needLonger(more),
-				children: a("span", {
+				children: a$1("span", {
 					class: "number",
 					children: ["+", minutes(more)]
 				})
 			}, more)),
-			a(Problem, { text: problem.value })
+			a$1(Problem, { text: problem.value })
 		]
 	});
 };
 // src/ui/choice.tsx
-var OneOf = (props) => a(Options, {
+var OneOf = (props) => a$1(Options, {
 	...props,
 	type: "radio",
 	isChosen: (value) => value === props.value,
@@ -4813,7 +3663,7 @@ var AnyOf = (props) => {
 	const { values, most, onChange } = props;
 	const toggle = (value) => onChange(values.includes(value) ? values.filter((v) => v !== value) : [...values, value]);
 	const isFull = most !== void 0 && values.length >= most;
-	return a(Options, {
+	return a$1(Options, {
 		...props,
 		type: "checkbox",
 		isFull,
@@ -4822,41 +3672,41 @@ var AnyOf = (props) => {
 	});
 };
 var Options = (props) => {
-	const id = j$1();
+	const id = j$2();
 	const { label, hint, problem, options, chips, bare, type, isChosen, isFull, onToggle } = props;
-	return a("fieldset", {
+	return a$1("fieldset", {
 		class: chips ? "options chips" : "options",
 		"aria-describedby": hint || problem ? id : void 0,
 		children: [
-			a("legend", {
+			a$1("legend", {
 				class: bare ? "heard" : "strong",
 				children: label
 			}),
-			(hint || problem) && a("p", {
+			(hint || problem) && a$1("p", {
 				id,
 				class: problem ? "problem" : "soft small",
 				children: problem ?? hint
 			}),
-			a("div", {
+			a$1("div", {
 				class: "all",
-				children: options.map(({ value, text, detail, end, disabled }) => a("label", {
+				children: options.map(({ value, text, detail, end, disabled }) => a$1("label", {
 					class: "option",
 					children: [
-						a("input", {
+						a$1("input", {
 							type,
 							name: id,
 							checked: isChosen(value),
 							disabled: disabled || isFull && !isChosen(value),
 							onChange: () => onToggle(value)
 						}),
-						a("span", {
+						a$1("span", {
 							class: "grow",
-							children: [text, detail && a("span", {
+							children: [text, detail && a$1("span", {
 								class: "soft small detail",
 								children: detail
 							})]
 						}),
-						end && a("span", {
+						end && a$1("span", {
 							class: "number soft",
 							children: end
 						})
@@ -4866,18 +3716,18 @@ var Options = (props) => {
 		]
 	});
 };
-var Switch = (props) => a("label", {
+var Switch = (props) => a$1("label", {
 	class: "switch",
-	children: [a("span", {
+	children: [a$1("span", {
 		class: "grow",
-		children: [a("span", {
+		children: [a$1("span", {
 			class: "strong",
 			children: props.label
-		}), props.detail && a("span", {
+		}), props.detail && a$1("span", {
 			class: "soft small detail",
 			children: props.detail
 		})]
-	}), a("input", {
+	}), a$1("input", {
 		type: "checkbox",
 		role: "switch",
 		"aria-checked": props.on,
@@ -4887,7 +3737,7 @@ var Switch = (props) => a("label", {
 	})]
 });
 // src/ui/pin-pad.tsx
-var KEYS = [
+var KEYS$1 = [
 	"1",
 	"2",
 	"3",
@@ -4917,39 +3767,39 @@ var PinPad = ({ label, length = 4, value, onChange, onDone, problem }) => {
 		document.addEventListener("keydown", type);
 		return () => document.removeEventListener("keydown", type);
 	});
-	return a("div", {
+	return a$1("div", {
 		class: "pin-pad",
 		role: "group",
 		"aria-label": label,
 		children: [
-			a("p", {
+			a$1("p", {
 				class: problem ? "digits wrong" : "digits",
 				"aria-live": "polite",
-				children: [a("span", {
+				children: [a$1("span", {
 					class: "heard",
 					children: shared("digits_entered", {
 						count: value.length,
 						length
 					})
-				}), Array.from({ length }, (_, at) => a("span", {
+				}), Array.from({ length }, (_, at) => a$1("span", {
 					class: "number",
 					"aria-hidden": "true",
 					children: value[at] ?? ""
 				}, at))]
 			}),
-			problem && a("p", {
+			problem && a$1("p", {
 				class: "problem",
 				role: "alert",
-				children: [a(Icon, { name: "alert" }), problem]
+				children: [a$1(Icon, { name: "alert" }), problem]
 			}),
-			a("div", {
+			a$1("div", {
 				class: "keys",
-				children: KEYS.map((key) => key === "" ? a("span", {}, "none") : a("button", {
+				children: KEYS$1.map((key) => key === "" ? a$1("span", {}, "none") : a$1("button", {
 					type: "button",
 					class: "number",
 					"aria-label": key === "delete" ? shared("delete_digit") : void 0,
 					onClick: () => press(key),
-					children: key === "delete" ? a(Icon, { name: "erase" }) : key
+					children: key === "delete" ? a$1(Icon, { name: "erase" }) : key
 				}, key))
 			})
 		]
@@ -4975,39 +3825,39 @@ var HandOverSheet = ({ order, onClose }) => {
 		pin.value = "";
 		if (!problem.value) onClose();
 	};
-	return a(Sheet, {
-		title: t("hand_over_order", { number: numberOf(order) }),
+	return a$1(Sheet, {
+		title: t$6("hand_over_order", { number: numberOf$1(order) }),
 		onClose,
-		foot: a(Button, {
+		foot: a$1(Button, {
 			kind: "quiet",
 			wide: true,
 			onPress: () => close("no_show"),
-			children: t("nobody_came")
+			children: t$6("nobody_came")
 		}),
 		children: [
-			a(Dishes$1, { lines: order.receipt.lines }),
-			order.payment_state === "cash_due" && a("p", {
+			a$1(Dishes$1, { lines: order.receipt.lines }),
+			order.payment_state === "cash_due" && a$1("p", {
 				class: "asked",
 				children: [
-					t("to_pay"),
+					t$6("to_pay"),
 					" ",
-					a("b", {
+					a$1("b", {
 						class: "number",
 						children: money(order.receipt.total)
 					})
 				]
 			}),
-			age > 0 && a(Switch, {
-				label: t("age_checked", { age }),
-				detail: t("age_hint"),
+			age > 0 && a$1(Switch, {
+				label: t$6("age_checked", { age }),
+				detail: t$6("age_hint"),
 				on: isAgeChecked.value,
 				onChange: into(isAgeChecked)
 			}),
-			age > 0 && !isAgeChecked.value ? a(Problem, { text: problem.value }) : a($, { children: [a("p", {
+			age > 0 && !isAgeChecked.value ? a$1(Problem, { text: problem.value }) : a$1($, { children: [a$1("p", {
 				class: "strong",
-				children: t("ask_for_pin")
-			}), a(PinPad, {
-				label: t("ask_for_pin"),
+				children: t$6("ask_for_pin")
+			}), a$1(PinPad, {
+				label: t$6("ask_for_pin"),
 				length: DIGITS,
 				value: pin.value,
 				problem: problem.value,
@@ -5021,8 +3871,8 @@ var HandOverSheet = ({ order, onClose }) => {
 	});
 };
 // src/kitchen/words.ts
-var kindOf = (tag) => tag.toLowerCase().split("-")[0] ?? "";
-var wordsIn = (words, tag) => words[tag] ?? Object.entries(words).find(([one]) => kindOf(one) === kindOf(tag))?.[1];
+var kindOf$1 = (tag) => tag.toLowerCase().split("-")[0] ?? "";
+var wordsIn = (words, tag) => words[tag] ?? Object.entries(words).find(([one]) => kindOf$1(one) === kindOf$1(tag))?.[1];
 var named = (words) => wordsIn(words, language.value) ?? wordsIn(words, city().value?.language ?? "") ?? Object.values(words)[0] ?? "";
 // src/kitchen/stock/stock.ts
 var stock = followed(() => `stock/${here().id}`, async () => {
@@ -5110,13 +3960,13 @@ var RejectSheet = ({ order, onClose }) => {
 		await end("out_of_stock");
 		if (!problem.value) await takeOff(missing.value ?? []);
 	};
-	const title = t(isNew ? "reject" : "cancel_order", { number: numberOf(order) });
+	const title = t$6(isNew ? "reject" : "cancel_order", { number: numberOf$1(order) });
 	if (missing.value) {
 		const dishes = new Map(order.receipt.lines.map(({ dish_id: id, title }) => [id, title]));
-		return a(Sheet, {
-			title: t("what_is_out"),
+		return a$1(Sheet, {
+			title: t$6("what_is_out"),
 			onClose,
-			foot: a(Button, {
+			foot: a$1(Button, {
 				kind: "bad",
 				large: true,
 				wide: true,
@@ -5124,38 +3974,38 @@ var RejectSheet = ({ order, onClose }) => {
 				children: title
 			}),
 			children: [
-				a(Problem, { text: problem.value }),
-				a(AnyOf, {
+				a$1(Problem, { text: problem.value }),
+				a$1(AnyOf, {
 					bare: true,
-					label: t("what_is_out"),
+					label: t$6("what_is_out"),
 					values: missing.value,
 					options: [...dishes].map(([value, text]) => ({
 						value,
-						text: a("bdi", { children: text })
+						text: a$1("bdi", { children: text })
 					})),
 					onChange: into(missing)
 				}),
-				a("p", {
+				a$1("p", {
 					class: "soft",
-					children: t("out_until_morning")
+					children: t$6("out_until_morning")
 				})
 			]
 		});
 	}
-	return a(Sheet, {
+	return a$1(Sheet, {
 		title,
 		onClose,
 		children: [
-			a("p", {
+			a$1("p", {
 				class: "soft",
-				children: t(isNew ? "reject_hint" : "cancel_hint")
+				children: t$6(isNew ? "reject_hint" : "cancel_hint")
 			}),
-			a(Problem, { text: problem.value }),
-			(isNew ? REJECT : CANCEL).map((reason) => a(Button, {
+			a$1(Problem, { text: problem.value }),
+			(isNew ? REJECT : CANCEL).map((reason) => a$1(Button, {
 				large: true,
 				wide: true,
 				onPress: () => choose(reason),
-				children: t(`because_${reason}`)
+				children: t$6(`because_${reason}`)
 			}, reason))
 		]
 	});
@@ -5163,10 +4013,10 @@ var RejectSheet = ({ order, onClose }) => {
 // src/core/options.ts
 var isThere = (stock) => stock?.state !== "out_of_stock" && stock?.state !== "hidden" && stock?.left !== 0;
 var groupsOf = (menu, dish) => dish.option_group_ids.flatMap((id) => menu.option_groups.find((group) => group.option_group_id === id) ?? []);
-var dishOf$2 = (menu, line) => menu.dishes.find(({ dish_id: id }) => id === line.dish_id);
+var dishOf$1 = (menu, line) => menu.dishes.find(({ dish_id: id }) => id === line.dish_id);
 var chosenIn = ({ options }, line) => options.filter(({ option_id: id }) => line.options?.some((one) => one.option_id === id));
 var withRefusals = (menu, line) => {
-	const dish = dishOf$2(menu, line);
+	const dish = dishOf$1(menu, line);
 	const refused = (dish ? groupsOf(menu, dish) : []).filter(({ min, options }) => min === 0 && options.some((option) => option.default)).filter((group) => chosenIn(group, line).length === 0).map((group) => group.option_group_id);
 	return refused.length > 0 ? {
 		...line,
@@ -5174,7 +4024,7 @@ var withRefusals = (menu, line) => {
 	} : line;
 };
 var partsOf = (menu, line) => {
-	const dish = dishOf$2(menu, line);
+	const dish = dishOf$1(menu, line);
 	if (!dish) return [];
 	return [dish, ...groupsOf(menu, dish).flatMap((group) => {
 		const chosen = chosenIn(group, line);
@@ -5184,8 +4034,9 @@ var partsOf = (menu, line) => {
 var preselected = ({ options }) => options.filter((option) => option.default && isThere(option.stock));
 // src/ui/field.tsx
 var Field = (field) => {
-	const id = j$1();
-	const { label, value, hint, problem, icon, lines, bare, optional } = field;
+	const id = j$2();
+	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
+	const problem = invalid || field.problem;
 	const onInput = ({ currentTarget }) => {
 		value.value = currentTarget.value;
 		field.onInput?.(currentTarget.value);
@@ -5197,16 +4048,17 @@ var Field = (field) => {
 		maxLength: field.maxLength,
 		disabled: field.disabled,
 		value: value.value,
+		"data-invalid": invalid ? "" : void 0,
 		"aria-invalid": problem ? true : void 0,
 		"aria-describedby": hint || problem ? `${id}-more` : void 0
 	};
-	return a("div", {
+	return a$1("div", {
 		class: problem ? "field wrong" : "field",
 		children: [
-			a("label", {
+			a$1("label", {
 				for: id,
 				class: bare ? "heard" : "name",
-				children: [label, optional && a("span", {
+				children: [label, optional && a$1("span", {
 					class: "soft",
 					children: [
 						" (",
@@ -5215,1664 +4067,73 @@ var Field = (field) => {
 					]
 				})]
 			}),
-			a("div", {
+			a$1("div", {
 				class: "box",
-				children: [icon && a(Icon, { name: icon }), lines ? a("textarea", {
+				children: [icon && a$1(Icon, { name: icon }), lines ? a$1("textarea", {
 					...own,
 					rows: lines
-				}) : a("input", {
+				}) : a$1("input", {
 					...own,
 					type: field.type ?? "text",
 					autocomplete: field.autocomplete,
 					inputMode: field.inputMode
 				})]
 			}),
-			(problem || hint) && a("p", {
+			(problem || hint) && a$1("p", {
 				id: `${id}-more`,
 				class: problem ? "problem" : "soft small",
-				children: [problem ? a(Icon, { name: "alert" }) : null, problem ?? hint]
+				children: [problem ? a$1(Icon, { name: "alert" }) : null, problem ?? hint]
 			})
 		]
 	});
 };
 var useText = (first = "") => useSignal(first);
 // src/ui/row.tsx
-var Rows$1 = ({ children, apart }) => a("ul", {
+var Rows$1 = ({ children, apart }) => a$1("ul", {
 	class: apart ? "rows apart" : "rows card",
 	children
 });
 var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
-	const inside = a($, { children: [
+	const inside = a$1($, { children: [
 		picture,
-		a("span", {
+		a$1("span", {
 			class: "grow",
-			children: [a("span", {
+			children: [a$1("span", {
 				class: "title",
 				children: title
-			}), detail && a("span", {
+			}), detail && a$1("span", {
 				class: "soft detail",
 				children: detail
 			})]
 		}),
 		end,
-		(href ?? onPress) && !end ? a(Icon, { name: "next" }) : null
+		(href ?? onPress) && !end ? a$1(Icon, { name: "next" }) : null
 	] });
 	const look = pale ? "row pale" : "row";
-	return a("li", { children: href !== void 0 ? a("a", {
+	return a$1("li", { children: href !== void 0 ? a$1("a", {
 		class: look,
 		href,
 		children: inside
-	}) : onPress ? a("button", {
+	}) : onPress ? a$1("button", {
 		type: "button",
 		class: look,
 		onClick: onPress,
 		children: inside
-	}) : a("div", {
+	}) : a$1("div", {
 		class: look,
 		children: inside
 	}) });
 };
 // src/core/texts/kitchen-manage/index.ts
-var m = speak({
-	de: {
-		way_stock: "Ausverkauft",
-		way_menu: "Speisekarte",
-		way_file: "Speisekarte importieren",
-		way_questions: "Optionen und Extras",
-		way_hours: "Öffnungszeiten",
-		way_claims: "Beschwerden",
-		way_reviews: "Bewertungen",
-		way_earnings: "Einnahmen",
-		way_quality: "Qualität",
-		way_people: "Team",
-		way_tablet: "Dieses Tablet",
-		save: "Speichern",
-		saved: "Gespeichert",
-		send: "Senden",
-		remove: "Entfernen",
-		undo: "Rückgängig",
-		name: "Name",
-		name_missing: "Bitte geben Sie einen Namen ein.",
-		show_more: "Mehr anzeigen",
-		out_now: {
-			one: "Ein Gericht oder Extra ist ausverkauft",
-			other: "{count} Gerichte und Extras sind ausverkauft"
-		},
-		dishes: {
-			one: "{count} Gericht",
-			other: "{count} Gerichte"
-		},
-		stars_of: {
-			one: "{stars} von 5 Sternen, eine Bewertung",
-			other: "{stars} von 5 Sternen, {count} Bewertungen"
-		},
-		claims_wait: {
-			one: "Eine offen, Frist {time}",
-			other: "{count} offen, nächste Frist {time}"
-		},
-		owed: "{amount} werden ausgezahlt",
-		points: "{count} von 1.000 Punkten",
-		add_dish: "Gericht hinzufügen",
-		add_category: "Rubrik hinzufügen",
-		edit_category: "Rubrik {name} bearbeiten",
-		remove_category: "Rubrik entfernen",
-		category: "Rubrik",
-		category_empty: "Hier gibt es noch keine Gerichte",
-		sort: "Reihenfolge ändern",
-		move_up: "{name} nach oben",
-		move_down: "{name} nach unten",
-		from_file: "Importieren",
-		menu_empty: "Ihre Speisekarte ist leer",
-		menu_empty_hint: "Importieren Sie eine Datei Ihrer Kasse oder eine Tabelle, oder fügen Sie eine Rubrik hinzu.",
-		texts_in: "Sprache der Speisekarte",
-		hidden: "Versteckt",
-		price: "Preis",
-		price_wrong: "Geben Sie einen Betrag ein, zum Beispiel 12,50.",
-		other_prices: "Zu bestimmten Zeiten oder bei Abholung hat dieses Gericht einen anderen Preis. Er ändert sich nicht.",
-		description: "Beschreibung",
-		picture: "Bild des Gerichts",
-		remove_picture: "Bild entfernen",
-		allergens: "Allergene",
-		allergens_hint: "Wählen Sie alle aus. Kunden mit Allergien verlassen sich darauf.",
-		not_stated: "Keine Angabe",
-		no_allergens: "Ohne Allergene",
-		named_not_declared: "Der Text deutet auf {allergens} hin, daher werden Kunden gewarnt. Wählen Sie aus, was zutrifft, oder ändern Sie den Text.",
-		allergens_missing: "Allergene offen",
-		allergens_doubtful: "Allergene prüfen",
-		count_missing: "Gerichte und Optionen ohne Angaben zu Allergenen: {count}. Kunden mit Allergien finden sie nicht.",
-		count_doubtful: "Gerichte und Optionen, deren Text auf ein nicht ausgewähltes Allergen hindeutet: {count}.",
-		review_missing: "Allergene angeben",
-		review_doubtful: "Jetzt prüfen",
-		review_left: "Noch offen: {count}",
-		review_skip: "Später",
-		none_in_all: "Ohne Allergene: {names}",
-		diets: "Geeignet für",
-		diet_vegan: "Vegan",
-		diet_vegetarian: "Vegetarisch",
-		diet_halal: "Halal",
-		diet_kosher: "Koscher",
-		diet_gluten_free: "Glutenfrei",
-		diet_lactose_free: "Laktosefrei",
-		diet_low_sugar: "Wenig Zucker",
-		diet_organic: "Bio",
-		alcohol: "Enthält Alkohol",
-		alcohol_hint: "Der Kurier prüft das Alter des Kunden. Bei Abholung prüfen Sie es.",
-		min_age: "Mindestalter",
-		any_age: "Keines",
-		tax_class: "Steuersatz",
-		tax_standard: "Regelsatz",
-		dish_is_option: "Dieses Gericht ist eine Option in {names}. Entfernen Sie zuerst diese Option, oder verstecken Sie das Gericht.",
-		hide: "Gericht verstecken",
-		hide_hint: "Kunden sehen es nicht. Nur für heute: „Ausverkauft“ verwenden.",
-		remove_dish: "Von der Karte nehmen",
-		dish_removed: "{name} wurde von der Karte entfernt",
-		questions: "Optionsgruppen",
-		question: "Optionsgruppe",
-		question_hint: "Zum Beispiel „Größe“ oder „Extras“",
-		add_question: "Optionsgruppe hinzufügen",
-		remove_question: "Optionsgruppe entfernen",
-		no_questions: "Noch keine Optionsgruppen",
-		no_questions_hint: "Verwenden Sie sie für Größen, Extras und Beilagen.",
-		needs_answer: "Kunden müssen wählen",
-		at_most: "Maximale Auswahl",
-		answers: "Optionen",
-		answer: "Option",
-		add_answer: "Option hinzufügen",
-		remove_answer: "Option {name} entfernen",
-		costs_more: "Aufpreis",
-		preselected: "Vorausgewählt",
-		too_many_preselected: "Wählen Sie weniger Optionen vor, oder erlauben Sie mehr.",
-		stands_for: "Entspricht dem Gericht",
-		no_dish: "Kein Gericht",
-		stands_for_hint: "Die Option hat dann Allergene, Mindestalter, Steuersatz und Bestand dieses Gerichts. Nutzen Sie das für Alkohol.",
-		further_allergens: "Allergene zusätzlich zu denen des Gerichts",
-		question_incomplete: "Geben Sie einen Namen für die Gruppe und jede Option ein, und einen Preis für jede Option.",
-		file_hint: "Wählen Sie eine Datei, die Ihre Kasse, Lieferplattform oder Ihr Tabellenprogramm exportiert hat. Sie sehen die Änderungen, bevor sie gespeichert werden.",
-		choose_file: "CSV- oder Excel-Datei wählen",
-		file_more: "Die Datei hat eine andere Sprache oder Währung",
-		file_language: "Sprache der Datei",
-		file_currency: "Währung in der Datei",
-		file_currency_hint: "Zum Beispiel USD. Beträge werden nicht umgerechnet.",
-		file_again: "Vorschau aktualisieren",
-		preview: "Vorschau",
-		file_added: {
-			one: "Ein neues Gericht",
-			other: "{count} neue Gerichte"
-		},
-		file_changed: {
-			one: "Ein geändertes Gericht",
-			other: "{count} geänderte Gerichte"
-		},
-		file_unchanged: "{count} unverändert",
-		file_kept: "{count} nicht in der Datei, bleiben auf der Karte",
-		file_check: "Vor dem Import prüfen",
-		file_unstated: {
-			one: "Bei einem Gericht fehlt die Allergenangabe. Allergenfilter blenden es aus.",
-			other: "Bei {count} Gerichten fehlt die Allergenangabe. Allergenfilter blenden sie aus."
-		},
-		file_hidden: {
-			one: "Ein Gericht wird ausgeblendet.",
-			other: "{count} Gerichte werden ausgeblendet."
-		},
-		file_unread: "Diese Spalten wurden nicht gelesen: {columns}",
-		file_none: "Keine",
-		file_not_stated: "Nicht angegeben",
-		file_is_hidden: "Ausgeblendet",
-		file_age: "Ab {age} Jahren",
-		file_tax: "Steuer: {name}",
-		file_unpriced: {
-			one: "Ein neues Gericht hat in der Datei keinen Preis. Es bleibt versteckt, bis Sie einen eingeben.",
-			other: "{count} neue Gerichte haben in der Datei keinen Preis. Sie bleiben versteckt, bis Sie einen eingeben."
-		},
-		no_price: "kein Preis",
-		file_problems: {
-			one: "Eine Zelle muss korrigiert werden",
-			other: "{count} Zellen müssen korrigiert werden"
-		},
-		file_problems_hint: "Korrigieren Sie sie in Ihrer Datei und wählen Sie die Datei noch einmal, oder importieren Sie jetzt die anderen Gerichte.",
-		file_nothing: "Diese Datei enthält keine Änderungen für die Karte.",
-		file_notes: {
-			one: "Ein Hinweis",
-			other: "{count} Hinweise"
-		},
-		file_take: {
-			one: "Ein Gericht importieren",
-			other: "{count} Gerichte importieren"
-		},
-		file_take_rest: {
-			one: "Das eine gültige Gericht importieren",
-			other: "Die {count} gültigen Gerichte importieren"
-		},
-		file_taken: {
-			one: "Ein Gericht importiert",
-			other: "{count} Gerichte importiert"
-		},
-		cell: "Zelle",
-		what_happens: "Änderung",
-		file_is_added: "Neu",
-		file_is_changed: "Geändert",
-		file_is_unchanged: "Unverändert",
-		and_more: {
-			one: "Und noch eins",
-			other: "Und {count} weitere"
-		},
-		hours_week: "Jede Woche",
-		closed_all_day: "Geschlossen",
-		from: "Von",
-		to: "Bis",
-		add_range: "Zeit hinzufügen: {day}",
-		remove_range: "{from} bis {to} entfernen",
-		as_on: "Wie am {day}",
-		last_order: "Letzte Bestellung",
-		last_order_hint: "Ab wann die Küche nichts mehr annimmt",
-		until_closing: "Bis zum Schluss",
-		minutes_before: {
-			one: "{count} Minute vorher",
-			other: "{count} Minuten vorher"
-		},
-		pickup_hours: "Andere Zeiten für Abholung",
-		holiday_hours: "Andere Zeiten an Feiertagen",
-		holiday_hours_hint: "Ohne Zeiten ist das Restaurant an Feiertagen geschlossen.",
-		on_holidays: "An Feiertagen",
-		closings: "Schließtage und besondere Zeiten",
-		no_closings: "Nichts geplant.",
-		add_closing: "Tage hinzufügen",
-		from_to: "{from} bis {to}",
-		first_day: "Erster Tag",
-		last_day: "Letzter Tag",
-		date_missing: "Wählen Sie den ersten Tag.",
-		reason: "Grund",
-		reason_hint: "Kunden sehen ihn.",
-		open_differently: "Zu anderen Zeiten geöffnet",
-		next_days: "Die nächsten zwei Wochen",
-		no_claims: "Keine Beschwerden",
-		no_claims_hint: "Wenn Kunden ein Problem mit einer Bestellung melden, erscheint es hier.",
-		claim_missing: "Etwas hat gefehlt",
-		claim_wrong: "Falsches Gericht",
-		claim_quality: "Schlechte Qualität",
-		claim_late: "Es kam zu spät",
-		claim_never_came: "Es kam nie an",
-		claim_allergy: "Allergie",
-		claim_is_open: "Antwort nötig",
-		claim_is_contested: "Beim Support",
-		claim_is_settled: "Erstattet",
-		claim_is_refused: "Abgelehnt",
-		claim_photos: {
-			one: "Unser Support hat ein Foto",
-			other: "Unser Support hat {count} Fotos"
-		},
-		give_back: "{amount} erstatten",
-		contest: "Widersprechen",
-		answer_by: "Wenn Sie nicht antworten, bekommt der Kunde die Erstattung {time}.",
-		you_said: "Sie schrieben:",
-		support_said: "Unser Support schrieb:",
-		what_happened: "Was ist passiert?",
-		contest_hint: "Unser Support liest Ihre Antwort und entscheidet.",
-		reason_missing: "Beschreiben Sie, was passiert ist.",
-		no_reviews: "Noch keine Bewertungen",
-		no_reviews_hint: "Kunden können eine Bestellung 30 Tage lang bewerten.",
-		reply: "Antworten",
-		your_reply: "Ihre Antwort",
-		reply_hint: "Alle können sie lesen, und sie lässt sich später nicht ändern.",
-		publish: "Veröffentlichen",
-		text_missing: "Schreiben Sie zuerst eine Antwort.",
-		period: "Zeitraum",
-		period_today: "Heute",
-		period_yesterday: "Gestern",
-		period_week: "Diese Woche",
-		period_month: "Dieser Monat",
-		period_last_month: "Letzter Monat",
-		owed_to_you: "Wird Ihnen ausgezahlt",
-		no_earnings: "Keine Einnahmen in diesem Zeitraum",
-		as_table: "CSV herunterladen",
-		sum: "Summe",
-		part_dishes: "Gerichte",
-		part_coupon: "Gutscheine auf Ihre Kosten",
-		part_commission: "Provision",
-		part_delivery_fee: "Lieferung",
-		part_fees: "Gebühren",
-		part_tax: "Steuer",
-		part_tip: "Trinkgeld",
-		part_loss: "Gescheiterte Bestellungen",
-		part_refund: "Erstattungen an Kunden",
-		part_payout: "Ausgezahlt",
-		entry_order_ended: "Bestellung",
-		entry_refunded: "Erstattung für Bestellung",
-		entry_refunded_by_hand: "Erstattung für Bestellung",
-		entry_refund_returned: "Stornierte Erstattung für Bestellung",
-		entry_tip_captured: "Trinkgeld für Bestellung",
-		entry_paid_out: "Ausgezahlt",
-		no_score: "Ihre Punkte erscheinen nach 20 Bestellungen.",
-		of_points: "von {count} Punkten",
-		score_of: {
-			one: "Aus einer Bestellung der letzten {days} Tage",
-			other: "Aus {count} Bestellungen der letzten {days} Tage"
-		},
-		points_lost: "Verlorene Punkte",
-		quality_orders: {
-			one: "Eine Bestellung, {share} von allen",
-			other: "{count} Bestellungen, {share} von allen"
-		},
-		quality_unfulfilled: "Abgelehnte oder stornierte Bestellungen",
-		quality_unfulfilled_hint: "Auch nicht beantwortete Bestellungen zählen. Pausieren Sie neue Bestellungen, wenn zu viel los ist.",
-		quality_late: "Kuriere mussten warten",
-		quality_late_hint: "Wählen Sie eine Zubereitungszeit, die Sie schaffen, oder verwenden Sie „Viel los“.",
-		quality_inaccurate: "Fehlende oder falsche Gerichte",
-		quality_inaccurate_hint: "Vergleichen Sie jede Tüte mit ihrem Bon.",
-		quality_poor: "Beschwerden über das Essen",
-		quality_poor_hint: "Prüfen Sie die Beschwerden. Oft liegt es an einem Gericht oder seiner Verpackung.",
-		measure_warn: "Ihre Punktzahl ist niedrig. Bitte prüfen Sie die Gründe unten.",
-		measure_limit: "Sie können nur halb so viele Bestellungen gleichzeitig annehmen.",
-		measure_pause: "Sie bekommen im Moment keine Bestellungen.",
-		measure_hide: "Kunden finden Sie im Moment nicht.",
-		until_date: "Bis {date}",
-		no_name: "Kein Name",
-		you: "Sie",
-		add_person: "Person hinzufügen",
-		remove_person: "Zugang entfernen",
-		owners_decide: "Nur Inhaber können Personen hinzufügen oder entfernen.",
-		their_link: "Link der Person",
-		their_link_hint: "Sie findet ihn in dieser App, nachdem sie sich angemeldet hat.",
-		link_wrong: "Dieser Link ist ungültig. Bitten Sie die Person, ihn noch einmal zu senden.",
-		role: "Rolle",
-		role_kitchen: "Küche",
-		role_kitchen_hint: "Bestellungen und ausverkaufte Gerichte",
-		role_manager: "Leitung",
-		role_manager_hint: "Auch Speisekarte, Öffnungszeiten, Beschwerden und Einnahmen",
-		role_owner: "Inhaber",
-		role_owner_hint: "Alles, auch das Team",
-		prints_hint: "Nur auf einem Tablet. Starten Sie Chrome mit --kiosk-printing, damit es ohne Nachfrage druckt.",
-		ring_test: "Ton testen",
-		alert_phone: "Wenn niemand reagiert",
-		alert_phone_hint: "Nach 90 Sekunden schicken wir eine Nachricht, danach rufen wir an.",
-		phone_ends: "Wir rufen die Nummer an, die auf {digits} endet.",
-		owners_are_called: "Wir rufen die Inhaber an.",
-		other_phone: "Andere Nummer verwenden",
-		logged_in_as: "Angemeldet als",
-		end_shift: "Schicht beenden",
-		end_shift_hint: "Danach klingelt dieses Tablet nicht mehr bei neuen Bestellungen."
-	},
-	en: {
-		way_stock: "Sold out",
-		way_menu: "Menu",
-		way_file: "Import the menu",
-		way_questions: "Options and extras",
-		way_hours: "Opening hours",
-		way_claims: "Complaints",
-		way_reviews: "Reviews",
-		way_earnings: "Earnings",
-		way_quality: "Quality",
-		way_people: "Staff",
-		way_tablet: "This tablet",
-		save: "Save",
-		saved: "Saved",
-		send: "Send",
-		remove: "Remove",
-		undo: "Undo",
-		name: "Name",
-		name_missing: "Please enter a name.",
-		show_more: "Show more",
-		out_now: {
-			one: "One dish or extra is sold out",
-			other: "{count} dishes and extras are sold out"
-		},
-		dishes: {
-			one: "{count} dish",
-			other: "{count} dishes"
-		},
-		stars_of: {
-			one: "{stars} of 5 stars, one review",
-			other: "{stars} of 5 stars, {count} reviews"
-		},
-		claims_wait: {
-			one: "One is open, due {time}",
-			other: "{count} are open, the first is due {time}"
-		},
-		owed: "{amount} to be paid out",
-		points: "{count} of 1,000 points",
-		add_dish: "Add a dish",
-		add_category: "Add a section",
-		edit_category: "Edit the section {name}",
-		remove_category: "Remove the section",
-		category: "Section",
-		category_empty: "No dishes here yet",
-		sort: "Change the order",
-		move_up: "Move {name} up",
-		move_down: "Move {name} down",
-		from_file: "Import",
-		menu_empty: "Your menu is empty",
-		menu_empty_hint: "Import a file from your till or a spreadsheet, or add a section.",
-		texts_in: "Menu language",
-		hidden: "Hidden",
-		price: "Price",
-		price_wrong: "Enter an amount, for example 12.50.",
-		other_prices: "This dish has a different price at certain times or for pickup. That price does not change.",
-		description: "Description",
-		picture: "Picture of the dish",
-		remove_picture: "Remove the picture",
-		allergens: "Allergens",
-		allergens_hint: "Select all of them. Customers with allergies rely on this.",
-		not_stated: "Not stated",
-		no_allergens: "No allergens",
-		named_not_declared: "The text suggests {allergens}, so customers are warned. Select what applies, or change the text.",
-		allergens_missing: "Allergens not stated",
-		allergens_doubtful: "Check allergens",
-		count_missing: "Dishes and options whose allergens are not stated: {count}. Customers with allergies do not find them.",
-		count_doubtful: "Dishes and options whose text suggests an allergen that you have not selected: {count}.",
-		review_missing: "State allergens",
-		review_doubtful: "Check them",
-		review_left: "Still to do: {count}",
-		review_skip: "Later",
-		none_in_all: "No allergens in: {names}",
-		diets: "Suitable for",
-		diet_vegan: "Vegan",
-		diet_vegetarian: "Vegetarian",
-		diet_halal: "Halal",
-		diet_kosher: "Kosher",
-		diet_gluten_free: "Gluten-free",
-		diet_lactose_free: "Lactose-free",
-		diet_low_sugar: "Low sugar",
-		diet_organic: "Organic",
-		alcohol: "Contains alcohol",
-		alcohol_hint: "The courier checks the customer’s age. At a pickup, you do.",
-		min_age: "Minimum age",
-		any_age: "None",
-		tax_class: "Tax class",
-		tax_standard: "Standard",
-		dish_is_option: "This dish is an option in {names}. To remove it, remove that option first. You can also hide the dish.",
-		hide: "Hide the dish",
-		hide_hint: "Customers cannot see it. For today only, use “Sold out”.",
-		remove_dish: "Remove from the menu",
-		dish_removed: "{name} was removed from the menu",
-		questions: "Option groups",
-		question: "Option group",
-		question_hint: "For example “Size” or “Extras”",
-		add_question: "Add an option group",
-		remove_question: "Remove the option group",
-		no_questions: "No option groups yet",
-		no_questions_hint: "Use them for sizes, extras and side dishes.",
-		needs_answer: "Customers must choose",
-		at_most: "Maximum choices",
-		answers: "Options",
-		answer: "Option",
-		add_answer: "Add an option",
-		remove_answer: "Remove the option {name}",
-		costs_more: "Extra price",
-		preselected: "Preselected",
-		too_many_preselected: "Preselect fewer options, or allow more choices.",
-		stands_for: "Same as the dish",
-		no_dish: "No dish",
-		stands_for_hint: "The option then has the allergens, minimum age, tax class and stock of that dish. Use this for alcohol.",
-		further_allergens: "Allergens besides those of the dish",
-		question_incomplete: "Enter a name for the group and each option, and a price for each option.",
-		file_hint: "Choose a file exported from your till, delivery platform or spreadsheet program. You see the changes before they are saved.",
-		choose_file: "Choose a CSV or Excel file",
-		file_more: "The file is in another language or currency",
-		file_language: "Language of the file",
-		file_currency: "Currency in the file",
-		file_currency_hint: "For example USD. Amounts are not converted.",
-		file_again: "Update the preview",
-		preview: "Preview",
-		file_added: {
-			one: "One new dish",
-			other: "{count} new dishes"
-		},
-		file_changed: {
-			one: "One changed dish",
-			other: "{count} changed dishes"
-		},
-		file_unchanged: "{count} unchanged",
-		file_kept: "{count} not in the file, kept on the menu",
-		file_check: "Check before you import",
-		file_unstated: {
-			one: "One dish has no allergen statement. Allergen filters leave it out.",
-			other: "{count} dishes have no allergen statement. Allergen filters leave them out."
-		},
-		file_hidden: {
-			one: "One dish will be hidden.",
-			other: "{count} dishes will be hidden."
-		},
-		file_unread: "These columns were not read: {columns}",
-		file_none: "None",
-		file_not_stated: "Not stated",
-		file_is_hidden: "Hidden",
-		file_age: "From age {age}",
-		file_tax: "Tax: {name}",
-		file_unpriced: {
-			one: "One new dish has no price in the file. It stays hidden until you enter one.",
-			other: "{count} new dishes have no price in the file. They stay hidden until you enter one."
-		},
-		no_price: "no price",
-		file_problems: {
-			one: "One cell needs a correction",
-			other: "{count} cells need a correction"
-		},
-		file_problems_hint: "Correct them in your file and choose it again, or import the other dishes now.",
-		file_nothing: "This file contains no changes for the menu.",
-		file_notes: {
-			one: "One note",
-			other: "{count} notes"
-		},
-		file_take: {
-			one: "Import one dish",
-			other: "Import {count} dishes"
-		},
-		file_take_rest: {
-			one: "Import the one valid dish",
-			other: "Import the {count} valid dishes"
-		},
-		file_taken: {
-			one: "One dish was imported",
-			other: "{count} dishes were imported"
-		},
-		cell: "Cell",
-		what_happens: "Change",
-		file_is_added: "New",
-		file_is_changed: "Changed",
-		file_is_unchanged: "Unchanged",
-		and_more: {
-			one: "And one more",
-			other: "And {count} more"
-		},
-		hours_week: "Every week",
-		closed_all_day: "Closed",
-		from: "From",
-		to: "To",
-		add_range: "Add hours: {day}",
-		remove_range: "Remove {from} to {to}",
-		as_on: "Same as {day}",
-		last_order: "Last order",
-		last_order_hint: "When the kitchen stops taking orders",
-		until_closing: "At closing time",
-		minutes_before: {
-			one: "{count} minute before",
-			other: "{count} minutes before"
-		},
-		pickup_hours: "Different hours for pickup",
-		holiday_hours: "Different hours on public holidays",
-		holiday_hours_hint: "Without hours, the restaurant is closed on public holidays.",
-		on_holidays: "On public holidays",
-		closings: "Closures and special hours",
-		no_closings: "None planned.",
-		add_closing: "Add days",
-		from_to: "{from} to {to}",
-		first_day: "First day",
-		last_day: "Last day",
-		date_missing: "Choose the first day.",
-		reason: "Reason",
-		reason_hint: "Customers can see it.",
-		open_differently: "Open with different hours",
-		next_days: "The next two weeks",
-		no_claims: "No complaints",
-		no_claims_hint: "If customers report a problem with an order, it appears here.",
-		claim_missing: "Something was missing",
-		claim_wrong: "Wrong dish",
-		claim_quality: "Bad quality",
-		claim_late: "It arrived late",
-		claim_never_came: "It never arrived",
-		claim_allergy: "Allergy",
-		claim_is_open: "Answer needed",
-		claim_is_contested: "With our support",
-		claim_is_settled: "Refunded",
-		claim_is_refused: "Declined",
-		claim_photos: {
-			one: "Our support has one photo",
-			other: "Our support has {count} photos"
-		},
-		give_back: "Refund {amount}",
-		contest: "Dispute",
-		answer_by: "If you do not answer, the customer gets the refund {time}.",
-		you_said: "You said:",
-		support_said: "Our support said:",
-		what_happened: "What happened?",
-		contest_hint: "Our support reads your answer and decides.",
-		reason_missing: "Describe what happened.",
-		no_reviews: "No reviews yet",
-		no_reviews_hint: "Customers can rate an order for 30 days.",
-		reply: "Reply",
-		your_reply: "Your reply",
-		reply_hint: "Everybody can read it. You cannot change it later.",
-		publish: "Publish",
-		text_missing: "Write a reply first.",
-		period: "Period",
-		period_today: "Today",
-		period_yesterday: "Yesterday",
-		period_week: "This week",
-		period_month: "This month",
-		period_last_month: "Last month",
-		owed_to_you: "To be paid out to you",
-		no_earnings: "No earnings in this period",
-		as_table: "Download CSV",
-		sum: "Total",
-		part_dishes: "Dishes",
-		part_coupon: "Coupons paid by you",
-		part_commission: "Commission",
-		part_delivery_fee: "Delivery",
-		part_fees: "Fees",
-		part_tax: "Tax",
-		part_tip: "Tips",
-		part_loss: "Failed orders",
-		part_refund: "Refunds to customers",
-		part_payout: "Paid out",
-		entry_order_ended: "Order",
-		entry_refunded: "Refund for order",
-		entry_refunded_by_hand: "Refund for order",
-		entry_refund_returned: "Cancelled refund for order",
-		entry_tip_captured: "Tip for order",
-		entry_paid_out: "Paid out",
-		no_score: "Your score appears after 20 orders.",
-		of_points: "of {count} points",
-		score_of: {
-			one: "From one order in the last {days} days",
-			other: "From {count} orders in the last {days} days"
-		},
-		points_lost: "Points lost",
-		quality_orders: {
-			one: "One order, {share} of all",
-			other: "{count} orders, {share} of all"
-		},
-		quality_unfulfilled: "Declined or cancelled orders",
-		quality_unfulfilled_hint: "Orders that you did not answer count too. If you are too busy, pause new orders.",
-		quality_late: "Couriers had to wait",
-		quality_late_hint: "Choose a preparation time that you can keep, or use “Busy”.",
-		quality_inaccurate: "Missing or wrong dishes",
-		quality_inaccurate_hint: "Check each bag against its ticket.",
-		quality_poor: "Complaints about the food",
-		quality_poor_hint: "Check the complaints. Often the cause is one dish or its packaging.",
-		measure_warn: "Your score is low. Please check the reasons below.",
-		measure_limit: "You can take only half as many orders at a time.",
-		measure_pause: "You get no orders at the moment.",
-		measure_hide: "Customers cannot find you at the moment.",
-		until_date: "Until {date}",
-		no_name: "No name",
-		you: "You",
-		add_person: "Add a staff member",
-		remove_person: "Remove access",
-		owners_decide: "Only owners can add or remove staff.",
-		their_link: "Link from the staff member",
-		their_link_hint: "They see it in this app after they log in.",
-		link_wrong: "This link is not valid. Ask the person to send it again.",
-		role: "Role",
-		role_kitchen: "Kitchen",
-		role_kitchen_hint: "Orders and sold-out dishes",
-		role_manager: "Manager",
-		role_manager_hint: "Also menu, hours, complaints and earnings",
-		role_owner: "Owner",
-		role_owner_hint: "Everything, including staff",
-		prints_hint: "Turn this on for one tablet only. Start Chrome with --kiosk-printing to print without a dialog.",
-		ring_test: "Test the sound",
-		alert_phone: "If nobody responds",
-		alert_phone_hint: "After 90 seconds we send a message, and then we call.",
-		phone_ends: "We call the number ending in {digits}.",
-		owners_are_called: "We call the owners.",
-		other_phone: "Use another number",
-		logged_in_as: "Logged in as",
-		end_shift: "End the shift",
-		end_shift_hint: "After that this tablet does not ring for new orders."
-	},
-	es: {
-		way_stock: "Agotado",
-		way_menu: "Carta",
-		way_file: "Importar la carta",
-		way_questions: "Opciones y extras",
-		way_hours: "Horario",
-		way_claims: "Reclamaciones",
-		way_reviews: "Valoraciones",
-		way_earnings: "Ingresos",
-		way_quality: "Calidad",
-		way_people: "Equipo",
-		way_tablet: "Esta tableta",
-		save: "Guardar",
-		saved: "Guardado",
-		send: "Enviar",
-		remove: "Quitar",
-		undo: "Deshacer",
-		name: "Nombre",
-		name_missing: "Escriba un nombre.",
-		show_more: "Ver más",
-		out_now: {
-			one: "Un plato o extra está agotado",
-			other: "{count} platos y extras están agotados"
-		},
-		dishes: {
-			one: "{count} plato",
-			other: "{count} platos"
-		},
-		stars_of: {
-			one: "{stars} de 5 estrellas, una valoración",
-			other: "{stars} de 5 estrellas, {count} valoraciones"
-		},
-		claims_wait: {
-			one: "Una pendiente, responda {time}",
-			other: "{count} pendientes, responda a la primera {time}"
-		},
-		owed: "{amount} por cobrar",
-		points: "{count} de 1000 puntos",
-		add_dish: "Añadir un plato",
-		add_category: "Añadir una sección",
-		edit_category: "Editar la sección {name}",
-		remove_category: "Quitar la sección",
-		category: "Sección",
-		category_empty: "Todavía no hay platos aquí",
-		sort: "Cambiar el orden",
-		move_up: "Subir {name}",
-		move_down: "Bajar {name}",
-		from_file: "Importar",
-		menu_empty: "Su carta está vacía",
-		menu_empty_hint: "Importe un archivo de su caja o una hoja de cálculo, o añada una sección.",
-		texts_in: "Idioma de la carta",
-		hidden: "Oculto",
-		price: "Precio",
-		price_wrong: "Escriba un importe, por ejemplo 12,50.",
-		other_prices: "Este plato tiene otro precio a ciertas horas o para recoger. Ese precio no cambia.",
-		description: "Descripción",
-		picture: "Foto del plato",
-		remove_picture: "Quitar la foto",
-		allergens: "Alérgenos",
-		allergens_hint: "Selecciónelos todos. Los clientes con alergias dependen de ello.",
-		not_stated: "Sin indicar",
-		no_allergens: "Sin alérgenos",
-		named_not_declared: "El texto sugiere {allergens}, así que se avisa a los clientes. Seleccione lo que corresponda o cambie el texto.",
-		allergens_missing: "Alérgenos sin indicar",
-		allergens_doubtful: "Revisar alérgenos",
-		count_missing: "Platos y opciones sin información sobre alérgenos: {count}. Los clientes con alergias no los encuentran.",
-		count_doubtful: "Platos y opciones cuyo texto sugiere un alérgeno no seleccionado: {count}.",
-		review_missing: "Indicar alérgenos",
-		review_doubtful: "Revisarlos",
-		review_left: "Pendientes: {count}",
-		review_skip: "Después",
-		none_in_all: "Sin alérgenos: {names}",
-		diets: "Apto para",
-		diet_vegan: "Vegano",
-		diet_vegetarian: "Vegetariano",
-		diet_halal: "Halal",
-		diet_kosher: "Kosher",
-		diet_gluten_free: "Sin gluten",
-		diet_lactose_free: "Sin lactosa",
-		diet_low_sugar: "Bajo en azúcar",
-		diet_organic: "Ecológico",
-		alcohol: "Contiene alcohol",
-		alcohol_hint: "El repartidor comprueba la edad del cliente. En la recogida, lo hace usted.",
-		min_age: "Edad mínima",
-		any_age: "Ninguna",
-		tax_class: "Tipo de impuesto",
-		tax_standard: "General",
-		dish_is_option: "Este plato es una opción de {names}. Quite primero esa opción u oculte el plato.",
-		hide: "Ocultar el plato",
-		hide_hint: "Los clientes no lo ven. Si es solo por hoy, use «Agotado».",
-		remove_dish: "Quitarlo de la carta",
-		dish_removed: "{name} se ha quitado de la carta",
-		questions: "Grupos de opciones",
-		question: "Grupo de opciones",
-		question_hint: "Por ejemplo, «Tamaño» o «Extras»",
-		add_question: "Añadir un grupo de opciones",
-		remove_question: "Quitar el grupo de opciones",
-		no_questions: "Todavía no hay grupos de opciones",
-		no_questions_hint: "Úselos para tamaños, extras y guarniciones.",
-		needs_answer: "El cliente tiene que elegir",
-		at_most: "Máximo de opciones",
-		answers: "Opciones",
-		answer: "Opción",
-		add_answer: "Añadir una opción",
-		remove_answer: "Quitar la opción {name}",
-		costs_more: "Suplemento",
-		preselected: "Preseleccionada",
-		too_many_preselected: "Preseleccione menos opciones o permita elegir más.",
-		stands_for: "Equivale al plato",
-		no_dish: "Ningún plato",
-		stands_for_hint: "La opción tendrá los alérgenos, la edad mínima, el impuesto y las existencias de ese plato. Úselo para el alcohol.",
-		further_allergens: "Alérgenos además de los del plato",
-		question_incomplete: "Escriba un nombre para el grupo y cada opción, y un precio para cada opción.",
-		file_hint: "Elija un archivo exportado de su caja, su plataforma de reparto o su hoja de cálculo. Verá los cambios antes de guardarlos.",
-		choose_file: "Elegir un archivo CSV o Excel",
-		file_more: "El archivo está en otro idioma u otra moneda",
-		file_language: "Idioma del archivo",
-		file_currency: "Moneda del archivo",
-		file_currency_hint: "Por ejemplo, USD. Los importes no se convierten.",
-		file_again: "Actualizar la vista previa",
-		preview: "Vista previa",
-		file_added: {
-			one: "Un plato nuevo",
-			other: "{count} platos nuevos"
-		},
-		file_changed: {
-			one: "Un plato cambiado",
-			other: "{count} platos cambiados"
-		},
-		file_unchanged: "{count} sin cambios",
-		file_kept: "{count} no están en el archivo y siguen en la carta",
-		file_check: "Revise antes de importar",
-		file_unstated: {
-			one: "Un plato no indica sus alérgenos. Los filtros de alérgenos lo excluyen.",
-			other: "{count} platos no indican sus alérgenos. Los filtros de alérgenos los excluyen."
-		},
-		file_hidden: {
-			one: "Un plato quedará oculto.",
-			other: "{count} platos quedarán ocultos."
-		},
-		file_unread: "No se han leído estas columnas: {columns}",
-		file_none: "Ninguno",
-		file_not_stated: "Sin indicar",
-		file_is_hidden: "Oculto",
-		file_age: "Desde {age} años",
-		file_tax: "Impuesto: {name}",
-		file_unpriced: {
-			one: "Un plato nuevo no tiene precio en el archivo. Queda oculto hasta que le ponga uno.",
-			other: "{count} platos nuevos no tienen precio en el archivo. Quedan ocultos hasta que les ponga uno."
-		},
-		no_price: "sin precio",
-		file_problems: {
-			one: "Hay que corregir una celda",
-			other: "Hay que corregir {count} celdas"
-		},
-		file_problems_hint: "Corríjalas en su archivo y vuelva a elegirlo, o importe ahora los demás platos.",
-		file_nothing: "Este archivo no contiene cambios para la carta.",
-		file_notes: {
-			one: "Una observación",
-			other: "{count} observaciones"
-		},
-		file_take: {
-			one: "Importar un plato",
-			other: "Importar {count} platos"
-		},
-		file_take_rest: {
-			one: "Importar el plato correcto",
-			other: "Importar los {count} platos correctos"
-		},
-		file_taken: {
-			one: "Un plato importado",
-			other: "{count} platos importados"
-		},
-		cell: "Celda",
-		what_happens: "Cambio",
-		file_is_added: "Nuevo",
-		file_is_changed: "Cambiado",
-		file_is_unchanged: "Sin cambios",
-		and_more: {
-			one: "Y uno más",
-			other: "Y {count} más"
-		},
-		hours_week: "Cada semana",
-		closed_all_day: "Cerrado",
-		from: "Desde",
-		to: "Hasta",
-		add_range: "Añadir horas: {day}",
-		remove_range: "Quitar de {from} a {to}",
-		as_on: "Como el {day}",
-		last_order: "Último pedido",
-		last_order_hint: "Cuándo deja la cocina de aceptar pedidos",
-		until_closing: "A la hora de cierre",
-		minutes_before: {
-			one: "{count} minuto antes",
-			other: "{count} minutos antes"
-		},
-		pickup_hours: "Otro horario para recoger",
-		holiday_hours: "Otro horario en festivos",
-		holiday_hours_hint: "Sin horas, el restaurante cierra en festivos.",
-		on_holidays: "En festivos",
-		closings: "Cierres y horarios especiales",
-		no_closings: "No hay nada previsto.",
-		add_closing: "Añadir días",
-		from_to: "Del {from} al {to}",
-		first_day: "Primer día",
-		last_day: "Último día",
-		date_missing: "Elija el primer día.",
-		reason: "Motivo",
-		reason_hint: "Los clientes lo ven.",
-		open_differently: "Abierto a otras horas",
-		next_days: "Las próximas dos semanas",
-		no_claims: "Sin reclamaciones",
-		no_claims_hint: "Si un cliente informa de un problema con un pedido, aparece aquí.",
-		claim_missing: "Faltaba algo",
-		claim_wrong: "Plato equivocado",
-		claim_quality: "Mala calidad",
-		claim_late: "Llegó tarde",
-		claim_never_came: "No llegó nunca",
-		claim_allergy: "Alergia",
-		claim_is_open: "Espera su respuesta",
-		claim_is_contested: "Con soporte",
-		claim_is_settled: "Reembolsada",
-		claim_is_refused: "Rechazada",
-		claim_photos: {
-			one: "Nuestro soporte tiene una foto",
-			other: "Nuestro soporte tiene {count} fotos"
-		},
-		give_back: "Reembolsar {amount}",
-		contest: "No estoy de acuerdo",
-		answer_by: "Si no responde, el cliente recibe el reembolso {time}.",
-		you_said: "Usted escribió:",
-		support_said: "Nuestro soporte escribió:",
-		what_happened: "¿Qué pasó?",
-		contest_hint: "Nuestro soporte lee su respuesta y decide.",
-		reason_missing: "Describa qué pasó.",
-		no_reviews: "Todavía no hay valoraciones",
-		no_reviews_hint: "Los clientes pueden valorar un pedido durante 30 días.",
-		reply: "Responder",
-		your_reply: "Su respuesta",
-		reply_hint: "Todo el mundo puede leerla y después no se puede cambiar.",
-		publish: "Publicar",
-		text_missing: "Escriba primero una respuesta.",
-		period: "Periodo",
-		period_today: "Hoy",
-		period_yesterday: "Ayer",
-		period_week: "Esta semana",
-		period_month: "Este mes",
-		period_last_month: "El mes pasado",
-		owed_to_you: "Por cobrar",
-		no_earnings: "No hay ingresos en este periodo",
-		as_table: "Descargar CSV",
-		sum: "Total",
-		part_dishes: "Platos",
-		part_coupon: "Cupones a su cargo",
-		part_commission: "Comisión",
-		part_delivery_fee: "Reparto",
-		part_fees: "Gastos",
-		part_tax: "Impuestos",
-		part_tip: "Propinas",
-		part_loss: "Pedidos fallidos",
-		part_refund: "Reembolsos a clientes",
-		part_payout: "Pagado",
-		entry_order_ended: "Pedido",
-		entry_refunded: "Reembolso del pedido",
-		entry_refunded_by_hand: "Reembolso del pedido",
-		entry_refund_returned: "Reembolso anulado del pedido",
-		entry_tip_captured: "Propina del pedido",
-		entry_paid_out: "Pagado",
-		no_score: "Su puntuación aparece después de 20 pedidos.",
-		of_points: "de {count} puntos",
-		score_of: {
-			one: "De un pedido de los últimos {days} días",
-			other: "De {count} pedidos de los últimos {days} días"
-		},
-		points_lost: "Puntos perdidos",
-		quality_orders: {
-			one: "Un pedido, {share} del total",
-			other: "{count} pedidos, {share} del total"
-		},
-		quality_unfulfilled: "Pedidos rechazados o cancelados",
-		quality_unfulfilled_hint: "También cuentan los pedidos sin respuesta. Si hay demasiado trabajo, pause los pedidos nuevos.",
-		quality_late: "Los repartidores esperaron",
-		quality_late_hint: "Elija un tiempo de preparación que pueda cumplir, o use «Mucho trabajo».",
-		quality_inaccurate: "Platos que faltan o equivocados",
-		quality_inaccurate_hint: "Compare cada bolsa con su tique.",
-		quality_poor: "Quejas sobre la comida",
-		quality_poor_hint: "Revise las reclamaciones. A menudo la causa es un solo plato o su envase.",
-		measure_warn: "Su puntuación es baja. Revise los motivos más abajo.",
-		measure_limit: "Solo puede aceptar la mitad de pedidos a la vez.",
-		measure_pause: "Ahora mismo no recibe pedidos.",
-		measure_hide: "Ahora mismo los clientes no le encuentran.",
-		until_date: "Hasta el {date}",
-		no_name: "Sin nombre",
-		you: "Usted",
-		add_person: "Añadir a una persona",
-		remove_person: "Quitar el acceso",
-		owners_decide: "Solo los propietarios pueden añadir o quitar personas.",
-		their_link: "Su enlace",
-		their_link_hint: "Esa persona lo encuentra en esta aplicación después de iniciar sesión.",
-		link_wrong: "Este enlace no es válido. Pida a la persona que lo envíe otra vez.",
-		role: "Función",
-		role_kitchen: "Cocina",
-		role_kitchen_hint: "Pedidos y platos agotados",
-		role_manager: "Encargado",
-		role_manager_hint: "También carta, horario, reclamaciones e ingresos",
-		role_owner: "Propietario",
-		role_owner_hint: "Todo, también el equipo",
-		prints_hint: "En una sola tableta. Inicie Chrome con --kiosk-printing para que imprima sin preguntar.",
-		ring_test: "Probar el sonido",
-		alert_phone: "Si nadie responde",
-		alert_phone_hint: "A los 90 segundos enviamos un mensaje y después llamamos.",
-		phone_ends: "Llamamos al número que acaba en {digits}.",
-		owners_are_called: "Llamamos a los propietarios.",
-		other_phone: "Usar otro número",
-		logged_in_as: "Sesión de",
-		end_shift: "Terminar el turno",
-		end_shift_hint: "Después, esta tableta ya no suena con los pedidos nuevos."
-	},
-	fr: {
-		way_stock: "Épuisé",
-		way_menu: "Carte",
-		way_file: "Importer la carte",
-		way_questions: "Options et suppléments",
-		way_hours: "Horaires",
-		way_claims: "Réclamations",
-		way_reviews: "Avis",
-		way_earnings: "Revenus",
-		way_quality: "Qualité",
-		way_people: "Équipe",
-		way_tablet: "Cette tablette",
-		save: "Enregistrer",
-		saved: "Enregistré",
-		send: "Envoyer",
-		remove: "Retirer",
-		undo: "Annuler",
-		name: "Nom",
-		name_missing: "Saisissez un nom.",
-		show_more: "Voir plus",
-		out_now: {
-			one: "{count} plat ou supplément épuisé",
-			other: "{count} plats et suppléments épuisés"
-		},
-		dishes: {
-			one: "{count} plat",
-			other: "{count} plats"
-		},
-		stars_of: {
-			one: "{stars} étoiles sur 5, un avis",
-			other: "{stars} étoiles sur 5, {count} avis"
-		},
-		claims_wait: {
-			one: "Une en attente, réponse {time}",
-			other: "{count} en attente, première réponse {time}"
-		},
-		owed: "{amount} à recevoir",
-		points: "{count} points sur 1 000",
-		add_dish: "Ajouter un plat",
-		add_category: "Ajouter une rubrique",
-		edit_category: "Modifier la rubrique {name}",
-		remove_category: "Supprimer la rubrique",
-		category: "Rubrique",
-		category_empty: "Pas encore de plats ici",
-		sort: "Changer l’ordre",
-		move_up: "Monter {name}",
-		move_down: "Descendre {name}",
-		from_file: "Importer",
-		menu_empty: "Votre carte est vide",
-		menu_empty_hint: "Importez un fichier de votre caisse ou d’un tableur, ou ajoutez une rubrique.",
-		texts_in: "Langue de la carte",
-		hidden: "Masqué",
-		price: "Prix",
-		price_wrong: "Saisissez un montant, par exemple 12,50.",
-		other_prices: "Ce plat a un autre prix à certaines heures ou à emporter. Ce prix ne change pas.",
-		description: "Description",
-		picture: "Photo du plat",
-		remove_picture: "Retirer la photo",
-		allergens: "Allergènes",
-		allergens_hint: "Sélectionnez-les tous. Les clients allergiques en dépendent.",
-		not_stated: "Non renseigné",
-		no_allergens: "Sans allergènes",
-		named_not_declared: "Le texte évoque : {allergens}. Les clients sont avertis. Sélectionnez ce qui s’applique ou modifiez le texte.",
-		allergens_missing: "Allergènes à renseigner",
-		allergens_doubtful: "Allergènes à vérifier",
-		count_missing: "Plats et options aux allergènes non renseignés : {count}. Les clients allergiques ne les trouvent pas.",
-		count_doubtful: "Plats et options dont le texte évoque un allergène non sélectionné : {count}.",
-		review_missing: "Renseigner les allergènes",
-		review_doubtful: "Les vérifier",
-		review_left: "Reste à faire : {count}",
-		review_skip: "Plus tard",
-		none_in_all: "Sans allergènes : {names}",
-		diets: "Convient à",
-		diet_vegan: "Végan",
-		diet_vegetarian: "Végétarien",
-		diet_halal: "Halal",
-		diet_kosher: "Casher",
-		diet_gluten_free: "Sans gluten",
-		diet_lactose_free: "Sans lactose",
-		diet_low_sugar: "Pauvre en sucre",
-		diet_organic: "Bio",
-		alcohol: "Contient de l’alcool",
-		alcohol_hint: "Le livreur vérifie l’âge du client. Au retrait, c’est vous.",
-		min_age: "Âge minimum",
-		any_age: "Aucun",
-		tax_class: "Taux de taxe",
-		tax_standard: "Normal",
-		dish_is_option: "Ce plat est une option de {names}. Retirez d’abord cette option, ou masquez le plat.",
-		hide: "Masquer le plat",
-		hide_hint: "Les clients ne le voient pas. Pour aujourd’hui seulement, utilisez «\xA0Épuisé\xA0».",
-		remove_dish: "Retirer de la carte",
-		dish_removed: "{name} a été retiré de la carte",
-		questions: "Groupes d’options",
-		question: "Groupe d’options",
-		question_hint: "Par exemple «\xA0Taille\xA0» ou «\xA0Suppléments\xA0»",
-		add_question: "Ajouter un groupe d’options",
-		remove_question: "Supprimer le groupe d’options",
-		no_questions: "Pas encore de groupes d’options",
-		no_questions_hint: "Utilisez-les pour les tailles, les suppléments et les accompagnements.",
-		needs_answer: "Le client doit choisir",
-		at_most: "Nombre maximal de choix",
-		answers: "Options",
-		answer: "Option",
-		add_answer: "Ajouter une option",
-		remove_answer: "Supprimer l’option {name}",
-		costs_more: "Supplément",
-		preselected: "Présélectionnée",
-		too_many_preselected: "Présélectionnez moins d’options, ou autorisez plus de choix.",
-		stands_for: "Correspond au plat",
-		no_dish: "Aucun plat",
-		stands_for_hint: "L’option reprend les allergènes, l’âge minimum, la taxe et le stock de ce plat. Utilisez-le pour l’alcool.",
-		further_allergens: "Allergènes en plus de ceux du plat",
-		question_incomplete: "Saisissez un nom pour le groupe et chaque option, et un prix pour chaque option.",
-		file_hint: "Choisissez un fichier exporté de votre caisse, de votre plateforme de livraison ou de votre tableur. Vous voyez les changements avant de les enregistrer.",
-		choose_file: "Choisir un fichier CSV ou Excel",
-		file_more: "Le fichier est dans une autre langue ou une autre monnaie",
-		file_language: "Langue du fichier",
-		file_currency: "Monnaie du fichier",
-		file_currency_hint: "Par exemple USD. Les montants ne sont pas convertis.",
-		file_again: "Actualiser l’aperçu",
-		preview: "Aperçu",
-		file_added: {
-			one: "Un nouveau plat",
-			other: "{count} nouveaux plats"
-		},
-		file_changed: {
-			one: "Un plat modifié",
-			other: "{count} plats modifiés"
-		},
-		file_unchanged: "{count} inchangés",
-		file_kept: "{count} absents du fichier, conservés à la carte",
-		file_check: "À vérifier avant l’import",
-		file_unstated: {
-			one: "Un plat n’indique pas ses allergènes. Les filtres d’allergènes l’excluent.",
-			other: "{count} plats n’indiquent pas leurs allergènes. Les filtres d’allergènes les excluent."
-		},
-		file_hidden: {
-			one: "Un plat sera masqué.",
-			other: "{count} plats seront masqués."
-		},
-		file_unread: "Ces colonnes n’ont pas été lues\xA0: {columns}",
-		file_none: "Aucun",
-		file_not_stated: "Non indiqués",
-		file_is_hidden: "Masqué",
-		file_age: "Dès {age} ans",
-		file_tax: "Taxe\xA0: {name}",
-		file_unpriced: {
-			one: "Un nouveau plat n’a pas de prix dans le fichier. Il reste masqué jusqu’à ce que vous lui en donniez un.",
-			other: "{count} nouveaux plats n’ont pas de prix dans le fichier. Ils restent masqués jusqu’à ce que vous leur en donniez un."
-		},
-		no_price: "sans prix",
-		file_problems: {
-			one: "Une cellule est à corriger",
-			other: "{count} cellules sont à corriger"
-		},
-		file_problems_hint: "Corrigez-les dans votre fichier et choisissez-le à nouveau, ou importez dès maintenant les autres plats.",
-		file_nothing: "Ce fichier ne contient aucun changement pour la carte.",
-		file_notes: {
-			one: "Une remarque",
-			other: "{count} remarques"
-		},
-		file_take: {
-			one: "Importer un plat",
-			other: "Importer {count} plats"
-		},
-		file_take_rest: {
-			one: "Importer le plat correct",
-			other: "Importer les {count} plats corrects"
-		},
-		file_taken: {
-			one: "Un plat a été importé",
-			other: "{count} plats ont été importés"
-		},
-		cell: "Cellule",
-		what_happens: "Changement",
-		file_is_added: "Nouveau",
-		file_is_changed: "Modifié",
-		file_is_unchanged: "Inchangé",
-		and_more: {
-			one: "Et un de plus",
-			other: "Et {count} de plus"
-		},
-		hours_week: "Chaque semaine",
-		closed_all_day: "Fermé",
-		from: "De",
-		to: "À",
-		add_range: "Ajouter des heures\xA0: {day}",
-		remove_range: "Retirer {from} à {to}",
-		as_on: "Comme le {day}",
-		last_order: "Dernière commande",
-		last_order_hint: "Quand la cuisine ne prend plus de commandes",
-		until_closing: "À la fermeture",
-		minutes_before: {
-			one: "{count} minute avant",
-			other: "{count} minutes avant"
-		},
-		pickup_hours: "D’autres horaires pour emporter",
-		holiday_hours: "D’autres horaires les jours fériés",
-		holiday_hours_hint: "Sans horaires, le restaurant est fermé les jours fériés.",
-		on_holidays: "Les jours fériés",
-		closings: "Fermetures et horaires exceptionnels",
-		no_closings: "Rien de prévu.",
-		add_closing: "Ajouter des jours",
-		from_to: "Du {from} au {to}",
-		first_day: "Premier jour",
-		last_day: "Dernier jour",
-		date_missing: "Choisissez le premier jour.",
-		reason: "Raison",
-		reason_hint: "Les clients la voient.",
-		open_differently: "Ouvert à d’autres heures",
-		next_days: "Les deux prochaines semaines",
-		no_claims: "Pas de réclamation",
-		no_claims_hint: "Si un client signale un problème avec une commande, il apparaît ici.",
-		claim_missing: "Il manquait quelque chose",
-		claim_wrong: "Mauvais plat",
-		claim_quality: "Mauvaise qualité",
-		claim_late: "C’est arrivé en retard",
-		claim_never_came: "Ce n’est jamais arrivé",
-		claim_allergy: "Allergie",
-		claim_is_open: "À vous de répondre",
-		claim_is_contested: "Chez notre support",
-		claim_is_settled: "Remboursée",
-		claim_is_refused: "Refusée",
-		claim_photos: {
-			one: "Notre support dispose d’une photo",
-			other: "Notre support dispose de {count} photos"
-		},
-		give_back: "Rembourser {amount}",
-		contest: "Contester",
-		answer_by: "Sans réponse, le client est remboursé {time}.",
-		you_said: "Vous avez écrit\xA0:",
-		support_said: "Notre support a écrit\xA0:",
-		what_happened: "Que s’est-il passé\xA0?",
-		contest_hint: "Notre support lit votre réponse et décide.",
-		reason_missing: "Décrivez ce qui s’est passé.",
-		no_reviews: "Pas encore d’avis",
-		no_reviews_hint: "Les clients peuvent noter une commande pendant 30 jours.",
-		reply: "Répondre",
-		your_reply: "Votre réponse",
-		reply_hint: "Tout le monde peut la lire, et elle ne peut plus être modifiée.",
-		publish: "Publier",
-		text_missing: "Écrivez d’abord une réponse.",
-		period: "Période",
-		period_today: "Aujourd’hui",
-		period_yesterday: "Hier",
-		period_week: "Cette semaine",
-		period_month: "Ce mois-ci",
-		period_last_month: "Le mois dernier",
-		owed_to_you: "À recevoir",
-		no_earnings: "Aucun revenu pour cette période",
-		as_table: "Télécharger en CSV",
-		sum: "Total",
-		part_dishes: "Plats",
-		part_coupon: "Bons à votre charge",
-		part_commission: "Commission",
-		part_delivery_fee: "Livraison",
-		part_fees: "Frais",
-		part_tax: "Taxes",
-		part_tip: "Pourboires",
-		part_loss: "Commandes échouées",
-		part_refund: "Remboursements aux clients",
-		part_payout: "Versé",
-		entry_order_ended: "Commande",
-		entry_refunded: "Remboursement de la commande",
-		entry_refunded_by_hand: "Remboursement de la commande",
-		entry_refund_returned: "Remboursement annulé de la commande",
-		entry_tip_captured: "Pourboire de la commande",
-		entry_paid_out: "Versé",
-		no_score: "Votre note apparaît après 20 commandes.",
-		of_points: "points sur {count}",
-		score_of: {
-			one: "Sur {count} commande des {days} derniers jours",
-			other: "Sur {count} commandes des {days} derniers jours"
-		},
-		points_lost: "Points perdus",
-		quality_orders: {
-			one: "{count} commande, {share} du total",
-			other: "{count} commandes, {share} du total"
-		},
-		quality_unfulfilled: "Commandes refusées ou annulées",
-		quality_unfulfilled_hint: "Les commandes sans réponse comptent aussi. En cas de surcharge, suspendez les nouvelles commandes.",
-		quality_late: "Des livreurs ont attendu",
-		quality_late_hint: "Choisissez un temps de préparation que vous pouvez tenir, ou utilisez « Coup de feu ».",
-		quality_inaccurate: "Plats manquants ou erronés",
-		quality_inaccurate_hint: "Comparez chaque sac avec son ticket.",
-		quality_poor: "Plaintes sur les plats",
-		quality_poor_hint: "Consultez les réclamations. La cause est souvent un seul plat ou son emballage.",
-		measure_warn: "Votre note est basse. Consultez les raisons ci-dessous.",
-		measure_limit: "Vous ne pouvez prendre que la moitié des commandes à la fois.",
-		measure_pause: "Vous ne recevez pas de commandes en ce moment.",
-		measure_hide: "Les clients ne vous trouvent pas en ce moment.",
-		until_date: "Jusqu’au {date}",
-		no_name: "Sans nom",
-		you: "Vous",
-		add_person: "Ajouter une personne",
-		remove_person: "Retirer l’accès",
-		owners_decide: "Seuls les propriétaires peuvent ajouter ou retirer des personnes.",
-		their_link: "Son lien",
-		their_link_hint: "La personne le trouve dans cette application après s’être connectée.",
-		link_wrong: "Ce lien n’est pas valable. Demandez à la personne de le renvoyer.",
-		role: "Rôle",
-		role_kitchen: "Cuisine",
-		role_kitchen_hint: "Commandes et plats épuisés",
-		role_manager: "Responsable",
-		role_manager_hint: "Aussi la carte, les horaires, les réclamations et les revenus",
-		role_owner: "Propriétaire",
-		role_owner_hint: "Tout, y compris l’équipe",
-		prints_hint: "Sur une seule tablette. Démarrez Chrome avec --kiosk-printing pour qu’il imprime sans demander.",
-		ring_test: "Tester le son",
-		alert_phone: "Si personne ne répond",
-		alert_phone_hint: "Après 90 secondes, nous envoyons un message, puis nous appelons.",
-		phone_ends: "Nous appelons le numéro qui se termine par {digits}.",
-		owners_are_called: "Nous appelons les propriétaires.",
-		other_phone: "Utiliser un autre numéro",
-		logged_in_as: "Connecté en tant que",
-		end_shift: "Terminer le service",
-		end_shift_hint: "Ensuite, cette tablette ne sonne plus pour les nouvelles commandes."
-	},
-	pt: {
-		way_stock: "Esgotado",
-		way_menu: "Ementa",
-		way_file: "Importar a ementa",
-		way_questions: "Opções e extras",
-		way_hours: "Horário",
-		way_claims: "Reclamações",
-		way_reviews: "Avaliações",
-		way_earnings: "Receitas",
-		way_quality: "Qualidade",
-		way_people: "Equipa",
-		way_tablet: "Este tablet",
-		save: "Guardar",
-		saved: "Guardado",
-		send: "Enviar",
-		remove: "Remover",
-		undo: "Anular",
-		name: "Nome",
-		name_missing: "Escreva um nome.",
-		show_more: "Ver mais",
-		out_now: {
-			one: "{count} prato ou extra esgotado",
-			other: "{count} pratos e extras estão esgotados"
-		},
-		dishes: {
-			one: "{count} prato",
-			other: "{count} pratos"
-		},
-		stars_of: {
-			one: "{stars} de 5 estrelas, uma avaliação",
-			other: "{stars} de 5 estrelas, {count} avaliações"
-		},
-		claims_wait: {
-			one: "Uma pendente, responda {time}",
-			other: "{count} pendentes, responda à primeira {time}"
-		},
-		owed: "{amount} por receber",
-		points: "{count} de 1000 pontos",
-		add_dish: "Adicionar um prato",
-		add_category: "Adicionar uma secção",
-		edit_category: "Editar a secção {name}",
-		remove_category: "Remover a secção",
-		category: "Secção",
-		category_empty: "Ainda não há pratos aqui",
-		sort: "Alterar a ordem",
-		move_up: "Subir {name}",
-		move_down: "Descer {name}",
-		from_file: "Importar",
-		menu_empty: "A sua ementa está vazia",
-		menu_empty_hint: "Importe um ficheiro da sua caixa ou uma folha de cálculo, ou adicione uma secção.",
-		texts_in: "Idioma da ementa",
-		hidden: "Oculto",
-		price: "Preço",
-		price_wrong: "Escreva um valor, por exemplo 12,50.",
-		other_prices: "Este prato tem outro preço a certas horas ou para levantar. Esse preço não muda.",
-		description: "Descrição",
-		picture: "Imagem do prato",
-		remove_picture: "Remover a imagem",
-		allergens: "Alergénios",
-		allergens_hint: "Selecione todos. Os clientes com alergias dependem disso.",
-		not_stated: "Por indicar",
-		no_allergens: "Sem alergénios",
-		named_not_declared: "O texto sugere {allergens}, por isso os clientes são avisados. Selecione o que se aplica ou altere o texto.",
-		allergens_missing: "Alergénios por indicar",
-		allergens_doubtful: "Verificar alergénios",
-		count_missing: "Pratos e opções sem informação sobre alergénios: {count}. Os clientes com alergias não os encontram.",
-		count_doubtful: "Pratos e opções cujo texto sugere um alergénio não selecionado: {count}.",
-		review_missing: "Indicar alergénios",
-		review_doubtful: "Verificar agora",
-		review_left: "Por fazer: {count}",
-		review_skip: "Depois",
-		none_in_all: "Sem alergénios: {names}",
-		diets: "Adequado para",
-		diet_vegan: "Vegano",
-		diet_vegetarian: "Vegetariano",
-		diet_halal: "Halal",
-		diet_kosher: "Kosher",
-		diet_gluten_free: "Sem glúten",
-		diet_lactose_free: "Sem lactose",
-		diet_low_sugar: "Baixo teor de açúcar",
-		diet_organic: "Biológico",
-		alcohol: "Contém álcool",
-		alcohol_hint: "O estafeta verifica a idade do cliente. Na recolha, é o restaurante.",
-		min_age: "Idade mínima",
-		any_age: "Nenhuma",
-		tax_class: "Taxa de imposto",
-		tax_standard: "Normal",
-		dish_is_option: "Este prato é uma opção de {names}. Remova primeiro essa opção ou oculte o prato.",
-		hide: "Ocultar o prato",
-		hide_hint: "Os clientes não o veem. Se for só por hoje, use «Esgotado».",
-		remove_dish: "Retirar da ementa",
-		dish_removed: "{name} foi retirado da ementa",
-		questions: "Grupos de opções",
-		question: "Grupo de opções",
-		question_hint: "Por exemplo, «Tamanho» ou «Extras»",
-		add_question: "Adicionar um grupo de opções",
-		remove_question: "Remover o grupo de opções",
-		no_questions: "Ainda não há grupos de opções",
-		no_questions_hint: "Use-os para tamanhos, extras e acompanhamentos.",
-		needs_answer: "O cliente tem de escolher",
-		at_most: "Máximo de opções",
-		answers: "Opções",
-		answer: "Opção",
-		add_answer: "Adicionar uma opção",
-		remove_answer: "Remover a opção {name}",
-		costs_more: "Acréscimo",
-		preselected: "Pré-selecionada",
-		too_many_preselected: "Pré-selecione menos opções ou permita mais escolhas.",
-		stands_for: "Corresponde ao prato",
-		no_dish: "Nenhum prato",
-		stands_for_hint: "A opção passa a ter os alergénios, a idade mínima, o imposto e o stock desse prato. Use isto para o álcool.",
-		further_allergens: "Alergénios além dos do prato",
-		question_incomplete: "Escreva um nome para o grupo e cada opção, e um preço para cada opção.",
-		file_hint: "Escolha um ficheiro exportado da sua caixa, da sua plataforma de entregas ou da sua folha de cálculo. Vê as alterações antes de as guardar.",
-		choose_file: "Escolher um ficheiro CSV ou Excel",
-		file_more: "O ficheiro está noutro idioma ou noutra moeda",
-		file_language: "Idioma do ficheiro",
-		file_currency: "Moeda do ficheiro",
-		file_currency_hint: "Por exemplo, USD. Os valores não são convertidos.",
-		file_again: "Atualizar a pré-visualização",
-		preview: "Pré-visualização",
-		file_added: {
-			one: "Um prato novo",
-			other: "{count} pratos novos"
-		},
-		file_changed: {
-			one: "Um prato alterado",
-			other: "{count} pratos alterados"
-		},
-		file_unchanged: "{count} sem alterações",
-		file_kept: "{count} não estão no ficheiro e continuam na ementa",
-		file_check: "Verifique antes de importar",
-		file_unstated: {
-			one: "Um prato não indica os alergénios. Os filtros de alergénios excluem-no.",
-			other: "{count} pratos não indicam os alergénios. Os filtros de alergénios excluem-nos."
-		},
-		file_hidden: {
-			one: "Um prato ficará oculto.",
-			other: "{count} pratos ficarão ocultos."
-		},
-		file_unread: "Estas colunas não foram lidas: {columns}",
-		file_none: "Nenhum",
-		file_not_stated: "Não indicados",
-		file_is_hidden: "Oculto",
-		file_age: "A partir dos {age} anos",
-		file_tax: "Imposto: {name}",
-		file_unpriced: {
-			one: "Um prato novo não tem preço no ficheiro. Fica oculto até lhe dar um.",
-			other: "{count} pratos novos não têm preço no ficheiro. Ficam ocultos até lhes dar um."
-		},
-		no_price: "sem preço",
-		file_problems: {
-			one: "É preciso corrigir uma célula",
-			other: "É preciso corrigir {count} células"
-		},
-		file_problems_hint: "Corrija-as no seu ficheiro e escolha-o outra vez, ou importe já os outros pratos.",
-		file_nothing: "Este ficheiro não contém alterações para a ementa.",
-		file_notes: {
-			one: "Uma observação",
-			other: "{count} observações"
-		},
-		file_take: {
-			one: "Importar um prato",
-			other: "Importar {count} pratos"
-		},
-		file_take_rest: {
-			one: "Importar o prato correto",
-			other: "Importar os {count} pratos corretos"
-		},
-		file_taken: {
-			one: "Um prato importado",
-			other: "{count} pratos importados"
-		},
-		cell: "Célula",
-		what_happens: "Alteração",
-		file_is_added: "Novo",
-		file_is_changed: "Alterado",
-		file_is_unchanged: "Sem alterações",
-		and_more: {
-			one: "E mais um",
-			other: "E mais {count}"
-		},
-		hours_week: "Todas as semanas",
-		closed_all_day: "Fechado",
-		from: "Das",
-		to: "Até às",
-		add_range: "Adicionar horas: {day}",
-		remove_range: "Remover das {from} às {to}",
-		as_on: "Como em {day}",
-		last_order: "Último pedido",
-		last_order_hint: "Quando a cozinha deixa de aceitar pedidos",
-		until_closing: "À hora de fecho",
-		minutes_before: {
-			one: "{count} minuto antes",
-			other: "{count} minutos antes"
-		},
-		pickup_hours: "Outro horário para levantar",
-		holiday_hours: "Outro horário em feriados",
-		holiday_hours_hint: "Sem horas, o restaurante fecha em feriados.",
-		on_holidays: "Em feriados",
-		closings: "Encerramentos e horários especiais",
-		no_closings: "Nada previsto.",
-		add_closing: "Adicionar dias",
-		from_to: "De {from} a {to}",
-		first_day: "Primeiro dia",
-		last_day: "Último dia",
-		date_missing: "Escolha o primeiro dia.",
-		reason: "Motivo",
-		reason_hint: "Os clientes veem-no.",
-		open_differently: "Aberto a outras horas",
-		next_days: "As próximas duas semanas",
-		no_claims: "Sem reclamações",
-		no_claims_hint: "Se um cliente comunicar um problema com um pedido, aparece aqui.",
-		claim_missing: "Faltava alguma coisa",
-		claim_wrong: "Prato errado",
-		claim_quality: "Má qualidade",
-		claim_late: "Chegou tarde",
-		claim_never_came: "Nunca chegou",
-		claim_allergy: "Alergia",
-		claim_is_open: "Resposta necessária",
-		claim_is_contested: "Com o apoio",
-		claim_is_settled: "Reembolsada",
-		claim_is_refused: "Recusada",
-		claim_photos: {
-			one: "O nosso apoio tem uma foto",
-			other: "O nosso apoio tem {count} fotos"
-		},
-		give_back: "Reembolsar {amount}",
-		contest: "Contestar",
-		answer_by: "Se não responder, o cliente recebe o reembolso {time}.",
-		you_said: "Escreveu:",
-		support_said: "O nosso apoio escreveu:",
-		what_happened: "O que aconteceu?",
-		contest_hint: "O nosso apoio lê a sua resposta e decide.",
-		reason_missing: "Descreva o que aconteceu.",
-		no_reviews: "Ainda não há avaliações",
-		no_reviews_hint: "Os clientes podem avaliar um pedido durante 30 dias.",
-		reply: "Responder",
-		your_reply: "A sua resposta",
-		reply_hint: "Todos a podem ler e depois não pode ser alterada.",
-		publish: "Publicar",
-		text_missing: "Escreva primeiro uma resposta.",
-		period: "Período",
-		period_today: "Hoje",
-		period_yesterday: "Ontem",
-		period_week: "Esta semana",
-		period_month: "Este mês",
-		period_last_month: "O mês passado",
-		owed_to_you: "Por receber",
-		no_earnings: "Sem receitas neste período",
-		as_table: "Descarregar CSV",
-		sum: "Total",
-		part_dishes: "Pratos",
-		part_coupon: "Cupões a seu cargo",
-		part_commission: "Comissão",
-		part_delivery_fee: "Entrega",
-		part_fees: "Taxas",
-		part_tax: "Impostos",
-		part_tip: "Gorjetas",
-		part_loss: "Pedidos falhados",
-		part_refund: "Reembolsos a clientes",
-		part_payout: "Pago",
-		entry_order_ended: "Pedido",
-		entry_refunded: "Reembolso do pedido",
-		entry_refunded_by_hand: "Reembolso do pedido",
-		entry_refund_returned: "Reembolso anulado do pedido",
-		entry_tip_captured: "Gorjeta do pedido",
-		entry_paid_out: "Pago",
-		no_score: "A sua pontuação aparece depois de 20 pedidos.",
-		of_points: "de {count} pontos",
-		score_of: {
-			one: "De {count} pedido dos últimos {days} dias",
-			other: "De {count} pedidos dos últimos {days} dias"
-		},
-		points_lost: "Pontos perdidos",
-		quality_orders: {
-			one: "{count} pedido, {share} do total",
-			other: "{count} pedidos, {share} do total"
-		},
-		quality_unfulfilled: "Pedidos recusados ou cancelados",
-		quality_unfulfilled_hint: "Os pedidos sem resposta também contam. Se houver demasiado trabalho, pause os novos pedidos.",
-		quality_late: "Os estafetas esperaram",
-		quality_late_hint: "Escolha um tempo de preparação que consiga cumprir, ou use «Muito trabalho».",
-		quality_inaccurate: "Pratos em falta ou trocados",
-		quality_inaccurate_hint: "Compare cada saco com o seu talão.",
-		quality_poor: "Queixas sobre a comida",
-		quality_poor_hint: "Veja as reclamações. Muitas vezes a causa é um só prato ou a sua embalagem.",
-		measure_warn: "A sua pontuação é baixa. Veja os motivos mais abaixo.",
-		measure_limit: "Só pode aceitar metade dos pedidos de cada vez.",
-		measure_pause: "De momento não recebe pedidos.",
-		measure_hide: "De momento os clientes não o encontram.",
-		until_date: "Até {date}",
-		no_name: "Sem nome",
-		you: "Você",
-		add_person: "Adicionar uma pessoa",
-		remove_person: "Retirar o acesso",
-		owners_decide: "Só os proprietários podem adicionar ou retirar pessoas.",
-		their_link: "A ligação da pessoa",
-		their_link_hint: "Encontra-a nesta aplicação depois de iniciar sessão.",
-		link_wrong: "Esta ligação não é válida. Peça à pessoa que a envie outra vez.",
-		role: "Função",
-		role_kitchen: "Cozinha",
-		role_kitchen_hint: "Pedidos e pratos esgotados",
-		role_manager: "Gerente",
-		role_manager_hint: "Também ementa, horário, reclamações e receitas",
-		role_owner: "Proprietário",
-		role_owner_hint: "Tudo, também a equipa",
-		prints_hint: "Num só tablet. Inicie o Chrome com --kiosk-printing para imprimir sem perguntar.",
-		ring_test: "Testar o som",
-		alert_phone: "Se ninguém responder",
-		alert_phone_hint: "Ao fim de 90 segundos enviamos uma mensagem e depois ligamos.",
-		phone_ends: "Ligamos para o número que termina em {digits}.",
-		owners_are_called: "Ligamos aos proprietários.",
-		other_phone: "Usar outro número",
-		logged_in_as: "Sessão de",
-		end_shift: "Terminar o turno",
-		end_shift_hint: "Depois disso, este tablet já não toca com novos pedidos."
-	}
-});
+var m = speakLoaded("kitchen-manage");
 // src/kitchen/menu/allergens.ts
-var allergen = (name) => t.find(`allergen_${name}`) ?? name;
+var allergen = (name) => t$6.find(`allergen_${name}`) ?? name;
 var contentsWords = ({ declared, named, isStated, age }) => [
-	declared.length > 0 && t("contains", { allergens: list(declared.map(allergen)) }),
-	!isStated && t(declared.length > 0 ? "partly_stated" : "not_stated"),
-	named.length > 0 && t("text_names", { allergens: list(named.map(allergen)) }),
-	isStated && declared.length + named.length === 0 && t("contains_nothing"),
-	age > 0 && t("from_age", { age })
+	declared.length > 0 && t$6("contains", { allergens: list(declared.map(allergen)) }),
+	!isStated && t$6(declared.length > 0 ? "partly_stated" : "not_stated"),
+	named.length > 0 && t$6("text_names", { allergens: list(named.map(allergen)) }),
+	isStated && declared.length + named.length === 0 && t$6("contains_nothing"),
+	age > 0 && t$6("from_age", { age })
 ].filter(Boolean).join(" ");
 var DIETS = [
 	"vegan",
@@ -6913,15 +4174,15 @@ var ReplaceSheet = ({ order, onClose }) => {
 		if (!problem.value) onClose();
 	};
 	y$2(() => void sold.refresh(), []);
-	return a(Sheet, {
-		title: line ? t("instead_of", { dish: line.title }) : t("what_is_missing"),
+	return a$1(Sheet, {
+		title: line ? t$6("instead_of", { dish: line.title }) : t$6("what_is_missing"),
 		onClose,
-		children: [a(Problem, { text: problem.value }), line ? a(Proposals, {
+		children: [a$1(Problem, { text: problem.value }), line ? a$1(Proposals, {
 			line,
 			isOnly: lines.length === 1,
 			onOffer: offer
-		}) : a(Rows$1, { children: lines.map((one, at) => a(Row, {
-			title: a("bdi", { children: `${one.quantity}× ${one.title}` }),
+		}) : a$1(Rows$1, { children: lines.map((one, at) => a$1(Row, {
+			title: a$1("bdi", { children: `${one.quantity}× ${one.title}` }),
 			onPress: () => {
 				place.value = at;
 			}
@@ -6931,36 +4192,36 @@ var ReplaceSheet = ({ order, onClose }) => {
 var Proposals = ({ line, isOnly, onOffer }) => {
 	const menu = sold.content();
 	const chosen = useSignal();
-	if (chosen.value && menu.value) return a(Chosen, {
+	if (chosen.value && menu.value) return a$1(Chosen, {
 		menu: menu.value,
 		line,
 		dish: chosen.value,
 		onOffer
 	});
 	const fewer = Array.from({ length: line.quantity - 1 }, (_, at) => line.quantity - 1 - at);
-	return a($, { children: [
-		a("p", {
+	return a$1($, { children: [
+		a$1("p", {
 			class: "soft",
-			children: t("propose_hint")
+			children: t$6("propose_hint")
 		}),
-		fewer.map((quantity) => a(Button, {
+		fewer.map((quantity) => a$1(Button, {
 			large: true,
 			wide: true,
 			onPress: () => onOffer({ fewer: { quantity } }),
-			children: t("only_so_many", { count: quantity })
+			children: t$6("only_so_many", { count: quantity })
 		}, quantity)),
-		!isOnly && a(Button, {
+		!isOnly && a$1(Button, {
 			large: true,
 			wide: true,
 			onPress: () => onOffer("remove"),
-			children: t("leave_out")
+			children: t$6("leave_out")
 		}),
-		a(Loaded, {
+		a$1(Loaded, {
 			value: menu.value,
 			at: menu.at,
 			problem: menu.error === void 0 ? void 0 : explain(menu.error).text,
 			onRetry: sold.refresh,
-			children: (known) => a(Substitutes, {
+			children: (known) => a$1(Substitutes, {
 				dishes: substitutes(known, line),
 				onChoose: into(chosen)
 			})
@@ -6971,26 +4232,26 @@ var Substitutes = (props) => {
 	const wanted = useText();
 	const word = wanted.value.trim().toLowerCase();
 	const found = props.dishes.filter(({ title }) => named(title).toLowerCase().includes(word)).sort((one, other) => other.price.amount - one.price.amount);
-	return a("section", {
+	return a$1("section", {
 		class: "stack",
 		children: [
-			a("h3", { children: t("another_dish") }),
-			props.dishes.length > FEW && a(Field, {
+			a$1("h3", { children: t$6("another_dish") }),
+			props.dishes.length > FEW && a$1(Field, {
 				bare: true,
 				type: "search",
 				icon: "search",
-				label: t("find_dish"),
-				placeholder: t("find_dish"),
+				label: t$6("find_dish"),
+				placeholder: t$6("find_dish"),
 				value: wanted
 			}),
-			found.length === 0 && a("p", {
+			found.length === 0 && a$1("p", {
 				class: "soft",
-				children: t("no_substitute")
+				children: t$6("no_substitute")
 			}),
-			a(Rows$1, { children: found.map((dish) => a(Row, {
-				title: a("bdi", { children: named(dish.title) }),
+			a$1(Rows$1, { children: found.map((dish) => a$1(Row, {
+				title: a$1("bdi", { children: named(dish.title) }),
 				detail: contentsWords(contentsOf(dish)),
-				end: a("span", {
+				end: a$1("span", {
 					class: "number",
 					children: money(dish.price)
 				}),
@@ -7009,26 +4270,26 @@ var Chosen = ({ menu, line, dish, onOffer }) => {
 	});
 	const contents = contentsOf(...partsOf(menu, replace));
 	const added = newAllergens(line, contents);
-	return a($, { children: [
-		a("p", {
+	return a$1($, { children: [
+		a$1("p", {
 			class: "strong",
-			children: a("bdi", { children: `${line.quantity}× ${named(dish.title)}` })
+			children: a$1("bdi", { children: `${line.quantity}× ${named(dish.title)}` })
 		}),
-		a("p", {
+		a$1("p", {
 			role: "status",
 			children: contentsWords(contents)
 		}),
-		added.length > 0 && a(Note, {
+		added.length > 0 && a$1(Note, {
 			urgent: true,
-			text: t("contains_new", { allergens: list(added.map(allergen)) })
+			text: t$6("contains_new", { allergens: list(added.map(allergen)) })
 		}),
-		asked.map(({ option_group_id: id, title, max, options }) => a(AnyOf, {
+		asked.map(({ option_group_id: id, title, max, options }) => a$1(AnyOf, {
 			label: named(title),
 			most: max,
 			values: answers.value.filter((one) => options.some((option) => option.option_id === one)),
 			options: options.map((option) => ({
 				value: option.option_id,
-				text: a("bdi", { children: named(option.title) }),
+				text: a$1("bdi", { children: named(option.title) }),
 				detail: contentsWords(contentsOf(option)),
 				disabled: option.stock?.state === "out_of_stock"
 			})),
@@ -7037,28 +4298,28 @@ var Chosen = ({ menu, line, dish, onOffer }) => {
 				answers.value = [...others, ...values];
 			}
 		}, id)),
-		a(Button, {
+		a$1(Button, {
 			kind: "main",
 			large: true,
 			wide: true,
 			onPress: () => onOffer({ replace }),
-			children: t("propose")
+			children: t$6("propose")
 		}),
-		a("p", {
+		a$1("p", {
 			class: "soft small",
-			children: t("propose_hint")
+			children: t$6("propose_hint")
 		})
 	] });
 };
 // src/kitchen/board/board.tsx
 var Board = () => {
 	const { value, at, error } = orders.content();
-	return a(Loaded, {
+	return a$1(Loaded, {
 		value,
 		at,
 		problem: error === void 0 ? void 0 : explain(error).text,
 		onRetry: orders.refresh,
-		children: (known) => a(Open, { orders: known })
+		children: (known) => a$1(Open, { orders: known })
 	});
 };
 var Open = ({ orders: known }) => {
@@ -7080,152 +4341,132 @@ var Open = ({ orders: known }) => {
 		onClose: close
 	};
 	const what = order && opened.value?.what;
-	return a($, { children: [
-		a(Columns, {
+	return a$1($, { children: [
+		a$1(Columns, {
 			places,
 			onOpen: open
 		}),
-		what === "details" && a(DetailSheet, {
+		what === "details" && a$1(DetailSheet, {
 			...sheet,
 			onReject: () => open("reject", sheet.order),
 			onReplace: () => open("replace", sheet.order)
 		}),
-		what === "reject" && a(RejectSheet, { ...sheet }),
-		what === "hand_over" && a(HandOverSheet, { ...sheet }),
-		what === "replace" && a(ReplaceSheet, { ...sheet })
+		what === "reject" && a$1(RejectSheet, { ...sheet }),
+		what === "hand_over" && a$1(HandOverSheet, { ...sheet }),
+		what === "replace" && a$1(ReplaceSheet, { ...sheet })
 	] });
 };
-// src/ui/login-sheet.tsx
-var LoginSheet = (props) => {
-	const step = useSignal(props.first === "password" ? "password" : "contact");
-	const who = useSignal("known");
-	const contact = useText();
-	const name = useText();
-	const secret = useText();
-	const problem = useSignal();
-	const isBusy = useSignal(false);
-	const isNew = who.value === "new";
-	const form = _$1(null);
-	const isFirst = _$1(true);
-	y$2(() => {
-		if (!isFirst.current) form.current?.querySelector(".box input")?.focus();
-		isFirst.current = false;
-	}, [step.value]);
-	const send = async () => {
-		if (step.value === "password") return props.onPassword(contact.value, secret.value);
-		if (step.value === "code") return props.onCode(contact.value, secret.value, isNew ? name.value : void 0);
-		const refused = await props.onSendCode(contact.value, isNew);
-		if (!refused) turn("code");
-		return refused;
+// src/kitchen/join/access.ts
+var WAITING_MS = 4e3;
+var useLooking = (look, isWaiting, subject) => y$2(() => {
+	const visible = () => document.hidden || look();
+	look();
+	const timer = isWaiting ? setInterval(visible, WAITING_MS) : void 0;
+	document.addEventListener("visibilitychange", visible);
+	return () => {
+		clearInterval(timer);
+		document.removeEventListener("visibilitychange", visible);
 	};
-	const submit = async (event) => {
-		event.preventDefault();
-		if (isBusy.value) return;
-		isBusy.value = true;
-		problem.value = void 0;
-		problem.value = await send().finally(() => {
-			isBusy.value = false;
-		});
-	};
-	const turn = (to) => {
-		step.value = to;
-		secret.value = "";
-		problem.value = void 0;
-	};
-	const wrong = problem.value;
-	return a(Sheet, {
-		title: shared("log_in"),
-		onClose: props.onClose,
+}, [isWaiting, subject]);
+var readAccess = async () => {
+	if (!account.peek()) return;
+	const before = me.peek()?.restaurants.map(({ restaurant_id }) => restaurant_id);
+	await call("POST /v1/me/invitations/accept").catch(() => void 0);
+	if (account.peek()) await readMe().catch(() => void 0);
+	const added = me.peek()?.restaurants.find(({ restaurant_id: id }) => before && !before.includes(id));
+	if (added && !isOnShift()) changeTablet({ restaurant_id: added.restaurant_id });
+};
+var useAccess = () => useLooking(readAccess, !workplace(), `${account.value} ${me.value?.verified}`);
+// src/core/texts/company/index.ts
+var t$5 = speakLoaded("company");
+// src/start/company.tsx
+var company = () => city().value?.company;
+var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
+var Brand = () => {
+	const { brand, logo } = company() ?? {};
+	const source = logo?.urls[0]?.url;
+	if (!brand && !source) return null;
+	return a$1("span", {
+		class: "company-brand",
+		children: [source && a$1("img", {
+			src: addressOf$1(source),
+			alt: ""
+		}), a$1("bdi", { children: brand })]
+	});
+};
+var SupportContact = () => {
+	if (!hasSupport()) return null;
+	const { support_phone: phone, support_email: mail } = company() ?? {};
+	return a$1("p", {
+		class: "company-links support-contact",
 		children: [
-			props.why === "ended" && a("p", {
-				class: "soft",
-				children: shared("login_ended")
+			a$1("b", { children: t$5("support") }),
+			phone && a$1("a", {
+				href: `tel:${phone}`,
+				children: [a$1(Icon, { name: "phone" }), a$1("bdi", { children: spacedPhone(phone) })]
 			}),
-			a("form", {
-				ref: form,
-				class: "stack",
-				onSubmit: submit,
-				children: [
-					step.value === "code" ? a(Field, {
-						label: shared("code", { contact: contact.value }),
-						value: secret,
-						problem: wrong,
-						hint: shared("code_hint"),
-						inputMode: "numeric",
-						autocomplete: "one-time-code",
-						maxLength: 6
-					}) : a($, { children: [
-						props.newcomers && step.value === "contact" && a(OneOf, {
-							chips: true,
-							bare: true,
-							label: shared("log_in"),
-							value: who.value,
-							options: [{
-								value: "known",
-								text: shared("have_account")
-							}, {
-								value: "new",
-								text: shared("new_here")
-							}],
-							onChange: (value) => {
-								who.value = value;
-							}
-						}),
-						isNew && a(Field, {
-							label: shared("your_name"),
-							value: name,
-							autocomplete: "name"
-						}),
-						a(Field, {
-							label: shared("contact"),
-							value: contact,
-							autocomplete: "username",
-							problem: step.value === "contact" ? wrong : void 0
-						})
-					] }),
-					step.value === "password" && a(Field, {
-						label: shared("password"),
-						type: "password",
-						value: secret,
-						problem: wrong,
-						autocomplete: "current-password"
-					}),
-					a(Submit, {
-						wide: true,
-						large: true,
-						busy: isBusy.value,
-						children: shared(step.value === "contact" ? "send_code" : "log_in")
-					})
-				]
-			}),
-			step.value === "code" && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("contact"),
-				children: shared("other_contact")
-			}),
-			step.value === "contact" && !isNew && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("password"),
-				children: shared("with_password")
-			}),
-			step.value === "password" && a(Button, {
-				kind: "quiet",
-				onPress: () => turn("contact"),
-				children: shared("with_code")
+			mail && a$1("a", {
+				href: `mailto:${mail.split("@").map(encodeURIComponent).join("@")}`,
+				children: [a$1(Icon, { name: "note" }), mail]
 			})
 		]
 	});
 };
+var SupportAfterError = () => {
+	if (!(needsSupport.value && hasSupport())) return null;
+	const close = () => {
+		needsSupport.value = false;
+	};
+	return a$1("div", {
+		class: "support-after-error side",
+		role: "status",
+		children: [a$1(SupportContact, {}), a$1(Button, {
+			kind: "quiet",
+			icon: "close",
+			label: shared("close"),
+			onPress: close
+		})]
+	});
+};
+var LegalLink = ({ page, version }) => {
+	const query = {
+		city: city().value?.slug,
+		lang: language.value,
+		version
+	};
+	return a$1("a", {
+		href: pathOf("GET /legal/{page}", { page }, query),
+		target: "_blank",
+		rel: "noopener",
+		children: t$5(page)
+	});
+};
+var LegalLinks = () => {
+	const pages = company()?.legal ?? [];
+	if (pages.length === 0) return null;
+	return a$1("p", {
+		class: "company-links small",
+		children: pages.map((page) => a$1(LegalLink, { page }, page))
+	});
+};
+var LegalConsent = () => {
+	const pages = ["terms", "privacy"].filter((it) => company()?.legal.includes(it));
+	if (pages.length === 0) return null;
+	return a$1("p", {
+		class: "soft small",
+		children: pages.map((page) => [t$5.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
+	});
+};
 // src/ui/connection-bar.tsx
-var ConnectionBar = ({ state, detail }) => a("div", {
+var ConnectionBar = ({ state, detail }) => a$1("div", {
 	class: "connection",
 	role: "status",
-	children: state !== "on" && a("p", {
+	children: state !== "on" && a$1("p", {
 		class: state,
 		children: [
-			state === "off" ? a(Icon, { name: "wifi_off" }) : a("span", { class: "busy" }),
+			state === "off" ? a$1(Icon, { name: "wifi_off" }) : a$1("span", { class: "busy" }),
 			shared(state === "off" ? "offline" : "connecting"),
-			detail && a("span", {
+			detail && a$1("span", {
 				class: "soft",
 				children: detail
 			})
@@ -7242,35 +4483,35 @@ var Shell = (props) => {
 		if (!isFirst.current) heading.current?.focus({ preventScroll: true });
 		isFirst.current = false;
 	}, [title, app]);
-	return a("div", {
+	return a$1("div", {
 		class: `shell menu-${menu === "step" ? "side menu-step" : menu}${full ? " full" : ""}`,
 		children: [
-			a("a", {
+			a$1("a", {
 				class: "skip",
 				href: "#content",
 				children: shared("to_content")
 			}),
-			a("div", {
+			a$1("div", {
 				class: "top",
-				children: [a(ConnectionBar, {
+				children: [a$1(ConnectionBar, {
 					state: props.connection,
 					detail: props.connectionDetail
-				}), a("header", {
+				}), a$1("header", {
 					class: "side",
 					children: [
-						back && a("a", {
+						back && a$1("a", {
 							class: "back",
 							href: back.href,
 							"aria-label": shared("back"),
-							children: a(Icon, { name: "back" })
+							children: a$1(Icon, { name: "back" })
 						}),
-						a("h1", {
+						a$1("h1", {
 							ref: heading,
 							tabIndex: -1,
 							class: head ? "heard" : "grow",
 							children: title
 						}),
-						head && a("div", {
+						head && a$1("div", {
 							class: "grow",
 							children: head
 						}),
@@ -7278,58 +4519,303 @@ var Shell = (props) => {
 					]
 				})]
 			}),
-			menu !== "none" && ways.length > 0 && a("nav", {
+			menu !== "none" && ways.length > 0 && a$1("nav", {
 				"aria-label": shared("main_menu"),
-				children: [(menu === "side" || menu === "step") && a("b", {
+				children: [(menu === "side" || menu === "step") && a$1("b", {
 					class: "name",
 					children: app
-				}), ways.map(({ text, href, icon, open, count }) => a("a", {
+				}), ways.map(({ text, href, icon, open, count }) => a$1("a", {
 					href,
 					"aria-current": open ? "page" : void 0,
-					children: [a("span", {
+					children: [a$1("span", {
 						class: "sign",
-						children: [a(Icon, { name: icon }), count ? a(Count, { value: count }) : null]
+						children: [a$1(Icon, { name: icon }), count ? a$1(Count, { value: count }) : null]
 					}), text]
 				}, href))]
 			}),
-			a("main", {
+			a$1("main", {
 				id: "content",
 				children: props.children
 			}),
-			a(Toasts, {}),
+			a$1(Toasts, {}),
 			props.over
 		]
 	});
 };
 // src/start/frame.tsx
-var Frame = ({ login, over, children, ...shell }) => a(Shell, {
-	...shell,
-	connection: connection.value,
-	over: a($, { children: [over, a(Login, { ...login })] }),
-	children: a("div", {
-		class: "page",
-		children
-	}, contentRevision.value)
-});
-var said = async (act) => {
-	try {
-		await act;
-		return;
-	} catch (error) {
-		const { text, fields } = explain(error);
-		return Object.values(fields)[0] ?? text;
-	}
+var branded = (app) => {
+	const { name, company } = city().value ?? {};
+	if (!company?.brand || app === company.brand) return app;
+	return app === name ? company.brand : `${app} · ${company.brand}`;
 };
-var Login = (look) => {
-	const asked = loginAsked.value;
-	if (!asked) return null;
-	return a(LoginSheet, {
-		...look,
-		why: asked.why,
-		onSendCode: (contact, isNew) => said(sendCode(contact, isNew ? "sign_up" : "log_in")),
-		onCode: (contact, code, name) => said(enterCode(contact, code, name)),
-		onPassword: (contact, password) => said(logIn(contact, password)),
-		onClose: () => asked.answer(false)
+var Frame = ({ login: Login, over, children, ...shell }) => {
+	y$2(() => {
+		needsSupport.value = false;
+	}, [shell.title]);
+	return a$1(SheetEnd.Provider, {
+		value: a$1(SupportAfterError, {}),
+		children: a$1(Shell, {
+			...shell,
+			app: branded(shell.app),
+			connection: connection.value,
+			over: a$1($, { children: [over, loginAsked.value && a$1(Login, { asked: loginAsked.value })] }),
+			children: [a$1("div", {
+				class: "page",
+				children
+			}, contentRevision.value), a$1(SupportAfterError, {})]
+		})
+	});
+};
+// src/start/login/channels.ts
+var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
+	sms: true,
+	email: true,
+	test_mode: false
+};
+var limitOf = ({ sms, email }) => {
+	if (sms) return email ? void 0 : shared("only_sms");
+	return shared(email ? "only_email" : "no_codes");
+};
+var whyNoCode = (channels, contact) => channels[contact.includes("@") ? "email" : "sms"] ? void 0 : limitOf(channels);
+// src/start/login/form.tsx
+var AccountForm = ({ action, onSend, children }) => {
+	const problems = useSignal({});
+	const isBusy = useSignal(false);
+	const form = _$1(null);
+	y$2(() => form.current?.querySelector("input")?.focus(), []);
+	const submit = async (event) => {
+		event.preventDefault();
+		if (isBusy.value) return;
+		isBusy.value = true;
+		problems.value = {};
+		try {
+			problems.value = await onSend() ?? {};
+		} catch (error) {
+			const { text, fields } = explain(error);
+			problems.value = Object.keys(fields).length > 0 ? fields : { "": text };
+		} finally {
+			isBusy.value = false;
+		}
+	};
+	return a$1("form", {
+		ref: form,
+		class: "stack",
+		onSubmit: submit,
+		children: [
+			children(problems.value),
+			problems.value[""] && a$1("p", {
+				class: "problem",
+				role: "alert",
+				children: problems.value[""]
+			}),
+			a$1(Submit, {
+				wide: true,
+				large: true,
+				busy: isBusy.value,
+				children: action
+			})
+		]
+	});
+};
+// src/start/login/code.tsx
+var useCodeSteps = ({ contact, purpose }) => {
+	const step = useSignal("code");
+	const code = useText();
+	const name = useText();
+	const password = useText();
+	const wrong = useSignal();
+	const isResent = useSignal(false);
+	const redeem = async (digits) => {
+		if (purpose === "reset") {
+			await resetPassword(contact, digits, password.value);
+			toast({
+				text: shared("password_saved"),
+				kind: "good"
+			});
+			return;
+		}
+		const missing = await enterCode({
+			login: contact,
+			code: digits,
+			name: step.value === "name" ? name.value.trim() : void 0,
+			password: step.value === "password" ? password.value : void 0
+		});
+		if (missing) step.value = missing;
+	};
+	const send = async () => {
+		const digits = digitsOf(code.value);
+		wrong.value = digits ? void 0 : shared("code_short");
+		try {
+			if (digits) await redeem(digits);
+		} catch (error) {
+			if (!isRefused(error, "code_wrong")) throw error;
+			step.value = "code";
+			wrong.value = explain(error).text;
+		}
+	};
+	const sendAgain = async () => {
+		isResent.value = false;
+		wrong.value = void 0;
+		try {
+			await sendCode(contact, purpose);
+			code.value = "";
+			isResent.value = true;
+		} catch (error) {
+			wrong.value = explain(error).text;
+		}
+	};
+	return {
+		step,
+		code,
+		name,
+		password,
+		wrong,
+		isResent,
+		send,
+		sendAgain
+	};
+};
+var CodeSteps = ({ awaited, isTest, children }) => {
+	const { step, code, name, password, wrong, isResent, send, sendAgain } = useCodeSteps(awaited);
+	const isReset = awaited.purpose === "reset";
+	const passwordField = (problem) => a$1(Field, {
+		label: shared(isReset ? "new_password" : "password"),
+		type: "password",
+		autocomplete: isReset ? "new-password" : "current-password",
+		value: password,
+		hint: shared("password_hint"),
+		problem
+	});
+	if (step.value === "name") return a$1(AccountForm, {
+		action: shared("create_account"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [
+			a$1("p", { children: shared("welcome") }),
+			a$1(Field, {
+				label: shared("your_name"),
+				value: name,
+				autocomplete: "name",
+				maxLength: 200,
+				problem: problems["/name"]
+			}),
+			a$1(LegalConsent, {})
+		] })
+	}, "name");
+	if (step.value === "password") return a$1(AccountForm, {
+		action: shared("save_password"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [a$1("p", { children: shared("keep_password") }), passwordField(problems["/password"])] })
+	}, "password");
+	const hint = isReset && !account.value ? "reset_hint" : "code_hint";
+	return a$1($, { children: [
+		a$1(AccountForm, {
+			action: shared(isReset ? "save_password" : "log_in"),
+			onSend: send,
+			children: (problems) => a$1($, { children: [
+				a$1(Field, {
+					label: shared("code", { contact: awaited.contact }),
+					value: code,
+					onInput: (typed) => {
+						code.value = digitsOf(typed) ?? typed;
+					},
+					hint: shared(isTest ? "test_codes" : hint),
+					problem: wrong.value,
+					inputMode: "numeric",
+					autocomplete: "one-time-code"
+				}),
+				isResent.value && a$1("p", {
+					role: "status",
+					children: shared("sent_again")
+				}),
+				isReset && passwordField(problems["/password"])
+			] })
+		}),
+		a$1(Button, {
+			kind: "quiet",
+			onPress: sendAgain,
+			children: shared("send_again")
+		}),
+		children
+	] });
+};
+// src/start/login/sheet.tsx
+var LoginSheet = ({ asked, first }) => {
+	const awaited = awaitedCode.value;
+	const way = useSignal(awaited?.purpose ?? first ?? "login");
+	const contact = useText(awaited?.contact);
+	const channels = useChannels();
+	const link = (to, text) => a$1(Button, {
+		kind: "quiet",
+		onPress: () => {
+			forgetCode();
+			way.value = to;
+		},
+		children: text
+	});
+	return a$1(Sheet, {
+		title: shared(way.value === "reset" ? "set_password" : "log_in"),
+		onClose: () => asked.answer(false),
+		children: [asked.why === "ended" && a$1("p", {
+			class: "soft",
+			children: shared("login_ended")
+		}), awaited ? a$1(CodeSteps, {
+			awaited,
+			isTest: channels.test_mode,
+			children: !account.value && link(way.value, shared("other_contact"))
+		}) : way.value === "password" ? a$1($, { children: [
+			a$1(PasswordStep, { contact }),
+			link("reset", shared("forgot_password")),
+			link("login", shared("with_code"))
+		] }) : a$1($, { children: [a$1(ContactStep, {
+			contact,
+			purpose: way.value,
+			channels
+		}), link("password", shared("with_password"))] })]
+	});
+};
+var ContactStep = ({ contact, purpose, channels }) => {
+	const { sms, email } = channels;
+	if (!(sms || email)) return a$1($, { children: [a$1("p", { children: limitOf(channels) }), a$1(SupportContact, {})] });
+	const send = async () => {
+		const why = whyNoCode(channels, contact.value);
+		if (!why) await sendCode(contact.value, purpose);
+		return { "/login": why };
+	};
+	return a$1(AccountForm, {
+		action: shared("send_code"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [purpose === "login" && a$1("p", {
+			class: "soft",
+			children: shared("login_hint")
+		}), a$1(Field, {
+			label: shared(sms && email ? "contact" : sms ? "contact_sms" : "contact_email"),
+			value: contact,
+			hint: limitOf(channels),
+			inputMode: email ? "email" : "tel",
+			autocomplete: "username",
+			problem: problems["/login"]
+		})] })
+	});
+};
+var PasswordStep = ({ contact }) => {
+	const password = useText();
+	const send = () => logIn(contact.value, password.value);
+	return a$1(AccountForm, {
+		action: shared("log_in"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [a$1(Field, {
+			label: shared("contact"),
+			value: contact,
+			inputMode: "email",
+			autocomplete: "username",
+			problem: problems["/login"]
+		}), a$1(Field, {
+			label: shared("password"),
+			type: "password",
+			value: password,
+			autocomplete: "current-password",
+			problem: problems["/password"]
+		})] })
 	});
 };
 // src/core/router.ts
@@ -7339,13 +4825,11 @@ var router = (base, pages) => {
 		now.value = placeAt(base, pages, location.href);
 	};
 	const go = (address, how) => {
-		const steps = Number(history.state?.steps ?? 0);
-		if (how) history.replaceState({ steps }, "", address);
-		else history.pushState({ steps: steps + 1 }, "", address);
+		visit(address, how);
 		look();
 		if (!how) scrollTo(0, 0);
 	};
-	window.addEventListener("popstate", look);
+	followHistory(look);
 	document.addEventListener("click", (event) => {
 		const address = linkOf(event, base);
 		if (address === void 0) return;
@@ -7356,7 +4840,9 @@ var router = (base, pages) => {
 		now,
 		go,
 		to: (name, ...[values, query]) => addressOf(base, pages[name] ?? "", values, query),
-		back: (otherwise) => history.state?.steps > 0 ? history.back() : go(otherwise, "replace")
+		back: (otherwise) => {
+			if (!goBack()) go(otherwise, "replace");
+		}
 	};
 };
 var placeAt = (base, pages, address) => {
@@ -7411,7 +4897,12 @@ var linkOf = (event, base) => {
 var pages = router("/kitchen/", {
 	board: "",
 	stock: "stock",
+	past: "past",
+	coupons: "coupons",
 	manage: "manage",
+	register: "register",
+	setup: "setup",
+	profile: "profile",
 	menu: "menu",
 	file: "menu/file",
 	questions: "menu/questions",
@@ -7421,8 +4912,2034 @@ var pages = router("/kitchen/", {
 	earnings: "earnings",
 	quality: "quality",
 	people: "people",
-	tablet: "tablet"
+	integrations: "integrations",
+	tablet: "tablet",
+	account: "account"
 });
+// src/kitchen/board/ended.ts
+var PAGE$3 = 100;
+var cancellations = followed(() => `cancellations/${here().id}`, async () => {
+	const done = await answer("GET /v1/restaurant/{id}/cancellations", {
+		path: here(),
+		query: { limit: PAGE$3 }
+	});
+	return {
+		...done,
+		value: done.value.data
+	};
+});
+var silenced = y$1([]);
+var isCancellationRinging = () => (cancellations.content().value ?? []).some(({ order_id: id }) => !silenced.value.includes(id));
+var confirmEnds = async (ended) => {
+	silenced.value = [...silenced.value, ...ended.map(({ order_id: id }) => id)].slice(-100);
+	for (const { order_id } of ended) await call("POST /v1/restaurant/{id}/order/{order_id}/seen", { path: {
+		...here(),
+		order_id
+	} });
+	await cancellations.refresh();
+};
+var endingOf = ({ state }) => t$6.find(`ended_${state}`) ?? state;
+var whyEnded = ({ state, cancel_reason, reject_reason, bill }) => {
+	if (state === "completed" || state === "handed_off") return "";
+	const reason = cancel_reason ?? reject_reason;
+	return [reason && `${t$6.find(`because_${reason}`) ?? t$6("because_operator")}.`, bill && t$6(bill.restaurant_paid ? "you_are_paid" : "you_are_not_paid")].filter(Boolean).join(" ");
+};
+var dishLine = ({ receipt }) => receipt.lines.map(({ quantity, title }) => `${quantity}× ${title}`).join(", ");
+// src/kitchen/board/cancellations.tsx
+var confirm = (ended) => confirmEnds(ended).catch((error) => toast({
+	text: explain(error).text,
+	kind: "bad"
+}));
+var Cancellations = () => {
+	const ended = cancellations.content().value ?? [];
+	if (ended.length === 0) return null;
+	return a$1("div", {
+		class: "cancellations",
+		children: [ended.map((order) => a$1("div", {
+			class: "bar bad",
+			children: [a$1("div", {
+				class: "grow",
+				children: [
+					a$1("p", { children: [
+						t$6("order", { number: numberOf$1(order) }),
+						" · ",
+						endingOf(order)
+					] }),
+					a$1("p", {
+						class: "small",
+						children: a$1("bdi", { children: dishLine(order) })
+					}),
+					a$1("p", {
+						class: "small",
+						children: [
+							t$6("stop_order"),
+							" ",
+							whyEnded(order)
+						]
+					})
+				]
+			}), a$1(Button, {
+				onPress: () => confirm([order]),
+				children: t$6("got_it")
+			})]
+		}, order.order_id)), ended.length > 1 && a$1(Button, {
+			onPress: () => confirm(ended),
+			children: t$6("confirm_all")
+		})]
+	});
+};
+// src/core/texts/applying/index.ts
+var a = speakLoaded("applying");
+// src/core/texts/kitchen-join/index.ts
+var j = speakLoaded("kitchen-join");
+// src/start/applicant.tsx
+var useUnconfirmed = () => {
+	const channels = useChannels();
+	const { contact, verified } = me.value ?? {};
+	return contact && verified === false && !whyNoCode(channels, contact) ? contact : void 0;
+};
+var ConfirmContact = () => {
+	const contact = useUnconfirmed();
+	if (!contact) return null;
+	const confirm = () => sendCode(contact, "login").then(askForCode, (error) => toast({
+		text: explain(error).text,
+		kind: "bad"
+	}));
+	return a$1("div", {
+		class: "stack applicant-note",
+		children: [a$1("p", { children: a("unconfirmed", { contact }) }), a$1(Button, {
+			onPress: confirm,
+			children: a("confirm")
+		})]
+	});
+};
+var Rejection = ({ reason }) => a$1($, { children: [
+	a$1("h2", { children: a("rejected") }),
+	a$1("blockquote", {
+		class: "applicant-note",
+		dir: "auto",
+		children: reason
+	}),
+	a$1("p", {
+		class: "soft",
+		children: a("mend")
+	})
+] });
+// src/core/texts/restaurant/index.ts
+var r$1 = speakLoaded("restaurant");
+// src/start/shown.tsx
+var Shown = ({ name, read, waiting, children }) => {
+	const content = useContent(name, read);
+	const { value, at, error } = content;
+	return a$1(Loaded, {
+		value,
+		at,
+		problem: error === void 0 ? void 0 : explain(error).text,
+		onRetry: () => content.load(read),
+		waiting,
+		children
+	});
+};
+// src/start/restaurant/alert-phone.tsx
+var AlertPhoneCard = ({ id, canChange = true }) => {
+	const path = { id };
+	const content = useContent(`alert-phone/${id}`, () => answer("GET /v1/restaurant/{id}/alert-phone", { path }));
+	const isOpen = useSignal(false);
+	const phone = useText();
+	const toggle = () => {
+		isOpen.value = !isOpen.value;
+		phone.value = "";
+	};
+	const save = async () => {
+		const body = { phone: phone.value.trim() || null };
+		content.set(await call("PUT /v1/restaurant/{id}/alert-phone", {
+			path,
+			body
+		}));
+		toggle();
+	};
+	const digits = content.value?.phone_ends;
+	return a$1("section", {
+		class: "card stack",
+		children: [
+			a$1("h2", { children: r$1("alert_phone") }),
+			content.value && a$1("p", { children: digits ? r$1("alert_ends", { digits }) : r$1("alert_owners") }),
+			canChange && !isOpen.value && a$1(Button, {
+				onPress: toggle,
+				children: r$1("change_number")
+			}),
+			isOpen.value && a$1(AccountForm, {
+				action: r$1("change_number"),
+				onSend: save,
+				children: (problems) => a$1(Field, {
+					type: "tel",
+					label: r$1("new_number"),
+					hint: digits ? r$1("alert_owners") : void 0,
+					value: phone,
+					problem: problems["/phone"]
+				})
+			})
+		]
+	});
+};
+// src/start/restaurant/profile.ts
+var profileOf = (place) => ({
+	name: place.name,
+	address: place.address,
+	position: place.position,
+	cuisines: place.cuisines,
+	hours: place.hours,
+	delivery_radius_m: place.delivery_radius_m,
+	delivery_area: place.delivery_area,
+	delivery_fee: place.delivery_fee.amount,
+	minimum: place.minimum.amount,
+	preparation_minutes: place.preparation_minutes,
+	auto_accept: place.auto_accept,
+	sample: place.sample,
+	sample_hours: place.sample_hours
+});
+var pointOf = (typed) => {
+	const [lat, lng] = (/(-?\d+[.,]\d+)[\s,;/]+(-?\d+[.,]\d+)/.exec(typed.replaceAll("−", "-")) ?? []).slice(1).map((text) => Number(text.replace(",", ".")));
+	if (lat === void 0 || lng === void 0) return void 0;
+	return Math.abs(lat) <= 90 && Math.abs(lng) <= 180 ? {
+		lat,
+		lng
+	} : void 0;
+};
+var pointText = ({ lat, lng }) => `${lat.toFixed(5)}, ${lng.toFixed(5)}`;
+var withNumber = (street, typed) => {
+	const words = street.split(/[\s,]+/);
+	const isNumber = (word) => /^\d{1,4}[a-z]?$/i.test(word) && !words.includes(word);
+	const number = typed.split(/[\s,]+/).find(isNumber);
+	return number ? `${street} ${number}` : street;
+};
+// src/ui/smaller-photo.ts
+var LONGEST_SIDE = 1600;
+var QUALITY = .82;
+var smallerPhoto = async (file) => {
+	const picture = await createImageBitmap(file).catch(() => void 0);
+	if (!picture) return void 0;
+	const scale = Math.min(1, LONGEST_SIDE / Math.max(picture.width, picture.height));
+	const canvas = document.createElement("canvas");
+	canvas.width = Math.round(picture.width * scale);
+	canvas.height = Math.round(picture.height * scale);
+	const context = canvas.getContext("2d");
+	if (!context) return void 0;
+	context.fillStyle = "#fff";
+	context.fillRect(0, 0, canvas.width, canvas.height);
+	context.drawImage(picture, 0, 0, canvas.width, canvas.height);
+	picture.close();
+	return new Promise((resolve) => {
+		canvas.toBlob((photo) => resolve(photo ?? void 0), "image/jpeg", QUALITY);
+	});
+};
+// src/ui/photo-input.tsx
+var PhotoInput = ({ label, value, onChange, camera }) => {
+	const problem = useSignal();
+	const shown = useSignal();
+	y$2(() => {
+		const address = value && URL.createObjectURL(value);
+		shown.value = address;
+		return () => address && URL.revokeObjectURL(address);
+	}, [value, shown]);
+	const take = async (input) => {
+		const [file] = input.files ?? [];
+		if (!file) return;
+		const photo = await smallerPhoto(file);
+		problem.value = photo ? void 0 : shared("photo_unreadable");
+		if (photo) onChange(photo);
+		input.value = "";
+	};
+	return a$1("div", {
+		class: "photo",
+		children: [
+			shown.value && a$1("img", {
+				src: shown.value,
+				alt: label ?? shared("other_photo")
+			}),
+			a$1("label", {
+				class: value ? "button" : "take",
+				children: [
+					a$1("input", {
+						type: "file",
+						accept: "image/*",
+						capture: camera ? "environment" : void 0,
+						onChange: ({ currentTarget }) => take(currentTarget)
+					}),
+					a$1(Icon, { name: "camera" }),
+					value ? shared("other_photo") : label ?? shared("add_photo")
+				]
+			}),
+			value && a$1("button", {
+				type: "button",
+				class: "button quiet",
+				onClick: () => onChange(void 0),
+				children: shared("remove_photo")
+			}),
+			problem.value && a$1("p", {
+				class: "problem",
+				role: "alert",
+				children: [a$1(Icon, { name: "alert" }), problem.value]
+			})
+		]
+	});
+};
+// src/ui/in-view.ts
+var isPageUsed = y$1(false);
+for (const type of [
+	"scroll",
+	"pointerdown",
+	"keydown"
+]) {
+	const note = () => {
+		isPageUsed.value = true;
+	};
+	globalThis.addEventListener?.(type, note, {
+		capture: true,
+		once: true,
+		passive: true
+	});
+}
+var useInView = () => {
+	const ref = _$1(null);
+	const wasSeen = useSignal(false);
+	const isWanted = isPageUsed.value || wasSeen.value;
+	y$2(() => {
+		if (isWanted || !ref.current) return;
+		const observer = new IntersectionObserver((entries) => {
+			if (entries.some((entry) => entry.isIntersecting)) wasSeen.value = true;
+		});
+		observer.observe(ref.current);
+		return () => observer.disconnect();
+	}, [isWanted]);
+	return {
+		ref,
+		isWanted
+	};
+};
+`vegan vegetarian organic: vegetables salad mezze: soup fruit juice bread
+salad healthy: salad poke: juice fruit soup
+portuguese madeiran azorean: sardines cod caldo chicken francesinha: nata olives bread croquettes
+francesinha: francesinha: fries olives croquettes
+spanish andalusian catalan: paella omelette prawns: olives croquettes cheese
+tapas basque: croquettes omelette prawns: olives cheese bread
+galician: octopus mussels: pasties bread cheese
+seafood: prawns mussels octopus: fish bread salad
+fish scandinavian: fish sardines: salad bread soup
+fish_and_chips: fish: fries lemonade
+peruvian: fish skewers: rice lemonade salad
+mediterranean greek: salad skewers fish: olives bread cheese
+pizza: pizza: salad olives cola lemonade
+italian: pasta pizza: salad olives cheese bread
+pasta: pasta: salad cheese bread
+french bistro: cheese steak mussels: bread croissant soup
+swiss dutch: cheese: bread soup chocolate
+belgian: mussels waffle: fries chocolate
+german bavarian sausage: sausage: schnitzel bread salad
+austrian: schnitzel: chocolate salad soup
+british irish: stew eggs: tea fries pasties
+eastern_european polish russian ukrainian czech slovak hungarian romanian georgian asturian: stew soup: bread pasties salad
+burger: burger: fries cola shake salad
+american australian: hotdog burger: fries shake donut
+fast_food snack fries: fries burger sandwich: cola lemonade
+hot_dog: hotdog: fries cola
+sandwich deli bagel: sandwich: juice salad latte soup
+chicken: chicken: fries rice salad
+steak_house argentinian: steak: fries salad pasties
+grill: skewers steak chicken: fries salad bread
+brazilian: steak stew skewers: rice pasties lemonade
+mexican tex_mex: tacos wrap: rice lemonade salad
+latin_american chilean colombian venezuelan cuban caribbean: pasties stew: rice fruit juice
+kebab: wrap skewers: fries salad mezze
+turkish persian afghan balkan albanian bulgarian croatian armenian azerbaijani uzbek: skewers: rice salad tea bread
+middle_eastern arab lebanese syrian israeli jewish egyptian falafel: mezze wrap: olives salad tea
+moroccan algerian tunisian north_african: tagine: olives tea bread
+african angolan cape_verdean mozambican ethiopian eritrean: stew chicken: rice vegetables fruit
+indian pakistani nepalese bangladeshi srilankan curry: curry: rice pasties tea vegetables
+sushi: sushi: dumplings tea poke rolls
+japanese: ramen sushi: dumplings tea rice
+ramen: ramen: dumplings tea rice
+chinese taiwanese tibetan dumplings: dumplings noodles: rolls rice tea
+asian noodle korean filipino: noodles rice: dumplings rolls tea
+thai indonesian malaysian: noodles curry: rolls rice skewers
+vietnamese: rolls noodles: rice tea salad
+poke hawaiian: poke: fruit juice lemonade
+soup: soup: bread salad
+cafe: latte coffee croissant cake sandwich: cookies juice tea chocolate
+tea: tea: cookies cake croissant
+breakfast brunch: eggs pancakes: latte juice croissant fruit
+bakery: bread croissant: cookies latte
+pastry: croissant nata cake: coffee cookies
+cake dessert: cake chocolate pudding: latte cookies
+chocolate: chocolate: cookies latte
+donut: donut: latte shake
+pancake crepe: pancakes: fruit latte ice
+waffle: waffle: fruit latte ice
+ice_cream: ice: waffle shake fruit
+juice drinks bubble_tea: juice lemonade shake: fruit
+pub: beer: fries burger olives
+wine_bar: wine: cheese olives bread
+regional traditional: stew soup: bread salad cheese`.split("\n").map((line) => line.split(": ").map((part) => part.split(" ")));
+var hashOf = (text) => {
+	let hash = 0;
+	for (const letter of text) hash = Math.imul(hash ^ hash >>> 15 ^ letter.charCodeAt(0), 0x9e3779b1);
+	return hash >>> 12;
+};
+// src/ui/picture.tsx
+var DRAWINGS = "/assets/HASH/drawn-";
+var [TINTS, CLOTHS, LAYOUTS] = [
+	8,
+	4,
+	3
+];
+var WIDTHS = {
+	small: "3rem",
+	plain: "4.75rem",
+	large: "9rem",
+	card: "20rem",
+	wide: "min(100vw, 48rem)"
+};
+var Picture = ({ src, srcset, drawing, alt = "", size = "plain" }) => {
+	const lost = useSignal();
+	if (src && src !== lost.value) {
+		const lose = () => {
+			lost.value = src;
+		};
+		return a$1("img", {
+			class: `picture size-${size}`,
+			loading: "lazy",
+			decoding: "async",
+			sizes: WIDTHS[size],
+			srcset,
+			src,
+			alt,
+			onError: lose
+		});
+	}
+	return drawing ? a$1(Drawing, {
+		drawing,
+		size
+	}) : null;
+};
+var Drawing = ({ drawing, size }) => {
+	const { ref, isWanted } = useInView();
+	const { drawings, seed } = typeof drawing === "string" ? {
+		drawings: [drawing],
+		seed: drawing
+	} : drawing;
+	const one = (kind, count) => `${kind}-${hashOf(kind + seed) % count}`;
+	const table = drawings.length > 1 ? `laid ${one("cloth", CLOTHS)} ${one("laid", LAYOUTS)}` : "";
+	return a$1("span", {
+		ref,
+		class: `picture drawn size-${size} ${one("tint", TINTS)} ${table}`,
+		children: isWanted && drawings.map((name) => a$1("img", {
+			loading: "lazy",
+			src: `${DRAWINGS}${name}.svg`,
+			alt: "",
+			onError: hide
+		}, name))
+	});
+};
+var hide = ({ currentTarget }) => {
+	currentTarget.hidden = true;
+};
+// src/core/texts/numbers/index.ts
+var t$4 = speakLoaded("numbers");
+// src/start/number.ts
+var SCALES = {
+	percent: {
+		by: 1e4,
+		digits: 4
+	},
+	factor: {
+		by: 1e4,
+		digits: 4
+	},
+	minutes: {
+		by: 6e4,
+		digits: 2
+	},
+	seconds: {
+		by: 1e3,
+		digits: 0
+	},
+	metres: {
+		by: 1,
+		digits: 0
+	},
+	count: {
+		by: 1,
+		digits: 0
+	}
+};
+var scaleOf$1 = (unit, currency) => {
+	if (unit !== "money") return SCALES[unit];
+	const digits = decimalsOf(currency);
+	return {
+		by: 10 ** digits,
+		digits
+	};
+};
+"base free_from service_at_most pin_from per_person total budget up_to".split(" ");
+var SIGNS = {
+	percent: "%",
+	factor: "%",
+	minutes: "min",
+	seconds: "s",
+	metres: "m"
+};
+var ONE = 1e6;
+var typedOf = (value, unit, currency) => {
+	if (value == null) return "";
+	const { by, digits } = scaleOf$1(unit, currency);
+	const number = (unit === "factor" ? value - ONE : value) / by;
+	return (unit === "money" ? number.toFixed(digits) : `${Number(number.toFixed(digits))}`).replace(".", count$1(1.5, 1).charAt(1));
+};
+var numberOf = (typed, unit, currency) => {
+	if (unit === "money") return amountOf(typed, currency)?.amount;
+	const { by, digits } = scaleOf$1(unit, currency);
+	const read = decimalOf(typed.replace(new RegExp(`${SIGNS[unit] ?? ""}\\s*$`), ""), digits);
+	if (read === void 0) return void 0;
+	const value = Math.round(read * by / 10 ** digits);
+	return unit === "factor" ? value + ONE : value;
+};
+// src/start/number-field.tsx
+var NumberField = (props) => {
+	const { label, unit, value, onChange, empty, least, most, hint, problem, disabled } = props;
+	const { currency } = inCurrency(0);
+	const shown = (number) => typedOf(number, unit, currency);
+	const typed = useSignal(shown(value));
+	const isEdited = useSignal(false);
+	const passed = useSignal(value ?? null);
+	y$2(() => {
+		if (isEdited.peek() && passed.peek() === (value ?? null)) return;
+		passed.value = value ?? null;
+		typed.value = shown(value);
+		isEdited.value = false;
+	}, [
+		value,
+		unit,
+		currency
+	]);
+	const faultOf = (text) => {
+		if (text.trim() === "" && empty !== void 0) return void 0;
+		const number = numberOf(text, unit, currency);
+		if (number === void 0) return t$4("no_number", { example: shown(numberOf("12.5", unit, currency)) || "12" });
+		if (least !== void 0 && number < least) return t$4("at_least", { number: shown(least) });
+		return most !== void 0 && number > most ? t$4("at_most", { number: shown(most) }) : void 0;
+	};
+	const read = (text) => {
+		isEdited.value = true;
+		if (faultOf(text)) return;
+		passed.value = numberOf(text, unit, currency) ?? null;
+		onChange(passed.value);
+	};
+	const sign = unit === "money" ? currency : SIGNS[unit];
+	return a$1(Field, {
+		label: sign ? `${label} (${sign})` : label,
+		value: typed,
+		onInput: read,
+		inputMode: "decimal",
+		autocomplete: "off",
+		disabled,
+		hint: typed.value.trim() === "" && empty || hint,
+		invalid: isEdited.value ? faultOf(typed.value) : void 0,
+		problem
+	});
+};
+// src/core/texts/cuisines/en.ts
+var en = {
+	afghan: "Afghan",
+	african: "African",
+	albanian: "Albanian",
+	algerian: "Algerian",
+	american: "American",
+	andalusian: "Andalusian",
+	angolan: "Angolan",
+	arab: "Arab",
+	argentinian: "Argentinian",
+	armenian: "Armenian",
+	asian: "Asian",
+	asturian: "Asturian",
+	australian: "Australian",
+	austrian: "Austrian",
+	azerbaijani: "Azerbaijani",
+	azorean: "Azorean",
+	bagel: "Bagels",
+	bakery: "Bakery",
+	balkan: "Balkan",
+	bangladeshi: "Bangladeshi",
+	basque: "Basque",
+	bavarian: "Bavarian",
+	belgian: "Belgian",
+	bistro: "Bistro",
+	brazilian: "Brazilian",
+	breakfast: "Breakfast",
+	british: "British",
+	brunch: "Brunch",
+	bubble_tea: "Bubble tea",
+	buffet: "Buffet",
+	bulgarian: "Bulgarian",
+	burger: "Burgers",
+	cafe: "Café",
+	cake: "Cakes",
+	cape_verdean: "Cape Verdean",
+	caribbean: "Caribbean",
+	catalan: "Catalan",
+	chicken: "Chicken",
+	chilean: "Chilean",
+	chinese: "Chinese",
+	chocolate: "Chocolate",
+	colombian: "Colombian",
+	crepe: "Crêpes",
+	croatian: "Croatian",
+	cuban: "Cuban",
+	curry: "Curry",
+	czech: "Czech",
+	deli: "Deli",
+	dessert: "Desserts",
+	donut: "Doughnuts",
+	drinks: "Drinks",
+	dumplings: "Dumplings",
+	dutch: "Dutch",
+	eastern_european: "Eastern European",
+	egyptian: "Egyptian",
+	eritrean: "Eritrean",
+	ethiopian: "Ethiopian",
+	european: "European",
+	falafel: "Falafel",
+	fast_food: "Fast food",
+	filipino: "Filipino",
+	fine_dining: "Fine dining",
+	fish: "Fish",
+	fish_and_chips: "Fish and chips",
+	francesinha: "Francesinhas",
+	french: "French",
+	fries: "Fries",
+	fusion: "Fusion",
+	galician: "Galician",
+	georgian: "Georgian",
+	german: "German",
+	greek: "Greek",
+	grill: "Grill",
+	hawaiian: "Hawaiian",
+	healthy: "Healthy",
+	hot_dog: "Hot dogs",
+	hungarian: "Hungarian",
+	ice_cream: "Ice cream",
+	indian: "Indian",
+	indonesian: "Indonesian",
+	international: "International",
+	irish: "Irish",
+	israeli: "Israeli",
+	italian: "Italian",
+	japanese: "Japanese",
+	jewish: "Jewish",
+	juice: "Juices",
+	kebab: "Kebab",
+	korean: "Korean",
+	latin_american: "Latin American",
+	lebanese: "Lebanese",
+	madeiran: "Madeiran",
+	malaysian: "Malaysian",
+	mediterranean: "Mediterranean",
+	mexican: "Mexican",
+	middle_eastern: "Middle Eastern",
+	moroccan: "Moroccan",
+	mozambican: "Mozambican",
+	nepalese: "Nepalese",
+	noodle: "Noodles",
+	north_african: "North African",
+	organic: "Organic",
+	pakistani: "Pakistani",
+	pancake: "Pancakes",
+	pasta: "Pasta",
+	pastry: "Pastries",
+	persian: "Persian",
+	peruvian: "Peruvian",
+	pizza: "Pizza",
+	poke: "Poke",
+	polish: "Polish",
+	portuguese: "Portuguese",
+	pub: "Pub",
+	ramen: "Ramen",
+	regional: "Regional",
+	romanian: "Romanian",
+	russian: "Russian",
+	salad: "Salads",
+	sandwich: "Sandwiches",
+	sausage: "Sausages",
+	scandinavian: "Nordic",
+	seafood: "Seafood",
+	slovak: "Slovak",
+	snack: "Snacks",
+	soup: "Soups",
+	spanish: "Spanish",
+	srilankan: "Sri Lankan",
+	steak_house: "Steakhouse",
+	sushi: "Sushi",
+	swiss: "Swiss",
+	syrian: "Syrian",
+	taiwanese: "Taiwanese",
+	tapas: "Tapas",
+	tea: "Tea",
+	tex_mex: "Tex-Mex",
+	thai: "Thai",
+	tibetan: "Tibetan",
+	traditional: "Traditional",
+	tunisian: "Tunisian",
+	turkish: "Turkish",
+	ukrainian: "Ukrainian",
+	uzbek: "Uzbek",
+	vegan: "Vegan",
+	vegetarian: "Vegetarian",
+	venezuelan: "Venezuelan",
+	vietnamese: "Vietnamese",
+	waffle: "Waffles",
+	wine_bar: "Wine bar"
+};
+// src/core/texts/cuisines/index.ts
+var t$3 = speakLoaded("cuisines");
+// src/core/cuisines.ts
+var CUISINES = Object.keys(en);
+var MAIN_KEYS = new Map(`african west_african nigerian senegalese ghanaian south_african
+american diner southern soul_food cajun californian
+arab arabic yemeni iraqi
+argentinian argentine
+asian asia pan_asian singaporean burmese cambodian laotian wok
+austrian heuriger tyrolean viennese
+bakery bread padaria panaderia boulangerie backerei
+balkan serbian bosnian macedonian slovenian kosovan
+bistro bistrot brasserie
+brazilian brasilian rodizio
+british english scottish welsh
+burger hamburger
+cafe coffee_shop coffee cafeteria
+caribbean jamaican dominican creole puerto_rican
+chicken fried_chicken wings piri_piri
+chinese cantonese sichuan szechuan hotpot
+czech bohemian
+dessert sweets
+dumplings dumpling dim_sum
+eastern_european moldovan
+european western continental
+french alsatian breton provencal
+fries friture chips
+german swabian franconian saxon westphalian
+greek gyros souvlaki
+grill barbecue bbq churrascaria churrasqueira asador meat
+healthy bowls
+ice_cream gelato frozen_yogurt
+indian punjabi south_indian north_indian goan tandoori
+international internacional
+italian sicilian neapolitan roman trattoria
+japanese izakaya teppanyaki yakitori okonomiyaki beef_bowl tonkatsu
+juice smoothie
+kebab doner shawarma
+latin_american latin south_american uruguayan ecuadorian bolivian
+malaysian malay
+mediterranean cypriot
+mexican taqueria tacos
+middle_eastern near_east near_eastern middle_east levantine oriental
+mozambican mozambique
+nepalese nepali
+noodle udon soba
+north_african maghreb couscous
+pastry pastel patisserie confectionery pastelaria confeitaria pasteleria konditorei
+persian iranian
+peruvian nikkei
+pizza italian_pizza pizzeria pizzaria
+portuguese portuguesa tradicional_portuguesa
+pub gastropub brewery beer
+regional local
+sandwich sub toast
+scandinavian danish swedish norwegian finnish nordic icelandic
+seafood sea_food oyster marisqueira marisqueria
+spanish valencian navarrese canarian
+srilankan sri_lankan
+steak_house steak steakhouse
+tea teahouse
+traditional home_cooking
+wine_bar wine`.split("\n").flatMap((line) => {
+	const [main = "", ...others] = line.split(" ");
+	return others.map((other) => [other, main]);
+}));
+var spaced = (cuisine) => cuisine.replace(/[\s_]+/g, " ").trim();
+var cuisineKey = (cuisine) => {
+	const key = spaced(cuisine).toLowerCase().normalize("NFD").replace(/[\u0300-\u036f]/g, "").replace(/[ -]/g, "_");
+	return [key, key.replace(/s$/, "")].map((form) => MAIN_KEYS.get(form) ?? form).find((form) => t$3.find(form)) ?? key;
+};
+var cuisineName = (cuisine) => t$3.find(cuisineKey(cuisine)) ?? spaced(cuisine).replace(/^./u, (first) => first.toUpperCase());
+// src/start/restaurant/cuisine-field.tsx
+var COMMON = [
+	"regional",
+	"pizza",
+	"burger",
+	"sushi",
+	"indian",
+	"chinese"
+];
+var MOST$2 = 12;
+var plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+var CuisineField = (props) => {
+	const search = useText();
+	const typed = search.value.trim().toLowerCase();
+	const found = CUISINES.filter((key) => plain(cuisineName(key)).includes(plain(typed)));
+	const matches = found.length > 0 ? found.slice(0, MOST$2) : [typed];
+	const offered = new Set([...typed ? matches : COMMON, ...props.values]);
+	return a$1($, { children: [a$1(AnyOf, {
+		...props,
+		chips: true,
+		label: r$1("cuisines"),
+		most: MOST$2,
+		options: [...offered].map((value) => ({
+			value,
+			text: cuisineName(value)
+		}))
+	}), a$1(Field, {
+		bare: true,
+		icon: "search",
+		maxLength: 40,
+		label: r$1("find_cuisine"),
+		placeholder: r$1("find_cuisine"),
+		value: search
+	})] });
+};
+var EARTH_M = 40075017;
+var spotOf = ({ lat, lng }) => {
+	const sine = Math.sin(lat * Math.PI / 180);
+	return [(lng + 180) / 360, .5 - Math.log((1 + sine) / (1 - sine)) / (4 * Math.PI)];
+};
+var placeOf = ([x, y]) => {
+	return {
+		lat: Math.atan(Math.sinh((.5 - y) * 2 * Math.PI)) * 180 / Math.PI,
+		lng: x * 360 - 180
+	};
+};
+var metresPerPixel = (y, zoom) => {
+	const { lat } = placeOf([0, y]);
+	return EARTH_M * Math.cos(lat * Math.PI / 180) / (256 * 2 ** zoom);
+};
+var scaleOf = (y, zoom, widest = 110) => {
+	const pixel = metresPerPixel(y, zoom);
+	const zeros = 10 ** Math.floor(Math.log10(pixel * widest));
+	const metres = ([
+		5,
+		2,
+		1
+	].find((step) => step * zeros <= pixel * widest) ?? 1) * zeros;
+	return {
+		metres,
+		width: metres / pixel
+	};
+};
+// src/map/areas.ts
+var pointsOf = (corners, around) => {
+	const [left, top] = spotOf(around);
+	return corners.map((corner) => {
+		const [x, y] = spotOf(corner);
+		return `${x - left},${y - top}`;
+	}).join(" ");
+};
+// src/map/gestures.ts
+var STEP = 80;
+var KEYS = {
+	ArrowLeft: [STEP, 0],
+	ArrowRight: [-80, 0],
+	ArrowUp: [0, STEP],
+	ArrowDown: [0, -80]
+};
+var listen = (element, { move, zoom }, signal) => {
+	const fingers = new Map();
+	const at = (event) => {
+		const { left, top } = element.getBoundingClientRect();
+		return [event.clientX - left, event.clientY - top];
+	};
+	const spread = () => {
+		const [[ax, ay], [bx, by]] = [...fingers.values()];
+		return {
+			wide: Math.hypot(ax - bx, ay - by),
+			x: (ax + bx) / 2,
+			y: (ay + by) / 2
+		};
+	};
+	const isControl = ({ target }) => target instanceof Element && target.closest("a, button") !== null;
+	const down = (event) => {
+		if (isControl(event)) return;
+		element.setPointerCapture(event.pointerId);
+		fingers.set(event.pointerId, at(event));
+	};
+	const slide = (event) => {
+		const before = fingers.get(event.pointerId);
+		if (!before) return;
+		const were = fingers.size === 2 ? spread() : void 0;
+		const [x, y] = at(event);
+		fingers.set(event.pointerId, [x, y]);
+		if (!were) return fingers.size === 1 ? move(x - before[0], y - before[1]) : void 0;
+		const are = spread();
+		move(are.x - were.x, are.y - were.y);
+		zoom(Math.log2(are.wide / Math.max(were.wide, 1)), are.x, are.y);
+	};
+	const up = (event) => {
+		fingers.delete(event.pointerId);
+	};
+	const turn = (event) => {
+		event.preventDefault();
+		zoom(Math.max(-1, Math.min(1, -event.deltaY / (event.ctrlKey ? 100 : 300))), ...at(event));
+	};
+	const press = (event) => {
+		if (event.ctrlKey || event.metaKey || event.target !== element) return;
+		const step = KEYS[event.key];
+		if (step) move(...step);
+		else if (event.key === "+" || event.key === "=") zoom(1);
+		else if (event.key === "-") zoom(-1);
+		else return;
+		event.preventDefault();
+	};
+	element.addEventListener("pointerdown", down, { signal });
+	element.addEventListener("pointermove", slide, { signal });
+	element.addEventListener("pointerup", up, { signal });
+	element.addEventListener("pointercancel", up, { signal });
+	element.addEventListener("dblclick", (event) => isControl(event) || zoom(1, ...at(event)), { signal });
+	element.addEventListener("wheel", turn, {
+		passive: false,
+		signal
+	});
+	element.addEventListener("keydown", press, { signal });
+};
+// src/map/painter.ts
+var INKS = [
+	"land",
+	"green",
+	"sand",
+	"water",
+	"house",
+	"road",
+	"main",
+	"edge",
+	"path",
+	"rail",
+	"text",
+	"halo",
+	"route"
+];
+var ROADS = [
+	[
+		"r5",
+		1.6,
+		15,
+		"path"
+	],
+	[
+		"r4",
+		7,
+		13.2,
+		"road"
+	],
+	[
+		"r3",
+		9.5,
+		12,
+		"road"
+	],
+	[
+		"r2",
+		11.5,
+		0,
+		"main"
+	],
+	[
+		"r1",
+		14,
+		0,
+		"main"
+	]
+];
+var inksOf = (element) => {
+	const style = getComputedStyle(element);
+	const probe = document.createElement("i");
+	element.append(probe);
+	const inks = INKS.map((name) => {
+		probe.style.color = style.getPropertyValue(`--map-${name}`);
+		return [name, getComputedStyle(probe).color];
+	});
+	probe.remove();
+	return Object.fromEntries(inks);
+};
+var paint = (context, view, ground, inks) => {
+	const pieces = piecesOf(view, ground);
+	const grown = 2 ** ((view.zoom - 16) * .85);
+	const each = (kind, act) => {
+		for (const { tile, x, y, scale, clip } of pieces) {
+			const path = tile.shapes[kind];
+			if (!path) continue;
+			context.save();
+			context.beginPath();
+			context.rect(clip[0] - .3, clip[1] - .3, clip[2] + .6, clip[2] + .6);
+			context.clip();
+			context.translate(x, y);
+			context.scale(scale, scale);
+			act(path, scale);
+			context.restore();
+		}
+	};
+	const fill = (kind, ink) => {
+		context.fillStyle = ink;
+		each(kind, (path) => context.fill(path));
+	};
+	const stroke = (kind, ink, width) => {
+		context.strokeStyle = ink;
+		context.lineCap = "round";
+		context.lineJoin = "round";
+		each(kind, (path, scale) => {
+			context.lineWidth = width / scale;
+			context.stroke(path);
+		});
+	};
+	fill("s", inks.sand);
+	fill("g", inks.green);
+	fill("w", inks.water);
+	if (view.zoom > 15) fill("b", inks.house);
+	stroke("t", inks.rail, Math.max(.8, 1.8 * grown));
+	const roads = ROADS.filter(([, , from]) => view.zoom >= from);
+	const widthOf = (width) => Math.max(width > 8 ? 1.4 : .8, width * grown);
+	for (const [kind, width] of roads) if (view.zoom > 13.5 && kind !== "r5") stroke(kind, inks.edge, widthOf(width) + 1.5);
+	for (const [kind, width, , ink] of roads) stroke(kind, inks[ink], widthOf(width));
+	write$1(context, view, pieces, inks);
+};
+var piecesOf = ({ x, y, zoom, width, height }, ground) => {
+	const level = ground.levelAt(zoom);
+	const world = 256 * 2 ** zoom;
+	const side = world / 2 ** level;
+	const [left, top] = [x * world - width / 2, y * world - height / 2];
+	const pieces = [];
+	for (let i = Math.floor(left / side); i * side < left + width; i++) for (let j = Math.floor(top / side); j * side < top + height; j++) {
+		const [atX, atY] = [i * side - left, j * side - top];
+		const clip = [
+			atX,
+			atY,
+			side
+		];
+		const tile = ground.at(level, i, j);
+		if (tile) pieces.push({
+			tile,
+			x: atX,
+			y: atY,
+			scale: side / UNITS,
+			clip
+		});
+		const up = tile ? void 0 : ground.coarser(level, i, j);
+		if (up) {
+			const corner = {
+				x: atX - i % up.by * side,
+				y: atY - j % up.by * side
+			};
+			pieces.push({
+				tile: up.tile,
+				...corner,
+				scale: side * up.by / UNITS,
+				clip
+			});
+		}
+	}
+	return pieces;
+};
+var APART = 260;
+var write$1 = (context, { width, height }, pieces, inks) => {
+	const taken = [];
+	const said = new Map();
+	const names = pieces.flatMap(({ tile, x, y, scale }) => tile.labels.map(([text, rank, atX, atY, angle, length]) => ({
+		text,
+		rank,
+		x: x + atX * scale,
+		y: y + atY * scale,
+		angle: angle * Math.PI / 180,
+		room: length * scale
+	})));
+	context.textAlign = "center";
+	context.textBaseline = "middle";
+	context.lineJoin = "round";
+	context.strokeStyle = inks.halo;
+	context.fillStyle = inks.text;
+	for (const name of names.sort((a, b) => a.rank - b.rank || b.room - a.room)) {
+		if (name.x < 0 || name.y < 0 || name.x > width || name.y > height) continue;
+		const size = name.rank < 1 ? 13.5 : name.rank < 3 ? 12.5 : 11.5;
+		context.font = `${name.rank < 1 ? 700 : 550} ${size}px system-ui, sans-serif`;
+		const long = context.measureText(name.text).width;
+		if (long > name.room * 1.15) continue;
+		const steps = Math.ceil(long / size);
+		const places = Array.from({ length: steps + 1 }, (_, step) => {
+			const along = (step / steps - .5) * long;
+			return [name.x + Math.cos(name.angle) * along, name.y + Math.sin(name.angle) * along];
+		});
+		const isClose = ([x, y]) => taken.some(([u, v]) => Math.abs(x - u) < size * 1.4 && Math.abs(y - v) < size * 1.4);
+		const before = said.get(name.text) ?? [];
+		if (before.some(([x, y]) => Math.hypot(x - name.x, y - name.y) < APART) || places.some(isClose)) continue;
+		taken.push(...places);
+		said.set(name.text, [...before, [name.x, name.y]]);
+		context.save();
+		context.translate(name.x, name.y);
+		context.rotate(name.angle);
+		context.lineWidth = 3;
+		context.strokeText(name.text, 0, 0);
+		context.fillText(name.text, 0, 0);
+		context.restore();
+	}
+};
+// src/map/city-map.ts
+var EDGE = .3;
+var REST_MS$1 = 90;
+var LEAST_ZOOM = 10;
+var MOST_ZOOM = 18;
+var CLOSE_ZOOM = 16;
+var clamp = (value, least, most) => Math.min(most, Math.max(least, value));
+var CityMap = class {
+	#host;
+	#ground;
+	#canvas = document.createElement("canvas");
+	#end = new AbortController();
+	#onScale;
+	#sizes;
+	#inks;
+	#x = 0;
+	#y = 0;
+	#zoom = 15;
+	#width = 0;
+	#height = 0;
+	#edge = 0;
+	#painted = {
+		x: 0,
+		y: 0,
+		zoom: 15
+	};
+	#frame;
+	#rest;
+	#route = [];
+	#pins = [];
+	#cover;
+	#fitted;
+	constructor(host, ground, onScale) {
+		this.#host = host;
+		this.#onScale = onScale;
+		this.#ground = ground;
+		ground?.listen(() => this.#draw(), this.#end.signal);
+		this.#canvas.setAttribute("aria-hidden", "true");
+		host.prepend(this.#canvas);
+		this.#inks = inksOf(host);
+		const restyle = () => {
+			this.#inks = inksOf(host);
+			this.#draw();
+		};
+		const { signal } = this.#end;
+		matchMedia("(prefers-color-scheme: dark)").addEventListener("change", restyle, { signal });
+		this.#sizes = new ResizeObserver(() => this.#resize());
+		this.#sizes.observe(host);
+		this.#resize();
+	}
+	letMove(onMove) {
+		const moved = () => {
+			this.#fitted = void 0;
+			onMove?.(placeOf([this.#x, this.#y]));
+		};
+		const move = (x, y) => {
+			this.#move(x, y);
+			moved();
+		};
+		const zoom = (by, x, y) => {
+			this.zoomBy(by, x, y);
+			moved();
+		};
+		listen(this.#host, {
+			move,
+			zoom
+		}, this.#end.signal);
+	}
+	fit(places, room) {
+		this.#fitted = {
+			places,
+			room
+		};
+		const spots = places.map(spotOf);
+		if (spots.length === 0 || this.#width === 0) return;
+		const xs = spots.map(([x]) => x);
+		const ys = spots.map(([, y]) => y);
+		const [left, right] = [Math.min(...xs), Math.max(...xs)];
+		const [top, bottom] = [Math.min(...ys), Math.max(...ys)];
+		const wide = Math.max(this.#width - room.left - room.right, 40) / Math.max(right - left, 1e-9);
+		const high = Math.max(this.#height - room.top - room.bottom, 40) / Math.max(bottom - top, 1e-9);
+		this.#zoom = clamp(Math.log2(Math.min(wide, high) / 256), LEAST_ZOOM, CLOSE_ZOOM);
+		const world = 256 * 2 ** this.#zoom;
+		this.#x = (left + right) / 2 + (room.right - room.left) / 2 / world;
+		this.#y = (top + bottom) / 2 + (room.bottom - room.top) / 2 / world;
+		this.#draw();
+	}
+	pin(pins) {
+		const known = new Set(this.#pins.map(({ element }) => element));
+		this.#pins = pins.map(({ element, at }) => ({
+			element,
+			spot: spotOf(at)
+		}));
+		for (const { element, byHand } of pins) {
+			const glides = known.has(element) && !byHand;
+			element.style.transition = glides ? "transform 1s linear" : "none";
+		}
+		this.#place();
+	}
+	cover(element, around) {
+		this.#cover = {
+			element,
+			spot: spotOf(around)
+		};
+		this.#place();
+	}
+	placeAt(x, y) {
+		const world = 256 * 2 ** this.#zoom;
+		return placeOf([this.#x + (x - this.#width / 2) / world, this.#y + (y - this.#height / 2) / world]);
+	}
+	line(places) {
+		this.#route = places.map(spotOf);
+		this.#draw();
+	}
+	zoomBy(by, x = this.#width / 2, y = this.#height / 2) {
+		const before = 256 * 2 ** this.#zoom;
+		this.#zoom = clamp(this.#zoom + by, LEAST_ZOOM, MOST_ZOOM);
+		const after = 256 * 2 ** this.#zoom;
+		this.#x += (x - this.#width / 2) * (1 / before - 1 / after);
+		this.#y += (y - this.#height / 2) * (1 / before - 1 / after);
+		this.#shift();
+	}
+	close() {
+		this.#end.abort();
+		this.#sizes.disconnect();
+		clearTimeout(this.#rest);
+		if (this.#frame !== void 0) cancelAnimationFrame(this.#frame);
+		this.#canvas.remove();
+	}
+	#move(x, y) {
+		const world = 256 * 2 ** this.#zoom;
+		this.#x -= x / world;
+		this.#y = clamp(this.#y - y / world, 0, 1);
+		this.#shift();
+	}
+	#resize() {
+		this.#width = this.#host.clientWidth;
+		this.#height = this.#host.clientHeight;
+		this.#edge = Math.round(Math.min(this.#width, this.#height) * EDGE);
+		if (this.#fitted) this.fit(this.#fitted.places, this.#fitted.room);
+		this.#draw();
+	}
+	#draw() {
+		this.#frame ??= requestAnimationFrame(() => {
+			this.#frame = void 0;
+			this.#paint();
+			this.#place("none");
+		});
+	}
+	#shift() {
+		const world = 256 * 2 ** this.#zoom;
+		const scale = 2 ** (this.#zoom - this.#painted.zoom);
+		const x = (this.#painted.x - this.#x) * world;
+		const y = (this.#painted.y - this.#y) * world;
+		this.#canvas.style.transform = `translate(${x}px, ${y}px) scale(${scale})`;
+		this.#place("none");
+		clearTimeout(this.#rest);
+		if (Math.max(Math.abs(x), Math.abs(y)) > this.#edge * .9 || scale < .8 || scale > 2.5) this.#draw();
+		else this.#rest = setTimeout(() => this.#draw(), REST_MS$1);
+	}
+	#place(glide) {
+		const world = 256 * 2 ** this.#zoom;
+		for (const { element, spot } of this.#pins) {
+			const x = (spot[0] - this.#x) * world + this.#width / 2;
+			const y = (spot[1] - this.#y) * world + this.#height / 2;
+			if (glide) element.style.transition = glide;
+			element.style.transform = `translate(${x}px, ${y}px)`;
+		}
+		if (!this.#cover) return;
+		const { element, spot } = this.#cover;
+		const x = (spot[0] - this.#x) * world + this.#width / 2;
+		const y = (spot[1] - this.#y) * world + this.#height / 2;
+		element.style.transform = `translate(${x}px, ${y}px) scale(${world})`;
+	}
+	#paint() {
+		const sharp = Math.min(devicePixelRatio, 2);
+		const width = this.#width + 2 * this.#edge;
+		const height = this.#height + 2 * this.#edge;
+		const context = this.#canvas.getContext("2d", { alpha: false });
+		if (!context || this.#width === 0) return;
+		this.#canvas.width = width * sharp;
+		this.#canvas.height = height * sharp;
+		const { style } = this.#canvas;
+		style.width = `${width}px`;
+		style.height = `${height}px`;
+		style.inset = `${-this.#edge}px auto auto ${-this.#edge}px`;
+		style.transform = "";
+		this.#painted = {
+			x: this.#x,
+			y: this.#y,
+			zoom: this.#zoom
+		};
+		context.setTransform(sharp, 0, 0, sharp, 0, 0);
+		context.fillStyle = this.#inks.land;
+		context.fillRect(0, 0, width, height);
+		const view = {
+			...this.#painted,
+			width,
+			height
+		};
+		if (this.#x === 0 && this.#y === 0) return;
+		if (this.#ground) paint(context, view, this.#ground, this.#inks);
+		else this.#rule(context, width, height);
+		this.#drawRoute(context, width, height);
+		const { metres, width: line } = scaleOf(this.#y, this.#zoom);
+		this.#onScale(metres, line);
+	}
+	#rule(context, width, height) {
+		const step = scaleOf(this.#y, this.#zoom).metres / metresPerPixel(this.#y, this.#zoom);
+		const world = 256 * 2 ** this.#zoom;
+		context.strokeStyle = this.#inks.edge;
+		context.lineWidth = .5;
+		context.beginPath();
+		for (let x = -((this.#x * world - width / 2) % step); x < width; x += step) {
+			context.moveTo(x, 0);
+			context.lineTo(x, height);
+		}
+		for (let y = -((this.#y * world - height / 2) % step); y < height; y += step) {
+			context.moveTo(0, y);
+			context.lineTo(width, y);
+		}
+		context.stroke();
+	}
+	#drawRoute(context, width, height) {
+		const world = 256 * 2 ** this.#zoom;
+		context.beginPath();
+		for (const [x, y] of this.#route) context.lineTo((x - this.#x) * world + width / 2, (y - this.#y) * world + height / 2);
+		context.lineCap = "round";
+		context.lineJoin = "round";
+		for (const [ink, wide] of [[this.#inks.halo, 8], [this.#inks.route, 5]]) {
+			context.strokeStyle = ink;
+			context.lineWidth = wide;
+			context.stroke();
+		}
+	}
+};
+// src/ui/map-view.tsx
+var STILL_PX = 5;
+var ROOM = {
+	top: 64,
+	right: 48,
+	bottom: 56,
+	left: 48
+};
+var MapView = (props) => {
+	const { label, pins, line, room, still, areas = [], onPlace, children } = props;
+	const host = _$1(null);
+	const map = _$1(null);
+	const isMoved = _$1(false);
+	const cover = _$1(null);
+	const pressed = _$1({
+		x: 0,
+		y: 0
+	});
+	const onMove = _$1(props.onMove);
+	onMove.current = props.onMove;
+	const scale = useSignal({
+		metres: 0,
+		width: 0
+	});
+	const own = ground.value;
+	y$2(() => {
+		if (!host.current) return;
+		const showScale = (metres, width) => {
+			scale.value = {
+				metres,
+				width
+			};
+		};
+		const made = new CityMap(host.current, own, showScale);
+		map.current = made;
+		isMoved.current = false;
+		if (!still) made.letMove((middle) => {
+			isMoved.current = true;
+			onMove.current?.(middle);
+		});
+		return () => made.close();
+	}, [
+		own,
+		still,
+		scale
+	]);
+	const fit = props.fit ?? pins.map(({ at }) => at);
+	const toFit = JSON.stringify(fit);
+	y$2(() => {
+		if (!isMoved.current) map.current?.fit(JSON.parse(toFit), {
+			...ROOM,
+			...room
+		});
+	}, [
+		toFit,
+		own,
+		room
+	]);
+	const toDraw = JSON.stringify(line ?? []);
+	y$2(() => map.current?.line(JSON.parse(toDraw)), [toDraw, own]);
+	y$2(() => {
+		const elements = host.current?.querySelectorAll(".pin") ?? [];
+		map.current?.pin([...elements].flatMap((element, place) => {
+			const at = pins[place]?.at;
+			return at ? [{
+				element,
+				at,
+				byHand: pins[place]?.onMove !== void 0
+			}] : [];
+		}));
+	});
+	const around = areas[0]?.corners[0];
+	y$2(() => {
+		if (cover.current && around) map.current?.cover(cover.current, around);
+	});
+	const placeAt = (x, y) => {
+		const corner = host.current?.getBoundingClientRect();
+		return map.current?.placeAt(x - (corner?.left ?? 0), y - (corner?.top ?? 0));
+	};
+	const press = (event) => {
+		const { x, y } = pressed.current;
+		const isStill = Math.hypot(event.clientX - x, event.clientY - y) < STILL_PX;
+		const at = placeAt(event.clientX, event.clientY);
+		const isGround = event.target instanceof Element && !event.target.closest("button");
+		if (at && isStill && isGround && event.detail < 2) onPlace?.(at);
+	};
+	const zoom = (by) => () => map.current?.zoomBy(by);
+	return a$1("section", {
+		class: still ? "map still" : "map",
+		"aria-label": label,
+		children: [
+			a$1("div", {
+				ref: host,
+				class: onPlace ? "ground pressed" : "ground",
+				tabIndex: still ? void 0 : 0,
+				role: "group",
+				"aria-label": shared("map_keys"),
+				onPointerDown: ({ clientX: x, clientY: y }) => {
+					pressed.current = {
+						x,
+						y
+					};
+				},
+				onClick: onPlace && press,
+				children: [around && a$1("svg", {
+					class: "areas",
+					"aria-hidden": "true",
+					children: a$1("g", {
+						ref: cover,
+						children: areas.map(({ name, corners, chosen }) => a$1("polygon", {
+							points: pointsOf(corners, around),
+							class: chosen ? "chosen" : void 0
+						}, name))
+					})
+				}), pins.map((pin) => a$1(PinSign, {
+					...pin,
+					placeAt
+				}, pin.name))]
+			}),
+			a$1("p", {
+				class: "scale number",
+				"aria-hidden": "true",
+				style: { width: `${scale.value.width}px` },
+				children: distance(scale.value.metres)
+			}),
+			own && a$1("p", {
+				class: "credit",
+				children: own.attribution
+			}),
+			!still && a$1("div", {
+				class: "zoom",
+				children: [a$1("button", {
+					type: "button",
+					"aria-label": shared("zoom_in"),
+					onClick: zoom(1),
+					children: a$1(Icon, { name: "add" })
+				}), a$1("button", {
+					type: "button",
+					"aria-label": shared("zoom_out"),
+					onClick: zoom(-1),
+					children: a$1(Icon, { name: "less" })
+				})]
+			}),
+			children
+		]
+	});
+};
+var STEPS = {
+	ArrowLeft: [-1, 0],
+	ArrowRight: [1, 0],
+	ArrowUp: [0, -1],
+	ArrowDown: [0, 1]
+};
+var STEP_PX = 12;
+var moves = ({ onMove, placeAt }) => {
+	if (!onMove) return void 0;
+	const move = (x, y) => {
+		const to = placeAt(x, y);
+		if (to) onMove(to);
+	};
+	return {
+		onPointerDown: ({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId),
+		onPointerMove: (event) => {
+			if (event.currentTarget.hasPointerCapture(event.pointerId)) move(event.clientX, event.clientY);
+		},
+		onKeyDown: (event) => {
+			const step = STEPS[event.key];
+			if (!step) return;
+			event.preventDefault();
+			const { left, top, width, height } = event.currentTarget.getBoundingClientRect();
+			const pixels = event.shiftKey ? 1 : STEP_PX;
+			move(left + width / 2 + step[0] * pixels, top + height / 2 + step[1] * pixels);
+		}
+	};
+};
+var PinSign = (pin) => {
+	const { label, icon, mark, kind = "plain", onPress, onMove, inList } = pin;
+	const sign = mark ?? (icon && !kind.startsWith("dot") ? a$1(Icon, { name: icon }) : null);
+	return a$1("div", {
+		class: "pin",
+		children: onPress || onMove ? a$1("button", {
+			type: "button",
+			class: `sign ${kind}`,
+			"aria-label": label,
+			title: label,
+			tabIndex: inList ? -1 : void 0,
+			onClick: onPress,
+			...moves(pin),
+			children: sign
+		}) : a$1("span", {
+			class: `sign ${kind}`,
+			role: "img",
+			"aria-label": label,
+			children: sign
+		})
+	});
+};
+// src/start/restaurant/place-field.tsx
+var REST_MS = 200;
+var LEAST_LETTERS = 3;
+var LIMIT = 5;
+var POSITION_MS = 15e3;
+var useSuggestions = (q) => {
+	const found = useSignal([]);
+	y$2(() => {
+		if (q.length < LEAST_LETTERS) {
+			found.value = [];
+			return;
+		}
+		const end = new AbortController();
+		const timer = setTimeout(async () => {
+			const places = await call("GET /v1/places", {
+				query: {
+					q,
+					limit: LIMIT,
+					...city().value?.centre
+				},
+				signal: end.signal
+			}).catch(() => void 0);
+			if (!end.signal.aborted) found.value = places?.data ?? [];
+		}, REST_MS);
+		return () => {
+			clearTimeout(timer);
+			end.abort();
+		};
+	}, [q]);
+	return found.value;
+};
+var positionOfDevice = () => new Promise((resolve, reject) => {
+	const found = ({ coords }) => resolve({
+		lat: coords.latitude,
+		lng: coords.longitude
+	});
+	navigator.geolocation.getCurrentPosition(found, reject, {
+		enableHighAccuracy: true,
+		timeout: POSITION_MS
+	});
+});
+var PlaceField = ({ address, position, isChecked, problem, onChange }) => {
+	const { map, centre = {
+		lat: 0,
+		lng: 0
+	} } = city().value ?? {};
+	const street = useText(address);
+	const searched = useText();
+	const coordinates = useText(position && pointText(position));
+	const middle = useSignal(position);
+	const suggestions = useSuggestions(map ? searched.value : "");
+	const move = (to) => onChange({ position: to });
+	const jump = (to) => {
+		middle.value = to;
+		coordinates.value = pointText(to);
+		searched.value = "";
+		move(to);
+	};
+	const choose = ({ kind, label, position: at }) => {
+		street.value = kind === "street" ? withNumber(label, street.value) : label;
+		onChange({ address: street.value });
+		jump(at);
+	};
+	const locate = () => positionOfDevice().then(jump, () => toast({
+		text: r$1("no_position"),
+		kind: "bad"
+	}));
+	const lacksPin = map && !position ? r$1("pin_missing") : void 0;
+	const lacking = address ? lacksPin : r$1("required");
+	const example = r$1("coordinates_hint", { example: pointText(centre) });
+	const pin = {
+		name: "entrance",
+		label: r$1("entrance"),
+		icon: "pot",
+		onMove: move
+	};
+	return a$1($, { children: [
+		a$1(Field, {
+			label: r$1("address"),
+			icon: "place",
+			autocomplete: "off",
+			maxLength: 200,
+			value: street,
+			invalid: isChecked ? lacking : void 0,
+			problem,
+			onInput: (text) => {
+				searched.value = text.trim();
+				onChange({ address: text.trim() });
+			}
+		}),
+		suggestions.length > 0 && a$1(Rows$1, { children: suggestions.map((place) => a$1(Row, {
+			title: a$1("bdi", { children: place.label }),
+			detail: a$1("bdi", { children: place.detail }),
+			onPress: () => choose(place)
+		}, `${place.label}${pointText(place.position)}`)) }),
+		map ? a$1($, { children: [a$1(MapView, {
+			label: r$1("entrance"),
+			fit: [middle.value ?? centre],
+			pins: position ? [{
+				...pin,
+				at: position
+			}] : [],
+			onPlace: move
+		}, pointText(middle.value ?? centre)), a$1("p", {
+			class: "soft small",
+			children: r$1("pin_hint")
+		})] }) : a$1(Field, {
+			label: r$1("coordinates"),
+			value: coordinates,
+			hint: example,
+			invalid: isChecked && !position ? example : void 0,
+			onInput: (text) => move(pointOf(text))
+		}),
+		a$1(Button, {
+			icon: "map",
+			onPress: locate,
+			children: r$1("use_position")
+		})
+	] });
+};
+// src/start/restaurant/profile-form.tsx
+var DEFAULTS = {
+	minimum: 0,
+	delivery_fee: 0,
+	delivery_radius_m: 5e3,
+	preparation_minutes: 20
+};
+var MOST$1 = 1e5;
+var ProfileForm = ({ place, capacity, action, onSave, children }) => {
+	const changes = useSignal({});
+	const photo = useSignal();
+	const wrong = useSignal();
+	const failures = useSignal(0);
+	const form = _$1(null);
+	y$2(() => form.current?.querySelector("[aria-invalid]")?.focus(), [failures.value]);
+	const draft = {
+		...place ? profileOf(place) : DEFAULTS,
+		...changes.value
+	};
+	const change = (more) => {
+		changes.value = {
+			...changes.value,
+			...more
+		};
+		wrong.value = void 0;
+	};
+	const save = async () => {
+		const { name, address, position } = draft;
+		if (!(name && address && position)) {
+			failures.value++;
+			return;
+		}
+		try {
+			const taken = photo.value && await call("POST /v1/images", { body: photo.value });
+			const changed = {
+				...changes.value,
+				...taken && { picture: taken.hash }
+			};
+			await onSave(changed, {
+				hours: {},
+				...draft,
+				...changed,
+				name,
+				address,
+				position
+			});
+		} catch (error) {
+			wrong.value = explain(error);
+			failures.value++;
+		}
+	};
+	const problems = wrong.value?.fields ?? {};
+	const isChecked = failures.value > 0;
+	const text = (field) => ({
+		label: r$1(field),
+		first: place?.[field] ?? "",
+		problem: problems[`/${field}`],
+		onInput: (typed) => change({ [field]: typed.trim() })
+	});
+	const number = (field) => ({
+		label: r$1(field),
+		value: draft[field],
+		problem: problems[`/${field}`],
+		onChange: (value) => change({ [field]: value })
+	});
+	const cover = draft.picture === "" ? void 0 : place?.picture?.urls.at(-1)?.url;
+	return a$1("div", {
+		class: "stack profile-form",
+		ref: form,
+		children: [
+			a$1("section", {
+				class: "card stack",
+				children: [
+					a$1("h2", { children: r$1("about") }),
+					a$1(TextField, {
+						...text("name"),
+						invalid: isChecked && !draft.name ? r$1("required") : void 0
+					}),
+					a$1(PlaceField, {
+						address: draft.address,
+						position: draft.position,
+						isChecked,
+						problem: problems["/position"] ? r$1("outside") : problems["/address"],
+						onChange: change
+					}),
+					a$1(CuisineField, {
+						values: draft.cuisines ?? [],
+						onChange: (cuisines) => change({ cuisines })
+					}),
+					a$1(TextField, {
+						...text("description"),
+						optional: true,
+						lines: 3,
+						maxLength: 500
+					}),
+					a$1(Cover, {
+						url: cover,
+						photo,
+						onRemove: () => change({ picture: "" })
+					})
+				]
+			}),
+			a$1("section", {
+				class: "card stack",
+				children: [
+					a$1("h2", { children: r$1("business") }),
+					a$1("p", {
+						class: "soft",
+						children: r$1("business_hint")
+					}),
+					a$1(TextField, {
+						...text("phone"),
+						type: "tel"
+					}),
+					a$1(TextField, { ...text("legal_name") }),
+					a$1(TextField, { ...text("vat_id") })
+				]
+			}),
+			a$1("section", {
+				class: "card stack",
+				children: [
+					a$1("h2", { children: r$1("orders") }),
+					a$1(NumberField, {
+						...number("minimum"),
+						unit: "money"
+					}),
+					a$1(NumberField, {
+						...number("delivery_fee"),
+						unit: "money",
+						hint: r$1("fee_hint")
+					}),
+					a$1(NumberField, {
+						...number("delivery_radius_m"),
+						unit: "metres",
+						least: 100,
+						most: 5e4
+					}),
+					a$1(NumberField, {
+						...number("preparation_minutes"),
+						unit: "count",
+						least: 1,
+						most: 180
+					}),
+					capacity && a$1(CapacityFields, { capacity }),
+					a$1(Switch, {
+						label: r$1("auto_accept"),
+						detail: r$1("auto_accept_hint"),
+						on: draft.auto_accept ?? false,
+						onChange: (auto_accept) => change({ auto_accept })
+					})
+				]
+			}),
+			wrong.value && a$1("p", {
+				class: "problem",
+				role: "alert",
+				children: wrong.value.text
+			}),
+			a$1(Button, {
+				kind: "main",
+				large: true,
+				wide: true,
+				onPress: save,
+				children: action
+			}),
+			children
+		]
+	});
+};
+var TextField = ({ first, ...field }) => a$1(Field, {
+	maxLength: 200,
+	...field,
+	value: useText(first)
+});
+var Cover = ({ url, photo, onRemove }) => a$1($, { children: [url && !photo.value && a$1("div", {
+	class: "side wrap",
+	children: [a$1(Picture, {
+		size: "large",
+		src: addressOf$1(url),
+		alt: r$1("cover")
+	}), a$1(Button, {
+		kind: "quiet",
+		onPress: onRemove,
+		children: shared("remove_photo")
+	})]
+}), a$1(PhotoInput, {
+	label: r$1("cover"),
+	value: photo.value,
+	onChange: (chosen) => {
+		photo.value = chosen;
+	}
+})] });
+var CapacityFields = ({ capacity }) => {
+	const limit = (field) => ({
+		label: r$1(`capacity_${field}`),
+		value: capacity.value[field],
+		empty: r$1("no_limit"),
+		least: 1,
+		onChange: (value) => {
+			capacity.value = {
+				...capacity.value,
+				[field]: value
+			};
+		}
+	});
+	return a$1($, { children: [
+		a$1(NumberField, {
+			...limit("orders"),
+			unit: "count",
+			most: MOST$1
+		}),
+		a$1(NumberField, {
+			...limit("dishes"),
+			unit: "count",
+			most: MOST$1
+		}),
+		a$1(NumberField, {
+			...limit("money"),
+			unit: "money"
+		})
+	] });
+};
+// src/start/restaurant/editor.tsx
+var NewRestaurant = (props) => {
+	const key = _$1(drawKey()).current;
+	const create = async (_, body) => props.onDone((await call("POST /v1/restaurant", {
+		body,
+		key
+	})).restaurant_id);
+	return a$1(ProfileForm, {
+		action: props.action,
+		onSave: create
+	});
+};
+var ProfileEditor = ({ id, onDone }) => {
+	const name = `profile/${id}`;
+	const read = async () => {
+		const [done, { capacity }] = await Promise.all([answer("GET /v1/restaurants/{id}", { path: { id } }), call("GET /v1/restaurant/{id}/setup", { path: { id } })]);
+		return {
+			...done,
+			value: {
+				place: done.value,
+				capacity
+			}
+		};
+	};
+	const saved = async () => {
+		await contentOf(name).refresh(read);
+		await onDone();
+		toast({
+			text: r$1("saved"),
+			kind: "good"
+		});
+	};
+	return a$1(Shown, {
+		name,
+		read,
+		children: (stored) => a$1(Editor, {
+			...stored,
+			onDone: saved
+		}, JSON.stringify(stored))
+	});
+};
+var Editor = ({ place, capacity, onDone }) => {
+	const path = { id: place.restaurant_id };
+	const limits = useSignal(capacity);
+	const save = async (changes) => {
+		const body = {
+			...profileOf(await call("GET /v1/restaurants/{id}", { path })),
+			...changes
+		};
+		await call("PUT /v1/restaurant/{id}", {
+			path,
+			body
+		});
+		if (JSON.stringify(limits.value) !== JSON.stringify(capacity)) await call("PUT /v1/restaurant/{id}/capacity", {
+			path,
+			body: limits.value
+		});
+		await onDone();
+	};
+	return a$1(ProfileForm, {
+		place,
+		capacity: limits,
+		action: r$1("save"),
+		onSave: save,
+		children: a$1(AlertPhoneCard, { id: path.id })
+	});
+};
+// src/kitchen/join/steps.ts
+var hoursTask = ({ hours, pickup_hours, sample, sample_hours }) => {
+	if (sample_hours) return "hours_invented";
+	if ([hours, pickup_hours ?? {}].flatMap((week) => Object.values(week).flat()).length === 0) return "hours_missing";
+	return sample ? "hours_imported" : void 0;
+};
+var menuTask = ({ sample, dish_count }) => {
+	if (sample) return "menu_invented";
+	return dish_count > 0 ? void 0 : "menu_missing";
+};
+var stepsOf$1 = (place) => [
+	{
+		page: "profile",
+		icon: "home",
+		task: place.phone && place.legal_name ? void 0 : "profile_missing"
+	},
+	{
+		page: "hours",
+		icon: "clock",
+		task: hoursTask(place)
+	},
+	{
+		page: "menu",
+		icon: "list",
+		task: menuTask(place)
+	}
+];
+var isUnfinished = (place) => !place.approved || (hoursTask(place) ?? menuTask(place)) !== void 0;
+// src/kitchen/join/setup.tsx
+var setup = followed(() => `setup/${here().id}`, () => answer("GET /v1/restaurant/{id}/setup", { path: here() }));
+var lacksApproval = () => house.content().value?.approved === false;
+var ProfilePage = () => a$1(ProfileEditor, {
+	id: here().id,
+	onDone: () => Promise.all([house.refresh(), readMe()])
+});
+var SetupPage = () => a$1("div", {
+	class: "card joining",
+	children: a$1(Setup, { always: true })
+});
+var Setup = ({ always }) => {
+	const place = house.content().value;
+	const isWaiting = lacksApproval();
+	const look = () => isWaiting && Promise.all([house.refresh(), manages() && setup.refresh()]);
+	useLooking(look, isWaiting, here().id);
+	const waiting = _$1(void 0);
+	y$2(() => {
+		if (place?.approved && waiting.current === here().id) toast({
+			text: j("approved"),
+			kind: "good"
+		});
+		waiting.current = isWaiting ? here().id : void 0;
+	});
+	if (!(place && (always || isUnfinished(place)))) return null;
+	if (!manages()) return isWaiting ? a$1("p", { children: j("not_approved") }) : null;
+	return a$1(Steps, { place });
+};
+var reapply = async () => {
+	await call("POST /v1/restaurant/{id}/reapply", { path: here() }).catch((error) => toast({
+		text: explain(error).text,
+		kind: "bad"
+	}));
+	await setup.refresh();
+};
+var Steps = ({ place }) => {
+	const steps = stepsOf$1(place);
+	const isDone = steps.every(({ task }) => !task);
+	const reason = place.approved ? void 0 : setup.content().value?.rejection;
+	return a$1("div", {
+		class: "stack setup",
+		children: [
+			a$1("div", {
+				class: "stack",
+				role: "status",
+				children: [
+					place.approved && a$1("h2", { children: j(isDone ? "approved" : "unfinished") }),
+					reason != null && a$1(Rejection, { reason }),
+					!place.approved && reason == null && a$1($, { children: [a$1("h2", { children: j("waiting") }), a$1("p", {
+						class: "soft",
+						children: j(isDone ? "waiting_done" : "waiting_steps")
+					})] })
+				]
+			}),
+			!place.approved && a$1(ConfirmContact, {}),
+			a$1(Rows$1, { children: steps.map(({ page, icon, task }) => a$1(Row, {
+				href: pages.to(page),
+				picture: a$1(Icon, { name: icon }),
+				title: m(`way_${page}`),
+				detail: task ? j(task) : a$1(Badge, {
+					kind: "good",
+					icon: "check",
+					children: j("done")
+				})
+			}, page)) }),
+			reason != null && a$1(Button, {
+				kind: "main",
+				large: true,
+				onPress: reapply,
+				children: a("again")
+			})
+		]
+	});
+};
+var SetupBar = () => {
+	const place = house.content().value;
+	const { name } = pages.now.value;
+	if (!(place && manages() && isUnfinished(place)) || name === "setup" || name === "register") return null;
+	if (name === "board" && place.sample && !city().value?.samples_blocked) return null;
+	return a$1("a", {
+		class: "bar warm setup-bar",
+		href: pages.to(isOnShift() ? "setup" : "board"),
+		children: [a$1("span", { children: j(place.approved ? "unfinished" : "not_approved") }), a$1("span", { children: j("to_steps") })]
+	});
+};
 // src/kitchen/shift/life.ts
 var ALARM_MS = 6e4;
 var ASLEEP_MS = 15e3;
@@ -7486,6 +7003,18 @@ var SOUNDS = {
 		].map((at, place) => ({
 			at,
 			hertz: place % 2 ? 932.3 : 1244.5
+		}))
+	},
+	cancelled: {
+		length: 2.4,
+		fades: .35,
+		notes: [
+			1760,
+			1396.9,
+			1046.5
+		].map((hertz, place) => ({
+			at: place * .3,
+			hertz
 		}))
 	},
 	hurry: {
@@ -7939,12 +7468,12 @@ var change = async (edit) => {
 	}
 };
 // src/kitchen/shift/watch.ts
-var LOOK_MS = 1e3;
+var LOOK_MS$1 = 1e3;
 var REFUSED_MS = 3e4;
 var refusal = y$1();
 var refused = refusal;
 var ABOUT = {
-	order: () => orders.refresh(),
+	order: () => Promise.all([orders.refresh(), cancellations.refresh()]),
 	delivery: () => orders.refresh(),
 	stock: () => stock.refresh(),
 	menu: () => Promise.all([stock.refresh(), menu.content().value && menu.refresh()]),
@@ -7958,6 +7487,7 @@ var heardAll = () => {
 var readAll = async () => {
 	await Promise.all([
 		orders.refresh(),
+		cancellations.refresh(),
 		house.refresh(),
 		stock.refresh()
 	]);
@@ -7966,7 +7496,7 @@ var readAll = async () => {
 var watch = async (id, signal) => {
 	heard();
 	look$1();
-	const timer = setInterval(() => look$1(), LOOK_MS);
+	const timer = setInterval(() => look$1(), LOOK_MS$1);
 	signal.addEventListener("abort", () => clearInterval(timer));
 	const listener = {
 		onOpen: readAll,
@@ -7995,6 +7525,7 @@ var noteSilence = () => {
 var isAlarming = () => silentSince.value !== void 0 && silentSince.value !== noted.value;
 var bell = O(() => {
 	if (isAlarming()) return "alarm";
+	if (isCancellationRinging()) return "cancelled";
 	return known().some(isRinging) ? "order" : void 0;
 });
 var startShift = async (restaurant_id, prints) => {
@@ -8039,7 +7570,7 @@ var runShift = (restaurant) => {
 var waitingBefore = 0;
 var tell = () => {
 	const count = known().filter(({ state }) => state === "placed").length;
-	if (count > waitingBefore) announce(t("orders_wait", { count }));
+	if (count > waitingBefore) announce(t$6("orders_wait", { count }));
 	waitingBefore = count;
 };
 var ringsAlone = () => small.read("rings_alone") ?? false;
@@ -8058,52 +7589,57 @@ var hurry = () => {
 	}
 };
 // src/kitchen/shift/bars.tsx
-var Bar = ({ look, icon, text, action }) => a("div", {
+var Bar = ({ look, icon, text, action }) => a$1("div", {
 	class: `bar ${look}`,
 	children: [
-		a(Icon, { name: icon }),
-		a("p", {
+		a$1(Icon, { name: icon }),
+		a$1("p", {
 			class: "grow",
 			children: text
 		}),
 		action
 	]
 });
-var Bars = ({ board }) => a("div", {
+var Bars = ({ board }) => a$1("div", {
 	class: "bars",
 	role: "status",
 	children: [
-		!canRing.value && a(Muted, {}),
-		silentSince.value !== void 0 && a(Silent, { since: silentSince.value }),
-		refused.value && a(Bar, {
-			look: "bad",
-			icon: "lock",
-			text: refused.value,
-			action: a(Button, {
-				onPress: needLogin,
-				children: shared("log_in")
-			})
-		}),
-		a(HowItIs, {}),
-		!board && a(Waiting, {})
+		isOnShift() && a$1(Faults, {}),
+		isOnShift() && a$1(Cancellations, {}),
+		a$1(HowItIs, {}),
+		a$1(SetupBar, {}),
+		isOnShift() && !board && a$1(Waiting, {})
 	]
 });
-var Muted = () => a("button", {
+var Faults = () => a$1($, { children: [
+	!canRing.value && a$1(Muted, {}),
+	silentSince.value !== void 0 && a$1(Silent, { since: silentSince.value }),
+	refused.value && a$1(Bar, {
+		look: "bad",
+		icon: "lock",
+		text: refused.value,
+		action: a$1(Button, {
+			onPress: needLogin,
+			children: shared("log_in")
+		})
+	})
+] });
+var Muted = () => a$1("button", {
 	type: "button",
 	class: "bar bad",
 	onClick: unlockSound,
-	children: [a(Icon, { name: "bell" }), a("span", {
+	children: [a$1(Icon, { name: "bell" }), a$1("span", {
 		class: "grow",
-		children: t(hasNoSound.value ? "no_sound" : "muted")
+		children: t$6(hasNoSound.value ? "no_sound" : "muted")
 	})]
 });
-var Silent = ({ since }) => a(Bar, {
+var Silent = ({ since }) => a$1(Bar, {
 	look: "bad",
 	icon: "wifi_off",
-	text: t("silent", { time: time$1(since) }),
-	action: isAlarming() && a(Button, {
+	text: t$6("silent", { time: time$1(since) }),
+	action: isAlarming() && a$1(Button, {
 		onPress: noteSilence,
-		children: t("quiet")
+		children: t$6("quiet")
 	})
 });
 var HowItIs = () => {
@@ -8116,41 +7652,41 @@ var HowItIs = () => {
 			kind: "bad"
 		}));
 	};
-	if (paused) return a(Bar, {
+	if (paused) return a$1(Bar, {
 		look: "warm",
 		icon: "pause",
-		text: t("paused_until", { time: time$1(paused) }),
-		action: a(Button, {
+		text: t$6("paused_until", { time: time$1(paused) }),
+		action: a$1(Button, {
 			onPress: open,
-			children: t("open_again")
+			children: t$6("open_again")
 		})
 	});
 	if (!more) return null;
 	const longer = minutes(more);
-	return a(Bar, {
+	return a$1(Bar, {
 		look: "warm",
 		icon: "clock",
-		text: until ? t("busy_until", {
+		text: until ? t$6("busy_until", {
 			longer,
 			time: time$1(until)
-		}) : t("busy", { longer }),
-		action: a(Button, {
+		}) : t$6("busy", { longer }),
+		action: a$1(Button, {
 			onPress: open,
-			children: t("as_usual")
+			children: t$6("as_usual")
 		})
 	});
 };
 var Waiting = () => {
 	const count = (orders.content().value ?? []).filter(({ state }) => state === "placed").length;
 	if (count === 0) return null;
-	const action = a(ButtonLink, {
+	const action = a$1(ButtonLink, {
 		href: pages.to("board"),
-		children: t("to_board")
+		children: t$6("to_board")
 	});
-	return a(Bar, {
+	return a$1(Bar, {
 		look: "warm",
 		icon: "bell",
-		text: t("orders_wait", { count }),
+		text: t$6("orders_wait", { count }),
 		action
 	});
 };
@@ -8192,26 +7728,26 @@ var BusySheet = ({ onClose }) => {
 	const { problem, say } = useSaying(onClose);
 	const lasts = useSignal("60");
 	const until = () => lasts.value ? inMinutes(Number(lasts.value)) : void 0;
-	return a(Sheet, {
-		title: t("busy_title"),
+	return a$1(Sheet, {
+		title: t$6("busy_title"),
 		onClose,
 		children: [
-			a("p", {
+			a$1("p", {
 				class: "soft",
-				children: t("busy_hint")
+				children: t$6("busy_hint")
 			}),
-			a(Problem, { text: problem.value }),
-			a(OneOf, {
+			a$1(Problem, { text: problem.value }),
+			a$1(OneOf, {
 				chips: true,
-				label: t("for_how_long"),
+				label: t$6("for_how_long"),
 				value: lasts.value,
 				options: BUSY_FOR.map((value) => ({
 					value,
-					text: value ? minutes(Number(value)) : t("rest_of_day")
+					text: value ? minutes(Number(value)) : t$6("rest_of_day")
 				})),
 				onChange: into(lasts)
 			}),
-			LONGER.map((more) => a(Button, {
+			LONGER.map((more) => a$1(Button, {
 				large: true,
 				wide: true,
 				onPress: () => say({
@@ -8219,51 +7755,62 @@ var BusySheet = ({ onClose }) => {
 					extra_minutes: more,
 					until: until()
 				}),
-				children: t("longer_by", { longer: minutes(more) })
+				children: t$6("longer_by", { longer: minutes(more) })
 			}, more))
 		]
 	});
 };
 var PauseSheet = ({ onClose }) => {
 	const { problem, say } = useSaying(onClose);
-	return a(Sheet, {
-		title: t("pause_title"),
+	return a$1(Sheet, {
+		title: t$6("pause_title"),
 		onClose,
 		children: [
-			a("p", {
+			a$1("p", {
 				class: "soft",
-				children: t("pause_hint")
+				children: t$6("pause_hint")
 			}),
-			a(Problem, { text: problem.value }),
-			PAUSES.map((count) => a(Button, {
+			a$1(Problem, { text: problem.value }),
+			PAUSES.map((count) => a$1(Button, {
 				large: true,
 				wide: true,
 				onPress: () => say({
 					mode: "paused",
 					until: inMinutes(count)
 				}),
-				children: t("pause_until", {
+				children: t$6("pause_until", {
 					minutes: minutes(count),
 					time: time$1(inMinutes(count))
 				})
 			}, count)),
-			a(Button, {
+			a$1(Button, {
 				large: true,
 				wide: true,
 				onPress: () => say({ mode: "paused" }),
-				children: t("rest_of_day")
+				children: t$6("rest_of_day")
 			})
 		]
 	});
 };
 // src/kitchen/kitchen.tsx
-var LOGIN = { first: "password" };
-var Quiet = ({ title, children }) => a(Frame, {
+var Quiet = ({ title, children }) => a$1(Frame, {
+	login: LoginSheet,
 	title,
-	app: t("app"),
+	app: t$6("app"),
 	menu: "none",
-	login: LOGIN,
-	children
+	tools: a$1(ButtonLink, {
+		icon: "person",
+		href: pages.to("account"),
+		label: m("way_account")
+	}),
+	children: [children, a$1("div", {
+		class: "operated-by",
+		children: [
+			a$1(Brand, {}),
+			a$1(SupportContact, {}),
+			a$1(LegalLinks, {})
+		]
+	})]
 });
 var OnBoard = ({ children }) => {
 	const sheet = useSignal();
@@ -8274,78 +7821,78 @@ var OnBoard = ({ children }) => {
 		sheet.value = name;
 	};
 	const out = (stock.content().value ?? []).filter(isOut).length;
-	return a(Frame, {
+	return a$1(Frame, {
+		login: LoginSheet,
 		full: true,
-		title: t("board"),
-		app: workplace()?.name ?? t("app"),
+		title: t$6("board"),
+		app: workplace()?.name ?? t$6("app"),
 		menu: "none",
-		login: LOGIN,
-		head: a(House, {}),
-		tools: a("nav", {
+		head: a$1(House, {}),
+		tools: a$1("nav", {
 			class: "tools",
-			"aria-label": t("tools"),
+			"aria-label": t$6("tools"),
 			children: [
-				a(Button, {
+				a$1(Button, {
 					icon: "clock",
 					onPress: open("busy"),
-					children: t("busy_button")
+					children: t$6("busy_button")
 				}),
-				a(Button, {
+				a$1(Button, {
 					icon: "pause",
 					onPress: open("pause"),
-					children: t("pause")
+					children: t$6("pause")
 				}),
-				a(ButtonLink, {
+				a$1(ButtonLink, {
 					icon: "pot",
 					href: pages.to("stock"),
-					children: [t("sold_out"), out > 0 && a(Count, { value: out })]
+					children: [t$6("sold_out"), out > 0 && a$1(Count, { value: out })]
 				}),
-				a(ButtonLink, {
+				a$1(ButtonLink, {
 					icon: "settings",
 					href: pages.to("manage"),
-					label: t("manage")
+					label: t$6("manage")
 				})
 			]
 		}),
-		children: a("div", {
+		children: a$1("div", {
 			class: "kitchen",
 			children: [
-				a(Bars, { board: true }),
+				a$1(Bars, { board: true }),
 				children,
-				sheet.value === "busy" && a(BusySheet, { onClose: close }),
-				sheet.value === "pause" && a(PauseSheet, { onClose: close })
+				sheet.value === "busy" && a$1(BusySheet, { onClose: close }),
+				sheet.value === "pause" && a$1(PauseSheet, { onClose: close })
 			]
 		})
 	});
 };
-var Managed = ({ title, ways, up, children }) => a(Frame, {
+var Managed = ({ title, ways, up, children }) => a$1(Frame, {
+	login: LoginSheet,
 	title,
-	app: workplace()?.name ?? t("app"),
+	app: workplace()?.name ?? t$6("app"),
 	menu: ways ? "side" : "none",
 	ways,
 	back: ways ? void 0 : { href: up },
-	login: LOGIN,
-	children: a("div", {
+	children: a$1("div", {
 		class: "managed",
-		children: [a(Bars, {}), children]
+		children: [a$1(Bars, {}), children]
 	})
 });
 var House = () => {
 	const { value } = house.content();
 	const state = value?.delivery.open ? value.delivery : value?.pickup ?? value?.delivery;
 	const change = state?.open ? state.until : state?.next_open;
-	return a("div", {
+	return a$1("div", {
 		class: "house side",
 		children: [
-			a("bdi", {
+			a$1("bdi", {
 				class: "strong name",
 				children: value?.name ?? workplace()?.name
 			}),
-			state && a(Badge, {
+			state && a$1(Badge, {
 				kind: state.open ? "good" : "warm",
 				children: hours(state.open, change ?? void 0)
 			}),
-			a("time", {
+			a$1("time", {
 				class: "clock number",
 				"aria-hidden": "true",
 				children: time$1(minuteNow())
@@ -8354,617 +7901,453 @@ var House = () => {
 	});
 };
 var hours = (isOpen, change) => {
-	if (!change) return t(isOpen ? "open" : "closed");
+	if (!change) return t$6(isOpen ? "open" : "closed");
 	const at = {
 		day: day(change),
 		time: time$1(change)
 	};
-	if (at.day === day(now())) return t(isOpen ? "open_until" : "closed_until", at);
-	return t(isOpen ? "open_until_day" : "closed_until_day", at);
+	if (at.day === day(now())) return t$6(isOpen ? "open_until" : "closed_until", at);
+	return t$6(isOpen ? "open_until_day" : "closed_until_day", at);
+};
+// src/core/texts/integrations/index.ts
+var t$2 = speakLoaded("integrations");
+// src/start/integrations/action.tsx
+var textOf$1 = (error) => {
+	const { text, fields } = explain(error);
+	return t$2.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
+};
+var Action = ({ title, show, bad, waits, onDo, onDone, children }) => {
+	const problem = useSignal("");
+	const secret = useSignal(void 0);
+	const isBusy = useSignal(false);
+	const key = _$1(drawKey());
+	const submit = async (event) => {
+		event.preventDefault();
+		if (isBusy.value || waits) return;
+		isBusy.value = true;
+		try {
+			const result = await onDo(key.current);
+			onDone();
+			if (typeof result === "string" || result === null) secret.value = result;
+			else show(null);
+		} catch (error) {
+			if (error instanceof CallError && error.failure.kind === "refused") key.current = drawKey();
+			problem.value = textOf$1(error);
+		} finally {
+			isBusy.value = false;
+		}
+	};
+	return a$1(Sheet, {
+		title,
+		onClose: () => show(null),
+		children: secret.value === void 0 ? a$1("form", {
+			class: "stack",
+			onSubmit: submit,
+			children: [
+				children,
+				problem.value && a$1("p", {
+					class: "problem",
+					role: "alert",
+					children: problem.value
+				}),
+				a$1(Submit, {
+					kind: bad ? "bad" : "main",
+					busy: isBusy.value,
+					disabled: waits,
+					children: title
+				})
+			]
+		}) : a$1(Secret, { text: secret.value })
+	});
+};
+var Secret = ({ text }) => {
+	const isCopied = useSignal(false);
+	if (text === null) return a$1("p", {
+		role: "alert",
+		children: t$2("secret_lost")
+	});
+	const copy = async () => {
+		try {
+			await navigator.clipboard.writeText(text);
+			isCopied.value = true;
+		} catch {
+			toast({
+				text: t$2("copy_by_hand"),
+				kind: "bad"
+			});
+		}
+	};
+	return a$1($, { children: [
+		a$1("p", {
+			role: "status",
+			children: t$2("secret_once")
+		}),
+		a$1("code", {
+			class: "card",
+			children: text
+		}),
+		a$1(Button, {
+			kind: "main",
+			onPress: copy,
+			children: t$2(isCopied.value ? "copied" : "copy")
+		})
+	] });
+};
+// src/start/integrations/keys.tsx
+var SCOPES = [
+	"orders",
+	"menu",
+	"stock",
+	"events",
+	"webhooks"
+];
+var rightsOf = ({ scopes, fleet }) => fleet ? [...scopes, "fleet"] : scopes;
+var Keys = ({ restaurant_id, show }) => {
+	const name = `keys/${restaurant_id ?? "city"}`;
+	const query = { restaurant_id };
+	const read = () => answer("GET /v1/keys", { query });
+	const dialog = {
+		show,
+		onDone: () => contentOf(name).refresh(read)
+	};
+	const make = (old) => show(a$1(NewKey, {
+		...dialog,
+		...query,
+		old
+	}));
+	const revoke = ({ key_id: id, label }) => show(a$1(Action, {
+		...dialog,
+		bad: true,
+		title: t$2("revoke"),
+		onDo: () => call("DELETE /v1/keys/{id}", {
+			path: { id },
+			query
+		}),
+		children: a$1("p", { children: t$2("revoke_what", { label }) })
+	}));
+	return a$1("section", {
+		class: "stack",
+		children: [
+			a$1("h2", { children: t$2("keys") }),
+			a$1("p", {
+				class: "soft",
+				children: t$2("keys_about")
+			}),
+			a$1(Shown, {
+				name,
+				read,
+				children: ({ data }) => data.map((key) => a$1("article", {
+					class: "card stack",
+					children: [
+						a$1("h3", { children: a$1("bdi", { children: key.label }) }),
+						a$1("p", { children: list(rightsOf(key).map((right) => t$2(`may_${right}`))) }),
+						a$1("p", {
+							class: "soft small",
+							children: key.expires_at ? t$2("ends", {
+								date: date(key.expires_at),
+								time: time$1(key.expires_at)
+							}) : t$2("made", { date: date(key.made_at) })
+						}),
+						a$1("div", {
+							class: "side wrap",
+							children: [a$1(Button, {
+								onPress: () => make(key),
+								children: t$2("renew")
+							}), a$1(Button, {
+								kind: "bad",
+								onPress: () => revoke(key),
+								children: t$2("revoke")
+							})]
+						})
+					]
+				}, key.key_id))
+			}),
+			a$1("div", { children: a$1(Button, {
+				icon: "add",
+				onPress: () => make(),
+				children: t$2("add_key")
+			}) })
+		]
+	});
+};
+var NewKey = ({ restaurant_id, old, ...dialog }) => {
+	const label = useText(old?.label);
+	const rights = useSignal(old ? rightsOf(old) : []);
+	const make = async (key) => {
+		return (await call("POST /v1/keys", {
+			body: {
+				restaurant_id,
+				label: label.value.trim(),
+				scopes: SCOPES.filter((scope) => rights.value.includes(scope)),
+				fleet: rights.value.includes("fleet"),
+				replaces: old?.key_id
+			},
+			key
+		})).bearer ?? null;
+	};
+	const offered = restaurant_id ? SCOPES : [...SCOPES, "fleet"];
+	return a$1(Action, {
+		...dialog,
+		title: t$2(old ? "renew" : "add_key"),
+		waits: !label.value.trim() || rights.value.length === 0,
+		onDo: make,
+		children: [
+			old && a$1("p", { children: t$2("renew_what") }),
+			a$1(Field, {
+				label: t$2("label"),
+				value: label,
+				maxLength: 100,
+				autocomplete: "off"
+			}),
+			a$1(AnyOf, {
+				label: t$2("rights"),
+				values: rights.value,
+				options: offered.map((value) => ({
+					value,
+					text: t$2(`may_${value}`)
+				})),
+				onChange: (values) => {
+					rights.value = values;
+				}
+			})
+		]
+	});
+};
+// src/start/integrations/attempts.tsx
+var resultOf = ({ taken, status, problem }) => {
+	if (taken) return t$2("taken");
+	if (status) return t$2("refused", { status });
+	return t$2(problem === "address_refused" ? "wrong_url" : "no_answer");
+};
+var Attempts = ({ id, show }) => {
+	const path = { id };
+	const result = useSignal("");
+	const report = async (act) => {
+		result.value = "";
+		result.value = await act.catch((error) => explain(error).text);
+	};
+	const test = () => report(call("POST /v1/webhooks/{id}/test", { path }).then(resultOf));
+	const replay = (event) => report(call("POST /v1/webhooks/{id}/replay", {
+		path,
+		body: { event }
+	}).then(() => t$2("queued")));
+	const foot = a$1($, { children: [a$1("p", {
+		class: "grow",
+		role: "status",
+		children: result.value
+	}), a$1(Button, {
+		onPress: test,
+		children: t$2("test")
+	})] });
+	return a$1(Sheet, {
+		title: t$2("attempts"),
+		onClose: () => show(null),
+		foot,
+		children: a$1(Shown, {
+			name: `attempts/${id}`,
+			read: () => answer("GET /v1/webhooks/{id}/attempts", { path }),
+			children: ({ data }) => data.length === 0 ? a$1("p", {
+				class: "soft",
+				children: t$2("no_attempts")
+			}) : a$1(Rows$1, { children: data.map((one) => a$1(Row, {
+				title: resultOf(one),
+				detail: `${day(one.at)}, ${time$1(one.at)}`,
+				end: one.event && a$1(Button, {
+					onPress: () => replay(one.event),
+					children: t$2("replay")
+				})
+			}, one.at + one.event)) })
+		})
+	});
+};
+// src/start/integrations/webhooks.tsx
+var Webhooks = (owned) => {
+	const { restaurant_id, show } = owned;
+	const name = `webhooks/${restaurant_id ?? "city"}`;
+	const read = () => answer("GET /v1/webhooks", { query: { restaurant_id } });
+	const edited = {
+		...owned,
+		onDone: () => contentOf(name).refresh(read)
+	};
+	return a$1("section", {
+		class: "stack",
+		children: [
+			a$1("h2", { children: t$2("webhooks") }),
+			a$1("p", {
+				class: "soft",
+				children: t$2("webhooks_about")
+			}),
+			a$1(Shown, {
+				name,
+				read,
+				children: ({ data }) => data.map((hook) => a$1(Card, {
+					...edited,
+					hook
+				}, hook.webhook_id))
+			}),
+			a$1("div", { children: a$1(Button, {
+				icon: "add",
+				onPress: () => show(a$1(Form, { ...edited })),
+				children: t$2("add_webhook")
+			}) })
+		]
+	});
+};
+var Card = ({ hook, ...edited }) => {
+	const { url, types, state, off, failing, delivered, failed } = hook;
+	const { show } = edited;
+	const path = { id: hook.webhook_id };
+	const button = (name, onDo) => {
+		const bad = name === "remove";
+		const sheet = a$1(Action, {
+			...edited,
+			title: t$2(name),
+			bad,
+			onDo,
+			children: a$1("p", { children: t$2(`${name}_what`) })
+		});
+		return a$1(Button, {
+			kind: bad ? "bad" : "plain",
+			onPress: () => show(sheet),
+			children: t$2(name)
+		});
+	};
+	const isOn = state === "on";
+	const turn = () => call("PATCH /v1/webhooks/{id}", {
+		path,
+		body: { state: isOn ? "off" : "on" }
+	});
+	const renew = async (key) => (await call("POST /v1/webhooks/{id}/rotate", {
+		path,
+		key
+	})).secret;
+	const health = isOn && failing ? "failing" : state;
+	return a$1("article", {
+		class: "card stack",
+		children: [
+			a$1("h3", { children: url }),
+			a$1("p", { children: [
+				a$1(Badge, {
+					kind: health === "on" ? "good" : "warm",
+					children: t$2(`is_${health}`)
+				}),
+				" ",
+				off && t$2.find(`off_${off.why}`)
+			] }),
+			a$1("p", {
+				class: "soft small",
+				children: [
+					types.join(", ") || t$2("all_events"),
+					" · ",
+					t$2("counts", {
+						delivered,
+						failed
+					})
+				]
+			}),
+			a$1("div", {
+				class: "side wrap",
+				children: [
+					a$1(Button, {
+						onPress: () => show(a$1(Attempts, {
+							id: path.id,
+							show
+						})),
+						children: t$2("attempts")
+					}),
+					a$1(Button, {
+						onPress: () => show(a$1(Form, {
+							...edited,
+							old: hook
+						})),
+						children: t$2("edit")
+					}),
+					button(isOn ? "pause" : "resume", turn),
+					button("renew", renew),
+					button("remove", () => call("DELETE /v1/webhooks/{id}", { path }))
+				]
+			})
+		]
+	});
+};
+var Form = ({ restaurant_id, old, ...dialog }) => {
+	const url = useText(old?.url);
+	const types = useText(old?.types.join(", ") ?? "order.*");
+	const save = async (key) => {
+		const body = {
+			url: url.value.trim(),
+			types: types.value.split(/[,;\s]+/).filter(Boolean)
+		};
+		if (!old) return (await call("POST /v1/webhooks", {
+			body: {
+				...body,
+				restaurant_id
+			},
+			key
+		})).secret;
+		const headers = { "If-Match": `"${old.version}"` };
+		return call("PATCH /v1/webhooks/{id}", {
+			path: { id: old.webhook_id },
+			body,
+			headers
+		}).finally(dialog.onDone);
+	};
+	return a$1(Action, {
+		...dialog,
+		title: t$2(old ? "save" : "add_webhook"),
+		waits: !url.value.trim(),
+		onDo: save,
+		children: [a$1(Field, {
+			label: t$2("url"),
+			value: url,
+			placeholder: "https://",
+			autocomplete: "off"
+		}), a$1(Field, {
+			label: t$2("types"),
+			value: types,
+			hint: t$2("types_hint"),
+			autocomplete: "off"
+		})]
+	});
+};
+// src/start/integrations/page.tsx
+var Integrations = ({ restaurantId }) => {
+	const sheet = useSignal(null);
+	const show = (next) => {
+		sheet.value = next;
+	};
+	return a$1("div", {
+		class: "stack",
+		children: [
+			a$1("p", {
+				class: "soft",
+				children: t$2("about")
+			}),
+			a$1(Keys, {
+				restaurant_id: restaurantId,
+				show
+			}),
+			a$1(Webhooks, {
+				restaurant_id: restaurantId,
+				show
+			}),
+			sheet.value
+		]
+	});
 };
 // src/start/lost.tsx
-var Lost = ({ start }) => a(Empty, {
+var Lost = ({ start }) => a$1(Empty, {
 	icon: "map",
 	title: shared("page_unknown"),
-	action: a(ButtonLink, {
+	action: a$1(ButtonLink, {
 		href: start,
 		children: shared("to_start")
 	})
 });
-// src/kitchen/manage/select.tsx
-var Select = ({ label, value, options, onChange }) => {
-	const id = j$1();
-	return a("div", {
-		class: "field",
-		children: [a("label", {
-			for: id,
-			class: "name",
-			children: label
-		}), a("div", {
-			class: "box",
-			children: a("select", {
-				id,
-				value,
-				onChange: ({ currentTarget }) => onChange(currentTarget.value),
-				children: options.map((option) => a("option", {
-					value: option.value,
-					children: option.text
-				}, option.value))
-			})
-		})]
-	});
-};
-// src/kitchen/menu/language.ts
-var chosen = y$1();
-var writing = () => chosen.value ?? city().value?.language ?? language.value;
-var write = (tag) => {
-	chosen.value = tag;
-};
-var languages = () => {
-	const names = new Intl.DisplayNames([language.value], { type: "language" });
-	return [...new Set([writing(), ...city().value?.languages ?? []])].map((value) => ({
-		value,
-		text: names.of(value) ?? value
-	}));
-};
-var tagIn = (words) => {
-	const tags = Object.keys(words);
-	return tags.find((tag) => wordsIn({ [tag]: "it" }, writing()) !== void 0) ?? (chosen.value === void 0 ? tags[0] : void 0) ?? writing();
-};
-var written = (words = {}) => words[tagIn(words)] ?? "";
-var rewritten = (words = {}, text) => {
-	const tag = tagIn(words);
-	const { [tag]: _, ...others } = words;
-	return text.trim() === "" ? others : {
-		...others,
-		[tag]: text.trim()
-	};
-};
-// src/kitchen/menu/file-page.tsx
-var TYPES = ".csv,.tsv,.txt,.xlsx,.xls,.ods";
-var BADGES$1 = {
-	added: "good",
-	changed: "warm",
-	unchanged: "plain"
-};
-var SHOWN = 200;
-var FilePage = () => {
-	const file = useSignal();
-	const found = useSignal();
-	const problem = useSignal();
-	const language = useSignal(writing());
-	const currency = useText();
-	const send = async (query) => {
-		if (!file.value) return void 0;
-		problem.value = void 0;
-		const body = new Blob([file.value], { type: "application/octet-stream" });
-		const more = {
-			language: language.value,
-			currency: currency.value.trim() || void 0
-		};
-		try {
-			return await call("POST /v1/restaurant/{id}/menu/file", {
-				path: here(),
-				query: {
-					...query,
-					...more
-				},
-				body
-			});
-		} catch (error) {
-			problem.value = explain(error).text;
-			return;
-		}
-	};
-	const look = async () => {
-		found.value = await send({ dry_run: true });
-	};
-	const take = async () => {
-		const taken = await send({ leave_out: (found.value?.problems.length ?? 0) > 0 });
-		if (!taken) return;
-		await menu.refresh();
-		toast({
-			text: m("file_taken", { count: taken.added + taken.changed }),
-			kind: "good"
-		});
-		pages.go(pages.to("menu"));
-	};
-	return a("div", {
-		class: "file-page",
-		children: [
-			a("p", { children: m("file_hint") }),
-			a(Choose$1, {
-				name: file.value?.name,
-				onChoose: (chosen) => {
-					file.value = chosen;
-					return look();
-				}
-			}),
-			a(Spoken, {
-				language,
-				currency,
-				onLook: file.value && look
-			}),
-			a(Problem, { text: problem.value }),
-			found.value && a(Preview, {
-				found: found.value,
-				onTake: take
-			})
-		]
-	});
-};
-var Spoken = ({ language, currency, onLook }) => a("details", { children: [a("summary", { children: m("file_more") }), a("div", {
-	class: "stack",
-	children: [
-		a(Select, {
-			label: m("file_language"),
-			value: language.value,
-			options: languages(),
-			onChange: into(language)
-		}),
-		a(Field, {
-			optional: true,
-			label: m("file_currency"),
-			hint: m("file_currency_hint"),
-			value: currency,
-			maxLength: 3
-		}),
-		a(Button, {
-			disabled: !onLook,
-			onPress: () => onLook?.(),
-			children: m("file_again")
-		})
-	]
-})] });
-var Choose$1 = (props) => {
-	const input = _$1(null);
-	const isReading = useSignal(false);
-	const choose = async (files) => {
-		const [file] = files ?? [];
-		if (!file) return;
-		isReading.value = true;
-		await props.onChoose(file);
-		isReading.value = false;
-		if (input.current) input.current.value = "";
-	};
-	return a("label", {
-		class: "choose-file",
-		onDragOver: (event) => event.preventDefault(),
-		onDrop: (event) => {
-			event.preventDefault();
-			choose(event.dataTransfer?.files);
-		},
-		children: [
-			a("input", {
-				ref: input,
-				type: "file",
-				accept: TYPES,
-				onChange: ({ currentTarget }) => choose(currentTarget.files)
-			}),
-			isReading.value ? a("span", { class: "busy" }) : a(Icon, { name: "list" }),
-			a("bdi", { children: props.name ?? m("choose_file") })
-		]
-	});
-};
-var Preview = ({ found, onTake }) => {
-	const { added, changed, unchanged, kept, unpriced, problems, dishes } = found;
-	const notes = found.notes.filter((note) => !note.warning);
-	const count = added + changed;
-	return a("section", {
-		class: "stack",
-		"aria-label": m("preview"),
-		children: [
-			a("h2", { children: m("preview") }),
-			a("p", {
-				class: "side wrap",
-				children: [
-					added > 0 && a(Badge, {
-						kind: "good",
-						children: m("file_added", { count: added })
-					}),
-					changed > 0 && a(Badge, {
-						kind: "warm",
-						children: m("file_changed", { count: changed })
-					}),
-					unchanged > 0 && a(Badge, { children: m("file_unchanged", { count: unchanged }) }),
-					kept > 0 && a(Badge, { children: m("file_kept", { count: kept }) })
-				]
-			}),
-			problems.length > 0 && a("div", {
-				class: "remarks bad",
-				children: [
-					a("h3", { children: m("file_problems", { count: problems.length }) }),
-					a("p", { children: m("file_problems_hint") }),
-					a(Remarks, { all: problems })
-				]
-			}),
-			a(Warnings, { found }),
-			unpriced > 0 && a("p", { children: m("file_unpriced", { count: unpriced }) }),
-			notes.length > 0 && a("details", {
-				class: "remarks",
-				children: [a("summary", { children: m("file_notes", { count: notes.length }) }), a(Remarks, { all: notes })]
-			}),
-			count === 0 ? a("p", {
-				class: "strong",
-				children: m("file_nothing")
-			}) : a(Button, {
-				kind: "main",
-				large: true,
-				onPress: onTake,
-				children: problems.length > 0 ? m("file_take_rest", { count }) : m("file_take", { count })
-			}),
-			a(Dishes, { all: dishes })
-		]
-	});
-};
-var Warnings = ({ found }) => {
-	const { unstated = 0, unread_columns: unread = [] } = found;
-	const warnings = found.notes.filter((note) => note.warning);
-	const hidden = found.dishes.filter((dish) => dish.hidden).length;
-	if (unstated + unread.length + warnings.length + hidden === 0) return null;
-	return a("div", {
-		class: "remarks stack",
-		children: [
-			a("h3", { children: m("file_check") }),
-			unstated > 0 && a("p", { children: m("file_unstated", { count: unstated }) }),
-			hidden > 0 && a("p", { children: m("file_hidden", { count: hidden }) }),
-			unread.length > 0 && a("p", { children: m("file_unread", { columns: unread.join(", ") }) }),
-			warnings.length > 0 && a(Remarks, { all: warnings })
-		]
-	});
-};
-var allergensOf = ({ allergens, no_allergens: isNone }) => allergens?.map(allergen).join(", ") || (isNone ? m("file_none") : m("file_not_stated"));
-var Allergens = ({ dish }) => a($, { children: [allergensOf(dish), dish.sizes?.filter((size) => allergensOf(size) !== allergensOf(dish)).map((size) => a("p", { children: [
-	a("bdi", { children: size.name }),
-	": ",
-	allergensOf(size)
-] }, size.name))] });
-var Labels = ({ dish }) => a("p", {
-	class: "side wrap",
-	children: [
-		dish.hidden && a(Badge, {
-			kind: "warm",
-			children: m("file_is_hidden")
-		}),
-		dish.diet?.map((name) => a(Badge, { children: diet(name) }, name)),
-		dish.min_age && a(Badge, { children: m("file_age", { age: dish.min_age }) }),
-		dish.tax_class && a(Badge, { children: m("file_tax", { name: dish.tax_class }) })
-	]
-});
-var Remarks = ({ all }) => a("ul", { children: all.map(({ cell, text }, at) => a("li", { children: [cell && a("b", {
-	class: "number",
-	children: cell
-}), a("bdi", { children: text })] }, at)) });
-var Dishes = ({ all }) => a("div", {
-	class: "scrolls",
-	children: [a("table", { children: [a("thead", { children: a("tr", { children: [
-		a("th", {
-			scope: "col",
-			children: m("cell")
-		}),
-		a("th", {
-			scope: "col",
-			children: m("name")
-		}),
-		a("th", {
-			scope: "col",
-			children: m("category")
-		}),
-		a("th", {
-			scope: "col",
-			children: m("price")
-		}),
-		a("th", {
-			scope: "col",
-			children: m("allergens")
-		}),
-		a("th", {
-			scope: "col",
-			children: m("what_happens")
-		})
-	] }) }), a("tbody", { children: all.slice(0, SHOWN).map((dish) => a("tr", { children: [
-		a("td", {
-			class: "soft number",
-			children: dish.cell
-		}),
-		a("td", { children: [
-			a("bdi", {
-				class: "strong",
-				children: dish.name
-			}),
-			dish.sizes?.map(({ name, price }) => a("p", {
-				class: "soft",
-				children: [
-					a("bdi", { children: name }),
-					" ",
-					money(price)
-				]
-			}, name)),
-			a(Labels, { dish })
-		] }),
-		a("td", { children: a("bdi", { children: dish.category }) }),
-		a("td", {
-			class: "number",
-			children: dish.price ? money(dish.price) : m("no_price")
-		}),
-		a("td", { children: a(Allergens, { dish }) }),
-		a("td", { children: a(Badge, {
-			kind: BADGES$1[dish.change],
-			children: m(`file_is_${dish.change}`)
-		}) })
-	] }, dish.cell)) })] }), all.length > SHOWN && a("p", {
-		class: "soft",
-		children: m("and_more", { count: all.length - SHOWN })
-	})]
-});
-// src/ui/dishes.ts
-var DISHES = {
-	ramen: [
-		["#78350f", "M35 23 53 4l2.2 1.800L39 24zM40 25 58 9l1.8 2.200L43 26z"],
-		["#fff7ed", "M9 30c2-7 11-10 23-10s21 3 23 10z"],
-		["#fbbf24", "M17 28a6 6 0 0 1 12 0z"],
-		["#fff", "M19 28a4 4 0 0 1 8 0z"],
-		["#16a34a", "M33 27l4-4 5 2-3 4z"],
-		["#9a3412", "M6 30h52c0 11-5 18-12 21v4H18v-4C11 48 6 41 6 30z"],
-		["#c2410c", "M6 30h52l-.6 5H6.600z"]
-	],
-	pizza: [
-		["#b45309", "M6 17c16-10 36-10 52 0l-3 7C40 15 24 15 9 24z"],
-		["#fcd34d", "M10 22c14-8 30-8 44 0L32 60z"],
-		["#fde68a", "M14 23c11-6 25-6 36 0l-2 3c-10-5-22-5-32 0z"],
-		["#dc2626", "M19 29a5 5 0 1 0 10 0 5 5 0 1 0-10 0M35 31a5 5 0 1 0 10 0 5 5 0 1 0-10 0M27 43a4.5 4.5 0 1 0 9 0 4.5 4.5 0 1 0-9 0"],
-		["#15803d", "M31 22l6 2-5 3zM25 38l5 1-4 3z"]
-	],
-	burger: [
-		["#d97706", "M8 28C8 14 18 8 32 8s24 6 24 20z"],
-		["#fde68a", "M21 17l5-2 1 2.5-5 2zM34 13l5 1-.8 2.5-5-1zM43 20l5 1-.8 2.5-5-1z"],
-		["#16a34a", "M6 30h52l-4 6-6-3-5 3-5-3-6 3-6-3-5 3-5-3-6 3z"],
-		["#fbbf24", "M12 36h40l-9 5H21z"],
-		["#78350f", "M8 40h48a0 0 0 0 1 0 0v3a4 4 0 0 1-4 4H12a4 4 0 0 1-4-4z"],
-		["#d97706", "M9 49h46v2a7 7 0 0 1-7 7H16a7 7 0 0 1-7-7z"]
-	],
-	sushi: [
-		["#fff", "M7 37c0-5 5-8 11-8h28c6 0 11 3 11 8v7c0 6-5 9-11 9H18C12 53 7 50 7 44z"],
-		["#cbd5e1", "M7 43c9 5 41 5 50 0v1c0 6-5 9-11 9H18C12 53 7 50 7 44z"],
-		["#fb923c", "M4 33c1-12 14-19 28-19s25 6 28 17c1 5-7 7-28 7S4 38 4 33z"],
-		["#ffedd5", "M13 22l8 15h-4l-7-12zM24 16l9 22h-4L20 18zM36 14l9 23-4 .5-9-23zM48 19l8 15-4 2-8-18z"]
-	],
-	fish: [
-		["#0e7490", "M4 32c9-16 31-18 43-4l13-9c-3 8-3 18 0 26l-13-9C35 50 13 48 4 32z"],
-		["#67e8f9", "M21 22c5 6 5 14 0 20 6 2 13 1 18-2 4-5 4-11 0-16-5-3-12-4-18-2z"],
-		["#cffafe", "M27 25c3 4 3 10 0 14M34 25c3 4 3 10 0 14"],
-		["#fff", "M11 29a3.5 3.5 0 1 0 7 0 3.5 3.5 0 1 0-7 0"],
-		["#083344", "M13 29a1.7 1.7 0 1 0 3.4 0 1.7 1.7 0 1 0-3.4 0"]
-	],
-	curry: [
-		["#fff7ed", "M8 32a24 20 0 0 1 24-18v34C18 48 8 42 8 32z"],
-		["#ea580c", "M32 14a24 20 0 0 1 0 36z"],
-		["#fdba74", "M37 24l6 2-2 5-6-2zM40 36l6-1 1 5-6 1z"],
-		["#15803d", "M35 31l5 3-4 2zM47 28l4 2-3 3z"],
-		["#92400e", "M4 34h56c-2 12-13 20-28 20S6 46 4 34z"]
-	],
-	taco: [
-		["#16a34a", "M9 40c1-5 5-4 6-9 3 1 4-4 8-5 2 2 5-3 9-2 3-1 5 3 9 3 2 4 6 3 7 7 4 1 5 4 6 7z"],
-		["#dc2626", "M17 31a4 4 0 1 0 8 0 4 4 0 1 0-8 0M31 26a4 4 0 1 0 8 0 4 4 0 1 0-8 0M43 33a4 4 0 1 0 8 0 4 4 0 1 0-8 0"],
-		["#f59e0b", "M4 48C4 33 16 24 32 24s28 9 28 24c0 3-2 4-5 4H9c-3 0-5-1-5-4z"],
-		["#fcd34d", "M9 47c1-11 11-18 23-18 6 0 11 2 15 4-18-2-31 4-34 15z"]
-	],
-	chicken: [
-		["#fff7ed", "M43 45l9 6a4 4 0 1 1 1 5 4 4 0 1 1-6 1l-8-8z"],
-		["#c2410c", "M10 26C10 14 20 7 31 9c12 2 18 12 16 23-2 10-8 17-15 17C18 49 10 39 10 26z"],
-		["#fb923c", "M15 25c1-8 8-13 15-12 5 1 9 4 10 8-8-5-19-3-22 9-2-1-3-3-3-5z"]
-	],
-	salad: [
-		["#22c55e", "M12 31c-3-8 4-13 9-10 1-8 12-9 14-2 6-5 15 0 12 8 5 0 6 4 4 6z"],
-		["#15803d", "M24 30c0-6 4-10 9-11-1 5-2 8-5 11z"],
-		["#ef4444", "M36 27a5 5 0 1 0 10 0 5 5 0 1 0-10 0M15 28a4 4 0 1 0 8 0 4 4 0 1 0-8 0"],
-		["#f1f5f9", "M5 32h54c0 13-10 22-27 22S5 45 5 32z"],
-		["#cbd5e1", "M5 32h54l-.5 4H5.500z"]
-	],
-	leaf: [["#15803d", "M9 52C4 25 23 7 57 9 59 41 38 60 14 49z"], ["#86efac", "M10 55c7-15 18-26 34-35l1.5 2.200C31 32 21 43 14 56z"]],
-	cake: [
-		["#fde68a", "M6 34 40 16l18 14v6H6z"],
-		["#f472b6", "M6 34 40 16l18 14-2 4z"],
-		["#fbbf24", "M6 36h52v6H6z"],
-		["#fff", "M6 42h52v4H6z"],
-		["#f59e0b", "M6 46h52v8H6z"],
-		["#dc2626", "M30 17a6 6 0 1 0 12 0 6 6 0 1 0-12 0"]
-	],
-	ice: [
-		["#f59e0b", "M18 32h28L32 61z"],
-		["#b45309", "M23 32l14 18-1.5 3L20 36zM41 32 27 50l1.5 3L44 36z"],
-		["#fda4af", "M14 27a10 10 0 0 1 13-9 10 10 0 0 1 0 17H20a8 8 0 0 1-6-8z"],
-		["#fff7ed", "M50 27a10 10 0 0 0-13-9 10 10 0 0 0 0 17h7a8 8 0 0 0 6-8z"],
-		["#92400e", "M22 17a10 10 0 0 1 20 0c0 6-4 9-10 9s-10-3-10-9z"]
-	],
-	breakfast: [
-		["#fff", "M9 33C5 22 15 15 23 17c3-8 19-8 22 1 9-1 15 8 10 16 3 10-8 17-16 13-6 7-18 5-19-3-8 0-13-5-11-11z"],
-		["#f59e0b", "M21 31a11 11 0 1 0 22 0 11 11 0 1 0-22 0"],
-		["#fde68a", "M25 28a7 7 0 0 1 7-5c-2 2-4 3-5 6z"]
-	],
-	plate: [
-		["#fff", "M10 34a22 22 0 1 0 44 0 22 22 0 1 0-44 0"],
-		["#f9d5dc", "M17 34a15 15 0 1 0 30 0 15 15 0 1 0-30 0"],
-		["#be123c", "M27 30c2-5 9-5 11 0 5 1 5 8 0 9-2 4-9 4-11 0-5-1-5-8 0-9z"],
-		["#16a34a", "M31 25l4-6 3 5-4 3z"]
-	]
-};
-var WORDS = [
-	["ramen", /ramen|noodle|nudel|fideo|massa chin|nouille|chin|korea|corea|coréen|vietnam|thai|asia|dim sum/],
-	["sushi", /sushi|japan|japon/],
-	["pizza", /pizz|ital|pasta/],
-	["burger", /burger|hambur|americ|amerik|sandwich|sándwich|bocadill|kebab|döner/],
-	["taco", /taco|mexi|tex-mex|burrito|falafel|leban|liban/],
-	["curry", /curry|caril|afri|verdean|indi|nepal|pakist/],
-	["fish", /fish|fisch|pescad|peixe|poisson|seafood|marisc|meeres|fruits de mer|poke|peru|portug/],
-	["chicken", /chicken|wings|hähn|pollo|frango|poulet|grill|bbq|churrasc|steak/],
-	["salad", /salad|greek|grie|grec|grego|salat|ensalad|bowl|healthy|gesund/],
-	["leaf", /vegan|veget/],
-	["ice", /ice cream|eis\b|helad|gelad|glace|gelat/],
-	["cake", /cake|waffle|cr[eê]pe|kuchen|pastel|bolo|gâteau|dessert|postre|sobremesa|bak|bäck|panad|pastr/],
-	["breakfast", /breakfast|frühst|desayun|pequeno|petit-déj|brunch|caf|kaff|coffee/]
-];
-var dishOf$1 = (cuisines) => {
-	return cuisines.map((cuisine) => cuisine.toLowerCase().replaceAll("_", " ")).map((word) => WORDS.find(([, pattern]) => pattern.test(word))).find((one) => one !== void 0)?.[0] ?? "plate";
-};
-// src/ui/picture.tsx
-var Picture = ({ src, cuisines = [], alt = "", size = "plain" }) => {
-	const isLost = useSignal(false);
-	if (src && !isLost.value) {
-		const lose = () => {
-			isLost.value = true;
-		};
-		return a("img", {
-			class: `picture ${size}`,
-			src,
-			alt,
-			loading: "lazy",
-			decoding: "async",
-			onError: lose
-		});
-	}
-	return a(Drawn, {
-		cuisine: dishOf$1(cuisines),
-		size
-	});
-};
-var Drawn = ({ cuisine, size }) => a("span", {
-	class: `picture drawn ${size} ${cuisine}`,
-	"aria-hidden": "true",
-	children: a("svg", {
-		viewBox: "0 0 64 64",
-		children: [a("title", { children: cuisine }), DISHES[cuisine].map(([fill, line]) => a("path", {
-			fill,
-			d: line
-		}, line))]
-	})
-});
-// src/kitchen/menu/new-key.ts
-var newKey = () => `new-${drawKey().slice(0, 16)}`;
-// src/kitchen/menu/category-sheet.tsx
-var CategorySheet = (props) => {
-	const { category, onClose } = props;
-	const title = useText(written(category?.title));
-	const problem = useSignal();
-	const save = async () => {
-		const words = rewritten(category?.title, title.value);
-		if (Object.keys(words).length === 0) {
-			problem.value = m("name_missing");
-			return;
-		}
-		const before = category ? {
-			...strip(category),
-			dishes: category.dish_ids
-		} : {
-			ref: newKey(),
-			dishes: [],
-			title: {}
-		};
-		problem.value = await change(putCategory({
-			...before,
-			title: words
-		}));
-		if (!problem.value) onClose();
-	};
-	const drop = async () => {
-		problem.value = await change(dropCategory(category?.category_id ?? ""));
-		if (!problem.value) onClose();
-	};
-	return a(Sheet, {
-		title: category ? named(category.title) : m("add_category"),
-		onClose,
-		foot: a(Button, {
-			kind: "main",
-			large: true,
-			wide: true,
-			onPress: save,
-			children: m("save")
-		}),
-		children: [a(Field, {
-			label: m("name"),
-			value: title,
-			maxLength: 200,
-			problem: problem.value
-		}), category && category.dish_ids.length === 0 && a(Button, {
-			kind: "bad",
-			onPress: drop,
-			children: m("remove_category")
-		})]
-	});
-};
-var strip = ({ dish_ids: _, ...category }) => category;
-// src/ui/smaller-photo.ts
-var LONGEST_SIDE = 1600;
-var QUALITY = .82;
-var smallerPhoto = async (file) => {
-	const picture = await createImageBitmap(file).catch(() => void 0);
-	if (!picture) return void 0;
-	const scale = Math.min(1, LONGEST_SIDE / Math.max(picture.width, picture.height));
-	const canvas = document.createElement("canvas");
-	canvas.width = Math.round(picture.width * scale);
-	canvas.height = Math.round(picture.height * scale);
-	const context = canvas.getContext("2d");
-	if (!context) return void 0;
-	context.fillStyle = "#fff";
-	context.fillRect(0, 0, canvas.width, canvas.height);
-	context.drawImage(picture, 0, 0, canvas.width, canvas.height);
-	picture.close();
-	return new Promise((resolve) => {
-		canvas.toBlob((photo) => resolve(photo ?? void 0), "image/jpeg", QUALITY);
-	});
-};
-// src/ui/photo-input.tsx
-var PhotoInput = ({ label, value, onChange, camera }) => {
-	const problem = useSignal();
-	const shown = useSignal();
-	y$2(() => {
-		const address = value && URL.createObjectURL(value);
-		shown.value = address;
-		return () => address && URL.revokeObjectURL(address);
-	}, [value, shown]);
-	const take = async (input) => {
-		const [file] = input.files ?? [];
-		if (!file) return;
-		const photo = await smallerPhoto(file);
-		problem.value = photo ? void 0 : shared("photo_unreadable");
-		if (photo) onChange(photo);
-		input.value = "";
-	};
-	return a("div", {
-		class: "photo",
-		children: [
-			shown.value && a("img", {
-				src: shown.value,
-				alt: label ?? shared("other_photo")
-			}),
-			a("label", {
-				class: value ? "button" : "take",
-				children: [
-					a("input", {
-						type: "file",
-						accept: "image/*",
-						capture: camera ? "environment" : void 0,
-						onChange: ({ currentTarget }) => take(currentTarget)
-					}),
-					a(Icon, { name: "camera" }),
-					value ? shared("other_photo") : label ?? shared("add_photo")
-				]
-			}),
-			value && a("button", {
-				type: "button",
-				class: "button quiet",
-				onClick: () => onChange(void 0),
-				children: shared("remove_photo")
-			}),
-			problem.value && a("p", {
-				class: "problem",
-				role: "alert",
-				children: [a(Icon, { name: "alert" }), problem.value]
-			})
-		]
-	});
-};
+// src/core/texts/kitchen-coupons/index.ts
+var c = speakLoaded("kitchen-coupons");
 // src/kitchen/manage/amount.ts
+var AMOUNT_MOST = 1e8;
 var currency = () => city().value?.currency ?? "EUR";
 var typed = (amount) => {
 	const decimals = decimalsOf(currency());
@@ -8972,1314 +8355,10 @@ var typed = (amount) => {
 	return (amount / 10 ** decimals).toFixed(decimals).replace(".", point);
 };
 var read$3 = (text) => {
-	return amountOf(text, currency())?.amount;
+	const amount = amountOf(text, currency());
+	return amount && amount.amount <= 1e8 ? amount.amount : void 0;
 };
-// src/kitchen/menu/dish-form.ts
-var useDishForm = (dish) => ({
-	title: useText(written(dish?.title)),
-	description: useText(written(dish?.description)),
-	price: useText(dish ? typed(dish.price.amount) : ""),
-	photo: useSignal(),
-	keepsPicture: useSignal(Boolean(dish?.image)),
-	statement: useSignal(),
-	diet: useSignal(dish?.diet ?? []),
-	questions: useSignal(dish?.option_group_ids ?? []),
-	isHidden: useSignal(dish?.hidden ?? false),
-	hasAlcohol: useSignal(dish?.alcohol ?? false),
-	age: useSignal(dish?.min_age ?? 0),
-	taxClass: useSignal(dish?.tax_class),
-	wrong: useSignal({})
-});
-var before = (menu, dish) => writtenOf(menu).dishes.find((one) => keyOf(one) === dish?.dish_id);
-var dishOf = async (form, menu, dish) => {
-	const title = rewritten(dish?.title, form.title.value);
-	const price = read$3(form.price.value);
-	const hasName = Object.keys(title).length > 0;
-	form.wrong.value = {
-		title: hasName ? void 0 : m("name_missing"),
-		price: price === void 0 ? m("price_wrong") : void 0
-	};
-	if (!hasName || price === void 0) return void 0;
-	const known = before(menu, dish);
-	return {
-		...known ? { dish_id: known.dish_id } : { ref: newKey() },
-		title,
-		description: rewritten(dish?.description, form.description.value),
-		price,
-		image: await pictureOf(form, known),
-		...form.statement.value,
-		diet: form.diet.value,
-		option_groups: form.questions.value,
-		hidden: form.isHidden.value,
-		alcohol: form.hasAlcohol.value,
-		min_age: form.age.value,
-		tax_class: form.taxClass.value
-	};
-};
-var pictureOf = async ({ photo, keepsPicture }, known) => {
-	if (photo.value) return (await call("POST /v1/images", { body: photo.value })).hash;
-	return keepsPicture.value ? known?.image : null;
-};
-// src/kitchen/menu/statement-field.tsx
-var STATES$1 = ["not_stated", "no_allergens"];
-var isAllergen = (choice) => !STATES$1.some((one) => one === choice);
-var statementOf = (choices) => {
-	const newest = choices.at(-1) ?? "not_stated";
-	return {
-		allergens: isAllergen(newest) ? choices.filter(isAllergen) : [],
-		no_allergens: newest === "no_allergens"
-	};
-};
-var StatementField = ({ label, value, named = [], isAddition, onChange }) => {
-	const { allergens = [] } = value;
-	const state = value.no_allergens ? "no_allergens" : "not_stated";
-	const missed = named.filter((one) => !allergens.includes(one)).map(allergen);
-	return a("div", {
-		class: "wrapped",
-		children: a(AnyOf, {
-			chips: true,
-			label,
-			hint: m("allergens_hint"),
-			problem: missed.length > 0 ? m("named_not_declared", { allergens: list(missed) }) : void 0,
-			values: allergens.length > 0 ? allergens : [state],
-			options: [...(isAddition ? [] : STATES$1).map((one) => ({
-				value: one,
-				text: m(one)
-			})), ...ALLERGENS.map((one) => ({
-				value: one,
-				text: allergen(one)
-			}))],
-			onChange: (choices) => onChange(statementOf(choices))
-		})
-	});
-};
-// src/kitchen/menu/dish-sheet.tsx
-var STANDARD = "standard";
-var ADULT = 18;
-var AGES = [
-	16,
-	17,
-	ADULT,
-	19,
-	20,
-	21,
-	25
-];
-var DishSheet = ({ menu, dish, category, onClose }) => {
-	const form = useDishForm(dish);
-	const place = useSignal(category?.category_id ?? menu.categories[0]?.category_id ?? "");
-	const { wrong } = form;
-	const save = async () => {
-		try {
-			const changed = await dishOf(form, menu, dish);
-			if (!changed) return;
-			wrong.value = { all: await change(putDish(changed, place.value)) };
-			if (!wrong.value.all) onClose();
-		} catch (error) {
-			wrong.value = { all: explain(error).text };
-		}
-	};
-	const drop = async (it) => {
-		const known = before(menu, it);
-		wrong.value = { all: await change(dropDish(it.dish_id)) };
-		if (wrong.value.all || !known) return;
-		onClose();
-		const undo = () => change(putDish(known, place.value));
-		toast({
-			text: m("dish_removed", { name: named(it.title) }),
-			action: {
-				text: m("undo"),
-				onPress: undo
-			}
-		});
-	};
-	const usedBy = menu.option_groups.filter(({ options }) => dish && options.some((one) => one.dish_id === dish.dish_id)).map(({ title }) => named(title));
-	return a(Sheet, {
-		aside: true,
-		title: dish ? named(dish.title) : m("add_dish"),
-		onClose,
-		foot: a(Button, {
-			kind: "main",
-			large: true,
-			wide: true,
-			onPress: save,
-			children: m("save")
-		}),
-		children: [
-			a(Problem, { text: wrong.value.all }),
-			a(Words, {
-				form,
-				dish
-			}),
-			a(Select, {
-				label: m("category"),
-				value: place.value,
-				options: menu.categories.map(({ category_id: value, title }) => ({
-					value,
-					text: named(title)
-				})),
-				onChange: into(place)
-			}),
-			a(TaxClass, { form }),
-			a(Pictured, {
-				form,
-				dish
-			}),
-			menu.option_groups.length > 0 && a(Questions$1, {
-				menu,
-				chosen: form.questions
-			}),
-			a(Facts, {
-				form,
-				dish: menu.dishes.find((one) => one.dish_id === dish?.dish_id)
-			}),
-			usedBy.length > 0 && a("p", {
-				class: "soft",
-				children: m("dish_is_option", { names: list(usedBy) })
-			}),
-			dish && a(Button, {
-				kind: "bad",
-				disabled: usedBy.length > 0,
-				onPress: () => drop(dish),
-				children: m("remove_dish")
-			})
-		]
-	});
-};
-var Words = ({ form: { title, price, description, wrong }, dish }) => a($, { children: [
-	a(Field, {
-		label: m("name"),
-		value: title,
-		maxLength: 200,
-		problem: wrong.value.title
-	}),
-	a(Field, {
-		label: m("price"),
-		value: price,
-		inputMode: "decimal",
-		problem: wrong.value.price,
-		hint: dish?.prices_by?.length ? m("other_prices") : void 0
-	}),
-	a(Field, {
-		optional: true,
-		label: m("description"),
-		value: description,
-		lines: 3,
-		maxLength: 2e3
-	})
-] });
-var Pictured = ({ form: { photo, keepsPicture }, dish }) => {
-	const shown = dish?.image?.urls[1];
-	const drop = () => {
-		keepsPicture.value = false;
-	};
-	return a($, { children: [shown && keepsPicture.value && !photo.value && a($, { children: [a(Picture, {
-		size: "wide",
-		src: addressOf$1(shown.url),
-		alt: m("picture")
-	}), a(Button, {
-		kind: "quiet",
-		onPress: drop,
-		children: m("remove_picture")
-	})] }), a(PhotoInput, {
-		value: photo.value,
-		onChange: into(photo)
-	})] });
-};
-var Questions$1 = ({ menu, chosen }) => a(AnyOf, {
-	label: m("questions"),
-	values: chosen.value,
-	options: menu.option_groups.map(({ option_group_id: value, title, options }) => ({
-		value,
-		text: a("bdi", { children: named(title) }),
-		detail: options.map((option) => named(option.title)).join(", ")
-	})),
-	onChange: into(chosen)
-});
-var TaxClass = ({ form: { taxClass } }) => {
-	y$2(() => void taxes.refresh(), []);
-	const classes = taxes.content().value?.classes;
-	if (!classes) return null;
-	return a(Select, {
-		label: m("tax_class"),
-		value: Object.keys(classes).find((name) => name === taxClass.value) ?? STANDARD,
-		options: Object.entries(classes).map(([value, rate]) => ({
-			value,
-			text: `${value === STANDARD ? m("tax_standard") : value} · ${taxRate(rate)}`
-		})),
-		onChange: (value) => {
-			taxClass.value = value;
-		}
-	});
-};
-var Age = ({ form: { hasAlcohol, age } }) => {
-	const ages = [...new Set([
-		...hasAlcohol.value ? [] : [0],
-		...AGES,
-		age.value
-	])];
-	return a($, { children: [a(Switch, {
-		label: m("alcohol"),
-		detail: m("alcohol_hint"),
-		on: hasAlcohol.value,
-		onChange: (on) => {
-			hasAlcohol.value = on;
-			age.value = on ? age.value || ADULT : 0;
-		}
-	}), a(Select, {
-		label: m("min_age"),
-		value: `${age.value}`,
-		options: ages.sort((a, b) => a - b).map((years) => ({
-			value: `${years}`,
-			text: years > 0 ? `${years}` : m("any_age")
-		})),
-		onChange: (value) => {
-			age.value = Number(value);
-		}
-	})] });
-};
-var Facts = ({ form, dish }) => a($, { children: [
-	a(StatementField, {
-		label: m("allergens"),
-		value: form.statement.value ?? dish ?? {},
-		named: dish?.named_allergens,
-		onChange: into(form.statement)
-	}),
-	a("div", {
-		class: "wrapped",
-		children: a(AnyOf, {
-			chips: true,
-			label: m("diets"),
-			values: form.diet.value,
-			options: DIETS.map((value) => ({
-				value,
-				text: diet(value)
-			})),
-			onChange: into(form.diet)
-		})
-	}),
-	a(Age, { form }),
-	a(Switch, {
-		label: m("hide"),
-		detail: m("hide_hint"),
-		on: form.isHidden.value,
-		onChange: into(form.isHidden)
-	})
-] });
-// src/kitchen/menu/review.tsx
-var DISHES_NAMED = 5;
-var idOf = (part) => "option_id" in part ? part.option_id : part.dish_id;
-var flawOf = (part) => {
-	const contents = contentsOf(part);
-	if (!contents.isStated) return "missing";
-	return contents.named.length > 0 ? "doubtful" : void 0;
-};
-var FLAWS = ["missing", "doubtful"];
-var stepsOf = (menu, flaw) => {
-	const sorted = dishesInOrder(menu);
-	const used = sorted.flatMap((dish) => groupsOf(menu, dish));
-	const dishes = sorted.map((dish) => ({
-		title: named(dish.title),
-		detail: named(dish.description),
-		parts: [dish]
-	}));
-	const groups = [...new Set([...used, ...menu.option_groups])].map((group) => ({
-		title: named(group.title),
-		detail: sorted.filter((dish) => dish.option_group_ids.includes(group.option_group_id)).slice(0, DISHES_NAMED).map((dish) => named(dish.title)).join(", "),
-		parts: group.options.filter((option) => !option.dish_id)
-	}));
-	return [...dishes, ...groups].map((step) => ({
-		...step,
-		parts: step.parts.filter((part) => flawOf(part) === flaw)
-	})).filter(({ parts }) => parts.length > 0);
-};
-var FlawBadge = ({ of }) => {
-	const flaw = FLAWS.find((one) => of.some((part) => flawOf(part) === one));
-	if (!flaw) return null;
-	return a("span", {
-		class: "flaw",
-		children: a(Badge, {
-			kind: "warm",
-			icon: "alert",
-			children: m(`allergens_${flaw}`)
-		})
-	});
-};
-var Review = ({ menu }) => {
-	const steps = useSignal([]);
-	const show = (next) => () => {
-		steps.value = next;
-	};
-	const [step] = steps.value;
-	return a($, { children: [FLAWS.map((flaw) => {
-		const open = stepsOf(menu, flaw);
-		const count = open.flatMap(({ parts }) => parts).length;
-		return count === 0 ? null : a("div", {
-			class: "card side wrap",
-			children: [a("p", { children: m(`count_${flaw}`, { count }) }), a(Button, {
-				icon: "shield",
-				onPress: show(open),
-				children: m(`review_${flaw}`)
-			})]
-		}, flaw);
-	}), step && a(ReviewSheet, {
-		step,
-		left: steps.value.length,
-		onNext: () => {
-			steps.value = steps.value.filter((one) => one !== step);
-		},
-		onClose: show([])
-	}, steps.value.length)] });
-};
-var ReviewSheet = ({ step: { title, detail, parts }, left, onNext, onClose }) => {
-	const given = useSignal({});
-	const problem = useSignal();
-	const state = (part, statement) => {
-		given.value = {
-			...given.value,
-			[idOf(part)]: statement
-		};
-	};
-	const save = async () => {
-		problem.value = await change(putStatements(given.value));
-		if (!problem.value) onNext();
-	};
-	const arePlain = parts.length > 1 && contentsOf(...parts).named.length === 0;
-	const isUntouched = Object.keys(given.value).length === 0;
-	const stateNone = () => {
-		for (const part of parts) state(part, {
-			allergens: [],
-			no_allergens: true
-		});
-	};
-	return a(Sheet, {
-		aside: true,
-		title,
-		onClose,
-		foot: a($, { children: [a(Button, {
-			large: true,
-			onPress: onNext,
-			children: m("review_skip")
-		}), a(Button, {
-			kind: "main",
-			large: true,
-			wide: true,
-			disabled: isUntouched,
-			onPress: save,
-			children: m("save")
-		})] }),
-		children: [
-			a(Problem, { text: problem.value }),
-			a("p", {
-				class: "soft small",
-				children: m("review_left", { count: left })
-			}),
-			detail && a("p", { children: a("bdi", { children: detail }) }),
-			arePlain && a(Button, {
-				disabled: !isUntouched,
-				onPress: stateNone,
-				children: m("none_in_all", { names: parts.map((part) => named(part.title)).join(", ") })
-			}),
-			parts.map((part) => a(StatementField, {
-				label: "option_id" in part ? named(part.title) : m("allergens"),
-				value: given.value[idOf(part)] ?? part,
-				named: part.named_allergens,
-				onChange: (statement) => state(part, statement)
-			}, idOf(part)))
-		]
-	});
-};
-// src/kitchen/menu/menu-page.tsx
-var MenuPage = () => {
-	const { value, at, error } = menu.content();
-	y$2(() => void menu.refresh(), []);
-	return a(Loaded, {
-		value,
-		at,
-		problem: error === void 0 ? void 0 : explain(error).text,
-		onRetry: menu.refresh,
-		children: (known) => a(Sections, { menu: known })
-	});
-};
-var Sections = ({ menu: known }) => {
-	const opened = useSignal();
-	const isSorting = useSignal(false);
-	const open = (it) => () => {
-		opened.value = it;
-	};
-	const close = () => {
-		opened.value = void 0;
-	};
-	const dishes = new Map(known.dishes.map((dish) => [dish.dish_id, dish]));
-	const isEmpty = known.categories.length === 0;
-	return a("div", {
-		class: "menu-page",
-		children: [
-			a("div", {
-				class: "side wrap",
-				children: [
-					!isEmpty && a($, { children: [a(Button, {
-						kind: "main",
-						icon: "add",
-						onPress: open({ what: "dish" }),
-						children: m("add_dish")
-					}), a(Button, {
-						pressed: isSorting.value,
-						onPress: () => {
-							isSorting.value = !isSorting.value;
-						},
-						children: m("sort")
-					})] }),
-					a(Button, {
-						onPress: open({ what: "category" }),
-						children: m("add_category")
-					}),
-					a(ButtonLink, {
-						href: pages.to("questions"),
-						children: m("questions")
-					}),
-					a(ButtonLink, {
-						href: pages.to("file"),
-						children: m("from_file")
-					})
-				]
-			}),
-			isEmpty && a(Empty, {
-				icon: "list",
-				title: m("menu_empty"),
-				children: m("menu_empty_hint")
-			}),
-			a(Review, { menu: known }),
-			languages().length > 1 && !isEmpty && a(Select, {
-				label: m("texts_in"),
-				value: writing(),
-				options: languages(),
-				onChange: write
-			}),
-			known.categories.map((category) => a(Section, {
-				category,
-				dishes: category.dish_ids.flatMap((id) => dishes.get(id) ?? []),
-				isSorting: isSorting.value,
-				onOpen: open({
-					what: "category",
-					category
-				}),
-				onDish: (dish) => open({
-					what: "dish",
-					dish,
-					category
-				})()
-			}, category.category_id)),
-			opened.value?.what === "dish" && a(DishSheet, {
-				menu: known,
-				...opened.value,
-				onClose: close
-			}),
-			opened.value?.what === "category" && a(CategorySheet, {
-				category: opened.value.category,
-				onClose: close
-			})
-		]
-	});
-};
-var Section = ({ category, dishes, isSorting, onOpen, onDish }) => {
-	const name = named(category.title);
-	return a("section", {
-		class: "stack",
-		"aria-label": name,
-		children: [
-			a("div", {
-				class: "side",
-				children: [a("h2", {
-					class: "grow",
-					children: a("bdi", { children: name })
-				}), isSorting ? a(Moves, {
-					name,
-					move: (by) => moveCategory(category.category_id, by)
-				}) : a(Button, {
-					icon: "edit",
-					kind: "quiet",
-					label: m("edit_category", { name }),
-					onPress: onOpen
-				})]
-			}),
-			dishes.length === 0 && a("p", {
-				class: "soft",
-				children: m("category_empty")
-			}),
-			a(Rows$1, { children: dishes.map((dish) => a(DishRow, {
-				dish,
-				isSorting,
-				onOpen: () => onDish(dish)
-			}, dish.dish_id)) })
-		]
-	});
-};
-var DishRow = (props) => {
-	const { dish, isSorting, onOpen } = props;
-	const name = named(dish.title);
-	const [smallest] = dish.image?.urls ?? [];
-	return a(Row, {
-		pale: dish.hidden,
-		picture: a(Picture, {
-			size: "small",
-			src: smallest && addressOf$1(smallest.url),
-			cuisines: [name, ...house.content().value?.cuisines ?? []]
-		}),
-		title: a($, { children: [
-			a("bdi", { children: name }),
-			" ",
-			a(FlawBadge, { of: [dish] })
-		] }),
-		detail: a("bdi", { children: named(dish.description) }),
-		end: isSorting ? a(Moves, {
-			name,
-			move: (by) => moveDish(dish.dish_id, by)
-		}) : a($, { children: [dish.hidden && a(Badge, { children: m("hidden") }), a("span", {
-			class: "number strong",
-			children: money(dish.price)
-		})] }),
-		onPress: isSorting ? void 0 : onOpen
-	});
-};
-var Moves = ({ name, move }) => {
-	const go = (by) => async () => {
-		const text = await change(move(by));
-		if (text) toast({
-			text,
-			kind: "bad"
-		});
-	};
-	return a("span", {
-		class: "moves",
-		children: [a(Button, {
-			icon: "up",
-			label: m("move_up", { name }),
-			onPress: go(-1)
-		}), a(Button, {
-			icon: "down",
-			label: m("move_down", { name }),
-			onPress: go(1)
-		})]
-	});
-};
-// src/ui/stepper.tsx
-var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
-	class: "stepper",
-	role: "group",
-	"aria-label": name,
-	children: [
-		a("button", {
-			type: "button",
-			"aria-label": shared("one_less", { name }),
-			disabled: value <= least,
-			onClick: () => onChange(value - 1),
-			children: a(Icon, { name: "less" })
-		}),
-		a("output", {
-			class: "number",
-			children: count$1(value)
-		}),
-		a("button", {
-			type: "button",
-			"aria-label": shared("one_more", { name }),
-			disabled: value >= most,
-			onClick: () => onChange(value + 1),
-			children: a(Icon, { name: "add" })
-		})
-	]
-});
-// src/kitchen/menu/option-facts.tsx
-var preview = (facts, dish, suggested) => {
-	const declared = [...new Set([...dish?.allergens ?? [], ...facts.allergens ?? []])];
-	const isStated = dish ? contentsOf(dish).isStated : declared.length > 0 || Boolean(facts.no_allergens);
-	return {
-		declared,
-		named: suggested.filter((one) => !declared.includes(one)),
-		isStated,
-		age: dish?.min_age ?? 0
-	};
-};
-var OptionFacts = ({ menu, facts, suggested = [], onChange }) => {
-	const isOpen = useSignal(false);
-	const dish = menu.dishes.find(({ dish_id: id }) => id === facts.dish);
-	const contents = preview(facts, dish, suggested);
-	const link = (id) => onChange({
-		dish: id || void 0,
-		no_allergens: false,
-		allergens: id ? facts.allergens : []
-	});
-	return a("details", {
-		onToggle: ({ currentTarget }) => {
-			isOpen.value = currentTarget.open;
-		},
-		children: [a("summary", { children: [
-			contentsWords(contents),
-			" ",
-			facts.default && a("b", { children: m("preselected") })
-		] }), isOpen.value && a("div", {
-			class: "stack",
-			children: [
-				a(StatementField, {
-					label: m(dish ? "further_allergens" : "allergens"),
-					value: facts,
-					named: contents.named,
-					isAddition: dish !== void 0,
-					onChange
-				}),
-				a(Select, {
-					label: m("stands_for"),
-					value: facts.dish ?? "",
-					options: [{
-						value: "",
-						text: m("no_dish")
-					}, ...dishesInOrder(menu).map(({ dish_id: value, title }) => ({
-						value,
-						text: named(title)
-					}))],
-					onChange: link
-				}),
-				a("p", {
-					class: "soft small",
-					children: m("stands_for_hint")
-				}),
-				a(Switch, {
-					label: m("preselected"),
-					on: facts.default ?? false,
-					onChange: (on) => onChange({ default: on })
-				})
-			]
-		})]
-	});
-};
-// src/kitchen/menu/question-sheet.tsx
-var answersOf = (menu, group) => group.options.map((option) => ({
-	key: option.option_id,
-	name: written(option.title),
-	price: typed(option.price.amount),
-	before: writtenOption(menu, option),
-	suggested: option.named_allergens
-}));
-var factsOf = ({ before, facts }) => ({
-	...before,
-	...facts
-});
-var nothing = () => ({
-	key: newKey(),
-	name: "",
-	price: typed(0)
-});
-var QuestionSheet = (props) => {
-	const { menu, group, onClose } = props;
-	const title = useText(written(group?.title));
-	const answers = useSignal(group ? answersOf(menu, group) : [nothing(), nothing()]);
-	const isNeeded = useSignal((group?.min ?? 0) > 0);
-	const most = useSignal(group?.max ?? 1);
-	const problem = useSignal();
-	const save = async () => {
-		const words = rewritten(group?.title, title.value);
-		const options = answers.value.map(optionOf);
-		if (!(Object.keys(words).length > 0 && options.length > 0) || options.some((option) => option === void 0)) {
-			problem.value = m("question_incomplete");
-			return;
-		}
-		const min = isNeeded.value ? Math.max(1, group?.min ?? 1) : 0;
-		const max = Math.max(most.value, min);
-		const numbers = {
-			min,
-			max,
-			free: Math.min(group?.free ?? 0, max)
-		};
-		const key = group ? { option_group_id: group.option_group_id } : { ref: newKey() };
-		const answered = options.flatMap((option) => option ?? []);
-		if (answers.value.filter((answer) => factsOf(answer).default).length > max) {
-			problem.value = m("too_many_preselected");
-			return;
-		}
-		problem.value = await change(putGroup({
-			...key,
-			...numbers,
-			title: words,
-			options: answered
-		}));
-		if (!problem.value) onClose();
-	};
-	const drop = async () => {
-		problem.value = await change(dropGroup(group?.option_group_id ?? ""));
-		if (!problem.value) onClose();
-	};
-	return a(Sheet, {
-		aside: true,
-		title: group ? named(group.title) : m("add_question"),
-		onClose,
-		foot: a(Button, {
-			kind: "main",
-			large: true,
-			wide: true,
-			onPress: save,
-			children: m("save")
-		}),
-		children: [
-			a(Problem, { text: problem.value }),
-			a(Field, {
-				label: m("question"),
-				hint: m("question_hint"),
-				value: title,
-				maxLength: 200
-			}),
-			a(Switch, {
-				label: m("needs_answer"),
-				on: isNeeded.value,
-				onChange: into(isNeeded)
-			}),
-			a("div", {
-				class: "side",
-				children: [a("span", {
-					class: "grow strong",
-					children: m("at_most")
-				}), a(Stepper, {
-					name: m("at_most"),
-					least: 1,
-					value: most.value,
-					onChange: into(most)
-				})]
-			}),
-			a(Answers, {
-				menu,
-				answers
-			}),
-			group && a(Button, {
-				kind: "bad",
-				onPress: drop,
-				children: m("remove_question")
-			})
-		]
-	});
-};
-var Answers = ({ menu, answers }) => {
-	const put = (place, changed) => {
-		answers.value = answers.value.map((one, at) => at === place ? {
-			...one,
-			...changed
-		} : one);
-	};
-	const up = (place) => () => {
-		answers.value = moved(answers.value, place, -1);
-	};
-	const drop = (answer) => () => {
-		answers.value = answers.value.filter((one) => one !== answer);
-	};
-	const add = () => {
-		answers.value = [...answers.value, nothing()];
-	};
-	return a($, { children: [
-		a("h3", { children: m("answers") }),
-		a("ul", {
-			class: "answers",
-			children: answers.value.map((answer, place) => a(AnswerRow, {
-				menu,
-				answer,
-				onChange: (changed) => put(place, changed),
-				onUp: place > 0 ? up(place) : void 0,
-				onDrop: drop(answer)
-			}, answer.key))
-		}),
-		a(Button, {
-			icon: "add",
-			onPress: add,
-			children: m("add_answer")
-		})
-	] });
-};
-var optionOf = ({ key, name, price, before, facts }) => {
-	const title = rewritten(before?.title, name);
-	const amount = read$3(price);
-	if (Object.keys(title).length === 0 || amount === void 0) return void 0;
-	return {
-		...before ? { option_id: key } : { ref: key },
-		...facts,
-		title,
-		price: amount
-	};
-};
-var AnswerRow = ({ menu, answer, onChange, onUp, onDrop }) => {
-	const name = useText(answer.name);
-	const price = useText(answer.price);
-	return a("li", { children: [
-		a(Field, {
-			label: m("answer"),
-			value: name,
-			onInput: (text) => onChange({ name: text })
-		}),
-		a(Field, {
-			label: m("costs_more"),
-			value: price,
-			inputMode: "decimal",
-			onInput: (text) => onChange({ price: text })
-		}),
-		a(Button, {
-			icon: "up",
-			label: m("move_up", { name: answer.name }),
-			disabled: !onUp,
-			onPress: () => onUp?.()
-		}),
-		a(Button, {
-			icon: "close",
-			label: m("remove_answer", { name: answer.name }),
-			onPress: onDrop
-		}),
-		a(OptionFacts, {
-			menu,
-			facts: factsOf(answer),
-			suggested: answer.suggested,
-			onChange: (facts) => onChange({ facts: {
-				...answer.facts,
-				...facts
-			} })
-		})
-	] });
-};
-// src/kitchen/menu/questions-page.tsx
-var QuestionsPage = () => {
-	const { value, at, error } = menu.content();
-	y$2(() => void menu.refresh(), []);
-	return a(Loaded, {
-		value,
-		at,
-		problem: error === void 0 ? void 0 : explain(error).text,
-		onRetry: menu.refresh,
-		children: (known) => a(Questions, { menu: known })
-	});
-};
-var Questions = ({ menu: known }) => {
-	const opened = useSignal();
-	const open = (group) => () => {
-		opened.value = { group };
-	};
-	const add = a(Button, {
-		kind: "main",
-		icon: "add",
-		onPress: open(),
-		children: m("add_question")
-	});
-	const groups = known.option_groups;
-	return a("div", {
-		class: "menu-page",
-		children: [groups.length === 0 ? a(Empty, {
-			icon: "list",
-			title: m("no_questions"),
-			action: add,
-			children: m("no_questions_hint")
-		}) : a($, { children: [
-			a("div", {
-				class: "side",
-				children: add
-			}),
-			a(Review, { menu: known }),
-			a(Rows$1, { children: groups.map((group) => a(Row, {
-				title: a($, { children: [
-					a("bdi", { children: named(group.title) }),
-					" ",
-					a(FlawBadge, { of: group.options })
-				] }),
-				detail: a("bdi", { children: group.options.map((option) => named(option.title)).join(", ") }),
-				end: a("span", {
-					class: "soft",
-					children: m("dishes", { count: dishesWith(known, group) })
-				}),
-				onPress: open(group)
-			}, group.option_group_id)) })
-		] }), opened.value && a(QuestionSheet, {
-			menu: known,
-			group: opened.value.group,
-			onClose: () => {
-				opened.value = void 0;
-			}
-		})]
-	});
-};
-var dishesWith = (known, { option_group_id: id }) => known.dishes.filter(({ option_group_ids: ids }) => ids.includes(id)).length;
-// src/kitchen/stock/stock-page.tsx
-var StockPage = () => {
-	const { value, at, error } = stock.content();
-	return a(Loaded, {
-		value,
-		at,
-		problem: error === void 0 ? void 0 : explain(error).text,
-		onRetry: stock.refresh,
-		children: (lines) => lines.length === 0 ? a(Empty, {
-			icon: "pot",
-			title: t("no_dishes"),
-			children: t("no_dishes_hint")
-		}) : a(Lines$1, { lines })
-	});
-};
-var Lines$1 = ({ lines }) => {
-	const wanted = useText();
-	const counted = useSignal();
-	const word = wanted.value.trim().toLowerCase();
-	const places = A$1(() => sorted(lines).map(idOf$1), [lines.length]);
-	const found = lines.filter(({ title, state }) => state !== "hidden" && named(title).toLowerCase().includes(word)).sort((one, other) => places.indexOf(idOf$1(one)) - places.indexOf(idOf$1(other)));
-	return a("div", {
-		class: "stock",
-		children: [
-			a(Field, {
-				bare: true,
-				type: "search",
-				icon: "search",
-				label: t("find_dish"),
-				placeholder: t("find_dish"),
-				value: wanted
-			}),
-			a("p", {
-				class: "soft",
-				children: t(found.length === 0 ? "none_found" : "touch_to_take_off")
-			}),
-			a("ul", { children: found.map((line) => a(Line, {
-				line,
-				onCount: () => {
-					counted.value = line;
-				}
-			}, idOf$1(line))) }),
-			counted.value && a(CountSheet, {
-				line: counted.value,
-				onClose: () => {
-					counted.value = void 0;
-				}
-			})
-		]
-	});
-};
-var Line = ({ line, onCount }) => {
-	const isSending = useSignal(false);
-	const out = isOut(line);
-	const name = named(line.title);
-	const turn = async () => {
-		if (isSending.value) return;
-		isSending.value = true;
-		const off = {
-			...bringBack(line),
-			state: "out_of_stock",
-			until: UNTIL_MORNING
-		};
-		const text = await changeStock([out ? bringBack(line) : off]);
-		if (text) toast({
-			text,
-			kind: "bad"
-		});
-		isSending.value = false;
-	};
-	return a("li", {
-		class: out ? "dish out" : "dish",
-		children: [a("button", {
-			type: "button",
-			"aria-pressed": out,
-			"aria-busy": isSending.value,
-			onClick: turn,
-			children: [a("span", {
-				class: "grow",
-				children: [a("bdi", {
-					class: "name",
-					children: name
-				}), a("span", {
-					class: "state",
-					children: stateOf(line)
-				})]
-			}), isSending.value ? a("span", { class: "busy" }) : a(Icon, { name: out ? "close" : "check" })]
-		}), a(Button, {
-			label: t("count_dish", { dish: name }),
-			onPress: onCount,
-			children: t("count")
-		})]
-	});
-};
-var stateOf = (line) => {
-	const { until, left } = line;
-	if (isOut(line)) return until ? t("out_until", {
-		day: day(until),
-		time: time$1(until)
-	}) : t("sold_out");
-	return left == null ? t("there") : t("portions_left", { count: left });
-};
-var CountSheet = ({ line, onClose }) => {
-	const count = useSignal(line.left ?? 5);
-	const problem = useSignal();
-	const name = named(line.title);
-	const change = async (state) => {
-		const quantity = state === "quantity" ? count.value : void 0;
-		problem.value = await changeStock([{
-			...bringBack(line),
-			state,
-			quantity
-		}]);
-		if (!problem.value) onClose();
-	};
-	return a(Sheet, {
-		title: name,
-		onClose,
-		foot: a(Button, {
-			kind: "main",
-			large: true,
-			wide: true,
-			onPress: () => change("quantity"),
-			children: t("sell_so_many", { count: count.value })
-		}),
-		children: [
-			a("p", {
-				class: "soft",
-				children: t("count_hint")
-			}),
-			a(Problem, { text: problem.value }),
-			a("div", {
-				class: "portions",
-				children: [a(Stepper, {
-					name,
-					value: count.value,
-					most: 999,
-					onChange: into(count)
-				}), [
-					5,
-					10,
-					20
-				].map((portions) => a(Button, {
-					pressed: count.value === portions,
-					onPress: () => {
-						count.value = portions;
-					},
-					children: a("span", {
-						class: "number",
-						children: portions
-					})
-				}, portions))]
-			}),
-			line.left != null && a(Button, {
-				large: true,
-				wide: true,
-				onPress: () => change("in_stock"),
-				children: t("do_not_count")
-			})
-		]
-	});
-};
-// src/start/shown.tsx
-var Shown = ({ name, read, waiting, children }) => {
-	const content = useContent(name, read);
-	const { value, at, error } = content;
-	return a(Loaded, {
-		value,
-		at,
-		problem: error === void 0 ? void 0 : explain(error).text,
-		onRetry: () => content.load(read),
-		waiting,
-		children
-	});
-};
-// src/kitchen/manage/paged.tsx
-var Paged = ({ name, read, children }) => {
-	const more = useSignal([]);
-	const cursor = useSignal();
-	return a(Shown, {
-		name,
-		read: () => read(),
-		children: (first) => {
-			const next = cursor.value ?? first.next_cursor ?? "";
-			const load = async () => {
-				try {
-					const { value } = await read(next);
-					more.value = [...more.value, ...value.data];
-					cursor.value = value.next_cursor ?? "";
-				} catch (error) {
-					toast({
-						text: explain(error).text,
-						kind: "bad"
-					});
-				}
-			};
-			return a($, { children: [children([...first.data, ...more.value], first), next && a(Button, {
-				onPress: load,
-				children: m("show_more")
-			})] });
-		}
-	}, name);
-};
-// src/kitchen/manage/claims-page.tsx
-var PAGE$1 = 30;
-var read$2 = (cursor) => answer("GET /v1/restaurant/{id}/claims", {
-	path: here(),
-	query: {
-		limit: PAGE$1,
-		cursor
-	}
-});
-var claimsName = () => `claims/${here().id}`;
-var refreshClaims = () => contentOf(claimsName()).load(() => read$2());
-var ClaimsPage = () => a(Paged, {
-	name: claimsName(),
-	read: read$2,
-	children: (claims) => claims.length === 0 ? a(Empty, {
-		icon: "check",
-		title: m("no_claims"),
-		children: m("no_claims_hint")
-	}) : a("ul", {
-		class: "cards",
-		children: claims.map((claim) => a(ClaimCard, { claim }, claim.claim_id))
-	})
-});
-var BADGES = {
-	open: "bad",
-	contested: "warm",
-	settled: "good"
-};
-var ClaimCard = ({ claim }) => {
-	const isContesting = useSignal(false);
-	const problem = useSignal();
-	const give = async () => {
-		problem.value = await reply(claim, { accept: true });
-	};
-	const { state, text, photos, answer: said, decision } = claim;
-	return a("li", {
-		class: "card stack",
-		children: [
-			a("div", {
-				class: "side wrap",
-				children: [a("h2", {
-					class: "grow",
-					children: [
-						m.find(`claim_${claim.kind}`) ?? claim.kind,
-						" · ",
-						numberOf(claim)
-					]
-				}), a(Badge, {
-					kind: BADGES[state] ?? "plain",
-					children: m.find(`claim_is_${state}`) ?? state
-				})]
-			}),
-			a("p", {
-				class: "soft",
-				children: date(claim.made_at)
-			}),
-			claim.lines.length > 0 && a(Lines, { claim }),
-			text && a("blockquote", { children: a("bdi", { children: text }) }),
-			photos.length > 0 && a("p", {
-				class: "soft",
-				children: m("claim_photos", { count: photos.length })
-			}),
-			said && a("p", { children: [
-				m("you_said"),
-				" ",
-				a("bdi", { children: said })
-			] }),
-			decision && a("p", { children: [
-				m("support_said"),
-				" ",
-				a("bdi", { children: decision })
-			] }),
-			problem.value && a("p", {
-				class: "problem",
-				children: problem.value
-			}),
-			state === "open" && a("div", {
-				class: "side wrap",
-				children: [
-					a(Button, {
-						kind: "main",
-						onPress: give,
-						children: m("give_back", { amount: money(claim.asked) })
-					}),
-					a(Button, {
-						onPress: () => {
-							isContesting.value = true;
-						},
-						children: m("contest")
-					}),
-					claim.answer_by && a("span", {
-						class: "soft",
-						children: m("answer_by", { time: ago(claim.answer_by) })
-					})
-				]
-			}),
-			isContesting.value && a(ContestSheet, {
-				claim,
-				onClose: () => {
-					isContesting.value = false;
-				}
-			})
-		]
-	});
-};
-var reply = async (claim, body) => {
-	try {
-		await call("POST /v1/restaurant/{id}/claims/{claim_id}/answer", {
-			path: {
-				...here(),
-				claim_id: claim.claim_id
-			},
-			body
-		});
-		await refreshClaims();
-		return;
-	} catch (error) {
-		return explain(error).text;
-	}
-};
-var Lines = ({ claim }) => {
-	const { order_id } = claim;
-	const lines = useContent(`order/${order_id}`, () => answer("GET /v1/order/{order_id}", { path: { order_id } })).value?.receipt.lines;
-	if (!lines) return null;
-	return a("ul", {
-		class: "strong",
-		children: claim.lines.map(({ line, quantity }) => a("li", { children: [
-			quantity,
-			"× ",
-			a("bdi", { children: lines[line]?.title })
-		] }, line))
-	});
-};
-var ContestSheet = ({ claim, onClose }) => {
-	const text = useText();
-	const problem = useSignal();
-	const send = async () => {
-		problem.value = text.value.trim() ? await reply(claim, {
-			accept: false,
-			text: text.value.trim()
-		}) : m("reason_missing");
-		if (!problem.value) onClose();
-	};
-	return a(Sheet, {
-		title: m("contest"),
-		onClose,
-		foot: a(Button, {
-			kind: "main",
-			large: true,
-			wide: true,
-			onPress: send,
-			children: m("send")
-		}),
-		children: a(Field, {
-			label: m("what_happened"),
-			hint: m("contest_hint"),
-			lines: 4,
-			maxLength: 2e3,
-			value: text,
-			problem: problem.value
-		})
-	});
-};
-// src/ui/money.tsx
-var Money = ({ of }) => a("span", {
-	class: "number money",
-	children: money(of)
-});
-var Receipt = ({ lines }) => a("dl", {
-	class: "receipt",
-	children: lines.map(({ text, detail, amount, total }, at) => a("div", {
-		class: total ? "total" : void 0,
-		children: [a("dt", { children: [text, detail && a("span", {
-			class: "soft small detail",
-			children: detail
-		})] }), a("dd", { children: a(Money, { of: amount }) })]
-	}, at))
-});
+var priceFault = (text) => read$3(text) === void 0 ? m("price_wrong", { example: typed(1250) }) : void 0;
 // src/kitchen/manage/period.ts
 var PERIODS = [
 	"today",
@@ -10330,6 +8409,2475 @@ var boundsOf = (period, now, zone) => {
 		}
 	}[period];
 };
+var dateAt = (at, zone) => new Date(at + aheadAt(at, zone)).toISOString().slice(0, 10);
+var boundsOfDate = (date, zone) => {
+	const [year = 0, month = 1, day = 1] = date.split("-").map(Number);
+	const at = (d) => new Date(midnight(year, month - 1, d, zone)).toISOString();
+	return {
+		from: at(day),
+		to: at(day + 1)
+	};
+};
+// src/kitchen/manage/last-day.ts
+var lastDayFault = (first, last) => {
+	if (!last) return void 0;
+	if (last < first) return m("before_first");
+	return last < dateAt(now(), timeZone()) ? m("day_over") : void 0;
+};
+// src/kitchen/tried.ts
+var useTried = () => {
+	const [tries, setTries] = s$1(0);
+	y$2(() => {
+		const topmost = [...document.querySelectorAll("dialog[open]")].at(-1);
+		if (tries > 0 && topmost) showInvalidField(topmost);
+	}, [tries]);
+	return [tries > 0, () => setTries((before) => before + 1)];
+};
+// src/kitchen/coupons/coupons.ts
+var coupons = followed(() => `coupons/${here().id}`, () => answer("GET /v1/restaurant/{id}/coupons", { path: here() }));
+var saveCoupon = async (body, known) => {
+	try {
+		if (known) await call("PATCH /v1/restaurant/{id}/coupons/{coupon_id}", {
+			path: {
+				...here(),
+				coupon_id: known.coupon_id
+			},
+			headers: { "If-Match": `"${known.version}"` },
+			body
+		});
+		else await call("POST /v1/restaurant/{id}/coupons", {
+			path: here(),
+			body
+		});
+	} finally {
+		await coupons.refresh();
+	}
+};
+var whyNotSaved = (error) => isRefused(error, "limit_reached") ? c("too_many", { most: `${coupons.content().value?.running_limit}` }) : explain(error).text;
+// src/kitchen/coupons/coupon-sheet.tsx
+var CODE = /^[\p{L}\p{N}_-]{3,40}$/u;
+var KINDS$1 = [
+	"percent",
+	"fixed",
+	"free_delivery"
+];
+var TEN_PERCENT = { percent: { millionths: 1e5 } };
+var WHOLE = 1e6;
+var POSITIVE = {
+	least: 1,
+	most: AMOUNT_MOST
+};
+var LIMITS = [
+	["per_person", "count"],
+	["total", "count"],
+	["budget", "money"]
+];
+var CouponSheet = ({ coupon, onClose }) => {
+	const code = useText(coupon?.code);
+	const changes = useSignal(coupon ? {} : { per_person: 1 });
+	const terms = {
+		gives: TEN_PERCENT,
+		...coupon,
+		...changes.value,
+		code: code.value.trim()
+	};
+	const put = (changed) => {
+		changes.value = {
+			...changes.value,
+			...changed
+		};
+	};
+	const [isTried, showFaults] = useTried();
+	const taken = useSignal();
+	const problem = useSignal();
+	const save = async () => {
+		if (!CODE.test(terms.code)) return showFaults();
+		problem.value = void 0;
+		try {
+			const { gives, minimum = 0 } = terms;
+			await saveCoupon({
+				...changes.value,
+				code: terms.code,
+				gives,
+				minimum
+			}, coupon);
+			onClose();
+		} catch (error) {
+			if (explain(error).fields["/code"]) taken.value = terms.code;
+			else problem.value = whyNotSaved(error);
+			showFaults();
+		}
+	};
+	const malformed = isTried && !CODE.test(terms.code) ? c("code_hint") : void 0;
+	return a$1(Sheet, {
+		aside: true,
+		title: coupon?.code ?? c("add"),
+		onClose,
+		foot: a$1(Button, {
+			kind: "main",
+			large: true,
+			wide: true,
+			onPress: save,
+			children: m("save")
+		}),
+		children: [
+			a$1(Problem, { text: problem.value }),
+			a$1("p", {
+				class: "soft",
+				children: c("own_cost")
+			}),
+			!coupon && a$1(Field, {
+				label: c("code"),
+				hint: c("code_hint"),
+				value: code,
+				autocomplete: "off",
+				invalid: taken.value === terms.code ? c("code_taken") : malformed
+			}),
+			a$1(Discount, {
+				gives: terms.gives,
+				onChange: (gives) => put({ gives })
+			}),
+			a$1(Switch, {
+				label: c("public"),
+				detail: c("public_hint"),
+				on: terms.public ?? false,
+				onChange: (on) => put({ public: on })
+			}),
+			a$1(Limits, {
+				terms,
+				onChange: put
+			}),
+			a$1(Days, {
+				terms,
+				onChange: put
+			})
+		]
+	});
+};
+var Discount = (props) => {
+	const { gives, onChange } = props;
+	const percent = typeof gives === "object" && "percent" in gives && gives.percent;
+	const fixed = typeof gives === "object" && "fixed" in gives && gives.fixed;
+	const usual = {
+		percent: TEN_PERCENT,
+		fixed: { fixed: { amount: 2 * 10 ** decimalsOf(currency()) } },
+		free_delivery: "free_delivery"
+	};
+	return a$1($, { children: [
+		a$1("div", {
+			class: "wrapped",
+			children: a$1(OneOf, {
+				chips: true,
+				label: c("kind"),
+				value: percent ? "percent" : fixed ? "fixed" : "free_delivery",
+				options: KINDS$1.map((value) => ({
+					value,
+					text: c(value)
+				})),
+				onChange: (kind) => onChange(usual[kind])
+			})
+		}),
+		percent && a$1($, { children: [a$1(NumberField, {
+			label: c("discount"),
+			unit: "percent",
+			least: 1,
+			most: WHOLE,
+			value: percent.millionths,
+			onChange: (share) => onChange({ percent: {
+				...percent,
+				millionths: share ?? 0
+			} })
+		}), a$1(NumberField, {
+			...POSITIVE,
+			label: c("up_to"),
+			unit: "money",
+			empty: c("no_limit"),
+			value: percent.up_to,
+			onChange: (up_to) => onChange({ percent: {
+				...percent,
+				up_to
+			} })
+		})] }),
+		fixed && a$1(NumberField, {
+			...POSITIVE,
+			label: c("discount"),
+			unit: "money",
+			value: fixed.amount,
+			onChange: (amount) => onChange({ fixed: { amount: amount ?? 0 } })
+		}),
+		gives === "free_delivery" && a$1("p", {
+			class: "soft",
+			children: c("free_hint")
+		})
+	] });
+};
+var Limits = ({ terms, onChange }) => a$1($, { children: [a$1(NumberField, {
+	label: c("minimum"),
+	unit: "money",
+	most: AMOUNT_MOST,
+	empty: c("no_limit"),
+	value: terms.minimum,
+	onChange: (minimum) => onChange({ minimum: minimum ?? void 0 })
+}), LIMITS.map(([name, unit]) => a$1(NumberField, {
+	...POSITIVE,
+	label: c(name),
+	unit,
+	empty: c("no_limit"),
+	value: terms[name],
+	onChange: (limit) => onChange({ [name]: limit })
+}, name))] });
+var Days = ({ terms: { from, until }, onChange }) => {
+	const zone = timeZone();
+	const first = useText(from ? dateAt(Date.parse(from), zone) : "");
+	const last = useText(until ? dateAt(Date.parse(until) - 1, zone) : "");
+	return a$1($, { children: [a$1(Field, {
+		optional: true,
+		type: "date",
+		label: m("first_day"),
+		value: first,
+		onInput: (day) => onChange({ from: day ? boundsOfDate(day, zone).from : null })
+	}), a$1(Field, {
+		optional: true,
+		type: "date",
+		label: m("last_day"),
+		value: last,
+		invalid: lastDayFault(first.value, last.value),
+		onInput: (day) => onChange({ until: day ? boundsOfDate(day, zone).to : null })
+	})] });
+};
+// src/kitchen/coupons/coupons-page.tsx
+var CouponsPage = () => {
+	const { value, at, error } = coupons.content();
+	y$2(() => void coupons.refresh(), []);
+	return a$1(Loaded, {
+		value,
+		at,
+		problem: error === void 0 ? void 0 : explain(error).text,
+		onRetry: coupons.refresh,
+		children: ({ data }) => a$1(Coupons, { all: data })
+	});
+};
+var Coupons = ({ all }) => {
+	const opened = useSignal();
+	const open = into(opened);
+	const add = house.content().value?.approved === false ? a$1("p", { children: c("not_approved") }) : a$1(Button, {
+		kind: "main",
+		icon: "add",
+		onPress: () => open({}),
+		children: c("add")
+	});
+	return a$1("div", {
+		class: "stack",
+		children: [all.length === 0 ? a$1(Empty, {
+			icon: "card",
+			title: c("none"),
+			action: add,
+			children: c("own_cost")
+		}) : a$1($, { children: [add, a$1("ul", {
+			class: "cards",
+			children: all.map((coupon) => a$1(CouponCard, {
+				coupon,
+				onChange: () => open({ coupon })
+			}, coupon.coupon_id))
+		})] }), opened.value && a$1(CouponSheet, {
+			...opened.value,
+			onClose: () => open(void 0)
+		})]
+	});
+};
+var amount = (value) => money(inCurrency(value));
+var discountOf = ({ gives }) => {
+	if (gives === "free_delivery") return c("free_delivery");
+	if ("fixed" in gives) return c("off", { amount: amount(gives.fixed.amount) });
+	const { millionths, up_to: most } = gives.percent;
+	const share = c("off", { amount: taxRate(millionths) });
+	return most ? `${share}, ${c("at_most", { amount: amount(most) })}` : share;
+};
+var stateOf$1 = ({ locked, disabled, from, until, used, total, spent, budget, gives }) => {
+	if (locked) return "locked";
+	if (disabled || until && Date.parse(until) <= now()) return "ended";
+	const next = typeof gives === "object" && "fixed" in gives ? gives.fixed.amount : 1;
+	if (total && used >= total || budget && spent.amount + next > budget) return "used_up";
+	return from && Date.parse(from) > now() ? "planned" : "running";
+};
+var CouponCard = ({ coupon, onChange }) => {
+	const { code, gives, disabled, minimum, from, until, used, total, spent, budget } = coupon;
+	const state = stateOf$1(coupon);
+	const turn = () => saveCoupon({
+		code,
+		gives,
+		disabled: !disabled
+	}, coupon).catch((error) => toast({
+		text: whyNotSaved(error),
+		kind: "bad"
+	}));
+	return a$1("li", {
+		class: "card stack",
+		children: [
+			a$1("div", {
+				class: "side wrap",
+				children: [a$1("h2", { children: a$1("bdi", { children: code }) }), a$1(Badge, {
+					kind: state === "running" ? "good" : "plain",
+					children: c(state)
+				})]
+			}),
+			a$1("p", { children: [a$1("b", { children: discountOf(coupon) }), minimum ? `, ${c("from_amount", { amount: amount(minimum) })}` : ""] }),
+			a$1("p", {
+				class: "soft",
+				children: c(coupon.public ? "is_public" : "by_code")
+			}),
+			a$1("dl", {
+				class: "facts",
+				children: [
+					a$1(Fact, {
+						name: c("uses"),
+						children: total ? `${count$1(used)} / ${count$1(total)}` : count$1(used)
+					}),
+					a$1(Fact, {
+						name: c("cost"),
+						children: budget ? `${money(spent)} / ${amount(budget)}` : money(spent)
+					}),
+					from && a$1(Fact, {
+						name: m("first_day"),
+						children: date(from)
+					}),
+					until && a$1(Fact, {
+						name: m("last_day"),
+						children: date(Date.parse(until) - 1)
+					})
+				]
+			}),
+			state !== "locked" && a$1("div", {
+				class: "side wrap",
+				children: [a$1(Button, {
+					onPress: onChange,
+					children: c("change")
+				}), (disabled || state !== "ended") && a$1(Button, {
+					kind: disabled ? "plain" : "bad",
+					onPress: turn,
+					children: c(disabled ? "resume" : "end")
+				})]
+			})
+		]
+	});
+};
+// src/kitchen/join/register.tsx
+var RegisterButton = () => {
+	const open = async () => {
+		if (await needLogin()) pages.go(pages.to("register"));
+	};
+	return workplace() ? a$1(Button, {
+		kind: "quiet",
+		icon: "add",
+		onPress: open,
+		children: j("register_another")
+	}) : a$1(Button, {
+		large: true,
+		kind: me.value ? "main" : "plain",
+		onPress: open,
+		children: j("register")
+	});
+};
+var registered = async (restaurant_id) => {
+	await readMe();
+	if (!isOnShift()) changeTablet({ restaurant_id });
+	if (me.value?.operator === "operator") location.assign(`/desk/people/work/${restaurant_id}`);
+	else pages.go(pages.to("board"), "replace");
+};
+var RegisterPage = () => a$1("div", {
+	class: "stack joining",
+	children: [
+		!workplace() && a$1("h2", { children: j("register") }),
+		a$1("p", {
+			class: "soft",
+			children: j("register_hint")
+		}),
+		a$1(NewRestaurant, {
+			action: j("send"),
+			onDone: registered
+		}),
+		a$1(ButtonLink, {
+			kind: "quiet",
+			href: pages.to("board"),
+			children: shared("cancel")
+		})
+	]
+});
+var NoRestaurant = () => pages.now.value.name === "register" ? a$1(RegisterPage, {}) : a$1("div", {
+	class: "stack joining",
+	children: a$1("section", {
+		class: "card stack",
+		children: [
+			a$1("h2", { children: j("nowhere") }),
+			a$1(RegisterButton, {}),
+			a$1("p", {
+				class: "soft",
+				children: j("nowhere_hint", { contact: me.value?.contact ?? "" })
+			}),
+			a$1(ConfirmContact, {})
+		]
+	})
+});
+// src/kitchen/manage/select.tsx
+var Select = ({ label, value, options, onChange }) => {
+	const id = j$2();
+	return a$1("div", {
+		class: "field",
+		children: [a$1("label", {
+			for: id,
+			class: "name",
+			children: label
+		}), a$1("div", {
+			class: "box",
+			children: a$1("select", {
+				id,
+				value,
+				onChange: ({ currentTarget }) => onChange(currentTarget.value),
+				children: options.map((option) => a$1("option", {
+					value: option.value,
+					children: option.text
+				}, option.value))
+			})
+		})]
+	});
+};
+// src/kitchen/menu/language.ts
+var chosen = y$1();
+var writing = () => chosen.value ?? city().value?.language ?? language.value;
+var write = (tag) => {
+	chosen.value = tag;
+};
+var languages = () => {
+	const names = new Intl.DisplayNames([language.value], { type: "language" });
+	return [...new Set([writing(), ...city().value?.languages ?? []])].map((value) => ({
+		value,
+		text: names.of(value) ?? value
+	}));
+};
+var tagIn = (words) => {
+	const tags = Object.keys(words);
+	return tags.find((tag) => wordsIn({ [tag]: "it" }, writing()) !== void 0) ?? (chosen.value === void 0 ? tags[0] : void 0) ?? writing();
+};
+var written = (words = {}) => words[tagIn(words)] ?? "";
+var rewritten = (words = {}, text) => {
+	const tag = tagIn(words);
+	const { [tag]: _, ...others } = words;
+	return text.trim() === "" ? others : {
+		...others,
+		[tag]: text.trim()
+	};
+};
+var nameFault = (before, text) => Object.keys(rewritten(before, text)).length === 0 ? m("name_missing") : void 0;
+// src/kitchen/menu/file-page.tsx
+var TYPES = ".csv,.tsv,.txt,.xlsx,.xls,.ods";
+var BADGES$1 = {
+	added: "good",
+	changed: "warm",
+	unchanged: "plain"
+};
+var SHOWN = 200;
+var FilePage = () => {
+	const file = useSignal();
+	const found = useSignal();
+	const problem = useSignal();
+	const language = useSignal(writing());
+	const currency = useText();
+	const send = async (query) => {
+		if (!file.value) return void 0;
+		problem.value = void 0;
+		const body = new Blob([file.value], { type: "application/octet-stream" });
+		const more = {
+			language: language.value,
+			currency: currency.value.trim() || void 0
+		};
+		try {
+			return await call("POST /v1/restaurant/{id}/menu/file", {
+				path: here(),
+				query: {
+					...query,
+					...more
+				},
+				body
+			});
+		} catch (error) {
+			problem.value = explain(error).text;
+			return;
+		}
+	};
+	const look = async () => {
+		found.value = await send({ dry_run: true });
+	};
+	const take = async () => {
+		const taken = await send({ leave_out: (found.value?.problems.length ?? 0) > 0 });
+		if (!taken) return;
+		await menu.refresh();
+		toast({
+			text: m("file_taken", { count: taken.added + taken.changed }),
+			kind: "good"
+		});
+		pages.go(pages.to("menu"));
+	};
+	return a$1("div", {
+		class: "file-page",
+		children: [
+			a$1("p", { children: m("file_hint") }),
+			a$1(Choose$1, {
+				name: file.value?.name,
+				onChoose: (chosen) => {
+					file.value = chosen;
+					return look();
+				}
+			}),
+			a$1(Spoken, {
+				language,
+				currency,
+				onLook: file.value && look
+			}),
+			a$1(Problem, { text: problem.value }),
+			found.value && a$1(Preview, {
+				found: found.value,
+				onTake: take
+			})
+		]
+	});
+};
+var Spoken = ({ language, currency, onLook }) => a$1("details", { children: [a$1("summary", { children: m("file_more") }), a$1("div", {
+	class: "stack",
+	children: [
+		a$1(Select, {
+			label: m("file_language"),
+			value: language.value,
+			options: languages(),
+			onChange: into(language)
+		}),
+		a$1(Field, {
+			optional: true,
+			label: m("file_currency"),
+			hint: m("file_currency_hint"),
+			value: currency,
+			maxLength: 3
+		}),
+		a$1(Button, {
+			disabled: !onLook,
+			onPress: () => onLook?.(),
+			children: m("file_again")
+		})
+	]
+})] });
+var Choose$1 = (props) => {
+	const input = _$1(null);
+	const isReading = useSignal(false);
+	const choose = async (files) => {
+		const [file] = files ?? [];
+		if (!file) return;
+		isReading.value = true;
+		await props.onChoose(file);
+		isReading.value = false;
+		if (input.current) input.current.value = "";
+	};
+	return a$1("label", {
+		class: "choose-file",
+		onDragOver: (event) => event.preventDefault(),
+		onDrop: (event) => {
+			event.preventDefault();
+			choose(event.dataTransfer?.files);
+		},
+		children: [
+			a$1("input", {
+				ref: input,
+				type: "file",
+				accept: TYPES,
+				onChange: ({ currentTarget }) => choose(currentTarget.files)
+			}),
+			isReading.value ? a$1("span", { class: "busy" }) : a$1(Icon, { name: "list" }),
+			a$1("bdi", { children: props.name ?? m("choose_file") })
+		]
+	});
+};
+var Preview = ({ found, onTake }) => {
+	const { added, changed, unchanged, kept, unpriced, problems, dishes } = found;
+	const notes = found.notes.filter((note) => !note.warning);
+	const count = added + changed;
+	return a$1("section", {
+		class: "stack",
+		"aria-label": m("preview"),
+		children: [
+			a$1("h2", { children: m("preview") }),
+			a$1("p", {
+				class: "side wrap",
+				children: [
+					added > 0 && a$1(Badge, {
+						kind: "good",
+						children: m("file_added", { count: added })
+					}),
+					changed > 0 && a$1(Badge, {
+						kind: "warm",
+						children: m("file_changed", { count: changed })
+					}),
+					unchanged > 0 && a$1(Badge, { children: m("file_unchanged", { count: unchanged }) }),
+					kept > 0 && a$1(Badge, { children: m("file_kept", { count: kept }) })
+				]
+			}),
+			problems.length > 0 && a$1("div", {
+				class: "remarks bad",
+				children: [
+					a$1("h3", { children: m("file_problems", { count: problems.length }) }),
+					a$1("p", { children: m("file_problems_hint") }),
+					a$1(Remarks, { all: problems })
+				]
+			}),
+			a$1(Warnings, { found }),
+			unpriced > 0 && a$1("p", { children: m("file_unpriced", { count: unpriced }) }),
+			notes.length > 0 && a$1("details", {
+				class: "remarks",
+				children: [a$1("summary", { children: m("file_notes", { count: notes.length }) }), a$1(Remarks, { all: notes })]
+			}),
+			count === 0 ? a$1("p", {
+				class: "strong",
+				children: m("file_nothing")
+			}) : a$1(Button, {
+				kind: "main",
+				large: true,
+				onPress: onTake,
+				children: problems.length > 0 ? m("file_take_rest", { count }) : m("file_take", { count })
+			}),
+			a$1(Dishes, { all: dishes })
+		]
+	});
+};
+var Warnings = ({ found }) => {
+	const { unstated = 0, unread_columns: unread = [] } = found;
+	const warnings = found.notes.filter((note) => note.warning);
+	const hidden = found.dishes.filter((dish) => dish.hidden).length;
+	if (unstated + unread.length + warnings.length + hidden === 0) return null;
+	return a$1("div", {
+		class: "remarks stack",
+		children: [
+			a$1("h3", { children: m("file_check") }),
+			unstated > 0 && a$1("p", { children: m("file_unstated", { count: unstated }) }),
+			hidden > 0 && a$1("p", { children: m("file_hidden", { count: hidden }) }),
+			unread.length > 0 && a$1("p", { children: m("file_unread", { columns: unread.join(", ") }) }),
+			warnings.length > 0 && a$1(Remarks, { all: warnings })
+		]
+	});
+};
+var allergensOf = ({ allergens, no_allergens: isNone }) => allergens?.map(allergen).join(", ") || (isNone ? m("file_none") : m("file_not_stated"));
+var Allergens = ({ dish }) => a$1($, { children: [allergensOf(dish), dish.sizes?.filter((size) => allergensOf(size) !== allergensOf(dish)).map((size) => a$1("p", { children: [
+	a$1("bdi", { children: size.name }),
+	": ",
+	allergensOf(size)
+] }, size.name))] });
+var Labels = ({ dish }) => a$1("p", {
+	class: "side wrap",
+	children: [
+		dish.hidden && a$1(Badge, {
+			kind: "warm",
+			children: m("file_is_hidden")
+		}),
+		dish.diet?.map((name) => a$1(Badge, { children: diet(name) }, name)),
+		dish.min_age && a$1(Badge, { children: m("file_age", { age: dish.min_age }) }),
+		dish.tax_class && a$1(Badge, { children: m("file_tax", { name: dish.tax_class }) })
+	]
+});
+var Remarks = ({ all }) => a$1("ul", { children: all.map(({ cell, text }, at) => a$1("li", { children: [cell && a$1("b", {
+	class: "number",
+	children: cell
+}), a$1("bdi", { children: text })] }, at)) });
+var Dishes = ({ all }) => a$1("div", {
+	class: "scrolls",
+	children: [a$1("table", { children: [a$1("thead", { children: a$1("tr", { children: [
+		a$1("th", {
+			scope: "col",
+			children: m("cell")
+		}),
+		a$1("th", {
+			scope: "col",
+			children: m("name")
+		}),
+		a$1("th", {
+			scope: "col",
+			children: m("category")
+		}),
+		a$1("th", {
+			scope: "col",
+			children: m("price")
+		}),
+		a$1("th", {
+			scope: "col",
+			children: m("allergens")
+		}),
+		a$1("th", {
+			scope: "col",
+			children: m("what_happens")
+		})
+	] }) }), a$1("tbody", { children: all.slice(0, SHOWN).map((dish) => a$1("tr", { children: [
+		a$1("td", {
+			class: "soft number",
+			children: dish.cell
+		}),
+		a$1("td", { children: [
+			a$1("bdi", {
+				class: "strong",
+				children: dish.name
+			}),
+			dish.sizes?.map(({ name, price }) => a$1("p", {
+				class: "soft",
+				children: [
+					a$1("bdi", { children: name }),
+					" ",
+					money(price)
+				]
+			}, name)),
+			a$1(Labels, { dish })
+		] }),
+		a$1("td", { children: a$1("bdi", { children: dish.category }) }),
+		a$1("td", {
+			class: "number",
+			children: dish.price ? money(dish.price) : m("no_price")
+		}),
+		a$1("td", { children: a$1(Allergens, { dish }) }),
+		a$1("td", { children: a$1(Badge, {
+			kind: BADGES$1[dish.change],
+			children: m(`file_is_${dish.change}`)
+		}) })
+	] }, dish.cell)) })] }), all.length > SHOWN && a$1("p", {
+		class: "soft",
+		children: m("and_more", { count: all.length - SHOWN })
+	})]
+});
+// src/ui/dishes.ts
+var KINDS = `pizza: *pizza margherita
+burger: *burger ^hamburguer ^hamburguesa
+francesinha: francesinha
+hotdog: hot_?dog ^cachorro ^cachorrinho ^perrito
+sandwich: *sandwich ^sande ^sanduiche ^bocadillo ^bocata ^bifana panini banh_mi
+wrap: wrap burrito durum doner shawarma
+tacos: taco
+poke: poke
+sushi: sushi nigiri *maki sashimi california_roll
+ramen: ramen tantanmen
+caldo: caldo_verde
+soup: soup$ *suppe$ ^sopa ^soupe ^potage ^veloute ^canja gazpacho minestrone
+fruit: fruit_salad obstsalat ^salada_de_fruta ^salade_de_fruit ^ensalada_de_fruta ^fruta ^fruit$
+salad: salad$ *salat$ ^salada ^salade ^ensalada ^insalata
+noodles: noodle$ udon *soba pad_thai chow_mein
+pasta: pasta$ spaghetti ^esparguete ^espagueti tagliatelle linguine fettuccine penne
+curry: *curry$ ^curry ^caril korma tikka_masala vindaloo rogan_josh butter_chicken
+paella: paella ^arroz_de_marisco seafood_rice
+rice: rice$ ^reis$ bratreis ^arroz ^riz *risotto biryani
+stew: stew$ *eintopf *gulasch goulash ^feijoada ^fabada ^guiso ^estofado ^cozido ^cocido ^ragout
+tagine: tagine tajine
+dumplings: dumpling gyoza dim_sum momo
+rolls: spring_roll fruhlingsrolle ^rollito ^nem
+croquettes: croquett?e ^croqueta *krokette codfish_cake ^(bolinhos?|pasteis|pastel)_de_bacalhau
+pasties: empanadilla empanada ^rissol ^rissois
+mezze: falafel hummus houmous mezze
+skewers: skewer *spiess ^espetada ^brocheta ^brochette souvlaki
+schnitzel: *schnitzel ^cachopo
+fries: fries$ ^pommes$ ^(pommes_)?frites ^[bp]atatas?_frita
+omelette: omelett?e? ^tortilla$ ^tortilla_(de_patata|espanola)
+nata: ^paste(l|is)_de_nata custard_tart
+ice: ice_cream$ ^gelado ^helado ^glace gelato sorbet ^eis$ eisbecher (vanille|schoko|erdbeer)eis
+chocolate: chocolate_cake brownie schoko*kuchen ^(bolo|tarta|gateau)_de_chocolate?
+cake: cake$ cheesecake *kuchen$ *torte$ ^bolo ^tarta ^gateau
+pudding: ^pudim ^flan creme_caramel
+pancakes: pancake$ ^panqueca ^tortita
+waffle: waffle$ *waffel$ ^gofre ^gaufre
+donut: donut doughnut
+cookies: cookie$ *keks$ ^bolacha ^galleta
+croissant: *croissant
+shake: *shake$ ^batido smoothie
+lemonade: lemonade$ ^limonada *limonade$
+juice: juice$ *saft$ ^sumo_(de|natural) ^sumo$ ^zumo ^jus
+cola: cola$ cola_(zero|light) coke$ pepsi
+water: water$ ^wasser$ (mineral|tafel|stilles_)wasser ^agua ^eau
+beer: beer$ *bier$ lager$ pils$ ipa$ ^cerveja ^cerveza ^biere super_bock
+whitewine: white_wine$ weisswein$ ^vinho_(branco|verde) ^vino_blanco ^vin_blanc
+wine: wine$ ^wein$ (rot|haus|port)wein$ ^vinho ^vino ^vin
+cocktail: ^cocktail$ mojito caipirinha negroni
+latte: cappuccino$ ^latte$ latte_macchiato caffe_latte milchkaffee flat_white ^galao ^meia_de_leite
+coffee: coffee$ *kaffee$ espresso$ ^cafe ^cimbalino ^americano$
+tea: tea$ ^tee$ (gruner_|schwarzer_|krauter|minz)tee ^(cha|te|the)$ ^(cha|te|the)_(verde|vert|preto|negro|noir|de)`;
+var FOODS = `cod: cod$ codfish$ ^bacalhau ^bacalao ^morue ^cabillaud kabeljau$
+sardines: sardine$ ^sardines ^sardinha ^sardina
+fish: fish$ bream$ bass$ hake$ trout$ ^fisch$ forelle$ ^peixe ^pescad[oa] ^poisson ^dou?rad[ae] ^robalo ^lubina ^merluza
+octopus: octopus$ oktopus$ ^polvo ^pulpo ^poulpe
+prawns: prawn$ shrimp$ *garnele$ ^gamba ^camarao ^camaroes ^crevette
+mussels: mussel$ miesmuschel$ ^mexilhao ^mexilhoes ^mejillon ^moule
+chicken: chicken$ wings$ *hahnchen$ ^frango ^pollo ^poulet
+steak: ^steak$ (beef|rump|rinder|sirloin|fillet)_?steak rib_?eye entrecote? ^bife$ ^bitoque ^picanha ^chuleton
+sausage: sausage$ (brat|curry|bock)wurst$ ^salsicha ^salchicha ^saucisse
+eggs: fried_egg$ spiegelei(er)? ^ovos?_estrelado ^huevos?_frito
+vegetables: vegetables$ *gemuse$ ^legumes ^verduras
+olives: olive$ ^azeitona ^aceituna
+cheese: ^cheese$ cheese_(board|plate) kaseplatte ^(tabua_de_)?queijo ^(tabla_de_)?queso ^fromage$
+bread: bread$ *brot$ ^pao$ ^pan$ ^pain$ ^broa ^pao_de_alho ^pan_de_ajo`;
+var MISLEADING = `(fish|crab|rice|potato)_cake (flamm|pfann|zwiebel|reibe|leb)kuchen bolo_do_caco
+arroz_(doce|con_leche) riz_au_lait sticky_rice (ginger|root)_beer (iced?|bubble)_(tea|coffee|latte)
+eau_de_vie pain_aux? (russian|potato|octopus|egg)_salad (kartoffel|wurst|nudel)salat cerveza_de_jengibre
+salada_(russa|de_polvo) banana_bread kimchi_pancake burrito_bowl doner_(plate|teller) pizzabro*`;
+var ANIMAL = /cod|sardines|fish|octopus|prawns|mussels|chicken|steak|sausage|paella|ramen|sushi|poke|caldo|sandwich|skewers/;
+var patternOf = (words) => {
+	const all = words.split(/\s/).map((word) => word.replace(/\$?$/, "(?:e?s|e|n)?\\b$&"));
+	return new RegExp(`\\b(?:${all.join("|").replaceAll("*", "\\w*").replaceAll("_", " ")})`);
+};
+var finder = (table) => {
+	const rows = table.split("\n").map((line) => {
+		const [name, words = ""] = line.split(": ");
+		return {
+			name,
+			pattern: patternOf(words)
+		};
+	});
+	return (words) => rows.find(({ pattern }) => pattern.test(words))?.name;
+};
+var [kindOf, foodOf, misleading] = [
+	finder(KINDS),
+	finder(FOODS),
+	patternOf(MISLEADING)
+];
+var wordsOf = (title) => title.toLowerCase().normalize("NFD").replace(/\p{M}/gu, "").replaceAll("ß", "ss").replace(/\d[\d.,]*\s?([cm]?l\b|k?g\b|x\b|pcs\b)?/g, " ").replace(/[,(].*/, "").replace(/[&+]/g, " and ").replace(/\P{L}+/gu, " ").trim();
+var EXTRAS = / (with|without|in|on|of|mit|ohne|auf|co[mn]|sem|sin|e[mn]|avec|sans|a[lou]?|aux) .*/;
+var AND = / (and|und|e|y|et) /;
+var CATEGORIES = /^(pizza|burger|sandwich|wrap|tacos|sushi|soup|salad|pasta|curry|ice|beer|cocktail)$/;
+var drawingOf = (title, { category = "", isVegetarian } = {}) => {
+	const words = wordsOf(title);
+	const dish = words.replace(EXTRAS, "");
+	if (misleading.test(words) || /\b(\w*sauce|\w*sosse|molho|salsa|dip)\b/.test(dish)) return void 0;
+	const [first = "", second] = dish.split(AND);
+	const group = /^\p{L}+$/u.test(category) ? kindOf(wordsOf(category))?.match(CATEGORIES)?.[0] : void 0;
+	const last = second && kindOf(dish)?.match(/pizza|burger|sandwich|wrap|soup/)?.[0];
+	const name = kindOf(first) ?? last ?? group ?? (second ? void 0 : foodOf(dish));
+	return (isVegetarian || /\b(vegan|veget[ae]ri|veggie|tofu|seitan)/.test(words)) && ANIMAL.test(name ?? "") ? void 0 : name;
+};
+// src/kitchen/join/sample-menu.tsx
+var SampleMenu = ({ version }) => {
+	const opened = useSignal();
+	if (!house.content().value?.sample) return null;
+	const way = opened.value;
+	const open = (to) => () => {
+		opened.value = to;
+	};
+	const act = async () => {
+		const path = here();
+		const headers = { "If-Match": `"${version}"` };
+		try {
+			if (way === "clear") await call("PUT /v1/restaurant/{id}/menu", {
+				path,
+				headers,
+				body: {
+					categories: [],
+					dishes: []
+				}
+			});
+			else await call("POST /v1/restaurant/{id}/confirm-menu", {
+				path,
+				body: { version }
+			});
+			opened.value = void 0;
+		} finally {
+			await Promise.all([menu.refresh(), house.refresh()]);
+		}
+	};
+	return a$1("section", {
+		class: "card stack",
+		children: [
+			a$1("h2", { children: j("sample") }),
+			a$1("p", { children: j("menu_invented") }),
+			a$1("div", {
+				class: "side wrap",
+				children: [a$1(Button, {
+					icon: "erase",
+					onPress: open("clear"),
+					children: j("clear")
+				}), a$1(Button, {
+					icon: "check",
+					onPress: open("confirm"),
+					children: j("confirm")
+				})]
+			}),
+			way && a$1(Sheet, {
+				title: j(way),
+				onClose: open(),
+				children: a$1(AccountForm, {
+					action: j(`${way}_act`),
+					onSend: act,
+					children: () => a$1("p", { children: j(`${way}_what`) })
+				})
+			})
+		]
+	});
+};
+// src/kitchen/menu/new-key.ts
+var newKey = () => `new-${drawKey().slice(0, 16)}`;
+// src/kitchen/menu/category-sheet.tsx
+var CategorySheet = (props) => {
+	const { category, onClose } = props;
+	const title = useText(written(category?.title));
+	const problem = useSignal();
+	const save = async () => {
+		const words = rewritten(category?.title, title.value);
+		if (Object.keys(words).length === 0) {
+			problem.value = m("name_missing");
+			return;
+		}
+		const before = category ? {
+			...strip(category),
+			dishes: category.dish_ids
+		} : {
+			ref: newKey(),
+			dishes: [],
+			title: {}
+		};
+		problem.value = await change(putCategory({
+			...before,
+			title: words
+		}));
+		if (!problem.value) onClose();
+	};
+	const drop = async () => {
+		problem.value = await change(dropCategory(category?.category_id ?? ""));
+		if (!problem.value) onClose();
+	};
+	return a$1(Sheet, {
+		title: category ? named(category.title) : m("add_category"),
+		onClose,
+		foot: a$1(Button, {
+			kind: "main",
+			large: true,
+			wide: true,
+			onPress: save,
+			children: m("save")
+		}),
+		children: [a$1(Field, {
+			label: m("name"),
+			hint: m("category_hint"),
+			value: title,
+			maxLength: 200,
+			problem: problem.value
+		}), category && category.dish_ids.length === 0 && a$1(Button, {
+			kind: "bad",
+			onPress: drop,
+			children: m("remove_category")
+		})]
+	});
+};
+var strip = ({ dish_ids: _, ...category }) => category;
+// src/kitchen/menu/dish-form.ts
+var useDishForm = (dish) => ({
+	title: useText(written(dish?.title)),
+	description: useText(written(dish?.description)),
+	price: useText(dish ? typed(dish.price.amount) : ""),
+	photo: useSignal(),
+	keepsPicture: useSignal(Boolean(dish?.image)),
+	statement: useSignal(),
+	diet: useSignal(dish?.diet ?? []),
+	questions: useSignal(dish?.option_group_ids ?? []),
+	isHidden: useSignal(dish?.hidden ?? false),
+	hasAlcohol: useSignal(dish?.alcohol ?? false),
+	age: useSignal(dish?.min_age ?? 0),
+	taxClass: useSignal(dish?.tax_class)
+});
+var before = (menu, dish) => writtenOf(menu).dishes.find((one) => keyOf(one) === dish?.dish_id);
+var dishOf = async (form, menu, dish) => {
+	const title = rewritten(dish?.title, form.title.value);
+	const price = read$3(form.price.value);
+	if (!(Object.keys(title).length > 0) || price === void 0) return void 0;
+	const known = before(menu, dish);
+	return {
+		...known ? { dish_id: known.dish_id } : { ref: newKey() },
+		title,
+		description: rewritten(dish?.description, form.description.value),
+		price,
+		image: await pictureOf(form, known),
+		...form.statement.value,
+		diet: form.diet.value,
+		option_groups: form.questions.value,
+		hidden: form.isHidden.value,
+		alcohol: form.hasAlcohol.value,
+		min_age: form.age.value,
+		tax_class: form.taxClass.value
+	};
+};
+var pictureOf = async ({ photo, keepsPicture }, known) => {
+	if (photo.value) return (await call("POST /v1/images", { body: photo.value })).hash;
+	return keepsPicture.value ? known?.image : null;
+};
+// src/ui/stepper.tsx
+var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a$1("div", {
+	class: "stepper",
+	role: "group",
+	"aria-label": name,
+	children: [
+		a$1("button", {
+			type: "button",
+			"aria-label": shared("one_less", { name }),
+			disabled: value <= least,
+			onClick: () => onChange(value - 1),
+			children: a$1(Icon, { name: "less" })
+		}),
+		a$1("output", {
+			class: "number",
+			children: count$1(value)
+		}),
+		a$1("button", {
+			type: "button",
+			"aria-label": shared("one_more", { name }),
+			disabled: value >= most,
+			onClick: () => onChange(value + 1),
+			children: a$1(Icon, { name: "add" })
+		})
+	]
+});
+// src/kitchen/menu/statement-field.tsx
+var STATES$2 = ["not_stated", "no_allergens"];
+var isAllergen = (choice) => !STATES$2.some((one) => one === choice);
+var statementOf = (choices) => {
+	const newest = choices.at(-1) ?? "not_stated";
+	return {
+		allergens: isAllergen(newest) ? choices.filter(isAllergen) : [],
+		no_allergens: newest === "no_allergens"
+	};
+};
+var StatementField = ({ label, value, named = [], isAddition, onChange }) => {
+	const { allergens = [] } = value;
+	const state = value.no_allergens ? "no_allergens" : "not_stated";
+	const missed = named.filter((one) => !allergens.includes(one)).map(allergen);
+	return a$1("div", {
+		class: "wrapped",
+		children: a$1(AnyOf, {
+			chips: true,
+			label,
+			hint: m("allergens_hint"),
+			problem: missed.length > 0 ? m("named_not_declared", { allergens: list(missed) }) : void 0,
+			values: allergens.length > 0 ? allergens : [state],
+			options: [...(isAddition ? [] : STATES$2).map((one) => ({
+				value: one,
+				text: m(one)
+			})), ...ALLERGENS.map((one) => ({
+				value: one,
+				text: allergen(one)
+			}))],
+			onChange: (choices) => onChange(statementOf(choices))
+		})
+	});
+};
+// src/kitchen/menu/option-facts.tsx
+var preview = (facts, dish, suggested) => {
+	const declared = [...new Set([...dish?.allergens ?? [], ...facts.allergens ?? []])];
+	const isStated = dish ? contentsOf(dish).isStated : declared.length > 0 || Boolean(facts.no_allergens);
+	return {
+		declared,
+		named: suggested.filter((one) => !declared.includes(one)),
+		isStated,
+		age: dish?.min_age ?? 0
+	};
+};
+var OptionFacts = ({ menu, facts, suggested = [], onChange }) => {
+	const isOpen = useSignal(false);
+	const dish = menu.dishes.find(({ dish_id: id }) => id === facts.dish);
+	const contents = preview(facts, dish, suggested);
+	const link = (id) => onChange({
+		dish: id || void 0,
+		no_allergens: false,
+		allergens: id ? facts.allergens : []
+	});
+	return a$1("details", {
+		onToggle: ({ currentTarget }) => {
+			isOpen.value = currentTarget.open;
+		},
+		children: [a$1("summary", { children: [
+			contentsWords(contents),
+			" ",
+			facts.default && a$1("b", { children: m("preselected") })
+		] }), isOpen.value && a$1("div", {
+			class: "stack",
+			children: [
+				a$1(StatementField, {
+					label: m(dish ? "further_allergens" : "allergens"),
+					value: facts,
+					named: contents.named,
+					isAddition: dish !== void 0,
+					onChange
+				}),
+				a$1(Select, {
+					label: m("stands_for"),
+					value: facts.dish ?? "",
+					options: [{
+						value: "",
+						text: m("no_dish")
+					}, ...dishesInOrder(menu).map(({ dish_id: value, title }) => ({
+						value,
+						text: named(title)
+					}))],
+					onChange: link
+				}),
+				a$1("p", {
+					class: "soft small",
+					children: m("stands_for_hint")
+				}),
+				a$1(Switch, {
+					label: m("preselected"),
+					on: facts.default ?? false,
+					onChange: (on) => onChange({ default: on })
+				})
+			]
+		})]
+	});
+};
+// src/kitchen/menu/question-sheet.tsx
+var answersOf = (menu, group) => group.options.map((option) => ({
+	key: option.option_id,
+	name: written(option.title),
+	price: typed(option.price.amount),
+	before: writtenOption(menu, option),
+	suggested: option.named_allergens
+}));
+var factsOf = ({ before, facts }) => ({
+	...before,
+	...facts
+});
+var nothing = () => ({
+	key: newKey(),
+	name: "",
+	price: ""
+});
+var isBlank = ({ before, name, price }) => !(before || name.trim() || price.trim());
+var QuestionSheet = ({ menu: menu$1, group, onMade, onClose }) => {
+	const [isTried, showFaults] = useTried();
+	const title = useText(written(group?.title));
+	const answers = useSignal(group ? answersOf(menu$1, group) : [nothing(), nothing()]);
+	const isNeeded = useSignal((group?.min ?? 0) > 0);
+	const most = useSignal(group?.max ?? 1);
+	const problem = useSignal();
+	const save = async () => {
+		const words = rewritten(group?.title, title.value);
+		const options = answers.value.filter((answer) => !isBlank(answer)).map(optionOf);
+		if (!(Object.keys(words).length > 0 && options.length > 0) || options.some((option) => option === void 0)) {
+			problem.value = options.length === 0 ? m("question_incomplete") : void 0;
+			return showFaults();
+		}
+		const min = isNeeded.value ? Math.max(1, group?.min ?? 1) : 0;
+		const max = Math.max(most.value, min);
+		const numbers = {
+			min,
+			max,
+			free: Math.min(group?.free ?? 0, max)
+		};
+		const key = group ? { option_group_id: group.option_group_id } : { ref: newKey() };
+		const answered = options.flatMap((option) => option ?? []);
+		if (answers.value.filter((answer) => factsOf(answer).default).length > max) {
+			problem.value = m("too_many_preselected");
+			return;
+		}
+		problem.value = await change(putGroup({
+			...key,
+			...numbers,
+			title: words,
+			options: answered
+		}));
+		if (problem.value) return;
+		const known = menu$1.option_groups.map((one) => one.option_group_id);
+		const made = menu.content().value?.option_groups.findLast((one) => !known.includes(one.option_group_id));
+		if (made) onMade?.(made.option_group_id);
+		onClose();
+	};
+	const drop = async () => {
+		problem.value = await change(dropGroup(group?.option_group_id ?? ""));
+		if (!problem.value) onClose();
+	};
+	return a$1(Sheet, {
+		aside: true,
+		title: group ? named(group.title) : m("add_question"),
+		onClose,
+		foot: a$1(Button, {
+			kind: "main",
+			large: true,
+			wide: true,
+			onPress: save,
+			children: m("save")
+		}),
+		children: [
+			a$1(Problem, { text: problem.value }),
+			a$1(Field, {
+				label: m("question"),
+				hint: m("question_hint"),
+				value: title,
+				maxLength: 200,
+				invalid: isTried ? nameFault(group?.title, title.value) : void 0
+			}),
+			a$1(Switch, {
+				label: m("needs_answer"),
+				on: isNeeded.value,
+				onChange: into(isNeeded)
+			}),
+			a$1("div", {
+				class: "side",
+				children: [a$1("span", {
+					class: "grow strong",
+					children: m("at_most")
+				}), a$1(Stepper, {
+					name: m("at_most"),
+					least: 1,
+					value: most.value,
+					onChange: into(most)
+				})]
+			}),
+			a$1(Answers, {
+				menu: menu$1,
+				answers,
+				isTried
+			}),
+			group && a$1(Button, {
+				kind: "bad",
+				onPress: drop,
+				children: m("remove_question")
+			})
+		]
+	});
+};
+var Answers = (props) => {
+	const { menu, answers, isTried } = props;
+	const put = (place, changed) => {
+		answers.value = answers.value.map((one, at) => at === place ? {
+			...one,
+			...changed
+		} : one);
+	};
+	const up = (place) => () => {
+		answers.value = moved(answers.value, place, -1);
+	};
+	const drop = (answer) => () => {
+		answers.value = answers.value.filter((one) => one !== answer);
+	};
+	const add = () => {
+		answers.value = [...answers.value, nothing()];
+	};
+	return a$1($, { children: [
+		a$1("h3", { children: m("answers") }),
+		a$1("ul", {
+			class: "answers",
+			children: answers.value.map((answer, place) => a$1(AnswerRow, {
+				menu,
+				answer,
+				isChecked: isTried && !isBlank(answer),
+				onChange: (changed) => put(place, changed),
+				onUp: place > 0 ? up(place) : void 0,
+				onDrop: drop(answer)
+			}, answer.key))
+		}),
+		a$1(Button, {
+			icon: "add",
+			onPress: add,
+			children: m("add_answer")
+		})
+	] });
+};
+var optionOf = ({ key, name, price, before, facts }) => {
+	const title = rewritten(before?.title, name);
+	const amount = read$3(price.trim() || "0");
+	if (Object.keys(title).length === 0 || amount === void 0) return void 0;
+	return {
+		...before ? { option_id: key } : { ref: key },
+		...facts,
+		title,
+		price: amount
+	};
+};
+var AnswerRow = ({ menu, answer, isChecked, onChange, onUp, onDrop }) => {
+	const name = useText(answer.name);
+	const price = useText(answer.price);
+	return a$1("li", { children: [
+		a$1(Field, {
+			label: m("answer"),
+			value: name,
+			maxLength: 200,
+			invalid: isChecked ? nameFault(answer.before?.title, name.value) : void 0,
+			onInput: (text) => onChange({ name: text })
+		}),
+		a$1(Field, {
+			label: m("costs_more"),
+			value: price,
+			placeholder: typed(0),
+			invalid: isChecked ? priceFault(price.value.trim() || "0") : void 0,
+			inputMode: "decimal",
+			onInput: (text) => onChange({ price: text })
+		}),
+		a$1(Button, {
+			icon: "up",
+			label: m("move_up", { name: answer.name }),
+			disabled: !onUp,
+			onPress: () => onUp?.()
+		}),
+		a$1(Button, {
+			icon: "close",
+			label: m("remove_answer", { name: answer.name }),
+			onPress: onDrop
+		}),
+		a$1(OptionFacts, {
+			menu,
+			facts: factsOf(answer),
+			suggested: answer.suggested,
+			onChange: (facts) => onChange({ facts: {
+				...answer.facts,
+				...facts
+			} })
+		})
+	] });
+};
+// src/kitchen/menu/dish-sheet.tsx
+var STANDARD = "standard";
+var ADULT = 18;
+var AGES = [
+	16,
+	17,
+	ADULT,
+	19,
+	20,
+	21,
+	25
+];
+var DishSheet = ({ menu, dish, category, onClose }) => {
+	const form = useDishForm(dish);
+	const place = useSignal(category?.category_id ?? menu.categories[0]?.category_id ?? "");
+	const problem = useSignal();
+	const [isTried, showFaults] = useTried();
+	const save = async () => {
+		try {
+			const changed = await dishOf(form, menu, dish);
+			if (!changed) return showFaults();
+			problem.value = await change(putDish(changed, place.value));
+			if (!problem.value) onClose();
+		} catch (error) {
+			problem.value = explain(error).text;
+		}
+	};
+	const drop = async (it) => {
+		const known = before(menu, it);
+		problem.value = await change(dropDish(it.dish_id));
+		if (problem.value || !known) return;
+		onClose();
+		const undo = () => change(putDish(known, place.value));
+		toast({
+			text: m("dish_removed", { name: named(it.title) }),
+			action: {
+				text: m("undo"),
+				onPress: undo
+			}
+		});
+	};
+	const usedBy = menu.option_groups.filter(({ options }) => dish && options.some((one) => one.dish_id === dish.dish_id)).map(({ title }) => named(title));
+	return a$1(Sheet, {
+		aside: true,
+		title: dish ? named(dish.title) : m("add_dish"),
+		onClose,
+		foot: a$1(Button, {
+			kind: "main",
+			large: true,
+			wide: true,
+			onPress: save,
+			children: m("save")
+		}),
+		children: [
+			a$1(Problem, { text: problem.value }),
+			a$1(Words, {
+				isTried,
+				form,
+				dish
+			}),
+			a$1(Select, {
+				label: m("category"),
+				value: place.value,
+				options: menu.categories.map(({ category_id: value, title }) => ({
+					value,
+					text: named(title)
+				})),
+				onChange: into(place)
+			}),
+			a$1(TaxClass, { form }),
+			a$1(Pictured, {
+				form,
+				dish
+			}),
+			menu.option_groups.length > 0 && a$1(Questions$1, {
+				menu,
+				chosen: form.questions
+			}),
+			a$1(NewQuestion, {
+				menu,
+				chosen: form.questions
+			}),
+			a$1(Facts, {
+				form,
+				dish: menu.dishes.find((one) => one.dish_id === dish?.dish_id)
+			}),
+			usedBy.length > 0 && a$1("p", {
+				class: "soft",
+				children: m("dish_is_option", { names: list(usedBy) })
+			}),
+			dish && a$1(Button, {
+				kind: "bad",
+				disabled: usedBy.length > 0,
+				onPress: () => drop(dish),
+				children: m("remove_dish")
+			})
+		]
+	});
+};
+var Words = ({ form: { title, price, description }, dish, isTried }) => a$1($, { children: [
+	a$1(Field, {
+		label: m("name"),
+		value: title,
+		maxLength: 200,
+		invalid: isTried ? nameFault(dish?.title, title.value) : void 0
+	}),
+	a$1(Field, {
+		label: m("price"),
+		value: price,
+		inputMode: "decimal",
+		invalid: isTried ? priceFault(price.value) : void 0,
+		hint: dish?.prices_by?.length ? m("other_prices") : void 0
+	}),
+	a$1(Field, {
+		optional: true,
+		label: m("description"),
+		value: description,
+		lines: 3,
+		maxLength: 2e3
+	})
+] });
+var Pictured = ({ form: { photo, keepsPicture }, dish }) => {
+	const shown = dish?.image?.urls[1];
+	const drop = () => {
+		keepsPicture.value = false;
+	};
+	return a$1($, { children: [shown && keepsPicture.value && !photo.value && a$1($, { children: [a$1(Picture, {
+		size: "wide",
+		src: addressOf$1(shown.url),
+		alt: m("picture")
+	}), a$1(Button, {
+		kind: "quiet",
+		onPress: drop,
+		children: m("remove_picture")
+	})] }), a$1(PhotoInput, {
+		value: photo.value,
+		onChange: into(photo)
+	})] });
+};
+var Questions$1 = ({ menu, chosen }) => a$1(AnyOf, {
+	label: m("questions"),
+	values: chosen.value,
+	options: menu.option_groups.map(({ option_group_id: value, title, options }) => ({
+		value,
+		text: a$1("bdi", { children: named(title) }),
+		detail: options.map((option) => named(option.title)).join(", ")
+	})),
+	onChange: into(chosen)
+});
+var NewQuestion = ({ menu, chosen }) => {
+	const isOpen = useSignal(false);
+	const show = into(isOpen);
+	const choose = (id) => {
+		chosen.value = [...chosen.value, id];
+	};
+	return a$1($, { children: [a$1(Button, {
+		icon: "add",
+		onPress: () => show(true),
+		children: m("add_question")
+	}), isOpen.value && a$1(QuestionSheet, {
+		menu,
+		onMade: choose,
+		onClose: () => show(false)
+	})] });
+};
+var TaxClass = ({ form: { taxClass } }) => {
+	y$2(() => void taxes.refresh(), []);
+	const classes = taxes.content().value?.classes;
+	if (!classes) return null;
+	return a$1(Select, {
+		label: m("tax_class"),
+		value: Object.keys(classes).find((name) => name === taxClass.value) ?? STANDARD,
+		options: Object.entries(classes).map(([value, rate]) => ({
+			value,
+			text: `${value === STANDARD ? m("tax_standard") : value} · ${taxRate(rate)}`
+		})),
+		onChange: (value) => {
+			taxClass.value = value;
+		}
+	});
+};
+var Age = ({ form: { hasAlcohol, age } }) => {
+	const ages = [...new Set([
+		...hasAlcohol.value ? [] : [0],
+		...AGES,
+		age.value
+	])];
+	return a$1($, { children: [a$1(Switch, {
+		label: m("alcohol"),
+		detail: m("alcohol_hint"),
+		on: hasAlcohol.value,
+		onChange: (on) => {
+			hasAlcohol.value = on;
+			age.value = on ? age.value || ADULT : 0;
+		}
+	}), a$1(Select, {
+		label: m("min_age"),
+		value: `${age.value}`,
+		options: ages.sort((a, b) => a - b).map((years) => ({
+			value: `${years}`,
+			text: years > 0 ? `${years}` : m("any_age")
+		})),
+		onChange: (value) => {
+			age.value = Number(value);
+		}
+	})] });
+};
+var Facts = ({ form, dish }) => a$1($, { children: [
+	a$1(StatementField, {
+		label: m("allergens"),
+		value: form.statement.value ?? dish ?? {},
+		named: dish?.named_allergens,
+		onChange: into(form.statement)
+	}),
+	a$1("div", {
+		class: "wrapped",
+		children: a$1(AnyOf, {
+			chips: true,
+			label: m("diets"),
+			values: form.diet.value,
+			options: DIETS.map((value) => ({
+				value,
+				text: diet(value)
+			})),
+			onChange: into(form.diet)
+		})
+	}),
+	a$1(Age, { form }),
+	a$1(Switch, {
+		label: m("hide"),
+		detail: m("hide_hint"),
+		on: form.isHidden.value,
+		onChange: into(form.isHidden)
+	})
+] });
+// src/kitchen/menu/review.tsx
+var DISHES_NAMED = 5;
+var idOf = (part) => "option_id" in part ? part.option_id : part.dish_id;
+var flawOf = (part) => {
+	const contents = contentsOf(part);
+	if (!contents.isStated) return "missing";
+	return contents.named.length > 0 ? "doubtful" : void 0;
+};
+var FLAWS = ["missing", "doubtful"];
+var stepsOf = (menu, flaw) => {
+	const sorted = dishesInOrder(menu);
+	const used = sorted.flatMap((dish) => groupsOf(menu, dish));
+	const dishes = sorted.map((dish) => ({
+		title: named(dish.title),
+		detail: named(dish.description),
+		parts: [dish]
+	}));
+	const groups = [...new Set([...used, ...menu.option_groups])].map((group) => ({
+		title: named(group.title),
+		detail: sorted.filter((dish) => dish.option_group_ids.includes(group.option_group_id)).slice(0, DISHES_NAMED).map((dish) => named(dish.title)).join(", "),
+		parts: group.options.filter((option) => !option.dish_id)
+	}));
+	return [...dishes, ...groups].map((step) => ({
+		...step,
+		parts: step.parts.filter((part) => flawOf(part) === flaw)
+	})).filter(({ parts }) => parts.length > 0);
+};
+var FlawBadge = ({ of }) => {
+	const flaw = FLAWS.find((one) => of.some((part) => flawOf(part) === one));
+	if (!flaw) return null;
+	return a$1("span", {
+		class: "flaw",
+		children: a$1(Badge, {
+			kind: "warm",
+			icon: "alert",
+			children: m(`allergens_${flaw}`)
+		})
+	});
+};
+var Review = ({ menu }) => {
+	const steps = useSignal([]);
+	const show = (next) => () => {
+		steps.value = next;
+	};
+	const [step] = steps.value;
+	return a$1($, { children: [FLAWS.map((flaw) => {
+		const open = stepsOf(menu, flaw);
+		const count = open.flatMap(({ parts }) => parts).length;
+		return count === 0 ? null : a$1("div", {
+			class: "card side wrap",
+			children: [a$1("p", { children: m(`count_${flaw}`, { count }) }), a$1(Button, {
+				icon: "shield",
+				onPress: show(open),
+				children: m(`review_${flaw}`)
+			})]
+		}, flaw);
+	}), step && a$1(ReviewSheet, {
+		step,
+		left: steps.value.length,
+		onNext: () => {
+			steps.value = steps.value.filter((one) => one !== step);
+		},
+		onClose: show([])
+	}, steps.value.length)] });
+};
+var ReviewSheet = ({ step: { title, detail, parts }, left, onNext, onClose }) => {
+	const given = useSignal({});
+	const problem = useSignal();
+	const state = (part, statement) => {
+		given.value = {
+			...given.value,
+			[idOf(part)]: statement
+		};
+	};
+	const save = async () => {
+		problem.value = await change(putStatements(given.value));
+		if (!problem.value) onNext();
+	};
+	const arePlain = parts.length > 1 && contentsOf(...parts).named.length === 0;
+	const isUntouched = Object.keys(given.value).length === 0;
+	const stateNone = () => {
+		for (const part of parts) state(part, {
+			allergens: [],
+			no_allergens: true
+		});
+	};
+	return a$1(Sheet, {
+		aside: true,
+		title,
+		onClose,
+		foot: a$1($, { children: [a$1(Button, {
+			large: true,
+			onPress: onNext,
+			children: m("review_skip")
+		}), a$1(Button, {
+			kind: "main",
+			large: true,
+			wide: true,
+			disabled: isUntouched,
+			onPress: save,
+			children: m("save")
+		})] }),
+		children: [
+			a$1(Problem, { text: problem.value }),
+			a$1("p", {
+				class: "soft small",
+				children: m("review_left", { count: left })
+			}),
+			detail && a$1("p", { children: a$1("bdi", { children: detail }) }),
+			arePlain && a$1(Button, {
+				disabled: !isUntouched,
+				onPress: stateNone,
+				children: m("none_in_all", { names: parts.map((part) => named(part.title)).join(", ") })
+			}),
+			parts.map((part) => a$1(StatementField, {
+				label: "option_id" in part ? named(part.title) : m("allergens"),
+				value: given.value[idOf(part)] ?? part,
+				named: part.named_allergens,
+				onChange: (statement) => state(part, statement)
+			}, idOf(part)))
+		]
+	});
+};
+// src/kitchen/menu/menu-page.tsx
+var MenuPage = () => {
+	const { value, at, error } = menu.content();
+	y$2(() => void menu.refresh(), []);
+	return a$1(Loaded, {
+		value,
+		at,
+		problem: error === void 0 ? void 0 : explain(error).text,
+		onRetry: menu.refresh,
+		children: (known) => a$1(Sections, { menu: known })
+	});
+};
+var Sections = ({ menu: known }) => {
+	const opened = useSignal();
+	const isSorting = useSignal(false);
+	const open = (it) => () => {
+		opened.value = it;
+	};
+	const close = () => {
+		opened.value = void 0;
+	};
+	const dishes = new Map(known.dishes.map((dish) => [dish.dish_id, dish]));
+	const isEmpty = known.categories.length === 0;
+	return a$1("div", {
+		class: "menu-page",
+		children: [
+			a$1(SampleMenu, { version: known.version }),
+			a$1("div", {
+				class: "side wrap menu-tools",
+				children: [
+					!isEmpty && a$1($, { children: [a$1(Button, {
+						kind: "main",
+						icon: "add",
+						onPress: open({ what: "dish" }),
+						children: m("add_dish")
+					}), a$1(Button, {
+						pressed: isSorting.value,
+						onPress: () => {
+							isSorting.value = !isSorting.value;
+						},
+						children: m("sort")
+					})] }),
+					a$1(Button, {
+						kind: isEmpty ? "main" : "plain",
+						onPress: open({ what: "category" }),
+						children: m("add_category")
+					}),
+					a$1(ButtonLink, {
+						href: pages.to("questions"),
+						children: m("questions")
+					}),
+					a$1(ButtonLink, {
+						href: pages.to("file"),
+						children: m("from_file")
+					})
+				]
+			}),
+			isEmpty && a$1(Empty, {
+				icon: "list",
+				title: m("menu_empty"),
+				children: m("menu_empty_hint")
+			}),
+			a$1(Review, { menu: known }),
+			languages().length > 1 && !isEmpty && a$1(Select, {
+				label: m("texts_in"),
+				value: writing(),
+				options: languages(),
+				onChange: write
+			}),
+			known.categories.map((category) => a$1(Section, {
+				category,
+				dishes: category.dish_ids.flatMap((id) => dishes.get(id) ?? []),
+				isSorting: isSorting.value,
+				onOpen: open({
+					what: "category",
+					category
+				}),
+				onDish: (dish) => open({
+					what: "dish",
+					dish,
+					category
+				})()
+			}, category.category_id)),
+			opened.value?.what === "dish" && a$1(DishSheet, {
+				menu: known,
+				...opened.value,
+				onClose: close
+			}),
+			opened.value?.what === "category" && a$1(CategorySheet, {
+				category: opened.value.category,
+				onClose: close
+			})
+		]
+	});
+};
+var Section = ({ category, dishes, isSorting, onOpen, onDish }) => {
+	const name = named(category.title);
+	return a$1("section", {
+		class: "stack",
+		"aria-label": name,
+		children: [
+			a$1("div", {
+				class: "side",
+				children: [a$1("h2", {
+					class: "grow",
+					children: a$1("bdi", { children: name })
+				}), isSorting ? a$1(Moves, {
+					name,
+					move: (by) => moveCategory(category.category_id, by)
+				}) : a$1($, { children: [a$1(Button, {
+					icon: "add",
+					kind: "quiet",
+					label: m("dish_in", { name }),
+					onPress: () => onDish()
+				}), a$1(Button, {
+					icon: "edit",
+					kind: "quiet",
+					label: m("edit_category", { name }),
+					onPress: onOpen
+				})] })]
+			}),
+			dishes.length === 0 && a$1("p", {
+				class: "soft",
+				children: m("category_empty")
+			}),
+			a$1(Rows$1, { children: dishes.map((dish) => a$1(DishRow, {
+				dish,
+				isSorting,
+				onOpen: () => onDish(dish)
+			}, dish.dish_id)) })
+		]
+	});
+};
+var DishRow = (props) => {
+	const { dish, isSorting, onOpen } = props;
+	const name = named(dish.title);
+	const [smallest] = dish.image?.urls ?? [];
+	return a$1(Row, {
+		pale: dish.hidden,
+		picture: a$1(Picture, {
+			size: "small",
+			src: smallest && addressOf$1(smallest.url),
+			drawing: drawingOf(name) ?? "cloche"
+		}),
+		title: a$1($, { children: [
+			a$1("bdi", { children: name }),
+			" ",
+			a$1(FlawBadge, { of: [dish] })
+		] }),
+		detail: a$1("bdi", { children: named(dish.description) }),
+		end: isSorting ? a$1(Moves, {
+			name,
+			move: (by) => moveDish(dish.dish_id, by)
+		}) : a$1($, { children: [dish.hidden && a$1(Badge, { children: m("hidden") }), a$1("span", {
+			class: "number strong",
+			children: money(dish.price)
+		})] }),
+		onPress: isSorting ? void 0 : onOpen
+	});
+};
+var Moves = ({ name, move }) => {
+	const go = (by) => async () => {
+		const text = await change(move(by));
+		if (text) toast({
+			text,
+			kind: "bad"
+		});
+	};
+	return a$1("span", {
+		class: "moves",
+		children: [a$1(Button, {
+			icon: "up",
+			label: m("move_up", { name }),
+			onPress: go(-1)
+		}), a$1(Button, {
+			icon: "down",
+			label: m("move_down", { name }),
+			onPress: go(1)
+		})]
+	});
+};
+// src/kitchen/menu/questions-page.tsx
+var QuestionsPage = () => {
+	const { value, at, error } = menu.content();
+	y$2(() => void menu.refresh(), []);
+	return a$1(Loaded, {
+		value,
+		at,
+		problem: error === void 0 ? void 0 : explain(error).text,
+		onRetry: menu.refresh,
+		children: (known) => a$1(Questions, { menu: known })
+	});
+};
+var Questions = ({ menu: known }) => {
+	const opened = useSignal();
+	const open = (group) => () => {
+		opened.value = { group };
+	};
+	const add = a$1(Button, {
+		kind: "main",
+		icon: "add",
+		onPress: open(),
+		children: m("add_question")
+	});
+	const groups = known.option_groups;
+	return a$1("div", {
+		class: "menu-page",
+		children: [groups.length === 0 ? a$1(Empty, {
+			icon: "list",
+			title: m("no_questions"),
+			action: add,
+			children: m("no_questions_hint")
+		}) : a$1($, { children: [
+			a$1("div", {
+				class: "side",
+				children: add
+			}),
+			a$1(Review, { menu: known }),
+			a$1(Rows$1, { children: groups.map((group) => a$1(Row, {
+				title: a$1($, { children: [
+					a$1("bdi", { children: named(group.title) }),
+					" ",
+					a$1(FlawBadge, { of: group.options })
+				] }),
+				detail: a$1("bdi", { children: group.options.map((option) => named(option.title)).join(", ") }),
+				end: a$1("span", {
+					class: "soft",
+					children: m("dishes", { count: dishesWith(known, group) })
+				}),
+				onPress: open(group)
+			}, group.option_group_id)) })
+		] }), opened.value && a$1(QuestionSheet, {
+			menu: known,
+			group: opened.value.group,
+			onClose: () => {
+				opened.value = void 0;
+			}
+		})]
+	});
+};
+var dishesWith = (known, { option_group_id: id }) => known.dishes.filter(({ option_group_ids: ids }) => ids.includes(id)).length;
+// src/kitchen/stock/stock-page.tsx
+var StockPage = () => {
+	const { value, at, error } = stock.content();
+	return a$1(Loaded, {
+		value,
+		at,
+		problem: error === void 0 ? void 0 : explain(error).text,
+		onRetry: stock.refresh,
+		children: (lines) => lines.length === 0 ? a$1(Empty, {
+			icon: "pot",
+			title: t$6("no_dishes"),
+			children: t$6("no_dishes_hint")
+		}) : a$1(Lines$1, { lines })
+	});
+};
+var Lines$1 = ({ lines }) => {
+	const wanted = useText();
+	const counted = useSignal();
+	const word = wanted.value.trim().toLowerCase();
+	const places = A$1(() => sorted(lines).map(idOf$1), [lines.length]);
+	const found = lines.filter(({ title, state }) => state !== "hidden" && named(title).toLowerCase().includes(word)).sort((one, other) => places.indexOf(idOf$1(one)) - places.indexOf(idOf$1(other)));
+	return a$1("div", {
+		class: "stock",
+		children: [
+			a$1(Field, {
+				bare: true,
+				type: "search",
+				icon: "search",
+				label: t$6("find_dish"),
+				placeholder: t$6("find_dish"),
+				value: wanted
+			}),
+			a$1("p", {
+				class: "soft",
+				children: t$6(found.length === 0 ? "none_found" : "touch_to_take_off")
+			}),
+			a$1("ul", { children: found.map((line) => a$1(Line, {
+				line,
+				onCount: () => {
+					counted.value = line;
+				}
+			}, idOf$1(line))) }),
+			counted.value && a$1(CountSheet, {
+				line: counted.value,
+				onClose: () => {
+					counted.value = void 0;
+				}
+			})
+		]
+	});
+};
+var Line = ({ line, onCount }) => {
+	const isSending = useSignal(false);
+	const out = isOut(line);
+	const name = named(line.title);
+	const turn = async () => {
+		if (isSending.value) return;
+		isSending.value = true;
+		const off = {
+			...bringBack(line),
+			state: "out_of_stock",
+			until: UNTIL_MORNING
+		};
+		const text = await changeStock([out ? bringBack(line) : off]);
+		if (text) toast({
+			text,
+			kind: "bad"
+		});
+		isSending.value = false;
+	};
+	return a$1("li", {
+		class: out ? "dish out" : "dish",
+		children: [a$1("button", {
+			type: "button",
+			"aria-pressed": out,
+			"aria-busy": isSending.value,
+			onClick: turn,
+			children: [a$1("span", {
+				class: "grow",
+				children: [a$1("bdi", {
+					class: "name",
+					children: name
+				}), a$1("span", {
+					class: "state",
+					children: stateOf(line)
+				})]
+			}), isSending.value ? a$1("span", { class: "busy" }) : a$1(Icon, { name: out ? "close" : "check" })]
+		}), a$1(Button, {
+			label: t$6("count_dish", { dish: name }),
+			onPress: onCount,
+			children: t$6("count")
+		})]
+	});
+};
+var stateOf = (line) => {
+	const { until, left } = line;
+	if (isOut(line)) return until ? t$6("out_until", {
+		day: day(until),
+		time: time$1(until)
+	}) : t$6("sold_out");
+	return left == null ? t$6("there") : t$6("portions_left", { count: left });
+};
+var CountSheet = ({ line, onClose }) => {
+	const count = useSignal(line.left ?? 5);
+	const problem = useSignal();
+	const name = named(line.title);
+	const change = async (state) => {
+		const quantity = state === "quantity" ? count.value : void 0;
+		problem.value = await changeStock([{
+			...bringBack(line),
+			state,
+			quantity
+		}]);
+		if (!problem.value) onClose();
+	};
+	return a$1(Sheet, {
+		title: name,
+		onClose,
+		foot: a$1(Button, {
+			kind: "main",
+			large: true,
+			wide: true,
+			onPress: () => change("quantity"),
+			children: t$6("sell_so_many", { count: count.value })
+		}),
+		children: [
+			a$1("p", {
+				class: "soft",
+				children: t$6("count_hint")
+			}),
+			a$1(Problem, { text: problem.value }),
+			a$1("div", {
+				class: "portions",
+				children: [a$1(Stepper, {
+					name,
+					value: count.value,
+					most: 999,
+					onChange: into(count)
+				}), [
+					5,
+					10,
+					20
+				].map((portions) => a$1(Button, {
+					pressed: count.value === portions,
+					onPress: () => {
+						count.value = portions;
+					},
+					children: a$1("span", {
+						class: "number",
+						children: portions
+					})
+				}, portions))]
+			}),
+			line.left != null && a$1(Button, {
+				large: true,
+				wide: true,
+				onPress: () => change("in_stock"),
+				children: t$6("do_not_count")
+			})
+		]
+	});
+};
+// src/core/texts/account/index.ts
+var t$1 = speakLoaded("account");
+// src/start/account.tsx
+var AccountSettings = ({ onLogOut = () => logOut(), children }) => a$1("div", {
+	class: "stack",
+	children: [
+		account.value && a$1(Person, {}),
+		children,
+		a$1("section", {
+			class: "card",
+			children: a$1(OneOf, {
+				label: shared("language"),
+				value: language.value,
+				options: LANGUAGES.map((value) => ({
+					value,
+					text: a$1("span", {
+						lang: value,
+						children: NAMES[value]
+					})
+				})),
+				onChange: speak
+			})
+		}),
+		account.value && a$1(Button, {
+			wide: true,
+			onPress: onLogOut,
+			children: shared("log_out")
+		})
+	]
+});
+var NAMES = {
+	en: "English",
+	de: "Deutsch",
+	es: "Español",
+	pt: "Português",
+	fr: "Français"
+};
+var complain$1 = (error) => toast({
+	text: explain(error).text,
+	kind: "bad"
+});
+var speak = (chosen) => {
+	chooseLanguage(chosen);
+	if (account.value) call("PATCH /v1/me", { body: { locale: chosen } }).catch(complain$1);
+};
+var Person = () => {
+	const open = useSignal();
+	const channels = useChannels();
+	y$2(() => void learnMe(), []);
+	const show = (sheet) => () => {
+		open.value = sheet;
+	};
+	const contact = me.value?.contact ?? "";
+	const setByCode = async () => {
+		open.value = void 0;
+		const why = whyNoCode(channels, contact);
+		if (why) toast({
+			text: why,
+			kind: "bad"
+		});
+		else await sendCode(contact, "reset").then(askForCode, complain$1);
+	};
+	const hasPassword = me.value?.has_password;
+	return a$1("section", {
+		class: "card stack",
+		children: [
+			a$1("div", {
+				class: "side",
+				children: [a$1("div", {
+					class: "grow",
+					children: [a$1("p", {
+						class: "strong",
+						children: a$1("bdi", { children: me.value?.name })
+					}), a$1("p", {
+						class: "soft small",
+						children: a$1("bdi", { children: contact })
+					})]
+				}), a$1(Button, {
+					icon: "edit",
+					label: t$1("change_name"),
+					onPress: show("name")
+				})]
+			}),
+			a$1(Button, {
+				icon: "lock",
+				onPress: hasPassword ? show("password") : setByCode,
+				children: hasPassword ? t$1("change_password") : shared("set_password")
+			}),
+			open.value === "name" && a$1(NameSheet, { onClose: show() }),
+			open.value === "password" && a$1(PasswordSheet, {
+				onClose: show(),
+				onForgot: setByCode
+			})
+		]
+	});
+};
+var NameSheet = ({ onClose }) => {
+	const name = useText(me.value?.name ?? "");
+	const save = async () => {
+		await call("PATCH /v1/me", { body: { name: name.value.trim() } });
+		await readMe();
+		onClose();
+	};
+	return a$1(Sheet, {
+		title: t$1("change_name"),
+		onClose,
+		children: a$1(AccountForm, {
+			action: t$1("save"),
+			onSend: save,
+			children: (problems) => a$1(Field, {
+				label: shared("your_name"),
+				autocomplete: "name",
+				maxLength: 200,
+				value: name,
+				invalid: name.value.trim() ? void 0 : problem("field_name"),
+				problem: problems["/name"]
+			})
+		})
+	});
+};
+var PasswordSheet = ({ onClose, onForgot }) => {
+	const old = useText();
+	const password = useText();
+	const save = async () => {
+		try {
+			await changePassword(old.value, password.value);
+		} catch (error) {
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$1("old_wrong") };
+			throw error;
+		}
+		toast({
+			text: shared("password_saved"),
+			kind: "good"
+		});
+		onClose();
+	};
+	return a$1(Sheet, {
+		title: t$1("change_password"),
+		onClose,
+		children: [a$1(AccountForm, {
+			action: shared("save_password"),
+			onSend: save,
+			children: (problems) => a$1($, { children: [a$1(Field, {
+				label: t$1("old_password"),
+				type: "password",
+				autocomplete: "current-password",
+				value: old,
+				problem: problems["/old"]
+			}), a$1(Field, {
+				label: shared("new_password"),
+				type: "password",
+				autocomplete: "new-password",
+				value: password,
+				hint: shared("password_hint"),
+				problem: problems["/new"] && problem("field_password")
+			})] })
+		}), a$1(Button, {
+			kind: "quiet",
+			onPress: onForgot,
+			children: shared("forgot_password")
+		})]
+	});
+};
+// src/kitchen/manage/account-page.tsx
+var leave = async () => {
+	endShift();
+	pages.go(pages.to("board"));
+	await logOut();
+};
+var AccountPage = () => a$1("div", {
+	class: "tablet-page",
+	children: [
+		a$1(SupportContact, {}),
+		a$1(AccountSettings, { onLogOut: leave }),
+		a$1(LegalLinks, {})
+	]
+});
+// src/core/texts/paged/index.ts
+var t = speakLoaded("paged");
+// src/start/paged.tsx
+var EMPTY_PAGES = 20;
+var Paged = ({ name, read, children }) => {
+	const more = useSignal([]);
+	const cursor = useSignal();
+	const readFilled = async (from, left = EMPTY_PAGES) => {
+		const page = await read(from);
+		const { data, next_cursor: next } = page.value;
+		return data.length === 0 && next && left > 0 ? readFilled(next, left - 1) : page;
+	};
+	return a$1(Shown, {
+		name,
+		read: () => readFilled(),
+		children: (first) => {
+			const next = cursor.value ?? first.next_cursor ?? "";
+			const rows = [...first.data, ...more.value];
+			const load = async () => {
+				try {
+					const { value } = await readFilled(next);
+					more.value = [...more.value, ...value.data];
+					cursor.value = value.next_cursor ?? "";
+				} catch (error) {
+					toast({
+						text: explain(error).text,
+						kind: "bad"
+					});
+				}
+			};
+			return a$1($, { children: [(rows.length > 0 || !next) && children(rows, first), next && a$1(Button, {
+				onPress: load,
+				children: t("show_more")
+			})] });
+		}
+	}, name);
+};
+// src/kitchen/manage/claims-page.tsx
+var PAGE$2 = 30;
+var read$2 = (cursor) => answer("GET /v1/restaurant/{id}/claims", {
+	path: here(),
+	query: {
+		limit: PAGE$2,
+		cursor
+	}
+});
+var claimsName = () => `claims/${here().id}`;
+var refreshClaims = () => contentOf(claimsName()).load(() => read$2());
+var ClaimsPage = () => a$1(Paged, {
+	name: claimsName(),
+	read: read$2,
+	children: (claims) => claims.length === 0 ? a$1(Empty, {
+		icon: "check",
+		title: m("no_claims"),
+		children: m("no_claims_hint")
+	}) : a$1("ul", {
+		class: "cards",
+		children: claims.map((claim) => a$1(ClaimCard, { claim }, claim.claim_id))
+	})
+});
+var BADGES = {
+	open: "bad",
+	contested: "warm",
+	settled: "good"
+};
+var ClaimCard = ({ claim }) => {
+	const isContesting = useSignal(false);
+	const problem = useSignal();
+	const give = async () => {
+		problem.value = await reply(claim, { accept: true });
+	};
+	const { state, text, photos, answer: said, decision } = claim;
+	return a$1("li", {
+		class: "card stack",
+		children: [
+			a$1("div", {
+				class: "side wrap",
+				children: [a$1("h2", {
+					class: "grow",
+					children: [
+						m.find(`claim_${claim.kind}`) ?? claim.kind,
+						" · ",
+						numberOf$1(claim)
+					]
+				}), a$1(Badge, {
+					kind: BADGES[state] ?? "plain",
+					children: m.find(`claim_is_${state}`) ?? state
+				})]
+			}),
+			a$1("p", {
+				class: "soft",
+				children: date(claim.made_at)
+			}),
+			claim.lines.length > 0 && a$1(Lines, { claim }),
+			text && a$1("blockquote", { children: a$1("bdi", { children: text }) }),
+			photos.length > 0 && a$1("p", {
+				class: "soft",
+				children: m("claim_photos", { count: photos.length })
+			}),
+			said && a$1("p", { children: [
+				m("you_said"),
+				" ",
+				a$1("bdi", { children: said })
+			] }),
+			decision && a$1("p", { children: [
+				m("support_said"),
+				" ",
+				a$1("bdi", { children: decision })
+			] }),
+			problem.value && a$1("p", {
+				class: "problem",
+				children: problem.value
+			}),
+			state === "open" && a$1("div", {
+				class: "side wrap",
+				children: [
+					a$1(Button, {
+						kind: "main",
+						onPress: give,
+						children: m("give_back", { amount: money(claim.asked) })
+					}),
+					a$1(Button, {
+						onPress: () => {
+							isContesting.value = true;
+						},
+						children: m("contest")
+					}),
+					claim.answer_by && a$1("span", {
+						class: "soft",
+						children: m("answer_by", { time: ago(claim.answer_by) })
+					})
+				]
+			}),
+			isContesting.value && a$1(ContestSheet, {
+				claim,
+				onClose: () => {
+					isContesting.value = false;
+				}
+			})
+		]
+	});
+};
+var reply = async (claim, body) => {
+	try {
+		await call("POST /v1/restaurant/{id}/claims/{claim_id}/answer", {
+			path: {
+				...here(),
+				claim_id: claim.claim_id
+			},
+			body
+		});
+		await refreshClaims();
+		return;
+	} catch (error) {
+		return explain(error).text;
+	}
+};
+var Lines = ({ claim }) => {
+	const { order_id } = claim;
+	const lines = useContent(`order/${order_id}`, () => answer("GET /v1/order/{order_id}", { path: { order_id } })).value?.receipt.lines;
+	if (!lines) return null;
+	return a$1("ul", {
+		class: "strong",
+		children: claim.lines.map(({ line, quantity }) => a$1("li", { children: [
+			quantity,
+			"× ",
+			a$1("bdi", { children: lines[line]?.title })
+		] }, line))
+	});
+};
+var ContestSheet = ({ claim, onClose }) => {
+	const text = useText();
+	const problem = useSignal();
+	const send = async () => {
+		problem.value = text.value.trim() ? await reply(claim, {
+			accept: false,
+			text: text.value.trim()
+		}) : m("reason_missing");
+		if (!problem.value) onClose();
+	};
+	return a$1(Sheet, {
+		title: m("contest"),
+		onClose,
+		foot: a$1(Button, {
+			kind: "main",
+			large: true,
+			wide: true,
+			onPress: send,
+			children: m("send")
+		}),
+		children: a$1(Field, {
+			label: m("what_happened"),
+			hint: m("contest_hint"),
+			lines: 4,
+			maxLength: 2e3,
+			value: text,
+			problem: problem.value
+		})
+	});
+};
+// src/ui/money.tsx
+var Money = ({ of }) => a$1("span", {
+	class: "number money",
+	children: money(of)
+});
+var Receipt = ({ lines }) => a$1("dl", {
+	class: "receipt",
+	children: lines.map(({ text, detail, amount, total }, at) => a$1("div", {
+		class: total ? "total" : void 0,
+		children: [a$1("dt", { children: [text, detail && a$1("span", {
+			class: "soft small detail",
+			children: detail
+		})] }), a$1("dd", { children: a$1(Money, { of: amount }) })]
+	}, at))
+});
 // src/kitchen/manage/earnings-page.tsx
 var bounds = (period) => boundsOf(period, now(), city().value?.time_zone ?? "UTC");
 var EarningsPage = () => {
@@ -10341,9 +10889,9 @@ var EarningsPage = () => {
 			cursor
 		}
 	});
-	return a("div", {
+	return a$1("div", {
 		class: "earnings",
-		children: [a(OneOf, {
+		children: [a$1(OneOf, {
 			chips: true,
 			bare: true,
 			label: m("period"),
@@ -10353,29 +10901,29 @@ var EarningsPage = () => {
 				text: m(`period_${value}`)
 			})),
 			onChange: into(period)
-		}), a(Paged, {
+		}), a$1(Paged, {
 			name: `earnings/${here().id}/${period.value}`,
 			read,
-			children: (rows, { balance }) => a($, { children: [
-				a("section", {
+			children: (rows, { balance }) => a$1($, { children: [
+				a$1("section", {
 					class: "card owed",
-					children: [a("h2", {
+					children: [a$1("h2", {
 						class: "soft",
 						children: m("owed_to_you")
-					}), a("p", {
+					}), a$1("p", {
 						class: "number",
 						children: money(balance)
 					})]
 				}),
-				rows.length === 0 ? a("p", {
+				rows.length === 0 ? a$1("p", {
 					class: "soft",
 					children: m("no_earnings")
-				}) : a(Totals, { rows }),
-				rows.length > 0 && a($, { children: [a(Button, {
+				}) : a$1(Totals, { rows }),
+				rows.length > 0 && a$1($, { children: [a$1(Button, {
 					icon: "list",
 					onPress: () => save(period.value),
 					children: m("as_table")
-				}), a(Rows, { rows })] })
+				}), a$1(Rows, { rows })] })
 			] })
 		}, period.value)]
 	});
@@ -10385,9 +10933,9 @@ var Totals = ({ rows }) => {
 	for (const { kind, amount } of rows.flatMap(({ parts }) => parts)) sums.set(kind, (sums.get(kind) ?? 0) + amount.amount);
 	const currency = rows[0]?.amount.currency ?? "";
 	const all = [...sums.values()].reduce((sum, amount) => sum + amount, 0);
-	return a("section", {
+	return a$1("section", {
 		class: "card",
-		children: a(Receipt, { lines: [...[...sums].map(([kind, amount]) => ({
+		children: a$1(Receipt, { lines: [...[...sums].map(([kind, amount]) => ({
 			text: m.find(`part_${kind}`) ?? kind,
 			amount: {
 				amount,
@@ -10403,10 +10951,10 @@ var Totals = ({ rows }) => {
 		}] })
 	});
 };
-var Rows = ({ rows }) => a("ul", {
+var Rows = ({ rows }) => a$1("ul", {
 	class: "card ledger",
-	children: rows.toReversed().map(({ at, what, order_id: order, amount }, place) => a("li", { children: [
-		a("span", {
+	children: rows.toReversed().map(({ at, what, order_id: order, amount }, place) => a$1("li", { children: [
+		a$1("span", {
 			class: "number soft",
 			children: [
 				day(at),
@@ -10414,14 +10962,14 @@ var Rows = ({ rows }) => a("ul", {
 				time$1(at)
 			]
 		}),
-		a("span", {
+		a$1("span", {
 			class: "grow",
-			children: [m.find(`entry_${what}`) ?? what, order && a("b", {
+			children: [m.find(`entry_${what}`) ?? what, order && a$1("b", {
 				class: "number",
-				children: [" ", numberOf({ order_id: order })]
+				children: [" ", numberOf$1({ order_id: order })]
 			})]
 		}),
-		a(Money, { of: amount })
+		a$1(Money, { of: amount })
 	] }, place))
 });
 var save = async (period) => {
@@ -10452,37 +11000,40 @@ var USUAL = {
 	from: "12:00",
 	to: "23:00"
 };
+var RANGES_MOST = 6;
 var Ranges = ({ name, ranges, onChange }) => {
 	const put = (place, changed) => onChange(ranges.map((range, at) => at === place ? {
 		...range,
 		...changed
 	} : range));
-	return a("div", {
+	return a$1("div", {
 		class: "ranges",
 		role: "group",
 		"aria-label": name,
 		children: [
-			ranges.length === 0 && a("span", {
+			ranges.length === 0 && a$1("span", {
 				class: "soft",
 				children: m("closed_all_day")
 			}),
-			ranges.map(({ from, to }, place) => a("span", {
+			ranges.map(({ from, to }, place) => a$1("span", {
 				class: "range",
 				children: [
-					a("input", {
+					a$1("input", {
 						type: "time",
 						"aria-label": m("from"),
 						value: from,
+						...faultOf(from),
 						onInput: ({ currentTarget }) => put(place, { from: currentTarget.value })
 					}),
 					"–",
-					a("input", {
+					a$1("input", {
 						type: "time",
 						"aria-label": m("to"),
 						value: to,
+						...faultOf(to),
 						onInput: ({ currentTarget }) => put(place, { to: currentTarget.value })
 					}),
-					a(Button, {
+					a$1(Button, {
 						icon: "close",
 						kind: "quiet",
 						label: m("remove_range", {
@@ -10490,11 +11041,16 @@ var Ranges = ({ name, ranges, onChange }) => {
 							to
 						}),
 						onPress: () => onChange(ranges.filter((_, at) => at !== place))
+					}),
+					a$1(RangeNote, {
+						from,
+						to
 					})
 				]
 			}, place)),
-			a(Button, {
+			a$1(Button, {
 				icon: "add",
+				disabled: ranges.length >= RANGES_MOST,
 				kind: "quiet",
 				label: m("add_range", { day: name }),
 				onPress: () => onChange([...ranges, ranges.length > 0 ? {
@@ -10505,7 +11061,25 @@ var Ranges = ({ name, ranges, onChange }) => {
 		]
 	});
 };
-// src/kitchen/manage/week.ts
+var faultOf = (time) => time ? {} : {
+	"data-invalid": "",
+	"aria-invalid": true
+};
+var RangeNote = ({ from, to }) => {
+	if (!(from && to)) return a$1("small", {
+		class: "problem",
+		children: m("range_incomplete")
+	});
+	if (from === to) return a$1("small", {
+		class: "soft",
+		children: m("all_day")
+	});
+	return to < from && to !== "00:00" ? a$1("small", {
+		class: "soft",
+		children: m("next_day")
+	}) : null;
+};
+// src/core/week.ts
 var DAYS = [
 	"monday",
 	"tuesday",
@@ -10515,6 +11089,14 @@ var DAYS = [
 	"saturday",
 	"sunday"
 ];
+var dayName = (day, language) => {
+	const date = new Date(Date.UTC(2024, 0, 1 + DAYS.indexOf(day)));
+	return new Intl.DateTimeFormat(language, {
+		weekday: "long",
+		timeZone: "UTC"
+	}).format(date);
+};
+// src/kitchen/manage/week.ts
 var rangeOf = (text) => {
 	const [from = "", to = ""] = text.split("-");
 	return {
@@ -10528,13 +11110,6 @@ var textsOf = (ranges) => ranges.filter(({ from, to }) => from && to).map(textOf
 var eachDay = (of) => Object.fromEntries(DAYS.map((day) => [day, of(day)]));
 var weekOf = (hours) => eachDay((day) => rangesOf(hours?.[day]));
 var hoursOf = (week) => eachDay((day) => textsOf(week[day]));
-var dayName = (day, language) => {
-	const date = new Date(Date.UTC(2024, 0, 1 + DAYS.indexOf(day)));
-	return new Intl.DateTimeFormat(language, {
-		weekday: "long",
-		timeZone: "UTC"
-	}).format(date);
-};
 // src/kitchen/manage/closings.tsx
 var Closings = ({ closings, onChange }) => {
 	const isAdding = useSignal(false);
@@ -10552,30 +11127,30 @@ var Closings = ({ closings, onChange }) => {
 			});
 		}
 	};
-	return a("section", {
+	return a$1("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: m("closings") }),
-			closings.length === 0 && a("p", {
+			a$1("h2", { children: m("closings") }),
+			closings.length === 0 && a$1("p", {
 				class: "soft",
 				children: m("no_closings")
 			}),
-			a(Rows$1, { children: closings.map((closing) => a(Row, {
+			a$1(Rows$1, { children: closings.map((closing) => a$1(Row, {
 				title: datesOf(closing),
-				detail: a("bdi", { children: [closing.ranges.join(", ") || m("closed_all_day"), closing.reason].filter(Boolean).join(" · ") }),
-				end: a(Button, {
+				detail: a$1("bdi", { children: [closing.ranges.join(", ") || m("closed_all_day"), closing.reason].filter(Boolean).join(" · ") }),
+				end: a$1(Button, {
 					onPress: () => reopen(closing),
 					children: m("remove")
 				})
 			}, closing.closing_id)) }),
-			a(Button, {
+			a$1(Button, {
 				icon: "add",
 				onPress: () => {
 					isAdding.value = true;
 				},
 				children: m("add_closing")
 			}),
-			isAdding.value && a(ClosingSheet, {
+			isAdding.value && a$1(ClosingSheet, {
 				onDone: onChange,
 				onClose: () => {
 					isAdding.value = false;
@@ -10620,10 +11195,10 @@ var ClosingSheet = (props) => {
 			problem.value = explain(error).text;
 		}
 	};
-	return a(Sheet, {
+	return a$1(Sheet, {
 		title: m("add_closing"),
 		onClose: props.onClose,
-		foot: a(Button, {
+		foot: a$1(Button, {
 			kind: "main",
 			large: true,
 			wide: true,
@@ -10631,25 +11206,28 @@ var ClosingSheet = (props) => {
 			children: m("save")
 		}),
 		children: [
-			a(Problem, { text: problem.value }),
-			a(Field, {
+			a$1(Problem, { text: problem.value }),
+			a$1(Field, {
 				type: "date",
 				label: m("first_day"),
-				value: from
+				value: from,
+				invalid: to.value ? void 0 : lastDayFault("", from.value)
 			}),
-			a(Field, {
+			a$1(Field, {
 				optional: true,
 				type: "date",
 				label: m("last_day"),
-				value: to
+				value: to,
+				invalid: lastDayFault(from.value, to.value)
 			}),
-			a(Field, {
+			a$1(Field, {
 				optional: true,
 				label: m("reason"),
 				hint: m("reason_hint"),
-				value: reason
+				value: reason,
+				maxLength: 200
 			}),
-			a(Switch, {
+			a$1(Switch, {
 				label: m("open_differently"),
 				on: ranges.value !== void 0,
 				onChange: (on) => {
@@ -10659,7 +11237,7 @@ var ClosingSheet = (props) => {
 					}] : void 0;
 				}
 			}),
-			ranges.value && a(Ranges, {
+			ranges.value && a$1(Ranges, {
 				name: m("open_differently"),
 				ranges: ranges.value,
 				onChange: into(ranges)
@@ -10668,13 +11246,13 @@ var ClosingSheet = (props) => {
 	});
 };
 // src/kitchen/manage/next-days.tsx
-var NextDays = ({ days }) => a("section", {
+var NextDays = ({ days }) => a$1("section", {
 	class: "card stack",
-	children: [a("h2", { children: m("next_days") }), a("dl", {
+	children: [a$1("h2", { children: m("next_days") }), a$1("dl", {
 		class: "next-days",
-		children: days.map(({ date, ranges, reason }) => a("div", { children: [a("dt", { children: day(`${date}T12:00:00Z`) }), a("dd", {
+		children: days.map(({ date, ranges, reason }) => a$1("div", { children: [a$1("dt", { children: day(`${date}T12:00:00Z`) }), a$1("dd", {
 			class: ranges.length > 0 ? "number" : "soft",
-			children: [ranges.join(", ") || m("closed_all_day"), reason && a("bdi", {
+			children: [ranges.join(", ") || m("closed_all_day"), reason && a$1("bdi", {
 				class: "soft",
 				children: [" ", reason]
 			})]
@@ -10691,21 +11269,48 @@ var LAST_ORDER = [
 ];
 var HoursPage = () => {
 	const { value, at, error } = house.content();
-	return a(Loaded, {
+	const days = useSignal();
+	return a$1(Loaded, {
 		value,
 		at,
 		problem: error === void 0 ? void 0 : explain(error).text,
 		onRetry: house.refresh,
-		children: (known) => a(Hours, { restaurant: known })
+		children: (known) => a$1("div", {
+			class: "hours-page",
+			children: [
+				a$1(Hours, {
+					restaurant: known,
+					onSaved: into(days)
+				}, versionOf(known)),
+				a$1(Closings, {
+					closings: known.closings ?? [],
+					onChange: into(days)
+				}),
+				days.value && a$1(NextDays, { days: days.value })
+			]
+		})
 	});
 };
-var Hours = ({ restaurant }) => {
+var versionOf = (of) => JSON.stringify([
+	of.hours,
+	of.pickup_hours,
+	of.holiday_hours,
+	of.last_order_minutes
+]);
+var Hours = (props) => {
+	const { restaurant, onSaved } = props;
 	const week = useSignal(weekOf(restaurant.hours));
 	const pickup = useSignal(restaurant.pickup_hours ? weekOf(restaurant.pickup_hours) : void 0);
 	const holidays = useSignal(restaurant.holiday_hours ? rangesOf(restaurant.holiday_hours) : void 0);
 	const last = useSignal(`${restaurant.last_order_minutes ?? 0}`);
-	const days = useSignal();
 	const problem = useSignal();
+	const typed = JSON.stringify([
+		week.value,
+		pickup.value,
+		holidays.value,
+		last.value
+	]);
+	const saved = useSignal(typed);
 	const save = async () => {
 		try {
 			const answer = await call("PUT /v1/restaurant/{id}/hours", {
@@ -10718,7 +11323,8 @@ var Hours = ({ restaurant }) => {
 				}
 			});
 			problem.value = void 0;
-			days.value = answer.days;
+			saved.value = typed;
+			onSaved(answer.days);
 			toast({
 				text: m("saved"),
 				kind: "good"
@@ -10728,60 +11334,63 @@ var Hours = ({ restaurant }) => {
 			problem.value = explain(error).text;
 		}
 	};
-	return a("div", {
-		class: "hours-page",
+	return a$1("section", {
+		class: "card stack",
 		children: [
-			a("section", {
-				class: "card stack",
-				children: [
-					a("h2", { children: m("hours_week") }),
-					a(WeekFields, {
-						week: week.value,
-						onChange: into(week)
-					}),
-					a(LastOrder, { minutes: last }),
-					a(Switch, {
-						label: m("pickup_hours"),
-						on: pickup.value !== void 0,
-						onChange: (on) => {
-							pickup.value = on ? week.value : void 0;
-						}
-					}),
-					pickup.value && a(WeekFields, {
-						week: pickup.value,
-						onChange: into(pickup)
-					}),
-					a(Switch, {
-						label: m("holiday_hours"),
-						detail: m("holiday_hours_hint"),
-						on: holidays.value !== void 0,
-						onChange: (on) => {
-							holidays.value = on ? [] : void 0;
-						}
-					}),
-					holidays.value && a(Ranges, {
-						name: m("on_holidays"),
-						ranges: holidays.value,
-						onChange: into(holidays)
-					}),
-					a(Problem, { text: problem.value }),
-					a(Button, {
-						kind: "main",
-						large: true,
-						onPress: save,
-						children: m("save")
-					})
-				]
+			a$1("h2", { children: m("hours_week") }),
+			DAYS.every((day) => week.value[day].length === 0) && a$1("p", {
+				class: "soft",
+				children: m("no_hours")
 			}),
-			a(Closings, {
-				closings: restaurant.closings ?? [],
-				onChange: into(days)
+			a$1(WeekFields, {
+				week: week.value,
+				onChange: into(week)
 			}),
-			days.value && a(NextDays, { days: days.value })
+			a$1("div", {
+				class: "wrapped",
+				children: a$1(LastOrder, { minutes: last })
+			}),
+			a$1(Switch, {
+				label: m("pickup_hours"),
+				on: pickup.value !== void 0,
+				onChange: (on) => {
+					pickup.value = on ? week.value : void 0;
+				}
+			}),
+			pickup.value && a$1(WeekFields, {
+				week: pickup.value,
+				onChange: into(pickup)
+			}),
+			a$1(Switch, {
+				label: m("holiday_hours"),
+				detail: m("holiday_hours_hint"),
+				on: holidays.value !== void 0,
+				onChange: (on) => {
+					holidays.value = on ? [] : void 0;
+				}
+			}),
+			holidays.value && a$1(Ranges, {
+				name: m("on_holidays"),
+				ranges: holidays.value,
+				onChange: into(holidays)
+			}),
+			a$1(Problem, { text: problem.value }),
+			a$1("div", {
+				class: "side saving",
+				children: [a$1(Button, {
+					kind: "main",
+					large: true,
+					onPress: save,
+					children: m("save")
+				}), saved.value !== typed && a$1("span", {
+					class: "soft",
+					children: m("unsaved")
+				})]
+			})
 		]
 	});
 };
-var LastOrder = ({ minutes }) => a(OneOf, {
+var LastOrder = ({ minutes }) => a$1(OneOf, {
 	chips: true,
 	label: m("last_order"),
 	hint: m("last_order_hint"),
@@ -10792,17 +11401,19 @@ var LastOrder = ({ minutes }) => a(OneOf, {
 	})),
 	onChange: into(minutes)
 });
-var WeekFields = ({ week, onChange }) => a("ul", {
+var WeekFields = ({ week, onChange }) => a$1("ul", {
 	class: "week",
 	children: DAYS.map((day, place) => {
 		const before = DAYS[place - 1];
 		const isSame = before && JSON.stringify(week[before]) === JSON.stringify(week[day]);
-		return a("li", { children: [
-			a("span", {
+		const everyDay = eachDay(() => week[day]);
+		const isModel = day === DAYS.find((one) => week[one].length > 0) && JSON.stringify(everyDay) !== JSON.stringify(week);
+		return a$1("li", { children: [
+			a$1("span", {
 				class: "strong day",
 				children: dayName(day, language.value)
 			}),
-			a(Ranges, {
+			a$1(Ranges, {
 				name: dayName(day, language.value),
 				ranges: week[day],
 				onChange: (ranges) => onChange({
@@ -10810,7 +11421,12 @@ var WeekFields = ({ week, onChange }) => a("ul", {
 					[day]: ranges
 				})
 			}),
-			before && !isSame && week[before].length > 0 && a(Button, {
+			isModel && a$1(Button, {
+				kind: "quiet",
+				onPress: () => onChange(everyDay),
+				children: m("every_day")
+			}),
+			before && !isSame && week[before].length > 0 && a$1(Button, {
 				kind: "quiet",
 				onPress: () => onChange({
 					...week,
@@ -10822,15 +11438,21 @@ var WeekFields = ({ week, onChange }) => a("ul", {
 	})
 });
 // src/kitchen/manage/overview.tsx
-var Overview = ({ parts }) => a(Rows$1, { children: parts.map(({ name, icon, text, href }) => {
-	const State = STATES[name];
-	return a(Row, {
-		picture: a(Icon, { name: icon }),
-		title: text,
-		detail: State && a(State, {}),
-		href
-	}, name);
-}) });
+var Overview = ({ parts }) => a$1("div", {
+	class: "stack",
+	children: [!isOnShift() && a$1("p", {
+		class: "soft",
+		children: t$6("off_shift")
+	}), a$1(Rows$1, { children: parts.map(({ name, icon, text, href }) => {
+		const State = STATES$1[name];
+		return a$1(Row, {
+			picture: a$1(Icon, { name: icon }),
+			title: text,
+			detail: State && a$1(State, {}),
+			href
+		}, name);
+	}) })]
+});
 var Claims = () => {
 	const { id } = here();
 	const { value } = useContent(`claims-open/${id}`, () => answer("GET /v1/restaurant/{id}/claims", {
@@ -10839,7 +11461,7 @@ var Claims = () => {
 	}));
 	const [first] = value?.data ?? [];
 	if (!value || !first) return m("no_claims");
-	return a(Badge, {
+	return a$1(Badge, {
 		kind: "bad",
 		children: m("claims_wait", {
 			count: value.data.length,
@@ -10864,8 +11486,8 @@ var of = (say) => () => {
 	const { value } = house.content();
 	return value ? say(value) : null;
 };
-var STATES = {
-	stock: () => a($, { children: m("out_now", { count: (stock.content().value ?? []).filter(isOut).length }) }),
+var STATES$1 = {
+	stock: () => a$1($, { children: m("out_now", { count: (stock.content().value ?? []).filter(isOut).length }) }),
 	menu: of(({ dish_count: dishes }) => m("dishes", { count: dishes })),
 	claims: Claims,
 	reviews: of(({ rating, rating_count: people }) => rating == null ? void 0 : m("stars_of", {
@@ -10875,136 +11497,367 @@ var STATES = {
 	earnings: Owed,
 	quality: Score
 };
-// src/kitchen/manage/people-page.tsx
+// src/kitchen/manage/past-page.tsx
+var STATES = [
+	"handed_off",
+	"completed",
+	"cancelled",
+	"rejected",
+	"expired",
+	"no_show"
+];
+var PAGE$1 = 30;
+var read$1 = (cursor) => answer("GET /v1/restaurant/{id}/orders", {
+	path: here(),
+	query: {
+		state: STATES,
+		limit: PAGE$1,
+		cursor
+	}
+});
+var placedAt = ({ placed_at: at }) => `${day(at)}, ${time$1(at)}`;
+var wasServed = ({ state }) => state === "completed" || state === "handed_off";
+var PastPage = () => {
+	const opened = useSignal();
+	const open = into(opened);
+	return a$1("div", {
+		class: "stack",
+		children: [a$1(Paged, {
+			name: `past/${here().id}`,
+			read: read$1,
+			children: (orders) => orders.length === 0 ? a$1(Empty, {
+				icon: "receipt",
+				title: t$6("no_past")
+			}) : a$1(Rows$1, { children: orders.map((order) => a$1(Row, {
+				title: a$1($, { children: [
+					numberOf$1(order),
+					" ",
+					a$1(Ending, { order })
+				] }),
+				detail: a$1($, { children: [
+					placedAt(order),
+					" · ",
+					a$1("bdi", { children: dishLine(order) })
+				] }),
+				end: a$1("span", {
+					class: "number strong",
+					children: money(order.receipt.dishes)
+				}),
+				onPress: () => open(order)
+			}, order.order_id)) })
+		}), opened.value && a$1(PastSheet, {
+			order: opened.value,
+			onClose: () => open(void 0)
+		})]
+	});
+};
+var Ending = ({ order }) => a$1(Badge, {
+	kind: wasServed(order) ? "good" : "bad",
+	children: endingOf(order)
+});
+var PastSheet = ({ order, onClose }) => {
+	const { receipt, note, state, timeline } = order;
+	const last = timeline.findLast(({ what }) => what === `order.${state}`);
+	return a$1(Sheet, {
+		aside: true,
+		title: t$6("order", { number: numberOf$1(order) }),
+		onClose,
+		children: [
+			a$1("p", { children: [
+				a$1(Ending, { order }),
+				" ",
+				a$1(Badge, { children: t$6(order.fulfilment) })
+			] }),
+			!wasServed(order) && a$1("p", { children: whyEnded(order) }),
+			a$1("dl", {
+				class: "facts",
+				children: [
+					a$1(Fact, {
+						name: t$6("ordered"),
+						children: placedAt(order)
+					}),
+					last && a$1(Fact, {
+						name: endingOf(order),
+						children: [
+							day(last.at),
+							", ",
+							time$1(last.at)
+						]
+					}),
+					a$1(Fact, {
+						name: m("part_dishes"),
+						children: money(receipt.dishes)
+					}),
+					receipt.coupon && a$1(Fact, {
+						name: t$6("discount"),
+						children: money(receipt.coupon.amount)
+					}),
+					a$1(Fact, {
+						name: t$6("total"),
+						children: money(receipt.total)
+					})
+				]
+			}),
+			note && a$1(Note, { text: note }),
+			a$1(Dishes$1, { lines: receipt.lines }),
+			wasServed(order) && a$1(Button, {
+				wide: true,
+				icon: "print",
+				onPress: () => printTicket(order),
+				children: t$6("print")
+			})
+		]
+	});
+};
+// src/start/restaurant/staff.tsx
 var ROLES = [
 	"kitchen",
 	"manager",
 	"owner"
 ];
-var nameOf$1 = () => `people/${here().id}`;
-var read$1 = () => answer("GET /v1/restaurant/{id}/staff", { path: here() });
-var PeoplePage = () => {
-	const invited = pages.now.value.query.get("add") ?? void 0;
-	const opened = useSignal(invited ? { account_id: invited } : void 0);
-	const decides = workplace()?.role === "owner";
-	const open = (member) => () => {
-		opened.value = member;
+var INVITATIONS = 20;
+var LOOK_MS = 1e4;
+var reader = (id) => async () => {
+	const [done, { invitations }] = await Promise.all([answer("GET /v1/restaurant/{id}/staff", { path: { id } }), call("GET /v1/restaurant/{id}/setup", { path: { id } })]);
+	return {
+		...done,
+		value: {
+			members: done.value.data,
+			invitations
+		}
 	};
-	return a("div", {
-		class: "stack",
+};
+var refresh = (id) => contentOf(`team/${id}`).refresh(reader(id));
+var complain = (error) => toast({
+	text: explain(error).text,
+	kind: "bad"
+});
+var nameOf = ({ name }) => name ?? r$1("no_name");
+var StaffList = (props) => a$1(Shown, {
+	name: `team/${props.id}`,
+	read: reader(props.id),
+	children: (people) => a$1(Team, {
+		...props,
+		...people
+	})
+});
+var Team = ({ id, canChange, show, members, invitations }) => {
+	const opened = useSignal();
+	const unsent = useSignal();
+	const open = (what) => () => {
+		opened.value = what;
+	};
+	y$2(() => {
+		if (invitations.length === 0) return void 0;
+		const timer = setInterval(() => document.hidden || refresh(id), LOOK_MS);
+		return () => clearInterval(timer);
+	}, [id, invitations.length]);
+	const withdraw = async (number) => {
+		await call("DELETE /v1/restaurant/{id}/invitations/{number}", { path: {
+			id,
+			number: `${number}`
+		} }).catch(complain);
+		unsent.value = void 0;
+		await refresh(id);
+	};
+	const invited = ({ sent, link }) => {
+		opened.value = void 0;
+		unsent.value = sent ? void 0 : link;
+		if (sent) toast({
+			text: r$1("invited"),
+			kind: "good"
+		});
+	};
+	const owners = members.filter(({ role }) => role === "owner");
+	const hasOwner = owners.length > 0;
+	const isFixed = (member) => member.account_id === account.value && owners.every((owner) => owner === member) && hasOwner;
+	const add = r$1(hasOwner ? "add_person" : "add_owner");
+	const isFull = invitations.length >= INVITATIONS;
+	return a$1("div", {
+		class: "stack staff",
 		children: [
-			a(Shown, {
-				name: nameOf$1(),
-				read: read$1,
-				children: ({ data: people }) => a(Rows$1, { children: people.map((member) => a(Row, {
-					title: a("bdi", { children: member.name ?? m("no_name") }),
-					detail: member.account_id === account.value ? m("you") : void 0,
-					end: a(Badge, { children: m.find(`role_${member.role}`) ?? member.role }),
-					onPress: decides ? open(member) : void 0
-				}, member.account_id)) })
-			}),
-			decides ? a(Button, {
-				icon: "add",
-				onPress: open({}),
-				children: m("add_person")
-			}) : a("p", {
+			!hasOwner && a$1("p", {
 				class: "soft",
-				children: m("owners_decide")
+				children: r$1("no_owner")
 			}),
-			opened.value && a(PersonSheet, {
+			members.map((member) => a$1("div", {
+				class: "side",
+				children: [a$1("div", {
+					class: "grow",
+					children: [a$1("p", {
+						class: "soft small",
+						children: r$1(`role_${member.role}`)
+					}), show?.(member) ?? a$1("bdi", {
+						class: "strong",
+						children: nameOf(member)
+					})]
+				}), canChange && !isFixed(member) && a$1(Button, {
+					icon: "edit",
+					label: r$1("edit_person", { name: nameOf(member) }),
+					onPress: open(member)
+				})]
+			}, member.account_id)),
+			invitations.map(({ number, hint, role, expires_at }) => a$1("div", { children: [
+				a$1("p", {
+					class: "soft small",
+					children: r$1("invited_until", {
+						role: r$1(`role_${role}`),
+						date: date(expires_at)
+					})
+				}),
+				a$1("p", {
+					class: "strong",
+					children: a$1("bdi", {
+						dir: "ltr",
+						children: hint
+					})
+				}),
+				canChange && a$1(Button, {
+					label: `${r$1("withdraw")}: ${hint}`,
+					onPress: () => withdraw(number),
+					children: r$1("withdraw")
+				})
+			] }, number)),
+			unsent.value && a$1("p", {
+				role: "alert",
+				children: r$1("not_sent", { link: unsent.value })
+			}),
+			isFull && a$1("p", {
+				class: "soft",
+				children: r$1("too_many")
+			}),
+			canChange && a$1(Button, {
+				icon: "add",
+				disabled: isFull,
+				onPress: open("new"),
+				children: add
+			}),
+			opened.value === "new" && a$1(Sheet, {
+				title: add,
+				onClose: open(),
+				children: a$1(Invite, {
+					id,
+					first: hasOwner ? "kitchen" : "owner",
+					onDone: invited
+				})
+			}),
+			typeof opened.value === "object" && a$1(MemberSheet, {
+				id,
 				member: opened.value,
-				onClose: () => {
-					opened.value = void 0;
-				}
+				onClose: open()
 			})
 		]
 	});
 };
-var PersonSheet = (props) => {
-	const { member, onClose } = props;
-	const link = useText(member.account_id ?? "");
-	const role = useSignal(member.role ?? "kitchen");
-	const problem = useSignal();
-	const give = async (to) => {
-		const account_id = /acc_\w+/.exec(decodeURIComponent(link.value))?.[0];
-		if (!account_id) {
-			problem.value = m("link_wrong");
-			return;
-		}
-		try {
-			await call("POST /v1/restaurant/{id}/staff", {
-				path: here(),
-				body: {
-					account_id,
-					role: to
-				}
-			});
-			await contentOf(nameOf$1()).load(read$1);
-			onClose();
-		} catch (error) {
-			problem.value = explain(error).text;
-		}
+var RoleChoice = ({ role }) => a$1(OneOf, {
+	label: r$1("role"),
+	value: role.value,
+	options: ROLES.map((value) => ({
+		value,
+		text: r$1(`role_${value}`),
+		detail: r$1(`role_${value}_hint`)
+	})),
+	onChange: (chosen) => {
+		role.value = chosen;
+	}
+});
+var Invite = ({ id, first, onDone }) => {
+	const contact = useText();
+	const role = useSignal(first);
+	const send = async () => {
+		const body = {
+			contact: contact.value.trim(),
+			role: role.value
+		};
+		const result = await call("POST /v1/restaurant/{id}/invitations", {
+			path: { id },
+			body
+		});
+		await refresh(id);
+		onDone(result);
 	};
-	return a(Sheet, {
-		title: member.name ?? m("add_person"),
+	return a$1(AccountForm, {
+		action: r$1("invite"),
+		onSend: send,
+		children: (problems) => a$1($, { children: [a$1(Field, {
+			label: shared("contact"),
+			inputMode: "email",
+			autocomplete: "off",
+			hint: r$1("invite_hint"),
+			value: contact,
+			problem: problems["/contact"] && problem("field_login")
+		}), a$1(RoleChoice, { role })] })
+	});
+};
+var MemberSheet = ({ id, member, onClose }) => {
+	const { account_id } = member;
+	const role = useSignal(member.role);
+	const give = async (to) => {
+		await call("POST /v1/restaurant/{id}/staff", {
+			path: { id },
+			body: {
+				account_id,
+				role: to
+			}
+		});
+		if (account_id === account.value) await readMe();
+		await refresh(id);
+		onClose();
+	};
+	return a$1(Sheet, {
+		title: nameOf(member),
 		onClose,
-		foot: a(Button, {
-			kind: "main",
-			large: true,
-			wide: true,
-			onPress: () => give(role.value),
-			children: m("save")
-		}),
-		children: [
-			!member.role && a(Field, {
-				label: m("their_link"),
-				hint: m("their_link_hint"),
-				value: link
-			}),
-			a(Problem, { text: problem.value }),
-			a(OneOf, {
-				label: m("role"),
-				value: role.value,
-				options: ROLES.map((value) => ({
-					value,
-					text: m(`role_${value}`),
-					detail: m(`role_${value}_hint`)
-				})),
-				onChange: into(role)
-			}),
-			member.role && a(Button, {
-				kind: "bad",
-				onPress: () => give(null),
-				children: m("remove_person")
-			})
-		]
+		children: [a$1(AccountForm, {
+			action: r$1("save"),
+			onSend: () => give(role.value),
+			children: () => a$1(RoleChoice, { role })
+		}), a$1(Button, {
+			kind: "bad",
+			onPress: () => give(null).catch(complain),
+			children: r$1("remove_person")
+		})]
+	});
+};
+// src/kitchen/manage/people-page.tsx
+var PeoplePage = () => {
+	const isOwner = workplace()?.role === "owner";
+	const canChange = isOwner && !lacksApproval();
+	return a$1("div", {
+		class: "card stack",
+		children: [a$1(StaffList, {
+			id: here().id,
+			canChange
+		}), !canChange && a$1("p", {
+			class: "soft",
+			children: isOwner ? j("staff_later") : m("owners_decide")
+		})]
 	});
 };
 // src/kitchen/manage/quality-page.tsx
 var MOST = 1e3;
 var GOOD = 600;
-var QualityPage = () => a(Shown, {
+var QualityPage = () => a$1(Shown, {
 	name: `quality/${here().id}`,
 	read: () => answer("GET /v1/restaurant/{id}/quality", { path: here() }),
-	children: ({ score, orders, window_days: days, parts, measure }) => a("div", {
+	children: ({ score, orders, window_days: days, parts, measure }) => a$1("div", {
 		class: "quality",
 		children: [
-			measure && a(Measured, { measure }),
-			a("section", {
+			measure && a$1(Measured, { measure }),
+			a$1("section", {
 				class: "card stack",
-				children: [a("p", {
+				children: [a$1("p", {
 					class: "score",
-					children: score == null ? a("span", {
+					children: score == null ? a$1("span", {
 						class: "soft",
 						children: m("no_score")
-					}) : a($, { children: [a("b", {
+					}) : a$1($, { children: [a$1("b", {
 						class: score < GOOD ? "number low" : "number",
 						children: count$1(score)
-					}), a("span", {
+					}), a$1("span", {
 						class: "soft",
 						children: m("of_points", { count: MOST })
 					})] })
-				}), a("p", {
+				}), a$1("p", {
 					class: "soft",
 					children: m("score_of", {
 						count: orders,
@@ -11012,71 +11865,99 @@ var QualityPage = () => a(Shown, {
 					})
 				})]
 			}),
-			a("ul", {
+			a$1("ul", {
 				class: "cards",
-				children: parts.map(({ part, count: times, permille, lost, at_most: most }) => a("li", {
+				children: parts.map(({ part, count: times, permille, lost, at_most: most }) => a$1("li", {
 					class: "card stack",
 					children: [
-						a("div", {
+						a$1("div", {
 							class: "side",
-							children: [a("h2", {
+							children: [a$1("h2", {
 								class: "grow",
 								children: m.find(`quality_${part}`) ?? part
-							}), a("b", {
+							}), a$1("b", {
 								class: "number",
 								children: lost > 0 ? `−${count$1(lost)}` : "0"
 							})]
 						}),
-						a("progress", {
+						a$1("progress", {
 							value: lost,
 							max: most,
 							"aria-label": m("points_lost")
 						}),
-						a("p", {
+						a$1("p", {
 							class: "soft",
 							children: m("quality_orders", {
 								count: times,
 								share: percent(permille / 1e3)
 							})
 						}),
-						a("p", { children: m.find(`quality_${part}_hint`) })
+						a$1("p", { children: m.find(`quality_${part}_hint`) })
 					]
 				}, part))
 			})
 		]
 	})
 });
-var Measured = ({ measure }) => a("section", {
+var Measured = ({ measure }) => a$1("section", {
 	class: "card measured",
-	children: [a(Icon, { name: "alert" }), a("div", { children: [
-		a("p", {
+	children: [a$1(Icon, { name: "alert" }), a$1("div", { children: [
+		a$1("p", {
 			class: "strong",
 			children: m.find(`measure_${measure.action}`) ?? measure.action
 		}),
-		measure.until && a("p", { children: m("until_date", { date: date(measure.until) }) }),
-		measure.reason && a("bdi", { children: measure.reason })
+		measure.until && a$1("p", { children: m("until_date", { date: date(measure.until) }) }),
+		measure.reason && a$1("bdi", { children: measure.reason })
 	] })]
 });
+// src/core/texts/reviews/index.ts
+var r = speakLoaded("reviews");
+// src/start/review-state.tsx
+var ReviewState = ({ review }) => {
+	const { report, text_hidden: isHidden, reply_hidden: isReplyHidden } = review;
+	if (!(report || isHidden || isReplyHidden)) return null;
+	return a$1("p", {
+		class: "side wrap",
+		children: [
+			report && !isHidden && a$1(Badge, {
+				kind: report.decided ? "plain" : "warm",
+				children: r(report.decided ? "kept" : "reported")
+			}),
+			isHidden && a$1(Badge, {
+				kind: "bad",
+				children: r("text_hidden")
+			}),
+			isReplyHidden && a$1(Badge, {
+				kind: "bad",
+				children: r("reply_hidden")
+			}),
+			report && a$1("span", {
+				class: "soft small",
+				children: r.find(report.reason)
+			})
+		]
+	});
+};
 // src/ui/stars.tsx
-var Rating = ({ value, people }) => a("span", {
+var Rating = ({ value, people }) => a$1("span", {
 	class: "rating number",
-	children: [a("span", {
+	children: [a$1("span", {
 		class: "heard",
 		children: shared("rated", {
 			stars: count$1(value, 1),
 			count: people
 		})
-	}), a("span", {
+	}), a$1("span", {
 		"aria-hidden": "true",
 		children: [
-			a(Icon, {
+			a$1(Icon, {
 				name: "star",
 				filled: true
 			}),
 			" ",
-			a("b", { children: count$1(value, 1) }),
+			a$1("b", { children: count$1(value, 1) }),
 			" ",
-			a("span", {
+			a$1("span", {
 				class: "soft",
 				children: [
 					"(",
@@ -11096,71 +11977,155 @@ var FIVE = [
 	4,
 	5
 ];
-var read = (cursor) => answer("GET /v1/restaurants/{id}/reviews", {
+var REASONS = [
+	"personal_data",
+	"abuse",
+	"spam",
+	"off_topic",
+	"untrue"
+];
+var read = (cursor) => answer("GET /v1/restaurant/{id}/reviews", {
 	path: here(),
 	query: {
 		limit: PAGE,
 		cursor
 	}
 });
-var nameOf = () => `reviews/${here().id}`;
-var ReviewsPage = () => a(Paged, {
-	name: nameOf(),
+var ReviewsPage = () => a$1(Paged, {
+	name: `own-reviews/${here().id}`,
 	read,
-	children: (reviews, { rating, rating_count: people }) => reviews.length === 0 ? a(Empty, {
+	children: (reviews) => reviews.length === 0 ? a$1(Empty, {
 		icon: "star",
 		title: m("no_reviews"),
 		children: m("no_reviews_hint")
-	}) : a($, { children: [rating != null && a("p", {
+	}) : a$1($, { children: [a$1(Mean, {}), a$1("ul", {
+		class: "cards",
+		children: reviews.map((review) => a$1(ReviewCard, { review }, review.rating_id))
+	})] })
+});
+var Mean = () => {
+	const { rating, rating_count: people = 0 } = house.content().value ?? {};
+	return rating == null ? null : a$1("p", {
 		class: "mean",
-		children: a(Rating, {
+		children: a$1(Rating, {
 			value: rating,
 			people
 		})
-	}), a("ul", {
-		class: "cards",
-		children: reviews.map((review) => a(ReviewCard, { review }, review.rating_id))
-	})] })
-});
-var ReviewCard = ({ review }) => {
-	const isReplying = useSignal(false);
+	});
+};
+var ReviewCard = (props) => {
+	const sheet = useSignal();
+	const open = into(sheet);
+	const sent = useSignal({});
+	const review = {
+		...props.review,
+		...sent.value
+	};
+	const close = (change) => {
+		sent.value = {
+			...sent.value,
+			...change
+		};
+		open(void 0);
+	};
 	const { stars, text, reply, rated_at: at } = review;
-	return a("li", {
+	return a$1("li", {
 		class: "card stack",
 		children: [
-			a("div", {
+			a$1("div", {
 				class: "side",
-				children: [a("span", {
+				children: [a$1("span", {
 					class: "given-stars grow",
-					children: [a("span", {
+					children: [a$1("span", {
 						class: "heard",
 						children: shared("stars", { count: stars })
-					}), FIVE.map((star) => a(Icon, {
+					}), FIVE.map((star) => a$1(Icon, {
 						name: "star",
 						filled: star <= stars
 					}, star))]
-				}), a("span", {
+				}), a$1("span", {
 					class: "soft",
 					children: date(at)
 				})]
 			}),
-			text && a("bdi", { children: text }),
-			reply ? a("blockquote", { children: [
+			text && a$1("bdi", { children: text }),
+			reply && a$1("blockquote", { children: [
 				m("you_said"),
 				" ",
-				a("bdi", { children: reply })
-			] }) : manages() && a(Button, {
-				kind: "quiet",
-				onPress: () => {
-					isReplying.value = true;
-				},
-				children: m("reply")
+				a$1("bdi", { children: reply })
+			] }),
+			a$1(ReviewState, { review }),
+			manages() && a$1("div", {
+				class: "side wrap",
+				children: [!reply && a$1(Button, {
+					onPress: () => open("reply"),
+					children: m("reply")
+				}), text && !review.report && a$1(Button, {
+					kind: "quiet",
+					onPress: () => open("report"),
+					children: r("report")
+				})]
 			}),
-			isReplying.value && a(ReplySheet, {
+			sheet.value === "reply" && a$1(ReplySheet, {
 				review,
-				onClose: () => {
-					isReplying.value = false;
-				}
+				onClose: close
+			}),
+			sheet.value === "report" && a$1(ReportSheet, {
+				review,
+				onClose: close
+			})
+		]
+	});
+};
+var ReportSheet = ({ review, onClose }) => {
+	const reason = useSignal();
+	const problem = useSignal();
+	const send = async () => {
+		if (!reason.value) return;
+		try {
+			const path = {
+				...here(),
+				rating_id: review.rating_id
+			};
+			const body = { reason: reason.value };
+			await call("POST /v1/restaurant/{id}/reviews/{rating_id}/report", {
+				path,
+				body
+			});
+			onClose({ report: {
+				...body,
+				at: new Date().toISOString(),
+				decided: false
+			} });
+		} catch (error) {
+			problem.value = explain(error).text;
+		}
+	};
+	return a$1(Sheet, {
+		title: r("report"),
+		onClose: () => onClose(),
+		foot: a$1(Button, {
+			kind: "main",
+			large: true,
+			wide: true,
+			disabled: !reason.value,
+			onPress: send,
+			children: m("send")
+		}),
+		children: [
+			a$1(Problem, { text: problem.value }),
+			a$1(OneOf, {
+				label: r("report_why"),
+				value: reason.value,
+				options: REASONS.map((value) => ({
+					value,
+					text: r(value)
+				})),
+				onChange: into(reason)
+			}),
+			a$1("p", {
+				class: "soft",
+				children: r("report_hint")
 			})
 		]
 	});
@@ -11182,23 +12147,22 @@ var ReplySheet = ({ review, onClose }) => {
 				},
 				body: { text: said }
 			});
-			await contentOf(nameOf()).load(() => read());
-			onClose();
+			onClose({ reply: said });
 		} catch (error) {
 			problem.value = explain(error).text;
 		}
 	};
-	return a(Sheet, {
+	return a$1(Sheet, {
 		title: m("reply"),
-		onClose,
-		foot: a(Button, {
+		onClose: () => onClose(),
+		foot: a$1(Button, {
 			kind: "main",
 			large: true,
 			wide: true,
 			onPress: send,
 			children: m("publish")
 		}),
-		children: [review.text && a("blockquote", { children: a("bdi", { children: review.text }) }), a(Field, {
+		children: [review.text && a$1("blockquote", { children: a$1("bdi", { children: review.text }) }), a$1(Field, {
 			label: m("your_reply"),
 			hint: m("reply_hint"),
 			lines: 4,
@@ -11209,166 +12173,88 @@ var ReplySheet = ({ review, onClose }) => {
 	});
 };
 // src/kitchen/manage/tablet-page.tsx
-var ownName = (tag) => {
-	const name = new Intl.DisplayNames([tag], { type: "language" }).of(tag) ?? tag;
-	return name.charAt(0).toLocaleUpperCase(tag) + name.slice(1);
-};
 var TabletPage = () => {
 	const end = () => {
 		endShift();
 		pages.go(pages.to("board"));
 	};
-	const leave = async () => {
-		end();
-		await logOut();
-	};
-	return a("div", {
+	return a$1("div", {
 		class: "tablet-page",
 		children: [
-			a("section", {
+			a$1("section", {
 				class: "card stack",
-				children: [
-					a(Switch, {
-						label: t("prints"),
-						detail: m("prints_hint"),
-						on: tablet.value?.prints ?? false,
-						onChange: (prints) => changeTablet({ prints })
-					}),
-					a(Button, {
-						icon: "bell",
-						onPress: () => ringOnce("order"),
-						children: m("ring_test")
-					}),
-					a(OneOf, {
-						chips: true,
-						label: shared("language"),
-						value: language.value,
-						options: LANGUAGES.map((value) => ({
-							value,
-							text: a("span", {
-								lang: value,
-								children: ownName(value)
-							})
-						})),
-						onChange: chooseLanguage
-					})
-				]
+				children: [a$1(Switch, {
+					label: t$6("prints"),
+					detail: m("prints_hint"),
+					on: tablet.value?.prints ?? false,
+					onChange: (prints) => changeTablet({ prints })
+				}), a$1(Button, {
+					icon: "bell",
+					onPress: () => ringOnce("order"),
+					children: m("ring_test")
+				})]
 			}),
-			a("section", {
-				class: "card stack",
-				children: [
-					a("h2", { children: m("alert_phone") }),
-					a("p", {
-						class: "soft",
-						children: m("alert_phone_hint")
-					}),
-					a(Phone$1, {})
-				]
+			a$1(AlertPhoneCard, {
+				id: here().id,
+				canChange: manages()
 			}),
-			a("section", {
+			isOnShift() && a$1("section", {
 				class: "card stack",
-				children: [
-					me.value && a("p", { children: [
-						m("logged_in_as"),
-						" ",
-						a("bdi", {
-							class: "strong",
-							children: me.value.name ?? me.value.contact
-						})
-					] }),
-					a(Button, {
-						onPress: end,
-						children: m("end_shift")
-					}),
-					a(Button, {
-						kind: "bad",
-						onPress: leave,
-						children: shared("log_out")
-					}),
-					a("p", {
-						class: "soft",
-						children: m("end_shift_hint")
-					})
-				]
+				children: [a$1(Button, {
+					onPress: end,
+					children: m("end_shift")
+				}), a$1("p", {
+					class: "soft",
+					children: m("end_shift_hint")
+				})]
 			})
 		]
 	});
 };
-var Phone$1 = () => {
-	const { id } = here();
-	const name = `alert-phone/${id}`;
-	const phone = useText();
-	const problem = useSignal();
-	const save = async () => {
-		try {
-			const body = { phone: phone.value.trim() || null };
-			const shown = await call("PUT /v1/restaurant/{id}/alert-phone", {
-				path: here(),
-				body
-			});
-			contentOf(name).set(shown);
-			phone.value = "";
-			problem.value = void 0;
-		} catch (error) {
-			const { text, fields } = explain(error);
-			problem.value = Object.values(fields)[0] ?? text;
-		}
-	};
-	const read = () => answer("GET /v1/restaurant/{id}/alert-phone", { path: here() });
-	return a(Shown, {
-		name,
-		read,
-		children: ({ phone_ends: ends }) => a($, { children: [a("p", {
-			class: "strong",
-			children: ends ? m("phone_ends", { digits: ends }) : m("owners_are_called")
-		}), manages() && a("div", {
-			class: "side bottom",
-			children: [a("div", {
-				class: "grow",
-				children: a(Field, {
-					type: "tel",
-					autocomplete: "tel",
-					label: m("other_phone"),
-					value: phone,
-					problem: problem.value
-				})
-			}), a(Button, {
-				onPress: save,
-				children: m("save")
-			})]
-		})] })
-	});
-};
 // src/kitchen/manage/manage.tsx
 var FOR_ALL = [
+	"past",
 	"stock",
 	"reviews",
-	"tablet"
+	"tablet",
+	"account"
 ];
 var ICONS = {
+	past: "receipt",
 	stock: "pot",
 	menu: "list",
 	hours: "clock",
+	profile: "home",
+	coupons: "card",
 	claims: "alert",
 	reviews: "star",
 	earnings: "chart",
 	quality: "shield",
 	people: "people",
-	tablet: "settings"
+	integrations: "print",
+	tablet: "settings",
+	account: "person"
 };
 var SCREENS = {
-	manage: () => a(Overview, { parts: parts() }),
+	manage: () => a$1(Overview, { parts: parts() }),
+	past: PastPage,
+	coupons: CouponsPage,
 	stock: StockPage,
 	menu: MenuPage,
 	file: FilePage,
 	questions: QuestionsPage,
 	hours: HoursPage,
+	profile: ProfilePage,
+	register: RegisterPage,
+	setup: SetupPage,
 	claims: ClaimsPage,
 	reviews: ReviewsPage,
 	earnings: EarningsPage,
 	quality: QualityPage,
 	people: PeoplePage,
-	tablet: TabletPage
+	integrations: () => a$1(Integrations, { restaurantId: here().id }),
+	tablet: TabletPage,
+	account: AccountPage
 };
 var BELOW = {
 	file: "menu",
@@ -11387,97 +12273,120 @@ var parts = () => Object.keys(ICONS).filter((name) => manages() || FOR_ALL.inclu
 }));
 var Manage = () => {
 	const { name } = pages.now.value;
-	if (name === "board" || name === "lost") return a(Managed, {
+	if (name === "board" || name === "lost") return a$1(Managed, {
 		title: shared("page_unknown"),
 		up: pages.to("board"),
-		children: a(Lost, { start: pages.to("board") })
+		children: a$1(Lost, { start: pages.to("board") })
 	});
 	const Screen = SCREENS[name];
 	const open = BELOW[name] ?? name;
 	const ways = [{
-		text: t("board"),
+		text: t$6("board"),
 		href: pages.to("board"),
 		icon: "bell"
 	}, ...parts().map((part) => ({
 		...part,
 		open: part.name === open
 	}))];
-	const above = BELOW[name] ?? (name === "manage" || name === "stock" ? "board" : "manage");
-	return a(Managed, {
-		title: name === "manage" ? t("manage") : m(`way_${name}`),
-		ways: isWide.value ? ways : void 0,
+	const above = BELOW[name] ?? (!workplace() || name === "manage" || name === "stock" && isOnShift() ? "board" : "manage");
+	return a$1(Managed, {
+		title: name === "manage" ? t$6("manage") : m(`way_${name}`),
+		ways: isWide.value && workplace() ? ways : void 0,
 		up: pages.to(above),
-		children: a(Screen, {}, name)
+		children: a$1(Screen, {}, name)
 	});
+};
+// src/kitchen/shift/off-shift.ts
+var runOffShift = () => {
+	const stopClock = startClock();
+	const stopReading = x(() => {
+		minuteNow();
+		if (pages.now.value.name === "lost") return;
+		f$1(() => Promise.all([house.refresh(), stock.refresh()]));
+	});
+	return () => {
+		stopClock();
+		stopReading();
+	};
 };
 // src/kitchen/shift/start.tsx
 var Start = () => {
-	if (!account.value) return a(Empty, {
+	if (!account.value) return a$1(Empty, {
 		icon: "pot",
-		title: t("start_title"),
-		action: a(Button, {
+		title: t$6("start_title"),
+		action: a$1($, { children: [a$1(Button, {
 			kind: "main",
 			large: true,
 			onPress: needLogin,
 			children: shared("log_in")
-		}),
-		children: t("log_in_hint")
+		}), a$1(RegisterButton, {})] }),
+		children: t$6("log_in_hint")
 	});
 	const places = me.value?.restaurants;
-	if (!places) return a(Skeleton, {});
-	return places.length > 0 ? a(Choose, { places }) : a(Nowhere, { id: account.value });
+	if (!places) return a$1(Skeleton, {});
+	return places.length > 0 ? a$1(Choose, { places }) : a$1(NoRestaurant, {});
 };
 var Choose = ({ places }) => {
-	const before = tablet.value;
-	const restaurant = useSignal((places.find(({ restaurant_id: id }) => id === before?.restaurant_id) ?? places[0])?.restaurant_id ?? "");
-	const prints = useSignal(before?.prints ?? false);
+	const { id } = here();
+	const prints = useSignal(tablet.value?.prints ?? false);
 	const start = async () => {
-		await startShift(restaurant.value, prints.value);
+		await startShift(id, prints.value);
 		if (!canRing.value) return;
 		toast({
-			text: t("heard"),
+			text: t$6("heard"),
 			action: {
-				text: t("once_more"),
+				text: t$6("once_more"),
 				onPress: () => ringOnce("order")
 			}
 		});
 	};
-	return a("section", {
+	return a$1("section", {
 		class: "start-shift card",
 		children: [
-			a("h2", { children: places.length === 1 ? a("bdi", { children: places[0]?.name }) : t("start_title") }),
-			places.length > 1 && a(OneOf, {
-				label: t("where"),
-				value: restaurant.value,
+			a$1("h2", { children: places.length === 1 ? a$1("bdi", { children: places[0]?.name }) : t$6("start_title") }),
+			places.length > 1 && a$1(OneOf, {
+				label: t$6("where"),
+				value: id,
 				options: places.map(({ restaurant_id: value, name }) => ({
 					value,
-					text: a("bdi", { children: name })
+					text: a$1("bdi", { children: name })
 				})),
-				onChange: into(restaurant)
+				onChange: (restaurant_id) => changeTablet({ restaurant_id })
 			}),
-			a(Switch, {
-				label: t("prints"),
-				detail: t("prints_hint"),
-				on: prints.value,
-				onChange: into(prints)
-			}),
-			a(Button, {
-				kind: "main",
+			a$1(Setup, {}),
+			!lacksApproval() && a$1($, { children: [
+				a$1(Switch, {
+					label: t$6("prints"),
+					detail: t$6("prints_hint"),
+					on: prints.value,
+					onChange: into(prints)
+				}),
+				a$1(Button, {
+					kind: "main",
+					large: true,
+					wide: true,
+					icon: "bell",
+					onPress: start,
+					children: t$6("start_shift")
+				}),
+				a$1("p", {
+					class: "soft",
+					children: t$6("start_hint")
+				}),
+				!canStayAwake() && a$1("p", {
+					class: "soft",
+					children: t$6("screen_hint")
+				}),
+				a$1(Phone, { id }, id)
+			] }),
+			a$1(ButtonLink, {
 				large: true,
 				wide: true,
-				icon: "bell",
-				onPress: start,
-				children: t("start_shift")
+				icon: "settings",
+				href: pages.to("manage"),
+				children: t$6("manage")
 			}),
-			a("p", {
-				class: "soft",
-				children: t("start_hint")
-			}),
-			!canStayAwake() && a("p", {
-				class: "soft",
-				children: t("screen_hint")
-			}),
-			a(Phone, { id: restaurant.value }, restaurant.value)
+			a$1(RegisterButton, {})
 		]
 	});
 };
@@ -11485,52 +12394,31 @@ var Phone = ({ id }) => {
 	const read = () => answer("GET /v1/restaurant/{id}/alert-phone", { path: { id } });
 	const { value } = useContent(`alert-phone/${id}`, read);
 	if (!value) return null;
-	return a("p", {
+	return a$1("p", {
 		class: "soft side",
-		children: [a(Icon, { name: "phone" }), value.phone_ends ? t("we_call", { digits: value.phone_ends }) : t("we_call_owners")]
-	});
-};
-var Nowhere = ({ id }) => {
-	const link = `${location.origin}/kitchen/people?add=${encodeURIComponent(id)}`;
-	const send = async () => {
-		if (await navigator.clipboard.writeText(link).then(() => true, () => false)) toast({
-			text: t("link_copied"),
-			kind: "good"
-		});
-	};
-	return a(Empty, {
-		icon: "people",
-		title: t("nowhere"),
-		action: a(Button, {
-			onPress: readMe,
-			children: shared("try_again")
-		}),
-		children: [
-			t("nowhere_hint"),
-			a("span", {
-				class: "link-to-send",
-				children: link
-			}),
-			a(Button, {
-				kind: "main",
-				large: true,
-				onPress: send,
-				children: t("copy_link")
-			})
-		]
+		children: [a$1(Icon, { name: "phone" }), value.phone_ends ? t$6("we_call", { digits: value.phone_ends }) : t$6("we_call_owners")]
 	});
 };
 // src/kitchen/main.tsx
 var Page = () => {
+	useAccess();
 	const { name } = pages.now.value;
-	const restaurant = tablet.value?.isOn ? tablet.value.restaurant_id : void 0;
-	y$2(() => restaurant ? runShift(restaurant) : void 0, [restaurant, account.value]);
-	if (!restaurant) return a(Quiet, {
-		title: t("app"),
-		children: a(Start, {})
+	const isOn = isOnShift();
+	const restaurant = isOn || workplace() ? here().id : void 0;
+	y$2(() => {
+		if (!restaurant) return void 0;
+		return isOn ? runShift(restaurant) : runOffShift();
+	}, [
+		restaurant,
+		isOn,
+		account.value
+	]);
+	if (restaurant ? !isOn && name === "board" : name !== "account") return a$1(Quiet, {
+		title: t$6("app"),
+		children: a$1(Start, {})
 	});
-	if (name !== "board") return a(Manage, {});
-	return a(OnBoard, { children: a(Board, {}) });
+	if (name !== "board") return a$1(Manage, {}, restaurant);
+	return a$1(OnBoard, { children: a$1(Board, {}) });
 };
 nameDevice("kitchen");
 recallTablet();

@@ -10,8 +10,14 @@ const PATH = "/courier/";
 /** Folder of this version. The node replaces only this whole path. */
 const ASSETS = "/assets/HASH/";
 const VERSION = ASSETS.split("/")[2] ?? "";
-/** Scripts that the app asks for after its first page. */
-const LATER = [];
+/** Texts in each language, and scripts that the app asks for after its first page. */
+const LATER = [
+	"courier.de.js",
+	"courier.en.js",
+	"courier.es.js",
+	"courier.fr.js",
+	"courier.pt.js"
+];
 const CACHE = `fd-${APP}-${VERSION}`;
 const FILES = [
 	PATH,

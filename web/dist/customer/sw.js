@@ -10,8 +10,21 @@ const PATH = "/app/";
 /** Folder of this version. The node replaces only this whole path. */
 const ASSETS = "/assets/HASH/";
 const VERSION = ASSETS.split("/")[2] ?? "";
-/** Scripts that the app asks for after its first page. */
-const LATER = ["customer-later.css", "customer-later.js"];
+/** Texts in each language, and scripts that the app asks for after its first page. */
+const LATER = [
+	"customer-later.css",
+	"customer-later.de.js",
+	"customer-later.en.js",
+	"customer-later.es.js",
+	"customer-later.fr.js",
+	"customer-later.js",
+	"customer-later.pt.js",
+	"customer.de.js",
+	"customer.en.js",
+	"customer.es.js",
+	"customer.fr.js",
+	"customer.pt.js"
+];
 const CACHE = `fd-${APP}-${VERSION}`;
 const FILES = [
 	PATH,

@@ -10,8 +10,21 @@ const PATH = "/desk/";
 /** Folder of this version. The node replaces only this whole path. */
 const ASSETS = "/assets/HASH/";
 const VERSION = ASSETS.split("/")[2] ?? "";
-/** Scripts that the app asks for after its first page. */
-const LATER = ["desk-later.css", "desk-later.js"];
+/** Texts in each language, and scripts that the app asks for after its first page. */
+const LATER = [
+	"desk-later.css",
+	"desk-later.de.js",
+	"desk-later.en.js",
+	"desk-later.es.js",
+	"desk-later.fr.js",
+	"desk-later.js",
+	"desk-later.pt.js",
+	"desk.de.js",
+	"desk.en.js",
+	"desk.es.js",
+	"desk.fr.js",
+	"desk.pt.js"
+];
 const CACHE = `fd-${APP}-${VERSION}`;
 const FILES = [
 	PATH,

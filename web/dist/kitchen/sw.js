@@ -10,8 +10,14 @@ const PATH = "/kitchen/";
 /** Folder of this version. The node replaces only this whole path. */
 const ASSETS = "/assets/HASH/";
 const VERSION = ASSETS.split("/")[2] ?? "";
-/** Scripts that the app asks for after its first page. */
-const LATER = [];
+/** Texts in each language, and scripts that the app asks for after its first page. */
+const LATER = [
+	"kitchen.de.js",
+	"kitchen.en.js",
+	"kitchen.es.js",
+	"kitchen.fr.js",
+	"kitchen.pt.js"
+];
 const CACHE = `fd-${APP}-${VERSION}`;
 const FILES = [
 	PATH,

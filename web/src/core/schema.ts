@@ -66,6 +66,7 @@ export type Archive = {
   ban?: ArchivedBan | null;
   charged_orders: number;
   claims: Claim[];
+  courier_rejection?: string | null;
   debt: Money;
   devices: ArchivedDevice[];
   favourites?: Favourites;
@@ -334,6 +335,7 @@ export type ChoiceVerdict = "chosen" | "dearer" | "no_place" | "declined" | "unf
 export type City = {
   bounds: CityBounds;
   centre: Point;
+  company?: Company | null;
   country?: string | null;
   currency: string;
   decimals: number;
@@ -344,6 +346,7 @@ export type City = {
   nodes: string[];
   number: number;
   payment: CityPayment;
+  samples_blocked?: boolean;
   slug: string;
   time_zone: string;
   version: string;
@@ -436,14 +439,69 @@ export type ClusterStatus = {
   supported_level?: number | null;
   term: number;
 };
+export type CodeLoginAnswer = {
+  needs_name: boolean;
+  needs_password: boolean;
+  session?: LoginAnswer | null;
+};
+export type CodeLoginRequest = {
+  code: string;
+  locale?: string | null;
+  login: string;
+  name?: string | null;
+  password?: string | null;
+};
 export type CodePurpose = "log_in" | "sign_up" | "reset";
 export type CodeRequest = {
   login: string;
   purpose: CodePurpose;
 };
+export type Company = {
+  address: string;
+  brand: string;
+  colour: string;
+  legal: LegalPage[];
+  legal_name: string;
+  logo?: Picture | null;
+  support_email: string;
+  support_phone: string;
+  vat_id: string;
+  version: number;
+};
+export type CompanyChange = {
+  address?: string | null;
+  brand?: string | null;
+  colour?: string | null;
+  legal?: Record<string, Record<string, string>>;
+  legal_name?: string | null;
+  logo?: string | null;
+  support_email?: string | null;
+  support_phone?: string | null;
+  vat_id?: string | null;
+};
+export type CompanyWithTexts = {
+  company: Company;
+  legal: Record<string, Record<string, string>>;
+};
 export type Comparison = {
   index: number;
   nodes: number[];
+};
+export type ConfirmMenuRequest = {
+  version: number;
+};
+export type ConfirmStepRequest = {
+  step: string;
+};
+export type ContactCard = {
+  account_id?: string | null;
+  login?: string | null;
+  name?: string | null;
+  phone?: string | null;
+  verified: boolean;
+};
+export type ContactList = {
+  data: ContactCard[];
 };
 export type ContactRequest = {
   event_id: string;
@@ -458,6 +516,7 @@ export type Counts = {
   fraud_cases: number;
   late_orders: number;
   open_orders: number;
+  reported_reviews?: number;
   restaurants_open: number;
   restaurants_unapproved: number;
 };
@@ -477,6 +536,8 @@ export type Coupon = {
   until?: Time | null;
 } & {
   coupon_id: string;
+  locked?: boolean;
+  restaurant_id?: string | null;
   spent: Money;
   used: number;
   version: number;
@@ -518,13 +579,17 @@ export type Courier = {
   age_ms?: number | null;
   approved: boolean;
   auto_accept?: boolean;
+  awaits_approval?: boolean;
   carrying: string[];
   courier_id: string;
+  name?: string | null;
   offered?: string | null;
   online: boolean;
   position?: Point | null;
   quarantined?: boolean;
+  rejection?: string | null;
   vehicle: Vehicle;
+  verified?: boolean;
 };
 export type CourierCandidate = {
   courier_id: string;
@@ -773,7 +838,7 @@ export type Erased = {
   destroyed_at: number[];
   index: number;
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "case_closed" | "operator_not_banned" | "courier_paused" | "slot_full" | "coupon_refused" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "slot_full" | "coupon_refused" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -808,6 +873,9 @@ export type EventData = {
   };
   "account.unbanned"?: {
     account_id: string;
+  };
+  "city.company_changed"?: {
+    version: number;
   };
   "city.founded"?: {
     number: number;
@@ -870,6 +938,9 @@ export type EventData = {
   "courier.quarantined"?: {
     courier_id: string;
     score: number;
+  };
+  "courier.rejected"?: {
+    courier_id: string;
   };
   "courier.signed_up"?: {
     courier_id: string;
@@ -1236,7 +1307,15 @@ export type EventData = {
     quote_id: string;
     restaurant_id: string;
   };
+  "rating.moderated"?: {
+    order_id: string;
+    restaurant_id: string;
+  };
   "rating.replied"?: {
+    order_id: string;
+    restaurant_id: string;
+  };
+  "rating.reported"?: {
     order_id: string;
     restaurant_id: string;
   };
@@ -1291,6 +1370,9 @@ export type EventData = {
   "restaurant.hours_changed"?: {
     restaurant_id: string;
   };
+  "restaurant.invitations_changed"?: {
+    restaurant_id: string;
+  };
   "restaurant.measured"?: {
     by_hand: boolean;
     restaurant_id: string;
@@ -1298,6 +1380,9 @@ export type EventData = {
     until: number | null;
   };
   "restaurant.put"?: {
+    restaurant_id: string;
+  };
+  "restaurant.rejected"?: {
     restaurant_id: string;
   };
   "restaurant.unbanned"?: {
@@ -1378,7 +1463,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.went_online" | "courier.went_offline" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.replied";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -1535,6 +1620,21 @@ export type Instead = "remove" | {
 } | {
   replace: BasketLine;
 };
+export type Invitation = {
+  expires_at: Time;
+  hint: string;
+  number: number;
+  role: StaffRole;
+};
+export type InviteAnswer = {
+  joined: boolean;
+  link: string;
+  sent: boolean;
+};
+export type InviteRequest = {
+  contact: string;
+  role: StaffRole;
+};
 export type Key = {
   expires_at?: Time | null;
   fleet?: boolean;
@@ -1559,12 +1659,24 @@ export type LedgerRow = {
   what: LedgerWhat;
 };
 export type LedgerWhat = "order_ended" | "captured" | "captured_unowed" | "cash_collected" | "tip_captured" | "refunded" | "refunded_by_hand" | "refund_returned" | "dispute_opened" | "dispute_won" | "dispute_lost" | "debt_paid" | "debt_forgiven" | "paid_out";
+export type LegalPage = "terms" | "privacy" | "imprint";
 export type LineCount = {
   line: number;
   quantity: number;
 };
 export type LoginAnswer = Tokens & {
   account_id: string;
+};
+export type LoginChannels = {
+  email: boolean;
+  sms: boolean;
+  test_mode: boolean;
+};
+export type LoginCodeAnswer = {
+  login: string;
+};
+export type LoginCodeRequest = {
+  login: string;
 };
 export type LoginRequest = {
   login: string;
@@ -1591,15 +1703,18 @@ export type Me = {
   account_id: string;
   contact?: string | null;
   courier_id?: string | null;
+  has_password?: boolean;
   locale?: string | null;
   name?: string | null;
   operator?: OperatorRole | null;
+  phone?: string | null;
   restaurants: Workplace[];
   verified?: boolean;
 };
 export type MeChange = {
   locale?: string | null;
   name?: string | null;
+  phone?: string | null;
 };
 export type Measure = {
   action: QualityStep;
@@ -1667,6 +1782,19 @@ export type MenuPatch = {
   option_groups?: Record<string, unknown>;
 };
 export type Mode = "open" | "busy" | "paused";
+export type ModerateReviewRequest = {
+  reason: string;
+  reply_hidden?: boolean | null;
+  text_hidden?: boolean | null;
+};
+export type ModeratedReview = Review & {
+  order_id?: string | null;
+  reply_hidden: boolean;
+  report?: ReviewReport | null;
+  restaurant_id: string;
+  restaurant_name: string;
+  text_hidden: boolean;
+};
 export type Money = {
   amount: number;
   currency: string;
@@ -1819,6 +1947,7 @@ export type Notifications = {
   quiet_hours?: QuietHours | null;
 };
 export type Offer = {
+  cash?: Money | null;
   delivery_id: string;
   distance_m: number;
   drop: Stop;
@@ -1845,11 +1974,24 @@ export type OpenState = {
   reason?: Why | null;
   until?: Time | null;
 };
+export type OpeningChecklist = {
+  public_url: string;
+  steps: OpeningStep[];
+};
 export type OpeningHours = {
   holiday_hours?: string[] | null;
   hours: Hours;
   last_order_minutes?: number;
   pickup_hours?: Hours | null;
+};
+export type OpeningStep = {
+  advice?: string | null;
+  done: boolean;
+  in_health: boolean;
+  lacks: string[];
+  required: boolean;
+  step: string;
+  test_only: boolean;
 };
 export type OperatorRole = "auditor" | "support" | "operator";
 export type OptionGroup = {
@@ -1890,6 +2032,7 @@ export type Order = {
   bill?: Bill | null;
   cancel_reason?: CancelReason | null;
   claim_ids?: string[];
+  company_version?: number | null;
   contactless?: boolean;
   courier_id?: string | null;
   delivery_id?: string | null;
@@ -1904,11 +2047,13 @@ export type Order = {
   order_id: string;
   payment_state: PaymentState;
   payments?: PaymentShown[];
+  phone?: string | null;
   pickup_pin?: string | null;
   placed_at: Time;
   promised: EtaWindow;
   ready_at?: Time | null;
   receipt: Receipt;
+  recipient?: string | null;
   refund_state?: RefundedPart | null;
   refunds?: Refund[];
   reject_reason?: RejectReason | null;
@@ -1928,6 +2073,7 @@ export type OrderLinks = {
   status: string;
   stream: string;
 };
+export type OrderParty = "customer" | "courier" | "restaurant";
 export type OrderPlaced = {
   index: number;
   links: OrderLinks;
@@ -1943,6 +2089,7 @@ export type OrderState = "pending" | "placed" | "accepted" | "preparing" | "read
 export type OrderStatus = {
   arrival?: Arrival | null;
   courier?: CourierOnMap | null;
+  courier_phone?: string | null;
   delivery_state?: DeliveryState | null;
   eta?: EtaWindow | null;
   fulfilment: Fulfilment;
@@ -1970,6 +2117,10 @@ export type OutboxRow = {
 export type Overview = {
   counts: Counts;
   needs: Need[];
+};
+export type OwnCoupons = {
+  data: Coupon[];
+  running_limit: number;
 };
 export type Page_AuditEntry = {
   data: AuditEntry[];
@@ -2008,6 +2159,11 @@ export type Page_Courier = {
 };
 export type Page_LedgerRow = {
   data: LedgerRow[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
+export type Page_ModeratedReview = {
+  data: ModeratedReview[];
   has_more: boolean;
   next_cursor?: string | null;
 };
@@ -2135,8 +2291,10 @@ export type PlaceOrderRequest = {
   fulfilment?: Fulfilment | null;
   note?: string | null;
   payment?: Payment | null;
+  phone?: string | null;
   pin_at_door?: boolean;
   quote_id?: string | null;
+  recipient?: string | null;
   restaurant_id?: string | null;
   tip?: number | null;
   when?: When | null;
@@ -2229,14 +2387,17 @@ export type Profile = {
   holiday_hours?: string[] | null;
   hours: Hours;
   last_order_minutes?: number;
+  legal_name?: string | null;
   minimum?: number;
   name: string;
+  phone?: string | null;
   pickup_hours?: Hours | null;
   picture?: string | null;
   position: Point;
   preparation_minutes?: number;
   sample?: boolean;
   sample_hours?: boolean;
+  vat_id?: string | null;
 };
 export type Proof = {
   age_checked?: boolean;
@@ -2375,6 +2536,19 @@ export type ReceiptOption = {
   quantity: number;
   title: string;
 };
+export type Recommendation = {
+  dish_id: string;
+  picture?: Picture | null;
+  price: Money;
+  reason: RecommendationReason;
+  restaurant_id: string;
+  restaurant_name: string;
+  title: Record<string, string>;
+};
+export type RecommendationReason = "order_again" | "goes_well" | "popular" | "from_menu";
+export type Recommendations = {
+  data: Recommendation[];
+};
 export type ReconcileReport = {
   checked: number;
   complete: boolean;
@@ -2411,6 +2585,9 @@ export type RefundRequest = {
 };
 export type RefundState = "pending" | "done" | "failed" | "by_hand";
 export type RefundedPart = "partially_refunded" | "refunded";
+export type RejectApplicationRequest = {
+  reason: string;
+};
 export type RejectReason = "closing_early" | "busy" | "out_of_stock" | "too_far" | "cannot_read_note" | "equipment" | "other";
 export type Reorder = {
   allergen_warnings?: AllergenWarning[];
@@ -2434,6 +2611,10 @@ export type ReplayRequest = {
 export type ReplyRequest = {
   text: string;
 };
+export type ReportReason = "personal_data" | "abuse" | "spam" | "off_topic" | "untrue";
+export type ReportReviewRequest = {
+  reason: ReportReason;
+};
 export type ResetRequest = {
   code: string;
   login: string;
@@ -2453,13 +2634,33 @@ export type Restaurant = RestaurantSummary & {
   holiday_hours?: string[] | null;
   hours: Hours;
   last_order_minutes?: number;
+  legal_name?: string | null;
   menu_version: number;
+  offers?: CouponOffer[];
   paused_until?: Time | null;
+  phone?: string | null;
   pickup: OpenState;
   pickup_hours?: Hours | null;
+  vat_id?: string | null;
+};
+export type RestaurantApplication = {
+  address: string;
+  dish_count: number;
+  name: string;
+  owners: StaffMember[];
+  rejection?: string | null;
+  restaurant_id: string;
+};
+export type RestaurantApplications = {
+  data: RestaurantApplication[];
 };
 export type RestaurantCreated = {
   restaurant_id: string;
+};
+export type RestaurantSetup = {
+  capacity: Capacity;
+  invitations: Invitation[];
+  rejection?: string | null;
 };
 export type RestaurantStars = {
   accuracy?: number | null;
@@ -2472,6 +2673,7 @@ export type RestaurantSummary = {
   cuisines: string[];
   delivery_fee: Money;
   description?: string | null;
+  dish_picture?: Picture | null;
   distance_m?: number | null;
   free_delivery_from?: Money | null;
   minimum: Money;
@@ -2509,6 +2711,11 @@ export type Review = {
   stars: number;
   text?: string | null;
 };
+export type ReviewReport = {
+  at: Time;
+  decided: boolean;
+  reason: ReportReason;
+};
 export type Reviews = {
   data: Review[];
   has_more: boolean;
@@ -2521,6 +2728,7 @@ export type Role = {
   at: Time;
   by: string;
   holds: boolean;
+  name?: string | null;
   reason: string;
   role: RoleName;
   until?: Time | null;
@@ -2601,6 +2809,7 @@ export type SearchAnswer = {
   stale: boolean;
   truncated: boolean;
   understood?: string | null;
+  without?: Allergen[];
 };
 export type SearchStats = {
   covers: number;
@@ -2663,6 +2872,9 @@ export type SettleClaimRequest = {
   fault: Fault;
   reason: string;
 };
+export type ShowContactRequest = {
+  party: OrderParty;
+};
 export type SignedHead = AuditHead & {
   signed: string;
 };
@@ -2700,6 +2912,7 @@ export type StaffMember = {
   account_id: string;
   name?: string | null;
   role: StaffRole;
+  verified?: boolean;
 };
 export type StaffRequest = {
   account_id: string;
@@ -2758,7 +2971,9 @@ export type Stop = {
   door_note?: string | null;
   kind: StopKind;
   label?: string | null;
+  phone?: string | null;
   point: Point;
+  recipient?: string | null;
   restaurant_id?: string | null;
 };
 export type StopCommitment = "accepted" | "offered" | "planned";
@@ -2879,6 +3094,16 @@ export type UnbanRequest = {
   reason: string;
   restaurant_id?: string | null;
 };
+export type UnsentMessage = {
+  at: Time;
+  channel: NoticeChannel;
+  hint: string;
+  text: string;
+  title: string;
+};
+export type UnsentMessages = {
+  messages: UnsentMessage[];
+};
 export type Unsettled = {
   data: Attempt[];
   has_more: boolean;
@@ -2977,6 +3202,9 @@ export type Workplace = {
   restaurant_id: string;
   role: StaffRole;
 };
+export type Workplaces = {
+  restaurants: Workplace[];
+};
 export type Zone = {
   area: Point[];
   fee?: DeliveryFee;
@@ -3046,6 +3274,13 @@ export type Routes = {
     body: undefined;
     answer: Tab;
   };
+  "GET /v1/admin/applications": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: RestaurantApplications;
+  };
   "GET /v1/admin/audit": {
     path: None;
     query: { from?: number; limit?: number };
@@ -3055,7 +3290,7 @@ export type Routes = {
   };
   "GET /v1/admin/audit/find": {
     path: None;
-    query: { actor?: string; subject?: string; command?: string; limit?: number; cursor?: string };
+    query: { actor?: string; subject?: string; command?: string; from?: string; to?: string; newest_first?: boolean; limit?: number; cursor?: string };
     headers: None;
     body: undefined;
     answer: Page_AuditEntry;
@@ -3221,6 +3456,13 @@ export type Routes = {
     body: TransferRequest;
     answer: undefined;
   };
+  "PATCH /v1/admin/company": {
+    path: None;
+    query: None;
+    headers: { "If-Match": string };
+    body: CompanyChange;
+    answer: CompanyWithTexts;
+  };
   "GET /v1/admin/coupons": {
     path: None;
     query: { limit?: number; cursor?: string };
@@ -3254,6 +3496,13 @@ export type Routes = {
     query: None;
     headers: None;
     body: undefined;
+    answer: Done;
+  };
+  "POST /v1/admin/courier/{id}/reject": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: RejectApplicationRequest;
     answer: Done;
   };
   "GET /v1/admin/couriers": {
@@ -3368,6 +3617,13 @@ export type Routes = {
     body: undefined;
     answer: Outbox;
   };
+  "GET /v1/admin/notices/unsent": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: UnsentMessages;
+  };
   "POST /v1/admin/notices/{id}/retry": {
     path: { id: string };
     query: None;
@@ -3375,12 +3631,26 @@ export type Routes = {
     body: undefined;
     answer: Done;
   };
+  "POST /v1/admin/opening/confirm": {
+    path: None;
+    query: None;
+    headers: None;
+    body: ConfirmStepRequest;
+    answer: OpeningChecklist;
+  };
   "POST /v1/admin/order/{id}/cancel": {
     path: { id: string };
     query: { dry_run?: boolean };
     headers: None;
     body: AdminCancelRequest;
     answer: Done;
+  };
+  "POST /v1/admin/order/{id}/contact": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: ShowContactRequest;
+    answer: ContactList;
   };
   "POST /v1/admin/order/{id}/refund": {
     path: { id: string };
@@ -3459,6 +3729,13 @@ export type Routes = {
     body: PayoutRequest;
     answer: PayoutShown;
   };
+  "POST /v1/admin/people/{account_id}/contact": {
+    path: { account_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: ContactList;
+  };
   "POST /v1/admin/people/{account_id}/erase": {
     path: { account_id: string };
     query: None;
@@ -3522,12 +3799,33 @@ export type Routes = {
     body: undefined;
     answer: Done;
   };
+  "POST /v1/admin/restaurant/{id}/reject": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: RejectApplicationRequest;
+    answer: Done;
+  };
   "GET /v1/admin/restaurants": {
     path: None;
     query: { limit?: number; cursor?: string };
     headers: None;
     body: undefined;
     answer: Page_RestaurantSummary;
+  };
+  "GET /v1/admin/reviews": {
+    path: None;
+    query: { hidden?: boolean; restaurant_id?: string; limit?: number; cursor?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_ModeratedReview;
+  };
+  "POST /v1/admin/reviews/{rating_id}/moderate": {
+    path: { rating_id: string };
+    query: None;
+    headers: None;
+    body: ModerateReviewRequest;
+    answer: ModeratedReview;
   };
   "GET /v1/admin/roles": {
     path: None;
@@ -3559,7 +3857,7 @@ export type Routes = {
   };
   "GET /v1/admin/search/explain": {
     path: None;
-    query: { q: string; lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sort?: string };
+    query: { q: string; lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sample?: boolean; sort?: string };
     headers: None;
     body: undefined;
     answer: Explained;
@@ -3648,9 +3946,16 @@ export type Routes = {
     body: undefined;
     answer: Page_Claim;
   };
+  "GET /v1/company": {
+    path: None;
+    query: { version?: number };
+    headers: None;
+    body: undefined;
+    answer: CompanyWithTexts;
+  };
   "GET /v1/cuisines": {
     path: None;
-    query: { lat: number; lng: number; q?: string; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sort?: string; after?: number };
+    query: { lat: number; lng: number; q?: string; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sample?: boolean; sort?: string; after?: number };
     headers: None;
     body: undefined;
     answer: Cuisines;
@@ -3745,6 +4050,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Quality;
+  };
+  "POST /v1/delivery/{id}/reapply": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: CourierSignupRequest;
+    answer: Done;
   };
   "GET /v1/delivery/{id}/route": {
     path: { id: string };
@@ -3843,6 +4155,27 @@ export type Routes = {
     headers: None;
     body: LoginRequest;
     answer: LoginAnswer;
+  };
+  "GET /v1/login/channels": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: LoginChannels;
+  };
+  "POST /v1/login/otp": {
+    path: None;
+    query: None;
+    headers: None;
+    body: LoginCodeRequest;
+    answer: LoginCodeAnswer;
+  };
+  "POST /v1/login/otp/verify": {
+    path: None;
+    query: None;
+    headers: None;
+    body: CodeLoginRequest;
+    answer: CodeLoginAnswer;
   };
   "POST /v1/logout": {
     path: None;
@@ -3977,6 +4310,13 @@ export type Routes = {
     body: undefined;
     answer: undefined;
   };
+  "POST /v1/me/invitations/accept": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Workplaces;
+  };
   "GET /v1/me/notifications": {
     path: None;
     query: None;
@@ -4060,6 +4400,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: TravelTable;
+  };
+  "GET /v1/opening": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: OpeningChecklist;
   };
   "POST /v1/order": {
     path: None;
@@ -4229,6 +4576,13 @@ export type Routes = {
     body: RateRequest;
     answer: Rated;
   };
+  "GET /v1/recommendations": {
+    path: None;
+    query: { lat: number; lng: number; diet?: string; without?: string; fulfilment?: Fulfilment; at?: string; limit?: number };
+    headers: None;
+    body: undefined;
+    answer: Recommendations;
+  };
   "POST /v1/restaurant": {
     path: None;
     query: None;
@@ -4271,6 +4625,13 @@ export type Routes = {
     body: Availability;
     answer: Done;
   };
+  "GET /v1/restaurant/{id}/cancellations": {
+    path: { id: string };
+    query: { limit?: number; cursor?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_Order;
+  };
   "PUT /v1/restaurant/{id}/capacity": {
     path: { id: string };
     query: None;
@@ -4306,6 +4667,34 @@ export type Routes = {
     body: undefined;
     answer: NextDays;
   };
+  "POST /v1/restaurant/{id}/confirm-menu": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: ConfirmMenuRequest;
+    answer: Done;
+  };
+  "GET /v1/restaurant/{id}/coupons": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: OwnCoupons;
+  };
+  "POST /v1/restaurant/{id}/coupons": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: CouponTerms;
+    answer: Coupon;
+  };
+  "PATCH /v1/restaurant/{id}/coupons/{coupon_id}": {
+    path: { id: string; coupon_id: string };
+    query: None;
+    headers: { "If-Match"?: string | null };
+    body: CouponTerms;
+    answer: Coupon;
+  };
   "GET /v1/restaurant/{id}/earnings": {
     path: { id: string };
     query: { from?: string; to?: string; cursor?: string; format?: string };
@@ -4319,6 +4708,20 @@ export type Routes = {
     headers: None;
     body: OpeningHours;
     answer: NextDays;
+  };
+  "POST /v1/restaurant/{id}/invitations": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: InviteRequest;
+    answer: InviteAnswer;
+  };
+  "DELETE /v1/restaurant/{id}/invitations/{number}": {
+    path: { id: string; number: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Done;
   };
   "GET /v1/restaurant/{id}/live": {
     path: { id: string };
@@ -4411,12 +4814,40 @@ export type Routes = {
     body: undefined;
     answer: Quality;
   };
+  "POST /v1/restaurant/{id}/reapply": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Done;
+  };
+  "GET /v1/restaurant/{id}/reviews": {
+    path: { id: string };
+    query: { limit?: number; cursor?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_ModeratedReview;
+  };
   "POST /v1/restaurant/{id}/reviews/{rating_id}/reply": {
     path: { id: string; rating_id: string };
     query: None;
     headers: None;
     body: ReplyRequest;
     answer: Done;
+  };
+  "POST /v1/restaurant/{id}/reviews/{rating_id}/report": {
+    path: { id: string; rating_id: string };
+    query: None;
+    headers: None;
+    body: ReportReviewRequest;
+    answer: Done;
+  };
+  "GET /v1/restaurant/{id}/setup": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: RestaurantSetup;
   };
   "GET /v1/restaurant/{id}/staff": {
     path: { id: string };
@@ -4462,7 +4893,7 @@ export type Routes = {
   };
   "GET /v1/restaurants": {
     path: None;
-    query: { lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sort?: string; limit?: number; cursor?: string; offset?: number; after?: number };
+    query: { lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sample?: boolean; sort?: string; limit?: number; cursor?: string; offset?: number; after?: number };
     headers: None;
     body: undefined;
     answer: Page_RestaurantSummary;
@@ -4481,6 +4912,13 @@ export type Routes = {
     body: undefined;
     answer: Menu;
   };
+  "GET /v1/restaurants/{id}/recommendations": {
+    path: { id: string };
+    query: { with?: string; diet?: string; without?: string; fulfilment?: Fulfilment; at?: string; limit?: number };
+    headers: None;
+    body: undefined;
+    answer: Recommendations;
+  };
   "GET /v1/restaurants/{id}/reviews": {
     path: { id: string };
     query: { limit?: number; cursor?: string };
@@ -4497,7 +4935,7 @@ export type Routes = {
   };
   "GET /v1/search": {
     path: None;
-    query: { q: string; lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sort?: string; limit?: number; cursor?: string; offset?: number; after?: number };
+    query: { q: string; lat: number; lng: number; cuisine?: string; diet?: string; without?: string; max_price?: number; fulfilment?: Fulfilment; at?: string; open_now?: boolean; max_fee?: number; max_minutes?: number; price_level?: string; min_rating?: number; offers?: boolean; sample?: boolean; sort?: string; limit?: number; cursor?: string; offset?: number; after?: number };
     headers: None;
     body: undefined;
     answer: SearchAnswer;
