@@ -24,7 +24,7 @@ export const Contacts = ({ order, status }: { order: Order; status?: OrderStatus
               key={title}
               picture={<Icon name="phone" />}
               title={title}
-              detail={<bdi>{spacedPhone(phone)}</bdi>}
+              detail={<bdi>{spacedPhone(phone ?? "")}</bdi>}
               href={`tel:${phone}`}
             />
           ))}
