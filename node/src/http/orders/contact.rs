@@ -107,6 +107,10 @@ pub(super) fn courier_phone(
 ) -> ApiResult<Option<String>> {
     let holder = delivery_of(view, order)?.and_then(|delivery| delivery.status.holder());
     let Some(id) = holder.filter(|_| !order.status.state().is_terminal()) else { return Ok(None) };
+    // Before level 3, couriers cannot choose another number than that of their login.
+    if view.level()?.is_none_or(|city| city.level < Level::THREE) {
+        return Ok(None);
+    }
     let Some(courier) = view.courier(id)? else { return Ok(None) };
     Ok(view.account(courier.account_id)?.and_then(|account| phone_of(vault, &account)))
 }
