@@ -113,7 +113,7 @@ pub(super) fn language_of(
 }
 
 /// Returns the channel that reaches a normalized contact.
-pub(super) fn channel_of(contact: &str) -> Channel {
+pub(crate) fn channel_of(contact: &str) -> Channel {
     if contact.contains('@') { Channel::Email } else { Channel::Sms }
 }
 

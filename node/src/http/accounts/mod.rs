@@ -2,7 +2,7 @@
 
 pub(crate) mod addresses;
 mod code_login;
-mod codes;
+pub(super) mod codes;
 mod favourites;
 pub(super) mod login;
 mod notices;

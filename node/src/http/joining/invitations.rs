@@ -2,7 +2,7 @@
 //! contact is not stored.
 
 use super::propose;
-use crate::http::CityDescription;
+use crate::http::accounts::codes::channel_of;
 use crate::http::accounts::login::LoginContext;
 use crate::http::orders::render::workplaces;
 use crate::http::request::auth::{Person, Staff};
@@ -17,11 +17,9 @@ use api::problem::Problem;
 use api::texts::one_line;
 use api::wire::Confirmation;
 use axum::extract::{Path, State};
-use axum::http::HeaderMap;
 use axum::response::IntoResponse;
 use domain::ids::NoticeId;
 use domain::joining::{InviteStaff, JoinCommand};
-use domain::notice::Channel;
 use node_derived::lists::kitchens::Kitchens;
 use node_outbound::notices::{Language, OutgoingMessage, Providers, house, invitation_text};
 use node_process::clock;
@@ -45,10 +43,8 @@ const SENT_WITHIN: Duration = Duration::from_secs(2);
 pub(super) async fn invite(
     State(providers): State<Providers>,
     State(facts): State<Arc<CityFacts>>,
-    State(about): State<CityDescription>,
     staff: Staff,
     logins: LoginContext,
-    headers: HeaderMap,
     Json(body): Json<shape::InviteRequest>,
 ) -> ApiResult<impl IntoResponse> {
     let (restaurant_id, role) = (staff.restaurant_id, body.role);
@@ -69,12 +65,14 @@ pub(super) async fn invite(
     let joined = account.as_ref().is_some_and(|it| it.staff.get(&restaurant_id) >= Some(&role));
     let locale = account.as_ref().and_then(|it| it.locale.as_deref());
     let language = Language::first_of(locale.into_iter().chain([facts.language.as_str()]));
-    let link = format!("{}/kitchen/", about.nodes.for_links(&headers));
+    let link = format!("{}/kitchen/", facts.public_url());
+    let invitation = restaurant.invitations.iter().find(|it| it.login == login);
+    let number = invitation.map_or(done.index, |it| it.number);
     let title = one_line(&restaurant.profile.name);
     let letter = OutgoingMessage {
         // A repeated request has the same key, so that the provider sends one message.
-        key: NoticeId::derive(facts.city_number, &[&login.0, &done.index.to_be_bytes()]),
-        channel: if contact.text.starts_with('+') { Channel::Sms } else { Channel::Email },
+        key: NoticeId::derive(facts.city_number, &[&login.0, &number.to_be_bytes()]),
+        channel: channel_of(&contact.text),
         to: contact.text,
         text: invitation_text(language, &title, &link),
         title,

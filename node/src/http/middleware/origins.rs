@@ -62,16 +62,6 @@ impl NodeUrls {
         here.map(|address| format!("{}{address}", self.scheme)).collect()
     }
 
-    /// Returns the URL for links in messages: the first configured one, or else the one at which
-    /// the caller has reached the city.
-    pub(crate) fn for_links(&self, headers: &axum::http::HeaderMap) -> String {
-        let header = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
-        match self.given.first().map(String::as_str).or_else(|| header("origin")) {
-            Some(url) => url.trim_end_matches('/').to_owned(),
-            None => format!("{}{}", self.scheme, header("host").unwrap_or("localhost")),
-        }
-    }
-
     /// Whether an origin is one of the nodes.
     fn has(&self, origin: &str) -> bool {
         if self.given.iter().any(|url| url.eq_ignore_ascii_case(origin)) {
