@@ -135,7 +135,7 @@ async fn sample_mark_ends_when_the_menu_is_replaced_or_confirmed() {
             owner.get(&format!("/v1/restaurants/{id}?after={index}")).await.ok(200)
         };
         let mut import = json!({"items": [{"op": "put_restaurant_with_menu", "restaurant_id": id,
-            "profile": profile(way), "menu": menu()}]});
+            "profile": profile(way), "menu": menu(), "keep_own": true}]});
         import["items"][0]["profile"]["sample"] = json!(true);
         operator.post("/v1/admin/bulk", import.clone()).await.ok(207);
         let grant = json!({"account_id": person.account_id, "role": "owner"});

@@ -372,21 +372,16 @@ impl Bulk {
     }
 
     /// Whether a bulk import must skip this item: it has the flag `keep_own`, and people have taken
-    /// over its restaurant since the last import. Sample data never replaces that of a restaurant
-    /// with staff.
+    /// over its restaurant since the last import.
     fn keeps(&self, item: &shape::BulkItem, at: &str) -> ApiResult<bool> {
-        let shape::BulkItem::PutRestaurantWithMenu {
-            restaurant_id, profile, menu, keep_own, ..
-        } = item
+        let shape::BulkItem::PutRestaurantWithMenu { restaurant_id, menu, keep_own: true, .. } =
+            item
         else {
             return Ok(false);
         };
         let (id, view) = (*restaurant_id, self.reads.here());
         let Some(restaurant) = view.restaurant(id)? else { return Ok(false) };
         let has_staff = !restaurant.invitations.is_empty() || !view.staff_of(id, 1)?.is_empty();
-        if !keep_own {
-            return Ok(profile.sample && has_staff);
-        }
         if !restaurant.profile.sample || has_staff {
             return Ok(true);
         }
