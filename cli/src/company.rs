@@ -136,8 +136,8 @@ fn shown(CompanyWithTexts { company, legal }: &CompanyWithTexts) -> String {
         ("legal name", text(&company.legal_name)),
         ("address", text(&company.address)),
         ("VAT id", text(&company.vat_id)),
-        ("support phone", text(&company.support_phone)),
-        ("support e-mail", text(&company.support_email)),
+        ("phone", text(&company.support_phone)),
+        ("e-mail", text(&company.support_email)),
     ];
     rows.extend(LegalPage::ALL.map(|page| {
         let languages = legal.get(&page).map(|it| Vec::from_iter(it.keys().cloned()).join(", "));

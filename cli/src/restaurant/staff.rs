@@ -103,7 +103,7 @@ async fn invite(
 ) -> anyhow::Result<()> {
     let answer: InviteAnswer =
         city.post_for(&format!("/v1/restaurant/{id}/invitations"), &request).await?;
-    let state = if answer.joined { "has the role" } else { "is invited" };
+    let state = if answer.joined { "has this role or a higher one" } else { "is invited" };
     let message = if answer.sent { "was sent" } else { "got no message: give them" };
     global
         .output()
