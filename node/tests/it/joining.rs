@@ -89,7 +89,10 @@ async fn invitation_gives_its_role_only_to_the_confirmed_contact() {
     let path = format!("/v1/restaurant/{}", made["restaurant_id"].as_str().unwrap());
     let invite = async |by: &Api, contact: &str, role: &str| {
         let body = json!({"contact": contact, "role": role});
-        by.post(&format!("{path}/invitations"), body).await.ok(200)["joined"].clone()
+        let request = by.request(Method::POST, &format!("{path}/invitations")).json(&body);
+        let answer = send(request.header("origin", "https://other.example")).await.ok(200);
+        assert_eq!(answer["link"], format!("{}/kitchen/", city.url(1)));
+        answer["joined"].clone()
     };
     let unconfirmed = city.somebody().await;
     assert_eq!(invite(&operator, &unconfirmed.login, "owner").await, false);

@@ -304,6 +304,9 @@ async fn order_with_a_number_is_checked_and_placed_once_at_levels_two_and_three(
         let orders = ana.get("/v1/orders").await.ok(200);
         assert_eq!(orders["data"].as_array().unwrap().len(), 1);
         assert_eq!(orders["data"][0]["phone"], stored);
+        let id = town.ready(town.body()).await;
+        town.report(&town.offer(&id).await, &id, &["accepted"]).await;
+        assert_eq!(town.courier_phone(&id).await.is_null(), stored.is_null());
         town.city.end().await;
     }
 }
