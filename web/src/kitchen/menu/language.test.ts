@@ -2,9 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rewritten, write, written } from "./language.ts";
 
-test("text is edited in its existing language until the user chooses one", () => {
+test("text in another language is shown, and a changed one gets the page's language", () => {
   assert.equal(written({ es: "Sopa" }), "Sopa");
-  assert.deepEqual(rewritten({ es: "Sopa" }, " Caldo "), { es: "Caldo" });
+  assert.deepEqual(rewritten({ es: "Sopa" }, " Broth "), { en: "Broth" });
+  assert.deepEqual(rewritten({ es: "Sopa" }, "Sopa"), { es: "Sopa" });
   assert.deepEqual(rewritten({ es: "Sopa", en: "Soup" }, "Broth"), { es: "Sopa", en: "Broth" });
 });
 

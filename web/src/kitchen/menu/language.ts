@@ -25,7 +25,7 @@ export const languages = (): { value: string; text: string }[] => {
 const tagIn = (words: Words): string => {
   const tags = Object.keys(words);
   const same = tags.find((tag) => wordsIn({ [tag]: "it" }, writing()) !== undefined);
-  // Until the user chooses a language, an existing text is edited in its own language.
+  // Until the user chooses a language, an existing text is shown in its own language.
   return same ?? (chosen.value === undefined ? tags[0] : undefined) ?? writing();
 };
 
@@ -35,8 +35,11 @@ export const written = (words: Words = {}): string => words[tagIn(words)] ?? "";
 /** Returns the texts with this one replaced. An empty text is removed. */
 export const rewritten = (words: Words = {}, text: string): Words => {
   const tag = tagIn(words);
-  const { [tag]: _, ...others } = words;
-  return text.trim() === "" ? others : { ...others, [tag]: text.trim() };
+  const { [tag]: before, ...others } = words;
+  if (text.trim() === "") return others;
+  // An only text in another language, as in a sample menu, gives way to one in the page's language.
+  const isForeign = wordsIn(words, writing()) === undefined && Object.keys(others).length === 0;
+  return { ...others, [isForeign && text.trim() !== before ? writing() : tag]: text.trim() };
 };
 
 /** Reason why a typed name cannot be saved. `undefined` if there is one in any language. */
