@@ -93,6 +93,6 @@ const textOf = (problem: Refusal): string => {
 };
 
 const fieldText = (pointer: string): string => {
-  const last = FIELDS.find((name) => pointer.endsWith(`/${name}`));
+  const last = FIELDS.find((name) => pointer.replace("support_", "").endsWith(`/${name}`));
   return last ? say(`field_${last}`) : say("field");
 };

@@ -44,8 +44,11 @@ export const Field = (field: Field) => {
   const { label, value, hint, invalid, icon, lines, bare, optional } = field;
   const problem = invalid || field.problem;
   const onInput = ({ currentTarget }: { currentTarget: { value: string } }) => {
-    value.value = currentTarget.value;
-    field.onInput?.(currentTarget.value);
+    // Text from a spreadsheet brings tabs, which nobody sees and the server refuses.
+    const keepsTabs = lines || field.type === "password";
+    const text = keepsTabs ? currentTarget.value : currentTarget.value.replaceAll("\t", " ");
+    value.value = text;
+    field.onInput?.(text);
   };
   const own = {
     id,

@@ -121,6 +121,8 @@ const openCity = async () => {
   for (const [step, values] of Object.entries(forms)) {
     await openStep(step);
     await desk.fill(values);
+    // A look at the checklist loses nothing.
+    await openStep(step);
     await desk.press(opening("save"));
     await desk.sees(opening("title"));
   }

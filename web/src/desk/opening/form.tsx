@@ -5,6 +5,8 @@ import type { ComponentChildren, ComponentProps } from "preact";
 import { isRefused } from "../../core/call-error.ts";
 import { call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
+import type { CompanyWithTexts } from "../../core/schema.ts";
+import { account } from "../../core/session.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
 import { city } from "../../start/city.ts";
 import { Submit } from "../../ui/button.tsx";
@@ -19,9 +21,30 @@ import { Fresh } from "./fresh.tsx";
 /** Length up to which another operator's text is quoted. */
 const QUOTED = 300;
 
+/** Unsaved edits by account and step. They outlast a visit to another page. */
+const drafts = new Map<string, CompanyDraft>();
+
+const openDraft = async (): Promise<CompanyDraft> => {
+  const key = `${account.peek()} ${pages.now.peek().query.get("step")}`;
+  const saved = await call("GET /v1/company");
+  const draft = drafts.get(key) ?? new CompanyDraft(saved);
+  draft.problems.value = rebase(draft, saved);
+  drafts.set(key, draft);
+  return draft;
+};
+
+/** Goes on from a newer version. Returns a message for each field that both have edited. */
+const rebase = (draft: CompanyDraft, newer: CompanyWithTexts): Record<string, string> =>
+  Object.fromEntries(
+    draft
+      .rebase(newer)
+      .map(([pointer, theirs]) => [pointer, t("theirs", { text: theirs.slice(0, QUOTED) })]),
+  );
+
 const save = async (draft: CompanyDraft) => {
   const headers = { "If-Match": `"${draft.version}"` };
   const { company } = await call("PATCH /v1/admin/company", { headers, body: draft.change() });
+  for (const [key, kept] of drafts) if (kept === draft) drafts.delete(key);
   const known = city().value;
   if (known) city().set({ ...known, company });
   await checklist().refresh(readChecklist);
@@ -35,9 +58,7 @@ const markFields = async (draft: CompanyDraft, error: unknown): Promise<string> 
   if (isRefused(error, "version_changed")) {
     // If this fails, the next attempt to save is refused again.
     const newer = await call("GET /v1/company").catch(() => undefined);
-    for (const [pointer, theirs] of newer ? draft.rebase(newer) : []) {
-      fields[pointer] = t("theirs", { text: theirs.slice(0, QUOTED) });
-    }
+    if (newer) Object.assign(fields, rebase(draft, newer));
   }
   draft.problems.value = fields;
   return fields["/legal"] ? t("all_too_long") : text;
@@ -76,9 +97,7 @@ const Form = ({ draft, children }: { draft: CompanyDraft; children: ComponentChi
 };
 
 export const CompanyForm = (props: { children: (draft: CompanyDraft) => ComponentChildren }) => (
-  <Fresh read={async () => new CompanyDraft(await call("GET /v1/company"))}>
-    {(draft) => <Form draft={draft}>{props.children(draft)}</Form>}
-  </Fresh>
+  <Fresh read={openDraft}>{(draft) => <Form draft={draft}>{props.children(draft)}</Form>}</Fresh>
 );
 
 type DraftField = Omit<ComponentProps<typeof Field>, "value"> & {

@@ -6,6 +6,7 @@ import { useContent } from "../../core/store.ts";
 import { r } from "../../core/texts/restaurant/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
+import { Sheet } from "../../ui/sheet.tsx";
 import { AccountForm } from "../login/form.tsx";
 
 export const AlertPhoneCard = ({ id, canChange = true }: { id: string; canChange?: boolean }) => {
@@ -29,19 +30,21 @@ export const AlertPhoneCard = ({ id, canChange = true }: { id: string; canChange
     <section class="card stack">
       <h2>{r("alert_phone")}</h2>
       {content.value && <p>{digits ? r("alert_ends", { digits }) : r("alert_owners")}</p>}
-      {canChange && !isOpen.value && <Button onPress={toggle}>{r("change_number")}</Button>}
+      {canChange && <Button onPress={toggle}>{r("change_number")}</Button>}
       {isOpen.value && (
-        <AccountForm action={r("change_number")} onSend={save}>
-          {(problems) => (
-            <Field
-              type="tel"
-              label={r("new_number")}
-              hint={digits ? r("alert_owners") : undefined}
-              value={phone}
-              problem={problems["/phone"]}
-            />
-          )}
-        </AccountForm>
+        <Sheet title={r("alert_phone")} onClose={toggle}>
+          <AccountForm action={r("change_number")} onSend={save}>
+            {(problems) => (
+              <Field
+                type="tel"
+                label={r("new_number")}
+                hint={digits ? r("alert_owners") : undefined}
+                value={phone}
+                problem={problems["/phone"]}
+              />
+            )}
+          </AccountForm>
+        </Sheet>
       )}
     </section>
   );
