@@ -45,6 +45,14 @@ mod tests {
         let version = CompanyVersion { version: 2, legal, ..CompanyVersion::default() };
         let confirmed = ConfirmedSteps { steps: ["fees".to_owned()].into(), revision: 7 };
         let all = [round_trip(&version), round_trip(&version.summary()), round_trip(&confirmed)];
-        expect_test::expect![[""]].assert_eq(&all.concat());
+        expect_test::expect![[r#"
+            \01\01\85\a7version\02\a5since\00\a7details\88\a5brand\a0\a4logo\c0\a6colour\a0\aa
+            legal_name\a0\a7address\a0\a6vat_id\a0\adsupport_phone\a0\adsupport_email\a0\a5le
+            gal\81\a5terms\81\a2pt\a6Termos\a8revision\00
+            \01\01\83\a7version\02\a7details\88\a5brand\a0\a4logo\c0\a6colour\a0\aalegal_name
+            \a0\a7address\a0\a6vat_id\a0\adsupport_phone\a0\adsupport_email\a0\a5pages\91\a5t
+            erms
+            \01\01\82\a5steps\91\a4fees\a8revision\07
+        "#]].assert_eq(&all.concat());
     }
 }
