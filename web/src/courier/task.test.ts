@@ -28,6 +28,7 @@ test("only the proofs that an order needs are requested at the door", () => {
   assert.deepEqual(needsOf(task(["pin", "age_check"])), ["age_check", "pin"]);
   const cash = order({ payment_state: "cash_due" });
   assert.deepEqual(needsOf(task(["signature"], { order: cash })), ["cash", "signature"]);
+  assert.deepEqual(needsOf(task(["age_check"], { order: cash })), ["age_check", "cash"]);
 });
 
 test("far from the door a photo is required if there is no other proof", () => {

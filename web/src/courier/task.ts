@@ -38,8 +38,8 @@ export type Says = {
 };
 
 /** Proofs at the door, in the order in which they are requested. */
-export type Need = "cash" | "age_check" | "pin" | "signature" | "photo";
-const PROOFS: Need[] = ["age_check", "pin", "signature", "photo"];
+export type Need = "age_check" | "cash" | "pin" | "signature" | "photo";
+const PROOFS: Need[] = ["age_check", "cash", "pin", "signature", "photo"];
 
 /** Distance in metres from the door, beyond which a tap is not sufficient to prove the delivery. */
 const NEAR_M = 150;
@@ -52,8 +52,8 @@ export const needsOf = ({ delivery, order, memory, here }: Task): Need[] => {
   if (!isShown && isFar) asked.add("photo");
   // After five wrong PINs none is accepted any more. The support checks a photo instead.
   if (memory.tries_left === 0 && asked.delete("pin")) asked.add("photo");
-  const proofs = PROOFS.filter((proof) => asked.has(proof));
-  return order?.payment_state === "cash_due" ? ["cash", ...proofs] : proofs;
+  if (order?.payment_state === "cash_due") asked.add("cash");
+  return PROOFS.filter((proof) => asked.has(proof));
 };
 
 /** Restaurant of the delivery, also if the food is on its way back to it. */

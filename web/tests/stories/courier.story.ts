@@ -193,9 +193,9 @@ test("all steps of a delivery without a network arrive once", { skip }, async (t
   await page.reload();
   await page.getByRole("heading", { name: "Paseo del Puerto 3" }).waitFor();
   await press(page, "I am at the door");
+  await press(page, "Old enough");
   await page.getByText("Collect €42.80 in cash").waitFor();
   await press(page, "I have the money");
-  await press(page, "Old enough");
   await sign(page);
   await press(page, "Delivered");
   await page.getByText("Waiting for offers").waitFor();
