@@ -6,8 +6,8 @@
  * then passes over both entries.
  */
 
-/** State of an entry. `steps` counts the pages of the app before it. */
-type Entry = { steps?: number; half?: "first" | "second" };
+/** State of an entry. `steps` counts the pages of the app before it, and `from` is the last one. */
+type Entry = { steps?: number; from?: string; half?: "first" | "second" };
 
 const entry = (): Entry => history.state ?? {};
 /** Functions that close the open dialogs, the newest last. */
@@ -19,12 +19,12 @@ const remember = () => {
 };
 
 const addSecondEntry = () => {
-  const { steps = 0, half } = entry();
+  const { steps = 0, from, half } = entry();
   if (!shown || half === "second") return;
-  history.replaceState({ steps, half: "first" }, "");
+  history.replaceState({ steps, from, half: "first" }, "");
   // The page stays where it is when Back closes a dialog.
   history.scrollRestoration = "manual";
-  history.pushState({ steps, half: "second" }, "");
+  history.pushState({ steps, from, half: "second" }, "");
   history.scrollRestoration = "auto";
   remember();
 };
@@ -58,9 +58,12 @@ export const followHistory = (onPage: () => void) => {
 /** Adds an entry for an address, or replaces the current one. */
 export const visit = (address: string, how?: "replace") => {
   if (how) history.replaceState(entry(), "", address);
-  else history.pushState({ steps: (entry().steps ?? 0) + 1 }, "", address);
+  else history.pushState({ steps: (entry().steps ?? 0) + 1, from: location.pathname }, "", address);
   remember();
 };
+
+/** True if the previous page has the path of this address, with any search or filter. */
+export const cameFrom = (address: string): boolean => entry().from === new URL(address).pathname;
 
 /** Returns to the previous page of the app. `false` if there is none. */
 export const goBack = (): boolean => {

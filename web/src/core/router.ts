@@ -6,7 +6,7 @@
  */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { followHistory, goBack, visit } from "./history.ts";
+import { cameFrom, followHistory, goBack, visit } from "./history.ts";
 
 type ParametersOf<Path extends string> = Path extends `${string}:${infer Name}/${infer Rest}`
   ? Name | ParametersOf<Rest>
@@ -69,7 +69,10 @@ export const router = <const Pages extends Record<string, string>>(
     const address = linkOf(event, base);
     if (address === undefined) return;
     event.preventDefault();
-    if (address !== location.href) go(address);
+    // The arrow in the head returns to the search and the place in the list, as Back does.
+    const isArrow = event.target instanceof Element && event.target.closest("a.back");
+    if (isArrow && cameFrom(address)) goBack();
+    else if (address !== location.href) go(address);
   });
   return {
     now,

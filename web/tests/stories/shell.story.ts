@@ -84,3 +84,22 @@ test("new version is used when the app is opened again", { skip }, async (t) => 
   assert.ok(caches >= 1);
   await context.close();
 });
+
+test("Back closes a dialog, and the arrow returns to the search", { skip }, async (t) => {
+  const page = await (await openApps(t)).open("/app/?q=ramen");
+  const restaurant = page.getByRole("link", { name: /^Ramen del Puerto/ }).first();
+  const info = page.getByRole("button", { name: "Info", exact: true });
+  await restaurant.click();
+  await info.click();
+  await page.getByRole("dialog").waitFor();
+  await page.goBack();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  const arrow = () => page.getByRole("link", { name: "Back", exact: true }).click();
+  for (const leave of [arrow, () => page.evaluate(() => history.back())]) {
+    await info.click();
+    await page.getByRole("button", { name: "Close" }).click();
+    await leave();
+    await page.waitForURL(/\/app\/\?q=ramen$/);
+    await restaurant.click();
+  }
+});
