@@ -128,3 +128,7 @@ export const openUntil = (order: Pick<Order, "timeline" | "state">) => {
     rating: (at: number) => order.state === "completed" && within(RATE_MS, at),
   };
 };
+
+/** True after a failed attempt, when no time of arrival holds any more. */
+export const hasFailed = (happening: Happening): boolean =>
+  happening === "stuck" || happening === "coming_back";

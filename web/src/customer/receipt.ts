@@ -1,10 +1,11 @@
 /** Lines of a receipt. Fees of 0 are left out. */
 
 import type { ComponentProps } from "preact";
-import { taxRate } from "../core/format.ts";
-import type { Receipt as Bill, Money } from "../core/schema.ts";
+import { money, taxRate } from "../core/format.ts";
+import type { Receipt as Bill, Money, Order } from "../core/schema.ts";
 import { t } from "../core/texts/customer-order/index.ts";
 import type { Receipt } from "../ui/money.tsx";
+import { isOver } from "./order-state.ts";
 
 type Lines = ComponentProps<typeof Receipt>["lines"];
 
@@ -50,3 +51,10 @@ export const taxesOf = (bill: Bill): Lines =>
       text: t("tax", { rate: taxRate(millionths) }),
       amount: tax,
     }));
+
+/** Amount that the customer pays for an order that has ended without its food. */
+export const costOf = (order: Order): string | undefined => {
+  if (!isOver(order) || order.state === "completed") return undefined;
+  const pays = order.bill?.customer_pays;
+  return !pays || pays.amount === 0 ? t("pays_nothing") : t("pays", { amount: money(pays) });
+};

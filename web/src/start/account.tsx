@@ -20,6 +20,7 @@ import {
 import { t } from "../core/texts/account/index.ts";
 import { problem } from "../core/texts/problems/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
+import { untilAnswered } from "../core/until-answered.ts";
 import { Button } from "../ui/button.tsx";
 import { OneOf } from "../ui/choice.tsx";
 import { Field, useText } from "../ui/field.tsx";
@@ -73,7 +74,9 @@ const complain = (error: unknown) => toast({ text: explain(error).text, kind: "b
 /** Changes the language of the page, and also that of messages. */
 const speak = (chosen: Language) => {
   chooseLanguage(chosen);
-  if (account.value) void call("PATCH /v1/me", { body: { locale: chosen } }).catch(complain);
+  const save = async () =>
+    account.peek() && call("PATCH /v1/me", { body: { locale: language.peek() } });
+  void untilAnswered(save).catch(complain);
 };
 
 const Person = () => {

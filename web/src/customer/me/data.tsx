@@ -9,12 +9,14 @@ import { explain } from "../../core/problems.ts";
 import { drawKey } from "../../core/requests.ts";
 import { askForCode, leaveForGood, me, resetPassword } from "../../core/session.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
+import { problem as refusal } from "../../core/texts/problems/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { toast } from "../../ui/toast.tsx";
+import { loadOrders, openOrders } from "../orders.ts";
 import { pages } from "../pages.ts";
 
 /** Downloads content as a file. */
@@ -99,6 +101,12 @@ const useLeaving = () => {
   };
   const sendIt = () =>
     attempt(async () => {
+      // A refused deletion would leave the random password behind.
+      await loadOrders();
+      if (openOrders().length > 0) {
+        problem.value = refusal("orders_open");
+        return;
+      }
       await call("POST /v1/otp", { body: { login: contact, purpose: "reset" }, anonymous: true });
       secret.value = "";
       way.value = "code";

@@ -17,7 +17,7 @@ import { endedAt, happeningOf, openUntil } from "../order-state.ts";
 import { orderAgain } from "../orders.ts";
 import { pages } from "../pages.ts";
 import { isRated } from "../rated.ts";
-import { belowDishes } from "../receipt.ts";
+import { belowDishes, costOf } from "../receipt.ts";
 import { wishFor } from "../wish.ts";
 import { ReceiptSheet } from "./receipt-sheet.tsx";
 import { Tips } from "./tips.tsx";
@@ -29,13 +29,6 @@ const reasonOf = ({ reject_reason: rejected, cancel_reason: cancelled }: Order) 
   (rejected && t.find(`rejected_${rejected}`)) ??
   (cancelled && t.find(`cancelled_${cancelled}`)) ??
   undefined;
-
-/** Amount that the customer pays for an order that was not delivered. */
-const costOf = (order: Order): string | undefined => {
-  if (order.state === "completed") return undefined;
-  const pays = order.bill?.customer_pays;
-  return !pays || pays.amount === 0 ? t("pays_nothing") : t("pays", { amount: money(pays) });
-};
 
 /**
  * Reasons for which the same restaurant would probably reject the order again. The page then
@@ -127,7 +120,7 @@ export const Ended = ({ order }: { order: Order }) => {
             isOpen.value = true;
           }}
         >
-          {t("whole_receipt")}
+          {t(isGood ? "whole_receipt" : "receipt")}
         </Button>
       </section>
       <Rows>

@@ -5,7 +5,7 @@
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { now } from "../../core/clock.ts";
-import { inCurrency, money, span } from "../../core/format.ts";
+import { day, inCurrency, money, span } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
 import { drawKey } from "../../core/requests.ts";
@@ -52,7 +52,11 @@ const WhileItIsOpen = ({ order, live }: { order: Order; live: LiveOrder }) => {
     <div class="column stack">
       <section class="card stack">
         <h2>{t(`now_${happeningOf(order)}`)}</h2>
-        <p>{t("expected", { window: span(order.promised.from, order.promised.to) })}</p>
+        <p>
+          {t("expected", {
+            window: `${day(order.promised.from)}, ${span(order.promised.from, order.promised.to)}`,
+          })}
+        </p>
         {order.fulfilment === "delivery" && <p class="soft">{t("late_rule")}</p>}
       </section>
       <Contacts order={order} status={status} />

@@ -8,7 +8,14 @@ import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { announce } from "../../ui/toast.tsx";
 import { minutesLeft } from "../arrival.ts";
-import { type Happening, happeningOf, PICKUP_STEPS, STEPS, stepOf } from "../order-state.ts";
+import {
+  type Happening,
+  happeningOf,
+  hasFailed,
+  PICKUP_STEPS,
+  STEPS,
+  stepOf,
+} from "../order-state.ts";
 import type { Seen } from "./live.ts";
 
 const TICK_MS = 5_000;
@@ -58,11 +65,13 @@ export const Now = ({ order, status, seen }: Now) => {
         {order.number && `${t("order_number", { number: order.number })} · `}
         <bdi>{order.restaurant_name}</bdi>
       </p>
-      <p class="window number">
-        {isLater && <span class="day">{day(window.from)} </span>}
-        {happening === "at_door" ? t("step_door") : span(window.from, window.to)}
-        {left && <span class="left soft"> {t("in_about", { minutes: minutes(left) })}</span>}
-      </p>
+      {!hasFailed(happening) && (
+        <p class="window number">
+          {isLater && <span class="day">{day(window.from)} </span>}
+          {happening === "at_door" ? t("step_door") : span(window.from, window.to)}
+          {left && <span class="left soft"> {t("in_about", { minutes: minutes(left) })}</span>}
+        </p>
+      )}
       <p>
         <b>{sentence}</b>{" "}
         {seen && (

@@ -9,7 +9,7 @@ import { t } from "../../core/texts/customer-order/index.ts";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { savePaidCard } from "../cards.ts";
-import { happeningOf, isCancellable, isCarried, isOver } from "../order-state.ts";
+import { happeningOf, hasFailed, isCancellable, isCarried, isOver } from "../order-state.ts";
 import { pages } from "../pages.ts";
 import { Cancel } from "./cancel.tsx";
 import { PickupPlace } from "./contact.tsx";
@@ -82,7 +82,7 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
           />
         )}
         <Pin order={order} />
-        {order.payment_state === "cash_due" && happening !== "coming_back" && (
+        {order.payment_state === "cash_due" && !hasFailed(happening) && (
           <p class="pin-card strong">{t("cash_ready", { amount: money(order.receipt.total) })}</p>
         )}
         {order.fulfilment === "pickup" && <PickupPlace order={order} />}

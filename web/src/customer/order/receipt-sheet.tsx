@@ -8,7 +8,8 @@ import { Seller } from "../../start/seller.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Receipt } from "../../ui/money.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
-import { belowDishes, taxesOf } from "../receipt.ts";
+import { happeningOf } from "../order-state.ts";
+import { belowDishes, costOf, taxesOf } from "../receipt.ts";
 import { useRestaurantOf } from "./live.ts";
 
 const Business = ({ of }: { of: Restaurant }) => (
@@ -24,6 +25,7 @@ const Business = ({ of }: { of: Restaurant }) => (
 export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => void }) => {
   const { receipt, placed_at: at, address } = order;
   const restaurant = useRestaurantOf(order);
+  const cost = costOf(order);
   const lines = receipt.lines.map(({ title, quantity, options, total }) => ({
     text: (
       <>
@@ -57,11 +59,16 @@ export const ReceiptSheet = ({ order, onClose }: { order: Order; onClose: () => 
           </>
         )}
       </p>
-      <Receipt lines={[...lines, ...belowDishes(receipt)]} />
+      <Receipt lines={cost ? lines : [...lines, ...belowDishes(receipt)]} />
+      {cost && (
+        <p class="strong">
+          {t(`now_${happeningOf(order)}`)}
+          <br />
+          {cost}
+        </p>
+      )}
       {back.length > 0 && <Receipt lines={back} />}
-      <div class="small soft">
-        <Receipt lines={taxesOf(receipt)} />
-      </div>
+      <div class="small soft">{!cost && <Receipt lines={taxesOf(receipt)} />}</div>
       {restaurant && <Business of={restaurant} />}
       <Seller version={order.company_version} />
     </Sheet>

@@ -63,6 +63,9 @@ export const Paid = ({ order }: { order: Order }) => {
   return (
     <section class="card stack">
       <h2>{t("payment")}</h2>
+      {order.bill && order.state !== "completed" && (
+        <p class="strong">{t("customer_pays", { amount: money(order.bill.customer_pays) })}</p>
+      )}
       {payments.length === 0 && <p>{say("payment", state)}</p>}
       <ul class="stack">
         {payments.map(({ payment_id: id, amount, state: how, decline, tip_for: tip }) => (
