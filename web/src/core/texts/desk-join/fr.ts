@@ -4,7 +4,7 @@ import type { en } from "./en.ts";
 export const fr: Translation<typeof en> = {
   new_restaurant: "Nouveau restaurant",
   new_hint:
-    "Aucune validation n’est requise. Le propriétaire, invité ensuite, ajoute horaires et carte.",
+    "Aucune approbation n’est requise. Le propriétaire, invité ensuite, ajoute horaires et carte.",
   create: "Créer le restaurant",
   edit_profile: "Modifier le profil",
   reject: "Refuser",

@@ -12,7 +12,7 @@ export const de: Translation<typeof en> = {
   test_only: "Testeinstellung",
   lacks: "Es fehlt: {parts}",
   all_steps: "Alle Schritte",
-  only_operators: "Nur Betreiber können das ändern.",
+  only_operators: "Nur die Leitung kann das ändern.",
   company: "Firma und Marke",
   company_about: "Steht in den Apps, in Nachrichten und auf Belegen.",
   support: "Support-Kontakt",
@@ -28,7 +28,7 @@ export const de: Translation<typeof en> = {
   payments_how:
     "Eröffnen Sie ein Stripe-Konto, und speichern Sie den Live-Schlüssel und das Geheimnis des Webhooks in den zwei Dateien unten. Erfundene Speisekarten sind dann nicht mehr bestellbar. Die Adresse des Webhooks ist:",
   messages: "Nachrichten",
-  messages_about: "Codes und Nachrichten werden nicht gesendet, nur Betreibern gezeigt.",
+  messages_about: "Codes und Nachrichten werden nicht gesendet, nur der Leitung gezeigt.",
   messages_how:
     "Für den Anfang genügt ein E-Mail-Konto. SMS brauchen zusätzlich ein Relay (sms_url). Links in Nachrichten nutzen die erste öffentliche Adresse.",
   map: "Karte",

@@ -12,7 +12,7 @@ export const pt: Translation<typeof en> = {
   test_only: "Definição de teste",
   lacks: "Em falta: {parts}",
   all_steps: "Todos os passos",
-  only_operators: "Só os operadores podem alterar isto.",
+  only_operators: "Só a direção pode alterar isto.",
   company: "Empresa e marca",
   company_about: "Aparece nas aplicações, nas mensagens e nos recibos.",
   support: "Contacto de apoio",
@@ -28,7 +28,7 @@ export const pt: Translation<typeof en> = {
   payments_how:
     "Abra uma conta Stripe e guarde a chave real e o segredo do webhook nos dois ficheiros abaixo. As ementas inventadas deixam de aceitar encomendas. O endereço do webhook é:",
   messages: "Mensagens",
-  messages_about: "Os códigos e as mensagens não são enviados; só os operadores os veem.",
+  messages_about: "Os códigos e as mensagens não são enviados; só a direção os vê.",
   messages_how:
     "Para começar basta uma conta de e-mail. Os SMS precisam também de um serviço de envio (sms_url). As ligações usam o primeiro endereço público.",
   map: "Mapa",
@@ -84,7 +84,7 @@ export const pt: Translation<typeof en> = {
   keep: "Manter estes valores",
   change_taxes: "Alterar impostos",
   change_fees: "Alterar taxas",
-  change_pay: "Alterar comissão e remuneração",
+  change_pay: "Alterar comissão e pagamento",
   standard_rate: "Comida, padrão",
   tax_included: "Os preços incluem imposto.",
   tax_added: "O imposto acresce aos preços.",
@@ -92,5 +92,5 @@ export const pt: Translation<typeof en> = {
   by_restaurant: "Definida por cada restaurante",
   service_fee: "Taxa de serviço",
   commission: "Comissão",
-  courier_pay: "Remuneração do estafeta",
+  courier_pay: "Pagamento do estafeta",
 };

@@ -3,7 +3,7 @@ import type { en } from "./en.ts";
 
 export const es: Translation<typeof en> = {
   show_contact: "Mostrar contacto",
-  recorded: "La consulta queda en el registro de auditoría.",
+  recorded: "La consulta queda en el registro.",
   no_contact: "No consta teléfono ni correo.",
   for_order: "indicado para este pedido",
   confirmed: "confirmado",
@@ -14,7 +14,7 @@ export const es: Translation<typeof en> = {
   delay: "Avisar de un retraso",
   sold_out: "Avisar de un plato agotado",
   for_customer: "Responder por el cliente",
-  for_customer_what: "Falta {dish}. Responder solo después de hablar con el cliente.",
+  for_customer_what: "Falta {dish}. Responda solo después de hablar con el cliente.",
   take_instead: "En su lugar: {dish}",
   new_allergens: "Nuevos alérgenos: {names}",
   allergen_gluten: "gluten",
@@ -32,6 +32,6 @@ export const es: Translation<typeof en> = {
   allergen_lupin: "altramuces",
   allergen_molluscs: "moluscos",
   leave_out: "Quitar el plato",
-  gateway_silent: "El proveedor de pagos no ha respondido.",
-  gateway_asked: "Se ha vuelto a consultar al proveedor de pagos.",
+  gateway_silent: "La pasarela de pago no ha respondido.",
+  gateway_asked: "Se ha vuelto a consultar a la pasarela de pago.",
 };

@@ -3,7 +3,7 @@ import type { en } from "./en.ts";
 
 export const fr: Translation<typeof en> = {
   show_contact: "Afficher le contact",
-  recorded: "La consultation est inscrite au journal d’audit.",
+  recorded: "La consultation est inscrite au registre.",
   no_contact: "Aucun numéro ni e-mail n’est connu.",
   for_order: "indiqué pour cette commande",
   confirmed: "confirmé",

@@ -3,13 +3,13 @@ import type { en } from "./en.ts";
 
 export const pt: Translation<typeof en> = {
   show_contact: "Mostrar contacto",
-  recorded: "A consulta fica no registo de auditoria.",
+  recorded: "A consulta fica no registo.",
   no_contact: "Não há telefone nem e-mail registados.",
   for_order: "indicado para esta encomenda",
   confirmed: "confirmado",
   unconfirmed: "por confirmar",
   cancel_carried:
-    "A comida está a caminho: só é possível cancelar se estiver muito atrasada. Caso contrário, ligue ao estafeta para que comunique um problema. Depois decide aqui o destino da comida.",
+    "A comida está a caminho: só é possível cancelar se estiver muito atrasada. Caso contrário, ligue ao estafeta para que comunique um problema. Depois decida aqui o destino da comida.",
   start_cooking: "Começar a preparar",
   delay: "Comunicar atraso",
   sold_out: "Comunicar prato em falta",
@@ -32,6 +32,6 @@ export const pt: Translation<typeof en> = {
   allergen_lupin: "tremoço",
   allergen_molluscs: "moluscos",
   leave_out: "Retirar o prato",
-  gateway_silent: "O fornecedor de pagamentos não respondeu.",
-  gateway_asked: "O fornecedor de pagamentos foi consultado de novo.",
+  gateway_silent: "O gateway de pagamento não respondeu.",
+  gateway_asked: "O gateway de pagamento foi consultado de novo.",
 };

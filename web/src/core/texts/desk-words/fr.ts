@@ -126,7 +126,7 @@ export const fr: Translation<typeof en> = {
   kitchen_rejected: "La refuser",
   kitchen_ready: "Le repas est prêt",
   kitchen_handed_over: "Remise",
-  kitchen_no_show: "Non récupérée",
+  kitchen_no_show: "Non retirée",
   claim_missing: "Il manquait quelque chose",
   claim_wrong: "Mauvais plat",
   claim_quality: "Mauvaise qualité",

@@ -199,7 +199,7 @@ export const fr: Translation<typeof en> = {
   account: "Compte",
   since: "depuis le {date}",
   person_gone: "Personne avec cet ID",
-  person_gone_more: "Le compte a été effacé ou n’a jamais existé.",
+  person_gone_more: "Le compte a été supprimé ou n’a jamais existé.",
   courier_gone: "Ce livreur n’existe plus.",
   carries_now: "Livraisons en cours",
   menu: "Carte",

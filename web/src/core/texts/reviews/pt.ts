@@ -8,7 +8,7 @@ export const pt: Translation<typeof en> = {
   personal_data: "Dados privados",
   abuse: "Insultos ou ameaças",
   spam: "Publicidade ou spam",
-  off_topic: "Não é sobre o pedido",
+  off_topic: "Não é sobre a encomenda",
   untrue: "Afirmações falsas",
   reported: "Denunciada, em análise",
   kept: "Analisada: continua visível",
