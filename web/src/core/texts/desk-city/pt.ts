@@ -11,7 +11,7 @@ export const pt: Translation<typeof en> = {
   holidays: "Feriados",
   coupons: "Cupões",
   rules: "Regras de fraude",
-  payouts: "Pagamentos",
+  payouts: "Transferências",
   books: "Livro-razão",
   audit: "Registo",
   nodes: "Nós",

@@ -47,7 +47,8 @@ export const es: Translation<typeof en> = {
   manual: "Más en el manual: {page}",
   restaurant: "Primer restaurante",
   restaurant_about: "Un restaurante aprobado con su propia carta.",
-  restaurant_how: "Envíe este enlace al propietario. Allí registra su restaurante y usted lo aprueba.",
+  restaurant_how:
+    "Envíe este enlace al propietario. Allí registra su restaurante y usted lo aprueba.",
   courier: "Primer repartidor",
   courier_about: "Un repartidor aprobado que lleve los pedidos.",
   courier_how: "Envíe este enlace a sus repartidores. Allí se inscriben y usted los aprueba.",

@@ -290,7 +290,8 @@ export const de: Translation<typeof en> = {
   no_messages_more: "Schlägt eine SMS oder E-Mail fehl, können Sie sie hier erneut senden.",
   all_settled_more: "Kartenzahlungen stehen hier, solange ihr Ergebnis offen ist.",
   nobody_banned_more: "Um jemanden zu sperren, suchen Sie die Person und öffnen Sie deren Seite.",
-  no_orders_more: "Neue Bestellungen erscheinen hier von selbst. Für frühere ändern Sie den Filter.",
+  no_orders_more:
+    "Neue Bestellungen erscheinen hier von selbst. Für frühere ändern Sie den Filter.",
   restored:
     "Die Stadt wurde aus einer Sicherung wiederhergestellt und nimmt noch keine Bestellungen an.",
   reopen: "Stadt wieder öffnen",

@@ -21,7 +21,8 @@ export const de: Translation<typeof en> = {
   revoke_what: "{label} verliert sofort den Zugriff.",
   renew: "Geheimnis ersetzen",
   renew_what: "Das alte Geheimnis gilt noch einen Tag.",
-  secret_once: "Kopieren Sie dieses Geheimnis jetzt ins Programm. Es wird nicht noch einmal gezeigt.",
+  secret_once:
+    "Kopieren Sie dieses Geheimnis jetzt ins Programm. Es wird nicht noch einmal gezeigt.",
   secret_lost:
     "Der Schlüssel wurde angelegt, aber sein Geheimnis kam nicht an. Widerrufen Sie ihn und legen Sie einen neuen an.",
   copy: "Kopieren",
