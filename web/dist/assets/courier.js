@@ -2643,7 +2643,7 @@ var textOf = (problem) => {
 	return problem.detail ?? problem.title;
 };
 var fieldText = (pointer) => {
-	const last = FIELDS.find((name) => pointer.endsWith(`/${name}`));
+	const last = FIELDS.find((name) => pointer.replace("support_", "").endsWith(`/${name}`));
 	return last ? problem$1(`field_${last}`) : problem$1("field");
 };
 // src/core/texts/applying/index.ts
@@ -2740,8 +2740,9 @@ var Field = (field) => {
 	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
 	const problem = invalid || field.problem;
 	const onInput = ({ currentTarget }) => {
-		value.value = currentTarget.value;
-		field.onInput?.(currentTarget.value);
+		const text = lines || field.type === "password" ? currentTarget.value : currentTarget.value.replaceAll("	", " ");
+		value.value = text;
+		field.onInput?.(text);
 	};
 	const own = {
 		id,
@@ -2801,15 +2802,17 @@ var remember$1 = () => {
 	};
 };
 var addSecondEntry = () => {
-	const { steps = 0, half } = entry();
+	const { steps = 0, from, half } = entry();
 	if (!shown || half === "second") return;
 	history.replaceState({
 		steps,
+		from,
 		half: "first"
 	}, "");
 	history.scrollRestoration = "manual";
 	history.pushState({
 		steps,
+		from,
 		half: "second"
 	}, "");
 	history.scrollRestoration = "auto";
@@ -2839,9 +2842,13 @@ var followHistory = (onPage) => {
 };
 var visit = (address, how) => {
 	if (how) history.replaceState(entry(), "", address);
-	else history.pushState({ steps: (entry().steps ?? 0) + 1 }, "", address);
+	else history.pushState({
+		steps: (entry().steps ?? 0) + 1,
+		from: location.pathname
+	}, "", address);
 	remember$1();
 };
+var cameFrom = (address) => entry().from === new URL(address).pathname;
 var goBack = () => {
 	const { steps, half } = entry();
 	if (steps) history.go(half === "second" ? -2 : -1);
@@ -3005,7 +3012,8 @@ var complain$1 = (error) => toast({
 });
 var speak$1 = (chosen) => {
 	chooseLanguage(chosen);
-	if (account.value) call("PATCH /v1/me", { body: { locale: chosen } }).catch(complain$1);
+	const save = async () => account.peek() && call("PATCH /v1/me", { body: { locale: language.peek() } });
+	untilAnswered(save).catch(complain$1);
 };
 var Person = () => {
 	const open = useSignal();
@@ -3245,7 +3253,8 @@ var router = (base, pages) => {
 		const address = linkOf(event, base);
 		if (address === void 0) return;
 		event.preventDefault();
-		if (address !== location.href) go(address);
+		if (event.target instanceof Element && event.target.closest("a.back") && cameFrom(address)) goBack();
+		else if (address !== location.href) go(address);
 	});
 	return {
 		now,
@@ -5475,6 +5484,7 @@ var NextStep = ({ text, icon, disabled, onPress }) => {
 // src/courier/task.ts
 var PROOFS = [
 	"age_check",
+	"cash",
 	"pin",
 	"signature",
 	"photo"
@@ -5491,8 +5501,8 @@ var needsOf = ({ delivery, order, memory, here }) => {
 	const isFar = here && door && metresBetween(here, door.point) > NEAR_M;
 	if (!isShown && isFar) asked.add("photo");
 	if (memory.tries_left === 0 && asked.delete("pin")) asked.add("photo");
-	const proofs = PROOFS.filter((proof) => asked.has(proof));
-	return order?.payment_state === "cash_due" ? ["cash", ...proofs] : proofs;
+	if (order?.payment_state === "cash_due") asked.add("cash");
+	return PROOFS.filter((proof) => asked.has(proof));
 };
 var kitchenOf = ({ delivery, memory }) => delivery.stops.find(({ kind }) => kind === "pickup") ?? memory.kitchen;
 var doorOf = ({ delivery }) => delivery.stops.find(({ kind }) => kind === "drop");

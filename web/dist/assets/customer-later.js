@@ -1,4 +1,4 @@
-import { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, Count, Cover, Doors, Empty, Facts as Facts$1, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS as STEPS$1, Sheet, Shown, Skeleton, Stars, Submit, SupportContact, Switch, TEST_CARDS, Trip, UNITS, _, a, account, addressOf, ago, amountOf, announce, answer, applyCoupon, askForCode, avoid, avoided, awaitedCode, blocksSamples, call, changePassword, changesAt, checkoutOf, choose, chooseLanguage, chosen, city, clearFilters, conditionsOf, contentOf, count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, endedAt, enterCode, explain, explainProblem, favourites, forgetCode, ground, happeningOf, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOrderable, isOver, isRefused, j, language, learnMe, leaveForGood, leaveNode, linesOf as linesOf$1, list, loadFavourites, loadOrders, logIn, logOut, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, photoOf, placeOrder, preferCard, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t as t$9, t$1 as t$8, taxRate, testCardsOf, time, timeZone, toast, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y as y$1, y$1 as y } from "./customer.js";
+import { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, Count, Cover, Doors, Empty, Facts as Facts$1, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS as STEPS$1, Sheet, Shown, Skeleton, Stars, Submit, SupportContact, Switch, TEST_CARDS, Trip, UNITS, _, a, account, addressOf, ago, amountOf, announce, answer, applyCoupon, askForCode, avoid, avoided, awaitedCode, blocksSamples, call, changePassword, changesAt, checkoutOf, choose, chooseLanguage, chosen, city, clearFilters, conditionsOf, contentOf, count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, endedAt, enterCode, explain, explainProblem, favourites, forgetCode, ground, happeningOf, hasFailed, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOrderable, isOver, isRefused, j, language, learnMe, leaveForGood, leaveNode, linesOf as linesOf$1, list, loadFavourites, loadOrders, logIn, logOut, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, photoOf, placeOrder, preferCard, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t as t$9, t$1 as t$8, taxRate, testCardsOf, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y as y$1, y$1 as y } from "./customer.js";
 // src/start/login/channels.ts
 var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
 	sms: true,
@@ -1484,19 +1484,24 @@ var DataPage = () => {
 var useLeaving = () => {
 	const way = useSignal("password");
 	const secret = useText();
-	const problem = useSignal();
+	const problem$1 = useSignal();
 	const drawn = _(void 0);
 	const contact = me.value?.contact ?? "";
 	const isByCode = way.value === "code";
 	const attempt = async (act) => {
-		problem.value = void 0;
+		problem$1.value = void 0;
 		try {
 			await act();
 		} catch (error) {
-			problem.value = isRefused(error, "credentials_wrong") ? t$5("password_wrong") : explain(error).text;
+			problem$1.value = isRefused(error, "credentials_wrong") ? t$5("password_wrong") : explain(error).text;
 		}
 	};
 	const sendIt = () => attempt(async () => {
+		await loadOrders();
+		if (openOrders().length > 0) {
+			problem$1.value = problem("orders_open");
+			return;
+		}
 		await call("POST /v1/otp", {
 			body: {
 				login: contact,
@@ -1522,7 +1527,7 @@ var useLeaving = () => {
 		contact,
 		isByCode,
 		secret,
-		problem,
+		problem: problem$1,
 		sendIt,
 		forgot,
 		leave
@@ -1678,7 +1683,8 @@ var complain = (error) => toast({
 });
 var speak = (chosen) => {
 	chooseLanguage(chosen);
-	if (account.value) call("PATCH /v1/me", { body: { locale: chosen } }).catch(complain);
+	const save = async () => account.peek() && call("PATCH /v1/me", { body: { locale: language.peek() } });
+	untilAnswered(save).catch(complain);
 };
 var Person = () => {
 	const open = useSignal();
@@ -3938,7 +3944,7 @@ var Contacts = ({ order, status }) => {
 		calls.length > 0 && a(Rows, { children: calls.map(({ title, phone }) => a(Row, {
 			picture: a(Icon, { name: "phone" }),
 			title,
-			detail: a("bdi", { children: spacedPhone(phone) }),
+			detail: a("bdi", { children: spacedPhone(phone ?? "") }),
 			href: `tel:${phone}`
 		}, title)) }),
 		a(SupportContact, {}),
@@ -4006,7 +4012,7 @@ var WhileItIsOpen = ({ order, live }) => {
 				class: "card stack",
 				children: [
 					a("h2", { children: t$4(`now_${happeningOf(order)}`) }),
-					a("p", { children: t$4("expected", { window: span(order.promised.from, order.promised.to) }) }),
+					a("p", { children: t$4("expected", { window: `${day(order.promised.from)}, ${span(order.promised.from, order.promised.to)}` }) }),
 					order.fulfilment === "delivery" && a("p", {
 						class: "soft",
 						children: t$4("late_rule")
@@ -4281,6 +4287,11 @@ var taxesOf = (bill) => bill.taxes.filter(({ tax }) => tax.amount !== 0).map(({ 
 	text: t$4("tax", { rate: taxRate(millionths) }),
 	amount: tax
 }));
+var costOf = (order) => {
+	if (!isOver(order) || order.state === "completed") return void 0;
+	const pays = order.bill?.customer_pays;
+	return !pays || pays.amount === 0 ? t$4("pays_nothing") : t$4("pays", { amount: money(pays) });
+};
 // src/core/refunds.ts
 var refundsOfReceipt = ({ refunds = [], payments = [] }) => refunds.filter(({ state, payment_id: id }) => state !== "failed" && !payments.some((one) => one.tip_for && one.payment_id === id));
 // src/start/seller.tsx
@@ -4333,6 +4344,7 @@ var Business = ({ of }) => a("p", {
 var ReceiptSheet = ({ order, onClose }) => {
 	const { receipt, placed_at: at, address } = order;
 	const restaurant = useRestaurantOf(order);
+	const cost = costOf(order);
 	const lines = receipt.lines.map(({ title, quantity, options, total }) => ({
 		text: a($, { children: [
 			quantity,
@@ -4371,11 +4383,19 @@ var ReceiptSheet = ({ order, onClose }) => {
 					address && a($, { children: [a("br", {}), a("bdi", { children: address.lines })] })
 				]
 			}),
-			a(Receipt, { lines: [...lines, ...belowDishes(receipt)] }),
+			a(Receipt, { lines: cost ? lines : [...lines, ...belowDishes(receipt)] }),
+			cost && a("p", {
+				class: "strong",
+				children: [
+					t$4(`now_${happeningOf(order)}`),
+					a("br", {}),
+					cost
+				]
+			}),
 			back.length > 0 && a(Receipt, { lines: back }),
 			a("div", {
 				class: "small soft",
-				children: a(Receipt, { lines: taxesOf(receipt) })
+				children: !cost && a(Receipt, { lines: taxesOf(receipt) })
 			}),
 			restaurant && a(Business, { of: restaurant }),
 			a(Seller, { version: order.company_version })
@@ -4631,11 +4651,6 @@ var SIGNS = {
 	no_show: "alert"
 };
 var reasonOf = ({ reject_reason: rejected, cancel_reason: cancelled }) => (rejected && t$4.find(`rejected_${rejected}`)) ?? (cancelled && t$4.find(`cancelled_${cancelled}`)) ?? void 0;
-var costOf = (order) => {
-	if (order.state === "completed") return void 0;
-	const pays = order.bill?.customer_pays;
-	return !pays || pays.amount === 0 ? t$4("pays_nothing") : t$4("pays", { amount: money(pays) });
-};
 var IN_VAIN = [
 	"closing_early",
 	"busy",
@@ -4734,7 +4749,7 @@ var Ended = ({ order }) => {
 						onPress: () => {
 							isOpen.value = true;
 						},
-						children: t$4("whole_receipt")
+						children: t$4(isGood ? "whole_receipt" : "receipt")
 					})
 				]
 			}),
@@ -4810,7 +4825,7 @@ var Now = ({ order, status, seen }) => {
 				class: "soft small",
 				children: [order.number && `${t$4("order_number", { number: order.number })} · `, a("bdi", { children: order.restaurant_name })]
 			}),
-			a("p", {
+			!hasFailed(happening) && a("p", {
 				class: "window number",
 				children: [
 					isLater && a("span", {
@@ -5797,7 +5812,7 @@ var UnderWay = ({ order, status, live }) => {
 					onChange: live.load
 				}, order.substitution.revision),
 				a(Pin, { order }),
-				order.payment_state === "cash_due" && happening !== "coming_back" && a("p", {
+				order.payment_state === "cash_due" && !hasFailed(happening) && a("p", {
 					class: "pin-card strong",
 					children: t$4("cash_ready", { amount: money(order.receipt.total) })
 				}),

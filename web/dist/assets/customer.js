@@ -2841,6 +2841,7 @@ var openUntil = (order) => {
 		rating: (at) => order.state === "completed" && within(RATE_MS, at)
 	};
 };
+var hasFailed = (happening) => happening === "stuck" || happening === "coming_back";
 // src/core/history.ts
 var entry = () => history.state ?? {};
 var dialogs = [];
@@ -2852,15 +2853,17 @@ var remember$1 = () => {
 	};
 };
 var addSecondEntry = () => {
-	const { steps = 0, half } = entry();
+	const { steps = 0, from, half } = entry();
 	if (!shown$1 || half === "second") return;
 	history.replaceState({
 		steps,
+		from,
 		half: "first"
 	}, "");
 	history.scrollRestoration = "manual";
 	history.pushState({
 		steps,
+		from,
 		half: "second"
 	}, "");
 	history.scrollRestoration = "auto";
@@ -2890,9 +2893,13 @@ var followHistory = (onPage) => {
 };
 var visit = (address, how) => {
 	if (how) history.replaceState(entry(), "", address);
-	else history.pushState({ steps: (entry().steps ?? 0) + 1 }, "", address);
+	else history.pushState({
+		steps: (entry().steps ?? 0) + 1,
+		from: location.pathname
+	}, "", address);
 	remember$1();
 };
+var cameFrom = (address) => entry().from === new URL(address).pathname;
 var goBack = () => {
 	const { steps, half } = entry();
 	if (steps) history.go(half === "second" ? -2 : -1);
@@ -2914,7 +2921,8 @@ var router = (base, pages) => {
 		const address = linkOf(event, base);
 		if (address === void 0) return;
 		event.preventDefault();
-		if (address !== location.href) go(address);
+		if (event.target instanceof Element && event.target.closest("a.back") && cameFrom(address)) goBack();
+		else if (address !== location.href) go(address);
 	});
 	return {
 		now,
@@ -3773,7 +3781,7 @@ var textOf = (problem$1) => {
 	return problem$1.detail ?? problem$1.title;
 };
 var fieldText = (pointer) => {
-	const last = FIELDS.find((name) => pointer.endsWith(`/${name}`));
+	const last = FIELDS.find((name) => pointer.replace("support_", "").endsWith(`/${name}`));
 	return last ? problem(`field_${last}`) : problem("field");
 };
 // src/ui/loaded.tsx
@@ -4435,8 +4443,9 @@ var Field = (field) => {
 	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
 	const problem = invalid || field.problem;
 	const onInput = ({ currentTarget }) => {
-		value.value = currentTarget.value;
-		field.onInput?.(currentTarget.value);
+		const text = lines || field.type === "password" ? currentTarget.value : currentTarget.value.replaceAll("	", " ");
+		value.value = text;
+		field.onInput?.(text);
 	};
 	const own = {
 		id,
@@ -5082,4 +5091,4 @@ recallAvoided();
 goOn();
 var LATER_MS = 1e3;
 window.addEventListener("load", () => setTimeout(loadLater, LATER_MS), { once: true });
-export { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, Count, Cover, Doors, Empty, Facts, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS, Sheet, Shown, Skeleton, Stars, Submit, SupportContact, Switch, TEST_CARDS, Trip, UNITS, _$1 as _, a, account, addressOf, ago, amountOf, announce, answer, applyCoupon, askForCode, avoid, avoided, awaitedCode, blocksSamples, call, changePassword, changesAt, checkoutOf, choose, chooseLanguage, chosen, city, clearFilters, conditionsOf, contentOf, count$1 as count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, endedAt, enterCode, explain, explainProblem, favourites, forgetCode, ground, happeningOf, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOrderable, isOver, isRefused, j$1 as j, language, learnMe, leaveForGood, leaveNode, linesOf, list, loadFavourites, loadOrders, logIn, logOut, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, photoOf, placeOrder, preferCard, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t$1 as t, t$2 as t$1, taxRate, testCardsOf, time, timeZone, toast, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y$1 as y, y$2 as y$1 };
+export { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, Count, Cover, Doors, Empty, Facts, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS, Sheet, Shown, Skeleton, Stars, Submit, SupportContact, Switch, TEST_CARDS, Trip, UNITS, _$1 as _, a, account, addressOf, ago, amountOf, announce, answer, applyCoupon, askForCode, avoid, avoided, awaitedCode, blocksSamples, call, changePassword, changesAt, checkoutOf, choose, chooseLanguage, chosen, city, clearFilters, conditionsOf, contentOf, count$1 as count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, endedAt, enterCode, explain, explainProblem, favourites, forgetCode, ground, happeningOf, hasFailed, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOrderable, isOver, isRefused, j$1 as j, language, learnMe, leaveForGood, leaveNode, linesOf, list, loadFavourites, loadOrders, logIn, logOut, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, photoOf, placeOrder, preferCard, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t$1 as t, t$2 as t$1, taxRate, testCardsOf, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y$1 as y, y$2 as y$1 };

@@ -1,4 +1,4 @@
-import { $, A, AccountForm, AnyOf, Badge, BanDeed, Button, ButtonLink, CallError, Cards, Choose, Deed, Empty, Facts, Field, Icon, LANGUAGES, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, Parts, PersonContact, Reason, Row, Rows, SIGNS, Sheet, Shown, Skeleton, Submit, Switch, Tabled, Until, _, a, account, addressOf, ago, answer, askForCode, beginningOf, call, changePassword, checklist, chooseLanguage, city, closeOver, contentOf as contentOf$2, count, countdown, courierName, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, healthOf, inCurrency, isIn, isOptional, isRefused, j, language, lastDayOf, learnMe, like, list, logOut, may, mayJudge, me, metresBetween, money, nameOf as nameOf$4, now, numberIn, openOver, openingPage, pageOf, pages, placeOf, problem, readChecklist, readMe, restaurant, restaurants, said, saveFile, say as say$1, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t as t$7, t$1 as t$8, taxRate, time, toast, typedOf, unitOf, useChannels, useComputed, useContent, useNow, useRestaurants, useRows, useSignal, useText, useTold, whyNoCode, y as y$1, y$1 as y } from "./desk.js";
+import { $, A, AccountForm, AnyOf, Badge, BanDeed, Button, ButtonLink, CallError, Cards, Choose, Deed, Empty, Facts, Field, Icon, LANGUAGES, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, Parts, PersonContact, Reason, Row, Rows, SIGNS, Sheet, Shown, Skeleton, Submit, Switch, Tabled, Until, _, a, account, addressOf, ago, answer, askForCode, beginningOf, call, changePassword, checklist, chooseLanguage, city, closeOver, contentOf as contentOf$2, count, countdown, courierName, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, healthOf, inCurrency, isIn, isOptional, isRefused, j, language, lastDayOf, learnMe, like, list, logOut, may, mayJudge, me, metresBetween, money, nameOf as nameOf$4, now, numberIn, openOver, openingPage, pageOf, pages, placeOf, problem, readChecklist, readMe, restaurant, restaurants, said, saveFile, say as say$1, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t as t$7, t$1 as t$8, taxRate, time, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, useRestaurants, useRows, useSignal, useText, useTold, whyNoCode, y as y$1, y$1 as y } from "./desk.js";
 // src/core/texts/account/index.ts
 var t$6 = speakLoaded("account");
 // src/start/account.tsx
@@ -42,7 +42,8 @@ var complain$1 = (error) => toast({
 });
 var speak = (chosen) => {
 	chooseLanguage(chosen);
-	if (account.value) call("PATCH /v1/me", { body: { locale: chosen } }).catch(complain$1);
+	const save = async () => account.peek() && call("PATCH /v1/me", { body: { locale: language.peek() } });
+	untilAnswered(save).catch(complain$1);
 };
 var Person = () => {
 	const open = useSignal();
@@ -731,12 +732,23 @@ var CompanyDraft = class {
 };
 // src/desk/opening/form.tsx
 var QUOTED = 300;
+var drafts = new Map();
+var openDraft = async () => {
+	const key = `${account.peek()} ${pages.now.peek().query.get("step")}`;
+	const saved = await call("GET /v1/company");
+	const draft = drafts.get(key) ?? new CompanyDraft(saved);
+	draft.problems.value = rebase(draft, saved);
+	drafts.set(key, draft);
+	return draft;
+};
+var rebase = (draft, newer) => Object.fromEntries(draft.rebase(newer).map(([pointer, theirs]) => [pointer, t$3("theirs", { text: theirs.slice(0, QUOTED) })]));
 var save = async (draft) => {
 	const headers = { "If-Match": `"${draft.version}"` };
 	const { company } = await call("PATCH /v1/admin/company", {
 		headers,
 		body: draft.change()
 	});
+	for (const [key, kept] of drafts) if (kept === draft) drafts.delete(key);
 	const known = city().value;
 	if (known) city().set({
 		...known,
@@ -753,7 +765,7 @@ var markFields = async (draft, error) => {
 	const { text, fields } = explain(error);
 	if (isRefused(error, "version_changed")) {
 		const newer = await call("GET /v1/company").catch(() => void 0);
-		for (const [pointer, theirs] of newer ? draft.rebase(newer) : []) fields[pointer] = t$3("theirs", { text: theirs.slice(0, QUOTED) });
+		if (newer) Object.assign(fields, rebase(draft, newer));
 	}
 	draft.problems.value = fields;
 	return fields["/legal"] ? t$3("all_too_long") : text;
@@ -794,7 +806,7 @@ var Form = ({ draft, children }) => {
 	});
 };
 var CompanyForm = (props) => a(Fresh, {
-	read: async () => new CompanyDraft(await call("GET /v1/company")),
+	read: openDraft,
 	children: (draft) => a(Form, {
 		draft,
 		children: props.children(draft)
@@ -3937,19 +3949,23 @@ var AlertPhoneCard = ({ id, canChange = true }) => {
 		children: [
 			a("h2", { children: r("alert_phone") }),
 			content.value && a("p", { children: digits ? r("alert_ends", { digits }) : r("alert_owners") }),
-			canChange && !isOpen.value && a(Button, {
+			canChange && a(Button, {
 				onPress: toggle,
 				children: r("change_number")
 			}),
-			isOpen.value && a(AccountForm, {
-				action: r("change_number"),
-				onSend: save,
-				children: (problems) => a(Field, {
-					type: "tel",
-					label: r("new_number"),
-					hint: digits ? r("alert_owners") : void 0,
-					value: phone,
-					problem: problems["/phone"]
+			isOpen.value && a(Sheet, {
+				title: r("alert_phone"),
+				onClose: toggle,
+				children: a(AccountForm, {
+					action: r("change_number"),
+					onSend: save,
+					children: (problems) => a(Field, {
+						type: "tel",
+						label: r("new_number"),
+						hint: digits ? r("alert_owners") : void 0,
+						value: phone,
+						problem: problems["/phone"]
+					})
 				})
 			})
 		]

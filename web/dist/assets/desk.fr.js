@@ -210,7 +210,7 @@ export default {
 		"account": "Compte",
 		"since": "depuis le {date}",
 		"person_gone": "Personne avec cet ID",
-		"person_gone_more": "Le compte a été effacé ou n’a jamais existé.",
+		"person_gone_more": "Le compte a été supprimé ou n’a jamais existé.",
 		"courier_gone": "Ce livreur n’existe plus.",
 		"carries_now": "Livraisons en cours",
 		"menu": "Carte",
@@ -587,7 +587,7 @@ export default {
 		"kitchen_rejected": "La refuser",
 		"kitchen_ready": "Le repas est prêt",
 		"kitchen_handed_over": "Remise",
-		"kitchen_no_show": "Non récupérée",
+		"kitchen_no_show": "Non retirée",
 		"claim_missing": "Il manquait quelque chose",
 		"claim_wrong": "Mauvais plat",
 		"claim_quality": "Mauvaise qualité",
@@ -644,7 +644,7 @@ export default {
 	},
 	"desk-order": {
 		"show_contact": "Afficher le contact",
-		"recorded": "La consultation est inscrite au journal d’audit.",
+		"recorded": "La consultation est inscrite au registre.",
 		"no_contact": "Aucun numéro ni e-mail n’est connu.",
 		"for_order": "indiqué pour cette commande",
 		"confirmed": "confirmé",
@@ -682,7 +682,7 @@ export default {
 	},
 	"desk-join": {
 		"new_restaurant": "Nouveau restaurant",
-		"new_hint": "Aucune validation n’est requise. Le propriétaire, invité ensuite, ajoute horaires et carte.",
+		"new_hint": "Aucune approbation n’est requise. Le propriétaire, invité ensuite, ajoute horaires et carte.",
 		"create": "Créer le restaurant",
 		"edit_profile": "Modifier le profil",
 		"reject": "Refuser",
@@ -723,7 +723,7 @@ export default {
 		"hide_reply": "Masquer la réponse",
 		"show_reply": "Réafficher la réponse",
 		"decision_hint": "Le restaurant voit votre décision, que vous pourrez modifier. Les étoiles comptent toujours.",
-		"reason_hint": "Il reste au journal : n’y répétez pas d’informations privées.",
+		"reason_hint": "Il reste au registre : n’y répétez pas d’informations privées.",
 		"own_matter": "Vous travaillez dans ce restaurant : un collègue doit décider.",
 		"decided": "La décision est enregistrée"
 	}

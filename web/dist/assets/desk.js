@@ -2480,15 +2480,17 @@ var remember = () => {
 	};
 };
 var addSecondEntry = () => {
-	const { steps = 0, half } = entry();
+	const { steps = 0, from, half } = entry();
 	if (!shown$1 || half === "second") return;
 	history.replaceState({
 		steps,
+		from,
 		half: "first"
 	}, "");
 	history.scrollRestoration = "manual";
 	history.pushState({
 		steps,
+		from,
 		half: "second"
 	}, "");
 	history.scrollRestoration = "auto";
@@ -2518,9 +2520,13 @@ var followHistory = (onPage) => {
 };
 var visit = (address, how) => {
 	if (how) history.replaceState(entry(), "", address);
-	else history.pushState({ steps: (entry().steps ?? 0) + 1 }, "", address);
+	else history.pushState({
+		steps: (entry().steps ?? 0) + 1,
+		from: location.pathname
+	}, "", address);
 	remember();
 };
+var cameFrom = (address) => entry().from === new URL(address).pathname;
 var goBack = () => {
 	const { steps, half } = entry();
 	if (steps) history.go(half === "second" ? -2 : -1);
@@ -2778,8 +2784,9 @@ var Field = (field) => {
 	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
 	const problem = invalid || field.problem;
 	const onInput = ({ currentTarget }) => {
-		value.value = currentTarget.value;
-		field.onInput?.(currentTarget.value);
+		const text = lines || field.type === "password" ? currentTarget.value : currentTarget.value.replaceAll("	", " ");
+		value.value = text;
+		field.onInput?.(text);
 	};
 	const own = {
 		id,
@@ -2923,7 +2930,7 @@ var textOf$1 = (problem$1) => {
 	return problem$1.detail ?? problem$1.title;
 };
 var fieldText = (pointer) => {
-	const last = FIELDS$1.find((name) => pointer.endsWith(`/${name}`));
+	const last = FIELDS$1.find((name) => pointer.replace("support_", "").endsWith(`/${name}`));
 	return last ? problem(`field_${last}`) : problem("field");
 };
 // src/start/login/form.tsx
@@ -3267,7 +3274,8 @@ var router = (base, pages) => {
 		const address = linkOf(event, base);
 		if (address === void 0) return;
 		event.preventDefault();
-		if (address !== location.href) go(address);
+		if (event.target instanceof Element && event.target.closest("a.back") && cameFrom(address)) goBack();
+		else if (address !== location.href) go(address);
 	});
 	return {
 		now,
@@ -6492,6 +6500,10 @@ var Paid = ({ order }) => {
 		class: "card stack",
 		children: [
 			a("h2", { children: t$3("payment") }),
+			order.bill && order.state !== "completed" && a("p", {
+				class: "strong",
+				children: t$3("customer_pays", { amount: money(order.bill.customer_pays) })
+			}),
 			payments.length === 0 && a("p", { children: say("payment", state) }),
 			a("ul", {
 				class: "stack",
@@ -8908,4 +8920,4 @@ startApp({
 	page: Page
 });
 forgetPeople();
-export { $, A$1 as A, AccountForm, AnyOf, Badge, BanDeed, Button, ButtonLink, CallError, Cards, Choose, Deed, Empty, Facts, Field, Icon, LANGUAGES, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, Parts, PersonContact, Reason, Row, Rows$1 as Rows, SIGNS, Sheet, Shown, Skeleton, Submit, Switch, Tabled, Until, _$1 as _, a, account, addressOf$1 as addressOf, ago, answer, askForCode, beginningOf, call, changePassword, checklist, chooseLanguage, city, closeOver, contentOf, count$1 as count, countdown, courierName, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, healthOf, inCurrency, isIn, isOptional, isRefused, j, language, lastDayOf, learnMe, like, list, logOut, may, mayJudge, me, metresBetween, money, nameOf$2 as nameOf, now, numberIn, openOver, openingPage, pageOf, pages, placeOf$1 as placeOf, problem, readChecklist, readMe, restaurant, restaurants, said, saveFile, say, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t$2 as t, t$3 as t$1, taxRate, time, toast, typedOf, unitOf, useChannels, useComputed, useContent, useNow, useRestaurants, useRows, useSignal, useText, useTold, whyNoCode, y$1 as y, y$2 as y$1 };
+export { $, A$1 as A, AccountForm, AnyOf, Badge, BanDeed, Button, ButtonLink, CallError, Cards, Choose, Deed, Empty, Facts, Field, Icon, LANGUAGES, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, Parts, PersonContact, Reason, Row, Rows$1 as Rows, SIGNS, Sheet, Shown, Skeleton, Submit, Switch, Tabled, Until, _$1 as _, a, account, addressOf$1 as addressOf, ago, answer, askForCode, beginningOf, call, changePassword, checklist, chooseLanguage, city, closeOver, contentOf, count$1 as count, countdown, courierName, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, healthOf, inCurrency, isIn, isOptional, isRefused, j, language, lastDayOf, learnMe, like, list, logOut, may, mayJudge, me, metresBetween, money, nameOf$2 as nameOf, now, numberIn, openOver, openingPage, pageOf, pages, placeOf$1 as placeOf, problem, readChecklist, readMe, restaurant, restaurants, said, saveFile, say, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t$2 as t, t$3 as t$1, taxRate, time, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, useRestaurants, useRows, useSignal, useText, useTold, whyNoCode, y$1 as y, y$2 as y$1 };

@@ -756,9 +756,9 @@ export default {
 		"withdraw": "Retirar la invitación"
 	},
 	"numbers": {
-		"no_number": "Escribe un número, como {example}.",
-		"at_least": "Escribe {number} como mínimo.",
-		"at_most": "Escribe {number} como máximo."
+		"no_number": "Escriba un número, como {example}.",
+		"at_least": "Escriba {number} como mínimo.",
+		"at_most": "Escriba {number} como máximo."
 	},
 	"cuisines": {
 		"afghan": "Afgana",
@@ -911,9 +911,9 @@ export default {
 		"wine_bar": "Vinoteca"
 	},
 	"integrations": {
-		"about": "Solo lo necesitas para conectar otro programa, como un TPV. Su proveedor te dice qué poner.",
+		"about": "Solo lo necesita para conectar otro programa, como un TPV. El proveedor le dice qué poner.",
 		"keys": "Claves de API",
-		"keys_about": "Con una clave, un programa actúa por ti. Caduca si pierdes tu rol.",
+		"keys_about": "Con una clave, un programa actúa por usted. Caduca si usted pierde su rol.",
 		"add_key": "Crear una clave",
 		"label": "Nombre del programa",
 		"rights": "Acceso a",
@@ -929,19 +929,19 @@ export default {
 		"revoke_what": "{label} pierde el acceso de inmediato.",
 		"renew": "Cambiar el secreto",
 		"renew_what": "El secreto anterior vale un día más.",
-		"secret_once": "Copia ahora este secreto en el programa. No se volverá a mostrar.",
-		"secret_lost": "La clave se creó, pero su secreto no llegó. Revócala y crea otra.",
+		"secret_once": "Copie ahora este secreto en el programa. No se volverá a mostrar.",
+		"secret_lost": "La clave se creó, pero su secreto no llegó. Revóquela y cree otra.",
 		"copy": "Copiar",
 		"copied": "Copiado",
-		"copy_by_hand": "Selecciona el texto y cópialo.",
+		"copy_by_hand": "Seleccione el texto y cópielo.",
 		"webhooks": "Webhooks",
 		"webhooks_about": "Un webhook avisa al momento a un programa de eventos como un pedido nuevo.",
 		"add_webhook": "Añadir un webhook",
 		"url": "Dirección del programa",
-		"wrong_url": "Usa una dirección pública que empiece por https://.",
+		"wrong_url": "Use una dirección pública que empiece por https://.",
 		"types": "Eventos",
-		"types_hint": "order.* es todo sobre pedidos. Déjalo vacío para todos los eventos.",
-		"wrong_types": "Revisa los eventos. Escríbelos así: order.placed, menu.*",
+		"types_hint": "order.* es todo sobre pedidos. Déjelo vacío para todos los eventos.",
+		"wrong_types": "Revise los eventos. Escríbalos así: order.placed, menu.*",
 		"all_events": "Todos los eventos",
 		"counts": "recibidos: {delivered}, fallidos: {failed}",
 		"is_on": "Activo",
@@ -953,7 +953,7 @@ export default {
 		"edit": "Editar",
 		"save": "Guardar el webhook",
 		"pause": "Pausar",
-		"pause_what": "El programa no recibe eventos hasta que reanudes.",
+		"pause_what": "El programa no recibe eventos hasta que usted reanude el envío.",
 		"resume": "Reanudar",
 		"resume_what": "El programa recibe primero los eventos pendientes.",
 		"remove": "Eliminar",
@@ -963,7 +963,7 @@ export default {
 		"test": "Enviar una prueba",
 		"taken": "Recibido",
 		"refused": "Rechazado con el estado {status}",
-		"no_answer": "Sin respuesta. Revisa la dirección.",
+		"no_answer": "Sin respuesta. Revise la dirección.",
 		"replay": "Reenviar",
 		"queued": "El evento se reenvía."
 	},

@@ -1042,7 +1042,7 @@ export default {
 		"hide_reply": "Masquer la réponse",
 		"show_reply": "Réafficher la réponse",
 		"decision_hint": "Le restaurant voit votre décision, que vous pourrez modifier. Les étoiles comptent toujours.",
-		"reason_hint": "Il reste au journal : n’y répétez pas d’informations privées.",
+		"reason_hint": "Il reste au registre : n’y répétez pas d’informations privées.",
 		"own_matter": "Vous travaillez dans ce restaurant : un collègue doit décider.",
 		"decided": "La décision est enregistrée"
 	}

@@ -2416,7 +2416,7 @@ var textOf$2 = (problem$1) => {
 	return problem$1.detail ?? problem$1.title;
 };
 var fieldText = (pointer) => {
-	const last = FIELDS.find((name) => pointer.endsWith(`/${name}`));
+	const last = FIELDS.find((name) => pointer.replace("support_", "").endsWith(`/${name}`));
 	return last ? problem(`field_${last}`) : problem("field");
 };
 // src/core/texts/shared/index.ts
@@ -3331,15 +3331,17 @@ var remember = () => {
 	};
 };
 var addSecondEntry = () => {
-	const { steps = 0, half } = entry();
+	const { steps = 0, from, half } = entry();
 	if (!shown || half === "second") return;
 	history.replaceState({
 		steps,
+		from,
 		half: "first"
 	}, "");
 	history.scrollRestoration = "manual";
 	history.pushState({
 		steps,
+		from,
 		half: "second"
 	}, "");
 	history.scrollRestoration = "auto";
@@ -3369,9 +3371,13 @@ var followHistory = (onPage) => {
 };
 var visit = (address, how) => {
 	if (how) history.replaceState(entry(), "", address);
-	else history.pushState({ steps: (entry().steps ?? 0) + 1 }, "", address);
+	else history.pushState({
+		steps: (entry().steps ?? 0) + 1,
+		from: location.pathname
+	}, "", address);
 	remember();
 };
+var cameFrom = (address) => entry().from === new URL(address).pathname;
 var goBack = () => {
 	const { steps, half } = entry();
 	if (steps) history.go(half === "second" ? -2 : -1);
@@ -4038,8 +4044,9 @@ var Field = (field) => {
 	const { label, value, hint, invalid, icon, lines, bare, optional } = field;
 	const problem = invalid || field.problem;
 	const onInput = ({ currentTarget }) => {
-		value.value = currentTarget.value;
-		field.onInput?.(currentTarget.value);
+		const text = lines || field.type === "password" ? currentTarget.value : currentTarget.value.replaceAll("	", " ");
+		value.value = text;
+		field.onInput?.(text);
 	};
 	const own = {
 		id,
@@ -4834,7 +4841,8 @@ var router = (base, pages) => {
 		const address = linkOf(event, base);
 		if (address === void 0) return;
 		event.preventDefault();
-		if (address !== location.href) go(address);
+		if (event.target instanceof Element && event.target.closest("a.back") && cameFrom(address)) goBack();
+		else if (address !== location.href) go(address);
 	});
 	return {
 		now,
@@ -5064,19 +5072,23 @@ var AlertPhoneCard = ({ id, canChange = true }) => {
 		children: [
 			a$1("h2", { children: r$1("alert_phone") }),
 			content.value && a$1("p", { children: digits ? r$1("alert_ends", { digits }) : r$1("alert_owners") }),
-			canChange && !isOpen.value && a$1(Button, {
+			canChange && a$1(Button, {
 				onPress: toggle,
 				children: r$1("change_number")
 			}),
-			isOpen.value && a$1(AccountForm, {
-				action: r$1("change_number"),
-				onSend: save,
-				children: (problems) => a$1(Field, {
-					type: "tel",
-					label: r$1("new_number"),
-					hint: digits ? r$1("alert_owners") : void 0,
-					value: phone,
-					problem: problems["/phone"]
+			isOpen.value && a$1(Sheet, {
+				title: r$1("alert_phone"),
+				onClose: toggle,
+				children: a$1(AccountForm, {
+					action: r$1("change_number"),
+					onSend: save,
+					children: (problems) => a$1(Field, {
+						type: "tel",
+						label: r$1("new_number"),
+						hint: digits ? r$1("alert_owners") : void 0,
+						value: phone,
+						problem: problems["/phone"]
+					})
 				})
 			})
 		]
@@ -8861,10 +8873,12 @@ var tagIn = (words) => {
 var written = (words = {}) => words[tagIn(words)] ?? "";
 var rewritten = (words = {}, text) => {
 	const tag = tagIn(words);
-	const { [tag]: _, ...others } = words;
-	return text.trim() === "" ? others : {
+	const { [tag]: before, ...others } = words;
+	if (text.trim() === "") return others;
+	const isForeign = wordsIn(words, writing()) === void 0 && Object.keys(others).length === 0;
+	return {
 		...others,
-		[tag]: text.trim()
+		[isForeign && text.trim() !== before ? writing() : tag]: text.trim()
 	};
 };
 var nameFault = (before, text) => Object.keys(rewritten(before, text)).length === 0 ? m("name_missing") : void 0;
@@ -10529,7 +10543,8 @@ var complain$1 = (error) => toast({
 });
 var speak = (chosen) => {
 	chooseLanguage(chosen);
-	if (account.value) call("PATCH /v1/me", { body: { locale: chosen } }).catch(complain$1);
+	const save = async () => account.peek() && call("PATCH /v1/me", { body: { locale: language.peek() } });
+	untilAnswered(save).catch(complain$1);
 };
 var Person = () => {
 	const open = useSignal();

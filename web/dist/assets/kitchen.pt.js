@@ -1023,7 +1023,7 @@ export default {
 		"personal_data": "Dados privados",
 		"abuse": "Insultos ou ameaças",
 		"spam": "Publicidade ou spam",
-		"off_topic": "Não é sobre o pedido",
+		"off_topic": "Não é sobre a encomenda",
 		"untrue": "Afirmações falsas",
 		"reported": "Denunciada, em análise",
 		"kept": "Analisada: continua visível",
