@@ -159,7 +159,7 @@ describe("allergens, ages, extras and tax classes in a running city", { skip }, 
     await search("skewers");
     await shows(customer, "leave out dishes whose allergens are not stated");
     await search("cider");
-    await follow(customer, /Cider ·/);
+    await follow(customer, /^Cider/);
     await shows(sheet(customer), "Ages 16 and over");
     await press(customer, "Close");
 
