@@ -2,16 +2,8 @@
 
 import { timeZone } from "../core/format.ts";
 import type { Hours } from "../core/schema.ts";
+import { DAYS } from "../core/week.ts";
 
-const DAYS = [
-  "monday",
-  "tuesday",
-  "wednesday",
-  "thursday",
-  "friday",
-  "saturday",
-  "sunday",
-] as const;
 const DAY_MINUTES = 1_440;
 
 const formats = new Map<string, Intl.DateTimeFormat>();

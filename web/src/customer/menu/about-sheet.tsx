@@ -6,20 +6,12 @@ import { spacedPhone } from "../../core/phone.ts";
 import type { Hours, Restaurant, Review, Reviews } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
 import { t as store } from "../../core/texts/storefront/index.ts";
+import { DAYS } from "../../core/week.ts";
 import { Paged } from "../../start/paged.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 
-const DAYS = [
-  "monday",
-  "tuesday",
-  "wednesday",
-  "thursday",
-  "friday",
-  "saturday",
-  "sunday",
-] as const;
 /** Some Monday. The names of the weekdays are formatted from the days after it. */
 const MONDAY = Date.UTC(2024, 0, 1, 12);
 const DAY_MS = 24 * 3_600_000;

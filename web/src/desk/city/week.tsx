@@ -5,17 +5,9 @@ import { useEffect } from "preact/hooks";
 import { language } from "../../core/language.ts";
 import type { Hours } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
+import { DAYS } from "../../core/week.ts";
 import { Field } from "../../ui/field.tsx";
 
-const DAYS = [
-  "monday",
-  "tuesday",
-  "wednesday",
-  "thursday",
-  "friday",
-  "saturday",
-  "sunday",
-] as const;
 /** Some Monday. The names of the weekdays are formatted from the days after it. */
 const FIRST = Date.UTC(2024, 0, 1, 12);
 const RANGE = /^([01]?\d|2[0-3]):[0-5]\d-(([01]?\d|2[0-3]):[0-5]\d|24:00)$/;
