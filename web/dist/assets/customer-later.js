@@ -1826,8 +1826,8 @@ var partsOf = (menu, line) => {
 	})];
 };
 var preselected = ({ options }) => options.filter((option) => option.default && isThere(option.stock));
-// src/customer/hours.ts
-var DAYS$1 = [
+// src/core/week.ts
+var DAYS = [
 	"monday",
 	"tuesday",
 	"wednesday",
@@ -1836,6 +1836,7 @@ var DAYS$1 = [
 	"saturday",
 	"sunday"
 ];
+// src/customer/hours.ts
 var DAY_MINUTES = 1440;
 var formats = new Map();
 var formatOf = (zone) => {
@@ -1853,7 +1854,7 @@ var localMinute = (at) => {
 	const parts = formatOf(timeZone()).formatToParts(at);
 	const part = (type) => parts.find((one) => one.type === type)?.value ?? "";
 	return {
-		day: DAYS$1.indexOf(part("weekday").toLowerCase()),
+		day: DAYS.indexOf(part("weekday").toLowerCase()),
 		minute: Number(part("hour")) * 60 + Number(part("minute"))
 	};
 };
@@ -1863,7 +1864,7 @@ var minuteOf = (clock = "") => {
 };
 var isWithin = (hours, at) => {
 	const { day, minute } = localMinute(at);
-	const has = (place, now) => (hours[DAYS$1[place % 7] ?? "monday"] ?? []).some((range) => {
+	const has = (place, now) => (hours[DAYS[place % 7] ?? "monday"] ?? []).some((range) => {
 		const [from, to] = range.split("-").map(minuteOf);
 		const end = (to ?? 0) <= (from ?? 0) ? (to ?? 0) + DAY_MINUTES : to ?? 0;
 		return now >= (from ?? 0) && now < end;
@@ -2857,15 +2858,6 @@ var Paged = ({ name, read, children }) => {
 	}, name);
 };
 // src/customer/menu/about-sheet.tsx
-var DAYS = [
-	"monday",
-	"tuesday",
-	"wednesday",
-	"thursday",
-	"friday",
-	"saturday",
-	"sunday"
-];
 var MONDAY = Date.UTC(2024, 0, 1, 12);
 var DAY_MS = 864e5;
 var HoursTable = ({ hours }) => a("dl", {

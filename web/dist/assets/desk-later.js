@@ -2664,8 +2664,8 @@ var PutDeed = (props) => {
 		})
 	});
 };
-// src/desk/city/week.tsx
-var DAYS$1 = [
+// src/core/week.ts
+var DAYS = [
 	"monday",
 	"tuesday",
 	"wednesday",
@@ -2674,11 +2674,19 @@ var DAYS$1 = [
 	"saturday",
 	"sunday"
 ];
+var dayName = (day, language) => {
+	const date = new Date(Date.UTC(2024, 0, 1 + DAYS.indexOf(day)));
+	return new Intl.DateTimeFormat(language, {
+		weekday: "long",
+		timeZone: "UTC"
+	}).format(date);
+};
+// src/desk/city/week.tsx
 var FIRST = Date.UTC(2024, 0, 1, 12);
 var RANGE = /^([01]?\d|2[0-3]):[0-5]\d-(([01]?\d|2[0-3]):[0-5]\d|24:00)$/;
 var Week = ({ value, onChange }) => a("div", {
 	class: "weekdays",
-	children: DAYS$1.map((day, at) => a(Day, {
+	children: DAYS.map((day, at) => a(Day, {
 		name: new Intl.DateTimeFormat(language.value, {
 			weekday: "short",
 			timeZone: "UTC"
@@ -3908,23 +3916,6 @@ var cuisineName = (cuisine) => t$1.find(cuisineKey(cuisine)) ?? spaced(cuisine).
 var cuisineNames = (cuisines) => [...new Set(cuisines.map(cuisineName))].filter(Boolean).join(" · ");
 // src/core/texts/restaurant/index.ts
 var r = speakLoaded("restaurant");
-// src/core/week.ts
-var DAYS = [
-	"monday",
-	"tuesday",
-	"wednesday",
-	"thursday",
-	"friday",
-	"saturday",
-	"sunday"
-];
-var dayName = (day, language) => {
-	const date = new Date(Date.UTC(2024, 0, 1 + DAYS.indexOf(day)));
-	return new Intl.DateTimeFormat(language, {
-		weekday: "long",
-		timeZone: "UTC"
-	}).format(date);
-};
 // src/start/restaurant/alert-phone.tsx
 var AlertPhoneCard = ({ id, canChange = true }) => {
 	const path = { id };
