@@ -50,7 +50,7 @@ pub struct CityInfo {
     /// The company that runs the city; absent until operators set it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub company: Option<Company>,
-    /// Whether restaurants that are marked `sample` take no orders, because payments are real.
+    /// True if restaurants that are marked `sample` take no orders, because payments are real.
     #[serde(default)]
     pub samples_blocked: bool,
     /// URLs of the city's nodes for browsers. Any of them answers any request. If empty, use the

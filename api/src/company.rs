@@ -131,13 +131,13 @@ pub struct OpeningStep {
     /// Name of the step.
     #[schema(example = "legal")]
     pub step: String,
-    /// Whether nothing is left to do.
+    /// True if nothing is left to do.
     pub done: bool,
-    /// Whether a setting that is only meant for tests is in use.
+    /// True if a setting that is only meant for tests is in use.
     pub test_only: bool,
-    /// Whether a public city must not go without this step.
+    /// True if a public city must not go without this step.
     pub required: bool,
-    /// Whether each node also reports this step for itself, in `GET /ready`.
+    /// True if each node also reports this step for itself, in `GET /ready`.
     pub in_health: bool,
     /// Names of the missing parts, if the step has several.
     #[schema(example = json!(["imprint"]))]
