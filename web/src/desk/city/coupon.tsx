@@ -37,7 +37,7 @@ const FIRST: Record<Gives, CouponTerms["gives"]> = {
   free_delivery: "free_delivery",
 };
 
-/** Whether every restaurant would pay, since none is chosen. Such a coupon can still be ended. */
+/** True if every restaurant would pay, since none is chosen. Such a coupon can still be ended. */
 const lacksPayer = ({ payer, restaurants = [], disabled }: CouponTerms) =>
   payer === "restaurant" && restaurants.length === 0 && !disabled;
 

@@ -33,7 +33,7 @@ export const localOf = (at: string, timeZone: string): [date: string, time: stri
 
 const zone = () => city().value?.time_zone ?? "UTC";
 
-/** Whether a date field has a usable date. While its year is typed, it has dates such as 0020. */
+/** True if a date field has a usable date. While its year is typed, it has dates such as 0020. */
 export const isDay = (date: string): boolean => /^2\d{3}-\d\d-\d\d$/.test(date);
 
 /** Timestamp of the end of a local date. `undefined` if there is no date. */

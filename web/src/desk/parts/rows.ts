@@ -43,7 +43,7 @@ export class Rows<T> {
     return this.#cursor.value;
   }
 
-  /** Whether the whole list was read and has no rows. */
+  /** True if the whole list was read and has no rows. */
   get isEmpty(): boolean {
     return this.all?.length === 0 && !this.hasMore && !this.problem;
   }
