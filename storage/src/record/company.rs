@@ -53,6 +53,7 @@ mod tests {
             \a0\a7address\a0\a6vat_id\a0\adsupport_phone\a0\adsupport_email\a0\a5pages\91\a5t
             erms
             \01\01\82\a5steps\91\a4fees\a8revision\07
-        "#]].assert_eq(&all.concat());
+        "#]]
+        .assert_eq(&all.concat());
     }
 }
