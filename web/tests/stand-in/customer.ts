@@ -3,6 +3,7 @@
  * state changes.
  */
 
+import { isFull } from "./customer/bills.ts";
 import { menuOf } from "./customer/menus.ts";
 import { Orders } from "./customer/orders.ts";
 import { ownPart } from "./customer/own.ts";
@@ -17,7 +18,7 @@ const found = <T>(value: T | undefined, code: string): T => {
   return value;
 };
 
-/** Time slots of 15 minutes on two evenings, from 40 minutes ahead. */
+/** Free time slots of 15 minutes on two evenings, from 40 minutes ahead. */
 const slots = () => {
   const first = Math.ceil((Date.now() + 40 * 60_000) / QUARTER_MS) * QUARTER_MS;
   const dayOf = (start: number) => ({
@@ -25,12 +26,13 @@ const slots = () => {
     slots: Array.from({ length: 10 }, (_, at) => ({
       from: new Date(start + at * QUARTER_MS).toISOString(),
       to: new Date(start + (at + 1) * QUARTER_MS).toISOString(),
-    })),
+    })).filter(({ from }) => !isFull(from)),
   });
   return [dayOf(first), dayOf(first + 24 * 3_600_000)];
 };
 
-const browsePart = (): Part => ({
+/** The slots are fixed at the start, so that a chosen one does not vanish during a story. */
+const browsePart = (days = slots()): Part => ({
   "GET /v1/restaurants": ({ query }) => {
     const data = restaurants.filter(
       (one) =>
@@ -57,7 +59,7 @@ const browsePart = (): Part => ({
   "GET /v1/restaurants/{id}/slots": ({ path }) => ({
     restaurant_id: path.id,
     fulfilment: "delivery",
-    days: slots(),
+    days,
   }),
   "GET /v1/restaurants/{id}/reviews": () => ({
     rating: 4.7,

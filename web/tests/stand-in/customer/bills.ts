@@ -63,6 +63,9 @@ const couponOf = ({ coupon_code: code }: QuoteRequest): number => {
 /** Northern limit for deliveries in degrees of latitude. Beyond it is the sea. */
 const FARTHEST_NORTH = 43.7;
 
+/** The time slot before each full hour has no room for more orders. */
+export const isFull = (slot: string) => new Date(slot).getUTCMinutes() === 45;
+
 /** Checks whether an order can be delivered at this time and address. */
 const check = ({ restaurant_id, when, address }: QuoteRequest) => {
   const restaurant = restaurantOf(restaurant_id);
@@ -71,8 +74,7 @@ const check = ({ restaurant_id, when, address }: QuoteRequest) => {
   if (when && when !== "asap") {
     const at = Date.parse(when.slot);
     const next = [1, 2, 3].map((more) => new Date(at + more * 900_000).toISOString());
-    // The time slot before each full hour has no room for more orders.
-    if (new Date(at).getUTCMinutes() === 45) throw refuse(409, "slot_full", { slots: next });
+    if (isFull(when.slot)) throw refuse(409, "slot_full", { slots: next });
   } else if (!open) {
     throw refuse(409, "restaurant_closed", { next_open: next_open ?? inMinutes(90) });
   }
