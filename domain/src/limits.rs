@@ -203,6 +203,8 @@ pub const COURIER_MISSING_MS: i64 = 15 * MINUTE_MS;
 /// Time that a courier has to arrive at the kitchen: 10 minutes, plus a flat 15 for the ride,
 /// because the replicated state has no courier positions.
 pub const NO_PROGRESS_MS: i64 = (10 + 15) * MINUTE_MS;
+/// Time without a position or a step after which a courier counts as silent.
+pub const COURIER_SILENT_MS: i64 = 3 * MINUTE_MS;
 /// Distance from the door in metres within which a courier counts as being there.
 pub const NEAR_DOOR_M: u32 = 150;
 /// Attempts to reach a customer before they count as absent.
