@@ -4,12 +4,14 @@ mod answers;
 pub(crate) mod approve;
 pub(crate) mod online;
 pub(crate) mod rules;
+pub(crate) mod shift;
 pub(crate) mod sign_up;
 
 pub use answers::OfferAnswers;
 pub use approve::ApproveCourier;
 pub use online::SetCourierOnline;
 pub use rules::SetCourierRules;
+pub use shift::Shift;
 pub use sign_up::SignUpCourier;
 
 use crate::ids::{AccountId, CourierId, DeliveryId};
@@ -18,6 +20,7 @@ use crate::limits::{COURIER_CAPACITY, LIMITED_CARRIES};
 use crate::moderation::Ban;
 use crate::quality::{Measure, MeasureLevel};
 use crate::rating::Tally;
+use crate::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -36,6 +39,14 @@ pub struct Courier {
     pub decision: Option<ApplicationDecision>,
     /// Whether the courier is on shift.
     pub online: bool,
+    /// Announced end of the current shift. `None` if it is open-ended, or if the courier is not on
+    /// shift. Set from feature level 3 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shift_until: Option<Timestamp>,
+    /// Announced shift that the courier has not started. Plans use [`Self::coming_shift`]. Set from
+    /// feature level 3 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next_shift: Option<Shift>,
     /// Deliveries that the courier has accepted and not finished.
     pub carrying: BTreeSet<DeliveryId>,
     /// The delivery that the courier is being offered.

@@ -52,6 +52,8 @@ pub(crate) fn sign_up_courier(
         approved,
         decision: None,
         online: false,
+        shift_until: None,
+        next_shift: None,
         carrying: BTreeSet::new(),
         offered: None,
         rating_sum: 0,

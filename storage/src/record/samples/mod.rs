@@ -165,6 +165,8 @@ pub(crate) fn courier() -> Courier {
         approved: true,
         decision: None,
         online: true,
+        shift_until: None,
+        next_shift: None,
         carrying: [DeliveryId(id(b'd'))].into(),
         offered: Some(DeliveryId(id(b'e'))),
         rating_sum: 9,
