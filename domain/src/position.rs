@@ -1,5 +1,9 @@
 //! Geographic positions as integers, so that every replica computes the same.
 
+mod distance;
+
+pub use distance::{latitude_units, metres_between};
+
 use serde::{Deserialize, Serialize};
 
 /// A WGS 84 position in units of 1e-7 degrees, which is about a centimetre.

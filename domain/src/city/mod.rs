@@ -1,5 +1,6 @@
 //! The city: its record, and the rules that operators can change.
 
+mod dispatch;
 pub(crate) mod founding;
 pub(crate) mod lost_key;
 pub(crate) mod operate;
@@ -10,6 +11,7 @@ pub(crate) mod set_terms;
 pub(crate) mod terms;
 pub(crate) mod trim_feed;
 
+pub use dispatch::{DispatchTerms, Misfit, TRIP_ORDERS, VehicleLimits};
 pub use founding::FoundCity;
 pub use lost_key::{RecoverContact, ReplaceLostKey};
 pub use operate::Operate;

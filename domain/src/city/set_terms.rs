@@ -2,7 +2,7 @@
 
 use super::founding::check_rules;
 use super::terms::{CityTerms, DeliveryFee, Fees, STANDARD, ScheduledValue, Taxes, Zone};
-use super::{Policy, Rules, SearchWeights, terms_of};
+use super::{DispatchTerms, Policy, Rules, SearchWeights, terms_of};
 use crate::account::OperatorRole;
 use crate::authority::require_operator;
 use crate::calendar::LocalDate;
@@ -48,6 +48,7 @@ pub enum TermsSection {
     Rules(Rules),
     Search(SearchWeights),
     Policy(Policy),
+    Dispatch(DispatchTerms),
 }
 
 impl SetTerms {
@@ -59,7 +60,7 @@ impl SetTerms {
             | TermsSection::Holidays(_)
             | TermsSection::Rules(_) => Level::ONE,
             TermsSection::Search(_) => Level::TWO,
-            TermsSection::Policy(_) => Level::THREE,
+            TermsSection::Policy(_) | TermsSection::Dispatch(_) => Level::THREE,
         }
     }
 }
@@ -89,6 +90,7 @@ pub(crate) fn set_terms(
         TermsSection::Rules(rules) => plan(&mut terms.rules, from, rules),
         TermsSection::Search(weights) => plan(&mut terms.search, from, weights),
         TermsSection::Policy(policy) => plan(&mut terms.policy, from, policy),
+        TermsSection::Dispatch(dispatch) => plan(&mut terms.dispatch, from, dispatch),
     }
     if terms == before {
         return Ok(Outcome::unchanged(terms.revision));
@@ -125,6 +127,7 @@ fn rolled(terms: CityTerms, at: Timestamp) -> CityTerms {
         rules: terms.rules.rolled(at),
         search: terms.search.rolled(at),
         policy: terms.policy.rolled(at),
+        dispatch: terms.dispatch.rolled(at),
         revision: terms.revision,
     }
 }
@@ -138,6 +141,7 @@ fn check(section: &TermsSection) -> Result<(), Rejection> {
         TermsSection::Rules(rules) => check_rules("", rules),
         TermsSection::Search(weights) => weights.check(),
         TermsSection::Policy(policy) => policy.check(),
+        TermsSection::Dispatch(dispatch) => dispatch.check(),
     }
 }
 

@@ -3,7 +3,7 @@
 //! All are one record with one version, and each receipt names the version it was priced with. Each
 //! section can have one planned successor.
 
-use super::{City, Policy, Rules, SearchWeights};
+use super::{City, DispatchTerms, Policy, Rules, SearchWeights};
 use crate::area::Polygon;
 use crate::calendar::{LocalDate, WeeklyHours};
 use crate::ids::ZoneId;
@@ -27,6 +27,8 @@ pub struct CityTerms {
     pub search: ScheduledValue<SearchWeights>,
     #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
     pub policy: ScheduledValue<Policy>,
+    #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
+    pub dispatch: ScheduledValue<DispatchTerms>,
     /// Log index of the last change.
     pub revision: u64,
 }
@@ -166,6 +168,7 @@ impl CityTerms {
             rules: ScheduledValue::just(rules),
             search: ScheduledValue::default(),
             policy: ScheduledValue::default(),
+            dispatch: ScheduledValue::default(),
             revision: 0,
         }
     }

@@ -70,6 +70,7 @@ pub(crate) fn terms() -> CityTerms {
         rules: ScheduledValue::just(Rules::default()),
         search: ScheduledValue::default(),
         policy: ScheduledValue::default(),
+        dispatch: ScheduledValue::default(),
         revision: 30,
     }
 }
