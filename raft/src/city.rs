@@ -342,6 +342,13 @@ impl CityHandle {
         Box::pin(self.node.snapshot(deadline))
     }
 
+    /// Stops consensus at once, as a crash does. For tests; [`Self::shutdown`] must follow.
+    pub fn halt(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async {
+            let _ = self.node.raft.try_shutdown().await;
+        })
+    }
+
     /// Transfers leadership, finishes running proposals, flushes, and stops. The data directory can
     /// be used again after the last clone of this handle is dropped.
     pub fn shutdown(&self) -> BoxFuture<'_, ()> {

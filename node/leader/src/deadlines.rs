@@ -29,9 +29,8 @@ const LOOK_EVERY: Duration = Duration::from_millis(200);
 const EARLY_MS: i64 = 5_000;
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
-    let mut ticks = tokio::time::interval(LOOK_EVERY);
-    ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
-    while stop.run_until_cancelled(ticks.tick()).await.is_some() {
+    let mut pacer = desk.clock.pacer();
+    while stop.run_until_cancelled(pacer.pause(LOOK_EVERY)).await.is_some() {
         while let Some(pause) = fire(&desk).await {
             if stop.run_until_cancelled(tokio::time::sleep(pause)).await.is_none() {
                 break;

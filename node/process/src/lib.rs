@@ -6,6 +6,7 @@ pub mod clock;
 pub mod facts;
 pub mod logs;
 pub mod metrics;
+pub mod pacer;
 pub mod ping_counts;
 pub mod private;
 pub mod secrets;

@@ -7,6 +7,7 @@ use cluster_config::{Config, Secrets};
 use domain::calendar::next_local_minute;
 use domain::time::Timestamp;
 use node::node::Node;
+use node_process::clock;
 use raft::WallClock;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
@@ -56,7 +57,7 @@ impl TestClock {
 
     /// Present time of this clock, in milliseconds since 1970.
     pub(crate) fn now_ms(&self) -> i64 {
-        WallClock::default().now_ms() + self.0.load(Ordering::Relaxed)
+        clock::now().0 + self.0.load(Ordering::Relaxed)
     }
 
     /// Moves the clock forward to a time. Does nothing if that time has passed already.
@@ -65,8 +66,8 @@ impl TestClock {
     }
 
     fn clock(&self) -> WallClock {
-        let (turned, real) = (Arc::clone(&self.0), WallClock::default());
-        WallClock::of(move || real.now_ms() + turned.load(Ordering::Relaxed))
+        let own = self.clone();
+        WallClock::of(move || own.now_ms())
     }
 }
 
@@ -184,6 +185,12 @@ impl TestCity {
     /// Stops a node in the orderly way in which an operator would.
     pub(crate) async fn stop_node(&mut self, node: usize) {
         self.nodes[node - 1].take().unwrap().stop().await;
+    }
+
+    /// Stops a node without warning: it neither hands over nor finishes its proposals.
+    pub(crate) async fn kill_node(&mut self, node: usize) {
+        self.nodes[node - 1].as_ref().unwrap().node.city().halt().await;
+        self.stop_node(node).await;
     }
 
     /// Changes the secrets in the configuration of a stopped node.

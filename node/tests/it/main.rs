@@ -10,6 +10,7 @@ mod cluster;
 mod couriers;
 mod events;
 mod fake_stripe;
+mod few_couriers;
 mod http;
 mod joining;
 mod live;

@@ -146,8 +146,7 @@ test("rejected order shows how to correct it", { skip }, async (t) => {
   await page.goto(`${origin}/app/r/res_8/pay`);
   await page.getByText(/^The restaurant is closed\. It opens/).waitFor();
   const times = page.getByRole("region", { name: "When?" }).getByRole("button");
-  // The fake server has no free time slot before each full hour.
-  await times.filter({ hasNotText: ":45" }).first().click();
+  await times.first().click();
   await order.waitFor();
 });
 

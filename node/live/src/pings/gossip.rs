@@ -10,6 +10,7 @@ use domain::Level;
 use domain::time::{SECOND_MS, Timestamp};
 use geo_index::{OFFLINE_MS, Ping, PingOrigin, PingOutcome};
 use node_process::clock;
+use node_process::pacer::Pacer;
 use prost::Message;
 use raft::CityHandle;
 use std::ops::Range;
@@ -57,9 +58,12 @@ impl Gossip {
         let mut heard = self.city.datagrams();
         let mut ticks = tokio::time::interval(TICK);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
+        // Only a test that skips time ends this pause.
+        let mut pacer = Pacer::default();
         loop {
             tokio::select! {
                 _ = ticks.tick() => self.tell().await,
+                () = pacer.pause(Duration::MAX) => self.tell().await,
                 message = heard.recv() => match message {
                     Ok(bytes) => self.hear(bytes),
                     // The next messages contain newer positions.
