@@ -131,7 +131,8 @@ pub(super) fn overdue_ms(job: &Job, vehicle: Vehicle, now: Timestamp, timing: &T
         let riding = delivery.last_step_at.map(|left| after(left, weights.hand_over_s + ride_s));
         delivery.at_door_at.map(|arrived| after(arrived, door_s)).or(riding)
     } else {
-        let accepted = delivery.no_progress_at.map(|at| at.plus_ms(-NO_PROGRESS_MS));
+        let by_deadline = delivery.no_progress_at.map(|at| at.plus_ms(-NO_PROGRESS_MS));
+        let accepted = by_deadline.map(|at| delivery.assigned_at.unwrap_or(at));
         accepted.map(|at| at.plus_ms(timing.scaled_ms(TO_COUNTER_MS)).max(delivery.ready_at))
     };
     due.map_or(0, |due| now.ms_since(due).max(0))

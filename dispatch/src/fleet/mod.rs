@@ -253,7 +253,7 @@ impl Fleet {
         self.jobs.values().for_each(|job| self.demand.count(job));
         self.members.clear();
         let couriers = couriers.into_iter().filter_map(|work| self.add(work, now)).collect();
-        let jobs = self.jobs.values().map(|job| planner_job(job, &mut self.places)).collect();
+        let jobs = self.jobs.values().map(|job| planner_job(job, now, &mut self.places)).collect();
         planner::Snapshot { now, jobs, couriers }
     }
 
@@ -303,7 +303,7 @@ impl Fleet {
     }
 }
 
-fn planner_job(job: &Job, places: &mut Places) -> PlannerJob {
+fn planner_job(job: &Job, now: Timestamp, places: &mut Places) -> PlannerJob {
     let delivery = &job.delivery;
     let state = match (delivery.status, delivery.status.holder()) {
         (DeliveryStatus::Offering { courier_id, .. }, _) => {
@@ -322,7 +322,7 @@ fn planner_job(job: &Job, places: &mut Places) -> PlannerJob {
         promised_by: job.promised_by,
         size: 1,
         needs: 0,
-        declined_by: delivery.declined_by.clone(),
+        declined_by: delivery.barred(now),
         state,
     }
 }

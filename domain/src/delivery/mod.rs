@@ -8,6 +8,7 @@ pub(crate) mod contact;
 pub(crate) mod direct;
 pub(crate) mod fail;
 pub(crate) mod offer;
+pub(crate) mod pass;
 pub(crate) mod planned;
 pub(crate) mod proof;
 pub(crate) mod release;
@@ -22,6 +23,7 @@ pub use contact::LogContact;
 pub use direct::{DirectDelivery, Direction};
 pub use fail::{FailDelivery, FailReason};
 pub use offer::OfferDelivery;
+pub use pass::{Pass, PassReason};
 pub use planned::{DeliveryPairing, DispatchCommand, PlannedDelivery};
 pub use proof::{AttachProof, Proof, ProofNeeded, StoredProof};
 pub use release::{DropDelivery, UnassignDelivery};
@@ -50,7 +52,8 @@ pub struct Delivery {
     pub status: DeliveryStatus,
     /// Fencing number. Increases with every offer, and whenever a courier loses the delivery.
     pub fence: u32,
-    /// Couriers who declined the delivery or lost it.
+    /// Couriers who declined the delivery or lost it. From feature level 3 on they are asked again
+    /// after a pause: see [`Delivery::may_ask`].
     pub declined_by: BTreeSet<CourierId>,
     /// When the courier's last step happened, by their own report.
     pub last_step_at: Option<Timestamp>,
@@ -94,8 +97,21 @@ pub struct Delivery {
     /// `None` once the courier has reported the arrival. Set from feature level 2 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub detected_at: Option<Timestamp>,
+    /// Number of portions. 0 if unknown. Set from feature level 3 on.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub size: u32,
+    /// Latest pass of each courier, the oldest first. Set from feature level 3 on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub passes: Vec<Pass>,
+    /// When the latest courier accepted the delivery. Set from feature level 3 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub assigned_at: Option<Timestamp>,
     /// Log index of the last change.
     pub revision: u64,
+}
+
+fn is_zero<T: Default + PartialEq>(number: &T) -> bool {
+    *number == T::default()
 }
 
 /// Time of a courier's step, and whether it comes from the clock of their phone.

@@ -364,6 +364,9 @@ fn new_delivery(
         missing_at: None,
         no_progress_at: None,
         detected_at: None,
+        size: 0,
+        passes: Vec::new(),
+        assigned_at: None,
         choice: None,
         revision: stamp.index,
     }

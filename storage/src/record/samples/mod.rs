@@ -600,6 +600,9 @@ pub(crate) fn delivery() -> Delivery {
         missing_at: Some(Timestamp(98)),
         no_progress_at: Some(Timestamp(97)),
         detected_at: None,
+        size: 0,
+        passes: Vec::new(),
+        assigned_at: None,
         choice: None,
         revision: 10,
     }

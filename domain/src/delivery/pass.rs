@@ -1,0 +1,88 @@
+//! Remembers the couriers who did not take or keep a delivery, and decides when to ask them again.
+//!
+//! Couriers are asked in turns. Those who missed an offer wait until nobody has been asked for a
+//! while, so everybody else who can take the delivery comes first.
+
+use super::{Delivery, DeliveryStatus};
+use crate::ids::CourierId;
+use crate::time::{MINUTE_MS, SECOND_MS, Timestamp};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// Time without an offer after which couriers who missed one are asked again.
+const NEXT_TURN_MS: i64 = 20 * SECOND_MS;
+/// Pause after a courier's first refusal of a delivery. Each further one adds as much.
+const REFUSED_MS: i64 = 3 * MINUTE_MS;
+/// Longest pause before a courier is asked again.
+const LONGEST_PAUSE_MS: i64 = 10 * MINUTE_MS;
+/// Pause after a courier was freed from a late kitchen, in which they are offered other food.
+const KITCHEN_LATE_MS: i64 = MINUTE_MS;
+
+/// Occasion on which a courier did not take a delivery, or did not keep it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Pass {
+    pub courier_id: CourierId,
+    pub reason: PassReason,
+    pub at: Timestamp,
+    /// Fencing number of the offer or assignment that has ended.
+    pub fence: u32,
+    /// Number of times that the courier has refused this delivery so far.
+    pub refusals: u32,
+    /// True if this delivery already counts as given back in the courier's score.
+    pub marked: bool,
+}
+
+/// Reason why a courier did not take or keep a delivery.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PassReason {
+    /// The offer expired.
+    Missed,
+    /// The courier declined the offer.
+    Declined,
+    /// The courier gave the delivery back.
+    GaveBack,
+    /// An operator took the delivery away.
+    Removed,
+    /// The courier's shift ended.
+    ShiftEnded,
+    /// The courier sent neither positions nor steps.
+    Silent,
+    /// The courier came no nearer to the restaurant.
+    NoProgress,
+    /// The food was late, and other food was ready.
+    KitchenLate,
+}
+
+impl Delivery {
+    /// Returns whether the dispatcher may offer the delivery to this courier at `now`.
+    pub fn may_ask(&self, courier_id: CourierId, now: Timestamp) -> bool {
+        !self.declined_by.contains(&courier_id)
+            || self.status == DeliveryStatus::Unassigned
+                && self.asks_again_at(courier_id).is_some_and(|at| at <= now)
+    }
+
+    /// Couriers to whom the dispatcher may not offer the delivery at `now`.
+    pub fn barred(&self, now: Timestamp) -> BTreeSet<CourierId> {
+        self.declined_by.iter().copied().filter(|id| !self.may_ask(*id, now)).collect()
+    }
+
+    /// Latest pass of a courier. `None` if there was none since feature level 3.
+    pub fn pass_of(&self, courier_id: CourierId) -> Option<&Pass> {
+        self.passes.iter().find(|pass| pass.courier_id == courier_id)
+    }
+
+    /// End of the pause after a courier's pass. `None` if no pass is stored.
+    pub fn asks_again_at(&self, courier_id: CourierId) -> Option<Timestamp> {
+        let pass = self.pass_of(courier_id)?;
+        let pause_ms = match pass.reason {
+            PassReason::ShiftEnded => return Some(pass.at),
+            PassReason::Missed | PassReason::Silent => 0,
+            PassReason::KitchenLate => KITCHEN_LATE_MS,
+            PassReason::Declined | PassReason::GaveBack | PassReason::NoProgress => {
+                (REFUSED_MS * i64::from(pass.refusals)).min(LONGEST_PAUSE_MS)
+            }
+            PassReason::Removed => LONGEST_PAUSE_MS,
+        };
+        Some(pass.at.plus_ms(pause_ms).max(self.passes.last()?.at.plus_ms(NEXT_TURN_MS)))
+    }
+}
