@@ -2,6 +2,7 @@
 
 mod availability;
 mod distances;
+mod evenings;
 mod offers;
 mod promises;
 mod rescue;
