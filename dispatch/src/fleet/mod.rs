@@ -6,15 +6,18 @@
 mod commands;
 mod demand;
 mod itinerary;
+mod outlook;
 #[cfg(test)]
 mod tests;
 mod timing;
 
 pub use itinerary::{Itinerary, TimedStop, itinerary};
+pub use outlook::{Outlook, UsualOrders};
 pub use timing::Timing;
 
 use crate::planner::{self, JobState, Planner, PlannerJob, ReadyTime, StopKind};
 use demand::{Demand, HOUR_MS};
+use domain::city::DispatchTerms;
 use domain::courier::Courier;
 use domain::delivery::{Delivery, DeliveryState, DeliveryStatus};
 use domain::ids::{CourierId, DeliveryId, RestaurantId};
@@ -108,6 +111,8 @@ pub struct FleetSnapshot {
     pub now: Timestamp,
     /// Feature level of the city. At level 1 the only command is `OfferDelivery`.
     pub level: Level,
+    /// Load and range of each vehicle.
+    pub terms: DispatchTerms,
     /// Deliveries without a courier and without an offer.
     pub open: Vec<Job>,
     /// Couriers who have work, and those who could get some.
@@ -155,6 +160,7 @@ pub struct Fleet {
     jobs: BTreeMap<DeliveryId, Job>,
     members: BTreeMap<CourierId, FleetMember>,
     demand: Demand,
+    outlook: Outlook,
     foresees_at: Timestamp,
     suggestions: BTreeMap<CourierId, Suggestion>,
 }
@@ -169,9 +175,15 @@ impl Fleet {
             jobs: BTreeMap::new(),
             members: BTreeMap::new(),
             demand: Demand::default(),
+            outlook: Outlook::default(),
             foresees_at: Timestamp::default(),
             suggestions: BTreeMap::new(),
         }
+    }
+
+    /// Replaces the expected couriers and orders. They count in all rounds until the next call.
+    pub fn expect(&mut self, outlook: Outlook) {
+        self.outlook = outlook;
     }
 
     /// Positions of the restaurants for which the next round looks for waiting couriers. Its

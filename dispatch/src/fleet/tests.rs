@@ -70,7 +70,8 @@ impl Town {
             jobs: record.carrying.iter().chain(&record.offered).map(|id| self.job(id)).collect(),
         });
         let (open, couriers) = (open.map(|it| self.job(&it.id)).collect(), couriers.collect());
-        let snapshot = FleetSnapshot { now, level: self.level, open, couriers };
+        let terms = DispatchTerms::at(city, now).unwrap();
+        let snapshot = FleetSnapshot { now, level: self.level, terms, open, couriers };
         let commands = self.fleet.plan(snapshot, timing(), || true);
         commands.into_iter().map(|command| self.apply(now, command)).collect()
     }

@@ -5,6 +5,7 @@ use super::REACH_M;
 use crate::LeaderContext;
 use dispatch::fleet::{Fleet, FleetSnapshot};
 use domain::Level;
+use domain::city::DispatchTerms;
 use domain::courier::Courier;
 use domain::ids::{CourierId, DeliveryId};
 use domain::position::Position;
@@ -74,7 +75,11 @@ impl Roster {
             jobs.extend(desk.plans.job(&view, delivery, now)?);
         }
         let level = view.level()?.map_or(Level::ONE, |raised| raised.level);
-        Ok(FleetSnapshot { now, level, open: jobs, couriers })
+        let terms = match level < Level::THREE {
+            true => DispatchTerms::unlimited(),
+            false => view.terms()?.map(|terms| *terms.dispatch.at(now)).unwrap_or_default(),
+        };
+        Ok(FleetSnapshot { now, level, terms, open: jobs, couriers })
     }
 }
 
