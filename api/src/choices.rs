@@ -18,12 +18,13 @@ use utoipa::{PartialSchema, ToSchema};
 mod known {
     pub(super) use crate::plans::{ReasonSource, StopCommitment};
     pub(super) use domain::account::{CodePurpose, DebtSettlement, OperatorRole, StaffRole};
+    pub(super) use domain::city::Misfit;
     pub(super) use domain::claim::ClaimKind;
     pub(super) use domain::courier::Vehicle;
     pub(super) use domain::delivery::{ChoiceVerdict, Direction, FailReason, ProofNeeded};
     pub(super) use domain::fraud::{Decision, ReviewTimeoutAction, RulesMode};
     pub(super) use domain::ledger::{LedgerKind, PostingKind};
-    pub(super) use domain::menu::{Allergen, Diet};
+    pub(super) use domain::menu::{Allergen, Diet, DishSize};
     pub(super) use domain::order::{
         CancelReason, Fault, Fulfilment, RejectReason, SubstitutionAnswer,
     };
@@ -117,6 +118,10 @@ choices! {
     ProofNeeded = all!(ProofNeeded: Pin Photo Signature AgeCheck Code), as "pin";
     /// Vehicle of a courier.
     Vehicle = all!(Vehicle: Foot Bicycle Scooter Car), as "bicycle";
+    /// Why a delivery does not fit a vehicle: its size, its distance, or the other orders on board.
+    Misfit = all!(Misfit: TooLarge TooFar NoRoom), as "too_large";
+    /// Room that a dish takes in a courier's bag: estimated, or 1/20, 1/5, 1/2, 1, 2 or 8 portions.
+    DishSize = all!(DishSize: Auto Tiny Small Half Regular Large Tray), as "regular";
     /// Action if a dish is sold out.
     IfUnavailable = all!(IfUnavailable: Remove Substitute CancelOrder), as "remove";
     /// The customer's answer to a substitution proposal.

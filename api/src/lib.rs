@@ -63,6 +63,7 @@ pub mod terms;
 pub mod texts;
 pub mod timeline;
 pub mod trails;
+pub mod vehicles;
 pub mod version;
 pub mod webhooks;
 pub mod wire;

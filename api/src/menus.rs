@@ -10,7 +10,7 @@ use crate::restaurants::Hours;
 use crate::stock::Stock;
 use crate::wire::Money;
 use domain::ids::{CategoryId, DishId, OptionGroupId, OptionId, RestaurantId};
-use domain::menu::{Allergen, Diet};
+use domain::menu::{Allergen, Diet, DishSize};
 use domain::order::Fulfilment;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -88,6 +88,10 @@ pub struct Dish {
     /// Energy of a portion, in kilocalories.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub calories: Option<u32>,
+    /// Room in a courier's bag, as the restaurant states it; absent if it is estimated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<choices::DishSize>)]
+    pub size: Option<DishSize>,
     /// Whether the dish contains alcohol.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub alcohol: bool,
@@ -284,6 +288,10 @@ pub struct DishInput {
     /// Energy of a portion, in kilocalories.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub calories: Option<u32>,
+    /// Room in a courier's bag. If absent or null, it stays as it is; `auto` has it estimated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<choices::DishSize>)]
+    pub size: Option<DishSize>,
     /// Whether the dish contains alcohol.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub alcohol: bool,

@@ -3,6 +3,7 @@
 use crate::choices;
 use crate::deliveries::StopKind;
 use crate::nav::Directions;
+use crate::vehicles::UnfitCourier;
 use crate::wire::{Point, Time};
 use domain::courier::Vehicle;
 use domain::delivery::{ChoiceVerdict, DeliveryState};
@@ -126,6 +127,14 @@ pub struct CourierReasons {
     pub at: Option<Time>,
     /// The chosen courier, then those who could have delivered soonest. At most 5.
     pub candidates: Vec<CourierCandidate>,
+    /// Size of the order in portions, where a main dish is one; absent if unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 3)]
+    pub size: Option<u32>,
+    /// The nearest couriers whose vehicles cannot take the delivery now. At most 5, and none after
+    /// the pickup.
+    #[serde(default)]
+    pub unfit: Vec<UnfitCourier>,
 }
 
 /// Source of the explanation why a courier was chosen for a delivery.

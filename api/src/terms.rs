@@ -3,6 +3,8 @@
 //! Each section is replaced as a whole and returned in the same form. Amounts are in minor units of
 //! the city's currency. Rates and factors are in millionths.
 
+pub use crate::vehicles::DispatchTerms;
+
 use crate::restaurants::Hours;
 use crate::wire::{Money, Point, Time};
 use domain::calendar::LocalDate;

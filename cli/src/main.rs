@@ -152,6 +152,9 @@ enum Noun {
     /// Show or replace the city's limits for late orders, refunds and tips
     #[command(subcommand)]
     Policy(terms::SectionCommand),
+    /// Show or replace the city's settings for deliveries, with the load and range of vehicles
+    #[command(subcommand)]
+    Dispatch(terms::SectionCommand),
     #[command(subcommand)]
     Feed(feed::Command),
     #[command(subcommand)]
@@ -231,6 +234,7 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Holiday(command) => terms::holiday(command, global).await,
         Noun::Settings(command) => terms::settings(command, global).await,
         Noun::Policy(command) => terms::policy(command, global).await,
+        Noun::Dispatch(command) => terms::dispatch(command, global).await,
         Noun::Feed(command) => feed::run(command, global).await,
         Noun::Config(command) => config::run(command, global.output()),
         Noun::Completions { shell } => completions(shell, global.output()),
@@ -309,6 +313,7 @@ mod tests {
             "delivery direct dlv_00000000000000000000000000 disposed --reason x",
             "settings show --json",
             "policy show",
+            "dispatch show",
             "restaurant import --sample",
             "account ban acc_00000000000000000000000000 --reason x --until 2027-01-01T00:00:00Z",
             "account erase acc_00000000000000000000000000 --reason letter --yes",

@@ -5,7 +5,8 @@ use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::files;
 use api::terms::{
-    Fees, Holidays, Policy, SearchWeights, Settings, Taxes, TermsPut, TermsSection, Zones,
+    DispatchTerms, Fees, Holidays, Policy, SearchWeights, Settings, Taxes, TermsPut, TermsSection,
+    Zones,
 };
 use domain::calendar::LocalDate;
 use serde::Serialize;
@@ -122,6 +123,21 @@ pub(crate) async fn policy(
     match command {
         SectionCommand::Show => show::<Policy>(global, PATH).await,
         SectionCommand::Put(file) => put::<Policy>(global, PATH, &file).await,
+    }
+}
+
+/// Runs a command of `fdctl dispatch`.
+///
+/// # Errors
+/// If the request is rejected, or no node answers.
+pub(crate) async fn dispatch(
+    command: SectionCommand,
+    global: &GlobalOptions,
+) -> anyhow::Result<Exit> {
+    const PATH: &str = "/v1/admin/dispatch";
+    match command {
+        SectionCommand::Show => show::<DispatchTerms>(global, PATH).await,
+        SectionCommand::Put(file) => put::<DispatchTerms>(global, PATH, &file).await,
     }
 }
 

@@ -4,7 +4,7 @@ use super::{LocalizedText, OptionGroupInput, PriceByInput};
 use crate::choices;
 use crate::restaurants::Hours;
 use domain::ids::DishId;
-use domain::menu::{Allergen, Diet};
+use domain::menu::{Allergen, Diet, DishSize};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use utoipa::ToSchema;
@@ -60,6 +60,10 @@ pub struct DishEdit {
     pub diet: Option<BTreeSet<Diet>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub calories: Option<u32>,
+    /// Room in a courier's bag. If absent or null, it stays as it is; `auto` has it estimated.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<choices::DishSize>)]
+    pub size: Option<DishSize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub alcohol: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]

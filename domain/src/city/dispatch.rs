@@ -48,7 +48,8 @@ pub struct VehicleLimits {
 }
 
 /// Reason why a delivery does not fit a courier.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 pub enum Misfit {
     /// The order has more portions than the empty vehicle holds.
     TooLarge,

@@ -61,5 +61,6 @@ impl DishOption {
 pub(super) fn level_of(dishes: &[Dish], groups: &[OptionGroup]) -> Level {
     let mut options = groups.iter().flat_map(|group| &group.options);
     let states_none = dishes.iter().any(|it| it.no_allergens) || options.any(|it| it.no_allergens);
-    if states_none { Level::THREE } else { Level::ONE }
+    let states_size = dishes.iter().any(|it| it.size.is_some());
+    if states_none || states_size { Level::THREE } else { Level::ONE }
 }

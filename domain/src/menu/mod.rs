@@ -5,10 +5,12 @@ mod contents;
 pub(crate) mod edit;
 mod on_sale;
 pub(crate) mod put;
+mod size;
 
 pub use contents::Contents;
 pub use edit::EditMenu;
 pub use put::PutMenu;
+pub use size::{DishSize, basket_size, receipt_size};
 
 use crate::calendar::WeeklyHours;
 use crate::ids::{CategoryId, DishId, OptionGroupId, OptionId, RestaurantId};
@@ -77,6 +79,10 @@ pub struct Dish {
     /// Energy in kilocalories.
     #[serde(default)]
     pub calories: Option<u32>,
+    /// Size that the restaurant states, from feature level 3 on. `None` if it is estimated. In a
+    /// command, `None` keeps the stored size.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub size: Option<DishSize>,
     /// Whether the dish contains alcohol.
     #[serde(default)]
     pub alcohol: bool,

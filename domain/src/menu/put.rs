@@ -1,6 +1,6 @@
 //! Replaces whole menus.
 
-use super::{Category, Dish, Menu, OptionGroup, check};
+use super::{Category, Dish, DishSize, Menu, OptionGroup, check};
 use crate::account::StaffRole;
 use crate::authority::require_staff;
 use crate::city::Taxes;
@@ -159,8 +159,12 @@ pub(super) fn write_new(
     groups: Vec<OptionGroup>,
 ) -> Result<bool, Unreadable> {
     let mut changed = false;
-    for dish in dishes {
-        if city.dish(dish.restaurant_id, dish.id)?.as_deref() != Some(&dish) {
+    for mut dish in dishes {
+        let stored = city.dish(dish.restaurant_id, dish.id)?;
+        // Programs that know no sizes send none, and must not remove them.
+        let size = dish.size.or(stored.as_ref().and_then(|stored| stored.size));
+        dish.size = size.filter(|size| *size != DishSize::Auto);
+        if stored.as_deref() != Some(&dish) {
             changes.write(Write::Dish(Arc::new(dish)));
             changed = true;
         }

@@ -170,6 +170,7 @@ pub(crate) fn place_order(
     let held = judged.verdict() == FraudVerdict::Review;
     let mut case = open_case(stamp, &founded, customer_id, &wanted, sale, &command, held);
     case.order_mut().company_version = city.company()?.map(|company| company.version);
+    case.measure_delivery(city)?;
     judged.keep(city, stamp, &mut case)?;
     if let Some(quote) = quote {
         let mut quote = Arc::unwrap_or_clone(quote);

@@ -370,6 +370,7 @@ impl Script {
                 no_allergens: false,
                 diet: BTreeSet::new(),
                 calories: None,
+                size: None,
                 alcohol: false,
                 min_age: if title == "wine" { 18 } else { 0 },
                 windows: None,

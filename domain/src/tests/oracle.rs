@@ -448,6 +448,7 @@ pub(super) fn dish(place: usize) -> Dish {
         no_allergens: false,
         diet: BTreeSet::new(),
         calories: None,
+        size: None,
         alcohol: false,
         min_age: 0,
         windows: None,

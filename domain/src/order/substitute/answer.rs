@@ -131,6 +131,7 @@ impl OrderCase {
             return self.cancel_for_missing_item(city);
         };
         self.put_receipt(city, receipt)?;
+        self.measure_delivery(city)?;
         if kept {
             self.add_portions(city, holds)?;
         }

@@ -10,6 +10,7 @@ pub(crate) mod plans;
 pub(super) mod routes;
 mod steps;
 mod trails;
+mod vehicles;
 
 use super::orders::render;
 use super::request::auth::{AsKnown, Caller, CourierSelf};

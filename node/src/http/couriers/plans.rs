@@ -3,7 +3,7 @@
 //! A route has only accepted deliveries, so every node computes it. Plans exist only in the memory
 //! of the leader, so other nodes ask it, and say so if it does not answer.
 
-use super::nav;
+use super::{nav, vehicles};
 use crate::http::AppState;
 use crate::http::cluster::members;
 use crate::http::request::auth::{CourierSelf, Operator, Person};
@@ -160,6 +160,8 @@ pub(super) async fn why(
         note: None,
         at: None,
         candidates: Vec::new(),
+        size: Some(delivery.size).filter(|size| *size > 0),
+        unfit: vehicles::unfit(&parts, &view, &delivery)?,
     };
     let found = match reasons.state == DeliveryState::Unassigned {
         true => planned_reasons(&parts, delivery_id).await,

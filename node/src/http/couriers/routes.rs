@@ -1,6 +1,6 @@
 //! Lists the routes for couriers, their deliveries and directions.
 
-use super::{batch, courier_socket, deliveries, doorstep, fleet, nav, plans, trails};
+use super::{batch, courier_socket, deliveries, doorstep, fleet, nav, plans, trails, vehicles};
 use crate::http::couriers;
 use crate::http::request::body_limits::picture_body;
 use crate::http::route_macro::routes;
@@ -23,6 +23,7 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(couriers::positions))
             .routes(routes!(plans::route))
             .routes(routes!(plans::rules))
+            .routes(routes!(vehicles::list_vehicles))
             .routes(routes!(courier_socket::of_courier))
             .routes(routes!(doorstep::contact))
             .routes(routes!(doorstep::shown))

@@ -200,6 +200,7 @@ impl MenuView<'_> {
             allergens: contents.allergens,
             diet,
             calories: dish.calories,
+            size: dish.size,
             alcohol: dish.alcohol,
             min_age: contents.min_age,
             windows: dish.windows.as_ref().map(Hours::of),

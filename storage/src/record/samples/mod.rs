@@ -292,6 +292,7 @@ pub(crate) fn dish() -> Dish {
         no_allergens: false,
         diet: [Diet::Halal].into(),
         calories: Some(780),
+        size: None,
         alcohol: true,
         min_age: 18,
         windows: Some(week()),

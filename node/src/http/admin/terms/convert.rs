@@ -9,7 +9,8 @@ use api::restaurants::Hours;
 use api::terms as shape;
 use api::wire::Time;
 use domain::city::{
-    CityTerms, DeliveryFee, Fees, Peak, Policy, Rules, SearchWeights, Taxes, TermsSection, Zone,
+    CityTerms, DeliveryFee, DispatchTerms, Fees, Peak, Policy, Rules, SearchWeights, Taxes,
+    TermsSection, Zone,
 };
 use domain::ids::ZoneId;
 use domain::money::Money;
@@ -157,6 +158,36 @@ pub(super) fn render_policy(policy: &Policy, effective_from: Option<Time>) -> sh
         commission_back_millionths: policy.commission_back_millionths,
         courier_loss_millionths: policy.courier_loss_millionths,
         tip_limit_millionths: policy.tip_limit_millionths,
+        effective_from,
+    }
+}
+
+pub(super) fn parse_dispatch(
+    _: &TermsContext,
+    _: &CityTerms,
+    body: shape::DispatchTerms,
+) -> ApiResult<TermsSection> {
+    Ok(TermsSection::Dispatch(DispatchTerms {
+        refuse_without_courier: body.refuse_without_courier,
+        road_fees: body.road_fees,
+        foot: body.foot.into(),
+        bicycle: body.bicycle.into(),
+        scooter: body.scooter.into(),
+        car: body.car.into(),
+    }))
+}
+
+pub(super) fn render_dispatch(
+    terms: &DispatchTerms,
+    effective_from: Option<Time>,
+) -> shape::DispatchTerms {
+    shape::DispatchTerms {
+        refuse_without_courier: terms.refuse_without_courier,
+        road_fees: terms.road_fees,
+        foot: terms.foot.into(),
+        bicycle: terms.bicycle.into(),
+        scooter: terms.scooter.into(),
+        car: terms.car.into(),
         effective_from,
     }
 }

@@ -342,6 +342,7 @@ impl MenuMerger {
             no_allergens: false,
             diet: BTreeSet::new(),
             calories: None,
+            size: None,
             alcohol: false,
             min_age: 0,
             windows: None,

@@ -29,6 +29,7 @@ pub(super) fn dish(own_ref: &str, price: i64) -> Dish {
         no_allergens: false,
         diet: BTreeSet::new(),
         calories: None,
+        size: None,
         alcohol: false,
         min_age: 0,
         windows: None,
