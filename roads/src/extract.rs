@@ -42,6 +42,8 @@ pub(crate) struct OsmWay {
     pub id: i64,
     pub road: Road,
     pub points: Vec<i64>,
+    /// Vehicles whose trips do not end on the way.
+    pub no_stop: Vehicles,
     /// Time that a ferry takes. `None` if it is unknown.
     pub crossing_s: Option<f32>,
 }
@@ -124,7 +126,8 @@ impl Extract {
         }
         let mut points: Vec<i64> = points.into_iter().collect();
         points.dedup();
-        self.ways.push(OsmWay { id, road, points, crossing_s: tags::crossing_s(tags) });
+        let (no_stop, crossing_s) = (tags::no_stop(tags), tags::crossing_s(tags));
+        self.ways.push(OsmWay { id, road, points, no_stop, crossing_s });
     }
 
     /// Adds a turn restriction from ways over a node to other ways.

@@ -1,20 +1,23 @@
 //! The file of prepared roads: a header, then the [`RoadMap`] in `bincode`.
 //!
-//! The file can always be made again from the extract, so no release reads another format than its
-//! own. Raise [`FORMAT`] with each change of the map's types or of the meaning of its order.
+//! Raise [`FORMAT`] with each change of the map's types or of the meaning of its order, and keep
+//! reading the released formats.
 
 use crate::error::RoadsError;
 use crate::graph::Graph;
-use crate::map::RoadMap;
+use crate::map::{RoadMap, Vehicles};
 use bincode::config::Config;
+use bincode::serde::{decode_from_slice, encode_to_vec};
 use domain::position::Position;
 use std::io::Write;
 use std::path::Path;
 
 /// First bytes of the file. The format and the checksum of the rest follow, little-endian.
 const MAGIC: &[u8; 8] = b"fd-roads";
-/// Format that this release writes and reads.
-const FORMAT: u16 = 1;
+/// Format that this release writes.
+const FORMAT: u16 = 2;
+/// Format that ends before the list of roads without stops.
+const FIRST_FORMAT: u16 = 1;
 /// Maximum memory that decoding a file of prepared roads may allocate, in bytes.
 const MOST_BYTES: usize = 1 << 31;
 
@@ -24,14 +27,31 @@ fn encoding() -> impl Config {
 
 impl RoadMap {
     pub(crate) fn body(&self) -> Vec<u8> {
-        bincode::serde::encode_to_vec(self, encoding()).expect("plain data can be encoded")
+        let body = match self.is_outdated() {
+            true => encode_to_vec(self, encoding()),
+            false => encode_to_vec((self, &self.no_stops), encoding()),
+        };
+        body.expect("plain data can be encoded")
+    }
+
+    /// Decodes the bytes after the header. `None` if they are damaged.
+    fn of_body(body: &[u8], format: u16) -> Option<Self> {
+        let (mut map, mut read): (Self, usize) = decode_from_slice(body, encoding()).ok()?;
+        if format != FIRST_FORMAT {
+            let (no_stops, more): (Vec<Vehicles>, usize) =
+                decode_from_slice(&body[read..], encoding()).ok()?;
+            map.no_stops = Some(no_stops).filter(|all| all.len() == map.roads.len())?;
+            read += more;
+        }
+        (read == body.len() && map.is_consistent()).then_some(map)
     }
 
     /// Encodes the road map as the bytes of a file of prepared roads.
     pub fn to_bytes(&self) -> Vec<u8> {
         let body = self.body();
         let checksum = crc32c::crc32c(&body).to_le_bytes();
-        [MAGIC.as_slice(), &FORMAT.to_le_bytes(), &checksum, &body].concat()
+        let format = if self.is_outdated() { FIRST_FORMAT } else { FORMAT };
+        [MAGIC.as_slice(), &format.to_le_bytes(), &checksum, &body].concat()
     }
 
     /// Reads the content of a file.
@@ -42,7 +62,7 @@ impl RoadMap {
         let rest = bytes.strip_prefix(MAGIC).ok_or(RoadsError::OtherFile)?;
         let (format, rest) = rest.split_first_chunk().ok_or(RoadsError::Damaged)?;
         let found = u16::from_le_bytes(*format);
-        if found != FORMAT {
+        if !(FIRST_FORMAT..=FORMAT).contains(&found) {
             return Err(RoadsError::OtherFormat { found, known: FORMAT });
         }
         let (checksum, body) = rest.split_first_chunk().ok_or(RoadsError::Damaged)?;
@@ -50,12 +70,8 @@ impl RoadMap {
         if crc32c::crc32c(body) != checksum {
             return Err(RoadsError::Damaged);
         }
-        match bincode::serde::decode_from_slice::<Self, _>(body, encoding()) {
-            Ok((map, read)) if read == body.len() && map.is_consistent() => {
-                Ok(Self { checksum, ..map })
-            }
-            Ok(_) | Err(_) => Err(RoadsError::Damaged),
-        }
+        let map = Self::of_body(body, found).ok_or(RoadsError::Damaged)?;
+        Ok(Self { checksum, ..map })
     }
 
     /// Reads a file.

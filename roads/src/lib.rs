@@ -14,6 +14,7 @@
 //! a map, and for places far from any road, [`TravelTimes`] answers with the [`estimate`].
 
 mod check;
+mod distance;
 mod error;
 pub mod estimate;
 mod extract;

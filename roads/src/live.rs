@@ -5,6 +5,7 @@
 
 use crate::geometry::{bearing, distance_m};
 use crate::map::slot;
+use crate::snap::Motion;
 use crate::times::{OnRoads, TravelTimes};
 use crate::weights::{Percents, usual_s};
 use domain::courier::Vehicle;
@@ -149,7 +150,7 @@ impl LiveSpeeds {
 fn measure(roads: &OnRoads, from: Sighting, to: Sighting) -> Option<(Vec<u32>, f64)> {
     let (network, vehicle) = (&roads.network, to.vehicle);
     let straight_m = Some(distance_m(from.position, to.position)).filter(|m| *m <= FARTHEST_M)?;
-    let heading = Some(bearing(from.position, to.position));
+    let heading = Motion::Heading(bearing(from.position, to.position));
     let snap = |at| network.snap(at, vehicle, heading).filter(|snap| snap.gap_m <= ON_ROAD_M);
     let pieces = roads.pieces(&snap(from.position)?, &snap(to.position)?, vehicle)?;
     let (mut way_m, mut usual) = (0.0, 0.0);

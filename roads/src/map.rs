@@ -148,6 +148,13 @@ pub struct RoadMap {
     pub(crate) bans: Vec<BannedTurn>,
     /// Nodes of the [`crate::graph::Graph`], from the least to the most important.
     pub(crate) order: Vec<u32>,
+    /// For each road, the vehicles whose trips do not end on it. In a file this list follows the
+    /// other fields. Empty if the file has format 1.
+    #[serde(skip)]
+    pub(crate) no_stops: Vec<Vehicles>,
+    /// Whether the roads are not from OpenStreetMap.
+    #[serde(skip)]
+    pub(crate) is_invented: bool,
     /// Checksum of the file.
     #[serde(skip)]
     pub(crate) checksum: u32,
@@ -167,6 +174,22 @@ impl RoadMap {
     /// Whether traffic keeps left, as roundabouts show. `None` if there are too few of them.
     pub fn keeps_left(&self) -> Option<bool> {
         self.keeps_left
+    }
+
+    /// Whether the file is from a release that did not read tunnels, bridges, ways in buildings and
+    /// compulsory cycle paths. It works, but should be made again.
+    pub fn is_outdated(&self) -> bool {
+        self.no_stops.is_empty()
+    }
+
+    /// Marks the roads as invented, so that OpenStreetMap gets no credit for them.
+    pub fn invented(self) -> Self {
+        Self { is_invented: true, ..self }
+    }
+
+    /// Credit that must be shown with routes. `None` for invented roads.
+    pub fn attribution(&self) -> Option<&'static str> {
+        (!self.is_invented).then_some(crate::ATTRIBUTION)
     }
 
     /// Positions of all junctions and dead ends.
@@ -203,6 +226,14 @@ impl RoadMap {
 
     pub(crate) fn is_open(&self, arc: u32, vehicle: Vehicle) -> bool {
         self.km_per_h(arc, vehicle) > 0.0
+    }
+
+    /// Whether a vehicle can stop on an arc to reach a door.
+    pub(crate) fn may_stop(&self, arc: u32, vehicle: Vehicle) -> bool {
+        match self.no_stops.get(self.link(arc).road as usize) {
+            Some(no_stop) => !no_stop.has(vehicle),
+            None => self.road(arc).class != RoadClass::Motorway,
+        }
     }
 
     /// Points along a directed road piece (arc), in the direction of travel.

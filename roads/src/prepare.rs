@@ -98,6 +98,7 @@ impl<'a> MapBuilder<'a> {
         }
         self.map.counts.cut_roads += usize::from(is_cut);
         self.map.roads.push(road);
+        self.map.no_stops.push(way.no_stop);
     }
 
     fn add_link(&mut self, points: &[usize]) {

@@ -5,7 +5,7 @@ use crate::geometry::distance_m;
 use crate::hierarchy::Side;
 use crate::network::Network;
 use crate::search::Piece;
-use crate::snap::{ArcPoint, Snap};
+use crate::snap::{ArcPoint, Motion, Snap};
 use crate::steps::{self, RoadName, Step};
 use crate::times::{OnRoads, TravelTimes};
 use crate::weights::{Weights, tenths};
@@ -127,10 +127,31 @@ impl TravelTimes {
 
     /// Finds the route through stops that may have a direction of travel.
     pub fn route_through(&self, stops: &[Stop], vehicle: Vehicle) -> Route {
-        let snaps: Vec<_> = stops.iter().map(|stop| self.snap(*stop, vehicle)).collect();
+        let motion = |stop: &Stop| stop.heading_deg.map_or(Motion::Stopped, Motion::Heading);
+        self.route_with(stops.iter().map(|stop| (stop.position, motion(stop))), vehicle)
+    }
+
+    /// Finds the route of a courier who is at the first position. Unlike a stop, that position may
+    /// be on a bridge, in a tunnel or on a motorway.
+    pub fn route_under_way(&self, positions: &[Position], vehicle: Vehicle) -> Route {
+        let motions = std::iter::once(Motion::Unknown).chain(std::iter::repeat(Motion::Stopped));
+        self.route_with(positions.iter().copied().zip(motions), vehicle)
+    }
+
+    fn route_with(
+        &self,
+        stops: impl Iterator<Item = (Position, Motion)>,
+        vehicle: Vehicle,
+    ) -> Route {
+        let (stops, mut snaps): (Vec<_>, Vec<_>) =
+            stops.map(|(at, motion)| (at, self.snap(at, vehicle, motion))).unzip();
+        // A start far from every door can only be a vehicle on its way.
+        if let Some(start) = snaps.first_mut().filter(|start| start.is_none()) {
+            *start = self.snap(stops[0], vehicle, Motion::Unknown);
+        }
         let waypoints = stops.iter().zip(&snaps);
         let waypoints: Vec<_> =
-            waypoints.map(|(stop, snap)| self.waypoint_of(stop.position, snap.as_ref())).collect();
+            waypoints.map(|(stop, snap)| self.waypoint_of(*stop, snap.as_ref())).collect();
         let mut source = if self.has_map() { Source::Roads } else { Source::Estimate };
         let mut legs = Vec::new();
         for (snaps, ends) in snaps.windows(2).zip(waypoints.windows(2)) {
@@ -145,19 +166,19 @@ impl TravelTimes {
 
     /// Point at which trips to and from a position end.
     pub fn waypoint(&self, position: Position, vehicle: Vehicle) -> Waypoint {
-        let snap = self.snap(Stop { position, heading_deg: None }, vehicle);
+        let snap = self.snap(position, vehicle, Motion::Stopped);
         self.waypoint_of(position, snap.as_ref())
     }
 
-    /// Nearest points of up to `count` pieces of road, the nearest first. Empty without a map, or
-    /// if the vehicle has no road within [`crate::FARTHEST_M`].
+    /// Nearest points of up to `count` pieces of road on which the vehicle may stop, the nearest
+    /// first. Empty without a map, or if there is none within [`crate::FARTHEST_M`].
     pub fn nearest(&self, at: Position, vehicle: Vehicle, count: usize) -> Vec<Waypoint> {
         let snaps = self.0.iter().flat_map(|roads| roads.network.nearest(at, vehicle, count));
         snaps.map(|snap| self.waypoint_of(at, Some(&snap))).collect()
     }
 
-    fn snap(&self, stop: Stop, vehicle: Vehicle) -> Option<Snap> {
-        self.0.as_ref()?.network.snap(stop.position, vehicle, stop.heading_deg)
+    pub(crate) fn snap(&self, at: Position, vehicle: Vehicle, motion: Motion) -> Option<Snap> {
+        self.0.as_ref()?.network.snap(at, vehicle, motion)
     }
 
     fn waypoint_of(&self, position: Position, snap: Option<&Snap>) -> Waypoint {

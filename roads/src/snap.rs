@@ -13,14 +13,25 @@ pub const FARTHEST_M: f64 = 500.0;
 const NEAR_M: f64 = 60.0;
 /// Side of a cell of the grid in metres.
 const CELL_M: f64 = 100.0;
-/// Metres that are added to the distance of a motorway when the nearest road is chosen, because no
-/// building has its entrance there.
-const MOTORWAY_M: f64 = 30.0;
+/// Metres that are added to the distance of a bridge, tunnel or motorway when the road of a courier
+/// is chosen, who may as well stand at a door above or below it.
+const NO_STOP_M: f64 = 15.0;
 /// Metres that are added to the distance of a road for each degree between the road and the
 /// direction of travel, when the nearest road is chosen.
 const DEGREE_M: f64 = 0.25;
 /// Distance in metres within which a point counts as lying on a junction.
 const AT_JUNCTION_M: f64 = 0.5;
+
+/// Movement of a vehicle at a position, which decides the roads that it can be on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Motion {
+    /// It stops at a door, so it is not in a tunnel, on a bridge or on a motorway.
+    Stopped,
+    /// It may be moving, on any road.
+    Unknown,
+    /// It moves in this direction, in degrees clockwise from north, and its trip goes on that way.
+    Heading(u16),
+}
 
 /// Point on an arc.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -142,26 +153,26 @@ impl Network {
         segments.map(nearest).filter(|it| it.gap_m <= within_m).collect()
     }
 
-    /// Finds the road for a position. With a heading, trips go on in that direction. `None` if the
-    /// vehicle has no road within [`FARTHEST_M`].
-    pub(crate) fn snap(
-        &self,
-        at: Position,
-        vehicle: Vehicle,
-        heading: Option<u16>,
-    ) -> Option<Snap> {
+    /// Finds the road for a position. `None` if the vehicle has none within [`FARTHEST_M`].
+    pub(crate) fn snap(&self, at: Position, vehicle: Vehicle, motion: Motion) -> Option<Snap> {
+        let heading = match motion {
+            Motion::Heading(degrees) => Some(degrees),
+            Motion::Stopped | Motion::Unknown => None,
+        };
         let cost = |candidate: &Candidate, arc: u32| {
             let ends = [candidate.point + arc % 2, candidate.point + 1 - arc % 2];
             let [from, to] = ends.map(|point| self.map.points[point as usize]);
             let extra_m = match heading {
                 Some(heading) => f64::from(angle(heading, bearing(from, to)).abs()) * DEGREE_M,
-                None if self.map.road(arc).class == RoadClass::Motorway => MOTORWAY_M,
-                None => 0.0,
+                None if self.map.may_stop(arc, vehicle) => 0.0,
+                None => NO_STOP_M,
             };
             candidate.gap_m + extra_m
         };
         let best = |within_m| {
             let all = self.candidates(at, vehicle, within_m).into_iter();
+            let may_stop = |it: &Candidate| self.map.may_stop(2 * it.link, vehicle);
+            let all = all.filter(|it| motion != Motion::Stopped || may_stop(it));
             let arcs = all.flat_map(|it| [(it, 2 * it.link), (it, 2 * it.link + 1)]);
             let arcs = arcs.filter(|(_, arc)| self.is_connected(*arc, vehicle));
             arcs.map(|(it, arc)| (cost(&it, arc), it, arc)).min_by(|a, b| a.0.total_cmp(&b.0))
@@ -173,10 +184,11 @@ impl Network {
         Some(self.snap_to(at, candidate, vehicle, only))
     }
 
-    /// Finds up to `count` road links near a position, and returns the nearest point of each, the
-    /// nearest first.
+    /// Finds up to `count` road links near a position on which the vehicle may stop, and returns
+    /// the nearest point of each, the nearest first.
     pub(crate) fn nearest(&self, at: Position, vehicle: Vehicle, count: usize) -> Vec<Snap> {
         let mut all = self.candidates(at, vehicle, FARTHEST_M);
+        all.retain(|it| self.map.may_stop(2 * it.link, vehicle));
         all.sort_by(|a, b| a.link.cmp(&b.link).then(a.gap_m.total_cmp(&b.gap_m)));
         all.dedup_by_key(|candidate| candidate.link);
         all.sort_by(|a, b| a.gap_m.total_cmp(&b.gap_m));

@@ -27,6 +27,17 @@ impl<'a> Tags<'a> {
         self.get(key).is_some_and(|value| values.contains(&value))
     }
 
+    /// Whether the key is present with none of these values.
+    fn is_other_than(self, key: &str, values: &[&str]) -> bool {
+        self.get(key).is_some_and(|value| !values.contains(&value))
+    }
+
+    /// Whether the key has only numbers that pass the test, such as `level=-2;-1`.
+    fn has_only(self, key: &str, test: fn(f32) -> bool) -> bool {
+        let passes = |number: &str| number.trim().parse().is_ok_and(test);
+        self.get(key).is_some_and(|value| value.split(';').all(passes))
+    }
+
     /// Value of the most specific key `prefix:vehicle`, or else of `prefix` itself.
     fn for_vehicle(self, prefix: &str, vehicle: Vehicle) -> Option<&'a str> {
         let specific = keys(vehicle).iter().find_map(|name| {
@@ -82,6 +93,56 @@ impl Access {
         let general = || tags.get("access").and_then(Self::read).map(|it| it.min(usual));
         specific.or_else(general).unwrap_or(usual)
     }
+
+    /// Access of a vehicle to a way. Buildings, and roads with a compulsory path beside them, stay
+    /// open as a last resort, so that a gap in the map cuts nobody off.
+    fn to_way(tags: Tags<'_>, class: RoadClass, vehicle: Vehicle) -> Self {
+        let access = Self::of(tags, vehicle, is_usual(tags, class, vehicle));
+        let is_avoided = is_indoors(tags) || has_sidepath(tags, vehicle);
+        if is_avoided { access.min(Self::EndsOnly) } else { access }
+    }
+}
+
+/// Whether a vehicle has to use the path beside the road.
+fn has_sidepath(tags: Tags<'_>, vehicle: Vehicle) -> bool {
+    tags.is(keys(vehicle)[0], &["use_sidepath"])
+}
+
+/// Whether a way is an arcade, or a passage through a house at street level.
+fn is_passage(tags: Tags<'_>) -> bool {
+    let is_roofed = tags.is("tunnel", &["building_passage", "passage"])
+        || tags.is("covered", &["arcade", "colonnade"]);
+    is_roofed && !tags.has_only("level", |level| level < 0.0)
+}
+
+fn is_indoors(tags: Tags<'_>) -> bool {
+    let is_inside = tags.is_other_than("indoor", &["no"]) || tags.is("highway", &["corridor"]);
+    is_inside && !is_passage(tags)
+}
+
+/// Vehicles whose trips do not end on a way, because no door can be reached from it.
+pub(crate) fn no_stop(tags: Tags<'_>) -> Vehicles {
+    let is_below = tags.is_other_than("tunnel", &["no"])
+        || tags.is("location", &["underground"])
+        || tags.has_only("level", |level| level < 0.0)
+        || (tags.has_only("layer", |layer| layer < 0.0)
+            && (tags.is("covered", &["yes"]) || is_indoors(tags)));
+    let is_above = tags.is_other_than("bridge", &["no", "boardwalk", "low_water_crossing"])
+        || (is_indoors(tags) && tags.has_only("level", |level| level > 0.0));
+    let is_fast = tags.is("highway", &["motorway", "motorway_link", "trunk_link"])
+        || tags.is("motorroad", &["yes"])
+        || tags.is("expressway", &["yes"])
+        || (tags.is("highway", &["trunk"]) && tags.is("foot", &["no"]));
+    let has_no_doors = (is_below && !is_passage(tags)) || is_above || is_fast;
+    Vehicles::matching(|vehicle| has_no_doors || has_sidepath(tags, vehicle))
+}
+
+/// Whether a tag such as `bicycle:forward=use_sidepath` closes one direction to a vehicle.
+fn is_closed_towards(tags: Tags<'_>, vehicle: Vehicle, direction: &str) -> bool {
+    tags.0.iter().any(|(key, value)| {
+        matches!(value.trim(), "no" | "use_sidepath")
+            && key.split_once(':') == Some((keys(vehicle)[0], direction))
+    })
 }
 
 /// Class of a way, and the usual speed of a car on it in km/h. `None` if it is no road.
@@ -194,11 +255,11 @@ pub(crate) fn road(tags: Tags<'_>) -> Option<Road> {
     if tags.is("area", &["yes"]) && class != RoadClass::Footway {
         return None;
     }
-    let mut access = VEHICLES.map(|it| Access::of(tags, it, is_usual(tags, class, it)));
+    let mut access = VEHICLES.map(|it| Access::to_way(tags, class, it));
     let [foot, bicycle, ..] = &mut access;
     let must_push =
         class == RoadClass::Footway && *bicycle == Access::No && tags.get("bicycle").is_none();
-    if must_push {
+    if must_push && !is_indoors(tags) {
         *bicycle = *foot;
     }
     let is_pushed = must_push || class == RoadClass::Steps || tags.is("bicycle", &["dismount"]);
@@ -220,7 +281,9 @@ pub(crate) fn road(tags: Tags<'_>) -> Option<Road> {
     let access = |vehicle| access[crate::map::slot(vehicle)];
     let km_per_h = [0, 1].map(|backwards| {
         VEHICLES.map(|vehicle| {
-            let is_open = access(vehicle) != Access::No && directions(tags, vehicle)[backwards];
+            let is_open = access(vehicle) != Access::No
+                && directions(tags, vehicle)[backwards]
+                && !is_closed_towards(tags, vehicle, ["forward", "backward"][backwards]);
             if is_open { speed(backwards, vehicle) } else { 0.0 }
         })
     });

@@ -2,9 +2,11 @@
 
 mod access;
 mod directions;
+mod distances;
 mod exactness;
 mod files;
 mod speeds;
+mod stops;
 
 use crate::geometry::{Plane, UNIT_M};
 use crate::{Extract, Narrator, Route, TravelTimes};

@@ -4,6 +4,7 @@ use crate::estimate;
 use crate::hierarchy::{CLOSED, Side};
 use crate::map::{RoadMap, VEHICLES, slot};
 use crate::network::Network;
+use crate::snap::Motion;
 use crate::weights::{Percents, TripEnd, Weights, tenths};
 use domain::courier::Vehicle;
 use domain::position::Position;
@@ -60,7 +61,7 @@ impl OnRoads {
     }
 
     fn end(&self, at: Position, vehicle: Vehicle, side: Side) -> Option<TripEnd> {
-        let snap = self.network.snap(at, vehicle, None)?;
+        let snap = self.network.snap(at, vehicle, Motion::Stopped)?;
         Some(self.weights(vehicle).trip_end(&self.network, &snap, side))
     }
 
@@ -148,7 +149,7 @@ impl TravelTimes {
     pub fn place(&self, at: Position, vehicle: Vehicle) -> Place {
         let ends = self.0.as_ref().and_then(|roads| {
             let (network, weights) = (&roads.network, roads.weights(vehicle));
-            let snap = network.snap(at, vehicle, None)?;
+            let snap = network.snap(at, vehicle, Motion::Stopped)?;
             Some(Arc::new([Side::Start, Side::Goal].map(|it| weights.trip_end(network, &snap, it))))
         });
         Place { position: at, vehicle, version: self.version(), ends }

@@ -4,6 +4,7 @@ use super::Town;
 use crate::check::dijkstra;
 use crate::hierarchy::Side;
 use crate::map::VEHICLES;
+use crate::snap::Motion;
 use crate::snap::{ArcPoint, Snap};
 use crate::{Extract, Leg, Maneuver, Source, TravelTimes};
 use domain::courier::Vehicle;
@@ -120,7 +121,7 @@ fn check_trips(times: &TravelTimes, places: &[Position], vehicle: Vehicle) {
         assert_eq!(route.source, Source::Roads);
         assert!(route.duration_s() > f64::from(seconds) - 1.0, "a table has the least time");
         check_leg(&route.legs[0]);
-        let [from, to] = [from, to].map(|at| network.snap(at, vehicle, None).unwrap());
+        let [from, to] = [from, to].map(|at| network.snap(at, vehicle, Motion::Stopped).unwrap());
         check_search(times, &from, &to, vehicle);
     }
 }
@@ -158,5 +159,9 @@ fn tables_and_routes_equal_dijkstra_in_the_centre_of_porto() {
         let comparison = times.compare_with_dijkstra(vehicle, 3);
         assert!(comparison.compared > 5_000 && comparison.different == 0, "{comparison:?}");
         check_trips(&times, &places, vehicle);
+        // This house stands above the Túnel da Ribeira.
+        let house = Position::from_degrees(41.141_511, -8.611_079).unwrap();
+        let road = times.waypoint(house, vehicle).road.unwrap();
+        assert!(!road.label().contains("Túnel"), "{vehicle:?}: {road:?}");
     }
 }

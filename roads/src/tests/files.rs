@@ -207,6 +207,10 @@ fn bytes_of_the_map_file_change_only_with_its_format_version() {
     let mut map = village().extract().prepare().unwrap();
     // Lengths may differ in their last bit between machines.
     map.links.iter_mut().for_each(|link| link.length_m = link.length_m.round());
-    expect_test::expect!["[01, 00, c8, 20, 3d, 31]"]
-        .assert_eq(&format!("{:02x?}", &map.to_bytes()[8..14]));
+    let newest = map.to_bytes();
+    map.no_stops.clear();
+    let first = map.to_bytes();
+    expect_test::expect!["[01, 00, c8, 20, 3d, 31]"].assert_eq(&format!("{:02x?}", &first[8..14]));
+    assert_eq!(newest[8..10], [2, 0]);
+    assert_eq!(newest[14..], [&first[14..], &[4, 0, 0, 0, 0][..]].concat());
 }

@@ -40,8 +40,8 @@ const VEHICLES: [(&str, Vehicle); 9] = [
     ("driving", Vehicle::Car),
 ];
 
-/// Finds the route through the stops, with turn-by-turn steps and GeoJSON geometry. The way to a
-/// stop without a nearby road is estimated.
+/// Finds a courier's route from the first position through the others, with turn-by-turn steps and
+/// GeoJSON geometry. The way to a stop without a nearby road is estimated.
 pub(crate) fn directions(
     times: &TravelTimes,
     stops: &[Position],
@@ -56,7 +56,7 @@ pub(crate) fn directions(
         has_steps: true,
         has_annotations: false,
     };
-    writer.write(&times.route(stops, vehicle))
+    writer.write(&times.route_under_way(stops, vehicle))
 }
 
 /// Data that requests for directions, travel times and nearest roads have in common.
@@ -279,7 +279,8 @@ pub(super) struct NearestQuery {
 /// List the roads near a point
 ///
 /// The answer has the shape of OSRM's nearest service. It lists only roads that the vehicle can
-/// reach and leave. If the node has no roads, it is the point itself.
+/// reach, leave and stop on: no tunnels, bridges or motorways.
+/// If the node has no roads, it is the point itself.
 #[utoipa::path(get, path = "/nav/nearest/{vehicle}/{coordinates}", tag = "couriers",
     security(("bearer" = [])),
     params(("vehicle" = String, Path, description = "foot, bicycle, scooter or car",

@@ -33,7 +33,7 @@ pub(super) fn facts(times: &TravelTimes, source: Source) -> shape::NavFacts {
             Source::Estimate => shape::NavSource::Estimate,
         },
         data_version: times.map().map(roads::RoadMap::name),
-        attribution: times.has_map().then(|| roads::ATTRIBUTION.to_owned()),
+        attribution: times.map().and_then(roads::RoadMap::attribution).map(str::to_owned),
     }
 }
 
