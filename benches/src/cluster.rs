@@ -57,6 +57,8 @@ pub struct CitySetup {
     pub backup: bool,
     /// True if the city has one node instead of [`NODES`].
     pub single_node: bool,
+    /// True if the nodes use no roads.
+    pub straight_lines: bool,
     /// Settings for finding couriers. If `None`, the defaults apply.
     pub dispatch: Option<cluster_config::Dispatch>,
     /// Address of an HTTP relay that takes the city's e-mails. If `None`, no messages are sent.
@@ -328,13 +330,14 @@ pub(crate) async fn configure(dir: &Path, setup: &CitySetup) -> Result<()> {
         None => None,
     };
     let is_usual = setup.accept_s.is_none() && !setup.backup && setup.dispatch.is_none();
-    if is_usual && roads.is_none() && setup.mail_relay.is_none() {
+    if is_usual && roads.is_none() && setup.mail_relay.is_none() && !setup.straight_lines {
         return Ok(());
     }
     reconfigure(dir, setup.nodes(), |config| {
         config.city.rules.accept_s = setup.accept_s.unwrap_or(config.city.rules.accept_s);
         config.dispatch = setup.dispatch.unwrap_or(config.dispatch);
         config.map.roads.clone_from(&roads);
+        config.map.straight_lines = setup.straight_lines;
         if let Some(relay) = setup.mail_relay {
             config.notices.adapter = NoticeAdapter::Http;
             config.notices.email_url = Some(format!("http://{relay}/"));

@@ -89,7 +89,14 @@ async fn run(command: Command) -> Result<()> {
         Command::Demo(options) => return demo::run(&options).await,
         Command::Bench { data, base_port, bench } => (data, base_port, bench),
     };
-    let setup = CitySetup { data, base_port, accept_s: Some(PATIENT_S), ..CitySetup::default() };
+    // The measured towns are generated, and do not fit the streets of the sample city.
+    let setup = CitySetup {
+        data,
+        base_port,
+        straight_lines: true,
+        accept_s: Some(PATIENT_S),
+        ..CitySetup::default()
+    };
     let mut stop = StopSignals::listen()?;
     let measured = async {
         match &bench {

@@ -1,6 +1,7 @@
 //! Simulates couriers. They send their position, accept offers, and carry food from the restaurant
 //! to the customer.
 
+use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -9,6 +10,7 @@ use api::couriers::{
     Courier, CourierSignupRequest, OnlineRequest, PositionReport, PositionsRequest,
 };
 use api::deliveries::{AssignedDelivery, Assignments, Proof, StopKind};
+use api::nav::{Directions, NavLine, NavSource};
 use api::orders::{CourierStatus, CourierStatusPatch};
 use api::plans::{CourierRoute, CourierRulesRequest};
 use api::wire::Point;
@@ -30,6 +32,8 @@ const SPEED_MPS: f64 = 5.0;
 /// Straight-line speed of a courier, in metres per second, if the simulation includes detours: 15
 /// km/h on streets that are 1.4 times as long.
 const LIFELIKE_MPS: f64 = 3.0;
+/// Speed along streets, relative to the speed along the straight line.
+const ON_STREETS: f64 = 1.4;
 /// Time that a courier needs to walk from the street to a restaurant's counter or a customer's
 /// door, and again to walk back. Applies only if `lifelike` is set.
 const WALK: Duration = Duration::from_secs(120);
@@ -51,8 +55,18 @@ pub struct SimulatedCourier {
     pub at: Point,
     /// Pickup or drop-off stop at which the courier has arrived. `None` while travelling.
     stands_at: Option<(StopKind, Point)>,
+    /// `None` until the first ride.
+    way: Option<WayAhead>,
     busy_until: Instant,
     random: Random,
+}
+
+/// Rest of a courier's way to a goal.
+#[derive(Debug)]
+struct WayAhead {
+    goal: Point,
+    /// Points along the streets, and then the goal. `None` where the city has no roads.
+    line: Option<VecDeque<Point>>,
 }
 
 /// Signs up a courier, whom the operator then approves.
@@ -101,7 +115,15 @@ pub async fn begin_shift(
     let around = random.pick(&world.restaurants).map(|place| place.point);
     let around = around.unwrap_or(Point { lat: 0.0, lng: 0.0 });
     let at = travel::near(around, WAITS_WITHIN_M, &mut random);
-    Ok(SimulatedCourier { person, id, at, stands_at: None, busy_until: Instant::now(), random })
+    Ok(SimulatedCourier {
+        person,
+        id,
+        at,
+        stands_at: None,
+        way: None,
+        busy_until: Instant::now(),
+        random,
+    })
 }
 
 /// Sends the position of a courier.
@@ -167,11 +189,34 @@ impl SimulatedCourier {
         let waits_at = work.wait_at.as_ref().map(|place| place.point);
         let goal = next.map(|(_, point)| point).or(waits_at);
         let Some(goal) = goal.filter(|_| !self.is_busy()) else { return };
-        let speed = if world.plan.lifelike { LIFELIKE_MPS } else { SPEED_MPS };
-        self.at = travel::toward(self.at, goal, speed * world.plan.speed, TICK);
+        self.ride_toward(world, goal).await;
         if let Some(stop) = next.filter(|_| travel::distance_m(self.at, goal) <= THERE_M) {
             self.serve(world, &work, stop).await;
         }
+    }
+
+    /// Rides for one time step, on the route that the city gives.
+    async fn ride_toward(&mut self, world: &World, goal: Point) {
+        if self.way.as_ref().is_none_or(|way| way.goal != goal) {
+            self.way = Some(WayAhead { goal, line: self.streets_to(world, goal).await });
+        }
+        let speed = world.plan.speed * if world.plan.lifelike { LIFELIKE_MPS } else { SPEED_MPS };
+        self.at = match self.way.as_mut().and_then(|way| way.line.as_mut()) {
+            Some(line) => travel::along(self.at, line, speed * ON_STREETS * TICK.as_secs_f64()),
+            None => travel::toward(self.at, goal, speed, TICK),
+        };
+    }
+
+    /// Asks for the line of the route to a goal. `None` if there is no route on roads.
+    async fn streets_to(&self, world: &World, goal: Point) -> Option<VecDeque<Point>> {
+        let [from, to] = [self.at, goal].map(|it| format!("{:.7},{:.7}", it.lng, it.lat));
+        let path = format!("/v1/nav/route/bicycle/{from};{to}?geometries=geojson");
+        let answer =
+            self.person.ask(&world.nodes, "directions", HttpRequest::get(&path)).await.ok()?;
+        let found = parse::<Directions>("directions", &answer).ok()?;
+        let route = found.routes.first().filter(|_| found.facts.source == NavSource::Roads)?;
+        let NavLine::GeoJson(line) = route.geometry.as_ref()? else { return None };
+        Some(line.coordinates.iter().map(|&[lng, lat]| Point { lat, lng }).chain([goal]).collect())
     }
 
     /// Kind and place of the next stop. With two deliveries, the city's route gives their order.

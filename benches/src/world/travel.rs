@@ -1,5 +1,6 @@
 //! Distances and movements on the map. The city is small enough to be treated as flat.
 
+use std::collections::VecDeque;
 use std::time::Duration;
 
 use api::wire::Point;
@@ -33,6 +34,19 @@ pub fn toward(from: Point, to: Point, speed_mps: f64, rides: Duration) -> Point 
     }
 }
 
+/// Position after riding these metres along a line. Removes the points that were passed.
+pub fn along(mut at: Point, ahead: &mut VecDeque<Point>, mut metres: f64) -> Point {
+    while let Some(&next) = ahead.front() {
+        let way = distance_m(at, next);
+        if way > metres {
+            return toward(at, next, metres, Duration::from_secs(1));
+        }
+        (at, metres) = (next, metres - way);
+        ahead.pop_front();
+    }
+    at
+}
+
 /// Random point within this distance, in metres.
 pub fn near(around: Point, within_m: f64, random: &mut Random) -> Point {
     let angle = random.fraction() * std::f64::consts::TAU;
@@ -49,6 +63,17 @@ mod tests {
     use super::*;
 
     const HERE: Point = Point { lat: 43.55, lng: -5.92 };
+
+    #[test]
+    fn simulated_courier_follows_a_line_around_its_corner() {
+        let corner = Point { lat: HERE.lat + 100.0 / DEGREE_M, ..HERE };
+        let goal = Point { lng: corner.lng + 0.01, ..corner };
+        let mut ahead = VecDeque::from([HERE, corner, goal]);
+        let at = along(HERE, &mut ahead, 130.0);
+        let (east, north) = offset_m(HERE, at);
+        assert_eq!((east.round(), north.round()), (30.0, 100.0));
+        assert_eq!(along(at, &mut ahead, 5_000.0), goal);
+    }
 
     #[test]
     fn simulated_courier_moves_in_a_straight_line_and_stops_at_the_destination() {
