@@ -51,6 +51,7 @@ fn proposal(city: &MemoryCity, like: &Order, order_id: OrderId, tip: i64) -> Pro
             when: like.when,
             destination: like.destination.clone(),
             distance_m: like.distance_m,
+            road: None,
             coupon_code: None,
             forecast: None,
         }),

@@ -303,6 +303,7 @@ impl PlaceBench {
             when: OrderTiming::Asap,
             destination: Some(Destination { position, address: sealed(90) }),
             distance_m: 1_200,
+            road: None,
             coupon_code: Some(CODE.to_owned()),
             forecast: None,
         };

@@ -87,20 +87,6 @@ pub(crate) fn by_platform(
     }
 }
 
-impl Order {
-    /// Pay of the courier: base, distance and tip.
-    pub fn courier_pay(&self, rules: &Rules) -> Money {
-        let way = for_the_way(rules, self.distance_m);
-        Money(rules.courier_base.0 + way.0 + self.receipt.tip.0)
-    }
-}
-
-/// Pay of a courier for the distance, rounded half up.
-fn for_the_way(rules: &Rules, distance_m: u32) -> Money {
-    let exact = i128::from(rules.courier_per_km.0) * i128::from(distance_m);
-    Money(i64::try_from((exact + 500) / 1_000).unwrap_or(0))
-}
-
 impl OrderCase {
     /// Posts the end of an order to the ledger. `courier` delivered it, or came to the kitchen in
     /// vain.
@@ -123,7 +109,7 @@ impl OrderCase {
         self.book(city, draft)
     }
 
-    /// Computes commission and pay with the current rates, by the rules of a feature level.
+    /// Computes the commission at the current rate and the pay, by the rules of a feature level.
     pub(crate) fn settlement(
         &self,
         city: &impl View,
@@ -136,7 +122,7 @@ impl OrderCase {
             None => None,
         };
         let commission = worth(&order.receipt, payer, level).part(rules.commission_millionths);
-        let pay = Money(order.courier_pay(rules).0 - order.receipt.tip.0);
+        let pay = order.agreed_pay(rules).total();
         let courier_pay = if bill.courier_paid { pay } else { Money::ZERO };
         Ok(Settlement { commission: commission.unwrap_or_default(), courier_pay, payer })
     }
@@ -204,11 +190,10 @@ fn pay_courier(
         Some(Fault::Customer | Fault::Courier | Fault::Platform) | None => Holder::Platform,
     };
     if bill.courier_paid {
-        let way = for_the_way(rules, order.distance_m);
-        draft.owe(Holder::Platform, courier, PostingKind::DeliveryBase, rules.courier_base);
-        draft.owe(Holder::Platform, courier, PostingKind::Distance, way);
-        let pay = Money(rules.courier_base.0 + way.0);
-        draft.owe(bearer, Holder::Platform, PostingKind::CallOut, pay);
+        let pay = order.agreed_pay(rules);
+        draft.owe(Holder::Platform, courier, PostingKind::DeliveryBase, pay.base);
+        draft.owe(Holder::Platform, courier, PostingKind::Distance, pay.way);
+        draft.owe(bearer, Holder::Platform, PostingKind::CallOut, pay.total());
     }
     draft.owe(bearer, courier, PostingKind::CallOut, bill.callout);
 }

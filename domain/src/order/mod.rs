@@ -19,6 +19,7 @@ pub(crate) mod ready;
 pub(crate) mod reject;
 pub(crate) mod release;
 pub(crate) mod reservations;
+mod ride;
 pub(crate) mod sale;
 pub(crate) mod schedule;
 pub(crate) mod start;
@@ -38,6 +39,7 @@ pub use pin::PinKind;
 pub use place::{OrderContent, OrderRequest, PlaceOrder};
 pub use ready::ReadyOrder;
 pub use reject::{RejectOrder, RejectReason};
+pub use ride::{RidePay, RoadDistance};
 pub use schedule::{
     ASAP_WINDOW_MS, Forecast, KitchenLoad, OrderTiming, RelativeWindow, Window, travel_ms,
 };
@@ -80,9 +82,16 @@ pub struct Order {
     pub first_receipt: Option<Box<Receipt>>,
     /// Position and address to deliver to. `None` if the customer picks the order up.
     pub destination: Option<Destination>,
-    /// Metres from the kitchen to the door, measured by the node that received the request. 0 for
-    /// pickup.
+    /// Straight line from the kitchen to the door in metres, measured by the node that received the
+    /// request. 0 for pickup.
     pub distance_m: u32,
+    /// Way to the door by road. `None` for pickup, in a city without roads, and below feature
+    /// level 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub road: Option<RoadDistance>,
+    /// Pay of the newest offer to a courier. `None` for pickup and below feature level 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ride_pay: Option<RidePay>,
     /// Whether the courier leaves the food at the door. Requires a photo.
     #[serde(default)]
     pub contactless: bool,
@@ -315,6 +324,8 @@ impl Order {
             first_receipt: None,
             destination: None,
             distance_m: 0,
+            road: None,
+            ride_pay: None,
             contactless: false,
             pins: Pins::default(),
             note: Sealed::default(),

@@ -4,7 +4,7 @@ use super::case::{OrderCase, inconsistent};
 use super::sale::{Sale, sell};
 use super::schedule::{Forecast, KitchenLoad, OrderTiming, travel_ms};
 use super::tip_limit::check_tip_limit;
-use super::{Destination, Fulfilment, Order, OrderStatus, Pins, Reservations};
+use super::{Destination, Fulfilment, Order, OrderStatus, Pins, Reservations, RoadDistance};
 use crate::authority::person;
 use crate::city::{City, Rules};
 use crate::coupon::redeem::Redemption;
@@ -81,9 +81,13 @@ pub struct OrderRequest {
     pub when: OrderTiming,
     /// Required for delivery, absent for pickup.
     pub destination: Option<Destination>,
-    /// Metres from the kitchen to the door, measured by the node that received the request. 0 for
-    /// pickup.
+    /// Straight line from the kitchen to the door in metres, measured by the node that received the
+    /// request. 0 for pickup.
     pub distance_m: u32,
+    /// Way to the door by road. `None` for pickup, in a city without roads, and below feature
+    /// level 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub road: Option<RoadDistance>,
     /// Code of a coupon, as the customer typed it. `None` for no coupon.
     pub coupon_code: Option<String>,
     /// Forecast of the delivery or pickup time, learnt from finished orders. `None` at feature
@@ -107,6 +111,7 @@ impl OrderRequest {
     /// Lowest feature level of a command with this request.
     pub(crate) fn since(&self) -> Level {
         let own = if self.forecast.is_some() { Level::TWO } else { Level::ONE };
+        let own = if self.road.is_some() { Level::THREE } else { own };
         self.basket.iter().map(BasketLine::since).fold(own, Level::max)
     }
 
@@ -171,6 +176,7 @@ pub(crate) fn place_order(
     let mut case = open_case(stamp, &founded, customer_id, &wanted, sale, &command, held);
     case.order_mut().company_version = city.company()?.map(|company| company.version);
     case.measure_delivery(city)?;
+    case.fix_pay();
     judged.keep(city, stamp, &mut case)?;
     if let Some(quote) = quote {
         let mut quote = Arc::unwrap_or_clone(quote);
@@ -265,7 +271,7 @@ fn open_case(
     wish: &PlaceOrder,
     held: bool,
 ) -> OrderCase {
-    let Sale { restaurant, terms, receipt, plan, stock, slot, coupon } = sale;
+    let Sale { restaurant, terms, receipt, plan, stock, slot, coupon, road } = sale;
     let rules = terms.rules.at(stamp.at).clone();
     let (order_id, restaurant_id) = (wish.order_id, restaurant.id);
     let total = receipt.total;
@@ -289,7 +295,7 @@ fn open_case(
     order.when = wanted.when;
     order.receipt = Receipt { coupon: holds.coupon, ..receipt };
     order.destination = wanted.destination.clone();
-    order.distance_m = wanted.distance_m;
+    (order.distance_m, order.road) = (wanted.distance_m, road);
     order.contactless = wish.contactless;
     order.pins = pins;
     order.note = wish.note.clone();

@@ -3,7 +3,7 @@
 
 use super::place::OrderRequest;
 use super::schedule::{OrderPlan, OrderTiming, plan};
-use super::{Destination, Fulfilment};
+use super::{Destination, Fulfilment, RoadDistance};
 use crate::city::{City, CityTerms, Zone, ZoneFound, terms_of};
 use crate::coupon::redeem::{Redemption, find_coupon, redeem};
 use crate::entry::Stamp;
@@ -33,6 +33,8 @@ pub(crate) struct Sale {
     pub(crate) stock: StockReservation,
     pub(crate) slot: Option<SlotReservation>,
     pub(crate) coupon: Option<Redemption>,
+    /// Way by road, with `for_fees` as it was applied.
+    pub(crate) road: Option<RoadDistance>,
 }
 
 /// Checks and prices a basket. The price of a quote stays valid; everything else is checked again.
@@ -49,14 +51,18 @@ pub(crate) fn sell(
     let terms = terms_of(city, founded)?;
     let sold_at = sold_at(wanted.when, stamp.at);
     takes_orders(&restaurant, founded, &terms, wanted.fulfilment, sold_at)?;
-    let zone = reaches(&restaurant, &terms, wanted, stamp.at)?;
+    // A quote keeps the kind of distance that it was priced with.
+    let by_road = promised.is_some() || terms.dispatch.at(stamp.at).road_fees;
+    let road = wanted.road.map(|it| RoadDistance { for_fees: it.for_fees && by_road, ..it });
+    let distance_m = RoadDistance::charged_m(road, wanted.distance_m);
+    let way = (reaches(&restaurant, &terms, wanted, distance_m, stamp.at)?, distance_m);
     let redemption = coupon(city, founded, stamp.at, customer_id, wanted)?;
     let receipt = match promised {
         Some(receipt) => {
             check_still_on_menu(city, &restaurant, receipt)?;
             receipt.clone()
         }
-        None => priced(city, founded, &restaurant, &terms, wanted, zone, stamp, &redemption)?,
+        None => priced(city, founded, &restaurant, &terms, wanted, way, stamp, &redemption)?,
     };
     if receipt.dishes < restaurant.profile.minimum {
         return Err(Rejection::BelowMinimum { minimum: restaurant.profile.minimum.0 }.into());
@@ -71,7 +77,7 @@ pub(crate) fn sell(
     let stock = reserve(city, restaurant.id, &portions(&receipt), plan.kitchen_at)?;
     let slot = take(city, founded, &restaurant, wanted, &plan, &receipt, stamp.at)?;
     let coupon = redemption.map(|found| redeem(found, &receipt)).transpose()?;
-    Ok(Sale { restaurant, terms, receipt, plan, stock, slot, coupon })
+    Ok(Sale { restaurant, terms, receipt, plan, stock, slot, coupon, road })
 }
 
 /// Checks that required fields are present and the others absent.
@@ -138,6 +144,7 @@ fn reaches<'a>(
     restaurant: &Restaurant,
     terms: &'a CityTerms,
     wanted: &OrderRequest,
+    distance_m: u32,
     at: Timestamp,
 ) -> Result<Option<&'a Zone>, Rejection> {
     let Some(destination) = &wanted.destination else {
@@ -145,8 +152,7 @@ fn reaches<'a>(
     };
     let profile = &restaurant.profile;
     let outside = |area: &crate::area::Polygon| !area.contains(destination.position);
-    if wanted.distance_m > profile.delivery_radius_m
-        || profile.delivery_area.as_ref().is_some_and(outside)
+    if distance_m > profile.delivery_radius_m || profile.delivery_area.as_ref().is_some_and(outside)
     {
         return Err(Rejection::NotDeliverable);
     }
@@ -179,7 +185,7 @@ fn priced(
     restaurant: &Restaurant,
     terms: &CityTerms,
     wanted: &OrderRequest,
-    zone: Option<&Zone>,
+    (zone, distance_m): (Option<&Zone>, u32),
     stamp: &Stamp,
     redemption: &Option<Redemption>,
 ) -> Result<Receipt, Stop> {
@@ -192,7 +198,7 @@ fn priced(
         terms_version: terms.version,
         at: sold_at(wanted.when, at),
         fulfilment: wanted.fulfilment,
-        distance_m: wanted.distance_m,
+        distance_m,
         restaurant_fee: restaurant.profile.delivery_fee,
         zone,
         fees: terms.fees.at(at),

@@ -52,6 +52,8 @@ fn delivery(dishes: Money, terms: &Terms<'_>) -> Option<Money> {
 pub struct TripFee {
     fee: DeliveryFee,
     peak_millionths: i64,
+    /// Whether the city counts distances by road.
+    is_by_road: bool,
 }
 
 impl TripFee {
@@ -59,7 +61,18 @@ impl TripFee {
     /// is the IANA name of the time zone of the peak times.
     pub fn new(fees: &Fees, zone: Option<&Zone>, at: Timestamp, time_zone: &str) -> Self {
         let fee = zone.map_or(fees.delivery, |zone| zone.fee);
-        Self { fee, peak_millionths: peak(fees, at, time_zone) }
+        Self { fee, peak_millionths: peak(fees, at, time_zone), is_by_road: false }
+    }
+
+    /// Sets whether the city counts distances by road.
+    pub fn by_road(self, is_by_road: bool) -> Self {
+        Self { is_by_road, ..self }
+    }
+
+    /// Whether the fee by road may be higher than that for the straight line.
+    pub fn may_rise_by_road(&self, dishes: Money) -> bool {
+        let DeliveryFee { per_100m, free_from, .. } = self.fee;
+        self.is_by_road && per_100m > Money::ZERO && free_from.is_none_or(|from| dishes < from)
     }
 
     /// Delivery fee: the base, and an amount for each started 100 m beyond the included distance,

@@ -7,7 +7,6 @@ use crate::delivery::DeliveryState;
 use crate::ids::CourierId;
 use crate::limits::{QUALITY_LATE_MS, QUALITY_WAIT_MS};
 use crate::order::case::OrderCase;
-use crate::order::schedule::travel_ms;
 use crate::order::{Fault, OrderState, Situation};
 use crate::outcome::{Changes, Write};
 use crate::rating::Tally;
@@ -288,6 +287,6 @@ impl OrderCase {
         };
         let came = self.moment();
         came.ms_since(order.promised.to) > QUALITY_LATE_MS
-            && came.ms_since(left) > travel_ms(order.distance_m) + QUALITY_LATE_MS
+            && came.ms_since(left) > order.ride_ms() + QUALITY_LATE_MS
     }
 }

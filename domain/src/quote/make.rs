@@ -62,6 +62,7 @@ pub(crate) fn make_quote(
         when: wanted.when,
         destination: wanted.destination,
         distance_m: wanted.distance_m,
+        road: sale.road,
         coupon_code: wanted.coupon_code,
         promised: sale.plan.promised,
         forecast: wanted.forecast,

@@ -5,7 +5,9 @@ pub(crate) mod make;
 pub use make::MakeQuote;
 
 use crate::ids::{AccountId, OrderId, QuoteId, RestaurantId};
-use crate::order::{Destination, Forecast, Fulfilment, OrderRequest, OrderTiming, Window};
+use crate::order::{
+    Destination, Forecast, Fulfilment, OrderRequest, OrderTiming, RoadDistance, Window,
+};
 use crate::pricing::{BasketLine, Receipt};
 use crate::sealed::Digest;
 use crate::time::Timestamp;
@@ -23,10 +25,14 @@ pub struct Quote {
     #[serde(default)]
     pub when: OrderTiming,
     pub destination: Option<Destination>,
-    /// Metres from the kitchen to the door, measured by the node that received the request. 0 for
-    /// pickup.
+    /// Straight line from the kitchen to the door in metres, measured by the node that received the
+    /// request. 0 for pickup.
     #[serde(default)]
     pub distance_m: u32,
+    /// Way to the door by road. `None` for pickup, in a city without roads, and below feature
+    /// level 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub road: Option<RoadDistance>,
     /// Code of a coupon, as the customer typed it. `None` for no coupon.
     #[serde(default)]
     pub coupon_code: Option<String>,
@@ -57,6 +63,7 @@ impl Quote {
             when: self.when,
             destination: self.destination.clone(),
             distance_m: self.distance_m,
+            road: self.road,
             coupon_code: self.coupon_code.clone(),
             forecast: self.forecast,
         }

@@ -449,6 +449,7 @@ impl Script {
             when: slot.unwrap_or_default(),
             destination,
             distance_m,
+            road: None,
             coupon_code: words.get("coupon").map(str::to_owned),
             forecast: words.number("within").map(|to| {
                 let from_ms = words.number("after").unwrap_or(0) * 60_000;

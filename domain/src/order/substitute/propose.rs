@@ -143,7 +143,7 @@ fn price_now(city: &impl View, case: &OrderCase, wanted: &BasketLine) -> Result<
             OrderTiming::Slot { start } => start,
         },
         fulfilment: order.fulfilment,
-        distance_m: order.distance_m,
+        distance_m: order.charged_m(),
         restaurant_fee: restaurant.profile.delivery_fee,
         zone: None,
         fees: terms.fees.at(at),

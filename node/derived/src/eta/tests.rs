@@ -362,6 +362,7 @@ fn order_gets_a_forecast_from_feature_level_two_and_a_time_range_after_20_finish
     let (now, restaurant_id) = (script.city.at, script.restaurant_id("r1"));
     let forecast = |when| {
         let wanted = OrderRequest {
+            road: None,
             restaurant_id,
             basket: Vec::new(),
             fulfilment: domain::order::Fulfilment::Pickup,

@@ -282,7 +282,7 @@ fn again(
             OrderTiming::Slot { start } => start,
         },
         fulfilment: order.fulfilment,
-        distance_m: order.distance_m,
+        distance_m: order.charged_m(),
         restaurant_fee: restaurant.map_or(Money::ZERO, |kitchen| kitchen.profile.delivery_fee),
         zone,
         fees: terms.fees.at(moment),

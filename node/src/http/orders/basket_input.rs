@@ -63,6 +63,7 @@ pub(super) async fn convert_basket(
         destination,
         // The distance to an unknown restaurant is 0. `apply` rejects the restaurant.
         distance_m: distance_m.unwrap_or(0),
+        road: None,
         coupon_code,
         forecast: None,
     })

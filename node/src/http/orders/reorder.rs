@@ -162,6 +162,7 @@ fn again(order: &Order, lines: &[RepeatedLine<'_>]) -> OrderRequest {
         when: OrderTiming::Asap,
         destination: order.destination.clone(),
         distance_m: order.distance_m,
+        road: None,
         coupon_code: None,
         forecast: None,
     }

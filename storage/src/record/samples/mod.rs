@@ -408,6 +408,7 @@ pub(crate) fn quote() -> Quote {
         when: OrderTiming::Slot { start: Timestamp(900_000) },
         destination: Some(destination()),
         distance_m: 1_200,
+        road: None,
         coupon_code: Some("SOUP10".to_owned()),
         promised: window(),
         forecast: None,
@@ -470,6 +471,8 @@ pub(crate) fn order() -> Order {
         first_receipt: Some(Box::default()),
         destination: Some(destination()),
         distance_m: 1_200,
+        road: None,
+        ride_pay: None,
         contactless: true,
         pins: Pins {
             pickup: pin(b'1'),

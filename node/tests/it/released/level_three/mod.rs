@@ -2,6 +2,7 @@
 
 mod company;
 mod contact;
+mod distances;
 mod joining;
 mod keys;
 mod menus;
@@ -18,6 +19,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     owners::tell(scene);
     company::tell(scene);
     contact::tell(scene);
+    distances::tell(scene);
     joining::tell(scene);
     keys::tell(scene);
 }

@@ -1,0 +1,88 @@
+//! The ride from the kitchen to the door: its length by road, and the courier's pay for it.
+
+use super::Order;
+use super::case::OrderCase;
+use crate::city::Rules;
+use crate::level::Level;
+use crate::money::Money;
+use serde::{Deserialize, Serialize};
+
+/// Usual length of a way by road, in percent of the straight line.
+const USUAL_DETOUR_PERCENT: u32 = 140;
+
+/// Way from the kitchen to the door by road, measured by the node that received the request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RoadDistance {
+    pub metres: u32,
+    /// Whether it counts for the delivery fee and radius. In a command, this takes effect only if
+    /// the city has set `road_fees`. For the courier's pay it always counts.
+    pub for_fees: bool,
+}
+
+impl RoadDistance {
+    /// Metres that count for the delivery fee and radius.
+    pub(crate) fn charged_m(road: Option<Self>, straight_m: u32) -> u32 {
+        road.filter(|road| road.for_fees).map_or(straight_m, |road| road.metres)
+    }
+}
+
+/// Pay of a courier for one delivery, without the tip.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RidePay {
+    pub base: Money,
+    /// Pay for the way from the kitchen to the door.
+    pub way: Money,
+}
+
+impl RidePay {
+    pub(crate) fn total(self) -> Money {
+        Money(self.base.0 + self.way.0)
+    }
+}
+
+impl Order {
+    /// Metres that the delivery fee was computed for.
+    pub fn charged_m(&self) -> u32 {
+        RoadDistance::charged_m(self.road, self.distance_m)
+    }
+
+    /// Usual time of the ride in milliseconds, which allows for a long way round.
+    pub fn ride_ms(&self) -> i64 {
+        let road_m = self.road.map_or(0, |road| road.metres);
+        super::travel_ms(self.distance_m.max(road_m.saturating_mul(100) / USUAL_DETOUR_PERCENT))
+    }
+
+    /// Pay of the courier who has the delivery or its offer: base, distance and tip.
+    pub fn courier_pay(&self, rules: &Rules) -> Money {
+        Money(self.agreed_pay(rules).total().0 + self.receipt.tip.0)
+    }
+
+    /// Pay of a courier who takes the waiting delivery under these rules, with the tip.
+    pub fn next_courier_pay(&self, rules: &Rules) -> Money {
+        Money(self.pay_by(rules).total().0 + self.receipt.tip.0)
+    }
+
+    /// Pay that the courier was offered. Below feature level 3, the current rules decide it.
+    pub(crate) fn agreed_pay(&self, rules: &Rules) -> RidePay {
+        self.ride_pay.unwrap_or_else(|| self.pay_by(rules))
+    }
+
+    /// Computes the pay under these rules, rounded half up.
+    fn pay_by(&self, rules: &Rules) -> RidePay {
+        let metres = self.road.map_or(self.distance_m, |road| road.metres);
+        let exact = i128::from(rules.courier_per_km.0) * i128::from(metres);
+        let way = Money(i64::try_from((exact + 500) / 1_000).unwrap_or(0));
+        RidePay { base: rules.courier_base, way }
+    }
+}
+
+impl OrderCase {
+    /// Stores the pay under the current rules, so that later ones do not change an offer. A new
+    /// order has it already: so an offer writes the order only if the rates have changed.
+    pub(super) fn fix_pay(&mut self) {
+        let pay = self.delivery().map(|_| self.order().pay_by(self.rules()));
+        if self.level() >= Level::THREE && self.order().ride_pay != pay {
+            self.order_mut().ride_pay = pay;
+        }
+    }
+}
