@@ -11,8 +11,11 @@ pub struct Map {
     /// Map file, written by `fdctl map make`. If `None`, only the sample city has a map.
     pub file: Option<PathBuf>,
     /// Roads for travel times and routes, written by `fdctl map roads`, or an OpenStreetMap
-    /// extract. If `None`, travel times are estimated from straight lines.
+    /// extract. If `None`, only the sample city has roads.
     pub roads: Option<PathBuf>,
+    /// Whether the node uses no roads, not even those of the sample city.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub straight_lines: bool,
 }
 
 impl Map {
@@ -22,7 +25,8 @@ impl Map {
     }
 
     pub(crate) fn read(s: &mut TableReader<'_, '_>) -> Option<Self> {
-        Some(Self { file: s.optional("file"), roads: s.optional("roads") })
+        let (file, roads) = (s.optional("file"), s.optional("roads"));
+        Some(Self { file, roads, straight_lines: s.required("straight_lines")? })
     }
 }
 

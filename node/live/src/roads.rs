@@ -3,9 +3,13 @@
 //! The roads are loaded in the background. Until then, and in a city without roads, all times are
 //! estimates. Each node learns the speeds for itself, from the positions that all nodes exchange.
 
+mod distances;
+mod sample;
+
 use anyhow::Context;
 use arc_swap::ArcSwap;
 use cluster_config::Config;
+use distances::RoadState;
 use domain::courier::Vehicle;
 use domain::ids::CourierId;
 use domain::position::Position;
@@ -18,6 +22,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant, UNIX_EPOCH};
 use storage::Reader;
+use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 /// Interval for reading the positions of the couriers.
@@ -28,17 +33,22 @@ const APPLY_EVERY: Duration = Duration::from_secs(60);
 const OBSERVED_COURIERS: usize = 1_000;
 /// Greatest age of a position that is used, in milliseconds.
 const FRESH_MS: i64 = 15_000;
+/// Time after the start of a node in which quotes and orders wait for its roads.
+const AWAITED_FOR: Duration = Duration::from_secs(3);
 /// Subfolder of the data folder that caches the road map prepared from an OpenStreetMap extract.
 const PREPARED: &str = "roads";
 
 /// The current travel times of the city. Cheap to clone. The default has no roads.
 #[derive(Clone, Debug, Default)]
-pub struct CityRoads(Arc<ArcSwap<TravelTimes>>);
+pub struct CityRoads {
+    times: Arc<ArcSwap<TravelTimes>>,
+    state: watch::Sender<RoadState>,
+}
 
 impl CityRoads {
     /// Travel times with the current speeds.
     pub fn times(&self) -> TravelTimes {
-        TravelTimes::clone(&self.0.load())
+        TravelTimes::clone(&self.times.load())
     }
 }
 
@@ -49,15 +59,18 @@ pub struct RoadKeeper {
     couriers: Arc<Couriers>,
     reader: Reader,
     metrics: Metrics,
-    file: PathBuf,
+    /// `None` for the roads of the sample city.
+    file: Option<PathBuf>,
+    /// False in a simulation, whose couriers are faster than any road.
+    learns: bool,
     prepared: PathBuf,
     country: Option<String>,
     centre: Position,
 }
 
 impl RoadKeeper {
-    /// Creates the task that loads the road map and learns its speeds. `None` if no roads are
-    /// configured.
+    /// Creates the task that loads the road map and learns its speeds. `None` if the city has no
+    /// roads.
     pub fn of(
         config: &Config,
         roads: &CityRoads,
@@ -65,8 +78,14 @@ impl RoadKeeper {
         reader: &Reader,
         metrics: &Metrics,
     ) -> Option<Self> {
+        let is_drawn = config.map.file.is_none() && config.city.is_sample();
+        if config.map.straight_lines || (config.map.roads.is_none() && !is_drawn) {
+            return None;
+        }
+        roads.state.send_replace(RoadState::Loading(tokio::time::Instant::now() + AWAITED_FOR));
         Some(Self {
-            file: config.map.roads.clone()?,
+            file: config.map.roads.clone(),
+            learns: config.dispatch.simulated_speed == 1,
             roads: roads.clone(),
             couriers: Arc::clone(couriers),
             reader: reader.clone(),
@@ -81,13 +100,21 @@ impl RoadKeeper {
     pub async fn run(self, stop: CancellationToken) {
         self.metrics.roads_in_use(&TravelTimes::default());
         match stop.run_until_cancelled(self.load()).await {
-            Some(Ok(times)) => self.publish(times),
+            Some(Ok(times)) => {
+                self.roads.state.send_replace(RoadState::Loaded(times.clone()));
+                self.publish(times);
+            }
             Some(Err(error)) => {
-                let (file, error) = (self.file.display(), format!("{error:#}"));
+                self.roads.state.send_replace(RoadState::Unusable);
+                let file = self.file.clone().unwrap_or_default();
+                let (file, error) = (file.display(), format!("{error:#}"));
                 tracing::error!(%file, error, "map.roads cannot be used; times are estimates");
                 return;
             }
             None => return,
+        }
+        if !self.learns {
+            return;
         }
         let (keeper, mut speeds, mut applied) =
             (Arc::new(self), LiveSpeeds::default(), Instant::now());
@@ -110,12 +137,19 @@ impl RoadKeeper {
         let (done, loaded) = tokio::sync::oneshot::channel();
         // Preparing an extract can take minutes. A stopping node does not wait for a plain thread.
         std::thread::Builder::new().name("roads".to_owned()).spawn(move || {
-            let times = read(&file, &prepared).map(|map| TravelTimes::on(map, country.as_deref()));
+            let map = file.map_or_else(sample::roads, |file| read(&file, &prepared));
+            let times = map.map(|map| TravelTimes::on(map, country.as_deref()));
             let _ = done.send(times);
         })?;
         let times = loaded.await.context("the file contains invalid data")??;
         let (version, ms) = (times.map().map(RoadMap::name), began.elapsed().as_millis());
         tracing::info!(version, ms, "roads are loaded");
+        if times.map().is_some_and(RoadMap::is_outdated) {
+            tracing::warn!(
+                "map.roads is from an older release, so routes may end in tunnels or on bridges: \
+                 create it again with `fdctl map roads`"
+            );
+        }
         if times.nearest(self.centre, Vehicle::Foot, 1).is_empty() {
             tracing::warn!("map.roads has no road near city.centre: is it for another city?");
         }
@@ -124,7 +158,7 @@ impl RoadKeeper {
 
     fn publish(&self, times: TravelTimes) {
         self.metrics.roads_in_use(&times);
-        self.roads.0.store(Arc::new(times));
+        self.roads.times.store(Arc::new(times));
     }
 
     fn learn(&self, speeds: &mut LiveSpeeds, applies: bool) {
@@ -168,7 +202,9 @@ fn read(file: &Path, prepared: &Path) -> anyhow::Result<RoadMap> {
     let about = std::fs::metadata(file).map_err(roads::RoadsError::Unreadable)?;
     let changed = about.modified()?.duration_since(UNIX_EPOCH).unwrap_or_default();
     let copy = prepared.join(format!("{}-{}.roads", about.len(), changed.as_micros()));
-    if let Ok(map) = RoadMap::read(&copy) {
+    if let Ok(map) = RoadMap::read(&copy)
+        && !map.is_outdated()
+    {
         return Ok(map);
     }
     tracing::info!(file = %file.display(), "preparing the roads of the extract");

@@ -346,6 +346,8 @@ fn config(dir: &Path, id: usize, ports: &[u16], setup: &CitySetup) -> Config {
     let members: Vec<_> = (1..=3).map(member).collect();
     let (http, raft, members) = (ports[id - 1], ports[id + 2], members.join(", "));
     let city = cluster_config::SAMPLE_CITY;
+    // Most tests choose their places without regard to the sample's streets.
+    let map = if tables.contains("[map]") { "" } else { "[map]\nstraight_lines = true" };
     let text = format!(
         "{city}
         [node]
@@ -368,6 +370,7 @@ fn config(dir: &Path, id: usize, ports: &[u16], setup: &CitySetup) -> Config {
         heartbeat_ms = 100
         election_min_ms = 1500
         election_max_ms = 3000
+        {map}
         [storage]
         block_cache_mib = 8
         {tables}
