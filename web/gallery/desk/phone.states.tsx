@@ -11,6 +11,7 @@ const states: States = {
   alone: true,
   size: { width: 390, height: 844 },
   states: {
+    deliveries: city("dispatch"),
     taxes: city("taxes"),
     integrations: city("integrations"),
     "new colleague": () =>

@@ -1,5 +1,6 @@
 /** Page for the way to the restaurant and for picking up the right bag. */
 
+import { OrderSize } from "./load.tsx";
 import { useSignal } from "@preact/signals";
 import { count, time } from "../core/format.ts";
 import { explainProblem } from "../core/problems.ts";
@@ -61,6 +62,7 @@ export const ToKitchen = ({ task, says }: KitchenStop) => {
         name={name}
         address={address}
       />
+<p><OrderSize size={task.delivery.size} /></p>
       <LaterStops task={task} />
       {isGivingBack.value && (
         <GiveBack onClose={open(false)} onGiveBack={() => says.step("dropped")} />
@@ -106,7 +108,7 @@ export const AtKitchen = ({ task, says }: KitchenStop) => {
         </p>
         <p class="order-number number">{nameOf(task)}</p>
         <p>
-          <bdi>{name}</bdi>
+          <bdi>{name}</bdi> <OrderSize size={task.delivery.size} />
         </p>
       </div>
       {task.order && <Bag order={task.order} />}

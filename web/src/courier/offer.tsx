@@ -3,6 +3,7 @@
  * decline.
  */
 
+import { OrderSize } from "./load.tsx";
 import { now } from "../core/clock.ts";
 import { distance, list, money, time } from "../core/format.ts";
 import type { Assigned, Offer as Offered } from "../core/schema.ts";
@@ -75,13 +76,10 @@ export const Offer = ({ offer, here, carried, onTake, onDecline, onEnd }: Offer)
             <span>{isReady ? t("ready") : t("ready_at", { time: time(ready_at) })}</span>
           </span>
         </p>
-        {offer.cash && (
-          <p>
+        <p class="side wrap"><OrderSize size={offer.size} />{offer.cash && (
             <Badge kind="warm" icon="card">
               {t("take_cash", { amount: money(offer.cash) })}
-            </Badge>
-          </p>
-        )}
+            </Badge>)}</p>
         <ol class="stops">
           <Leg icon="pot" name={name} more={address}>
             {toKitchen === undefined

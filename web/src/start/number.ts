@@ -31,7 +31,7 @@ const FIELDS: [unit: Unit, names: string][] = [
   ["factor", "factor_millionths"],
   ["minutes", "quote_ms pay_by_ms accept_ms substitution_ms no_courier_ms claim_answer_ms tip_ms"],
   ["seconds", "review_ms offer_ms alert_push_ms alert_sms_ms alert_call_ms alert_operators_ms"],
-  ["metres", "included_m half_score_m"],
+  ["metres", "included_m half_score_m to_restaurant_m to_door_m"],
 ];
 
 /** Unit of a field in the API. */

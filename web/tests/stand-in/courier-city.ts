@@ -3,6 +3,7 @@
  * app has sent.
  */
 
+import { vehicleChoices } from "./vehicles.ts";
 import type {
   Assigned,
   BatchEvent,
@@ -150,6 +151,7 @@ export const courierCity = () => {
       courier.auto_accept = body.auto_accept;
       return { index: 1 };
     },
+    "GET /v1/delivery/{id}/vehicles": vehicleChoices,
     "GET /v1/delivery/{id}": () => courier,
     "GET /v1/order/{order_id}": ({ path: { order_id } }) => ({
       ...orderOf(order_id, ready.has(order_id) ? "ready" : "preparing"),

@@ -129,6 +129,7 @@ export const offerOf = (order_id: string, seconds = 30): Offer => {
     drop: { kind: "drop", point: placeAt(...made.at[1]) },
     number: order_id.slice(-4).toUpperCase(),
     pay: euros(540),
+    size: made.dishes.reduce((all, [quantity]) => all + quantity, 0),
     distance_m: 900,
     cash: made.cash ? euros(made.total) : undefined,
     proof: made.proof,
@@ -156,6 +157,7 @@ export const assignedOf = (order_id: string, state: Assigned["state"] = "assigne
     stops: isAhead ? [pickupOf(made), door] : [{ ...door, ...CONTACT }],
     number: order_id.slice(-4).toUpperCase(),
     pay: euros(540),
+    size: made.dishes.reduce((all, [quantity]) => all + quantity, 0),
     distance_m: 912,
     proof: made.proof,
   };

@@ -1,5 +1,6 @@
 /** Pages about the whole city: settings, money, audit log and nodes. */
 
+import { DispatchPage } from "./dispatch.tsx";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { Integrations } from "../../start/integrations/page.tsx";
 import { Lost } from "../../start/lost.tsx";
@@ -26,6 +27,7 @@ const PARTS = {
   zones: ZonesPage,
   fees: FeesPage,
   settings: SettingsPage,
+  dispatch: DispatchPage,
   policy: PolicyPage,
   taxes: TaxesPage,
   holidays: HolidaysPage,

@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { call } from "../../core/nodes.ts";
-import type { Diet, Dish, DishInput, Menu } from "../../core/schema.ts";
+import type { Diet, Dish, DishInput, DishSize, Menu } from "../../core/schema.ts";
 import { useText } from "../../ui/field.tsx";
 import { read, typed } from "../manage/amount.ts";
 import { keyOf, type Statement, writtenOf } from "./edit.ts";
@@ -24,6 +24,8 @@ export const useDishForm = (dish: Dish | undefined) => ({
   hasAlcohol: useSignal(dish?.alcohol ?? false),
   age: useSignal(dish?.min_age ?? 0),
   taxClass: useSignal(dish?.tax_class),
+  /** `undefined` until the user changes it. The server then keeps the size. */
+  size: useSignal<DishSize | undefined>(),
 });
 export type DishForm = ReturnType<typeof useDishForm>;
 
@@ -54,7 +56,7 @@ export const dishOf = async (
     hidden: form.isHidden.value,
     alcohol: form.hasAlcohol.value,
     min_age: form.age.value,
-    tax_class: form.taxClass.value,
+    tax_class: form.taxClass.value, size: form.size.value,
   };
 };
 

@@ -1,5 +1,6 @@
 /** Dialog for a dish: texts, price, tax class, allergens, age and options. */
 
+import { SizeField } from "./size-field.tsx";
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { list, taxRate } from "../../core/format.ts";
@@ -86,7 +87,7 @@ export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
         }))}
         onChange={into(place)}
       />
-      <TaxClass form={form} />
+      <TaxClass form={form} /><SizeField size={form.size} dish={dish} />
       <Pictured form={form} dish={dish} />
       {menu.option_groups.length > 0 && <Questions menu={menu} chosen={form.questions} />}
       <NewQuestion menu={menu} chosen={form.questions} />

@@ -99,6 +99,8 @@ export const cityTerms = (onChange: (version: number) => void): Part => {
     "PUT /v1/admin/holidays": (ask) => put("holidays", ask),
     "GET /v1/admin/settings": () => ({ version, now: held.settings }),
     "PUT /v1/admin/settings": (ask) => put("settings", ask),
+    "GET /v1/admin/dispatch": () => ({ version, now: held.dispatch }),
+    "PUT /v1/admin/dispatch": (ask) => put("dispatch", ask),
     "GET /v1/admin/policy": () => ({ version, now: held.policy }),
     "PUT /v1/admin/policy": (ask) => put("policy", ask),
     "GET /v1/admin/fraud/rules": () => ({ version: 2, set }),

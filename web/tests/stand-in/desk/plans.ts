@@ -1,5 +1,6 @@
 /** Plans of the fake city's couriers, and reasons for the courier of an order. */
 
+import { LIMITS } from "../vehicles.ts";
 import type {
   CourierPlan,
   CourierReasons,
@@ -64,5 +65,7 @@ export const reasonsOf = (order: Order): CourierReasons => {
     { ...other(11), verdict: "no_place" },
     { ...other(12), verdict: "unfit" },
   ];
-  return { ...about, source: "offer", at: minutesAgo(12), candidates };
+  const walker = { courier_id: idOf("cou", 83), vehicle: "foot", limits: LIMITS.foot } as const;
+const unfit: CourierReasons["unfit"] = [{ ...walker, reason: "too_large" }];
+return { ...about, source: "offer", at: minutesAgo(12), candidates, size: 12, unfit };
 };

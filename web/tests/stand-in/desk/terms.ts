@@ -1,7 +1,9 @@
 /** Settings and coupons of the fake city. */
 
+import { LIMITS } from "../vehicles.ts";
 import type {
   Coupon,
+  DispatchTerms,
   Fees,
   Holidays,
   Policy,
@@ -20,6 +22,7 @@ export type Terms = {
   holidays: Holidays;
   settings: Settings;
   policy: Policy;
+  dispatch: DispatchTerms;
 };
 
 export const terms = (): Terms => ({
@@ -61,6 +64,7 @@ export const terms = (): Terms => ({
   },
   taxes: { included: true, classes: { standard: 210_000, food: 100_000 }, fees_class: "standard" },
   holidays: { holidays: ["2026-12-25", "2027-01-01", "2027-01-06"] },
+  dispatch: { refuse_without_courier: false, road_fees: false, ...LIMITS },
   policy: {
     late_cancel_ms: 1_200_000,
     no_courier_cancel_ms: 0,

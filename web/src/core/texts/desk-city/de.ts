@@ -5,6 +5,7 @@ export const de: Translation<typeof en> = {
   opening: "Einrichtung",
   zones: "Gebiete",
   fees: "Gebühren",
+  dispatch: "Lieferungen",
   policy: "Erstattungen und Trinkgeld",
   settings: "Zeiten und Lohn",
   taxes: "Steuern",

@@ -4,6 +4,7 @@ export const en = {
   opening: "Set-up",
   zones: "Zones",
   fees: "Fees",
+  dispatch: "Deliveries",
   policy: "Refunds and tips",
   settings: "Times and pay",
   taxes: "Taxes",

@@ -5,6 +5,7 @@ export const es: Translation<typeof en> = {
   opening: "Puesta en marcha",
   zones: "Zonas",
   fees: "Gastos",
+  dispatch: "Entregas",
   policy: "Reembolsos y propinas",
   settings: "Tiempos y pagos",
   taxes: "Impuestos",

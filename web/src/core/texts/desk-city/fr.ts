@@ -5,6 +5,7 @@ export const fr: Translation<typeof en> = {
   opening: "Mise en route",
   zones: "Zones",
   fees: "Frais",
+  dispatch: "Livraisons",
   policy: "Remboursements et pourboires",
   settings: "Délais et paie",
   taxes: "Taxes",

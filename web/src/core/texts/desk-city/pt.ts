@@ -5,6 +5,7 @@ export const pt: Translation<typeof en> = {
   opening: "Configuração",
   zones: "Zonas",
   fees: "Taxas",
+  dispatch: "Entregas",
   policy: "Reembolsos e gorjetas",
   settings: "Tempos e pagamentos",
   taxes: "Impostos",
