@@ -99,12 +99,20 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
 }
 
 fn reasons(why: &CourierReasons) -> String {
-    let head = facts(vec![
+    let mut head = facts(vec![
         ("state", name(&why.state)),
         ("courier", or_dash(why.courier_id)),
         ("reasons", why.note.clone().unwrap_or_else(|| format!("of the {}", name(&why.source)))),
         ("compared at", or_dash(why.at.map(local))),
+        ("portions", or_dash(why.size)),
     ]);
+    if !why.unfit.is_empty() {
+        let rows = why
+            .unfit
+            .iter()
+            .map(|it| [it.courier_id.to_string(), name(&it.vehicle), name(&it.reason)]);
+        head = head + "\n" + &table(["does not fit", "vehicle", "reason"], rows);
+    }
     if why.candidates.is_empty() {
         return head;
     }

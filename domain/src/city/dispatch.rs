@@ -35,7 +35,7 @@ pub struct DispatchTerms {
 }
 
 /// Load and range of a kind of vehicle. Distances are straight lines.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct VehicleLimits {
     /// Most orders at once.
     pub orders: u32,
@@ -48,7 +48,7 @@ pub struct VehicleLimits {
 }
 
 /// Reason why a delivery does not fit a courier.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Misfit {
     /// The order has more portions than the empty vehicle holds.

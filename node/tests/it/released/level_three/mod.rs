@@ -9,11 +9,13 @@ mod menus;
 mod money;
 mod owners;
 mod payments;
+mod vehicles;
 
 use super::scene::Scene;
 
 pub(super) fn tell(scene: &mut Scene<'_>) {
     menus::tell(scene);
+    vehicles::tell(scene);
     money::tell(scene);
     payments::tell(scene);
     owners::tell(scene);
