@@ -89,6 +89,14 @@ async fn accept_all(
     accepted
 }
 
+/// Lets all couriers try to take a delivery at the same time. Returns the number of successes.
+async fn take_at_once(world: &World, fleet: &[SimulatedCourier], order: OrderId) -> usize {
+    let path = format!("/v1/delivery/me/order/{order}/take");
+    let take = || send(Method::POST, &path, &json!({}));
+    let answers = fleet.iter().map(|courier| world.ask("take", &courier.person, take()));
+    join_all(answers).await.iter().flatten().count()
+}
+
 /// Checks in the feed that no delivery was assigned while another courier had it.
 async fn check_holders(world: &World) {
     let path = "/v1/events?after=0.0&limit=500&types=delivery.assigned,delivery.unassigned";
@@ -148,6 +156,9 @@ async fn kill_and_check(cluster: &mut Cluster, world: &Arc<World>, fleet: &[Simu
         (accept_all(world, fleet, &open).await > 0).then_some(())
     })
     .await;
+    for order in before.keys() {
+        assert!(take_at_once(world, fleet, *order).await <= 1, "two couriers have taken {order}");
+    }
     check_holders(world).await;
 }
 
