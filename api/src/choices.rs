@@ -17,6 +17,7 @@ use utoipa::{PartialSchema, ToSchema};
 /// Domain enums that do not provide a list of their own values, so this file has to list them.
 mod known {
     pub(super) use crate::plans::{ReasonSource, StopCommitment};
+    pub(super) use crate::shifts::{DemandBasis, ShiftState};
     pub(super) use domain::account::{CodePurpose, DebtSettlement, OperatorRole, StaffRole};
     pub(super) use domain::city::Misfit;
     pub(super) use domain::claim::ClaimKind;
@@ -188,6 +189,12 @@ choices! {
         as "unfulfilled";
     /// Sanction for a low quality score, such as a warning or a pause.
     QualityStep = all!(MeasureLevel: Warn Limit Pause Hide), as "pause";
+    /// Source of an expected number of orders: this hour in earlier `weeks` or on earlier `days`,
+    /// the `last_hour`, or `nothing`.
+    DemandBasis = all!(DemandBasis: Weeks Days LastHour Nothing), as "weeks";
+    /// State of a courier's shift. `absent`: announced, but has not come. `silent`: on shift
+    /// without a recent position, which counts only if the shift has an end.
+    ShiftState = all!(ShiftState: Absent Silent Working Coming Off), as "working";
     /// Why a webhook is off.
     WebhookOffReason = all!(OffReason: ByHand Failing Gone RightEnded), as "failing";
     /// Type of an event. `EventData` describes the data of each type.

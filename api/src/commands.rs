@@ -115,6 +115,7 @@ pub const COMMANDS: &[&str] = &[
     "set_company",
     "set_courier_online",
     "set_courier_rules",
+    "set_courier_shift",
     "set_favourite",
     "set_hours",
     "set_password",

@@ -42,6 +42,12 @@ pub struct Courier {
     pub rejection: Option<String>,
     /// Whether the courier is on shift.
     pub online: bool,
+    /// End of the courier's current shift; absent if none was announced.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shift_until: Option<Time>,
+    /// Next shift of the courier; absent if none was announced.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next_shift: Option<crate::shifts::NextShift>,
     /// Whether orders of a restaurant that the courier is going to are added without asking.
     #[serde(default)]
     pub auto_accept: bool,
@@ -71,6 +77,10 @@ pub struct OnlineRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<choices::Vehicle>)]
     pub vehicle: Option<Vehicle>,
+    /// Time at which the shift ends by itself, within the next 24 hours. If absent, the shift keeps
+    /// the end that it has or that was announced for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<Time>,
 }
 
 /// `POST /v1/delivery/{id}/positions`: at most 100 positions, oldest first.

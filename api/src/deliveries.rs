@@ -19,6 +19,12 @@ pub struct Assignments {
     pub courier_id: CourierId,
     /// Whether the courier is on shift.
     pub online: bool,
+    /// End of the courier's current shift; absent if none was announced.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shift_until: Option<Time>,
+    /// Next shift of the courier; absent if none was announced.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next_shift: Option<crate::shifts::NextShift>,
     /// Open offers.
     pub offers: Vec<Offer>,
     /// Current deliveries of the courier.

@@ -56,6 +56,7 @@ pub mod roles;
 pub mod search;
 #[cfg(feature = "server")]
 pub mod server;
+pub mod shifts;
 pub mod stock;
 pub mod strict_json;
 pub mod substitutions;

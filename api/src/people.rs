@@ -145,6 +145,12 @@ pub struct Archive {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Please send us your licence")]
     pub courier_rejection: Option<String>,
+    /// End of the courier's current shift; absent if none was announced.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shift_until: Option<Time>,
+    /// Next shift of the courier; absent if none was announced.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next_shift: Option<crate::shifts::NextShift>,
     /// Notification settings.
     pub notifications: Notifications,
     /// Devices with push notifications.

@@ -5,6 +5,7 @@ use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::listing::Listing;
 use crate::output::{Columns, Printer, name, or_dash, table};
+use crate::shifts::{self, ShiftOptions};
 use anyhow::ensure;
 use api::couriers::Courier;
 use api::plans::{CourierPlan, CourierRoute, PlanStop, Plans};
@@ -41,6 +42,14 @@ pub(crate) enum Command {
     },
     /// List the next stops of all couriers, including those that are only planned
     Plans,
+    /// Set until when a courier works, or announce their next shift
+    Shift(ShiftOptions),
+    /// Show the coming hours: orders expected, couriers needed, couriers there, and who works when
+    Hours {
+        /// Number of hours, 1 to 48
+        #[arg(long, default_value_t = 12)]
+        hours: u32,
+    },
     /// Show the way that the courier of an order took; the audit chain records who looked
     Trace {
         /// Order id, starting with ord_
@@ -77,6 +86,8 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
             Ok(Exit::Yes)
         }
         Command::Plans => plans(&city, global).await,
+        Command::Shift(options) => shifts::set(&city, options).await,
+        Command::Hours { hours } => shifts::hours(&city, global, hours).await,
         Command::Trace { order } => {
             let trail: Trail = city.get(&format!("/v1/admin/order/{order}/trail"), &[]).await?;
             let courier = or_dash(trail.courier_id);

@@ -49,6 +49,7 @@ mod restaurant;
 mod review;
 mod role;
 mod search;
+mod shifts;
 mod terms;
 mod webhook;
 mod word;

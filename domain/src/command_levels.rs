@@ -24,6 +24,7 @@ use crate::account::{AttemptCommand, OwnCommand};
 use crate::city::RestoreCommand;
 use crate::command::Command;
 use crate::deadline::{Deadline, Due};
+use crate::delivery::DispatchCommand;
 use crate::fraud::FraudCommand;
 use crate::joining::JoinCommand;
 use crate::key::KeyCommand;
@@ -55,17 +56,17 @@ since! {
     Command {
         ONE: FoundCity SignUp RotateSession CloseSession BanAccount UnbanAccount
             ApproveRestaurant SignUpCourier ApproveCourier
-            SetCourierOnline AcceptOrder RejectOrder StartOrder DelayOrder
+            AcceptOrder RejectOrder StartOrder DelayOrder
             ReadyOrder RecordGatewayAnswer RecordGatewayEvent
             MakePayout OfferDelivery TakeOffer DeclineOffer DropDelivery
             UnassignDelivery AdvanceDelivery FailDelivery RateOrder TrimFeed ClearDebt
             SetAvailability SetCapacity SetStock PutImage SeenOrder HandOverOrder
             NoShowOrder AnswerSubstitution MakeClaim AnswerClaim
             SettleClaim ReplyRating LogContact AttachProof DirectDelivery;
-        TWO: Operate Dispatch Tracking;
+        TWO: Operate Tracking;
         THREE: Company;
         [Own Attempt Access Hours Webhook Notice Moderation Fraud FireDeadline RaiseLevel Restore
-            RetryPayment TipOrder
+            RetryPayment TipOrder Dispatch SetCourierOnline
             OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder
             PutMenu EditMenu ProposeSubstitution CancelOrder RefundOrder]
     }
@@ -76,6 +77,7 @@ since! {
         THREE: RejectRestaurant ReapplyRestaurant RejectCourier ReapplyCourier Invite
             WithdrawInvitation AcceptInvitation ConfirmMenu;
     }
+    DispatchCommand { TWO: Offer Join Withdraw Swap Rules; THREE: Shift; }
     KeyCommand { ONE: Revoke; [Make] }
     RoleCommand { ONE: Grant Take; }
     RestoreCommand { TWO: Begin EraseAgain Open; THREE: ReplaceLostKey RecoverContact; }
@@ -90,6 +92,7 @@ since! {
             NoProgress MoneyStuck InboxGone Alert AttemptsGone BanEnds BanAftermath ReviewBy
             ScoreMoved MeasureEnds RoleEnds ErasureGoesOn TraceEnds;
         TWO: TrailEnds;
+        THREE: ShiftEnds;
     }
 }
 

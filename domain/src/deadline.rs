@@ -3,7 +3,7 @@
 
 use crate::fraud::TraceKey;
 use crate::ids::{
-    AccountId, ClaimId, DeliveryId, OrderId, PaymentId, QuoteId, RestaurantId, SessionId,
+    AccountId, ClaimId, CourierId, DeliveryId, OrderId, PaymentId, QuoteId, RestaurantId, SessionId,
 };
 use crate::moderation::BanSubject;
 use crate::order::AlertStep;
@@ -85,6 +85,8 @@ pub enum Due {
     TraceEnds(TraceKey),
     /// Deletes the trail of an order. Exists since feature level 2.
     TrailEnds(OrderId),
+    /// Ends a shift at its announced time, or joins it with the next. Exists since feature level 3.
+    ShiftEnds(CourierId),
 }
 
 impl Due {
@@ -115,6 +117,7 @@ impl Due {
             Self::BanEnds(subject) => subject.to_string(),
             Self::ScoreMoved(of) | Self::MeasureEnds(of) => of.to_string(),
             Self::SessionEnds(session_id) => session_id.to_string(),
+            Self::ShiftEnds(courier_id) => courier_id.to_string(),
             Self::RoleEnds(account_id) => account_id.to_string(),
             Self::ErasureGoesOn(account_id, _) => account_id.to_string(),
             Self::TraceEnds(TraceKey::Account(account_id)) => account_id.to_string(),

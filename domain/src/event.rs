@@ -136,6 +136,11 @@ events! {
     CourierWentOffline = "courier.went_offline" of courier_id with courier_id to [courier] {
         courier_id: CourierId
     }
+    /// The end of the current shift, or the next shift, has changed. This event exists since
+    /// feature level 3.
+    CourierShiftChanged = "courier.shift_changed" of courier_id with courier_id to [courier] {
+        courier_id: CourierId
+    }
     /// The courier's positions seem faked, so the courier gets no new offers. This event exists
     /// since feature level 2.
     CourierQuarantined = "courier.quarantined" of courier_id with courier_id to [] {

@@ -5,6 +5,7 @@ use crate::account::erase::continue_erasure;
 use crate::account::session::end_session;
 use crate::authority::require_system;
 use crate::claim::answer::decide_unanswered_claim;
+use crate::courier::shift::end_announced_shift;
 use crate::deadline::{Deadline, Due};
 use crate::delivery::answer::expire_offer;
 use crate::delivery::release::replace_silent_courier;
@@ -78,6 +79,7 @@ pub(crate) fn fire_deadline(
         Due::ReviewBy(order_id) => close_unreviewed_case(city, stamp, deadline, order_id),
         Due::ScoreMoved(of) => score_moved(city, stamp, deadline, of),
         Due::MeasureEnds(of) => end_measure(city, stamp, deadline, of),
+        Due::ShiftEnds(courier_id) => end_announced_shift(city, stamp, deadline, courier_id),
         Due::RoleEnds(account_id) => end_role(city, stamp, deadline, account_id),
         Due::ErasureGoesOn(account_id, done) => {
             continue_erasure(city, stamp, deadline, account_id, done)

@@ -123,6 +123,7 @@ names! {
         Withdraw "withdraw_offer";
         Swap "swap_deliveries";
         Rules "set_courier_rules";
+        Shift "set_courier_shift";
     }
     TrackingCommand {
         Arrive "record_arrival";

@@ -51,6 +51,7 @@ pub(crate) fn follow(
         histories: &parts.histories,
         menus: &parts.menus,
         names: &parts.names,
+        outlook: &parts.outlook,
         couriers: &parts.couriers,
         tracking,
         vault,
@@ -60,6 +61,7 @@ pub(crate) fn follow(
     let learner = Learner::of(&parts.eta, reader, &parts.reached, stop.clone());
     let keeper = TrackingKeeper::of(tracking, city, reader, vault, clock, metrics);
     let (pings, plans) = (parts.pings.clone(), parts.plans.clone());
+    spawn(tasks, Arc::clone(&parts.outlook).run(plans.clone(), clock.clone(), long_reads.clone()));
     spawn(tasks, announcer.run(stop.clone()));
     spawn(tasks, follower.run(long_reads.clone(), stop.clone()));
     spawn(tasks, learner.run(long_reads.clone()));

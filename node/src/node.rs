@@ -16,6 +16,7 @@ use node_derived::lists::kitchens::Kitchens;
 use node_derived::maps::CityMap;
 use node_derived::menu_indexer::MenuIndexer;
 use node_derived::names::Names;
+use node_derived::outlook::CityOutlook;
 use node_derived::plans::PlanBoard;
 use node_derived::recommendations::OrderHistories;
 use node_live::hub::LiveHub;
@@ -106,6 +107,7 @@ impl Node {
             about: settings::describe_city(&config, city.clone())?,
             tokens: settings::tokens(&config, &keys)?,
             names: Names::new(reader.clone(), vault.clone()),
+            outlook: Arc::new(CityOutlook::new(&reader, &kitchens, &stop)),
             histories: Arc::new(OrderHistories::new(reader.clone())),
             vault,
             contacts: Contacts::of(config.city.country()),

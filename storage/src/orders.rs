@@ -1,6 +1,7 @@
 //! Reads of orders through the index: the newest ones of a customer or restaurant, and searches by
 //! operators.
 
+use crate::column::Column;
 use crate::engine::Rows;
 use crate::error::Error;
 use crate::query::{CityView, ListPosition, OrderCursor, OrderPage, PAGE, corrupt_row, or_all};
@@ -83,6 +84,33 @@ impl OrderFilter {
 }
 
 impl CityView {
+    /// Returns time and id of up to `most` orders that were placed in a period, newest first. Reads
+    /// only keys.
+    ///
+    /// # Errors
+    /// The database could not be read.
+    pub fn order_ids(
+        &self,
+        placed: std::ops::Range<Timestamp>,
+        most: usize,
+    ) -> Result<Vec<(Timestamp, OrderId)>, Error> {
+        let mut found = Vec::new();
+        for list in OrderState::ALL.map(order::of_city) {
+            let newest = list.time_backwards(placed.end.plus_ms(-1));
+            for row in self.rows(Column::Index, newest, list.behind()).take(most) {
+                let (key, _) = row?;
+                let (at, id) = tail(&key).ok_or_else(|| corrupt_row(&key))?;
+                if at < placed.start {
+                    break;
+                }
+                found.push((at, OrderId(id)));
+            }
+        }
+        found.sort_unstable_by_key(|order| Reverse(*order));
+        found.truncate(most);
+        Ok(found)
+    }
+
     /// Returns matching orders, newest first, after the cursor `before`. Returns at most `limit`. A
     /// page can have fewer orders or none without being the last, if many orders had to be read.
     ///

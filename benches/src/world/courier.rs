@@ -103,7 +103,7 @@ pub async fn begin_shift(
     person: SimulatedPerson,
 ) -> Result<SimulatedCourier, RequestFailure> {
     let id = sign_up(world, &format!("ride-{number}"), &person).await?;
-    let request = OnlineRequest { online: true, vehicle: None };
+    let request = OnlineRequest { online: true, vehicle: None, until: None };
     let online = send(Method::PUT, &format!("/v1/delivery/{id}/online"), &request);
     world.ask("come online", &person, online).await?;
     let rules = CourierRulesRequest { auto_accept: true };

@@ -91,6 +91,7 @@ pub(crate) fn erase(
         let courier = Arc::unwrap_or_clone(courier);
         let (so_far, mut courier) = end_shift(city, changes, courier)?;
         changes = so_far;
+        courier.forget_next_shift(&mut changes);
         courier.approved = false;
         courier.decision = None;
         courier.revision = stamp.index;

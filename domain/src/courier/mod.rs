@@ -11,7 +11,7 @@ pub use answers::OfferAnswers;
 pub use approve::ApproveCourier;
 pub use online::SetCourierOnline;
 pub use rules::SetCourierRules;
-pub use shift::Shift;
+pub use shift::{SetCourierShift, Shift, ShiftChange};
 pub use sign_up::SignUpCourier;
 
 use crate::ids::{AccountId, CourierId, DeliveryId};

@@ -1,5 +1,6 @@
 //! Starts and ends the shifts of couriers.
 
+use super::shift::check_end;
 use super::{Courier, Vehicle};
 use crate::account::OperatorRole;
 use crate::authority::{is_courier, require_operator};
@@ -7,10 +8,12 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::fraud::{Trace, TraceKey};
 use crate::ids::{CourierId, DeviceMark};
+use crate::level::Level;
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::quality::MeasureLevel;
 use crate::rejection::Rejection;
+use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -24,6 +27,15 @@ pub struct SetCourierOnline {
     /// Device that the courier works with.
     #[serde(default)]
     pub device: Option<DeviceMark>,
+    /// End of the shift. `None` keeps the end that it has, or that was announced.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<Timestamp>,
+}
+
+impl SetCourierOnline {
+    pub(crate) fn since(&self) -> Level {
+        if self.until.is_some() { Level::THREE } else { Level::ONE }
+    }
 }
 
 pub(crate) fn set_courier_online(
@@ -32,14 +44,18 @@ pub(crate) fn set_courier_online(
     actor: &Actor,
     command: SetCourierOnline,
 ) -> Result<Outcome, Stop> {
-    let SetCourierOnline { courier_id, online, vehicle, device } = command;
+    let SetCourierOnline { courier_id, online, vehicle, device, until } = command;
     if !is_courier(city, actor, courier_id)? {
         require_operator(city, actor, OperatorRole::Operator)?;
     }
     let courier = city.courier(courier_id)?.ok_or(Rejection::CourierUnknown)?;
     let vehicle = vehicle.unwrap_or(courier.vehicle);
-    if courier.online == online && courier.vehicle == vehicle {
+    let keeps_end = until.is_none() || until == courier.shift_until;
+    if courier.online == online && courier.vehicle == vehicle && keeps_end {
         return Ok(Outcome::unchanged(courier.revision));
+    }
+    if let Some(until) = until {
+        check_end(until, online, stamp.at)?;
     }
     let mut courier = Arc::unwrap_or_clone(courier);
     let mut changes = Changes::new(stamp);
@@ -62,7 +78,6 @@ pub(crate) fn set_courier_online(
             let until = courier.measure.as_ref().and_then(|measure| measure.until);
             return Err(Rejection::CourierPaused { until }.into());
         }
-        courier.online = true;
         if let Some(key) = device.map(TraceKey::Device) {
             let mut trace = Trace::load(city, key)?;
             trace.link(courier.account_id, true, stamp.at);
@@ -70,6 +85,12 @@ pub(crate) fn set_courier_online(
         }
         changes.event(Event::CourierWentOnline { courier_id });
     }
+    courier.change_shift(&mut changes, |courier| {
+        if online && !courier.online {
+            courier.start_shift(stamp.at);
+        }
+        courier.shift_until = until.or(courier.shift_until);
+    });
     if !online {
         (changes, courier) = end_shift(city, changes, courier)?;
     }
@@ -90,7 +111,7 @@ pub(crate) fn end_shift(
         (changes, courier) = case.save_but_courier()?;
     }
     if courier.online {
-        courier.online = false;
+        courier.change_shift(&mut changes, |it| (it.online, it.shift_until) = (false, None));
         changes.event(Event::CourierWentOffline { courier_id: courier.id });
     }
     Ok((changes, courier))
@@ -114,6 +135,7 @@ pub(crate) fn take_all_deliveries(
         (changes, courier) = case.save_but_courier()?;
     }
     let (mut changes, mut courier) = end_shift(city, changes, courier)?;
+    courier.forget_next_shift(&mut changes);
     courier.revision = changes.stamp().index;
     changes.write(Write::Courier(Arc::new(courier)));
     Ok(changes)

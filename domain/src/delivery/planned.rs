@@ -10,6 +10,7 @@ use super::{Delivery, DeliveryState, DeliveryStatus};
 use crate::authority::require_system;
 use crate::courier::Courier;
 use crate::courier::rules::{SetCourierRules, set_courier_rules};
+use crate::courier::shift::{SetCourierShift, set_courier_shift};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -22,8 +23,8 @@ use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Commands that carry out the dispatcher's plan. Only the leader may send them, except `Rules`,
-/// which changes a courier's own settings.
+/// Commands that carry out the dispatcher's plan. Only the leader may send them, except `Rules` and
+/// `Shift`, which change a courier's own settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DispatchCommand {
     /// Offers a delivery to a courier, and stores the reasons.
@@ -38,6 +39,8 @@ pub enum DispatchCommand {
     Swap([DeliveryPairing; 2]),
     /// Changes what a courier accepts without being asked.
     Rules(SetCourierRules),
+    /// Changes the times of a courier's shifts.
+    Shift(SetCourierShift),
 }
 
 /// A delivery and a courier, with the versions that their records had when the plan was made.
@@ -64,6 +67,7 @@ impl DispatchCommand {
         match self {
             Self::Offer(planned) | Self::Join(planned) => planned.pairing.delivery_id.to_string(),
             Self::Withdraw(pairing) | Self::Swap([pairing, _]) => pairing.delivery_id.to_string(),
+            Self::Shift(shift) => shift.courier_id.to_string(),
             Self::Rules(rules) => rules.courier_id.to_string(),
         }
     }
@@ -75,7 +79,7 @@ pub(crate) fn apply_dispatch(
     actor: &Actor,
     command: DispatchCommand,
 ) -> Result<Outcome, Stop> {
-    if !matches!(command, DispatchCommand::Rules(_)) {
+    if !matches!(command, DispatchCommand::Rules(_) | DispatchCommand::Shift(_)) {
         require_system(actor)?;
     }
     match command {
@@ -83,6 +87,7 @@ pub(crate) fn apply_dispatch(
         DispatchCommand::Join(planned) => join(city, stamp, planned),
         DispatchCommand::Withdraw(pairing) => withdraw(city, stamp, pairing),
         DispatchCommand::Swap(sides) => swap(city, stamp, sides),
+        DispatchCommand::Shift(shift) => set_courier_shift(city, stamp, actor, shift),
         DispatchCommand::Rules(rules) => set_courier_rules(city, stamp, actor, rules),
     }
 }

@@ -106,6 +106,7 @@ impl Script {
                 let wish = SetCourierOnline {
                     courier_id,
                     online: words.verb == "online",
+                    until: None,
                     vehicle: words.choose(&[("car", Vehicle::Car), ("foot", Vehicle::Foot)]),
                     device: self.marks(words).device,
                 };
@@ -281,6 +282,7 @@ impl Script {
         let online = SetCourierOnline {
             courier_id,
             online: true,
+            until: None,
             vehicle: None,
             device: self.marks(words).device,
         };

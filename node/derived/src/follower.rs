@@ -10,6 +10,7 @@ use crate::lists::kitchens::Kitchens;
 use crate::lists::offers::Offers;
 use crate::menu_indexer::MenuIndexer;
 use crate::names::Names;
+use crate::outlook::CityOutlook;
 use crate::recommendations::OrderHistories;
 use domain::Event;
 use domain::account::Account;
@@ -53,6 +54,8 @@ pub struct Follower {
     changed: BTreeSet<RestaurantId>,
     /// Search index of people's names.
     names: Names,
+    /// Shifts of couriers, and the usual demand.
+    outlook: Arc<CityOutlook>,
     /// Positions of couriers. They are deleted when a courier goes offline.
     couriers: Arc<Couriers>,
     /// Follows the shifts and deliveries of couriers.
@@ -77,6 +80,7 @@ pub struct FollowerContext<'a> {
     pub histories: &'a Arc<OrderHistories>,
     pub menus: &'a MenuIndex,
     pub names: &'a Names,
+    pub outlook: &'a Arc<CityOutlook>,
     pub couriers: &'a Arc<Couriers>,
     pub tracking: &'a Tracking,
     pub vault: &'a Vault,
@@ -101,6 +105,7 @@ impl Follower {
             indexing: Arc::new(Indexing::new(indexer, Arc::clone(parts.kitchens))),
             changed: BTreeSet::new(),
             names: parts.names.clone(),
+            outlook: Arc::clone(parts.outlook),
             couriers: Arc::clone(parts.couriers),
             tracking: parts.tracking.clone(),
             vault: parts.vault.clone(),
@@ -221,6 +226,7 @@ impl Follower {
         self.eta.missed_events();
         self.histories.clear();
         self.tracking.missed_events();
+        self.outlook.rebuild(&view)?;
         // Must be complete before this node reports that it is ready.
         self.vault.people().settle(&view)?;
         self.reached(from);
@@ -243,6 +249,7 @@ impl Follower {
                 self.eta.note(&event.event);
                 self.histories.note(&event.event)?;
                 self.tracking.note(&event.event);
+                self.outlook.note(&event.event, event.at)?;
             }
             if !full {
                 self.reached(applied.max(cursor.index));
@@ -300,7 +307,11 @@ impl Follower {
                 self.person(*account_id, People::part_with)
             }
             Event::CourierWentOffline { courier_id } => {
-                self.couriers.forget(*courier_id);
+                // A courier who finishes a delivery after the shift must not seem silent.
+                if self.reader.view().courier(*courier_id)?.is_none_or(|it| it.carrying.is_empty())
+                {
+                    self.couriers.forget(*courier_id);
+                }
                 Ok(())
             }
             _ => Ok(()),

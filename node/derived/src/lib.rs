@@ -8,5 +8,6 @@ pub mod lists;
 pub mod maps;
 pub mod menu_indexer;
 pub mod names;
+pub mod outlook;
 pub mod plans;
 pub mod recommendations;

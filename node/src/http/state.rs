@@ -8,6 +8,7 @@ use node_derived::eta::Eta;
 use node_derived::lists::kitchens::Kitchens;
 use node_derived::maps::CityMap;
 use node_derived::names::Names;
+use node_derived::outlook::CityOutlook;
 use node_derived::plans::PlanBoard;
 use node_derived::recommendations::OrderHistories;
 use node_live::hub::LiveHub;
@@ -93,6 +94,7 @@ node_parts! {
     pub map: CityMap,
     pub roads: CityRoads,
     pub names: Names,
+    pub outlook: Arc<CityOutlook>,
     pub reached: watch::Receiver<u64>,
     pub pings: Pings,
     pub tracking: Tracking,

@@ -6,7 +6,7 @@ use crate::column::KeyKind;
 use crate::row::{KeyReader, RowKey};
 use domain::deadline::{Deadline, Due};
 use domain::ids::{
-    AccountId, ClaimId, DeliveryId, OrderId, PaymentId, QuoteId, RestaurantId, SessionId,
+    AccountId, ClaimId, CourierId, DeliveryId, OrderId, PaymentId, QuoteId, RestaurantId, SessionId,
 };
 use domain::order::AlertStep;
 use domain::sealed::Digest;
@@ -41,6 +41,7 @@ const ROLE_ENDS: u8 = 45;
 const ERASURE_GOES_ON: u8 = 46;
 const TRACE_ENDS: u8 = 47;
 const TRAIL_ENDS: u8 = 48;
+const SHIFT_ENDS: u8 = 60;
 
 /// Returns the key of a deadline in the queue.
 pub(crate) fn row(deadline: &Deadline) -> RowKey {
@@ -71,6 +72,7 @@ pub(crate) fn row(deadline: &Deadline) -> RowKey {
         Due::ReviewBy(id) => row.byte(REVIEW_BY).bytes(&id.0),
         Due::ScoreMoved(of) => quality::with_of(row.byte(SCORE_MOVED), of),
         Due::MeasureEnds(of) => quality::with_of(row.byte(MEASURE_ENDS), of),
+        Due::ShiftEnds(id) => row.byte(SHIFT_ENDS).bytes(&id.0),
         Due::RoleEnds(id) => row.byte(ROLE_ENDS).bytes(&id.0),
         Due::ErasureGoesOn(id, done) => row.byte(ERASURE_GOES_ON).bytes(&id.0).short(done),
         Due::TraceEnds(key) => trace::with_key(row.byte(TRACE_ENDS), key),
@@ -128,6 +130,7 @@ pub(crate) fn deadline_of(row: &[u8]) -> Option<Deadline> {
         REVIEW_BY => Due::ReviewBy(OrderId(parts.array()?)),
         SCORE_MOVED => Due::ScoreMoved(quality::of(&mut parts)?),
         MEASURE_ENDS => Due::MeasureEnds(quality::of(&mut parts)?),
+        SHIFT_ENDS => Due::ShiftEnds(CourierId(parts.array()?)),
         ROLE_ENDS => Due::RoleEnds(AccountId(parts.array()?)),
         ERASURE_GOES_ON => Due::ErasureGoesOn(AccountId(parts.array()?), parts.short()?),
         TRACE_ENDS => Due::TraceEnds(trace::key(&mut parts)?),
@@ -142,7 +145,7 @@ pub(crate) fn deadline_of(row: &[u8]) -> Option<Deadline> {
 mod tests {
     use super::*;
     use domain::fraud::TraceKey;
-    use domain::ids::{AddressMark, CardMark, CourierId, DeviceMark, DishId, OptionId};
+    use domain::ids::{AddressMark, CardMark, DeviceMark, DishId, OptionId};
     use domain::moderation::BanSubject;
     use domain::quality::QualitySubject;
     use domain::stock::StockTarget;
@@ -188,6 +191,7 @@ mod tests {
             Due::TraceEnds(TraceKey::Card(CardMark(id))),
             Due::TraceEnds(TraceKey::Address(AddressMark(id))),
             Due::TrailEnds(OrderId(id)),
+            Due::ShiftEnds(CourierId(id)),
         ];
         let mut text = String::new();
         for due in all {
@@ -233,6 +237,7 @@ mod tests {
             5080000000010203042f0307070707070707070707070707070707
             5080000000010203042f0407070707070707070707070707070707
             5080000000010203043007070707070707070707070707070707
+            5080000000010203043c07070707070707070707070707070707
         "#]]
         .assert_eq(&text);
     }

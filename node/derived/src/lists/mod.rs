@@ -1,6 +1,7 @@
 //! Restaurants in memory, prepared for lists and searches.
 
 pub mod cards;
+mod delivering;
 pub mod door;
 pub mod kitchens;
 pub(crate) mod offers;

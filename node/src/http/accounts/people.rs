@@ -236,6 +236,8 @@ impl ExportContext {
             account: profile::render_profile(vault, view, &account)?,
             signed_up_at: Time(account.created_at),
             ban,
+            shift_until: courier.as_ref().and_then(|it| it.shift_until).map(Time),
+            next_shift: courier.as_ref().and_then(|it| it.next_shift).map(Into::into),
             courier_rejection: courier.and_then(|it| rejection(vault, id, it.decision.as_ref())),
             notifications: notices::render_preferences(&preferences),
             devices: devices.collect(),

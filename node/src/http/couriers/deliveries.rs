@@ -69,6 +69,8 @@ pub(super) fn work_of(
     Ok(shape::Assignments {
         courier_id,
         online: courier.online,
+        shift_until: courier.shift_until.map(Time),
+        next_shift: courier.announced_shift(clock::now()).map(Into::into),
         offers: offers.into_iter().flatten().collect(),
         deliveries: deliveries.collect::<ApiResult<_>>()?,
         wait_at: plans.waiting_place(view, courier_id)?,

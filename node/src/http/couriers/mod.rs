@@ -8,6 +8,7 @@ mod fleet;
 mod nav;
 pub(crate) mod plans;
 pub(super) mod routes;
+mod shifts;
 mod steps;
 mod trails;
 mod vehicles;
@@ -115,9 +116,9 @@ pub(super) async fn online(
     log: Log,
     Json(body): Json<shape::OnlineRequest>,
 ) -> ApiResult<impl IntoResponse> {
-    let shape::OnlineRequest { online, vehicle } = body;
-    let device = device.mark(&vault, city);
-    let wish = SetCourierOnline { courier_id: courier.courier_id, online, vehicle, device };
+    let shape::OnlineRequest { online, vehicle, until } = body;
+    let (device, until) = (device.mark(&vault, city), until.map(|until| until.0));
+    let wish = SetCourierOnline { courier_id: courier.courier_id, online, vehicle, device, until };
     let done = log.propose(courier.caller.actor(), Command::SetCourierOnline(wish)).await?;
     Ok((done, axum::Json(Confirmation { index: done.index })))
 }

@@ -1,6 +1,8 @@
 //! Lists the routes for couriers, their deliveries and directions.
 
-use super::{batch, courier_socket, deliveries, doorstep, fleet, nav, plans, trails, vehicles};
+use super::{
+    batch, courier_socket, deliveries, doorstep, fleet, nav, plans, shifts, trails, vehicles,
+};
 use crate::http::couriers;
 use crate::http::request::body_limits::picture_body;
 use crate::http::route_macro::routes;
@@ -20,6 +22,8 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(couriers::signup))
             .routes(routes!(couriers::show))
             .routes(routes!(couriers::online))
+            .routes(routes!(shifts::put_end, shifts::drop_end))
+            .routes(routes!(shifts::put_next, shifts::drop_next))
             .routes(routes!(couriers::positions))
             .routes(routes!(plans::route))
             .routes(routes!(plans::rules))
@@ -32,6 +36,7 @@ pub(crate) fn all() -> SubjectRoutes {
         admin: OpenApiRouter::new()
             .routes(routes!(plans::why))
             .routes(routes!(plans::list))
+            .routes(routes!(shifts::coming_hours))
             .routes(routes!(trails::show)),
         ..SubjectRoutes::default()
     }

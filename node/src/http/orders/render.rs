@@ -441,6 +441,8 @@ pub(crate) fn courier(
         vehicle: courier.vehicle,
         approved: courier.approved,
         online: courier.online,
+        shift_until: courier.shift_until.map(Time),
+        next_shift: courier.announced_shift(at).map(Into::into),
         auto_accept: courier.auto_accept,
         quarantined: courier.quarantined,
         carrying: courier.carrying.iter().copied().collect(),

@@ -10,6 +10,7 @@ mod money;
 mod owners;
 mod payments;
 mod vehicles;
+mod shifts;
 
 use super::scene::Scene;
 
@@ -22,6 +23,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     company::tell(scene);
     contact::tell(scene);
     distances::tell(scene);
+    shifts::tell(scene);
     joining::tell(scene);
     keys::tell(scene);
 }
