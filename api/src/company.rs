@@ -152,7 +152,7 @@ pub struct OpeningStep {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ConfirmStepRequest {
-    /// `taxes` or `fees`.
+    /// `taxes`, `fees` or `availability`.
     #[schema(example = "taxes")]
     pub step: String,
 }

@@ -32,7 +32,7 @@ pub(crate) enum Command {
         /// File with plain text, in which an empty line starts a paragraph; - reads stdin
         file: PathBuf,
     },
-    /// Keep the default taxes or fees, and mark that step of the opening checklist as done
+    /// Keep the defaults at a step of the opening checklist, and mark it as done
     Confirm {
         /// Step of the checklist
         #[arg(value_parser = CONFIRMABLE_STEPS)]

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Steps that have defaults. Another one needs the open feature level.
-pub const CONFIRMABLE_STEPS: [&str; 2] = ["taxes", "fees"];
+pub const CONFIRMABLE_STEPS: [&str; 3] = ["taxes", "fees", "availability"];
 
 /// Steps of the opening checklist whose defaults operators have confirmed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -16,6 +16,7 @@ use axum::response::IntoResponse;
 use domain::city::CityTerms;
 use domain::company::{CompanyCommand, ConfirmOpeningStep, LegalPage};
 use domain::{Command, Level};
+use node_process::clock;
 use node_process::facts::TestSetting;
 use storage::CityView;
 
@@ -37,7 +38,7 @@ pub(super) async fn show(
     Ok((FdIndex(read.index), axum::Json(checklist(&parts, &read.view)?)))
 }
 
-/// Keep the default taxes or fees, and mark that step of the opening checklist as done
+/// Keep the defaults at a step of the opening checklist, and mark it as done
 #[utoipa::path(post, path = "/opening/confirm", tag = "admin", security(("bearer" = [])),
     request_body = ConfirmStepRequest,
     responses((status = 200, body = OpeningChecklist, description = "The checklist"),
@@ -58,6 +59,7 @@ pub(super) async fn confirm(
 fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
     let mut steps = company_steps(view)?;
     steps.extend(price_steps(view)?);
+    steps.push(availability_step(view)?);
     steps.extend(node_steps(parts));
     steps.extend([
         step("restaurant", has_restaurant(view)?, "approve a restaurant with a menu of its own"),
@@ -115,6 +117,17 @@ fn price_steps(view: &CityView) -> ApiResult<[OpeningStep; 2]> {
         let advice = format!("change the defaults, or run `fdctl company confirm {name}`");
         step(name, changed || confirmed.steps.contains(name), &advice)
     }))
+}
+
+/// The step is done once operators refuse deliveries without a courier, or have chosen not to.
+fn availability_step(view: &CityView) -> ApiResult<OpeningStep> {
+    let name = "availability";
+    let refuses =
+        view.terms()?.is_some_and(|it| it.dispatch.at(clock::now()).refuse_without_courier);
+    let accepts = view.confirmed_steps()?.is_some_and(|it| it.steps.contains(name));
+    let advice = "refuse deliveries without a courier in the desk, or accept them with \
+        `fdctl company confirm availability`";
+    Ok(step(name, refuses || accepts, advice))
 }
 
 fn node_steps(parts: &AppState) -> Vec<OpeningStep> {

@@ -45,6 +45,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
         (confirm("backup"), INVALID),
         (confirm("fees"), YES),
         (confirm("fees"), SAME),
+        (confirm("availability"), YES),
     ] {
         scene.send("op", command, expected);
     }
