@@ -10,10 +10,12 @@ use crate::field;
 use crate::fraud::CounterKind;
 use crate::ids::{AccountId, ClaimId, OrderId};
 use crate::image::ImageHash;
+use crate::level::Level;
 use crate::limits::{BASKET_LINES, CLAIM_PHOTOS, CLAIM_WITHIN_MS, LATE_MS, ORDER_CLAIMS};
 use crate::money::Money;
 use crate::order::case::OrderCase;
-use crate::order::{Order, OrderState, travel_ms};
+use crate::order::late::kitchen_delay_ms;
+use crate::order::{OrderState, travel_ms};
 use crate::outcome::{Outcome, Stop, Write, repeated};
 use crate::payment::PaymentStatus;
 use crate::pricing::Receipt;
@@ -192,8 +194,15 @@ fn arrived_at(case: &OrderCase) -> Option<Timestamp> {
     }
 }
 
-/// Whether the food was ready so late that the courier could not be on time.
-fn kitchen_was_late(order: &Order) -> bool {
+/// Whether the food was ready so late that the courier could not be on time. From feature level 3
+/// on, the kitchen must have caused half of the delay.
+fn kitchen_was_late(case: &OrderCase) -> bool {
+    let order = case.order();
+    if case.level() >= Level::THREE {
+        return case.delivery().zip(arrived_at(case)).is_some_and(|(delivery, came)| {
+            kitchen_delay_ms(order, delivery, came) * 2 >= came.ms_since(order.promised.to)
+        });
+    }
     let due = order.promised.to.plus_ms(-travel_ms(order.distance_m));
     order.ready_at.is_some_and(|ready_at| ready_at > due)
 }
@@ -225,7 +234,7 @@ impl OrderCase {
         let restaurant_id = self.order().restaurant_id;
         let restaurants = match kind {
             ClaimKind::Missing | ClaimKind::Wrong | ClaimKind::Quality | ClaimKind::Allergy => true,
-            ClaimKind::Late => kitchen_was_late(self.order()),
+            ClaimKind::Late => kitchen_was_late(self),
             ClaimKind::NeverCame => false,
         };
         let answer_by = self.at().plus_ms(self.rules().claim_answer_ms);

@@ -49,6 +49,10 @@ pub struct Courier {
     pub next_shift: Option<Shift>,
     /// Deliveries that the courier has accepted and not finished.
     pub carrying: BTreeSet<DeliveryId>,
+    /// Last time at which the courier ended a delivery while they had another. Set from feature
+    /// level 3 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub other_stop_at: Option<Timestamp>,
     /// The delivery that the courier is being offered.
     pub offered: Option<DeliveryId>,
     /// Sum of all star ratings.

@@ -55,6 +55,7 @@ pub(crate) fn sign_up_courier(
         shift_until: None,
         next_shift: None,
         carrying: BTreeSet::new(),
+        other_stop_at: None,
         offered: None,
         rating_sum: 0,
         rating_count: 0,

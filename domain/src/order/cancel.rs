@@ -139,7 +139,13 @@ pub(crate) fn cancel_order(
         | OrderStatus::NoShow => {}
     }
     let (order, delivery) = (case.order(), case.delivery());
-    let is_wish = side != CancellingParty::Kitchen && fault.is_none() && reason.is_customers();
+    let is_wish = match side {
+        // A kitchen need not keep overdue food that nobody fetches.
+        CancellingParty::Kitchen => order.status == OrderStatus::Ready,
+        CancellingParty::Customer | CancellingParty::Platform => {
+            fault.is_none() && reason.is_customers()
+        }
+    };
     let late = late_party(city, order, delivery, stamp.at, expected_at)?.filter(|_| is_wish);
     let fault = fault.or(late).unwrap_or(fault_of(side, reason));
     let situation = match late {

@@ -440,8 +440,11 @@ impl OrderCase {
     /// Removes the delivery from its courier's record. Returns the courier's id.
     pub(crate) fn free_courier(&mut self) -> Option<CourierId> {
         let delivery_id = self.delivery.as_ref()?.id;
+        let now = (self.level() >= Level::THREE).then(|| self.at());
         self.change_courier(|courier| {
-            courier.carrying.remove(&delivery_id);
+            if courier.carrying.remove(&delivery_id) && !courier.carrying.is_empty() {
+                courier.other_stop_at = now;
+            }
             if courier.offered == Some(delivery_id) {
                 courier.offered = None;
             }

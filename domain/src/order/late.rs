@@ -3,9 +3,10 @@
 use super::case::OrderCase;
 use super::{Fault, Order, OrderState, StepKind, travel_ms};
 use crate::city::Policy;
+use crate::courier::{Courier, Vehicle};
 use crate::delivery::{Delivery, DeliveryState, FailReason};
 use crate::level::Level;
-use crate::limits::APPROACH_MS;
+use crate::limits::{APPROACH_MS, DELAY_MS};
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 
@@ -28,7 +29,34 @@ pub fn late_party(
     let lacks_courier = delivery.is_some_and(|it| it.status.holder().is_none())
         && now.ms_since(order.promised.to) > policy.no_courier_cancel_ms;
     let is_free = lacks_courier || delay_ms >= policy.late_cancel_ms;
-    Ok(is_free.then(|| cause(order, delivery, stated)))
+    is_free.then(|| cause(city, order, delivery, now, delay_ms)).transpose()
+}
+
+impl Order {
+    /// Time after which [`late_party`] names somebody, if the delivery stays as it is. `None` if
+    /// that time will not come.
+    ///
+    /// # Errors
+    /// If the state cannot be read.
+    pub fn overdue_at(
+        &self,
+        city: &impl View,
+        delivery: &Delivery,
+        now: Timestamp,
+    ) -> Result<Option<Timestamp>, Unreadable> {
+        if stated_arrival(self, Some(delivery), now).is_none() || !has_policy(city, self)? {
+            return Ok(None);
+        }
+        let policy = Policy::at(city, now)?;
+        Ok(Some(self.promised.to.plus_ms(match delivery.status.holder() {
+            Some(_) => policy.late_cancel_ms,
+            None => policy.late_cancel_ms.min(policy.no_courier_cancel_ms),
+        })))
+    }
+}
+
+fn has_policy(city: &impl View, order: &Order) -> Result<bool, Unreadable> {
+    Ok(order.promised.to > Timestamp::default() && Level::of(city)? >= Level::THREE)
 }
 
 /// The city's policy. `None` if the order keeps its promise, or the city has no such rule yet.
@@ -38,8 +66,7 @@ fn policy_if_late(
     now: Timestamp,
     delay_ms: i64,
 ) -> Result<Option<Policy>, Unreadable> {
-    let is_late = delay_ms > 0 && order.promised.to > Timestamp::default();
-    (is_late && Level::of(city)? >= Level::THREE).then(|| Policy::at(city, now)).transpose()
+    (delay_ms > 0 && has_policy(city, order)?).then(|| Policy::at(city, now)).transpose()
 }
 
 /// Arrival by the kitchen's time and the usual ride. `None` before the kitchen has accepted, and
@@ -67,29 +94,99 @@ fn stated_arrival(order: &Order, delivery: Option<&Delivery>, now: Timestamp) ->
     }
 }
 
-/// The restaurant or else the courier, if they caused at least half of the delay until `arrival`.
+/// The restaurant or else the courier, if they have caused at least half of `delay_ms` until `now`.
 /// Otherwise the platform, which has promised too much or found a courier too late.
-fn cause(order: &Order, delivery: Option<&Delivery>, arrival: Timestamp) -> Fault {
-    let Some(delivery) = delivery else { return Fault::Restaurant };
-    let delay_ms = arrival.ms_since(order.promised.to);
-    if delay_ms <= 0 {
-        return Fault::Platform;
+fn cause(
+    city: &impl View,
+    order: &Order,
+    delivery: Option<&Delivery>,
+    now: Timestamp,
+    delay_ms: i64,
+) -> Result<Fault, Unreadable> {
+    let Some(delivery) = delivery else { return Ok(Fault::Restaurant) };
+    if kitchen_delay_ms(order, delivery, now) * 2 >= delay_ms {
+        return Ok(Fault::Restaurant);
     }
-    let way_ms = travel_ms(order.distance_m);
-    let ready_at = order.ready_at.unwrap_or(arrival);
-    let assigned_at = delivery.status.holder().and(order.moment_of(DeliveryState::Assigned));
-    // Many kitchens report food only when a courier comes, so without one their named time counts.
-    let is_cooking = matches!(order.status.state(), OrderState::Accepted | OrderState::Preparing);
-    let kitchen_ms = ready_at.plus_ms(way_ms).ms_since(order.promised.to);
-    let could_be_there = |at: Timestamp| at.plus_ms(APPROACH_MS + way_ms) <= arrival;
-    let is_awaited =
-        assigned_at.is_some_and(|at| delivery.at_store_at.is_some() || could_be_there(at));
-    if (is_cooking && is_awaited) || kitchen_ms * 2 >= delay_ms {
-        return Fault::Restaurant;
+    let courier = delivery.status.holder().map(|id| city.courier(id)).transpose()?.flatten();
+    let courier_ms = courier.and_then(|it| courier_delay_ms(order, delivery, &it, now));
+    Ok(if courier_ms.unwrap_or(0) * 2 >= delay_ms { Fault::Courier } else { Fault::Platform })
+}
+
+fn is_cooking(order: &Order) -> bool {
+    matches!(order.status.state(), OrderState::Accepted | OrderState::Preparing)
+}
+
+/// Time at which the courier reached the kitchen, or has to. `None` without a courier.
+fn at_kitchen(order: &Order, delivery: &Delivery) -> Option<Timestamp> {
+    let assigned_at = delivery.status.holder().and(order.moment_of(DeliveryState::Assigned))?;
+    let known = delivery.at_store_at.or(delivery.no_progress_at);
+    Some(known.unwrap_or(assigned_at.plus_ms(APPROACH_MS)))
+}
+
+/// Part of the delay that the kitchen has announced, or for which a courier has waited. Many
+/// kitchens report food only when a courier comes, so a late report alone does not count.
+pub(crate) fn kitchen_delay_ms(order: &Order, delivery: &Delivery, now: Timestamp) -> i64 {
+    let Some(reported) = order.ready_at else { return 0 };
+    let named = order.first_ready_at.filter(|_| order.delays == 0).unwrap_or(reported);
+    let named = named.min(reported);
+    let needed = order.promised.to.plus_ms(-travel_ms(order.distance_m));
+    let ready = if is_cooking(order) { now } else { reported };
+    let due = named.max(needed).max(postponed_until(order).unwrap_or(named));
+    let waited_ms = at_kitchen(order, delivery).map_or(0, |came| ready.ms_since(came.max(due)));
+    named.ms_since(needed).max(0) + waited_ms.max(0)
+}
+
+/// Time by which a kitchen must be ready that has not started for lack of a courier. `None` if it
+/// had started, or if a courier was found before the time that it named.
+pub(crate) fn postponed_until(order: &Order) -> Option<Timestamp> {
+    let first = |what| order.timeline.iter().find(|step| step.what == what).map(|step| step.at);
+    let named = order.first_ready_at.filter(|_| order.delays == 0)?;
+    let found = first(StepKind::Delivery(DeliveryState::Assigned)).filter(|at| *at > named)?;
+    let cooking_ms = named.ms_since(first(StepKind::Order(OrderState::Accepted))?);
+    let has_waited = first(StepKind::Order(OrderState::Preparing)).is_none_or(|at| at >= found);
+    has_waited.then(|| found.plus_ms(cooking_ms.min(DELAY_MS)))
+}
+
+/// Time that the courier has lost since they could leave the kitchen. `None` if they could not.
+fn courier_delay_ms(
+    order: &Order,
+    delivery: &Delivery,
+    courier: &Courier,
+    now: Timestamp,
+) -> Option<i64> {
+    let left = order.moment_of(DeliveryState::PickedUp);
+    let came = delivery.at_store_at.or(left).or(at_kitchen(order, delivery))?;
+    let could_leave = came.max(order.ready_at.filter(|_| !is_cooking(order))?);
+    let arrival = left.unwrap_or(now).plus_ms(ride_ms(order, courier.vehicle)).max(now);
+    Some(arrival.ms_since(due_at_door(order, delivery, courier, could_leave)?))
+}
+
+/// Time at which a courier who leaves the kitchen at `start` can be at the door, with their vehicle
+/// and after their other stops. `None` while they have other deliveries, which may come first.
+pub(crate) fn due_at_door(
+    order: &Order,
+    delivery: &Delivery,
+    courier: &Courier,
+    start: Timestamp,
+) -> Option<Timestamp> {
+    if courier.carrying.iter().any(|id| *id != delivery.id) {
+        return None;
     }
-    let could_leave = assigned_at.map(|at| at.plus_ms(APPROACH_MS).max(ready_at));
-    let courier_ms = could_leave.map_or(0, |at| arrival.ms_since(at) - way_ms);
-    if courier_ms * 2 >= delay_ms { Fault::Courier } else { Fault::Platform }
+    let start = start.max(delivery.assigned_at.unwrap_or(start));
+    // The other door may lie in the opposite direction, so the way there counts twice.
+    let detour_ms = courier.other_stop_at.map_or(0, |at| at.ms_since(start).max(0) * 2);
+    Some(start.plus_ms(detour_ms + ride_ms(order, courier.vehicle)))
+}
+
+/// Usual time from the kitchen to the door with this vehicle.
+fn ride_ms(order: &Order, vehicle: Vehicle) -> i64 {
+    let percent = match vehicle {
+        Vehicle::Foot => 400,
+        Vehicle::Bicycle => 125,
+        Vehicle::Scooter | Vehicle::Car => 100,
+    };
+    let stops_ms = travel_ms(0);
+    stops_ms + (order.ride_ms() - stops_ms) * percent / 100
 }
 
 impl OrderCase {
@@ -104,6 +201,7 @@ impl OrderCase {
         };
         let delay_ms = came.ms_since(order.promised.to);
         let policy = policy_if_late(city, order, self.at(), delay_ms)?;
-        Ok(policy.filter(|it| delay_ms >= it.late_cancel_ms).map(|_| cause(order, delivery, came)))
+        let is_free = policy.is_some_and(|it| delay_ms >= it.late_cancel_ms);
+        is_free.then(|| cause(city, order, delivery, came, delay_ms)).transpose()
     }
 }

@@ -5,8 +5,10 @@ use crate::claim::ClaimKind;
 use crate::deadline::{Deadline, Due};
 use crate::delivery::DeliveryState;
 use crate::ids::CourierId;
+use crate::level::Level;
 use crate::limits::{QUALITY_LATE_MS, QUALITY_WAIT_MS};
 use crate::order::case::OrderCase;
+use crate::order::late::{due_at_door, postponed_until};
 use crate::order::{Fault, OrderState, Situation};
 use crate::outcome::{Changes, Write};
 use crate::rating::Tally;
@@ -261,6 +263,7 @@ impl OrderCase {
         // The kitchen may report late, but food that was picked up was ready.
         let left = order.moment_of(DeliveryState::PickedUp);
         let ready = left.map_or(ready, |left| ready.min(left));
+        let said = postponed_until(order).filter(|_| self.level() >= Level::THREE).unwrap_or(said);
         ready.ms_since(said.max(came)) > QUALITY_WAIT_MS
     }
 
@@ -286,7 +289,12 @@ impl OrderCase {
             return false;
         };
         let came = self.moment();
-        came.ms_since(order.promised.to) > QUALITY_LATE_MS
-            && came.ms_since(left) > order.ride_ms() + QUALITY_LATE_MS
+        let due = if self.level() >= Level::THREE {
+            let both = self.delivery().zip(self.courier());
+            both.and_then(|(delivery, courier)| due_at_door(order, delivery, courier, left))
+        } else {
+            Some(left.plus_ms(order.ride_ms()))
+        };
+        due.is_some_and(|due| came.ms_since(due.max(order.promised.to)) > QUALITY_LATE_MS)
     }
 }

@@ -3,6 +3,7 @@
 use crate::level::Level;
 use crate::order::Fault;
 use crate::order::Fault::{Courier, Customer, Platform, Restaurant};
+use crate::quality::Flaw;
 use crate::script::Script;
 
 /// Runs the steps of a cash order, which is promised by 12:33, or for pickup by 12:25. Returns the
@@ -76,4 +77,55 @@ fn cancelling_is_free_from_the_limit_on_at_the_cost_of_the_late_party() {
 fn late_kitchen_pays_the_courier_who_has_its_food() {
     let steps = format!("{TAKEN}; 12:50 ready o1 by r1; 12:50 pick_up o1 by carl; 12:51 cancel o1");
     assert_eq!(end(Level::THREE, "", &steps), (Some(Restaurant), "r1 +372, carl -372".to_owned()));
+}
+
+/// A courier is found only after the promised time.
+const FOUND_LATE: &str = "12:44 offer o1 to carl; 12:44 take o1 by carl; 12:48 at_store o1 by carl";
+
+#[test]
+fn kitchen_does_not_pay_for_the_wait_for_a_courier() {
+    let found = &*format!("{COOKS}; {FOUND_LATE}");
+    for (before, last, fault) in [
+        (found, "12:49 cancel o1", Platform),
+        (found, "12:49 ready o1 by r1; 12:50 cancel o1", Platform),
+        (found, "13:15 cancel o1", Restaurant),
+        (FOUND_LATE, "12:48 start o1 by r1; 13:15 cancel o1", Platform),
+        (COOKS, "12:02 delay o1 by r1 ready 12:28; 12:03 cancel o1 expected 13:10", Platform),
+        (READY, "12:30 cancel o1 by r1", Restaurant),
+        (READY, "12:34 cancel o1 by r1", Platform),
+    ] {
+        let steps = format!("{before}; {last}");
+        assert_eq!(end(Level::THREE, "", &steps).0, Some(fault), "{steps}");
+    }
+}
+
+#[test]
+fn scores_allow_for_vehicle_other_stops_and_the_wait_for_a_courier() {
+    let alone = format!("{TAKEN}; {READY}; 12:25 pick_up o1 by carl");
+    let walks = format!("12:00 online carl foot; {alone}");
+    let second = format!(
+        "12:00 place o2 at r1 by bob cash: 1 ramen; 12:00 accept o2 by r1; 12:00 ready o2 by r1; \
+        12:00 offer o2 to carl; 12:00 take o2 by carl; {alone}; 12:25 pick_up o2 by carl; \
+        12:37 deliver o2 by carl"
+    );
+    let postponed = format!("{FOUND_LATE}; 12:59 ready o1 by r1; 12:59 pick_up o1 by carl");
+    let slow = format!("{COOKS}; {postponed}");
+    for (before, at, flaw) in [
+        (&alone, "12:50", Some(Flaw::CourierLate)),
+        (&walks, "12:50", None),
+        (&walks, "13:10", Some(Flaw::CourierLate)),
+        (&second, "12:55", None),
+        (&second, "13:20", Some(Flaw::CourierLate)),
+        (&postponed, "13:08", None),
+        (&slow, "13:08", Some(Flaw::KitchenLate)),
+    ] {
+        let mut script = Script::of_level(Level::THREE);
+        script
+            .run("11:00 open r1\n11:00 courier carl\n12:00 place o1 at r1 by alice cash: 1 ramen");
+        let steps = format!("12:00 accept o1 by r1; {before}; {at} deliver o1 by carl");
+        let told = script.run(&steps.replace("; ", "\n"));
+        assert!(!told.contains(" no  "), "{told}");
+        let flaws = script.city.orders.values().flat_map(|order| order.flaws.iter().copied());
+        assert_eq!(Vec::from_iter(flaws), Vec::from_iter(flaw), "{steps}");
+    }
 }

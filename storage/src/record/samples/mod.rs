@@ -167,6 +167,7 @@ pub(crate) fn courier() -> Courier {
         online: true,
         shift_until: None,
         next_shift: None,
+        other_stop_at: None,
         carrying: [DeliveryId(id(b'd'))].into(),
         offered: Some(DeliveryId(id(b'e'))),
         rating_sum: 9,
