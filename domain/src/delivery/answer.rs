@@ -1,6 +1,7 @@
-//! Lets couriers accept and decline offers. An offer that is not answered counts as declined.
+//! Lets couriers accept and decline offers. Ends those that nobody answers.
 
-use super::DeliveryStatus;
+use super::take::{TakeDelivery, take_delivery};
+use super::{DeliveryStatus, PassReason};
 use crate::authority::require_courier;
 use crate::courier::Courier;
 use crate::deadline::{Deadline, Due};
@@ -15,7 +16,8 @@ use crate::rejection::Rejection;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 
-/// Accepts the courier's open offer for this order. Repeating it changes nothing.
+/// Accepts the courier's open offer for this order. Repeating it changes nothing. From feature
+/// level 3 on, an expired offer can be accepted until the next one is made.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TakeOffer {
     pub courier_id: CourierId,
@@ -45,9 +47,13 @@ pub(crate) fn take_offer(
     let delivery = case.delivery().ok_or(Rejection::OrderUnknown)?;
     let delivery_id = delivery.id;
     let current = fence.is_none_or(|fence| fence == delivery.fence);
+    if current && delivery.was_just_missed_by(courier_id) {
+        return take_delivery(city, stamp, actor, TakeDelivery { courier_id, order_id });
+    }
+    let may_be_late = stamp.level >= Level::THREE;
     match delivery.status {
         DeliveryStatus::Offering { courier_id: asked, expires_at, .. }
-            if asked == courier_id && current && stamp.at < expires_at => {}
+            if asked == courier_id && current && (may_be_late || stamp.at < expires_at) => {}
         DeliveryStatus::Offering { .. } | DeliveryStatus::Assigned { .. }
             if is_planted(Mutant::DoubleAssignment) => {}
         // The courier has accepted it already.
@@ -81,12 +87,8 @@ pub(crate) fn take_offer(
     }
     case.count_answer(true);
     case.close_offer();
-    case.change_courier(|courier| {
-        courier.carrying.insert(delivery_id);
-    });
-    case.search_until(None);
+    case.end_search_with(courier_id);
     let fence = case.delivery().map_or(0, |delivery| delivery.fence);
-    case.move_delivery(DeliveryStatus::Assigned { courier_id });
     case.event(Event::DeliveryAssigned { delivery_id, order_id, courier_id, fence });
     Ok(case.yes())
 }
@@ -105,9 +107,14 @@ pub(crate) fn decline_offer(
     let current = fence.is_none_or(|fence| fence == delivery.fence);
     let asked = matches!(delivery.status,
         DeliveryStatus::Offering { courier_id: asked, .. } if asked == courier_id);
+    if current && delivery.was_just_missed_by(courier_id) {
+        case.note_pass(courier_id, PassReason::Declined, false);
+        return Ok(case.yes());
+    }
     if !asked || !current {
+        let has_it = stamp.level >= Level::THREE && delivery.status.holder() == Some(courier_id);
         // A repeated refusal is accepted, whatever has happened to the delivery since.
-        return Err(if delivery.declined_by.contains(&courier_id) {
+        return Err(if delivery.was_passed_by(courier_id) && !has_it {
             Stop::Repeated(delivery.revision)
         } else {
             Rejection::OfferClosed.into()
@@ -115,14 +122,12 @@ pub(crate) fn decline_offer(
     }
     case.count_answer(false);
     case.close_offer();
-    case.change_delivery(|delivery| {
-        delivery.declined_by.insert(courier_id);
-    });
+    case.note_pass(courier_id, PassReason::Declined, false);
     case.event(Event::OfferDeclined { delivery_id, order_id, courier_id });
     Ok(case.yes())
 }
 
-/// Ends an unanswered offer as declined, so that the same courier is not asked again and again.
+/// Ends an unanswered offer, so that the next courier is asked.
 pub(crate) fn expire_offer(
     city: &impl View,
     stamp: &Stamp,
@@ -155,17 +160,18 @@ pub(crate) fn expire_offer(
     let mut case = OrderCase::load(city, stamp, order_id)?.ok_or(Rejection::NotDue)?;
     case.count_answer(false);
     case.close_offer();
-    case.change_delivery(|delivery| {
-        delivery.declined_by.insert(courier_id);
-    });
+    case.note_pass(courier_id, PassReason::Missed, false);
     case.event(Event::OfferExpired { delivery_id, order_id, courier_id });
     Ok(case.yes())
 }
 
 impl OrderCase {
-    /// Counts the answer of the courier who is being asked.
+    /// Counts the answer of the courier who is being asked. Only their first refusal of a delivery
+    /// counts.
     fn count_answer(&mut self, accepted: bool) {
-        if self.level() >= Level::TWO {
+        let asked = self.delivery().zip(self.courier());
+        let again = asked.is_some_and(|(delivery, courier)| delivery.pass_of(courier.id).is_some());
+        if self.level() >= Level::TWO && (accepted || !again) {
             self.change_courier(|courier| courier.answers.count(accepted));
         }
     }

@@ -13,6 +13,7 @@ pub(crate) mod planned;
 pub(crate) mod proof;
 pub(crate) mod release;
 pub(crate) mod search;
+pub(crate) mod take;
 
 pub use advance::{AdvanceDelivery, Progress};
 pub use answer::{DeclineOffer, TakeOffer};
@@ -26,7 +27,8 @@ pub use offer::OfferDelivery;
 pub use pass::{Pass, PassReason};
 pub use planned::{DeliveryPairing, DispatchCommand, PlannedDelivery};
 pub use proof::{AttachProof, Proof, ProofNeeded, StoredProof};
-pub use release::{DropDelivery, UnassignDelivery};
+pub use release::{DropDelivery, ReleaseCourier, UnassignDelivery};
+pub use take::TakeDelivery;
 
 use crate::ids::{AccountId, CourierId, DeliveryId, OfferId, OrderId, RestaurantId};
 use crate::position::Position;

@@ -63,7 +63,7 @@ pub(crate) fn offer_delivery(
         | DeliveryStatus::Cancelled
         | DeliveryStatus::Lost { .. } => false,
     };
-    let declined = !insists && delivery.declined_by.contains(&courier_id);
+    let declined = !insists && !delivery.may_ask(courier_id, stamp.at);
     if !free || !may_be_asked(&courier) || declined {
         return Err(Rejection::NotOfferable.into());
     }
@@ -82,6 +82,7 @@ impl OrderCase {
         let (delivery_id, order_id, fence) = (delivery.id, delivery.order_id, delivery.fence + 1);
         let (courier_id, expires_at) = (courier.id, self.offer_expiry());
         let offer_id = OfferId::of(delivery_id, fence);
+        self.turn_to(courier_id);
         self.replace_courier(courier);
         self.change_courier(|courier| courier.offered = Some(delivery_id));
         self.change_delivery(|delivery| delivery.fence = fence);

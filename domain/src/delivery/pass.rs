@@ -3,9 +3,15 @@
 //! Couriers are asked in turns. Those who missed an offer wait until nobody has been asked for a
 //! while, so everybody else who can take the delivery comes first.
 
-use super::{Delivery, DeliveryStatus};
+use super::{Delivery, DeliveryPairing, DeliveryStatus};
+use crate::entry::Stamp;
 use crate::ids::CourierId;
+use crate::level::Level;
+use crate::order::case::OrderCase;
+use crate::outcome::{Outcome, Stop};
+use crate::rejection::Rejection;
 use crate::time::{MINUTE_MS, SECOND_MS, Timestamp};
+use crate::view::View;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -17,6 +23,10 @@ const REFUSED_MS: i64 = 3 * MINUTE_MS;
 const LONGEST_PAUSE_MS: i64 = 10 * MINUTE_MS;
 /// Pause after a courier was freed from a late kitchen, in which they are offered other food.
 const KITCHEN_LATE_MS: i64 = MINUTE_MS;
+/// Most passes that a delivery remembers.
+const PASSES: usize = 64;
+/// Number of offers of a delivery after which repeating a missed one causes no notification.
+const NOTIFIED_OFFERS: u32 = 3;
 
 /// Occasion on which a courier did not take a delivery, or did not keep it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -85,4 +95,72 @@ impl Delivery {
         };
         Some(pass.at.plus_ms(pause_ms).max(self.passes.last()?.at.plus_ms(NEXT_TURN_MS)))
     }
+
+    /// Returns whether the courier has ever missed, declined or lost the delivery.
+    pub fn was_passed_by(&self, courier_id: CourierId) -> bool {
+        self.declined_by.contains(&courier_id) || self.pass_of(courier_id).is_some()
+    }
+
+    /// Returns whether an offer needs no notification: the courier keeps missing it, or took the
+    /// delivery without being asked.
+    pub(crate) fn is_quiet_offer(&self, to: CourierId, fence: u32, expires_at: Timestamp) -> bool {
+        let missed = self.pass_of(to).is_some_and(|pass| pass.reason == PassReason::Missed);
+        missed && fence > NOTIFIED_OFFERS || self.assigned_at == Some(expires_at)
+    }
+}
+
+impl OrderCase {
+    /// Records that a courier did not take or keep the delivery under its current fencing number.
+    pub(super) fn note_pass(&mut self, courier_id: CourierId, reason: PassReason, marked: bool) {
+        use PassReason::{Declined, GaveBack, NoProgress};
+        let (at, level) = (self.at(), self.level());
+        self.change_delivery(|delivery| {
+            delivery.declined_by.insert(courier_id);
+            if level < Level::THREE {
+                return;
+            }
+            let before = delivery.pass_of(courier_id).copied();
+            let refuses = matches!(reason, Declined | GaveBack | NoProgress);
+            let refusals = before.map_or(0, |pass| pass.refusals) + u32::from(refuses);
+            let marked = marked || before.is_some_and(|pass| pass.marked);
+            let fence = delivery.fence;
+            delivery.passes.retain(|pass| pass.courier_id != courier_id);
+            delivery.passes.push(Pass { courier_id, reason, at, fence, refusals, marked });
+            if delivery.passes.len() > PASSES {
+                let oldest = delivery.passes.remove(0);
+                delivery.declined_by.remove(&oldest.courier_id);
+            }
+        });
+    }
+
+    /// Prepares the unassigned delivery for an offer to this courier. Asking somebody again begins
+    /// a new turn for all whose pause has ended.
+    pub(super) fn turn_to(&mut self, courier_id: CourierId) {
+        let (now, level) = (self.at(), self.level());
+        self.change_delivery(|delivery| {
+            if level >= Level::THREE && delivery.declined_by.remove(&courier_id) {
+                delivery.declined_by = delivery.barred(now);
+            }
+        });
+    }
+}
+
+pub(super) fn ask_again(
+    city: &impl View,
+    stamp: &Stamp,
+    pairing: DeliveryPairing,
+) -> Result<Outcome, Stop> {
+    let (delivery, courier) = pairing.load(city)?;
+    if !delivery.declined_by.contains(&courier.id) {
+        return Ok(Outcome::unchanged(delivery.revision));
+    }
+    if !pairing.is_current(&delivery, &courier) {
+        return Err(Rejection::NotDue.into());
+    }
+    let mut case =
+        OrderCase::load(city, stamp, delivery.order_id)?.ok_or(Rejection::DeliveryUnknown)?;
+    case.change_delivery(|delivery| {
+        delivery.declined_by.remove(&courier.id);
+    });
+    Ok(case.yes())
 }

@@ -6,6 +6,10 @@
 
 use super::choice::{CONSIDERED_COURIERS, ChoiceKind, ConsideredCourier, CourierChoice};
 use super::offer::{is_offered_so, may_be_asked};
+use super::pass::ask_again;
+use super::release::{ReleaseCourier, extend_deadline, release_courier};
+use super::search::report_nobody_left;
+use super::take::{TakeDelivery, take_delivery};
 use super::{Delivery, DeliveryState, DeliveryStatus};
 use crate::authority::require_system;
 use crate::courier::Courier;
@@ -14,7 +18,7 @@ use crate::courier::shift::{SetCourierShift, set_courier_shift};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
-use crate::ids::{CourierId, DeliveryId, RestaurantId};
+use crate::ids::{CourierId, DeliveryId, OrderId, RestaurantId};
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
@@ -23,8 +27,8 @@ use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Commands that carry out the dispatcher's plan. Only the leader may send them, except `Rules` and
-/// `Shift`, which change a courier's own settings.
+/// Commands that carry out the dispatcher's plan. Only the leader may send them, except those
+/// with which couriers choose their own work.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DispatchCommand {
     /// Offers a delivery to a courier, and stores the reasons.
@@ -41,6 +45,16 @@ pub enum DispatchCommand {
     Rules(SetCourierRules),
     /// Changes the times of a courier's shifts.
     Shift(SetCourierShift),
+    /// Assigns a waiting delivery to the courier who sends the command.
+    Take(TakeDelivery),
+    /// Takes a delivery from its courier before the pick-up.
+    Release(ReleaseCourier),
+    /// Gives a courier who is on the way more time to reach the restaurant.
+    Extend(DeliveryPairing),
+    /// Ends the pause of a courier who has passed on a delivery.
+    AskAgain(DeliveryPairing),
+    /// Alerts operators that nobody is left to ask for the delivery of this order.
+    ReportMissing(OrderId),
 }
 
 /// A delivery and a courier, with the versions that their records had when the plan was made.
@@ -68,6 +82,11 @@ impl DispatchCommand {
             Self::Offer(planned) | Self::Join(planned) => planned.pairing.delivery_id.to_string(),
             Self::Withdraw(pairing) | Self::Swap([pairing, _]) => pairing.delivery_id.to_string(),
             Self::Shift(shift) => shift.courier_id.to_string(),
+            Self::Extend(pairing) | Self::AskAgain(pairing) => pairing.delivery_id.to_string(),
+            Self::Release(release) => release.pairing.delivery_id.to_string(),
+            Self::Take(TakeDelivery { order_id, .. }) | Self::ReportMissing(order_id) => {
+                DeliveryId::of(*order_id).to_string()
+            }
             Self::Rules(rules) => rules.courier_id.to_string(),
         }
     }
@@ -79,7 +98,7 @@ pub(crate) fn apply_dispatch(
     actor: &Actor,
     command: DispatchCommand,
 ) -> Result<Outcome, Stop> {
-    if !matches!(command, DispatchCommand::Rules(_) | DispatchCommand::Shift(_)) {
+    if !matches!(command, DispatchCommand::Rules(_) | DispatchCommand::Shift(_) | DispatchCommand::Take(_)) {
         require_system(actor)?;
     }
     match command {
@@ -88,19 +107,30 @@ pub(crate) fn apply_dispatch(
         DispatchCommand::Withdraw(pairing) => withdraw(city, stamp, pairing),
         DispatchCommand::Swap(sides) => swap(city, stamp, sides),
         DispatchCommand::Shift(shift) => set_courier_shift(city, stamp, actor, shift),
+        DispatchCommand::Take(take) => take_delivery(city, stamp, actor, take),
+        DispatchCommand::Release(release) => release_courier(city, stamp, release),
+        DispatchCommand::Extend(pairing) => extend_deadline(city, stamp, pairing),
+        DispatchCommand::AskAgain(pairing) => ask_again(city, stamp, pairing),
+        DispatchCommand::ReportMissing(order_id) => report_nobody_left(city, stamp, order_id),
         DispatchCommand::Rules(rules) => set_courier_rules(city, stamp, actor, rules),
     }
 }
 
 impl DeliveryPairing {
-    fn load(&self, city: &impl View) -> Result<(Arc<Delivery>, Arc<Courier>), Stop> {
+    /// Pairs a delivery with a courier, as their records are now.
+    pub fn of(delivery: &Delivery, courier: &Courier) -> Self {
+        let (delivery_id, fence) = (delivery.id, delivery.fence);
+        Self { delivery_id, fence, courier_id: courier.id, version: courier.revision }
+    }
+
+    pub(super) fn load(&self, city: &impl View) -> Result<(Arc<Delivery>, Arc<Courier>), Stop> {
         let delivery = city.delivery(self.delivery_id)?.ok_or(Rejection::DeliveryUnknown)?;
         let courier = city.courier(self.courier_id)?.ok_or(Rejection::CourierUnknown)?;
         Ok((delivery, courier))
     }
 
     /// Returns whether both the delivery and the courier are unchanged since the plan was made.
-    fn is_current(&self, delivery: &Delivery, courier: &Courier) -> bool {
+    pub(super) fn is_current(&self, delivery: &Delivery, courier: &Courier) -> bool {
         delivery.fence == self.fence && courier.revision == self.version
     }
 
@@ -126,8 +156,8 @@ impl PlannedDelivery {
         if candidates.len() > CONSIDERED_COURIERS {
             return Err(field::invalid("/candidates", "at most 5 couriers").into());
         }
-        let free = delivery.status == DeliveryStatus::Unassigned
-            && !delivery.declined_by.contains(&courier.id);
+        let free =
+            delivery.status == DeliveryStatus::Unassigned && delivery.may_ask(courier.id, stamp.at);
         if !free || !pairing.is_current(delivery, courier) || !may_be_asked(courier) {
             return Err(Rejection::NotOfferable.into());
         }
@@ -174,7 +204,7 @@ fn is_due_at(city: &impl View, courier: &Courier, at: RestaurantId) -> Result<bo
     Ok(false)
 }
 
-fn awaits_pickup(delivery: &Delivery) -> bool {
+pub(super) fn awaits_pickup(delivery: &Delivery) -> bool {
     matches!(delivery.status.state(), DeliveryState::Assigned | DeliveryState::AtStore)
 }
 
@@ -238,14 +268,17 @@ impl OrderCase {
     /// that is accepted at once, so readers of the feed see no new kind of event.
     fn assign_unasked(&mut self, courier_id: CourierId) {
         let Some(delivery) = self.delivery() else { return };
-        let (delivery_id, order_id, fence) = (delivery.id, delivery.order_id, delivery.fence + 1);
-        let expires_at = self.offer_expiry();
+        let (fence, expires_at) = (delivery.fence + 1, self.offer_expiry());
+        self.assign(courier_id, fence, expires_at);
+    }
+
+    /// Assigns the delivery like [`Self::assign_unasked`], with this fencing number and expiry.
+    pub(super) fn assign(&mut self, courier_id: CourierId, fence: u32, expires_at: Timestamp) {
+        let Some(delivery) = self.delivery() else { return };
+        let (delivery_id, order_id) = (delivery.id, delivery.order_id);
+        self.turn_to(courier_id);
         self.change_delivery(|delivery| delivery.fence = fence);
-        self.change_courier(|courier| {
-            courier.carrying.insert(delivery_id);
-        });
-        self.search_until(None);
-        self.move_delivery(DeliveryStatus::Assigned { courier_id });
+        self.end_search_with(courier_id);
         self.event(Event::DeliveryOffered { delivery_id, order_id, courier_id, expires_at, fence });
         self.event(Event::DeliveryAssigned { delivery_id, order_id, courier_id, fence });
     }

@@ -1,17 +1,20 @@
-//! Takes a delivery from its courier before pick-up, if the courier or an operator requests it.
+//! Takes a delivery from its courier before pick-up, or gives the courier more time.
 
-use super::DeliveryStatus;
+use super::planned::awaits_pickup;
+use super::{DeliveryPairing, DeliveryState, DeliveryStatus, PassReason};
 use crate::account::OperatorRole;
 use crate::authority::{is_operator, is_system, require_courier};
+use crate::courier::Courier;
 use crate::deadline::Deadline;
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::{CourierId, DeliveryId, OrderId};
-use crate::limits::TEXT_LETTERS;
+use crate::level::Level;
+use crate::limits::{NO_PROGRESS_MS, TEXT_LETTERS};
 use crate::order::case::OrderCase;
-use crate::outcome::{Outcome, Stop};
+use crate::outcome::{Changes, Outcome, Stop};
 use crate::rejection::Rejection;
-use crate::view::View;
+use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 
 /// Returns a delivery that the courier cannot make. Allowed only for its courier, before pick-up.
@@ -29,6 +32,14 @@ pub struct UnassignDelivery {
     pub reason: String,
 }
 
+/// Takes the delivery from its courier, for a reason that the leader has observed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReleaseCourier {
+    pub pairing: DeliveryPairing,
+    /// Only `NoProgress` counts in the courier's score.
+    pub reason: PassReason,
+}
+
 pub(crate) fn drop_delivery(
     city: &impl View,
     stamp: &Stamp,
@@ -41,7 +52,7 @@ pub(crate) fn drop_delivery(
     let delivery = case.delivery().ok_or(Rejection::OrderUnknown)?;
     if delivery.status.holder() != Some(courier_id) {
         // The courier has given it back already.
-        return Err(if delivery.declined_by.contains(&courier_id) {
+        return Err(if delivery.was_passed_by(courier_id) {
             Stop::Repeated(delivery.revision)
         } else {
             Rejection::NotYours.into()
@@ -52,8 +63,7 @@ pub(crate) fn drop_delivery(
     }
     Ok(match delivery.status {
         DeliveryStatus::Assigned { .. } | DeliveryStatus::AtStore { .. } => {
-            case.judge_given_back(city, courier_id)?;
-            case.give_back();
+            case.let_go_with_mark(city, PassReason::GaveBack)?;
             case.yes()
         }
         DeliveryStatus::Waiting
@@ -126,9 +136,75 @@ pub(crate) fn replace_silent_courier(
     });
     let delivery = awaited.ok_or(Rejection::NotDue)?;
     let mut case = OrderCase::load(city, stamp, delivery.order_id)?.ok_or(Rejection::NotDue)?;
-    if let Some(courier_id) = case.holder() {
-        case.judge_given_back(city, courier_id)?;
-    }
-    case.give_back();
+    case.let_go_with_mark(city, PassReason::NoProgress)?;
     Ok(case.yes())
+}
+
+pub(super) fn release_courier(
+    city: &impl View,
+    stamp: &Stamp,
+    command: ReleaseCourier,
+) -> Result<Outcome, Stop> {
+    let ReleaseCourier { pairing, reason } = command;
+    let (delivery, courier) = pairing.load(city)?;
+    let holds = delivery.status.holder() == Some(courier.id);
+    if !holds && delivery.pass_of(courier.id).is_some_and(|pass| pass.fence == pairing.fence) {
+        return Ok(Outcome::unchanged(delivery.revision));
+    }
+    if !holds || !awaits_pickup(&delivery) || !pairing.is_current(&delivery, &courier) {
+        return Err(Rejection::NotDue.into());
+    }
+    let mut case = OrderCase::load(city, stamp, delivery.order_id)?.ok_or(Rejection::NotDue)?;
+    if reason == PassReason::NoProgress {
+        case.let_go_with_mark(city, reason)?;
+    } else {
+        case.let_go(reason, false);
+    }
+    Ok(case.yes())
+}
+
+/// Renews the deadline for the courier's arrival at the kitchen, once half of its time is over.
+pub(super) fn extend_deadline(
+    city: &impl View,
+    stamp: &Stamp,
+    pairing: DeliveryPairing,
+) -> Result<Outcome, Stop> {
+    let (delivery, courier) = pairing.load(city)?;
+    let due_at = delivery.no_progress_at.filter(|_| pairing.is_current(&delivery, &courier));
+    if due_at.ok_or(Rejection::NotDue)?.ms_since(stamp.at) > NO_PROGRESS_MS / 2 {
+        return Ok(Outcome::unchanged(delivery.revision));
+    }
+    let mut case = OrderCase::load(city, stamp, delivery.order_id)?.ok_or(Rejection::NotDue)?;
+    case.expect_progress(DeliveryState::Assigned);
+    Ok(case.yes())
+}
+
+/// Frees the food that a courier whose shift ends has not picked up, from feature level 3 on. The
+/// caller writes the courier's record.
+pub(crate) fn release_at_shift_end(
+    city: &impl View,
+    mut changes: Changes,
+    mut courier: Courier,
+) -> Result<(Changes, Courier), Unreadable> {
+    if changes.stamp().level >= Level::THREE {
+        for delivery_id in courier.carrying.clone() {
+            let mut case = OrderCase::of_courier(city, changes, delivery_id, courier)?;
+            case.let_go(PassReason::ShiftEnded, false);
+            (changes, courier) = case.save_but_courier()?;
+        }
+    }
+    Ok((changes, courier))
+}
+
+impl OrderCase {
+    /// Takes the delivery from its courier, and counts that in their score once for each delivery.
+    fn let_go_with_mark(&mut self, city: &impl View, reason: PassReason) -> Result<(), Unreadable> {
+        let Some(courier_id) = self.holder() else { return Ok(()) };
+        let before = self.delivery().and_then(|delivery| delivery.pass_of(courier_id));
+        if !before.is_some_and(|pass| pass.marked) {
+            self.judge_given_back(city, courier_id)?;
+        }
+        self.let_go(reason, true);
+        Ok(())
+    }
 }

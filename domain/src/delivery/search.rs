@@ -1,16 +1,34 @@
 //! Searches for couriers: starts, ends and repeats the search.
 
-use super::{DeliveryState, DeliveryStatus};
+use super::{DeliveryState, DeliveryStatus, PassReason};
 use crate::deadline::{Deadline, Due};
 use crate::entry::Stamp;
 use crate::event::Event;
-use crate::ids::{CourierId, OrderId};
+use crate::ids::{CourierId, DeliveryId, OrderId};
+use crate::level::Level;
 use crate::limits::{COURIER_MISSING_MS, NO_PROGRESS_MS};
 use crate::order::case::OrderCase;
 use crate::outcome::{Outcome, Stop, Write};
 use crate::rejection::Rejection;
-use crate::time::Timestamp;
+use crate::time::{MINUTE_MS, Timestamp};
 use crate::view::View;
+
+/// Time after the end of the promised window for which the search for a courier goes on.
+const PAST_PROMISE_MS: i64 = 15 * MINUTE_MS;
+
+/// Alerts operators ahead of the deadline, unless they were alerted in this search.
+pub(super) fn report_nobody_left(
+    city: &impl View,
+    stamp: &Stamp,
+    order_id: OrderId,
+) -> Result<Outcome, Stop> {
+    let delivery = city.delivery(DeliveryId::of(order_id))?.ok_or(Rejection::OrderUnknown)?;
+    let Some(due_at) = delivery.missing_at else {
+        return Ok(Outcome::unchanged(delivery.revision));
+    };
+    let deadline = Deadline { due_at, due: Due::CourierMissing(order_id) };
+    report_missing_courier(city, stamp, deadline, order_id)
+}
 
 /// Alerts operators when food is ready and no courier was found.
 pub(crate) fn report_missing_courier(
@@ -33,16 +51,19 @@ pub(crate) fn report_missing_courier(
 
 impl OrderCase {
     /// Starts or reschedules the search for a courier. The search times out after the city's
-    /// waiting time, counted from `ready_at` or from now, whichever is later. `None` ends the
-    /// search.
+    /// waiting time, counted from `ready_at` or from now, whichever is later. From feature level 3
+    /// on, it also outlasts the promised time. `None` ends the search.
     pub(crate) fn search_until(&mut self, ready_at: Option<Timestamp>) {
         let patience_ms = self.rules().no_courier_ms;
         let now = self.at();
         let from = ready_at.map(|ready_at| ready_at.max(now));
+        let keeps_promise = self.level() >= Level::THREE && from.is_some();
+        let earliest = self.order().promised.to.plus_ms(PAST_PROMISE_MS.min(patience_ms));
         let moment = from.map(|from| from.plus_ms(patience_ms));
+        let moment = moment.max(keeps_promise.then_some(earliest));
         let Some(delivery) = self.delivery() else { return };
         let (before, told_at) = (delivery.no_courier_at, delivery.missing_at);
-        if moment == before {
+        if moment == before && !keeps_promise {
             return;
         }
         // Operators are alerted once for each search.
@@ -87,6 +108,18 @@ impl OrderCase {
         }
     }
 
+    /// Gives the delivery to the courier who is loaded with it, and ends the search.
+    pub(super) fn end_search_with(&mut self, courier_id: CourierId) {
+        let Some(delivery_id) = self.order().delivery_id else { return };
+        self.change_courier(|courier| {
+            courier.carrying.insert(delivery_id);
+        });
+        self.search_until(None);
+        let assigned_at = (self.level() >= Level::THREE).then_some(self.at());
+        self.change_delivery(|delivery| delivery.assigned_at = assigned_at);
+        self.move_delivery(DeliveryStatus::Assigned { courier_id });
+    }
+
     /// Closes the open offer, so that another courier can be asked. Returns the courier.
     pub(crate) fn close_offer(&mut self) -> Option<CourierId> {
         let delivery = self.delivery()?;
@@ -109,9 +142,14 @@ impl OrderCase {
         }
     }
 
-    /// Takes the delivery from its courier before pick-up, and searches for another one. Does
-    /// nothing after pick-up.
+    /// Takes the delivery from its courier by an operator's decision. See [`Self::let_go`].
     pub(crate) fn give_back(&mut self) {
+        self.let_go(PassReason::Removed, false);
+    }
+
+    /// Takes the delivery from its courier before pick-up, and searches for another one. Does
+    /// nothing after pick-up. `marked` says that the caller has counted it in the courier's score.
+    pub(super) fn let_go(&mut self, reason: PassReason, marked: bool) {
         let Some(delivery) = self.delivery() else { return };
         let (DeliveryStatus::Assigned { courier_id } | DeliveryStatus::AtStore { courier_id }) =
             delivery.status
@@ -123,9 +161,9 @@ impl OrderCase {
         self.free_courier();
         // Must come first: the deadlines are named by the old fence.
         self.move_delivery(DeliveryStatus::Unassigned);
+        self.note_pass(courier_id, reason, marked);
         self.change_delivery(|delivery| {
             delivery.fence += 1;
-            delivery.declined_by.insert(courier_id);
             delivery.last_step_at = None;
             delivery.at_store_at = None;
         });

@@ -3,9 +3,13 @@
 //! A plan may be outdated. Every node rejects a command whose delivery or courier has changed in
 //! the meantime, and the next plan uses newer data.
 
+mod candidates;
+mod holders;
+mod late_kitchens;
 mod one_at_a_time;
 mod planning;
 mod roster;
+mod watch;
 
 use super::LeaderContext;
 use cluster_config::DispatchMethod;
@@ -14,10 +18,20 @@ use tokio_util::sync::CancellationToken;
 
 /// Shortest time between two plans.
 const TICK: Duration = Duration::from_millis(250);
-/// Maximum distance between a restaurant and the couriers who are considered for it, in metres.
+/// Distance from a restaurant within which couriers are compared, in metres. See
+/// [`candidates::nearest_idle`] for those beyond it.
 const REACH_M: f64 = 7_000.0;
+/// Maximum age of the position of a courier who gets an offer.
+const FRESH_MS: i64 = 15_000;
+/// Longest time that a new leader waits to apply the log entries of earlier leaders. Then it works
+/// with the data that it has.
+const CAUGHT_UP_WITHIN: Duration = Duration::from_secs(5);
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
+    tokio::join!(Box::pin(watch::run(desk.clone(), stop.clone())), Box::pin(offer(desk, stop)));
+}
+
+async fn offer(desk: LeaderContext, stop: CancellationToken) {
     if desk.plans.settings.method == DispatchMethod::Planner {
         let ended = planning::run(&desk, &stop).await;
         desk.plans.clear().await;

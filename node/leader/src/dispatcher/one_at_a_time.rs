@@ -1,6 +1,7 @@
 //! Offers each delivery to the courier who can bring it soonest by straight line, without planning
 //! ahead. It is the method of the first release.
 
+use super::candidates::nearest_idle;
 use super::{REACH_M, TICK};
 use crate::LeaderContext;
 use dispatch::{Courier, DeliveryJob, Intent, JobState, Snapshot, Weights};
@@ -21,13 +22,14 @@ const JOBS: usize = 500;
 const NEAR: usize = 32;
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
-    let weights = Weights::default().faster(desk.plans.settings.simulated_speed);
-    let mut ticks = tokio::time::interval(TICK);
-    ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut weights = Weights::default().faster(desk.plans.settings.simulated_speed);
+    // The range of each vehicle limits the last ring.
+    weights.rings_m[2] = domain::limits::DELIVERY_RADIUS_M.into();
+    let mut pacer = desk.clock.pacer();
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
-            _ = ticks.tick() => {}
+            () = pacer.pause(TICK) => {}
         }
         let snapshot = match snapshot(&desk, &weights) {
             Ok(Some(snapshot)) => snapshot,
@@ -79,7 +81,12 @@ fn snapshot(desk: &LeaderContext, weights: &Weights) -> Result<Option<Snapshot>,
             }
         }
     }
-    let jobs = open.iter().map(job).collect();
+    for seen in nearest_idle(desk, &view, &open) {
+        if let Entry::Vacant(unknown) = couriers.entry(seen.courier) {
+            unknown.insert(courier(&view, &seen, now, weights)?);
+        }
+    }
+    let jobs = open.iter().map(|delivery| job(delivery, now)).collect();
     let couriers = couriers.into_values().flatten().collect();
     Ok(Some(Snapshot { now, jobs, couriers }))
 }
@@ -118,7 +125,7 @@ fn courier(
     }))
 }
 
-fn job(delivery: &Arc<Delivery>) -> DeliveryJob {
+fn job(delivery: &Arc<Delivery>, now: domain::time::Timestamp) -> DeliveryJob {
     DeliveryJob {
         ready_at: delivery.ready_at,
         delivery: delivery.id,
@@ -126,7 +133,7 @@ fn job(delivery: &Arc<Delivery>) -> DeliveryJob {
         order: delivery.order_id,
         pickup: delivery.pickup,
         drop: delivery.drop,
-        declined_by: delivery.declined_by.clone(),
+        declined_by: delivery.barred(now),
         state: JobState::Open,
     }
 }

@@ -1,9 +1,10 @@
 //! Runs the planner in rounds, on a thread outside of the async runtime, and proposes its commands.
 
-use super::TICK;
 use super::roster::Roster;
+use super::{CAUGHT_UP_WITHIN, TICK};
 use crate::LeaderContext;
 use dispatch::fleet::Fleet;
+use domain::time::{SECOND_MS, Timestamp};
 use domain::{Command, Verdict};
 use futures_util::future::join_all;
 use node_process::metrics::PlanningRound;
@@ -13,15 +14,12 @@ use tokio_util::sync::CancellationToken;
 
 /// Time between two rounds of planning while no new log entries arrive. Planning must go on, since
 /// couriers move and planned offers become due.
-const QUIET_TICK: Duration = Duration::from_secs(1);
+const QUIET_TICK_MS: i64 = SECOND_MS;
 /// Longest search for a better plan in one round.
 const SEARCH_FOR: Duration = Duration::from_millis(50);
 /// The pause after a round is at least this many times as long as the round, so that planning takes
 /// at most a quarter of one core.
 const REST_FACTOR: u32 = 3;
-/// Longest time that a new leader waits to apply the log entries of earlier leaders. Then it plans
-/// deliveries with the data that it has.
-const CAUGHT_UP_WITHIN: Duration = Duration::from_secs(5);
 /// Longest pause after a round, even if that exceeds the share of a core: couriers wait for offers.
 const LONGEST_REST: Duration = Duration::from_secs(1);
 
@@ -35,18 +33,20 @@ pub(super) async fn run(desk: &LeaderContext, stop: &CancellationToken) -> Resul
     let seed = desk.city.leadership().borrow().term;
     *desk.plans.fleet().await = Some(Fleet::new(seed, desk.plans.timing()));
     let mut roster = Roster::default();
-    let (mut pause, mut last) = (Duration::ZERO, None::<(u64, Instant)>);
+    let (mut pause, mut last) = (Duration::ZERO, None::<(u64, Timestamp)>);
+    let mut pacer = desk.clock.pacer();
     loop {
         tokio::select! {
             () = stop.cancelled() => return Ok(()),
-            () = tokio::time::sleep(pause) => pause = TICK,
+            () = pacer.pause(pause) => pause = TICK,
         }
-        let applied = desk.city.applied();
-        if last.is_some_and(|(index, at)| index == applied && at.elapsed() < QUIET_TICK) {
+        let (applied, now) = (desk.city.applied(), desk.clock.outside());
+        let is_recent = |at| (0..QUIET_TICK_MS).contains(&now.ms_since(at));
+        if last.is_some_and(|(index, at)| index == applied && is_recent(at)) {
             continue;
         }
         let began = Instant::now();
-        last = Some((applied, began));
+        last = Some((applied, now));
         let mut fleet = desk.plans.fleet().await;
         if fleet.as_ref().is_some_and(|fleet| roster.is_idle(desk, fleet)) {
             continue;
@@ -84,7 +84,7 @@ fn round(desk: &LeaderContext, roster: &mut Roster, fleet: &mut Fleet) -> Vec<Co
     commands
 }
 
-async fn propose(desk: &LeaderContext, command: Command) {
+pub(super) async fn propose(desk: &LeaderContext, command: Command) {
     let name = command.name();
     let result = match desk.propose("dispatcher", command).await {
         Some(Verdict::Yes { .. }) => "accepted",

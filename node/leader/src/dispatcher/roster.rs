@@ -1,7 +1,8 @@
 //! Chooses the deliveries and couriers for a round of planning, and reads them. The cost of a round
 //! grows with the number of open deliveries, not with the size of the city.
 
-use super::REACH_M;
+use super::candidates::nearest_idle;
+use super::{FRESH_MS, REACH_M};
 use crate::LeaderContext;
 use dispatch::fleet::{Fleet, FleetSnapshot};
 use domain::Level;
@@ -9,7 +10,6 @@ use domain::city::DispatchTerms;
 use domain::courier::Courier;
 use domain::ids::{CourierId, DeliveryId};
 use domain::position::Position;
-use domain::time::SECOND_MS;
 use std::collections::{BTreeMap, BTreeSet};
 use storage::{CityView, Error, PAGE};
 
@@ -18,8 +18,6 @@ const JOBS: usize = 1_000;
 /// Base number of nearby couriers that are considered for a restaurant. One more is added for each
 /// of its open deliveries and each declined offer.
 const NEAR: usize = 16;
-/// Maximum age of the position of a courier who is considered.
-const FRESH_MS: i64 = 15 * SECOND_MS;
 
 /// Remembers busy couriers from one round of planning to the next, because the database has no list
 /// of them.
@@ -63,6 +61,7 @@ impl Roster {
             *wanted.entry([at.lat_e7, at.lng_e7]).or_insert(NEAR) += more;
         }
         ids.extend(near(desk, &view, &wanted));
+        ids.extend(nearest_idle(desk, &view, &open).iter().map(|seen| seen.courier));
         let mut couriers = Vec::with_capacity(ids.len());
         for id in ids {
             couriers.extend(desk.plans.work_of(&view, id, now)?);
@@ -111,7 +110,7 @@ fn near(
 }
 
 /// Reads all couriers, and returns those who have work. A new leader does it once.
-fn all_working(view: &CityView) -> Result<BTreeSet<CourierId>, Error> {
+pub(super) fn all_working(view: &CityView) -> Result<BTreeSet<CourierId>, Error> {
     let (mut working, mut after) = (BTreeSet::new(), None);
     loop {
         let page = view.couriers(after, PAGE)?;
