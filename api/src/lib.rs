@@ -66,5 +66,6 @@ pub mod timeline;
 pub mod trails;
 pub mod vehicles;
 pub mod version;
+pub mod waiting;
 pub mod webhooks;
 pub mod wire;

@@ -77,7 +77,10 @@ since! {
         THREE: RejectRestaurant ReapplyRestaurant RejectCourier ReapplyCourier Invite
             WithdrawInvitation AcceptInvitation ConfirmMenu;
     }
-    DispatchCommand { TWO: Offer Join Withdraw Swap Rules; THREE: Shift; }
+    DispatchCommand {
+        TWO: Offer Join Withdraw Swap Rules;
+        THREE: Take Release Extend AskAgain ReportMissing Shift;
+    }
     KeyCommand { ONE: Revoke; [Make] }
     RoleCommand { ONE: Grant Take; }
     RestoreCommand { TWO: Begin EraseAgain Open; THREE: ReplaceLostKey RecoverContact; }

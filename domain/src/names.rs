@@ -122,6 +122,11 @@ names! {
         Join "join_delivery";
         Withdraw "withdraw_offer";
         Swap "swap_deliveries";
+        Take "take_delivery";
+        Release "release_courier";
+        Extend "extend_pickup_deadline";
+        AskAgain "ask_courier_again";
+        ReportMissing "report_missing_courier";
         Rules "set_courier_rules";
         Shift "set_courier_shift";
     }

@@ -34,7 +34,7 @@ impl Timing {
         Self { seconds: Arc::new(seconds), speed, weights: weights(speed) }
     }
 
-    pub(super) fn ride_s(&self, from: Position, to: Position, vehicle: Vehicle) -> i32 {
+    pub fn ride_s(&self, from: Position, to: Position, vehicle: Vehicle) -> i32 {
         if from == to {
             return 0;
         }

@@ -4,6 +4,7 @@ use super::shift::check_end;
 use super::{Courier, Vehicle};
 use crate::account::OperatorRole;
 use crate::authority::{is_courier, require_operator};
+use crate::delivery::release::release_at_shift_end;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::fraud::{Trace, TraceKey};
@@ -18,7 +19,8 @@ use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Starts or ends a shift. Ending it withdraws an open offer. Accepted deliveries stay.
+/// Starts or ends a shift. Ending it withdraws an open offer. From feature level 3 on, it also
+/// frees food that is not picked up.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetCourierOnline {
     pub courier_id: CourierId,
@@ -92,6 +94,7 @@ pub(crate) fn set_courier_online(
         courier.shift_until = until.or(courier.shift_until);
     });
     if !online {
+        (changes, courier) = release_at_shift_end(city, changes, courier)?;
         (changes, courier) = end_shift(city, changes, courier)?;
     }
     courier.revision = stamp.index;

@@ -5,13 +5,13 @@
 
 use super::{Delivery, DeliveryPairing, DeliveryStatus};
 use crate::entry::Stamp;
-use crate::ids::CourierId;
+use crate::ids::{CourierId, DeliveryId};
 use crate::level::Level;
 use crate::order::case::OrderCase;
 use crate::outcome::{Outcome, Stop};
 use crate::rejection::Rejection;
 use crate::time::{MINUTE_MS, SECOND_MS, Timestamp};
-use crate::view::View;
+use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -100,13 +100,19 @@ impl Delivery {
     pub fn was_passed_by(&self, courier_id: CourierId) -> bool {
         self.declined_by.contains(&courier_id) || self.pass_of(courier_id).is_some()
     }
+}
 
-    /// Returns whether an offer needs no notification: the courier keeps missing it, or took the
-    /// delivery without being asked.
-    pub(crate) fn is_quiet_offer(&self, to: CourierId, fence: u32, expires_at: Timestamp) -> bool {
-        let missed = self.pass_of(to).is_some_and(|pass| pass.reason == PassReason::Missed);
-        missed && fence > NOTIFIED_OFFERS || self.assigned_at == Some(expires_at)
-    }
+/// Returns whether an offer needs no notification: the courier keeps missing it, or took the
+/// delivery without being asked.
+pub(crate) fn is_quiet_offer(
+    city: &impl View,
+    delivery_id: DeliveryId,
+    courier_id: CourierId,
+    (fence, expires_at): (u32, Timestamp),
+) -> Result<bool, Unreadable> {
+    let Some(delivery) = city.delivery(delivery_id)? else { return Ok(false) };
+    let missed = delivery.pass_of(courier_id).is_some_and(|pass| pass.reason == PassReason::Missed);
+    Ok(missed && fence > NOTIFIED_OFFERS || delivery.assigned_at == Some(expires_at))
 }
 
 impl OrderCase {

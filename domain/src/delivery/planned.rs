@@ -98,7 +98,10 @@ pub(crate) fn apply_dispatch(
     actor: &Actor,
     command: DispatchCommand,
 ) -> Result<Outcome, Stop> {
-    if !matches!(command, DispatchCommand::Rules(_) | DispatchCommand::Shift(_) | DispatchCommand::Take(_)) {
+    if !matches!(
+        command,
+        DispatchCommand::Rules(_) | DispatchCommand::Shift(_) | DispatchCommand::Take(_)
+    ) {
         require_system(actor)?;
     }
     match command {

@@ -4,6 +4,7 @@
 //! meanwhile. The sender finds the people behind a `RecipientGroup` and their channels.
 
 use super::NoticeKind;
+use crate::delivery::pass::is_quiet_offer;
 use crate::event::Event;
 use crate::fraud::{CaseAbout, CaseStatus};
 use crate::ids::{AccountId, CourierId, OrderId, RestaurantId};
@@ -206,7 +207,9 @@ impl NoticePlanner {
             Event::DeliveryFailed { .. } => self.operators(NoticeKind::OperatorsFailed),
             Event::DeliveryStranded { .. } => self.operators(NoticeKind::OperatorsStranded),
             Event::CourierMissing { .. } => self.operators(NoticeKind::OperatorsNoCourier),
-            Event::DeliveryOffered { courier_id, expires_at, .. } => {
+            Event::DeliveryOffered { delivery_id, courier_id, expires_at, fence, .. }
+                if !is_quiet_offer(city, delivery_id, courier_id, (fence, expires_at))? =>
+            {
                 let about = NoticeDetails { moment: Some(expires_at), ..self.about() };
                 self.say(RecipientGroup::Courier(courier_id), NoticeKind::CourierOffer, about);
             }

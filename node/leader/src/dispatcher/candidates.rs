@@ -2,12 +2,12 @@
 
 use super::FRESH_MS;
 use crate::LeaderContext;
+use domain::Unreadable;
 use domain::city::DispatchTerms;
 use domain::courier::Courier;
 use domain::delivery::{Delivery, PassReason};
 use domain::position::Position;
 use domain::time::{MINUTE_MS, Timestamp};
-use domain::Unreadable;
 use geo_index::NearbyCourier;
 use std::sync::Arc;
 use storage::CityView;

@@ -317,11 +317,11 @@ texts! {
         fr "{restaurant} ne réagit pas à la commande {number}."
     }
     OperatorsNoCourier {
-        en "Nobody carries order {number} from {restaurant}, and the food is ready."
-        de "Niemand bringt Bestellung {number} von {restaurant}, und das Essen ist fertig."
-        es "Nadie lleva el pedido {number} de {restaurant}, y la comida está lista."
-        pt "Ninguém leva a encomenda {number} de {restaurant}, e a comida está pronta."
-        fr "Personne ne livre la commande {number} de {restaurant}, et le plat est prêt."
+        en "Nobody carries order {number} from {restaurant}. Please find a courier."
+        de "Niemand bringt Bestellung {number} von {restaurant}. Bitte einen Kurier suchen."
+        es "Nadie lleva el pedido {number} de {restaurant}. Hace falta un repartidor."
+        pt "Ninguém leva a encomenda {number} de {restaurant}. É preciso um estafeta."
+        fr "Personne ne livre la commande {number} de {restaurant}. Il faut un livreur."
     }
     OperatorsFailed {
         en "Order {number} from {restaurant} could not be handed over."

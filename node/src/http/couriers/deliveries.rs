@@ -79,7 +79,7 @@ pub(super) fn work_of(
 
 /// Details of a delivery that a courier sees, apart from its addresses: pay, distance and required
 /// proof.
-struct Terms {
+pub(super) struct Terms {
     pay: Money,
     cash: Option<Money>,
     distance_m: u32,
@@ -87,7 +87,7 @@ struct Terms {
 }
 
 impl Terms {
-    fn of(
+    pub(super) fn of(
         view: &CityView,
         facts: &CityFacts,
         rules: &Rules,
@@ -102,7 +102,11 @@ impl Terms {
     }
 }
 
-fn offer(view: &CityView, delivery: &Delivery, terms: Terms) -> ApiResult<Option<shape::Offer>> {
+pub(super) fn offer(
+    view: &CityView,
+    delivery: &Delivery,
+    terms: Terms,
+) -> ApiResult<Option<shape::Offer>> {
     let DeliveryStatus::Offering { offer_id, expires_at, .. } = delivery.status else {
         return Ok(None);
     };

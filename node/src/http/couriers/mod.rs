@@ -12,6 +12,7 @@ mod shifts;
 mod steps;
 mod trails;
 mod vehicles;
+mod waiting;
 
 use super::orders::render;
 use super::request::auth::{AsKnown, Caller, CourierSelf};

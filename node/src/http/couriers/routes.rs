@@ -2,6 +2,7 @@
 
 use super::{
     batch, courier_socket, deliveries, doorstep, fleet, nav, plans, shifts, trails, vehicles,
+    waiting,
 };
 use crate::http::couriers;
 use crate::http::request::body_limits::picture_body;
@@ -32,6 +33,9 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(doorstep::contact))
             .routes(routes!(doorstep::shown))
             .routes(routes!(batch::batch))
+            .routes(routes!(waiting::waiting_deliveries))
+            .routes(routes!(waiting::take_delivery))
+            .routes(routes!(waiting::delivery_loss))
             .merge(OpenApiRouter::new().routes(routes!(doorstep::proof)).layer(picture_body())),
         admin: OpenApiRouter::new()
             .routes(routes!(plans::why))

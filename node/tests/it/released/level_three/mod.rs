@@ -7,10 +7,11 @@ mod joining;
 mod keys;
 mod menus;
 mod money;
+mod offers;
 mod owners;
 mod payments;
-mod vehicles;
 mod shifts;
+mod vehicles;
 
 use super::scene::Scene;
 
@@ -25,5 +26,6 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     distances::tell(scene);
     shifts::tell(scene);
     joining::tell(scene);
+    offers::tell(scene);
     keys::tell(scene);
 }
