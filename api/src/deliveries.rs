@@ -68,6 +68,10 @@ pub struct Offer {
     #[serde(default)]
     #[schema(value_type = Vec<choices::ProofNeeded>, required = true, example = json!(["pin"]))]
     pub proof: Vec<ProofNeeded>,
+    /// Size of the order in portions, where a main dish is one; absent if unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 3)]
+    pub size: Option<u32>,
 }
 
 /// A delivery that the courier has accepted.
@@ -101,6 +105,10 @@ pub struct AssignedDelivery {
     #[serde(default)]
     #[schema(value_type = Vec<choices::ProofNeeded>, required = true, example = json!(["pin"]))]
     pub proof: Vec<ProofNeeded>,
+    /// Size of the order in portions, where a main dish is one; absent if unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 3)]
+    pub size: Option<u32>,
 }
 
 /// The courier, as shown to the customer.

@@ -7,6 +7,7 @@
 
 use crate::distance::{latitude_units, metres_between};
 use crate::snapshot::{Courier, DeliveryJob, JobState, Snapshot, Weights};
+use domain::city::Misfit;
 use domain::ids::{CourierId, DeliveryId};
 use domain::time::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
@@ -111,6 +112,8 @@ pub enum CandidateVerdict {
         /// Number of deliveries.
         carrying: u32,
     },
+    /// The delivery exceeds the load or the range of the courier's vehicle.
+    Unfit(Misfit),
     /// Another courier is better.
     Slower {
         /// Estimated arrival at the customer's door.
@@ -292,7 +295,10 @@ impl<'a> Field<'a> {
         } else if courier.carrying >= courier.capacity {
             Some(CandidateVerdict::Full { carrying: courier.carrying })
         } else {
-            None
+            let Courier { limits, portions, position, .. } = *courier;
+            let is_full = portions.saturating_add(job.size) > limits.portions;
+            let misfit = limits.misfit(job.size, Some(position), job.pickup, job.drop);
+            misfit.or(is_full.then_some(Misfit::NoRoom)).map(CandidateVerdict::Unfit)
         }
     }
 }

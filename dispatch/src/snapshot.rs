@@ -1,6 +1,7 @@
 //! Input of a plan. The caller reads the facts from storage at one log index, and the positions
 //! from the courier map.
 
+use domain::city::VehicleLimits;
 use domain::courier::Vehicle;
 use domain::ids::{CourierId, DeliveryId, OrderId};
 use domain::position::Position;
@@ -35,6 +36,8 @@ pub struct DeliveryJob {
     pub pickup: Position,
     /// Position of the customer.
     pub drop: Position,
+    /// Size in portions; 0 if unknown.
+    pub size: u32,
     /// Couriers who have declined the delivery.
     pub declined_by: BTreeSet<CourierId>,
     /// Says whether the delivery is currently offered to a courier.
@@ -69,6 +72,10 @@ pub struct Courier {
     pub carrying: u32,
     /// Maximum number of accepted deliveries.
     pub capacity: u32,
+    /// Size of the accepted deliveries together.
+    pub portions: u32,
+    /// Load and range of the vehicle.
+    pub limits: VehicleLimits,
     /// Vehicle of the courier, which determines their speed.
     pub vehicle: Vehicle,
 }

@@ -1,6 +1,7 @@
 //! Tests of plans. Cities and expected plans are written as text.
 
 use crate::*;
+use domain::city::DispatchTerms;
 use domain::courier::Vehicle;
 use domain::ids::{CourierId, DeliveryId, OrderId};
 use domain::position::Position;
@@ -63,6 +64,8 @@ fn snapshot(text: &str) -> Snapshot {
                 free_at: after("free").map_or(Timestamp(0), time),
                 carrying: after("carries").map_or(0, |n| n.parse().unwrap()),
                 capacity: 2,
+                portions: 0,
+                limits: DispatchTerms::unlimited().car,
                 vehicle: match words[1] {
                     "foot" => Vehicle::Foot,
                     "bicycle" => Vehicle::Bicycle,
@@ -79,6 +82,7 @@ fn snapshot(text: &str) -> Snapshot {
                     delivery: DeliveryId(id(digits.parse().unwrap())),
                     order: OrderId(id(digits.parse().unwrap())),
                     fence: 3,
+                    size: 1,
                     pickup: place(after("from").unwrap()),
                     drop: place(after("to").unwrap()),
                     ready_at: time(after("ready").unwrap()),
@@ -101,6 +105,7 @@ fn candidates(candidates: &[Candidate]) -> String {
             CandidateVerdict::Declined => "declined".to_owned(),
             CandidateVerdict::Asked { delivery } => format!("asked about d{}", number(delivery.0)),
             CandidateVerdict::Full { carrying } => format!("carries {carrying}"),
+            CandidateVerdict::Unfit(misfit) => format!("{misfit:?}"),
             CandidateVerdict::Slower { door_at } => format!("at the door {}", clock(door_at)),
         };
         let Candidate { courier, distance_m, arrives_at, .. } = candidate;
@@ -300,6 +305,8 @@ fn any_courier() -> impl Strategy<Value = Courier> {
             free_at: time("12:00").plus_ms(free * MINUTE_MS),
             carrying,
             capacity,
+            portions: 0,
+            limits: DispatchTerms::unlimited().car,
             vehicle,
         },
     )
@@ -316,6 +323,7 @@ fn any_job() -> impl Strategy<Value = DeliveryJob> {
             delivery: DeliveryId(id(number)),
             order: OrderId(id(number)),
             fence: number,
+            size: 1,
             pickup,
             drop,
             ready_at: time("12:00").plus_ms(ready * MINUTE_MS),

@@ -46,7 +46,7 @@ pub const DELAY_MS: i64 = 30 * MINUTE_MS;
 pub const READY_SOONEST_MS: i64 = MINUTE_MS;
 /// Latest time from now that a kitchen can promise.
 pub const READY_LATEST_MS: i64 = 180 * MINUTE_MS;
-/// Maximum number of deliveries that a courier may carry at once.
+/// Number of deliveries that a courier may carry at once, unless the city sets another.
 pub const COURIER_CAPACITY: u32 = 2;
 /// The largest delivery radius, in metres.
 pub const DELIVERY_RADIUS_M: u32 = 50_000;

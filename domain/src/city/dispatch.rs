@@ -1,6 +1,7 @@
 //! The city's terms for deliveries, with the load and range of each vehicle. They apply from
 //! feature level 3 on.
 
+use super::CityTerms;
 use crate::courier::{Courier, Vehicle};
 use crate::delivery::Delivery;
 use crate::field;
@@ -85,10 +86,15 @@ impl DispatchTerms {
     /// # Errors
     /// If the state cannot be read.
     pub fn at(city: &impl View, at: Timestamp) -> Result<Self, Unreadable> {
-        if Level::of(city)? < Level::THREE {
-            return Ok(Self::unlimited());
+        Ok(Self::of(Level::of(city)?, city.terms()?.as_deref(), at))
+    }
+
+    /// The terms that apply at a moment, from records that were already read.
+    pub fn of(level: Level, terms: Option<&CityTerms>, at: Timestamp) -> Self {
+        if level < Level::THREE {
+            return Self::unlimited();
         }
-        Ok(city.terms()?.map(|terms| *terms.dispatch.at(at)).unwrap_or_default())
+        terms.map(|terms| *terms.dispatch.at(at)).unwrap_or_default()
     }
 
     /// Load and range of a kind of vehicle.

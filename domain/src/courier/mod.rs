@@ -95,7 +95,8 @@ impl Courier {
         self.online || !self.carrying.is_empty()
     }
 
-    /// Number of deliveries that the courier can have at once.
+    /// Number of deliveries that the courier can have at once by default. The city's own number is
+    /// [`crate::city::DispatchTerms::orders`].
     pub fn capacity(&self) -> u32 {
         if self.is_held_to(MeasureLevel::Limit) { LIMITED_CARRIES } else { COURIER_CAPACITY }
     }

@@ -67,6 +67,10 @@ pub(crate) fn set_courier_online(
             return Err(Rejection::CourierNotReady.into());
         }
         courier.vehicle = vehicle;
+        // An open offer was made for the load and range of the other vehicle.
+        if stamp.level >= Level::THREE {
+            (changes, courier) = withdraw_offer(city, changes, courier)?;
+        }
     }
     if online && !courier.online {
         if courier.ban.is_some() {
@@ -102,17 +106,24 @@ pub(crate) fn set_courier_online(
     Ok(changes.yes())
 }
 
+fn withdraw_offer(
+    city: &impl View,
+    changes: Changes,
+    courier: Courier,
+) -> Result<(Changes, Courier), Unreadable> {
+    let Some(delivery_id) = courier.offered else { return Ok((changes, courier)) };
+    let mut case = OrderCase::of_courier(city, changes, delivery_id, courier)?;
+    case.withdraw_offer();
+    case.save_but_courier()
+}
+
 /// Ends the shift and withdraws an open offer. The caller writes the courier's record.
 pub(crate) fn end_shift(
     city: &impl View,
     mut changes: Changes,
     mut courier: Courier,
 ) -> Result<(Changes, Courier), Unreadable> {
-    if let Some(delivery_id) = courier.offered {
-        let mut case = OrderCase::of_courier(city, changes, delivery_id, courier)?;
-        case.withdraw_offer();
-        (changes, courier) = case.save_but_courier()?;
-    }
+    (changes, courier) = withdraw_offer(city, changes, courier)?;
     if courier.online {
         courier.change_shift(&mut changes, |it| (it.online, it.shift_until) = (false, None));
         changes.event(Event::CourierWentOffline { courier_id: courier.id });

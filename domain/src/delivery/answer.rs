@@ -3,6 +3,7 @@
 use super::take::{TakeDelivery, take_delivery};
 use super::{DeliveryStatus, PassReason};
 use crate::authority::require_courier;
+use crate::city::DispatchTerms;
 use crate::courier::Courier;
 use crate::deadline::{Deadline, Due};
 use crate::entry::{Actor, Stamp};
@@ -81,7 +82,9 @@ pub(crate) fn take_offer(
         | DeliveryStatus::Cancelled
         | DeliveryStatus::Lost { .. } => return Err(Rejection::OfferClosed.into()),
     }
-    let full = |it: &Courier| it.carrying.len() >= it.capacity() as usize;
+    // Portions and range were checked for the offer, or an operator has overridden them.
+    let terms = DispatchTerms::at(city, stamp.at)?;
+    let full = |it: &Courier| !terms.has_room(it);
     if case.courier().is_none_or(full) {
         return Err(Rejection::NotOfferable.into());
     }

@@ -3,6 +3,7 @@
 use super::{Delivery, DeliveryStatus};
 use crate::account::OperatorRole;
 use crate::authority::{is_operator, is_system};
+use crate::city::DispatchTerms;
 use crate::courier::Courier;
 use crate::deadline::Due;
 use crate::entry::{Actor, Stamp};
@@ -20,7 +21,8 @@ use std::sync::Arc;
 
 /// Offers an unassigned delivery to a courier. Proposed by the leader or an operator. Rejected
 /// unless the delivery still has this fencing number and the courier is free. An operator who has
-/// talked to the courier may repeat a declined offer, and replace an open one.
+/// talked to the courier may repeat a declined offer, replace an open one, and exceed the portions
+/// and the range of the vehicle.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OfferDelivery {
     pub delivery_id: DeliveryId,
@@ -64,7 +66,12 @@ pub(crate) fn offer_delivery(
         | DeliveryStatus::Lost { .. } => false,
     };
     let declined = !insists && !delivery.may_ask(courier_id, stamp.at);
-    if !free || !may_be_asked(&courier) || declined {
+    let terms = DispatchTerms::at(city, stamp.at)?;
+    let fits = match by_operator {
+        true => terms.has_room(&courier),
+        false => terms.misfit(city, &courier, &delivery, None)?.is_none(),
+    };
+    if !free || !fits || !may_be_asked(&courier) || declined {
         return Err(Rejection::NotOfferable.into());
     }
     let mut case =
@@ -104,10 +111,7 @@ pub(super) fn is_offered_so(delivery: &Delivery, courier_id: CourierId, seen: u3
         if asked == courier_id && seen.checked_add(1) == Some(delivery.fence))
 }
 
-/// Whether the courier is on shift, has no open offer, and can take another delivery.
+/// Whether the courier may work, is on shift, and has no open offer.
 pub(super) fn may_be_asked(courier: &Courier) -> bool {
-    courier.may_carry()
-        && courier.online
-        && courier.offered.is_none()
-        && courier.carrying.len() < courier.capacity() as usize
+    courier.may_carry() && courier.online && courier.offered.is_none()
 }

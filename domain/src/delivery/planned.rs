@@ -12,6 +12,7 @@ use super::search::report_nobody_left;
 use super::take::{TakeDelivery, take_delivery};
 use super::{Delivery, DeliveryState, DeliveryStatus};
 use crate::authority::require_system;
+use crate::city::DispatchTerms;
 use crate::courier::Courier;
 use crate::courier::rules::{SetCourierRules, set_courier_rules};
 use crate::courier::shift::{SetCourierShift, set_courier_shift};
@@ -19,6 +20,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{CourierId, DeliveryId, OrderId, RestaurantId};
+use crate::level::Level;
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
@@ -161,7 +163,9 @@ impl PlannedDelivery {
         }
         let free =
             delivery.status == DeliveryStatus::Unassigned && delivery.may_ask(courier.id, stamp.at);
-        if !free || !pairing.is_current(delivery, courier) || !may_be_asked(courier) {
+        let fits =
+            DispatchTerms::at(city, stamp.at)?.misfit(city, courier, delivery, None)?.is_none();
+        if !free || !fits || !pairing.is_current(delivery, courier) || !may_be_asked(courier) {
             return Err(Rejection::NotOfferable.into());
         }
         let mut case =
@@ -255,6 +259,10 @@ fn swap(city: &impl View, stamp: &Stamp, sides: [DeliveryPairing; 2]) -> Result<
     for (taken, given, taker) in [(first, second, other), (second, first, one)] {
         let mut taker = Courier::clone(taker);
         taker.carrying.remove(&given.id);
+        let misfit = DispatchTerms::at(city, stamp.at)?.misfit(city, &taker, taken, None)?;
+        if stamp.level >= Level::THREE && misfit.is_some() {
+            return Err(Rejection::NotOfferable.into());
+        }
         let courier_id = taker.id;
         let mut case = OrderCase::of_courier(city, changes, taken.id, taker)?;
         case.take_over(courier_id, given.at_store_at);

@@ -283,7 +283,8 @@ impl MonthPlan {
         let at = paid_at + 40 * SECOND_MS;
         let courier = buy.courier.clone().unwrap_or_else(|| self.free(at));
         self.say(at, format!("accept {name} by {kitchen}"));
-        self.say(at + SECOND_MS, format!("offer {name} to {courier}"));
+        // By an operator, since the invented doors lie beyond the range of any vehicle.
+        self.say(at + SECOND_MS, format!("offer {name} to {courier} by op"));
         self.say(at + 5 * SECOND_MS, format!("take {name} by {courier}"));
         self.say(at + 14 * MINUTE_MS, format!("ready {name} by {kitchen}"));
         let left = at + 16 * MINUTE_MS;

@@ -28,7 +28,7 @@ fn run(script: &mut Script, lines: &str) {
 
 fn city(level: Level, taxes: &str, prices: [i64; 3], free: u32) -> Script {
     let mut script = Script::of_level(level);
-    run(&mut script, &format!("open r1; courier carl; terms taxes {taxes}"));
+    run(&mut script, &format!("open r1; courier carl; online carl car; terms taxes {taxes}"));
     let [meal, wine, bread] = prices;
     let line = format!("12:00 menu r1: meal {meal}, wine {wine}, bread {bread}");
     let (at, mut commands) = script.commands(&line);

@@ -5,9 +5,10 @@ use super::candidates::nearest_idle;
 use super::{REACH_M, TICK};
 use crate::LeaderContext;
 use dispatch::{Courier, DeliveryJob, Intent, JobState, Snapshot, Weights};
+use domain::city::DispatchTerms;
 use domain::delivery::{Delivery, OfferDelivery};
 use domain::ids::CourierId;
-use domain::{Command, Verdict};
+use domain::{Command, Level, Verdict};
 use futures_util::future::join_all;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -69,6 +70,8 @@ fn snapshot(desk: &LeaderContext, weights: &Weights) -> Result<Option<Snapshot>,
     }
     let (now, outside) = (desk.clock.now(), desk.clock.outside());
     let view = desk.reader.view();
+    let level = view.level()?.map_or(Level::ONE, |raised| raised.level);
+    let terms = DispatchTerms::of(level, view.terms()?.as_deref(), now);
     let mut couriers: BTreeMap<CourierId, Option<Courier>> = BTreeMap::new();
     for delivery in &open {
         let near = desk.couriers.nearest_within(delivery.pickup, NEAR, REACH_M, outside, |seen| {
@@ -77,13 +80,13 @@ fn snapshot(desk: &LeaderContext, weights: &Weights) -> Result<Option<Snapshot>,
         });
         for seen in near {
             if let Entry::Vacant(unknown) = couriers.entry(seen.courier) {
-                unknown.insert(courier(&view, &seen, now, weights)?);
+                unknown.insert(courier(&view, &terms, &seen, now, weights)?);
             }
         }
     }
     for seen in nearest_idle(desk, &view, &open) {
         if let Entry::Vacant(unknown) = couriers.entry(seen.courier) {
-            unknown.insert(courier(&view, &seen, now, weights)?);
+            unknown.insert(courier(&view, &terms, &seen, now, weights)?);
         }
     }
     let jobs = open.iter().map(|delivery| job(delivery, now)).collect();
@@ -95,6 +98,7 @@ fn snapshot(desk: &LeaderContext, weights: &Weights) -> Result<Option<Snapshot>,
 /// delivery ends. `None` if they cannot receive an offer now.
 fn courier(
     view: &CityView,
+    terms: &DispatchTerms,
     seen: &geo_index::NearbyCourier,
     now: domain::time::Timestamp,
     weights: &Weights,
@@ -102,17 +106,18 @@ fn courier(
     let Some(courier) = view.courier(seen.courier)? else { return Ok(None) };
     let carrying = u32::try_from(courier.carrying.len()).unwrap_or(u32::MAX);
     let asked = courier.offered.is_some();
-    if !courier.online || !courier.may_carry() || asked || carrying >= courier.capacity() {
+    if !courier.online || !courier.may_carry() || asked || !terms.has_room(&courier) {
         return Ok(None);
     }
     // A courier with deliveries starts from their last stop.
-    let (mut position, mut free_at) = (seen.position, now);
+    let (mut position, mut free_at, mut portions) = (seen.position, now, 0_u32);
     for id in &courier.carrying {
         let Some(delivery) = view.delivery(*id)? else { continue };
         let metres = dispatch::metres_between(position, delivery.drop);
         let ride_ms = weights.travel_ms(metres, courier.vehicle);
         free_at = free_at.max(delivery.ready_at).plus_ms(ride_ms);
         position = delivery.drop;
+        portions = portions.saturating_add(delivery.size);
     }
     Ok(Some(Courier {
         id: courier.id,
@@ -120,7 +125,9 @@ fn courier(
         position_age_ms: seen.age_ms,
         free_at,
         carrying,
-        capacity: courier.capacity(),
+        capacity: terms.orders(&courier),
+        portions,
+        limits: terms.vehicle(courier.vehicle),
         vehicle: courier.vehicle,
     }))
 }
@@ -133,6 +140,7 @@ fn job(delivery: &Arc<Delivery>, now: domain::time::Timestamp) -> DeliveryJob {
         order: delivery.order_id,
         pickup: delivery.pickup,
         drop: delivery.drop,
+        size: delivery.size,
         declined_by: delivery.barred(now),
         state: JobState::Open,
     }

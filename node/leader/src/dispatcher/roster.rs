@@ -60,7 +60,9 @@ impl Roster {
         for (at, more) in kitchens.chain(covered) {
             *wanted.entry([at.lat_e7, at.lng_e7]).or_insert(NEAR) += more;
         }
-        ids.extend(near(desk, &view, &wanted));
+        let level = view.level()?.map_or(Level::ONE, |raised| raised.level);
+        let terms = DispatchTerms::of(level, view.terms()?.as_deref(), now);
+        ids.extend(near(desk, &view, &terms, &wanted));
         ids.extend(nearest_idle(desk, &view, &open).iter().map(|seen| seen.courier));
         let mut couriers = Vec::with_capacity(ids.len());
         for id in ids {
@@ -73,11 +75,6 @@ impl Roster {
         for delivery in open {
             jobs.extend(desk.plans.job(&view, delivery, now)?);
         }
-        let level = view.level()?.map_or(Level::ONE, |raised| raised.level);
-        let terms = match level < Level::THREE {
-            true => DispatchTerms::unlimited(),
-            false => view.terms()?.map(|terms| *terms.dispatch.at(now)).unwrap_or_default(),
-        };
         Ok(FleetSnapshot { now, level, terms, open: jobs, couriers })
     }
 }
@@ -87,15 +84,15 @@ impl Roster {
 fn near(
     desk: &LeaderContext,
     view: &CityView,
+    terms: &DispatchTerms,
     wanted: &BTreeMap<[i32; 2], usize>,
 ) -> BTreeSet<CourierId> {
     let outside = desk.clock.outside();
     let mut usable: BTreeMap<CourierId, bool> = BTreeMap::new();
     let mut is_usable = |id: CourierId| {
-        let has_room = |it: &Courier| it.carrying.len() < it.capacity() as usize;
         // A record that cannot be read is reported when the courier's own requests fail.
         let record = || view.courier(id).ok().flatten();
-        let read = || record().is_some_and(|it| it.online && it.may_carry() && has_room(&it));
+        let read = || record().is_some_and(|it| it.online && it.may_carry() && terms.has_room(&it));
         *usable.entry(id).or_insert_with(read)
     };
     let mut found = BTreeSet::new();

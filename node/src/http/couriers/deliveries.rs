@@ -133,6 +133,7 @@ pub(super) fn offer(
         cash: terms.cash,
         distance_m: terms.distance_m.next_multiple_of(ABOUT_M),
         proof: terms.proof,
+        size: Some(delivery.size).filter(|size| *size > 0),
     }))
 }
 
@@ -194,6 +195,7 @@ fn assigned(
         pay: Some(terms.pay),
         distance_m: terms.distance_m,
         proof: terms.proof,
+        size: Some(delivery.size).filter(|size| *size > 0),
     })
 }
 

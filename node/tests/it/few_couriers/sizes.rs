@@ -4,6 +4,8 @@ use super::town::{Place, Town, away, delivery_of, order_to};
 use crate::city::CitySetup;
 use crate::http::{HttpResponse, send};
 use crate::people::{KITCHEN, TestCourier};
+use domain::city::{DispatchTerms, Misfit};
+use domain::position::Position;
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -108,6 +110,22 @@ async fn range_limits_both_ways(town: &mut Town) {
     }
     set_limit(town, "/bicycle/to_restaurant_m", 9_000).await.ok(200);
     town.offered(&bicycle, &id, 30).await;
+}
+
+#[test]
+fn default_ranges_allow_usual_ways_and_no_bicycle_from_30_km() {
+    let at = |north_m| {
+        let (lat, lng) = away(0.0, north_m);
+        Position::from_degrees(lat, lng).unwrap()
+    };
+    let DispatchTerms { foot, bicycle, .. } = DispatchTerms::default();
+    for (limits, size, from_m, door_m, expected) in [
+        (foot, 2, -2_200.0, 3_000.0, None),
+        (bicycle, 12, -10_000.0, 5_000.0, None),
+        (bicycle, 1, -30_000.0, 500.0, Some(Misfit::TooFar)),
+    ] {
+        assert_eq!(limits.misfit(size, Some(at(from_m)), at(0.0), at(door_m)), expected);
+    }
 }
 
 #[test]
