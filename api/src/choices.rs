@@ -172,7 +172,7 @@ choices! {
     /// Why a ledger entry was written.
     LedgerWhat = all!(LedgerKind: OrderEnded Captured CapturedUnowed CashCollected TipCaptured
         Refunded RefundedByHand RefundReturned DisputeOpened DisputeWon DisputeLost DebtPaid
-        DebtForgiven PaidOut), as "order_ended";
+        DebtForgiven PaidOut Rescued), as "order_ended";
     /// Type of a difference between a payment and the gateway's record.
     DifferenceKind = all!(DifferenceKind: OnlyTheirs OnlyOurs Status Captured Refunded Refused
         Inquiry), as "captured";
@@ -201,6 +201,8 @@ choices! {
     EventType = domain::Event::KINDS.iter().map(|kind| kind.name), as "order.placed";
     /// Error code. `/docs/errors/{code}` explains each one.
     ErrorCode = Code::ALL.iter().map(|code| code.as_str()), as "restaurant_closed";
+    /// Relation of a courier to a delivery.
+    CourierFit = crate::rescue::CourierFit::ALL, as "free";
     /// Why something needs an operator.
     NeedKind = crate::overview::NeedKind::ALL, as "order_late";
     /// Role of a node in Raft.

@@ -105,6 +105,7 @@ pub const COMMANDS: &[&str] = &[
     "reply_rating",
     "report_missing_courier",
     "report_review",
+    "rescue_delivery",
     "restore_city",
     "retry_notice",
     "retry_payment",

@@ -160,6 +160,10 @@ pub struct RouteStop {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub restaurant_id: Option<RestaurantId>,
+    /// True if the food is fetched from another courier. After the offer is accepted, `label` and
+    /// `phone` are that courier's, and `door_note` describes the meeting place.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub from_courier: bool,
 }
 
 /// Type of a stop: picking food up or handing it over.

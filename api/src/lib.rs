@@ -51,6 +51,7 @@ pub mod receipts;
 pub mod recommendations;
 pub mod reconcile;
 pub mod refunds;
+pub mod rescue;
 pub mod restaurants;
 pub mod roles;
 pub mod search;

@@ -28,9 +28,13 @@ pub struct OverviewCounts {
     /// Couriers on shift.
     #[schema(example = 61)]
     pub couriers_online: usize,
-    /// Couriers on shift without a delivery or an offer.
+    /// Couriers on shift who can be reached, and have neither a delivery nor an offer.
     #[schema(example = 12)]
     pub couriers_free: usize,
+    /// Couriers on shift without a position from the last 3 minutes.
+    #[serde(default)]
+    #[schema(example = 1)]
+    pub couriers_unreachable: usize,
     /// Couriers that wait for approval.
     #[schema(example = 2)]
     pub couriers_unapproved: usize,
@@ -94,7 +98,10 @@ pub struct AttentionItem {
     /// Short description of the problem, in English.
     #[schema(example = "Food could not be handed over")]
     pub title: String,
-    /// More detail, such as the reason.
+    /// More detail, such as the reason. For `courier_missing`: `nobody_on_shift`,
+    /// `nobody_reachable`, `too_large`, `too_far`, `nobody_accepts`, `food_waits` or `all_busy`.
+    /// For `courier_silent`: `with_food` or `before_pickup`. For `courier_left`: `shift_ended` or
+    /// `banned`. For `kitchen_silent`: `not_started` if the order is accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "customer_absent")]
     pub detail: Option<String>,
@@ -108,7 +115,13 @@ pub enum NeedKind {
     DeliveryFailed,
     /// A courier is at the door, and the PIN was entered wrong too often.
     PinLocked,
-    /// The food is ready, and no courier was found.
+    /// A courier has food, and has ended the shift or was banned.
+    CourierLeft,
+    /// The courier of a delivery sends neither positions nor steps.
+    CourierSilent,
+    /// A courier does not get the food from another one.
+    HandOverStuck,
+    /// Nobody is left to ask for a delivery, or its food waits too long.
     CourierMissing,
     /// A restaurant does not react to an order.
     KitchenSilent,
@@ -124,9 +137,12 @@ pub enum NeedKind {
 
 impl NeedKind {
     /// All reasons.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 11] = [
         Self::DeliveryFailed,
         Self::PinLocked,
+        Self::CourierLeft,
+        Self::CourierSilent,
+        Self::HandOverStuck,
         Self::CourierMissing,
         Self::KitchenSilent,
         Self::OrderLate,
@@ -140,7 +156,10 @@ impl NeedKind {
         match self {
             Self::DeliveryFailed => "Food could not be handed over",
             Self::PinLocked => "Wrong PIN entered too often",
-            Self::CourierMissing => "Food is ready, but there is no courier",
+            Self::CourierLeft => "The courier has food and is off shift",
+            Self::CourierSilent => "The courier is silent",
+            Self::HandOverStuck => "The couriers have not met",
+            Self::CourierMissing => "There is no courier",
             Self::KitchenSilent => "The restaurant does not react",
             Self::OrderLate => "Late",
             Self::FraudCase => "Possible fraud",

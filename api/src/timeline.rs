@@ -22,12 +22,14 @@ pub struct TimelineStep {
 
 /// Timeline steps that are not a change of state. A new step must be added here by hand: the
 /// compiler checks only the `match` in `TimelineStep::name`.
-const OTHERS: [StepKind; 5] = [
+const OTHERS: [StepKind; 7] = [
     StepKind::Delayed,
     StepKind::KitchenDue,
     StepKind::SubstitutionProposed,
     StepKind::SubstitutionAnswered,
     StepKind::Refunded,
+    StepKind::HandOver,
+    StepKind::Remake,
 ];
 
 impl TimelineStep {
@@ -41,6 +43,8 @@ impl TimelineStep {
             StepKind::SubstitutionProposed => "substitution.proposed".to_owned(),
             StepKind::SubstitutionAnswered => "substitution.answered".to_owned(),
             StepKind::Refunded => "order.refunded".to_owned(),
+            StepKind::HandOver => "delivery.hand_over".to_owned(),
+            StepKind::Remake => "order.remake".to_owned(),
         }
     }
 

@@ -7,7 +7,8 @@ use crate::output::{facts, name, or_dash, table};
 use crate::word::word;
 use api::deliveries::{DirectRequest, OfferRequest};
 use api::plans::CourierReasons;
-use api::wire::Confirmation;
+use api::rescue::{CourierHandOverRequest, DeliveryCouriers, RemakeRequest};
+use api::wire::{Confirmation, Point};
 use domain::delivery::Direction;
 use domain::ids::{CourierId, DeliveryId, IdError, OrderId};
 use serde_json::json;
@@ -53,6 +54,45 @@ pub(crate) enum Command {
         #[arg(value_parser = read_delivery)]
         id: DeliveryId,
     },
+    /// List the couriers to ask or call about a delivery, the best first
+    Couriers {
+        /// Id of the delivery (dlv_..) or of its order (ord_..)
+        #[arg(value_parser = read_delivery)]
+        id: DeliveryId,
+    },
+    /// Send another courier to fetch the food from the one who has it, whose shift ends
+    HandOver {
+        #[command(flatten)]
+        rescue: RescueOptions,
+        /// Courier who is asked first (cou_..); without it the city chooses
+        #[arg(long)]
+        to: Option<CourierId>,
+        /// Latitude of the meeting place; without it the first courier's last position
+        #[arg(long, requires = "lng", allow_negative_numbers = true)]
+        lat: Option<f64>,
+        /// Longitude of the meeting place
+        #[arg(long, requires = "lat", allow_negative_numbers = true)]
+        lng: Option<f64>,
+        /// Directions to the meeting place
+        #[arg(long)]
+        note: Option<String>,
+    },
+    /// Have an order cooked again after its pickup, at the platform's cost
+    Remake(RescueOptions),
+}
+
+/// Arguments of a hand-over and of a new meal.
+#[derive(Debug, clap::Args)]
+pub(crate) struct RescueOptions {
+    /// Id of the delivery (dlv_..) or of its order (ord_..)
+    #[arg(value_parser = read_delivery)]
+    id: DeliveryId,
+    /// Do not pay the courier who loses the delivery for the wasted trip
+    #[arg(long)]
+    unpaid: bool,
+    /// Reason for this change, recorded in the audit chain
+    #[arg(long)]
+    reason: String,
 }
 
 /// Reads the id of a delivery, or derives it from the id of its order.
@@ -94,8 +134,41 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
                 city.get(&format!("/v1/admin/delivery/{id}/why"), &[]).await?;
             global.output().value(&why, || reasons(&why))?;
         }
+        Command::Couriers { id } => {
+            let list: DeliveryCouriers =
+                city.get(&format!("/v1/admin/delivery/{id}/couriers"), &[]).await?;
+            global.output().value(&list, || couriers(&list))?;
+        }
+        Command::HandOver { rescue: RescueOptions { id, unpaid, reason }, to, lat, lng, note } => {
+            let path = format!("/v1/admin/delivery/{id}/hand-over");
+            let place = lat.zip(lng).map(|(lat, lng)| Point { lat, lng });
+            let pay_courier = Some(!unpaid);
+            let wish = CourierHandOverRequest { from: None, to, place, note, pay_courier, reason };
+            let Confirmation { index } = city.post_for(&path, &wish).await?;
+            eprintln!("{id} waits for another courier at the meeting place (log index {index})");
+        }
+        Command::Remake(RescueOptions { id, unpaid, reason }) => {
+            let path = format!("/v1/admin/delivery/{id}/remake");
+            let wish = RemakeRequest { from: None, pay_courier: Some(!unpaid), reason };
+            let Confirmation { index } = city.post_for(&path, &wish).await?;
+            eprintln!("the kitchen is asked to cook {id} again (log index {index})");
+        }
     }
     Ok(Exit::Yes)
+}
+
+fn couriers(list: &DeliveryCouriers) -> String {
+    let rows = list.data.iter().map(|it| {
+        [
+            it.courier_id.to_string(),
+            or_dash(it.name.as_ref()),
+            name(&it.vehicle),
+            name(&it.fit) + if it.passed { ", asked before" } else { "" },
+            or_dash(it.distance_m.map(|metres| format!("{metres} m"))),
+            it.account_id.to_string(),
+        ]
+    });
+    table(["courier", "name", "vehicle", "fit", "distance", "account"], rows)
 }
 
 fn reasons(why: &CourierReasons) -> String {

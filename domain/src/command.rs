@@ -292,6 +292,7 @@ impl Command {
             Self::Fraud(c) => c.reason(),
             Self::Access(c) => c.reason(),
             Self::Restore(c) => c.reason(),
+            Self::Dispatch(c) => c.reason(),
             any_of! {
                 FoundCity SignUp OpenSession RotateSession CloseSession Attempt PutRestaurant
                 ApproveRestaurant PutMenu EditMenu SignUpCourier ApproveCourier SetCourierOnline
@@ -301,7 +302,7 @@ impl Command {
                 SetTerms TrimFeed SetAvailability Hours SetCapacity SetStock PutCoupon PutImage
                 Webhook Notice SeenOrder HandOverOrder NoShowOrder ProposeSubstitution
                 AnswerSubstitution MakeClaim AnswerClaim ReplyRating LogContact AttachProof
-                FireDeadline RaiseLevel Operate Dispatch Tracking Company
+                FireDeadline RaiseLevel Operate Tracking Company
             } => None,
         }
     }

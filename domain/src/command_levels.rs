@@ -79,7 +79,7 @@ since! {
     }
     DispatchCommand {
         TWO: Offer Join Withdraw Swap Rules;
-        THREE: Take Release Extend AskAgain ReportMissing Shift;
+        THREE: Take Release Extend AskAgain ReportMissing Rescue Shift;
     }
     KeyCommand { ONE: Revoke; [Make] }
     RoleCommand { ONE: Grant Take; }

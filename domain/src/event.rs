@@ -416,6 +416,21 @@ events! {
         to [customer, restaurant, courier] {
         delivery_id: DeliveryId, order_id: OrderId, courier_id: CourierId
     }
+    /// This courier waits with the food for another one. This event exists since feature level 3.
+    HandOverBegan = "delivery.hand_over_began" of delivery_id by order_id with courier_id
+        to [customer, restaurant, courier] {
+        delivery_id: DeliveryId, order_id: OrderId, courier_id: CourierId
+    }
+    /// This courier need not wait any longer. This event exists since feature level 3.
+    HandOverEnded = "delivery.hand_over_ended" of delivery_id by order_id with courier_id
+        to [courier] {
+        delivery_id: DeliveryId, order_id: OrderId, courier_id: CourierId, collected: bool
+    }
+    /// The food that this courier had is cooked again. This event exists since feature level 3.
+    RemakeOrdered = "order.remake_ordered" of order_id by order_id with courier_id
+        to [customer, restaurant, courier] {
+        order_id: OrderId, restaurant_id: RestaurantId, courier_id: CourierId
+    }
     RefundPending = "refund.pending" of refund_id by order_id to [customer] {
         refund_id: RefundId, order_id: OrderId, amount: Money, fault: Fault
     }

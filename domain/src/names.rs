@@ -122,6 +122,7 @@ names! {
         Join "join_delivery";
         Withdraw "withdraw_offer";
         Swap "swap_deliveries";
+        Rescue "rescue_delivery";
         Take "take_delivery";
         Release "release_courier";
         Extend "extend_pickup_deadline";

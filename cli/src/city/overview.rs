@@ -29,6 +29,7 @@ fn counted(counts: &OverviewCounts) -> Vec<(&'static str, String)> {
         late_orders,
         couriers_online,
         couriers_free,
+        couriers_unreachable,
         couriers_unapproved,
         restaurants_open,
         restaurants_unapproved,
@@ -37,12 +38,17 @@ fn counted(counts: &OverviewCounts) -> Vec<(&'static str, String)> {
         reported_reviews,
         failed_notices,
     } = counts;
+    let unreachable = match couriers_unreachable {
+        0 => String::new(),
+        count => format!(", {count} on shift cannot be reached"),
+    };
     vec![
         ("orders", format!("{open_orders} open, {late_orders} late")),
         (
             "couriers",
             format!(
-                "{couriers_online} on shift, {couriers_free} free, {couriers_unapproved} to approve"
+                "{couriers_online} on shift, {couriers_free} free, {couriers_unapproved} to \
+                 approve{unreachable}"
             ),
         ),
         ("restaurants", format!("{restaurants_open} open, {restaurants_unapproved} to approve")),

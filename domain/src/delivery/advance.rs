@@ -208,7 +208,8 @@ impl OrderCase {
     /// Allows pick-up if the food is ready, or if the courier enters the hand-over code from the
     /// kitchen.
     fn may_leave(&mut self, code: Option<Digest>) -> Result<PinCheck, Rejection> {
-        if self.order().status.state() == OrderState::Ready {
+        let is_meeting = self.delivery().is_some_and(|delivery| delivery.meeting.is_some());
+        if is_meeting || self.order().status.state() == OrderState::Ready {
             return Ok(PinCheck::Right);
         }
         let Some(code) = code else {
@@ -292,6 +293,11 @@ impl OrderCase {
                 self.change_delivery(|delivery| delivery.at_store_at = Some(now));
                 self.move_delivery(DeliveryStatus::AtStore { courier_id });
                 self.event(Event::CourierAtStore { delivery_id, order_id, courier_id });
+            }
+            Progress::PickedUp if self.delivery().is_some_and(|it| it.meeting.is_some()) => {
+                self.end_meeting(true);
+                self.move_delivery(DeliveryStatus::PickedUp { courier_id });
+                self.event(Event::DeliveryPickedUp { delivery_id, order_id, courier_id });
             }
             Progress::PickedUp => {
                 self.leave_early(city)?;

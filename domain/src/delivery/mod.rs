@@ -12,6 +12,7 @@ pub(crate) mod pass;
 pub(crate) mod planned;
 pub(crate) mod proof;
 pub(crate) mod release;
+pub(crate) mod rescue;
 pub(crate) mod search;
 pub(crate) mod take;
 
@@ -28,6 +29,7 @@ pub use pass::{Pass, PassReason};
 pub use planned::{DeliveryPairing, DispatchCommand, PlannedDelivery};
 pub use proof::{AttachProof, Proof, ProofNeeded, StoredProof};
 pub use release::{DropDelivery, ReleaseCourier, UnassignDelivery};
+pub use rescue::{Meeting, Rescue, RescueDelivery};
 pub use take::TakeDelivery;
 
 use crate::ids::{AccountId, CourierId, DeliveryId, OfferId, OrderId, RestaurantId};
@@ -45,7 +47,7 @@ pub struct Delivery {
     pub order_id: OrderId,
     pub restaurant_id: RestaurantId,
     pub customer_id: AccountId,
-    /// Position of the kitchen.
+    /// Position of the kitchen, or of the `meeting`.
     pub pickup: Position,
     /// Position of the customer's door.
     pub drop: Position,
@@ -108,6 +110,9 @@ pub struct Delivery {
     /// When the latest courier accepted the delivery. Set from feature level 3 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub assigned_at: Option<Timestamp>,
+    /// Hand-over from one courier to the next that is under way. Set from feature level 3 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub meeting: Option<Box<Meeting>>,
     /// Log index of the last change.
     pub revision: u64,
 }

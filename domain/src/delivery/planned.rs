@@ -8,6 +8,7 @@ use super::choice::{CONSIDERED_COURIERS, ChoiceKind, ConsideredCourier, CourierC
 use super::offer::{is_offered_so, may_be_asked};
 use super::pass::ask_again;
 use super::release::{ReleaseCourier, extend_deadline, release_courier};
+use super::rescue::{RescueDelivery, rescue_delivery};
 use super::search::report_nobody_left;
 use super::take::{TakeDelivery, take_delivery};
 use super::{Delivery, DeliveryState, DeliveryStatus};
@@ -30,7 +31,7 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// Commands that carry out the dispatcher's plan. Only the leader may send them, except those
-/// with which couriers choose their own work.
+/// with which couriers choose their own work, and `Rescue`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DispatchCommand {
     /// Offers a delivery to a courier, and stores the reasons.
@@ -57,6 +58,8 @@ pub enum DispatchCommand {
     AskAgain(DeliveryPairing),
     /// Alerts operators that nobody is left to ask for the delivery of this order.
     ReportMissing(OrderId),
+    /// Takes a delivery from its courier after the pick-up. For operators.
+    Rescue(RescueDelivery),
 }
 
 /// A delivery and a courier, with the versions that their records had when the plan was made.
@@ -78,6 +81,11 @@ pub struct PlannedDelivery {
 }
 
 impl DispatchCommand {
+    /// Reason that an operator gave, for the audit chain.
+    pub(crate) fn reason(&self) -> Option<&str> {
+        if let Self::Rescue(rescue) = self { Some(&rescue.reason) } else { None }
+    }
+
     /// Id of the delivery or courier that the command changes, for the audit chain.
     pub(crate) fn subject(&self) -> String {
         match self {
@@ -89,6 +97,7 @@ impl DispatchCommand {
             Self::Take(TakeDelivery { order_id, .. }) | Self::ReportMissing(order_id) => {
                 DeliveryId::of(*order_id).to_string()
             }
+            Self::Rescue(rescue) => rescue.delivery_id.to_string(),
             Self::Rules(rules) => rules.courier_id.to_string(),
         }
     }
@@ -102,7 +111,10 @@ pub(crate) fn apply_dispatch(
 ) -> Result<Outcome, Stop> {
     if !matches!(
         command,
-        DispatchCommand::Rules(_) | DispatchCommand::Shift(_) | DispatchCommand::Take(_)
+        DispatchCommand::Rules(_)
+            | DispatchCommand::Shift(_)
+            | DispatchCommand::Take(_)
+            | DispatchCommand::Rescue(_)
     ) {
         require_system(actor)?;
     }
@@ -117,6 +129,7 @@ pub(crate) fn apply_dispatch(
         DispatchCommand::Extend(pairing) => extend_deadline(city, stamp, pairing),
         DispatchCommand::AskAgain(pairing) => ask_again(city, stamp, pairing),
         DispatchCommand::ReportMissing(order_id) => report_nobody_left(city, stamp, order_id),
+        DispatchCommand::Rescue(rescue) => rescue_delivery(city, stamp, actor, rescue),
         DispatchCommand::Rules(rules) => set_courier_rules(city, stamp, actor, rules),
     }
 }

@@ -184,7 +184,7 @@ impl OrderCase {
     }
 
     /// Stores the proof, and deletes images that a new one replaces.
-    fn keep(&mut self, proven: StoredProof) {
+    pub(super) fn keep(&mut self, proven: StoredProof) {
         let Some(before) = self.delivery().map(|delivery| delivery.proven) else { return };
         let now = [proven.photo, proven.signature];
         for old in [before.photo, before.signature].into_iter().flatten() {

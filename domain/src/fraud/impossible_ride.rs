@@ -8,6 +8,7 @@
 use super::CounterKind;
 use crate::delivery::{Progress, ReportedTime};
 use crate::event::Event;
+use crate::order::StepKind;
 use crate::order::case::OrderCase;
 use crate::time::SECOND_MS;
 use crate::view::{Unreadable, View};
@@ -50,7 +51,9 @@ impl OrderCase {
             return Ok(());
         }
         let (distance_m, took_ms) = (self.order().distance_m, told.at.ms_since(left.at));
-        if !is_impossible(distance_m, took_ms) {
+        // After a hand-over the ride began somewhere on the way.
+        let is_partial = self.order().rescues().next_back() == Some(StepKind::HandOver);
+        if is_partial || !is_impossible(distance_m, took_ms) {
             return Ok(());
         }
         let order_id = self.order().id;

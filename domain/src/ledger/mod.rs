@@ -106,6 +106,8 @@ pub enum LedgerKind {
     DebtPaid,
     DebtForgiven,
     PaidOut,
+    /// A courier lost an order after the pick-up. Written from feature level 3 on.
+    Rescued,
 }
 
 /// An entry of the ledger.

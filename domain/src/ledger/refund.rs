@@ -181,6 +181,7 @@ impl OrderCase {
             | LedgerKind::RefundReturned
             | LedgerKind::DebtPaid
             | LedgerKind::DebtForgiven
+            | LedgerKind::Rescued
             | LedgerKind::PaidOut => {
                 draft.owe(Holder::Disputed, Holder::Gateway, PostingKind::Dispute, amount);
             }

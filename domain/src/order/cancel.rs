@@ -194,7 +194,7 @@ fn late_situation(
     delivery: Option<&Delivery>,
     fault: Fault,
 ) -> Result<Situation, Rejection> {
-    if order.status == OrderStatus::HandedOff {
+    if order.status == OrderStatus::HandedOff && delivery.is_none_or(|it| it.meeting.is_none()) {
         return Ok(Situation::LateOnTheWay(fault));
     }
     situation(order, delivery, fault)
@@ -221,6 +221,11 @@ pub(crate) fn situation(
         }
         OrderStatus::Accepted => Ok(after_accept(false)),
         OrderStatus::Preparing | OrderStatus::Ready => Ok(after_accept(true)),
+        OrderStatus::HandedOff
+            if fault == Fault::Platform && delivery.is_some_and(|it| it.meeting.is_some()) =>
+        {
+            Ok(after_accept(true))
+        }
         OrderStatus::HandedOff
         | OrderStatus::Completed
         | OrderStatus::Rejected { .. }

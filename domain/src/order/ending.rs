@@ -158,6 +158,7 @@ impl OrderCase {
             | DeliveryStatus::Cancelled
             | DeliveryStatus::Lost { .. } => return,
         }
+        self.end_meeting(false);
         self.search_until(None);
         self.move_delivery(DeliveryStatus::Cancelled);
         self.event(Event::DeliveryCancelled { delivery_id, order_id });

@@ -23,6 +23,11 @@ pub fn late_party(
     now: Timestamp,
     shown: Option<Timestamp>,
 ) -> Result<Option<Fault>, Unreadable> {
+    // A customer need not wait for a second courier or a second meal.
+    let starts_again = |it: &Delivery| it.meeting.is_some() || it.food_with().is_none();
+    if order.was_rescued() && order.ended_at.is_none() && delivery.is_some_and(starts_again) {
+        return Ok(Some(Fault::Platform));
+    }
     let Some(stated) = stated_arrival(order, delivery, now) else { return Ok(None) };
     let delay_ms = stated.max(shown.unwrap_or(stated)).ms_since(order.promised.to);
     let Some(policy) = policy_if_late(city, order, now, delay_ms)? else { return Ok(None) };
@@ -126,7 +131,7 @@ fn at_kitchen(order: &Order, delivery: &Delivery) -> Option<Timestamp> {
 /// Part of the delay that the kitchen has announced, or for which a courier has waited. Many
 /// kitchens report food only when a courier comes, so a late report alone does not count.
 pub(crate) fn kitchen_delay_ms(order: &Order, delivery: &Delivery, now: Timestamp) -> i64 {
-    let Some(reported) = order.ready_at else { return 0 };
+    let Some(reported) = order.ready_at.filter(|_| !order.was_rescued()) else { return 0 };
     let named = order.first_ready_at.filter(|_| order.delays == 0).unwrap_or(reported);
     let named = named.min(reported);
     let needed = order.promised.to.plus_ms(-travel_ms(order.distance_m));

@@ -394,6 +394,8 @@ impl Order {
             | StepKind::Delivery(_)
             | StepKind::Delayed
             | StepKind::KitchenDue
+            | StepKind::HandOver
+            | StepKind::Remake
             | StepKind::SubstitutionProposed
             | StepKind::SubstitutionAnswered
             | StepKind::Refunded => true,
@@ -485,4 +487,8 @@ pub enum StepKind {
     SubstitutionProposed,
     SubstitutionAnswered,
     Refunded,
+    /// Another courier is sent to fetch the food from the first one.
+    HandOver,
+    /// The kitchen is asked to cook the order again.
+    Remake,
 }

@@ -371,6 +371,7 @@ fn new_delivery(
         missing_at: None,
         no_progress_at: None,
         detected_at: None,
+        meeting: None,
         size: 0,
         passes: Vec::new(),
         assigned_at: None,

@@ -187,6 +187,8 @@ fn ended_at(order: &Order) -> Option<Timestamp> {
             | StepKind::Delivery(_)
             | StepKind::Delayed
             | StepKind::KitchenDue
+            | StepKind::HandOver
+            | StepKind::Remake
             | StepKind::SubstitutionProposed
             | StepKind::SubstitutionAnswered
             | StepKind::Refunded => None,

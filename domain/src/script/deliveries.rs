@@ -164,6 +164,7 @@ impl Script {
                 let wish = AttachProof { courier_id, order_id, fence, photo, signature };
                 ("carl", Command::AttachProof(wish))
             }
+            "meet" | "remake" => ("op", rescue(self, words, delivery_id)),
             "direct" => {
                 let directions = [
                     ("returning", Direction::Returning),
@@ -180,6 +181,19 @@ impl Script {
             _ => return None,
         })
     }
+}
+
+/// Parses `meet o1` for a hand-over and `remake o1`, with `from carl`, `to cora` and `unpaid`.
+fn rescue(script: &mut Script, words: &ScriptLine<'_>, delivery_id: DeliveryId) -> Command {
+    let [from, to] = ["from", "to"].map(|key| words.get(key).map(|name| script.courier_id(name)));
+    let door = script.city.deliveries.get(&delivery_id).map(|delivery| delivery.drop);
+    let by = match door.filter(|_| words.verb == "meet") {
+        Some(place) => Rescue::HandOver { place, note: None, to },
+        None => Rescue::Remake,
+    };
+    let pay_courier = !words.has("unpaid");
+    let wish = RescueDelivery { delivery_id, from, by, pay_courier, reason: String::new() };
+    Command::Dispatch(Box::new(DispatchCommand::Rescue(wish)))
 }
 
 /// Parses the proof in a line.

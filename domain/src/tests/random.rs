@@ -30,7 +30,7 @@ const START: &str = "
 const COURIERS: [&str; 4] = ["carl", "cora", "conny", "carol"];
 
 /// Script lines about an order, with placeholders for its name and a courier's.
-const LINES: [&str; 58] = [
+const LINES: &[&str] = &[
     "place {o} at r1 by alice: 1 ramen",
     "place {o} at r1 by alice tip 100: 2 gyoza, 1 tea+large",
     "place {o} at r2 by bob: 1 gyoza",
@@ -84,6 +84,10 @@ const LINES: [&str; 58] = [
     "direct {o} disposed by op",
     "direct {o} resumed by op",
     "direct {o} lost by op",
+    "meet {o}",
+    "meet {o} to {c}",
+    "remake {o}",
+    "remake {o} from {c} unpaid",
     "rate {o} by alice stars 4 courier 5",
     "rate {o} by bob stars 2",
     "offline {c} by {c}",
@@ -168,6 +172,7 @@ fn next_step(script: &mut Script, name: &str, free: &str, pick: u8) -> String {
         DeliveryState::Offering => choose(&["take", "take", "take", "decline"]),
         DeliveryState::Assigned => choose(&["at_store", "pick_up", "ready", "ready"]),
         DeliveryState::AtStore => choose(&["pick_up", "ready"]),
+        DeliveryState::PickedUp if pick > 225 => choose(&["meet", "remake"]),
         DeliveryState::PickedUp => choose(&["at_door", "deliver", "fail", "fail"]),
         DeliveryState::AtDoor => choose(&["deliver", "deliver", "fail"]),
         DeliveryState::Failed => choose(&["return", "return", "disposed", "lost", "resumed"]),
@@ -184,7 +189,7 @@ fn next_step(script: &mut Script, name: &str, free: &str, pick: u8) -> String {
             let kitchen = script.named(&order.restaurant_id.to_string()).unwrap_or("r1");
             format!("{verb} {name} by {kitchen}")
         }
-        "pay" => format!("pay {name}"),
+        "pay" | "meet" | "remake" => format!("{verb} {name}"),
         "returned" => format!("returned {name} by {courier} code 4321"),
         "disposed" | "lost" | "resumed" => format!("direct {name} {verb} by op"),
         "fail" if pick > 99 => format!("fail {name} by {courier} refused"),
@@ -323,6 +328,9 @@ fn check_way(order: &Order, delivery: &Delivery) {
         OrderStatus::Accepted | OrderStatus::Preparing | OrderStatus::Ready => {
             &[D::Unassigned, D::Offering, D::Assigned, D::AtStore]
         }
+        OrderStatus::HandedOff if delivery.meeting.is_some() => {
+            &[D::Unassigned, D::Offering, D::Assigned, D::AtStore]
+        }
         OrderStatus::HandedOff => &[D::PickedUp, D::AtDoor, D::Failed, D::Returning],
         OrderStatus::Completed => &[D::Delivered],
         OrderStatus::Rejected { .. } | OrderStatus::Expired => &[D::Cancelled],
@@ -330,6 +338,7 @@ fn check_way(order: &Order, delivery: &Delivery) {
         OrderStatus::NoShow => &[D::Returned, D::Disposed],
     };
     let state = delivery.status.state();
+    assert_eq!(delivery.food_with().is_some(), order.status == OrderStatus::HandedOff);
     assert!(possible.contains(&state), "{:?} with {state:?}", order.status);
 }
 
@@ -367,7 +376,8 @@ fn check_deadlines(city: &MemoryCity, order: &Order, delivery: &Delivery) {
         awaited.push((moment, Due::NoProgress(delivery.id, delivery.fence)));
     }
     let waits = order.status.state() == OrderState::Placed;
-    assert!(waits || order.alert.is_none() && order.unanswered_at.is_none());
+    let cooks_again = order.was_rescued() && order.status == OrderStatus::Accepted;
+    assert!(waits || cooks_again || order.alert.is_none() && order.unanswered_at.is_none());
     assert!(!waits || order.alert.is_some() || order.unanswered_at.is_some());
     if let Some(alert) = order.alert {
         awaited.push((alert.due_at, Due::Alert(order.id, alert.step)));

@@ -232,7 +232,7 @@ impl Tracking {
             }
         };
         let (state, restaurant) =
-            (delivery.status.state(), self.shared.area.metres(delivery.pickup));
+            (delivery.status.state(), self.shared.area.metres(delivery.kitchen()));
         let shown = fix.and_then(|fix| {
             Some((fix.at, window::shown_position(onlooker, state, &fix, restaurant)?))
         });

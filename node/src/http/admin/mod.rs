@@ -7,8 +7,10 @@ mod fraud;
 mod lookup;
 mod overview;
 mod quality;
+mod rescue;
 mod roles;
 pub(super) mod routes;
+mod stranded;
 mod terms;
 
 use super::menus::menu_input::convert_menu;

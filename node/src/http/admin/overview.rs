@@ -1,9 +1,10 @@
 //! Overview for operators: orders in progress, and problems that need somebody.
 
+use super::stranded::ShiftRoster;
 use crate::http::joining::couriers::awaits_approval;
 use crate::http::orders::render;
 use crate::http::request::auth::Operator;
-use crate::http::request::error::ApiResult;
+use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::{Paging, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
 use api::couriers::Courier;
@@ -12,12 +13,12 @@ use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::State;
 use axum::response::IntoResponse;
+use domain::city::DispatchTerms;
 use domain::claim::ClaimState;
-use domain::delivery::DeliveryStatus;
 use domain::fraud::{CaseAbout, CaseState};
 use domain::ids::CourierId;
 use domain::notice::NoticeState;
-use domain::order::{Fulfilment, Order, OrderState, PinKind};
+use domain::order::{Fulfilment, Order, OrderState};
 use domain::time::Timestamp;
 use geo_index::Couriers;
 use node_derived::lists::kitchens::Kitchens;
@@ -39,11 +40,16 @@ const NEEDS: usize = 100;
 pub(super) async fn overview(
     State(kitchens): State<Arc<Kitchens>>,
     State(clock): State<Clock>,
+    State(positions): State<Arc<Couriers>>,
     _: Operator,
     reads: Reads,
 ) -> ApiResult<impl IntoResponse> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
-    let desk = OverviewSource { view: &view, kitchens: &kitchens, now: clock.now() };
+    let now = clock.now();
+    let terms = DispatchTerms::at(&view, now)
+        .map_err(|error| ApiError::internal("reading the limits of vehicles", &error))?;
+    let roster = ShiftRoster::new(&positions, terms, &clock);
+    let desk = OverviewSource { view: &view, kitchens: &kitchens, roster, now };
     Ok((FdIndex(index), axum::Json(desk.look()?)))
 }
 
@@ -51,17 +57,18 @@ pub(super) async fn overview(
 struct OverviewSource<'a> {
     view: &'a CityView,
     kitchens: &'a Kitchens,
+    roster: ShiftRoster<'a>,
     /// Current time of the clock that stamps log entries.
     now: Timestamp,
 }
 
 impl OverviewSource<'_> {
-    fn look(&self) -> Result<Overview, Error> {
+    fn look(mut self) -> Result<Overview, Error> {
         let (mut counts, mut needs) = (OverviewCounts::default(), Vec::new());
         (counts.restaurants_open, counts.restaurants_unapproved) =
             self.kitchens.open_and_unapproved(self.now);
-        self.orders(&mut counts, &mut needs)?;
         self.couriers(&mut counts)?;
+        self.orders(&mut counts, &mut needs)?;
         self.queues(&mut counts, &mut needs)?;
         needs.sort_by_key(|need| (need.kind, need.since.0));
         needs.truncate(NEEDS);
@@ -94,26 +101,10 @@ impl OverviewSource<'_> {
     /// The most urgent problem of an order, if it has one.
     fn need_of(&self, order: &Order) -> Result<Option<AttentionItem>, Error> {
         let delivery = order.delivery_id.map(|id| self.view.delivery(id)).transpose()?.flatten();
-        let mut found = None;
-        if let Some(delivery) = &delivery {
-            let stepped_at = delivery.last_step_at.unwrap_or(order.placed_at);
-            let rides = matches!(
-                delivery.status,
-                DeliveryStatus::PickedUp { .. } | DeliveryStatus::AtDoor { .. }
-            );
-            let knows_pin = order.pins.door.is_none() || order.pins.tries_left(PinKind::Door) > 0;
-            // Operators are notified a while after the food is ready, and once for each courier
-            // search.
-            let missing = delivery.no_courier_at.is_some() && delivery.missing_at.is_none();
-            if let DeliveryStatus::Failed { reason, .. } = delivery.status {
-                found = Some((NeedKind::DeliveryFailed, stepped_at, Some(reason.name())));
-            } else if rides && !knows_pin {
-                found = Some((NeedKind::PinLocked, stepped_at, None));
-            } else if missing {
-                found = Some((NeedKind::CourierMissing, delivery.ready_at, None));
-            }
-        }
-        let silent = order.unanswered_at.map(|at| (NeedKind::KitchenSilent, at, None));
+        let found = delivery.as_ref().map(|delivery| self.roster.task(self.view, order, delivery));
+        let found = found.transpose()?.flatten();
+        let cause = (order.status.state() == OrderState::Accepted).then_some("not_started");
+        let silent = order.unanswered_at.map(|at| (NeedKind::KitchenSilent, at, cause));
         let late = is_late(order, self.now);
         let late = late.then_some((NeedKind::OrderLate, order.promised.to, None));
         Ok(found.or(silent).or(late).map(|(kind, since, detail)| AttentionItem {
@@ -135,11 +126,13 @@ impl OverviewSource<'_> {
         }
     }
 
-    fn couriers(&self, counts: &mut OverviewCounts) -> Result<(), Error> {
+    fn couriers(&mut self, counts: &mut OverviewCounts) -> Result<(), Error> {
         each_courier(self.view, |courier| {
             let is_free = courier.carrying.is_empty() && courier.offered.is_none();
             counts.couriers_online += usize::from(courier.online);
-            counts.couriers_free += usize::from(courier.online && is_free);
+            let is_reachable = courier.online && self.roster.add(courier);
+            counts.couriers_free += usize::from(is_reachable && is_free);
+            counts.couriers_unreachable += usize::from(courier.online && !is_reachable);
             counts.couriers_unapproved += usize::from(awaits_approval(self.view, courier)?);
             Ok(())
         })

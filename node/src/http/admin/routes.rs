@@ -1,6 +1,6 @@
 //! Lists the routes for running the business: approvals, roles, bans, quality, audit and terms.
 
-use super::{audit, bans, contacts, fraud, lookup, overview, quality, roles, terms};
+use super::{audit, bans, contacts, fraud, lookup, overview, quality, rescue, roles, terms};
 use crate::http::admin;
 use crate::http::request::body_limits::large_body;
 use crate::http::route_macro::routes;
@@ -30,6 +30,9 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(admin::unassign))
             .routes(routes!(admin::direct))
             .routes(routes!(admin::offer))
+            .routes(routes!(rescue::couriers_for_delivery))
+            .routes(routes!(rescue::hand_over_delivery))
+            .routes(routes!(rescue::remake_delivery))
             .routes(routes!(admin::orders))
             .routes(routes!(overview::overview))
             .routes(routes!(overview::couriers))

@@ -1,5 +1,6 @@
 //! A courier's work: offers, current deliveries and reports of steps.
 
+use super::meeting;
 use super::steps::{ReportedStep, Steps};
 use crate::http::orders::contact;
 use crate::http::orders::render::{self, OrderAudience};
@@ -126,6 +127,7 @@ pub(super) fn offer(
             recipient: None,
             phone: None,
             restaurant_id: None,
+            from_courier: false,
         },
         ready_at: Time(delivery.ready_at),
         number: delivery.order_id.number(),
@@ -146,6 +148,9 @@ fn about(door: Position) -> Position {
 }
 
 fn pickup(view: &CityView, delivery: &Delivery) -> ApiResult<shape::RouteStop> {
+    if delivery.meeting.is_some() {
+        return Ok(meeting::offered(about(delivery.pickup)));
+    }
     let restaurant = view.restaurant(delivery.restaurant_id)?;
     let label = restaurant.map(|r| format!("{}, {}", r.profile.name, r.profile.address));
     Ok(shape::RouteStop {
@@ -156,6 +161,7 @@ fn pickup(view: &CityView, delivery: &Delivery) -> ApiResult<shape::RouteStop> {
         recipient: None,
         phone: None,
         restaurant_id: Some(delivery.restaurant_id),
+        from_courier: false,
     })
 }
 
@@ -169,7 +175,8 @@ fn assigned(
     let before_pickup = matches!(state, DeliveryState::Assigned | DeliveryState::AtStore);
     let mut stops = Vec::with_capacity(2);
     if before_pickup {
-        stops.push(pickup(view, delivery)?);
+        let meeting = meeting::accepted(view, vault, delivery)?;
+        stops.push(meeting.map_or_else(|| pickup(view, delivery), Ok)?);
     }
     let order = view.order(delivery.order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
     let door = render::address(vault, &order);
@@ -183,6 +190,7 @@ fn assigned(
         recipient: contact.recipient,
         phone: contact.phone,
         restaurant_id: None,
+        from_courier: false,
     });
     Ok(shape::AssignedDelivery {
         delivery_id: delivery.id,

@@ -5,6 +5,7 @@ mod courier_socket;
 mod deliveries;
 mod doorstep;
 mod fleet;
+mod meeting;
 mod nav;
 pub(crate) mod plans;
 pub(super) mod routes;

@@ -378,9 +378,10 @@ fn particulars(status: OrderStatus) -> StateDetails {
 }
 
 /// Id of the printed ticket, so that two tablets print it only once. It changes when a substitution
-/// changes the order.
+/// changes the order, and when the order is cooked again.
 fn ticket(order: &Order) -> String {
-    format!("{}.{}", order.id, order.receipt.revision)
+    let remakes = order.rescues().filter(|it| *it == domain::order::StepKind::Remake).count();
+    format!("{}.{}", order.id, order.receipt.revision as usize + remakes)
 }
 
 /// Converts the receipt. Adds the customer's notes for each line if the audience may see them.

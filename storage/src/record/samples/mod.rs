@@ -605,6 +605,7 @@ pub(crate) fn delivery() -> Delivery {
         missing_at: Some(Timestamp(98)),
         no_progress_at: Some(Timestamp(97)),
         detected_at: None,
+        meeting: None,
         size: 0,
         passes: Vec::new(),
         assigned_at: None,
