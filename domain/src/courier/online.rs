@@ -98,7 +98,8 @@ pub(crate) fn set_courier_online(
         courier.shift_until = until.or(courier.shift_until);
     });
     if !online {
-        (changes, courier) = release_at_shift_end(city, changes, courier)?;
+        let by_courier = is_courier(city, actor, courier_id)?;
+        (changes, courier) = release_at_shift_end(city, changes, courier, by_courier)?;
         (changes, courier) = end_shift(city, changes, courier)?;
     }
     courier.revision = stamp.index;

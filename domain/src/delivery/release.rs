@@ -179,17 +179,22 @@ pub(super) fn extend_deadline(
     Ok(case.yes())
 }
 
-/// Frees the food that a courier whose shift ends has not picked up, from feature level 3 on. The
-/// caller writes the courier's record.
+/// Frees the food that a courier whose shift ends has not picked up, from feature level 3 on. If
+/// the courier ends it, that counts as giving one delivery back. The caller writes their record.
 pub(crate) fn release_at_shift_end(
     city: &impl View,
     mut changes: Changes,
     mut courier: Courier,
+    mut by_courier: bool,
 ) -> Result<(Changes, Courier), Unreadable> {
     if changes.stamp().level >= Level::THREE {
         for delivery_id in courier.carrying.clone() {
             let mut case = OrderCase::of_courier(city, changes, delivery_id, courier)?;
-            case.let_go(PassReason::ShiftEnded, false);
+            if case.delivery().is_some_and(awaits_pickup) && std::mem::take(&mut by_courier) {
+                case.let_go_with_mark(city, PassReason::ShiftEnded)?;
+            } else {
+                case.let_go(PassReason::ShiftEnded, false);
+            }
             (changes, courier) = case.save_but_courier()?;
         }
     }

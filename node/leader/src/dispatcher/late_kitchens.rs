@@ -56,6 +56,9 @@ impl<'a> Relief<'a> {
         if holder.awaited().any(|load| !load.is_cooking()) {
             return Some(release);
         }
+        if holder.awaited().any(|load| self.wait_ms(holder, from, load).is_none()) {
+            return None;
+        }
         let trip_ms = |it: &Delivery| {
             holder.ride_ms(self.timing, from, it.pickup)
                 + holder.ride_ms(self.timing, it.pickup, it.drop)

@@ -169,6 +169,7 @@ fn end_of_a_shift_frees_food_unless_it_is_picked_up() {
         town.shift(&leaver, json!({"online": false})).await.ok(200);
         accepts(town, &other, &id, 10).await;
         assert_eq!(loss(town, &leaver, &id).await["reason"], "shift_ended");
+        assert_eq!(marks(town, &leaver).await, 1);
         town.says(&other, &id, "picked_up").await.ok(200);
         town.shift(&other, json!({"online": false})).await.ok(200);
         assert!(holds(town, &other, &id).await);
