@@ -32,6 +32,7 @@ import { Shift, type Vehicle } from "./shift.tsx";
 import { numberOf } from "./steps.ts";
 import type { Says } from "./task.ts";
 import { isOnShift, turns } from "./turns.ts";
+import { LiveWaiting } from "./waiting.tsx";
 import { assigned, orderOf, readCourier, say, sayNumber, show, tellAttempt, work } from "./work.ts";
 
 const says = (delivery: Assigned): Says => {
@@ -150,6 +151,7 @@ const LiveShift = ({
       today={earned && { earned: earned.total, deliveries: earned.deliveries }}
       vehicle={courier.vehicle as Vehicle}
       waitAt={place && Date.parse(place.until) > now() ? place : undefined}
+      waiting={<LiveWaiting here={here.value} />}
       trouble={trouble.value}
       isAwake={isAwake.value}
       isSilent={isSilent.value}

@@ -4,13 +4,16 @@
  */
 
 import { useSignal } from "@preact/signals";
+import { owner } from "../core/session.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { w } from "../core/texts/courier-waiting/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { SupportContact } from "../start/company.tsx";
 import { Button, ButtonLink } from "../ui/button.tsx";
 import { OneOf } from "../ui/choice.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Sheet } from "../ui/sheet.tsx";
+import { isOnShift, turns } from "./turns.ts";
 import "./problem-sheet.css";
 import { kitchenOf, type Says, signOf, type Task } from "./task.ts";
 
@@ -123,5 +126,16 @@ export const GiveBack = (props: { onGiveBack: () => Promise<unknown>; onClose: (
     <SupportContact />
     <h3>{t("give_back")}</h3>
     <p>{t("give_back_detail")}</p>
+    {isOnShift() && (
+      <>
+        <p class="soft">{w("end_shift_detail")}</p>
+        <Button
+          wide
+          onPress={() => turns.add(owner.value ?? "", { online: false }).then(props.onClose)}
+        >
+          {w("end_shift")}
+        </Button>
+      </>
+    )}
   </Sheet>
 );

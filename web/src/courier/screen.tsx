@@ -9,6 +9,9 @@ import { Frame } from "../start/frame.tsx";
 import { LoginSheet } from "../start/login/sheet.tsx";
 import { Button } from "../ui/button.tsx";
 import type { Way } from "../ui/shell.tsx";
+import { LossCard } from "./loss.tsx";
+import { offered } from "./offers.ts";
+import { losses } from "./taking.ts";
 import { unread } from "./news.ts";
 import { outbox } from "./outbox.ts";
 import { pages } from "./pages.ts";
@@ -22,6 +25,8 @@ const Pending = () => {
     const entries = own.filter(({ work: said }) => said.order_id === order_id);
     await Promise.all(entries.map(({ key }) => outbox.dismiss(key)));
   };
+  // Taking a lost delivery again also sends its rejected steps.
+  const final = own.filter(({ work: said }) => !losses.value.some((it) => it.may_take && it.order_id === said.order_id));
   return (
     <>
       {owner.value && !account.value && (
@@ -32,7 +37,8 @@ const Pending = () => {
           </Button>
         </section>
       )}
-      <Refused entries={own} onAgain={sayAgain} onDismiss={dismiss} />
+      {!offered.value && losses.value.map((loss) => <LossCard key={loss.id} loss={loss} />)}
+      <Refused entries={final} onAgain={sayAgain} onDismiss={dismiss} />
     </>
   );
 };

@@ -28,6 +28,8 @@ export type Shift = {
   vehicle?: Vehicle;
   /** Place at which the courier will probably get an offer sooner. */
   waitAt?: WaitingPlace;
+  /** Deliveries that the courier can take. */
+  waiting?: ComponentChildren;
   trouble?: Trouble;
   /** Whether the phone keeps its screen on. */
   isAwake: boolean;
@@ -57,6 +59,7 @@ export const Shift = (shift: Shift) => {
           {t("waiting")}
         </p>
       )}
+      {isOn && shift.waiting}
       <a class="today" href={payHref}>
         <span class="grow">
           <span class="soft">{t("today")}</span>

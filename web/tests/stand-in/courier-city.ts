@@ -29,6 +29,7 @@ import {
 } from "./deliveries.ts";
 import { directionsOf, planOf } from "./routes.ts";
 import { type Part, refuse, type Stream } from "./server.ts";
+import { nothingWaits } from "./waiting.ts";
 
 type Told = Parameters<Stream["tell"]>[0]["type"];
 
@@ -113,6 +114,7 @@ export const courierCity = () => {
   };
 
   const part: Part = {
+    ...nothingWaits,
     "GET /v1/me": ({ account }) => {
       if (!account) throw refuse(401, "token_missing");
       const courier_id = account === courier.account_id ? courier.courier_id : undefined;

@@ -1,0 +1,59 @@
+/** Tests in a browser how a courier takes a waiting delivery, and one that was lost. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { courierCity } from "../stand-in/courier-city.ts";
+import { inMinutes, ORDER_IDS, offerOf, START } from "../stand-in/deliveries.ts";
+import { type Part, refuse } from "../stand-in/server.ts";
+import { openApps, skip } from "./opened.ts";
+
+const [ramen = "", bodega = ""] = ORDER_IDS;
+const PHONE = {
+  viewport: { width: 390, height: 844 },
+  geolocation: { latitude: START.lat, longitude: START.lng },
+  permissions: ["geolocation"],
+};
+
+test("courier takes a waiting delivery, and again after a silence", { skip }, async (t) => {
+  const city = courierCity();
+  let waiting = [bodega, ramen];
+  const part: Part = {
+    ...city.part,
+    "GET /v1/delivery/{id}/waiting": () => ({ data: waiting.map((id) => offerOf(id)) }),
+    "POST /v1/delivery/{id}/order/{order_id}/take": ({ path: { order_id } }) => {
+      waiting = waiting.filter((id) => id !== order_id);
+      if (order_id === bodega) throw refuse(409, "offer_closed");
+      city.assign(order_id);
+      return { index: 1 };
+    },
+    "GET /v1/delivery/{id}/order/{order_id}/loss": () => ({
+      reason: "silent",
+      at: inMinutes(0),
+      may_take: true,
+    }),
+  };
+  const page = await (await openApps(t, [part], PHONE)).open("/courier/");
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await button("Log in").click();
+  await button("Use a password").click();
+  await page.getByLabel("Mobile number or e-mail").fill("courier@marisol.example");
+  await page.getByRole("dialog").getByLabel("Password").fill("correct horse battery");
+  await page.keyboard.press("Enter");
+  await page.getByRole("switch").click();
+
+  await button("Take it").first().click();
+  await page.getByText("Another courier may have been faster.").first().waitFor();
+  await button("Take it").nth(1).waitFor({ state: "detached" });
+  await button("Take it").click();
+  await button("Problem").waitFor();
+
+  city.takeAway(ramen);
+  await page.getByText("Your phone sent no location").waitFor();
+  await button("Take it again").click();
+  await button("Problem").click();
+  await page.getByText("gives back all food that you have not picked up").waitFor();
+  const ended = page.waitForResponse(/\/online$/);
+  await button("Give back and end my shift").click();
+  await ended;
+  assert.equal(city.isOnline(), false);
+});
