@@ -16,6 +16,7 @@ use utoipa::{PartialSchema, ToSchema};
 
 /// Domain enums that do not provide a list of their own values, so this file has to list them.
 mod known {
+    pub(super) use crate::orders::WaitsFor;
     pub(super) use crate::plans::{ReasonSource, StopCommitment};
     pub(super) use crate::shifts::{DemandBasis, ShiftState};
     pub(super) use domain::account::{CodePurpose, DebtSettlement, OperatorRole, StaffRole};
@@ -89,6 +90,8 @@ choices! {
     ChoiceVerdict = all!(ChoiceVerdict: Chosen Dearer NoPlace Declined Unfit), as "chosen";
     /// Whether a stop is accepted by its courier, offered to them, or only planned.
     StopCommitment = all!(StopCommitment: Accepted Offered Planned), as "accepted";
+    /// Reason why an arrival is uncertain: no courier was found yet, or the courier is silent.
+    WaitsFor = all!(WaitsFor: Courier Signal), as "courier";
     /// Source of the explanation why a courier was chosen: stored when the delivery was offered,
     /// added to another delivery or exchanged, or taken from the current plan.
     ReasonSource = all!(ReasonSource: Offer Join Swap Plan None), as "offer";

@@ -1,5 +1,9 @@
 //! Orders: placing, tracking and cancelling.
 
+mod arrival;
+
+pub use arrival::{Arrival, WaitsFor};
+
 use crate::choices;
 pub use crate::deliveries::CourierOnMap;
 use crate::deliveries::Proof;
@@ -378,23 +382,6 @@ pub struct OrderStatus {
 pub struct EtaWindow {
     pub from: Time,
     pub to: Time,
-}
-
-/// Estimate of when the customer gets the food.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Arrival {
-    /// Start of the arrival window to show. It equals `early`, unless the window is widened to 10
-    /// minutes because the food has not left the restaurant.
-    pub from: Time,
-    /// End of the arrival window to show. It equals `late`, unless the window is widened to 10
-    /// minutes because the food has not left the restaurant.
-    pub to: Time,
-    /// Early estimate: the food arrives before this time with a probability of 20 %.
-    pub early: Time,
-    /// Median estimate: the food arrives before this time with a probability of 50 %.
-    pub likely: Time,
-    /// Late estimate: the food arrives before this time with a probability of 80 %.
-    pub late: Time,
 }
 
 /// Request body of `PATCH /restaurant/{id}/order/{order_id}/status`.

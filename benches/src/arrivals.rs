@@ -254,8 +254,14 @@ mod tests {
             ride_ms: 0,
             estimates: [None; 3],
         };
-        let city =
-            Arrival { from: at(20), to: at(40), early: at(27), likely: at(30), late: at(33) };
+        let city = Arrival {
+            from: at(20),
+            to: at(40),
+            early: at(27),
+            likely: at(30),
+            late: at(33),
+            waits_for: None,
+        };
         for step in 0..STEPS.len() {
             report.note(&mut order, step, at(0).0, city, at(20).0);
         }

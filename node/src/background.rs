@@ -58,7 +58,7 @@ pub(crate) fn follow(
         metrics,
     };
     let follower = Follower::of(&context, indexer, reached);
-    let learner = Learner::of(&parts.eta, reader, &parts.reached, stop.clone());
+    let learner = Learner::of(&parts.eta, &parts.reached, stop.clone());
     let keeper = TrackingKeeper::of(tracking, city, reader, vault, clock, metrics);
     let (pings, plans) = (parts.pings.clone(), parts.plans.clone());
     spawn(tasks, Arc::clone(&parts.outlook).run(plans.clone(), clock.clone(), long_reads.clone()));

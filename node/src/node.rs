@@ -95,7 +95,8 @@ impl Node {
         let (couriers, kitchens, tracking) = maps(&config)?;
         let (menus, indexer) = MenuIndexer::new(reader.clone(), &kitchens, &config.city.language)?;
         let (reached, reached_so_far) = watch::channel(0);
-        let (eta, clock) = (Arc::new(Eta::new(&kitchens, &roads)), Clock::of(&city, clock));
+        let (clock, speed) = (Clock::of(&city, clock), config.dispatch.simulated_speed);
+        let eta = Arc::new(Eta::new((&kitchens, &couriers, &roads), &reader, &clock, speed));
         let parts = AppState::new(NodeParts {
             pings: Pings::new(Arc::clone(&couriers), metrics.clone(), tracking.clone()),
             tracking,

@@ -309,6 +309,7 @@ impl PlaceBench {
         };
         let command = Command::PlaceOrder(Box::new(PlaceOrder {
             order_id: OrderId(bytes(7, self.pick(u64::MAX))),
+            forecast: None,
             goods: OrderContent::Basket(wanted),
             method: Method::Card { token: "tok_visa_0190f0a4".to_owned() },
             tip: Money(100),

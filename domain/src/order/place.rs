@@ -39,6 +39,10 @@ pub struct PlaceOrder {
     /// retry has the same id.
     pub order_id: OrderId,
     pub goods: OrderContent,
+    /// Forecast that replaces that of the quote, since the couriers' work may have changed. `None`
+    /// for a basket, and below feature level 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub forecast: Option<Forecast>,
     pub method: Method,
     /// Tip for the courier.
     pub tip: Money,
@@ -100,7 +104,7 @@ impl PlaceOrder {
     /// Lowest feature level that the command needs.
     pub(crate) fn since(&self) -> Level {
         match &self.goods {
-            _ if self.contact.is_some() => Level::THREE,
+            _ if self.contact.is_some() || self.forecast.is_some() => Level::THREE,
             OrderContent::Quote(_) => self.method.since(),
             OrderContent::Basket(wanted) => wanted.since().max(self.method.since()),
         }
@@ -150,7 +154,8 @@ pub(crate) fn place_order(
     let (wanted, quote) = match &command.goods {
         OrderContent::Quote(quote_id) => {
             let quote = usable(city, stamp, customer_id, *quote_id)?;
-            (Cow::Owned(quote.order_request()), Some(quote))
+            let forecast = command.forecast.or(quote.forecast);
+            (Cow::Owned(OrderRequest { forecast, ..quote.order_request() }), Some(quote))
         }
         OrderContent::Basket(wanted) => (Cow::Borrowed(wanted), None),
     };

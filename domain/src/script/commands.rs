@@ -477,6 +477,7 @@ impl Script {
         let pin = |number: &str| Some(Pin { digest: digest(number), sealed: sealed(number) });
         Command::PlaceOrder(Box::new(PlaceOrder {
             order_id: self.order_id(words.subject),
+            forecast: None,
             goods,
             method: if cash { Method::Cash } else { Method::Card { token: "tok".to_owned() } },
             tip: Money(words.number("tip").unwrap_or(0)),

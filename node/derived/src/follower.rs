@@ -223,7 +223,7 @@ impl Follower {
         self.kitchens.put_offers(Offers::read(&view)?);
         self.indexing.index_all(std::mem::take(&mut self.changed), from);
         self.names.missed(&view)?;
-        self.eta.missed_events();
+        self.eta.rebuild(from)?;
         self.histories.clear();
         self.tracking.missed_events();
         self.outlook.rebuild(&view)?;
@@ -332,6 +332,7 @@ impl Follower {
     fn refresh(&self, id: RestaurantId) -> Result<(), storage::Error> {
         if let Some(restaurant) = self.reader.view().restaurant(id)? {
             self.kitchens.put(restaurant);
+            self.eta.pace_one(id);
         }
         Ok(())
     }

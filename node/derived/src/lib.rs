@@ -11,3 +11,4 @@ pub mod names;
 pub mod outlook;
 pub mod plans;
 pub mod recommendations;
+pub mod supply;

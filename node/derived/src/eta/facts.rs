@@ -34,21 +34,10 @@ pub(super) struct OrderFacts {
     pub load: KitchenLoad,
     /// Ordered dishes with their quantities. Empty to estimate an average order of the restaurant.
     pub basket: Vec<(DishId, u32)>,
-    /// Courier's trip from the restaurant to the customer. `None` for pickup.
-    pub ride: Option<PlannedRide>,
-}
-
-/// A courier's trip from the restaurant to the customer's address.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct PlannedRide {
-    /// Straight-line distance from the restaurant to the customer, in metres.
-    pub distance_m: u32,
-    /// Travel time by the road map, or estimated from the distance if there is no map.
-    pub planned_ms: i64,
 }
 
 impl OrderFacts {
-    /// Creates the inputs for estimating an average pickup order in a kitchen without other orders.
+    /// Creates the inputs for estimating an average order in a kitchen without other orders.
     pub(super) fn usual(restaurant: &Restaurant, band: usize) -> Self {
         let position = restaurant.profile.position;
         Self {
@@ -58,7 +47,6 @@ impl OrderFacts {
             band,
             load: KitchenLoad::default(),
             basket: Vec::new(),
-            ride: None,
         }
     }
 }
@@ -118,4 +106,11 @@ impl StepTimes {
     pub(super) fn food(&self) -> Option<f64> {
         self.ready.or(self.picked_up)
     }
+}
+
+/// Returns whether an order went back after its pickup: to another courier, to the kitchen, or for
+/// a second attempt at the door. Its times say nothing about other orders.
+pub(super) fn was_repeated(order: &Order) -> bool {
+    let pickup = StepKind::Delivery(DeliveryState::PickedUp);
+    order.was_rescued() || order.timeline.iter().filter(|step| step.what == pickup).count() > 1
 }

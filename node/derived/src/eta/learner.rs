@@ -1,30 +1,37 @@
-//! Background task that updates the statistics for estimating arrival times. Requests never wait
-//! for it.
+//! Background task that updates the statistics, the projection and the times in lists.
 
 use super::Eta;
-use super::facts::{OrderFacts, StepTimes, band};
+use super::facts::{OrderFacts, StepTimes, was_repeated};
+use super::habits::PlannedRides;
+use super::margins::Margins;
 use super::model::Model;
-use domain::ids::{OrderId, RestaurantId};
+use super::samples::Samples;
+use crate::supply::{MapPoint, straight_ms};
+use domain::Event;
+use domain::courier::Vehicle;
+use domain::ids::{CourierId, OrderId, RestaurantId};
 use domain::order::{Order, OrderState, OrderTiming};
-use domain::time::Timestamp;
-use domain::{Event, Level};
-use node_process::clock;
+use domain::time::{SECOND_MS, Timestamp};
 use node_process::threads::LongReads;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
-use storage::{CityView, PAGE, Reader};
+use storage::{CityView, PAGE};
 use tokio::sync::watch;
-use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
 /// Interval at which new order events are added to the statistics.
 const LEARN_EVERY: Duration = Duration::from_secs(1);
 /// Pause after the database could not be read.
 const RETRY_AFTER: Duration = Duration::from_secs(30);
-/// Interval at which the time estimates in restaurant lists and search results are updated.
-const PACE_EVERY: Duration = Duration::from_secs(5);
+/// Interval at which learnt times in lists are updated while the couriers' work stays the same.
+const PACE_EVERY_MS: i64 = 5 * SECOND_MS;
+/// The pause after a projection or an update of the lists is this many times as long as it was.
+const REST_FACTOR: u32 = 20;
+/// Longest such pause.
+const LONGEST_REST: Duration = Duration::from_secs(10);
+/// Maximum number of couriers whose last door is remembered.
+const COURIERS: usize = 50_000;
 /// Maximum number of finished orders, and of open ones, that are read at a start.
 const HISTORY: usize = 10_000;
 /// Maximum number of finished orders that are added to the statistics at once. If more are waiting,
@@ -40,7 +47,7 @@ pub(super) struct Inbox {
     /// Changed orders, each with the time at which its food is due. The time is `None` if the food
     /// is ready or the order is cancelled.
     plans: Vec<(RestaurantId, OrderId, Option<Timestamp>)>,
-    completed: Vec<OrderId>,
+    ended: Vec<OrderId>,
     /// Whether events are missing, so that the statistics must be built from the database.
     pub(super) is_incomplete: bool,
 }
@@ -50,23 +57,27 @@ impl Eta {
     /// not affect time estimates.
     #[expect(clippy::wildcard_enum_match_arm, reason = "few events concern a kitchen's times")]
     pub fn note(&self, event: &Event) {
-        let (plan, completed) = match *event {
+        let (plan, ended) = match *event {
             Event::OrderAccepted { order_id, restaurant_id, ready_at }
             | Event::OrderDelayed { order_id, restaurant_id, ready_at, .. } => {
                 (Some((restaurant_id, order_id, Some(ready_at))), None)
             }
             Event::OrderReady { order_id, restaurant_id, .. }
-            | Event::OrderHandedOff { order_id, restaurant_id }
-            | Event::OrderCancelled { order_id, restaurant_id, .. } => {
+            | Event::OrderHandedOff { order_id, restaurant_id } => {
                 (Some((restaurant_id, order_id, None)), None)
             }
-            Event::OrderCompleted { order_id, .. } => (None, Some(order_id)),
+            Event::OrderCancelled { order_id, restaurant_id, .. } => {
+                (Some((restaurant_id, order_id, None)), Some(order_id))
+            }
+            Event::OrderCompleted { order_id, .. }
+            | Event::OrderRejected { order_id, .. }
+            | Event::OrderExpired { order_id, .. } => (None, Some(order_id)),
             _ => return,
         };
         let mut inbox = self.inbox.lock();
-        if inbox.plans.len() + inbox.completed.len() < WAITING_EVENTS {
+        if inbox.plans.len() + inbox.ended.len() < WAITING_EVENTS {
             inbox.plans.extend(plan);
-            inbox.completed.extend(completed);
+            inbox.ended.extend(ended);
         } else {
             inbox.is_incomplete = true;
         }
@@ -77,7 +88,6 @@ impl Eta {
 #[derive(Debug)]
 pub struct Learner {
     eta: Arc<Eta>,
-    reader: Reader,
     /// Index of the last log entry that the restaurants in memory include.
     reached: watch::Receiver<u64>,
     stop: CancellationToken,
@@ -88,42 +98,60 @@ pub struct Learner {
     /// True if a road map was loaded when the statistics were built. They are rebuilt if this
     /// changes.
     had_map: bool,
-    /// Time of the last update of the estimates in restaurant lists. `None` if an update is due at
-    /// once.
-    paced_at: Option<Instant>,
+    samples: Samples,
+    /// Moment and place of each courier's last delivery.
+    last_doors: HashMap<CourierId, (f64, MapPoint)>,
+    /// Ends of the pauses after the last projection, and after the last update of the lists.
+    rests_until: [Timestamp; 2],
+    /// Time of the last update of the lists, and the version of its projection.
+    paced: (Timestamp, u64),
+}
+
+/// Data of a completed order for the statistics.
+#[derive(Debug)]
+struct FinishedOrder {
+    id: OrderId,
+    placed_at: f64,
+    is_scheduled: bool,
+    facts: OrderFacts,
+    steps: StepTimes,
+    /// Courier, vehicle, restaurant and door. `None` for pickup.
+    trip: Option<(CourierId, Vehicle, MapPoint, MapPoint)>,
+}
+
+/// End of the pause after work that has begun at `began`.
+fn rest_end(now: Timestamp, began: Instant) -> Timestamp {
+    let rest = (began.elapsed() * REST_FACTOR).min(LONGEST_REST);
+    now.plus_ms(rest.saturating_sub(LEARN_EVERY).as_millis() as i64)
 }
 
 impl Learner {
     /// Creates the task that updates the statistics. It reads past orders from the database after
-    /// [`Eta::missed_events`] is called.
-    pub fn of(
-        eta: &Arc<Eta>,
-        reader: &Reader,
-        reached: &watch::Receiver<u64>,
-        stop: CancellationToken,
-    ) -> Self {
+    /// `Eta::rebuild` is called.
+    pub fn of(eta: &Arc<Eta>, reached: &watch::Receiver<u64>, stop: CancellationToken) -> Self {
         Self {
             eta: Arc::clone(eta),
-            reader: reader.clone(),
             reached: reached.clone(),
             stop,
-            model: Model::default(),
+            model: Model::new(eta.speed),
             loaded: HashSet::new(),
             had_map: false,
-            paced_at: None,
+            samples: Samples::default(),
+            last_doors: HashMap::new(),
+            rests_until: Default::default(),
+            paced: Default::default(),
         }
     }
 
     /// Updates the statistics every second until the node stops. The work runs on the thread pool
     /// for slow reads.
     pub async fn run(self, aside: LongReads) {
-        let mut ticks = tokio::time::interval(LEARN_EVERY);
-        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let (mut pacer, mut pause) = (self.eta.clock.pacer(), Duration::ZERO);
         let mut this = Box::new(self);
         loop {
             tokio::select! {
                 () = this.stop.cancelled() => return,
-                _ = ticks.tick() => {}
+                () = pacer.pause(pause) => pause = LEARN_EVERY,
             }
             let round = aside.block(move || (this.round(), this));
             let Some((outcome, back)) = round.await else { return };
@@ -131,57 +159,80 @@ impl Learner {
             if let Err(error) = outcome {
                 tracing::error!(%error, "arrival times cannot be learnt");
                 // The events of this round are lost, so the next one reads the database.
-                this.eta.missed_events();
-                ticks.reset_after(RETRY_AFTER);
+                this.eta.inbox.lock().is_incomplete = true;
+                pause = RETRY_AFTER;
             }
         }
     }
 
     fn round(&mut self) -> Result<(), storage::Error> {
-        let Inbox { plans, completed, is_incomplete } = std::mem::take(&mut *self.eta.inbox.lock());
-        let (view, now) = (self.reader.view(), clock::now());
-        let level = view.level()?.map_or(Level::ONE, |raised| raised.level);
-        self.eta.may_forecast.store(level >= Level::TWO, Ordering::Relaxed);
+        let Inbox { plans, ended, is_incomplete } = std::mem::take(&mut *self.eta.inbox.lock());
+        let (view, now) = (self.eta.reader.view(), self.eta.clock.now());
         // Factors that were learnt for straight lines do not fit a map that is loaded later.
         let has_map = self.eta.roads.times().has_map();
         let is_incomplete =
             std::mem::replace(&mut self.had_map, has_map) != has_map || is_incomplete;
-        let has_news = is_incomplete || !plans.is_empty() || !completed.is_empty();
+        let has_news = is_incomplete || !plans.is_empty() || !ended.is_empty();
         if is_incomplete {
             self.load(&view, now)?;
         } else {
             for (restaurant_id, order_id, ready_at) in plans {
                 self.model.plan(restaurant_id, order_id, ready_at, now);
             }
-            let newest = &completed[completed.len().saturating_sub(ORDERS_AT_ONCE)..];
-            for order_id in newest.iter().filter(|id| !self.loaded.contains(id)) {
-                if let Some((facts, steps)) = view.order(*order_id)?.and_then(|it| self.read(&it)) {
-                    self.model.learn(&facts, &steps);
+            let newest = &ended[ended.len().saturating_sub(ORDERS_AT_ONCE)..];
+            for order_id in newest {
+                let order = view.order(*order_id)?.filter(|it| !self.loaded.contains(&it.id));
+                if let Some(finished) = order.and_then(|it| self.read(&view, &it)) {
+                    self.learn(&finished);
                 }
             }
         }
+        ended.into_iter().for_each(|order_id| self.samples.forget(order_id));
         if has_news {
+            if self.model.has_learnt() != self.eta.model.load().has_learnt() {
+                self.paced = Default::default();
+            }
             self.eta.model.store(Arc::new(self.model.clone()));
         }
-        if self.model.has_learnt() && self.paced_at.is_none_or(|at| at.elapsed() >= PACE_EVERY) {
-            self.pace(now);
+        self.project(now)
+    }
+
+    /// Renews the projection and the times in lists, unless they are current or it is time to rest.
+    fn project(&mut self, now: Timestamp) -> Result<(), storage::Error> {
+        let (index, began) = (*self.reached.borrow(), Instant::now());
+        if now >= self.rests_until[0] {
+            match self.eta.project() {
+                Err(storage::Error::BehindRetention { .. }) => self.eta.read_supply(index)?,
+                outcome => outcome?,
+            }
+            self.samples.take(&self.eta.survey());
+            self.rests_until[0] = rest_end(now, began);
+        }
+        let (version, began) = (self.eta.projector.supply.read().version, Instant::now());
+        let is_old = self.model.has_learnt() && now.ms_since(self.paced.0) >= PACE_EVERY_MS;
+        if now >= self.rests_until[1] && (is_old || version != self.paced.1) {
+            self.eta.pace_all(index);
+            (self.paced, self.rests_until[1]) = ((now, version), rest_end(now, began));
         }
         Ok(())
     }
 
     /// Builds the statistics from the newest orders in the database.
     fn load(&mut self, view: &CityView, now: Timestamp) -> Result<(), storage::Error> {
-        let (mut model, mut loaded, mut finished) = (Model::default(), HashSet::new(), Vec::new());
+        let (mut model, mut loaded) = (Model::new(self.eta.speed), HashSet::new());
+        let mut finished = Vec::new();
         self.newest(view, &[OrderState::Completed], |order| {
             loaded.insert(order.id);
-            finished.extend(self.read(order));
+            finished.extend(self.read(view, order));
         })?;
-        finished.iter().rev().for_each(|(facts, steps)| model.learn(facts, steps));
         self.newest(view, &[OrderState::Accepted, OrderState::Preparing], |order| {
             model.plan(order.restaurant_id, order.id, order.ready_at, now);
         })?;
+        (self.model, self.loaded) = (model, loaded);
+        (self.samples, self.last_doors, self.paced) = Default::default();
+        finished.sort_by_key(|it| (it.placed_at + it.steps.delivered.unwrap_or(0.0)) as i64);
+        finished.iter().for_each(|order| self.learn(order));
         tracing::info!(orders = finished.len(), "arrival times are learnt");
-        (self.model, self.loaded, self.paced_at) = (model, loaded, None);
         Ok(())
     }
 
@@ -204,23 +255,48 @@ impl Learner {
         Ok(())
     }
 
-    /// Extracts the data for the statistics from a finished order. `None` for a scheduled order,
-    /// whose times follow its time slot, and if the restaurant is not in memory.
-    fn read(&self, order: &Order) -> Option<(OrderFacts, StepTimes)> {
-        self.eta.facts_of(order).filter(|_| order.when == OrderTiming::Asap)
+    /// Extracts the data for the statistics from an order. `None` unless it was completed in the
+    /// usual way, and if the restaurant is not in memory.
+    fn read(&self, view: &CityView, order: &Order) -> Option<FinishedOrder> {
+        if order.status.state() != OrderState::Completed || was_repeated(order) {
+            return None;
+        }
+        let survey = self.eta.survey();
+        let (facts, steps) = survey.food().facts_of(order)?;
+        let trip = order.delivery_id.and_then(|id| {
+            let delivery = view.delivery(id).ok()??;
+            let courier = view.courier(delivery.status.holder()?).ok()??;
+            let [pickup, drop] = [delivery.pickup, delivery.drop].map(|it| survey.point(it));
+            Some((courier.id, courier.vehicle, pickup, drop))
+        });
+        let (placed_at, is_scheduled) = (order.placed_at.0 as f64, order.when != OrderTiming::Asap);
+        Some(FinishedOrder { id: order.id, placed_at, is_scheduled, facts, steps, trip })
     }
 
-    /// Updates the time estimates in restaurant lists and search results where they have changed
-    /// noticeably.
-    fn pace(&mut self, now: Timestamp) {
-        let (kitchens, index) = (&self.eta.kitchens, *self.reached.borrow());
-        let band = band(now, &kitchens.time_zone);
-        kitchens.put_paces(index, |kitchen| {
-            let mut usual = OrderFacts::usual(&kitchen.restaurant, band);
-            usual.load.queue = self.model.queue(usual.restaurant_id, now);
-            let pace = self.model.pace(&usual, self.model.backlog_ms(usual.restaurant_id, now));
-            kitchen.pace.is_none_or(|old| old.differs_from(&pace)).then_some(pace)
-        });
-        self.paced_at = Some(Instant::now());
+    /// Adds an order to the statistics. Those of one courier must come in the order of their doors.
+    fn learn(&mut self, order: &FinishedOrder) {
+        let FinishedOrder { facts, steps, placed_at, .. } = order;
+        if !order.is_scheduled {
+            self.model.learn(facts, steps);
+        }
+        let Some((courier_id, vehicle, pickup, drop)) = order.trip else { return };
+        let (Some(picked_up), Some(delivered)) = (steps.picked_up, steps.delivered) else { return };
+        if self.last_doors.len() >= COURIERS {
+            self.last_doors.clear();
+        }
+        let last = self.last_doors.insert(courier_id, (placed_at + delivered, drop));
+        let (last, roads) = (last.map(|(at, it)| (at - placed_at, it)), self.eta.survey().roads());
+        let from = last.filter(|(at, _)| *at > picked_up).map_or(pickup, |(_, door)| door);
+        let rides = PlannedRides {
+            to_door_ms: roads(from, drop, vehicle),
+            straight_ms: straight_ms(from, drop, vehicle),
+            previous: last.map(|(at, door)| (at, roads(door, pickup, vehicle))),
+        };
+        let is_plausible = self.model.habits.learn(facts, steps, rides);
+        if !self.model.habits.is_settled() {
+            (self.model.margins, self.samples) = (Margins::default(), Samples::default());
+        } else if is_plausible && !order.is_scheduled {
+            self.samples.settle(order.id, placed_at + delivered, &mut self.model.margins);
+        }
     }
 }

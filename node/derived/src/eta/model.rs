@@ -6,11 +6,12 @@
 mod learn;
 mod queue;
 
-use super::facts::{BANDS, OrderFacts, PlannedRide, StepTimes};
+use super::facts::{BANDS, OrderFacts, StepTimes};
+use super::habits::Habits;
+use super::margins::Margins;
 use super::statistics::{HALF_TRUSTED, INPUTS, Mean, Regression, Spread};
-use crate::lists::pace::Pace;
 use domain::ids::{DishId, RestaurantId};
-use domain::time::{MINUTE_MS, SECOND_MS};
+use domain::time::MINUTE_MS;
 use queue::OpenOrders;
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
@@ -19,18 +20,9 @@ use std::sync::{Arc, LazyLock};
 pub(super) const LEARNT_FROM: u64 = 20;
 /// Lower limit for durations, since their logarithm needs a positive value.
 const SHORTEST_MS: f64 = 100.0;
-/// Assumed duration of a courier's stop at the restaurant or at the customer, until one was
-/// measured.
-const STOP_MS: f64 = 90.0 * SECOND_MS as f64;
-/// Time that a courier needs to set off and to park, which is added to the travel time from the
-/// map.
-const SET_OFF_MS: f64 = 30.0 * SECOND_MS as f64;
-/// Travel time per metre of straight-line distance without a road map: a route 1.4 times as long,
-/// at 15 km/h.
-const PLANNED_MS_PER_M: f64 = 336.0;
 /// Lower and upper limit of the correction that is added to a ready time entered by a kitchen.
 const WORD_BIAS_MS: [f64; 2] = [-5.0 * MINUTE_MS as f64, 15.0 * MINUTE_MS as f64];
-/// Number of samples at which a fast-adapting mean, such as a district's wait for couriers, weighs
+/// Number of samples at which a fast-adapting mean, such as the effect of a dish, weighs
 /// as much as its default, usually the city's mean.
 const FEW: f64 = 3.0;
 
@@ -53,14 +45,8 @@ pub(super) struct Model {
     /// Effect of the basket's size, the queue and the slowest dish on the logarithm of the
     /// preparation time.
     effects: Regression,
-    /// Mean logarithm of the time that a courier spends at the customer's door.
-    door: Mean,
-    /// Effect of traffic in each part of the day: the logarithm of the ratio of actual to planned
-    /// travel time, minus its mean over the whole day.
-    traffic: [Mean; BANDS],
-    /// Waiting and travel statistics of couriers over the whole city.
-    couriers: CourierMeans,
-    districts: HashMap<[i32; 2], CourierMeans>,
+    pub habits: Habits,
+    pub margins: Margins,
     kitchens: HashMap<RestaurantId, Arc<KitchenStatistics>>,
 }
 
@@ -78,14 +64,8 @@ struct Means {
     word_fit: [Mean; 2],
     /// Mean time by which food was ready later than planned when the order was accepted.
     late_by: Mean,
-    /// Mean logarithm of the hand-over time at the restaurant: from when both food and courier are
-    /// there until the courier leaves.
-    hand_over: Mean,
-    /// Mean ratio of the travel time by the road map to that estimated from the straight-line
-    /// distance.
-    detour: Mean,
     /// Histogram of past estimation errors for each kind of estimate in [`Stage`].
-    spreads: [Spread; 6],
+    spreads: [Spread; 2],
 }
 
 #[derive(Clone, Debug, Default)]
@@ -100,24 +80,11 @@ struct KitchenStatistics {
     open: OpenOrders,
 }
 
-#[derive(Clone, Copy, Debug, Default)]
-struct CourierMeans {
-    /// Mean time that ready food waited for its courier.
-    lag: Mean,
-    /// Mean logarithm of the ratio of actual to planned travel time.
-    ride: Mean,
-}
-
-/// Kind of estimate: what is estimated (food ready, or arrival at the door), and after which step
-/// of the order.
+/// Step of an order after which its food is estimated.
 #[derive(Clone, Copy, Debug)]
 enum Stage {
     FoodAfterPlacing,
     FoodAfterAcceptance,
-    DoorAfterPlacing,
-    DoorAfterAcceptance,
-    DoorAfterFood,
-    DoorAfterPickup,
 }
 
 /// Present state of an order.
@@ -128,9 +95,6 @@ pub(super) struct Progress {
     pub now: f64,
     /// Time by which overdue orders of the kitchen delay its other ones.
     pub backlog_ms: f64,
-    /// Travel time from the courier's position to the order's next stop. `None` without a courier
-    /// or a recent position.
-    pub courier_ms: Option<i64>,
 }
 
 fn ln_ms(ms: f64) -> f64 {
@@ -138,6 +102,11 @@ fn ln_ms(ms: f64) -> f64 {
 }
 
 impl Model {
+    /// Creates empty statistics. `speed` is the factor by which simulated couriers are faster.
+    pub(super) fn new(speed: u32) -> Self {
+        Self { habits: Habits::new(1.0 / f64::from(speed.max(1))), ..Self::default() }
+    }
+
     /// Whether enough orders have finished for the statistics to be used.
     pub(super) fn has_learnt(&self) -> bool {
         self.orders >= LEARNT_FROM
@@ -154,75 +123,6 @@ impl Model {
         let delayed = progress.steps.delayed_to.map_or(0.0, |to| to - usual[1]);
         let shift = delayed.max(progress.backlog_ms);
         std::array::from_fn(|it| by_now[it].max(usual[it] + shift))
-    }
-
-    /// Estimates when the customer has the food, or can pick it up.
-    pub(super) fn arrival(&self, facts: &OrderFacts, progress: &Progress) -> Quantiles {
-        let Some(ride) = facts.ride else { return self.food(facts, progress) };
-        let Progress { steps, now, courier_ms, .. } = *progress;
-        if let Some(picked_up) = steps.picked_up {
-            return self.arrival_on_the_way(facts, ride, picked_up, progress);
-        }
-        let (food, courier) = (self.food(facts, progress)[1], self.lag_ms(facts));
-        let onward = self.onward_ms(facts, ride);
-        let comes = match (steps.at_store, courier_ms) {
-            (Some(_), _) => now,
-            (None, Some(planned_ms)) => now + self.ride_ms(facts, planned_ms),
-            (None, None) => now + courier,
-        };
-        let (times, shift) = match steps.ready {
-            Some(ready) => {
-                let times = self.quantiles(facts, Stage::DoorAfterFood, courier + onward, 0.0);
-                (times.map(|ms| ready + ms), 0.0)
-            }
-            None => {
-                let (food_stage, food_ms) = self.food_ms(facts, &steps);
-                let stage = match steps.accepted {
-                    Some(_) => Stage::DoorAfterAcceptance,
-                    None => Stage::DoorAfterPlacing,
-                };
-                let usual_food = self.quantiles(facts, food_stage, food_ms, 0.0)[1];
-                (self.quantiles(facts, stage, food_ms + courier + onward, 0.0), food - usual_food)
-            }
-        };
-        let shift = shift.max(comes + onward - times[1]).max(0.0);
-        times.map(|ms| (ms + shift).max(now))
-    }
-
-    fn arrival_on_the_way(
-        &self,
-        facts: &OrderFacts,
-        ride: PlannedRide,
-        picked_up: f64,
-        progress: &Progress,
-    ) -> Quantiles {
-        let now = progress.now;
-        let (start, riding) = match (progress.steps.at_door, progress.courier_ms) {
-            (Some(at_door), _) => (at_door, 0.0),
-            (None, Some(planned_ms)) => (now, self.ride_ms(facts, planned_ms)),
-            (None, None) => (picked_up, self.ride_ms(facts, ride.planned_ms)),
-        };
-        let ms = riding + self.door_ms();
-        self.quantiles(facts, Stage::DoorAfterPickup, ms, now - start).map(|ms| start + ms)
-    }
-
-    /// Precomputes the pickup and delivery times of a restaurant's average order, for restaurant
-    /// lists and search results.
-    pub(super) fn pace(&self, usual: &OrderFacts, backlog_ms: f64) -> Pace {
-        let food = self.preparation_ms(usual);
-        let detour = self.own(usual).means.detour.shrunk(self.city.detour.or(1.0), FEW);
-        let next_door = self.onward_ms(usual, PlannedRide { distance_m: 0, planned_ms: 0 });
-        let door = food + self.lag_ms(usual) + next_door;
-        let ms_per_m = self.ride_factor(usual) * detour * PLANNED_MS_PER_M;
-        let times =
-            |stage, ms| self.quantiles(usual, stage, ms, 0.0).map(|ms| (ms + backlog_ms) as f32);
-        Pace {
-            pickup_ms: times(Stage::FoodAfterPlacing, food),
-            delivery_ms: times(Stage::DoorAfterPlacing, door),
-            ms_per_m: self
-                .quantiles(usual, Stage::DoorAfterPlacing, ms_per_m, 0.0)
-                .map(|ms| ms as f32),
-        }
     }
 
     fn own(&self, facts: &OrderFacts) -> &KitchenStatistics {
@@ -288,35 +188,5 @@ impl Model {
             [0, 1].map(|it| own[it].shrunk(self.city.word_fit[it].or(1.0), HALF_TRUSTED));
         let trust = (agrees / varies.max(1.0)).clamp(0.0, 1.0);
         (Stage::FoodAfterAcceptance, (ms + trust * (word - ms)).max(SHORTEST_MS))
-    }
-
-    /// Expected time that ready food waits for its courier in the restaurant's district.
-    fn lag_ms(&self, facts: &OrderFacts) -> f64 {
-        let in_city = self.couriers.lag.or(0.0);
-        self.districts.get(&facts.district).map_or(in_city, |it| it.lag.shrunk(in_city, FEW))
-    }
-
-    /// Time from when food and courier are at the counter until the customer has the food.
-    fn onward_ms(&self, facts: &OrderFacts, ride: PlannedRide) -> f64 {
-        let in_city = self.city.hand_over.or(STOP_MS.ln());
-        let hand_over = self.own(facts).means.hand_over.shrunk(in_city, HALF_TRUSTED).exp();
-        hand_over + self.ride_ms(facts, ride.planned_ms) + self.door_ms()
-    }
-
-    /// Expected ratio of actual to planned travel time, for the order's district and part of the
-    /// day.
-    fn ride_factor(&self, facts: &OrderFacts) -> f64 {
-        let in_city = self.couriers.ride.or(0.0);
-        let district = self.districts.get(&facts.district);
-        let all_day = district.map_or(in_city, |it| it.ride.shrunk(in_city, HALF_TRUSTED));
-        (all_day + self.traffic[facts.band].shrunk(0.0, HALF_TRUSTED)).exp()
-    }
-
-    fn ride_ms(&self, facts: &OrderFacts, planned_ms: i64) -> f64 {
-        (planned_ms as f64 + SET_OFF_MS) * self.ride_factor(facts)
-    }
-
-    fn door_ms(&self) -> f64 {
-        self.door.or(STOP_MS.ln()).exp()
     }
 }

@@ -36,7 +36,8 @@ impl ShownArrivals {
     }
 
     /// Returns the arrival estimate to show. Keeps the one shown last, unless the order has
-    /// changed, the shown time has passed, or the new estimate differs enough.
+    /// changed or waits for something else, the shown time has passed, or
+    /// the new estimate differs enough.
     pub(super) fn choose(
         &self,
         (order_id, revision): (OrderId, u64),
@@ -50,7 +51,7 @@ impl ShownArrivals {
             let is_small = moved_ms.abs() <= SMALLEST_CHANGE_MS.max(left_ms / SMALLEST_PART);
             let returns = moved_ms.signum() == -last.moved_ms.signum()
                 && now.ms_since(last.since) < NO_RETURN_MS;
-            if left_ms > 0 && (is_small || returns) {
+            if left_ms > 0 && arrival.waits_for == last.arrival.waits_for && (is_small || returns) {
                 return last.arrival;
             }
         }
@@ -78,7 +79,8 @@ mod tests {
             (1_711, 2, 1_760, 1_760, "the likely time has passed"),
         ] {
             let at = Time(Timestamp(likely_s * 1_000));
-            let arrival = Arrival { from: at, to: at, early: at, likely: at, late: at };
+            let arrival =
+                Arrival { from: at, to: at, early: at, likely: at, late: at, waits_for: None };
             let now = Timestamp(now_s * 1_000);
             let chosen = shown.choose((OrderId([1; 16]), revision), arrival, now);
             assert_eq!(chosen.likely.0, Timestamp(expected_s * 1_000), "{why}");

@@ -1,6 +1,12 @@
 //! Tests time estimates with randomly generated orders, and with orders placed by a test script.
 
+use super::facts::{OrderFacts, StepTimes};
+use super::food::FoodTimes;
+use super::habits::{Habits, PlannedRides};
+use super::margins::ProjectedArrival;
+use super::model::Progress;
 use super::*;
+use crate::supply::{Load, MapPoint};
 use domain::ids::{DishId, OrderId, RestaurantId};
 use domain::order::KitchenLoad;
 use domain::script::Script;
@@ -41,7 +47,6 @@ fn usual(restaurant: u8) -> OrderFacts {
         band: 1,
         load: KitchenLoad::default(),
         basket: Vec::new(),
-        ride: None,
     }
 }
 
@@ -50,9 +55,46 @@ fn ready_after(minutes: f64) -> StepTimes {
     StepTimes { accepted: Some(0.0), ready: Some(minutes * MINUTE), ..StepTimes::default() }
 }
 
+/// A finished delivery with the straight distance and the planned time of its ride.
+type Delivered = (OrderFacts, StepTimes, u32, f64);
+
+fn rides(planned_ms: f64) -> PlannedRides {
+    PlannedRides { to_door_ms: planned_ms, straight_ms: planned_ms, previous: None }
+}
+
+/// Projects a delivery in a city with plenty of couriers.
+fn project(
+    model: &Model,
+    facts: &OrderFacts,
+    progress: &Progress,
+    ride_ms: f64,
+) -> ProjectedArrival {
+    let [early, ready, late] = model.food(facts, progress);
+    let position = domain::position::Position { lat_e7: 0, lng_e7: 0 };
+    let point = MapPoint { position, metres: [0.0; 2] };
+    let load = Load {
+        order_id: None,
+        delivery: None,
+        restaurant_id: facts.restaurant_id,
+        pickup: point,
+        drop: point,
+        portions: 1,
+        ready,
+        ready_error_ms: (late - early) / food::EARLY_TO_LATE,
+        promised_by: f64::INFINITY,
+        durations: model.habits.durations(facts),
+    };
+    let (now, fetch, onward) = (progress.now, load.durations.fetch_ms, load.onward_ms(ride_ms));
+    match (progress.steps.accepted, progress.steps.picked_up) {
+        (None, _) => ProjectedArrival::planned(&load, now, [fetch, onward], 8),
+        (Some(_), None) => ProjectedArrival::routed(&load, now, ready + fetch + onward, false),
+        (Some(_), Some(left)) => ProjectedArrival::routed(&load, now, left + onward, true),
+    }
+}
+
 /// Generates a random delivery. All kitchens state 15 minutes but need 9 to 25, and more for large
 /// baskets, long queues, one slow dish and at dinner. Each announces ready times with its own bias.
-fn delivery(dice: &mut Dice) -> (OrderFacts, StepTimes) {
+fn delivery(dice: &mut Dice) -> Delivered {
     let restaurant = dice.below(RESTAURANTS);
     let (dish, items, queue) = (dice.below(6), 1 + dice.below(5), dice.below(8));
     let distance_m = 300 + u32::from(dice.below(250)) * 14;
@@ -61,7 +103,6 @@ fn delivery(dice: &mut Dice) -> (OrderFacts, StepTimes) {
         band: if dice.even() < 0.5 { 1 } else { 3 },
         load: KitchenLoad { queue: u32::from(queue), busy_ms: 0 },
         basket: vec![(DishId([dish; 16]), u32::from(items))],
-        ride: Some(PlannedRide { distance_m, planned_ms }),
         ..usual(restaurant)
     };
     let food = (9.0 + f64::from(restaurant) * 0.55)
@@ -87,7 +128,7 @@ fn delivery(dice: &mut Dice) -> (OrderFacts, StepTimes) {
         at_door: Some(at_door),
         delivered: Some(at_door + 2.0 * MINUTE * dice.factor(0.3)),
     };
-    (facts, steps)
+    (facts, steps, distance_m, planned_ms as f64)
 }
 
 /// Summed errors, in minutes, of the arrival estimates made at one step of an order, such as
@@ -107,13 +148,13 @@ struct Errors {
 
 /// Estimates each order before learning from it, at placing, acceptance and pickup. The first
 /// 2,000 of the orders are not scored.
-fn play(seed: u64, mut next: impl FnMut(&mut Dice) -> (OrderFacts, StepTimes)) -> [Errors; 3] {
+fn play(seed: u64, mut next: impl FnMut(&mut Dice) -> Delivered) -> [Errors; 3] {
     let (mut dice, mut model) = (Dice(Pcg64::seed_from_u64(seed)), Model::default());
     let mut all: [Errors; 3] = Default::default();
     for number in 0..5_000 {
-        let (facts, steps) = next(&mut dice);
+        let (facts, steps, distance_m, planned_ms) = next(&mut dice);
         let (door, left) = (steps.delivered.unwrap(), steps.picked_up.unwrap());
-        let way = travel_ms(facts.ride.unwrap().distance_m) as f64;
+        let way = travel_ms(distance_m) as f64;
         let accepted = StepTimes { ready: None, at_store: None, picked_up: None, ..steps };
         let views = [
             (StepTimes::default(), 0.0, facts.stated_ms as f64 + way),
@@ -124,9 +165,11 @@ fn play(seed: u64, mut next: impl FnMut(&mut Dice) -> (OrderFacts, StepTimes)) -
             let steps = StepTimes { at_door: None, delivered: None, ..steps };
             let restaurant = usize::from(facts.restaurant_id.0[0]);
             let (sum, count) = &mut errors.earlier[restaurant];
+            let progress = Progress { steps, now, ..Progress::default() };
+            let projected = project(&model, &facts, &progress, planned_ms);
+            let [early, likely, late, _] = model.margins.around(&projected, now);
+            model.margins.learn(&projected, door);
             if number >= 2_000 {
-                let progress = Progress { steps, now, ..Progress::default() };
-                let [early, likely, late] = model.arrival(&facts, &progress);
                 errors.orders += 1.0;
                 errors.model += (likely - door).abs() / MINUTE;
                 errors.word += (word - door).abs() / MINUTE;
@@ -138,6 +181,7 @@ fn play(seed: u64, mut next: impl FnMut(&mut Dice) -> (OrderFacts, StepTimes)) -
             (*sum, *count) = (*sum + door - now, *count + 1.0);
         }
         model.learn(&facts, &steps);
+        model.habits.learn(&facts, &steps, rides(planned_ms));
     }
     for (step, errors) in ["placing", "acceptance", "pickup"].iter().zip(&all) {
         let [model, word, constant, inside] =
@@ -191,7 +235,6 @@ fn with_real_world_durations_60_percent_of_orders_arrive_in_the_estimated_range(
         let [food, ride] = [&preparations, &rides]
             .map(|times| times[(dice.even() * times.len() as f64) as usize] + dice.even() * MINUTE);
         let planned_ms = (ride * dice.factor(0.15)) as i64;
-        let planned = PlannedRide { distance_m: (planned_ms / 336) as u32, planned_ms };
         let picked_up = food + 2.0 * MINUTE * dice.factor(0.3);
         let steps = StepTimes {
             planned: Some(food * dice.factor(0.3)),
@@ -202,7 +245,7 @@ fn with_real_world_durations_60_percent_of_orders_arrive_in_the_estimated_range(
             delivered: Some(picked_up + ride + 2.0 * MINUTE * dice.factor(0.3)),
             ..ready_after(food / MINUTE)
         };
-        (OrderFacts { ride: Some(planned), ..usual(dice.below(RESTAURANTS)) }, steps)
+        (usual(dice.below(RESTAURANTS)), steps, (planned_ms / 336) as u32, planned_ms as f64)
     });
     for errors in &all {
         assert!((0.55..=0.65).contains(&(errors.inside / errors.orders)), "{errors:?}");
@@ -218,7 +261,7 @@ fn steady_kitchen() -> Model {
 }
 
 fn likely_minutes(model: &Model, facts: &OrderFacts, progress: &Progress) -> f64 {
-    model.arrival(facts, progress)[1] / MINUTE
+    model.food(facts, progress)[1] / MINUTE
 }
 
 #[test]
@@ -259,7 +302,6 @@ fn kitchen_with_three_overdue_orders_gets_later_estimates_until_one_is_ready() {
 
 #[test]
 fn preparation_estimate_does_not_rise_if_food_is_reported_ready_only_when_a_late_courier_comes() {
-    let ride = Some(PlannedRide { distance_m: 1_000, planned_ms: 336_000 });
     let learnt = |at_store: f64| {
         let mut model = steady_kitchen();
         let steps = StepTimes {
@@ -268,7 +310,7 @@ fn preparation_estimate_does_not_rise_if_food_is_reported_ready_only_when_a_late
             delivered: Some(42.0 * MINUTE),
             ..ready_after(35.0)
         };
-        (0..300).for_each(|_| model.learn(&OrderFacts { ride, ..usual(1) }, &steps));
+        (0..300).for_each(|_| model.learn(&usual(1), &steps));
         likely_minutes(&model, &usual(1), &Progress::default())
     };
     assert!(learnt(34.9) < 21.0, "the courier came late: {}", learnt(34.9));
@@ -276,28 +318,27 @@ fn preparation_estimate_does_not_rise_if_food_is_reported_ready_only_when_a_late
 }
 
 #[test]
-fn time_in_restaurant_lists_matches_the_full_estimate_for_an_average_order() {
-    let (mut dice, mut model) = (Dice(Pcg64::seed_from_u64(5)), Model::default());
-    for _ in 0..500 {
-        let (facts, steps) = delivery(&mut dice);
-        model.learn(&facts, &steps);
-    }
-    let pace = model.pace(&usual(4), 0.0);
-    for distance_m in [None, Some(200), Some(5_000)] {
-        let plan = |distance_m| PlannedRide { distance_m, planned_ms: i64::from(distance_m) * 336 };
-        let facts = OrderFacts { ride: distance_m.map(plan), ..usual(4) };
-        let likely = model.arrival(&facts, &Progress::default())[1] as i64;
-        assert!((pace.likely_ms(distance_m) - likely).abs() < 1_000, "{distance_m:?}");
-        let [from, to] = pace.window_ms(distance_m);
-        assert!(from < likely && likely < to && to - from >= ASAP_WINDOW_MS);
-    }
+fn trial_deliveries_are_not_learnt_unless_all_of_a_city_are_that_fast() {
+    let mut habits = Habits::default();
+    let mut deliver = |count, minutes: f64| {
+        let (picked_up, delivered) = (Some(0.0), Some(minutes * MINUTE));
+        for _ in 0..count {
+            let steps = StepTimes { picked_up, delivered, ..ready_after(0.0) };
+            habits.learn(&usual(1), &steps, rides(6.0 * MINUTE));
+        }
+        let by = habits.durations(&usual(1));
+        (by.leave_ms + by.door_ms) / MINUTE + 6.0 * by.ride_factor
+    };
+    assert_eq!(deliver(22, 0.1), 10.0);
+    assert!((0.09..0.11).contains(&deliver(40, 0.1)), "a simulation");
+    assert!((9.0..11.0).contains(&deliver(1, 9.0)), "a real ride ends it");
 }
 
 #[test]
 fn absurd_order_timestamps_still_give_finite_early_likely_and_late_estimates_in_order() {
     let (mut dice, mut model) = (Dice(Pcg64::seed_from_u64(9)), Model::default());
     for _ in 0..2_000 {
-        let (facts, _) = delivery(&mut dice);
+        let (facts, _, _, planned_ms) = delivery(&mut dice);
         let mut any =
             || [None, Some(0.0), Some(-1e6), Some(1e6), Some(1e12)][dice.below(5) as usize];
         let steps = StepTimes {
@@ -313,14 +354,16 @@ fn absurd_order_timestamps_still_give_finite_early_likely_and_late_estimates_in_
         };
         model.learn(&facts, &steps);
         let progress = Progress { steps, now: any().unwrap_or(1.0), ..Progress::default() };
-        let [early, likely, late] = model.arrival(&facts, &progress);
+        model.habits.learn(&facts, &steps, rides(planned_ms));
+        let projected = project(&model, &facts, &progress, planned_ms);
+        model.margins.learn(&projected, steps.delivered.unwrap_or(0.0));
+        let [early, likely, late, _] = model.margins.around(&projected, progress.now);
         assert!(early <= likely && likely <= late && late.is_finite(), "{progress:?}");
     }
 }
 
-/// Creates a test city with the delivery order `o1`, placed at 12:00, and a time estimator for the
-/// city.
-fn scripted() -> (Script, Eta) {
+/// Creates a test city with the delivery order `o1`, placed at 12:00, and its restaurants.
+fn scripted() -> (Script, Kitchens) {
     let mut script = Script::new();
     script.run("11:00 open r1\n12:00 place o1 at r1 by alice cash: 1 ramen");
     let id = script.restaurant_id("r1");
@@ -328,7 +371,7 @@ fn scripted() -> (Script, Eta) {
     let area = Area::around(restaurant.profile.position, MAX_HALF_SIDE_M).unwrap();
     let kitchens = Kitchens::new(area, "Europe/Lisbon".to_owned(), "EUR".to_owned());
     kitchens.put(restaurant);
-    (script, Eta::new(&Arc::new(kitchens), &CityRoads::default()))
+    (script, kitchens)
 }
 
 fn first_order(script: &mut Script) -> Arc<Order> {
@@ -338,57 +381,43 @@ fn first_order(script: &mut Script) -> Arc<Order> {
 
 #[test]
 fn estimates_use_the_times_stated_by_the_kitchen_while_no_order_has_finished() {
-    let (mut script, eta) = scripted();
+    let ((mut script, kitchens), model) = (scripted(), Model::default());
     let order = first_order(&mut script);
-    let delivery = Arc::clone(&script.city.deliveries[&order.delivery_id.unwrap()]);
     let after = |minutes| order.placed_at.plus_ms(minutes * MINUTE_MS);
-    let arrival = eta.arrival(&order, Some(&delivery), None, after(0));
-    assert_eq!((arrival.from.0, arrival.to.0), (order.promised.from, order.promised.to));
-    assert_eq!(eta.ready(&order, after(0)), Estimate::exactly(after(15)));
+    let at = |minutes| FoodTimes { model: &model, kitchens: &kitchens, now: after(minutes) };
+    assert_eq!(at(0).of_order(&order), Estimate::exactly(after(15)));
 
     script.run("12:01 accept o1 by r1 ready 12:25");
     let accepted = first_order(&mut script);
-    assert_eq!(eta.ready(&accepted, after(1)), Estimate::exactly(after(25)));
-    assert_eq!(eta.ready(&accepted, after(30)), Estimate::exactly(after(30)));
-    assert_eq!(eta.arrival(&accepted, Some(&delivery), None, after(1)).likely.0, after(33));
+    assert_eq!(at(1).of_order(&accepted), Estimate::exactly(after(25)));
+    assert_eq!(at(30).of_order(&accepted), Estimate::exactly(after(30)));
 
     script.run("12:20 ready o1 by r1");
-    assert_eq!(eta.ready(&first_order(&mut script), after(30)), Estimate::exactly(after(20)));
+    assert_eq!(at(30).of_order(&first_order(&mut script)), Estimate::exactly(after(20)));
 }
 
 #[test]
-fn order_gets_a_forecast_from_feature_level_two_and_a_time_range_after_20_finished_orders() {
-    let (mut script, eta) = scripted();
-    let (now, restaurant_id) = (script.city.at, script.restaurant_id("r1"));
-    let forecast = |when| {
-        let wanted = OrderRequest {
-            road: None,
-            restaurant_id,
-            basket: Vec::new(),
-            fulfilment: domain::order::Fulfilment::Pickup,
-            when,
-            destination: None,
-            distance_m: 0,
-            coupon_code: None,
-            forecast: None,
-        };
-        eta.with_forecast(wanted, now).forecast
-    };
-    let mut model = Model::default();
-    let mut learn = |orders| {
-        let facts = OrderFacts { restaurant_id, ..usual(1) };
-        (0..orders).for_each(|_| model.learn(&facts, &ready_after(30.0)));
-        eta.model.store(Arc::new(model.clone()));
-    };
-    learn(LEARNT_FROM - 1);
-    assert_eq!(forecast(OrderTiming::Asap), None);
-    eta.may_forecast.store(true, Ordering::Relaxed);
-    assert_eq!(forecast(OrderTiming::Asap), Some(Forecast::default()));
-    learn(1);
-    let RelativeWindow { from_ms, to_ms } = forecast(OrderTiming::Asap).unwrap().window.unwrap();
-    assert_eq!(to_ms - from_ms, ASAP_WINDOW_MS);
-    assert!((from_ms - 25 * MINUTE_MS).abs() < MINUTE_MS, "{from_ms}");
-    assert_eq!(forecast(OrderTiming::Slot { start: now }), None);
+fn new_order_gets_a_learnt_preparation_time_after_20_finished_orders() {
+    let ((_, kitchens), mut model, now) = (scripted(), Model::default(), Timestamp(0));
+    for (orders, minutes) in [(LEARNT_FROM - 1, 15), (1, 30)] {
+        (0..orders).for_each(|_| model.learn(&usual(1), &ready_after(30.0)));
+        let food = FoodTimes { model: &model, kitchens: &kitchens, now }.of_new(&usual(1));
+        assert!((food.likely.0 - minutes * MINUTE_MS).abs() < MINUTE_MS, "{food:?}");
+    }
+}
+
+#[test]
+fn order_that_went_back_after_its_pickup_counts_as_repeated() {
+    use domain::order::StepKind;
+    let pickup = StepKind::Delivery(domain::delivery::DeliveryState::PickedUp);
+    for second in [pickup, StepKind::HandOver, StepKind::Remake] {
+        let mut order = Order::clone(&first_order(&mut scripted().0));
+        for (what, is_repeated) in [(pickup, false), (second, true)] {
+            order.timeline.extend_from_within(..1);
+            order.timeline.last_mut().unwrap().what = what;
+            assert_eq!(facts::was_repeated(&order), is_repeated, "{what:?}");
+        }
+    }
 }
 
 #[test]

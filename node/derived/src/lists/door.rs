@@ -692,6 +692,7 @@ mod tests {
     fn pace(minutes: f32) -> Pace {
         let around = |likely: f32| [0.5 * likely, likely, 1.5 * likely];
         Pace {
+            couriers: Default::default(),
             pickup_ms: around(minutes * 60_000.0),
             delivery_ms: around((minutes + 5.0) * 60_000.0),
             ms_per_m: around(300.0),

@@ -1,5 +1,7 @@
 //! Keeps all restaurants in memory, by id and by number, for lists and searches.
 
+mod paces;
+
 use super::cards::Cards;
 use super::door::{Door, Occasion};
 use super::offers::Offers;
@@ -31,14 +33,8 @@ use tokio::sync::{Notify, watch};
 const REMEMBERED: Duration = Duration::from_secs(15 * 60);
 /// Maximum number of earlier states of restaurants in memory.
 const CHANGES: usize = 10_000;
-/// Maximum number of replaced time estimates of restaurants that stay in memory. The estimates of
-/// all restaurants may change at once.
-const PACE_CHANGES: usize = 100_000;
 /// Time limit for one round of recomputing the opening times of restaurants.
 const RENEWED_FOR: Duration = Duration::from_millis(20);
-/// Maximum number of restaurants whose time estimates are updated while the write lock is held
-/// once.
-const PACES_AT_ONCE: usize = 128;
 
 /// All restaurants of the city, in memory. Updated from the event feed. Readers never wait.
 #[derive(Debug)]
@@ -87,8 +83,7 @@ pub struct Kitchen {
     pub card: Arc<str>,
     /// Public rating in stars. `None` if the restaurant has too few ratings.
     pub stars: Option<f64>,
-    /// Pickup and delivery time estimates, learnt from finished orders. `None` while the city has
-    /// too few such orders.
+    /// Pickup and delivery time estimates. `None` until they are first computed.
     pub pace: Option<Pace>,
     /// Median price of the restaurant's dishes. `None` if no dish has a price.
     pub(super) usual_price: Option<Money>,
@@ -285,31 +280,6 @@ impl Kitchens {
             }
             (kitchen.cards, kitchen.changes_in_cards) = (Some(Arc::new(cards)), menu_changes);
         });
-    }
-
-    /// Stores the time estimates that `new_pace` returns for each restaurant; `None` changes
-    /// nothing. Paged lists that were begun before the log entry `index` keep their sort order.
-    pub(crate) fn put_paces(&self, index: u64, new_pace: impl Fn(&Kitchen) -> Option<Pace>) {
-        let old = self.table.load_full();
-        let paces: Vec<_> =
-            old.all().filter_map(|(_, it)| Some((it.number, new_pace(it)?))).collect();
-        for paces in paces.chunks(PACES_AT_ONCE) {
-            let _writing = self.writing.lock();
-            let (mut table, now) = (Table::clone(&self.table.load()), clock::now());
-            let (seen, mut changes) = (Instant::now(), self.pace_changes.write());
-            let is_old = |change: &PaceChange| seen.duration_since(change.seen) > REMEMBERED;
-            while changes.len() >= PACE_CHANGES || changes.front().is_some_and(is_old) {
-                changes.pop_front();
-            }
-            for (number, pace) in paces {
-                let Some(before) = table.kitchen(*number).cloned() else { continue };
-                let kitchen = Kitchen { pace: Some(*pace), ..Kitchen::clone(&before) };
-                changes.push_back(PaceChange { seen, index, number: *number, before: before.pace });
-                table.put(kitchen, &self.area, now);
-            }
-            drop(changes);
-            self.table.store(Arc::new(table));
-        }
     }
 
     /// Marks the search result entries of a restaurant's dishes as outdated, after a change of menu

@@ -203,12 +203,6 @@ impl Tracking {
         self.sighting(delivery, onlooker, now).map(|(seen, _)| seen)
     }
 
-    /// Exact position of a courier, for estimates. `None` if there is no recent one.
-    pub fn recent_position(&self, id: CourierId, now: Timestamp) -> Option<Position> {
-        let seen = self.shared.couriers.get(id, now)?;
-        (seen.age_ms <= STALE_POSITION_MS).then_some(seen.position)
-    }
-
     /// Points of the trail that this node has in memory for a courier's order, oldest first.
     pub fn live_trail(&self, courier_id: CourierId, order_id: OrderId) -> Vec<TrailPoint> {
         let points = self.of_leg(courier_id, order_id, |leg| Some(leg.trail.as_ref()?.points()));

@@ -8,7 +8,7 @@
 use super::stream_access::{LOOK_EVERY, StreamAccess};
 use super::{cursor, expired, types};
 use crate::http::orders::render::OrderAudience;
-use crate::http::orders::tracked;
+use crate::http::orders::{delivery_of, tracked};
 use crate::http::request::auth::{
     AsKnown, Audience, CourierSelf, Person, Principal, Staff, viewer_at,
 };
@@ -16,6 +16,7 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::Params;
 use crate::http::request::reading::Reads;
 use api::codes::Code;
+use api::orders::Arrival;
 use api::problem::Problem;
 use axum::body::Body;
 use axum::extract::{FromRef, FromRequestParts, Path, State};
@@ -23,8 +24,10 @@ use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
 use bytes::{Bytes, BytesMut};
+use domain::ids::OrderId;
 use domain::order::Order;
 use domain::{Cursor, Viewer};
+use node_derived::eta::Eta;
 use node_live::hub::{EventFilter, FeedFollower, FollowEnd, LiveHub, Seat, frame};
 use node_live::tracking::{CourierTracker, Tracking, next_position};
 use node_process::facts::CityFacts;
@@ -33,18 +36,27 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 use storage::Reader;
-use tokio::time::{Interval, MissedTickBehavior};
+use tokio::time::{Instant, Interval, MissedTickBehavior};
 
 /// Time after which browsers reconnect, in milliseconds.
 const AGAIN_MS: u64 = 1_000;
 /// Events that are already available are sent together, up to this many bytes.
 const TOGETHER_BYTES: usize = 32 << 10;
+/// Interval at which an order's arrival is estimated again while it has no events.
+const ARRIVAL_EVERY: Duration = Duration::from_secs(10);
 
 /// Query parameters of a stream: the cursor at which it begins, and the event types.
 #[derive(Debug, Deserialize)]
 pub(super) struct StreamQuery {
     after: Option<String>,
     types: Option<String>,
+}
+
+/// Query parameter of an order's stream that asks for its estimated arrival.
+#[derive(Debug, Deserialize)]
+pub(super) struct ArrivalQuery {
+    #[serde(default)]
+    arrival: bool,
 }
 
 /// Services that every stream needs.
@@ -105,6 +117,8 @@ pub(super) async fn all(
 #[utoipa::path(get, path = "/order/{order_id}/stream", tag = "orders",
     security(("bearer" = [])),
     params(("order_id" = String, Path, description = "Order id, ord_.."),
+        ("arrival" = Option<bool>, Query,
+            description = "Also send `arrival` of the status as an event, whenever it changes"),
         ("Last-Event-ID" = Option<String>, Header,
             description = "Send events after this event id, such as 812.0"),
         ("after" = Option<String>, Query,
@@ -116,9 +130,11 @@ pub(super) async fn of_order(
     source: StreamContext,
     State(city): State<raft::CityHandle>,
     State(tracking): State<Tracking>,
+    State(eta): State<Arc<Eta>>,
     AsKnown(person): AsKnown<Person>,
     headers: HeaderMap,
     Params(start): Params<StreamQuery>,
+    Params(wanted): Params<ArrivalQuery>,
     Path(order_id): Path<String>,
 ) -> ApiResult<Response> {
     let reads = Reads::plain(city, source.reader.clone());
@@ -129,6 +145,9 @@ pub(super) async fn of_order(
     };
     let mut stream = Stream::new(&source, Principal::Person(person.caller), which, after)?;
     stream.map = map;
+    let look_at = Instant::now();
+    stream.arrival =
+        wanted.arrival.then(|| ArrivalWatch { eta, order_id: order.id, sent: None, look_at });
     Ok(stream.response())
 }
 
@@ -237,6 +256,7 @@ struct Stream {
     viewer: Viewer,
     standing: StreamAccess,
     map: Option<CourierTracker>,
+    arrival: Option<ArrivalWatch>,
     beats: Interval,
     state: Phase,
     _seat: Seat,
@@ -266,6 +286,7 @@ impl Stream {
             viewer,
             standing,
             map: None,
+            arrival: None,
             beats: every(LOOK_EVERY),
             state: Phase::Opened,
             _seat: seat,
@@ -304,6 +325,9 @@ impl Stream {
                 () = self.standing.stirs() => false,
                 _ = self.beats.tick() => true,
                 seen = next_position(&mut self.map) => return Some(seen.frame()),
+                Some(frame) = next_arrival(&mut self.arrival, &self.source.reader) => {
+                    return Some(frame);
+                }
             };
             if let Err(why) = self.standing.look() {
                 return Some(self.end("end", None, why));
@@ -325,6 +349,9 @@ impl Stream {
                 return Some(self.end("resync", Some(head), why));
             }
         };
+        if let Some(watch) = &mut self.arrival {
+            watch.look_at = Instant::now();
+        }
         let first = told.frame();
         // Adds events that are already available. An error is returned by the next call.
         let Ok(Some(mut told)) = self.follow.try_next() else { return Some(first) };
@@ -348,9 +375,33 @@ impl Stream {
     }
 }
 
+/// Source of the estimated arrivals of one order.
+struct ArrivalWatch {
+    eta: Arc<Eta>,
+    order_id: OrderId,
+    sent: Option<Arrival>,
+    look_at: Instant,
+}
+
+/// Waits until the estimate differs from the last one that was sent. `None` without a watch, and
+/// after the end of the order. Can be cancelled without losing an estimate.
+async fn next_arrival(watch: &mut Option<ArrivalWatch>, reader: &Reader) -> Option<Bytes> {
+    let watch = watch.as_mut()?;
+    loop {
+        tokio::time::sleep_until(watch.look_at).await;
+        watch.look_at = Instant::now() + ARRIVAL_EVERY;
+        let view = reader.view();
+        let order = view.order(watch.order_id).ok()??;
+        let arrival = watch.eta.arrival(&order, delivery_of(&view, &order).ok()?.as_deref())?;
+        if watch.sent.replace(arrival) != Some(arrival) {
+            return Some(frame(None, "arrival", &serde_json::to_string(&arrival).ok()?));
+        }
+    }
+}
+
 /// Creates a timer whose first tick comes after one period.
 pub(crate) fn every(period: Duration) -> Interval {
-    let mut ticks = tokio::time::interval_at(tokio::time::Instant::now() + period, period);
+    let mut ticks = tokio::time::interval_at(Instant::now() + period, period);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     ticks
 }

@@ -25,7 +25,6 @@ use domain::order::{
 };
 use domain::time::Timestamp;
 use node_derived::eta::Eta;
-use node_live::tracking::Tracking;
 use node_process::clock;
 use node_process::facts::CityFacts;
 use serde::Deserialize;
@@ -89,8 +88,6 @@ pub(crate) struct CancelContext {
     #[from_request(via(State))]
     facts: Arc<CityFacts>,
     #[from_request(via(State))]
-    tracking: Tracking,
-    #[from_request(via(State))]
     eta: Arc<Eta>,
 }
 
@@ -107,7 +104,7 @@ impl CancelContext {
         let mut expected_at = None;
         if let Some(order) = view.order(order_id)? {
             let (delivery, now) = (delivery_of(view, &order)?, clock::now());
-            let shown = arrival(&self.tracking, &self.eta, &order, delivery.as_deref(), now);
+            let shown = self.eta.arrival(&order, delivery.as_deref());
             let late = late(view, &order, delivery.as_deref(), now, shown)?;
             expected_at = late.and(shown).map(|shown| shown.likely.0);
         }
@@ -131,27 +128,13 @@ impl CancelContext {
         };
         let delivery = delivery_of(view, order)?;
         let delivery = delivery.as_deref();
-        let shown = arrival(&self.tracking, &self.eta, order, delivery, now);
+        let shown = self.eta.arrival(order, delivery);
         let bill = match late(view, order, delivery, now, shown)?.filter(|_| is_wish) {
             Some(late) => late_cancellation(order, delivery, late, &rules)?,
             None => cancellation(order, delivery, fault, &rules)?,
         };
         Ok(render_bill(&self.facts, &bill))
     }
-}
-
-/// Estimates the arrival that the customer is shown. `None` if the order has ended.
-pub(super) fn arrival(
-    tracking: &Tracking,
-    eta: &Eta,
-    order: &Order,
-    delivery: Option<&Delivery>,
-    now: Timestamp,
-) -> Option<shape::Arrival> {
-    (!order.status.state().is_terminal()).then(|| {
-        let seen = delivery.and_then(|it| tracking.recent_position(it.status.holder()?, now));
-        eta.arrival(order, delivery, seen, now)
-    })
 }
 
 /// The late party of an order that is overdue. `None` if it is not.

@@ -109,11 +109,12 @@ pub(super) async fn place(
         RequestedGoods::Said(said) => {
             let saved = saved.as_deref();
             let wanted = convert_basket(&vault, &kitchens, &reads, customer, saved, said).await?;
-            OrderContent::Basket(eta.with_forecast(wanted, clock::now()))
+            OrderContent::Basket(wanted)
         }
     };
-    let command = Command::PlaceOrder(Box::new(PlaceOrder {
+    let mut order = Box::new(PlaceOrder {
         order_id,
+        forecast: None,
         goods,
         method,
         tip,
@@ -125,7 +126,8 @@ pub(super) async fn place(
         expected_total,
         marks,
         request,
-    }));
+    });
+    let (_in_queue, command) = (eta.promise(&mut order), Command::PlaceOrder(order));
     samples::refuse_sample(&facts, &reads, &command).await?;
     let done = match log.decide(person.caller.actor(), command).await? {
         Ok(done) => done,
@@ -277,7 +279,7 @@ pub(super) fn follow(
     let payment = view.payment(order.payment_id)?.ok_or_else(|| ApiError::new(Code::Internal))?;
     let delivery = delivery_of(view, order)?;
     let delivery = delivery.as_deref();
-    let arrival = endings::arrival(tracking, eta, order, delivery, now);
+    let arrival = eta.arrival(order, delivery);
     Ok(shape::OrderStatus {
         order_id: order.id,
         number: order.id.number(),

@@ -71,7 +71,7 @@ pub(super) async fn make(
     };
     let saved = saved.as_deref();
     let wanted = convert_basket(&vault, &kitchens, &reads, customer, saved, said).await?;
-    let wanted = eta.with_forecast(wanted, clock::now());
+    let wanted = eta.with_forecast(wanted);
     let command = Command::MakeQuote(Box::new(MakeQuote { quote_id, wanted, request }));
     super::samples::refuse_sample(&facts, &reads, &command).await?;
     let done = log.propose(caller.actor(), command).await?;

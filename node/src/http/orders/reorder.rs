@@ -23,7 +23,6 @@ use domain::quote::MakeQuote;
 use domain::{Command, Level, Rejection};
 use node_derived::eta::Eta;
 use node_people::vault::Vault;
-use node_process::clock;
 use node_process::facts::CityFacts;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -73,7 +72,7 @@ pub(super) async fn reorder(
         if kept.is_empty() {
             return Err(ApiError::new(Code::OutOfStock).with("changes", serde_json::json!(changes)));
         }
-        let wanted = eta.with_forecast(again(&order, &kept), clock::now());
+        let wanted = eta.with_forecast(again(&order, &kept));
         let command = Command::MakeQuote(Box::new(MakeQuote { quote_id, wanted, request }));
         super::samples::refuse_sample(&facts, &reads, &command).await?;
         let why = match log.decide(caller.actor(), command).await? {

@@ -1,7 +1,7 @@
 //! Updates the statistics for time estimates with the times of a finished order.
 
-use super::{KitchenStatistics, Model, PLANNED_MS_PER_M, SET_OFF_MS, Stage, ln_ms};
-use crate::eta::facts::{OrderFacts, PlannedRide, StepTimes};
+use super::{KitchenStatistics, Model, Stage, ln_ms};
+use crate::eta::facts::{OrderFacts, StepTimes};
 use domain::ids::RestaurantId;
 use domain::time::{HOUR_MS, MINUTE_MS, SECOND_MS};
 use std::sync::Arc;
@@ -12,7 +12,7 @@ const SETTLED_FROM: u64 = 10;
 /// Maximum duration of an order that is added to the statistics. In a longer one, somebody probably
 /// forgot to report a step.
 const LONGEST_MS: f64 = 4.0 * HOUR_MS as f64;
-/// Limit for a time difference that one order adds to a mean, such as the wait for a courier. Caps
+/// Limit for a time difference that one order adds to a mean, such as the delay of a kitchen. Caps
 /// outliers.
 const OUTLIER_MS: f64 = 30.0 * MINUTE_MS as f64;
 /// If a kitchen reports "ready" at most this long before the pickup, the food may have been ready
@@ -54,9 +54,6 @@ impl Model {
         if facts.load.busy_ms == 0 {
             self.learn_preparation(facts, food);
         }
-        if let Some(ride) = facts.ride {
-            self.learn_delivery(facts, steps, food, ride);
-        }
         self.orders += 1;
     }
 
@@ -74,21 +71,9 @@ impl Model {
         let at_placing = self.preparation_ms(facts);
         let (_, at_acceptance) = self.food_ms(facts, steps);
         let word = self.word_ms(facts, steps).filter(|_| exact);
-        let mut errors = Vec::with_capacity(6);
+        let mut errors = Vec::with_capacity(2);
         errors.extend(exact.then_some((Stage::FoodAfterPlacing, food, at_placing)));
         errors.extend(word.map(|_| (Stage::FoodAfterAcceptance, food, at_acceptance)));
-        if let (Some(ride), Some(picked_up), Some(door)) =
-            (facts.ride, steps.picked_up, steps.delivered)
-        {
-            let after_food = self.lag_ms(facts) + self.onward_ms(facts, ride);
-            let after_pickup = self.ride_ms(facts, ride.planned_ms) + self.door_ms();
-            errors.extend([
-                (Stage::DoorAfterPlacing, door, at_placing + after_food),
-                (Stage::DoorAfterAcceptance, door, at_acceptance + after_food),
-                (Stage::DoorAfterFood, door - food, after_food),
-                (Stage::DoorAfterPickup, door - picked_up, after_pickup),
-            ]);
-        }
         self.both(facts, |means| {
             for (stage, real, estimated) in &errors {
                 means.spreads[*stage as usize].add(ln_ms(*real) - ln_ms(*estimated));
@@ -137,33 +122,5 @@ impl Model {
                 own.dishes.entry(*dish).or_default().add(of_dishes - band);
             }
         }
-    }
-
-    fn learn_delivery(
-        &mut self,
-        facts: &OrderFacts,
-        steps: &StepTimes,
-        food: f64,
-        ride: PlannedRide,
-    ) {
-        let (Some(picked_up), Some(delivered)) = (steps.picked_up, steps.delivered) else { return };
-        let at_store = steps.at_store.unwrap_or(picked_up);
-        let hand_over = ln_ms(picked_up - at_store.max(food));
-        let straight_ms = f64::from(ride.distance_m) * PLANNED_MS_PER_M;
-        let planned_ms = ride.planned_ms as f64 + SET_OFF_MS;
-        self.both(facts, |means| {
-            means.hand_over.add(hand_over);
-            means.detour.add(planned_ms / (straight_ms + SET_OFF_MS));
-        });
-        let at_door = steps.at_door.unwrap_or(delivered);
-        self.door.add(ln_ms(delivered - at_door));
-        let slower = ln_ms(at_door - picked_up) - planned_ms.ln();
-        let lag = (at_store - food).clamp(0.0, OUTLIER_MS);
-        let district = self.districts.entry(facts.district).or_default();
-        self.traffic[facts.band].add(slower - district.ride.or(slower));
-        district.ride.add(slower);
-        district.lag.add_forgetting(lag, FAST);
-        self.couriers.ride.add(slower);
-        self.couriers.lag.add(lag);
     }
 }

@@ -10,6 +10,7 @@ mod money;
 mod offers;
 mod owners;
 mod payments;
+mod promises;
 mod rescue;
 mod shifts;
 mod vehicles;
@@ -23,6 +24,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     payments::tell(scene);
     owners::tell(scene);
     company::tell(scene);
+    promises::tell(scene);
     contact::tell(scene);
     rescue::tell(scene);
     distances::tell(scene);

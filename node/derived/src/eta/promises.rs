@@ -1,0 +1,248 @@
+//! Times and availability for orders that are not stored yet: in lists, quotes, and at placing.
+
+use super::facts::{OrderFacts, band};
+use super::margins::window;
+use super::prospect::Prospect;
+use super::survey::Survey;
+use super::{Estimate, Eta};
+use crate::lists::pace::{CourierCover, Pace, widened};
+use crate::supply::{Availability, Load, MINUTE, MapPoint, straight_ms};
+use domain::Level;
+use domain::ids::{OrderId, RestaurantId};
+use domain::limits::{BASKET_LINES, FORECAST_MS};
+use domain::menu::basket_size;
+use domain::order::{
+    ASAP_WINDOW_MS, Forecast, OrderContent, OrderRequest, OrderTiming, PlaceOrder, RelativeWindow,
+    travel_ms,
+};
+use domain::restaurant::Restaurant;
+use domain::time::Timestamp;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+
+/// Distance of the door for which a restaurant's wait is projected.
+const USUAL_DOOR_M: u32 = 1_500;
+/// Distance of the door that any vehicle reaches.
+const NEXT_DOOR_M: u32 = 50;
+/// Assumed time between the projected and the promised arrival of an order that is being placed.
+const SPARE_MS: f64 = 8.0 * MINUTE;
+
+/// Place of an order in the queue of the couriers. Keep it until this node has stored the order, or
+/// the order was refused.
+#[derive(Debug)]
+#[must_use]
+pub struct QueuePlace<'a> {
+    eta: &'a Eta,
+    order_id: OrderId,
+}
+
+impl Drop for QueuePlace<'_> {
+    fn drop(&mut self) {
+        let projector = &self.eta.projector;
+        if projector.supply.write().placing.remove(&self.order_id).is_some() {
+            projector.is_doubtful.store(true, Ordering::Relaxed);
+        }
+    }
+}
+
+impl Eta {
+    /// Adds the forecast from which a quote gets its promised time. Changes nothing for a scheduled
+    /// order, or while the city is at feature level 1.
+    pub fn with_forecast(&self, wanted: OrderRequest) -> OrderRequest {
+        OrderRequest { forecast: self.forecast(&wanted, None, Level::TWO), ..wanted }
+    }
+
+    /// Adds the forecast from which an order gets its promised time. Later forecasts of this node
+    /// count the order at once.
+    pub fn promise(&self, command: &mut PlaceOrder) -> QueuePlace<'_> {
+        let order_id = command.order_id;
+        match &mut command.goods {
+            OrderContent::Basket(wanted) => {
+                wanted.forecast = self.forecast(wanted, Some(order_id), Level::TWO);
+            }
+            OrderContent::Quote(id) => {
+                let quote = self.reader.view().quote(*id).ok().flatten();
+                command.forecast = quote.and_then(|it| {
+                    self.forecast(&it.order_request(), Some(order_id), Level::THREE)
+                });
+            }
+        }
+        QueuePlace { eta: self, order_id }
+    }
+
+    /// Says whether a courier can bring this basket to its door, now or in its slot.
+    pub fn availability(&self, wanted: &OrderRequest) -> Availability {
+        let restaurant = self.kitchens.get(wanted.restaurant_id);
+        let Some(restaurant) = restaurant.filter(|_| wanted.destination.is_some()) else {
+            return Availability::Available;
+        };
+        self.project_town();
+        let survey = self.survey();
+        let (_, _, mut load) = survey.requested(&restaurant, wanted);
+        if let OrderTiming::Slot { start } = wanted.when {
+            load.ready = start.plus_ms(-travel_ms(wanted.distance_m)).0 as f64;
+        }
+        survey.availability(load, wanted.when != OrderTiming::Asap)
+    }
+
+    /// Says whether a courier can bring a restaurant's usual order in the slot that begins `at`.
+    pub fn availability_at(&self, restaurant: &Restaurant, at: Timestamp) -> Availability {
+        let survey = self.survey();
+        let food = Estimate::exactly(at.plus_ms(-travel_ms(USUAL_DOOR_M)));
+        let load = survey.usual_load(restaurant, &OrderFacts::usual(restaurant, 0), food);
+        survey.availability(Load { ready: food.likely.0 as f64, ..load }, true)
+    }
+
+    /// `None` for a scheduled order, and below the feature level `since`.
+    fn forecast(
+        &self,
+        wanted: &OrderRequest,
+        order_id: Option<OrderId>,
+        since: Level,
+    ) -> Option<Forecast> {
+        if wanted.when != OrderTiming::Asap || Level::of(&self.reader.view()).ok()? < since {
+            return None;
+        }
+        let (restaurant, survey) = (self.kitchens.get(wanted.restaurant_id)?, self.survey());
+        let (facts, food, load) = survey.requested(&restaurant, wanted);
+        let window = if wanted.destination.is_some() {
+            self.project_town();
+            // The order adds the minutes of busy mode itself.
+            let start = survey.now.plus_ms(restaurant.busy_ms_at(survey.now));
+            Some(survey.promised(Load { order_id, ..load }).map(|at| at as i64 - start.0))
+        } else {
+            let [early, late] = [food.early, food.late].map(|at| at.ms_since(survey.now));
+            survey.model.has_learnt().then(|| widened(early, late, 0))
+        };
+        let window = window.map(|ends| ends.map(|ms| ms.clamp(0, FORECAST_MS)));
+        let window = window.map(|[from_ms, to_ms]| RelativeWindow { from_ms, to_ms });
+        Some(Forecast { queue: facts.load.queue, window })
+    }
+
+    /// Updates the times in lists and search results where they have changed noticeably.
+    pub(super) fn pace_all(&self, index: u64) {
+        let survey = self.survey();
+        let band = band(survey.now, &self.kitchens.time_zone);
+        self.kitchens.put_paces(index, |kitchen| {
+            let pace = survey.pace(&kitchen.restaurant, band);
+            kitchen.pace.is_none_or(|old| old.differs_from(&pace)).then_some(pace)
+        });
+    }
+
+    /// Updates the times in lists of a restaurant that is new or has changed.
+    pub(crate) fn pace_one(&self, id: RestaurantId) {
+        let (Some(kitchen), survey) = (self.kitchens.kitchen(id), self.survey()) else { return };
+        let pace = survey.pace(&kitchen.restaurant, band(survey.now, &self.kitchens.time_zone));
+        if kitchen.pace.is_none_or(|old| old.differs_from(&pace)) {
+            self.kitchens.store_paces(kitchen.restaurant.revision, &[(kitchen.number, pace)]);
+        }
+    }
+}
+
+/// Point at this distance from another. Only its metres are moved, so it is not for roads.
+fn beside(point: MapPoint, distance_m: u32) -> MapPoint {
+    MapPoint { metres: [point.metres[0], point.metres[1] + distance_m as f32], ..point }
+}
+
+impl Survey<'_> {
+    /// Creates the smallest delivery of a restaurant, whose food is ready at `food` plus busy mode.
+    fn usual_load(&self, restaurant: &Restaurant, facts: &OrderFacts, food: Estimate) -> Load {
+        let (ready, ready_error_ms) = self.food().with_error(food, false);
+        let pickup = self.point(restaurant.profile.position);
+        Load {
+            order_id: None,
+            delivery: None,
+            restaurant_id: restaurant.id,
+            pickup,
+            drop: beside(pickup, NEXT_DOOR_M),
+            portions: 1,
+            ready: ready + restaurant.busy_ms_at(self.now) as f64,
+            ready_error_ms,
+            promised_by: f64::INFINITY,
+            durations: self.model.habits.durations(facts),
+        }
+    }
+
+    /// Estimates the food of a request, and creates its delivery.
+    fn requested(
+        &self,
+        restaurant: &Restaurant,
+        wanted: &OrderRequest,
+    ) -> (OrderFacts, Estimate, Load) {
+        let mut facts = self.food().usual(restaurant, band(self.now, &self.eta.kitchens.time_zone));
+        facts.basket = wanted.basket.iter().map(|it| (it.dish_id, it.quantity)).collect();
+        let food = self.food().of_new(&facts);
+        let mut load = self.usual_load(restaurant, &facts, food);
+        load.drop = wanted.destination.as_ref().map_or(load.drop, |it| self.point(it.position));
+        let basket = &wanted.basket[..wanted.basket.len().min(BASKET_LINES)];
+        load.portions = basket_size(&self.eta.reader.view(), restaurant.id, basket).unwrap_or(1);
+        (facts, food, load)
+    }
+
+    fn availability(&self, load: Load, is_scheduled: bool) -> Availability {
+        let (supply, now) = (self.eta.projector.supply.read(), self.moment());
+        let by_shifts = supply.shifts.availability(load.ready, now).filter(|_| is_scheduled);
+        by_shifts.unwrap_or_else(|| {
+            let load = Arc::new(load);
+            Prospect::of(&load, supply.place(&load), now, &straight_ms).availability
+        })
+    }
+
+    /// Finds the window for a new delivery. One with an id also joins the queue.
+    fn promised(&self, load: Load) -> [f64; 2] {
+        let (load, supply, now) = (Arc::new(load), &self.eta.projector.supply, self.moment());
+        let found = match load.order_id {
+            None => supply.read().place(&load),
+            Some(id) => {
+                let mut supply = supply.write();
+                let found = supply.place(&load);
+                if let Some(placement) = &found.0 {
+                    let door = placement.lane.times_of(Some(id), &straight_ms).door;
+                    let promised_by = door + SPARE_MS * load.durations.tempo;
+                    let queued = Arc::new(Load { promised_by, ..Load::clone(&load) });
+                    supply.projection.add(&queued);
+                    supply.placing.insert(id, queued);
+                }
+                found
+            }
+        };
+        window(self.model.margins.around(&self.on_roads(&load, found).1, now), now)
+    }
+
+    /// Precomputes the times of a restaurant's average order.
+    fn pace(&self, restaurant: &Restaurant, band: usize) -> Pace {
+        let (facts, now) = (self.food().usual(restaurant, band), self.moment());
+        let (mut food, detour) = (self.food().of_new(&facts), self.model.habits.detour(&facts));
+        let near = self.usual_load(restaurant, &facts, food);
+        let planned_ms = |from, to, vehicle| straight_ms(from, to, vehicle) * detour;
+        let prospect_at = |distance_m| {
+            let load = Arc::new(Load { drop: beside(near.pickup, distance_m), ..near.clone() });
+            let found = self.eta.projector.supply.read().place(&load);
+            (found.0.is_some(), Prospect::of(&load, found, now, &planned_ms))
+        };
+        let (is_found, usual) = prospect_at(USUAL_DOOR_M);
+        let prospect = if is_found { usual } else { prospect_at(NEXT_DOOR_M).1 };
+        // Lists add the minutes of busy mode themselves.
+        let start = now + restaurant.busy_ms_at(self.now) as f64;
+        let [delivery_ms, far_ms] = [0, 2 * USUAL_DOOR_M].map(|distance_m| {
+            let ride_ms =
+                planned_ms(near.pickup, beside(near.pickup, distance_m), prospect.vehicle);
+            let times = self.model.margins.around(&prospect.arrival(&near, ride_ms, now), now);
+            let [from, to] = window(times, now);
+            [from, times[1], to].map(|at| (at - start) as f32)
+        });
+        if !self.model.has_learnt() {
+            food.late = food.late.plus_ms(ASAP_WINDOW_MS);
+        }
+        let slope = |it: usize| (far_ms[it] - delivery_ms[it]).max(0.0) / (2 * USUAL_DOOR_M) as f32;
+        Pace {
+            pickup_ms: [food.early, food.likely, food.late].map(|at| at.ms_since(self.now) as f32),
+            delivery_ms,
+            ms_per_m: std::array::from_fn(slope),
+            couriers: CourierCover {
+                availability: prospect.availability,
+                range_m: Some(prospect.range_m),
+            },
+        }
+    }
+}
