@@ -84,6 +84,12 @@ const states: States = {
     "route with two orders": () => page(ramen, "assigned", { others: [SISTER_ID] }),
     "route left": () => page(ramen, "picked_up", { more: { here: placeAt(-300, 0) } }),
     "route without a map of roads": () => page(ramen, "picked_up", { source: "estimate" }),
+    "to another courier": () => {
+      const delivery = assignedOf(ramen);
+      const giver = { from_courier: true, label: "Marta", phone: "+34600111222" };
+      const stops = delivery.stops.map((stop, at) => (at ? stop : { ...stop, ...giver }));
+      return page(ramen, "assigned", { more: { delivery: { ...delivery, stops } } });
+    },
     "at the kitchen": () => page(ramen, "at_store"),
     "to the door": () => page(ramen, "picked_up"),
     "to the door, cash": () => page(bodega, "picked_up"),

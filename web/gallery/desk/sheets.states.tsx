@@ -7,7 +7,9 @@ import { DirectDeed } from "../../src/desk/order/carrying.tsx";
 import { OrderView } from "../../src/desk/order/page.tsx";
 import { RefundDeed } from "../../src/desk/order/refund.tsx";
 import { BanDeed } from "../../src/desk/people/ban.tsx";
+import { RescueDeed } from "../../src/desk/rescue/sheet.tsx";
 import { orders } from "../../tests/stand-in/desk/made.ts";
+import { couriersFor } from "../../tests/stand-in/desk/rescue.ts";
 import { coupons } from "../../tests/stand-in/desk/terms.ts";
 import type { States } from "../states.ts";
 import { atWork, SIZE } from "./at-work.tsx";
@@ -27,6 +29,9 @@ const states: States = {
     refund: over(<RefundDeed order={order} onDone={nothing} />),
     cancel: over(<CancelDeed order={order} onDone={nothing} />),
     "stuck food": over(<DirectDeed deliveryId="dlv_1" state="failed" />),
+    "hand-over": over(
+      <RescueDeed deliveryId="dlv_1" orderId="ord_1" known={couriersFor("picked_up")} first="hand_over" />,
+    ),
     "for the kitchen": over(<AnswerDeed orderId="ord_1" restaurantId="res_1" />),
     ban: over(<BanDeed subject="acc_1" onDone={nothing} />),
     coupon: over(<CouponDeed coupon={coupons[0]} onDone={nothing} />),

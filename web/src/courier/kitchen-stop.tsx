@@ -6,6 +6,7 @@ import { count, time } from "../core/format.ts";
 import { explainProblem } from "../core/problems.ts";
 import type { Order } from "../core/schema.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { meeting } from "../core/texts/courier-meeting/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { Badge } from "../ui/badge.tsx";
 import { Button } from "../ui/button.tsx";
@@ -19,6 +20,12 @@ import { navigationTo, StopHead, Ways } from "./stop-head.tsx";
 import { callTo, isCooking, kitchenOf, nameOf, type Says, signOf, type Task } from "./task.ts";
 
 type KitchenStop = { task: Task; says: Says };
+
+/** Number of the restaurant, or of the courier who waits with the food. */
+const phoneAt = (task: Task) => {
+  const stop = kitchenOf(task);
+  return stop?.from_courier ? stop.phone : task.memory.kitchen_phone;
+};
 
 const Readiness = ({ task }: { task: Task }) =>
   task.order && !isCooking(task) ? (
@@ -47,12 +54,12 @@ export const ToKitchen = ({ task, says }: KitchenStop) => {
         <Ways
           ways={[
             ...(stop ? [navigationTo(stop)] : []),
-            ...callTo(task.memory.kitchen_phone),
+            ...callTo(phoneAt(task)),
             { text: t("problem"), icon: "help", onPress: open(true) },
           ]}
         />
       }
-      foot={<NextStep text={t("at_kitchen")} onPress={() => says.step("at_store")} />}
+      foot={<NextStep text={stop?.from_courier ? meeting("arrived") : t("at_kitchen")} onPress={() => says.step("at_store")} />}
     >
       <NextTurn task={task} />
       <StopHead
@@ -61,6 +68,7 @@ export const ToKitchen = ({ task, says }: KitchenStop) => {
         aside={<Readiness task={task} />}
         name={name}
         address={address}
+        note={stop?.door_note}
       />
 <p><OrderSize size={task.delivery.size} /></p>
       <LaterStops task={task} />
@@ -72,7 +80,8 @@ export const ToKitchen = ({ task, says }: KitchenStop) => {
 };
 
 export const AtKitchen = ({ task, says }: KitchenStop) => {
-  const [name] = signOf(kitchenOf(task), task.order);
+  const stop = kitchenOf(task);
+  const [name] = signOf(stop, task.order);
   const isAsking = useSignal(false);
   const isGivingBack = useSignal(false);
   const open = (is: boolean) => () => {
@@ -94,7 +103,7 @@ export const AtKitchen = ({ task, says }: KitchenStop) => {
       ways={
         <Ways
           ways={[
-            ...callTo(task.memory.kitchen_phone),
+            ...callTo(phoneAt(task)),
             { text: t("problem"), icon: "help", onPress: open(true) },
           ]}
         />
@@ -110,6 +119,7 @@ export const AtKitchen = ({ task, says }: KitchenStop) => {
         <p>
           <bdi>{name}</bdi> <OrderSize size={task.delivery.size} />
         </p>
+        {stop?.door_note && <bdi>{stop.door_note}</bdi>}
       </div>
       {task.order && <Bag order={task.order} />}
       <LaterStops task={task} />

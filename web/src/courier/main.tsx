@@ -96,7 +96,7 @@ const tell = (item: Item) => {
   const text = newsText(item);
   toast({ text });
   // The courier was not asked, and may not be looking at the phone.
-  if (item.kind !== "joined" && item.kind !== "swapped") return;
+  if (!["joined", "swapped", "hand_over", "not_needed"].includes(item.kind)) return;
   ringOnce();
   speak(text);
 };

@@ -53,7 +53,7 @@ export const rememberOnly = (deliveries: Assigned[]) => {
   write(Object.fromEntries(own));
 };
 
-const isKitchen = ({ kind }: Stop) => kind === "pickup";
+const isKitchen = ({ kind, from_courier }: Stop) => kind === "pickup" && !from_courier;
 
 const write = (memories: Record<string, Memory>) => {
   if (JSON.stringify(memories) === JSON.stringify(kept.peek())) return;

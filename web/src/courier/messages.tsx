@@ -2,6 +2,7 @@
 
 import { ago, money, time } from "../core/format.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { meeting } from "../core/texts/courier-meeting/index.ts";
 import { SupportContact } from "../start/company.tsx";
 import { Empty } from "../ui/empty.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
@@ -15,6 +16,9 @@ const SIGNS: Record<NewsKind, IconName> = {
   measured: "chart",
   disposed: "bag",
   lost: "bag",
+  hand_over: "people",
+  handed_over: "check",
+  not_needed: "bag",
   resumed: "home",
   unassigned: "close",
   withdrawn: "close",
@@ -38,6 +42,10 @@ export const newsText = ({ kind, number = "", other = "", amount, until }: Item)
     case "joined":
     case "swapped":
       return t(`news_${kind}`, { number, other });
+    case "hand_over":
+    case "handed_over":
+    case "not_needed":
+      return meeting(`news_${kind}`, { number });
     case "approved":
     case "banned":
     case "unbanned":

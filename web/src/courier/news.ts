@@ -17,6 +17,8 @@ const KINDS = {
   "courier.unbanned": "unbanned",
   "courier.measured": "measured",
   "delivery.disposed": "disposed",
+  "delivery.hand_over_began": "hand_over",
+  "delivery.hand_over_ended": "handed_over",
   "delivery.lost": "lost",
   "delivery.resumed": "resumed",
   "delivery.unassigned": "unassigned",
@@ -24,6 +26,7 @@ const KINDS = {
   "order.courier_tipped": "tipped",
   "order.delayed": "delayed",
   "order.ready": "ready",
+  "order.remake_ordered": "not_needed",
   "payout.made_to_courier": "paid_out",
 } as const;
 
@@ -97,7 +100,7 @@ export const itemOf = (event: Event, currency: string): Item | undefined => {
   const until = data.ready_at ?? data.until;
   return {
     id: event.id,
-    kind,
+    kind: data.collected === false ? "not_needed" : kind,
     at: event.at,
     order_id,
     number: order_id && numberOf(order_id),

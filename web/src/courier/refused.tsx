@@ -8,6 +8,7 @@ import { t } from "../core/texts/courier/index.ts";
 import { SupportContact } from "../start/company.tsx";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { fateOf } from "./giving.tsx";
 import type { Said, Waiting } from "./outbox.ts";
 import "./refused.css";
 
@@ -67,11 +68,12 @@ const titleOf = (said: Said): string => {
 /** Returns advice about a rejected step, and whether it can be sent again. */
 export const adviceFor = (
   problem: Refusal,
-  { number }: Pick<Said, "number">,
+  { number, order_id }: Pick<Said, "number" | "order_id">,
 ): { text: string; canRepeat: boolean } => {
   const { code, errors = [] } = problem;
   const isAbout = (field: string) => errors.some(({ pointer }) => pointer.endsWith(field));
   const once = (text: string) => ({ text, canRepeat: false });
+  if (code === "not_yours" && fateOf(order_id)) return once(t("news_unassigned", { number }));
   if (code === "not_yours" || code === "order_unknown") return once(t("do_bring_back"));
   if (code === "proof_missing") return once(t("do_show"));
   if (code === "pin_wrong") return once(t("do_pin"));

@@ -9,6 +9,7 @@ import { Frame } from "../start/frame.tsx";
 import { LoginSheet } from "../start/login/sheet.tsx";
 import { Button } from "../ui/button.tsx";
 import type { Way } from "../ui/shell.tsx";
+import { Giving } from "./giving.tsx";
 import { LossCard } from "./loss.tsx";
 import { offered } from "./offers.ts";
 import { losses } from "./taking.ts";
@@ -38,6 +39,7 @@ const Pending = () => {
         </section>
       )}
       {!offered.value && losses.value.map((loss) => <LossCard key={loss.id} loss={loss} />)}
+      {!offered.value && <Giving />}
       <Refused entries={final} onAgain={sayAgain} onDismiss={dismiss} />
     </>
   );

@@ -7,6 +7,7 @@ import type { Refusal } from "../core/call-error.ts";
 import type { Amount } from "../core/format.ts";
 import type { Assigned, CourierStatus, Order, Stop } from "../core/schema.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { meeting } from "../core/texts/courier-meeting/index.ts";
 import { metresBetween, type Place } from "../map/projection.ts";
 import type { Memory } from "./memory.ts";
 import type { Told } from "./outbox.ts";
@@ -68,6 +69,7 @@ export const nameOf = ({ delivery }: Task): string =>
 
 /** Name and address of a restaurant. The server sends both in one line. */
 export const signOf = (stop: Stop | undefined, order?: Order): [name: string, address: string] => {
+  if (stop?.from_courier) return [stop.label ?? meeting("other_courier"), meeting("take_over")];
   const name = order?.restaurant_name;
   const label = stop?.label ?? name ?? "";
   if (name && label.startsWith(`${name}, `)) return [name, label.slice(name.length + 2)];

@@ -7,3 +7,4 @@ export { PlansPage } from "./plans/page.tsx";
 export { Why } from "./plans/why.tsx";
 export { Fraud } from "./queues/fraud.tsx";
 export { Messages } from "./queues/messages.tsx";
+export { Rescue } from "./rescue/sheet.tsx";

@@ -16,6 +16,7 @@ import type { Way } from "../ui/shell.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
 import { FindField } from "./find/field.tsx";
 import { Found } from "./find/found.tsx";
+import { useAttention } from "./now/attention.ts";
 import { Now } from "./now/now.tsx";
 import { overview } from "./now/overview.ts";
 import { useOpening } from "./opening/checklist.ts";
@@ -149,6 +150,7 @@ const Page = () => {
   }, []);
   useCounts(isAtWork && place.name !== "now");
   useCourierNames(isAtWork);
+  useAttention(isAtWork);
   useTold({ types: ["role."] }, () => readMe().catch(() => undefined));
   useEffect(closeOver, [place]);
   const opening = useOpening();

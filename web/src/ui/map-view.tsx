@@ -25,7 +25,7 @@ export type Pin = {
   /** Short text that replaces the icon, such as the number of a stop. */
   mark?: string;
   /** Appearance of the pin. `dot` is small, for many couriers on one map. */
-  kind?: "plain" | "good" | "warm" | "bad" | "dot" | "dot free";
+  kind?: "plain" | "good" | "warm" | "bad" | "dot" | "dot free" | "dot silent";
   onPress?: () => void;
   /** Whether a list beside the map contains the same entry. The Tab key then skips the pin. */
   inList?: boolean;

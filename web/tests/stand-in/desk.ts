@@ -15,6 +15,7 @@ import {
   qualityOf,
   roles,
 } from "./desk/queues.ts";
+import { couriersFor } from "./desk/rescue.ts";
 import { moderatedReviews } from "./kitchen/reviews.ts";
 import { type Part, refuse, type Stream } from "./server.ts";
 
@@ -115,6 +116,16 @@ export const deskPart = (): Part => {
       const order = ofDelivery(path.id);
       return change(order, { delivery_state: "assigned", ...body }, "delivery.assigned");
     },
+    "GET /v1/admin/delivery/{id}/couriers": ({ path }) =>
+      couriersFor(ofDelivery(path.id).delivery_state ?? "waiting"),
+    "POST /v1/admin/delivery/{id}/hand-over": ({ path }) =>
+      change(ofDelivery(path.id), { delivery_state: "unassigned" }, "delivery.hand_over"),
+    "POST /v1/admin/delivery/{id}/remake": ({ path }) =>
+      change(
+        ofDelivery(path.id),
+        { state: "accepted", delivery_state: "unassigned" },
+        "order.remake",
+      ),
     "POST /v1/admin/delivery/{id}/unassign": ({ path }) =>
       change(
         ofDelivery(path.id),

@@ -12,7 +12,7 @@ import { pageOf, pages } from "../pages.ts";
 import { useNow } from "../parts/clock.ts";
 import { restaurant, useRestaurants } from "../people/restaurants.ts";
 import { placeOf } from "./needs.tsx";
-import { readCouriers } from "./overview.ts";
+import { isUrgent, readCouriers, SILENT_MS } from "./overview.ts";
 
 const SIGNS: Record<string, IconName> = {
   courier_missing: "bike",
@@ -20,21 +20,20 @@ const SIGNS: Record<string, IconName> = {
   order_late: "clock",
   pin_locked: "lock",
 };
-/** Maximum age of a courier's position. Older ones are not shown. */
-const OLD_MS = 10 * 60_000;
 const POSITIONS_MS = 8_000;
 
 const courierPin = (courier: Courier): Pin[] => {
   const { courier_id: id, position, online, carrying, offered, vehicle, age_ms: age } = courier;
-  if (!(online && position) || (age ?? 0) > OLD_MS) return [];
+  if (!(online && position)) return [];
+  const isSilent = (age ?? 0) >= SILENT_MS;
   const isFree = carrying.length === 0 && !offered;
   const load = isFree ? t("free") : t("carries", { count: carrying.length });
   return [
     {
       name: id,
       at: position,
-      label: `${courier.name ?? t("courier")}, ${say("vehicle", vehicle)}, ${load}`,
-      kind: isFree ? "dot free" : "dot",
+      label: `${courier.name ?? t("courier")}, ${say("vehicle", vehicle)}, ${isSilent ? t("unreachable") : load}`,
+      kind: isSilent ? "dot silent" : isFree ? "dot free" : "dot",
       inList: true,
       onPress: () => pages.go(pageOf(id) ?? ""),
     },
@@ -55,7 +54,7 @@ export const CityView = ({ needs }: { needs: Need[] }) => {
   const first = useRef<Point[]>([]);
   const late = needs.flatMap((need): Pin[] => {
     const at = need.order_id ? placeIn(need, couriers) : undefined;
-    if (!at || !(need.kind in SIGNS || need.kind === "delivery_failed")) return [];
+    if (!(at && isUrgent(need))) return [];
     const what = say.find("need", need.kind) ?? need.title;
     return [
       {
@@ -79,6 +78,7 @@ export const CityView = ({ needs }: { needs: Need[] }) => {
       <p class="legend">
         <span class="free">{t("free")}</span>
         <span>{t("carrying")}</span>
+        <span class="silent">{t("unreachable")}</span>
       </p>
     </MapView>
   );

@@ -10,15 +10,16 @@ import { Badge } from "../../ui/badge.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { AnswerDeed } from "../order/answer.tsx";
-import { DirectDeed, OfferDeed } from "../order/carrying.tsx";
+import { AnswerDeed, nextOf } from "../order/answer.tsx";
+import { DirectDeed } from "../order/carrying.tsx";
 import { pageOf, pages } from "../pages.ts";
 import { minutesSince } from "../parts/clock.ts";
+import { Later } from "../parts/later.tsx";
 import { openOver } from "../parts/over.ts";
 import { said } from "../parts/said.ts";
 import { step } from "../parts/table.tsx";
 import { may } from "../rights.ts";
-import { load } from "./overview.ts";
+import { isUrgent, load, STUCK } from "./overview.ts";
 import { Reopen } from "./reopen.tsx";
 
 /** Address of the page that shows the record with the problem. */
@@ -47,16 +48,10 @@ export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
   </section>
 );
 
-/**
- * Types of problems that are marked red, because people are waiting at a door or in a restaurant.
- */
-const URGENT = ["delivery_failed", "pin_locked", "courier_missing", "kitchen_silent", "order_late"];
-
 const One = ({ need, at }: { need: Need; at: number }) => {
   const { kind, number, restaurant_name: kitchen, detail, since, title } = need;
   const passed = minutesSince(since, at);
-  const isUrgent = URGENT.includes(kind);
-  const more = kind !== "failed_notice" && detail && say("fail", detail);
+  const more = kind !== "failed_notice" && detail && (say.find("cause", detail) ?? say("fail", detail));
   return (
     <li class="need">
       <span>
@@ -68,7 +63,7 @@ const One = ({ need, at }: { need: Need; at: number }) => {
           {more && <span>({more})</span>}
         </span>
       </span>
-      <Badge kind={isUrgent ? "bad" : "warm"}>
+      <Badge kind={isUrgent(need) ? "bad" : "warm"}>
         <time class="number" dateTime={since}>
           {passed < 100 ? minutes(passed) : t("hours", { count: Math.round(passed / 60) })}
         </time>
@@ -77,6 +72,9 @@ const One = ({ need, at }: { need: Need; at: number }) => {
     </li>
   );
 };
+
+/** Failures after which the customer still wants the food. */
+const MISHAPS = ["damaged", "lost", "accident", "vehicle"];
 
 /** Button for the action. Users who may only read get a link to the page instead. */
 const Act = ({ need }: { need: Need }) => {
@@ -92,17 +90,25 @@ const Act = ({ need }: { need: Need }) => {
       {text}
     </Button>
   );
-  if (kind === "courier_missing" && delivery_id && restaurant_id) {
-    return button(t("find_courier"), <OfferDeed deliveryId={delivery_id} from={restaurant_id} />);
-  }
+  const rescue = delivery_id && order_id && (
+    <Later page="Rescue" deliveryId={delivery_id} orderId={order_id} />
+  );
+  if (kind === "courier_missing") return button(t("find_courier"), rescue);
+  if (STUCK.includes(kind)) return button(t("rescue"), rescue);
   if (kind === "delivery_failed" && delivery_id) {
-    return button(t("decide"), <DirectDeed deliveryId={delivery_id} state="failed" />);
+    return (
+      <>
+        {button(t("decide"), <DirectDeed deliveryId={delivery_id} state="failed" />)}
+        {MISHAPS.includes(need.detail ?? "") && button(t("rescue"), rescue)}
+      </>
+    );
   }
   if (kind === "pin_locked" && delivery_id) {
     return button(t("decide"), <DirectDeed deliveryId={delivery_id} state="at_door" />);
   }
   if (kind === "kitchen_silent" && order_id && restaurant_id) {
-    const sheet = <AnswerDeed orderId={order_id} restaurantId={restaurant_id} />;
+    const next = nextOf(need.detail === "not_started" ? "accepted" : "placed", "");
+    const sheet = <AnswerDeed orderId={order_id} restaurantId={restaurant_id} next={next} />;
     return button(t("answer_short"), sheet);
   }
   if (kind === "failed_notice" && notice_id) {

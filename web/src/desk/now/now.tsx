@@ -18,15 +18,13 @@ import { Needs } from "./needs.tsx";
 import { readOverview } from "./overview.ts";
 import "./now.css";
 
-const TYPES = ["order.", "delivery.", "claim.", "fraud.", "courier.", "payment."];
-const LOOK_MS = 15_000;
+const TYPES = ["order.", "delivery.", "offer.", "claim.", "fraud.", "courier.", "payment."];
 
 export const Now = () => {
   const seen = useContent("overview", readOverview);
   const load = () => seen.load(readOverview);
   useTold({ types: TYPES }, load);
-  // An order can become late without an event, so the data is also loaded regularly.
-  const at = useNow(LOOK_MS, load);
+  const at = useNow();
   const problem = seen.error === undefined ? undefined : explain(seen.error).text;
   return (
     <Loaded value={seen.value} at={seen.at} problem={problem} onRetry={load}>
@@ -72,10 +70,14 @@ const Strip = ({ of }: { of: Counts }) => {
       pages.to("list", { part: "restaurants" }),
     ],
   ];
+  if (of.couriers_unreachable) {
+    const href = pages.to("list", { part: "couriers" });
+    figures.splice(3, 0, [of.couriers_unreachable, t("unreachable"), href, true]);
+  }
   return (
     <ul class="strip">
       {figures.map(([count, text, href, isBad]) => (
-        <li key={href}>
+        <li key={text}>
           <a href={href} class={isBad ? "bad" : undefined}>
             <b class="number">{count}</b> {text}
           </a>

@@ -13,6 +13,7 @@ import { MapView, type Pin } from "../../ui/map-view.tsx";
 import { couriers, readCouriers } from "../now/overview.ts";
 import { pageOf } from "../pages.ts";
 import { Facts } from "../parts/facts.tsx";
+import { Later } from "../parts/later.tsx";
 import { openOver } from "../parts/over.ts";
 import { Photo } from "../parts/photo.tsx";
 import { shortOf } from "../parts/short.ts";
@@ -20,7 +21,7 @@ import { ShowContact } from "../people/contact.tsx";
 import { restaurant, useRestaurants } from "../people/restaurants.ts";
 import { courierName } from "../plans/courier-name.ts";
 import { may, mayJudge } from "../rights.ts";
-import { canBeDirected, DirectDeed, OfferDeed, UnassignDeed } from "./carrying.tsx";
+import { canBeDirected, DirectDeed } from "./carrying.tsx";
 import { isOver } from "./worth.ts";
 
 /**
@@ -121,17 +122,15 @@ const TAKEN = ["assigned", "at_store"];
 const FREE = ["unassigned", "offering"];
 
 const Carrying = ({ order, onDone }: { order: Order; onDone: () => unknown }) => {
-  const { delivery_id: id, delivery_state: state, restaurant_id: from } = order;
+  const { delivery_id: id, delivery_state: state, order_id: orderId } = order;
   if (!(id && state && mayJudge("support", order))) return null;
-  if (TAKEN.includes(state)) {
-    const open = () => openOver(<UnassignDeed deliveryId={id} onDone={onDone} />);
-    return <Button onPress={open}>{t("unassign")}</Button>;
-  }
-  if (FREE.includes(state)) {
-    const open = () => openOver(<OfferDeed deliveryId={id} from={from} onDone={onDone} />);
-    return <Button onPress={open}>{t("find_courier")}</Button>;
-  }
+  const rescue = (text: string, first?: "unassign") => {
+    const sheet = <Later page="Rescue" deliveryId={id} {...{ orderId, first, onDone }} />;
+    return <Button onPress={() => openOver(sheet)}>{text}</Button>;
+  };
+  if (TAKEN.includes(state)) return rescue(t("unassign"), "unassign");
+  if (FREE.includes(state)) return rescue(t("find_courier"));
   if (!canBeDirected(state)) return null;
   const open = () => openOver(<DirectDeed deliveryId={id} state={state} onDone={onDone} />);
-  return <Button onPress={open}>{t("decide")}</Button>;
+  return <><Button onPress={open}>{t("decide")}</Button>{rescue(t("rescue"))}</>;
 };

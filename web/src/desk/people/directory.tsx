@@ -10,6 +10,7 @@ import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { readCouriers } from "../now/overview.ts";
+import { SILENT_MS } from "../now/overview.ts";
 import { pageOf } from "../pages.ts";
 import { Later } from "../parts/later.tsx";
 import { Tabled } from "../parts/listed.tsx";
@@ -80,6 +81,7 @@ const stateOf = (of: Courier) => {
   if (!approved) return <Badge>{j("erased")}</Badge>;
   if (of.quarantined) return <Badge kind="bad">{t("quarantined")}</Badge>;
   if (!online) return <Badge>{t("off_shift")}</Badge>;
+  if ((of.age_ms ?? SILENT_MS) >= SILENT_MS) return <Badge kind="bad">{t("unreachable")}</Badge>;
   if (carrying.length > 0)
     return <Badge kind="warm">{t("carries", { count: carrying.length })}</Badge>;
   return <Badge kind="good">{t(offered ? "is_asked" : "free")}</Badge>;

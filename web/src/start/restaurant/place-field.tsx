@@ -27,7 +27,7 @@ type PlaceField = Place & {
 };
 
 /** Searches addresses. If that fails, there are none, and the pin still works. */
-const useSuggestions = (q: string): PlaceFound[] => {
+export const useSuggestions = (q: string): PlaceFound[] => {
   const found = useSignal<PlaceFound[]>([]);
   useEffect(() => {
     if (q.length < LEAST_LETTERS) {

@@ -22,6 +22,7 @@ export const de: Translation<typeof en> = {
   drop_payment_method: "Karte: entfernen",
   prefer_payment_method: "Karte: bevorzugen",
   advance_delivery: "Lieferung: nächster Schritt",
+  rescue_delivery: "Lieferung: übergeben oder neu zubereiten",
   direct_delivery: "Lieferung: entscheiden",
   drop_delivery: "Lieferung: zurückgeben",
   fail_delivery: "Lieferung: gescheitert",

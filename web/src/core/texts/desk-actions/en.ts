@@ -19,6 +19,7 @@ export const en = {
   drop_payment_method: "Card: remove",
   prefer_payment_method: "Card: prefer",
   advance_delivery: "Delivery: advance",
+  rescue_delivery: "Delivery: hand over or cook again",
   direct_delivery: "Delivery: decide",
   drop_delivery: "Delivery: give back",
   fail_delivery: "Delivery: failed",

@@ -22,6 +22,7 @@ export const es: Translation<typeof en> = {
   drop_payment_method: "Tarjeta: quitar",
   prefer_payment_method: "Tarjeta: preferir",
   advance_delivery: "Entrega: avanzar",
+  rescue_delivery: "Entrega: relevar o preparar de nuevo",
   direct_delivery: "Entrega: decidir",
   drop_delivery: "Entrega: devolver",
   fail_delivery: "Entrega: fallida",

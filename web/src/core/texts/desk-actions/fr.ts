@@ -22,6 +22,7 @@ export const fr: Translation<typeof en> = {
   drop_payment_method: "Carte bancaire : retirer",
   prefer_payment_method: "Carte bancaire : préférer",
   advance_delivery: "Livraison : étape suivante",
+  rescue_delivery: "Livraison : relayer ou refaire",
   direct_delivery: "Livraison : décider",
   drop_delivery: "Livraison : rendre",
   fail_delivery: "Livraison : échec",

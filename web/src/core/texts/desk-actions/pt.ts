@@ -22,6 +22,7 @@ export const pt: Translation<typeof en> = {
   drop_payment_method: "Cartão: remover",
   prefer_payment_method: "Cartão: preferir",
   advance_delivery: "Entrega: avançar",
+  rescue_delivery: "Entrega: passar ou preparar de novo",
   direct_delivery: "Entrega: decidir",
   drop_delivery: "Entrega: devolver",
   fail_delivery: "Entrega: falhada",

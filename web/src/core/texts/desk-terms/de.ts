@@ -63,6 +63,7 @@ export const de: Translation<typeof en> = {
   posting_dispute: "Anfechtung",
   posting_debt: "Schuld",
   posting_payout: "Auszahlung",
+  ledger_rescued: "Übergabe oder neues Essen",
   ledger_order_ended: "Bestellung beendet",
   ledger_captured: "Mit Karte bezahlt",
   ledger_captured_unowed: "Zu viel eingezogen",

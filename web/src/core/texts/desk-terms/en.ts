@@ -62,6 +62,7 @@ export const en = {
   posting_dispute: "dispute",
   posting_debt: "debt",
   posting_payout: "payout",
+  ledger_rescued: "Hand-over or new meal",
   ledger_order_ended: "Order ended",
   ledger_captured: "Paid by card",
   ledger_captured_unowed: "Charged too much",

@@ -63,6 +63,7 @@ export const es: Translation<typeof en> = {
   posting_dispute: "disputa",
   posting_debt: "deuda",
   posting_payout: "liquidación",
+  ledger_rescued: "Relevo o comida nueva",
   ledger_order_ended: "Pedido terminado",
   ledger_captured: "Pagado con tarjeta",
   ledger_captured_unowed: "Cobrado de más",

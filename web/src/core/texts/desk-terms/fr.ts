@@ -63,6 +63,7 @@ export const fr: Translation<typeof en> = {
   posting_dispute: "contestation",
   posting_debt: "dette",
   posting_payout: "versement",
+  ledger_rescued: "Relais ou nouveau repas",
   ledger_order_ended: "Commande terminée",
   ledger_captured: "Payée par carte",
   ledger_captured_unowed: "Encaissé en trop",

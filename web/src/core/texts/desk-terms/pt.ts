@@ -63,6 +63,7 @@ export const pt: Translation<typeof en> = {
   posting_dispute: "contestação",
   posting_debt: "dívida",
   posting_payout: "pagamento",
+  ledger_rescued: "Passagem ou nova refeição",
   ledger_order_ended: "Encomenda terminada",
   ledger_captured: "Paga com cartão",
   ledger_captured_unowed: "Cobrado a mais",

@@ -37,6 +37,8 @@ export const de: Translation<typeof en> = {
   answer: "Für die Küche antworten",
   answer_short: "Antworten",
   carrying: "unterwegs",
+  rescue: "Bestellung retten",
+  unreachable: "kein Signal",
   find_courier: "Kurier suchen",
   send_again: "Neu senden",
   sent_again: "Die Nachricht wird neu gesendet.",

@@ -41,6 +41,8 @@ export const en = {
   answer: "Answer for the kitchen",
   answer_short: "Answer",
   carrying: "delivering",
+  rescue: "Rescue the order",
+  unreachable: "no signal",
   find_courier: "Find a courier",
   send_again: "Send again",
   sent_again: "The message is sent again.",

@@ -37,6 +37,8 @@ export const es: Translation<typeof en> = {
   answer: "Responder por la cocina",
   answer_short: "Responder",
   carrying: "en reparto",
+  rescue: "Rescatar el pedido",
+  unreachable: "sin señal",
   find_courier: "Buscar repartidor",
   send_again: "Reenviar",
   sent_again: "El mensaje se envía de nuevo.",

@@ -37,6 +37,8 @@ export const fr: Translation<typeof en> = {
   answer: "Répondre pour la cuisine",
   answer_short: "Répondre",
   carrying: "en livraison",
+  rescue: "Sauver la commande",
+  unreachable: "pas de signal",
   find_courier: "Chercher un livreur",
   send_again: "Renvoyer",
   sent_again: "Le message est renvoyé.",

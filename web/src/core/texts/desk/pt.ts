@@ -37,6 +37,8 @@ export const pt: Translation<typeof en> = {
   answer: "Responder pela cozinha",
   answer_short: "Responder",
   carrying: "em entrega",
+  rescue: "Salvar a encomenda",
+  unreachable: "sem sinal",
   find_courier: "Procurar estafeta",
   send_again: "Reenviar",
   sent_again: "A mensagem é enviada de novo.",

@@ -253,6 +253,7 @@ export const de: Translation<typeof en> = {
   part_loss: "Gescheiterte Bestellungen",
   part_refund: "Erstattungen an Kunden",
   part_payout: "Ausgezahlt",
+  entry_rescued: "Unterwegs verlorenes Essen",
   entry_order_ended: "Bestellung",
   entry_refunded: "Erstattung für Bestellung",
   entry_refunded_by_hand: "Erstattung für Bestellung",

@@ -250,6 +250,7 @@ export const en = {
   part_loss: "Failed orders",
   part_refund: "Refunds to customers",
   part_payout: "Paid out",
+  entry_rescued: "Meal lost on the way",
   entry_order_ended: "Order",
   entry_refunded: "Refund for order",
   entry_refunded_by_hand: "Refund for order",

@@ -248,6 +248,7 @@ export const es: Translation<typeof en> = {
   part_loss: "Pedidos fallidos",
   part_refund: "Reembolsos a clientes",
   part_payout: "Pagado",
+  entry_rescued: "Comida perdida por el camino",
   entry_order_ended: "Pedido",
   entry_refunded: "Reembolso del pedido",
   entry_refunded_by_hand: "Reembolso del pedido",

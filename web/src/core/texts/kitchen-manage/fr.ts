@@ -247,6 +247,7 @@ export const fr: Translation<typeof en> = {
   part_loss: "Commandes échouées",
   part_refund: "Remboursements aux clients",
   part_payout: "Versé",
+  entry_rescued: "Repas perdu en route",
   entry_order_ended: "Commande",
   entry_refunded: "Remboursement de la commande",
   entry_refunded_by_hand: "Remboursement de la commande",

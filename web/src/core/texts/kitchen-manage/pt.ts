@@ -249,6 +249,7 @@ export const pt: Translation<typeof en> = {
   part_loss: "Pedidos falhados",
   part_refund: "Reembolsos a clientes",
   part_payout: "Pago",
+  entry_rescued: "Refeição perdida no caminho",
   entry_order_ended: "Pedido",
   entry_refunded: "Reembolso do pedido",
   entry_refunded_by_hand: "Reembolso do pedido",

@@ -1,0 +1,43 @@
+/** Tells a courier what to do with the food of a delivery that they have lost after the pickup. */
+
+import { now } from "../core/clock.ts";
+import { t } from "../core/texts/courier/index.ts";
+import { SupportContact } from "../start/company.tsx";
+import { Button } from "../ui/button.tsx";
+import { newsText } from "./messages.tsx";
+import { type Item, markRead, news, unread } from "./news.ts";
+
+const KINDS = ["hand_over", "handed_over", "not_needed"];
+/** Time after which such news is only in the list of messages. */
+const SHOWN_MS = 2 * 3_600_000;
+
+/** Returns the latest news about what happens to the food of an order, if there is any. */
+export const fateOf = (order_id: string | undefined): Item | undefined =>
+  news().value?.items.find((item) => item.order_id === order_id && KINDS.includes(item.kind));
+
+/** Shows a hand-over until it has ended, and its end until the courier has read it. */
+export const Giving = () => {
+  const items = (news().value?.items ?? []).filter(
+    (item, at) =>
+      item === fateOf(item.order_id) &&
+      now() - Date.parse(item.at) < SHOWN_MS &&
+      (item.kind === "hand_over" || (item.kind === "not_needed" && at < unread())),
+  );
+  if (items.length === 0) return null;
+  return (
+    <div class="refusals">
+      {items.map((item) => (
+        <section key={item.id} class="refusal">
+          <p class="strong">{newsText(item)}</p>
+          {item.kind === "hand_over" ? (
+            <SupportContact />
+          ) : (
+            <Button large wide onPress={markRead}>
+              {t("ok")}
+            </Button>
+          )}
+        </section>
+      ))}
+    </div>
+  );
+};
