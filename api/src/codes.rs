@@ -350,7 +350,7 @@ codes! {
         "This node does not have the newest data yet"
         "Repeat the request, here or at another node.";
     Warming "warming" 503 true
-        "This node is still building its search index"
+        "This node is still building its search index or loading its roads"
         "Ask another node, or wait.";
     Shedding "shedding" 503 true
         "The node is overloaded"

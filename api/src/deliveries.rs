@@ -64,6 +64,13 @@ pub struct Offer {
     #[serde(default)]
     #[schema(required = true, example = 900)]
     pub distance_m: u32,
+    /// Metres by road from the restaurant to the door, rounded up to 100; absent without roads.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub road_distance_m: Option<u32>,
+    /// Metres by road from the courier to the restaurant, rounded up to 100; absent without roads
+    /// or without a position.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub road_to_pickup_m: Option<u32>,
     /// Proof needed at the door.
     #[serde(default)]
     #[schema(value_type = Vec<choices::ProofNeeded>, required = true, example = json!(["pin"]))]
@@ -101,6 +108,9 @@ pub struct AssignedDelivery {
     #[serde(default)]
     #[schema(required = true, example = 912)]
     pub distance_m: u32,
+    /// Metres by road from the restaurant to the door, which are paid; absent without roads.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub road_distance_m: Option<u32>,
     /// Proof needed at the door.
     #[serde(default)]
     #[schema(value_type = Vec<choices::ProofNeeded>, required = true, example = json!(["pin"]))]

@@ -26,7 +26,7 @@ pub struct NavFacts {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "5f0c2a91")]
     pub data_version: Option<String>,
-    /// Credit that must be shown with the answer; absent if the node has no roads.
+    /// Credit that must be shown with the answer; absent without roads, and in the sample city.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "© OpenStreetMap contributors")]
     pub attribution: Option<String>,

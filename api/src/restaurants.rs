@@ -34,6 +34,10 @@ pub struct RestaurantSummary {
     pub next_open: Option<Time>,
     /// Delivery fee to the position in the request; without a position the restaurant's own fee.
     pub delivery_fee: Money,
+    /// True if the city charges by road, so that the fee may be higher than `delivery_fee`.
+    /// `GET /v1/restaurants/{id}` and quotes have the fee by road.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub delivery_fee_is_lowest: bool,
     /// Price of the dishes from which delivery is free; absent if it never is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub free_delivery_from: Option<Money>,
@@ -120,7 +124,8 @@ pub struct Restaurant {
     /// When the extra minutes end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub busy_until: Option<Time>,
-    /// Maximum straight-line distance of a delivery, in metres.
+    /// Maximum straight-line distance of a delivery, in metres. If the city has set `road_fees`, it
+    /// also limits the way by road.
     pub delivery_radius_m: u32,
     /// Corners of the delivery area; everywhere within the radius if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -174,7 +179,8 @@ pub struct Profile {
     /// Minutes before closing when the last order is accepted. 0 keeps the current value.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub last_order_minutes: u16,
-    /// Maximum straight-line distance of a delivery, in metres.
+    /// Maximum straight-line distance of a delivery, in metres. If the city has set `road_fees`, it
+    /// also limits the way by road.
     #[serde(default = "five_km")]
     pub delivery_radius_m: u32,
     /// Corners of the delivery area; everywhere within the radius if absent.

@@ -148,6 +148,12 @@ impl PlanBoard {
         Ok(Some(CourierWork { record, seen, jobs }))
     }
 
+    /// Metres by road from a courier to the pickup. `None` without roads or without a position.
+    pub fn approach_m(&self, courier: &domain::courier::Courier, to: &Delivery) -> Option<u32> {
+        let seen = self.sources.couriers.get(courier.id, self.sources.clock.outside())?;
+        self.sources.roads.approach_m(seen.position, to.pickup, courier.vehicle)
+    }
+
     /// Replaces the suggested waiting places.
     pub fn suggest(&self, suggestions: BTreeMap<CourierId, Suggestion>) {
         let mut known = self.suggestions.lock();

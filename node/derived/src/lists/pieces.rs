@@ -54,6 +54,7 @@ pub fn summary(
         next_change: state.until,
         next_open: state.next_open,
         delivery_fee: money(to.map_or(profile.delivery_fee, |to| to.fee)),
+        delivery_fee_is_lowest: to.is_some_and(|to| to.is_lowest_fee),
         free_delivery_from: to.and_then(|to| to.free_from).map(money),
         minimum: money(profile.minimum),
         preparation_minutes: profile.preparation_ms / MINUTE_MS,
@@ -110,6 +111,9 @@ pub fn write_card(
     write_time(out, "next_change", state.until);
     write_time(out, "next_open", state.next_open);
     write_money(out, "delivery_fee", Some(to.fee), currency);
+    if to.is_lowest_fee {
+        write_flag(out, "delivery_fee_is_lowest", true);
+    }
     write_money(out, "free_delivery_from", to.free_from, currency);
     if let Some(minutes) = to.minutes {
         write_number(out, "minutes", minutes);
@@ -192,6 +196,7 @@ mod tests {
         let near = Trip {
             distance_m: 0,
             fee: Money::ZERO,
+            is_lowest_fee: false,
             free_from: None,
             minutes: None,
             window_minutes: None,
@@ -204,6 +209,7 @@ mod tests {
                 Trip {
                     distance_m: 1_234,
                     fee: Money(-7),
+                    is_lowest_fee: true,
                     free_from: Some(Money(900)),
                     minutes: Some(35),
                     window_minutes: Some([30, 42]),

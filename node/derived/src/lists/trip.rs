@@ -18,6 +18,8 @@ pub struct Trip {
     pub distance_m: u32,
     /// Delivery fee for an order of the minimum amount.
     pub fee: Money,
+    /// Whether the fee is that of the straight line, and may be higher by road.
+    pub is_lowest_fee: bool,
     /// Order subtotal from which delivery is free. `None` if it never is.
     pub free_from: Option<Money>,
     /// Minutes until an order is delivered or ready for pickup. `None` if nobody delivers there.
@@ -68,7 +70,15 @@ pub fn way_to(
         ZoneFound::Inside(zone) => Some(zone),
         ZoneFound::Outside => return None,
     };
-    Some(TripFee::new(terms.fees.at(now), zone, at, time_zone))
+    Some(
+        TripFee::new(terms.fees.at(now), zone, at, time_zone)
+            .by_road(has_road_fees(Some(terms), now)),
+    )
+}
+
+/// Whether the city's fees and radii count the way by road.
+pub fn has_road_fees(terms: Option<&CityTerms>, now: Timestamp) -> bool {
+    terms.is_some_and(|terms| terms.dispatch.at(now).road_fees)
 }
 
 /// Whether the address lies in the restaurant's own delivery radius and area.
@@ -106,7 +116,14 @@ impl Trip {
             whole_minutes(ms.saturating_add(from.busy_ms))
         });
         let free_from = way.and_then(TripFee::free_from);
-        Self { distance_m, fee, free_from, minutes, window_minutes: None }
+        let is_lowest_fee = ride_m.and(way).is_some_and(|way| way.may_rise_by_road(from.minimum));
+        Self { distance_m, fee, is_lowest_fee, free_from, minutes, window_minutes: None }
+    }
+
+    /// Replaces the fee of a delivery with that for these metres by road, if they are known.
+    pub fn by_road(self, from: &Departure, way: Option<&TripFee>, road_m: Option<u32>) -> Self {
+        let fee = way.and_then(|way| way.fee(from.minimum, road_m?, from.delivery_fee));
+        fee.map_or(self, |fee| Self { fee, is_lowest_fee: false, ..self })
     }
 
     /// Adds the range of minutes that customers see as the estimated time. The arguments must be

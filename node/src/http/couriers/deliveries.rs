@@ -64,7 +64,8 @@ pub(super) fn work_of(
     let rules = rules_at(view, &founded, clock::now())
         .map_err(|error| ApiError::internal("reading what couriers are paid", &error))?;
     let told = |delivery: &Delivery| Terms::of(view, facts, &rules, delivery);
-    let offers = work.offered.iter().map(|it| offer(view, it, told(it)?));
+    let offers =
+        work.offered.iter().map(|it| offer(view, it, told(it)?, plans.approach_m(&courier, it)));
     let offers: Vec<Option<shape::Offer>> = offers.collect::<ApiResult<_>>()?;
     let deliveries = work.carrying.iter().map(|it| assigned(view, vault, it, told(it)?));
     Ok(shape::Assignments {
@@ -84,6 +85,7 @@ pub(super) struct Terms {
     pay: Money,
     cash: Option<Money>,
     distance_m: u32,
+    road_m: Option<u32>,
     proof: Vec<ProofNeeded>,
 }
 
@@ -96,10 +98,13 @@ impl Terms {
     ) -> ApiResult<Self> {
         let order =
             view.order(delivery.order_id)?.ok_or_else(|| ApiError::new(Code::OrderUnknown))?;
-        let (pay, proof) = (facts.money(order.courier_pay(rules)), order.proof_needed());
+        let waits = delivery.status == DeliveryStatus::Unassigned;
+        let pay = if waits { order.next_courier_pay(rules) } else { order.courier_pay(rules) };
+        let road_m = order.road.map(|road| road.metres);
+        let (pay, proof) = (facts.money(pay), order.proof_needed());
         let due = view.payment(order.payment_id)?.filter(|it| it.status == PaymentStatus::CashDue);
         let cash = due.map(|_| facts.money(order.receipt.total));
-        Ok(Self { pay, cash, distance_m: order.distance_m, proof })
+        Ok(Self { pay, cash, distance_m: order.distance_m, road_m, proof })
     }
 }
 
@@ -107,6 +112,7 @@ pub(super) fn offer(
     view: &CityView,
     delivery: &Delivery,
     terms: Terms,
+    to_pickup_m: Option<u32>,
 ) -> ApiResult<Option<shape::Offer>> {
     let DeliveryStatus::Offering { offer_id, expires_at, .. } = delivery.status else {
         return Ok(None);
@@ -134,6 +140,8 @@ pub(super) fn offer(
         pay: Some(terms.pay),
         cash: terms.cash,
         distance_m: terms.distance_m.next_multiple_of(ABOUT_M),
+        road_distance_m: terms.road_m.map(|metres| metres.next_multiple_of(ABOUT_M)),
+        road_to_pickup_m: to_pickup_m.map(|metres| metres.next_multiple_of(ABOUT_M)),
         proof: terms.proof,
         size: Some(delivery.size).filter(|size| *size > 0),
     }))
@@ -202,6 +210,7 @@ fn assigned(
         number: delivery.order_id.number(),
         pay: Some(terms.pay),
         distance_m: terms.distance_m,
+        road_distance_m: terms.road_m,
         proof: terms.proof,
         size: Some(delivery.size).filter(|size| *size > 0),
     })

@@ -20,6 +20,7 @@ use domain::position::{Position, metres_between};
 use domain::time::Timestamp;
 use domain::{Command, Level, Unreadable};
 use geo_index::Couriers;
+use node_derived::plans::PlanBoard;
 use node_process::clock::Clock;
 use node_process::facts::CityFacts;
 use std::sync::Arc;
@@ -83,6 +84,7 @@ fn unreadable(error: Unreadable) -> ApiError {
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn waiting_deliveries(
     State(facts): State<Arc<CityFacts>>,
+    State(plans): State<PlanBoard>,
     State(reader): State<Reader>,
     State(positions): State<Arc<Couriers>>,
     State(clock): State<Clock>,
@@ -110,7 +112,7 @@ pub(super) async fn waiting_deliveries(
             };
             let terms = Terms::of(&view, &facts, &rules, &delivery)?;
             let offered = Delivery { status, ..Arc::unwrap_or_clone(delivery) };
-            data.extend(offer(&view, &offered, terms)?);
+            data.extend(offer(&view, &offered, terms, plans.approach_m(&taker.courier, &offered))?);
         }
     }
     Ok((FdIndex(read.index), axum::Json(shape::WaitingDeliveries { data })))

@@ -1,19 +1,23 @@
 //! Converts a basket with its address and time to the types of the domain. Quotes and orders share
 //! this.
 
-use super::distance;
 use crate::http::accounts::addresses::{chosen, destination, note};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::reading::Reads;
 use api::codes::Code;
 use api::orders::{Address, OrderTiming};
 use api::quotes as shape;
+use domain::Level;
 use domain::account::Belongings;
 use domain::ids::{AccountId, AddressId, RestaurantId};
 use domain::order::{Fulfilment, OrderRequest};
 use domain::pricing::{BasketLine, BasketOption};
-use node_derived::lists::kitchens::Kitchens;
+use geo_index::haversine_m;
+use node_derived::lists::kitchens::{Kitchens, metres};
+use node_derived::lists::trip::has_road_fees;
+use node_live::roads::CityRoads;
 use node_people::vault::Vault;
+use node_process::clock;
 
 /// Basket, address, time and coupon from a request body.
 pub(super) struct BasketInput {
@@ -31,6 +35,7 @@ pub(super) struct BasketInput {
 pub(super) async fn convert_basket(
     vault: &Vault,
     kitchens: &Kitchens,
+    roads: &CityRoads,
     reads: &Reads,
     customer: AccountId,
     saved: Option<&Belongings>,
@@ -51,22 +56,46 @@ pub(super) async fn convert_basket(
             ));
         }
     };
-    let distance_m = match &destination {
-        Some(destination) => distance(kitchens, reads, restaurant_id, destination.position).await?,
-        None => None,
-    };
-    Ok(OrderRequest {
+    let wanted = OrderRequest {
         restaurant_id,
         basket: lines(vault, customer, basket)?,
         fulfilment,
         when: when.unwrap_or_default().into(),
         destination,
-        // The distance to an unknown restaurant is 0. `apply` rejects the restaurant.
-        distance_m: distance_m.unwrap_or(0),
+        distance_m: 0,
         road: None,
         coupon_code,
         forecast: None,
-    })
+    };
+    measured(kitchens, roads, reads, wanted).await
+}
+
+/// Adds the distances from the restaurant to the door.
+pub(super) async fn measured(
+    kitchens: &Kitchens,
+    roads: &CityRoads,
+    reads: &Reads,
+    mut wanted: OrderRequest,
+) -> ApiResult<OrderRequest> {
+    let Some(door) = wanted.destination.as_ref().map(|it| it.position) else { return Ok(wanted) };
+    // The map in memory is empty right after a start.
+    let restaurant = match kitchens.get(wanted.restaurant_id) {
+        Some(restaurant) => Some(restaurant),
+        None => reads.newest().await?.view.restaurant(wanted.restaurant_id)?,
+    };
+    // `apply` rejects an unknown restaurant.
+    let Some(kitchen) = restaurant.map(|it| it.profile.position) else { return Ok(wanted) };
+    wanted.distance_m = metres(haversine_m(kitchen, door));
+    if reads.here().level()?.is_none_or(|raised| raised.level < Level::THREE) {
+        return Ok(wanted);
+    }
+    let is_loading = roads.are_still_loading().await;
+    if is_loading && has_road_fees(reads.here().terms()?.as_deref(), clock::now()) {
+        let why = "This node is still loading the roads, on which the delivery fee depends. \
+            Ask another node, or wait.";
+        return Err(ApiError::because(Code::Warming, why));
+    }
+    Ok(OrderRequest { road: roads.delivery(kitchen, door), ..wanted })
 }
 
 /// Converts basket lines to the types of the domain, with encrypted notes for the kitchen.

@@ -40,16 +40,15 @@ use axum::response::IntoResponse;
 use basket_input::{BasketInput, convert_basket};
 use domain::account::Account;
 use domain::delivery::Delivery;
-use domain::ids::{CityNumber, OrderId, QuoteId, RestaurantId};
+use domain::ids::{CityNumber, OrderId, QuoteId};
 use domain::money::Money;
 use domain::order::OrderState;
 use domain::order::{Order, OrderContent, PlaceOrder};
-use domain::position::Position;
 use domain::time::Timestamp;
 use domain::{Command, Rejection};
-use geo_index::haversine_m;
 use node_derived::eta::Eta;
-use node_derived::lists::kitchens::{Kitchens, metres};
+use node_derived::lists::kitchens::Kitchens;
+use node_live::roads::CityRoads;
 use node_live::tracking::Tracking;
 use node_payments::gateways::Gateway;
 use node_people::contacts::Contacts;
@@ -80,7 +79,8 @@ pub(super) async fn place(
     State(contacts): State<Contacts>,
     KeyedJson { body, key, request }: KeyedJson<shape::PlaceOrderRequest>,
 ) -> ApiResult<impl IntoResponse> {
-    let PlaceContext { person, device, log, reads, vault, city, facts, kitchens, eta } = desk;
+    let PlaceContext { person, device, log, reads, vault, city, facts, kitchens, roads, eta } =
+        desk;
     let customer = person.account.id;
     let key = key.or_else(|| body.quote_id.map(|quote| quote.to_string()));
     let key = Key::or_drawn(key, &vault)?;
@@ -108,7 +108,8 @@ pub(super) async fn place(
         RequestedGoods::Quoted(quote) => OrderContent::Quote(quote),
         RequestedGoods::Said(said) => {
             let saved = saved.as_deref();
-            let wanted = convert_basket(&vault, &kitchens, &reads, customer, saved, said).await?;
+            let wanted =
+                convert_basket(&vault, &kitchens, &roads, &reads, customer, saved, said).await?;
             OrderContent::Basket(wanted)
         }
     };
@@ -159,6 +160,8 @@ pub(super) struct PlaceContext {
     facts: Arc<CityFacts>,
     #[from_request(via(State))]
     kitchens: Arc<Kitchens>,
+    #[from_request(via(State))]
+    roads: CityRoads,
     #[from_request(via(State))]
     eta: Arc<Eta>,
 }
@@ -391,23 +394,6 @@ pub(super) fn visible(
         None => false,
     };
     if holder { Ok((order, OrderAudience::Courier)) } else { Err(unknown()) }
-}
-
-/// Distance from a restaurant to an address, in metres. `None` if there is no such restaurant. The
-/// in-memory map is empty right after a start, so an unknown restaurant is looked up in the store.
-/// Otherwise it would seem to deliver everywhere.
-pub(super) async fn distance(
-    kitchens: &Kitchens,
-    reads: &Reads,
-    restaurant: RestaurantId,
-    to: Position,
-) -> ApiResult<Option<u32>> {
-    let restaurant = match kitchens.get(restaurant) {
-        Some(restaurant) => Some(restaurant),
-        None => reads.newest().await?.view.restaurant(restaurant)?,
-    };
-    let from = restaurant.map(|restaurant| restaurant.profile.position);
-    Ok(from.map(|from| metres(haversine_m(from, to))))
 }
 
 /// Filter by order state, for the lists of kitchens and operators.

@@ -22,6 +22,7 @@ use domain::ids::{CityNumber, QuoteId};
 use domain::quote::MakeQuote;
 use node_derived::eta::Eta;
 use node_derived::lists::kitchens::Kitchens;
+use node_live::roads::CityRoads;
 use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
@@ -39,6 +40,7 @@ pub(super) async fn make(
     State(city): State<CityNumber>,
     State(facts): State<Arc<CityFacts>>,
     State(kitchens): State<Arc<Kitchens>>,
+    State(roads): State<CityRoads>,
     State(eta): State<Arc<Eta>>,
     Person { caller, .. }: Person,
     log: Log,
@@ -70,7 +72,7 @@ pub(super) async fn make(
         coupon_code: body.coupon_code,
     };
     let saved = saved.as_deref();
-    let wanted = convert_basket(&vault, &kitchens, &reads, customer, saved, said).await?;
+    let wanted = convert_basket(&vault, &kitchens, &roads, &reads, customer, saved, said).await?;
     let wanted = eta.with_forecast(wanted);
     let command = Command::MakeQuote(Box::new(MakeQuote { quote_id, wanted, request }));
     super::samples::refuse_sample(&facts, &reads, &command).await?;

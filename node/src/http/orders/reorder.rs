@@ -1,5 +1,6 @@
 //! Quotes the dishes of an earlier order again, and says what has changed.
 
+use super::basket_input::measured;
 use super::menu_line::MenuLine;
 use super::quotes;
 use crate::http::middleware::frame::Key;
@@ -22,6 +23,8 @@ use domain::pricing::{BasketLine, BasketOption, ReceiptLine, ReceiptOption};
 use domain::quote::MakeQuote;
 use domain::{Command, Level, Rejection};
 use node_derived::eta::Eta;
+use node_derived::lists::kitchens::Kitchens;
+use node_live::roads::CityRoads;
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use std::collections::BTreeSet;
@@ -44,6 +47,7 @@ pub(super) async fn reorder(
     State(vault): State<Vault>,
     State(city): State<CityNumber>,
     State(facts): State<Arc<CityFacts>>,
+    (State(kitchens), State(roads)): (State<Arc<Kitchens>>, State<CityRoads>),
     caller: Caller,
     log: Log,
     reads: Reads,
@@ -72,7 +76,8 @@ pub(super) async fn reorder(
         if kept.is_empty() {
             return Err(ApiError::new(Code::OutOfStock).with("changes", serde_json::json!(changes)));
         }
-        let wanted = eta.with_forecast(again(&order, &kept));
+        let wanted = measured(&kitchens, &roads, &reads, again(&order, &kept)).await?;
+        let wanted = eta.with_forecast(wanted);
         let command = Command::MakeQuote(Box::new(MakeQuote { quote_id, wanted, request }));
         super::samples::refuse_sample(&facts, &reads, &command).await?;
         let why = match log.decide(caller.actor(), command).await? {

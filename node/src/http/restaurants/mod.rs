@@ -47,7 +47,8 @@ use filters::FilterQuery;
 use hours::Holidays;
 use node_derived::lists::door::ListPosition;
 use node_derived::lists::kitchens::Kitchens;
-use node_derived::lists::trip::{Departure, Trip, delivers, way_to};
+use node_derived::lists::trip::{Departure, Trip, delivers, has_road_fees, way_to};
+use node_live::roads::CityRoads;
 use node_people::contacts::Contacts;
 use node_people::vault::Vault;
 use node_process::clock;
@@ -160,6 +161,7 @@ pub(super) async fn show(
     State(kitchens): State<Arc<Kitchens>>,
     reads: Reads,
     Path(id): Path<String>,
+    State(roads): State<CityRoads>,
     Params(from): Params<PositionQuery>,
 ) -> ApiResult<impl IntoResponse> {
     let id: RestaurantId = params::id(&id, Code::RestaurantUnknown)?;
@@ -176,9 +178,14 @@ pub(super) async fn show(
         let way = way_to(terms.as_deref(), place, now, now, &facts.time_zone);
         // Where the restaurant does not deliver, its own fee is shown.
         let way = way.as_ref().filter(|_| delivers(&restaurant, place));
+        let by_road = way.is_some() && has_road_fees(terms.as_deref(), now);
+        let road = by_road.then(|| roads.delivery(restaurant.profile.position, place)).flatten();
+        let road_m = road.filter(|road| road.for_fees).map(|road| road.metres);
+        let way = way.filter(|_| road_m.is_none_or(|m| m <= restaurant.profile.delivery_radius_m));
         let (pace, by) = (kitchens.kitchen(id).and_then(|it| it.pace), Fulfilment::Delivery);
         let departure = Departure::of(&restaurant, now);
-        let trip = Trip::of(&departure, pace.as_ref(), place, by, way);
+        let trip =
+            Trip::of(&departure, pace.as_ref(), place, by, way).by_road(&departure, way, road_m);
         (trip.with_window(&departure, pace.as_ref(), by), way.is_some())
     });
     let mut answer = render::restaurant(&facts, &Holidays::of(terms), now, &restaurant, to);
