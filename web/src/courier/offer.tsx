@@ -3,7 +3,6 @@
  * decline.
  */
 
-import { OrderSize } from "./load.tsx";
 import { now } from "../core/clock.ts";
 import { distance, list, money, time } from "../core/format.ts";
 import type { Assigned, Offer as Offered } from "../core/schema.ts";
@@ -13,6 +12,7 @@ import { Badge } from "../ui/badge.tsx";
 import { Button } from "../ui/button.tsx";
 import { Countdown } from "../ui/countdown.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
+import { OrderSize } from "./load.tsx";
 import { NextStep } from "./next-step.tsx";
 import "./offer.css";
 import { WayMap } from "./route-view.tsx";
@@ -35,14 +35,20 @@ type Offer = {
  * Length of the whole way: to the restaurant, and from there to the customer's approximate
  * position.
  */
-export const wholeWay = ({ pickup, drop, distance_m }: Offered, here?: Place): number =>
-  (here ? metresBetween(here, pickup.point) : 0) +
-  (distance_m || metresBetween(pickup.point, drop.point));
+export const wholeWay = (offer: Offered, here?: Place): number =>
+  (wayToKitchen(offer, here) ?? 0) + wayToDoor(offer);
+
+/** Metres to the restaurant, by road if the city has roads. Undefined without a position. */
+const wayToKitchen = (offer: Offered, here?: Place): number | undefined =>
+  offer.road_to_pickup_m ?? (here && metresBetween(here, offer.pickup.point));
+
+const wayToDoor = ({ pickup, drop, distance_m, road_distance_m }: Offered): number =>
+  road_distance_m ?? (distance_m || metresBetween(pickup.point, drop.point));
 
 export const Offer = ({ offer, here, carried, onTake, onDecline, onEnd }: Offer) => {
   const { pickup, drop, expires_at, ready_at, pay } = offer;
   const [name, address] = signOf(pickup);
-  const toKitchen = here && metresBetween(here, pickup.point);
+  const toKitchen = wayToKitchen(offer, here);
   const isReady = Date.parse(ready_at) <= now();
   const stops = [
     { point: pickup.point, label: t("kitchen"), isDoor: false },
@@ -76,10 +82,14 @@ export const Offer = ({ offer, here, carried, onTake, onDecline, onEnd }: Offer)
             <span>{isReady ? t("ready") : t("ready_at", { time: time(ready_at) })}</span>
           </span>
         </p>
-        <p class="side wrap"><OrderSize size={offer.size} />{offer.cash && (
+        <p class="side wrap">
+          <OrderSize size={offer.size} />
+          {offer.cash && (
             <Badge kind="warm" icon="card">
               {t("take_cash", { amount: money(offer.cash) })}
-            </Badge>)}</p>
+            </Badge>
+          )}
+        </p>
         <ol class="stops">
           <Leg icon="pot" name={name} more={address}>
             {toKitchen === undefined
@@ -87,7 +97,7 @@ export const Offer = ({ offer, here, carried, onTake, onDecline, onEnd }: Offer)
               : t("from_here", { distance: distance(toKitchen) })}
           </Leg>
           <Leg icon="home" name={t("customer")}>
-            {t("further", { distance: distance(wholeWay(offer)) })}
+            {t("further", { distance: distance(wayToDoor(offer)) })}
           </Leg>
         </ol>
         <Carried offer={offer} carried={carried} />

@@ -57,8 +57,11 @@ export const ringForOffers = () => {
     untracked(() => {
       const offer = offered.peek();
       if (!offer) return;
-      const { pay, distance_m = 0, expires_at } = offer;
-      const heard = { pay: pay ? money(pay) : "", distance: distance(distance_m) };
+      const { pay, distance_m = 0, road_distance_m, expires_at } = offer;
+      const heard = {
+        pay: pay ? money(pay) : "",
+        distance: distance(road_distance_m ?? distance_m),
+      };
       announce(t("offer_heard", heard));
       ring((Date.parse(expires_at) - now()) / 1_000, stop.signal);
     });

@@ -31,10 +31,14 @@ export const Trip = ({ of }: { of: Listed }) => {
   const isPickup = fulfilment === "pickup";
   if (!isPickup && of.delivers_there === false) return <Badge kind="warm">{t("too_far")}</Badge>;
   const fee =
-    of.delivery_fee.amount === 0 ? (
+    of.delivery_fee.amount === 0 && !of.delivery_fee_is_lowest ? (
       <Badge kind="good">{t("free_delivery")}</Badge>
     ) : (
-      <span class="soft">{t("delivery_fee", { amount: money(of.delivery_fee) })}</span>
+      <span class="soft">
+        {t(of.delivery_fee_is_lowest ? "lowest_fee" : "delivery_fee", {
+          amount: money(of.delivery_fee),
+        })}
+      </span>
     );
   return (
     <>

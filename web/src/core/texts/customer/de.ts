@@ -55,6 +55,7 @@ export const de: Translation<typeof en> = {
   opens_on: "Öffnet {day} um {time}",
   free_delivery: "Kostenlose Lieferung",
   delivery_fee: "{amount} Lieferung",
+  lowest_fee: "ab {amount} Liefergebühr",
   offer: "{discount} mit Code {code}",
   offer_up_to: "bis {amount}",
   offer_from: "ab {amount}",

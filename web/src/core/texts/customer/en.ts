@@ -55,6 +55,7 @@ export const en = {
   opens_on: "Opens {day} at {time}",
   free_delivery: "Free delivery",
   delivery_fee: "{amount} delivery",
+  lowest_fee: "Delivery from {amount}",
   offer: "{discount} with code {code}",
   offer_up_to: "up to {amount}",
   offer_from: "from {amount}",

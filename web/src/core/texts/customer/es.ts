@@ -54,6 +54,7 @@ export const es: Translation<typeof en> = {
   opens_on: "Abre {day} a las {time}",
   free_delivery: "Entrega gratis",
   delivery_fee: "{amount} de entrega",
+  lowest_fee: "Entrega desde {amount}",
   offer: "{discount} con el código {code}",
   offer_up_to: "hasta {amount}",
   offer_from: "desde {amount}",

@@ -53,6 +53,7 @@ export const fr: Translation<typeof en> = {
   opens_on: "Ouvre {day} à {time}",
   free_delivery: "Livraison offerte",
   delivery_fee: "{amount} de livraison",
+  lowest_fee: "Frais de livraison dès {amount}",
   offer: "{discount} avec le code {code}",
   offer_up_to: "jusqu’à {amount}",
   offer_from: "dès {amount}",

@@ -53,6 +53,7 @@ export const pt: Translation<typeof en> = {
   opens_on: "Abre {day} às {time}",
   free_delivery: "Entrega grátis",
   delivery_fee: "{amount} de entrega",
+  lowest_fee: "Entrega desde {amount}",
   offer: "{discount} com o código {code}",
   offer_up_to: "até {amount}",
   offer_from: "a partir de {amount}",
