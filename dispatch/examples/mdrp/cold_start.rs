@@ -97,6 +97,8 @@ fn city(seed: u64, jobs: usize, couriers: usize) -> (Snapshot, StraightLines) {
             seen_at: moment(0),
             shift_end: moment(20 + below(300)),
             capacity: 2,
+            orders: 2,
+            reach_m: 12_000,
             vehicle: vehicles[below(4) as usize],
             longest_ride_s: 1_800,
             skills: 0,

@@ -1,5 +1,8 @@
 //! Simulates a day minute by minute. The planner learns of an order when it is placed.
 
+mod city;
+mod streets;
+
 use crate::forecast::{self, Forecast, moment};
 use crate::instance::{HALF_SERVICE, Instance};
 use crate::stopwatch::{Tick, timed};
@@ -24,6 +27,14 @@ const SHORT_STEP: i32 = 3;
 #[derive(Clone, Debug)]
 pub struct DayConditions {
     pub weights: Weights,
+    /// Habits of couriers if the day is played as a city runs it. `None` for the planner alone.
+    pub city: Option<CityHabits>,
+    /// Whether every second courier stays at home.
+    pub half: bool,
+    /// Most orders on a trip. `None` for a city's default, or any number with the planner alone.
+    pub orders: Option<u32>,
+    /// Whether mean preparation times are learnt during the day. Otherwise they are known.
+    pub learns: bool,
     /// Whether preparation times are known only when the food is ready.
     pub uncertain: bool,
     /// Share of offers that couriers decline, in thousandths.
@@ -39,6 +50,15 @@ pub struct DayConditions {
     /// sent elsewhere from there.
     pub stops_on_way: bool,
     pub seed: u64,
+}
+
+/// Choices that a city leaves to its couriers.
+#[derive(Clone, Copy, Debug)]
+pub struct CityHabits {
+    /// Whether they announce the start and the end of their shifts.
+    pub announce: bool,
+    /// Whether orders may be added and exchanged without asking.
+    pub auto_accept: bool,
 }
 
 /// Minute of pickup, minute of delivery and courier of a delivered order.
@@ -97,14 +117,14 @@ struct Day<'a> {
 
 /// Simulates a whole day.
 pub fn play(instance: &Instance, world: &DayConditions) -> DayResults {
-    let mut planner = Planner::new(world.seed, world.weights.clone());
     let mut day = Day::new(instance, world);
     let end = instance.shifts.iter().map(|shift| shift.off).max().unwrap_or(0);
+    if let Some(habits) = world.city {
+        return city::play(day, habits, end);
+    }
+    let mut planner = Planner::new(world.seed, world.weights.clone());
     for now in 0..=end {
-        day.now = now;
-        while instance.orders.get(day.placed).is_some_and(|order| order.placed <= now) {
-            day.placed += 1;
-        }
+        day.begin(now);
         let snapshot = day.snapshot();
         planner.prefer(day.below_guarantee());
         let foresees = world.moves_every > 0 && now % world.moves_every == 0;
@@ -121,7 +141,7 @@ pub fn play(instance: &Instance, world: &DayConditions) -> DayResults {
         day.diary.ticks.push(tick);
         day.follow(intents);
         day.pick_up(&planner);
-        day.go_on(&planner);
+        day.go_on(|id| planner.plan(id, instance).first().map(|stop| stop.place));
     }
     day.diary
 }
@@ -154,6 +174,15 @@ impl<'a> Day<'a> {
             fences: vec![0; orders],
             diary,
             coin: 0x9E37_79B9_7F4A_7C15,
+        }
+    }
+
+    /// Begins a minute.
+    fn begin(&mut self, now: i32) {
+        self.now = now;
+        self.placed = self.instance.orders.partition_point(|order| order.placed <= now);
+        if self.world.learns {
+            self.means = forecast::means_so_far(self.instance, now);
         }
     }
 
@@ -225,6 +254,8 @@ impl<'a> Day<'a> {
             seen_at: moment(self.now),
             shift_end: moment(shift.off),
             capacity: u32::MAX,
+            orders: self.world.orders.unwrap_or(u32::MAX),
+            reach_m: u32::MAX,
             vehicle: Vehicle::Scooter,
             longest_ride_s: i32::MAX,
             skills: 0,
@@ -351,16 +382,17 @@ impl<'a> Day<'a> {
     }
 
     /// Moves idle couriers towards their waiting places. They stop at each restaurant that is no
-    /// detour, because a simulated courier can be redirected only at a stop.
-    fn go_on(&mut self, planner: &Planner) {
+    /// detour, because a simulated courier can be redirected only at a stop. `planned` gives the
+    /// first place in a courier's plan.
+    fn go_on(&mut self, planned: impl Fn(CourierId) -> Option<PlaceId>) {
         for courier in 0..self.fleet.len() {
             let state = self.fleet[courier];
             let Some(to) = state.heading.filter(|_| state.free <= self.now) else { continue };
-            let plan = planner.plan(CourierId(name(courier)), self.instance);
-            let elsewhere = plan.first().is_some_and(|stop| stop.place != to);
+            let plan = planned(CourierId(name(courier)));
+            let elsewhere = plan.is_some_and(|place| place != to);
             let next = self.next_stop(state.place, to);
             // Couriers with a plan take only short ways.
-            let binds = !plan.is_empty() && self.instance.minutes(state.place, next) > SHORT_STEP;
+            let binds = plan.is_some() && self.instance.minutes(state.place, next) > SHORT_STEP;
             if state.place == to || elsewhere || binds {
                 self.fleet[courier].heading = None;
             } else {

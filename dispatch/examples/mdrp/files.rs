@@ -106,6 +106,19 @@ impl InstanceFiles {
         Ok(Self { texts })
     }
 
+    /// Leaves out every second courier, in the order in which their shifts end. The last one stays.
+    pub fn with_half_of_the_couriers(&self) -> Result<Self, String> {
+        let mut shifts = Vec::new();
+        for row in self.rows(2)? {
+            shifts.push((row.minute(4, 0)?, row.minute(3, 0)?, row.cells.join("\t") + "\n"));
+        }
+        shifts.sort();
+        let mut half = self.clone();
+        half.texts[2] = COLUMNS[2].join("\t") + "\n";
+        half.texts[2].extend(shifts.into_iter().rev().step_by(2).map(|(.., line)| line));
+        Ok(half)
+    }
+
     pub fn write(&self, folder: &Path) -> std::io::Result<()> {
         std::fs::create_dir_all(folder)?;
         let mut files = FILES.iter().zip(&self.texts);

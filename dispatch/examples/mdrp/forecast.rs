@@ -1,4 +1,5 @@
-//! Predicts preparation times and orders, only from what has happened earlier on the same day.
+//! Predicts preparation times and orders, from what has happened earlier on the same day. Only
+//! [`means`] looks at the whole day.
 
 use crate::instance::Instance;
 use dispatch::planner::{KitchenDemand, PlaceId, ReadyTime};
@@ -25,8 +26,8 @@ const RATE_OVER: i32 = 45;
 pub struct Forecast<'a> {
     instance: &'a Instance,
     now: i32,
-    /// Mean preparation time of each restaurant over the whole day. If preparation times are
-    /// uncertain, the planner gets no better information about food that is not ready.
+    /// Mean preparation time of each restaurant. If preparation times are uncertain, the planner
+    /// gets no better information about food that is not ready.
     means: &'a [i32],
     /// Actual preparation time minus the restaurant's mean, for each order whose food is ready. In
     /// ascending order.
@@ -68,6 +69,23 @@ pub fn means(instance: &Instance) -> Vec<i32> {
     }
     let mean = |(sum, count): (i32, i32)| (f64::from(sum) / f64::from(count.max(1))).round() as i32;
     sums.into_iter().map(mean).collect()
+}
+
+/// Mean preparation time of each restaurant from the food that is ready by `now`, in whole minutes.
+/// With few orders it is near the mean of the city.
+pub fn means_so_far(instance: &Instance, now: i32) -> Vec<i32> {
+    let mut sums = vec![(0.0, 0.0); instance.restaurants.len()];
+    let mut city = (f64::from(BEFORE_ANY.iter().sum::<i32>()), BEFORE_ANY.len() as f64);
+    for order in instance.orders.iter().filter(|order| order.ready <= now) {
+        for (minutes, count) in [&mut sums[order.restaurant], &mut city] {
+            *minutes += f64::from(order.ready - order.placed);
+            *count += 1.0;
+        }
+    }
+    let mean = |(minutes, count): (f64, f64)| {
+        (minutes + OWN_AFTER * city.0 / city.1) / (count + OWN_AFTER)
+    };
+    sums.into_iter().map(|sum| mean(sum).round() as i32).collect()
 }
 
 /// Predicts the orders of each restaurant in the next hour, from the first `placed` orders. If

@@ -45,7 +45,8 @@ struct Arguments {
     /// Play only every n-th of these instances.
     #[arg(long, default_value_t = 1)]
     every: usize,
-    /// Conditions that make the day harder: uncertain (cooking times are not known), decline=0.2.
+    /// Conditions that make the day harder: uncertain (cooking times are not known), decline=0.2,
+    /// half (of the couriers), city (with the rules, weights and knowledge of a city).
     #[arg(long, value_delimiter = ',')]
     world: Vec<String>,
     /// Instances played at the same time.
@@ -177,6 +178,7 @@ fn play(
     world: &DayConditions,
     out: Option<&Path>,
 ) -> Result<InstanceResult, String> {
+    let files = &if world.half { files.with_half_of_the_couriers()? } else { files.clone() };
     let instance = Instance::parse(files)?;
     let diary = day::play(&instance, world);
     let solution = solution::Solution::of(&instance, &diary);

@@ -1,8 +1,10 @@
 //! Settings of a run: the simulated conditions, and weights that can be changed without a new
 //! build.
 
-use crate::day::DayConditions;
+use crate::day::{CityHabits, DayConditions};
+use dispatch::fleet::city_weights;
 use dispatch::planner::Weights;
+use domain::city::TRIP_ORDERS;
 
 /// Planner weights that match the benchmark's objective: the time from order to delivery, plus a
 /// part of the delay beyond the target time. Simulated couriers answer at once, and do not mind
@@ -30,6 +32,10 @@ fn weights() -> Weights {
 pub fn world(world: &[String], settings: &[String]) -> Result<DayConditions, String> {
     let mut result = DayConditions {
         weights: weights(),
+        city: None,
+        half: false,
+        orders: None,
+        learns: false,
         uncertain: false,
         declines_permille: 0,
         choose_at_counter: false,
@@ -44,13 +50,20 @@ pub fn world(world: &[String], settings: &[String]) -> Result<DayConditions, Str
                 result.uncertain = true;
                 result.choose_at_counter = true;
             }
+            None if word == "city" => {
+                result.city = Some(CityHabits { announce: true, auto_accept: false });
+                (result.weights, result.uncertain, result.learns) = (city_weights(), true, true);
+            }
+            None if word == "half" => result.half = true,
             Some(("decline", share)) => {
                 let valid = share.parse().ok().filter(|share| (0.0..=1.0).contains(share));
                 let share: f64 = valid.ok_or(format!("decline={share} is no share from 0 to 1"))?;
                 result.declines_permille = (share * 1_000.0).round() as u32;
             }
             None | Some(_) => {
-                return Err(format!("--world takes uncertain and decline=0.2, not {word}"));
+                return Err(format!(
+                    "--world takes city, half, uncertain and decline=0.2, not {word}"
+                ));
             }
         }
     }
@@ -66,7 +79,17 @@ pub fn world(world: &[String], settings: &[String]) -> Result<DayConditions, Str
 fn set(world: &mut DayConditions, name: &str, value: i64) -> Result<(), String> {
     let short = value as i32;
     let weights = &mut world.weights;
+    let habits = world.city.as_mut().ok_or(format!("--set {name} needs --world city"));
     match name {
+        "announce" => habits?.announce = value != 0,
+        "auto_accept" => habits?.auto_accept = value != 0,
+        "orders" if (1..=i64::from(TRIP_ORDERS)).contains(&value) => {
+            world.orders = Some(value as u32)
+        }
+        "orders" => return Err(format!("--set orders needs a number from 1 to {TRIP_ORDERS}")),
+        "learns" => world.learns = value != 0,
+        "uncertain" => world.uncertain = value != 0,
+        "broken_promise" => weights.broken_promise_s = value,
         "late" => weights.late_permille = value,
         "early_food" => weights.early_food_permille = value,
         "paid" => weights.paid_s = value,
@@ -95,8 +118,9 @@ fn set(world: &mut DayConditions, name: &str, value: i64) -> Result<(), String> 
             return Err(format!(
                 "{name} cannot be set; weights: late early_food paid spare rush_work stale_food \
                  patience impatience horizon slack longest_lead answer offer change_of_mind \
-                 longest_move move_gain taken soon_free approach; the run: effort moves_every \
-                 stops_on_way choose_at_counter seed"
+                 longest_move move_gain taken soon_free approach broken_promise; the run: effort \
+                 moves_every stops_on_way choose_at_counter seed orders learns uncertain; a city: \
+                 announce auto_accept"
             ));
         }
     }

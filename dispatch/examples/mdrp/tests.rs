@@ -70,6 +70,43 @@ fn simulation_of_generated_days_gives_valid_solutions_under_all_conditions() {
     }
 }
 
+fn world(words: &str, settings: &str) -> DayConditions {
+    let [words, settings] =
+        [words, settings].map(|it| it.split(',').map(str::to_owned).collect::<Vec<_>>());
+    settings::world(&words, &settings).expect("known conditions")
+}
+
+#[test]
+fn day_as_a_city_runs_it_is_valid_and_nearly_as_good_as_with_the_planner_alone() {
+    let (all, half) = (instance(1), instance(1).with_half_of_the_couriers().expect("couriers"));
+    assert_eq!(half.texts[2].lines().count(), 1 + 7);
+    let figures = |files: &InstanceFiles, words, settings| {
+        let solution = played(files, &world(words, settings));
+        Figures::of(&check(&files.texts, texts(&solution)).expect("a feasible day")).columns
+    };
+    let [city, alone] = ["city", "uncertain"].map(|words| figures(&all, words, "learns=1"));
+    assert!(city[0] <= alone[0] + 2.0 && city[1] <= alone[1] + 3.0, "{city:?}, not {alone:?}");
+    let scarce = figures(&half, "city,decline=0.2", "orders=4,auto_accept=1");
+    assert!(scarce[7] > city[7], "scarce couriers carry more at once: {scarce:?}");
+}
+
+#[test]
+fn city_acts_the_same_whatever_happens_later_in_the_day() {
+    const NOW: i32 = 90;
+    let day = Instance::parse(&instance(2)).expect("an instance");
+    let mut other = day.clone();
+    for order in &mut other.orders {
+        order.ready += if order.ready > NOW { 25 } else { 0 };
+        order.restaurant = if order.placed > NOW { 0 } else { order.restaurant };
+    }
+    let [one, other] = [day, other].map(|day| {
+        let moves = day::play(&day, &world("city", "seed=1")).moves.concat();
+        moves.into_iter().filter(|(left, ..)| *left <= NOW).collect::<Vec<_>>()
+    });
+    assert!(one.len() > 20, "{one:?}");
+    assert_eq!(one, other);
+}
+
 #[test]
 fn checker_rejects_solution_that_breaks_a_rule() {
     let files = instance(9);

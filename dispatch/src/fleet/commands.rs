@@ -17,6 +17,26 @@ const UNSEEN_MS: i64 = 3 * SECOND_MS;
 /// Time for which a waiting place is suggested.
 const SUGGESTED_MS: i64 = 8 * MINUTE_MS;
 
+/// Commands of one round.
+#[derive(Debug, Default)]
+pub(super) struct DueCommands {
+    commands: Vec<Command>,
+    /// Couriers whom the commands change.
+    pub(super) used: BTreeSet<CourierId>,
+}
+
+impl DueCommands {
+    /// Adds a command, unless one of its couriers already has one.
+    pub(super) fn keep(&mut self, couriers: &[CourierId], command: Option<Command>) {
+        if couriers.iter().all(|courier| !self.used.contains(courier))
+            && let Some(command) = command
+        {
+            self.used.extend(couriers);
+            self.commands.push(command);
+        }
+    }
+}
+
 impl Fleet {
     /// Couriers who were compared for a delivery in the last round, the planned one first. Empty if
     /// the delivery was not part of it.
@@ -39,37 +59,30 @@ impl Fleet {
     /// Returns the commands that are due, at most one for each courier. A command changes the
     /// version of its couriers, so a second one for the same courier would be rejected.
     pub(super) fn commands(&mut self, now: Timestamp, level: Level) -> Vec<Command> {
-        let (mut commands, mut used) = (Vec::new(), BTreeSet::new());
-        let mut keep = |couriers: &[CourierId], command: Option<Command>| {
-            if couriers.iter().all(|courier| !used.contains(courier))
-                && let Some(command) = command
-            {
-                used.extend(couriers.iter().copied());
-                commands.push(command);
-            }
-        };
+        let mut due = DueCommands::default();
         for (courier, delivery) in self.additions() {
-            keep(&[courier], self.give(courier, delivery, level, true));
+            due.keep(&[courier], self.give(courier, delivery, level, true));
         }
         for intent in self.planner.due(&self.places) {
             match intent {
                 // The other deliveries of the trip follow as additions once this one is accepted.
                 Intent::Offer(planner::Offer { courier, deliveries, .. }) => {
                     let Some((first, _)) = deliveries.first() else { continue };
-                    keep(&[courier], self.give(courier, *first, level, false));
+                    due.keep(&[courier], self.give(courier, *first, level, false));
                 }
                 Intent::Swap(swap) if level >= Level::TWO => {
-                    keep(&[swap.sides[0].0, swap.sides[1].0], self.swap(&swap));
+                    due.keep(&[swap.sides[0].0, swap.sides[1].0], self.swap(&swap));
                 }
                 Intent::Withdraw(withdraw) if level >= Level::TWO => {
-                    keep(&[withdraw.courier], self.withdraw(&withdraw, now));
+                    due.keep(&[withdraw.courier], self.withdraw(&withdraw, now));
                 }
                 Intent::Suggest(suggest) => self.suggest(&suggest, now),
                 // `additions` has found the joins.
                 Intent::Join(_) | Intent::Swap(_) | Intent::Withdraw(_) => {}
             }
         }
-        commands
+        self.offer_waiting_food(now, level, &mut due);
+        due.commands
     }
 
     /// Finds open deliveries that the plan adds to a trip that a courier has accepted. They are due
@@ -77,7 +90,8 @@ impl Fleet {
     fn additions(&self) -> Vec<(CourierId, DeliveryId)> {
         let state = |id: &DeliveryId| self.jobs.get(id).map(Job::state);
         let going = self.members.iter().filter(|(_, member)| {
-            member.work.has_room() && member.work.jobs.iter().any(Job::awaits_pickup)
+            self.terms.has_room(&member.work.record)
+                && member.work.jobs.iter().any(Job::awaits_pickup)
         });
         let added = going.filter_map(|(courier, _)| {
             let first = self.planner.plan(*courier, &self.places).into_iter().next()?;
@@ -92,7 +106,7 @@ impl Fleet {
     /// Creates the command that gives a delivery to a courier. Normally that is an offer. A
     /// delivery that is added to an accepted trip is assigned directly if the courier has
     /// `auto_accept` on. `None` if the courier has an open offer or no room.
-    fn give(
+    pub(super) fn give(
         &mut self,
         courier_id: CourierId,
         delivery_id: DeliveryId,
@@ -100,16 +114,25 @@ impl Fleet {
         is_addition: bool,
     ) -> Option<Command> {
         let work = &self.members.get(&courier_id)?.work;
-        if work.record.offered.is_some() || !work.has_room() {
+        let delivery = &self.jobs.get(&delivery_id)?.delivery;
+        if !work.can_add(delivery, &self.terms) {
             return None;
         }
-        let fence = self.jobs.get(&delivery_id)?.delivery.fence;
+        let fence = delivery.fence;
         if level < Level::TWO {
             return Some(Command::OfferDelivery(OfferDelivery { delivery_id, courier_id, fence }));
         }
         let unasked = is_addition && work.record.auto_accept;
         let pairing = pairing(courier_id, work.record.revision, (delivery_id, fence));
-        let planned = PlannedDelivery { pairing, candidates: self.explain(delivery_id) };
+        let candidates = match self.planner.courier_of(delivery_id) == Some(courier_id) {
+            true => self.explain(delivery_id),
+            false => {
+                let door_at = self.door_at(work, self.jobs.get(&delivery_id)?)?;
+                let verdict = ChoiceVerdict::Chosen;
+                vec![ConsideredCourier { courier_id, door_at, verdict, dearer_by_s: 0 }]
+            }
+        };
+        let planned = PlannedDelivery { pairing, candidates };
         Some(command(match unasked {
             true => DispatchCommand::Join(planned),
             false => DispatchCommand::Offer(planned),
@@ -126,9 +149,10 @@ impl Fleet {
     }
 
     /// Creates the command that withdraws an offer. `None` if the offer is older than `UNSEEN_MS`,
-    /// or was made by an operator and not by the planner.
+    /// was made by an operator, or is for ready food, which may have been offered against the plan.
     fn withdraw(&self, withdraw: &planner::Withdraw, now: Timestamp) -> Option<Command> {
-        let delivery = &self.jobs.get(&withdraw.delivery.0)?.delivery;
+        let job = self.jobs.get(&withdraw.delivery.0).filter(|job| job.ready.likely > now)?;
+        let delivery = &job.delivery;
         let choice = delivery.choice.as_ref().filter(|choice| choice.fence == delivery.fence)?;
         let pairing = pairing(withdraw.courier, withdraw.version, withdraw.delivery);
         (now.ms_since(choice.at) <= UNSEEN_MS).then(|| command(DispatchCommand::Withdraw(pairing)))

@@ -10,19 +10,20 @@ mod outlook;
 #[cfg(test)]
 mod tests;
 mod timing;
+mod waiting;
 
 pub use itinerary::{Itinerary, TimedStop, itinerary};
 pub use outlook::{Outlook, UsualOrders};
-pub use timing::Timing;
+pub use timing::{Timing, city_weights};
 
 use crate::planner::{self, JobState, Planner, PlannerJob, ReadyTime, StopKind};
-use demand::{Demand, HOUR_MS};
+use demand::Demand;
 use domain::city::DispatchTerms;
-use domain::courier::Courier;
+use domain::courier::{Courier, Vehicle};
 use domain::delivery::{Delivery, DeliveryState, DeliveryStatus};
 use domain::ids::{CourierId, DeliveryId, RestaurantId};
 use domain::position::Position;
-use domain::time::{SECOND_MS, Timestamp};
+use domain::time::{HOUR_MS, SECOND_MS, Timestamp};
 use domain::{Command, Level};
 use itinerary::overdue_ms;
 use std::collections::BTreeMap;
@@ -63,6 +64,12 @@ impl Job {
         matches!(self.state(), DeliveryState::PickedUp | DeliveryState::AtDoor)
     }
 
+    /// Whether both deliveries are picked up at the same counter.
+    fn is_beside(&self, other: &Self) -> bool {
+        let (one, other) = (&self.delivery, &other.delivery);
+        one.restaurant_id == other.restaurant_id && one.pickup == other.pickup
+    }
+
     /// Time since which the courier has been at the restaurant. `None` if they are not there.
     fn at_store(&self) -> Option<Timestamp> {
         self.delivery.at_store_at.filter(|_| self.state() == DeliveryState::AtStore)
@@ -92,15 +99,27 @@ impl CourierWork {
         self.seen.map(|(position, _)| position).or_else(|| self.jobs.first().map(by_step))
     }
 
-    fn has_room(&self) -> bool {
-        self.record.carrying.len() < self.record.capacity() as usize
+    /// Whether the courier has no open offer, and room for this delivery beside their others.
+    fn can_add(&self, delivery: &Delivery, terms: &DispatchTerms) -> bool {
+        let sizes = self.jobs.iter().map(|job| job.delivery.size);
+        let portions = sizes.fold(delivery.size, u32::saturating_add);
+        self.record.offered.is_none()
+            && terms.has_room(&self.record)
+            && portions <= terms.vehicle(self.record.vehicle).portions
+    }
+
+    /// Announced end of the shift, or of the next one if that follows without a break.
+    fn shift_end(&self) -> Option<Timestamp> {
+        let until = self.record.shift_until?;
+        let next = self.record.next_shift.filter(|next| next.from <= until);
+        Some(next.map_or(until, |next| next.until.max(until)))
     }
 
     /// Whether the courier is on shift, and not held up by a delivery that has failed.
-    fn is_available(&self) -> bool {
+    fn is_available(&self, now: Timestamp) -> bool {
         let failed =
             |job: &Job| matches!(job.state(), DeliveryState::Failed | DeliveryState::Returning);
-        self.record.online && self.record.may_carry() && !self.jobs.iter().any(failed)
+        self.record.is_on_shift(now) && self.record.may_carry() && !self.jobs.iter().any(failed)
     }
 }
 
@@ -147,6 +166,8 @@ struct FleetMember {
     work: CourierWork,
     /// Stops that the planner cannot change. The courier's planned route begins after them.
     fixed: Vec<TimedStop>,
+    /// Whether the courier is on shift and has a recent position.
+    is_present: bool,
 }
 
 /// Plans of all couriers of a city.
@@ -161,6 +182,7 @@ pub struct Fleet {
     members: BTreeMap<CourierId, FleetMember>,
     demand: Demand,
     outlook: Outlook,
+    terms: DispatchTerms,
     foresees_at: Timestamp,
     suggestions: BTreeMap<CourierId, Suggestion>,
 }
@@ -176,6 +198,7 @@ impl Fleet {
             members: BTreeMap::new(),
             demand: Demand::default(),
             outlook: Outlook::default(),
+            terms: DispatchTerms::unlimited(),
             foresees_at: Timestamp::default(),
             suggestions: BTreeMap::new(),
         }
@@ -189,7 +212,11 @@ impl Fleet {
     /// Positions of the restaurants for which the next round looks for waiting couriers. Its
     /// snapshot should contain the couriers near them. Empty most of the time.
     pub fn kitchens_to_cover(&self, now: Timestamp) -> Vec<Position> {
-        if now < self.foresees_at { Vec::new() } else { self.demand.positions() }
+        if now < self.foresees_at {
+            return Vec::new();
+        }
+        let busiest = self.demand.busiest(now, &self.outlook.usual, &self.places.timing);
+        busiest.into_iter().map(|kitchen| kitchen.position).collect()
     }
 
     /// Plans one round, and returns the commands that are due: at most one for each courier. The
@@ -205,8 +232,7 @@ impl Fleet {
         let input = self.read(snapshot);
         let mut kitchens = Vec::new();
         if now >= self.foresees_at {
-            self.demand.forget_before(now.plus_ms(-self.places.timing.scaled_ms(HOUR_MS)));
-            kitchens = self.demand.expected(now, &mut self.places);
+            kitchens = self.demand.expected(now, &self.outlook.usual, &mut self.places);
         }
         if !kitchens.is_empty() {
             let pause_ms = if input.couriers.is_empty() { NOBODY_MS } else { FORESEE_EVERY_MS };
@@ -260,12 +286,17 @@ impl Fleet {
 
     /// Keeps the records of a snapshot, and converts them to the input of the planner.
     fn read(&mut self, snapshot: FleetSnapshot) -> planner::Snapshot {
-        let FleetSnapshot { now, open, couriers, .. } = snapshot;
+        let FleetSnapshot { now, terms, open, couriers, .. } = snapshot;
+        self.terms = terms;
+        let held = couriers.iter().flat_map(|work| &work.jobs);
+        open.iter().chain(held).for_each(|job| self.demand.count(job));
         self.jobs = open.into_iter().map(|job| (job.delivery.id, job)).collect();
-        self.jobs.values().for_each(|job| self.demand.count(job));
         self.members.clear();
         let couriers = couriers.into_iter().filter_map(|work| self.add(work, now)).collect();
-        let jobs = self.jobs.values().map(|job| planner_job(job, now, &mut self.places)).collect();
+        let coming = self.outlook.coming.iter().filter_map(|courier| courier.coming_shift(now));
+        self.planner.expect_shifts(coming.collect());
+        let jobs =
+            self.jobs.values().map(|job| planner_job(job, now, &terms, &mut self.places)).collect();
         planner::Snapshot { now, jobs, couriers }
     }
 
@@ -273,7 +304,7 @@ impl Fleet {
     fn add(&mut self, work: CourierWork, now: Timestamp) -> Option<planner::Courier> {
         let (position, vehicle) = (work.position()?, work.record.vehicle);
         // Nothing can be added to a trip that has begun or is full.
-        let is_fixed = !work.has_room() || work.jobs.iter().any(Job::is_in_bag);
+        let is_fixed = !self.terms.has_room(&work.record) || work.jobs.iter().any(Job::is_in_bag);
         let mut fixed = Vec::new();
         for job in &work.jobs {
             // The list of open deliveries may be older than the courier's record.
@@ -286,37 +317,56 @@ impl Fleet {
         }
         let timing = &self.places.timing;
         let route = itinerary(&fixed, (position, vehicle), now, timing);
-        let behind_ms = work.jobs.iter().map(|job| overdue_ms(job, vehicle, now, timing)).max();
+        let fresh_from = now.plus_ms(-i64::from(timing.weights.position_age_s) * SECOND_MS);
+        let is_present =
+            work.is_available(now) && work.seen.is_some_and(|(_, at)| at >= fresh_from);
+        let (limits, orders) = (self.terms.vehicle(vehicle), self.terms.orders(&work.record));
+        let behind_ms =
+            work.jobs.iter().map(|job| overdue_ms(job, (vehicle, orders), now, timing)).max();
         let free_at = route.free_at.plus_ms(behind_ms.unwrap_or(0));
         let at_store = work.jobs.iter().find_map(|job| Some((&job.delivery, job.at_store()?)));
         let (place, arrives_at) = match at_store.filter(|_| !is_fixed) {
             Some((it, since)) => (self.places.counter(it.restaurant_id, it.pickup), since),
             None => (self.places.add(route.end), free_at),
         };
-        // The planner gives nothing to a courier whose position is old.
-        let seen = work.seen.filter(|_| work.is_available());
         let courier = planner::Courier {
             id: work.record.id,
             version: work.record.revision,
             place,
             arrives_at,
             free_at,
-            seen_at: seen.map_or(now.plus_ms(-HOUR_MS), |(_, at)| at),
-            // Couriers do not announce the end of their shift.
-            shift_end: now.plus_ms(24 * HOUR_MS),
-            capacity: work.record.capacity(),
+            // The planner gives nothing to a courier whose position is old.
+            seen_at: if is_present { now } else { now.plus_ms(-HOUR_MS) },
+            shift_end: work.shift_end().unwrap_or(now.plus_ms(24 * HOUR_MS)),
+            capacity: limits.portions,
+            orders,
             vehicle,
             longest_ride_s: i32::MAX,
-            skills: 0,
+            reach_m: limits.to_restaurant_m,
+            skills: !other_than(vehicle),
             accepts_permille: work.record.answers.accepts_permille(),
         };
-        self.members.insert(courier.id, FleetMember { work, fixed: route.stops });
+        self.members.insert(courier.id, FleetMember { work, fixed: route.stops, is_present });
         Some(courier)
     }
 }
 
-fn planner_job(job: &Job, now: Timestamp, places: &mut Places) -> PlannerJob {
+/// The planner's skill of having another vehicle than this one.
+fn other_than(vehicle: Vehicle) -> u32 {
+    1 << vehicle as u32
+}
+
+fn planner_job(
+    job: &Job,
+    now: Timestamp,
+    terms: &DispatchTerms,
+    places: &mut Places,
+) -> PlannerJob {
     let delivery = &job.delivery;
+    let vehicles = [Vehicle::Foot, Vehicle::Bicycle, Vehicle::Scooter, Vehicle::Car];
+    let unfit = vehicles.into_iter().filter(|it| {
+        terms.vehicle(*it).misfit(delivery.size, None, delivery.pickup, delivery.drop).is_some()
+    });
     let state = match (delivery.status, delivery.status.holder()) {
         (DeliveryStatus::Offering { courier_id, .. }, _) => {
             JobState::Offered { courier: courier_id }
@@ -332,8 +382,8 @@ fn planner_job(job: &Job, now: Timestamp, places: &mut Places) -> PlannerJob {
         placed_at: job.placed_at,
         ready: job.ready,
         promised_by: job.promised_by,
-        size: 1,
-        needs: 0,
+        size: delivery.size,
+        needs: unfit.map(other_than).sum(),
         declined_by: delivery.barred(now),
         state,
     }

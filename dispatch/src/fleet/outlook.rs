@@ -8,7 +8,8 @@ use std::sync::Arc;
 /// Expectations for the next hour.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outlook {
-    /// Couriers who have announced a shift that starts soon. See [`Courier::coming_shift`].
+    /// Couriers who have announced a shift that starts soon. They tell how scarce couriers will be.
+    /// No delivery waits for them: they may not come, and nobody knows where they start.
     pub coming: Vec<Arc<Courier>>,
     /// Restaurants that usually get orders at this time of the week.
     pub usual: Vec<UsualOrders>,

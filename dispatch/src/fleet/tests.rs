@@ -1,5 +1,7 @@
 //! Tests a fleet against the real rules of a city in memory.
 
+mod few_couriers;
+
 use super::*;
 use crate::{Weights, metres_between};
 use domain::courier::Vehicle;

@@ -31,9 +31,21 @@ impl Timing {
         seconds: impl Fn(Position, Position, Vehicle) -> u32 + Send + Sync + 'static,
     ) -> Self {
         let speed = speed.max(1);
-        Self { seconds: Arc::new(seconds), speed, weights: weights(speed) }
+        Self { seconds: Arc::new(seconds), speed, weights: scaled(city_weights(), speed) }
     }
 
+    /// Replaces the [weights of a city](city_weights), to measure others.
+    #[must_use]
+    pub fn with_weights(self, weights: Weights) -> Self {
+        Self { weights: scaled(weights, self.speed), ..self }
+    }
+
+    /// Weights of plans, with the durations of stops, at the speed of this city.
+    pub fn weights(&self) -> &Weights {
+        &self.weights
+    }
+
+    /// Travel time in seconds, at the speed of this city.
     pub fn ride_s(&self, from: Position, to: Position, vehicle: Vehicle) -> i32 {
         if from == to {
             return 0;
@@ -53,10 +65,20 @@ impl fmt::Debug for Timing {
     }
 }
 
-/// Weights of the planner, with all durations divided by the speed.
-fn weights(speed: u32) -> Weights {
-    // The search runs before each decision, so a trip need not wait until the plan has settled.
-    let mut weights = Weights { settled_s: 0, ..Weights::default() };
+/// Weights with which a city plans.
+pub fn city_weights() -> Weights {
+    Weights {
+        // The search runs before each decision, so a trip need not wait until the plan has settled.
+        settled_s: 0,
+        // The only courier of a town has a queue even during a long trip.
+        horizon_s: 7_200,
+        broken_promise_s: 600,
+        ..Weights::default()
+    }
+}
+
+/// Divides all durations by the speed.
+fn scaled(mut weights: Weights, speed: u32) -> Weights {
     for seconds in [
         &mut weights.ride_grace_s,
         &mut weights.patience_s,
@@ -76,6 +98,7 @@ fn weights(speed: u32) -> Weights {
         *seconds /= speed as i32;
     }
     weights.change_of_mind_s /= i64::from(speed);
+    weights.broken_promise_s /= i64::from(speed);
     weights.move_gain_ms /= i64::from(speed);
     weights
 }
@@ -88,8 +111,9 @@ type KnownRide = (PlaceId, PlaceId, Vehicle, i32);
 pub(super) struct Places {
     pub(super) timing: Timing,
     positions: Vec<Position>,
-    /// Pickup place of each restaurant. Two restaurants at the same position get different places.
-    counters: BTreeMap<RestaurantId, PlaceId>,
+    /// Pickup place of each restaurant. Two restaurants at the same position get different places,
+    /// and so does food of one restaurant that waits at two positions.
+    counters: BTreeMap<(RestaurantId, [i32; 2]), PlaceId>,
     known: Vec<Cell<Option<KnownRide>>>,
 }
 
@@ -107,17 +131,18 @@ impl Places {
 
     /// Returns the place of a restaurant's counter, and adds it if it is new.
     pub(super) fn counter(&mut self, restaurant: RestaurantId, position: Position) -> PlaceId {
-        if let Some(known) = self.counters.get(&restaurant) {
+        let key = (restaurant, [position.lat_e7, position.lng_e7]);
+        if let Some(known) = self.counters.get(&key) {
             return *known;
         }
         let place = self.add(position);
-        self.counters.insert(restaurant, place);
+        self.counters.insert(key, place);
         place
     }
 
     /// Returns the restaurant whose counter this is, with its position.
     pub(super) fn restaurant_at(&self, place: PlaceId) -> Option<(RestaurantId, Position)> {
-        let (restaurant, _) = self.counters.iter().find(|(_, counter)| **counter == place)?;
+        let ((restaurant, _), _) = self.counters.iter().find(|(_, counter)| **counter == place)?;
         Some((*restaurant, *self.positions.get(place.0 as usize)?))
     }
 }

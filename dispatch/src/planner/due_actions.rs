@@ -218,9 +218,9 @@ impl Planner {
             let taken = &routes[others].legs()[..ends[others]];
             let rest = &routes[own].legs()[ends[own]..];
             if taken.len() + rest.len() > super::route::MAX_LEGS
-                || !taken
-                    .iter()
-                    .all(|leg| self.suits(who, leg.job) && self.field.reaches(who, leg.job, travel))
+                || !taken.iter().all(|leg| {
+                    self.suits(who, leg.job, travel) && self.field.reaches(who, leg.job, travel)
+                })
             {
                 return false;
             }

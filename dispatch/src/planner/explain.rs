@@ -33,8 +33,8 @@ pub enum PlannerVerdict {
     NoPlace,
     /// The courier has declined the delivery.
     Declined,
-    /// The courier is not on duty soon, has an old position, or lacks a skill that the delivery
-    /// needs.
+    /// The courier is not on duty soon, has an old position, is out of reach, or lacks a skill
+    /// that the delivery needs.
     Unfit,
 }
 
@@ -77,7 +77,7 @@ impl Planner {
     fn verdict(&mut self, who: u32, job: u32, saved: i64, travel: &impl Travel) -> PlannerVerdict {
         if self.jobs[job as usize].declined_by.contains(&self.couriers[who as usize].id) {
             PlannerVerdict::Declined
-        } else if !self.suits(who, job) {
+        } else if !self.suits(who, job, travel) {
             PlannerVerdict::Unfit
         } else if let Some((delta, _)) = self.cheapest(who, job, travel) {
             PlannerVerdict::Dearer { by_s: (delta - saved) / 1_000 }

@@ -63,7 +63,7 @@ pub struct PlannerJob {
     pub size: u32,
     /// Required skills, as bits. See [`Courier::skills`].
     pub needs: u32,
-    /// Couriers who have declined the delivery.
+    /// Couriers who must not be asked now, such as those who have just declined.
     pub declined_by: BTreeSet<CourierId>,
     /// Whether a courier has accepted or been offered the delivery.
     pub state: JobState,
@@ -134,10 +134,14 @@ pub struct Courier {
     /// Maximum total size of the deliveries that the courier carries at the same time. See
     /// [`PlannerJob::size`].
     pub capacity: u32,
+    /// Maximum number of deliveries on one trip.
+    pub orders: u32,
     /// Vehicle that the courier uses, which determines the travel times.
     pub vehicle: Vehicle,
     /// Longest ride from a restaurant to a customer that the vehicle allows, in seconds.
     pub longest_ride_s: i32,
+    /// Longest straight line from `place` to a restaurant, in metres.
+    pub reach_m: u32,
     /// Skills, as bits. See [`PlannerJob::needs`].
     pub skills: u32,
     /// Share of offers that the courier accepts, in thousandths.
@@ -150,6 +154,9 @@ pub struct Courier {
 pub struct Weights {
     /// Cost of a second after the promised time, in addition to the waiting time.
     pub late_permille: i64,
+    /// Cost of arriving after the promised time at all. It keeps quick new orders from overtaking
+    /// one that has no time to spare.
+    pub broken_promise_s: i64,
     /// Cost of a second during which ready food waits at the counter.
     pub stale_food_permille: i64,
     /// Cost of a second by which food rides longer than on a direct way, after `ride_grace_s`.
@@ -224,6 +231,7 @@ impl Default for Weights {
     fn default() -> Self {
         Self {
             late_permille: 1_000,
+            broken_promise_s: 0,
             stale_food_permille: 300,
             ride_permille: 500,
             ride_grace_s: 300,

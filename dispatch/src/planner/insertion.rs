@@ -3,6 +3,7 @@
 use super::input::Travel;
 use super::route::{Leg, Route};
 use super::{NOBODY, Planner};
+use domain::position::{Position, metres_between};
 
 /// Number of nearest couriers for whom the full cost of taking a delivery is compared. Farther
 /// couriers are checked only if they could shorten a customer's wait, not because of other costs.
@@ -43,13 +44,26 @@ impl Insertion {
     }
 }
 
+/// Whether two positions are at most `metres` apart. Most pairs need no exact distance.
+fn is_within(a: Position, b: Position, metres: u32) -> bool {
+    /// Fewest units of latitude or longitude in a metre.
+    const UNITS: i64 = 89;
+    let around = i64::from(a.lat_e7.abs_diff(b.lat_e7)) + i64::from(a.lng_e7.abs_diff(b.lng_e7));
+    around <= i64::from(metres) * UNITS || metres_between(a, b) <= i64::from(metres)
+}
+
 impl Planner {
     /// Whether a courier may carry a delivery. This does not check the length of the ride.
-    pub(super) fn suits(&self, courier: u32, job: u32) -> bool {
+    pub(super) fn suits(&self, courier: u32, job: u32, travel: &impl Travel) -> bool {
         let (who, what) = (&self.couriers[courier as usize], &self.jobs[job as usize]);
+        let is_in_reach = || {
+            let ends = travel.position(who.place).zip(travel.position(what.pickup));
+            ends.is_none_or(|(from, to)| is_within(from, to, who.reach_m))
+        };
         self.open[courier as usize]
             && what.needs & !who.skills == 0
             && !what.declined_by.contains(&who.id)
+            && is_in_reach()
     }
 
     /// Finds the cheapest position for a delivery without a route, if it adds less than `limit` to
@@ -88,7 +102,7 @@ impl Planner {
             forgone = forgone.max(start.reluctance(&load) + work);
             let bound = self.field.bound_from(start, &load, there, rides[start.vehicle as usize]);
             if bound.is_some_and(|bound| bound < enough)
-                && self.suits(courier, job)
+                && self.suits(courier, job, travel)
                 && let Some((delta, route)) = self.cheapest(courier, job, travel)
             {
                 best.offer(delta, courier, route);
@@ -111,7 +125,8 @@ impl Planner {
             *known = self.best_two(job, [limit, limit], travel);
             return;
         }
-        let bound = self.field.bound(changed, job, travel).filter(|_| self.suits(changed, job));
+        let bound =
+            self.field.bound(changed, job, travel).filter(|_| self.suits(changed, job, travel));
         if bound.is_some_and(|bound| bound < known.second)
             && let Some((delta, route)) = self.cheapest(changed, job, travel)
         {

@@ -40,6 +40,7 @@ pub use explain::{Candidate, PlannerVerdict};
 pub use input::{Courier, JobState, PlaceId, PlannerJob, ReadyTime, Snapshot, Travel, Weights};
 pub use straight_lines::StraightLines;
 
+use domain::courier::Shift;
 use domain::ids::{CourierId, DeliveryId};
 use domain::time::Timestamp;
 use fleet::Fleet;
@@ -75,6 +76,8 @@ pub struct Planner {
     /// Waiting time that a courier saves future orders by staying free for an hour, in
     /// milliseconds. Sorted by courier.
     worth: Vec<(CourierId, i64)>,
+    /// Announced shifts of couriers who are not in the snapshot.
+    coming: Vec<Shift>,
     /// Whether the last forecast had any orders.
     expects_orders: bool,
     /// Deliveries that can be moved to another courier, because nobody has accepted or been offered
@@ -127,6 +130,7 @@ impl Planner {
             fleet: Fleet::default(),
             preferred: BTreeSet::new(),
             worth: Vec::new(),
+            coming: Vec::new(),
             expects_orders: false,
             movable: Vec::new(),
             loose: Vec::new(),
@@ -141,6 +145,12 @@ impl Planner {
     /// on, they get a delivery if others would be equally fast.
     pub fn prefer(&mut self, couriers: BTreeSet<CourierId>) {
         self.preferred = couriers;
+    }
+
+    /// Names shifts that will start at unknown places. They get no deliveries, but from the next
+    /// snapshot on they make couriers less scarce.
+    pub fn expect_shifts(&mut self, shifts: Vec<Shift>) {
+        self.coming = shifts;
     }
 
     /// Next stops of a courier, in order. Empty if there are none, or if the courier is unknown.
@@ -167,6 +177,12 @@ impl Planner {
             }));
         }
         stops
+    }
+
+    /// Courier whose route contains a delivery. `None` if it is unplanned or unknown.
+    pub fn courier_of(&self, delivery: DeliveryId) -> Option<CourierId> {
+        let owner = self.owner[self.job(delivery)? as usize];
+        self.couriers.get(owner as usize).map(|courier| courier.id)
     }
 
     /// Deliveries that no courier can currently take.

@@ -38,6 +38,7 @@ pub(super) struct RouteStart {
     pub(super) free: i32,
     pub(super) shift_end: i32,
     pub(super) capacity: u32,
+    pub(super) orders: usize,
     pub(super) vehicle: Vehicle,
     pub(super) longest_ride: i32,
     /// Extra cost of giving a delivery to a courier who has already earned the guaranteed pay, so
@@ -127,7 +128,8 @@ impl Field {
                 size = size.saturating_add(load.size);
                 open |= !load.held;
             }
-            if open && (pickup > start.shift_end || size > start.capacity) {
+            let is_too_much = size > start.capacity || trip.len() > start.orders;
+            if open && (pickup > start.shift_end || is_too_much) {
                 return None;
             }
             time = pickup + weights.hand_over_s;
@@ -175,6 +177,7 @@ impl Field {
         };
         i64::from(door - load.placed) * 1_000
             + late * weights.late_permille
+            + late.min(1) * weights.broken_promise_s * 1_000
             + waits * weights.stale_food_permille
             + impatience
     }

@@ -37,7 +37,11 @@ impl Planner {
         let on_duty = starts.filter(|(start, open)| {
             **open && start.free <= then + BUSY_S && start.shift_end >= then
         });
-        let load = self.jobs.len() as i64 * 100 / on_duty.count().max(1) as i64;
+        let coming = self
+            .coming
+            .iter()
+            .filter(|shift| self.seconds(shift.from) <= then && self.seconds(shift.until) >= then);
+        let load = self.jobs.len() as i64 * 100 / (on_duty.count() + coming.count()).max(1) as i64;
         let share = if self.expects_orders { (load - SCARCE_FROM).clamp(0, 100) } else { 0 };
         let share = if closes - self.now <= CLOSING_S { share * CLOSING_FACTOR } else { share };
         self.field.work_permille = self.field.weights.rush_work_permille * share / 100;

@@ -171,7 +171,7 @@ impl Planner {
     fn may_take(&self, courier: u32, legs: &[Leg], travel: &impl Travel) -> bool {
         legs.iter().all(|leg| {
             !self.field.load(*leg).held
-                && self.suits(courier, leg.job)
+                && self.suits(courier, leg.job, travel)
                 && self.field.reaches(courier, leg.job, travel)
         })
     }

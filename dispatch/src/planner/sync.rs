@@ -34,6 +34,7 @@ impl Planner {
         self.couriers.sort_unstable();
         self.couriers.dedup_by_key(|courier| courier.id);
         let shift_ends = self.couriers.iter().map(|courier| self.seconds(courier.shift_end));
+        let shift_ends = shift_ends.chain(self.coming.iter().map(|it| self.seconds(it.until)));
         let closes = shift_ends.max().unwrap_or(i32::MAX).max(self.now);
         self.field.loads = self.jobs.iter().map(|job| self.load(job, closes)).collect();
         self.field.starts = self.couriers.iter().map(|courier| self.start(courier)).collect();
@@ -79,7 +80,7 @@ impl Planner {
             let job = self.job(*delivery)?;
             let facts = &self.jobs[job as usize];
             let open = facts.state == JobState::Open && Some(facts.fence) == *fence;
-            (held.contains(&job) || open && self.suits(courier, job)).then_some(job)
+            (held.contains(&job) || open && self.suits(courier, job, travel)).then_some(job)
         };
         let mut trips: Vec<Vec<u32>> =
             planned.iter().map(|trip| trip.iter().filter_map(keeps).collect()).collect();
@@ -176,6 +177,7 @@ impl Planner {
             free: self.seconds(courier.free_at).max(self.now),
             shift_end: self.seconds(courier.shift_end),
             capacity: courier.capacity,
+            orders: courier.orders as usize,
             vehicle: courier.vehicle,
             longest_ride: courier.longest_ride_s,
             back: 0,

@@ -65,6 +65,8 @@ pub(super) fn courier(number: u8, place: PlaceId) -> Courier {
         seen_at: minute(600),
         shift_end: minute(600),
         capacity: 2,
+        orders: 4,
+        reach_m: u32::MAX,
         vehicle: Vehicle::Bicycle,
         longest_ride_s: 7_200,
         skills: 0,

@@ -1,0 +1,304 @@
+//! Plays a day as a city runs it: [`Fleet`] reads records of couriers and deliveries, and its
+//! commands bind each order to a courier.
+
+use super::streets::{self, Streets};
+use super::{CityHabits, Day, DayResults, name, number};
+use crate::forecast::{Forecast, moment};
+use crate::instance::HALF_SERVICE;
+use crate::stopwatch::timed;
+use dispatch::fleet::{CourierWork, Fleet, FleetSnapshot, Job, Outlook, Timing, itinerary};
+use dispatch::planner::{PlaceId, ReadyTime};
+use domain::city::DispatchTerms;
+use domain::courier::{Courier, Shift, Vehicle};
+use domain::delivery::{
+    Delivery, DeliveryPairing, DeliveryStatus, DispatchCommand, Pass, PassReason,
+};
+use domain::ids::{CourierId, DeliveryId, RestaurantId};
+use domain::script::Script;
+use domain::{Command, Level};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// Vehicle of all couriers. The benchmark's 19 to 26 km/h in a straight line need a motor.
+const VEHICLE: Vehicle = Vehicle::Scooter;
+/// Most rounds in a minute. A further one follows each round that had commands.
+const ROUNDS: usize = 4;
+/// Number of routes that `Fleet` evaluates before it asks whether time is left.
+const SLICE: u64 = 500;
+/// Minutes from the expected arrival to the end of the promised window.
+const WINDOW: i32 = 10;
+/// Minutes before its start from which a shift is expected.
+const ANNOUNCED: i32 = 60;
+
+struct City<'a> {
+    day: Day<'a>,
+    habits: CityHabits,
+    streets: Streets,
+    terms: DispatchTerms,
+    /// Record from which those of all deliveries are made.
+    blank: Delivery,
+    couriers: Vec<Courier>,
+    /// Orders that are placed and not handed over, by number.
+    jobs: BTreeMap<usize, Job>,
+}
+
+/// Simulates the minutes up to `end`.
+pub(super) fn play(day: Day<'_>, habits: CityHabits, end: i32) -> DayResults {
+    let world = day.world;
+    let mut city = City::new(day, habits);
+    let mut fleet = Fleet::new(world.seed, city.timing());
+    for now in 0..=end {
+        city.begin(now);
+        fleet.expect(city.outlook());
+        for _ in 0..ROUNDS {
+            let (snapshot, timing) = (city.snapshot(), city.timing());
+            let mut slices = 1..world.effort / SLICE;
+            let (commands, tick) =
+                timed(|| fleet.plan(snapshot, timing, || slices.next().is_some()));
+            city.day.diary.ticks.push(tick);
+            if commands.is_empty() {
+                break;
+            }
+            commands.into_iter().for_each(|command| city.follow(command));
+        }
+        (0..city.couriers.len()).for_each(|courier| city.work(courier));
+        if world.moves_every > 0 {
+            city.go_to_waiting_places(&fleet);
+        }
+    }
+    city.day.diary
+}
+
+impl<'a> City<'a> {
+    fn new(day: Day<'a>, habits: CityHabits) -> Self {
+        let mut script = Script::of_level(Level::NEWEST);
+        script.run(
+            "11:00:00 open r1 auto
+             11:00:00 courier carl
+             12:00:00 place o1 at r1 by ann cash: 1 ramen",
+        );
+        let courier = script.city.couriers.values().next().expect("the script makes a courier");
+        let blank = script.city.deliveries.values().next().expect("the script makes a delivery");
+        let couriers = (0..day.fleet.len()).map(|number| Courier {
+            id: CourierId(name(number)),
+            vehicle: VEHICLE,
+            auto_accept: habits.auto_accept,
+            ..Courier::clone(courier)
+        });
+        let mut terms = DispatchTerms::default();
+        terms.scooter.orders = day.world.orders.unwrap_or(terms.scooter.orders);
+        Self {
+            streets: Streets(Arc::new(day.instance.clone())),
+            blank: Delivery::clone(blank),
+            couriers: couriers.collect(),
+            jobs: BTreeMap::new(),
+            day,
+            habits,
+            terms,
+        }
+    }
+
+    /// Begins a minute: takes new orders, starts and ends shifts, and estimates ready times.
+    fn begin(&mut self, now: i32) {
+        let (instance, known) = (self.day.instance, self.day.placed);
+        self.day.begin(now);
+        for order in known..self.day.placed {
+            self.jobs.insert(order, self.job(order));
+        }
+        for (record, shift) in self.couriers.iter_mut().zip(&instance.shifts) {
+            // The benchmark allows a pickup in the last minute.
+            let times = Shift { from: moment(shift.on), until: moment(shift.off).plus_ms(1) };
+            let announced = self.habits.announce.then_some(times);
+            record.online = (shift.on..=shift.off).contains(&now);
+            record.shift_until = announced.filter(|_| record.online).map(|it| it.until);
+            record.next_shift = announced.filter(|_| (1..=ANNOUNCED).contains(&(shift.on - now)));
+        }
+        let delivered = &self.day.diary.delivered;
+        self.jobs.retain(|order, _| delivered[*order].is_none_or(|it| it.door > now));
+        let forecast = Forecast::new(instance, &self.day.means, now);
+        for (order, job) in &mut self.jobs {
+            let ready = instance.orders[*order].ready;
+            job.ready = forecast.ready(*order);
+            if ready <= now || !self.day.world.uncertain {
+                job.ready = ReadyTime::at(moment(ready));
+                Arc::make_mut(&mut job.delivery).ready_at = moment(ready);
+            }
+            // The benchmark allows no pickup after the shift, so such food is given back.
+            self.day.promised[*order]
+                .take_if(|courier| delivered[*order].is_none() && !self.couriers[*courier].online);
+        }
+    }
+
+    fn job(&self, number: usize) -> Job {
+        let instance = self.day.instance;
+        let order = &instance.orders[number];
+        let (counter, door) = (PlaceId(order.restaurant as u32), instance.door(number));
+        let ready = order.placed + self.day.means[order.restaurant];
+        let delivery = Delivery {
+            id: DeliveryId(name(number)),
+            restaurant_id: RestaurantId(name(order.restaurant)),
+            pickup: self.streets.position(counter),
+            drop: self.streets.position(door),
+            ready_at: moment(ready),
+            ..self.blank.clone()
+        };
+        Job {
+            delivery: Arc::new(delivery),
+            placed_at: moment(order.placed),
+            ready: ReadyTime::at(moment(ready)),
+            promised_by: moment(
+                ready + instance.minutes(counter, door) + 2 * HALF_SERVICE + WINDOW,
+            ),
+        }
+    }
+
+    /// The instances have no earlier weeks, so there are no usual orders.
+    fn outlook(&self) -> Outlook {
+        let coming = self.couriers.iter().filter(|record| record.next_shift.is_some());
+        Outlook { coming: coming.cloned().map(Arc::new).collect(), usual: Vec::new() }
+    }
+
+    /// Next place of a courier, and the minutes until they are there.
+    fn ride(&self, courier: usize) -> (PlaceId, i32) {
+        let (day, state) = (&self.day, &self.day.fleet[courier]);
+        let moves = day.diary.moves[courier].iter().rev();
+        let ahead =
+            moves.map(|(left, from, to)| (*to, left + day.instance.minutes(*from, *to) - day.now));
+        let next = ahead.take_while(|(_, minutes)| *minutes > 0).last();
+        next.unwrap_or((state.place, (state.free - day.now).max(0)))
+    }
+
+    fn timing(&self) -> Timing {
+        let rides = (0..self.couriers.len()).map(|courier| self.ride(courier));
+        self.streets.timing(rides.collect()).with_weights(self.day.world.weights.clone())
+    }
+
+    /// Returns an order with the steps that its courier has reported so far.
+    fn reported(&self, order: usize) -> Job {
+        let (day, mut job) = (&self.day, self.jobs[&order].clone());
+        let delivery = Arc::make_mut(&mut job.delivery);
+        delivery.fence = day.fences[order];
+        let Some(courier) = day.promised[order] else { return job };
+        let (courier_id, state) = (CourierId(name(courier)), &day.fleet[courier]);
+        delivery.status = match day.diary.delivered[order] {
+            Some(trip) if trip.door - HALF_SERVICE <= day.now => {
+                delivery.at_door_at = Some(moment(trip.door - HALF_SERVICE));
+                DeliveryStatus::AtDoor { courier_id }
+            }
+            Some(trip) => {
+                delivery.last_step_at = Some(moment(trip.pickup));
+                DeliveryStatus::PickedUp { courier_id }
+            }
+            None if state.place == streets::place(delivery.pickup) && state.arrives <= day.now => {
+                delivery.at_store_at = Some(moment(state.arrives));
+                DeliveryStatus::AtStore { courier_id }
+            }
+            None => DeliveryStatus::Assigned { courier_id },
+        };
+        job
+    }
+
+    /// Orders that a courier has accepted and not handed over, or with `None` the open ones.
+    fn orders_of(&self, courier: Option<usize>) -> impl Iterator<Item = usize> {
+        self.jobs.keys().copied().filter(move |order| self.day.promised[*order] == courier)
+    }
+
+    fn snapshot(&self) -> FleetSnapshot {
+        let now = moment(self.day.now);
+        let jobs_of = |courier| self.orders_of(courier).map(|it| self.reported(it)).collect();
+        let online = self.couriers.iter().enumerate().filter(|(_, record)| record.online);
+        let couriers = online.map(|(courier, record)| {
+            let jobs: Vec<Job> = jobs_of(Some(courier));
+            let carrying = jobs.iter().map(|job| job.delivery.id).collect();
+            let revision = self.day.fleet[courier].version;
+            let record = Arc::new(Courier { carrying, revision, ..record.clone() });
+            let position = self.streets.courier(courier, self.ride(courier).0);
+            CourierWork { record, seen: Some((position, now)), jobs }
+        });
+        let (open, couriers) = (jobs_of(None), couriers.collect());
+        FleetSnapshot { now, level: Level::NEWEST, terms: self.terms, open, couriers }
+    }
+
+    fn follow(&mut self, command: Command) {
+        let Command::Dispatch(command) = command else { panic!("{command:?} is of level 1") };
+        let numbers = |it: &DeliveryPairing| (number(it.delivery_id.0), number(it.courier_id.0));
+        if let DispatchCommand::Offer(planned) = &*command {
+            self.answer(numbers(&planned.pairing));
+        } else if let DispatchCommand::Join(planned) = &*command {
+            self.assign(numbers(&planned.pairing));
+        } else if let DispatchCommand::Swap(sides) = &*command {
+            let [(ours, one), (theirs, other)] = sides.each_ref().map(numbers);
+            self.day.promise(ours, other);
+            self.day.promise(theirs, one);
+        }
+    }
+
+    /// Answers an offer at once. Couriers decline a restaurant that they reach after their shift.
+    fn answer(&mut self, (order, courier): (usize, usize)) {
+        let (instance, state, now) = (self.day.instance, self.day.fleet[courier], self.day.now);
+        let there = match PlaceId(instance.orders[order].restaurant as u32) {
+            counter if counter == state.place => state.arrives,
+            counter => state.free.max(now) + instance.minutes(state.place, counter),
+        };
+        let record = &mut self.couriers[courier];
+        if there + HALF_SERVICE <= instance.shifts[courier].off && !self.day.declines() {
+            record.answers.accepted += 1;
+            return self.assign((order, courier));
+        }
+        record.answers.missed += 1;
+        let job = self.jobs.get_mut(&order).expect("only known orders are offered");
+        let (delivery, courier_id) = (Arc::make_mut(&mut job.delivery), record.id);
+        let refusals = delivery.pass_of(courier_id).map_or(0, |pass| pass.refusals) + 1;
+        let (reason, at, fence) = (PassReason::Declined, moment(now), self.day.fences[order]);
+        delivery.declined_by.insert(courier_id);
+        delivery.passes.retain(|pass| pass.courier_id != courier_id);
+        delivery.passes.push(Pass { courier_id, reason, at, fence, refusals, marked: false });
+    }
+
+    fn assign(&mut self, (order, courier): (usize, usize)) {
+        let room = self.terms.orders(&self.couriers[courier]) as usize;
+        assert!(self.day.promised[order].is_none(), "order {order} has two couriers");
+        assert!(self.orders_of(Some(courier)).count() < room, "courier {courier} is full");
+        self.day.promise(order, courier);
+        self.day.fleet[courier].version += 1;
+        let job = self.jobs.get_mut(&order).expect("only known orders are assigned");
+        Arc::make_mut(&mut job.delivery).assigned_at = Some(moment(self.day.now));
+    }
+
+    /// Lets a courier with an empty bag follow the itinerary that their app shows.
+    fn work(&mut self, courier: usize) {
+        let (instance, state, now) = (self.day.instance, self.day.fleet[courier], self.day.now);
+        if state.free > now || !self.couriers[courier].online {
+            return;
+        }
+        let jobs: Vec<Job> = self.orders_of(Some(courier)).map(|it| self.reported(it)).collect();
+        let from = (self.streets.position(state.place), VEHICLE);
+        let timing = self.streets.timing(Vec::new()).with_weights(self.day.world.weights.clone());
+        let stops = itinerary(&jobs.iter().collect::<Vec<_>>(), from, moment(now), &timing).stops;
+        let Some(counter) = stops.first().map(|stop| stop.position) else { return };
+        if streets::place(counter) != state.place {
+            return self.day.go(courier, streets::place(counter));
+        }
+        let doors = stops.iter().filter(|it| !it.is_pickup && it.delivery.pickup == counter);
+        let (ready, cooking): (Vec<usize>, Vec<usize>) = doors
+            .map(|stop| number(stop.delivery.id.0))
+            .partition(|order| instance.orders[*order].ready <= now);
+        let leaves = cooking.is_empty() || now == instance.shifts[courier].off;
+        if leaves && !ready.is_empty() && state.arrives + HALF_SERVICE <= now {
+            self.day.deliver(courier, ready);
+        }
+    }
+
+    fn go_to_waiting_places(&mut self, fleet: &Fleet) {
+        for (record, state) in self.couriers.iter().zip(&mut self.day.fleet) {
+            let suggestion = fleet.suggestions().get(&record.id);
+            let valid = suggestion.filter(|it| record.online && it.version == state.version);
+            state.heading = valid.map(|it| streets::place(it.position));
+        }
+        let first = fleet.plans(None).filter_map(|plan| {
+            Some((plan.courier.record.id, streets::place(plan.stops.first()?.position)))
+        });
+        let first: BTreeMap<CourierId, PlaceId> = first.collect();
+        self.day.go_on(|courier| first.get(&courier).copied());
+    }
+}
