@@ -80,6 +80,8 @@ macro_rules! choices {
 choices! {
     /// Reason for reporting a review.
     ReportReason = all!(ReportReason: PersonalData Abuse Spam OffTopic Untrue), as "personal_data";
+    /// Reason why no courier can come when the food is ready. With `busy` one comes later.
+    ShortageCause = crate::restaurants::ShortageCause::ALL, as "nobody";
     /// State of an order.
     OrderState = domain::order::OrderState::ALL, as "accepted";
     /// Name of a legal text.

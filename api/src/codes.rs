@@ -1,5 +1,9 @@
 //! Table of all error codes. A code never changes its meaning. New codes may be added.
 
+mod page;
+
+pub use page::documentation;
+
 use domain::Rejection;
 use std::fmt;
 
@@ -196,6 +200,9 @@ codes! {
         "You cannot take deliveries at the moment"
         "Your quality score explains why, and `until` says how long. Contact the city's support \
             for help.";
+    NoCourier "no_courier" 409 false
+        "No courier can bring this order"
+        "Choose pickup or one of the `slots`. `why` is `nobody`, `too_large` or `too_far`.";
     SlotFull "slot_full" 409 false
         "The kitchen has no capacity left for this time"
         "Choose one of the `slots`.";
@@ -474,28 +481,6 @@ decided! {
     Rejection::ImageUnknown => ImageUnknown,
     Rejection::ClosingUnknown => ClosingUnknown,
     Rejection::OverCaptured { .. } => OverCaptured,
-}
-
-/// Markdown page that explains every code, for `docs/` and `/docs/errors/`.
-pub fn documentation() -> String {
-    let mut page = String::from(
-        "# Error codes\n\nEvery refusal is a problem document (RFC 9457) with one of these codes. \
-         Programs decide by `code`; a code never\nchanges its meaning. *Again* says whether \
-         the same \
-         request, with the same key, may succeed later. This page is\nwritten by a test from the \
-         table in `api/src/codes.rs`.\n\n| code | status | again | what happened | what to do \
-         |\n|---|---|---|---|---|\n",
-    );
-    for code in Code::ALL {
-        let again = if code.retryable() { "yes" } else { "no" };
-        page.push_str(&format!(
-            "| `{code}` | {} | {again} | {} | {} |\n",
-            code.status(),
-            code.title(),
-            code.next_step(),
-        ));
-    }
-    page
 }
 
 #[cfg(test)]

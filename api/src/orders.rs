@@ -322,6 +322,12 @@ pub struct Order {
     /// When operators were alerted that the restaurant does not react.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unanswered_at: Option<Time>,
+    /// True if no courier can fetch the food. Only in a restaurant's list of orders.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub lacks_courier: bool,
+    /// Time at which a courier will probably fetch the food. Only in a restaurant's list of orders.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub courier_expected_at: Option<Time>,
     pub timeline: Vec<TimelineStep>,
     /// Increases with each change.
     pub revision: u64,
@@ -371,6 +377,9 @@ pub struct OrderStatus {
     /// Whether the order is so late that the customer can cancel it for free, also after pick-up.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub overdue: bool,
+    /// Time after which a delivery is `overdue` at the latest, if it makes no progress.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub overdue_at: Option<Time>,
     pub timeline: Vec<TimelineStep>,
     pub revision: u64,
     /// Whether the newest changes may be missing.

@@ -90,6 +90,9 @@ pub struct Quote {
     pub when: OrderTiming,
     /// Promised time of delivery, or when the food is ready for pickup.
     pub promised: EtaWindow,
+    /// Current shortage for this delivery; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub courier_shortage: Option<crate::restaurants::CourierShortage>,
     pub receipt: Receipt,
     /// The price is valid until then, for one order.
     pub expires_at: Time,

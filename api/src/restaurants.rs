@@ -1,5 +1,9 @@
 //! Restaurants: their public data and their settings.
 
+mod shortage;
+
+pub use shortage::{CourierShortage, ShortageCause};
+
 use crate::hours::{Closing, OpenState};
 use crate::images::Picture;
 use crate::wire::{Money, Point, Time};
@@ -74,6 +78,9 @@ pub struct RestaurantSummary {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 42)]
     pub minutes_to: Option<i64>,
+    /// Shortage for a small delivery; absent if there is none, for pickup, and while closed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub courier_shortage: Option<CourierShortage>,
     /// Whether the opening hours are a guess from the type of restaurant, and not confirmed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub sample_hours: bool,

@@ -15,6 +15,7 @@ mod projector;
 mod promises;
 mod prospect;
 mod samples;
+mod shortage;
 mod statistics;
 mod steady;
 mod survey;
@@ -23,6 +24,7 @@ mod tests;
 
 pub use learner::Learner;
 pub use promises::QueuePlace;
+pub use shortage::Collection;
 
 use crate::lists::kitchens::Kitchens;
 use crate::lists::pace::widened;

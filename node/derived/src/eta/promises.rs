@@ -1,4 +1,4 @@
-//! Times and availability for orders that are not stored yet: in lists, quotes, and at placing.
+//! Times for orders that are not stored yet: in lists, quotes, and at placing.
 
 use super::facts::{OrderFacts, band};
 use super::margins::window;
@@ -6,24 +6,22 @@ use super::prospect::Prospect;
 use super::survey::Survey;
 use super::{Estimate, Eta};
 use crate::lists::pace::{CourierCover, Pace, widened};
-use crate::supply::{Availability, Load, MINUTE, MapPoint, straight_ms};
+use crate::supply::{Load, MINUTE, MapPoint, straight_ms};
 use domain::Level;
 use domain::ids::{OrderId, RestaurantId};
 use domain::limits::{BASKET_LINES, FORECAST_MS};
 use domain::menu::basket_size;
 use domain::order::{
     ASAP_WINDOW_MS, Forecast, OrderContent, OrderRequest, OrderTiming, PlaceOrder, RelativeWindow,
-    travel_ms,
 };
 use domain::restaurant::Restaurant;
-use domain::time::Timestamp;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 /// Distance of the door for which a restaurant's wait is projected.
 const USUAL_DOOR_M: u32 = 1_500;
 /// Distance of the door that any vehicle reaches.
-const NEXT_DOOR_M: u32 = 50;
+pub(super) const NEXT_DOOR_M: u32 = 50;
 /// Assumed time between the projected and the promised arrival of an order that is being placed.
 const SPARE_MS: f64 = 8.0 * MINUTE;
 
@@ -68,29 +66,6 @@ impl Eta {
             }
         }
         QueuePlace { eta: self, order_id }
-    }
-
-    /// Says whether a courier can bring this basket to its door, now or in its slot.
-    pub fn availability(&self, wanted: &OrderRequest) -> Availability {
-        let restaurant = self.kitchens.get(wanted.restaurant_id);
-        let Some(restaurant) = restaurant.filter(|_| wanted.destination.is_some()) else {
-            return Availability::Available;
-        };
-        self.project_town();
-        let survey = self.survey();
-        let (_, _, mut load) = survey.requested(&restaurant, wanted);
-        if let OrderTiming::Slot { start } = wanted.when {
-            load.ready = start.plus_ms(-travel_ms(wanted.distance_m)).0 as f64;
-        }
-        survey.availability(load, wanted.when != OrderTiming::Asap)
-    }
-
-    /// Says whether a courier can bring a restaurant's usual order in the slot that begins `at`.
-    pub fn availability_at(&self, restaurant: &Restaurant, at: Timestamp) -> Availability {
-        let survey = self.survey();
-        let food = Estimate::exactly(at.plus_ms(-travel_ms(USUAL_DOOR_M)));
-        let load = survey.usual_load(restaurant, &OrderFacts::usual(restaurant, 0), food);
-        survey.availability(Load { ready: food.likely.0 as f64, ..load }, true)
     }
 
     /// `None` for a scheduled order, and below the feature level `since`.
@@ -140,13 +115,18 @@ impl Eta {
 }
 
 /// Point at this distance from another. Only its metres are moved, so it is not for roads.
-fn beside(point: MapPoint, distance_m: u32) -> MapPoint {
+pub(super) fn beside(point: MapPoint, distance_m: u32) -> MapPoint {
     MapPoint { metres: [point.metres[0], point.metres[1] + distance_m as f32], ..point }
 }
 
 impl Survey<'_> {
     /// Creates the smallest delivery of a restaurant, whose food is ready at `food` plus busy mode.
-    fn usual_load(&self, restaurant: &Restaurant, facts: &OrderFacts, food: Estimate) -> Load {
+    pub(super) fn usual_load(
+        &self,
+        restaurant: &Restaurant,
+        facts: &OrderFacts,
+        food: Estimate,
+    ) -> Load {
         let (ready, ready_error_ms) = self.food().with_error(food, false);
         let pickup = self.point(restaurant.profile.position);
         Load {
@@ -164,7 +144,7 @@ impl Survey<'_> {
     }
 
     /// Estimates the food of a request, and creates its delivery.
-    fn requested(
+    pub(super) fn requested(
         &self,
         restaurant: &Restaurant,
         wanted: &OrderRequest,
@@ -177,15 +157,6 @@ impl Survey<'_> {
         let basket = &wanted.basket[..wanted.basket.len().min(BASKET_LINES)];
         load.portions = basket_size(&self.eta.reader.view(), restaurant.id, basket).unwrap_or(1);
         (facts, food, load)
-    }
-
-    fn availability(&self, load: Load, is_scheduled: bool) -> Availability {
-        let (supply, now) = (self.eta.projector.supply.read(), self.moment());
-        let by_shifts = supply.shifts.availability(load.ready, now).filter(|_| is_scheduled);
-        by_shifts.unwrap_or_else(|| {
-            let load = Arc::new(load);
-            Prospect::of(&load, supply.place(&load), now, &straight_ms).availability
-        })
     }
 
     /// Finds the window for a new delivery. One with an id also joins the queue.

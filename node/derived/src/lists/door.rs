@@ -255,6 +255,12 @@ impl<'a> Door<'a> {
         self.question
     }
 
+    /// Returns whether the city refuses deliveries that no courier can bring.
+    pub(crate) fn refuses_without_courier(&self) -> bool {
+        let terms = self.table.terms.as_ref();
+        terms.is_some_and(|it| it.dispatch.at(self.question.now).refuse_without_courier)
+    }
+
     /// Scores a restaurant for a search, by distance and rating or by the given sort order. One
     /// that does not match the filters gets no score.
     pub fn standing(&self, number: u32, sorting: Option<Sorting>) -> Standing<'_> {

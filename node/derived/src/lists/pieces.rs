@@ -6,7 +6,7 @@ use super::stars::rating;
 use super::trip::Trip;
 use api::hours::OpenState;
 use api::images::Picture;
-use api::restaurants::RestaurantSummary;
+use api::restaurants::{CourierShortage, RestaurantSummary};
 use api::wire::{Money, Time};
 use domain::money;
 use domain::restaurant::Restaurant;
@@ -68,6 +68,7 @@ pub fn summary(
         minutes_from: to.and_then(|to| to.window_minutes).map(|[from, _]| from),
         minutes_to: to.and_then(|to| to.window_minutes).map(|[_, to]| to),
         sample_hours: profile.sample_hours,
+        courier_shortage: None,
         price_level: None,
         offer: None,
     }
@@ -129,6 +130,14 @@ pub fn write_card(
         write_name(out, "offer");
         out.push_str(offer);
     }
+    out.push('}');
+}
+
+/// Adds a shortage of couriers to the entry that [`write_card`] has just written.
+pub fn add_shortage(out: &mut String, shortage: CourierShortage) {
+    out.pop();
+    write_name(out, "courier_shortage");
+    out.push_str(&serde_json::to_string(&shortage).expect("a name and a flag are valid JSON"));
     out.push('}');
 }
 

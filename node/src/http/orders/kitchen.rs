@@ -1,7 +1,7 @@
 //! The kitchen's tablet: incoming orders and their progress.
 
 use super::OrderStateQuery;
-use super::render;
+use super::{render, shortage};
 use crate::http::request::auth::{OrderKeys, Staff};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -22,6 +22,7 @@ use domain::order::{
 };
 use domain::time::{MINUTE_MS, Timestamp};
 use domain::{Command, Rejection};
+use node_derived::eta::Eta;
 use node_people::vault::Vault;
 use node_process::clock::Clock;
 use node_process::facts::CityFacts;
@@ -47,6 +48,7 @@ const READY_IN_MINUTES: std::ops::RangeInclusive<i64> = 2..=179;
 pub(super) async fn orders(
     State(facts): State<Arc<CityFacts>>,
     State(vault): State<Vault>,
+    State(eta): State<Arc<Eta>>,
     staff: Staff<OrderKeys>,
     reads: Reads,
     Params(by_state): Params<OrderStateQuery>,
@@ -68,7 +70,10 @@ pub(super) async fn orders(
     // Orders that ended while they were pending stay hidden too, as in the event feed.
     page.orders.retain(|order| order.came_to_the_kitchen());
     let reader = staff.caller.account_id();
-    let render = |order: Arc<Order>| render::kitchen_order(&facts, &vault, &view, &order, reader);
+    let render = |order: Arc<Order>| {
+        let mut shown = render::kitchen_order(&facts, &vault, &view, &order, reader)?;
+        shortage::add_collection(&eta, &view, &order, &mut shown).map(|()| shown)
+    };
     Ok((FdIndex(index), axum::Json(order_page(page, render)?)))
 }
 

@@ -14,6 +14,7 @@ mod reorder;
 mod reviews;
 pub(super) mod routes;
 mod samples;
+pub(crate) mod shortage;
 mod substitutions;
 
 use super::accounts::addresses::note;
@@ -128,6 +129,8 @@ pub(super) async fn place(
         marks,
         request,
     });
+    let tried = || Command::PlaceOrder(order.clone());
+    shortage::refuse_unserved(&eta, &reads, person.caller.actor(), tried).await?;
     let (_in_queue, command) = (eta.promise(&mut order), Command::PlaceOrder(order));
     samples::refuse_sample(&facts, &reads, &command).await?;
     let done = match log.decide(person.caller.actor(), command).await? {
@@ -283,6 +286,9 @@ pub(super) fn follow(
     let delivery = delivery_of(view, order)?;
     let delivery = delivery.as_deref();
     let arrival = eta.arrival(order, delivery);
+    let overdue_at = delivery.map_or(Ok(None), |it| order.overdue_at(view, it, now));
+    let overdue_at =
+        overdue_at.map_err(|error| ApiError::internal("reading the policy", &error))?;
     Ok(shape::OrderStatus {
         order_id: order.id,
         number: order.id.number(),
@@ -298,6 +304,7 @@ pub(super) fn follow(
         courier: delivery.and_then(|delivery| tracking.on_map(delivery, eyes.into(), now)),
         courier_phone: None,
         overdue: endings::late(view, order, delivery, now, arrival)?.is_some(),
+        overdue_at: overdue_at.map(Time),
         timeline: render::timeline(order),
         revision: order.revision,
         stale,

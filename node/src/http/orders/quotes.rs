@@ -1,7 +1,7 @@
 //! Quotes: the price of a basket, valid for a limited time.
 
 use super::basket_input::{BasketInput, convert_basket};
-use super::render;
+use super::{render, shortage};
 use crate::http::middleware::frame::Key;
 use crate::http::request::auth::Person;
 use crate::http::request::body::KeyedJson;
@@ -27,6 +27,7 @@ use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
 use std::sync::Arc;
+use storage::CityView;
 
 /// Create a quote: the price of a basket, valid for a short time
 ///
@@ -57,7 +58,7 @@ pub(super) async fn make(
         // in the meantime.
         if let Some(quote) = view.quote(quote_id)?.filter(|quote| quote.request == request) {
             let done = WriteResult { index: quote.made_index, changed: false };
-            let answer = axum::Json(render_quote(&facts, &quote));
+            let answer = axum::Json(render_quote(&facts, &eta, &view, &quote)?);
             return Ok((StatusCode::CREATED, [(KEY, key.text)], done, answer));
         }
         saved = view.belongings(customer)?;
@@ -76,10 +77,11 @@ pub(super) async fn make(
     let wanted = eta.with_forecast(wanted);
     let command = Command::MakeQuote(Box::new(MakeQuote { quote_id, wanted, request }));
     super::samples::refuse_sample(&facts, &reads, &command).await?;
+    shortage::refuse_unserved(&eta, &reads, caller.actor(), || command.clone()).await?;
     let done = log.propose(caller.actor(), command).await?;
     let view = reads.after_write(done.index).await?.view;
     let quote = view.quote(quote_id)?.ok_or_else(|| ApiError::new(Code::QuoteExpired))?;
-    let answer = axum::Json(render_quote(&facts, &quote));
+    let answer = axum::Json(render_quote(&facts, &eta, &view, &quote)?);
     Ok((StatusCode::CREATED, [(KEY, key.text)], done, answer))
 }
 
@@ -89,6 +91,7 @@ pub(super) async fn make(
     responses((status = 200, body = shape::Quote, description = "The quote"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn show(
+    State(eta): State<Arc<Eta>>,
     State(facts): State<Arc<CityFacts>>,
     Person { caller, .. }: Person,
     reads: Reads,
@@ -101,17 +104,23 @@ pub(super) async fn show(
     if clock::now() >= quote.expires_at {
         return Err(ApiError::new(Code::QuoteExpired));
     }
-    Ok((FdIndex(read.index), axum::Json(render_quote(&facts, &quote))))
+    Ok((FdIndex(read.index), axum::Json(render_quote(&facts, &eta, &read.view, &quote)?)))
 }
 
-pub(super) fn render_quote(facts: &CityFacts, quote: &domain::quote::Quote) -> shape::Quote {
-    shape::Quote {
+pub(super) fn render_quote(
+    facts: &CityFacts,
+    eta: &Eta,
+    view: &CityView,
+    quote: &domain::quote::Quote,
+) -> ApiResult<shape::Quote> {
+    Ok(shape::Quote {
         quote_id: quote.id,
         restaurant_id: quote.restaurant_id,
         fulfilment: quote.fulfilment,
         when: quote.when.into(),
         promised: render::window(quote.promised),
+        courier_shortage: shortage::of_request(eta, view, &quote.order_request())?,
         receipt: render::receipt(facts, &quote.receipt),
         expires_at: Time(quote.expires_at),
-    }
+    })
 }

@@ -309,6 +309,8 @@ pub(crate) fn order(
         timeline: timeline(order),
         ticket_id: (eyes == OrderAudience::Kitchen).then(|| ticket(order)),
         seen_at: order.seen_at.filter(|_| sees_alert).map(Time),
+        lacks_courier: false,
+        courier_expected_at: None,
         unanswered_at: order.unanswered_at.filter(|_| sees_alert).map(Time),
         revision: order.revision,
     })

@@ -101,8 +101,8 @@ pub(super) async fn reorder(
             changes.push(DishChange { now, ..change(&facts, line.was, DishChangeKind::Price) });
         }
     }
-    let answer =
-        Reorder { quote: quotes::render_quote(&facts, &quote), changes, allergen_warnings };
+    let quote = quotes::render_quote(&facts, &eta, &view, &quote)?;
+    let answer = Reorder { quote, changes, allergen_warnings };
     Ok((StatusCode::CREATED, [(KEY, key.text)], done, axum::Json(answer)))
 }
 

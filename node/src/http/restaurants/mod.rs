@@ -4,16 +4,17 @@ mod cuisines;
 mod filters;
 pub(crate) mod hours;
 pub(crate) mod imported_closings;
+mod listing;
 mod recommendations;
 pub(super) mod routes;
 pub(crate) mod search;
 mod search_index;
-mod slots;
+pub(crate) mod slots;
 mod suggestions;
 
 use super::menus::menu_input;
 use super::middleware::frame::Key;
-use super::orders::render;
+use super::orders::{render, shortage};
 use super::request::auth::{Caller, Staff};
 use super::request::body::{Json, KeyedJson};
 use super::request::cached_json::{RowWriter, sent};
@@ -44,16 +45,18 @@ use domain::restaurant::{Profile, PutRestaurant};
 use domain::time::MINUTE_MS;
 use domain::{AccessCommand, Command, Viewer};
 use filters::FilterQuery;
+use geo_index::haversine_m;
 use hours::Holidays;
+use listing::write_listing;
 use node_derived::lists::door::ListPosition;
-use node_derived::lists::kitchens::Kitchens;
+use node_derived::lists::kitchens::{Kitchens, metres};
 use node_derived::lists::trip::{Departure, Trip, delivers, has_road_fees, way_to};
 use node_live::roads::CityRoads;
 use node_people::contacts::Contacts;
 use node_people::vault::Vault;
 use node_process::clock;
 use node_process::facts::CityFacts;
-use search::{reach, warm, write_listing};
+use search::{reach, warm};
 use serde::Deserialize;
 use std::sync::Arc;
 use storage::PAGE;
@@ -128,7 +131,7 @@ pub(super) async fn browse(
         let mut rows = RowWriter::of(&page, found.len().min(limit))?;
         rows.next_array()?;
         for (_, seen) in found.iter().skip(skipped) {
-            write_listing(rows.row(), &state.facts, seen);
+            write_listing(rows.row(), &state.facts, seen, state.eta.listed_shortage(&door, seen));
         }
         Ok(Some(rows.finish()))
     };
@@ -189,6 +192,12 @@ pub(super) async fn show(
         (trip.with_window(&departure, pace.as_ref(), by), way.is_some())
     });
     let mut answer = render::restaurant(&facts, &Holidays::of(terms), now, &restaurant, to);
+    if answer.summary.open && to.is_none_or(|(_, delivers)| delivers) {
+        let straight_m = place.map_or(0, |it| metres(haversine_m(restaurant.profile.position, it)));
+        let why = kitchens.kitchen(id).and_then(|it| it.pace?.shortage(straight_m));
+        let refuses = shortage::refuses(&read.view)?;
+        answer.summary.courier_shortage = why.map(|why| shape::CourierShortage::new(why, refuses));
+    }
     answer.offers = kitchens.offers().all_of(id, now);
     answer.summary.dish_picture = kitchens.kitchen(id).and_then(|it| it.dish_picture());
     Ok((FdIndex(read.index), axum::Json(answer)))

@@ -1,6 +1,7 @@
 //! Full-text search for restaurants and dishes.
 
 use super::filters::FilterQuery;
+use super::listing::{summary, write_listing};
 use crate::http::AppState;
 use crate::http::request::cached_json::{RowWriter, sent};
 use crate::http::request::cursors::ShownResults;
@@ -16,10 +17,11 @@ use axum::http::HeaderMap;
 use axum::response::IntoResponse;
 use domain::order::Fulfilment;
 use domain::stock::Supply;
+use node_derived::eta::Eta;
 use node_derived::lists::cards::{DishNow, VaryingDish, obligatory, targets, text};
 use node_derived::lists::door::{Door, Effort, Listing, Occasion, Sorting};
 use node_derived::lists::kitchens::Kitchens;
-use node_derived::lists::pieces::{write_card, write_flag, write_money, write_name, write_number};
+use node_derived::lists::pieces::{write_flag, write_money, write_name, write_number};
 use node_derived::lists::suitability::possible;
 use node_process::facts::CityFacts;
 use search::meaning::{Sort, allergens_named_by_dish};
@@ -92,7 +94,7 @@ pub(super) async fn search(
         let Some(reading) = reading_of(index, &asked.q, facts, effort) else { return Ok(None) };
         let request = SearchRequest::of(reading, &wishes, (asked.lat, asked.lng), &state.kitchens)?;
         let context = SearchContext::of(index, &state.kitchens, facts, &request, effort);
-        let json = context.answer(&page, &|| reads.here());
+        let json = context.answer(&state.eta, &page, &|| reads.here());
         if context.door.gave_up() { Ok(None) } else { json.map(Some) }
     };
     let json = parts.brief_reads.run(&parts.long_reads, read).await?;
@@ -239,7 +241,12 @@ impl<'a> SearchContext<'a> {
         ApiError::new(Code::Shedding)
     }
 
-    fn answer(&self, page: &ResultPage, view: &dyn Fn() -> CityView) -> ApiResult<String> {
+    fn answer(
+        &self,
+        eta: &Eta,
+        page: &ResultPage,
+        view: &dyn Fn() -> CityView,
+    ) -> ApiResult<String> {
         let ResultPage { limit, offset, ref shown, stale } = *page;
         let (reading, CityFacts { language, currency, .. }) = (&self.request.reading, self.facts);
         let mut found = self.found(reading, (offset, limit), shown.as_ref(), false)?;
@@ -290,21 +297,27 @@ impl<'a> SearchContext<'a> {
         self.door.prefetch(found.restaurants.iter().map(|hit| (hit.number, None)).chain(dishes));
         rows.next_array()?;
         for seen in found.restaurants.iter().filter_map(|hit| self.door.see(hit.number)) {
-            write_listing(rows.row(), self.facts, &seen);
+            write_listing(rows.row(), self.facts, &seen, eta.listed_shortage(&self.door, &seen));
         }
         // A result needs the stored record only in the moment after its menu changed.
         let view = LazyCell::new(view);
         for is_related in [false, true] {
             rows.next_array()?;
             for hit in found.dishes.iter().filter(|hit| hit.is_related == is_related) {
-                self.dish(&mut rows, hit, &view)?;
+                self.dish(eta, &mut rows, hit, &view)?;
             }
         }
         Ok(rows.finish())
     }
 
     /// Writes a dish with its present price and stock, since the index only contains texts.
-    fn dish(&self, rows: &mut RowWriter, hit: &DishHit, view: &Records<'_>) -> ApiResult<()> {
+    fn dish(
+        &self,
+        eta: &Eta,
+        rows: &mut RowWriter,
+        hit: &DishHit,
+        view: &Records<'_>,
+    ) -> ApiResult<()> {
         let Some(seen) = self.door.see(hit.number) else { return Ok(()) };
         let Occasion { fulfilment, at, .. } = self.door.question();
         let prepared = seen.kitchen.cards().and_then(|cards| cards.get(hit.dish));
@@ -333,7 +346,7 @@ impl<'a> SearchContext<'a> {
         write_stock(out, &now.stock);
         write_number(out, "more", hit.more);
         write_name(out, "restaurant");
-        write_listing(out, self.facts, &seen);
+        write_listing(out, self.facts, &seen, eta.listed_shortage(&self.door, &seen));
         out.push('}');
         Ok(())
     }
@@ -428,24 +441,6 @@ impl<'a> SearchContext<'a> {
         near.truncate(limit);
         near.iter().map(|seen| summary(self.facts, seen)).collect()
     }
-}
-
-/// Summary of a restaurant for this customer.
-fn summary(facts: &CityFacts, seen: &Listing<'_>) -> api::restaurants::RestaurantSummary {
-    let restaurant = &seen.kitchen.restaurant;
-    let mut summary =
-        crate::http::orders::render::summary(facts, seen.state, restaurant, Some(seen.to));
-    summary.dish_picture = seen.kitchen.dish_picture();
-    summary.price_level = seen.price_level;
-    summary.offer = seen.offer.map(|offer| offer.shape.clone());
-    summary
-}
-
-/// Writes the summary of a restaurant as JSON.
-pub(super) fn write_listing(out: &mut String, facts: &CityFacts, seen: &Listing<'_>) {
-    let Listing { kitchen, state, to, price_level, offer } = seen;
-    let offer = offer.map(|offer| &*offer.json);
-    write_card(out, &kitchen.card, &facts.currency, state, to, *price_level, offer);
 }
 
 /// Writes the stock of a dish as a further field of a JSON object.

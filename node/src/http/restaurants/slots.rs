@@ -16,22 +16,27 @@ use domain::city::terms_of;
 use domain::ids::RestaurantId;
 use domain::limits::SLOT_MS;
 use domain::money::Money;
-use domain::order::{Fulfilment, travel_ms};
+use domain::order::{Fulfilment, OrderRequest, OrderTiming, travel_ms};
 use domain::restaurant::Restaurant;
 use domain::slot::{SlotQuery, free_slots};
-use domain::time::Timestamp;
+use domain::time::{DAY_MS, Timestamp};
 use geo_index::haversine_m;
+use node_derived::eta::Eta;
 use node_derived::lists::kitchens::metres;
 use node_process::clock;
 use node_process::facts::CityFacts;
 use serde::Deserialize;
 use std::sync::Arc;
+use storage::CityView;
 
 /// Number of days, today included, for which time slots can be listed. Orders are not accepted for
 /// later days.
 const DAYS: i64 = 7;
 /// Maximum number of time slots in one response, enough for all days that can be booked.
 const SLOTS: usize = 700;
+/// Number of slots that are offered for a refused delivery, and of those that are tried for it.
+const NEXT_SLOTS: usize = 3;
+const TRIED_SLOTS: usize = 48;
 
 /// Query of the list of free time slots: delivery or pickup, the customer's coordinates, and the
 /// number of days.
@@ -47,7 +52,7 @@ pub(super) struct SlotsQuery {
 ///
 /// From half an hour to six days ahead, while the restaurant is open and has capacity. Cooking and
 /// delivery time are included; without a location, the longest delivery time of the restaurant is
-/// assumed.
+/// assumed. Deliveries lack the slots that the couriers' work or announced shifts rule out.
 #[utoipa::path(get, path = "/restaurants/{id}/slots", tag = "browse",
     params(("id" = String, Path, description = "Restaurant id, res_.."),
         ("fulfilment" = Option<choices::Fulfilment>, Query,
@@ -62,6 +67,7 @@ pub(super) struct SlotsQuery {
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn free(
     State(facts): State<Arc<CityFacts>>,
+    State(eta): State<Arc<Eta>>,
     reads: Reads,
     Path(id): Path<String>,
     Params(asked): Params<SlotsQuery>,
@@ -74,16 +80,14 @@ pub(super) async fn free(
     let read = reads.browsing().await?;
     let found = read.view.restaurant(restaurant_id)?;
     let restaurant = found.ok_or_else(|| ApiError::new(Code::RestaurantUnknown))?;
-    let founded = read.view.city()?.ok_or_else(|| ApiError::from(Rejection::CityUnknown))?;
-    let unread = |error| ApiError::internal("reading slots", &error);
-    let terms = terms_of(&read.view, &founded).map_err(unread)?;
     let fulfilment = asked.fulfilment.unwrap_or_default();
     let now = clock::now();
     let today = LocalDate::of(now, &facts.time_zone);
     let after = today.and_then(|today| today.plus_days(days)?.begins(&facts.time_zone));
+    let distance_m = distance_m(&restaurant, fulfilment, &asked)?;
     let sought = SlotQuery {
         fulfilment,
-        way_ms: way_ms(&restaurant, fulfilment, &asked)?,
+        way_ms: distance_m.map_or(0, travel_ms),
         dishes: 1,
         money: Money::ZERO,
         now,
@@ -92,15 +96,59 @@ pub(super) async fn free(
         at_most: SLOTS,
         looks: SLOTS,
     };
-    let free = free_slots(&read.view, &founded, &terms, &restaurant, &sought).map_err(unread)?;
+    let mut free = of_kitchen(&read.view, &restaurant, &sought)?;
+    if let Some(distance_m) = distance_m {
+        // Without a door, the range of no vehicle rules a slot out.
+        eta.retain_served(&mut free, &restaurant, asked.lat.map_or(0, |_| distance_m), None);
+    }
     let days = by_day(&facts, free);
     Ok((FdIndex(read.index), axum::Json(shape::Slots { restaurant_id, fulfilment, days })))
 }
 
-/// Travel time of the delivery, in milliseconds.
-fn way_ms(restaurant: &Restaurant, fulfilment: Fulfilment, asked: &SlotsQuery) -> ApiResult<i64> {
+/// Finds the first slots in which a courier can bring a basket, from its wanted time on.
+pub(crate) fn next_slots(
+    eta: &Eta,
+    view: &CityView,
+    wanted: &OrderRequest,
+) -> ApiResult<Vec<Time>> {
+    let Some(restaurant) = view.restaurant(wanted.restaurant_id)? else { return Ok(Vec::new()) };
+    let now = clock::now();
+    let sought = SlotQuery {
+        fulfilment: Fulfilment::Delivery,
+        way_ms: travel_ms(wanted.distance_m),
+        dishes: wanted.basket.iter().map(|line| line.quantity).fold(0, u32::saturating_add),
+        money: Money::ZERO,
+        now,
+        from: if let OrderTiming::Slot { start } = wanted.when { start } else { now },
+        to: now.plus_ms(DAYS * DAY_MS),
+        at_most: TRIED_SLOTS,
+        looks: TRIED_SLOTS,
+    };
+    let mut free = of_kitchen(view, &restaurant, &sought)?;
+    eta.retain_served(&mut free, &restaurant, wanted.distance_m, Some(wanted));
+    Ok(free.into_iter().take(NEXT_SLOTS).map(Time).collect())
+}
+
+/// Finds the slots in which the kitchen is open and has capacity.
+fn of_kitchen(
+    view: &CityView,
+    restaurant: &Restaurant,
+    sought: &SlotQuery,
+) -> ApiResult<Vec<Timestamp>> {
+    let founded = view.city()?.ok_or_else(|| ApiError::from(Rejection::CityUnknown))?;
+    let unread = |error| ApiError::internal("reading slots", &error);
+    let terms = terms_of(view, &founded).map_err(unread)?;
+    free_slots(view, &founded, &terms, restaurant, sought).map_err(unread)
+}
+
+/// Straight distance of the delivery, in metres. `None` for pickup.
+fn distance_m(
+    restaurant: &Restaurant,
+    fulfilment: Fulfilment,
+    asked: &SlotsQuery,
+) -> ApiResult<Option<u32>> {
     let distance_m = match (fulfilment, asked.lat, asked.lng) {
-        (Fulfilment::Pickup, ..) => return Ok(0),
+        (Fulfilment::Pickup, ..) => return Ok(None),
         (Fulfilment::Delivery, Some(lat), Some(lng)) => {
             metres(haversine_m(restaurant.profile.position, params::place(lat, lng)?))
         }
@@ -120,7 +168,7 @@ fn way_ms(restaurant: &Restaurant, fulfilment: Fulfilment, asked: &SlotsQuery) -
             ));
         }
     };
-    Ok(travel_ms(distance_m))
+    Ok(Some(distance_m))
 }
 
 fn by_day(facts: &CityFacts, free: Vec<Timestamp>) -> Vec<shape::SlotDay> {

@@ -4,6 +4,7 @@
 //! `web/src/desk/opening/steps.ts` has a row for it.
 
 use crate::http::AppState;
+use crate::http::orders::shortage::refuses;
 use crate::http::request::auth::{FullAccess, Operator};
 use crate::http::request::body::Json;
 use crate::http::request::error::ApiResult;
@@ -16,7 +17,6 @@ use axum::response::IntoResponse;
 use domain::city::CityTerms;
 use domain::company::{CompanyCommand, ConfirmOpeningStep, LegalPage};
 use domain::{Command, Level};
-use node_process::clock;
 use node_process::facts::TestSetting;
 use storage::CityView;
 
@@ -122,12 +122,10 @@ fn price_steps(view: &CityView) -> ApiResult<[OpeningStep; 2]> {
 /// The step is done once operators refuse deliveries without a courier, or have chosen not to.
 fn availability_step(view: &CityView) -> ApiResult<OpeningStep> {
     let name = "availability";
-    let refuses =
-        view.terms()?.is_some_and(|it| it.dispatch.at(clock::now()).refuse_without_courier);
     let accepts = view.confirmed_steps()?.is_some_and(|it| it.steps.contains(name));
     let advice = "refuse deliveries without a courier in the desk, or accept them with \
         `fdctl company confirm availability`";
-    Ok(step(name, refuses || accepts, advice))
+    Ok(step(name, refuses(view)? || accepts, advice))
 }
 
 fn node_steps(parts: &AppState) -> Vec<OpeningStep> {
