@@ -73,12 +73,14 @@ export type Archive = {
   format: number;
   index: number;
   made_at: Time;
+  next_shift?: NextShift | null;
   notifications: Notifications;
   orders: Order[];
   payment_methods?: SavedPaymentMethod[];
   ratings: ArchivedRating[];
   reviews?: ArchivedReview[];
   sessions?: Session[];
+  shift_until?: Time | null;
   signed_up_at: Time;
 };
 export type ArchivedBan = {
@@ -112,6 +114,7 @@ export type Arrival = {
   late: Time;
   likely: Time;
   to: Time;
+  waits_for?: WaitsFor | null;
 };
 export type Assigned = {
   delivery_id: string;
@@ -122,14 +125,18 @@ export type Assigned = {
   pay?: Money | null;
   proof: ProofNeeded[];
   ready_at: Time;
+  road_distance_m?: number | null;
+  size?: number | null;
   state: DeliveryState;
   stops: Stop[];
 };
 export type Assignments = {
   courier_id: string;
   deliveries: Assigned[];
+  next_shift?: NextShift | null;
   offers: Offer[];
   online: boolean;
+  shift_until?: Time | null;
   wait_at?: WaitingPlace | null;
 };
 export type Attempt = {
@@ -456,6 +463,22 @@ export type CodeRequest = {
   login: string;
   purpose: CodePurpose;
 };
+export type ComingHour = {
+  basis: DemandBasis;
+  busiest: RestaurantDemand[];
+  couriers_needed: number;
+  couriers_there: number;
+  from: Time;
+  orders_expected: number;
+  orders_scheduled: number;
+};
+export type ComingHours = {
+  couriers: CourierShifts[];
+  deliveries_measured: number;
+  delivery_minutes: number;
+  hours: ComingHour[];
+  more_couriers: number;
+};
 export type Company = {
   address: string;
   brand: string;
@@ -512,6 +535,7 @@ export type Counts = {
   couriers_free: number;
   couriers_online: number;
   couriers_unapproved: number;
+  couriers_unreachable?: number;
   failed_notices: number;
   fraud_cases: number;
   late_orders: number;
@@ -583,11 +607,13 @@ export type Courier = {
   carrying: string[];
   courier_id: string;
   name?: string | null;
+  next_shift?: NextShift | null;
   offered?: string | null;
   online: boolean;
   position?: Point | null;
   quarantined?: boolean;
   rejection?: string | null;
+  shift_until?: Time | null;
   vehicle: Vehicle;
   verified?: boolean;
 };
@@ -596,6 +622,15 @@ export type CourierCandidate = {
   dearer_by_s?: number | null;
   door_at: Time;
   verdict: ChoiceVerdict;
+};
+export type CourierFit = "has_food" | "assigned" | "asked" | "free" | "busy" | "unreachable" | "too_far" | "too_large" | "no_room" | "off_shift";
+export type CourierHandOverRequest = {
+  from?: string | null;
+  note?: string | null;
+  pay_courier?: boolean | null;
+  place?: Point | null;
+  reason: string;
+  to?: string | null;
 };
 export type CourierLoginAnswer = Tokens & {
   account_id: string;
@@ -612,6 +647,16 @@ export type CourierOnMap = {
   stale: boolean;
   vehicle?: Vehicle | null;
 };
+export type CourierOption = {
+  account_id: string;
+  age_ms?: number | null;
+  courier_id: string;
+  distance_m?: number | null;
+  fit: CourierFit;
+  name?: string | null;
+  passed: boolean;
+  vehicle: Vehicle;
+};
 export type CourierPlan = {
   courier_id: string;
   position?: Point | null;
@@ -625,8 +670,10 @@ export type CourierReasons = {
   courier_id?: string | null;
   delivery_id: string;
   note?: string | null;
+  size?: number | null;
   source: ReasonSource;
   state: DeliveryState;
+  unfit?: UnfitCourier[];
 };
 export type CourierRoute = {
   courier_id: string;
@@ -636,6 +683,19 @@ export type CourierRoute = {
 };
 export type CourierRulesRequest = {
   auto_accept: boolean;
+};
+export type CourierShifts = {
+  account_id: string;
+  courier_id: string;
+  name?: string | null;
+  next_shift?: NextShift | null;
+  shift_until?: Time | null;
+  state: ShiftState;
+  vehicle: Vehicle;
+};
+export type CourierShortage = {
+  refused: boolean;
+  why: ShortageCause;
 };
 export type CourierSignupRequest = {
   vehicle: Vehicle;
@@ -680,6 +740,12 @@ export type DecideRequest = {
 export type DelayRequest = {
   ready_at: Time;
 };
+export type DeliveryCouriers = {
+  callout: Money;
+  data: CourierOption[];
+  food_at?: Point | null;
+  state: DeliveryState;
+};
 export type DeliveryDirection = "returning" | "returned" | "disposed" | "resumed" | "lost" | "delivered";
 export type DeliveryFee = {
   base?: number | null;
@@ -687,7 +753,13 @@ export type DeliveryFee = {
   included_m?: number;
   per_100m?: number;
 };
+export type DeliveryLoss = {
+  at: Time;
+  may_take: boolean;
+  reason: LossReason;
+};
 export type DeliveryState = "waiting" | "unassigned" | "offering" | "assigned" | "at_store" | "picked_up" | "at_door" | "delivered" | "failed" | "returning" | "returned" | "disposed" | "cancelled" | "lost";
+export type DemandBasis = "weeks" | "days" | "last_hour" | "nothing";
 export type Device = {
   device_id: string;
   renewed_at: Time;
@@ -733,6 +805,7 @@ export type Dish = {
   price: Money;
   prices_by?: PriceBy[];
   ref?: string | null;
+  size?: DishSize | null;
   stock?: Stock;
   tax_class?: string | null;
   title: BTreeMap;
@@ -753,6 +826,7 @@ export type DishEdit = {
   price?: number | null;
   prices_by?: PriceByInput[] | null;
   ref?: string | null;
+  size?: DishSize | null;
   tax_class?: string | null;
   title?: BTreeMap | null;
   windows?: Hours | null;
@@ -784,6 +858,7 @@ export type DishInput = {
   price: number;
   prices_by?: PriceByInput[];
   ref?: string | null;
+  size?: DishSize | null;
   tax_class?: string | null;
   title: BTreeMap;
   windows?: Hours | null;
@@ -801,6 +876,16 @@ export type DishOption = {
   price: Money;
   stock?: Stock;
   title: BTreeMap;
+};
+export type DishSize = "auto" | "tiny" | "small" | "half" | "regular" | "large" | "tray";
+export type DispatchTerms = {
+  bicycle: VehicleLimits;
+  car: VehicleLimits;
+  effective_from?: Time | null;
+  foot: VehicleLimits;
+  refuse_without_courier: boolean;
+  road_fees: boolean;
+  scooter: VehicleLimits;
 };
 export type Done = {
   index: number;
@@ -838,7 +923,7 @@ export type Erased = {
   destroyed_at: number[];
   index: number;
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "slot_full" | "coupon_refused" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -942,6 +1027,9 @@ export type EventData = {
   "courier.rejected"?: {
     courier_id: string;
   };
+  "courier.shift_changed"?: {
+    courier_id: string;
+  };
   "courier.signed_up"?: {
     courier_id: string;
   };
@@ -1014,6 +1102,17 @@ export type EventData = {
     delivery_id: string;
     order_id: string;
     reason: FailReason;
+  };
+  "delivery.hand_over_began"?: {
+    courier_id: string;
+    delivery_id: string;
+    order_id: string;
+  };
+  "delivery.hand_over_ended"?: {
+    collected: boolean;
+    courier_id: string;
+    delivery_id: string;
+    order_id: string;
   };
   "delivery.lost"?: {
     courier_id: string;
@@ -1211,6 +1310,11 @@ export type EventData = {
   "order.rejected"?: {
     order_id: string;
     reason: RejectReason;
+    restaurant_id: string;
+  };
+  "order.remake_ordered"?: {
+    courier_id: string;
+    order_id: string;
     restaurant_id: string;
   };
   "order.seen"?: {
@@ -1463,7 +1567,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -1658,7 +1762,7 @@ export type LedgerRow = {
   postings: PostingShown[];
   what: LedgerWhat;
 };
-export type LedgerWhat = "order_ended" | "captured" | "captured_unowed" | "cash_collected" | "tip_captured" | "refunded" | "refunded_by_hand" | "refund_returned" | "dispute_opened" | "dispute_won" | "dispute_lost" | "debt_paid" | "debt_forgiven" | "paid_out";
+export type LedgerWhat = "order_ended" | "captured" | "captured_unowed" | "cash_collected" | "tip_captured" | "refunded" | "refunded_by_hand" | "refund_returned" | "dispute_opened" | "dispute_won" | "dispute_lost" | "debt_paid" | "debt_forgiven" | "paid_out" | "rescued";
 export type LegalPage = "terms" | "privacy" | "imprint";
 export type LineCount = {
   line: number;
@@ -1682,6 +1786,7 @@ export type LoginRequest = {
   login: string;
   password: string;
 };
+export type LossReason = "missed" | "declined" | "gave_back" | "removed" | "shift_ended" | "silent" | "no_progress" | "kitchen_late";
 export type LostKeysRequest = {
   reason: string;
   vault_key_is_lost?: boolean;
@@ -1781,6 +1886,7 @@ export type MenuPatch = {
   dishes?: Record<string, unknown>;
   option_groups?: Record<string, unknown>;
 };
+export type Misfit = "too_large" | "too_far" | "no_room";
 export type Mode = "open" | "busy" | "paused";
 export type ModerateReviewRequest = {
   reason: string;
@@ -1901,7 +2007,7 @@ export type Need = {
   since: Time;
   title: string;
 };
-export type NeedKind = "delivery_failed" | "pin_locked" | "courier_missing" | "kitchen_silent" | "order_late" | "fraud_case" | "claim" | "failed_notice";
+export type NeedKind = "delivery_failed" | "pin_locked" | "courier_left" | "courier_silent" | "hand_over_stuck" | "courier_missing" | "kitchen_silent" | "order_late" | "fraud_case" | "claim" | "failed_notice";
 export type NewKey = {
   expires_at?: Time | null;
   fleet?: boolean;
@@ -1924,6 +2030,10 @@ export type NextDays = {
   closing_id?: string | null;
   days: Day[];
   index: number;
+};
+export type NextShift = {
+  from: Time;
+  until: Time;
 };
 export type NodeRole = "leader" | "follower" | "candidate" | "learner" | "stopped";
 export type Notice = {
@@ -1960,12 +2070,16 @@ export type Offer = {
   pickup: Stop;
   proof: ProofNeeded[];
   ready_at: Time;
+  road_distance_m?: number | null;
+  road_to_pickup_m?: number | null;
+  size?: number | null;
 };
 export type OfferRequest = {
   courier_id: string;
 };
 export type OnlineRequest = {
   online: boolean;
+  until?: Time | null;
   vehicle?: Vehicle | null;
 };
 export type OpenState = {
@@ -2034,6 +2148,7 @@ export type Order = {
   claim_ids?: string[];
   company_version?: number | null;
   contactless?: boolean;
+  courier_expected_at?: Time | null;
   courier_id?: string | null;
   delivery_id?: string | null;
   delivery_state?: DeliveryState | null;
@@ -2042,6 +2157,7 @@ export type Order = {
   first_receipt?: Receipt | null;
   fulfilment: Fulfilment;
   handover_code?: string | null;
+  lacks_courier?: boolean;
   note?: string | null;
   number: string;
   order_id: string;
@@ -2096,6 +2212,7 @@ export type OrderStatus = {
   number: string;
   order_id: string;
   overdue?: boolean;
+  overdue_at?: Time | null;
   payment?: PaymentShown | null;
   payment_state: PaymentState;
   promised: EtaWindow;
@@ -2441,6 +2558,7 @@ export type QuietHours = {
   to: string;
 };
 export type Quote = {
+  courier_shortage?: CourierShortage | null;
   expires_at: Time;
   fulfilment: Fulfilment;
   promised: EtaWindow;
@@ -2589,6 +2707,11 @@ export type RejectApplicationRequest = {
   reason: string;
 };
 export type RejectReason = "closing_early" | "busy" | "out_of_stock" | "too_far" | "cannot_read_note" | "equipment" | "other";
+export type RemakeRequest = {
+  from?: string | null;
+  pay_courier?: boolean | null;
+  reason: string;
+};
 export type Reorder = {
   allergen_warnings?: AllergenWarning[];
   changes: Change[];
@@ -2657,6 +2780,11 @@ export type RestaurantApplications = {
 export type RestaurantCreated = {
   restaurant_id: string;
 };
+export type RestaurantDemand = {
+  name: string;
+  orders: number;
+  restaurant_id: string;
+};
 export type RestaurantSetup = {
   capacity: Capacity;
   invitations: Invitation[];
@@ -2670,8 +2798,10 @@ export type RestaurantStars = {
 };
 export type RestaurantSummary = {
   address: string;
+  courier_shortage?: CourierShortage | null;
   cuisines: string[];
   delivery_fee: Money;
+  delivery_fee_is_lowest?: boolean;
   description?: string | null;
   dish_picture?: Picture | null;
   distance_m?: number | null;
@@ -2872,6 +3002,11 @@ export type SettleClaimRequest = {
   fault: Fault;
   reason: string;
 };
+export type ShiftEndRequest = {
+  until: Time;
+};
+export type ShiftState = "absent" | "silent" | "working" | "coming" | "off";
+export type ShortageCause = "busy" | "nobody" | "too_large" | "too_far";
 export type ShowContactRequest = {
   party: OrderParty;
 };
@@ -2969,6 +3104,7 @@ export type StockResults = {
 };
 export type Stop = {
   door_note?: string | null;
+  from_courier?: boolean;
   kind: StopKind;
   label?: string | null;
   phone?: string | null;
@@ -3012,6 +3148,11 @@ export type TermsPut = {
   dry_run?: DryRun | null;
   version: number;
 };
+export type TermsSection_DispatchTerms = {
+  next?: DispatchTerms;
+  now: DispatchTerms;
+  version: number;
+};
 export type TermsSection_Fees = {
   next?: Fees;
   now: Fees;
@@ -3053,7 +3194,7 @@ export type TimelineStep = {
   occurred_at?: Time | null;
   what: TimelineWhat;
 };
-export type TimelineWhat = "order.pending" | "order.placed" | "order.accepted" | "order.preparing" | "order.ready" | "order.handed_off" | "order.completed" | "order.rejected" | "order.expired" | "order.cancelled" | "order.no_show" | "delivery.waiting" | "delivery.unassigned" | "delivery.offering" | "delivery.assigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.disposed" | "delivery.cancelled" | "delivery.lost" | "order.delayed" | "order.kitchen_due" | "substitution.proposed" | "substitution.answered" | "order.refunded";
+export type TimelineWhat = "order.pending" | "order.placed" | "order.accepted" | "order.preparing" | "order.ready" | "order.handed_off" | "order.completed" | "order.rejected" | "order.expired" | "order.cancelled" | "order.no_show" | "delivery.waiting" | "delivery.unassigned" | "delivery.offering" | "delivery.assigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.disposed" | "delivery.cancelled" | "delivery.lost" | "order.delayed" | "order.kitchen_due" | "substitution.proposed" | "substitution.answered" | "order.refunded" | "delivery.hand_over" | "order.remake";
 export type TipFor = "courier" | "kitchen";
 export type TipRequest = {
   amount: number;
@@ -3094,6 +3235,12 @@ export type UnbanRequest = {
   reason: string;
   restaurant_id?: string | null;
 };
+export type UnfitCourier = {
+  courier_id: string;
+  limits: VehicleLimits;
+  reason: Misfit;
+  vehicle: Vehicle;
+};
 export type UnsentMessage = {
   at: Time;
   channel: NoticeChannel;
@@ -3113,6 +3260,19 @@ export type UsedCoupon = {
   coupon_id: string;
 };
 export type Vehicle = "foot" | "bicycle" | "scooter" | "car";
+export type VehicleChoice = {
+  limits: VehicleLimits;
+  vehicle: Vehicle;
+};
+export type VehicleChoices = {
+  data: VehicleChoice[];
+};
+export type VehicleLimits = {
+  orders: number;
+  portions: number;
+  to_door_m: number;
+  to_restaurant_m: number;
+};
 export type Verdicts = {
   allow: number;
   deny: number;
@@ -3125,12 +3285,16 @@ export type VerifyRequest = {
   name?: string | null;
   purpose: CodePurpose;
 };
+export type WaitingDeliveries = {
+  data: Offer[];
+};
 export type WaitingPlace = {
   label: string;
   point: Point;
   restaurant_id: string;
   until: Time;
 };
+export type WaitsFor = "courier" | "signal";
 export type Webhook = {
   cursor: string;
   delivered: number;
@@ -3456,6 +3620,13 @@ export type Routes = {
     body: TransferRequest;
     answer: undefined;
   };
+  "GET /v1/admin/coming-hours": {
+    path: None;
+    query: { hours?: number };
+    headers: None;
+    body: undefined;
+    answer: ComingHours;
+  };
   "PATCH /v1/admin/company": {
     path: None;
     query: None;
@@ -3512,6 +3683,13 @@ export type Routes = {
     body: undefined;
     answer: Page_Courier;
   };
+  "GET /v1/admin/delivery/{id}/couriers": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: DeliveryCouriers;
+  };
   "POST /v1/admin/delivery/{id}/direct": {
     path: { id: string };
     query: None;
@@ -3519,11 +3697,25 @@ export type Routes = {
     body: DirectRequest;
     answer: Done;
   };
+  "POST /v1/admin/delivery/{id}/hand-over": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: CourierHandOverRequest;
+    answer: Done;
+  };
   "POST /v1/admin/delivery/{id}/offer": {
     path: { id: string };
     query: None;
     headers: None;
     body: OfferRequest;
+    answer: Done;
+  };
+  "POST /v1/admin/delivery/{id}/remake": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: RemakeRequest;
     answer: Done;
   };
   "POST /v1/admin/delivery/{id}/unassign": {
@@ -3539,6 +3731,20 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: CourierReasons;
+  };
+  "GET /v1/admin/dispatch": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: TermsSection_DispatchTerms;
+  };
+  "PUT /v1/admin/dispatch": {
+    path: None;
+    query: { dry_run?: boolean };
+    headers: { "If-Match": string };
+    body: DispatchTerms;
+    answer: TermsPut;
   };
   "GET /v1/admin/fees": {
     path: None;
@@ -4023,6 +4229,13 @@ export type Routes = {
     body: ContactRequest;
     answer: Done;
   };
+  "GET /v1/delivery/{id}/order/{order_id}/loss": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: DeliveryLoss;
+  };
   "POST /v1/delivery/{id}/order/{order_id}/proof": {
     path: { id: string; order_id: string };
     query: { kind: ProofKind; fence?: number };
@@ -4035,6 +4248,13 @@ export type Routes = {
     query: None;
     headers: None;
     body: CourierStatusPatch;
+    answer: Done;
+  };
+  "POST /v1/delivery/{id}/order/{order_id}/take": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
     answer: Done;
   };
   "POST /v1/delivery/{id}/positions": {
@@ -4072,12 +4292,54 @@ export type Routes = {
     body: CourierRulesRequest;
     answer: Done;
   };
+  "PUT /v1/delivery/{id}/shift/end": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: ShiftEndRequest;
+    answer: Done;
+  };
+  "DELETE /v1/delivery/{id}/shift/end": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Done;
+  };
+  "PUT /v1/delivery/{id}/shift/next": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: NextShift;
+    answer: Done;
+  };
+  "DELETE /v1/delivery/{id}/shift/next": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Done;
+  };
   "GET /v1/delivery/{id}/stream": {
     path: { id: string };
     query: { after?: string };
     headers: None;
     body: undefined;
     answer: EventStream;
+  };
+  "GET /v1/delivery/{id}/vehicles": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: VehicleChoices;
+  };
+  "GET /v1/delivery/{id}/waiting": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: WaitingDeliveries;
   };
   "GET /v1/events": {
     path: None;
@@ -4480,7 +4742,7 @@ export type Routes = {
   };
   "GET /v1/order/{order_id}/stream": {
     path: { order_id: string };
-    query: { after?: string };
+    query: { arrival?: boolean; after?: string };
     headers: None;
     body: undefined;
     answer: EventStream;

@@ -146,6 +146,7 @@ const LiveShift = ({
   return (
     <Shift
       isOn={isOnShift()}
+      times={work.value}
       city={{ name, centre }}
       here={here.value}
       today={earned && { earned: earned.total, deliveries: earned.deliveries }}

@@ -17,6 +17,7 @@ import { unread } from "./news.ts";
 import { outbox } from "./outbox.ts";
 import { pages } from "./pages.ts";
 import { Refused } from "./refused.tsx";
+import { EndWarning } from "./shift-times.tsx";
 import { sayAgain, work } from "./work.ts";
 
 /** Shows on every page that changes wait for a login, or that the server has rejected some. */
@@ -77,6 +78,7 @@ export const Screen = ({ children, ...screen }: Screen) => {
       {...screen}
     >
       <Pending />
+      {!offered.value && <EndWarning />}
       {children}
     </Frame>
   );

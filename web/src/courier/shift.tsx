@@ -14,6 +14,8 @@ import { Icon, type IconName } from "../ui/icon.tsx";
 import { MapView, type Pin } from "../ui/map-view.tsx";
 import type { Trouble } from "./riding.ts";
 import "./shift.css";
+import type { Times } from "../start/shift-times.tsx";
+import { ShiftTimes } from "./shift-times.tsx";
 import { Stage } from "./stage.tsx";
 import { navigationTo, Ways } from "./stop-head.tsx";
 
@@ -24,6 +26,8 @@ export type Shift = {
   isOn: boolean;
   city: { name: string; centre: Place };
   here?: Place;
+  /** End of this shift, and the next one. */
+  times?: Times;
   today?: { earned: Amount; deliveries: number };
   vehicle?: Vehicle;
   /** Place at which the courier will probably get an offer sooner. */
@@ -68,6 +72,7 @@ export const Shift = (shift: Shift) => {
         <span class="number">{today && t("deliveries", { count: today.deliveries })}</span>
         <Icon name="next" />
       </a>
+      {shift.times && <ShiftTimes of={shift.times} isOn={isOn} />}
       <Hints {...shift} />
       <div aria-live="polite">
         {waitAt && (

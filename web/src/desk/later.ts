@@ -2,8 +2,9 @@
 
 export { AccountSettings } from "../start/account.tsx";
 export { CityPage } from "./city/page.tsx";
+export { ShiftLines } from "./hours/couriers.tsx";
+export { PlanTabs } from "./hours/page.tsx";
 export { NewRestaurantSheet, RestaurantCards } from "./people/restaurant.tsx";
-export { PlansPage } from "./plans/page.tsx";
 export { Why } from "./plans/why.tsx";
 export { Fraud } from "./queues/fraud.tsx";
 export { Messages } from "./queues/messages.tsx";

@@ -40,6 +40,7 @@ type Place = typeof pages.now.value;
 /** Menu entry to which an address belongs. */
 const wayOf = ({ name }: Place) => {
   if (name === "order") return "orders";
+  if (name === "hours") return "plans";
   if (name === "queue") return "queues";
   if (name === "part") return "city";
   return name === "list" || name === "person" || name === "work" ? "people" : name;
@@ -82,7 +83,8 @@ const Content = ({ place }: { place: Place }) => {
     case "order":
       return <OrderPage id={place.values.id} key={place.values.id} />;
     case "plans":
-      return <Later page="PlansPage" />;
+    case "hours":
+      return <Later page="PlanTabs" open={place.name} />;
     case "queues":
       return <QueuesPage />;
     case "queue":

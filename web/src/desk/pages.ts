@@ -9,6 +9,7 @@ export const pages = router("/desk/", {
   orders: "orders",
   order: "orders/:id",
   plans: "plans",
+  hours: "plans/hours",
   queues: "queues",
   queue: "queues/:part",
   people: "people",

@@ -29,6 +29,7 @@ import {
 } from "./deliveries.ts";
 import { directionsOf, planOf } from "./routes.ts";
 import { type Part, refuse, type Stream } from "./server.ts";
+import { shiftsPart } from "./shifts.ts";
 import { nothingWaits } from "./waiting.ts";
 
 type Told = Parameters<Stream["tell"]>[0]["type"];
@@ -114,6 +115,7 @@ export const courierCity = () => {
   };
 
   const part: Part = {
+    ...shiftsPart(() => courier),
     ...nothingWaits,
     "GET /v1/me": ({ account }) => {
       if (!account) throw refuse(401, "token_missing");
@@ -136,8 +138,8 @@ export const courierCity = () => {
     },
     "GET /v1/delivery/assignments": () => {
       offers = offers.filter(({ expires_at }) => Date.parse(expires_at) > Date.now());
-      const { courier_id, online } = courier;
-      return { courier_id, online, offers, deliveries, wait_at };
+      const { courier_id, online, shift_until, next_shift } = courier;
+      return { courier_id, online, shift_until, next_shift, offers, deliveries, wait_at };
     },
     "GET /v1/delivery/{id}/route": () => {
       const [from, stops] = [positions.at(-1)?.point ?? START, planOf(deliveries)];

@@ -18,6 +18,7 @@ import {
 import { couriersFor } from "./desk/rescue.ts";
 import { moderatedReviews } from "./kitchen/reviews.ts";
 import { type Part, refuse, type Stream } from "./server.ts";
+import { hoursPart } from "./shifts.ts";
 
 const PEOPLE = [
   "Ana Prieto",
@@ -50,6 +51,7 @@ export const deskPart = (): Part => {
   return {
     ...cityTerms((version) => tell("city.terms_changed", { version })),
     ...openingPart(),
+    ...hoursPart(),
     "POST /v1/admin/people/{account_id}/contact": ({ path }) => ({
       data: [{ ...path, name: PEOPLE[0], login: "ana@example.org", verified: true }],
     }),

@@ -10,6 +10,7 @@ import type { Counts, Overview } from "../../core/schema.ts";
 import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { Loaded } from "../../ui/loaded.tsx";
+import { GapLink } from "../hours/gap-link.tsx";
 import { pages } from "../pages.ts";
 import { useNow } from "../parts/clock.ts";
 import { useTold } from "../parts/live.ts";
@@ -83,6 +84,7 @@ const Strip = ({ of }: { of: Counts }) => {
           </a>
         </li>
       ))}
+      <GapLink />
     </ul>
   );
 };

@@ -116,6 +116,9 @@ const CourierPage = ({ id }: { id: string }) => {
                     [t("id"), <code key="id">{id}</code>],
                   ]}
                 />
+                {courier.approved && (
+                  <Later page="ShiftLines" of={courier} isOn={online} onSaved={again} />
+                )}
               </section>
               <Marks id={id} />
             </div>

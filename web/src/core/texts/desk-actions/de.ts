@@ -40,6 +40,7 @@ export const de: Translation<typeof en> = {
   answer_substitution: "Ersatz: beantworten",
   propose_substitution: "Ersatz: senden",
   approve_courier: "Kurier: freigeben",
+  set_courier_shift: "Kurier: Schichtzeiten",
   set_courier_rules: "Kurier: Einstellungen",
   sign_up_courier: "Kurier: anlegen",
   approve_restaurant: "Restaurant: freigeben",

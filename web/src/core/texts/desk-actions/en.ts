@@ -37,6 +37,7 @@ export const en = {
   answer_substitution: "Replacement: answer",
   propose_substitution: "Replacement: send",
   approve_courier: "Courier: approve",
+  set_courier_shift: "Courier: times of shifts",
   set_courier_rules: "Courier: settings",
   sign_up_courier: "Courier: create",
   approve_restaurant: "Restaurant: approve",

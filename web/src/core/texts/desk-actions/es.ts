@@ -40,6 +40,7 @@ export const es: Translation<typeof en> = {
   answer_substitution: "Sustitución: responder",
   propose_substitution: "Sustitución: enviar",
   approve_courier: "Repartidor: aprobar",
+  set_courier_shift: "Repartidor: horario de turnos",
   set_courier_rules: "Repartidor: ajustes",
   sign_up_courier: "Repartidor: crear",
   approve_restaurant: "Restaurante: aprobar",

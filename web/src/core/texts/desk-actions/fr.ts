@@ -40,6 +40,7 @@ export const fr: Translation<typeof en> = {
   answer_substitution: "Remplacement : répondre",
   propose_substitution: "Remplacement : envoyer",
   approve_courier: "Livreur : approuver",
+  set_courier_shift: "Livreur : horaires",
   set_courier_rules: "Livreur : réglages",
   sign_up_courier: "Livreur : créer",
   approve_restaurant: "Restaurant : approuver",

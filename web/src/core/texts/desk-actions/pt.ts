@@ -40,6 +40,7 @@ export const pt: Translation<typeof en> = {
   answer_substitution: "Substituição: responder",
   propose_substitution: "Substituição: enviar",
   approve_courier: "Estafeta: aprovar",
+  set_courier_shift: "Estafeta: horário dos turnos",
   set_courier_rules: "Estafeta: definições",
   sign_up_courier: "Estafeta: criar",
   approve_restaurant: "Restaurante: aprovar",

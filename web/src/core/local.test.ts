@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { localOf, momentOf } from "./parts/local.ts";
+import { localOf, momentOf } from "./local.ts";
 
 test("local date and time are converted correctly in summer and in winter", () => {
   const madrid = "Europe/Madrid";

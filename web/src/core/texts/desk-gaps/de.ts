@@ -1,0 +1,6 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const de: Translation<typeof en> = {
+  gaps: { one: "Stunde mit zu wenigen Kurieren", other: "Stunden mit zu wenigen Kurieren" },
+};

@@ -1,0 +1,3 @@
+export const en = {
+  gaps: { one: "coming hour lacks couriers", other: "coming hours lack couriers" },
+} as const;

@@ -1,0 +1,53 @@
+/** Couriers with their shifts. Operators change the times for them. */
+
+import type { CourierShifts, NextShift } from "../../core/schema.ts";
+import { t } from "../../core/texts/desk-hours/index.ts";
+import { say } from "../../core/texts/desk-words/index.ts";
+import { EndLine, EndSheet, NextLine, NextSheet, type Times } from "../../start/shift-times.tsx";
+import { Badge } from "../../ui/badge.tsx";
+import { pageOf } from "../pages.ts";
+import { closeOver, openOver } from "../parts/over.ts";
+import { ShowContact } from "../people/contact.tsx";
+import { courierName } from "../plans/courier-name.ts";
+import { may } from "../rights.ts";
+
+type Editing = { suggested?: NextShift; onSaved: () => unknown };
+
+export const ShiftLines = ({ isOn, ...dialog }: Editing & { of: Times; isOn: boolean }) => {
+  const open = (Form: typeof NextSheet) =>
+    may("operator") ? () => openOver(<Form {...dialog} onClose={closeOver} />) : undefined;
+  return (
+    <div>
+      {isOn && <EndLine of={dialog.of} onPress={open(EndSheet)} />}
+      <NextLine of={dialog.of} onPress={open(NextSheet)} />
+    </div>
+  );
+};
+
+const KINDS: Record<string, "good" | "bad" | "warm"> = {
+  working: "good",
+  absent: "bad",
+  silent: "warm",
+};
+
+export const CourierCard = ({ of, ...editing }: Editing & { of: CourierShifts }) => {
+  const { courier_id, state } = of;
+  const name = of.name ?? courierName(courier_id);
+  const isLeftOut = state === "absent" || (state === "silent" && !of.shift_until);
+  return (
+    <article class="card" aria-label={name}>
+      <header class="side wrap">
+        <h3>
+          <a href={pageOf(courier_id)}>
+            <bdi>{name}</bdi>
+          </a>
+        </h3>
+        <span class="grow soft">{say("vehicle", of.vehicle)}</span>
+        <Badge kind={KINDS[state]}>{t.find(`is_${state}`) ?? state}</Badge>
+      </header>
+      {isLeftOut && <p class="soft small">{t("not_counted")}</p>}
+      <ShiftLines of={of} isOn={state === "working" || state === "silent"} {...editing} />
+      <ShowContact account={of.account_id} />
+    </article>
+  );
+};

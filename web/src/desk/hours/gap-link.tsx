@@ -1,0 +1,29 @@
+/** Figure of the overview: the number of coming hours in which couriers are missing. */
+
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { call } from "../../core/nodes.ts";
+import { t } from "../../core/texts/desk-gaps/index.ts";
+import { pages } from "../pages.ts";
+import { useNow } from "../parts/clock.ts";
+
+const LOOK_MS = 60_000;
+
+export const GapLink = () => {
+  const gaps = useSignal<number | undefined>();
+  const load = async () => {
+    // The overview itself reports a lost connection.
+    const coming = await call("GET /v1/admin/coming-hours", {}).catch(() => undefined);
+    gaps.value = coming?.hours.filter((it) => it.couriers_there < it.couriers_needed).length;
+  };
+  useEffect(() => void load(), []);
+  useNow(LOOK_MS, load);
+  const count = gaps.value;
+  return count === undefined ? null : (
+    <li>
+      <a href={pages.to("hours")} class={count > 0 ? "bad" : undefined}>
+        <b class="number">{count}</b> {t("gaps", { count })}
+      </a>
+    </li>
+  );
+};
