@@ -104,7 +104,11 @@ impl Terms {
         let (pay, proof) = (facts.money(pay), order.proof_needed());
         let due = view.payment(order.payment_id)?.filter(|it| it.status == PaymentStatus::CashDue);
         let cash = due.map(|_| facts.money(order.receipt.total));
-        Ok(Self { pay, cash, distance_m: order.distance_m, road_m, proof })
+        let (distance_m, road_m) = match delivery.meeting {
+            Some(_) => (meeting::way_left_m(delivery), None),
+            None => (order.distance_m, road_m),
+        };
+        Ok(Self { pay, cash, distance_m, road_m, proof })
     }
 }
 

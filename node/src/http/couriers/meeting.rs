@@ -3,10 +3,15 @@
 use crate::http::request::error::ApiResult;
 use api::deliveries::{RouteStop, StopKind};
 use domain::delivery::Delivery;
-use domain::position::Position;
+use domain::position::{Position, metres_between};
 use node_people::contacts::phone_of;
 use node_people::vault::Vault;
 use storage::CityView;
+
+/// Straight line from the meeting place to the door.
+pub(super) fn way_left_m(delivery: &Delivery) -> u32 {
+    u32::try_from(metres_between(delivery.pickup, delivery.drop)).unwrap_or(u32::MAX)
+}
 
 /// Meeting place without details, for couriers who have not accepted the delivery.
 pub(super) fn offered(place: Position) -> RouteStop {
