@@ -12,6 +12,7 @@ import { metresBetween, type Place } from "../map/projection.ts";
 import { OneOf } from "../ui/choice.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import { MapView, type Pin } from "../ui/map-view.tsx";
+import { VehicleFacts } from "./load.tsx";
 import type { Trouble } from "./riding.ts";
 import "./shift.css";
 import type { Times } from "../start/shift-times.tsx";
@@ -95,6 +96,7 @@ export const Shift = (shift: Shift) => {
           onChange={onVehicle}
         />
       )}
+      {!isOn && vehicle && <VehicleFacts vehicle={vehicle} />}
     </Stage>
   );
 };
