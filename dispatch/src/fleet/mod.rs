@@ -37,6 +37,11 @@ const SLICE: u64 = 500;
 const FORESEE_EVERY_MS: i64 = 60 * SECOND_MS;
 /// Time until the next search for waiting places if there was no courier for the last one.
 const NOBODY_MS: i64 = 5 * SECOND_MS;
+/// Most couriers in a round that count as few.
+const FEW_COURIERS: usize = 5;
+/// Factor for the cost of a broken promise with few couriers. An order that is overtaken then waits
+/// for a whole trip, since nobody else steps in.
+const FEW_PROMISE_FACTOR: i64 = 12;
 
 /// Delivery with the times of its order.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -238,6 +243,11 @@ impl Fleet {
             let pause_ms = if input.couriers.is_empty() { NOBODY_MS } else { FORESEE_EVERY_MS };
             self.foresees_at = now.plus_ms(self.places.timing.scaled_ms(pause_ms));
         }
+        let mut weights = self.places.timing.weights.clone();
+        if self.has_few_couriers() {
+            weights.broken_promise_s *= FEW_PROMISE_FACTOR;
+        }
+        self.planner.set_weights(weights);
         self.planner.sync(&input, &self.places);
         self.planner.insert_open(&self.places);
         while self.planner.improve(&self.places, SLICE) && has_time() {}
@@ -282,6 +292,10 @@ impl Fleet {
             }
             PlannedCourier { courier: &member.work, stops }
         })
+    }
+
+    fn has_few_couriers(&self) -> bool {
+        self.members.values().filter(|member| member.is_present).count() <= FEW_COURIERS
     }
 
     /// Keeps the records of a snapshot, and converts them to the input of the planner.

@@ -9,11 +9,9 @@ use domain::ids::{CourierId, DeliveryId};
 use domain::position::metres_between;
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
 
-/// Time for which ready food waits for its planned courier while another one is free.
+/// Time for which ready food waits for its planned courier while another one is free. It applies
+/// only with few couriers. Among many, somebody far away is always free.
 const PATIENCE_MS: i64 = 2 * MINUTE_MS;
-/// Most couriers with whom planned food is offered after [`PATIENCE_MS`]. Among many, somebody far
-/// away is always free, and the plan knows better.
-const FEW_COURIERS: usize = 5;
 /// Most waiting deliveries that one round looks at. The oldest come first.
 const WAITING: usize = 32;
 /// Number of nearest free couriers whose travel times are compared.
@@ -47,7 +45,7 @@ impl Fleet {
     }
 
     fn waiting_food(&self, now: Timestamp) -> Vec<DeliveryId> {
-        let are_few = self.members.values().filter(|it| it.is_present).count() <= FEW_COURIERS;
+        let are_few = self.has_few_couriers();
         let patience_ms = self.places.timing.scaled_ms(PATIENCE_MS);
         let open = self.jobs.values().filter(|job| job.state() == DeliveryState::Unassigned);
         let waiting = open.filter(|job| match self.planner.courier_of(job.delivery.id) {

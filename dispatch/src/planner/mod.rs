@@ -147,6 +147,11 @@ impl Planner {
         self.preferred = couriers;
     }
 
+    /// Replaces the weights. Call it before [`sync`](Self::sync), which prices all routes anew.
+    pub fn set_weights(&mut self, weights: Weights) {
+        self.field.weights = weights;
+    }
+
     /// Names shifts that will start at unknown places. They get no deliveries, but from the next
     /// snapshot on they make couriers less scarce.
     pub fn expect_shifts(&mut self, shifts: Vec<Shift>) {

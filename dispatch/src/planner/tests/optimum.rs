@@ -40,7 +40,7 @@ fn in_order(field: &Field, route: &Route) -> bool {
 pub(super) fn cheapest_of_all(planner: &Planner, job: u32, travel: &impl Travel) -> Option<i64> {
     let field = &planner.field;
     let suited = (0..planner.couriers.len() as u32)
-        .filter(|who| planner.suits(*who, job) && field.reaches(*who, job, travel));
+        .filter(|who| planner.suits(*who, job, travel) && field.reaches(*who, job, travel));
     let deltas = suited.flat_map(|who| {
         let ways = with_one_more(field, planner.routes[who as usize], job);
         let prices = ways.into_iter().filter(move |route| in_order(field, route));
