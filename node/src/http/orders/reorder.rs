@@ -3,6 +3,7 @@
 use super::basket_input::measured;
 use super::menu_line::MenuLine;
 use super::quotes;
+use crate::http::AppState;
 use crate::http::middleware::frame::Key;
 use crate::http::request::auth::Caller;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -23,8 +24,6 @@ use domain::pricing::{BasketLine, BasketOption, ReceiptLine, ReceiptOption};
 use domain::quote::MakeQuote;
 use domain::{Command, Level, Rejection};
 use node_derived::eta::Eta;
-use node_derived::lists::kitchens::Kitchens;
-use node_live::roads::CityRoads;
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use std::collections::BTreeSet;
@@ -47,7 +46,7 @@ pub(super) async fn reorder(
     State(vault): State<Vault>,
     State(city): State<CityNumber>,
     State(facts): State<Arc<CityFacts>>,
-    (State(kitchens), State(roads)): (State<Arc<Kitchens>>, State<CityRoads>),
+    State(node): State<AppState>,
     caller: Caller,
     log: Log,
     reads: Reads,
@@ -76,7 +75,7 @@ pub(super) async fn reorder(
         if kept.is_empty() {
             return Err(ApiError::new(Code::OutOfStock).with("changes", serde_json::json!(changes)));
         }
-        let wanted = measured(&kitchens, &roads, &reads, again(&order, &kept)).await?;
+        let wanted = measured(&node.kitchens, &node.roads, &reads, again(&order, &kept)).await?;
         let wanted = eta.with_forecast(wanted);
         let command = Command::MakeQuote(Box::new(MakeQuote { quote_id, wanted, request }));
         super::samples::refuse_sample(&facts, &reads, &command).await?;

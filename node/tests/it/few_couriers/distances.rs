@@ -3,6 +3,7 @@
 use super::town::{Place, Town, away, order_to};
 use crate::city::CitySetup;
 use crate::http::HttpResponse;
+use crate::orders::prices::put;
 use crate::people::KITCHEN;
 use domain::position::Position;
 use roads::Extract;
@@ -43,7 +44,7 @@ async fn set(town: &Town, section: &str, name: &str, value: Value) {
     let path = format!("/v1/admin/{section}");
     let mut terms = town.desk().get(&path).await.ok(200)["now"].take();
     terms[name] = value;
-    town.desk().put(&path, terms).await.ok(200);
+    put(&town.desk(), section, terms).await.ok(200);
     town.step(0).await;
 }
 
