@@ -11,6 +11,11 @@ const at = (open?: string) => () =>
 const states: States = {
   title: "Opening",
   alone: true,
-  states: { checklist: at(), company: at("company"), "first restaurant": at("restaurant") },
+  states: {
+    checklist: at(),
+    company: at("company"),
+    availability: at("availability"),
+    "first restaurant": at("restaurant"),
+  },
 };
 export default states;

@@ -137,6 +137,9 @@ const openCity = async () => {
   await openStep(opening("fees_about"));
   await desk.press(opening("keep"));
   await desk.sees(opening("title"));
+  await openStep(opening("availability_about"));
+  await desk.press(opening("save"));
+  await desk.sees(opening("title"));
   await openStep(opening("payments_about"));
   await desk.sees('gateway = "stripe"');
 };
@@ -279,7 +282,7 @@ const rate = async () => {
   await guest.sees("PT500000000", "PT200000000");
   await goToDesk(operating("city"));
   // Payments, messages and the backup are set in the nodes' files.
-  await desk.page.locator(".opening progress[value='8']").waitFor();
+  await desk.page.locator(".opening progress[value='9']").waitFor();
   await desk.sees(opening("still_testing"));
 };
 

@@ -2,6 +2,7 @@
 
 import type { ComponentType } from "preact";
 import type { OpeningStep } from "../../core/schema.ts";
+import { AvailabilityStep } from "./availability.tsx";
 import { CompanyStep, LegalStep, SupportStep } from "./company.tsx";
 import { ConfigurationStep } from "./configuration.tsx";
 import { JoiningStep } from "./joining.tsx";
@@ -15,6 +16,7 @@ export const STEPS: Record<string, ComponentType<StepProps>> = {
   legal: LegalStep,
   taxes: TaxesStep,
   fees: FeesStep,
+  availability: AvailabilityStep,
   payments: ConfigurationStep,
   messages: ConfigurationStep,
   map: ConfigurationStep,

@@ -3,7 +3,9 @@
 import type { Company, OpeningChecklist } from "../../../src/core/schema.ts";
 
 export const STEP_NAMES =
-  "company support legal taxes fees payments messages map backup restaurant courier".split(" ");
+  "company support legal taxes fees availability payments messages map backup restaurant courier".split(
+    " ",
+  );
 
 export const company: Company = {
   version: 1,

@@ -23,6 +23,13 @@ export const de: Translation<typeof en> = {
   taxes_about: "Prüfen Sie die Sätze Ihres Landes für Speisen, Getränke und Gebühren.",
   fees: "Gebühren",
   fees_about: "Prüfen Sie, was Kunden und Restaurants zahlen und Kuriere verdienen.",
+  availability: "Bestellungen ohne Kurier",
+  availability_about:
+    "Entscheiden Sie, ob Lieferungen angenommen werden, wenn kein Kurier verfügbar ist.",
+  refuse: "Ablehnen (empfohlen)",
+  refuse_about: "Kunden wählen Abholung oder eine spätere Zeit.",
+  accept: "Mit Warnung annehmen",
+  accept_about: "Kommt kein Kurier, zahlt Ihre Firma das gekochte Essen.",
   payments: "Zahlungen",
   payments_about: "Testkarten gelten als bezahlt. Es fließt kein Geld.",
   payments_how:

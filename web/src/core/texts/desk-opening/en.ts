@@ -22,6 +22,12 @@ export const en = {
   taxes_about: "Check the rates for food, drinks and fees in your country.",
   fees: "Fees",
   fees_about: "Check what customers and restaurants pay, and what couriers earn.",
+  availability: "Orders without a courier",
+  availability_about: "Decide whether to take deliveries while no courier is available.",
+  refuse: "Refuse them (recommended)",
+  refuse_about: "Customers choose pickup or a later time.",
+  accept: "Accept them with a warning",
+  accept_about: "If no courier comes, your company pays for the cooked food.",
   payments: "Payments",
   payments_about: "Test cards are taken as paid. No money moves.",
   payments_how:

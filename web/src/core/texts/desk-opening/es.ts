@@ -23,6 +23,12 @@ export const es: Translation<typeof en> = {
   taxes_about: "Revise los tipos de su país para comida, bebidas y gastos.",
   fees: "Gastos",
   fees_about: "Revise qué pagan clientes y restaurantes, y qué ganan los repartidores.",
+  availability: "Pedidos sin repartidor",
+  availability_about: "Decida si acepta entregas cuando no hay repartidores disponibles.",
+  refuse: "Rechazarlos (recomendado)",
+  refuse_about: "Los clientes eligen recogida u otra hora.",
+  accept: "Aceptarlos con un aviso",
+  accept_about: "Si no llega ningún repartidor, su empresa paga la comida preparada.",
   payments: "Pagos",
   payments_about: "Se aceptan tarjetas de prueba. No se mueve dinero.",
   payments_how:

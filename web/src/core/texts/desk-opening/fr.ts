@@ -23,6 +23,13 @@ export const fr: Translation<typeof en> = {
   taxes_about: "Vérifiez les taux de votre pays pour les plats, boissons et frais.",
   fees: "Frais",
   fees_about: "Vérifiez ce que paient clients et restaurants, et ce que gagnent les livreurs.",
+  availability: "Commandes sans livreur",
+  availability_about:
+    "Décidez si vous acceptez des livraisons quand aucun livreur n’est disponible.",
+  refuse: "Les refuser (recommandé)",
+  refuse_about: "Les clients choisissent le retrait ou une autre heure.",
+  accept: "Les accepter avec un avertissement",
+  accept_about: "Si aucun livreur ne vient, votre entreprise paie le repas préparé.",
   payments: "Paiements",
   payments_about: "Les cartes de test sont acceptées. Aucun argent ne circule.",
   payments_how:

@@ -23,6 +23,12 @@ export const pt: Translation<typeof en> = {
   taxes_about: "Verifique o IVA do seu país para comida, bebidas e serviços.",
   fees: "Taxas",
   fees_about: "Verifique o que pagam clientes e restaurantes e o que ganham os estafetas.",
+  availability: "Encomendas sem estafeta",
+  availability_about: "Decida se aceita entregas quando não há estafetas disponíveis.",
+  refuse: "Recusar (recomendado)",
+  refuse_about: "Os clientes escolhem a recolha ou outra hora.",
+  accept: "Aceitar com um aviso",
+  accept_about: "Se não vier nenhum estafeta, a sua empresa paga a comida preparada.",
   payments: "Pagamentos",
   payments_about: "Os cartões de teste são aceites. Não há dinheiro real.",
   payments_how:
