@@ -2,6 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
+import { usePolling } from "../../core/polling.ts";
 import { explain } from "../../core/problems.ts";
 import type { Order } from "../../core/schema.ts";
 import { Loaded } from "../../ui/loaded.tsx";
@@ -30,6 +31,11 @@ export const Board = () => {
 
 const Open = ({ orders: known }: { orders: Order[] }) => {
   const opened = useSignal<{ what: Opening | "replace"; id: string } | undefined>();
+  // Kitchens get no events about shifts, or about the other work of couriers.
+  usePolling(
+    known.some((one) => one.fulfilment === "delivery" && one.state !== "handed_off"),
+    orders.refresh,
+  );
   const minute = minuteNow();
   const places = useMemo(() => placesOf(known, minute), [known, minute]);
   const open = (what: Opening | "replace", order: Order) => {

@@ -53,7 +53,15 @@ export const orders = followed<Order[]>(() => `orders/${here().id}`, readAll);
 const take = (order: Order) => {
   answered.set(order.order_id, order);
   const content = orders.content();
-  content.set((content.value ?? []).map((one) => (one.order_id === order.order_id ? order : one)));
+  // Only lists tell of the courier.
+  const changed = ({ lacks_courier, courier_expected_at }: Order) => ({
+    ...order,
+    lacks_courier,
+    courier_expected_at,
+  });
+  content.set(
+    (content.value ?? []).map((one) => (one.order_id === order.order_id ? changed(one) : one)),
+  );
 };
 
 /** Error message if a change failed. `undefined` if it succeeded. */

@@ -7,6 +7,7 @@ import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { second } from "../shift/clock.ts";
+import { CourierNote } from "./courier-note.tsx";
 import { ageToCheck, isAllergy, minutesTo, numberOf } from "./view.ts";
 import "./ticket.css";
 
@@ -63,6 +64,7 @@ export const Ticket = ({ order, way, end, look, place, onTouch, onOpen, children
           <Dishes lines={order.receipt.lines} />
           {note && !isUrgent && <Note text={note} />}
           {age > 0 && <Note urgent={false} text={t("check_age", { age })} />}
+          <CourierNote order={order} />
         </div>
         {children && <footer>{children}</footer>}
       </div>
