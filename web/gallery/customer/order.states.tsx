@@ -88,6 +88,18 @@ const states: States = {
         status={{ courier, arrival, courier_phone: "+34644555666" }}
       />
     ),
+    "looking for a courier": () => (
+      <Follow
+        order={orderOf({ state: "ready", delivery_state: "unassigned" })}
+        status={{ arrival: { ...arrival, waits_for: "courier" }, overdue_at: late }}
+      />
+    ),
+    "silent and overdue": () => (
+      <Follow
+        order={orderOf({ state: "handed_off", delivery_state: "picked_up" })}
+        status={{ courier, arrival: { ...arrival, waits_for: "signal" }, overdue: true }}
+      />
+    ),
     proposal: () => <Follow order={orderOf({ substitution: proposal })} />,
     "ready to pick up": () => (
       <Follow

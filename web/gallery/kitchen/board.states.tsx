@@ -12,6 +12,14 @@ const states: States = {
   states: {
     cancelled: () => board({ orders: fridayOrders().slice(2), cancelled: cancelledOrders() }),
     "many orders": () => board({ orders: fridayOrders() }),
+    "few couriers": () =>
+      board({
+        orders: fridayOrders()
+          .filter((order) => order.fulfilment === "delivery")
+          .map((order, at) =>
+            at % 2 ? { ...order, courier_expected_at: soon() } : { ...order, lacks_courier: true },
+          ),
+      }),
     empty: () => board({ orders: [] }),
     "unusual orders": () => board({ orders: oddOrders() }),
     busy: () => board({ orders: fridayOrders(), house: { busy_minutes: 10, busy_until: soon() } }),

@@ -4,7 +4,7 @@
  */
 
 import type { Refusal } from "../core/call-error.ts";
-import type { BasketLine } from "../core/schema.ts";
+import type { BasketLine, ShortageCause } from "../core/schema.ts";
 
 /**
  * Reason why a line of the basket cannot be ordered. `wrong` means that the menu no longer offers
@@ -15,6 +15,8 @@ export type LineTrouble = "sold_out" | "option_sold_out" | "wrong";
 export type Answer =
   /** The time must be changed. `slots` are free times, or `from` is the first possible time. */
   | { about: "time"; slots: string[]; from?: string }
+  /** No courier can bring the order. `slots` are times at which one can. */
+  | { about: "courier"; why: ShortageCause; slots: string[] }
   /** Delivery must be replaced by pickup, or pickup by delivery. */
   | { about: "fulfilment" }
   /**
@@ -86,6 +88,11 @@ const BY_CODE: Record<string, (problem: Refusal, basket: BasketLine[]) => Answer
   restaurant_closed: ({ next_open: from }) => ({ about: "time", slots: [], from: text(from) }),
   restaurant_paused: ({ until }) => ({ about: "time", slots: [], from: text(until) }),
   slot_full: ({ slots }) => ({ about: "time", slots: texts(slots) }),
+  no_courier: ({ why, slots }) => ({
+    about: "courier",
+    why: why as ShortageCause,
+    slots: texts(slots),
+  }),
   fulfilment_off: () => ({ about: "fulfilment" }),
   out_of_stock: ({ dishes, options }, basket) => ({
     about: "lines",

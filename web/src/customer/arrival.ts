@@ -22,3 +22,7 @@ export const minutesLeft = (arrival: OrderStatus["arrival"], now: number): numbe
   const left = Math.ceil((Date.parse(arrival?.likely ?? "") - now) / 60_000);
   return left > 0 && left <= SOON_MIN ? left : undefined;
 };
+
+/** Returns whether no courier can bring a delivery, so that no time can be named. */
+export const lacksCourier = (of: Pick<RestaurantSummary, "courier_shortage">): boolean =>
+  (of.courier_shortage?.why ?? "busy") !== "busy";

@@ -23,3 +23,4 @@ export { OrderPage } from "./order/order.tsx";
 export { RatePage } from "./order/rate.tsx";
 export { PayPage } from "./pay/pay.tsx";
 export { HomeShelf } from "./recommended/recommended.tsx";
+export { ListShortage } from "./shortage.tsx";

@@ -145,7 +145,8 @@ export const backToOrders = (page: Page) =>
 export const chooseAgain = async (page: Page) => {
   await backToOrders(page);
   await page.getByRole("link", { name: "Search", exact: true }).click();
-  const restaurants = page.getByRole("region", { name: /delivers? to you now/ });
+  // The second heading is that of a city without a courier.
+  const restaurants = page.getByRole("region", { name: /delivers? to you now|Open now/ });
   await restaurants.getByRole("link", { name: RESTAURANT }).click();
   await press(page, `Add ${DISH}`);
   await chooseEgg(page);

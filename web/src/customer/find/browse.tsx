@@ -2,10 +2,12 @@
 
 import { useSignal } from "@preact/signals";
 import { answer, call } from "../../core/nodes.ts";
-import type { Page_RestaurantSummary, Point } from "../../core/schema.ts";
+import type { Page_RestaurantSummary, Point, RestaurantSummary } from "../../core/schema.ts";
+import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { Shown } from "../../start/shown.tsx";
 import { Button } from "../../ui/button.tsx";
+import { lacksCourier } from "../arrival.ts";
 import { FromLater } from "../from-later.tsx";
 import { wish } from "../wish.ts";
 import { chosen, LIKED, queryAt } from "./chosen.ts";
@@ -27,18 +29,31 @@ const questionOf = ({ point, samples }: Browse, cursor?: string) => ({
   cursor,
 });
 
+const listOf = (props: Browse) => {
+  const query = questionOf(props);
+  const read = () => answer("GET /v1/restaurants", { query });
+  return { name: `restaurants/${JSON.stringify(query)}`, read };
+};
+
 export const Browse = (props: Browse) => {
   if (chosen.value.cuisine === LIKED) {
     return <FromLater>{({ Liked }) => <Liked point={props.point} />}</FromLater>;
   }
-  const query = questionOf(props);
-  const name = `restaurants/${JSON.stringify(query)}`;
-  const read = () => answer("GET /v1/restaurants", { query });
+  const list = listOf(props);
+  // The inner key drops further pages, which are outdated once a courier has come.
   return (
-    <Shown<Page_RestaurantSummary> key={name} name={name} read={read}>
-      {(page) => <Restaurants first={page} {...props} />}
+    <Shown<Page_RestaurantSummary> key={list.name} {...list}>
+      {(page) => <Restaurants key={`${page.data.some(lacksCourier)}`} first={page} {...props} />}
     </Shown>
   );
+};
+
+/** Notice about the couriers of the list, for the top of the page. */
+export const BrowseShortage = (props: Browse) => {
+  const list = listOf(props);
+  const all = contentOf<Page_RestaurantSummary>(list.name).value?.data;
+  if (!all?.some((one) => one.courier_shortage)) return null;
+  return <FromLater>{({ ListShortage }) => <ListShortage of={all} {...list} />}</FromLater>;
 };
 
 const Restaurants = ({ first, point, samples }: Browse & { first: Page_RestaurantSummary }) => {
@@ -66,17 +81,17 @@ const Restaurants = ({ first, point, samples }: Browse & { first: Page_Restauran
       {open.length === 0 && (
         <FromLater>{({ NobodyOpen }) => <NobodyOpen point={point} closed={shut} />}</FromLater>
       )}
-      <RestaurantList title={headingOf(open.length, shut.length > 0 || !next)} of={open} />
+      <RestaurantList title={headingOf(open, shut.length > 0 || !next)} of={open} />
       <RestaurantList title={t("closed_now")} of={shut} />
       {next || (blocksSamples() && <Browse point={point} samples />)}
     </>
   );
 };
 
-const headingOf = (count: number, isAll: boolean): string => {
+const headingOf = (open: RestaurantSummary[], isAll: boolean): string => {
   const { door, fulfilment, at } = wish();
   if (at) return t("bring_then");
-  if (!door) return t("open_now");
+  if (!door || open.some(lacksCourier)) return t("open_now");
   if (fulfilment === "pickup") return t("for_pickup");
-  return isAll ? t("bring_now", { count }) : t("bring_now_many");
+  return isAll ? t("bring_now", { count: open.length }) : t("bring_now_many");
 };

@@ -18,7 +18,7 @@ import { lastOrder, loadOrders, openOrders, orderAgain, stateOf, summaryOf } fro
 import { pages } from "../pages.ts";
 import { ForYou } from "../recommended/for-you.tsx";
 import { wish, wishFor } from "../wish.ts";
-import { Browse } from "./browse.tsx";
+import { Browse, BrowseShortage } from "./browse.tsx";
 import { isFiltered } from "./chosen.ts";
 import { Doors } from "./doors.tsx";
 import { Filters } from "./filters.tsx";
@@ -76,6 +76,7 @@ export const Find = () => {
         <Filters point={point} words={words} />
       </div>
       {!words && <UnderWay />}
+      {!words && <BrowseShortage point={point} />}
       {!(words || isFiltered()) && <ForYou point={point} />}
       {words ? (
         <FromLater>{({ Found }) => <Found words={words} point={point} />}</FromLater>

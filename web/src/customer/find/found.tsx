@@ -14,10 +14,12 @@ import { Shown } from "../../start/shown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
 import { toast } from "../../ui/toast.tsx";
+import { lacksCourier } from "../arrival.ts";
 import { avoid, avoided } from "../avoid.ts";
 import { DishPicture } from "../dish-picture.tsx";
 import { allergenWords } from "../menu/allergens.ts";
 import { pages } from "../pages.ts";
+import { ListShortage } from "../shortage.tsx";
 import { wish, wishFor } from "../wish.ts";
 import { countChosen, isFiltered, queryAt } from "./chosen.ts";
 import { NoMatch } from "./no-match.tsx";
@@ -32,9 +34,24 @@ export const Found = ({ words, point }: { words: string; point: Point }) => {
   const query = { q: words, ...queryAt(point), limit: LIMIT };
   const name = `search/${JSON.stringify(query)}`;
   const next = (cursor: string) => call("GET /v1/search", { query: { ...query, cursor } });
+  const read = () => answer("GET /v1/search", { query });
   return (
-    <Shown<SearchAnswer> key={name} name={name} read={() => answer("GET /v1/search", { query })}>
-      {(found) => <Results words={words} point={point} found={found} next={next} />}
+    <Shown<SearchAnswer> key={name} name={name} read={read}>
+      {(found) => {
+        const all = [...found.restaurants, ...found.dishes.map((dish) => dish.restaurant)];
+        return (
+          <>
+            <ListShortage of={all} name={name} read={read} />
+            <Results
+              key={`${all.some(lacksCourier)}`}
+              words={words}
+              point={point}
+              found={found}
+              next={next}
+            />
+          </>
+        );
+      }}
     </Shown>
   );
 };

@@ -6,7 +6,7 @@ import type { Restaurant, RestaurantSummary } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Rating } from "../../ui/stars.tsx";
-import { minutesRange } from "../arrival.ts";
+import { lacksCourier, minutesRange } from "../arrival.ts";
 import { Cover } from "../cover.tsx";
 import { pages } from "../pages.ts";
 import { wish } from "../wish.ts";
@@ -30,6 +30,9 @@ export const Trip = ({ of }: { of: Listed }) => {
   if (!door) return null;
   const isPickup = fulfilment === "pickup";
   if (!isPickup && of.delivers_there === false) return <Badge kind="warm">{t("too_far")}</Badge>;
+  // Only lists are asked for the chosen time. A single restaurant describes the present.
+  const isCurrent = !(at && "delivers_there" in of);
+  const isUnserved = !isPickup && isCurrent && lacksCourier(of);
   const fee =
     of.delivery_fee.amount === 0 && !of.delivery_fee_is_lowest ? (
       <Badge kind="good">{t("free_delivery")}</Badge>
@@ -42,7 +45,10 @@ export const Trip = ({ of }: { of: Listed }) => {
     );
   return (
     <>
-      {of.minutes && of.open && !at ? <b class="number">{minutesRange(of)}</b> : null}
+      {isUnserved && <Badge kind="warm">{t("no_courier")}</Badge>}
+      {of.minutes && of.open && !at && !isUnserved ? (
+        <b class="number">{minutesRange(of)}</b>
+      ) : null}
       {isPickup
         ? of.distance_m != null && <span class="soft">{distance(of.distance_m)}</span>
         : fee}

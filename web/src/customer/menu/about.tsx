@@ -3,6 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { cuisineNames } from "../../core/cuisines.ts";
 import { day, money, time } from "../../core/format.ts";
+import { usePolling } from "../../core/polling.ts";
 import type { OpenState, Restaurant } from "../../core/schema.ts";
 import { t as first } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-menu/index.ts";
@@ -15,6 +16,8 @@ import { Cover } from "../cover.tsx";
 import { opening, Trip } from "../find/restaurant-row.tsx";
 import { isOrderable } from "../find/sample.ts";
 import { Where } from "../find/where.tsx";
+import { readRestaurant, restaurantOf } from "../restaurant.ts";
+import { ShortageNotice } from "../shortage.tsx";
 import { wish, wishFor } from "../wish.ts";
 import { AboutSheet } from "./about-sheet.tsx";
 import { Avoid } from "./avoid.tsx";
@@ -29,6 +32,9 @@ export const About = ({ restaurant: of }: { restaurant: Restaurant }) => {
   const { fulfilment, at } = wish();
   const state = of[fulfilment];
   const takesOrders = isOrderable(of);
+  const { restaurant_id: id, courier_shortage } = of;
+  const shortage = takesOrders && fulfilment === "delivery" && !at && courier_shortage;
+  usePolling(Boolean(shortage), () => restaurantOf(id).load(readRestaurant(id)));
   return (
     <section class="about stack" aria-label={t("about")}>
       <Cover of={of} size="wide" />
@@ -64,6 +70,7 @@ export const About = ({ restaurant: of }: { restaurant: Restaurant }) => {
         </div>
       )}
       {takesOrders && !at && !state.open && <Closed of={of} state={state} />}
+      {shortage && <ShortageNotice id={id} shortage={shortage} hasPickup={of.pickup.open} />}
       {takesOrders && <Offers of={of} />}
       {sheet.value === "about" && <AboutSheet of={of} onClose={show()} />}
       {sheet.value === "where" && <Where done={t("show_menu")} onClose={show()} />}

@@ -5,6 +5,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { now } from "../../core/clock.ts";
 import { ago, day, minutes, span } from "../../core/format.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
+import { t as courierText } from "../../core/texts/availability/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { announce } from "../../ui/toast.tsx";
 import { minutesLeft } from "../arrival.ts";
@@ -36,6 +37,7 @@ const Ago = ({ since }: { since: number }) => {
 
 /** Describes the current situation, with the courier's name if it is known. */
 const sentenceOf = (happening: Happening, status?: OrderStatus): string => {
+  if (happening === "ready" && status?.arrival?.waits_for) return courierText("ready");
   const name = status?.courier?.first_name;
   if (
     name &&
@@ -57,7 +59,8 @@ export const Now = ({ order, status, seen }: Now) => {
     isFirst.current = false;
   }, [sentence]);
   const window = status?.arrival ?? status?.eta ?? order.promised;
-  const left = happening === "at_door" ? undefined : minutesLeft(status?.arrival, now());
+  const isGuess = Boolean(status?.arrival?.waits_for);
+  const left = happening === "at_door" || isGuess ? undefined : minutesLeft(status?.arrival, now());
   const isLater = day(window.from) !== day(Date.now());
   return (
     <section class="now stack" aria-label={t("state")}>
@@ -69,6 +72,7 @@ export const Now = ({ order, status, seen }: Now) => {
         <p class="window number">
           {isLater && <span class="day">{day(window.from)} </span>}
           {happening === "at_door" ? t("step_door") : span(window.from, window.to)}
+          {isGuess && <span class="left soft"> {courierText("uncertain")}</span>}
           {left && <span class="left soft"> {t("in_about", { minutes: minutes(left) })}</span>}
         </p>
       )}

@@ -13,6 +13,7 @@ import { happeningOf, hasFailed, isCancellable, isCarried, isOver } from "../ord
 import { pages } from "../pages.ts";
 import { Cancel } from "./cancel.tsx";
 import { PickupPlace } from "./contact.tsx";
+import { Delay } from "./delay.tsx";
 import { Ended } from "./ended.tsx";
 import { type LiveOrder, type Seen, useLiveOrder } from "./live.ts";
 import { Now } from "./now.tsx";
@@ -57,6 +58,9 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
   const close = () => {
     sheet.value = undefined;
   };
+  const cancel = () => {
+    sheet.value = "cancel";
+  };
   const happening = happeningOf(order);
   const seen: Seen | undefined = isCarried(order) ? live.seen.value : undefined;
   const isPaying = happening === "confirm" || happening === "declined" || happening === "paying";
@@ -65,6 +69,7 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
       <OrderMap order={order} courier={status?.courier?.first_name} seen={seen} />
       <div class="panel stack">
         <Now order={order} status={status} seen={seen} />
+        {status && !isPaying && <Delay status={status} onCancel={cancel} />}
         {isPaying && (
           <PayAgain
             key={status?.payment?.payment_id}
@@ -104,12 +109,7 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
             {t("receipt")}
           </Button>
           {(isCancellable(order) || status?.overdue) && (
-            <Button
-              kind="quiet"
-              onPress={() => {
-                sheet.value = "cancel";
-              }}
-            >
+            <Button kind="quiet" onPress={cancel}>
               {t("cancel_order")}
             </Button>
           )}

@@ -7,7 +7,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { withRefusals } from "../../core/options.ts";
 import { explain, explainProblem } from "../../core/problems.ts";
-import type { Menu, Quote, QuoteRequest, Restaurant } from "../../core/schema.ts";
+import type { CourierShortage, Menu, Quote, QuoteRequest, Restaurant } from "../../core/schema.ts";
 import { account, needLogin } from "../../core/session.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
@@ -30,9 +30,11 @@ import {
   restaurantName,
   restaurantOf,
 } from "../restaurant.ts";
+import { ShortageNotice } from "../shortage.tsx";
 import { addressOf, type Door, whenOf, wish } from "../wish.ts";
 import { conflictsOf } from "./conflicts.ts";
 import { ContactPart, missingContact } from "./contact.tsx";
+import { useShortage } from "./couriers.ts";
 import { DoorPart, InPerson } from "./door.tsx";
 import { entryOf } from "./entries.ts";
 import { CouponPart, TipChoice } from "./extras.tsx";
@@ -86,6 +88,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   const answer = problem && answerTo(problem, linesOf(id));
   const words = problem && explainProblem(problem).text;
   const quote = pricing.quote.value;
+  const shortage = useShortage(id, pricing, answer);
   const isMissingDoor = fulfilment === "delivery" && !hasDoor(door);
   // Warnings and refused extras come from the menu, so it must be as new as the server's answer.
   const isMenuOld = (quote?.receipt.menu_version ?? 0) > menu.version || answer?.about === "lines";
@@ -116,6 +119,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   return (
     <div class="pay column">
       <div class="stack">
+        <Shortage id={id} shortage={shortage} answer={answer} />
         <Lines {...part} priced={quote?.receipt.lines} contents={contents} />
         <Recommended menu={menu} forBasket />
         <DoorPart {...part} conflict={conflicts.age} asked={asked} />
@@ -146,6 +150,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
         problem={about("nothing")}
         lost={pricing.lost.value ? explain(pricing.lost.value).text : undefined}
         isMissingDoor={isMissingDoor}
+        shortage={shortage}
         hasConflict={conflicts.hasAny}
         onOrder={goOn}
       />
@@ -161,6 +166,16 @@ const takeTypedCoupon = (id: string): boolean => {
   applyCoupon(id, typedCoupon);
   toast({ text: checkoutText("coupon_first") });
   return true;
+};
+
+type Shortage = { id: string; shortage?: CourierShortage; answer?: Answer };
+
+const Shortage = ({ id, shortage, answer }: Shortage) => {
+  if (!shortage) return null;
+  const pickup = restaurantOf(id).value?.pickup;
+  const hasPickup = wish().at ? pickup?.reason !== "off" : pickup?.open === true;
+  const slots = answer?.about === "courier" ? answer.slots : undefined;
+  return <ShortageNotice id={id} shortage={shortage} hasPickup={hasPickup} slots={slots} />;
 };
 
 const TipPart = ({ id, quote, problem }: { id: string; quote?: Quote; problem?: string }) => {

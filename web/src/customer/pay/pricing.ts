@@ -71,7 +71,7 @@ export const usePricing = (wanted: QuoteRequest | undefined): Pricing => {
       else if (isOther) was.value = before;
       quote.value = next;
       priced.value = text;
-      if (isNew) refused.value = undefined;
+      if (isNew || refused.value?.code === "no_courier") refused.value = undefined;
     } catch (error) {
       if (!isLast()) return;
       quote.value = undefined;

@@ -1,8 +1,10 @@
 /** Fees, total price, and the button for ordering. They are always visible. */
 
 import type { Contents } from "../../core/contents.ts";
-import { inCurrency, money } from "../../core/format.ts";
+import { inCurrency, money, span } from "../../core/format.ts";
+import type { CourierShortage, Quote } from "../../core/schema.ts";
 import { account } from "../../core/session.ts";
+import { t as courierText } from "../../core/texts/availability/index.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { LegalConsent } from "../../start/company.tsx";
@@ -14,6 +16,7 @@ import { RiskWarning } from "../menu/contents-note.tsx";
 import { shownLines, sumOf } from "../menus.ts";
 import { feesOf } from "../receipt.ts";
 import { menuOf, restaurantOf } from "../restaurant.ts";
+import { shortageWords } from "../shortage.tsx";
 import { wantedAt, wish } from "../wish.ts";
 import type { Pricing } from "./pricing.ts";
 
@@ -29,6 +32,7 @@ type Summary = {
   isMissingDoor: boolean;
   /** True while a section of the page asks for another choice. */
   hasConflict?: boolean;
+  shortage?: CourierShortage;
   onOrder: () => Promise<unknown>;
 };
 
@@ -49,9 +53,11 @@ const firstLines = (id: string) => {
 
 /** Scrolls to the section with the error, which has buttons to correct it. */
 const showWhy = () => {
-  const part = document.querySelector<HTMLElement>(".part.asks");
+  const part = document.querySelector(".part.asks") ?? document.querySelector(".shortage");
   part?.scrollIntoView({ block: "center", behavior: "smooth" });
-  part?.querySelector<HTMLElement>(".answer button, .answer a")?.focus({ preventScroll: true });
+  part
+    ?.querySelector<HTMLElement>(".answer button, .answer a, .shortage button")
+    ?.focus({ preventScroll: true });
 };
 
 type State = { isMissingDoor: boolean; isRefused: boolean; isLost: boolean; hasTotal: boolean };
@@ -63,6 +69,23 @@ const nextOf = ({ isMissingDoor, isRefused, isLost, hasTotal }: State) => {
   if (isRefused) return "look_above";
   if (hasTotal) return "order_for";
   return isLost ? "price_again" : "pricing";
+};
+
+const labelOf = (next: ReturnType<typeof nextOf>, total = "", shortage?: CourierShortage) => {
+  if (next === "order_for") return checkoutText(next, { total });
+  return next === "look_above" && shortage?.refused ? courierText("other_ways") : t(next);
+};
+
+/** Repeats a shortage beside the button, where nobody can miss it. */
+const Wait = ({ shortage, quote }: { shortage: CourierShortage; quote?: Quote }) => {
+  const promised = shortage.why === "busy" && quote?.promised;
+  return (
+    <p class="changed strong small">
+      {promised
+        ? courierText("arrives", { window: span(promised.from, promised.to) })
+        : shortageWords(shortage)}
+    </p>
+  );
 };
 
 export const Summary = (props: Summary) => {
@@ -88,6 +111,7 @@ export const Summary = (props: Summary) => {
       <LegalConsent />
       <div class="act stack">
         <RiskWarning of={props.contents} />
+        {props.shortage && <Wait shortage={props.shortage} quote={quote} />}
         {was && quote && (
           <p class="changed strong" role="status">
             <Icon name="alert" />
@@ -107,7 +131,7 @@ export const Summary = (props: Summary) => {
           disabled={isWaiting}
           onPress={next === "look_above" ? showWhy : onOrder}
         >
-          {next === "order_for" ? checkoutText(next, { total: total ?? "" }) : t(next)}
+          {labelOf(next, total, props.shortage)}
         </Button>
       </div>
     </aside>

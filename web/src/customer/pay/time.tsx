@@ -5,37 +5,22 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { day, span, time } from "../../core/format.ts";
-import { answer as ask } from "../../core/nodes.ts";
-import type { Quote, Slots } from "../../core/schema.ts";
-import { contentOf } from "../../core/store.ts";
+import type { Quote } from "../../core/schema.ts";
 import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
 import type { Answer } from "../answers.ts";
+import { lacksCourier } from "../arrival.ts";
 import { Times } from "../find/times.tsx";
 import { restaurantOf } from "../restaurant.ts";
+import { useSlots } from "../slots.ts";
 import { missedTime, wish, wishFor } from "../wish.ts";
 import { Part } from "./part.tsx";
 
 const OFFERED = 3;
 
 const isSameTime = (a: string, b = "") => Date.parse(a) === Date.parse(b);
-
-/** Free time slots of a restaurant for the current address. */
-const useSlots = (id: string, isWanted: boolean): string[] | undefined => {
-  const { door, fulfilment } = wish();
-  const place = fulfilment === "pickup" ? {} : (door?.point ?? {});
-  const query = { fulfilment, ...place };
-  const name = `slots/${id}/${JSON.stringify(query)}`;
-  const slots = contentOf<Slots>(name);
-  useEffect(() => {
-    if (isWanted) {
-      void slots.load(() => ask("GET /v1/restaurants/{id}/slots", { path: { id }, query }));
-    }
-  }, [name, isWanted]);
-  return slots.value?.days.flatMap((one) => one.slots.map(({ from }) => from));
-};
 
 type TimePart = {
   id: string;
@@ -57,7 +42,8 @@ export const TimePart = ({ id, quote, answer, problem }: TimePart) => {
   const offered = offeredTimes(answer, slots);
   const first = slots?.[0];
   useEffect(() => {
-    if (isChoosing.value && !at && first) wishFor({ at: first });
+    // The customer may have chosen a time since this effect was scheduled.
+    if (isChoosing.value && !(at ?? wish().at) && first) wishFor({ at: first });
   }, [isChoosing.value, at, first]);
   const choose = (from: string | undefined) => {
     wishFor({ at: from });
@@ -81,7 +67,7 @@ export const TimePart = ({ id, quote, answer, problem }: TimePart) => {
         </>
       }
     >
-      {quote && !gone && (
+      {quote && !gone && !lacksCourier(quote) && (
         <p class="promised number">
           {at && <span class="soft">{day(quote.promised.from)} </span>}
           {span(quote.promised.from, quote.promised.to)}

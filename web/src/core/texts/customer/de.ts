@@ -61,6 +61,7 @@ export const de: Translation<typeof en> = {
   offer_from: "ab {amount}",
   offer_first: "erste Bestellung",
   open_now: "Jetzt geöffnet",
+  no_courier: "Kein Kurier verfügbar",
   too_far: "Liefert nicht an Ihre Adresse",
   sample: "Beispielkarte",
   sample_hours: "Zeiten unbestätigt",

@@ -61,6 +61,7 @@ export const en = {
   offer_from: "from {amount}",
   offer_first: "first order",
   open_now: "Open now",
+  no_courier: "No courier available",
   too_far: "Does not deliver to your address",
   sample: "Sample menu",
   sample_hours: "Hours unconfirmed",

@@ -60,6 +60,7 @@ export const es: Translation<typeof en> = {
   offer_from: "desde {amount}",
   offer_first: "primer pedido",
   open_now: "Abiertos ahora",
+  no_courier: "Sin repartidores",
   too_far: "No entrega en su dirección",
   sample: "Carta de ejemplo",
   sample_hours: "Horario sin confirmar",

@@ -59,6 +59,7 @@ export const fr: Translation<typeof en> = {
   offer_from: "dès {amount}",
   offer_first: "première commande",
   open_now: "Ouverts maintenant",
+  no_courier: "Aucun livreur disponible",
   too_far: "Ne livre pas à votre adresse",
   sample: "Carte fictive",
   sample_hours: "Horaires à confirmer",

@@ -59,6 +59,7 @@ export const pt: Translation<typeof en> = {
   offer_from: "a partir de {amount}",
   offer_first: "primeira encomenda",
   open_now: "Abertos agora",
+  no_courier: "Sem estafetas",
   too_far: "Não entrega na sua morada",
   sample: "Ementa de exemplo",
   sample_hours: "Horário por confirmar",

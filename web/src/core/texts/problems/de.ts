@@ -31,6 +31,7 @@ export const de: Translation<typeof en> = {
   restaurant_paused_until: "Das Restaurant nimmt bis {time} keine Bestellungen an.",
   fulfilment_off:
     "Das bietet das Restaurant gerade nicht an. Wählen Sie stattdessen Lieferung oder Abholung.",
+  no_courier: "Kein Kurier ist verfügbar. Wählen Sie Abholung oder eine spätere Zeit.",
   sample_menu: "Diese Speisekarte ist nur ein Beispiel. Wählen Sie ein anderes Restaurant.",
   slot_full:
     "Das Restaurant kann für diese Zeit keine Bestellungen mehr annehmen. Wählen Sie eine andere Zeit.",

@@ -29,6 +29,7 @@ export const en = {
   restaurant_paused_until: "The restaurant is not taking orders until {time}.",
   fulfilment_off:
     "The restaurant does not offer this at the moment. Choose delivery or pickup instead.",
+  no_courier: "No courier is available. Choose pickup or a later time.",
   sample_menu: "This menu is only an example. Choose another restaurant.",
   slot_full: "The restaurant cannot take more orders for this time. Choose another time.",
   coupon_refused: "This coupon is not valid for this order.",

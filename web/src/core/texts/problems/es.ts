@@ -26,6 +26,7 @@ export const es: Translation<typeof en> = {
   restaurant_paused: "El restaurante no acepta pedidos en este momento.",
   restaurant_paused_until: "El restaurante no acepta pedidos hasta las {time}.",
   fulfilment_off: "El restaurante no lo ofrece en este momento. Elija entrega o recogida.",
+  no_courier: "No hay repartidores. Elija recogida u otra hora.",
   sample_menu: "Esta carta es solo un ejemplo. Elija otro restaurante.",
   slot_full: "El restaurante no acepta más pedidos para esta hora. Elija otra.",
   coupon_refused: "Este cupón no vale para este pedido.",

@@ -27,6 +27,7 @@ export const fr: Translation<typeof en> = {
   restaurant_paused_until: "Le restaurant ne prend pas de commandes jusqu’à {time}.",
   fulfilment_off:
     "Le restaurant ne le propose pas pour le moment. Choisissez livraison ou retrait.",
+  no_courier: "Aucun livreur n’est disponible. Choisissez le retrait ou une autre heure.",
   sample_menu: "Cette carte n'est qu'un exemple. Choisissez un autre restaurant.",
   slot_full: "Le restaurant ne prend plus de commandes pour cette heure. Choisissez-en une autre.",
   coupon_refused: "Ce bon n’est pas valable pour cette commande.",

@@ -26,6 +26,7 @@ export const pt: Translation<typeof en> = {
   restaurant_paused: "De momento o restaurante não aceita encomendas.",
   restaurant_paused_until: "O restaurante não aceita encomendas até às {time}.",
   fulfilment_off: "O restaurante não oferece isto de momento. Escolha entrega ou recolha.",
+  no_courier: "Não há estafetas. Escolha a recolha ou outra hora.",
   sample_menu: "Esta ementa é apenas um exemplo. Escolha outro restaurante.",
   slot_full: "O restaurante não aceita mais encomendas para esta hora. Escolha outra.",
   coupon_refused: "Este cupão não é válido para esta encomenda.",
