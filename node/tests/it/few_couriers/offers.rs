@@ -53,7 +53,7 @@ async fn marks(town: &Town, courier: &TestCourier) -> i64 {
 
 async fn events(town: &Town, kind: &str) -> usize {
     let page = town.desk().get(&format!("/v1/events?after=0&types={kind}")).await.ok(200);
-    page["data"].as_array().unwrap().len()
+    page["events"].as_array().unwrap().len()
 }
 
 async fn minutes(town: &Town, count: u32) {
