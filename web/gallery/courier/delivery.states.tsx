@@ -82,7 +82,8 @@ const states: States = {
   states: {
     "to the kitchen": () => page(ramen, "assigned", { cooking: true }),
     "route with two orders": () => page(ramen, "assigned", { others: [SISTER_ID] }),
-    "route with four orders": () => page(ramen, "assigned", { others: [SISTER_ID, bodega, foreign] }),
+    "route with four orders": () =>
+      page(ramen, "assigned", { others: [SISTER_ID, bodega, foreign] }),
     "route left": () => page(ramen, "picked_up", { more: { here: placeAt(-300, 0) } }),
     "route without a map of roads": () => page(ramen, "picked_up", { source: "estimate" }),
     "to another courier": () => {

@@ -30,7 +30,12 @@ const states: States = {
     cancel: over(<CancelDeed order={order} onDone={nothing} />),
     "stuck food": over(<DirectDeed deliveryId="dlv_1" state="failed" />),
     "hand-over": over(
-      <RescueDeed deliveryId="dlv_1" orderId="ord_1" known={couriersFor("picked_up")} first="hand_over" />,
+      <RescueDeed
+        deliveryId="dlv_1"
+        orderId="ord_1"
+        known={couriersFor("picked_up")}
+        first="hand_over"
+      />,
     ),
     "for the kitchen": over(<AnswerDeed orderId="ord_1" restaurantId="res_1" />),
     ban: over(<BanDeed subject="acc_1" onDone={nothing} />),

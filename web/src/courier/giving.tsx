@@ -1,11 +1,13 @@
 /** Tells a courier what to do with the food of a delivery that they have lost after the pickup. */
 
+import { useEffect } from "preact/hooks";
 import { now } from "../core/clock.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { SupportContact } from "../start/company.tsx";
 import { Button } from "../ui/button.tsx";
 import { newsText } from "./messages.tsx";
 import { type Item, markRead, news, unread } from "./news.ts";
+import { work } from "./work.ts";
 
 const KINDS = ["hand_over", "handed_over", "not_needed"];
 /** Time after which such news is only in the list of messages. */
@@ -23,7 +25,14 @@ export const Giving = () => {
       now() - Date.parse(item.at) < SHOWN_MS &&
       (item.kind === "hand_over" || (item.kind === "not_needed" && at < unread())),
   );
-  if (items.length === 0) return null;
+  // A courier who fetches the new meal must deliver that one.
+  const isOutdated = work.value?.deliveries.some(
+    ({ order_id, stops }) => stops.length > 1 && items.some((item) => item.order_id === order_id),
+  );
+  useEffect(() => {
+    if (isOutdated) markRead();
+  }, [isOutdated]);
+  if (items.length === 0 || isOutdated) return null;
   return (
     <div class="refusals">
       {items.map((item) => (

@@ -1,6 +1,5 @@
 /** Page for the way to the restaurant and for picking up the right bag. */
 
-import { OrderSize } from "./load.tsx";
 import { useSignal } from "@preact/signals";
 import { count, time } from "../core/format.ts";
 import { explainProblem } from "../core/problems.ts";
@@ -11,6 +10,7 @@ import { shared } from "../core/texts/shared/index.ts";
 import { Badge } from "../ui/badge.tsx";
 import { Button } from "../ui/button.tsx";
 import { PinPad } from "../ui/pin-pad.tsx";
+import { OrderSize } from "./load.tsx";
 import "./kitchen-stop.css";
 import { NextStep } from "./next-step.tsx";
 import { GiveBack } from "./problem-sheet.tsx";
@@ -59,7 +59,12 @@ export const ToKitchen = ({ task, says }: KitchenStop) => {
           ]}
         />
       }
-      foot={<NextStep text={stop?.from_courier ? meeting("arrived") : t("at_kitchen")} onPress={() => says.step("at_store")} />}
+      foot={
+        <NextStep
+          text={stop?.from_courier ? meeting("arrived") : t("at_kitchen")}
+          onPress={() => says.step("at_store")}
+        />
+      }
     >
       <NextTurn task={task} />
       <StopHead
@@ -70,7 +75,9 @@ export const ToKitchen = ({ task, says }: KitchenStop) => {
         address={address}
         note={stop?.door_note}
       />
-<p><OrderSize size={task.delivery.size} /></p>
+      <p>
+        <OrderSize size={task.delivery.size} />
+      </p>
       <LaterStops task={task} />
       {isGivingBack.value && (
         <GiveBack onClose={open(false)} onGiveBack={() => says.step("dropped")} />

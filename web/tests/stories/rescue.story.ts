@@ -25,7 +25,7 @@ test("task without an event is announced, and a hand-over solves it", { skip }, 
       return { index: sent.push(body) };
     },
   };
-  const { open, context } = await openApps(t, [deskPart(), part], PHONE);
+  const { open, context } = await openApps(t, [part, deskPart()], PHONE);
   await context.clock.install();
   const page = await open("/desk/");
   await page.getByLabel("Mobile number or e-mail").fill("operator@marisol.example");

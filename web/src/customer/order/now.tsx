@@ -4,9 +4,11 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { now } from "../../core/clock.ts";
 import { ago, day, minutes, span } from "../../core/format.ts";
+import { changesCourier, isRemade } from "../../core/rescued.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t as courierText } from "../../core/texts/availability/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { rescued } from "../../core/texts/rescued/index.ts";
 import { announce } from "../../ui/toast.tsx";
 import { minutesLeft } from "../arrival.ts";
 import {
@@ -52,7 +54,9 @@ type Now = { order: Order; status: OrderStatus | undefined; seen: Seen | undefin
 
 export const Now = ({ order, status, seen }: Now) => {
   const happening = happeningOf(order);
-  const sentence = sentenceOf(happening, status);
+  const sentence = changesCourier(order)
+    ? rescued("changes_courier")
+    : sentenceOf(happening, status);
   const isFirst = useRef(true);
   useEffect(() => {
     if (!isFirst.current) announce(sentence);
@@ -84,6 +88,7 @@ export const Now = ({ order, status, seen }: Now) => {
           </span>
         )}
       </p>
+      {isRemade(order) && <p>{rescued("new_meal")}</p>}
       <Steps order={order} happening={happening} />
     </section>
   );

@@ -51,7 +51,8 @@ export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
 const One = ({ need, at }: { need: Need; at: number }) => {
   const { kind, number, restaurant_name: kitchen, detail, since, title } = need;
   const passed = minutesSince(since, at);
-  const more = kind !== "failed_notice" && detail && (say.find("cause", detail) ?? say("fail", detail));
+  const more =
+    kind !== "failed_notice" && detail && (say.find("cause", detail) ?? say("fail", detail));
   return (
     <li class="need">
       <span>

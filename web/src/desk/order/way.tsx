@@ -132,5 +132,10 @@ const Carrying = ({ order, onDone }: { order: Order; onDone: () => unknown }) =>
   if (FREE.includes(state)) return rescue(t("find_courier"));
   if (!canBeDirected(state)) return null;
   const open = () => openOver(<DirectDeed deliveryId={id} state={state} onDone={onDone} />);
-  return <><Button onPress={open}>{t("decide")}</Button>{rescue(t("rescue"))}</>;
+  return (
+    <>
+      <Button onPress={open}>{t("decide")}</Button>
+      {rescue(t("rescue"))}
+    </>
+  );
 };

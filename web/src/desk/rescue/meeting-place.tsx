@@ -5,6 +5,7 @@ import type { Point } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-rescue/index.ts";
 import { city } from "../../start/city.ts";
 import { useSuggestions } from "../../start/restaurant/place-field.tsx";
+import { withNumber } from "../../start/restaurant/profile.ts";
 import { Field, useText } from "../../ui/field.tsx";
 import { MapView } from "../../ui/map-view.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
@@ -47,13 +48,14 @@ export const MeetingPlace = ({ last, place, note }: MeetingPlace) => {
       />
       {found.length > 0 && (
         <Rows>
-          {found.map(({ label, detail, position }) => (
+          {found.map(({ kind, label, detail, position }) => (
             <Row
               key={`${label}${position.lat}`}
               title={<bdi>{label}</bdi>}
               detail={<bdi>{detail}</bdi>}
               onPress={() => {
-                [note.value, searched.value, middle.value] = [label, "", position];
+                note.value = kind === "street" ? withNumber(label, note.value) : label;
+                [searched.value, middle.value] = ["", position];
                 move(position);
               }}
             />

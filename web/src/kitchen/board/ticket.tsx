@@ -3,8 +3,10 @@
 import { useComputed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { minutes, time } from "../../core/format.ts";
+import { isRemade } from "../../core/rescued.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
+import { rescued } from "../../core/texts/rescued/index.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { second } from "../shift/clock.ts";
 import { CourierNote } from "./courier-note.tsx";
@@ -60,6 +62,7 @@ export const Ticket = ({ order, way, end, look, place, onTouch, onOpen, children
           <div class="end">{end}</div>
         </header>
         <div class="what">
+          {isRemade(order) && <Note urgent={false} text={rescued("cook_again")} />}
           {isUrgent && <Note text={note} />}
           <Dishes lines={order.receipt.lines} />
           {note && !isUrgent && <Note text={note} />}

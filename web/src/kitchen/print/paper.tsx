@@ -1,8 +1,10 @@
 /** Printed ticket for the kitchen and the bag, in black on paper that is 72 mm wide. */
 
 import { day, money, time } from "../../core/format.ts";
+import { isRemade } from "../../core/rescued.ts";
 import type { Order, ReceiptLine } from "../../core/schema.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
+import { rescued } from "../../core/texts/rescued/index.ts";
 import { ageToCheck, isAllergy, numberOf } from "../board/view.ts";
 import "./paper.css";
 
@@ -25,6 +27,7 @@ export const Paper = ({ order }: { order: Order }) => {
         {t(order.fulfilment === "pickup" ? "pickup" : "delivery")} · {t("placed_at")}{" "}
         {time(order.placed_at)}
       </p>
+      {isRemade(order) && <Said text={rescued("cook_again")} />}
       {note && <Said text={note} />}
       <ul>
         {receipt.lines.map((line, at) => (

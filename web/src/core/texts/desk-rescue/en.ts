@@ -2,15 +2,19 @@ export const en = {
   title: "Help with this delivery",
   waiting: "The restaurant has not accepted the order yet. Couriers can be asked once it has.",
   hand_over: "Send another courier",
-  hand_over_what: "The first courier waits with the food, and their shift ends. The second one gets the pay and the tip.",
+  hand_over_what:
+    "The first courier waits with the food, and their shift ends. The second one gets the pay and the tip.",
   hand_over_done: "Looking for a courier for the hand-over.",
   remake: "Cook again",
-  remake_what: "The restaurant is paid for both meals, and the customer pays once. The platform bears the rest.",
+  remake_what:
+    "The restaurant is paid for both meals, and the customer pays once. The platform bears the rest.",
   remake_done: "The restaurant was asked to cook again.",
   call_kitchen: "Ask the restaurant first if it is about to close.",
   cancel: "Cancel free of charge",
-  cancel_what: "The customer pays nothing. The platform pays the restaurant if it has started cooking.",
-  lost_what: "The customer pays nothing, and the restaurant is paid. For the courier it counts as a lost delivery, without pay.",
+  cancel_what:
+    "The customer pays nothing. The platform pays the restaurant if it has started cooking.",
+  lost_what:
+    "The customer pays nothing, and the restaurant is paid. For the courier it counts as a lost delivery, without pay.",
   pay: "Pay {amount} for the wasted trip",
   place: "Meeting place",
   place_hint: "The pin starts at the courier’s last position. Tap the map for another place.",

@@ -32,7 +32,7 @@ export const pt: Translation<typeof en> = {
   cause_nobody_reachable: "ninguém de turno tem sinal",
   cause_too_large: "não cabe em nenhum veículo",
   cause_too_far: "demasiado longe para todos",
-  cause_nobody_accepts: "ninguém aceitou a proposta",
+  cause_nobody_accepts: "ninguém aceitou a oferta",
   cause_food_waits: "a comida está à espera",
   cause_all_busy: "todos ocupados, vai atrasar",
   cause_with_food: "tem a comida",
