@@ -20,6 +20,8 @@ const OWN_AFTER: i64 = 2;
 /// Factor for preparation times, in percent. Eight quantiles miss the quickest orders, for which a
 /// near courier matters most.
 const CAUTION: i64 = 85;
+/// Preparation times in seconds that are assumed until the first order.
+const ASSUMED_COOKING_S: [i64; 4] = [300, 600, 900, 1_200];
 
 /// Recent orders of all restaurants.
 #[derive(Debug, Default)]
@@ -65,7 +67,7 @@ impl Demand {
 
     /// Restaurants that expect the most orders in the next hour. The last hour gives the number of
     /// orders, and a longer time each restaurant's share. Usual orders count half, if any are
-    /// known. Empty after an hour without an order, so that an idle city plans nothing.
+    /// known. Without them it is empty after an hour without an order: an idle city plans nothing.
     pub(super) fn busiest(
         &self,
         now: Timestamp,
@@ -74,7 +76,10 @@ impl Demand {
     ) -> Vec<UsualOrders> {
         let hour_ms = timing.scaled_ms(HOUR_MS);
         let period = self.period.filter(|[_, latest]| now.ms_since(*latest) <= hour_ms);
-        let Some([first, _]) = period else { return Vec::new() };
+        if period.is_none() && usual.is_empty() {
+            return Vec::new();
+        }
+        let first = period.map_or(now, |[first, _]| first);
         let long_ms = now.ms_since(first).clamp(hour_ms, timing.scaled_ms(REMEMBERED_MS));
         let [hourly, all] = [hour_ms, long_ms]
             .map(|span_ms| self.kitchens.values().map(|it| it.permille(now, span_ms)).sum::<i64>());
@@ -113,7 +118,9 @@ impl Demand {
         let all = self.kitchens.values().flat_map(|kitchen| kitchen.cooking_s.values());
         let mut all: Vec<i64> = all.copied().collect();
         if all.is_empty() {
-            return Vec::new();
+            all.extend(
+                ASSUMED_COOKING_S.map(|it| places.timing.scaled_ms(it * SECOND_MS) / SECOND_MS),
+            );
         }
         all.sort_unstable();
         let mean = (all.iter().sum::<i64>() / all.len() as i64).max(1);

@@ -134,6 +134,8 @@ fn usual_orders_add_waiting_places_until_the_city_is_idle() {
     town.fleet.expect(Outlook { coming: Vec::new(), usual: vec![usual] });
     town.round("12:00:01");
     assert_eq!(town.fleet.kitchens_to_cover(at("12:05:00")), [position, KITCHEN]);
+    assert_eq!(town.fleet.kitchens_to_cover(at("13:05:00")), [position]);
+    town.fleet.expect(Outlook::default());
     assert_eq!(town.fleet.kitchens_to_cover(at("13:05:00")), []);
 }
 

@@ -45,7 +45,7 @@ fn shift_ends_by_itself_and_the_courier_finishes_the_accepted_pickup() {
         assert!(town.within(330, "the shift ends", ended).await["shift_until"].is_null());
         assert_eq!(clock::now().0 % HOUR_MS / MINUTE_MS, 5);
 
-        let later = town.accepted(&town.kitchen, door, 1).await;
+        let later = town.accepted(&town.kitchen, door, 2).await;
         town.cooked(&town.kitchen, &later).await;
         town.pass(30).await;
         assert_eq!(town.work(&ana).await["offers"], json!([]));
