@@ -9,7 +9,7 @@ const ERRORS: usize = 200;
 /// Shares of the orders that arrive before the early, likely, late and promised time.
 const SHARES: [f64; 4] = [0.2, 0.5, 0.8, 0.9];
 /// Errors at these shares until some are known, in units of the usual error.
-const ASSUMED: [f64; 4] = [-0.8, 0.0, 0.95, 1.9];
+const ASSUMED: [f64; 4] = [-0.8, 0.0, 0.95, 2.3];
 /// Number of known errors that weigh as much as the assumed ones. It falls to 0 at [`ERRORS`].
 const ASSUMED_COUNT: f64 = 25.0;
 /// Usual error of a ride, and of a wait behind other orders, as shares of their time.
@@ -21,8 +21,10 @@ const STOP_ERROR_MS: f64 = 0.8 * MINUTE;
 const ONLY_COURIER_MS: f64 = 5.0 * MINUTE;
 /// Wait behind other orders from which an order counts as queued.
 const QUEUED_MS: f64 = 5.0 * MINUTE;
-/// Longest window that customers see, unless the likely time would lie outside.
+/// Longest window that customers see, unless the late time would lie outside.
 const WIDEST_MS: f64 = 20.0 * MINUTE;
+/// Part of the longest window that lies before the likely time.
+const LEAD_MS: f64 = 2.0 * MINUTE;
 
 /// Situation of an order. Each has errors of its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +56,7 @@ impl ProjectedArrival {
     ) -> Self {
         let tempo = load.durations.tempo;
         let stage = if wait_ms > QUEUED_MS * tempo { Stage::Queued } else { Stage::Planned };
-        let alone_ms = ONLY_COURIER_MS * tempo / (1 + spare) as f64;
+        let alone_ms = ONLY_COURIER_MS * tempo / (1.0 + spare as f64).sqrt();
         let error_ms = own_error_ms(load, onward_ms).hypot(WAIT_ERROR * wait_ms).hypot(alone_ms);
         Self { stage: Some(stage), door: load.ready.max(now) + wait_ms + onward_ms, error_ms }
     }
@@ -109,8 +111,9 @@ impl Margins {
 }
 
 /// Window that customers see until the food is on its way, for the result of [`Margins::around`].
-pub(super) fn window([early, likely, _, promised]: [f64; 4], now: f64) -> [f64; 2] {
-    let (shortest, to) = (ASAP_WINDOW_MS as f64, promised.ceil());
-    let from = early.clamp(to - WIDEST_MS, to - shortest).min(likely).max(now).floor();
+pub(super) fn window([early, likely, late, promised]: [f64; 4], now: f64) -> [f64; 2] {
+    let (shortest, start) = (ASAP_WINDOW_MS as f64, early.max(likely - LEAD_MS).floor());
+    let to = promised.min(start + WIDEST_MS).max(late).floor();
+    let from = early.clamp(to - WIDEST_MS, to - shortest).min(start).max(now).floor();
     [from, to.max(from + shortest)]
 }

@@ -26,8 +26,6 @@ const FEED_PAGES: usize = 200;
 const FRESH_MS: i64 = 5 * SECOND_MS;
 /// Way of a courier after which the projection is renewed.
 const MOVED_M: f32 = 100.0;
-/// Number of times that a small town's deliveries are moved to better places.
-const PASSES: usize = 2;
 
 /// The projection, and the state from which it is renewed.
 #[derive(Debug, Default)]
@@ -47,6 +45,8 @@ pub(super) struct CourierSupply {
     pub shifts: Shifts,
     /// Open orders for delivery. Empty in a city without couriers.
     pub loads: Arc<[Arc<Load>]>,
+    /// Orders that a new one can move to other couriers. Empty unless the town is small.
+    pub movable: Vec<Arc<Load>>,
     /// Orders that this node is placing.
     pub placing: BTreeMap<OrderId, Arc<Load>>,
     /// Time after which the search for a courier ends.
@@ -171,14 +171,14 @@ impl Survey<'_> {
         waiting.extend(unheld.map(|(_, load)| load));
         waiting.sort_by_key(|load| (load.ready as i64, load.promised_by as i64));
         let mut projection = Projection::new(lanes);
-        let passes = if is_town && waiting.len() > 1 { PASSES } else { 0 };
-        for _ in 0..=passes {
-            waiting.iter().for_each(|load| projection.reconsider(load));
-        }
+        waiting.iter().for_each(|load| projection.add(load));
+        let movable = if is_town { waiting } else { Vec::new() };
+        projection.improve(&movable);
         let (shifts, made_at) = (Shifts::new(shifts), self.now);
         Ok(CourierSupply {
             projection,
             shifts,
+            movable,
             loads,
             search_ms,
             made_at,

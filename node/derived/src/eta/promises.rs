@@ -24,6 +24,8 @@ const USUAL_DOOR_M: u32 = 1_500;
 pub(super) const NEXT_DOOR_M: u32 = 50;
 /// Assumed time between the projected and the promised arrival of an order that is being placed.
 const SPARE_MS: f64 = 8.0 * MINUTE;
+/// Id of a quoted order in a copy of the projection.
+const QUOTED: OrderId = OrderId([0; 16]);
 
 /// Place of an order in the queue of the couriers. Keep it until this node has stored the order, or
 /// the order was refused.
@@ -84,7 +86,7 @@ impl Eta {
             self.project_town();
             // The order adds the minutes of busy mode itself.
             let start = survey.now.plus_ms(restaurant.busy_ms_at(survey.now));
-            Some(survey.promised(Load { order_id, ..load }).map(|at| at as i64 - start.0))
+            Some(survey.promised(load, order_id).map(|at| at as i64 - start.0))
         } else {
             let [early, late] = [food.early, food.late].map(|at| at.ms_since(survey.now));
             survey.model.has_learnt().then(|| widened(early, late, 0))
@@ -160,13 +162,14 @@ impl Survey<'_> {
     }
 
     /// Finds the window for a new delivery. One with an id also joins the queue.
-    fn promised(&self, load: Load) -> [f64; 2] {
-        let (load, supply, now) = (Arc::new(load), &self.eta.projector.supply, self.moment());
-        let found = match load.order_id {
-            None => supply.read().place(&load),
+    fn promised(&self, load: Load, order_id: Option<OrderId>) -> [f64; 2] {
+        let load = Arc::new(Load { order_id: order_id.or(Some(QUOTED)), ..load });
+        let (supply, now) = (&self.eta.projector.supply, self.moment());
+        let found = match order_id {
+            None => supply.read().place_new(&load),
             Some(id) => {
                 let mut supply = supply.write();
-                let found = supply.place(&load);
+                let found = supply.place_new(&load);
                 if let Some(placement) = &found.0 {
                     let door = placement.lane.times_of(Some(id), &straight_ms).door;
                     let promised_by = door + SPARE_MS * load.durations.tempo;

@@ -81,6 +81,17 @@ impl CourierSupply {
     pub(super) fn place(&self, load: &Arc<Load>) -> (Option<Placement>, f64) {
         (self.projection.place(load), self.search_ms)
     }
+
+    /// Like [`Self::place`], for a new order with an id: other orders may make room for it.
+    pub(super) fn place_new(&self, load: &Arc<Load>) -> (Option<Placement>, f64) {
+        if self.movable.is_empty() {
+            return self.place(load);
+        }
+        let mut projection = self.projection.clone();
+        projection.add(load);
+        projection.improve(&[&self.movable[..], std::slice::from_ref(load)].concat());
+        (projection.place(load), self.search_ms)
+    }
 }
 
 impl Survey<'_> {

@@ -1,11 +1,13 @@
 //! Future trips of one courier, with their times and their cost.
 
 use super::{Load, MINUTE, MapPoint};
+use dispatch::fleet::city_weights;
+use dispatch::planner::Weights;
 use domain::city::VehicleLimits;
 use domain::courier::Vehicle;
 use domain::ids::{CourierId, OrderId};
 use domain::time::Timestamp;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 /// Most deliveries in a lane. Further ones are estimated as if each came next.
 const LEGS: usize = 16;
@@ -15,13 +17,11 @@ const OVERTAKEN: usize = 6;
 const UNKNOWN_WAY_MS: f64 = 5.0 * MINUTE;
 /// Cost of a delivery that is beyond the vehicle's load or the end of the shift.
 const IMPOSSIBLE: f64 = 1e12;
-/// Costs like those of the planner, relative to a customer's waiting time: of time after the
-/// promise, of ready food at the counter, and of a courier's rides.
-const LATE: f64 = 1.0;
-const STALE: f64 = 0.3;
+/// Cost of a courier's time, relative to a customer's. The planner's varies with the load.
 const WORK: f64 = 0.2;
-/// Wait of ready food from which its cost grows with the square.
-const PATIENCE_MS: f64 = 10.0 * MINUTE;
+
+/// Weights of the planner.
+static WEIGHTS: LazyLock<Weights> = LazyLock::new(city_weights);
 
 /// Planned time of a ride without a map. It is cheap enough to compare couriers by it.
 pub(crate) fn straight_ms(from: MapPoint, to: MapPoint, vehicle: Vehicle) -> f64 {
@@ -218,8 +218,13 @@ impl Lane {
     }
 }
 
+/// Cost of one customer's wait, as the planner counts it.
 fn waiting_cost(load: &Load, pickup: f64, door: f64) -> f64 {
-    let (waits, patience) = (pickup - load.ready, PATIENCE_MS * load.durations.tempo);
-    let (late, starves) = ((door - load.promised_by).max(0.0), (waits - patience).max(0.0));
-    door - load.ready + LATE * late + STALE * waits + starves * starves / patience
+    let (weights, second) = (&*WEIGHTS, 1_000.0 * load.durations.tempo);
+    let (waits, late) = (pickup - load.ready, (door - load.promised_by).max(0.0));
+    let starves = (waits - f64::from(weights.patience_s) * second).max(0.0);
+    let permille = late * weights.late_permille as f64 + waits * weights.stale_food_permille as f64;
+    let broken = if late > 0.0 { weights.broken_promise_s as f64 * second } else { 0.0 };
+    let impatience = starves * starves / (f64::from(weights.impatience_s) * second);
+    door - load.ready + permille / 1_000.0 + broken + impatience
 }

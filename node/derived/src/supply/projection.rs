@@ -15,13 +15,15 @@ const COMPARED: usize = 48;
 const ENOUGH_FREE: usize = 8;
 /// Most couriers without a position who are checked for one delivery.
 const UNPLACED: usize = 16;
+/// Number of times that each order is moved to a better place.
+const PASSES: usize = 2;
 
 /// Lanes of all couriers.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Projection {
     lanes: Vec<Lane>,
     /// Numbers of the lanes by their start.
-    by_place: PlaceTree<usize>,
+    by_place: Arc<PlaceTree<usize>>,
     /// Numbers of the lanes without a start.
     unplaced: Vec<usize>,
     lane_of: HashMap<OrderId, usize>,
@@ -55,7 +57,7 @@ impl Projection {
         }
         unplaced.sort_by(|one, other| lanes[*one].free_at.total_cmp(&lanes[*other].free_at));
         unplaced.truncate(UNPLACED);
-        Self { lanes, by_place: PlaceTree::new(placed), unplaced, lane_of }
+        Self { lanes, by_place: Arc::new(PlaceTree::new(placed)), unplaced, lane_of }
     }
 
     /// Adds an order, unless it is there already or no courier can bring it.
@@ -69,12 +71,15 @@ impl Projection {
         }
     }
 
-    /// Moves an order to the place that is cheapest now that later ones have been added.
-    pub(crate) fn reconsider(&mut self, load: &Arc<Load>) {
-        if let Some(number) = load.order_id.and_then(|id| self.lane_of.remove(&id)) {
-            self.lanes[number].remove(load.order_id);
+    /// Moves each of these orders to the place that is cheapest now that all have been added.
+    pub(crate) fn improve(&mut self, loads: &[Arc<Load>]) {
+        let passes = if loads.len() > 1 { PASSES } else { 0 };
+        for load in std::iter::repeat_n(loads, passes).flatten() {
+            if let Some(number) = load.order_id.and_then(|id| self.lane_of.remove(&id)) {
+                self.lanes[number].remove(load.order_id);
+            }
+            self.add(load);
         }
-        self.add(load);
     }
 
     /// Finds the courier of an order, whether it was added or not. `None` if nobody can bring it.
