@@ -3,7 +3,6 @@
  * app has sent.
  */
 
-import { vehicleChoices } from "./vehicles.ts";
 import type {
   Assigned,
   BatchEvent,
@@ -30,6 +29,7 @@ import {
 import { directionsOf, planOf } from "./routes.ts";
 import { type Part, refuse, type Stream } from "./server.ts";
 import { shiftsPart } from "./shifts.ts";
+import { vehicleChoices } from "./vehicles.ts";
 import { nothingWaits } from "./waiting.ts";
 
 type Told = Parameters<Stream["tell"]>[0]["type"];

@@ -1,6 +1,5 @@
 /** Pages about the whole city: settings, money, audit log and nodes. */
 
-import { DispatchPage } from "./dispatch.tsx";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { Integrations } from "../../start/integrations/page.tsx";
 import { Lost } from "../../start/lost.tsx";
@@ -11,6 +10,7 @@ import { may } from "../rights.ts";
 import { Audit } from "./audit.tsx";
 import { Books } from "./books.tsx";
 import { Coupons } from "./coupons.tsx";
+import { DispatchPage } from "./dispatch.tsx";
 import { FeesPage } from "./fees.tsx";
 import { HolidaysPage } from "./holidays.tsx";
 import { MoneyPage } from "./money.tsx";

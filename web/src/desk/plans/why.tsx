@@ -1,12 +1,12 @@
 /** Reasons for which a courier got a delivery, with the other couriers who were compared. */
 
-import { v } from "../../core/texts/vehicles/index.ts";
-import { say } from "../../core/texts/desk-words/index.ts";
 import { countdown, distance, time } from "../../core/format.ts";
 import { answer } from "../../core/nodes.ts";
 import type { CourierCandidate, CourierReasons, UnfitCourier } from "../../core/schema.ts";
 import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/desk-plans/index.ts";
+import { say } from "../../core/texts/desk-words/index.ts";
+import { v } from "../../core/texts/vehicles/index.ts";
 import { Shown } from "../../start/shown.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { pageOf } from "../pages.ts";
@@ -42,31 +42,53 @@ const WITHOUT: Record<string, "not_asked" | "not_planned"> = {
 };
 
 export const Reasons = ({ of }: { of: CourierReasons }) => {
-const { source, at, state, size, unfit = [] } = of;
-// A courier is listed once. The one whom the plan has chosen may have no room yet.
-const others = unfit.filter((one) => one.courier_id !== of.courier_id);
-const candidates = of.candidates.filter(({ courier_id: id }) => !others.some((one) => one.courier_id === id));
+  const { source, at, state, size, unfit = [] } = of;
+  // A courier is listed once. The one whom the plan has chosen may have no room yet.
+  const others = unfit.filter((one) => one.courier_id !== of.courier_id);
+  const candidates = of.candidates.filter(
+    ({ courier_id: id }) => !others.some((one) => one.courier_id === id),
+  );
   const known = SOURCES.find((one) => one === source);
   return (
     <div class="stack">
-      <p>
-        {known && at ? t(`from_${known}`, { time: time(at) }) : t(WITHOUT[state] ?? "no_reasons")}
-      </p>
+      {(known || state !== "unassigned" || others.length === 0) && (
+        <p>
+          {known && at ? t(`from_${known}`, { time: time(at) }) : t(WITHOUT[state] ?? "no_reasons")}
+        </p>
+      )}
       {size && <p class="strong">{v("size", { portions: v("portions", { count: size }) })}</p>}
-{candidates.length + others.length > 0 && (
+      {candidates.length + others.length > 0 && (
         <ol>
           {candidates.map((candidate) => (
             <Candidate key={candidate.courier_id} of={candidate} />
           ))}
-        {others.map((one) => <Unfit key={one.courier_id} of={one} />)}</ol>
+          {others.map((one) => (
+            <Unfit key={one.courier_id} of={one} />
+          ))}
+        </ol>
       )}
     </div>
   );
 };
 
 const Unfit = ({ of: { courier_id, vehicle, reason, limits } }: { of: UnfitCourier }) => (
-<li><p class="side wrap"><a class="grow strong" href={pageOf(courier_id)}>{courierName(courier_id)}</a><span>{say("vehicle", vehicle)}</span></p>
-<p class="soft">{v.find(reason)}{" "}{reason === "too_far" ? v("range", { kitchen: distance(limits.to_restaurant_m), door: distance(limits.to_door_m) }) : v("load", { count: limits.orders, portions: v("portions", { count: limits.portions }) })}</p></li>
+  <li>
+    <p class="side wrap">
+      <a class="grow strong" href={pageOf(courier_id)}>
+        {courierName(courier_id)}
+      </a>
+      <span>{say("vehicle", vehicle)}</span>
+    </p>
+    <p class="soft">
+      {v.find(reason)}{" "}
+      {reason === "too_far"
+        ? v("range", {
+            kitchen: distance(limits.to_restaurant_m),
+            door: distance(limits.to_door_m),
+          })
+        : v("load", { count: limits.orders, portions: v("portions", { count: limits.portions }) })}
+    </p>
+  </li>
 );
 
 const Candidate = ({ of }: { of: CourierCandidate }) => {

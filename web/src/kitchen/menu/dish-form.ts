@@ -56,7 +56,8 @@ export const dishOf = async (
     hidden: form.isHidden.value,
     alcohol: form.hasAlcohol.value,
     min_age: form.age.value,
-    tax_class: form.taxClass.value, size: form.size.value,
+    tax_class: form.taxClass.value,
+    size: form.size.value,
   };
 };
 

@@ -1,6 +1,5 @@
 /** Dialog for a dish: texts, price, tax class, allergens, age and options. */
 
-import { SizeField } from "./size-field.tsx";
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { list, taxRate } from "../../core/format.ts";
@@ -27,6 +26,7 @@ import { dropDish, putDish } from "./edit.ts";
 import { nameFault } from "./language.ts";
 import { change, taxes } from "./menu.ts";
 import { QuestionSheet } from "./question-sheet.tsx";
+import { SizeField } from "./size-field.tsx";
 import { StatementField } from "./statement-field.tsx";
 
 /** Tax class of dishes that name none. */
@@ -87,7 +87,8 @@ export const DishSheet = ({ menu, dish, category, onClose }: DishProps) => {
         }))}
         onChange={into(place)}
       />
-      <TaxClass form={form} /><SizeField size={form.size} dish={dish} />
+      <TaxClass form={form} />
+      <SizeField size={form.size} dish={dish} />
       <Pictured form={form} dish={dish} />
       {menu.option_groups.length > 0 && <Questions menu={menu} chosen={form.questions} />}
       <NewQuestion menu={menu} chosen={form.questions} />

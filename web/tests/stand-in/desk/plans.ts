@@ -1,6 +1,5 @@
 /** Plans of the fake city's couriers, and reasons for the courier of an order. */
 
-import { LIMITS } from "../vehicles.ts";
 import type {
   CourierPlan,
   CourierReasons,
@@ -8,6 +7,7 @@ import type {
   PlanStop,
   Plans,
 } from "../../../src/core/schema.ts";
+import { LIMITS } from "../vehicles.ts";
 import { couriers, idOf, minutesAgo, orders, restaurants } from "./made.ts";
 
 const stopOf = (order: Order, kind: PlanStop["kind"], at: number): PlanStop[] => {
@@ -66,6 +66,6 @@ export const reasonsOf = (order: Order): CourierReasons => {
     { ...other(12), verdict: "unfit" },
   ];
   const walker = { courier_id: idOf("cou", 83), vehicle: "foot", limits: LIMITS.foot } as const;
-const unfit: CourierReasons["unfit"] = [{ ...walker, reason: "too_large" }];
-return { ...about, source: "offer", at: minutesAgo(12), candidates, size: 12, unfit };
+  const unfit: CourierReasons["unfit"] = [{ ...walker, reason: "too_large" }];
+  return { ...about, source: "offer", at: minutesAgo(12), candidates, size: 12, unfit };
 };

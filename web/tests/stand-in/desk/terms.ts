@@ -1,6 +1,5 @@
 /** Settings and coupons of the fake city. */
 
-import { LIMITS } from "../vehicles.ts";
 import type {
   Coupon,
   DispatchTerms,
@@ -13,6 +12,7 @@ import type {
   Zones,
 } from "../../../src/core/schema.ts";
 import { placeAt } from "../streets.ts";
+import { LIMITS } from "../vehicles.ts";
 import { idOf, minutesAgo, money } from "./made.ts";
 
 export type Terms = {

@@ -124,10 +124,12 @@ export const de: Translation<typeof en> = {
   field_claim_answer_ms: "Zeit für die Antwort auf eine Beschwerde",
   field_claim_limit: "Automatische Erstattung bis",
   field_refuse_without_courier: "Lieferungen ohne Kurier ablehnen",
-  hint_refuse_without_courier: "Solange niemand liefern kann, sind nur Abholung und Vorbestellung möglich.",
+  hint_refuse_without_courier:
+    "Solange niemand liefern kann, sind nur Abholung und Vorbestellung möglich.",
   field_road_fees: "Gebühren und Lieferradius nach Straßenweg",
   hint_road_fees: "Sonst zählt die Luftlinie. Die Stadt braucht eine Straßenkarte.",
-  hint_vehicles: "Kuriere erhalten nur Angebote, die zu ihrem Fahrzeug passen; Wege zählen als Luftlinie. Ihre eigenen Angebote dürfen größer oder weiter sein.",
+  hint_vehicles:
+    "Kuriere erhalten nur Angebote, die zu ihrem Fahrzeug passen; Wege zählen als Luftlinie. Ihre eigenen Angebote dürfen größer oder weiter sein.",
   field_foot: "Zu Fuß",
   field_bicycle: "Fahrrad",
   field_scooter: "Roller",

@@ -124,10 +124,12 @@ export const en = {
   field_claim_answer_ms: "Time to answer a complaint",
   field_claim_limit: "Automatic refund up to",
   field_refuse_without_courier: "Refuse deliveries without a courier",
-  hint_refuse_without_courier: "While nobody can deliver, customers can only pick up or order for later.",
+  hint_refuse_without_courier:
+    "While nobody can deliver, customers can only pick up or order for later.",
   field_road_fees: "Fees and delivery radius by road",
   hint_road_fees: "Otherwise the straight line counts. The city needs a map with roads.",
-  hint_vehicles: "Couriers are offered only what fits their vehicle, with ways measured in a straight line. Your own offers may be larger or farther.",
+  hint_vehicles:
+    "Couriers are offered only what fits their vehicle, with ways measured in a straight line. Your own offers may be larger or farther.",
   field_foot: "On foot",
   field_bicycle: "Bicycle",
   field_scooter: "Scooter",

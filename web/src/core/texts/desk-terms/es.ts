@@ -124,10 +124,12 @@ export const es: Translation<typeof en> = {
   field_claim_answer_ms: "Tiempo para responder a una queja",
   field_claim_limit: "Reembolso automático hasta",
   field_refuse_without_courier: "Rechazar entregas sin repartidor",
-  hint_refuse_without_courier: "Mientras nadie pueda repartir, solo se puede recoger o pedir para más tarde.",
+  hint_refuse_without_courier:
+    "Mientras nadie pueda repartir, solo se puede recoger o pedir para más tarde.",
   field_road_fees: "Tarifas y radio de entrega por calles",
   hint_road_fees: "Si no, cuenta la línea recta. La ciudad necesita un mapa de calles.",
-  hint_vehicles: "A los repartidores solo se les ofrece lo que admite su vehículo, con trayectos en línea recta. Usted puede ofrecer pedidos más grandes o lejanos.",
+  hint_vehicles:
+    "A los repartidores solo se les ofrece lo que admite su vehículo, con trayectos en línea recta. Usted puede ofrecer pedidos más grandes o lejanos.",
   field_foot: "A pie",
   field_bicycle: "Bicicleta",
   field_scooter: "Moto",

@@ -124,10 +124,12 @@ export const fr: Translation<typeof en> = {
   field_claim_answer_ms: "Temps pour répondre à une réclamation",
   field_claim_limit: "Remboursement automatique jusqu’à",
   field_refuse_without_courier: "Refuser les livraisons sans livreur",
-  hint_refuse_without_courier: "Tant que personne ne peut livrer, seuls le retrait et la commande pour plus tard sont possibles.",
+  hint_refuse_without_courier:
+    "Tant que personne ne peut livrer, seuls le retrait et la commande pour plus tard sont possibles.",
   field_road_fees: "Frais et rayon de livraison par la route",
   hint_road_fees: "Sinon, la distance est à vol d’oiseau. La ville doit avoir une carte routière.",
-  hint_vehicles: "Les livreurs ne reçoivent que les offres adaptées à leur véhicule, avec des trajets à vol d’oiseau. Vos propres offres peuvent dépasser la taille et la distance.",
+  hint_vehicles:
+    "Les livreurs ne reçoivent que les offres adaptées à leur véhicule, avec des trajets à vol d’oiseau. Vos propres offres peuvent dépasser la taille et la distance.",
   field_foot: "À pied",
   field_bicycle: "Vélo",
   field_scooter: "Scooter",

@@ -124,10 +124,12 @@ export const pt: Translation<typeof en> = {
   field_claim_answer_ms: "Tempo para responder a uma reclamação",
   field_claim_limit: "Reembolso automático até",
   field_refuse_without_courier: "Recusar entregas sem estafeta",
-  hint_refuse_without_courier: "Enquanto ninguém puder entregar, só é possível levantar ou encomendar para mais tarde.",
+  hint_refuse_without_courier:
+    "Enquanto ninguém puder entregar, só é possível levantar ou encomendar para mais tarde.",
   field_road_fees: "Taxas e raio de entrega por estrada",
   hint_road_fees: "Caso contrário, conta a linha reta. A cidade precisa de um mapa de estradas.",
-  hint_vehicles: "Os estafetas só recebem ofertas adequadas ao veículo, com percursos em linha reta. As ofertas feitas por si podem exceder o tamanho e a distância.",
+  hint_vehicles:
+    "Os estafetas só recebem ofertas adequadas ao veículo, com percursos em linha reta. As ofertas feitas por si podem exceder o tamanho e a distância.",
   field_foot: "A pé",
   field_bicycle: "Bicicleta",
   field_scooter: "Mota",
