@@ -115,7 +115,8 @@ impl Fleet {
     ) -> Option<Command> {
         let work = &self.members.get(&courier_id)?.work;
         let delivery = &self.jobs.get(&delivery_id)?.delivery;
-        if !work.can_add(delivery, &self.terms) {
+        let may_ask = delivery.may_ask(courier_id, self.planned_at?);
+        if !may_ask || !work.can_add(delivery, &self.terms) {
             return None;
         }
         let fence = delivery.fence;

@@ -26,7 +26,7 @@ use domain::position::Position;
 use domain::time::{HOUR_MS, SECOND_MS, Timestamp};
 use domain::{Command, Level};
 use itinerary::overdue_ms;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 use std::sync::Arc;
 use timing::Places;
@@ -309,8 +309,11 @@ impl Fleet {
         let couriers = couriers.into_iter().filter_map(|work| self.add(work, now)).collect();
         let coming = self.outlook.coming.iter().filter_map(|courier| courier.coming_shift(now));
         self.planner.expect_shifts(coming.collect());
-        let jobs =
-            self.jobs.values().map(|job| planner_job(job, now, &terms, &mut self.places)).collect();
+        let mut jobs = Vec::with_capacity(self.jobs.len());
+        for job in self.jobs.values() {
+            let barred = self.barred(&job.delivery, now);
+            jobs.push(planner_job(job, barred, &terms, &mut self.places));
+        }
         planner::Snapshot { now, jobs, couriers }
     }
 
@@ -372,7 +375,7 @@ fn other_than(vehicle: Vehicle) -> u32 {
 
 fn planner_job(
     job: &Job,
-    now: Timestamp,
+    barred: BTreeSet<CourierId>,
     terms: &DispatchTerms,
     places: &mut Places,
 ) -> PlannerJob {
@@ -398,7 +401,7 @@ fn planner_job(
         promised_by: job.promised_by,
         size: delivery.size,
         needs: unfit.map(other_than).sum(),
-        declined_by: delivery.barred(now),
+        declined_by: barred,
         state,
     }
 }

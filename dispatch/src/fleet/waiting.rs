@@ -4,10 +4,11 @@ use super::commands::DueCommands;
 use super::{CourierWork, Fleet, FleetMember, Job};
 use crate::planner::StopKind;
 use domain::Level;
-use domain::delivery::{Delivery, DeliveryState};
+use domain::delivery::{Delivery, DeliveryState, PassReason};
 use domain::ids::{CourierId, DeliveryId};
 use domain::position::metres_between;
 use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
+use std::collections::BTreeSet;
 
 /// Time for which ready food waits for its planned courier while another one is free. It applies
 /// only with few couriers. Among many, somebody far away is always free.
@@ -16,6 +17,9 @@ const PATIENCE_MS: i64 = 2 * MINUTE_MS;
 const WAITING: usize = 32;
 /// Number of nearest free couriers whose travel times are compared.
 const COMPARED: usize = 5;
+/// Highest fence at which a missed delivery keeps its place in the plan. It counts the offers, so
+/// one that couriers ignore on purpose does not hold up the others for long.
+const KEPT_UP_TO_FENCE: u32 = 6;
 
 impl FleetMember {
     fn is_free(&self) -> bool {
@@ -42,6 +46,24 @@ impl Fleet {
             let courier = planned.filter(|it| self.comes_next(*it, job)).unwrap_or(free);
             due.keep(&[courier], self.give(courier, id, level, false));
         }
+    }
+
+    /// Couriers for whom a delivery is not planned. One who has only missed it stays in the plan
+    /// while nobody else is free. Otherwise they would leave with a later order before their pause
+    /// ends, and the food would wait for a whole trip.
+    pub(super) fn barred(&self, delivery: &Delivery, now: Timestamp) -> BTreeSet<CourierId> {
+        let mut barred = delivery.barred(now);
+        let could_take = |it: &FleetMember| it.is_free() && self.suits(it, delivery, now);
+        if !barred.is_empty()
+            && delivery.status.state() == DeliveryState::Unassigned
+            && delivery.fence <= KEPT_UP_TO_FENCE
+            && self.has_few_couriers()
+            && !self.members.values().any(could_take)
+        {
+            let reason = |id| delivery.pass_of(id).map(|pass| pass.reason);
+            barred.retain(|id| reason(*id) != Some(PassReason::Missed));
+        }
+        barred
     }
 
     fn waiting_food(&self, now: Timestamp) -> Vec<DeliveryId> {

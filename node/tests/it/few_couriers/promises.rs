@@ -193,3 +193,21 @@ fn promise_and_estimate_follow_the_route_of_a_courier_on_foot() {
         }
     });
 }
+
+#[test]
+fn missed_offer_keeps_its_place_before_a_later_order() {
+    Town::play(async |town| {
+        let other = town.kitchen_at("Casa Nova", away(300.0, 0.0), 5).await;
+        let courier = town.courier("bicycle", KITCHEN).await;
+        let first = town.accepted(&town.kitchen, away(0.0, 1_000.0), 5).await;
+        town.cooked(&town.kitchen, &first).await;
+        let missed = town.offered(&courier, &first, 60).await;
+        let later = town.accepted(&other, away(0.0, -1_500.0), 5).await;
+        town.cooked(&other, &later).await;
+        let next = town.within(90, "the courier is asked again", async || {
+            let offer = town.work(&courier).await["offers"][0].clone();
+            (offer.is_object() && offer["offer_id"] != missed["offer_id"]).then_some(offer)
+        });
+        assert_eq!(next.await["order_id"], first);
+    });
+}
