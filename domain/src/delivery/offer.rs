@@ -90,6 +90,7 @@ impl OrderCase {
         let (courier_id, expires_at) = (courier.id, self.offer_expiry());
         let offer_id = OfferId::of(delivery_id, fence);
         self.turn_to(courier_id);
+        self.fix_pay();
         self.replace_courier(courier);
         self.change_courier(|courier| courier.offered = Some(delivery_id));
         self.change_delivery(|delivery| delivery.fence = fence);

@@ -301,6 +301,7 @@ impl OrderCase {
         let Some(delivery) = self.delivery() else { return };
         let (delivery_id, order_id) = (delivery.id, delivery.order_id);
         self.turn_to(courier_id);
+        self.fix_pay();
         self.change_delivery(|delivery| delivery.fence = fence);
         self.end_search_with(courier_id);
         self.event(Event::DeliveryOffered { delivery_id, order_id, courier_id, expires_at, fence });

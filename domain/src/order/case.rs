@@ -8,7 +8,7 @@ use crate::account::Tab;
 use crate::city::{Rules, rules_at};
 use crate::courier::Courier;
 use crate::deadline::{Deadline, Due};
-use crate::delivery::{Delivery, DeliveryState, DeliveryStatus};
+use crate::delivery::{Delivery, DeliveryStatus};
 use crate::entry::Stamp;
 use crate::event::Event;
 use crate::fraud::Traces;
@@ -408,9 +408,6 @@ impl OrderCase {
         });
         let state = status.state();
         self.expect_progress(state);
-        if before == DeliveryState::Unassigned && status.busy_with().is_some() {
-            self.fix_pay();
-        }
         if state.is_told_after(before) {
             self.step(StepKind::Delivery(state));
         }

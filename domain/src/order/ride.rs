@@ -79,7 +79,7 @@ impl Order {
 impl OrderCase {
     /// Stores the pay under the current rules, so that later ones do not change an offer. A new
     /// order has it already: so an offer writes the order only if the rates have changed.
-    pub(super) fn fix_pay(&mut self) {
+    pub(crate) fn fix_pay(&mut self) {
         let pay = self.delivery().map(|_| self.order().pay_by(self.rules()));
         if self.level() >= Level::THREE && self.order().ride_pay != pay {
             self.order_mut().ride_pay = pay;
