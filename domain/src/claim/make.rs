@@ -3,7 +3,7 @@
 use super::{Claim, ClaimKind, ClaimLine, ClaimStatus};
 use crate::authority::person;
 use crate::deadline::Due;
-use crate::delivery::DeliveryStatus;
+use crate::delivery::{DeliveryState, DeliveryStatus};
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
@@ -11,7 +11,9 @@ use crate::fraud::CounterKind;
 use crate::ids::{AccountId, ClaimId, OrderId};
 use crate::image::ImageHash;
 use crate::level::Level;
-use crate::limits::{BASKET_LINES, CLAIM_PHOTOS, CLAIM_WITHIN_MS, LATE_MS, ORDER_CLAIMS};
+use crate::limits::{
+    BASKET_LINES, CLAIM_PHOTOS, CLAIM_WITHIN_MS, LATE_MS, ORDER_CLAIMS, QUALITY_WAIT_MS,
+};
 use crate::money::Money;
 use crate::order::case::OrderCase;
 use crate::order::late::kitchen_delay_ms;
@@ -195,13 +197,14 @@ fn arrived_at(case: &OrderCase) -> Option<Timestamp> {
 }
 
 /// Whether the food was ready so late that the courier could not be on time. From feature level 3
-/// on, the kitchen must have caused half of the delay.
+/// on, a report that only followed a late courier does not count.
 fn kitchen_was_late(case: &OrderCase) -> bool {
     let order = case.order();
-    if case.level() >= Level::THREE {
-        return case.delivery().zip(arrived_at(case)).is_some_and(|(delivery, came)| {
-            kitchen_delay_ms(order, delivery, came) * 2 >= came.ms_since(order.promised.to)
-        });
+    let found = order.moment_of(DeliveryState::Assigned);
+    if case.level() >= Level::THREE && found < order.ready_at {
+        return case
+            .delivery()
+            .is_some_and(|it| kitchen_delay_ms(order, it, case.at()) > QUALITY_WAIT_MS);
     }
     let due = order.promised.to.plus_ms(-travel_ms(order.distance_m));
     order.ready_at.is_some_and(|ready_at| ready_at > due)

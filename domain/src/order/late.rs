@@ -1,7 +1,7 @@
 //! Decides whether an order is so late that its customer need not pay, and who was late.
 
 use super::case::OrderCase;
-use super::{Fault, Order, OrderState, StepKind, travel_ms};
+use super::{Fault, Order, OrderState, OrderTiming, StepKind, travel_ms};
 use crate::city::Policy;
 use crate::courier::{Courier, Vehicle};
 use crate::delivery::{Delivery, DeliveryState, FailReason};
@@ -31,15 +31,18 @@ pub fn late_party(
     let Some(stated) = stated_arrival(order, delivery, now) else { return Ok(None) };
     let delay_ms = stated.max(shown.unwrap_or(stated)).ms_since(order.promised.to);
     let Some(policy) = policy_if_late(city, order, now, delay_ms)? else { return Ok(None) };
+    // A promise that was made without couriers is so long that the search may end before it.
+    let ready_at = order.ready_at.filter(|_| order.when == OrderTiming::Asap);
+    let stale_at = ready_at.map_or(order.promised.to, |at| at.plus_ms(policy.late_cancel_ms));
     let lacks_courier = delivery.is_some_and(|it| it.status.holder().is_none())
-        && now.ms_since(order.promised.to) > policy.no_courier_cancel_ms;
+        && now.ms_since(stale_at.min(order.promised.to)) > policy.no_courier_cancel_ms;
     let is_free = lacks_courier || delay_ms >= policy.late_cancel_ms;
     is_free.then(|| cause(city, order, delivery, now, delay_ms)).transpose()
 }
 
 impl Order {
-    /// Time after which [`late_party`] names somebody, if the delivery stays as it is. `None` if
-    /// that time will not come.
+    /// Time after which [`late_party`] names somebody or the search for a courier ends, if the
+    /// delivery stays as it is. `None` if that time will not come.
     ///
     /// # Errors
     /// If the state cannot be read.
@@ -53,10 +56,11 @@ impl Order {
             return Ok(None);
         }
         let policy = Policy::at(city, now)?;
-        Ok(Some(self.promised.to.plus_ms(match delivery.status.holder() {
+        let at = self.promised.to.plus_ms(match delivery.status.holder() {
             Some(_) => policy.late_cancel_ms,
             None => policy.late_cancel_ms.min(policy.no_courier_cancel_ms),
-        })))
+        });
+        Ok(Some(at.min(delivery.no_courier_at.unwrap_or(at))))
     }
 }
 
@@ -109,7 +113,9 @@ fn cause(
     delay_ms: i64,
 ) -> Result<Fault, Unreadable> {
     let Some(delivery) = delivery else { return Ok(Fault::Restaurant) };
-    if kitchen_delay_ms(order, delivery, now) * 2 >= delay_ms {
+    let kitchen_ms = kitchen_delay_ms(order, delivery, now);
+    // A lack of couriers does not excuse a kitchen whose own delay makes cancelling free.
+    if kitchen_ms * 2 >= delay_ms || kitchen_ms > Policy::at(city, now)?.late_cancel_ms {
         return Ok(Fault::Restaurant);
     }
     let courier = delivery.status.holder().map(|id| city.courier(id)).transpose()?.flatten();

@@ -91,6 +91,9 @@ fn kitchen_does_not_pay_for_the_wait_for_a_courier() {
         (found, "13:15 cancel o1", Restaurant),
         (FOUND_LATE, "12:48 start o1 by r1; 13:15 cancel o1", Platform),
         (COOKS, "12:02 delay o1 by r1 ready 12:28; 12:03 cancel o1 expected 13:10", Platform),
+        (COOKS, "12:02 ready o1 by r1; 12:22 cancel o1 expected 12:34", Customer),
+        (COOKS, "12:02 ready o1 by r1; 12:23 cancel o1 expected 12:33", Customer),
+        (COOKS, "12:02 ready o1 by r1; 12:23 cancel o1 expected 12:34", Platform),
         (READY, "12:30 cancel o1 by r1", Restaurant),
         (READY, "12:34 cancel o1 by r1", Platform),
     ] {
@@ -128,4 +131,16 @@ fn scores_allow_for_vehicle_other_stops_and_the_wait_for_a_courier() {
         let flaws = script.city.orders.values().flat_map(|order| order.flaws.iter().copied());
         assert_eq!(Vec::from_iter(flaws), Vec::from_iter(flaw), "{steps}");
     }
+}
+
+#[test]
+fn claim_about_the_wait_for_a_courier_goes_to_operators() {
+    let mut script = Script::of_level(Level::THREE);
+    let steps = format!(
+        "11:00 open r1; 11:00 courier carl; 12:00 place o1 at r1 by alice cash: 1 ramen; \
+        12:00 accept o1 by r1; {COOKS}; {FOUND_LATE}; 12:49 ready o1 by r1; \
+        12:49 pick_up o1 by carl; 12:58 deliver o1 by carl; 13:00 claim o1 as c1 late"
+    );
+    let told = script.run(&steps.replace("; ", "\n"));
+    assert!(told.contains("ClaimContested"), "{told}");
 }

@@ -19,6 +19,8 @@ use std::sync::Arc;
 
 /// Time ahead for which a slot is compared with the couriers' queue.
 const QUEUE_MS: f64 = 180.0 * MINUTE;
+/// Time for which an offered slot must stay possible, so that the customer can fill a basket.
+const CHECKOUT_MS: f64 = 15.0 * MINUTE;
 
 /// Prospect of a courier for an order in the kitchen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,7 +100,7 @@ impl Eta {
         };
         let fits = survey.fits_no_vehicle(&load).is_none();
         starts.retain(|start| {
-            fits && survey.cover(in_slot(&load, *start), true) != Availability::Nobody
+            fits && survey.cover(in_slot(&load, *start), Some(CHECKOUT_MS)) != Availability::Nobody
         });
     }
 
@@ -155,14 +157,15 @@ impl Survey<'_> {
 
     /// Finds the cause of a shortage by trying a smaller and then a nearer delivery.
     fn shortage(&self, load: Load, is_scheduled: bool) -> Option<ShortageCause> {
+        let booked_in_ms = is_scheduled.then_some(0.0);
         let small = Load { portions: 1, ..load.clone() };
         let near = Load { drop: beside(load.pickup, NEXT_DOOR_M), ..small.clone() };
         let has_lane = |load: &Load| {
             self.eta.projector.supply.read().projection.place(&Arc::new(load.clone())).is_some()
         };
         let is_served =
-            |load: &Load| self.cover(load.clone(), is_scheduled) != Availability::Nobody;
-        match self.cover(load.clone(), is_scheduled) {
+            |load: &Load| self.cover(load.clone(), booked_in_ms) != Availability::Nobody;
+        match self.cover(load.clone(), booked_in_ms) {
             Availability::Available => None,
             Availability::Busy => Some(ShortageCause::Busy),
             Availability::Nobody if has_lane(&load) => Some(ShortageCause::Nobody),
@@ -173,13 +176,15 @@ impl Survey<'_> {
     }
 
     /// Judges a delivery. One with a slot cannot wait, so it is never merely busy.
-    fn cover(&self, load: Load, is_scheduled: bool) -> Availability {
+    /// `booked_in_ms` is the time until its slot is ordered, and `None` without a slot.
+    fn cover(&self, load: Load, booked_in_ms: Option<f64>) -> Availability {
         let (supply, now) = (self.eta.projector.supply.read(), self.moment());
         // A node that has not read its couriers yet knows of no shortage.
         if supply.version == 0 {
             return Availability::Available;
         }
-        let by_shifts = supply.shifts.availability(load.ready, now).filter(|_| is_scheduled);
+        let by_shifts =
+            booked_in_ms.and_then(|ms| supply.shifts.availability(load.ready, now + ms));
         if let Some(found) =
             by_shifts.filter(|it| *it == Availability::Nobody || load.ready > now + QUEUE_MS)
         {
@@ -194,7 +199,7 @@ impl Survey<'_> {
         match Prospect::of(&load, found, now, &straight_ms).availability {
             // Other couriers may have begun a shift by then.
             _ if by_shifts.is_some() && !has_queue => Availability::Available,
-            Availability::Busy if is_scheduled => Availability::Nobody,
+            Availability::Busy if booked_in_ms.is_some() => Availability::Nobody,
             availability => availability,
         }
     }

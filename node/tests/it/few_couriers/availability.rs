@@ -83,7 +83,7 @@ fn everybody_is_warned_until_a_courier_starts_a_shift() {
             assert!(row["open"] == true && row["courier_shortage"].is_null(), "{row}");
         }
         let later = slots(town, "delivery").await;
-        assert!(later[0] > 60.0 && later.iter().any(|it| (1_430.0..1_450.0).contains(it)));
+        assert!(later[0] > 75.0 && later.iter().any(|it| (1_430.0..1_450.0).contains(it)));
         assert!(slots(town, "pickup").await[0] <= 45.0);
         town.places(ramen(town, 1)).await;
         assert_eq!(ticket(town).await["lacks_courier"], true);
@@ -157,6 +157,8 @@ fn platform_pays_for_an_order_that_waited_for_a_courier() {
             town.kitchen_says(&town.kitchen, id, json!({"status": status})).await.ok(200);
         }
         town.cooked(&town.kitchen, &first).await;
+        let warned = town.accepted(&town.kitchen, away(1_000.0, 0.0), 5).await;
+        town.cooked(&town.kitchen, &warned).await;
         let cancel = async |id: &str| {
             let (ana, path) = (town.by(&town.customer), format!("/v1/order/{id}"));
             assert_eq!(town.status(id).await["overdue"], true);
@@ -170,6 +172,7 @@ fn platform_pays_for_an_order_that_waited_for_a_courier() {
         assert_eq!(status["overdue_at"], status["promised"]["to"]);
         town.step(34 * 60).await;
         cancel(&first).await;
+        cancel(&warned).await;
 
         // The kitchen reports the other food only when a courier has come at last.
         town.step(12 * 60).await;
