@@ -14,7 +14,7 @@ mod waiting;
 
 pub use itinerary::{Itinerary, TimedStop, itinerary};
 pub use outlook::{Outlook, UsualOrders};
-pub use timing::{Timing, city_weights};
+pub use timing::{Timing, city_weights, for_few_couriers};
 
 use crate::planner::{self, JobState, Planner, PlannerJob, ReadyTime, StopKind};
 use demand::Demand;
@@ -39,9 +39,6 @@ const FORESEE_EVERY_MS: i64 = 60 * SECOND_MS;
 const NOBODY_MS: i64 = 5 * SECOND_MS;
 /// Most couriers in a round that count as few.
 const FEW_COURIERS: usize = 5;
-/// Factor for the cost of a broken promise with few couriers. An order that is overtaken then waits
-/// for a whole trip, since nobody else steps in.
-const FEW_PROMISE_FACTOR: i64 = 12;
 
 /// Delivery with the times of its order.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -243,10 +240,8 @@ impl Fleet {
             let pause_ms = if input.couriers.is_empty() { NOBODY_MS } else { FORESEE_EVERY_MS };
             self.foresees_at = now.plus_ms(self.places.timing.scaled_ms(pause_ms));
         }
-        let mut weights = self.places.timing.weights.clone();
-        if self.has_few_couriers() {
-            weights.broken_promise_s *= FEW_PROMISE_FACTOR;
-        }
+        let weights = self.places.timing.weights.clone();
+        let weights = if self.has_few_couriers() { for_few_couriers(weights) } else { weights };
         self.planner.set_weights(weights);
         self.planner.sync(&input, &self.places);
         self.planner.insert_open(&self.places);

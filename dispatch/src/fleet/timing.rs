@@ -77,6 +77,17 @@ pub fn city_weights() -> Weights {
     }
 }
 
+/// Gives promises more weight. With few couriers an order that is overtaken waits for a whole trip,
+/// since nobody else steps in. Lateness costs more too, or a late order would always come last.
+pub fn for_few_couriers(weights: Weights) -> Weights {
+    Weights {
+        broken_promise_s: weights.broken_promise_s * 12,
+        late_permille: weights.late_permille * 6,
+        late_lead_s: weights.patience_s,
+        ..weights
+    }
+}
+
 /// Divides all durations by the speed.
 fn scaled(mut weights: Weights, speed: u32) -> Weights {
     for seconds in [

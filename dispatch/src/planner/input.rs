@@ -154,6 +154,8 @@ pub struct Courier {
 pub struct Weights {
     /// Cost of a second after the promised time, in addition to the waiting time.
     pub late_permille: i64,
+    /// Time before the promise from which `late_permille` applies, so that plans can bear a delay.
+    pub late_lead_s: i32,
     /// Cost of arriving after the promised time at all. It keeps quick new orders from overtaking
     /// one that has no time to spare.
     pub broken_promise_s: i64,
@@ -231,6 +233,7 @@ impl Default for Weights {
     fn default() -> Self {
         Self {
             late_permille: 1_000,
+            late_lead_s: 0,
             broken_promise_s: 0,
             stale_food_permille: 300,
             ride_permille: 500,

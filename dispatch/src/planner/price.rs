@@ -169,6 +169,7 @@ impl Field {
     pub(super) fn cost(&self, load: &RouteLoad, pickup: i32, door: i32) -> i64 {
         let weights = &self.weights;
         let late = i64::from((door - load.promised_by).max(0));
+        let tight = i64::from((door - load.promised_by + weights.late_lead_s).max(0));
         let waits = i64::from((pickup - load.ready).max(0));
         let starves = i64::from((pickup - load.ready - weights.patience_s).max(0));
         let impatience = match starves {
@@ -176,7 +177,7 @@ impl Field {
             _ => starves * starves * 1_000 / i64::from(weights.impatience_s.max(1)),
         };
         i64::from(door - load.placed) * 1_000
-            + late * weights.late_permille
+            + tight * weights.late_permille
             + late.min(1) * weights.broken_promise_s * 1_000
             + waits * weights.stale_food_permille
             + impatience
