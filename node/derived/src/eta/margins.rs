@@ -9,7 +9,7 @@ const ERRORS: usize = 200;
 /// Shares of the orders that arrive before the early, likely, late and promised time.
 const SHARES: [f64; 4] = [0.2, 0.5, 0.8, 0.9];
 /// Errors at these shares until some are known, in units of the usual error.
-const ASSUMED: [f64; 4] = [-0.8, 0.0, 0.95, 2.3];
+const ASSUMED: [f64; 4] = [-0.8, 0.0, 0.95, 2.2];
 /// Number of known errors that weigh as much as the assumed ones. It falls to 0 at [`ERRORS`].
 const ASSUMED_COUNT: f64 = 25.0;
 /// Usual error of a ride, and of a wait behind other orders, as shares of their time.
@@ -19,12 +19,16 @@ const WAIT_ERROR: f64 = 0.25;
 const STOP_ERROR_MS: f64 = 0.8 * MINUTE;
 /// Usual error if no other courier can step in for one who declines or gets another order first.
 const ONLY_COURIER_MS: f64 = 5.0 * MINUTE;
+/// Usual delay from the same causes. It fades up to a wait of [`LONG_QUEUE_MS`], since later orders
+/// also bring shared trips and shorter ways.
+const SLIP_MS: f64 = 3.0 * MINUTE;
+const LONG_QUEUE_MS: f64 = 60.0 * MINUTE;
 /// Wait behind other orders from which an order counts as queued.
 const QUEUED_MS: f64 = 5.0 * MINUTE;
 /// Longest window that customers see, unless the late time would lie outside.
 const WIDEST_MS: f64 = 20.0 * MINUTE;
 /// Part of the longest window that lies before the likely time.
-const LEAD_MS: f64 = 2.0 * MINUTE;
+const LEAD_MS: f64 = 2.5 * MINUTE;
 
 /// Situation of an order. Each has errors of its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,9 +60,15 @@ impl ProjectedArrival {
     ) -> Self {
         let tempo = load.durations.tempo;
         let stage = if wait_ms > QUEUED_MS * tempo { Stage::Queued } else { Stage::Planned };
-        let alone_ms = ONLY_COURIER_MS * tempo / (1.0 + spare as f64).sqrt();
+        let alone = tempo / (1.0 + spare as f64).sqrt();
+        let slip_ms = SLIP_MS * alone * (1.0 - wait_ms / tempo / LONG_QUEUE_MS).max(0.0);
+        let alone_ms = ONLY_COURIER_MS * alone;
         let error_ms = own_error_ms(load, onward_ms).hypot(WAIT_ERROR * wait_ms).hypot(alone_ms);
-        Self { stage: Some(stage), door: load.ready.max(now) + wait_ms + onward_ms, error_ms }
+        Self {
+            stage: Some(stage),
+            door: load.ready.max(now) + wait_ms + slip_ms + onward_ms,
+            error_ms,
+        }
     }
 
     /// Arrival of an order on the route of its courier.

@@ -23,7 +23,7 @@ const USUAL_DOOR_M: u32 = 1_500;
 /// Distance of the door that any vehicle reaches.
 pub(super) const NEXT_DOOR_M: u32 = 50;
 /// Assumed time between the projected and the promised arrival of an order that is being placed.
-const SPARE_MS: f64 = 8.0 * MINUTE;
+const SPARE_MS: f64 = 15.0 * MINUTE;
 /// Id of a quoted order in a copy of the projection.
 const QUOTED: OrderId = OrderId([0; 16]);
 

@@ -125,7 +125,7 @@ impl ActiveIds {
         Ok(found)
     }
 
-    /// Reads the open orders for delivery. Without couriers none is read, since they change nothing.
+    /// Reads the open orders for delivery. Without couriers they change nothing, so none is read.
     pub(crate) fn orders(
         &mut self,
         view: &CityView,

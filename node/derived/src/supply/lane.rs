@@ -1,7 +1,7 @@
 //! Future trips of one courier, with their times and their cost.
 
 use super::{Load, MINUTE, MapPoint};
-use dispatch::fleet::city_weights;
+use dispatch::fleet::{city_weights, for_few_couriers};
 use dispatch::planner::Weights;
 use domain::city::VehicleLimits;
 use domain::courier::Vehicle;
@@ -20,8 +20,8 @@ const IMPOSSIBLE: f64 = 1e12;
 /// Cost of a courier's time, relative to a customer's. The planner's varies with the load.
 const WORK: f64 = 0.2;
 
-/// Weights of the planner.
-static WEIGHTS: LazyLock<Weights> = LazyLock::new(city_weights);
+/// Weights of the planner where queues are long.
+static WEIGHTS: LazyLock<Weights> = LazyLock::new(|| for_few_couriers(city_weights()));
 
 /// Planned time of a ride without a map. It is cheap enough to compare couriers by it.
 pub(crate) fn straight_ms(from: MapPoint, to: MapPoint, vehicle: Vehicle) -> f64 {
@@ -221,9 +221,11 @@ impl Lane {
 /// Cost of one customer's wait, as the planner counts it.
 fn waiting_cost(load: &Load, pickup: f64, door: f64) -> f64 {
     let (weights, second) = (&*WEIGHTS, 1_000.0 * load.durations.tempo);
-    let (waits, late) = (pickup - load.ready, (door - load.promised_by).max(0.0));
+    let (waits, late) = (pickup - load.ready, door - load.promised_by);
+    let tight = (late + f64::from(weights.late_lead_s) * second).max(0.0);
     let starves = (waits - f64::from(weights.patience_s) * second).max(0.0);
-    let permille = late * weights.late_permille as f64 + waits * weights.stale_food_permille as f64;
+    let permille =
+        tight * weights.late_permille as f64 + waits * weights.stale_food_permille as f64;
     let broken = if late > 0.0 { weights.broken_promise_s as f64 * second } else { 0.0 };
     let impatience = starves * starves / (f64::from(weights.impatience_s) * second);
     door - load.ready + permille / 1_000.0 + broken + impatience

@@ -34,7 +34,7 @@ pub enum Availability {
     Available,
     /// The food will wait for its courier.
     Busy,
-    /// No courier fits, or none is free before the search for one ends.
+    /// No courier fits, or none is free within the time that the city searches for one.
     Nobody,
 }
 
