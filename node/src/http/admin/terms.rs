@@ -271,6 +271,7 @@ fn again(
         Some(ZoneFound::NoZones) | None => None,
     };
     let restaurant = view.restaurant(order.restaurant_id)?;
+    let road = order.road.filter(|_| terms.dispatch.at(moment).road_fees);
     let with = Terms {
         level,
         language: &facts.language,
@@ -282,7 +283,7 @@ fn again(
             OrderTiming::Slot { start } => start,
         },
         fulfilment: order.fulfilment,
-        distance_m: order.charged_m(),
+        distance_m: road.map_or(order.distance_m, |road| road.metres),
         restaurant_fee: restaurant.map_or(Money::ZERO, |kitchen| kitchen.profile.delivery_fee),
         zone,
         fees: terms.fees.at(moment),

@@ -103,6 +103,12 @@ fn fee_and_radius_follow_the_road_only_with_the_setting() {
         let (api, (lat, lng), far) = (town.by(&town.customer), opposite(), away(-900.0, 350.0));
         let list = format!("/restaurants?lat={lat}&lng={lng}");
         let (early, _) = town.places(order_to(&town.kitchen, opposite(), 1)).await;
+        let mut seen = town.desk().get("/v1/admin/dispatch").await.ok(200);
+        seen["now"]["road_fees"] = json!(true);
+        let preview = town.desk().request(reqwest::Method::PUT, "/v1/admin/dispatch?dry_run=true");
+        let preview = preview.header("if-match", format!("\"{}\"", seen["version"]));
+        let tried = crate::http::send(preview.json(&seen["now"])).await.ok(200);
+        assert_eq!(tried["dry_run"]["dearer"], 1);
         let promised = quote(town, far).await.ok(201);
         for (by_road, expected) in [(false, 140), (true, 540)] {
             set(town, "dispatch", "road_fees", json!(by_road)).await;
