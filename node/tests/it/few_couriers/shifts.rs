@@ -30,7 +30,7 @@ async fn column(town: &Town, name: &str) -> Value {
 #[test]
 fn shift_ends_by_itself_and_the_courier_finishes_the_accepted_pickup() {
     Town::play(async |town| {
-        let (at, door) = (minutes(), away(300.0, 0.0));
+        let (at, door) = (minutes(), away(30.0, 0.0));
         let ana = town.courier("bicycle", KITCHEN).await;
         town.shift(&ana, json!({"online": true, "until": at(480)})).await.ok(200);
         town.shift(&ana, json!({"online": true})).await.ok(200);
@@ -47,7 +47,7 @@ fn shift_ends_by_itself_and_the_courier_finishes_the_accepted_pickup() {
 
         let later = town.accepted(&town.kitchen, door, 2).await;
         town.cooked(&town.kitchen, &later).await;
-        town.pass(30).await;
+        town.pass(20).await;
         assert_eq!(town.work(&ana).await["offers"], json!([]));
         town.cooked(&town.kitchen, &id).await;
         for step in ["at_store", "picked_up", "at_door", "delivered"] {
@@ -151,7 +151,7 @@ fn demand_is_remembered_by_weekday_and_hour_after_a_restart() {
         let busiest = column(town, "busiest").await[0][0].take();
         assert_eq!((&busiest["name"], &busiest["orders"]), (&json!("Casa Marisol"), &json!(3.0)));
 
-        let ana = town.courier("bicycle", away(3_000.0, 0.0)).await;
+        let ana = town.courier("bicycle", away(1_200.0, 0.0)).await;
         let advised = async || town.work(&ana).await.get("wait_at").cloned();
         assert_eq!(town.within(180, "a place to wait", advised).await["label"], "Casa Marisol");
     });
