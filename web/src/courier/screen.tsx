@@ -11,13 +11,13 @@ import { Button } from "../ui/button.tsx";
 import type { Way } from "../ui/shell.tsx";
 import { Giving } from "./giving.tsx";
 import { LossCard } from "./loss.tsx";
-import { offered } from "./offers.ts";
-import { losses } from "./taking.ts";
 import { unread } from "./news.ts";
+import { offered } from "./offers.ts";
 import { outbox } from "./outbox.ts";
 import { pages } from "./pages.ts";
 import { Refused } from "./refused.tsx";
 import { EndWarning } from "./shift-times.tsx";
+import { losses } from "./taking.ts";
 import { sayAgain, work } from "./work.ts";
 
 /** Shows on every page that changes wait for a login, or that the server has rejected some. */
@@ -28,7 +28,9 @@ const Pending = () => {
     await Promise.all(entries.map(({ key }) => outbox.dismiss(key)));
   };
   // Taking a lost delivery again also sends its rejected steps.
-  const final = own.filter(({ work: said }) => !losses.value.some((it) => it.may_take && it.order_id === said.order_id));
+  const final = own.filter(
+    ({ work: said }) => !losses.value.some((it) => it.may_take && it.order_id === said.order_id),
+  );
   return (
     <>
       {owner.value && !account.value && (

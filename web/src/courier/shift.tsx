@@ -47,7 +47,7 @@ export type Shift = {
 };
 
 export const Shift = (shift: Shift) => {
-  const { isOn, city, here, today, vehicle, payHref, onVehicle } = shift;
+  const { isOn, city, here, today, vehicle, payHref, trouble, onVehicle } = shift;
   const at = (isOn && here) || city.centre;
   const me = { name: "me", at, label: t("you_are_here"), icon: "bike", kind: "warm" } as const;
   const waitAt = isOn ? shift.waitAt : undefined;
@@ -73,8 +73,11 @@ export const Shift = (shift: Shift) => {
         <span class="number">{today && t("deliveries", { count: today.deliveries })}</span>
         <Icon name="next" />
       </a>
-      {shift.times && <ShiftTimes of={shift.times} isOn={isOn} />}
-      <Hints {...shift} />
+      {trouble && (
+        <Hint icon="place" isBad title={t(`place_${trouble}`, { city: city.name })}>
+          {t(`place_${trouble}_detail`)}
+        </Hint>
+      )}
       <div aria-live="polite">
         {waitAt && (
           <Hint icon="place" title={t("wait_near", { name: waitAt.label })}>
@@ -87,6 +90,8 @@ export const Shift = (shift: Shift) => {
           </Hint>
         )}
       </div>
+      {shift.times && <ShiftTimes of={shift.times} isOn={isOn} />}
+      <Hints {...shift} />
       {!isOn && vehicle && (
         <OneOf
           chips
@@ -101,13 +106,8 @@ export const Shift = (shift: Shift) => {
   );
 };
 
-const Hints = ({ isOn, trouble, isAwake, isSilent, city, phone }: Shift) => (
+const Hints = ({ isOn, trouble, isAwake, isSilent, phone }: Shift) => (
   <>
-    {trouble && (
-      <Hint icon="place" isBad title={t(`place_${trouble}`, { city: city.name })}>
-        {t(`place_${trouble}_detail`)}
-      </Hint>
-    )}
     {!isOn && phone && (
       <Hint icon="phone">
         {phone.number && `${t("own_phone_seen")} `}

@@ -16,7 +16,9 @@ import { Icon } from "../ui/icon.tsx";
 import { Sheet } from "../ui/sheet.tsx";
 import "./shift-times.css";
 
-export type Times = Pick<Courier, "courier_id" | "shift_until" | "next_shift" | "name">;
+export type Times = Pick<Courier, "courier_id" | "shift_until" | "next_shift" | "name"> & {
+  online?: boolean;
+};
 
 const USUAL_MS = 4 * HOUR_MS;
 const AHEAD_MS = 14 * DAY_MS;
@@ -139,9 +141,9 @@ export const EndSheet = (dialog: Dialog) => {
 
 /** `suggested` fills the fields while no shift is announced. */
 export const NextSheet = (dialog: Dialog & { suggested?: NextShift }) => {
-  const { courier_id: id, next_shift, shift_until } = dialog.of;
+  const { courier_id: id, next_shift, online } = dialog.of;
   const zone = timeZone();
-  const soon = nextFullHour(now() + (shift_until ? DAY_MS - HOUR_MS : 0), zone);
+  const soon = nextFullHour(now() + (online ? DAY_MS - HOUR_MS : 0), zone);
   const first = next_shift ?? dialog.suggested ?? { from: iso(soon), until: iso(soon + USUAL_MS) };
   const [firstDate, firstTime] = localOf(iso(Math.max(Date.parse(first.from), now())), zone);
   const date = useSignal(firstDate);

@@ -3,16 +3,24 @@
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { localOf } from "../../src/core/local.ts";
+import type { City } from "../../src/core/schema.ts";
 import { iso, MINUTE_MS } from "../../src/core/shifts.ts";
+import { cityPart } from "../stand-in/city.ts";
 import { courierCity } from "../stand-in/courier-city.ts";
 import { START } from "../stand-in/deliveries.ts";
 import { deskPart } from "../stand-in/desk.ts";
+import type { Part } from "../stand-in/server.ts";
 import { openApps, skip } from "./opened.ts";
 
 const PHONE = {
   viewport: { width: 390, height: 844 },
   geolocation: { latitude: START.lat, longitude: START.lng },
   permissions: ["geolocation"],
+  reducedMotion: "reduce" as const,
+};
+/** Painting streets takes much time. */
+const withoutMap: Part = {
+  "GET /v1/city": (ask) => ({ ...(cityPart()["GET /v1/city"]?.(ask) as City), map: undefined }),
 };
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).first();
@@ -25,7 +33,7 @@ const logIn = async (page: Page, name: string) => {
 test("courier names the end of a shift, extends it, and announces the next", {
   skip,
 }, async (t) => {
-  const { open, context } = await openApps(t, [courierCity().part], PHONE);
+  const { open, context } = await openApps(t, [courierCity().part, withoutMap], PHONE);
   // Without a sound card, Chromium blocks for seconds when a page opens the audio system.
   await context.addInitScript({ content: "delete globalThis.AudioContext" });
   const page = await open("/courier/");
@@ -58,7 +66,7 @@ test("courier names the end of a shift, extends it, and announces the next", {
 });
 
 test("operator sees a gap, and enters the shift of a courier who fills it", { skip }, async (t) => {
-  const page = await (await openApps(t, [deskPart()], PHONE)).open("/desk/");
+  const page = await (await openApps(t, [deskPart(), withoutMap], PHONE)).open("/desk/");
   await logIn(page, "operator");
   await page.getByRole("link", { name: "2 coming hours lack couriers" }).click();
   await page.getByText("one courier is missing").waitFor();

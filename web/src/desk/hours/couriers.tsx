@@ -13,12 +13,12 @@ import { may } from "../rights.ts";
 
 type Editing = { suggested?: NextShift; onSaved: () => unknown };
 
-export const ShiftLines = ({ isOn, ...dialog }: Editing & { of: Times; isOn: boolean }) => {
+export const ShiftLines = (dialog: Editing & { of: Times }) => {
   const open = (Form: typeof NextSheet) =>
     may("operator") ? () => openOver(<Form {...dialog} onClose={closeOver} />) : undefined;
   return (
     <div>
-      {isOn && <EndLine of={dialog.of} onPress={open(EndSheet)} />}
+      {dialog.of.online && <EndLine of={dialog.of} onPress={open(EndSheet)} />}
       <NextLine of={dialog.of} onPress={open(NextSheet)} />
     </div>
   );
@@ -42,11 +42,11 @@ export const CourierCard = ({ of, ...editing }: Editing & { of: CourierShifts })
             <bdi>{name}</bdi>
           </a>
         </h3>
-        <span class="grow soft">{say("vehicle", of.vehicle)}</span>
+        <span class="soft">{say("vehicle", of.vehicle)}</span>
         <Badge kind={KINDS[state]}>{t.find(`is_${state}`) ?? state}</Badge>
       </header>
       {isLeftOut && <p class="soft small">{t("not_counted")}</p>}
-      <ShiftLines of={of} isOn={state === "working" || state === "silent"} {...editing} />
+      <ShiftLines of={{ ...of, online: state === "working" || state === "silent" }} {...editing} />
       <ShowContact account={of.account_id} />
     </article>
   );

@@ -18,11 +18,11 @@ export const GapLink = () => {
   };
   useEffect(() => void load(), []);
   useNow(LOOK_MS, load);
-  const count = gaps.value;
-  return count === undefined ? null : (
+  const count = gaps.value ?? 0;
+  return (
     <li>
       <a href={pages.to("hours")} class={count > 0 ? "bad" : undefined}>
-        <b class="number">{count}</b> {t("gaps", { count })}
+        <b class="number">{gaps.value ?? "–"}</b> {t("gaps", { count })}
       </a>
     </li>
   );

@@ -112,7 +112,7 @@ export const HoursView = ({ of }: { of: ComingHours }) => {
             <b>{gapText(gap)}</b>
           </p>
         ))}
-        {gaps.length === 0 && (
+        {gaps.length === 0 && hours.some((hour) => hour.couriers_needed > 0) && (
           <p class="side staffing">
             <Icon name="check" />
             <b>{t("no_gap")}</b>

@@ -116,9 +116,7 @@ const CourierPage = ({ id }: { id: string }) => {
                     [t("id"), <code key="id">{id}</code>],
                   ]}
                 />
-                {courier.approved && (
-                  <Later page="ShiftLines" of={courier} isOn={online} onSaved={again} />
-                )}
+                {courier.approved && <Later page="ShiftLines" of={courier} onSaved={again} />}
               </section>
               <Marks id={id} />
             </div>
