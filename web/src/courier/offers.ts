@@ -11,6 +11,7 @@ import { t } from "../core/texts/courier/index.ts";
 import { announce, toast } from "../ui/toast.tsx";
 import { ring } from "./alarm.ts";
 import { refresh } from "./assignments.ts";
+import { resume } from "./taking.ts";
 import { work } from "./work.ts";
 
 const over = signal<string[]>([]);
@@ -46,6 +47,7 @@ export const reply = async (offer: Offer, status: "accepted" | "declined") => {
   }
   await refresh();
   close(offer);
+  await resume(order_id);
 };
 
 /** Plays the sound once for each new offer. Must be called once. */

@@ -45,7 +45,7 @@ export const dismissLoss = ({ id }: { id: string }) => {
   small.write(NAME, dismissed.value);
 };
 
-/** Takes a waiting delivery. Steps that were rejected while it was lost are sent again. */
+/** Takes a waiting delivery. */
 export const take = async (order_id: string) => {
   try {
     await call("POST /v1/delivery/{id}/order/{order_id}/take", { path: { id: "me", order_id } });
@@ -54,11 +54,17 @@ export const take = async (order_id: string) => {
     toast({ text, kind: "bad" });
   }
   await refresh();
+  await resume(order_id);
+};
+
+/** Sends the steps again that were rejected while a delivery was lost, once it is back. */
+export const resume = async (order_id: string) => {
   const fence = heldOf(order_id)?.fence;
   if (fence === undefined) return;
   for (const { key, owner, work } of outbox.refused.peek()) {
     if (work.order_id !== order_id) continue;
-    await outbox.add(owner, { ...work, fence });
+    const givesBack = work.kind === "step" && work.status === "dropped";
+    if (!givesBack) await outbox.add(owner, { ...work, fence });
     await outbox.dismiss(key);
   }
 };
