@@ -93,6 +93,8 @@ const LINES: &[&str] = &[
     "offline {c} by {c}",
     "online {c} by {c}",
     "due -",
+    "due -",
+    "due -",
 ];
 /// Script lines, such as bans, that end many orders at once. They are therefore chosen rarely.
 const BLOWS: [&str; 6] = [

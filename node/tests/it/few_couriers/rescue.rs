@@ -199,7 +199,8 @@ fn hand_over_that_nobody_takes_ends_at_no_cost_to_customer_or_kitchen() {
                 let body = json!({"reason": "too_slow"});
                 town.by(&town.customer).post(&format!("{order}/cancel"), body).await.ok(200);
             } else {
-                town.step(46 * 60).await;
+                // The search outlasts the promise, however long that is.
+                town.step(3 * 3_600).await;
             }
             let bill = town.desk().get(&order).await.ok(200)["bill"].take();
             assert_eq!(bill["customer_pays"]["amount"], 0, "{bill}");
