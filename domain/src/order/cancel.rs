@@ -141,7 +141,7 @@ pub(crate) fn cancel_order(
     let (order, delivery) = (case.order(), case.delivery());
     let is_wish = match side {
         // A kitchen need not keep overdue food that nobody fetches.
-        CancellingParty::Kitchen => order.status == OrderStatus::Ready,
+        CancellingParty::Kitchen => order.is_unfetched(delivery, stamp.at),
         CancellingParty::Customer | CancellingParty::Platform => {
             fault.is_none() && reason.is_customers()
         }

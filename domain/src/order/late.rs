@@ -7,8 +7,11 @@ use crate::courier::{Courier, Vehicle};
 use crate::delivery::{Delivery, DeliveryState, FailReason};
 use crate::level::Level;
 use crate::limits::{APPROACH_MS, DELAY_MS};
-use crate::time::Timestamp;
+use crate::time::{MINUTE_MS, Timestamp};
 use crate::view::{Unreadable, View};
+
+/// Time for which a kitchen keeps ready food before it can cancel at another party's cost.
+const KEPT_MS: i64 = 10 * MINUTE_MS;
 
 /// The party that bears the cost if the customer cancels now. `None` if the order is not late
 /// enough, or can no longer be cancelled. `shown` is the arrival that the customer is shown; the
@@ -41,6 +44,13 @@ pub fn late_party(
 }
 
 impl Order {
+    /// Returns whether the food has been ready for some time, and no courier is there to fetch it.
+    pub fn is_unfetched(&self, delivery: Option<&Delivery>, now: Timestamp) -> bool {
+        self.status.state() == OrderState::Ready
+            && self.ready_at.is_some_and(|at| now.ms_since(at) >= KEPT_MS)
+            && delivery.is_some_and(|it| it.status.state() != DeliveryState::AtStore)
+    }
+
     /// Time after which [`late_party`] names somebody or the search for a courier ends, if the
     /// delivery stays as it is. `None` if that time will not come.
     ///
@@ -206,7 +216,11 @@ impl OrderCase {
         let order = self.order();
         let delivery = self.delivery().filter(|it| it.fail_reason == Some(FailReason::Refused));
         let at_door = [DeliveryState::AtDoor, DeliveryState::Failed].map(StepKind::Delivery);
-        let first = delivery.and(order.timeline.iter().find(|step| at_door.contains(&step.what)));
+        // Steps before a hand-over or a new meal belong to another attempt.
+        let steps = order.timeline.iter().rev();
+        let attempt =
+            steps.take_while(|it| !matches!(it.what, StepKind::HandOver | StepKind::Remake));
+        let first = delivery.and(attempt.filter(|step| at_door.contains(&step.what)).last());
         let Some(came) = first.map(|step| step.occurred_at.unwrap_or(step.at)) else {
             return Ok(None);
         };

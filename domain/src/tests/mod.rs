@@ -37,6 +37,7 @@ mod ratings;
 mod refund_shares;
 mod refunds;
 mod rights;
+mod second_attempts;
 mod stock;
 mod stock_random;
 mod substitutions;

@@ -70,9 +70,11 @@ pub(super) async fn cancel(
             OrderAudience::Kitchen => Fault::Restaurant,
             OrderAudience::Courier => return Err(ApiError::new(Code::OrderUnknown)),
         };
-        let is_ready = order.status == domain::order::OrderStatus::Ready;
-        let is_kitchen = eyes == OrderAudience::Kitchen;
-        let is_wish = if is_kitchen { is_ready } else { body.reason.is_customers() };
+        let is_wish = if eyes == OrderAudience::Kitchen {
+            order.is_unfetched(delivery_of(&view, &order)?.as_deref(), clock::now())
+        } else {
+            body.reason.is_customers()
+        };
         return Ok(axum::Json(context.cost(&view, &order, fault, is_wish)?).into_response());
     }
     let order_id = params::id(&order_id, Code::OrderUnknown)?;
