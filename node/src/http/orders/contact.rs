@@ -70,7 +70,9 @@ pub(crate) fn seen_by(
     match eyes {
         OrderAudience::Customer => Ok(OrderContact::of(vault, order)),
         OrderAudience::Courier if order.status.state() == OrderState::HandedOff => {
-            with_name(view, vault, order)
+            // The second courier of a hand-over has yet to pick the food up.
+            let meets = delivery_of(view, order)?.is_some_and(|it| it.meeting.is_some());
+            if meets { Ok(OrderContact::default()) } else { with_name(view, vault, order) }
         }
         // Operators also use the routes of kitchens, and their reads must be audited. So staff get
         // the contact from `add_for_staff`.

@@ -88,6 +88,39 @@ fn task_names_why_an_order_has_no_courier_and_ends_with_its_cause() {
 }
 
 #[test]
+fn waiting_food_silence_before_the_pickup_and_bans_are_tasks() {
+    Town::play(async |town| {
+        // The last position is too old for an offer, but the courier is not silent yet.
+        let courier = town.courier("bicycle", KITCHEN).await;
+        town.set_silent(&courier, true);
+        town.step(16).await;
+        let id = town.accepted(&town.kitchen, away(900.0, 0.0), 5).await;
+        town.cooked(&town.kitchen, &id).await;
+        town.step(90).await;
+        assert_eq!(task(town, &id).await, "");
+        town.step(31).await;
+        assert_eq!(task(town, &id).await, "courier_missing food_waits");
+
+        town.set_silent(&courier, false);
+        town.offered(&courier, &id, 30).await;
+        town.says(&courier, &id, "accepted").await.ok(200);
+        town.set_silent(&courier, true);
+        town.step(181).await;
+        assert_eq!(task(town, &id).await, "courier_silent before_pickup");
+        town.says(&courier, &id, "picked_up").await.ok(200);
+        assert_eq!(task(town, &id).await, "");
+
+        let ban = json!({"courier_id": courier.courier_id, "reason": "theft"});
+        town.desk().post("/v1/admin/bans", ban).await.ok(200);
+        assert_eq!(task(town, &id).await, "courier_left banned");
+        let (other, id) = with_food(town).await;
+        let ban = json!({"account_id": other.person.account_id, "reason": "theft"});
+        town.desk().post("/v1/admin/bans", ban).await.ok(200);
+        assert_eq!(task(town, &id).await, "courier_left banned");
+    });
+}
+
+#[test]
 fn queued_food_is_a_task_only_once_its_promise_is_at_risk() {
     Town::play(async |town| {
         let (courier, carried) = with_food(town).await;
@@ -145,9 +178,11 @@ fn food_of_a_silent_courier_is_handed_over_and_delivered() {
         town.rides_to(&second, place, 20.0).await;
         town.pass(360).await;
         assert_eq!(task(town, &id).await, "hand_over_stuck -");
-        for status in ["picked_up", "delivered"] {
-            town.says(&second, &id, status).await.ok(200);
-        }
+        let door = town.work(&second).await["deliveries"][0]["stops"][1].take();
+        assert!(door.is_object() && door["recipient"].is_null(), "{door}");
+        town.says(&second, &id, "picked_up").await.ok(200);
+        assert!(town.work(&second).await["deliveries"][0]["stops"][0]["recipient"].is_string());
+        town.says(&second, &id, "delivered").await.ok(200);
         assert_eq!(town.desk().get(&order).await.ok(200)["state"], "completed");
         assert_eq!(earnings(town, &second).await["balance"], offer["pay"]);
         let paid = earnings(town, &first).await["data"].take();
