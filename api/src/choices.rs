@@ -19,6 +19,7 @@ mod known {
     pub(super) use crate::orders::WaitsFor;
     pub(super) use crate::plans::{ReasonSource, StopCommitment};
     pub(super) use crate::shifts::{DemandBasis, ShiftState};
+    pub(super) use crate::waiting::LossReason;
     pub(super) use domain::account::{CodePurpose, DebtSettlement, OperatorRole, StaffRole};
     pub(super) use domain::city::Misfit;
     pub(super) use domain::claim::ClaimKind;
@@ -122,6 +123,9 @@ choices! {
         as "disposed";
     /// Proof that a courier needs at pickup or delivery.
     ProofNeeded = all!(ProofNeeded: Pin Photo Signature AgeCheck Code), as "pin";
+    /// Reason why a courier no longer has an offer or a delivery.
+    LossReason = all!(LossReason: Missed Declined GaveBack Removed ShiftEnded Silent NoProgress
+        KitchenLate), as "silent";
     /// Vehicle of a courier.
     Vehicle = all!(Vehicle: Foot Bicycle Scooter Car), as "bicycle";
     /// Why a delivery does not fit a vehicle: its size, its distance, or the other orders on board.

@@ -1,5 +1,6 @@
 //! Deliveries that wait for a courier, and those that a courier has lost.
 
+use crate::choices;
 use crate::deliveries::Offer;
 use crate::wire::Time;
 use domain::delivery::PassReason;
@@ -17,6 +18,7 @@ pub struct WaitingDeliveries {
 /// Answer to `GET /v1/delivery/{id}/order/{order_id}/loss`.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct DeliveryLoss {
+    #[schema(value_type = choices::LossReason)]
     pub reason: LossReason,
     pub at: Time,
     /// True if the courier can take the delivery again now.
@@ -24,7 +26,7 @@ pub struct DeliveryLoss {
 }
 
 /// Reason why a courier no longer has an offer or a delivery.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LossReason {
     /// The offer expired.
