@@ -27,6 +27,8 @@ mod gateway_event;
 mod image;
 pub(crate) mod ledger;
 mod level;
+#[cfg(test)]
+mod level_three;
 mod menu;
 pub(crate) mod notice;
 mod notified;

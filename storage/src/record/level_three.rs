@@ -1,0 +1,63 @@
+//! Golden bytes of the fields for dispatch that are stored from feature level 3 on. The samples
+//! leave them empty, so that their bytes stay those of the released versions.
+
+use super::{round_trip, samples, shown};
+use crate::codec;
+use domain::courier::Shift;
+use domain::delivery::{Meeting, Pass, PassReason};
+use domain::menu::DishSize;
+use domain::money::Money;
+use domain::order::{RidePay, RoadDistance};
+use domain::sealed::Sealed;
+use domain::time::Timestamp;
+use expect_test::expect;
+use serde::{Serialize, de::DeserializeOwned};
+use std::fmt::Debug;
+
+const ROAD: RoadDistance = RoadDistance { metres: 1_700, for_fees: true };
+
+/// Returns the bytes of a record from the name of the field `first` to that of the field `next`.
+fn fields<T>(record: &T, first: &str, next: &str) -> String
+where
+    T: Serialize + DeserializeOwned + PartialEq + Debug,
+{
+    round_trip(record);
+    let bytes = codec::encode(record);
+    let find = |name: &str, from: usize| {
+        from + bytes[from..].windows(name.len()).position(|it| it == name.as_bytes()).unwrap()
+    };
+    let start = find(first, 0);
+    shown(&bytes[start..find(next, start)])
+}
+
+#[test]
+fn golden_bytes_of_the_fields_for_dispatch_do_not_change() {
+    let mut courier = samples::courier();
+    courier.shift_until = Some(Timestamp(70));
+    courier.next_shift = Some(Shift { from: Timestamp(80), until: Timestamp(90) });
+    courier.other_stop_at = Some(Timestamp(65));
+    let mut delivery = samples::delivery();
+    let (reason, at) = (PassReason::GaveBack, Timestamp(66));
+    let pass = Pass { courier_id: courier.id, reason, at, fence: 1, refusals: 2, marked: true };
+    let note = Some(Sealed(b"gate".to_vec()));
+    let meeting = Meeting { giver: courier.id, kitchen: delivery.pickup, note };
+    (delivery.size, delivery.passes) = (3, vec![pass]);
+    (delivery.assigned_at, delivery.meeting) = (Some(Timestamp(67)), Some(Box::new(meeting)));
+    let (mut order, mut quote) = (samples::order(), samples::quote());
+    (order.road, quote.road) = (Some(ROAD), Some(ROAD));
+    order.ride_pay = Some(RidePay { base: Money(300), way: Money(102) });
+    let mut dish = samples::dish();
+    dish.size = Some(DishSize::Large);
+    // Also fixes the default limits of vehicles, by which cities without this section decide.
+    let mut terms = samples::terms();
+    terms.dispatch.now.road_fees = true;
+    let all = [
+        fields(&courier, "shift_until", "offered"),
+        fields(&delivery, "no_progress_at", "revision"),
+        fields(&order, "road", "contactless"),
+        fields(&quote, "road", "coupon_code"),
+        fields(&dish, "calories", "alcohol"),
+        fields(&terms, "dispatch", "revision"),
+    ];
+    expect![[r#""#]].assert_eq(&all.concat());
+}
