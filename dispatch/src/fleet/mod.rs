@@ -110,13 +110,6 @@ impl CourierWork {
             && portions <= terms.vehicle(self.record.vehicle).portions
     }
 
-    /// Announced end of the shift, or of the next one if that follows without a break.
-    fn shift_end(&self) -> Option<Timestamp> {
-        let until = self.record.shift_until?;
-        let next = self.record.next_shift.filter(|next| next.from <= until);
-        Some(next.map_or(until, |next| next.until.max(until)))
-    }
-
     /// Whether the courier is on shift, and not held up by a delivery that has failed.
     fn is_available(&self, now: Timestamp) -> bool {
         let failed =
@@ -349,7 +342,7 @@ impl Fleet {
             free_at,
             // The planner gives nothing to a courier whose position is old.
             seen_at: if is_present { now } else { now.plus_ms(-HOUR_MS) },
-            shift_end: work.shift_end().unwrap_or(now.plus_ms(24 * HOUR_MS)),
+            shift_end: work.record.shift_end().unwrap_or(now.plus_ms(24 * HOUR_MS)),
             capacity: limits.portions,
             orders,
             vehicle,

@@ -54,6 +54,13 @@ impl Courier {
         self.online && self.shift_until.is_none_or(|until| now < until)
     }
 
+    /// Announced end of the shift, or of the next one if that follows without a break.
+    pub fn shift_end(&self) -> Option<Timestamp> {
+        let until = self.shift_until?;
+        let next = self.next_shift.filter(|next| next.from <= until);
+        Some(next.map_or(until, |next| next.until.max(until)))
+    }
+
     /// The announced shift, while the city can count on it. Its start may be a few minutes ago.
     /// `None` also if the courier has not come, or may not work.
     pub fn coming_shift(&self, now: Timestamp) -> Option<Shift> {

@@ -32,7 +32,7 @@ const MOVED_M: f32 = 100.0;
 pub(super) struct Projector {
     /// `None` until the database has been read.
     ids: Mutex<Option<ActiveIds>>,
-    is_town: AtomicBool,
+    pub is_town: AtomicBool,
     /// True if the projection may contain an order that was refused.
     pub is_doubtful: AtomicBool,
     pub supply: RwLock<CourierSupply>,

@@ -16,6 +16,7 @@ use domain::order::{Fulfilment, Order, OrderRequest, OrderTiming, travel_ms};
 use domain::restaurant::Restaurant;
 use domain::time::{MINUTE_MS, Timestamp};
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 /// Time ahead for which a slot is compared with the couriers' queue.
 const QUEUE_MS: f64 = 180.0 * MINUTE;
@@ -55,8 +56,12 @@ impl Eta {
             let ready = question.at.plus_ms(-travel_ms(distance_m)).0 as f64;
             let by_shifts =
                 self.projector.supply.read().shifts.availability(ready, question.now.0 as f64);
-            // Couriers are compared only if there are signs of a shortage.
-            if why.is_some() || by_shifts == Some(Availability::Nobody) {
+            let is_uncovered = by_shifts == Some(Availability::Nobody);
+            // Couriers are compared only in a town, and if there are signs of a shortage.
+            if !self.projector.is_town.load(Ordering::Relaxed) {
+                let lasts = why.filter(|it| *it != ShortageCause::Busy && by_shifts.is_none());
+                why = is_uncovered.then_some(ShortageCause::Nobody).or(lasts);
+            } else if why.is_some() || is_uncovered {
                 let survey = self.survey();
                 let load = survey.small_load(&seen.kitchen.restaurant, distance_m);
                 why = survey.shortage(in_slot(&load, question.at), true);
@@ -196,11 +201,14 @@ impl Survey<'_> {
             .0
             .as_ref()
             .is_some_and(|it| it.lane.presence == Presence::OnShift && it.lane.legs.len() > 1);
-        match Prospect::of(&load, found, now, &straight_ms).availability {
+        let door = found.0.as_ref().map(|it| it.lane.times_of(load.order_id, &straight_ms).door);
+        let availability = Prospect::of(&load, found, now, &straight_ms).availability;
+        match availability {
             // Other couriers may have begun a shift by then.
             _ if by_shifts.is_some() && !has_queue => Availability::Available,
+            _ if door.is_some_and(|at| at > load.promised_by) => Availability::Nobody,
             Availability::Busy if booked_in_ms.is_some() => Availability::Nobody,
-            availability => availability,
+            Availability::Available | Availability::Busy | Availability::Nobody => availability,
         }
     }
 }

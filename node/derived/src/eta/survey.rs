@@ -215,7 +215,7 @@ impl Survey<'_> {
             },
             place: run.seen.map(|(place, _)| place),
             free_at: now + ANSWER_MS * tempo,
-            until: courier.shift_until.map_or(f64::INFINITY, |at| at.0 as f64),
+            until: courier.shift_end().map_or(f64::INFINITY, |at| at.0 as f64),
             now,
             is_bound: false,
             legs: Vec::new(),

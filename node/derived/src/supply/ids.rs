@@ -17,7 +17,7 @@ const ORDERS: usize = 20_000;
 /// Most open orders that are read for one projection.
 const READ_ORDERS: usize = 5_000;
 /// Time before its cooking from which a scheduled order counts.
-const AHEAD_MS: i64 = HOUR_MS;
+const AHEAD_MS: i64 = 3 * HOUR_MS;
 const OPEN: [OrderState; 6] = [
     OrderState::Pending,
     OrderState::Placed,
@@ -107,8 +107,7 @@ impl ActiveIds {
     /// Returns whether a projection would read at most so many couriers and orders.
     pub(crate) fn are_within(&self, couriers: usize, orders: usize, now: Timestamp) -> bool {
         let mut counting = self.orders.values().filter(|from| **from <= now);
-        self.couriers.is_empty()
-            || self.couriers.len() <= couriers && counting.nth(orders).is_none()
+        self.couriers.len() <= couriers && counting.nth(orders).is_none()
     }
 
     /// Reads the couriers who work or will, each with the start of their shift or of this node.

@@ -1,7 +1,7 @@
 //! Gives each waiting delivery to the courier for whom it costs least.
 
 use super::lane::Gap;
-use super::{Lane, Load, Presence};
+use super::{Lane, Load, NOBODY_MS, Presence};
 use domain::ids::OrderId;
 use search::PlaceTree;
 use std::collections::HashMap;
@@ -41,10 +41,15 @@ pub(crate) struct Placement {
 }
 
 impl Projection {
-    /// Creates the projection without waiting deliveries. Absent couriers count only if there are
-    /// no others: they still tell how long the queue is.
+    /// Creates the projection without waiting deliveries. Absent couriers count only if no other
+    /// works soon: they still tell how long the queue is.
     pub(crate) fn new(mut lanes: Vec<Lane>) -> Self {
-        if lanes.iter().any(|lane| lane.presence != Presence::Absent) {
+        let works_soon = |lane: &Lane| match lane.presence {
+            Presence::OnShift => true,
+            Presence::Coming => lane.free_at - lane.now <= NOBODY_MS,
+            Presence::Absent => false,
+        };
+        if lanes.iter().any(works_soon) {
             lanes.retain(|lane| lane.presence != Presence::Absent);
         }
         let (mut placed, mut unplaced, mut lane_of) = (Vec::new(), Vec::new(), HashMap::new());
@@ -108,8 +113,15 @@ impl Projection {
     }
 
     fn cheapest(&self, load: &Load, candidates: &[usize]) -> Option<(usize, Gap)> {
-        let priced =
-            candidates.iter().filter_map(|it| Some((*it, self.lanes[*it].cheapest(load)?)));
+        let is_there = |lane: &Lane| {
+            lane.presence == Presence::Coming && lane.free_at <= load.ready + NOBODY_MS
+        };
+        let has_relief = candidates.iter().any(|it| is_there(&self.lanes[*it]));
+        let counts = |it: &&usize| !has_relief || self.lanes[**it].presence != Presence::Absent;
+        let priced = candidates
+            .iter()
+            .filter(counts)
+            .filter_map(|it| Some((*it, self.lanes[*it].cheapest(load)?)));
         let (number, (_, gap)) = priced.min_by(|(_, one), (_, other)| one.0.total_cmp(&other.0))?;
         Some((number, gap))
     }

@@ -3,7 +3,8 @@
 use super::town::{Town, away, minutes_until, order_to};
 use crate::http::HttpResponse;
 use crate::orders::prices::put;
-use crate::people::KITCHEN;
+use crate::people::{KITCHEN, TestCourier};
+use domain::time::{MINUTE_MS, Timestamp};
 use node_process::clock;
 use serde_json::{Value, json};
 
@@ -183,5 +184,54 @@ fn platform_pays_for_an_order_that_waited_for_a_courier() {
         }
         town.kitchen_says(&town.kitchen, &second, json!({"status": "ready"})).await.ok(200);
         cancel(&second).await;
+    });
+}
+
+fn in_minutes(minutes: i64) -> String {
+    Timestamp((clock::now().0 / MINUTE_MS + minutes) * MINUTE_MS).to_string()
+}
+
+#[test]
+fn slot_needs_a_courier_who_reaches_the_door_within_it() {
+    Town::play(async |town| {
+        town.courier("foot", KITCHEN).await;
+        let slot = |minutes, metres| {
+            with(
+                order_to(&town.kitchen, away(metres, 0.0), 1),
+                "when",
+                json!({"slot": in_minutes(minutes)}),
+            )
+        };
+        let is_short =
+            async |order| quote(town, &order).await.ok(201)["courier_shortage"].is_object();
+        assert!(!is_short(slot(60, 300.0)).await);
+        assert!(is_short(slot(60, 3_000.0)).await, "the walk takes 50 minutes");
+        for _ in 0..4 {
+            town.places(slot(150, 1_000.0)).await;
+        }
+        assert!(is_short(slot(150, 1_000.0)).await, "the courier is booked");
+    });
+}
+
+#[test]
+fn next_shift_extends_the_current_one_and_never_lengthens_a_promise() {
+    Town::play(async |town| {
+        let announce = async |courier: &TestCourier, minutes| {
+            let shift = json!({"from": in_minutes(minutes), "until": in_minutes(240)});
+            town.by(&courier.person).put("/v1/delivery/me/shift/next", shift).await.ok(200);
+        };
+        let (first, later) =
+            (town.courier("car", KITCHEN).await, town.courier("car", KITCHEN).await);
+        town.shift(&later, json!({"online": false})).await.ok(200);
+        town.shift(&first, json!({"online": true, "until": in_minutes(30)})).await.ok(200);
+        announce(&first, 30).await;
+        town.step(28 * 60).await;
+        assert_eq!(quote(town, &ramen(town, 1)).await.ok(201)["courier_shortage"], Value::Null);
+
+        town.set_silent(&first, true);
+        town.step(15 * 60).await;
+        announce(&later, 85).await;
+        let quoted = quote(town, &ramen(town, 1)).await.ok(201);
+        assert!(minutes_until(&quoted["promised"]["to"]) < 80.0, "{quoted}");
     });
 }
