@@ -28,9 +28,13 @@ pub struct OverviewCounts {
     /// Couriers on shift.
     #[schema(example = 61)]
     pub couriers_online: usize,
-    /// Couriers on shift who can be reached, and have neither a delivery nor an offer.
+    /// Couriers on shift without a delivery or an offer.
     #[schema(example = 12)]
     pub couriers_free: usize,
+    /// Free couriers who count among `couriers_unreachable`.
+    #[serde(default)]
+    #[schema(example = 1)]
+    pub couriers_free_unreachable: usize,
     /// Couriers on shift without a position from the last 3 minutes.
     #[serde(default)]
     #[schema(example = 1)]

@@ -29,6 +29,7 @@ fn counted(counts: &OverviewCounts) -> Vec<(&'static str, String)> {
         late_orders,
         couriers_online,
         couriers_free,
+        couriers_free_unreachable,
         couriers_unreachable,
         couriers_unapproved,
         restaurants_open,
@@ -38,6 +39,7 @@ fn counted(counts: &OverviewCounts) -> Vec<(&'static str, String)> {
         reported_reviews,
         failed_notices,
     } = counts;
+    let couriers_free = couriers_free - couriers_free_unreachable;
     let unreachable = match couriers_unreachable {
         0 => String::new(),
         count => format!(", {count} on shift cannot be reached"),

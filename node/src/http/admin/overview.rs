@@ -131,7 +131,9 @@ impl OverviewSource<'_> {
             let is_free = courier.carrying.is_empty() && courier.offered.is_none();
             counts.couriers_online += usize::from(courier.online);
             let is_reachable = courier.online && self.roster.add(courier);
-            counts.couriers_free += usize::from(is_reachable && is_free);
+            counts.couriers_free += usize::from(courier.online && is_free);
+            counts.couriers_free_unreachable +=
+                usize::from(courier.online && is_free && !is_reachable);
             counts.couriers_unreachable += usize::from(courier.online && !is_reachable);
             counts.couriers_unapproved += usize::from(awaits_approval(self.view, courier)?);
             Ok(())

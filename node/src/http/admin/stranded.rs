@@ -109,7 +109,7 @@ impl<'a> ShiftRoster<'a> {
         delivery.meeting.as_ref()?;
         let gave_up = delivery.passes.iter().find(|pass| pass.reason == PassReason::GaveBack);
         let waits = delivery.at_store_at.filter(|at| self.now.ms_since(*at) >= MEETS_MS);
-        gave_up.map(|pass| pass.at).or(waits)
+        gave_up.filter(|_| delivery.status.holder().is_none()).map(|pass| pass.at).or(waits)
     }
 
     fn without_courier(&self, order: &Order, delivery: &Delivery) -> Option<DeliveryTask> {

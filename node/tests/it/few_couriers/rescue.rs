@@ -66,7 +66,7 @@ fn task_names_why_an_order_has_no_courier_and_ends_with_its_cause() {
         assert_eq!(task(town, &id).await, "courier_missing nobody_reachable");
         assert_eq!(fits(town, &id).await, ["unreachable", "off_shift", "off_shift"]);
         let counts = town.desk().get("/v1/admin/overview").await.ok(200)["counts"].take();
-        assert_eq!([&counts["couriers_unreachable"], &counts["couriers_free"]], [1, 0]);
+        assert_eq!([&counts["couriers_unreachable"], &counts["couriers_free_unreachable"]], [1, 1]);
 
         town.set_silent(&near, false);
         town.step(1).await;

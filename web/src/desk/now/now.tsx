@@ -56,14 +56,15 @@ export const NowView = ({ of: { counts, needs }, at }: { of: Overview; at: numbe
 
 /** Row with the numbers of orders, couriers and open tasks, each with a link. */
 const Strip = ({ of }: { of: Counts }) => {
+  const free = of.couriers_free - (of.couriers_free_unreachable ?? 0);
   const figures: [count: number, text: string, href: string, isBad?: boolean][] = [
     [of.open_orders, t("under_way", { count: of.open_orders }), pages.to("orders")],
     [of.late_orders, t("late"), pages.to("orders", {}, { only: "late" }), of.late_orders > 0],
     [
       of.couriers_online,
-      t("couriers_free", { count: of.couriers_online, free: of.couriers_free }),
+      t("couriers_free", { count: of.couriers_online, free }),
       pages.to("list", { part: "couriers" }),
-      of.couriers_free === 0 && of.couriers_online > 0,
+      free === 0 && of.couriers_online > 0,
     ],
     [
       of.restaurants_open,
