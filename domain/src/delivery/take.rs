@@ -3,6 +3,7 @@
 use super::{Delivery, DeliveryStatus, Pass, PassReason};
 use crate::authority::require_courier;
 use crate::city::DispatchTerms;
+use crate::courier::Courier;
 use crate::entry::{Actor, Stamp};
 use crate::ids::{CourierId, DeliveryId, OrderId};
 use crate::order::case::OrderCase;
@@ -26,7 +27,8 @@ pub struct TakeDelivery {
 
 impl Delivery {
     /// Returns whether a courier may take the delivery at `now`, provided that it fits them.
-    pub fn waits_for(&self, courier_id: CourierId, now: Timestamp) -> bool {
+    pub fn waits_for(&self, courier: &Courier, now: Timestamp) -> bool {
+        let courier_id = courier.id;
         let reason = self.pass_of(courier_id).map(|pass| pass.reason);
         if let DeliveryStatus::Offering { courier_id: asked, .. } = self.status {
             // A courier whose phone was silent may be standing at the counter.
@@ -34,7 +36,9 @@ impl Delivery {
         }
         let is_due = self.fence > 0 || self.ready_at.ms_since(now) <= TAKEN_AHEAD_MS;
         let is_removed = reason == Some(PassReason::Removed) && !self.may_ask(courier_id, now);
-        self.status == DeliveryStatus::Unassigned && is_due && !is_removed
+        // Choosing their own orders would let couriers turn coupons into pay.
+        let is_own = reason.is_none() && self.customer_id == courier.account_id;
+        self.status == DeliveryStatus::Unassigned && is_due && !is_removed && !is_own
     }
 
     /// Returns whether the last offer was this courier's, and has expired.
@@ -56,10 +60,10 @@ pub(super) fn take_delivery(
     if delivery.status.holder() == Some(courier_id) {
         return Ok(Outcome::unchanged(delivery.revision));
     }
-    if !delivery.waits_for(courier_id, stamp.at) {
+    let courier = city.courier(courier_id)?.ok_or(Rejection::CourierUnknown)?;
+    if !delivery.waits_for(&courier, stamp.at) {
         return Err(Rejection::OfferClosed.into());
     }
-    let courier = city.courier(courier_id)?.ok_or(Rejection::CourierUnknown)?;
     if courier.offered == Some(delivery.id) {
         let answer = super::TakeOffer { courier_id, order_id, fence: None };
         return super::answer::take_offer(city, stamp, actor, answer);

@@ -66,7 +66,7 @@ impl<'a> Taker<'a> {
     }
 
     fn may_take(&self, delivery: &Delivery) -> ApiResult<bool> {
-        Ok(delivery.waits_for(self.courier.id, self.now) && self.obstacle(delivery)?.is_none())
+        Ok(delivery.waits_for(&self.courier, self.now) && self.obstacle(delivery)?.is_none())
     }
 }
 

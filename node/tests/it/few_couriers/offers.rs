@@ -283,3 +283,20 @@ fn order_without_couriers_alerts_operators_at_once_and_outlasts_its_promise() {
         assert_eq!(events(town, "delivery.courier_missing").await, 1);
     });
 }
+
+#[test]
+fn courier_cannot_take_their_own_order() {
+    Town::play(async |town| {
+        let courier = town.courier("bicycle", KITCHEN).await;
+        // No offer comes without a fresh position.
+        town.set_silent(&courier, true);
+        town.step(30).await;
+        let other = town.accepted(&town.kitchen, away(500.0, 0.0), 5).await;
+        town.customer = courier.person.clone();
+        let own = town.accepted(&town.kitchen, away(500.0, 0.0), 5).await;
+        for (id, status) in [(own, 409), (other, 200)] {
+            let path = format!("/v1/delivery/me/order/{id}/take");
+            town.by(&courier.person).post(&path, json!({})).await.ok(status);
+        }
+    });
+}
