@@ -87,10 +87,7 @@ impl Node {
         let (writer, reader) = store(&config)?;
         let vault = Vault::new(keys.clone(), people(&config, &keys, reader.clone())?);
         let port = bind(config.node.http_listen)?;
-        let threads = [Threads::of_the_log()?, Threads::of_long_reads()?];
-        let raft = settings::raft(&config, &keys, clock.clone())?;
-        // The only writer moves into raft. From here on only log entries change the database.
-        let city = CityHandle::start_on(threads[0].handle(), raft, writer).await?;
+        let (threads, city) = start_log(&config, &keys, &clock, writer).await?;
         let (metrics, stop) = (Metrics::new(), CancellationToken::new());
         let (couriers, kitchens, tracking) = maps(&config)?;
         let (menus, indexer) = MenuIndexer::new(reader.clone(), &kitchens, &config.city.language)?;
@@ -209,6 +206,20 @@ impl Node {
         log.end().await;
         tracing::info!("stopped");
     }
+}
+
+/// Starts the threads of the node, and the log on them.
+async fn start_log(
+    config: &Config,
+    keys: &CityKeys,
+    clock: &WallClock,
+    writer: storage::Writer,
+) -> anyhow::Result<([Threads; 2], CityHandle)> {
+    let threads = [Threads::of_the_log()?, Threads::of_long_reads()?];
+    let raft = settings::raft(config, keys, clock.clone())?;
+    // The only writer moves into raft. From here on only log entries change the database.
+    let city = CityHandle::start_on(threads[0].handle(), raft, writer).await?;
+    Ok((threads, city))
 }
 
 /// Opens the database. Returns its only writer, and a reader that can be cloned.

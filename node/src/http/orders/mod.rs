@@ -109,9 +109,8 @@ pub(super) async fn place(
         RequestedGoods::Quoted(quote) => OrderContent::Quote(quote),
         RequestedGoods::Said(said) => {
             let saved = saved.as_deref();
-            let wanted =
-                convert_basket(&vault, &kitchens, &roads, &reads, customer, saved, said).await?;
-            OrderContent::Basket(wanted)
+            let wanted = convert_basket(&vault, &kitchens, &roads, &reads, customer, saved, said);
+            OrderContent::Basket(wanted.await?)
         }
     };
     let mut order = Box::new(PlaceOrder {
