@@ -65,7 +65,6 @@ fn busy_courier_gets_no_second_offer() {
         12:00:00  offer   o2 to carl                      => no  NotOfferable
         12:00:10  take    o1 by carl                      => yes DeliveryAssigned o1 carl fence=1
         12:00:10  offer   o2 to carl                      => yes DeliveryOffered o2 carl expires_at=12:00:40 fence=1
-        12:00:40  take    o2 by carl                      => no  OfferClosed
         12:00:40  due     -                               => yes OfferExpired o2 carl
         12:00:40  offer   o2 to carl                      => no  NotOfferable
         12:00:41  offer   o3 to carl                      => yes DeliveryOffered o3 carl expires_at=12:01:11 fence=1

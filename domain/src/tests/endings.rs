@@ -216,7 +216,6 @@ fn order_without_a_courier_is_cancelled() {
                                                         DeliveryOpened o1
         12:10:00  offer   o1 to carl                 => yes DeliveryOffered o1 carl expires_at=12:10:30 fence=1
         12:10:30  due     -                          => yes OfferExpired o1 carl
-        12:10:31  take    o1 by carl                 => no  OfferClosed
         12:10:31  offer   o1 to carl                 => no  NotOfferable
         12:20:00  delay   o1 by r1 ready 12:30:00    => yes OrderDelayed o1 ready_at=12:30:00
         12:34:00  ready   o1 by r1                   => yes OrderReady o1

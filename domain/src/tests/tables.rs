@@ -297,7 +297,7 @@ fn every_delivery_command_in_every_delivery_state_has_the_expected_effect() {
         ("lost", "12:00 direct o1 lost by op"),
         ("o-delivered", "12:00 direct o1 delivered by op"),
         ("cancel", "12:00 cancel o1 by op"),
-        ("no-courier", "12:45 due -"),
+        ("no-courier", "13:00 due -"),
     ];
     let mut table = String::new();
     for state in DeliveryState::ALL {
@@ -322,12 +322,15 @@ fn every_delivery_command_in_every_delivery_state_has_the_expected_effect() {
 }
 
 #[test]
-fn ending_a_shift_withdraws_an_open_offer_but_keeps_accepted_deliveries() {
+fn ending_a_shift_frees_each_delivery_that_is_not_picked_up() {
     for state in DeliveryState::ALL {
         let mut script = delivery_in(state);
         script.line("12:00 offline carl by carl");
         let now = delivery_state(&mut script);
-        let withdrawn = state == DeliveryState::Offering;
+        let withdrawn = matches!(
+            state,
+            DeliveryState::Offering | DeliveryState::Assigned | DeliveryState::AtStore
+        );
         assert_eq!(now, if withdrawn { DeliveryState::Unassigned } else { state });
     }
 }
