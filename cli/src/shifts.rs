@@ -10,7 +10,7 @@ use api::shifts::{ComingHours, NextShift, ShiftEndRequest};
 use api::wire::{Confirmation, Time};
 use domain::calendar::next_local_minute;
 use domain::ids::CourierId;
-use domain::time::{MINUTE_MS, Timestamp};
+use domain::time::{DAY_MS, MINUTE_MS, Timestamp};
 use std::time::UNIX_EPOCH;
 
 /// Time for which a start such as 18:00 still means today after it has passed.
@@ -67,6 +67,13 @@ impl ShiftTime {
     }
 }
 
+/// Returns whether a shift between two times of day is in its first half, and so means today.
+fn has_begun(from: ShiftTime, until: ShiftTime, now: Timestamp, zone: &str) -> bool {
+    let (ShiftTime::Local(from), ShiftTime::Local(until)) = (from, until) else { return false };
+    let from = next_local_minute(now.plus_ms(-DAY_MS), from, zone);
+    from <= now && now.ms_since(from) < next_local_minute(from, until, zone).ms_since(now)
+}
+
 /// Sets or removes the end of the current shift, or the next shift.
 ///
 /// # Errors
@@ -78,7 +85,11 @@ pub(crate) async fn set(city: &CityClient, options: ShiftOptions) -> anyhow::Res
     let now = Timestamp(i64::try_from(UNIX_EPOCH.elapsed()?.as_millis())?);
     match (from, until) {
         (Some(from), Some(until)) => {
-            let from = from.after(now.plus_ms(-JUST_PASSED_MS))?;
+            let from = if zone().is_some_and(|zone| has_begun(from, until, now, zone)) {
+                Time(now)
+            } else {
+                from.after(now.plus_ms(-JUST_PASSED_MS))?
+            };
             let shift = NextShift { from, until: until.after(from.0)? };
             let _: Confirmation = city.send(ApiCall::put(&path, &shift)).await?;
             eprintln!("{id} is expected from {} until {}", local(from), local(shift.until));
@@ -148,6 +159,15 @@ fn shown(coming: &ComingHours) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn shift_means_today_during_its_first_half() {
+        let (from, until) = (read_time("10:30").unwrap(), read_time("14:00").unwrap());
+        for (time, expected) in [("10:00", false), ("10:39", true), ("13:50", false)] {
+            let now: Timestamp = format!("2026-03-02T{time}:00Z").parse().unwrap();
+            assert_eq!(has_begun(from, until, now, "UTC"), expected, "{time}");
+        }
+    }
 
     #[test]
     fn time_of_a_shift_is_a_time_of_day_or_a_full_time() {

@@ -4,13 +4,14 @@
 use crate::connection::{CityClient, GlobalOptions};
 use crate::exit::Exit;
 use crate::files;
+use anyhow::Context;
 use api::terms::{
     DispatchTerms, Fees, Holidays, Policy, SearchWeights, Settings, Taxes, TermsPut, TermsSection,
     Zones,
 };
 use domain::calendar::LocalDate;
 use serde::Serialize;
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use std::path::{Path, PathBuf};
 
 const HOLIDAYS: &str = "/v1/admin/holidays";
@@ -137,7 +138,10 @@ pub(crate) async fn dispatch(
     const PATH: &str = "/v1/admin/dispatch";
     match command {
         SectionCommand::Show => show::<DispatchTerms>(global, PATH).await,
-        SectionCommand::Put(file) => put::<DispatchTerms>(global, PATH, &file).await,
+        SectionCommand::Put(file) => {
+            let (parts, version) = parts::<DispatchTerms>(&file.file)?;
+            save(global, PATH, &file, parts, version).await
+        }
     }
 }
 
@@ -191,14 +195,27 @@ async fn show<T: Serialize + DeserializeOwned>(
     Ok(Exit::Yes)
 }
 
+/// Saves a file whatever its `version` is, because scripts restore old files this way.
 async fn put<T: Serialize + DeserializeOwned>(
     global: &GlobalOptions,
     path: &str,
     file: &File,
 ) -> anyhow::Result<Exit> {
-    let parts: Vec<T> = parts(&file.file)?;
+    let (parts, _) = parts::<T>(&file.file)?;
+    save(global, path, file, parts, None).await
+}
+
+/// Saves the parts of a file. With `based_on`, it changes only that version of the city's terms.
+async fn save<T: Serialize + DeserializeOwned>(
+    global: &GlobalOptions,
+    path: &str,
+    file: &File,
+    parts: Vec<T>,
+    based_on: Option<u64>,
+) -> anyhow::Result<Exit> {
     let city = CityClient::open(global).await?;
     let seen: TermsSection<T> = city.get(path, &[]).await?;
+    check_version(&seen, &parts, based_on)?;
     let query = |dry_run: bool| [("dry_run", dry_run.to_string())];
     let mut version = seen.version;
     if let ([_, planned], false) = (parts.as_slice(), file.dry_run) {
@@ -220,11 +237,30 @@ async fn put<T: Serialize + DeserializeOwned>(
     Ok(Exit::Yes)
 }
 
+/// Rejects a file of another version, unless the city has its values already.
+fn check_version<T: Serialize>(
+    seen: &TermsSection<T>,
+    parts: &[T],
+    based_on: Option<u64>,
+) -> anyhow::Result<()> {
+    let Some(old) = based_on.filter(|version| *version != seen.version) else { return Ok(()) };
+    let current: Vec<&T> = std::iter::once(&seen.now).chain(&seen.next).collect();
+    anyhow::ensure!(
+        serde_json::to_value(current)? == serde_json::to_value(parts)?,
+        "the file has version {old}, but the city has version {new}: edit a new output of `show`, \
+         or set `version` to {new} to overwrite the city's values",
+        new = seen.version
+    );
+    Ok(())
+}
+
 /// Reads a file with one section of the city's terms, such as the fees. Returns the versions to
 /// save, in order: a single one, or the current and the planned one if the file is the output of
-/// `show --json`.
-fn parts<T: DeserializeOwned>(file: &Path) -> anyhow::Result<Vec<T>> {
+/// `show --json`. Such a file also has a version number.
+fn parts<T: DeserializeOwned>(file: &Path) -> anyhow::Result<(Vec<T>, Option<u64>)> {
     let text = files::text(file)?;
+    serde_json::from_str::<IgnoredAny>(&text)
+        .with_context(|| format!("{} does not have the expected format", file.display()))?;
     if !files::has(&text, &["version", "now"]) {
         let section = files::shaped(file, &text)?;
         anyhow::ensure!(
@@ -233,10 +269,10 @@ fn parts<T: DeserializeOwned>(file: &Path) -> anyhow::Result<Vec<T>> {
              `show --json` instead",
             file.display()
         );
-        return Ok(vec![section]);
+        return Ok((vec![section], None));
     }
-    let TermsSection { now, next, .. } = files::shaped(file, &text)?;
-    Ok(std::iter::once(now).chain(next).collect())
+    let TermsSection { now, next, version, .. } = files::shaped(file, &text)?;
+    Ok((std::iter::once(now).chain(next).collect(), Some(version)))
 }
 
 #[cfg(test)]
@@ -250,7 +286,7 @@ mod tests {
         let file = dir.path().join("fees.json");
         let services = |value: serde_json::Value| {
             std::fs::write(&file, value.to_string()).unwrap();
-            let parts: Vec<Fees> = parts(&file).unwrap();
+            let parts: Vec<Fees> = parts(&file).unwrap().0;
             parts.iter().map(|fees| fees.service).collect::<Vec<_>>()
         };
         let later = json!({"service": 120, "effective_from": "2027-01-01T00:00:00.000Z"});
@@ -260,6 +296,24 @@ mod tests {
             services(json!({"version": 3, "now": {"service": 99}, "next": later})),
             [99, 120]
         );
+    }
+
+    #[test]
+    fn file_of_an_older_version_may_only_repeat_the_current_values() {
+        let seen: TermsSection<u8> =
+            serde_json::from_value(json!({"version": 4, "now": 1})).unwrap();
+        assert!(check_version(&seen, &[2], Some(3)).is_err());
+        for (value, based_on) in [(1, Some(3)), (2, Some(4)), (2, None)] {
+            check_version(&seen, &[value], based_on).unwrap();
+        }
+    }
+
+    #[test]
+    fn missing_comma_is_reported_with_its_line() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(file.path(), "{\"version\": 3\n\"now\": {}}").unwrap();
+        let said = format!("{:#}", parts::<Fees>(file.path()).unwrap_err());
+        assert!(said.contains("expected `,`") && said.contains("line 2"), "{said}");
     }
 
     #[test]
