@@ -15,6 +15,7 @@ use axum::extract::State;
 use axum::response::IntoResponse;
 use domain::city::DispatchTerms;
 use domain::claim::ClaimState;
+use domain::delivery::Delivery;
 use domain::fraud::{CaseAbout, CaseState};
 use domain::ids::CourierId;
 use domain::notice::NoticeState;
@@ -76,32 +77,47 @@ impl OverviewSource<'_> {
     }
 
     fn orders(
-        &self,
+        &mut self,
         counts: &mut OverviewCounts,
         needs: &mut Vec<AttentionItem>,
     ) -> Result<(), Error> {
         // Unpaid orders are left out, since nobody works on them yet.
         let is_open = |state: &OrderState| !state.is_terminal() && *state != OrderState::Pending;
         let open: Vec<OrderState> = OrderState::ALL.into_iter().filter(is_open).collect();
-        let mut before = None;
+        let (mut before, mut with_food) = (None, Vec::new());
         loop {
             let page = self.view.orders(&open, before, PAGE)?;
             counts.open_orders += page.orders.len();
             for order in &page.orders {
                 counts.late_orders += usize::from(is_late(order, self.now));
-                needs.extend(self.need_of(order)?);
+                let delivery = order.delivery_id.map(|id| self.view.delivery(id));
+                match delivery.transpose()?.flatten() {
+                    Some(delivery) if delivery.food_with().is_some() => {
+                        self.roster.note_hand_over(&delivery);
+                        with_food.push((Arc::clone(order), delivery));
+                    }
+                    delivery => needs.extend(self.need_of(order, delivery.as_deref())?),
+                }
             }
             before = page.next;
             if before.is_none() {
-                return Ok(());
+                break;
             }
         }
+        // These come last, because a hand-over strands the other orders in the same bag.
+        for (order, delivery) in with_food {
+            needs.extend(self.need_of(&order, Some(&*delivery))?);
+        }
+        Ok(())
     }
 
     /// The most urgent problem of an order, if it has one.
-    fn need_of(&self, order: &Order) -> Result<Option<AttentionItem>, Error> {
-        let delivery = order.delivery_id.map(|id| self.view.delivery(id)).transpose()?.flatten();
-        let found = delivery.as_ref().map(|delivery| self.roster.task(self.view, order, delivery));
+    fn need_of(
+        &self,
+        order: &Order,
+        delivery: Option<&Delivery>,
+    ) -> Result<Option<AttentionItem>, Error> {
+        let found = delivery.map(|delivery| self.roster.task(self.view, order, delivery));
         let found = found.transpose()?.flatten();
         let cause = (order.status.state() == OrderState::Accepted).then_some("not_started");
         let silent = order.unanswered_at.map(|at| (NeedKind::KitchenSilent, at, cause));

@@ -154,7 +154,26 @@ pub(super) async fn hand_over_delivery(
     let note = note.map(|note| parts.vault.seal(delivery.customer_id, note)).transpose()?;
     let (by, pay_courier) = (Rescue::HandOver { place, note, to }, pay_courier.unwrap_or(true));
     let wish = RescueDelivery { delivery_id: delivery.id, from, by, pay_courier, reason };
-    act(&operator, &log, Command::Dispatch(Box::new(DispatchCommand::Rescue(wish)))).await
+    let asks_another =
+        delivery.meeting.is_some() && to.is_some() && to != delivery.status.busy_with();
+    match act(&operator, &log, Command::Dispatch(Box::new(DispatchCommand::Rescue(wish)))).await {
+        Err(error) if error.is(Code::OutOfOrder) => Err(no_hand_over(&delivery)),
+        // The command counted as a repeat, and changed nothing.
+        Ok(_) if asks_another => Err(no_hand_over(&delivery)),
+        done => done,
+    }
+}
+
+/// Explains why a hand-over cannot begin, and what helps instead.
+fn no_hand_over(delivery: &Delivery) -> ApiError {
+    let advice = if delivery.meeting.is_some() {
+        "a hand-over is already under way: use `offer` to ask another courier (after `unassign` if \
+         one has accepted). Its place cannot be moved: call the couriers, or use `remake`"
+    } else {
+        "no courier has the food: before the pickup, use `unassign` or `offer` instead"
+    };
+    let state = serde_json::json!(delivery.status.state());
+    ApiError::because(Code::OutOfOrder, advice).with("state", state)
 }
 
 /// Have an order cooked again after its pickup

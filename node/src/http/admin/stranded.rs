@@ -7,12 +7,14 @@ use api::overview::NeedKind;
 use domain::city::{DispatchTerms, Misfit};
 use domain::courier::Courier;
 use domain::delivery::{Delivery, DeliveryState, DeliveryStatus, PassReason};
+use domain::ids::CourierId;
 use domain::limits::COURIER_SILENT_MS;
 use domain::order::{Order, PinKind, travel_ms};
 use domain::position::Position;
 use domain::time::{MINUTE_MS, Timestamp};
 use geo_index::Couriers;
 use node_process::clock::Clock;
+use std::collections::BTreeSet;
 use storage::{CityView, Error};
 
 /// Time for which ready food may wait for a courier without a task.
@@ -38,12 +40,28 @@ pub(super) struct ShiftRoster<'a> {
     /// Most portions that the vehicle of a reachable courier holds.
     portions: u32,
     reachable: Vec<(Courier, Position)>,
+    /// Couriers who wait to hand over an order.
+    givers: BTreeSet<CourierId>,
 }
 
 impl<'a> ShiftRoster<'a> {
     pub(super) fn new(positions: &'a Couriers, terms: DispatchTerms, clock: &Clock) -> Self {
         let (now, outside, reachable) = (clock.now(), clock.outside(), Vec::new());
-        Self { positions, terms, now, outside, has_unreachable: false, portions: 0, reachable }
+        Self {
+            positions,
+            terms,
+            now,
+            outside,
+            has_unreachable: false,
+            portions: 0,
+            reachable,
+            givers: BTreeSet::new(),
+        }
+    }
+
+    /// Remembers the courier who waits to hand over this delivery, if there is one.
+    pub(super) fn note_hand_over(&mut self, delivery: &Delivery) {
+        self.givers.extend(delivery.giver());
     }
 
     /// Adds a courier who is on shift. Returns whether their phone sends positions.
@@ -94,7 +112,7 @@ impl<'a> ShiftRoster<'a> {
             // Many shifts end during their last delivery, which the courier then finishes.
             let goes_on =
                 seen.is_some_and(|it| it.age_ms < LEFT_MS) && self.now <= order.promised.to;
-            if is_banned || !goes_on {
+            if is_banned || !goes_on || self.givers.contains(&courier_id) {
                 let cause = if is_banned { "banned" } else { "shift_ended" };
                 return Ok(Some((NeedKind::CourierLeft, stepped_at, Some(cause))));
             }

@@ -192,6 +192,26 @@ fn food_of_a_silent_courier_is_handed_over_and_delivered() {
 }
 
 #[test]
+fn hand_over_makes_a_task_of_the_other_order_in_the_bag_and_says_why_it_is_refused() {
+    Town::play(async |town| {
+        let (courier, first) = with_food(town).await;
+        let second = town.accepted(&town.kitchen, away(1_500.0, 100.0), 5).await;
+        let early = desk_does(town, &second, "hand-over", json!({"reason": ""})).await.ok(409);
+        assert!(early["detail"].as_str().unwrap().contains("`unassign`"), "{early}");
+        town.cooked(&town.kitchen, &second).await;
+        desk_does(town, &second, "offer", json!({"courier_id": courier.courier_id})).await.ok(200);
+        for status in ["accepted", "picked_up"] {
+            town.says(&courier, &second, status).await.ok(200);
+        }
+        desk_does(town, &first, "hand-over", json!({"reason": "fell"})).await.ok(200);
+        town.step(1).await;
+        assert_eq!(task(town, &second).await, "courier_left shift_ended");
+        let body = json!({"reason": "", "to": courier.courier_id});
+        assert_eq!(desk_does(town, &first, "hand-over", body).await.code(), Code::OutOfOrder);
+    });
+}
+
+#[test]
 fn kitchen_that_cooks_again_is_paid_twice_and_the_customer_pays_once() {
     Town::play(async |town| {
         let (courier, id) = with_food(town).await;
