@@ -71,6 +71,7 @@ let preferred = 0;
 let city: string | undefined;
 /** Highest log index of all answers so far. Later reads must include at least this entry. */
 let index = 0;
+export const knownIndex = (): number => index;
 let identity: Identity = { header: async () => undefined, renew: async () => false };
 
 /**

@@ -30,6 +30,7 @@ import { choose, guide, itinerary } from "./route.ts";
 import { Screen } from "./screen.tsx";
 import { Shift, type Vehicle } from "./shift.tsx";
 import { numberOf } from "./steps.ts";
+import { losses } from "./taking.ts";
 import type { Says } from "./task.ts";
 import { isOnShift, turns } from "./turns.ts";
 import { LiveWaiting } from "./waiting.tsx";
@@ -74,6 +75,7 @@ export const OfferPage = () => {
         offer={offer}
         here={here.value}
         carried={work.value?.deliveries ?? []}
+        loss={losses.value.find(({ order_id }) => order_id !== offer.order_id)}
         onTake={() => reply(offer, "accepted")}
         onDecline={() => reply(offer, "declined")}
         onEnd={() => close(offer)}

@@ -40,7 +40,7 @@ export const ToDoor = ({ task, says }: { task: Task; says: Says }) => {
         aside={
           order && (
             <span class="number">
-              {t("expected", { span: span(order.promised.from, order.promised.to) })}
+              {t("promised", { span: span(order.promised.from, order.promised.to) })}
             </span>
           )
         }

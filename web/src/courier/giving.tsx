@@ -6,12 +6,10 @@ import { t } from "../core/texts/courier/index.ts";
 import { SupportContact } from "../start/company.tsx";
 import { Button } from "../ui/button.tsx";
 import { newsText } from "./messages.tsx";
-import { type Item, markRead, news, unread } from "./news.ts";
+import { FATE_SHOWN_MS, type Item, markRead, news, unread } from "./news.ts";
 import { work } from "./work.ts";
 
 const KINDS = ["hand_over", "handed_over", "not_needed"];
-/** Time after which such news is only in the list of messages. */
-const SHOWN_MS = 2 * 3_600_000;
 
 /** Returns the latest news about what happens to the food of an order, if there is any. */
 export const fateOf = (order_id: string | undefined): Item | undefined =>
@@ -22,7 +20,7 @@ export const Giving = () => {
   const items = (news().value?.items ?? []).filter(
     (item, at) =>
       item === fateOf(item.order_id) &&
-      now() - Date.parse(item.at) < SHOWN_MS &&
+      now() - Date.parse(item.at) < FATE_SHOWN_MS &&
       (item.kind === "hand_over" || (item.kind === "not_needed" && at < unread())),
   );
   // A courier who fetches the new meal must deliver that one.

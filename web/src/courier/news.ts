@@ -52,6 +52,9 @@ export type News = {
   read?: string;
 };
 
+/** Time after which news of a hand-over or a new meal is only in the list of messages. */
+export const FATE_SHOWN_MS = 2 * 3_600_000;
+
 const MOST = 60;
 /**
  * Maximum pause after which the stream continues. After a longer one the server would have to
@@ -76,6 +79,16 @@ export const hear = (event: Event, currency: string): Item | undefined => {
   const items = isNew ? [item, ...before.items].slice(0, MOST) : before.items;
   news().set({ ...before, last: event.id, items });
   return isNew ? item : undefined;
+};
+
+/** Stores the news among earlier events. The place of the stream does not change. */
+export const noteMissed = (events: Event[], currency: string) => {
+  const before = known();
+  const unknown = events.filter(({ id }) => !before.items.some((item) => item.id === id));
+  const missed = unknown.flatMap((event) => itemOf(event, currency) ?? []).reverse();
+  if (missed.length === 0) return;
+  const items = [...before.items, ...missed].sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
+  news().set({ ...before, items: items.slice(0, MOST) }, news().at);
 };
 
 /** Stores that a delivery was added or exchanged without an offer. Returns the stored item. */

@@ -15,8 +15,10 @@ import { Icon, type IconName } from "../ui/icon.tsx";
 import { OrderSize } from "./load.tsx";
 import { NextStep } from "./next-step.tsx";
 import "./offer.css";
+import { w } from "../core/texts/courier-waiting/index.ts";
 import { WayMap } from "./route-view.tsx";
 import { Stage } from "./stage.tsx";
+import type { Loss } from "./taking.ts";
 import { signOf } from "./task.ts";
 import { restaurantOf } from "./unasked.ts";
 
@@ -25,6 +27,8 @@ type Offer = {
   here?: Place;
   /** Deliveries that the courier already has. */
   carried: Assigned[];
+  /** Delivery that the courier has lost, if they have not read that yet. */
+  loss?: Loss;
   onTake: () => Promise<unknown>;
   onDecline: () => Promise<unknown>;
   /** Called when the time for an answer is over. */
@@ -45,7 +49,7 @@ const wayToKitchen = (offer: Offered, here?: Place): number | undefined =>
 const wayToDoor = ({ pickup, drop, distance_m, road_distance_m }: Offered): number =>
   road_distance_m ?? (distance_m || metresBetween(pickup.point, drop.point));
 
-export const Offer = ({ offer, here, carried, onTake, onDecline, onEnd }: Offer) => {
+export const Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }: Offer) => {
   const { pickup, drop, expires_at, ready_at, pay } = offer;
   const [name, address] = signOf(pickup);
   const toKitchen = wayToKitchen(offer, here);
@@ -67,6 +71,11 @@ export const Offer = ({ offer, here, carried, onTake, onDecline, onEnd }: Offer)
       }
     >
       <div class="offer">
+        {loss && (
+          <p class="small" role="status">
+            <b>{t("news_unassigned", { number: loss.number })}</b> {w(loss.reason)}
+          </p>
+        )}
         <p class="side">
           <span class="grow">
             <Badge kind="warm" icon="bell">

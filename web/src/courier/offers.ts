@@ -11,6 +11,8 @@ import { t } from "../core/texts/courier/index.ts";
 import { announce, toast } from "../ui/toast.tsx";
 import { ring } from "./alarm.ts";
 import { refresh } from "./assignments.ts";
+import { wholeWay } from "./offer.tsx";
+import { here } from "./riding.ts";
 import { resume } from "./taking.ts";
 import { work } from "./work.ts";
 
@@ -59,10 +61,10 @@ export const ringForOffers = () => {
     untracked(() => {
       const offer = offered.peek();
       if (!offer) return;
-      const { pay, distance_m = 0, road_distance_m, expires_at } = offer;
+      const { pay, expires_at } = offer;
       const heard = {
         pay: pay ? money(pay) : "",
-        distance: distance(road_distance_m ?? distance_m),
+        distance: t("in_all", { distance: distance(wholeWay(offer, here.peek())) }),
       };
       announce(t("offer_heard", heard));
       ring((Date.parse(expires_at) - now()) / 1_000, stop.signal);

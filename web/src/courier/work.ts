@@ -25,6 +25,7 @@ import { toast } from "../ui/toast.tsx";
 import { assignments, refresh } from "./assignments.ts";
 import { keepAwake } from "./awake.ts";
 import { memoryOf, openMemory, remember } from "./memory.ts";
+import { readMissedNews } from "./missed-news.ts";
 import { hear, type Item, lastHeard, news, noteUnasked } from "./news.ts";
 import { momentOfStep, outbox, type Said, type Told } from "./outbox.ts";
 import { measured, ride } from "./riding.ts";
@@ -186,11 +187,18 @@ const listen = async (whileHidden: boolean, onNews: (item: Item) => void, signal
     void refresh();
   };
   const asked = { path: { id: "me" }, query: { after: lastHeard() }, signal };
+  const catchUp = async () => {
+    // A hand-over ends the shift.
+    if (asked.query.after || isOnShift()) return;
+    await readMissedNews(city().value?.currency ?? "EUR", signal);
+  };
   const onOpen = () => {
     // An application may have been decided while the stream was closed.
     const courier = contentOf<Courier>("courier");
     if (!courier.value?.approved) void courier.refresh(readCourier);
-    void refresh();
+    void refresh()
+      .then(catchUp)
+      .catch(() => undefined);
   };
   const listener = { onEvent, onOpen, whileHidden };
   await follow("GET /v1/delivery/{id}/stream", asked, listener).catch((error: unknown) => {

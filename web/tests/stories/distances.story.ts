@@ -21,7 +21,12 @@ test("offer shows both ways by road", { skip }, async (t) => {
   await page.getByLabel("Mobile number or e-mail").fill("courier@marisol.example");
   await page.getByRole("dialog").getByLabel("Password").fill("correct horse battery");
   await page.keyboard.press("Enter");
-  for (const text of [/3\.4.km from here/, /4\.4.km further/, /7\.8.km in total/]) {
+  for (const text of [
+    /3\.4.km from here/,
+    /4\.4.km further/,
+    /^7\.8.km in total/,
+    /^New delivery: .*7\.8.km in total/,
+  ]) {
     await page.getByText(text).waitFor();
   }
 });

@@ -49,6 +49,9 @@ test("courier takes a waiting delivery, and again after a silence", { skip }, as
 
   city.takeAway(ramen);
   await page.getByText("Your phone sent no location").waitFor();
+  city.offer(bodega, 600);
+  await page.locator(".offer").getByText("is no longer assigned to you").waitFor();
+  city.withdraw(bodega);
   await button("Take it again").click();
   await button("Problem").click();
   await page.getByText("gives back all food that you have not picked up").waitFor();

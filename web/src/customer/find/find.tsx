@@ -137,7 +137,8 @@ const OpenOrder = ({ order }: { order: Order }) => (
     <span class="grow">
       <b>{stateOf(order)}</b>
       <span class="small">
-        <bdi>{order.restaurant_name}</bdi> · {span(order.promised.from, order.promised.to)}
+        <bdi>{order.restaurant_name}</bdi> ·{" "}
+        {t("promised", { span: span(order.promised.from, order.promised.to) })}
       </span>
     </span>
     <Icon name="next" />

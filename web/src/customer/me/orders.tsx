@@ -7,6 +7,7 @@ import { call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
 import type { Order } from "../../core/schema.ts";
 import { account, needLogin } from "../../core/session.ts";
+import { t as customerText } from "../../core/texts/customer/index.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
@@ -101,8 +102,12 @@ const OrderCard = ({ order }: { order: Order }) => {
           <bdi class="title">{order.restaurant_name}</bdi>
           <bdi class="soft small detail">{summaryOf(order)}</bdi>
           <span class="small number">
-            {isEnded ? date(order.placed_at) : span(order.promised.from, order.promised.to)} ·{" "}
-            {money(order.receipt.total)}
+            {isEnded
+              ? date(order.placed_at)
+              : customerText("promised", {
+                  span: span(order.promised.from, order.promised.to),
+                })}{" "}
+            · {money(order.receipt.total)}
           </span>
         </span>
       </a>

@@ -5,22 +5,23 @@ import { useEffect } from "preact/hooks";
 import { money } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
-import type { Bill, Order } from "../../core/schema.ts";
+import type { Bill, Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
 import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { Skeleton } from "../../ui/skeleton.tsx";
+import { FreeFrom, freeNow } from "./delay.tsx";
 
 type Cancel = {
   order: Order;
-  overdue?: boolean;
+  status?: OrderStatus;
   onClose: () => void;
   onChange: () => Promise<void>;
 };
 const REASONS = ["customer_changed_mind", "too_slow", "wrong_address", "duplicate"] as const;
 
-export const Cancel = ({ order, overdue, onClose, onChange }: Cancel) => {
+export const Cancel = ({ order, status, onClose, onChange }: Cancel) => {
   const cost = useSignal<Bill | undefined>();
   const problem = useSignal<string | undefined>();
   const reason = useSignal<(typeof REASONS)[number]>("customer_changed_mind");
@@ -36,7 +37,7 @@ export const Cancel = ({ order, overdue, onClose, onChange }: Cancel) => {
       .catch((error: unknown) => {
         problem.value = explain(error).text;
       });
-  }, [order.state, order.revision, overdue]);
+  }, [order.state, order.revision, status?.overdue]);
   const cancel = async () => {
     try {
       await call("POST /v1/order/{order_id}/cancel", { path, body: { reason: reason.value } });
@@ -49,6 +50,7 @@ export const Cancel = ({ order, overdue, onClose, onChange }: Cancel) => {
   };
   const pays = cost.value?.customer_pays;
   const isLate = (cost.value?.fault ?? "customer") !== "customer";
+  const free = isLate ? freeNow(order) : t("cancel_free");
   return (
     <Sheet
       title={t("cancel_order")}
@@ -66,11 +68,10 @@ export const Cancel = ({ order, overdue, onClose, onChange }: Cancel) => {
     >
       {pays && (
         <p class="strong" role="status">
-          {pays.amount === 0
-            ? t(isLate ? "cancel_late" : "cancel_free")
-            : t("cancel_costs", { amount: money(pays) })}
+          {pays.amount === 0 ? free : t("cancel_costs", { amount: money(pays) })}
         </p>
       )}
+      {pays && pays.amount > 0 && status?.overdue_at && <FreeFrom at={status.overdue_at} />}
       {!pays && !problem.value && <Skeleton rows={1} plain />}
       {problem.value && (
         <p class="problem" role="alert">

@@ -1,7 +1,8 @@
 /** Says what an order waits for, and from when cancelling it is free. */
 
+import { now } from "../../core/clock.ts";
 import { day, time } from "../../core/format.ts";
-import type { OrderStatus } from "../../core/schema.ts";
+import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/availability/index.ts";
 import { t as orderText } from "../../core/texts/customer-order/index.ts";
 import { Button } from "../../ui/button.tsx";
@@ -10,7 +11,15 @@ import { Button } from "../../ui/button.tsx";
 const moment = (at: string) =>
   day(at) === day(Date.now()) ? time(at) : `${time(at)} (${day(at)})`;
 
-export const Delay = ({ status, onCancel }: { status: OrderStatus; onCancel: () => void }) => {
+export const FreeFrom = ({ at }: { at: string }) => <p>{t("free_from", { time: moment(at) })}</p>;
+
+/** Says that cancelling is free. An order is only called late after its promised time. */
+export const freeNow = ({ promised }: Order): string =>
+  orderText(now() > Date.parse(promised.to) ? "cancel_late" : "cancel_free");
+
+type Delay = { order: Order; status: OrderStatus; onCancel: () => void };
+
+export const Delay = ({ order, status, onCancel }: Delay) => {
   const { arrival, overdue, overdue_at: at } = status;
   const cause = t.find(`waits_for_${arrival?.waits_for}`);
   if (!(cause || overdue)) return null;
@@ -19,11 +28,11 @@ export const Delay = ({ status, onCancel }: { status: OrderStatus; onCancel: () 
       {cause && <p class="strong">{cause}</p>}
       {overdue ? (
         <>
-          <p>{orderText("cancel_late")}</p>
+          <p>{freeNow(order)}</p>
           <Button onPress={onCancel}>{t("cancel_free")}</Button>
         </>
       ) : (
-        at && <p>{t("free_from", { time: moment(at) })}</p>
+        at && <FreeFrom at={at} />
       )}
     </div>
   );

@@ -53,7 +53,7 @@ const WhileItIsOpen = ({ order, live }: { order: Order; live: LiveOrder }) => {
       <section class="card stack">
         <h2>{t(`now_${happeningOf(order)}`)}</h2>
         <p>
-          {t("expected", {
+          {t("promised", {
             window: `${day(order.promised.from)}, ${span(order.promised.from, order.promised.to)}`,
           })}
         </p>
@@ -79,12 +79,7 @@ const WhileItIsOpen = ({ order, live }: { order: Order; live: LiveOrder }) => {
         <Row picture={<Icon name="bag" />} title={t("after_it_came")} detail={t("after_hint")} />
       </Rows>
       {isCancelling.value && (
-        <Cancel
-          order={order}
-          overdue={status?.overdue}
-          onClose={open(false)}
-          onChange={live.load}
-        />
+        <Cancel order={order} status={status} onClose={open(false)} onChange={live.load} />
       )}
     </div>
   );

@@ -69,7 +69,7 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
       <OrderMap order={order} courier={status?.courier?.first_name} seen={seen} />
       <div class="panel stack">
         <Now order={order} status={status} seen={seen} />
-        {status && !isPaying && <Delay status={status} onCancel={cancel} />}
+        {status && !isPaying && <Delay order={order} status={status} onCancel={cancel} />}
         {isPaying && (
           <PayAgain
             key={status?.payment?.payment_id}
@@ -108,7 +108,7 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
           >
             {t("receipt")}
           </Button>
-          {(isCancellable(order) || status?.overdue) && (
+          {isCancellable(order) && (isPaying || !status?.overdue) && (
             <Button kind="quiet" onPress={cancel}>
               {t("cancel_order")}
             </Button>
@@ -116,7 +116,7 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
         </div>
         {sheet.value === "receipt" && <ReceiptSheet order={order} onClose={close} />}
         {sheet.value === "cancel" && (
-          <Cancel order={order} overdue={status?.overdue} onClose={close} onChange={live.load} />
+          <Cancel order={order} status={status} onClose={close} onChange={live.load} />
         )}
       </div>
     </div>

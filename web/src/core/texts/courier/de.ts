@@ -87,7 +87,7 @@ export const de: Translation<typeof en> = {
   kitchen_number: "Code des Restaurants",
 
   bring_to: "Liefern an",
-  expected: "Erwartet {span}",
+  promised: "Zugesagt {span}",
   at_door: "Ich bin an der Tür",
   navigate: "Navigation",
   next_turn: "Nächste Abbiegung",

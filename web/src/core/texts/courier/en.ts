@@ -87,7 +87,7 @@ export const en = {
 
   // The way to the door.
   bring_to: "Deliver to",
-  expected: "Expected {span}",
+  promised: "Promised {span}",
   at_door: "I am at the door",
   navigate: "Navigate",
   next_turn: "Next turn",

@@ -82,7 +82,7 @@ export const es: Translation<typeof en> = {
   kitchen_number: "Código del restaurante",
 
   bring_to: "Entregar a",
-  expected: "Se espera {span}",
+  promised: "Prometido {span}",
   at_door: "Estoy en la puerta",
   navigate: "Cómo llegar",
   next_turn: "Próximo giro",

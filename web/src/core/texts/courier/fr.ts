@@ -84,7 +84,7 @@ export const fr: Translation<typeof en> = {
   kitchen_number: "Code du restaurant",
 
   bring_to: "Livrer à",
-  expected: "Attendu {span}",
+  promised: "Promis {span}",
   at_door: "Je suis à la porte",
   navigate: "Itinéraire",
   next_turn: "Prochain changement de direction",

@@ -82,7 +82,7 @@ export const pt: Translation<typeof en> = {
   kitchen_number: "Código do restaurante",
 
   bring_to: "Entregar a",
-  expected: "Previsto {span}",
+  promised: "Prometido {span}",
   at_door: "Estou à porta",
   navigate: "Navegar",
   next_turn: "Próxima viragem",

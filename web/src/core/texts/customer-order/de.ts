@@ -192,7 +192,7 @@ export const de: Translation<typeof en> = {
   refund_by_hand: "In bar",
   something_wrong: "Problem melden",
   claims_made: "Status Ihrer Beschwerde ansehen",
-  expected: "Voraussichtliche Zeit: {window}",
+  promised: "Zugesagte Zeit: {window}",
   late_rule: "Kommt Ihre Bestellung mehr als 20 Minuten zu spät, erstatten wir die Liefergebühr.",
   cancel_hint: "Sie sehen die Kosten, bevor Sie bestätigen.",
   after_it_came: "Etwas fehlt, ist falsch oder kalt?",

@@ -196,7 +196,7 @@ export const en = {
   // Complaints.
   something_wrong: "Report a problem",
   claims_made: "See the status of your complaint",
-  expected: "Expected time: {window}",
+  promised: "Promised time: {window}",
   late_rule: "If your order is more than 20 minutes late, you get the delivery fee back.",
   cancel_hint: "You see the cost before you confirm.",
   after_it_came: "Something missing, wrong or cold?",

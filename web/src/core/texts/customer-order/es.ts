@@ -187,7 +187,7 @@ export const es: Translation<typeof en> = {
   refund_by_hand: "En efectivo",
   something_wrong: "Informar de un problema",
   claims_made: "Ver el estado de su reclamación",
-  expected: "Hora prevista: {window}",
+  promised: "Hora prometida: {window}",
   late_rule: "Si llega más de 20 minutos tarde, le devolvemos los gastos de entrega.",
   cancel_hint: "Verá el coste antes de confirmar.",
   after_it_came: "¿Falta algo, está mal o frío?",

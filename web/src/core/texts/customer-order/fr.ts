@@ -189,7 +189,7 @@ export const fr: Translation<typeof en> = {
   refund_by_hand: "En espèces",
   something_wrong: "Signaler un problème",
   claims_made: "Voir le statut de votre réclamation",
-  expected: "Heure prévue : {window}",
+  promised: "Heure promise : {window}",
   late_rule:
     "Si elle arrive plus de 20 minutes en retard, les frais de livraison vous sont remboursés.",
   cancel_hint: "Vous voyez le coût avant de confirmer.",

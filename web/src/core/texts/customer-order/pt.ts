@@ -187,7 +187,7 @@ export const pt: Translation<typeof en> = {
   refund_by_hand: "Em dinheiro",
   something_wrong: "Comunicar um problema",
   claims_made: "Ver o estado da sua reclamação",
-  expected: "Hora prevista: {window}",
+  promised: "Hora prometida: {window}",
   late_rule: "Se chegar mais de 20 minutos atrasada, devolvemos a taxa de entrega.",
   cancel_hint: "Vê o custo antes de confirmar.",
   after_it_came: "Falta algo, está errado ou frio?",

@@ -81,6 +81,7 @@ export const de: Translation<typeof en> = {
   none_liked_hint: "Tippen Sie bei einem Restaurant auf das Herz, um es hier zu speichern.",
   same_again: "Ihre letzte Bestellung",
   order_again: "Noch einmal bestellen",
+  promised: "Zugesagt {span}",
   basket_waits: {
     one: "Ein Gericht liegt im Warenkorb",
     other: "{count} Gerichte liegen im Warenkorb",

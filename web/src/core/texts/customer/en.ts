@@ -83,6 +83,7 @@ export const en = {
   // Current orders.
   same_again: "Your last order",
   order_again: "Order again",
+  promised: "Promised {span}",
   basket_waits: { one: "One dish is in your basket", other: "{count} dishes are in your basket" },
   is_paying: "Payment is being processed",
   is_confirm: "Confirm your payment",

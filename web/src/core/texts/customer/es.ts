@@ -80,6 +80,7 @@ export const es: Translation<typeof en> = {
   none_liked_hint: "Toque el corazón de un restaurante para guardarlo aquí.",
   same_again: "Su último pedido",
   order_again: "Pedir de nuevo",
+  promised: "Prometido {span}",
   basket_waits: { one: "Hay un plato en su cesta", other: "Hay {count} platos en su cesta" },
   is_paying: "Procesando el pago",
   is_confirm: "Confirme el pago",

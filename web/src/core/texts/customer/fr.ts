@@ -80,6 +80,7 @@ export const fr: Translation<typeof en> = {
   none_liked_hint: "Touchez le cœur d’un restaurant pour l’enregistrer ici.",
   same_again: "Votre dernière commande",
   order_again: "Commander à nouveau",
+  promised: "Promis {span}",
   basket_waits: {
     one: "Un plat est dans votre panier",
     other: "{count} plats sont dans votre panier",

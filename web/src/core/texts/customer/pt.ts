@@ -79,6 +79,7 @@ export const pt: Translation<typeof en> = {
   none_liked_hint: "Toque no coração de um restaurante para o guardar aqui.",
   same_again: "A sua última encomenda",
   order_again: "Pedir de novo",
+  promised: "Prometido {span}",
   basket_waits: { one: "Tem um prato no carrinho", other: "Tem {count} pratos no carrinho" },
   is_paying: "A processar o pagamento",
   is_confirm: "Confirme o pagamento",
