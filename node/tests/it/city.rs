@@ -152,6 +152,11 @@ impl TestCity {
         Api::new(self.http.clone(), self.urls[node - 1].clone())
     }
 
+    /// Highest log index that a running node has applied.
+    pub(crate) fn applied(&self) -> u64 {
+        self.nodes.iter().flatten().map(|it| it.node.city().applied()).max().unwrap()
+    }
+
     /// Numbers of the running nodes.
     pub(crate) fn running(&self) -> Vec<usize> {
         (1..=self.nodes.len()).filter(|node| self.nodes[node - 1].is_some()).collect()

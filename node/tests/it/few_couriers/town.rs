@@ -157,6 +157,13 @@ impl Town {
 
     /// Moves the clock in one step of any length. Then phones report, and the periodic tasks run.
     pub(crate) async fn step(&self, seconds: i64) {
+        self.short_step(seconds).await;
+        // Each task must see the results of the others.
+        self.run_tasks().await;
+    }
+
+    /// Moves the clock like [`Self::step`], but runs each task only once.
+    pub(crate) async fn short_step(&self, seconds: i64) {
         clock::skip(seconds * SECOND_MS);
         self.phones.lock().values_mut().for_each(|phone| phone.move_for(seconds));
         let phones: Vec<CourierPhone> = self.phones.lock().values().cloned().collect();
@@ -164,13 +171,14 @@ impl Town {
             let body = json!({"positions": [{"point": point(phone.at)}]});
             self.by(&phone.person).post("/v1/delivery/me/positions", body).await.ok(200);
         }
-        // Twice, so that each task sees the results of the others.
-        for _ in 0..2 {
-            for node in self.city.running() {
-                crate::catch_up::caught_up(&self.city.url(node).parse().unwrap()).await;
-            }
-            tokio::time::timeout(PATIENCE, pacer::run_rounds()).await.expect("each task pauses");
+        self.run_tasks().await;
+    }
+
+    pub(crate) async fn run_tasks(&self) {
+        for node in self.city.running() {
+            crate::catch_up::caught_up(&self.city.url(node).parse().unwrap()).await;
         }
+        tokio::time::timeout(PATIENCE, pacer::run_rounds()).await.expect("each task pauses");
     }
 
     /// Lets time pass until `probe` returns a value, which it must within these seconds.
