@@ -59,5 +59,21 @@ fn golden_bytes_of_the_fields_for_dispatch_do_not_change() {
         fields(&dish, "calories", "alcohol"),
         fields(&terms, "dispatch", "revision"),
     ];
-    expect![[r#""#]].assert_eq(&all.concat());
+    expect![[r#"
+        shift_untilF\aanext_shift\82\a4fromP\a5untilZ\a8carrying\91\c4\10dddddddddddddddd
+        \adother_stop_atA\a7
+        no_progress_ata\a4size\03\a6passes\91\86\aacourier_id\c4\10cccccccccccccccc\a6rea
+        son\a8GaveBack\a2atB\a5fence\01\a8refusals\02\a6marked\c3\abassigned_atC\a7meetin
+        g\83\a5giver\c4\10cccccccccccccccc\a7kitchen\82\a6lat_e7\ce\18\86\ee@\a6lng_e7\d2
+        \fa\de\10\eb\a4note\c4\04gate\a8
+        road\82\a6metres\cd\06\a4\a8for_fees\c3\a8ride_pay\82\a4base\cd\01,\a3wayf\ab
+        road\82\a6metres\cd\06\a4\a8for_fees\c3\ab
+        calories\cd\03\0c\a4size\a5large\a7
+        dispatch\82\a3now\86\b6refuse_without_courier\c2\a9road_fees\c3\a4foot\84\a6order
+        s\02\a8portions\0a\afto_restaurant_m\cd\0f\a0\a9to_door_m\cd\0f\a0\a7bicycle\84\a6
+        orders\02\a8portions\10\afto_restaurant_m\cd.\e0\a9to_door_m\cd'\10\a7scooter\84\a6
+        orders\02\a8portions\18\afto_restaurant_m\cdN \a9to_door_m\cdN \a3car\84\a6orders
+        \02\a8portionsP\afto_restaurant_m\cd\c3P\a9to_door_m\cd\c3P\a4next\c0\a8
+    "#]]
+    .assert_eq(&all.concat());
 }
