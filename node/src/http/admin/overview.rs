@@ -13,6 +13,7 @@ use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::State;
 use axum::response::IntoResponse;
+use domain::Level;
 use domain::city::DispatchTerms;
 use domain::claim::ClaimState;
 use domain::delivery::Delivery;
@@ -50,7 +51,8 @@ pub(super) async fn overview(
     let terms = DispatchTerms::at(&view, now)
         .map_err(|error| ApiError::internal("reading the limits of vehicles", &error))?;
     let roster = ShiftRoster::new(&positions, terms, &clock);
-    let desk = OverviewSource { view: &view, kitchens: &kitchens, roster, now };
+    let level = view.level()?.map_or(Level::ONE, |raised| raised.level);
+    let desk = OverviewSource { view: &view, kitchens: &kitchens, roster, level, now };
     Ok((FdIndex(index), axum::Json(desk.look()?)))
 }
 
@@ -59,6 +61,7 @@ struct OverviewSource<'a> {
     view: &'a CityView,
     kitchens: &'a Kitchens,
     roster: ShiftRoster<'a>,
+    level: Level,
     /// Current time of the clock that stamps log entries.
     now: Timestamp,
 }
@@ -118,7 +121,15 @@ impl OverviewSource<'_> {
         delivery: Option<&Delivery>,
     ) -> Result<Option<AttentionItem>, Error> {
         let found = delivery.map(|delivery| self.roster.task(self.view, order, delivery));
-        let found = found.transpose()?.flatten();
+        let mut found = found.transpose()?.flatten();
+        if self.level < Level::THREE {
+            // Rescues do not exist yet, and nodes of the last release must list the same tasks.
+            let missing =
+                delivery.filter(|it| it.no_courier_at.is_some() && it.missing_at.is_none());
+            found = found
+                .filter(|(kind, ..)| matches!(kind, NeedKind::DeliveryFailed | NeedKind::PinLocked))
+                .or(missing.map(|it| (NeedKind::CourierMissing, it.ready_at, None)));
+        }
         let cause = (order.status.state() == OrderState::Accepted).then_some("not_started");
         let silent = order.unanswered_at.map(|at| (NeedKind::KitchenSilent, at, cause));
         let late = is_late(order, self.now);
