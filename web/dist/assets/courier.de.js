@@ -75,7 +75,7 @@ export default {
 		"is_ready_there": "Das Restaurant hat es als fertig gemeldet",
 		"kitchen_number": "Code des Restaurants",
 		"bring_to": "Liefern an",
-		"expected": "Erwartet {span}",
+		"promised": "Zugesagt {span}",
 		"at_door": "Ich bin an der Tür",
 		"navigate": "Navigation",
 		"next_turn": "Nächste Abbiegung",
@@ -324,6 +324,7 @@ export default {
 		"restaurant_paused": "Das Restaurant nimmt zurzeit keine Bestellungen an.",
 		"restaurant_paused_until": "Das Restaurant nimmt bis {time} keine Bestellungen an.",
 		"fulfilment_off": "Das bietet das Restaurant gerade nicht an. Wählen Sie stattdessen Lieferung oder Abholung.",
+		"no_courier": "Kein Kurier ist verfügbar. Wählen Sie Abholung oder eine spätere Zeit.",
 		"sample_menu": "Diese Speisekarte ist nur ein Beispiel. Wählen Sie ein anderes Restaurant.",
 		"slot_full": "Das Restaurant kann für diese Zeit keine Bestellungen mehr annehmen. Wählen Sie eine andere Zeit.",
 		"coupon_refused": "Dieser Gutschein gilt für diese Bestellung nicht.",
@@ -401,5 +402,69 @@ export default {
 		"support": "Unser Support",
 		"seller": "Verkäufer",
 		"vat_id": "USt-IdNr."
+	},
+	"vehicles": {
+		"portions": {
+			"one": "{count} Portion",
+			"other": "{count} Portionen"
+		},
+		"large_order": "Großbestellung: {count} Portionen",
+		"portion": "Eine Portion ist ein Hauptgericht oder fünf Dosen.",
+		"load": {
+			"one": "Jeweils eine Bestellung mit bis zu {portions}.",
+			"other": "Bis zu {count} Bestellungen zugleich, zusammen {portions}."
+		},
+		"range": "Bis zu {kitchen} zum Restaurant und {door} von dort zum Ziel.",
+		"size": "Größe der Bestellung: {portions}",
+		"too_large": "Die Bestellung ist zu groß.",
+		"too_far": "Der Weg ist zu weit.",
+		"no_room": "Kein Platz neben den anderen Bestellungen."
+	},
+	"shifts": {
+		"until_when": "Bis wann arbeiten Sie?",
+		"other_time": "Andere Zeit",
+		"until_time": "Bis {time}",
+		"end": "Schichtende",
+		"end_hint": "Die Schicht endet dann von selbst. Angenommene Lieferungen werden noch zugestellt.",
+		"no_end": "Ohne festes Ende",
+		"next": "Nächste Schicht",
+		"next_hint": "Die Schicht beginnt, wenn sie in der Kurier-App eingeschaltet wird.",
+		"not_announced": "Nicht angekündigt",
+		"is_due": "Ihre Schicht beginnt. Schalten Sie sie unten ein.",
+		"day": "Tag",
+		"from": "Von",
+		"until": "Bis",
+		"next_day": "Am Tag danach",
+		"save": "Speichern",
+		"withdraw": "Schicht absagen",
+		"enter_time": "Geben Sie eine Uhrzeit ein.",
+		"bad_day": "Wählen Sie einen Tag in den nächsten zwei Wochen.",
+		"has_passed": "Diese Zeit ist vorbei. Wählen Sie eine spätere.",
+		"ends_soon": "Ihre Schicht endet um {time}.",
+		"extend_by": "{time} länger arbeiten",
+		"keep_end": "OK",
+		"has_ended": "Ihre Schicht ist zu Ende.",
+		"finish_work": "Bitte stellen Sie Angenommenes noch zu."
+	},
+	"courier-waiting": {
+		"title": "Freie Lieferungen",
+		"take": "Übernehmen",
+		"take_back": "Wieder übernehmen",
+		"gone": "Diese Lieferung ist nicht mehr frei. Vielleicht war ein anderer Kurier schneller.",
+		"silent": "Ihr Handy hat mehrere Minuten keinen Standort gesendet. Lassen Sie die App während einer Lieferung geöffnet.",
+		"no_progress": "Sie sind lange nicht näher gekommen oder haben das Essen nicht abgeholt. Das senkt Ihre Qualitätspunkte.",
+		"kitchen_late": "Das Restaurant verspätet sich, daher sind Sie frei für andere Lieferungen. Ihre Qualitätspunkte bleiben gleich.",
+		"removed": "Der Support gibt diese Lieferung einem anderen Kurier.",
+		"shift_ended": "Ihre Schicht endete, bevor Sie das Essen abgeholt haben.",
+		"end_shift": "Zurückgeben und Schicht beenden",
+		"end_shift_detail": "Mit dem Ende der Schicht geben Sie alles zurück, was Sie noch nicht abgeholt haben. Was in Ihrer Tasche ist, liefern Sie noch aus."
+	},
+	"courier-meeting": {
+		"other_courier": "Anderer Kurier",
+		"take_over": "Essen von diesem Kurier übernehmen",
+		"arrived": "Ich bin am Treffpunkt",
+		"news_hand_over": "Ein anderer Kurier holt {number} bei Ihnen ab. Bitte warten Sie mit dem Essen. Ihre Schicht wurde beendet.",
+		"news_handed_over": "{number} wurde übergeben. Danke.",
+		"news_not_needed": "Das Essen von {number} wird nicht mehr gebraucht. Liefern Sie es nicht aus."
 	}
 };

@@ -75,7 +75,7 @@ export default {
 		"is_ready_there": "The restaurant has marked it as ready",
 		"kitchen_number": "Code from the restaurant",
 		"bring_to": "Deliver to",
-		"expected": "Expected {span}",
+		"promised": "Promised {span}",
 		"at_door": "I am at the door",
 		"navigate": "Navigate",
 		"next_turn": "Next turn",
@@ -324,6 +324,7 @@ export default {
 		"restaurant_paused": "The restaurant is not taking orders at the moment.",
 		"restaurant_paused_until": "The restaurant is not taking orders until {time}.",
 		"fulfilment_off": "The restaurant does not offer this at the moment. Choose delivery or pickup instead.",
+		"no_courier": "No courier is available. Choose pickup or a later time.",
 		"sample_menu": "This menu is only an example. Choose another restaurant.",
 		"slot_full": "The restaurant cannot take more orders for this time. Choose another time.",
 		"coupon_refused": "This coupon is not valid for this order.",
@@ -401,5 +402,69 @@ export default {
 		"support": "Our support",
 		"seller": "Seller",
 		"vat_id": "VAT ID"
+	},
+	"vehicles": {
+		"portions": {
+			"one": "{count} portion",
+			"other": "{count} portions"
+		},
+		"large_order": "Large order: {count} portions",
+		"portion": "A portion is one main dish or five cans.",
+		"load": {
+			"one": "One order at a time, with up to {portions}.",
+			"other": "Up to {count} orders at once, with {portions} in all."
+		},
+		"range": "Up to {kitchen} to the restaurant, and {door} from there to the customer.",
+		"size": "Size of the order: {portions}",
+		"too_large": "The order is too large.",
+		"too_far": "The way is too long.",
+		"no_room": "No room beside the other orders."
+	},
+	"shifts": {
+		"until_when": "Until when do you work?",
+		"other_time": "Other time",
+		"until_time": "Until {time}",
+		"end": "End of shift",
+		"end_hint": "The shift ends by itself then. Accepted deliveries are still finished.",
+		"no_end": "No fixed end",
+		"next": "Next shift",
+		"next_hint": "The shift starts when it is switched on in the courier app.",
+		"not_announced": "Not announced",
+		"is_due": "Your shift is due. Turn it on below.",
+		"day": "Day",
+		"from": "From",
+		"until": "Until",
+		"next_day": "On the next day",
+		"save": "Save",
+		"withdraw": "Cancel shift",
+		"enter_time": "Enter a time.",
+		"bad_day": "Choose a day within the next two weeks.",
+		"has_passed": "This time has passed. Choose a later one.",
+		"ends_soon": "Your shift ends at {time}.",
+		"extend_by": "Work {time} longer",
+		"keep_end": "OK",
+		"has_ended": "Your shift has ended.",
+		"finish_work": "Please finish what you have accepted."
+	},
+	"courier-waiting": {
+		"title": "Deliveries you can take",
+		"take": "Take it",
+		"take_back": "Take it again",
+		"gone": "This delivery no longer waits. Another courier may have been faster.",
+		"silent": "Your phone sent no location for several minutes. Keep this app open during a delivery.",
+		"no_progress": "For a long time you came no nearer, or did not pick up the food. This lowers your quality score.",
+		"kitchen_late": "The restaurant is late, so you are free for other food. Your quality score stays the same.",
+		"removed": "Support is giving this delivery to another courier.",
+		"shift_ended": "Your shift ended before you picked up the food.",
+		"end_shift": "Give back and end my shift",
+		"end_shift_detail": "Ending your shift gives back all food that you have not picked up. You still deliver what is in your bag."
+	},
+	"courier-meeting": {
+		"other_courier": "Another courier",
+		"take_over": "Take over the food from this courier",
+		"arrived": "I am at the meeting place",
+		"news_hand_over": "Another courier will fetch {number} from you. Please wait with the food. Your shift was ended.",
+		"news_handed_over": "{number} was handed over. Thank you.",
+		"news_not_needed": "The food of {number} is no longer needed. Do not deliver it."
 	}
 };

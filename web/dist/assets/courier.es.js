@@ -75,7 +75,7 @@ export default {
 		"is_ready_there": "El restaurante lo ha marcado como listo",
 		"kitchen_number": "Código del restaurante",
 		"bring_to": "Entregar a",
-		"expected": "Se espera {span}",
+		"promised": "Prometido {span}",
 		"at_door": "Estoy en la puerta",
 		"navigate": "Cómo llegar",
 		"next_turn": "Próximo giro",
@@ -324,6 +324,7 @@ export default {
 		"restaurant_paused": "El restaurante no acepta pedidos en este momento.",
 		"restaurant_paused_until": "El restaurante no acepta pedidos hasta las {time}.",
 		"fulfilment_off": "El restaurante no lo ofrece en este momento. Elija entrega o recogida.",
+		"no_courier": "No hay repartidores. Elija recogida u otra hora.",
 		"sample_menu": "Esta carta es solo un ejemplo. Elija otro restaurante.",
 		"slot_full": "El restaurante no acepta más pedidos para esta hora. Elija otra.",
 		"coupon_refused": "Este cupón no vale para este pedido.",
@@ -401,5 +402,69 @@ export default {
 		"support": "Nuestro soporte",
 		"seller": "Vendedor",
 		"vat_id": "NIF"
+	},
+	"vehicles": {
+		"portions": {
+			"one": "{count} ración",
+			"other": "{count} raciones"
+		},
+		"large_order": "Pedido grande: {count} raciones",
+		"portion": "Una ración es un plato principal o cinco latas.",
+		"load": {
+			"one": "Un pedido cada vez, de hasta {portions}.",
+			"other": "Hasta {count} pedidos a la vez, con {portions} en total."
+		},
+		"range": "Hasta {kitchen} al restaurante y {door} de allí al cliente.",
+		"size": "Tamaño del pedido: {portions}",
+		"too_large": "El pedido es demasiado grande.",
+		"too_far": "El trayecto es demasiado largo.",
+		"no_room": "No cabe junto a los otros pedidos."
+	},
+	"shifts": {
+		"until_when": "¿Hasta cuándo trabaja?",
+		"other_time": "Otra hora",
+		"until_time": "Hasta: {time}",
+		"end": "Fin del turno",
+		"end_hint": "El turno termina solo a esa hora. Las entregas aceptadas se completan.",
+		"no_end": "Sin hora de fin",
+		"next": "Próximo turno",
+		"next_hint": "El turno empieza al activarlo en la aplicación de reparto.",
+		"not_announced": "Sin anunciar",
+		"is_due": "Es la hora de su turno. Actívelo abajo.",
+		"day": "Día",
+		"from": "Desde",
+		"until": "Hasta",
+		"next_day": "Al día siguiente",
+		"save": "Guardar",
+		"withdraw": "Anular turno",
+		"enter_time": "Indique una hora.",
+		"bad_day": "Elija un día de las próximas dos semanas.",
+		"has_passed": "Esa hora ya pasó. Elija una posterior.",
+		"ends_soon": "Su turno termina pronto: {time}.",
+		"extend_by": "Trabajar {time} más",
+		"keep_end": "Vale",
+		"has_ended": "Su turno ha terminado.",
+		"finish_work": "Complete las entregas aceptadas."
+	},
+	"courier-waiting": {
+		"title": "Entregas disponibles",
+		"take": "Aceptar entrega",
+		"take_back": "Recuperarla",
+		"gone": "Esta entrega ya no está libre. Quizá otro repartidor fue más rápido.",
+		"silent": "Su teléfono no envió la ubicación durante varios minutos. Mantenga la aplicación abierta durante la entrega.",
+		"no_progress": "Pasó mucho tiempo sin acercarse o sin recoger la comida. Esto baja su puntuación de calidad.",
+		"kitchen_late": "El restaurante se retrasa, así que queda libre para otras entregas. Su puntuación de calidad no cambia.",
+		"removed": "El soporte dará esta entrega a otro repartidor.",
+		"shift_ended": "Su turno terminó antes de recoger la comida.",
+		"end_shift": "Devolver y terminar el turno",
+		"end_shift_detail": "Al terminar el turno devuelve todo lo que no ha recogido. Aún debe entregar lo que lleva en la bolsa."
+	},
+	"courier-meeting": {
+		"other_courier": "Otro repartidor",
+		"take_over": "Recoja la comida de este repartidor",
+		"arrived": "Estoy en el punto de encuentro",
+		"news_hand_over": "Otro repartidor irá a recoger {number}. Espere con la comida. Su turno ha terminado.",
+		"news_handed_over": "El relevo de {number} está hecho. Gracias.",
+		"news_not_needed": "La comida de {number} ya no hace falta. No la entregue."
 	}
 };

@@ -75,7 +75,7 @@ export default {
 		"is_ready_there": "Le restaurant l’a indiqué comme prêt",
 		"kitchen_number": "Code du restaurant",
 		"bring_to": "Livrer à",
-		"expected": "Attendu {span}",
+		"promised": "Promis {span}",
 		"at_door": "Je suis à la porte",
 		"navigate": "Itinéraire",
 		"next_turn": "Prochain changement de direction",
@@ -324,6 +324,7 @@ export default {
 		"restaurant_paused": "Le restaurant ne prend pas de commandes pour le moment.",
 		"restaurant_paused_until": "Le restaurant ne prend pas de commandes jusqu’à {time}.",
 		"fulfilment_off": "Le restaurant ne le propose pas pour le moment. Choisissez livraison ou retrait.",
+		"no_courier": "Aucun livreur n’est disponible. Choisissez le retrait ou une autre heure.",
 		"sample_menu": "Cette carte n'est qu'un exemple. Choisissez un autre restaurant.",
 		"slot_full": "Le restaurant ne prend plus de commandes pour cette heure. Choisissez-en une autre.",
 		"coupon_refused": "Ce bon n’est pas valable pour cette commande.",
@@ -401,5 +402,69 @@ export default {
 		"support": "Notre assistance",
 		"seller": "Vendeur",
 		"vat_id": "N° de TVA"
+	},
+	"vehicles": {
+		"portions": {
+			"one": "{count} portion",
+			"other": "{count} portions"
+		},
+		"large_order": "Grosse commande : {count} portions",
+		"portion": "Une portion, c’est un plat ou cinq canettes.",
+		"load": {
+			"one": "Une commande à la fois, jusqu’à {portions}.",
+			"other": "Jusqu’à {count} commandes à la fois, {portions} en tout."
+		},
+		"range": "Jusqu’à {kitchen} pour le restaurant, puis {door} jusqu’au client.",
+		"size": "Taille de la commande : {portions}",
+		"too_large": "La commande est trop volumineuse.",
+		"too_far": "Le trajet est trop long.",
+		"no_room": "Pas de place avec les autres commandes."
+	},
+	"shifts": {
+		"until_when": "Jusqu’à quand travaillez-vous ?",
+		"other_time": "Autre heure",
+		"until_time": "Jusqu’à {time}",
+		"end": "Fin du service",
+		"end_hint": "Le service s’arrête alors tout seul. Les livraisons acceptées restent à terminer.",
+		"no_end": "Sans heure de fin",
+		"next": "Prochain service",
+		"next_hint": "Le service commence quand il est activé dans l’application livreur.",
+		"not_announced": "Non annoncé",
+		"is_due": "C’est l’heure de votre service. Activez-le ci-dessous.",
+		"day": "Jour",
+		"from": "De",
+		"until": "Jusqu’à",
+		"next_day": "Le lendemain",
+		"save": "Enregistrer",
+		"withdraw": "Annuler le service",
+		"enter_time": "Indiquez une heure.",
+		"bad_day": "Choisissez un jour dans les deux prochaines semaines.",
+		"has_passed": "Cette heure est passée. Choisissez-en une autre.",
+		"ends_soon": "Votre service se termine à {time}.",
+		"extend_by": "Travailler {time} de plus",
+		"keep_end": "OK",
+		"has_ended": "Votre service est terminé.",
+		"finish_work": "Merci de terminer les livraisons acceptées."
+	},
+	"courier-waiting": {
+		"title": "Livraisons disponibles",
+		"take": "Prendre",
+		"take_back": "La reprendre",
+		"gone": "Cette livraison n’est plus libre. Un autre coursier a peut-être été plus rapide.",
+		"silent": "Votre téléphone n’a pas envoyé de position pendant plusieurs minutes. Gardez l’application ouverte pendant la livraison.",
+		"no_progress": "Pendant longtemps, vous n’avez pas avancé ou pas récupéré le repas. Votre note de qualité baisse.",
+		"kitchen_late": "Le restaurant est en retard, vous êtes donc libre pour d’autres livraisons. Votre note de qualité ne change pas.",
+		"removed": "L’assistance confie cette livraison à un autre coursier.",
+		"shift_ended": "Votre service s’est terminé avant le retrait du repas.",
+		"end_shift": "Rendre et terminer mon service",
+		"end_shift_detail": "En terminant votre service, vous rendez tout ce que vous n’avez pas récupéré. Vous livrez encore ce qui est dans votre sac."
+	},
+	"courier-meeting": {
+		"other_courier": "Un autre livreur",
+		"take_over": "Récupérez le repas auprès de ce livreur",
+		"arrived": "Je suis au rendez-vous",
+		"news_hand_over": "Un autre livreur viendra chercher {number}. Veuillez attendre avec le repas. Votre service est terminé.",
+		"news_handed_over": "Le relais de {number} est fait. Merci.",
+		"news_not_needed": "Le repas de {number} n’est plus nécessaire. Ne le livrez pas."
 	}
 };

@@ -21,7 +21,7 @@ var learnTime = (date, asked, came) => {
 };
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$5;
+var t$6;
 var r$2;
 var i$2;
 var f$3;
@@ -35,8 +35,8 @@ var s$1;
 var h$3 = Symbol.for("pv");
 var p$2 = {};
 var y$3 = [];
-var v$2 = /^m(i|n|o|s|text|space)$/;
-var w$2 = Array.isArray;
+var v$3 = /^m(i|n|o|s|text|space)$/;
+var w$3 = Array.isArray;
 var d$3 = y$3.slice;
 var _$2 = Object.assign;
 function g$3(n) {
@@ -59,7 +59,7 @@ function m$3(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$5,
+		__v: o || ++t$6,
 		__i: -1,
 		__u: 0
 	};
@@ -92,12 +92,12 @@ function j$2() {
 }
 function L(n, t, r, i, f, u, o, e, l, c, a) {
 	var s, h, v, d, _, g, k, b = i.__k || y$3;
-	for (w$2(t) || (t = [t]), l = H(r, t, b, l, g = t.length), s = 0; s < g; s++) null != (v = r.__k[s]) && (h = ~v.__i && b[v.__i] || p$2, v.__i = s, k = N(n, v, h, f, u, o, e, l, c, a), d = v.__e, (h.ref != v.ref || 8 & h.__u) && (h.ref && E(h.ref, null, v, h), v.ref && a.push(v.ref, v.__c || d, v)), _ = _ || d, !(4 & v.__u) || v.__v && l && l == h.__e && "function" == typeof v.type ? "function" == typeof v.type && void 0 !== k ? l = k : d && (l = d.nextSibling) : l = I(v, l, n, !h.__v), h.__ && (h.__ = h.__e = null), v.__u &= -21);
+	for (w$3(t) || (t = [t]), l = H(r, t, b, l, g = t.length), s = 0; s < g; s++) null != (v = r.__k[s]) && (h = ~v.__i && b[v.__i] || p$2, v.__i = s, k = N(n, v, h, f, u, o, e, l, c, a), d = v.__e, (h.ref != v.ref || 8 & h.__u) && (h.ref && E(h.ref, null, v, h), v.ref && a.push(v.ref, v.__c || d, v)), _ = _ || d, !(4 & v.__u) || v.__v && l && l == h.__e && "function" == typeof v.type ? "function" == typeof v.type && void 0 !== k ? l = k : d && (l = d.nextSibling) : l = I(v, l, n, !h.__v), h.__ && (h.__ = h.__e = null), v.__u &= -21);
 	return r.__e = _, l;
 }
 function H(n, t, r, i, f) {
 	var u, o, e, l, c, a, s, p, y, v = r.length, d = v, _ = 0, g = 0, k = n.__k = Array(f);
-	for (u = 0; u < f; u++) null != (o = t[u]) && "boolean" != typeof o && "function" != typeof o ? ("object" != typeof o || o.constructor === String ? o = k[u] = m$3(null, o) : w$2(o) ? o = k[u] = m$3($, { children: o }) : o.constructor === h$3 && o.__b ? o = k[u] = m$3(o.type, o.props, o.key, o.ref, o.__v) : k[u] = o, l = u + _, o.__ = n, o.__b = n.__b + 1, e = null, ~(c = o.__i = A$2(o, r, l, d)) && (d--, (e = r[c]) && (e.__u |= 2)), e && e.__v ? (o.__u |= 16, c == l - 1 ? _-- : c == l + 1 ? _++ : c != l && (c > l ? _-- : _++, g = 1)) : (~c || (f > v ? _-- : f < v && _++), "function" != typeof o.type && (o.__u |= 4))) : k[u] = null;
+	for (u = 0; u < f; u++) null != (o = t[u]) && "boolean" != typeof o && "function" != typeof o ? ("object" != typeof o || o.constructor === String ? o = k[u] = m$3(null, o) : w$3(o) ? o = k[u] = m$3($, { children: o }) : o.constructor === h$3 && o.__b ? o = k[u] = m$3(o.type, o.props, o.key, o.ref, o.__v) : k[u] = o, l = u + _, o.__ = n, o.__b = n.__b + 1, e = null, ~(c = o.__i = A$2(o, r, l, d)) && (d--, (e = r[c]) && (e.__u |= 2)), e && e.__v ? (o.__u |= 16, c == l - 1 ? _-- : c == l + 1 ? _++ : c != l && (c > l ? _-- : _++, g = 1)) : (~c || (f > v ? _-- : f < v && _++), "function" != typeof o.type && (o.__u |= 4))) : k[u] = null;
 	if (g) {
 		for (a = [], s = [], u = 0; u < f; u++) if ((o = k[u]) && 16 & o.__u) {
 			for (_ = 0, p = a.length; _ < p;) a[y = _ + p >> 1] < o.__i ? _ = y + 1 : p = y;
@@ -249,7 +249,7 @@ function D(t, r, i, f, u, o, e, l, c, a) {
 		if (a = "template" == x && t.content || t, o = "textarea" == x && null != $.defaultValue ? null : o && d$3.call(a.childNodes), !l && o) for (M = {}, s = 0; s < t.attributes.length; s++) M[(_ = t.attributes[s]).name] = _.value;
 		for (s in M) _ = M[s], "dangerouslySetInnerHTML" == s ? y = _ : "children" == s || s in $ || "value" == s && "defaultValue" in $ || "checked" == s && "defaultChecked" in $ || P$1(t, s, null, _, u);
 		for (s in $) _ = $[s], "children" == s ? w = _ : "dangerouslySetInnerHTML" == s ? h = _ : "value" == s ? k = _ : "checked" == s ? b = _ : l && "function" != typeof _ || M[s] === _ || P$1(t, s, _, M[s], u);
-		h ? (l || y && (h.__html == y.__html || h.__html == t.innerHTML) || (t.innerHTML = h.__html), r.__k = []) : (y && (t.textContent = ""), ("foreignObject" == x || "http://www.w3.org/1998/Math/MathML" == u && v$2.test(x)) && (u = "http://www.w3.org/1999/xhtml"), L(a, w, r, i, f, u, o, e, o ? o[0] : i.__k && S$1(i, 0), l, c), o && o.some(g$3)), l && "textarea" != x || (s = "value", "progress" == x && null == k ? t.removeAttribute(s) : null == k || k === t[s] && ("progress" != x || k) || P$1(t, s, k, M[s], u), s = "checked", null != b && b != t[s] && P$1(t, s, b, M[s], u));
+		h ? (l || y && (h.__html == y.__html || h.__html == t.innerHTML) || (t.innerHTML = h.__html), r.__k = []) : (y && (t.textContent = ""), ("foreignObject" == x || "http://www.w3.org/1998/Math/MathML" == u && v$3.test(x)) && (u = "http://www.w3.org/1999/xhtml"), L(a, w, r, i, f, u, o, e, o ? o[0] : i.__k && S$1(i, 0), l, c), o && o.some(g$3)), l && "textarea" != x || (s = "value", "progress" == x && null == k ? t.removeAttribute(s) : null == k || k === t[s] && ("progress" != x || k) || P$1(t, s, k, M[s], u), s = "checked", null != b && b != t[s] && P$1(t, s, b, M[s], u));
 	} else M === $ || l && t.data == $ || (t.data = $);
 	return t;
 }
@@ -311,7 +311,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$5 = 0, r$2 = function(n) {
+} }, t$6 = 0, r$2 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -322,7 +322,7 @@ n$1 = { __e: function(n, t, r, i) {
 	return n.__v.__b - t.__v.__b;
 }, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$4 = {}, s$1 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$4;
+var t$5;
 var r$1;
 var u$1;
 var o$2 = Object.is;
@@ -331,11 +331,11 @@ var f$2 = [];
 var c$1 = [];
 var e$1 = n$1;
 var a$3 = e$1.__r;
-var v$1 = e$1.diffed;
+var v$2 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$2(n) {
-	var u = t$4++;
+	var u = t$5++;
 	e$1.__h && e$1.__h(r$1, u, i$1 || n), i$1 = 0;
 	var o = r$1.__H || (r$1.__H = {
 		__: [],
@@ -401,9 +401,9 @@ e$1.__k = x$1, e$1.__r = function(n) {
 	var u = n.__c, o = u.__H;
 	o && (r$1 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$1 = u, t$4 = 0;
+	})), r$1 = u, t$5 = 0;
 }, e$1.diffed = function(n) {
-	v$1 && v$1(n);
+	v$2 && v$2(n);
 	var t = n.__c;
 	t && t.__H && (t.__H.__h.length && k$1(f$2.push(t)), t.__H.__.some(function(n) {
 		n.u && (n.__H = n.u);
@@ -460,8 +460,8 @@ function C(n, t) {
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$3() {
-	if (!(v > 1)) {
+function t$4() {
+	if (!(v$1 > 1)) {
 		var i, t = !1;
 		(function() {
 			var i = c;
@@ -482,7 +482,7 @@ function t$3() {
 				var n = r.u;
 				r.u = void 0;
 				r.f &= -3;
-				if (!(8 & r.f) && w$1(r)) try {
+				if (!(8 & r.f) && w$2(r)) try {
 					r.c();
 				} catch (r) {
 					if (!t) {
@@ -494,18 +494,18 @@ function t$3() {
 			}
 		}
 		s = 0;
-		v--;
+		v$1--;
 		if (t) throw i;
-	} else v--;
+	} else v$1--;
 }
 function r(i) {
-	if (v > 0) return i();
+	if (v$1 > 0) return i();
 	u = ++e;
-	v++;
+	v$1++;
 	try {
 		return i();
 	} finally {
-		t$3();
+		t$4();
 	}
 }
 var n;
@@ -522,7 +522,7 @@ function f$1(i) {
 	}
 }
 var h$1 = void 0;
-var v = 0;
+var v$1 = 0;
 var s = 0;
 var e = 0;
 var u = 0;
@@ -642,7 +642,7 @@ Object.defineProperty(l.prototype, "value", {
 		if (i !== this.v) {
 			if (s > 100) throw new Error("Cycle detected");
 			(function(i) {
-				if (0 !== v && 0 === s) {
+				if (0 !== v$1 && 0 === s) {
 					if (i.l !== u) {
 						i.l = u;
 						c = {
@@ -657,11 +657,11 @@ Object.defineProperty(l.prototype, "value", {
 			this.v = i;
 			this.i++;
 			a$2++;
-			v++;
+			v$1++;
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$3();
+				t$4();
 			}
 		}
 	}
@@ -669,7 +669,7 @@ Object.defineProperty(l.prototype, "value", {
 function y$1(i, t) {
 	return new l(i, t);
 }
-function w$1(i) {
+function w$2(i) {
 	for (var t = i.s; void 0 !== t; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
@@ -716,7 +716,7 @@ j.prototype.h = function() {
 	if (this.g === a$2) return !0;
 	this.g = a$2;
 	this.f |= 1;
-	if (this.i > 0 && !w$1(this)) {
+	if (this.i > 0 && !w$2(this)) {
 		this.f &= -2;
 		return !0;
 	}
@@ -777,7 +777,7 @@ function p$1(i) {
 	var r = i.j;
 	i.j = void 0;
 	if ("function" == typeof r) {
-		v++;
+		v$1++;
 		var n = o$1;
 		o$1 = void 0;
 		try {
@@ -789,7 +789,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$3();
+			t$4();
 		}
 	}
 }
@@ -807,7 +807,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$3();
+		t$4();
 	}
 }
 function m$1(i, t) {
@@ -836,7 +836,7 @@ m$1.prototype.S = function() {
 	this.f &= -9;
 	p$1(this);
 	b$1(this);
-	v++;
+	v$1++;
 	var i = o$1;
 	o$1 = this;
 	return S.bind(this, i);
@@ -886,7 +886,7 @@ function y(i) {
 	}
 	p = i && i.S();
 }
-function w(i) {
+function w$1(i) {
 	var n = this, r = i.data, t = useSignal(r);
 	t.name = "ReactiveDom";
 	t.value = r;
@@ -916,7 +916,7 @@ function w(i) {
 	}, []), u = e[0], c = e[1];
 	return u.value ? c.peek() : c.value;
 }
-w.displayName = "ReactiveTextNode";
+w$1.displayName = "ReactiveTextNode";
 Object.defineProperties(l.prototype, {
 	constructor: {
 		configurable: !0,
@@ -924,7 +924,7 @@ Object.defineProperties(l.prototype, {
 	},
 	type: {
 		configurable: !0,
-		value: w
+		value: w$1
 	},
 	props: {
 		configurable: !0,
@@ -1336,6 +1336,7 @@ var nodes = [...new Set([...here$1, ...small.read("nodes") ?? []])];
 var preferred = 0;
 var city$1;
 var index = 0;
+var knownIndex = () => index;
 var identity = {
 	header: async () => void 0,
 	renew: async () => false
@@ -1544,19 +1545,19 @@ var pauseFor = (ms, signal) => new Promise((resolve, reject) => {
 	signal?.addEventListener("abort", end, { once: true });
 });
 // src/core/codes.ts
-var NAME$4 = "code";
+var NAME$5 = "code";
 var KEEP_MS$1 = 9e5;
 var awaited = y$1();
 var awaitedCode = awaited;
 var recallCode = () => {
-	const kept = small.read(NAME$4);
+	const kept = small.read(NAME$5);
 	if (kept && kept.sent_at > now() - KEEP_MS$1) awaited.value = kept;
 	else forgetCode();
 	return awaited.peek() !== void 0;
 };
 var forgetCode = () => {
 	awaited.value = void 0;
-	small.forget(NAME$4);
+	small.forget(NAME$5);
 };
 var sendCode = async (typed, purpose) => {
 	let login = typed.trim();
@@ -1576,7 +1577,7 @@ var sendCode = async (typed, purpose) => {
 		purpose,
 		sent_at: now()
 	};
-	small.write(NAME$4, awaited.value);
+	small.write(NAME$5, awaited.value);
 };
 var digitsOf = (typed) => typed.normalize("NFKC").replace(/[\s\p{Pd}\p{Cf}]/gu, "").match(/\d+/g)?.find((digits) => digits.length === 6);
 // src/core/until-answered.ts
@@ -1881,6 +1882,7 @@ var inCurrency = (amount) => ({
 	amount,
 	currency: currency.value
 });
+var timeZone = () => zone.value;
 var WITHOUT_REGION = {
 	en: "en-GB",
 	pt: "pt-PT"
@@ -1928,11 +1930,11 @@ var times = (name, options) => once((tag) => new Intl.DateTimeFormat(tag, {
 	...options,
 	timeZone: zone.value
 }), name, zone.value);
-var clock = () => times("clock", {
+var clock$1 = () => times("clock", {
 	hour: "2-digit",
 	minute: "2-digit"
 });
-var time = (at) => clock().format(new Date(at));
+var time = (at) => clock$1().format(new Date(at));
 var span = (from, to) => [...new Set([time(from), time(to)])].join(" – ");
 var day = (at) => {
 	const days = dayNumber(at) - dayNumber(now());
@@ -1971,6 +1973,7 @@ var unit = (name, digits) => {
 	};
 	return once((tag) => new Intl.NumberFormat(tag, options), name, `${digits}`);
 };
+var minutes = (value) => `${count$1(Math.round(value))}\u00a0min`;
 var distance = (metres) => metres < 950 ? unit("meter", 0).format(Math.round(metres / 10) * 10) : unit("kilometer", 1).format(metres / 1e3);
 var list = (names) => once((tag) => new Intl.ListFormat(tag), "list").format(names);
 var countdown = (seconds) => {
@@ -2026,7 +2029,7 @@ var loadTexts = async (script) => {
 	await scripts.get(script);
 };
 // src/core/texts/courier/index.ts
-var t$2 = speakLoaded("courier");
+var t$3 = speakLoaded("courier");
 // src/core/texts/shared/index.ts
 var shared = speakLoaded("shared");
 // src/map/tiles.ts
@@ -2071,7 +2074,7 @@ var Ground = class {
 	async #load(key, level, x, y) {
 		this.#tiles.set(key, "loading");
 		try {
-			this.#tiles.set(key, read$2(await this.#source.load(level, x, y) ?? {}));
+			this.#tiles.set(key, read$4(await this.#source.load(level, x, y) ?? {}));
 			const [oldest] = this.#tiles.keys();
 			if (this.#tiles.size > MOST_TILES && oldest) this.#tiles.delete(oldest);
 		} catch {
@@ -2080,7 +2083,7 @@ var Ground = class {
 		for (const onTile of this.#listeners) onTile();
 	}
 };
-var read$2 = ({ l: labels = [], ...paths }) => {
+var read$4 = ({ l: labels = [], ...paths }) => {
 	const shapes = Object.entries(paths).map(([kind, path]) => [kind, new Path2D(path)]);
 	return {
 		shapes: Object.fromEntries(shapes),
@@ -2147,8 +2150,8 @@ var applyBrand = ({ company, slug }) => {
 // src/start/city.ts
 var known$1 = new Content("city");
 var city = () => known$1;
-var read$1 = () => answer("GET /v1/city");
-var loadCity = () => city().load(read$1);
+var read$3 = () => answer("GET /v1/city");
+var loadCity = () => city().load(read$3);
 var followCity = () => {
 	const named = new URLSearchParams(location.search).get("city");
 	if (named) knowNodes([], named);
@@ -2162,7 +2165,7 @@ var followCity = () => {
 		applyBrand(value);
 		follow$1(value.map ?? void 0);
 	});
-	return city().loadUntilAnswered(read$1);
+	return city().loadUntilAnswered(read$3);
 };
 var hash;
 var follow$1 = (map) => {
@@ -2410,7 +2413,7 @@ var Skeleton = ({ rows = 4, plain }) => a$1("div", {
 	}), Array.from({ length: rows }, (_, row) => a$1("div", { class: plain ? "grey text" : "grey entry" }, row))]
 });
 // src/ui/toast.tsx
-var SHOWN_MS = 5e3;
+var SHOWN_MS$1 = 5e3;
 var WITH_ACTION_MS = 1e4;
 var SIGNS$1 = {
 	good: "check",
@@ -2426,7 +2429,7 @@ var toast = (message) => {
 		id
 	}];
 	announce(message.text);
-	setTimeout(() => remove(id), message.action ? WITH_ACTION_MS : SHOWN_MS);
+	setTimeout(() => remove(id), message.action ? WITH_ACTION_MS : SHOWN_MS$1);
 };
 var announce = (text) => {
 	heard.value = text;
@@ -2649,7 +2652,7 @@ var fieldText = (pointer) => {
 // src/core/texts/applying/index.ts
 var a = speakLoaded("applying");
 // src/core/texts/account/index.ts
-var t$1 = speakLoaded("account");
+var t$2 = speakLoaded("account");
 // src/ui/choice.tsx
 var OneOf = (props) => a$1(Options, {
 	...props,
@@ -3049,14 +3052,14 @@ var Person = () => {
 					})]
 				}), a$1(Button, {
 					icon: "edit",
-					label: t$1("change_name"),
+					label: t$2("change_name"),
 					onPress: show("name")
 				})]
 			}),
 			a$1(Button, {
 				icon: "lock",
 				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$1("change_password") : shared("set_password")
+				children: hasPassword ? t$2("change_password") : shared("set_password")
 			}),
 			open.value === "name" && a$1(NameSheet, { onClose: show() }),
 			open.value === "password" && a$1(PasswordSheet, {
@@ -3074,10 +3077,10 @@ var NameSheet = ({ onClose }) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$1("change_name"),
+		title: t$2("change_name"),
 		onClose,
 		children: a$1(AccountForm, {
-			action: t$1("save"),
+			action: t$2("save"),
 			onSend: save,
 			children: (problems) => a$1(Field, {
 				label: shared("your_name"),
@@ -3097,7 +3100,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		try {
 			await changePassword(old.value, password.value);
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$1("old_wrong") };
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$2("old_wrong") };
 			throw error;
 		}
 		toast({
@@ -3107,13 +3110,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$1("change_password"),
+		title: t$2("change_password"),
 		onClose,
 		children: [a$1(AccountForm, {
 			action: shared("save_password"),
 			onSend: save,
 			children: (problems) => a$1($, { children: [a$1(Field, {
-				label: t$1("old_password"),
+				label: t$2("old_password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: old,
@@ -3170,7 +3173,7 @@ var Rejection = ({ reason }) => a$1($, { children: [
 var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
 var spacedPhone = (text) => text.replace(NUMBER, (_, country, rest) => `+${country} ${rest.replace(/\d{3}(?=\d\d)/g, "$& ")}`);
 // src/core/texts/company/index.ts
-var t = speakLoaded("company");
+var t$1 = speakLoaded("company");
 // src/start/company.tsx
 var company = () => city().value?.company;
 var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
@@ -3180,7 +3183,7 @@ var SupportContact = () => {
 	return a$1("p", {
 		class: "company-links support-contact",
 		children: [
-			a$1("b", { children: t("support") }),
+			a$1("b", { children: t$1("support") }),
 			phone && a$1("a", {
 				href: `tel:${phone}`,
 				children: [a$1(Icon, { name: "phone" }), a$1("bdi", { children: spacedPhone(phone) })]
@@ -3218,7 +3221,7 @@ var LegalLink = ({ page, version }) => {
 		href: pathOf("GET /legal/{page}", { page }, query),
 		target: "_blank",
 		rel: "noopener",
-		children: t(page)
+		children: t$1(page)
 	});
 };
 var LegalLinks = () => {
@@ -3234,7 +3237,7 @@ var LegalConsent = () => {
 	if (pages.length === 0) return null;
 	return a$1("p", {
 		class: "soft small",
-		children: pages.map((page) => [t.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
+		children: pages.map((page) => [t$1.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
 	});
 };
 // src/core/router.ts
@@ -4040,6 +4043,624 @@ var PinSign = (pin) => {
 		})
 	});
 };
+// src/core/texts/vehicles/index.ts
+var v = speakLoaded("vehicles");
+// src/ui/badge.tsx
+var Badge = ({ kind = "plain", icon, children }) => a$1("span", {
+	class: `badge ${kind}`,
+	children: [icon && a$1(Icon, { name: icon }), children]
+});
+var Count = ({ value }) => a$1("span", {
+	class: "count number",
+	children: count$1(value)
+});
+// src/courier/load.tsx
+var LARGE = 10;
+var OrderSize = ({ size }) => size ? a$1(Badge, {
+	kind: size >= LARGE ? "warm" : void 0,
+	icon: "bag",
+	children: size >= LARGE ? v("large_order", { count: size }) : v("portions", { count: size })
+}) : null;
+var read$2 = () => answer("GET /v1/delivery/{id}/vehicles", { path: { id: "me" } });
+var VehicleFacts = ({ vehicle }) => {
+	const limits = (useContent("vehicles", read$2).value?.data)?.find((one) => one.vehicle === vehicle)?.limits;
+	if (!limits) return null;
+	const { orders, portions, to_restaurant_m, to_door_m } = limits;
+	return a$1("p", {
+		class: "soft",
+		"aria-live": "polite",
+		children: [
+			v("load", {
+				count: orders,
+				portions: v("portions", { count: portions })
+			}),
+			" ",
+			v("range", {
+				kitchen: distance(to_restaurant_m),
+				door: distance(to_door_m)
+			}),
+			" ",
+			v("portion")
+		]
+	});
+};
+// src/core/local.ts
+var ahead = (at, timeZone) => {
+	const shown = new Intl.DateTimeFormat("en-CA", {
+		timeZone,
+		hourCycle: "h23",
+		dateStyle: "short",
+		timeStyle: "medium"
+	}).format(at).replace(", ", "T");
+	return Date.parse(`${shown}Z`) - Math.floor(at / 1e3) * 1e3;
+};
+var momentOf = (date, time, timeZone) => {
+	const wanted = Date.parse(`${date}T${time}:00Z`);
+	const near = wanted - ahead(wanted, timeZone);
+	return new Date(wanted - ahead(near, timeZone)).toISOString();
+};
+var localOf = (at, timeZone) => {
+	const moment = Date.parse(at);
+	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
+	return [shown.slice(0, 10), shown.slice(11, 16)];
+};
+// src/core/shifts.ts
+var MINUTE_MS = 6e4;
+var HOUR_MS = 60 * MINUTE_MS;
+var DAY_MS$1 = 24 * HOUR_MS;
+var iso = (at) => new Date(at).toISOString();
+var firstAfter = (start, time, zone) => {
+	const [date] = localOf(iso(start), zone);
+	const sameDay = momentOf(date, time, zone);
+	if (Date.parse(sameDay) > start) return sameDay;
+	return momentOf(iso(Date.parse(date) + DAY_MS$1).slice(0, 10), time, zone);
+};
+var nextFullHour = (at, zone) => {
+	const minute = Number(localOf(iso(at), zone)[1].slice(3));
+	return at - at % MINUTE_MS + (60 - minute) * MINUTE_MS;
+};
+// src/core/texts/shifts/index.ts
+var t = speakLoaded("shifts");
+// src/start/shift-times.tsx
+var USUAL_MS = 4 * HOUR_MS;
+var AHEAD_MS = 14 * DAY_MS$1;
+var JUST_PASSED_MS = 10 * MINUTE_MS;
+var period = ({ from, until }) => `${day(from)}, ${time(from)} – ${time(until)}`;
+var setEnd = (id, until) => call("PUT /v1/delivery/{id}/shift/end", {
+	path: { id },
+	body: { until }
+});
+var EndLine = ({ of: { shift_until: at }, onPress }) => a$1(TimeLine, {
+	name: t("end"),
+	text: at ? `${day(at)}, ${time(at)}` : t("no_end"),
+	onPress
+});
+var NextLine = ({ of: { next_shift: next }, onPress }) => a$1(TimeLine, {
+	name: t("next"),
+	text: next ? period(next) : t("not_announced"),
+	onPress
+});
+var TimeLine = ({ name, text, onPress }) => {
+	const words = a$1("span", {
+		class: "grow",
+		children: [
+			a$1("span", {
+				class: "soft",
+				children: name
+			}),
+			" ",
+			a$1("b", {
+				class: "number",
+				children: text
+			})
+		]
+	});
+	if (!onPress) return a$1("p", {
+		class: "shift-line",
+		children: words
+	});
+	return a$1("button", {
+		type: "button",
+		class: "shift-line",
+		onClick: onPress,
+		children: [words, a$1(Icon, { name: "next" })]
+	});
+};
+var Form$1 = ({ of, title, hint, save, removal, remove, onSaved, onClose, children }) => {
+	const problem = useSignal();
+	const send = (request) => async () => {
+		try {
+			await request();
+			await onSaved();
+			onClose();
+		} catch (error) {
+			problem.value = explain(error).text;
+		}
+	};
+	return a$1(Sheet, {
+		title,
+		onClose,
+		foot: a$1(Button, {
+			kind: "main",
+			wide: true,
+			onPress: send(save),
+			children: t("save")
+		}),
+		children: [
+			of.name && a$1("bdi", {
+				class: "strong",
+				children: of.name
+			}),
+			children,
+			a$1("p", {
+				class: "soft",
+				children: hint
+			}),
+			removal && a$1(Button, {
+				onPress: send(remove),
+				children: removal
+			}),
+			problem.value && a$1("p", {
+				class: "problem",
+				role: "alert",
+				children: problem.value
+			})
+		]
+	});
+};
+var Until = ({ value, from }) => a$1(Field, {
+	type: "time",
+	label: t("until"),
+	value,
+	hint: value.value && value.value <= from ? t("next_day") : void 0,
+	invalid: value.value ? void 0 : t("enter_time")
+});
+var EndSheet = (dialog) => {
+	const { courier_id: id, shift_until } = dialog.of;
+	const zone = timeZone();
+	const until = useSignal(localOf(shift_until ?? iso(nextFullHour(now(), zone) + USUAL_MS), zone)[1]);
+	return a$1(Form$1, {
+		...dialog,
+		title: t("end"),
+		hint: t("end_hint"),
+		save: () => setEnd(id, firstAfter(now(), until.value, zone)),
+		removal: shift_until ? t("no_end") : void 0,
+		remove: () => call("DELETE /v1/delivery/{id}/shift/end", { path: { id } }),
+		children: a$1(Until, {
+			value: until,
+			from: localOf(iso(now()), zone)[1]
+		})
+	});
+};
+var NextSheet = (dialog) => {
+	const { courier_id: id, next_shift, online } = dialog.of;
+	const zone = timeZone();
+	const soon = nextFullHour(now() + (online ? DAY_MS$1 - HOUR_MS : 0), zone);
+	const first = next_shift ?? dialog.suggested ?? {
+		from: iso(soon),
+		until: iso(soon + USUAL_MS)
+	};
+	const [firstDate, firstTime] = localOf(iso(Math.max(Date.parse(first.from), now())), zone);
+	const date = useSignal(firstDate);
+	const from = useSignal(firstTime);
+	const until = useSignal(localOf(first.until, zone)[1]);
+	const ahead = Date.parse(date.value) - Date.parse(localOf(iso(now()), zone)[0]);
+	const isDay = ahead >= 0 && ahead < AHEAD_MS;
+	const start = isDay && from.value ? Date.parse(momentOf(date.value, from.value, zone)) : now();
+	const passed = start <= now() - JUST_PASSED_MS ? t("has_passed") : void 0;
+	const save = () => {
+		const body = {
+			from: iso(start),
+			until: firstAfter(start, until.value, zone)
+		};
+		return call("PUT /v1/delivery/{id}/shift/next", {
+			path: { id },
+			body
+		});
+	};
+	return a$1(Form$1, {
+		...dialog,
+		title: t("next"),
+		hint: t("next_hint"),
+		save,
+		removal: next_shift ? t("withdraw") : void 0,
+		remove: () => call("DELETE /v1/delivery/{id}/shift/next", { path: { id } }),
+		children: [a$1(Field, {
+			type: "date",
+			label: t("day"),
+			value: date,
+			hint: day(start),
+			invalid: isDay ? void 0 : t("bad_day")
+		}), a$1("div", {
+			class: "shift-span",
+			children: [a$1(Field, {
+				type: "time",
+				label: t("from"),
+				value: from,
+				invalid: from.value ? passed : t("enter_time")
+			}), a$1(Until, {
+				value: until,
+				from: from.value
+			})]
+		})]
+	});
+};
+// src/courier/memory.ts
+var NAME$4 = "deliveries";
+var NOTHING = {
+	attempts: [],
+	needed: []
+};
+var kept = y$1({});
+var openMemory = () => {
+	kept.value = small.read(NAME$4) ?? {};
+};
+var memoryOf = (order_id) => kept.value[order_id] ?? NOTHING;
+var remember = (order_id, more) => {
+	write({
+		...kept.peek(),
+		[order_id]: {
+			...NOTHING,
+			...kept.peek()[order_id],
+			...more
+		}
+	});
+};
+var rememberOnly = (deliveries) => {
+	const own = deliveries.map(({ order_id, stops }) => {
+		const known = kept.peek()[order_id] ?? NOTHING;
+		return [order_id, {
+			...known,
+			kitchen: stops.find(isKitchen) ?? known.kitchen
+		}];
+	});
+	write(Object.fromEntries(own));
+};
+var isKitchen = ({ kind, from_courier }) => kind === "pickup" && !from_courier;
+var write = (memories) => {
+	if (JSON.stringify(memories) === JSON.stringify(kept.peek())) return;
+	kept.value = memories;
+	small.write(NAME$4, memories);
+};
+// src/courier/steps.ts
+var STATES = [
+	"assigned",
+	"at_store",
+	"picked_up",
+	"at_door",
+	"failed",
+	"returning"
+];
+var LAST = [
+	"delivered",
+	"returned",
+	"dropped"
+];
+var THERE = ["at_store", "at_door"];
+var isAtStop = ({ state }) => THERE.includes(state);
+var moved = (work, steps) => ({
+	...work,
+	deliveries: work.deliveries.flatMap((delivery) => {
+		const own = steps.filter(({ order_id, fence }) => order_id === delivery.order_id && fence === delivery.fence);
+		return own.some(({ status }) => LAST.includes(status)) ? [] : [own.reduce(further, delivery)];
+	})
+});
+var further = (delivery, { status }) => {
+	const to = STATES.indexOf(status);
+	const state = STATES[to];
+	if (!state || to <= STATES.indexOf(delivery.state)) return delivery;
+	const isCarried = to >= STATES.indexOf("picked_up");
+	const stops = delivery.stops.filter(({ kind }) => !(isCarried && kind === "pickup"));
+	return {
+		...delivery,
+		state,
+		stops
+	};
+};
+var nextOf = (deliveries, here, chosen, planned) => {
+	const own = deliveries.find(({ order_id }) => order_id === chosen);
+	const far = ({ stops: [stop] }) => here && stop ? metresBetween(here, stop.point) : 0;
+	const rank = (one) => planned?.indexOf(one.order_id) ?? far(one);
+	const sorted = [...deliveries].sort((a, b) => rank(a) - rank(b));
+	return own ?? sorted.find(isAtStop) ?? sorted[0];
+};
+var numberOf = (order_id) => order_id.slice(-4).toUpperCase();
+// src/courier/assignments.ts
+var assignments = () => contentOf("work");
+var since = [];
+var asking;
+var isOutdated$1 = false;
+var read$1 = async () => {
+	since = [];
+	const done = await answer("GET /v1/delivery/assignments");
+	rememberOnly(done.value.deliveries);
+	return {
+		...done,
+		value: moved(done.value, since)
+	};
+};
+var refresh = () => {
+	isOutdated$1 = true;
+	asking ??= ask().finally(() => {
+		asking = void 0;
+	});
+	return asking;
+};
+var ask = async () => {
+	while (isOutdated$1) {
+		isOutdated$1 = false;
+		await assignments().load(read$1);
+	}
+};
+var taken = (steps) => {
+	since.push(...steps);
+	const { value, at } = assignments();
+	if (value) assignments().set(moved(value, steps), at);
+};
+// src/core/queue.ts
+var PAUSE_FIRST_MS$1 = 1e3;
+var PAUSE_LONGEST_MS$1 = 3e4;
+var Queue = class {
+	#settings;
+	#waiting = y$1([]);
+	#refused = y$1([]);
+	#wake = () => {};
+	#read;
+	#newest = 0;
+	constructor(settings) {
+		this.#settings = settings;
+	}
+	get waiting() {
+		return this.#waiting;
+	}
+	get refused() {
+		return this.#refused;
+	}
+	open() {
+		return this.#begin();
+	}
+	async add(owner, work) {
+		await this.#begin();
+		const at = Date.now();
+		this.#newest = Math.max(this.#newest + 1, at);
+		const entry = {
+			key: `${this.#newest.toString().padStart(15, "0")}-${drawKey()}`,
+			owner,
+			at,
+			work
+		};
+		await large.write("work", this.#place(entry.key), entry);
+		this.#waiting.value = [...this.#waiting.value, entry];
+		this.#wake();
+		small.write(this.#settings.name, entry.key);
+		return entry;
+	}
+	async dismiss(key) {
+		await large.forget("work", this.#place(key));
+		this.#refused.value = this.#refused.value.filter((entry) => entry.key !== key);
+	}
+	async run(owner, signal) {
+		const wake = () => this.#wake();
+		const look = ({ key }) => {
+			if (key === keptAs(this.#settings.name)) this.#look().then(wake);
+		};
+		if (typeof window !== "undefined") {
+			window.addEventListener("online", wake, { signal });
+			window.addEventListener("storage", look, { signal });
+		}
+		signal.addEventListener("abort", wake);
+		const work = () => this.#run(owner, signal);
+		await ((typeof navigator === "undefined" ? void 0 : navigator.locks)?.request(keptAs(`queue.${this.#settings.name}`), { signal }, work) ?? work()).catch((error) => {
+			if (!signal.aborted) throw error;
+		});
+	}
+	async #run(owner, signal) {
+		await this.#look();
+		for (let pause = PAUSE_FIRST_MS$1; !signal.aborted;) {
+			const mine = this.#waiting.value.filter((entry) => entry.owner === owner);
+			if (mine.length === 0) {
+				await this.#rest();
+				continue;
+			}
+			try {
+				const { most = 1 } = this.#settings;
+				const count = typeof most === "number" ? most : most(mine);
+				await this.#send(mine.slice(0, Math.max(count, 1)), signal);
+				pause = PAUSE_FIRST_MS$1;
+			} catch {
+				if (signal.aborted) return;
+				await this.#rest(pause);
+				pause = Math.min(pause * 2, PAUSE_LONGEST_MS$1);
+			}
+		}
+	}
+	async #send(entries, signal) {
+		const refusal = (error) => {
+			if (!(error instanceof CallError && error.failure.kind === "refused")) throw error;
+			const { problem } = error.failure;
+			return entries.map(() => problem);
+		};
+		const results = await this.#settings.send(entries, signal).catch(refusal);
+		for (const [place, entry] of entries.entries()) {
+			const refused = results[place];
+			const name = this.#place(entry.key);
+			await (refused ? large.write("work", name, {
+				...entry,
+				refused
+			}) : large.forget("work", name));
+			if (refused) this.#refused.value = [...this.#refused.value, {
+				...entry,
+				refused
+			}];
+			this.#waiting.value = this.#waiting.value.filter((one) => one.key !== entry.key);
+		}
+	}
+	async #rest(ms) {
+		const woken = new AbortController();
+		this.#wake = () => woken.abort();
+		const forever = new Promise((resolve) => {
+			woken.signal.addEventListener("abort", () => resolve());
+		});
+		await (ms === void 0 ? forever : pauseFor(ms, woken.signal).catch(() => void 0));
+	}
+	#begin() {
+		this.#read ??= this.#look();
+		return this.#read;
+	}
+	async #look() {
+		const entries = await large.all("work", this.#place(""));
+		this.#newest = Math.max(this.#newest, Number.parseInt(entries.at(-1)?.key ?? "0", 10));
+		this.#waiting.value = entries.filter((entry) => !entry.refused);
+		this.#refused.value = entries.filter((entry) => entry.refused);
+	}
+	#place(key) {
+		return `${this.#settings.name}/${key}`;
+	}
+};
+// src/courier/turns.ts
+var OLD_MS = 6e5;
+var turns = new Queue({
+	name: "shift",
+	send: async ([entry], signal) => {
+		if (!entry) return [];
+		const { online } = entry.work;
+		if (online && Date.now() - entry.at > OLD_MS) return [];
+		await call("PUT /v1/delivery/{id}/online", {
+			path: { id: "me" },
+			body: { online },
+			signal
+		});
+		await refresh();
+		return [];
+	}
+});
+var turning = O(() => turns.waiting.value.findLast((entry) => entry.owner === owner.value)?.work.online);
+var isOnShift = () => turning.value !== false && (assignments().value?.online ?? false);
+// src/courier/shift-times.tsx
+var WARN_MS = 10 * MINUTE_MS;
+var TICK_MS = 1e4;
+var SUGGESTED = [
+	0,
+	1,
+	2,
+	3,
+	4,
+	5
+];
+var EXTENSIONS_MINUTES = [30, 60];
+var clock = y$1(now());
+var confirmed = y$1(void 0);
+var nearEnd = O(() => {
+	const { shift_until: end, next_shift: next } = assignments().value ?? {};
+	if (!end || !isOnShift() || next && next.from <= end && next.until > end) return void 0;
+	const left = Date.parse(end) - clock.value;
+	return left <= WARN_MS && left > -6e4 ? end : void 0;
+});
+var watchShift = () => {
+	setInterval(() => {
+		clock.value = now();
+	}, TICK_MS);
+	let wasNear = false;
+	nearEnd.subscribe((end) => {
+		if (end) ringOnce();
+		const work = assignments().value;
+		if (wasNear && work && !work.online) {
+			const rest = work.deliveries.length > 0 ? ` ${t("finish_work")}` : "";
+			toast({ text: t("has_ended") + rest });
+		}
+		wasNear = end !== void 0;
+	});
+};
+var workUntil = async (at) => {
+	try {
+		await setEnd("me", iso(at));
+	} catch (error) {
+		toast({
+			text: explain(error).text,
+			kind: "bad"
+		});
+	}
+	await refresh();
+};
+var EndWarning = ({ end = nearEnd.value }) => {
+	if (!end || confirmed.value === end) return null;
+	const confirm = () => {
+		confirmed.value = end;
+	};
+	return a$1("section", {
+		class: "refusals shift-ends",
+		children: [a$1("b", {
+			role: "alert",
+			children: t("ends_soon", { time: time(end) })
+		}), a$1("div", {
+			class: "side",
+			children: [EXTENSIONS_MINUTES.map((more) => a$1(Button, {
+				label: t("extend_by", { time: minutes(more) }),
+				onPress: () => workUntil(Date.parse(end) + more * MINUTE_MS),
+				children: ["+", minutes(more)]
+			}, more)), a$1(Button, {
+				onPress: confirm,
+				children: t("keep_end")
+			})]
+		})]
+	});
+};
+var ShiftTimes = ({ of: times, isOn }) => {
+	const sheet = useSignal();
+	const open = (name) => () => {
+		sheet.value = name;
+	};
+	const at = clock.value;
+	const next = times.next_shift && Date.parse(times.next_shift.until) > at ? times.next_shift : void 0;
+	const of = {
+		...times,
+		next_shift: next
+	};
+	const first = nextFullHour(at + HOUR_MS / 2, timeZone());
+	return a$1("div", {
+		class: "shift-times",
+		children: [
+			isOn && of.shift_until && a$1(EndLine, {
+				of,
+				onPress: open("end")
+			}),
+			isOn && !of.shift_until && a$1("fieldset", { children: [
+				a$1("legend", {
+					class: "strong",
+					children: t("until_when")
+				}),
+				SUGGESTED.map((hours) => first + hours * 36e5).map((end) => a$1(Button, {
+					label: t("until_time", { time: time(end) }),
+					onPress: () => workUntil(end),
+					children: time(end)
+				}, end)),
+				a$1(Button, {
+					onPress: open("end"),
+					children: t("other_time")
+				})
+			] }),
+			a$1(NextLine, {
+				of,
+				onPress: open("next")
+			}),
+			!isOn && next && Date.parse(next.from) <= at && a$1("p", {
+				role: "status",
+				class: "strong",
+				children: t("is_due")
+			}),
+			sheet.value === "end" && a$1(EndSheet, {
+				of,
+				onSaved: refresh,
+				onClose: open()
+			}),
+			sheet.value === "next" && a$1(NextSheet, {
+				of,
+				onSaved: refresh,
+				onClose: open()
+			})
+		]
+	});
+};
 // src/courier/stage.tsx
 var Stage = ({ map, ways, foot, children }) => a$1("div", {
 	class: map ? "stage" : "stage bare",
@@ -4111,7 +4732,7 @@ var Ways = ({ ways }) => a$1("div", {
 	})
 });
 var navigationTo = (stop) => ({
-	text: t$2("navigate"),
+	text: t$3("navigate"),
 	icon: "way",
 	href: wayTo(stop, navigator.userAgent)
 });
@@ -4123,12 +4744,12 @@ var VEHICLES = [
 	"car"
 ];
 var Shift = (shift) => {
-	const { isOn, city, here, today, vehicle, payHref, onVehicle } = shift;
+	const { isOn, city, here, today, vehicle, payHref, trouble, onVehicle } = shift;
 	const at = isOn && here || city.centre;
 	const me = {
 		name: "me",
 		at,
-		label: t$2("you_are_here"),
+		label: t$3("you_are_here"),
 		icon: "bike",
 		kind: "warm"
 	};
@@ -4155,8 +4776,9 @@ var Shift = (shift) => {
 			isOn && a$1("p", {
 				class: "looking",
 				role: "status",
-				children: t$2("waiting")
+				children: t$3("waiting")
 			}),
+			isOn && shift.waiting,
 			a$1("a", {
 				class: "today",
 				href: payHref,
@@ -4165,7 +4787,7 @@ var Shift = (shift) => {
 						class: "grow",
 						children: [a$1("span", {
 							class: "soft",
-							children: t$2("today")
+							children: t$3("today")
 						}), a$1("b", {
 							class: "number",
 							children: today ? money(today.earned) : "–"
@@ -4173,62 +4795,67 @@ var Shift = (shift) => {
 					}),
 					a$1("span", {
 						class: "number",
-						children: today && t$2("deliveries", { count: today.deliveries })
+						children: today && t$3("deliveries", { count: today.deliveries })
 					}),
 					a$1(Icon, { name: "next" })
 				]
 			}),
-			a$1(Hints, { ...shift }),
+			trouble && a$1(Hint, {
+				icon: "place",
+				isBad: true,
+				title: t$3(`place_${trouble}`, { city: city.name }),
+				children: t$3(`place_${trouble}_detail`)
+			}),
 			a$1("div", {
 				"aria-live": "polite",
 				children: waitAt && a$1(Hint, {
 					icon: "place",
-					title: t$2("wait_near", { name: waitAt.label }),
+					title: t$3("wait_near", { name: waitAt.label }),
 					children: [here && a$1("span", {
 						class: "number",
 						"aria-live": "off",
 						children: [
-							t$2("from_here", { distance: distance(metresBetween(here, waitAt.point)) }),
+							t$3("from_here", { distance: distance(metresBetween(here, waitAt.point)) }),
 							".",
 							" "
 						]
-					}), t$2("wait_near_detail")]
+					}), t$3("wait_near_detail")]
 				})
 			}),
+			shift.times && a$1(ShiftTimes, {
+				of: shift.times,
+				isOn
+			}),
+			a$1(Hints, { ...shift }),
 			!isOn && vehicle && a$1(OneOf, {
 				chips: true,
-				label: t$2("vehicle"),
+				label: t$3("vehicle"),
 				value: vehicle,
 				options: VEHICLES.map((value) => ({
 					value,
-					text: t$2(value)
+					text: t$3(value)
 				})),
 				onChange: onVehicle
-			})
+			}),
+			!isOn && vehicle && a$1(VehicleFacts, { vehicle })
 		]
 	});
 };
-var Hints = ({ isOn, trouble, isAwake, isSilent, city, phone }) => a$1($, { children: [
-	trouble && a$1(Hint, {
-		icon: "place",
-		isBad: true,
-		title: t$2(`place_${trouble}`, { city: city.name }),
-		children: t$2(`place_${trouble}_detail`)
-	}),
+var Hints = ({ isOn, trouble, isAwake, isSilent, phone }) => a$1($, { children: [
 	!isOn && phone && a$1(Hint, {
 		icon: "phone",
-		children: [phone.number && `${t$2("own_phone_seen")} `, a$1("a", {
+		children: [phone.number && `${t$3("own_phone_seen")} `, a$1("a", {
 			href: phone.href,
-			children: a$1("bdi", { children: phone.number ?? t$2("own_phone_missing") })
+			children: a$1("bdi", { children: phone.number ?? t$3("own_phone_missing") })
 		})]
 	}),
 	isOn && isSilent && a$1(Hint, {
 		icon: "bell",
-		children: t$2("is_silent")
+		children: t$3("is_silent")
 	}),
 	isOn && !trouble && a$1(Hint, {
 		icon: "sun",
-		children: t$2(isAwake ? "stays_on" : "goes_dark")
+		children: t$3(isAwake ? "stays_on" : "goes_dark")
 	})
 ] });
 var Hint = ({ icon, title, isBad, children }) => a$1("p", {
@@ -4245,7 +4872,7 @@ var ShiftSwitch = ({ isOn, onTurn }) => {
 			turned.value = void 0;
 		});
 	};
-	const busy = turned.value === void 0 ? void 0 : t$2(turned.value ? "starting" : "ending");
+	const busy = turned.value === void 0 ? void 0 : t$3(turned.value ? "starting" : "ending");
 	return a$1("button", {
 		type: "button",
 		role: "switch",
@@ -4255,7 +4882,7 @@ var ShiftSwitch = ({ isOn, onTurn }) => {
 		onClick: turn,
 		children: [a$1("span", {
 			class: "grow",
-			children: [a$1("b", { children: busy ?? t$2(isOn ? "on_shift" : "off_shift") }), a$1("span", { children: t$2(isOn ? "on_detail" : "off_detail") })]
+			children: [a$1("b", { children: busy ?? t$3(isOn ? "on_shift" : "off_shift") }), a$1("span", { children: t$3(isOn ? "on_detail" : "off_detail") })]
 		}), a$1("span", {
 			class: "track",
 			children: busy ? a$1("span", { class: "busy" }) : null
@@ -4274,7 +4901,7 @@ var Welcome = ({ city, centre, applyHref, onLogIn }) => a$1(Stage, {
 		large: true,
 		wide: true,
 		href: applyHref,
-		children: t$2("apply")
+		children: t$3("apply")
 	}),
 	foot: a$1(Button, {
 		kind: "main",
@@ -4285,18 +4912,18 @@ var Welcome = ({ city, centre, applyHref, onLogIn }) => a$1(Stage, {
 	}),
 	children: a$1("div", {
 		class: "welcome",
-		children: [a$1("h2", { children: city ? t$2("welcome", { city }) : t$2("app") }), a$1("ul", { children: [
+		children: [a$1("h2", { children: city ? t$3("welcome", { city }) : t$3("app") }), a$1("ul", { children: [
 			a$1(Point, {
 				icon: "map",
-				text: t$2("promise_pay")
+				text: t$3("promise_pay")
 			}),
 			a$1(Point, {
 				icon: "heart",
-				text: t$2("promise_no")
+				text: t$3("promise_no")
 			}),
 			a$1(Point, {
 				icon: "wifi_off",
-				text: t$2("promise_offline")
+				text: t$3("promise_offline")
 			})
 		] })]
 	})
@@ -4309,10 +4936,10 @@ var InReview = () => a$1(Stage, { children: a$1("div", {
 			class: "sign",
 			children: a$1(Icon, { name: "clock" })
 		}),
-		a$1("h2", { children: t$2("in_review") }),
+		a$1("h2", { children: t$3("in_review") }),
 		a$1("p", {
 			class: "soft",
-			children: t$2("in_review_detail")
+			children: t$3("in_review_detail")
 		})
 	]
 }) });
@@ -4346,8 +4973,8 @@ var frame = (text) => {
 };
 // src/core/follow.ts
 var SILENT_MS = 15e3;
-var PAUSE_FIRST_MS$1 = 250;
-var PAUSE_LONGEST_MS$1 = 5e3;
+var PAUSE_FIRST_MS = 250;
+var PAUSE_LONGEST_MS = 5e3;
 var follow = async (route, asked, listener) => {
 	const { path, query, signal } = asked;
 	const address = pathOf(route, path, query);
@@ -4362,7 +4989,7 @@ var follow = async (route, asked, listener) => {
 		listener.onLost?.();
 		missed$1();
 		leaveNode();
-		await pauseFor(Math.min(PAUSE_FIRST_MS$1 * 2 ** misses++, PAUSE_LONGEST_MS$1), signal).catch(() => void 0);
+		await pauseFor(Math.min(PAUSE_FIRST_MS * 2 ** misses++, PAUSE_LONGEST_MS), signal).catch(() => void 0);
 	}
 };
 var readOnce = async (address, after, signal, listener, onId) => {
@@ -4426,118 +5053,6 @@ var visible = (signal) => new Promise((resolve) => {
 	document.addEventListener("visibilitychange", look);
 	signal.addEventListener("abort", look);
 });
-// src/courier/memory.ts
-var NAME$3 = "deliveries";
-var NOTHING = {
-	attempts: [],
-	needed: []
-};
-var kept = y$1({});
-var openMemory = () => {
-	kept.value = small.read(NAME$3) ?? {};
-};
-var memoryOf = (order_id) => kept.value[order_id] ?? NOTHING;
-var remember = (order_id, more) => {
-	write({
-		...kept.peek(),
-		[order_id]: {
-			...NOTHING,
-			...kept.peek()[order_id],
-			...more
-		}
-	});
-};
-var rememberOnly = (deliveries) => {
-	const own = deliveries.map(({ order_id, stops }) => {
-		const known = kept.peek()[order_id] ?? NOTHING;
-		return [order_id, {
-			...known,
-			kitchen: stops.find(isKitchen) ?? known.kitchen
-		}];
-	});
-	write(Object.fromEntries(own));
-};
-var isKitchen = ({ kind }) => kind === "pickup";
-var write = (memories) => {
-	if (JSON.stringify(memories) === JSON.stringify(kept.peek())) return;
-	kept.value = memories;
-	small.write(NAME$3, memories);
-};
-// src/courier/steps.ts
-var STATES = [
-	"assigned",
-	"at_store",
-	"picked_up",
-	"at_door",
-	"failed",
-	"returning"
-];
-var LAST = [
-	"delivered",
-	"returned",
-	"dropped"
-];
-var THERE = ["at_store", "at_door"];
-var isAtStop = ({ state }) => THERE.includes(state);
-var moved = (work, steps) => ({
-	...work,
-	deliveries: work.deliveries.flatMap((delivery) => {
-		const own = steps.filter(({ order_id, fence }) => order_id === delivery.order_id && fence === delivery.fence);
-		return own.some(({ status }) => LAST.includes(status)) ? [] : [own.reduce(further, delivery)];
-	})
-});
-var further = (delivery, { status }) => {
-	const to = STATES.indexOf(status);
-	const state = STATES[to];
-	if (!state || to <= STATES.indexOf(delivery.state)) return delivery;
-	const isCarried = to >= STATES.indexOf("picked_up");
-	const stops = delivery.stops.filter(({ kind }) => !(isCarried && kind === "pickup"));
-	return {
-		...delivery,
-		state,
-		stops
-	};
-};
-var nextOf = (deliveries, here, chosen, planned) => {
-	const own = deliveries.find(({ order_id }) => order_id === chosen);
-	const far = ({ stops: [stop] }) => here && stop ? metresBetween(here, stop.point) : 0;
-	const rank = (one) => planned?.indexOf(one.order_id) ?? far(one);
-	const sorted = [...deliveries].sort((a, b) => rank(a) - rank(b));
-	return own ?? sorted.find(isAtStop) ?? sorted[0];
-};
-var numberOf = (order_id) => order_id.slice(-4).toUpperCase();
-// src/courier/assignments.ts
-var assignments = () => contentOf("work");
-var since = [];
-var asking;
-var isOutdated$1 = false;
-var read = async () => {
-	since = [];
-	const done = await answer("GET /v1/delivery/assignments");
-	rememberOnly(done.value.deliveries);
-	return {
-		...done,
-		value: moved(done.value, since)
-	};
-};
-var refresh = () => {
-	isOutdated$1 = true;
-	asking ??= ask().finally(() => {
-		asking = void 0;
-	});
-	return asking;
-};
-var ask = async () => {
-	while (isOutdated$1) {
-		isOutdated$1 = false;
-		await assignments().load(read);
-	}
-};
-var taken = (steps) => {
-	since.push(...steps);
-	const { value, at } = assignments();
-	if (value) assignments().set(moved(value, steps), at);
-};
 // src/courier/awake.ts
 var isKept = y$1(false);
 var isAwake = isKept;
@@ -4558,12 +5073,14 @@ var keepAwake = (signal) => {
 	hold();
 };
 // src/courier/news.ts
-var KINDS = {
+var KINDS$1 = {
 	"courier.approved": "approved",
 	"courier.banned": "banned",
 	"courier.unbanned": "unbanned",
 	"courier.measured": "measured",
 	"delivery.disposed": "disposed",
+	"delivery.hand_over_began": "hand_over",
+	"delivery.hand_over_ended": "handed_over",
 	"delivery.lost": "lost",
 	"delivery.resumed": "resumed",
 	"delivery.unassigned": "unassigned",
@@ -4571,9 +5088,11 @@ var KINDS = {
 	"order.courier_tipped": "tipped",
 	"order.delayed": "delayed",
 	"order.ready": "ready",
+	"order.remake_ordered": "not_needed",
 	"payout.made_to_courier": "paid_out"
 };
-var MOST$1 = 60;
+var FATE_SHOWN_MS = 72e5;
+var MOST$2 = 60;
 var GO_ON_MS = 864e5;
 var news = () => contentOf("news");
 var known = () => news().value ?? { items: [] };
@@ -4585,13 +5104,23 @@ var hear = (event, currency) => {
 	const item = itemOf(event, currency);
 	const before = known();
 	const isNew = item && !before.items.some(({ id }) => id === item.id);
-	const items = isNew ? [item, ...before.items].slice(0, MOST$1) : before.items;
+	const items = isNew ? [item, ...before.items].slice(0, MOST$2) : before.items;
 	news().set({
 		...before,
 		last: event.id,
 		items
 	});
 	return isNew ? item : void 0;
+};
+var noteMissed = (events, currency) => {
+	const before = known();
+	const missed = events.filter(({ id }) => !before.items.some((item) => item.id === id)).flatMap((event) => itemOf(event, currency) ?? []).reverse();
+	if (missed.length === 0) return;
+	const items = [...before.items, ...missed].sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
+	news().set({
+		...before,
+		items: items.slice(0, MOST$2)
+	}, news().at);
 };
 var noteUnasked = ({ kind, delivery, other }) => {
 	const { order_id, fence, number } = delivery;
@@ -4608,19 +5137,19 @@ var noteUnasked = ({ kind, delivery, other }) => {
 	const others = before.items.filter(({ id }) => id !== item.id);
 	news().set({
 		...before,
-		items: [item, ...others].slice(0, MOST$1)
+		items: [item, ...others].slice(0, MOST$2)
 	}, news().at);
 	return item;
 };
 var itemOf = (event, currency) => {
-	const kind = KINDS[event.type];
+	const kind = KINDS$1[event.type];
 	if (!kind) return void 0;
 	const data = event.data;
 	const { order_id, amount } = data;
 	const until = data.ready_at ?? data.until;
 	return {
 		id: event.id,
-		kind,
+		kind: data.collected === false ? "not_needed" : kind,
 		at: event.at,
 		order_id,
 		number: order_id && numberOf(order_id),
@@ -4644,125 +5173,22 @@ var markRead = () => {
 		read: newest.id
 	});
 };
-// src/core/queue.ts
-var PAUSE_FIRST_MS = 1e3;
-var PAUSE_LONGEST_MS = 3e4;
-var Queue = class {
-	#settings;
-	#waiting = y$1([]);
-	#refused = y$1([]);
-	#wake = () => {};
-	#read;
-	#newest = 0;
-	constructor(settings) {
-		this.#settings = settings;
-	}
-	get waiting() {
-		return this.#waiting;
-	}
-	get refused() {
-		return this.#refused;
-	}
-	open() {
-		return this.#begin();
-	}
-	async add(owner, work) {
-		await this.#begin();
-		const at = Date.now();
-		this.#newest = Math.max(this.#newest + 1, at);
-		const entry = {
-			key: `${this.#newest.toString().padStart(15, "0")}-${drawKey()}`,
-			owner,
-			at,
-			work
-		};
-		await large.write("work", this.#place(entry.key), entry);
-		this.#waiting.value = [...this.#waiting.value, entry];
-		this.#wake();
-		small.write(this.#settings.name, entry.key);
-		return entry;
-	}
-	async dismiss(key) {
-		await large.forget("work", this.#place(key));
-		this.#refused.value = this.#refused.value.filter((entry) => entry.key !== key);
-	}
-	async run(owner, signal) {
-		const wake = () => this.#wake();
-		const look = ({ key }) => {
-			if (key === keptAs(this.#settings.name)) this.#look().then(wake);
-		};
-		if (typeof window !== "undefined") {
-			window.addEventListener("online", wake, { signal });
-			window.addEventListener("storage", look, { signal });
-		}
-		signal.addEventListener("abort", wake);
-		const work = () => this.#run(owner, signal);
-		await ((typeof navigator === "undefined" ? void 0 : navigator.locks)?.request(keptAs(`queue.${this.#settings.name}`), { signal }, work) ?? work()).catch((error) => {
-			if (!signal.aborted) throw error;
-		});
-	}
-	async #run(owner, signal) {
-		await this.#look();
-		for (let pause = PAUSE_FIRST_MS; !signal.aborted;) {
-			const mine = this.#waiting.value.filter((entry) => entry.owner === owner);
-			if (mine.length === 0) {
-				await this.#rest();
-				continue;
-			}
-			try {
-				const { most = 1 } = this.#settings;
-				const count = typeof most === "number" ? most : most(mine);
-				await this.#send(mine.slice(0, Math.max(count, 1)), signal);
-				pause = PAUSE_FIRST_MS;
-			} catch {
-				if (signal.aborted) return;
-				await this.#rest(pause);
-				pause = Math.min(pause * 2, PAUSE_LONGEST_MS);
-			}
-		}
-	}
-	async #send(entries, signal) {
-		const refusal = (error) => {
-			if (!(error instanceof CallError && error.failure.kind === "refused")) throw error;
-			const { problem } = error.failure;
-			return entries.map(() => problem);
-		};
-		const results = await this.#settings.send(entries, signal).catch(refusal);
-		for (const [place, entry] of entries.entries()) {
-			const refused = results[place];
-			const name = this.#place(entry.key);
-			await (refused ? large.write("work", name, {
-				...entry,
-				refused
-			}) : large.forget("work", name));
-			if (refused) this.#refused.value = [...this.#refused.value, {
-				...entry,
-				refused
-			}];
-			this.#waiting.value = this.#waiting.value.filter((one) => one.key !== entry.key);
-		}
-	}
-	async #rest(ms) {
-		const woken = new AbortController();
-		this.#wake = () => woken.abort();
-		const forever = new Promise((resolve) => {
-			woken.signal.addEventListener("abort", () => resolve());
-		});
-		await (ms === void 0 ? forever : pauseFor(ms, woken.signal).catch(() => void 0));
-	}
-	#begin() {
-		this.#read ??= this.#look();
-		return this.#read;
-	}
-	async #look() {
-		const entries = await large.all("work", this.#place(""));
-		this.#newest = Math.max(this.#newest, Number.parseInt(entries.at(-1)?.key ?? "0", 10));
-		this.#waiting.value = entries.filter((entry) => !entry.refused);
-		this.#refused.value = entries.filter((entry) => entry.refused);
-	}
-	#place(key) {
-		return `${this.#settings.name}/${key}`;
-	}
+// src/courier/missed-news.ts
+var TYPES = "delivery.hand_over_began,delivery.hand_over_ended,order.remake_ordered";
+var ENTRIES = 3e3;
+var readMissedNews = async (currency, signal) => {
+	const read = (after) => call("GET /v1/events", {
+		query: {
+			after,
+			types: TYPES
+		},
+		signal
+	});
+	const { events } = await read(String(Math.max(knownIndex() - ENTRIES, 0))).catch((error) => {
+		if (isRefused(error, "cursor_expired")) return read();
+		throw error;
+	});
+	noteMissed(events.filter(({ data }) => data.courier_id === me.peek()?.courier_id).filter(({ at }) => now() - Date.parse(at) < FATE_SHOWN_MS), currency);
 };
 // src/courier/outbox.ts
 var MOST_STEPS = 100;
@@ -4870,7 +5296,7 @@ var momentOfStep = () => {
 	return new Date(at).toISOString();
 };
 // src/courier/track.ts
-var MOST = 100;
+var MOST$1 = 100;
 var Track = class {
 	#points;
 	constructor(points = []) {
@@ -4881,15 +5307,15 @@ var Track = class {
 	}
 	add(point) {
 		this.#points = [...this.#points, point];
-		if (this.#points.length <= MOST) return;
-		this.#points = this.#points.filter((_, at) => at >= MOST / 2 || at % 2 === 0);
+		if (this.#points.length <= MOST$1) return;
+		this.#points = this.#points.filter((_, at) => at >= MOST$1 / 2 || at % 2 === 0);
 	}
 	forget(sent) {
 		this.#points = this.#points.filter((point) => !sent.includes(point));
 	}
 };
 // src/courier/riding.ts
-var EVERY_MS = 5e3;
+var EVERY_MS$1 = 5e3;
 var FRESH_MS$1 = 4e3;
 var PATIENCE_MS = 4500;
 var CHECK_MS = 3e4;
@@ -4897,7 +5323,7 @@ var STILL_MPS = 1;
 var SEND_MS = 1e4;
 var LOST_MS = 6e4;
 var COARSE_M = 200;
-var NAME$2 = "track";
+var NAME$3 = "track";
 var fix = y$1();
 var problem = y$1();
 var isCoarse = O(() => (fix.value?.accuracy ?? 0) > COARSE_M);
@@ -4909,19 +5335,19 @@ var here = O(() => {
 var trouble = O(() => reported.value ? void 0 : problem.value);
 var measured = () => {
 	const last = fix.peek();
-	return last && (last.isStill || Date.now() - last.at <= EVERY_MS) ? last.place : void 0;
+	return last && (last.isStill || Date.now() - last.at <= EVERY_MS$1) ? last.place : void 0;
 };
 var learnReported = async (signal) => {
 	const hasOwn = () => fix.peek() !== void 0 && problem.peek() === void 0;
 	const asked = {
 		path: { id: "me" },
 		signal,
-		within_ms: EVERY_MS
+		within_ms: EVERY_MS$1
 	};
 	const known = hasOwn() ? void 0 : await call("GET /v1/delivery/{id}", asked).catch(() => void 0);
 	reported.value = (known?.age_ms ?? Number.POSITIVE_INFINITY) < CHECK_MS && !hasOwn() && known?.position || void 0;
 };
-var found = ({ coords }) => {
+var found$1 = ({ coords }) => {
 	const round = (degrees) => Math.round(degrees * 1e5) / 1e5;
 	const place = {
 		lat: round(coords.latitude),
@@ -4952,12 +5378,12 @@ var look$1 = (enableHighAccuracy) => new Promise((resolve) => {
 		maximumAge: FRESH_MS$1,
 		timeout: PATIENCE_MS
 	};
-	navigator.geolocation.getCurrentPosition((position) => resolve(found(position)), (error) => resolve(missed(error)), options);
+	navigator.geolocation.getCurrentPosition((position) => resolve(found$1(position)), (error) => resolve(missed(error)), options);
 });
 var askForPlace = () => look$1(false);
 var ride = (isCarrying, signal) => {
-	const track = new Track(small.read(NAME$2));
-	small.forget(NAME$2);
+	const track = new Track(small.read(NAME$3));
+	small.forget(NAME$3);
 	let isSending = false;
 	let checked = 0;
 	const tell = async () => {
@@ -4979,8 +5405,8 @@ var ride = (isCarrying, signal) => {
 		isSending = false;
 	};
 	const keep = () => {
-		if (document.hidden && track.points.length > 0) small.write(NAME$2, track.points);
-		else small.forget(NAME$2);
+		if (document.hidden && track.points.length > 0) small.write(NAME$3, track.points);
+		else small.forget(NAME$3);
 	};
 	const isExact = O(() => isCarrying.value || isCoarse.value);
 	const end = x(() => {
@@ -4988,10 +5414,10 @@ var ride = (isCarrying, signal) => {
 			enableHighAccuracy: isExact.value,
 			maximumAge: FRESH_MS$1
 		};
-		const watch = navigator.geolocation.watchPosition(found, missed, options);
+		const watch = navigator.geolocation.watchPosition(found$1, missed, options);
 		return () => navigator.geolocation.clearWatch(watch);
 	});
-	const timer = setInterval(tell, EVERY_MS);
+	const timer = setInterval(tell, EVERY_MS$1);
 	tell();
 	document.addEventListener("visibilitychange", keep, { signal });
 	signal.addEventListener("abort", () => {
@@ -5002,7 +5428,7 @@ var ride = (isCarrying, signal) => {
 };
 var send = async (track, signal) => {
 	const positions = track.points;
-	const isNow = ({ occurred_at }) => now() - Date.parse(occurred_at ?? "") < EVERY_MS;
+	const isNow = ({ occurred_at }) => now() - Date.parse(occurred_at ?? "") < EVERY_MS$1;
 	const body = { positions: positions.length === 1 && positions.every(isNow) ? positions.map(({ point }) => ({ point })) : positions };
 	try {
 		await call("POST /v1/delivery/{id}/positions", {
@@ -5018,25 +5444,6 @@ var send = async (track, signal) => {
 	}
 	track.forget(positions);
 };
-// src/courier/turns.ts
-var OLD_MS = 6e5;
-var turns = new Queue({
-	name: "shift",
-	send: async ([entry], signal) => {
-		if (!entry) return [];
-		const { online } = entry.work;
-		if (online && Date.now() - entry.at > OLD_MS) return [];
-		await call("PUT /v1/delivery/{id}/online", {
-			path: { id: "me" },
-			body: { online },
-			signal
-		});
-		await refresh();
-		return [];
-	}
-});
-var turning = O(() => turns.waiting.value.findLast((entry) => entry.owner === owner.value)?.work.online);
-var isOnShift = () => turning.value !== false && (assignments().value?.online ?? false);
 // src/courier/unasked.ts
 var restaurantOf = ({ stops }) => stops.find(({ kind }) => kind === "pickup")?.restaurant_id ?? void 0;
 var has = (all, { order_id }) => all.some((one) => one.order_id === order_id);
@@ -5111,7 +5518,7 @@ var put = async (about, what) => {
 		return (await outbox.add(owner.peek() ?? "", said)).key;
 	} catch {
 		toast({
-			text: t$2("nothing_kept"),
+			text: t$3("nothing_kept"),
 			kind: "bad"
 		});
 		return;
@@ -5185,10 +5592,14 @@ var listen$1 = async (whileHidden, onNews, signal) => {
 		query: { after: lastHeard() },
 		signal
 	};
+	const catchUp = async () => {
+		if (asked.query.after || isOnShift()) return;
+		await readMissedNews(city().value?.currency ?? "EUR", signal);
+	};
 	const onOpen = () => {
 		const courier = contentOf("courier");
 		if (!courier.value?.approved) courier.refresh(readCourier);
-		refresh();
+		refresh().then(catchUp).catch(() => void 0);
 	};
 	await follow("GET /v1/delivery/{id}/stream", asked, {
 		onEvent,
@@ -5271,10 +5682,10 @@ var Apply = () => {
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$2("apply_detail")
+				children: t$3("apply_detail")
 			}),
 			a$1(Form, {
-				action: t$2("send_application"),
+				action: t$3("send_application"),
 				onSend: apply$1
 			}),
 			account.value ? a$1(AccountSettings, {}) : a$1("p", {
@@ -5305,11 +5716,11 @@ var Form = ({ first, action, onSend }) => {
 	}));
 	return a$1($, { children: [
 		a$1(OneOf, {
-			label: t$2("vehicle"),
+			label: t$3("vehicle"),
 			value: vehicle.value,
 			options: VEHICLES.map((value) => ({
 				value,
-				text: t$2(value)
+				text: t$3(value)
 			})),
 			onChange: (value) => {
 				vehicle.value = value;
@@ -5481,6 +5892,10 @@ var NextStep = ({ text, icon, disabled, onPress }) => {
 		children: [isBusy.value ? a$1("span", { class: "busy" }) : icon && a$1(Icon, { name: icon }), text]
 	});
 };
+// src/core/texts/courier-waiting/index.ts
+var w = speakLoaded("courier-waiting");
+// src/core/texts/courier-meeting/index.ts
+var meeting = speakLoaded("courier-meeting");
 // src/courier/task.ts
 var PROOFS = [
 	"age_check",
@@ -5508,6 +5923,7 @@ var kitchenOf = ({ delivery, memory }) => delivery.stops.find(({ kind }) => kind
 var doorOf = ({ delivery }) => delivery.stops.find(({ kind }) => kind === "drop");
 var nameOf = ({ delivery }) => delivery.number || numberOf(delivery.order_id);
 var signOf = (stop, order) => {
+	if (stop?.from_courier) return [stop.label ?? meeting("other_courier"), meeting("take_over")];
 	const name = order?.restaurant_name;
 	const label = stop?.label ?? name ?? "";
 	if (name && label.startsWith(`${name}, `)) return [name, label.slice(name.length + 2)];
@@ -5521,7 +5937,7 @@ var arrivedAt = ({ order, memory }) => {
 };
 var isCooking = ({ order }) => order !== void 0 && ["accepted", "preparing"].includes(order.state);
 var callTo = (phone) => phone ? [{
-	text: t$2("call"),
+	text: t$3("call"),
 	icon: "phone",
 	href: `tel:${phone}`
 }] : [];
@@ -5544,7 +5960,7 @@ var ProblemSheet = ({ task, says, onClose, first }) => {
 	};
 	const [kitchen] = signOf(kitchenOf(task), task.order);
 	return a$1(Sheet, {
-		title: t$2("what_is_wrong"),
+		title: t$3("what_is_wrong"),
 		onClose,
 		foot: a$1("div", {
 			class: "report",
@@ -5557,16 +5973,16 @@ var ProblemSheet = ({ task, says, onClose, first }) => {
 				wide: true,
 				disabled: !reason.value,
 				onPress: report,
-				children: t$2("report")
+				children: t$3("report")
 			})]
 		}),
 		children: [a$1(Calls, { task }), a$1(OneOf, {
 			bare: true,
-			label: t$2("what_is_wrong"),
+			label: t$3("what_is_wrong"),
 			value: reason.value,
 			options: REASONS.map((value) => ({
 				value,
-				text: value === "vehicle" ? t$2("vehicle_broken") : t$2(value)
+				text: value === "vehicle" ? t$3("vehicle_broken") : t$3(value)
 			})),
 			onChange: (value) => {
 				reason.value = value;
@@ -5578,7 +5994,7 @@ var Calls = ({ task: { memory } }) => a$1($, { children: [memory.kitchen_phone &
 	wide: true,
 	icon: "phone",
 	href: `tel:${memory.kitchen_phone}`,
-	children: t$2("call_kitchen")
+	children: t$3("call_kitchen")
 }), a$1(SupportContact, {})] });
 var Then = ({ reason, kitchen }) => {
 	const isTheirs = reason === "refused" || reason === "wrong_address";
@@ -5586,25 +6002,25 @@ var Then = ({ reason, kitchen }) => {
 		class: "then",
 		role: "status",
 		children: [
-			isTheirs && a$1("p", { children: t$2("paid_and_back", { kitchen }) }),
-			reason === "unsafe" && a$1("p", { children: t$2("then_unsafe") }),
+			isTheirs && a$1("p", { children: t$3("paid_and_back", { kitchen }) }),
+			reason === "unsafe" && a$1("p", { children: t$3("then_unsafe") }),
 			reason === "accident" && a$1("p", {
 				class: "side wrap",
 				children: [a$1("span", {
 					class: "grow",
-					children: t$2("then_accident")
+					children: t$3("then_accident")
 				}), a$1("a", {
 					class: "button bad large",
 					href: "tel:112",
-					children: [a$1(Icon, { name: "phone" }), t$2("call_emergency")]
+					children: [a$1(Icon, { name: "phone" }), t$3("call_emergency")]
 				})]
 			}),
-			!isTheirs && reason !== "unsafe" && a$1("p", { children: t$2("then_unpaid") })
+			!isTheirs && reason !== "unsafe" && a$1("p", { children: t$3("then_unpaid") })
 		]
 	});
 };
 var GiveBack = (props) => a$1(Sheet, {
-	title: t$2("problem"),
+	title: t$3("problem"),
 	onClose: props.onClose,
 	foot: a$1($, { children: [a$1(Button, {
 		large: true,
@@ -5616,12 +6032,20 @@ var GiveBack = (props) => a$1(Sheet, {
 		large: true,
 		wide: true,
 		onPress: props.onGiveBack,
-		children: t$2("give_back")
+		children: t$3("give_back")
 	})] }),
 	children: [
 		a$1(SupportContact, {}),
-		a$1("h3", { children: t$2("give_back") }),
-		a$1("p", { children: t$2("give_back_detail") })
+		a$1("h3", { children: t$3("give_back") }),
+		a$1("p", { children: t$3("give_back_detail") }),
+		isOnShift() && a$1($, { children: [a$1("p", {
+			class: "soft",
+			children: w("end_shift_detail")
+		}), a$1(Button, {
+			wide: true,
+			onPress: () => turns.add(owner.value ?? "", { online: false }).then(props.onClose),
+			children: w("end_shift")
+		})] })
 	]
 });
 // src/ui/stop-pins.ts
@@ -5739,15 +6163,15 @@ var callOf = (progress) => {
 	return progress.turn?.calls.findLast(({ before_m }) => metres <= before_m + EARLY_M);
 };
 // src/courier/voice.ts
-var NAME$1 = "voice";
+var NAME$2 = "voice";
 var isOn = y$1(false);
 var canSpeak = () => "speechSynthesis" in globalThis;
 var isSpeaking = isOn;
 var startVoice = () => {
-	isOn.value = canSpeak() && small.read(NAME$1) === true;
+	isOn.value = canSpeak() && small.read(NAME$2) === true;
 };
 var chooseVoice = (on) => {
-	small.write(NAME$1, on);
+	small.write(NAME$2, on);
 	if (!on) speechSynthesis.cancel();
 	isOn.value = on;
 };
@@ -5764,7 +6188,7 @@ var WayMap = ({ label, stops, here, line = [] }) => {
 	if (here) pins.push({
 		name: "me",
 		at: here,
-		label: t$2("you_are_here"),
+		label: t$3("you_are_here"),
 		icon: "bike",
 		kind: "warm"
 	});
@@ -5782,7 +6206,7 @@ var ROOM = {
 	bottom: 76,
 	left: 40
 };
-var visitText = ({ kind, number }) => t$2(`visit_${kind}`, { number });
+var visitText = ({ kind, number }) => t$3(`visit_${kind}`, { number });
 var RouteMap = ({ label, task: { guide, here } }) => {
 	return a$1(WayMap, {
 		label,
@@ -5822,12 +6246,12 @@ var NextTurn = ({ task: { guide, here } }) => {
 	const progress = guide?.progress;
 	if (!progress?.turn) return here ? a$1("p", {
 		class: "soft small",
-		children: t$2("straight_line")
+		children: t$3("straight_line")
 	}) : null;
 	const { turn, isOff } = progress;
 	return a$1("section", {
 		class: isOff ? "next-turn off" : "next-turn",
-		"aria-label": t$2("next_turn"),
+		"aria-label": t$3("next_turn"),
 		children: [
 			!isOff && a$1(Arrow, { turn }),
 			a$1("p", {
@@ -5837,12 +6261,12 @@ var NextTurn = ({ task: { guide, here } }) => {
 					children: distance(metresToTurn(progress))
 				}), a$1("span", {
 					"aria-live": isSpeaking.value ? "off" : "polite",
-					children: isOff ? t$2("off_route") : a$1("bdi", { children: turn.instruction })
+					children: isOff ? t$3("off_route") : a$1("bdi", { children: turn.instruction })
 				})]
 			}),
 			canSpeak() && a$1(Button, {
 				icon: "sound",
-				label: t$2("speak_turns"),
+				label: t$3("speak_turns"),
 				pressed: isSpeaking.value,
 				onPress: () => chooseVoice(!isSpeaking.value)
 			})
@@ -5854,7 +6278,7 @@ var LaterStops = ({ task: { guide, delivery } }) => {
 	if (later.every(({ order_id }) => order_id === delivery.order_id)) return null;
 	return a$1("ol", {
 		class: "later-stops",
-		"aria-label": t$2("later_stops"),
+		"aria-label": t$3("later_stops"),
 		start: 2,
 		children: later.map((visit, at) => a$1("li", {
 			class: "side",
@@ -5900,15 +6324,15 @@ var BackWays = ({ task }) => {
 		...stop ? [navigationTo(stop)] : [],
 		...callTo(doorOf(task)?.phone).map((way) => ({
 			...way,
-			text: t$2("customer")
+			text: t$3("customer")
 		})),
 		{
-			text: t$2("problem"),
+			text: t$3("problem"),
 			icon: "help",
 			onPress: open(true)
 		}
 	] }), isOpen.value && a$1(Sheet, {
-		title: t$2("problem"),
+		title: t$3("problem"),
 		onClose: open(false),
 		children: a$1(Calls, { task })
 	})] });
@@ -5919,23 +6343,23 @@ var Failed = ({ task, says }) => {
 	const [name, address] = signOf(stop, order);
 	return a$1(Stage, {
 		map: a$1(RouteMap, {
-			label: t$2("bring_back"),
+			label: t$3("bring_back"),
 			task
 		}),
 		ways: a$1(BackWays, { task }),
 		foot: a$1(NextStep, {
-			text: t$2("riding_back"),
+			text: t$3("riding_back"),
 			onPress: () => says.step("returning")
 		}),
 		children: [
 			a$1(NextTurn, { task }),
 			a$1(StopHead, {
-				what: t$2("bring_back"),
+				what: t$3("bring_back"),
 				far: metresTo(stop, task),
 				name: name || (order?.restaurant_name ?? ""),
 				address
 			}),
-			a$1("p", { children: t$2("bring_back_detail") }),
+			a$1("p", { children: t$3("bring_back_detail") }),
 			a$1(LaterStops, { task })
 		]
 	});
@@ -5952,7 +6376,7 @@ var Returning = ({ task, says }) => {
 	return a$1(Stage, {
 		ways: a$1(BackWays, { task }),
 		foot: a$1(NextStep, {
-			text: t$2("has_given_back"),
+			text: t$3("has_given_back"),
 			icon: "check",
 			disabled: code.value.length < 4,
 			onPress: give
@@ -5961,13 +6385,13 @@ var Returning = ({ task, says }) => {
 			task.guide?.progress && a$1(NextTurn, { task }),
 			a$1(StopHead, {
 				small: true,
-				what: t$2("bring_back"),
+				what: t$3("bring_back"),
 				name,
 				address
 			}),
-			a$1("p", { children: t$2("ask_return_number") }),
+			a$1("p", { children: t$3("ask_return_number") }),
 			a$1(PinPad, {
-				label: t$2("kitchen_number"),
+				label: t$3("kitchen_number"),
 				value: code.value,
 				problem: problem.value,
 				onChange: (value) => {
@@ -5978,15 +6402,6 @@ var Returning = ({ task, says }) => {
 		]
 	});
 };
-// src/ui/badge.tsx
-var Badge = ({ kind = "plain", icon, children }) => a$1("span", {
-	class: `badge ${kind}`,
-	children: [icon && a$1(Icon, { name: icon }), children]
-});
-var Count = ({ value }) => a$1("span", {
-	class: "count number",
-	children: count$1(value)
-});
 // src/courier/door-stop.tsx
 var ToDoor = ({ task, says }) => {
 	const { order } = task;
@@ -5998,39 +6413,39 @@ var ToDoor = ({ task, says }) => {
 	};
 	return a$1(Stage, {
 		map: a$1(RouteMap, {
-			label: t$2("bring_to"),
+			label: t$3("bring_to"),
 			task
 		}),
 		ways: a$1(Ways, { ways: [
 			...stop ? [navigationTo(stop)] : [],
 			...callTo(stop?.phone),
 			{
-				text: t$2("problem"),
+				text: t$3("problem"),
 				icon: "help",
 				onPress: open(true)
 			}
 		] }),
 		foot: a$1(NextStep, {
-			text: t$2("at_door"),
+			text: t$3("at_door"),
 			onPress: () => says.step("at_door")
 		}),
 		children: [
 			a$1(NextTurn, { task }),
 			a$1(StopHead, {
-				what: t$2("bring_to"),
+				what: t$3("bring_to"),
 				far: metresTo(stop, task),
 				aside: order && a$1("span", {
 					class: "number",
-					children: t$2("expected", { span: span(order.promised.from, order.promised.to) })
+					children: t$3("promised", { span: span(order.promised.from, order.promised.to) })
 				}),
-				name: stop?.label ?? t$2("customer"),
+				name: stop?.label ?? t$3("customer"),
 				bell: stop?.recipient,
 				note: stop?.door_note
 			}),
 			cash && a$1("p", { children: a$1(Badge, {
 				kind: "warm",
 				icon: "card",
-				children: t$2("take_cash", { amount: money(cash) })
+				children: t$3("take_cash", { amount: money(cash) })
 			}) }),
 			a$1(LaterStops, { task }),
 			isWrong.value && a$1(ProblemSheet, {
@@ -6148,7 +6563,7 @@ var NobodySheet = (props) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$2("nobody_opens"),
+		title: t$3("nobody_opens"),
 		onClose,
 		foot: a$1(Button, {
 			kind: "main",
@@ -6156,25 +6571,25 @@ var NobodySheet = (props) => {
 			wide: true,
 			disabled: !isPossible,
 			onPress: report,
-			children: t$2("nobody_came")
+			children: t$3("nobody_came")
 		}),
 		children: [a$1("ol", {
 			class: "nobody",
 			children: [
 				a$1(Part, {
 					isDone: attempts.length >= ATTEMPTS,
-					title: t$2("try_twice"),
+					title: t$3("try_twice"),
 					children: [
 						a$1("p", {
 							class: "soft",
-							children: t$2("attempt_tells")
+							children: t$3("attempt_tells")
 						}),
 						attempts.length > 0 && a$1("p", {
 							class: "soft number",
-							children: t$2("tried_at", { times: list(attempts.map(time)) })
+							children: t$3("tried_at", { times: list(attempts.map(time)) })
 						}),
 						a$1(Ways, { ways: [...callTo(doorOf(task)?.phone), {
-							text: t$2("tried"),
+							text: t$3("tried"),
 							icon: "bell",
 							onPress: () => void says.attempt()
 						}] })
@@ -6182,7 +6597,7 @@ var NobodySheet = (props) => {
 				}),
 				a$1(Part, {
 					isDone: isOver.value,
-					title: t$2("wait_until", { time: time(until) }),
+					title: t$3("wait_until", { time: time(until) }),
 					children: !isOver.value && a$1(Countdown, {
 						until,
 						urgent_s: 0,
@@ -6192,13 +6607,13 @@ var NobodySheet = (props) => {
 					})
 				}),
 				a$1(Part, {
-					title: t$2("what_then"),
-					children: a$1("p", { children: t$2("paid_and_back", { kitchen }) })
+					title: t$3("what_then"),
+					children: a$1("p", { children: t$3("paid_and_back", { kitchen }) })
 				})
 			]
 		}), !isPossible && a$1("p", {
 			class: "soft small",
-			children: t$2("not_yet")
+			children: t$3("not_yet")
 		})]
 	});
 };
@@ -6236,11 +6651,11 @@ var SignatureField = (props) => {
 			width: WIDTH,
 			height: HEIGHT,
 			role: "img",
-			"aria-label": t$2("sign_field")
+			"aria-label": t$3("sign_field")
 		}), a$1(Button, {
 			kind: "quiet",
 			onPress: clear,
-			children: t$2("clear")
+			children: t$3("clear")
 		})]
 	});
 };
@@ -6315,11 +6730,11 @@ var HandOver = ({ task, says }) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$2("delivered"),
+			text: t$3("delivered"),
 			icon: "check",
 			onPress: () => go()
 		}),
-		children: a$1("h2", { children: t$2("hand_over") })
+		children: a$1("h2", { children: t$3("hand_over") })
 	});
 };
 var AtDoor = (props) => {
@@ -6338,12 +6753,12 @@ var AtDoor = (props) => {
 		ways: a$1(Ways, { ways: [
 			...callTo(stop?.phone),
 			{
-				text: t$2("nobody_opens"),
+				text: t$3("nobody_opens"),
 				icon: "bell",
 				onPress: turn("nobody")
 			},
 			{
-				text: t$2("problem"),
+				text: t$3("problem"),
 				icon: "help",
 				onPress: turn("problem")
 			}
@@ -6352,7 +6767,7 @@ var AtDoor = (props) => {
 		children: [
 			a$1(StopHead, {
 				small: true,
-				name: stop?.label ?? t$2("customer"),
+				name: stop?.label ?? t$3("customer"),
 				bell: stop?.recipient,
 				note: stop?.door_note
 			}),
@@ -6370,16 +6785,16 @@ var Cash = (step) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$2("has_cash"),
+			text: t$3("has_cash"),
 			icon: "check",
 			onPress: () => step.onDone()
 		}),
 		children: [a$1("h2", {
 			class: "amount",
-			children: cash && t$2("take_cash", { amount: money(cash) })
+			children: cash && t$3("take_cash", { amount: money(cash) })
 		}), a$1("p", {
 			class: "soft",
-			children: t$2("take_cash_detail")
+			children: t$3("take_cash_detail")
 		})]
 	});
 };
@@ -6393,14 +6808,14 @@ var Age = (step) => {
 		foot: a$1($, { children: [a$1(Button, {
 			large: true,
 			onPress: open(true),
-			children: t$2("is_too_young")
+			children: t$3("is_too_young")
 		}), a$1(NextStep, {
-			text: t$2("is_old_enough"),
+			text: t$3("is_old_enough"),
 			onPress: () => step.onDone()
 		})] }),
 		children: [
-			a$1("h2", { children: t$2("check_age") }),
-			a$1("p", { children: t$2("check_age_detail") }),
+			a$1("h2", { children: t$3("check_age") }),
+			a$1("p", { children: t$3("check_age_detail") }),
 			isRefused.value && a$1(ProblemSheet, {
 				...step,
 				first: "refused",
@@ -6421,19 +6836,19 @@ var Pin = ({ problem, ...step }) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$2("delivered"),
+			text: t$3("delivered"),
 			icon: "check",
 			disabled: !isFull,
 			onPress: send
 		}),
 		children: [
-			a$1("h2", { children: t$2("ask_pin") }),
+			a$1("h2", { children: t$3("ask_pin") }),
 			a$1("p", {
 				class: "soft aside",
-				children: t$2("ask_pin_detail")
+				children: t$3("ask_pin_detail")
 			}),
 			a$1(PinPad, {
-				label: t$2("ask_pin"),
+				label: t$3("ask_pin"),
 				value: pin.value,
 				problem: isNew.value ? void 0 : problem,
 				onChange: (value) => {
@@ -6450,12 +6865,12 @@ var Signature = (step) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$2("delivered"),
+			text: t$3("delivered"),
 			icon: "check",
 			disabled: !image.value,
 			onPress: send
 		}),
-		children: [a$1("h2", { children: t$2("let_sign") }), a$1(SignatureField, { onChange: (signature) => {
+		children: [a$1("h2", { children: t$3("let_sign") }), a$1(SignatureField, { onChange: (signature) => {
 			image.value = signature;
 		} })]
 	});
@@ -6467,7 +6882,7 @@ var Photo = (step) => {
 	const isAsked = delivery.proof?.includes("photo");
 	const asked = step.task.order?.payment_state === "cash_due" ? "photo_in_person" : "photo_at_door";
 	const why = isForSupport ? "photo_for_support" : isAsked ? asked : "photo_far";
-	const text = t$2(isForSupport ? "send_photo" : "delivered");
+	const text = t$3(isForSupport ? "send_photo" : "delivered");
 	const send = () => step.onDone(void 0, image.value);
 	return a$1(AtDoor, {
 		...step,
@@ -6478,11 +6893,11 @@ var Photo = (step) => {
 			onPress: send
 		}),
 		children: [
-			a$1("h2", { children: t$2("take_photo") }),
-			a$1("p", { children: t$2(why) }),
+			a$1("h2", { children: t$3("take_photo") }),
+			a$1("p", { children: t$3(why) }),
 			a$1(PhotoInput, {
 				camera: true,
-				label: t$2("take_photo"),
+				label: t$3("take_photo"),
 				value: image.value,
 				onChange: (photo) => {
 					image.value = photo;
@@ -6494,20 +6909,24 @@ var Photo = (step) => {
 var WithSupport = (step) => a$1(AtDoor, {
 	...step,
 	children: [
-		a$1("h2", { children: t$2("with_support") }),
-		a$1("p", { children: t$2("with_support_detail") }),
+		a$1("h2", { children: t$3("with_support") }),
+		a$1("p", { children: t$3("with_support_detail") }),
 		a$1(SupportContact, {})
 	]
 });
 // src/courier/kitchen-stop.tsx
+var phoneAt = (task) => {
+	const stop = kitchenOf(task);
+	return stop?.from_courier ? stop.phone : task.memory.kitchen_phone;
+};
 var Readiness = ({ task }) => task.order && !isCooking(task) ? a$1(Badge, {
 	kind: "good",
 	icon: "check",
-	children: t$2("ready")
+	children: t$3("ready")
 }) : a$1(Badge, {
 	kind: "warm",
 	icon: "clock",
-	children: t$2("ready_at", { time: time(task.delivery.ready_at) })
+	children: t$3("ready_at", { time: time(task.delivery.ready_at) })
 });
 var ToKitchen = ({ task, says }) => {
 	const { order } = task;
@@ -6520,31 +6939,33 @@ var ToKitchen = ({ task, says }) => {
 	const far = metresTo(stop, task);
 	return a$1(Stage, {
 		map: a$1(RouteMap, {
-			label: t$2("pick_up"),
+			label: t$3("pick_up"),
 			task
 		}),
 		ways: a$1(Ways, { ways: [
 			...stop ? [navigationTo(stop)] : [],
-			...callTo(task.memory.kitchen_phone),
+			...callTo(phoneAt(task)),
 			{
-				text: t$2("problem"),
+				text: t$3("problem"),
 				icon: "help",
 				onPress: open(true)
 			}
 		] }),
 		foot: a$1(NextStep, {
-			text: t$2("at_kitchen"),
+			text: stop?.from_courier ? meeting("arrived") : t$3("at_kitchen"),
 			onPress: () => says.step("at_store")
 		}),
 		children: [
 			a$1(NextTurn, { task }),
 			a$1(StopHead, {
-				what: t$2("pick_up"),
+				what: t$3("pick_up"),
 				far,
 				aside: a$1(Readiness, { task }),
 				name,
-				address
+				address,
+				note: stop?.door_note
 			}),
+			a$1("p", { children: a$1(OrderSize, { size: task.delivery.size }) }),
 			a$1(LaterStops, { task }),
 			isGivingBack.value && a$1(GiveBack, {
 				onClose: open(false),
@@ -6554,7 +6975,8 @@ var ToKitchen = ({ task, says }) => {
 	});
 };
 var AtKitchen = ({ task, says }) => {
-	const [name] = signOf(kitchenOf(task), task.order);
+	const stop = kitchenOf(task);
+	const [name] = signOf(stop, task.order);
 	const isAsking = useSignal(false);
 	const isGivingBack = useSignal(false);
 	const open = (is) => () => {
@@ -6574,13 +6996,13 @@ var AtKitchen = ({ task, says }) => {
 		isAsking.value = true;
 	};
 	return a$1(Stage, {
-		ways: a$1(Ways, { ways: [...callTo(task.memory.kitchen_phone), {
-			text: t$2("problem"),
+		ways: a$1(Ways, { ways: [...callTo(phoneAt(task)), {
+			text: t$3("problem"),
 			icon: "help",
 			onPress: open(true)
 		}] }),
 		foot: a$1(NextStep, {
-			text: t$2("has_food"),
+			text: t$3("has_food"),
 			icon: "bag",
 			onPress: take
 		}),
@@ -6592,14 +7014,19 @@ var AtKitchen = ({ task, says }) => {
 						class: "side",
 						children: [a$1("span", {
 							class: "grow",
-							children: t$2("ask_for")
+							children: t$3("ask_for")
 						}), a$1(Readiness, { task })]
 					}),
 					a$1("p", {
 						class: "order-number number",
 						children: nameOf(task)
 					}),
-					a$1("p", { children: a$1("bdi", { children: name }) })
+					a$1("p", { children: [
+						a$1("bdi", { children: name }),
+						" ",
+						a$1(OrderSize, { size: task.delivery.size })
+					] }),
+					stop?.door_note && a$1("bdi", { children: stop.door_note })
 				]
 			}),
 			task.order && a$1(Bag, { order: task.order }),
@@ -6613,7 +7040,7 @@ var AtKitchen = ({ task, says }) => {
 };
 var Bag = ({ order }) => a$1("section", {
 	class: "bag",
-	children: [a$1("h2", { children: t$2("check_bag") }), a$1("ul", { children: order.receipt.lines.map(({ quantity, title, options }, at) => a$1("li", { children: [a$1("b", {
+	children: [a$1("h2", { children: t$3("check_bag") }), a$1("ul", { children: order.receipt.lines.map(({ quantity, title, options }, at) => a$1("li", { children: [a$1("b", {
 		class: "number",
 		children: [count$1(quantity), "×"]
 	}), a$1("span", { children: [a$1("bdi", { children: title }), options.length > 0 && a$1("span", {
@@ -6635,18 +7062,18 @@ var TakeEarly = ({ says, onBack }) => {
 			onPress: onBack,
 			children: shared("back")
 		}), a$1(NextStep, {
-			text: t$2("has_food"),
+			text: t$3("has_food"),
 			disabled: code.value.length < 4,
 			onPress: take
 		})] }),
 		children: [
-			a$1("h2", { children: t$2("ask_kitchen_number") }),
+			a$1("h2", { children: t$3("ask_kitchen_number") }),
 			a$1("p", {
 				class: "soft",
-				children: t$2("ask_kitchen_number_detail")
+				children: t$3("ask_kitchen_number_detail")
 			}),
 			a$1(PinPad, {
-				label: t$2("kitchen_number"),
+				label: t$3("kitchen_number"),
 				value: code.value,
 				problem: problem.value,
 				onChange: (value) => {
@@ -6659,7 +7086,7 @@ var TakeEarly = ({ says, onBack }) => {
 				large: true,
 				wide: true,
 				onPress: () => says.step("picked_up"),
-				children: t$2("is_ready_there")
+				children: t$3("is_ready_there")
 			})
 		]
 	});
@@ -6974,6 +7401,417 @@ var PasswordStep = ({ contact }) => {
 		})] })
 	});
 };
+// src/ui/row.tsx
+var Rows = ({ children, apart }) => a$1("ul", {
+	class: apart ? "rows apart" : "rows card",
+	children
+});
+var Row$1 = ({ title, detail, picture, end, href, onPress, pale }) => {
+	const inside = a$1($, { children: [
+		picture,
+		a$1("span", {
+			class: "grow",
+			children: [a$1("span", {
+				class: "title",
+				children: title
+			}), detail && a$1("span", {
+				class: "soft detail",
+				children: detail
+			})]
+		}),
+		end,
+		(href ?? onPress) && !end ? a$1(Icon, { name: "next" }) : null
+	] });
+	const look = pale ? "row pale" : "row";
+	return a$1("li", { children: href !== void 0 ? a$1("a", {
+		class: look,
+		href,
+		children: inside
+	}) : onPress ? a$1("button", {
+		type: "button",
+		class: look,
+		onClick: onPress,
+		children: inside
+	}) : a$1("div", {
+		class: look,
+		children: inside
+	}) });
+};
+// src/courier/messages.tsx
+var SIGNS = {
+	approved: "check",
+	banned: "alert",
+	unbanned: "check",
+	measured: "chart",
+	disposed: "bag",
+	lost: "bag",
+	hand_over: "people",
+	handed_over: "check",
+	not_needed: "bag",
+	resumed: "home",
+	unassigned: "close",
+	withdrawn: "close",
+	joined: "add",
+	swapped: "turn",
+	tipped: "heart",
+	delayed: "clock",
+	ready: "bag",
+	paid_out: "card"
+};
+var newsText = ({ kind, number = "", other = "", amount, until }) => {
+	switch (kind) {
+		case "tipped": return t$3("news_tipped", {
+			number,
+			amount: amount ? money(amount) : ""
+		});
+		case "paid_out": return t$3("news_paid_out", { amount: amount ? money(amount) : "" });
+		case "delayed": return t$3("news_delayed", {
+			number,
+			time: until ? time(until) : ""
+		});
+		case "joined":
+		case "swapped": return t$3(`news_${kind}`, {
+			number,
+			other
+		});
+		case "hand_over":
+		case "handed_over":
+		case "not_needed": return meeting(`news_${kind}`, { number });
+		case "approved":
+		case "banned":
+		case "unbanned":
+		case "measured": return t$3(`news_${kind}`);
+		default: return t$3(`news_${kind}`, { number });
+	}
+};
+var Messages = ({ items }) => items.length === 0 ? a$1(Empty, {
+	icon: "bell",
+	title: t$3("no_messages"),
+	children: t$3("no_messages_detail")
+}) : a$1(Rows, { children: items.map((item) => a$1(Row$1, {
+	picture: a$1(Icon, { name: SIGNS[item.kind] }),
+	title: newsText(item),
+	detail: [ago(item.at), item.kind === "banned" && a$1(SupportContact, {}, "support")]
+}, item.id)) });
+// src/courier/giving.tsx
+var KINDS = [
+	"hand_over",
+	"handed_over",
+	"not_needed"
+];
+var fateOf = (order_id) => news().value?.items.find((item) => item.order_id === order_id && KINDS.includes(item.kind));
+var Giving = () => {
+	const items = (news().value?.items ?? []).filter((item, at) => item === fateOf(item.order_id) && now() - Date.parse(item.at) < 72e5 && (item.kind === "hand_over" || item.kind === "not_needed" && at < unread()));
+	const isOutdated = work.value?.deliveries.some(({ order_id, stops }) => stops.length > 1 && items.some((item) => item.order_id === order_id));
+	y$2(() => {
+		if (isOutdated) markRead();
+	}, [isOutdated]);
+	if (items.length === 0 || isOutdated) return null;
+	return a$1("div", {
+		class: "refusals",
+		children: items.map((item) => a$1("section", {
+			class: "refusal",
+			children: [a$1("p", {
+				class: "strong",
+				children: newsText(item)
+			}), item.kind === "hand_over" ? a$1(SupportContact, {}) : a$1(Button, {
+				large: true,
+				wide: true,
+				onPress: markRead,
+				children: t$3("ok")
+			})]
+		}, item.id))
+	});
+};
+// src/courier/taking.ts
+var EXPLAINED = [
+	"silent",
+	"no_progress",
+	"kitchen_late",
+	"removed",
+	"shift_ended"
+];
+var SHOWN_MS = 18e5;
+var MOST = 2;
+var NAME$1 = "losses read";
+var found = y$1([]);
+var dismissed = y$1([]);
+var heldOf = (order_id) => assigned.value?.deliveries.find((one) => one.order_id === order_id);
+var losses = O(() => found.value.filter(({ id, order_id }) => !dismissed.value.includes(id) && !heldOf(order_id)));
+var dismissLoss = ({ id }) => {
+	dismissed.value = [...dismissed.value.slice(-20), id];
+	small.write(NAME$1, dismissed.value);
+};
+var take = async (order_id) => {
+	try {
+		await call("POST /v1/delivery/{id}/order/{order_id}/take", { path: {
+			id: "me",
+			order_id
+		} });
+	} catch (error) {
+		toast({
+			text: isRefused(error, "offer_closed") ? w("gone") : explain(error).text,
+			kind: "bad"
+		});
+	}
+	await refresh();
+	await resume(order_id);
+};
+var resume = async (order_id) => {
+	const fence = heldOf(order_id)?.fence;
+	if (fence === void 0) return;
+	for (const { key, owner, work } of outbox.refused.peek()) {
+		if (work.order_id !== order_id) continue;
+		if (!(work.kind === "step" && work.status === "dropped")) await outbox.add(owner, {
+			...work,
+			fence
+		});
+		await outbox.dismiss(key);
+	}
+};
+var read = async ({ id, order_id = "", number = "" }, signal) => {
+	try {
+		const loss = await call("GET /v1/delivery/{id}/order/{order_id}/loss", {
+			path: {
+				id: "me",
+				order_id
+			},
+			signal
+		});
+		const reason = EXPLAINED.find((one) => one === loss.reason);
+		return reason ? [{
+			id,
+			order_id,
+			number,
+			reason,
+			may_take: loss.may_take
+		}] : [];
+	} catch (error) {
+		if (isRefused(error, "order_unknown")) dismissLoss({ id });
+		return found.peek().filter((known) => known.id === id);
+	}
+};
+var watchLosses = () => {
+	dismissed.value = small.read(NAME$1) ?? [];
+	const look = async (signal) => {
+		const all = news().value?.items.filter(({ kind }) => kind === "unassigned") ?? [];
+		const lost = all.filter((item) => item === all.find(({ order_id }) => order_id === item.order_id)).filter(({ id, at }) => now() - Date.parse(at) < SHOWN_MS && !dismissed.value.includes(id));
+		const answers = await Promise.all(lost.slice(0, MOST).map((item) => read(item, signal)));
+		if (!signal.aborted) found.value = answers.flat();
+	};
+	during(() => assigned.value ?? "nobody", (signal) => void look(signal));
+};
+// src/courier/loss.tsx
+var LossCard = ({ loss }) => a$1("div", {
+	class: "refusals",
+	role: "alert",
+	children: a$1("section", {
+		class: "card stack",
+		children: [
+			a$1("h2", { children: t$3("news_unassigned", { number: loss.number }) }),
+			a$1("p", { children: w(loss.reason) }),
+			a$1("div", {
+				class: "side",
+				children: [loss.may_take && loss.reason !== "kitchen_late" && a$1(Button, {
+					kind: "main",
+					wide: true,
+					onPress: () => take(loss.order_id),
+					children: w("take_back")
+				}), a$1(Button, {
+					onPress: () => dismissLoss(loss),
+					children: t$3("ok")
+				})]
+			})
+		]
+	})
+});
+// src/courier/offer.tsx
+var wholeWay = (offer, here) => (wayToKitchen(offer, here) ?? 0) + wayToDoor(offer);
+var wayToKitchen = (offer, here) => offer.road_to_pickup_m ?? (here && metresBetween(here, offer.pickup.point));
+var wayToDoor = ({ pickup, drop, distance_m, road_distance_m }) => road_distance_m ?? (distance_m || metresBetween(pickup.point, drop.point));
+var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
+	const { pickup, drop, expires_at, ready_at, pay } = offer;
+	const [name, address] = signOf(pickup);
+	const toKitchen = wayToKitchen(offer, here);
+	const isReady = Date.parse(ready_at) <= now();
+	const stops = [{
+		point: pickup.point,
+		label: t$3("kitchen"),
+		isDoor: false
+	}, {
+		point: drop.point,
+		label: t$3("customer"),
+		isDoor: true
+	}];
+	return a$1(Stage, {
+		map: a$1(WayMap, {
+			label: t$3("new_delivery"),
+			stops,
+			here
+		}),
+		foot: a$1($, { children: [a$1(Button, {
+			large: true,
+			onPress: onDecline,
+			children: t$3("decline")
+		}), a$1(NextStep, {
+			text: t$3("take"),
+			onPress: onTake
+		})] }),
+		children: a$1("div", {
+			class: "offer",
+			children: [
+				loss && a$1("p", {
+					class: "small",
+					role: "status",
+					children: [
+						a$1("b", { children: t$3("news_unassigned", { number: loss.number }) }),
+						" ",
+						w(loss.reason)
+					]
+				}),
+				a$1("p", {
+					class: "side",
+					children: [a$1("span", {
+						class: "grow",
+						children: a$1(Badge, {
+							kind: "warm",
+							icon: "bell",
+							children: t$3("new_delivery")
+						})
+					}), a$1(Countdown, {
+						until: expires_at,
+						urgent_s: 10,
+						onEnd
+					})]
+				}),
+				a$1("p", {
+					class: "side wrap",
+					children: [pay && a$1("b", {
+						class: "pay number",
+						children: money(pay)
+					}), a$1("span", {
+						class: "facts",
+						children: [a$1("b", { children: t$3("in_all", { distance: distance(wholeWay(offer, here)) }) }), a$1("span", { children: isReady ? t$3("ready") : t$3("ready_at", { time: time(ready_at) }) })]
+					})]
+				}),
+				a$1("p", {
+					class: "side wrap",
+					children: [a$1(OrderSize, { size: offer.size }), offer.cash && a$1(Badge, {
+						kind: "warm",
+						icon: "card",
+						children: t$3("take_cash", { amount: money(offer.cash) })
+					})]
+				}),
+				a$1("ol", {
+					class: "stops",
+					children: [a$1(Leg, {
+						icon: "pot",
+						name,
+						more: address,
+						children: toKitchen === void 0 ? void 0 : t$3("from_here", { distance: distance(toKitchen) })
+					}), a$1(Leg, {
+						icon: "home",
+						name: t$3("customer"),
+						children: t$3("further", { distance: distance(wayToDoor(offer)) })
+					})]
+				}),
+				a$1(Carried, {
+					offer,
+					carried
+				})
+			]
+		})
+	});
+};
+var Carried = ({ offer, carried }) => {
+	const together = carried.filter((one) => restaurantOf(one) === offer.pickup.restaurant_id);
+	if (together.length > 0) return a$1("p", { children: a$1(Badge, {
+		kind: "good",
+		icon: "bag",
+		children: t$3("same_kitchen", { numbers: list(together.map(({ number }) => number)) })
+	}) });
+	const count = carried.length;
+	if (count === 0) return null;
+	return a$1("p", {
+		class: "soft",
+		children: count === 1 ? t$3("you_carry_one") : t$3("you_carry_some", { count })
+	});
+};
+var Leg = ({ icon, name, more, children }) => a$1("li", {
+	class: "side",
+	children: [
+		a$1("span", {
+			class: "sign",
+			children: a$1(Icon, { name: icon })
+		}),
+		a$1("span", {
+			class: "grow",
+			children: [a$1("bdi", {
+				class: "strong",
+				children: name
+			}), more && a$1("span", {
+				class: "soft more",
+				children: a$1("bdi", { children: more })
+			})]
+		}),
+		a$1("span", {
+			class: "number",
+			children
+		})
+	]
+});
+// src/courier/offers.ts
+var over = y$1([]);
+var GRACE_MS = 2e3;
+var offered = O(() => work.value?.offers.find(({ offer_id }) => !over.value.includes(offer_id)));
+var close = ({ offer_id }) => {
+	over.value = [...over.value.slice(-20), offer_id];
+};
+var reply = async (offer, status) => {
+	const { order_id, fence, expires_at } = offer;
+	const path = {
+		id: "me",
+		order_id
+	};
+	const within_ms = Math.max(Date.parse(expires_at) - now(), 0) + GRACE_MS;
+	try {
+		await call("PATCH /v1/delivery/{id}/order/{order_id}/status", {
+			path,
+			body: {
+				status,
+				fence
+			},
+			within_ms
+		});
+	} catch (error) {
+		const text = isRefused(error, "offer_closed", "not_offerable") ? t$3("offer_gone") : explain(error).text;
+		if (status === "accepted") toast({
+			text,
+			kind: "bad"
+		});
+	}
+	await refresh();
+	close(offer);
+	await resume(order_id);
+};
+var ringForOffers = () => {
+	const id = O(() => offered.value?.offer_id);
+	x(() => {
+		if (!id.value) return void 0;
+		const stop = new AbortController();
+		f$1(() => {
+			const offer = offered.peek();
+			if (!offer) return;
+			const { pay, expires_at } = offer;
+			announce(t$3("offer_heard", {
+				pay: pay ? money(pay) : "",
+				distance: t$3("in_all", { distance: distance(wholeWay(offer, here.peek())) })
+			}));
+			ring((Date.parse(expires_at) - now()) / 1e3, stop.signal);
+		});
+		return () => stop.abort();
+	});
+};
 // src/courier/refused.tsx
 var Refused = ({ entries, onAgain, onDismiss }) => {
 	const orders = [...new Set(entries.map(({ work }) => work.order_id))];
@@ -7007,12 +7845,12 @@ var Refused = ({ entries, onAgain, onDismiss }) => {
 							large: true,
 							wide: true,
 							onPress: () => onAgain(order_id),
-							children: t$2("send_again")
+							children: t$3("send_again")
 						}), a$1(Button, {
 							large: true,
 							wide: true,
 							onPress: () => onDismiss(order_id),
-							children: t$2("ok")
+							children: t$3("ok")
 						})]
 					})
 				]
@@ -7021,24 +7859,25 @@ var Refused = ({ entries, onAgain, onDismiss }) => {
 	});
 };
 var titleOf$1 = (said) => {
-	if (said.kind !== "step") return t$2(said.kind === "picture" ? "step_picture" : "step_attempt");
+	if (said.kind !== "step") return t$3(said.kind === "picture" ? "step_picture" : "step_attempt");
 	const { status } = said;
-	return status === "accepted" || status === "declined" ? status : t$2(`step_${status}`);
+	return status === "accepted" || status === "declined" ? status : t$3(`step_${status}`);
 };
-var adviceFor = (problem, { number }) => {
+var adviceFor = (problem, { number, order_id }) => {
 	const { code, errors = [] } = problem;
 	const isAbout = (field) => errors.some(({ pointer }) => pointer.endsWith(field));
 	const once = (text) => ({
 		text,
 		canRepeat: false
 	});
-	if (code === "not_yours" || code === "order_unknown") return once(t$2("do_bring_back"));
-	if (code === "proof_missing") return once(t$2("do_show"));
-	if (code === "pin_wrong") return once(t$2("do_pin"));
-	if (isAbout("/reason")) return once(t$2("do_wait"));
-	if (isAbout("/occurred_at")) return once(t$2("do_support", { number }));
+	if (code === "not_yours" && fateOf(order_id)) return once(t$3("news_unassigned", { number }));
+	if (code === "not_yours" || code === "order_unknown") return once(t$3("do_bring_back"));
+	if (code === "proof_missing") return once(t$3("do_show"));
+	if (code === "pin_wrong") return once(t$3("do_pin"));
+	if (isAbout("/reason")) return once(t$3("do_wait"));
+	if (isAbout("/occurred_at")) return once(t$3("do_support", { number }));
 	if (code === "out_of_order" && problem.state !== "delivered") return {
-		text: t$2("do_ask_kitchen"),
+		text: t$3("do_ask_kitchen"),
 		canRepeat: true
 	};
 	return {
@@ -7053,49 +7892,55 @@ var Pending = () => {
 		const entries = own.filter(({ work: said }) => said.order_id === order_id);
 		await Promise.all(entries.map(({ key }) => outbox.dismiss(key)));
 	};
-	return a$1($, { children: [owner.value && !account.value && a$1("section", {
-		class: "refusals",
-		children: [a$1("p", {
-			class: "refusal",
-			children: t$2("steps_wait_login")
-		}), a$1(Button, {
-			kind: "main",
-			large: true,
-			wide: true,
-			onPress: needLogin,
-			children: shared("log_in")
-		})]
-	}), a$1(Refused, {
-		entries: own,
-		onAgain: sayAgain,
-		onDismiss: dismiss
-	})] });
+	const final = own.filter(({ work: said }) => !losses.value.some((it) => it.may_take && it.order_id === said.order_id));
+	return a$1($, { children: [
+		owner.value && !account.value && a$1("section", {
+			class: "refusals",
+			children: [a$1("p", {
+				class: "refusal",
+				children: t$3("steps_wait_login")
+			}), a$1(Button, {
+				kind: "main",
+				large: true,
+				wide: true,
+				onPress: needLogin,
+				children: shared("log_in")
+			})]
+		}),
+		!offered.value && losses.value.map((loss) => a$1(LossCard, { loss }, loss.id)),
+		!offered.value && a$1(Giving, {}),
+		a$1(Refused, {
+			entries: final,
+			onAgain: sayAgain,
+			onDismiss: dismiss
+		})
+	] });
 };
 var Screen = ({ children, ...screen }) => {
 	const { name } = pages.now.value;
 	const ways = [
 		{
-			text: t$2("shift"),
+			text: t$3("shift"),
 			href: pages.to("shift"),
 			icon: "bike",
 			open: name === "shift",
 			count: work.value?.deliveries.length
 		},
 		{
-			text: t$2("pay"),
+			text: t$3("pay"),
 			href: pages.to("pay"),
 			icon: "card",
 			open: name === "pay"
 		},
 		{
-			text: t$2("messages"),
+			text: t$3("messages"),
 			href: pages.to("messages"),
 			icon: "bell",
 			open: name === "messages",
 			count: unread()
 		},
 		{
-			text: t$2("me"),
+			text: t$3("me"),
 			href: pages.to("me"),
 			icon: "person",
 			open: name === "me"
@@ -7104,11 +7949,15 @@ var Screen = ({ children, ...screen }) => {
 	const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value).length;
 	return a$1(Frame, {
 		login: LoginSheet,
-		app: city().value?.name ?? t$2("app"),
+		app: city().value?.name ?? t$3("app"),
 		ways,
-		connectionDetail: waiting > 0 ? t$2("steps_wait", { count: waiting }) : void 0,
+		connectionDetail: waiting > 0 ? t$3("steps_wait", { count: waiting }) : void 0,
 		...screen,
-		children: [a$1(Pending, {}), children]
+		children: [
+			a$1(Pending, {}),
+			!offered.value && a$1(EndWarning, {}),
+			children
+		]
 	});
 };
 // src/courier/delivery.tsx
@@ -7144,7 +7993,7 @@ var Delivery = ({ task, says, all, onChoose }) => {
 	return a$1(Screen, {
 		full: true,
 		menu: "none",
-		title: `${nameOf(task)} · ${t$2(title)}`,
+		title: `${nameOf(task)} · ${t$3(title)}`,
 		head: a$1(Numbers, {
 			all,
 			open: order_id,
@@ -7152,7 +8001,7 @@ var Delivery = ({ task, says, all, onChoose }) => {
 		}),
 		tools: a$1(ButtonLink, {
 			icon: "list",
-			label: t$2("menu"),
+			label: t$3("menu"),
 			href: pages.to("messages")
 		}),
 		children: a$1(Page, {
@@ -7214,178 +8063,6 @@ var payoutOf = ({ balance, cash }) => ({
 	amount: balance.amount - (cash?.amount ?? 0),
 	currency: balance.currency
 });
-// src/courier/offer.tsx
-var wholeWay = ({ pickup, drop, distance_m }, here) => (here ? metresBetween(here, pickup.point) : 0) + (distance_m || metresBetween(pickup.point, drop.point));
-var Offer = ({ offer, here, carried, onTake, onDecline, onEnd }) => {
-	const { pickup, drop, expires_at, ready_at, pay } = offer;
-	const [name, address] = signOf(pickup);
-	const toKitchen = here && metresBetween(here, pickup.point);
-	const isReady = Date.parse(ready_at) <= now();
-	const stops = [{
-		point: pickup.point,
-		label: t$2("kitchen"),
-		isDoor: false
-	}, {
-		point: drop.point,
-		label: t$2("customer"),
-		isDoor: true
-	}];
-	return a$1(Stage, {
-		map: a$1(WayMap, {
-			label: t$2("new_delivery"),
-			stops,
-			here
-		}),
-		foot: a$1($, { children: [a$1(Button, {
-			large: true,
-			onPress: onDecline,
-			children: t$2("decline")
-		}), a$1(NextStep, {
-			text: t$2("take"),
-			onPress: onTake
-		})] }),
-		children: a$1("div", {
-			class: "offer",
-			children: [
-				a$1("p", {
-					class: "side",
-					children: [a$1("span", {
-						class: "grow",
-						children: a$1(Badge, {
-							kind: "warm",
-							icon: "bell",
-							children: t$2("new_delivery")
-						})
-					}), a$1(Countdown, {
-						until: expires_at,
-						urgent_s: 10,
-						onEnd
-					})]
-				}),
-				a$1("p", {
-					class: "side wrap",
-					children: [pay && a$1("b", {
-						class: "pay number",
-						children: money(pay)
-					}), a$1("span", {
-						class: "facts",
-						children: [a$1("b", { children: t$2("in_all", { distance: distance(wholeWay(offer, here)) }) }), a$1("span", { children: isReady ? t$2("ready") : t$2("ready_at", { time: time(ready_at) }) })]
-					})]
-				}),
-				offer.cash && a$1("p", { children: a$1(Badge, {
-					kind: "warm",
-					icon: "card",
-					children: t$2("take_cash", { amount: money(offer.cash) })
-				}) }),
-				a$1("ol", {
-					class: "stops",
-					children: [a$1(Leg, {
-						icon: "pot",
-						name,
-						more: address,
-						children: toKitchen === void 0 ? void 0 : t$2("from_here", { distance: distance(toKitchen) })
-					}), a$1(Leg, {
-						icon: "home",
-						name: t$2("customer"),
-						children: t$2("further", { distance: distance(wholeWay(offer)) })
-					})]
-				}),
-				a$1(Carried, {
-					offer,
-					carried
-				})
-			]
-		})
-	});
-};
-var Carried = ({ offer, carried }) => {
-	const together = carried.filter((one) => restaurantOf(one) === offer.pickup.restaurant_id);
-	if (together.length > 0) return a$1("p", { children: a$1(Badge, {
-		kind: "good",
-		icon: "bag",
-		children: t$2("same_kitchen", { numbers: list(together.map(({ number }) => number)) })
-	}) });
-	const count = carried.length;
-	if (count === 0) return null;
-	return a$1("p", {
-		class: "soft",
-		children: count === 1 ? t$2("you_carry_one") : t$2("you_carry_some", { count })
-	});
-};
-var Leg = ({ icon, name, more, children }) => a$1("li", {
-	class: "side",
-	children: [
-		a$1("span", {
-			class: "sign",
-			children: a$1(Icon, { name: icon })
-		}),
-		a$1("span", {
-			class: "grow",
-			children: [a$1("bdi", {
-				class: "strong",
-				children: name
-			}), more && a$1("span", {
-				class: "soft more",
-				children: a$1("bdi", { children: more })
-			})]
-		}),
-		a$1("span", {
-			class: "number",
-			children
-		})
-	]
-});
-// src/courier/offers.ts
-var over = y$1([]);
-var GRACE_MS = 2e3;
-var offered = O(() => work.value?.offers.find(({ offer_id }) => !over.value.includes(offer_id)));
-var close = ({ offer_id }) => {
-	over.value = [...over.value.slice(-20), offer_id];
-};
-var reply = async (offer, status) => {
-	const { order_id, fence, expires_at } = offer;
-	const path = {
-		id: "me",
-		order_id
-	};
-	const within_ms = Math.max(Date.parse(expires_at) - now(), 0) + GRACE_MS;
-	try {
-		await call("PATCH /v1/delivery/{id}/order/{order_id}/status", {
-			path,
-			body: {
-				status,
-				fence
-			},
-			within_ms
-		});
-	} catch (error) {
-		const text = isRefused(error, "offer_closed", "not_offerable") ? t$2("offer_gone") : explain(error).text;
-		if (status === "accepted") toast({
-			text,
-			kind: "bad"
-		});
-	}
-	await refresh();
-	close(offer);
-};
-var ringForOffers = () => {
-	const id = O(() => offered.value?.offer_id);
-	x(() => {
-		if (!id.value) return void 0;
-		const stop = new AbortController();
-		f$1(() => {
-			const offer = offered.peek();
-			if (!offer) return;
-			const { pay, distance_m = 0, expires_at } = offer;
-			announce(t$2("offer_heard", {
-				pay: pay ? money(pay) : "",
-				distance: distance(distance_m)
-			}));
-			ring((Date.parse(expires_at) - now()) / 1e3, stop.signal);
-		});
-		return () => stop.abort();
-	});
-};
 // src/courier/itinerary.ts
 var keyOf = ({ order_id, point }) => `${order_id} ${point.lat},${point.lng}`;
 var GOING_BACK = ["failed", "returning"];
@@ -7477,7 +8154,7 @@ var followLeg = (signal) => {
 		const [place, before] = [here.value, progress.peek()];
 		const now = place && progressOn(own, place, before);
 		progress.value = now;
-		if (now?.isOff && !before?.isOff) speak(t$2("off_route"));
+		if (now?.isOff && !before?.isOff) speak(t$3("off_route"));
 	});
 	const tell = x(() => {
 		const due = isSpeaking.value && progress.value && callOf(progress.value);
@@ -7607,6 +8284,85 @@ var startRoute = async () => {
 	during(() => isCarrying.value, keepRoute);
 	during(() => isRiding.value && leg.value, followLeg);
 };
+// src/courier/waiting.tsx
+var EVERY_MS = 1e4;
+var LiveWaiting = ({ here }) => {
+	const list = useSignal([]);
+	y$2(() => {
+		const stop = new AbortController();
+		const asked = {
+			path: { id: "me" },
+			signal: stop.signal,
+			within_ms: EVERY_MS
+		};
+		const read = async () => {
+			const found = await call("GET /v1/delivery/{id}/waiting", asked).catch(() => void 0);
+			if (!stop.signal.aborted) list.value = found?.data ?? [];
+		};
+		read();
+		const timer = setInterval(() => document.hidden || read(), EVERY_MS);
+		return () => {
+			clearInterval(timer);
+			stop.abort();
+		};
+	}, [assigned.value]);
+	return a$1(WaitingList, {
+		list: list.value,
+		here
+	});
+};
+var WaitingList = ({ list, here }) => list.length === 0 ? null : a$1("section", {
+	class: "stack",
+	"aria-label": w("title"),
+	children: [a$1("h2", { children: w("title") }), list.map((offer) => a$1(Row, {
+		offer,
+		here
+	}, offer.order_id))]
+});
+var Row = ({ offer, here }) => {
+	const { order_id, pickup, ready_at, pay, cash, size } = offer;
+	const [name, address] = signOf(pickup);
+	return a$1("article", {
+		class: "waiting-delivery",
+		"aria-label": name,
+		children: [
+			a$1("p", {
+				class: "side",
+				children: [a$1("b", {
+					class: "grow",
+					children: a$1("bdi", { children: name })
+				}), pay && a$1("b", {
+					class: "number",
+					children: money(pay)
+				})]
+			}),
+			a$1("p", {
+				class: "soft",
+				children: [
+					a$1("bdi", { children: address }),
+					a$1("br", {}),
+					t$3("in_all", { distance: distance(wholeWay(offer, here)) }),
+					" · ",
+					Date.parse(ready_at) <= now() ? t$3("ready") : t$3("ready_at", { time: time(ready_at) })
+				]
+			}),
+			a$1("p", {
+				class: "side wrap",
+				children: [a$1(OrderSize, { size }), cash && a$1(Badge, {
+					kind: "warm",
+					icon: "card",
+					children: t$3("take_cash", { amount: money(cash) })
+				})]
+			}),
+			a$1(Button, {
+				kind: "main",
+				wide: true,
+				onPress: () => take(order_id),
+				children: w("take")
+			})
+		]
+	});
+};
 // src/courier/at-work.tsx
 var says = (delivery) => {
 	const { order_id } = delivery;
@@ -7614,7 +8370,7 @@ var says = (delivery) => {
 		const isOver = !work.peek()?.deliveries.some((one) => one.order_id === order_id);
 		const number = delivery.number ?? numberOf(order_id);
 		if (status === "delivered" && isOver) toast({
-			text: t$2("was_delivered", { number }),
+			text: t$3("was_delivered", { number }),
 			kind: "good"
 		});
 	};
@@ -7637,13 +8393,14 @@ var OfferPage = () => {
 	const offer = offered.value;
 	if (!offer) return null;
 	return a$1(Screen, {
-		title: t$2("new_delivery"),
+		title: t$3("new_delivery"),
 		full: true,
 		menu: "none",
 		children: a$1(Offer, {
 			offer,
 			here: here.value,
 			carried: work.value?.deliveries ?? [],
+			loss: losses.value.find(({ order_id }) => order_id !== offer.order_id),
 			onTake: () => reply(offer, "accepted"),
 			onDecline: () => reply(offer, "declined"),
 			onEnd: () => close(offer)
@@ -7654,7 +8411,7 @@ var AtWork = () => {
 	const deliveries = work.value?.deliveries ?? [];
 	const { next } = itinerary.value;
 	if (!next) return a$1(Screen, {
-		title: t$2("shift"),
+		title: t$3("shift"),
 		full: true,
 		children: a$1(OnOrOff, {})
 	});
@@ -7722,6 +8479,7 @@ var LiveShift = ({ courier, city: { name, centre, time_zone } }) => {
 	const place = work.value?.wait_at;
 	return a$1(Shift, {
 		isOn: isOnShift(),
+		times: work.value,
 		city: {
 			name,
 			centre
@@ -7733,6 +8491,7 @@ var LiveShift = ({ courier, city: { name, centre, time_zone } }) => {
 		},
 		vehicle: courier.vehicle,
 		waitAt: place && Date.parse(place.until) > now() ? place : void 0,
+		waiting: a$1(LiveWaiting, { here: here.value }),
 		trouble: trouble.value,
 		isAwake: isAwake.value,
 		isSilent: isSilent.value,
@@ -7779,92 +8538,6 @@ var chooseLook = (next) => {
 	small.write(NAME, next);
 	apply(next);
 };
-// src/ui/row.tsx
-var Rows = ({ children, apart }) => a$1("ul", {
-	class: apart ? "rows apart" : "rows card",
-	children
-});
-var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
-	const inside = a$1($, { children: [
-		picture,
-		a$1("span", {
-			class: "grow",
-			children: [a$1("span", {
-				class: "title",
-				children: title
-			}), detail && a$1("span", {
-				class: "soft detail",
-				children: detail
-			})]
-		}),
-		end,
-		(href ?? onPress) && !end ? a$1(Icon, { name: "next" }) : null
-	] });
-	const look = pale ? "row pale" : "row";
-	return a$1("li", { children: href !== void 0 ? a$1("a", {
-		class: look,
-		href,
-		children: inside
-	}) : onPress ? a$1("button", {
-		type: "button",
-		class: look,
-		onClick: onPress,
-		children: inside
-	}) : a$1("div", {
-		class: look,
-		children: inside
-	}) });
-};
-// src/courier/messages.tsx
-var SIGNS = {
-	approved: "check",
-	banned: "alert",
-	unbanned: "check",
-	measured: "chart",
-	disposed: "bag",
-	lost: "bag",
-	resumed: "home",
-	unassigned: "close",
-	withdrawn: "close",
-	joined: "add",
-	swapped: "turn",
-	tipped: "heart",
-	delayed: "clock",
-	ready: "bag",
-	paid_out: "card"
-};
-var newsText = ({ kind, number = "", other = "", amount, until }) => {
-	switch (kind) {
-		case "tipped": return t$2("news_tipped", {
-			number,
-			amount: amount ? money(amount) : ""
-		});
-		case "paid_out": return t$2("news_paid_out", { amount: amount ? money(amount) : "" });
-		case "delayed": return t$2("news_delayed", {
-			number,
-			time: until ? time(until) : ""
-		});
-		case "joined":
-		case "swapped": return t$2(`news_${kind}`, {
-			number,
-			other
-		});
-		case "approved":
-		case "banned":
-		case "unbanned":
-		case "measured": return t$2(`news_${kind}`);
-		default: return t$2(`news_${kind}`, { number });
-	}
-};
-var Messages = ({ items }) => items.length === 0 ? a$1(Empty, {
-	icon: "bell",
-	title: t$2("no_messages"),
-	children: t$2("no_messages_detail")
-}) : a$1(Rows, { children: items.map((item) => a$1(Row, {
-	picture: a$1(Icon, { name: SIGNS[item.kind] }),
-	title: newsText(item),
-	detail: [ago(item.at), item.kind === "banned" && a$1(SupportContact, {}, "support")]
-}, item.id)) });
 // src/courier/own-phone.tsx
 var OwnPhone = () => {
 	const saved = me.value?.phone ?? "";
@@ -7883,12 +8556,12 @@ var OwnPhone = () => {
 			phone.value = (await call("PATCH /v1/me", { body: { phone: phone.value } })).phone ?? "";
 			await readMe();
 			toast({
-				text: t$2("saved"),
+				text: t$3("saved"),
 				kind: "good"
 			});
 		} catch (error) {
 			const { text, fields } = explain(error);
-			problem.value = fields["/phone"] ? t$2("own_phone_wrong") : text;
+			problem.value = fields["/phone"] ? t$3("own_phone_wrong") : text;
 		} finally {
 			isBusy.value = false;
 		}
@@ -7897,16 +8570,16 @@ var OwnPhone = () => {
 		class: "card stack",
 		onSubmit: save,
 		children: [a$1(Field, {
-			label: t$2("own_phone"),
+			label: t$3("own_phone"),
 			type: "tel",
 			autocomplete: "tel",
 			value: phone,
-			hint: t$2("own_phone_seen"),
+			hint: t$3("own_phone_seen"),
 			problem: problem.value
 		}), a$1(Submit, {
 			kind: "plain",
 			busy: isBusy.value,
-			children: t$2("save_phone")
+			children: t$3("save_phone")
 		})]
 	});
 };
@@ -7929,11 +8602,11 @@ var Me = (props) => {
 					a$1("section", {
 						class: "card",
 						children: a$1(OneOf, {
-							label: t$2("look"),
+							label: t$3("look"),
 							value: look.value,
 							options: LOOKS.map((value) => ({
 								value,
-								text: t$2(`look_${value}`)
+								text: t$3(`look_${value}`)
 							})),
 							onChange: chooseLook
 						})
@@ -7943,7 +8616,7 @@ var Me = (props) => {
 			a$1(Button, {
 				kind: "quiet",
 				onPress: () => onLogOut("everywhere"),
-				children: t$2("log_out_everywhere")
+				children: t$3("log_out_everywhere")
 			}),
 			a$1(SupportContact, {}),
 			a$1(LegalLinks, {})
@@ -7961,8 +8634,8 @@ var Riding = ({ autoAccept, onAutoAccept }) => {
 		class: "card stack",
 		children: [
 			a$1(Switch, {
-				label: t$2("auto_accept"),
-				detail: t$2("auto_accept_detail"),
+				label: t$3("auto_accept"),
+				detail: t$3("auto_accept_detail"),
 				on: autoAccept ?? false,
 				disabled: autoAccept === void 0,
 				onChange: (isOn) => isSending.value || change(isOn)
@@ -7973,7 +8646,7 @@ var Riding = ({ autoAccept, onAutoAccept }) => {
 				children: shared("sending")
 			}),
 			canSpeak() && a$1(Switch, {
-				label: t$2("speak_turns"),
+				label: t$3("speak_turns"),
 				on: isSpeaking.value,
 				onChange: chooseVoice
 			})
@@ -7986,11 +8659,11 @@ var LOST = [
 	"late",
 	"stars"
 ];
-var lostText = (part) => t$2(`lost_${LOST.find((known) => known === part) ?? "other"}`);
+var lostText = (part) => t$3(`lost_${LOST.find((known) => known === part) ?? "other"}`);
 var Score = ({ of: { score, window_days, parts, measure } }) => a$1("section", {
 	class: "card score",
 	children: [
-		a$1("h2", { children: t$2("quality") }),
+		a$1("h2", { children: t$3("quality") }),
 		typeof score === "number" ? a$1($, { children: [
 			a$1("p", {
 				class: "points number",
@@ -7998,7 +8671,7 @@ var Score = ({ of: { score, window_days, parts, measure } }) => a$1("section", {
 			}),
 			a$1("p", {
 				class: "soft",
-				children: t$2("quality_detail", { count: window_days })
+				children: t$3("quality_detail", { count: window_days })
 			}),
 			a$1("ul", { children: parts.filter(({ lost }) => lost > 0).map(({ part, lost }) => a$1("li", {
 				class: "side",
@@ -8007,12 +8680,12 @@ var Score = ({ of: { score, window_days, parts, measure } }) => a$1("section", {
 					children: lostText(part)
 				}), a$1("b", {
 					class: "number",
-					children: t$2("points", { count: lost })
+					children: t$3("points", { count: lost })
 				})]
 			}, part)) })
 		] }) : a$1("p", {
 			class: "soft",
-			children: t$2("quality_none")
+			children: t$3("quality_none")
 		}),
 		measure && a$1(Holds, { measure })
 	]
@@ -8026,9 +8699,9 @@ var MEASURES = [
 var Holds = ({ measure: { action, until, reason } }) => a$1("div", {
 	class: "measure",
 	children: [a$1(Icon, { name: "alert" }), a$1("p", { children: [
-		a$1("b", { children: t$2(`measure_${MEASURES.find((known) => known === action) ?? "warn"}`) }),
+		a$1("b", { children: t$3(`measure_${MEASURES.find((known) => known === action) ?? "warn"}`) }),
 		" ",
-		until && t$2("measure_until", { time: `${day(until)} ${time(until)}` }),
+		until && t$3("measure_until", { time: `${day(until)} ${time(until)}` }),
 		reason && a$1("span", {
 			class: "detail",
 			children: a$1("bdi", { children: reason })
@@ -8061,11 +8734,11 @@ var Reach = (props) => {
 	return a$1("section", {
 		class: "card",
 		children: a$1(AnyOf, {
-			label: t$2("reach_me"),
+			label: t$3("reach_me"),
 			values: chosen.value,
 			options: CHANNELS.map((value) => ({
 				value,
-				text: t$2(value)
+				text: t$3(value)
 			})),
 			onChange: change
 		})
@@ -8090,7 +8763,7 @@ var Receipt = ({ lines }) => a$1("dl", {
 var Pay = ({ earnings, onSave }) => {
 	const { total, deliveries, parts, rows } = earnedIn(earnings);
 	const lines = parts.map(({ name, amount }) => ({
-		text: t$2(`part_${name}`),
+		text: t$3(`part_${name}`),
 		amount
 	}));
 	return a$1("div", {
@@ -8103,19 +8776,19 @@ var Pay = ({ earnings, onSave }) => {
 					children: money(total)
 				}), a$1("span", {
 					class: "number",
-					children: t$2("deliveries", { count: deliveries })
+					children: t$3("deliveries", { count: deliveries })
 				})]
 			}),
 			rows.length === 0 ? a$1(Empty, {
 				icon: "bike",
-				title: t$2("nothing_earned"),
-				children: t$2("nothing_earned_detail")
+				title: t$3("nothing_earned"),
+				children: t$3("nothing_earned_detail")
 			}) : a$1("section", {
 				class: "card",
 				children: a$1(Receipt, { lines })
 			}),
 			a$1(Next, { earnings }),
-			rows.length > 0 && a$1($, { children: [a$1(Rows, { children: rows.map((row, at) => a$1(Row, {
+			rows.length > 0 && a$1($, { children: [a$1(Rows, { children: rows.map((row, at) => a$1(Row$1, {
 				title: titleOf(row),
 				detail: `${day(row.at)} ${time(row.at)}`,
 				end: a$1(Money, { of: row.amount })
@@ -8124,14 +8797,14 @@ var Pay = ({ earnings, onSave }) => {
 				wide: true,
 				icon: "list",
 				onPress: onSave,
-				children: t$2("save_table")
+				children: t$3("save_table")
 			})] })
 		]
 	});
 };
 var titleOf = ({ what, order_id }) => {
-	if (what === "paid_out") return t$2("row_payout");
-	return order_id ? t$2("row_order", { number: numberOf(order_id) }) : t$2("row_other");
+	if (what === "paid_out") return t$3("row_payout");
+	return order_id ? t$3("row_order", { number: numberOf(order_id) }) : t$3("row_other");
 };
 var Next = ({ earnings }) => {
 	const next = payoutOf(earnings);
@@ -8143,7 +8816,7 @@ var Next = ({ earnings }) => {
 				class: "side",
 				children: [a$1("b", {
 					class: "grow",
-					children: t$2("next_payout")
+					children: t$3("next_payout")
 				}), a$1("b", { children: a$1(Money, { of: {
 					...next,
 					amount: Math.max(next.amount, 0)
@@ -8153,13 +8826,13 @@ var Next = ({ earnings }) => {
 				class: "side",
 				children: [a$1("span", {
 					class: "grow",
-					children: [t$2("cash_in_hand"), a$1("span", {
+					children: [t$3("cash_in_hand"), a$1("span", {
 						class: "soft small detail",
-						children: t$2("cash_detail")
+						children: t$3("cash_detail")
 					})]
 				}), a$1(Money, { of: cash })]
 			}),
-			next.amount < 0 && a$1("p", { children: t$2("you_owe", { amount: money({
+			next.amount < 0 && a$1("p", { children: t$3("you_owe", { amount: money({
 				...next,
 				amount: -next.amount
 			}) }) })
@@ -8174,14 +8847,14 @@ var PeriodBar = ({ unit, back, name, onTurn }) => a$1("div", {
 		children: ["day", "week"].map((one) => a$1(Button, {
 			pressed: one === unit,
 			onPress: () => onTurn(one, 0),
-			children: t$2(one)
+			children: t$3(one)
 		}, one))
 	}), a$1("div", {
 		class: "side",
 		children: [
 			a$1(Button, {
 				icon: "back",
-				label: t$2("earlier"),
+				label: t$3("earlier"),
 				onPress: () => onTurn(unit, back + 1)
 			}),
 			a$1("b", {
@@ -8191,7 +8864,7 @@ var PeriodBar = ({ unit, back, name, onTurn }) => a$1("div", {
 			}),
 			a$1(Button, {
 				icon: "next",
-				label: t$2("later"),
+				label: t$3("later"),
 				disabled: back === 0,
 				onPress: () => onTurn(unit, back - 1)
 			})
@@ -8263,7 +8936,7 @@ var MePage = () => {
 			await call("PUT /v1/me/notifications", { body: next });
 			contentOf("notifications").set(next);
 			toast({
-				text: t$2("saved"),
+				text: t$3("saved"),
 				kind: "good"
 			});
 		} catch (error) {
@@ -8279,7 +8952,7 @@ var MePage = () => {
 			});
 			await courier.refresh(readCourier);
 			toast({
-				text: t$2("saved"),
+				text: t$3("saved"),
 				kind: "good"
 			});
 		} catch (error) {
@@ -8301,7 +8974,7 @@ var Stranger = () => {
 	if (!(pages.now.value.name === "apply" || account.value !== void 0)) {
 		const { name = "", centre } = city().value ?? {};
 		return a$1(Screen, {
-			title: t$2("app"),
+			title: t$3("app"),
 			full: true,
 			menu: "none",
 			children: a$1(Welcome, {
@@ -8314,7 +8987,7 @@ var Stranger = () => {
 	}
 	const back = account.value ? void 0 : { href: pages.to("shift") };
 	return a$1(Screen, {
-		title: t$2("apply"),
+		title: t$3("apply"),
 		menu: "none",
 		back,
 		children: a$1(Apply, {})
@@ -8325,7 +8998,7 @@ var Page = () => {
 	const isCourier = me.value?.courier_id || work.value;
 	const isApplying = pages.now.value.name === "apply";
 	if (account.value && !me.value && !isCourier && !isApplying) return a$1(Screen, {
-		title: t$2("app"),
+		title: t$3("app"),
 		menu: "none",
 		children: a$1(Skeleton, {})
 	});
@@ -8333,15 +9006,15 @@ var Page = () => {
 	if (offered.value) return a$1(OfferPage, {});
 	switch (pages.now.value.name) {
 		case "pay": return a$1(Screen, {
-			title: t$2("pay"),
+			title: t$3("pay"),
 			children: a$1(PayPage, {})
 		});
 		case "messages": return a$1(Screen, {
-			title: t$2("messages"),
+			title: t$3("messages"),
 			children: a$1(MessagesPage, {})
 		});
 		case "me": return a$1(Screen, {
-			title: t$2("me"),
+			title: t$3("me"),
 			children: a$1(MePage, {})
 		});
 		case "lost": return a$1(Screen, {
@@ -8355,7 +9028,12 @@ var tell = (item) => {
 	if (now() - Date.parse(item.at) >= NEW_MS) return;
 	const text = newsText(item);
 	toast({ text });
-	if (item.kind !== "joined" && item.kind !== "swapped") return;
+	if (![
+		"joined",
+		"swapped",
+		"hand_over",
+		"not_needed"
+	].includes(item.kind)) return;
 	ringOnce();
 	speak(text);
 };
@@ -8369,4 +9047,4 @@ startLook();
 prepareSound();
 ringForOffers();
 startVoice();
-startWork(tell).then(startRoute);
+startWork(tell).then(watchLosses).then(watchShift).then(startRoute);

@@ -75,7 +75,7 @@ export default {
 		"is_ready_there": "O restaurante marcou-a como pronta",
 		"kitchen_number": "Código do restaurante",
 		"bring_to": "Entregar a",
-		"expected": "Previsto {span}",
+		"promised": "Prometido {span}",
 		"at_door": "Estou à porta",
 		"navigate": "Navegar",
 		"next_turn": "Próxima viragem",
@@ -324,6 +324,7 @@ export default {
 		"restaurant_paused": "De momento o restaurante não aceita encomendas.",
 		"restaurant_paused_until": "O restaurante não aceita encomendas até às {time}.",
 		"fulfilment_off": "O restaurante não oferece isto de momento. Escolha entrega ou recolha.",
+		"no_courier": "Não há estafetas. Escolha a recolha ou outra hora.",
 		"sample_menu": "Esta ementa é apenas um exemplo. Escolha outro restaurante.",
 		"slot_full": "O restaurante não aceita mais encomendas para esta hora. Escolha outra.",
 		"coupon_refused": "Este cupão não é válido para esta encomenda.",
@@ -401,5 +402,69 @@ export default {
 		"support": "O nosso apoio",
 		"seller": "Vendedor",
 		"vat_id": "NIF"
+	},
+	"vehicles": {
+		"portions": {
+			"one": "{count} dose",
+			"other": "{count} doses"
+		},
+		"large_order": "Encomenda grande: {count} doses",
+		"portion": "Uma dose é um prato principal ou cinco latas.",
+		"load": {
+			"one": "Uma encomenda de cada vez, até {portions}.",
+			"other": "Até {count} encomendas de cada vez, com {portions} no total."
+		},
+		"range": "Até {kitchen} ao restaurante e {door} daí ao cliente.",
+		"size": "Tamanho da encomenda: {portions}",
+		"too_large": "A encomenda é demasiado grande.",
+		"too_far": "O percurso é demasiado longo.",
+		"no_room": "Não cabe com as outras encomendas."
+	},
+	"shifts": {
+		"until_when": "Até que horas trabalha?",
+		"other_time": "Outra hora",
+		"until_time": "Até às {time}",
+		"end": "Fim do turno",
+		"end_hint": "O turno termina automaticamente a essa hora. As entregas aceites são concluídas.",
+		"no_end": "Sem hora de fim",
+		"next": "Próximo turno",
+		"next_hint": "O turno começa quando é ligado na aplicação de estafeta.",
+		"not_announced": "Por marcar",
+		"is_due": "Está na hora do seu turno. Ligue-o em baixo.",
+		"day": "Dia",
+		"from": "Das",
+		"until": "Até às",
+		"next_day": "No dia seguinte",
+		"save": "Guardar",
+		"withdraw": "Desmarcar",
+		"enter_time": "Indique uma hora.",
+		"bad_day": "Escolha um dia nas próximas duas semanas.",
+		"has_passed": "Essa hora já passou. Escolha outra.",
+		"ends_soon": "O seu turno termina às {time}.",
+		"extend_by": "Trabalhar mais {time}",
+		"keep_end": "OK",
+		"has_ended": "O seu turno terminou.",
+		"finish_work": "Conclua as entregas que aceitou."
+	},
+	"courier-waiting": {
+		"title": "Entregas disponíveis",
+		"take": "Aceitar entrega",
+		"take_back": "Retomar",
+		"gone": "Esta entrega já não está livre. Talvez outro estafeta tenha sido mais rápido.",
+		"silent": "O seu telemóvel não enviou a localização durante vários minutos. Mantenha a aplicação aberta durante a entrega.",
+		"no_progress": "Passou muito tempo sem se aproximar ou sem recolher a comida. Isto baixa a sua pontuação de qualidade.",
+		"kitchen_late": "O restaurante está atrasado, por isso fica livre para outras entregas. A sua pontuação de qualidade não muda.",
+		"removed": "O apoio vai dar esta entrega a outro estafeta.",
+		"shift_ended": "O seu turno terminou antes de recolher a comida.",
+		"end_shift": "Devolver e terminar o turno",
+		"end_shift_detail": "Ao terminar o turno, devolve tudo o que não recolheu. Ainda tem de entregar o que leva no saco."
+	},
+	"courier-meeting": {
+		"other_courier": "Outro estafeta",
+		"take_over": "Recolha a comida junto deste estafeta",
+		"arrived": "Estou no ponto de encontro",
+		"news_hand_over": "Outro estafeta vai ter consigo para recolher {number}. Espere com a comida. O seu turno terminou.",
+		"news_handed_over": "A passagem de {number} está feita. Obrigado.",
+		"news_not_needed": "A comida de {number} já não é necessária. Não a entregue."
 	}
 };

@@ -169,6 +169,25 @@ export default {
 		"link_copied": "Link kopiert",
 		"link_not_copied": "Kopieren Sie den Link aus der Adresszeile Ihres Browsers."
 	},
+	"availability": {
+		"nobody": "Zurzeit ist kein Kurier verfügbar.",
+		"nobody_then": "Zur gewählten Zeit ist kein Kurier verfügbar.",
+		"busy": "Unsere Kuriere sind ausgelastet, die Lieferung dauert länger.",
+		"too_large": "Diese Bestellung ist für die verfügbaren Kuriere zu groß.",
+		"too_far": "Dieser Weg ist für die verfügbaren Kuriere zu weit.",
+		"split": "Sie können sie in kleinere Bestellungen aufteilen.",
+		"may_wait": "Sie können trotzdem bestellen, warten aber vielleicht lange. Findet sich kein Kurier, zahlen Sie nichts.",
+		"updates": "Diese Seite aktualisiert sich, sobald wir liefern können.",
+		"deliver_at": "Später liefern: {day}, {time}",
+		"arrives": "Ankunft: {window}",
+		"other_ways": "Andere Möglichkeiten zeigen",
+		"ready": "Ihr Essen ist fertig.",
+		"waits_for_courier": "Wir suchen einen Kurier.",
+		"waits_for_signal": "Wir haben kein Signal von Ihrem Kurier.",
+		"uncertain": "grobe Schätzung",
+		"free_from": "Ändert sich das bis {time} nicht, können Sie kostenlos stornieren.",
+		"cancel_free": "Kostenlos stornieren"
+	},
 	"customer-me": {
 		"nobody": "Sie sind nicht angemeldet",
 		"nobody_hint": "Restaurants können Sie auch ohne Konto ansehen. Mit Konto speichern Sie Adressen, Karten und Bestellungen.",
@@ -426,7 +445,7 @@ export default {
 		"refund_by_hand": "In bar",
 		"something_wrong": "Problem melden",
 		"claims_made": "Status Ihrer Beschwerde ansehen",
-		"expected": "Voraussichtliche Zeit: {window}",
+		"promised": "Zugesagte Zeit: {window}",
 		"late_rule": "Kommt Ihre Bestellung mehr als 20 Minuten zu spät, erstatten wir die Liefergebühr.",
 		"cancel_hint": "Sie sehen die Kosten, bevor Sie bestätigen.",
 		"after_it_came": "Etwas fehlt, ist falsch oder kalt?",
@@ -507,6 +526,11 @@ export default {
 	},
 	"paged": {
 		"show_more": "Mehr anzeigen"
+	},
+	"rescued": {
+		"changes_courier": "Ihr Kurier kann nicht weiterfahren. Wir schicken einen anderen zu Ihrem Essen.",
+		"new_meal": "Unterwegs ist etwas schiefgegangen. Sie erhalten ohne Aufpreis ein frisches Essen.",
+		"cook_again": "Bitte neu zubereiten: Das erste Essen kam nicht an. Beide werden bezahlt."
 	},
 	"checkout": {
 		"contact": "Kontakt für diese Bestellung",

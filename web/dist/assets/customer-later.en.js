@@ -169,6 +169,25 @@ export default {
 		"link_copied": "Link copied",
 		"link_not_copied": "Copy the link from the address bar of your browser."
 	},
+	"availability": {
+		"nobody": "No courier is available right now.",
+		"nobody_then": "No courier is available at the chosen time.",
+		"busy": "Our couriers are busy, so delivery takes longer.",
+		"too_large": "This order is too large for the available couriers.",
+		"too_far": "This delivery is too far for the available couriers.",
+		"split": "You can split it into smaller orders.",
+		"may_wait": "You can still order, but you may wait long. If no courier is found, you pay nothing.",
+		"updates": "This page updates as soon as we can deliver.",
+		"deliver_at": "Deliver later: {day}, {time}",
+		"arrives": "Arrival: {window}",
+		"other_ways": "Show other options",
+		"ready": "Your food is ready.",
+		"waits_for_courier": "We are looking for a courier.",
+		"waits_for_signal": "We have no signal from your courier.",
+		"uncertain": "rough estimate",
+		"free_from": "If this has not changed by {time}, you can cancel free of charge.",
+		"cancel_free": "Cancel free of charge"
+	},
 	"customer-me": {
 		"nobody": "You are not logged in",
 		"nobody_hint": "You can look at restaurants without an account. With one, you can save addresses, cards and orders.",
@@ -426,7 +445,7 @@ export default {
 		"refund_by_hand": "In cash",
 		"something_wrong": "Report a problem",
 		"claims_made": "See the status of your complaint",
-		"expected": "Expected time: {window}",
+		"promised": "Promised time: {window}",
 		"late_rule": "If your order is more than 20 minutes late, you get the delivery fee back.",
 		"cancel_hint": "You see the cost before you confirm.",
 		"after_it_came": "Something missing, wrong or cold?",
@@ -507,6 +526,11 @@ export default {
 	},
 	"paged": {
 		"show_more": "Show more"
+	},
+	"rescued": {
+		"changes_courier": "Your courier cannot go on. We are sending another one for your food.",
+		"new_meal": "Something went wrong on the way. You get a fresh meal at no extra cost.",
+		"cook_again": "Please cook again: the first meal did not arrive. You are paid for both."
 	},
 	"checkout": {
 		"contact": "Contact for this order",

@@ -169,6 +169,25 @@ export default {
 		"link_copied": "Enlace copiado",
 		"link_not_copied": "Copie el enlace de la barra de direcciones del navegador."
 	},
+	"availability": {
+		"nobody": "Ahora no hay repartidores disponibles.",
+		"nobody_then": "No hay repartidores a la hora elegida.",
+		"busy": "Los repartidores están ocupados y la entrega tarda más.",
+		"too_large": "Este pedido es demasiado grande para los repartidores disponibles.",
+		"too_far": "Esta entrega queda demasiado lejos para los repartidores disponibles.",
+		"split": "Puede dividirlo en pedidos más pequeños.",
+		"may_wait": "Puede pedir igualmente, pero la espera puede ser larga. Si no encontramos repartidor, no paga nada.",
+		"updates": "Esta página se actualiza en cuanto podamos entregar.",
+		"deliver_at": "Entregar más tarde: {day}, {time}",
+		"arrives": "Llegada: {window}",
+		"other_ways": "Ver otras opciones",
+		"ready": "Su comida está lista.",
+		"waits_for_courier": "Estamos buscando un repartidor.",
+		"waits_for_signal": "No tenemos señal de su repartidor.",
+		"uncertain": "hora aproximada",
+		"free_from": "Si sigue así a las {time}, puede cancelar sin coste.",
+		"cancel_free": "Cancelar sin coste"
+	},
 	"customer-me": {
 		"nobody": "No ha iniciado sesión",
 		"nobody_hint": "Puede ver los restaurantes sin cuenta. Con una cuenta guarda sus direcciones, tarjetas y pedidos.",
@@ -426,7 +445,7 @@ export default {
 		"refund_by_hand": "En efectivo",
 		"something_wrong": "Informar de un problema",
 		"claims_made": "Ver el estado de su reclamación",
-		"expected": "Hora prevista: {window}",
+		"promised": "Hora prometida: {window}",
 		"late_rule": "Si llega más de 20 minutos tarde, le devolvemos los gastos de entrega.",
 		"cancel_hint": "Verá el coste antes de confirmar.",
 		"after_it_came": "¿Falta algo, está mal o frío?",
@@ -507,6 +526,11 @@ export default {
 	},
 	"paged": {
 		"show_more": "Mostrar más"
+	},
+	"rescued": {
+		"changes_courier": "Su repartidor no puede continuar. Enviamos a otro a por su comida.",
+		"new_meal": "Algo ha fallado por el camino. Recibirá una comida nueva sin coste adicional.",
+		"cook_again": "Prepárelo de nuevo: la primera comida no llegó. Cobrará las dos."
 	},
 	"checkout": {
 		"contact": "Contacto para este pedido",

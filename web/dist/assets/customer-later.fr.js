@@ -169,6 +169,25 @@ export default {
 		"link_copied": "Lien copié",
 		"link_not_copied": "Copiez le lien depuis la barre d’adresse du navigateur."
 	},
+	"availability": {
+		"nobody": "Aucun livreur n’est disponible pour le moment.",
+		"nobody_then": "Aucun livreur n’est disponible à l’heure choisie.",
+		"busy": "Nos livreurs sont occupés : la livraison prend plus de temps.",
+		"too_large": "Cette commande est trop grande pour les livreurs disponibles.",
+		"too_far": "Ce trajet est trop long pour les livreurs disponibles.",
+		"split": "Vous pouvez la diviser en plusieurs commandes.",
+		"may_wait": "Vous pouvez commander, mais l’attente peut être longue. Sans livreur, vous ne payez rien.",
+		"updates": "Cette page s’actualise dès que nous pouvons livrer.",
+		"deliver_at": "Livrer plus tard : {day}, {time}",
+		"arrives": "Arrivée : {window}",
+		"other_ways": "Voir les autres options",
+		"ready": "Votre repas est prêt.",
+		"waits_for_courier": "Nous cherchons un livreur.",
+		"waits_for_signal": "Nous n’avons plus de signal de votre livreur.",
+		"uncertain": "estimation incertaine",
+		"free_from": "Si rien n’a changé à {time}, vous pourrez annuler sans frais.",
+		"cancel_free": "Annuler sans frais"
+	},
 	"customer-me": {
 		"nobody": "Vous n’êtes pas connecté",
 		"nobody_hint": "Vous pouvez voir les restaurants sans compte. Avec un compte, vous enregistrez adresses, cartes et commandes.",
@@ -426,7 +445,7 @@ export default {
 		"refund_by_hand": "En espèces",
 		"something_wrong": "Signaler un problème",
 		"claims_made": "Voir le statut de votre réclamation",
-		"expected": "Heure prévue : {window}",
+		"promised": "Heure promise : {window}",
 		"late_rule": "Si elle arrive plus de 20 minutes en retard, les frais de livraison vous sont remboursés.",
 		"cancel_hint": "Vous voyez le coût avant de confirmer.",
 		"after_it_came": "Un plat manque, n’est pas le bon ou est froid ?",
@@ -507,6 +526,11 @@ export default {
 	},
 	"paged": {
 		"show_more": "Afficher plus"
+	},
+	"rescued": {
+		"changes_courier": "Votre livreur ne peut pas continuer. Nous en envoyons un autre chercher votre repas.",
+		"new_meal": "Un problème est survenu en route. Vous recevrez un nouveau repas sans supplément.",
+		"cook_again": "À refaire : le premier repas n’est pas arrivé. Les deux vous sont payés."
 	},
 	"checkout": {
 		"contact": "Contact pour cette commande",

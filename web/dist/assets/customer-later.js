@@ -1,4 +1,4 @@
-import { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, Count, Cover, Doors, Empty, Facts as Facts$1, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS as STEPS$1, Sheet, Shown, Skeleton, Stars, Submit, SupportContact, Switch, TEST_CARDS, Trip, UNITS, _, a, account, addressOf, ago, amountOf, announce, answer, applyCoupon, askForCode, avoid, avoided, awaitedCode, blocksSamples, call, changePassword, changesAt, checkoutOf, choose, chooseLanguage, chosen, city, clearFilters, conditionsOf, contentOf, count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, endedAt, enterCode, explain, explainProblem, favourites, forgetCode, ground, happeningOf, hasFailed, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOrderable, isOver, isRefused, j, language, learnMe, leaveForGood, leaveNode, linesOf as linesOf$1, list, loadFavourites, loadOrders, logIn, logOut, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, photoOf, placeOrder, preferCard, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t as t$9, t$1 as t$8, taxRate, testCardsOf, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y as y$1, y$1 as y } from "./customer.js";
+import { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, Count, Cover, Doors, Empty, Facts as Facts$1, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS as STEPS$1, Sheet, Shown, Skeleton, Stars, Submit, SupportContact, Switch, TEST_CARDS, Trip, UNITS, _, a, account, addressOf, ago, amountOf, announce, answer, applyCoupon, askForCode, avoid, avoided, awaitedCode, blocksSamples, call, changePassword, changesAt, checkoutOf, choose, chooseLanguage, chosen, city, clearFilters, conditionsOf, contentOf, count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, endedAt, enterCode, explain, explainProblem, favourites, forgetCode, ground, happeningOf, hasFailed, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOrderable, isOver, isRefused, j, lacksCourier, language, learnMe, leaveForGood, leaveNode, linesOf as linesOf$1, list, loadFavourites, loadOrders, logIn, logOut, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, photoOf, placeOrder, preferCard, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t as t$10, t$1 as t$9, taxRate, testCardsOf, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y as y$1, y$1 as y } from "./customer.js";
 // src/start/login/channels.ts
 var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
 	sms: true,
@@ -283,7 +283,7 @@ var contentsOf = (...parts) => {
 var foundIn = ({ declared, named }, allergens) => [...declared, ...named].filter((one) => allergens.includes(one));
 var isFreeOf = (contents, allergens) => allergens.length === 0 || contents.isStated && foundIn(contents, allergens).length === 0;
 // src/core/texts/customer-menu/index.ts
-var t$7 = speakLoaded("customer-menu");
+var t$8 = speakLoaded("customer-menu");
 // src/customer/menu/allergens.ts
 var DIETS = [
 	"vegan",
@@ -293,7 +293,7 @@ var DIETS = [
 	"gluten_free",
 	"lactose_free"
 ];
-var allergenWords = (names) => names.map((name) => t$7.find(`has_${name}`) ?? name.replaceAll("_", " "));
+var allergenWords = (names) => names.map((name) => t$8.find(`has_${name}`) ?? name.replaceAll("_", " "));
 // src/customer/find/filter-sheet.tsx
 var SORTS = [
 	"distance",
@@ -326,7 +326,7 @@ var Limit = ({ label, field, values, textOf }) => a(OneOf, {
 	value: `${chosen.value[field] ?? ANY}`,
 	options: [{
 		value: ANY,
-		text: t$7("any")
+		text: t$8("any")
 	}, ...values.map((value) => ({
 		value: `${value}`,
 		text: textOf(value)
@@ -342,7 +342,7 @@ var PriceLimit = () => {
 		if (limit === void 0 && read(typed.peek())) typed.value = "";
 	});
 	return a(Field, {
-		label: t$7("price_limit", { currency }),
+		label: t$8("price_limit", { currency }),
 		inputMode: "decimal",
 		autocomplete: "off",
 		value: typed,
@@ -354,11 +354,11 @@ var Sort = ({ isSearch }) => {
 	const sorts = isSearch ? ["match", ...SORTS] : SORTS;
 	return a(OneOf, {
 		chips: true,
-		label: t$7("sort"),
+		label: t$8("sort"),
 		value: chosen.value.sort ?? usual,
 		options: sorts.map((value) => ({
 			value,
-			text: t$7(`sort_${value}`)
+			text: t$8(`sort_${value}`)
 		})),
 		onChange: (value) => choose({ sort: value === usual ? void 0 : value })
 	});
@@ -367,16 +367,16 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 	const { open = false, free = false, levels = [], diets = [] } = chosen.value;
 	const { offers = false } = chosen.value;
 	return a(Sheet, {
-		title: t$8("filters"),
+		title: t$9("filters"),
 		onClose,
 		foot: a($, { children: [a(Button, {
 			onPress: clearFilters,
-			children: t$8("no_filters")
+			children: t$9("no_filters")
 		}), a(Button, {
 			kind: "main",
 			wide: true,
 			onPress: onClose,
-			children: t$7("show_results")
+			children: t$8("show_results")
 		})] }),
 		children: a("div", {
 			class: "filter-sheet stack",
@@ -384,63 +384,63 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 				a(Sort, { isSearch }),
 				a("div", { children: [
 					a(Switch, {
-						label: t$7("only_open"),
+						label: t$8("only_open"),
 						on: open,
 						onChange: (on) => choose({ open: on })
 					}),
 					(free || wish().door && wish().fulfilment === "delivery") && a(Switch, {
-						label: t$8("free_delivery"),
+						label: t$9("free_delivery"),
 						on: free,
 						onChange: (on) => choose({ free: on })
 					}),
 					(offers || withOffers > 0) && a(Switch, {
-						label: t$7("only_offers", { count: withOffers }),
+						label: t$8("only_offers", { count: withOffers }),
 						on: offers,
 						onChange: (on) => choose({ offers: on })
 					})
 				] }),
 				a(PriceLimit, {}),
 				a(Limit, {
-					label: t$7("within"),
+					label: t$8("within"),
 					field: "max_minutes",
 					values: MINUTES,
 					textOf: minutes
 				}),
 				a(Limit, {
-					label: t$7("least_stars"),
+					label: t$8("least_stars"),
 					field: "min_rating",
 					values: STARS,
 					textOf: (stars) => `★ ${count(stars, 1)}`
 				}),
 				(hasLevels || levels.length > 0) && a(AnyOf, {
 					chips: true,
-					label: t$7("price_level"),
+					label: t$8("price_level"),
 					values: levels,
 					options: LEVELS.map((value) => ({
 						value,
-						text: t$7(`level_${value}`)
+						text: t$8(`level_${value}`)
 					})),
 					onChange: (values) => choose({ levels: values })
 				}),
 				a(AnyOf, {
 					chips: true,
-					label: t$7("i_eat"),
-					hint: t$7("diet_hint"),
+					label: t$8("i_eat"),
+					hint: t$8("diet_hint"),
 					values: diets,
 					options: DIETS.map((value) => ({
 						value,
-						text: t$7(value)
+						text: t$8(value)
 					})),
 					onChange: (values) => choose({ diets: values })
 				}),
 				a(AnyOf, {
 					chips: true,
-					label: t$7("without"),
-					hint: t$7("without_hint"),
+					label: t$8("without"),
+					hint: t$8("without_hint"),
 					values: avoided().allergens,
 					options: ALLERGENS.map((value) => ({
 						value,
-						text: t$7(`has_${value}`)
+						text: t$8(`has_${value}`)
 					})),
 					onChange: (values) => avoid({ allergens: values })
 				})
@@ -449,7 +449,7 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 	});
 };
 // src/core/texts/storefront/index.ts
-var t$6 = speakLoaded("storefront");
+var t$7 = speakLoaded("storefront");
 // src/ui/dishes.ts
 var KINDS$3 = `pizza: *pizza margherita
 burger: *burger ^hamburguer ^hamburguesa
@@ -564,15 +564,103 @@ var DishPicture = ({ photo, title, size, always, ...hints }) => {
 		size
 	});
 };
+// src/core/polling.ts
+var POLL_MS = 15e3;
+var usePolling = (isWanted, load) => {
+	const newest = _(load);
+	newest.current = load;
+	y(() => {
+		if (!isWanted) return;
+		const poll = () => document.hidden || newest.current();
+		const timer = setInterval(poll, POLL_MS);
+		document.addEventListener("visibilitychange", poll);
+		return () => {
+			clearInterval(timer);
+			document.removeEventListener("visibilitychange", poll);
+		};
+	}, [isWanted]);
+};
+// src/core/texts/availability/index.ts
+var t$6 = speakLoaded("availability");
+// src/customer/slots.ts
+var useSlots = (id, isWanted, days) => {
+	const { door, fulfilment } = wish();
+	const query = {
+		fulfilment,
+		days,
+		...fulfilment === "delivery" && door?.point
+	};
+	const name = `slots/${id}/${JSON.stringify(query)}`;
+	const slots = contentOf(name);
+	const load = () => slots.load(() => answer("GET /v1/restaurants/{id}/slots", {
+		path: { id },
+		query
+	}));
+	y(() => {
+		if (isWanted) load();
+	}, [name, isWanted]);
+	usePolling(isWanted, load);
+	return (slots.value?.days.flatMap((one) => one.slots.map(({ from }) => from)))?.filter((from) => Date.parse(from) > now());
+};
+// src/customer/shortage.tsx
+var DAYS$1 = 3;
+var shortageWords = ({ why }) => why === "nobody" && wish().at ? t$6("nobody_then") : t$6.find(why) ?? t$6("nobody");
+var ShortageNotice = ({ id, shortage, hasPickup, slots }) => {
+	const { why, refused } = shortage;
+	const isLaterBetter = !slots && why !== "busy" && why !== "too_large";
+	const usual = useSlots(id, isLaterBetter, DAYS$1);
+	const later = (isLaterBetter ? usual : slots)?.find((from) => from > (wish().at ?? ""));
+	return a("div", {
+		class: "card stack notice shortage",
+		role: "status",
+		children: [
+			a("p", {
+				class: "strong",
+				children: [
+					a(Icon, { name: "bike" }),
+					" ",
+					shortageWords(shortage)
+				]
+			}),
+			why === "too_large" && a("p", { children: t$6("split") }),
+			why !== "busy" && a("p", { children: t$6(refused ? "updates" : "may_wait") }),
+			a("div", {
+				class: "side wrap",
+				children: [hasPickup && a(Button, {
+					onPress: () => wishFor({ fulfilment: "pickup" }),
+					children: t$9("pick_up")
+				}), later && a(Button, {
+					onPress: () => wishFor({ at: later }),
+					children: t$6("deliver_at", {
+						day: day(later),
+						time: time(later)
+					})
+				})]
+			})
+		]
+	});
+};
+var ListShortage = ({ of, name, read }) => {
+	const open = of.filter((one) => one.open);
+	const short = open.filter((one) => one.courier_shortage);
+	usePolling(short.length > 0, () => contentOf(name).load(read));
+	const best = short.find((one) => !lacksCourier(one)) ?? short[0];
+	if (!best?.courier_shortage || short.length < open.length) return null;
+	return a(ShortageNotice, {
+		id: best.restaurant_id,
+		shortage: best.courier_shortage,
+		hasPickup: true
+	});
+};
 // src/customer/find/no-match.tsx
 var NoMatch = () => a(Empty, {
 	icon: "settings",
-	title: t$8("nobody_like_this"),
+	title: t$9("nobody_like_this"),
 	action: isFiltered() && a(Button, {
 		onPress: clearFilters,
-		children: t$8("no_filters")
+		children: t$9("no_filters")
 	}),
-	children: avoided().allergens.length > 0 && t$8("only_stated")
+	children: avoided().allergens.length > 0 && t$9("only_stated")
 });
 // src/customer/find/found.tsx
 var LIMIT$1 = 20;
@@ -588,15 +676,23 @@ var Found = ({ words, point }) => {
 		...query,
 		cursor
 	} });
+	const read = () => answer("GET /v1/search", { query });
 	return a(Shown, {
 		name,
-		read: () => answer("GET /v1/search", { query }),
-		children: (found) => a(Results, {
-			words,
-			point,
-			found,
-			next
-		})
+		read,
+		children: (found) => {
+			const all = [...found.restaurants, ...found.dishes.map((dish) => dish.restaurant)];
+			return a($, { children: [a(ListShortage, {
+				of: all,
+				name,
+				read
+			}), a(Results, {
+				words,
+				point,
+				found,
+				next
+			}, `${all.some(lacksCourier)}`)] });
+		}
 	}, name);
 };
 var Samples = ({ words, point, otherwise }) => {
@@ -610,7 +706,7 @@ var Samples = ({ words, point, otherwise }) => {
 	const found = useContent(`search/${JSON.stringify(query)}`, read).value;
 	if (!found?.restaurants.length) return a($, { children: otherwise });
 	return a(RestaurantList, {
-		title: t$8("no_orders_yet"),
+		title: t$9("no_orders_yet"),
 		of: found.restaurants
 	});
 };
@@ -619,7 +715,7 @@ var keepAllergens = ({ without = [] }) => {
 	const added = without.filter((one) => !allergens.includes(one));
 	if (added.length === 0) return;
 	avoid({ allergens: [...allergens, ...added] });
-	toast({ text: t$6("allergens_kept", { allergens: list(allergenWords(added)) }) });
+	toast({ text: t$7("allergens_kept", { allergens: list(allergenWords(added)) }) });
 };
 var Results = ({ words, point, found, next }) => {
 	const more = useSignal([]);
@@ -643,24 +739,24 @@ var Results = ({ words, point, found, next }) => {
 			class: dishes.length > 0 ? "shelf" : void 0,
 			hidden: restaurants.length === 0,
 			children: a(RestaurantList, {
-				title: t$7("restaurants"),
+				title: t$8("restaurants"),
 				of: restaurants,
 				onOpen
 			})
 		}),
 		a(Dishes$1, {
-			title: t$7("dishes"),
+			title: t$8("dishes"),
 			of: dishes,
 			onOpen
 		}),
 		a(Dishes$1, {
-			title: t$7("similar_dishes"),
+			title: t$8("similar_dishes"),
 			of: all.flatMap((page) => page.similar_dishes ?? []),
 			onOpen
 		}),
 		cursor && a(Button, {
 			onPress: () => load(cursor),
-			children: t$7("more_results")
+			children: t$8("more_results")
 		}),
 		blocksSamples() ? a(Samples, {
 			words,
@@ -672,21 +768,21 @@ var Results = ({ words, point, found, next }) => {
 var Hints = ({ found }) => {
 	const { did_you_mean: other, understood, cuisine, left_out: left } = found;
 	return a($, { children: [
-		other && a("p", { children: t$7.parts("did_you_mean", { words: a("a", {
+		other && a("p", { children: t$8.parts("did_you_mean", { words: a("a", {
 			href: pages.to("find", {}, { q: other }),
 			children: a("bdi", { children: other })
 		}) }) }),
 		understood && a("p", {
 			class: "soft",
-			children: t$7("understood", { words: understood })
+			children: t$8("understood", { words: understood })
 		}),
 		cuisine && a("p", {
 			class: "soft",
-			children: t$7("only_cuisine", { cuisine: cuisineName(cuisine) })
+			children: t$8("only_cuisine", { cuisine: cuisineName(cuisine) })
 		}),
 		!cuisine && left.length > 0 && a("p", {
 			class: "soft",
-			children: t$7("left_out", { words: left.join(" ") })
+			children: t$8("left_out", { words: left.join(" ") })
 		})
 	] });
 };
@@ -696,27 +792,27 @@ var Nothing = ({ words, elsewhere, hasWishes }) => {
 		const pickUp = () => wishFor({ fulfilment: "pickup" });
 		const action = a(Button, {
 			onPress: pickUp,
-			children: t$8("pick_up")
+			children: t$9("pick_up")
 		});
 		return a(Empty, {
 			icon: "map",
-			title: t$7("nothing_found", { words }),
+			title: t$8("nothing_found", { words }),
 			action,
-			children: t$7("elsewhere", { names: list(elsewhere.map(({ name }) => name)) })
+			children: t$8("elsewhere", { names: list(elsewhere.map(({ name }) => name)) })
 		});
 	}
 	const action = a(Button, {
 		onPress: () => pages.go(pages.to("find")),
-		children: t$7("show_all")
+		children: t$8("show_all")
 	});
 	return a(Empty, {
 		icon: "search",
-		title: t$7("nothing_found", { words }),
+		title: t$8("nothing_found", { words }),
 		action,
 		children: [
-			t$7("nothing_found_hint"),
+			t$8("nothing_found_hint"),
 			" ",
-			hasWishes && t$8("only_stated")
+			hasWishes && t$9("only_stated")
 		]
 	});
 };
@@ -743,7 +839,7 @@ var Dishes$1 = ({ title: heading, of, onOpen }) => of.length === 0 ? null : a("s
 					" ",
 					more > 0 && a("span", {
 						class: "soft small",
-						children: t$7("more_dishes", { count: more })
+						children: t$8("more_dishes", { count: more })
 					}),
 					a("bdi", {
 						class: "said soft",
@@ -780,8 +876,8 @@ var Liked = ({ point }) => {
 	const ids = known.restaurant_ids.slice(-20).reverse();
 	if (ids.length === 0) return a(Empty, {
 		icon: "heart",
-		title: t$8("none_liked"),
-		children: t$8("none_liked_hint")
+		title: t$9("none_liked"),
+		children: t$9("none_liked_hint")
 	});
 	return a(Shown, {
 		name: `liked/${point.lat},${point.lng}/${ids.join()}`,
@@ -812,42 +908,42 @@ var AllClosed = ({ of }) => {
 		role: "status",
 		children: [a("p", {
 			class: "strong",
-			children: t$6("all_closed")
-		}), a("p", { children: Number.isFinite(at) ? t$6("all_closed_hint", {
+			children: t$7("all_closed")
+		}), a("p", { children: Number.isFinite(at) ? t$7("all_closed_hint", {
 			day: day(at),
 			time: time(at)
-		}) : t$6("come_back") })]
+		}) : t$7("come_back") })]
 	});
 };
 var OutOfReach = () => {
 	const { door, fulfilment } = wish();
 	if (!door) return a(Empty, {
 		icon: "place",
-		title: t$6("address_first")
+		title: t$7("address_first")
 	});
 	if (fulfilment === "pickup") return a(Empty, {
 		icon: "map",
-		title: t$6("no_pickup_here")
+		title: t$7("no_pickup_here")
 	});
 	const pickUp = a(Button, {
 		onPress: () => wishFor({ fulfilment: "pickup" }),
-		children: t$8("pick_up")
+		children: t$9("pick_up")
 	});
 	return a(Empty, {
 		icon: "map",
-		title: t$8("nobody_here"),
+		title: t$9("nobody_here"),
 		action: pickUp,
-		children: t$8("nobody_here_hint")
+		children: t$9("nobody_here_hint")
 	});
 };
 var NoRestaurants = () => a(Empty, {
 	icon: "pot",
-	title: t$6("no_restaurants"),
+	title: t$7("no_restaurants"),
 	action: a("a", {
 		href: "/kitchen/",
-		children: t$6("register")
+		children: t$7("register")
 	}),
-	children: t$6("come_back")
+	children: t$7("come_back")
 });
 // src/customer/find/times.tsx
 var Times = ({ possible, value, onChange }) => {
@@ -861,7 +957,7 @@ var Times = ({ possible, value, onChange }) => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$8("day"),
+			label: t$9("day"),
 			value: chosenDay,
 			options: [...days].map(([value, first]) => ({
 				value,
@@ -873,7 +969,7 @@ var Times = ({ possible, value, onChange }) => {
 			children: [a("label", {
 				class: "name",
 				for: id,
-				children: t$8("time")
+				children: t$9("time")
 			}), a("div", {
 				class: "box",
 				children: [a(Icon, { name: "clock" }), a("select", {
@@ -904,14 +1000,14 @@ var When = () => {
 		class: "stack",
 		children: [a(OneOf, {
 			chips: true,
-			label: t$8("when"),
+			label: t$9("when"),
 			value: at ? "later" : "soon",
 			options: [{
 				value: "soon",
-				text: t$8("soon")
+				text: t$9("soon")
 			}, {
 				value: "later",
-				text: t$8("later")
+				text: t$9("later")
 			}],
 			onChange: (value) => wishFor({ at: value === "soon" ? void 0 : possible[0] })
 		}), at && a(Times, {
@@ -927,7 +1023,7 @@ var Where = ({ done, onClose }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$8("where_and_when"),
+		title: t$9("where_and_when"),
 		onClose,
 		foot: a(Button, {
 			kind: "main",
@@ -940,14 +1036,14 @@ var Where = ({ done, onClose }) => {
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$8("way"),
+				label: t$9("way"),
 				value: wish().fulfilment,
 				options: [{
 					value: "delivery",
-					text: t$8("delivery")
+					text: t$9("delivery")
 				}, {
 					value: "pickup",
-					text: t$8("pickup")
+					text: t$9("pickup")
 				}],
 				onChange: (fulfilment) => wishFor({ fulfilment })
 			}),
@@ -965,14 +1061,14 @@ var WithoutMap = ({ street, onChoose }) => {
 		street,
 		point,
 		lacksNumber: !/\d/.test(street),
-		note: t$6("no_position_note")
+		note: t$7("no_position_note")
 	};
 	return a($, { children: [a(Button, {
 		onPress: () => onChoose(door),
-		children: t$6("no_position")
+		children: t$7("no_position")
 	}), a("p", {
 		class: "soft small",
-		children: t$6("no_position_hint")
+		children: t$7("no_position_hint")
 	})] });
 };
 // src/core/texts/customer-me/index.ts
@@ -2278,9 +2374,9 @@ var OrderCard = ({ order }) => {
 					a("span", {
 						class: "small number",
 						children: [
-							isEnded ? date(order.placed_at) : span(order.promised.from, order.promised.to),
-							" ·",
+							isEnded ? date(order.placed_at) : t$9("promised", { span: span(order.promised.from, order.promised.to) }),
 							" ",
+							"· ",
 							money(order.receipt.total)
 						]
 					})
@@ -2333,11 +2429,11 @@ var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 // src/customer/menu/contents-note.tsx
 var isRisky = (contents) => !isFreeOf(contents, avoided().allergens);
 var wordsOf = ({ declared, named, isStated, age }, isOption = false) => [
-	declared.length > 0 && t$7("contains", { allergens: list(allergenWords(declared)) }),
-	!isStated && t$7(declared.length > 0 ? "partly_stated" : "not_stated"),
-	named.length > 0 && t$7("text_names", { allergens: list(allergenWords(named)) }),
-	isStated && declared.length + named.length === 0 && t$7(isOption ? "adds_nothing" : "contains_nothing"),
-	age > 0 && t$7("from_age", { age })
+	declared.length > 0 && t$8("contains", { allergens: list(allergenWords(declared)) }),
+	!isStated && t$8(declared.length > 0 ? "partly_stated" : "not_stated"),
+	named.length > 0 && t$8("text_names", { allergens: list(allergenWords(named)) }),
+	isStated && declared.length + named.length === 0 && t$8(isOption ? "adds_nothing" : "contains_nothing"),
+	age > 0 && t$8("from_age", { age })
 ].filter(Boolean).join(" ");
 var Caution = ({ text }) => a("span", {
 	class: "caution small detail",
@@ -2357,7 +2453,7 @@ var RiskWarning = ({ of }) => {
 	return a("p", {
 		class: "problem",
 		role: "alert",
-		children: [a(Icon, { name: "alert" }), found.length > 0 ? t$7("risk_found", { allergens: list(allergenWords(found)) }) : t$7("risk_not_stated")]
+		children: [a(Icon, { name: "alert" }), found.length > 0 ? t$8("risk_found", { allergens: list(allergenWords(found)) }) : t$8("risk_not_stated")]
 	});
 };
 // src/customer/menu/fit.ts
@@ -2382,13 +2478,13 @@ var isAnswered = (group, chosen) => {
 	return units >= group.min && units <= group.max;
 };
 var hintOf = ({ min, max, free = 0 }) => {
-	const given = free > 0 ? ` ${t$7("free_options", { count: free })}` : "";
-	if (min === max) return t$7("choose_exactly", { count: min }) + given;
-	if (min > 0) return t$7("choose_range", {
+	const given = free > 0 ? ` ${t$8("free_options", { count: free })}` : "";
+	if (min === max) return t$8("choose_exactly", { count: min }) + given;
+	if (min > 0) return t$8("choose_range", {
 		min,
 		max
 	}) + given;
-	return t$7("choose_up_to", { count: max }) + given;
+	return t$8("choose_up_to", { count: max }) + given;
 };
 var shown = (option) => {
 	const isGone = !isThere(option.stock);
@@ -2396,7 +2492,7 @@ var shown = (option) => {
 	return {
 		value: option.option_id,
 		text: a("bdi", { children: inWords(option.title) }),
-		detail: isGone ? t$7("sold_out") : a(ContentsNote, {
+		detail: isGone ? t$8("sold_out") : a(ContentsNote, {
 			isOption: true,
 			of: contentsOf(option)
 		}),
@@ -2420,7 +2516,7 @@ var Question = ({ group, chosen, isAsked, onChange }) => {
 	}))]);
 	const refusal = group.min === 0 ? [{
 		value: NONE,
-		text: t$7("none_of_these")
+		text: t$8("none_of_these")
 	}] : [];
 	const isCounted = group.options.some((option) => (option.max_quantity ?? 1) > 1);
 	return a("div", {
@@ -2503,38 +2599,38 @@ var Facts = ({ dish, contents }) => a($, { children: [
 	}),
 	a("p", {
 		class: "small",
-		children: [a(ContentsNote, { of: contents }), dish.calories ? t$7("calories", { count: dish.calories }) : null]
+		children: [a(ContentsNote, { of: contents }), dish.calories ? t$8("calories", { count: dish.calories }) : null]
 	}),
 	a("p", {
 		class: "side wrap badges",
 		children: dietsOf(dish, contents).map((name) => a(Badge, {
 			kind: "good",
-			children: t$7.find(name) ?? name
+			children: t$8.find(name) ?? name
 		}, name))
 	})
 ] });
 var Wishes = ({ note, instead }) => a($, { children: [a(Field, {
-	label: t$7("note"),
+	label: t$8("note"),
 	optional: true,
 	lines: 2,
 	value: note,
 	maxLength: NOTE_LETTERS,
-	placeholder: t$7("note_example")
+	placeholder: t$8("note_example")
 }), a(OneOf, {
-	label: t$7("if_unavailable"),
+	label: t$8("if_unavailable"),
 	value: instead.value,
 	options: [
 		{
 			value: "remove",
-			text: t$7("if_remove")
+			text: t$8("if_remove")
 		},
 		{
 			value: "substitute",
-			text: t$7("if_substitute")
+			text: t$8("if_substitute")
 		},
 		{
 			value: "cancel_order",
-			text: t$7("if_cancel")
+			text: t$8("if_cancel")
 		}
 	],
 	onChange: (value) => {
@@ -2581,7 +2677,7 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 		onClose();
 	};
 	const restaurant = restaurantOf(menu.restaurant_id).value;
-	const refusal = isOrderable(restaurant) ? why && t$7(why) : t$6("sample_blocked");
+	const refusal = isOrderable(restaurant) ? why && t$8(why) : t$7("sample_blocked");
 	const foot = refusal ? a("p", {
 		class: "strong grow",
 		children: refusal
@@ -2602,7 +2698,7 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 				wide: true,
 				large: true,
 				onPress: add,
-				children: t$7(line ? "change_for" : adding, { price })
+				children: t$8(line ? "change_for" : adding, { price })
 			})]
 		})]
 	});
@@ -2620,7 +2716,7 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 			children: [
 				restaurant?.sample && a("p", {
 					class: "card notice small",
-					children: t$6("sample_hint")
+					children: t$7("sample_hint")
 				}),
 				a(Facts, {
 					dish,
@@ -2730,7 +2826,7 @@ var addAtOnce = (menu, { dish_id, restaurant_name }) => {
 		dish_id,
 		quantity: 1
 	});
-	announce(t$7("added", { dish: inWords(dish.title) }));
+	announce(t$8("added", { dish: inWords(dish.title) }));
 	return true;
 };
 var has = (dishes, reason) => dishes.some((dish) => dish.reason === reason);
@@ -2864,7 +2960,7 @@ var HoursTable = ({ hours }) => a("dl", {
 	class: "hours",
 	children: DAYS.map((name, at) => a("div", { children: [a("dt", { children: weekday(MONDAY + at * DAY_MS) }), a("dd", {
 		class: "number",
-		children: (hours[name] ?? []).join(", ") || t$7("closed")
+		children: (hours[name] ?? []).join(", ") || t$8("closed")
 	})] }, name))
 });
 var AboutSheet = ({ of, onClose }) => a(Sheet, {
@@ -2897,10 +2993,10 @@ var AboutSheet = ({ of, onClose }) => a(Sheet, {
 		a("section", {
 			class: "stack",
 			children: [
-				a("h3", { children: t$7("hours") }),
+				a("h3", { children: t$8("hours") }),
 				of.sample_hours && a("p", {
 					class: "soft",
-					children: t$6("hours_guessed")
+					children: t$7("hours_guessed")
 				}),
 				a(HoursTable, { hours: of.hours }),
 				(of.closings ?? []).map(({ closing_id: id, from, to, reason }) => a("p", {
@@ -2909,7 +3005,7 @@ var AboutSheet = ({ of, onClose }) => a(Sheet, {
 						a(Badge, {
 							icon: "alert",
 							kind: "warm",
-							children: t$7("closed_from_to", {
+							children: t$8("closed_from_to", {
 								from: date(`${from}T12:00Z`),
 								to: date(`${to}T12:00Z`)
 							})
@@ -2921,16 +3017,16 @@ var AboutSheet = ({ of, onClose }) => a(Sheet, {
 			]
 		}),
 		(of.legal_name || of.vat_id) && a("section", { children: [
-			a("h3", { children: t$6("run_by") }),
+			a("h3", { children: t$7("run_by") }),
 			a("p", { children: a("bdi", { children: of.legal_name }) }),
-			of.vat_id && a("p", { children: t$6("vat_id", { id: of.vat_id }) })
+			of.vat_id && a("p", { children: t$7("vat_id", { id: of.vat_id }) })
 		] }),
 		a(ReviewList, { id: of.restaurant_id })
 	]
 });
 var ReviewList = ({ id }) => a("section", {
 	class: "stack",
-	children: [a("h3", { children: t$7("reviews") }), a(Paged, {
+	children: [a("h3", { children: t$8("reviews") }), a(Paged, {
 		name: `reviews/${id}`,
 		read: (cursor) => answer("GET /v1/restaurants/{id}/reviews", {
 			path: { id },
@@ -2943,7 +3039,7 @@ var ReviewList = ({ id }) => a("section", {
 			class: "stack",
 			children: [data.length === 0 && a("li", {
 				class: "soft",
-				children: t$7("no_reviews")
+				children: t$8("no_reviews")
 			}), data.map((review) => a(Said, { review }, review.rating_id))]
 		})
 	})]
@@ -2972,7 +3068,7 @@ var Said = ({ review: { stars, rated_at: at, text, reply } }) => a("li", {
 		reply && a("p", {
 			class: "reply soft",
 			children: [
-				a("b", { children: t$7("answer") }),
+				a("b", { children: t$8("answer") }),
 				" ",
 				a("bdi", { children: reply })
 			]
@@ -2991,37 +3087,37 @@ var Avoid = () => {
 		icon: "shield",
 		pressed: count > 0,
 		onPress: open(true),
-		children: count > 0 ? t$7("avoid_chosen", { count }) : t$7("allergens")
+		children: count > 0 ? t$8("avoid_chosen", { count }) : t$8("allergens")
 	}), isOpen.value && a(Sheet, {
-		title: t$7("avoid"),
+		title: t$8("avoid"),
 		onClose: open(false),
 		foot: a(Button, {
 			kind: "main",
 			wide: true,
 			large: true,
 			onPress: open(false),
-			children: t$7("show_menu")
+			children: t$8("show_menu")
 		}),
 		children: [
 			a("p", {
 				class: "soft",
-				children: t$7("avoid_hint")
+				children: t$8("avoid_hint")
 			}),
 			a(AnyOf, {
-				label: t$7("i_eat"),
+				label: t$8("i_eat"),
 				values: diets,
 				options: DIETS.map((value) => ({
 					value,
-					text: t$7(value)
+					text: t$8(value)
 				})),
 				onChange: (values) => avoid({ diets: values })
 			}),
 			a(AnyOf, {
-				label: t$7("without"),
+				label: t$8("without"),
 				values: allergens,
 				options: ALLERGENS.map((value) => ({
 					value,
-					text: t$7(`has_${value}`)
+					text: t$8(`has_${value}`)
 				})),
 				onChange: (values) => avoid({ allergens: values })
 			})
@@ -3034,7 +3130,7 @@ var Offers$1 = ({ of }) => a("div", {
 	children: offersOf(of).map((offer) => {
 		const { code, until } = offer;
 		const isOn = couponOf(of.restaurant_id).toUpperCase() === code.toUpperCase();
-		const end = until ? [t$6("offer_until", { date: date(Date.parse(until) - 1) })] : [];
+		const end = until ? [t$7("offer_until", { date: date(Date.parse(until) - 1) })] : [];
 		return a("button", {
 			type: "button",
 			class: "side",
@@ -3055,7 +3151,7 @@ var Offers$1 = ({ of }) => a("div", {
 				isOn && a(Icon, { name: "check" }),
 				a("b", {
 					class: "small",
-					children: t$6(isOn ? "offer_kept" : "offer_use")
+					children: t$7(isOn ? "offer_kept" : "offer_use")
 				})
 			]
 		}, code);
@@ -3071,14 +3167,14 @@ var share = async ({ restaurant_id: id, name: title }) => {
 			url
 		});
 		await navigator.clipboard.writeText(url);
-		toast({ text: t$6("link_copied") });
+		toast({ text: t$7("link_copied") });
 	} catch (error) {
-		if (!(error instanceof DOMException && error.name === "AbortError")) toast({ text: t$6("link_not_copied") });
+		if (!(error instanceof DOMException && error.name === "AbortError")) toast({ text: t$7("link_not_copied") });
 	}
 };
 var ShareButton = ({ of }) => a(Button, {
 	icon: "share",
-	label: t$6("share"),
+	label: t$7("share"),
 	onPress: () => void share(of)
 });
 // src/customer/menu/about.tsx
@@ -3090,9 +3186,12 @@ var About = ({ restaurant: of }) => {
 	const { fulfilment, at } = wish();
 	const state = of[fulfilment];
 	const takesOrders = isOrderable(of);
+	const { restaurant_id: id, courier_shortage } = of;
+	const shortage = takesOrders && fulfilment === "delivery" && !at && courier_shortage;
+	usePolling(Boolean(shortage), () => restaurantOf(id).load(readRestaurant(id)));
 	return a("section", {
 		class: "about stack",
-		"aria-label": t$7("about"),
+		"aria-label": t$8("about"),
 		children: [
 			a(Cover, {
 				of,
@@ -3110,7 +3209,7 @@ var About = ({ restaurant: of }) => {
 						class: "strong",
 						children: cuisineNames(of.cuisines)
 					}),
-					of.sample_hours && a(Badge, { children: t$8("sample_hours") })
+					of.sample_hours && a(Badge, { children: t$9("sample_hours") })
 				]
 			}),
 			of.description && a("p", {
@@ -3132,23 +3231,28 @@ var About = ({ restaurant: of }) => {
 				class: "side wrap actions",
 				children: [a(Avoid, {}), a(Button, {
 					onPress: show("about"),
-					children: t$6("info")
+					children: t$7("info")
 				})]
 			}),
 			of.sample && a("div", {
 				class: "card notice",
 				children: [a("p", {
 					class: "strong",
-					children: t$8("sample")
+					children: t$9("sample")
 				}), a("p", { children: [
-					t$6("sample_hint"),
+					t$7("sample_hint"),
 					" ",
-					!takesOrders && t$6("sample_blocked")
+					!takesOrders && t$7("sample_blocked")
 				] })]
 			}),
 			takesOrders && !at && !state.open && a(Closed, {
 				of,
 				state
+			}),
+			shortage && a(ShortageNotice, {
+				id,
+				shortage,
+				hasPickup: of.pickup.open
 			}),
 			takesOrders && a(Offers$1, { of }),
 			sheet.value === "about" && a(AboutSheet, {
@@ -3156,7 +3260,7 @@ var About = ({ restaurant: of }) => {
 				onClose: show()
 			}),
 			sheet.value === "where" && a(Where, {
-				done: t$7("show_menu"),
+				done: t$8("show_menu"),
 				onClose: show()
 			})
 		]
@@ -3164,8 +3268,8 @@ var About = ({ restaurant: of }) => {
 };
 var whereAndWhen = () => {
 	const { door, fulfilment, at } = wish();
-	const address = door ? door.street || t$8("here") : t$6("fee_unknown");
-	const where = fulfilment === "pickup" ? t$8("pickup") : address;
+	const address = door ? door.street || t$9("here") : t$7("fee_unknown");
+	const where = fulfilment === "pickup" ? t$9("pickup") : address;
 	return at ? `${where} · ${day(at)} ${time(at)}` : where;
 };
 var Terms = ({ of }) => {
@@ -3177,11 +3281,11 @@ var Terms = ({ of }) => {
 			a(Trip, { of }),
 			freeFrom && a("span", {
 				class: "soft",
-				children: t$6("free_from", { amount: money(freeFrom) })
+				children: t$7("free_from", { amount: money(freeFrom) })
 			}),
 			of.minimum.amount > 0 && a("span", {
 				class: "soft",
-				children: t$7("minimum", { amount: money(of.minimum) })
+				children: t$8("minimum", { amount: money(of.minimum) })
 			})
 		]
 	});
@@ -3198,16 +3302,16 @@ var Closed = ({ of, state }) => {
 			children: [
 				a(Icon, { name: "clock" }),
 				" ",
-				state.reason === "off" ? t$7(`no_${fulfilment}`) : opening(state.next_open)
+				state.reason === "off" ? t$8(`no_${fulfilment}`) : opening(state.next_open)
 			]
 		}), a("div", {
 			class: "side wrap",
 			children: [isOtherOpen && a(Button, {
 				onPress: () => wishFor({ fulfilment: other }),
-				children: t$7(`take_${other}`)
+				children: t$8(`take_${other}`)
 			}), state.next_open && a(Button, {
 				onPress: () => wishFor({ at: state.next_open ?? void 0 }),
-				children: t$7("order_for_later")
+				children: t$8("order_for_later")
 			})]
 		})]
 	});
@@ -3224,17 +3328,17 @@ var BasketBar = ({ id }) => {
 	const lacking = fulfilment === "delivery" && sum < least ? least - sum : 0;
 	const count = countOf(lines);
 	const href = pages.to("pay", { id });
-	const lack = lacking > 0 && t$7("lacking", { amount: money(inCurrency(lacking)) });
+	const lack = lacking > 0 && t$8("lacking", { amount: money(inCurrency(lacking)) });
 	return a("aside", {
 		class: count > 0 ? "basket" : "basket bare",
-		"aria-label": t$7("basket"),
+		"aria-label": t$8("basket"),
 		children: [a("div", {
 			class: "whole card stack",
 			children: [
-				a("h2", { children: t$7("basket") }),
+				a("h2", { children: t$8("basket") }),
 				count === 0 && a("p", {
 					class: "soft",
-					children: t$7("basket_empty")
+					children: t$8("basket_empty")
 				}),
 				a("ul", {
 					class: "stack",
@@ -3243,7 +3347,7 @@ var BasketBar = ({ id }) => {
 						children: [a("span", {
 							class: "grow",
 							children: [
-								a("bdi", { children: title || t$7("gone") }),
+								a("bdi", { children: title || t$8("gone") }),
 								options && a("bdi", {
 									class: "soft small detail",
 									children: options
@@ -3271,7 +3375,7 @@ var BasketBar = ({ id }) => {
 					large: true,
 					wide: true,
 					href,
-					children: t$7("to_pay", { amount: money(inCurrency(sum)) })
+					children: t$8("to_pay", { amount: money(inCurrency(sum)) })
 				})
 			]
 		}), count > 0 && a("a", {
@@ -3281,7 +3385,7 @@ var BasketBar = ({ id }) => {
 				a(Count, { value: count }),
 				a("span", {
 					class: "grow",
-					children: [t$7("view_basket"), lack && a("span", {
+					children: [t$8("view_basket"), lack && a("span", {
 						class: "small detail",
 						children: lack
 					})]
@@ -3334,7 +3438,7 @@ var CategoryBar = ({ sections }) => {
 	};
 	return a("nav", {
 		class: "categories",
-		"aria-label": t$7("categories"),
+		"aria-label": t$8("categories"),
 		children: a("div", {
 			ref: bar,
 			class: "bar",
@@ -3365,7 +3469,7 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 			dish_id: dish.dish_id,
 			quantity: 1
 		});
-		announce(t$7("added", { dish: title }));
+		announce(t$8("added", { dish: title }));
 	};
 	return a("li", {
 		id: `dish-${dish.dish_id}`,
@@ -3386,7 +3490,7 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 						children: words
 					}),
 					a(ContentsNote, { of: contents }),
-					!isRisky(contents) && hasRiskyOptions(menu, dish, avoided().allergens) && a(Caution, { text: t$7("risky_options") }),
+					!isRisky(contents) && hasRiskyOptions(menu, dish, avoided().allergens) && a(Caution, { text: t$8("risky_options") }),
 					a("span", {
 						class: "facts",
 						children: [
@@ -3396,11 +3500,11 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 							}),
 							why && a(Badge, {
 								icon: "clock",
-								children: t$7(why)
+								children: t$8(why)
 							}),
 							!why && mark && a(Badge, {
 								kind: "good",
-								children: t$7(mark)
+								children: t$8(mark)
 							})
 						]
 					})
@@ -3415,10 +3519,10 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 		}), !why && isOrderable(restaurantOf(menu.restaurant_id).value) && a("button", {
 			type: "button",
 			class: "add",
-			"aria-label": count > 0 ? t$7("add_another", {
+			"aria-label": count > 0 ? t$8("add_another", {
 				dish: title,
 				count
-			}) : t$7("add_dish", { dish: title }),
+			}) : t$8("add_dish", { dish: title }),
 			onClick: add,
 			children: count > 0 ? a(Count, { value: count }) : a(Icon, { name: "add" })
 		})]
@@ -3451,7 +3555,7 @@ var sectionsOf = (menu) => {
 	}));
 	sections.push({
 		id: "more",
-		title: t$7("more_to_eat"),
+		title: t$8("more_to_eat"),
 		dishes: others
 	});
 	return sections.filter(({ dishes }) => dishes.length > 0);
@@ -3475,7 +3579,7 @@ var Dishes = ({ menu }) => {
 	}, []);
 	if (all.length === 0) return a(Empty, {
 		icon: "list",
-		title: t$7("menu_empty")
+		title: t$8("menu_empty")
 	});
 	return a($, { children: [
 		isOrderable(restaurantOf(menu.restaurant_id).value) && a(Recommended, { menu }),
@@ -3485,16 +3589,16 @@ var Dishes = ({ menu }) => {
 			role: "status",
 			children: [a("span", {
 				class: "grow",
-				children: [t$7("dishes_left_out", { count: hidden }), lacksStatements && a("span", {
+				children: [t$8("dishes_left_out", { count: hidden }), lacksStatements && a("span", {
 					class: "small detail",
-					children: t$7("not_stated_left_out")
+					children: t$8("not_stated_left_out")
 				})]
 			}), a(Button, {
 				kind: "quiet",
 				onPress: () => {
 					showAll.value = !showAll.value;
 				},
-				children: showAll.value ? t$7("hide_again") : t$7("show_all")
+				children: showAll.value ? t$8("hide_again") : t$8("show_all")
 			})]
 		}),
 		sections.map((section) => a("section", {
@@ -3618,6 +3722,26 @@ var askedFor = ({ receipt }, lines) => lines.reduce((sum, { line, quantity }) =>
 	const paid = bought.total.amount - bought.discount.amount;
 	return sum + Math.round(paid * quantity / bought.quantity);
 }, 0);
+// src/customer/order/delay.tsx
+var moment = (at) => day(at) === day(Date.now()) ? time(at) : `${time(at)} (${day(at)})`;
+var FreeFrom = ({ at }) => a("p", { children: t$6("free_from", { time: moment(at) }) });
+var freeNow = ({ promised }) => t$4(now() > Date.parse(promised.to) ? "cancel_late" : "cancel_free");
+var Delay = ({ order, status, onCancel }) => {
+	const { arrival, overdue, overdue_at: at } = status;
+	const cause = t$6.find(`waits_for_${arrival?.waits_for}`);
+	if (!(cause || overdue)) return null;
+	return a("div", {
+		class: "card stack notice",
+		role: "status",
+		children: [cause && a("p", {
+			class: "strong",
+			children: cause
+		}), overdue ? a($, { children: [a("p", { children: freeNow(order) }), a(Button, {
+			onPress: onCancel,
+			children: t$6("cancel_free")
+		})] }) : at && a(FreeFrom, { at })]
+	});
+};
 // src/customer/order/cancel.tsx
 var REASONS = [
 	"customer_changed_mind",
@@ -3625,7 +3749,7 @@ var REASONS = [
 	"wrong_address",
 	"duplicate"
 ];
-var Cancel = ({ order, overdue, onClose, onChange }) => {
+var Cancel = ({ order, status, onClose, onChange }) => {
 	const cost = useSignal();
 	const problem = useSignal();
 	const reason = useSignal("customer_changed_mind");
@@ -3644,7 +3768,7 @@ var Cancel = ({ order, overdue, onClose, onChange }) => {
 	}, [
 		order.state,
 		order.revision,
-		overdue
+		status?.overdue
 	]);
 	const cancel = async () => {
 		try {
@@ -3660,7 +3784,7 @@ var Cancel = ({ order, overdue, onClose, onChange }) => {
 		}
 	};
 	const pays = cost.value?.customer_pays;
-	const isLate = (cost.value?.fault ?? "customer") !== "customer";
+	const free = (cost.value?.fault ?? "customer") !== "customer" ? freeNow(order) : t$4("cancel_free");
 	return a(Sheet, {
 		title: t$4("cancel_order"),
 		onClose,
@@ -3679,8 +3803,9 @@ var Cancel = ({ order, overdue, onClose, onChange }) => {
 			pays && a("p", {
 				class: "strong",
 				role: "status",
-				children: pays.amount === 0 ? t$4(isLate ? "cancel_late" : "cancel_free") : t$4("cancel_costs", { amount: money(pays) })
+				children: pays.amount === 0 ? free : t$4("cancel_costs", { amount: money(pays) })
 			}),
+			pays && pays.amount > 0 && status?.overdue_at && a(FreeFrom, { at: status.overdue_at }),
 			!pays && !problem.value && a(Skeleton, {
 				rows: 1,
 				plain: true
@@ -4004,7 +4129,7 @@ var WhileItIsOpen = ({ order, live }) => {
 				class: "card stack",
 				children: [
 					a("h2", { children: t$4(`now_${happeningOf(order)}`) }),
-					a("p", { children: t$4("expected", { window: `${day(order.promised.from)}, ${span(order.promised.from, order.promised.to)}` }) }),
+					a("p", { children: t$4("promised", { window: `${day(order.promised.from)}, ${span(order.promised.from, order.promised.to)}` }) }),
 					order.fulfilment === "delivery" && a("p", {
 						class: "soft",
 						children: t$4("late_rule")
@@ -4035,7 +4160,7 @@ var WhileItIsOpen = ({ order, live }) => {
 			] }),
 			isCancelling.value && a(Cancel, {
 				order,
-				overdue: status?.overdue,
+				status,
 				onClose: open(false),
 				onChange: live.load
 			})
@@ -4291,12 +4416,12 @@ var details = ({ legal_name, brand, address, vat_id, legal, version }) => {
 	const lines = [
 		legal_name || brand,
 		address,
-		vat_id && `${t$9("vat_id")}: ${vat_id}`
+		vat_id && `${t$10("vat_id")}: ${vat_id}`
 	];
 	return a("div", {
 		class: "small",
 		children: [
-			lines.some(Boolean) && a("b", { children: t$9("seller") }),
+			lines.some(Boolean) && a("b", { children: t$10("seller") }),
 			a("p", {
 				class: "company-address",
 				children: lines.filter(Boolean).join("\n")
@@ -4781,6 +4906,20 @@ var Refunds = ({ order: { refunds = [] } }) => a("ul", {
 		})]
 	}, id))
 });
+// src/core/rescued.ts
+var isRemade = ({ state, timeline }) => [
+	"accepted",
+	"preparing",
+	"ready"
+].includes(state) && timeline.some(({ what }) => what === "order.remake");
+var changesCourier = ({ state, delivery_state }) => state === "handed_off" && [
+	"unassigned",
+	"offering",
+	"assigned",
+	"at_store"
+].includes(delivery_state ?? "");
+// src/core/texts/rescued/index.ts
+var rescued = speakLoaded("rescued");
 // src/customer/order/now.tsx
 var TICK_MS = 5e3;
 var Ago = ({ since }) => {
@@ -4794,20 +4933,22 @@ var Ago = ({ since }) => {
 	return a("span", { children: t$4("seen_ago", { ago: ago(since) }) }, tick.value);
 };
 var sentenceOf = (happening, status) => {
+	if (happening === "ready" && status?.arrival?.waits_for) return t$6("ready");
 	const name = status?.courier?.first_name;
 	if (name && (happening === "on_the_way" || happening === "at_door" || happening === "at_kitchen")) return t$4(`named_${happening}`, { name });
 	return t$4(`now_${happening}`);
 };
 var Now = ({ order, status, seen }) => {
 	const happening = happeningOf(order);
-	const sentence = sentenceOf(happening, status);
+	const sentence = changesCourier(order) ? rescued("changes_courier") : sentenceOf(happening, status);
 	const isFirst = _(true);
 	y(() => {
 		if (!isFirst.current) announce(sentence);
 		isFirst.current = false;
 	}, [sentence]);
 	const window = status?.arrival ?? status?.eta ?? order.promised;
-	const left = happening === "at_door" ? void 0 : minutesLeft(status?.arrival, now());
+	const isGuess = Boolean(status?.arrival?.waits_for);
+	const left = happening === "at_door" || isGuess ? void 0 : minutesLeft(status?.arrival, now());
 	const isLater = day(window.from) !== day(Date.now());
 	return a("section", {
 		class: "now stack",
@@ -4825,6 +4966,10 @@ var Now = ({ order, status, seen }) => {
 						children: [day(window.from), " "]
 					}),
 					happening === "at_door" ? t$4("step_door") : span(window.from, window.to),
+					isGuess && a("span", {
+						class: "left soft",
+						children: [" ", t$6("uncertain")]
+					}),
 					left && a("span", {
 						class: "left soft",
 						children: [" ", t$4("in_about", { minutes: minutes(left) })]
@@ -4839,6 +4984,7 @@ var Now = ({ order, status, seen }) => {
 					children: a(Ago, { since: seen.since })
 				})
 			] }),
+			isRemade(order) && a("p", { children: rescued("new_meal") }),
 			a(Steps, {
 				order,
 				happening
@@ -5776,6 +5922,9 @@ var UnderWay = ({ order, status, live }) => {
 	const close = () => {
 		sheet.value = void 0;
 	};
+	const cancel = () => {
+		sheet.value = "cancel";
+	};
 	const happening = happeningOf(order);
 	const seen = isCarried(order) ? live.seen.value : void 0;
 	const isPaying = happening === "confirm" || happening === "declined" || happening === "paying";
@@ -5792,6 +5941,11 @@ var UnderWay = ({ order, status, live }) => {
 					order,
 					status,
 					seen
+				}),
+				status && !isPaying && a(Delay, {
+					order,
+					status,
+					onCancel: cancel
 				}),
 				isPaying && a(PayAgain, {
 					order,
@@ -5829,11 +5983,9 @@ var UnderWay = ({ order, status, live }) => {
 							},
 							children: t$4("receipt")
 						}),
-						(isCancellable(order) || status?.overdue) && a(Button, {
+						isCancellable(order) && (isPaying || !status?.overdue) && a(Button, {
 							kind: "quiet",
-							onPress: () => {
-								sheet.value = "cancel";
-							},
+							onPress: cancel,
 							children: t$4("cancel_order")
 						})
 					]
@@ -5844,7 +5996,7 @@ var UnderWay = ({ order, status, live }) => {
 				}),
 				sheet.value === "cancel" && a(Cancel, {
 					order,
-					overdue: status?.overdue,
+					status,
 					onClose: close,
 					onChange: live.load
 				})
@@ -6339,6 +6491,11 @@ var BY_CODE = {
 		about: "time",
 		slots: texts(slots)
 	}),
+	no_courier: ({ why, slots }) => ({
+		about: "courier",
+		why,
+		slots: texts(slots)
+	}),
 	fulfilment_off: () => ({ about: "fulfilment" }),
 	out_of_stock: ({ dishes, options }, basket) => ({
 		about: "lines",
@@ -6438,6 +6595,26 @@ var ContactPart = ({ id, answer, isTried, onCorrect }) => {
 			]
 		})
 	});
+};
+// src/customer/pay/couriers.ts
+var useShortage = (id, pricing, answer) => {
+	const { fulfilment, at } = wish();
+	const restaurant = restaurantOf(id);
+	const quote = pricing.quote.value;
+	const refusal = answer?.about === "courier" ? {
+		why: answer.why,
+		refused: true
+	} : void 0;
+	usePolling(fulfilment === "delivery", () => {
+		if (refusal || quote && lacksCourier(quote)) pricing.refresh();
+		restaurant.load(readRestaurant(id));
+	});
+	const present = at ? void 0 : restaurant.value;
+	y(() => {
+		if (pricing.isCurrent && !pricing.isAsking.peek()) pricing.refresh();
+	}, [present?.courier_shortage?.why]);
+	if (fulfilment === "pickup") return void 0;
+	return refusal ?? (quote ?? present)?.courier_shortage ?? void 0;
 };
 // src/customer/pay/door.tsx
 var DoorPart = (props) => {
@@ -6711,12 +6888,12 @@ var Changes = ({ id }) => {
 			children: [
 				a(Icon, { name: "alert" }),
 				" ",
-				added.length > 0 && t$7("new_since", {
+				added.length > 0 && t$8("new_since", {
 					dish,
 					allergens: list(allergenWords(added))
 				}),
 				" ",
-				!isStated && t$7("not_stated_now", { dish })
+				!isStated && t$8("not_stated_now", { dish })
 			]
 		}, place)), changes.map(({ dish_id, title, what, was, now }) => a("li", { children: what === "price" && now ? t$4("price_was", {
 			dish: title,
@@ -6758,7 +6935,7 @@ var usePricing = (wanted) => {
 			else if (isOther) was.value = before;
 			quote.value = next;
 			priced.value = text;
-			if (isNew) refused.value = void 0;
+			if (isNew || refused.value?.code === "no_courier") refused.value = void 0;
 		} catch (error) {
 			if (!isLast()) return;
 			quote.value = void 0;
@@ -6887,12 +7064,12 @@ var firstLines = (id) => {
 	return lines;
 };
 var showWhy = () => {
-	const part = document.querySelector(".part.asks");
+	const part = document.querySelector(".part.asks") ?? document.querySelector(".shortage");
 	part?.scrollIntoView({
 		block: "center",
 		behavior: "smooth"
 	});
-	part?.querySelector(".answer button, .answer a")?.focus({ preventScroll: true });
+	part?.querySelector(".answer button, .answer a, .shortage button")?.focus({ preventScroll: true });
 };
 var nextOf = ({ isMissingDoor, isRefused, isLost, hasTotal }) => {
 	if (isMissingDoor) return "choose_address";
@@ -6900,6 +7077,17 @@ var nextOf = ({ isMissingDoor, isRefused, isLost, hasTotal }) => {
 	if (isRefused) return "look_above";
 	if (hasTotal) return "order_for";
 	return isLost ? "price_again" : "pricing";
+};
+var labelOf = (next, total = "", shortage) => {
+	if (next === "order_for") return t(next, { total });
+	return next === "look_above" && shortage?.refused ? t$6("other_ways") : t$4(next);
+};
+var Wait = ({ shortage, quote }) => {
+	const promised = shortage.why === "busy" && quote?.promised;
+	return a("p", {
+		class: "changed strong small",
+		children: promised ? t$6("arrives", { window: span(promised.from, promised.to) }) : shortageWords(shortage)
+	});
 };
 var Summary = (props) => {
 	const { id, pricing, tip, problem, lost, isMissingDoor, onOrder } = props;
@@ -6930,6 +7118,10 @@ var Summary = (props) => {
 				class: "act stack",
 				children: [
 					a(RiskWarning, { of: props.contents }),
+					props.shortage && a(Wait, {
+						shortage: props.shortage,
+						quote
+					}),
 					was && quote && a("p", {
 						class: "changed strong",
 						role: "status",
@@ -6949,7 +7141,7 @@ var Summary = (props) => {
 						wide: true,
 						disabled: isWaiting,
 						onPress: next === "look_above" ? showWhy : onOrder,
-						children: next === "order_for" ? t(next, { total: total ?? "" }) : t$4(next)
+						children: labelOf(next, total, props.shortage)
 					})
 				]
 			})
@@ -6959,22 +7151,6 @@ var Summary = (props) => {
 // src/customer/pay/time.tsx
 var OFFERED = 3;
 var isSameTime = (a, b = "") => Date.parse(a) === Date.parse(b);
-var useSlots = (id, isWanted) => {
-	const { door, fulfilment } = wish();
-	const query = {
-		fulfilment,
-		...fulfilment === "pickup" ? {} : door?.point ?? {}
-	};
-	const name = `slots/${id}/${JSON.stringify(query)}`;
-	const slots = contentOf(name);
-	y(() => {
-		if (isWanted) slots.load(() => answer("GET /v1/restaurants/{id}/slots", {
-			path: { id },
-			query
-		}));
-	}, [name, isWanted]);
-	return slots.value?.days.flatMap((one) => one.slots.map(({ from }) => from));
-};
 var TimePart = ({ id, quote, answer, problem }) => {
 	const isOurs = answer?.about === "time";
 	const isChoosing = useSignal(false);
@@ -6989,7 +7165,7 @@ var TimePart = ({ id, quote, answer, problem }) => {
 	const offered = offeredTimes(answer, slots);
 	const first = slots?.[0];
 	y(() => {
-		if (isChoosing.value && !at && first) wishFor({ at: first });
+		if (isChoosing.value && !(at ?? wish().at) && first) wishFor({ at: first });
 	}, [
 		isChoosing.value,
 		at,
@@ -7014,7 +7190,7 @@ var TimePart = ({ id, quote, answer, problem }) => {
 			children: t$4("as_soon_as_possible")
 		})] }),
 		children: [
-			quote && !gone && a("p", {
+			quote && !gone && !lacksCourier(quote) && a("p", {
 				class: "promised number",
 				children: [at && a("span", {
 					class: "soft",
@@ -7102,6 +7278,7 @@ var Pay = ({ id, menu }) => {
 	const answer = problem && answerTo(problem, linesOf$1(id));
 	const words = problem && explainProblem(problem).text;
 	const quote = pricing.quote.value;
+	const shortage = useShortage(id, pricing, answer);
 	const isMissingDoor = fulfilment === "delivery" && !hasDoor(door);
 	const isMenuOld = (quote?.receipt.menu_version ?? 0) > menu.version || answer?.about === "lines";
 	y(() => {
@@ -7139,6 +7316,11 @@ var Pay = ({ id, menu }) => {
 			a("div", {
 				class: "stack",
 				children: [
+					a(Shortage, {
+						id,
+						shortage,
+						answer
+					}),
 					a(Lines, {
 						...part,
 						priced: quote?.receipt.lines,
@@ -7186,6 +7368,7 @@ var Pay = ({ id, menu }) => {
 				problem: about("nothing"),
 				lost: pricing.lost.value ? explain(pricing.lost.value).text : void 0,
 				isMissingDoor,
+				shortage,
 				hasConflict: conflicts.hasAny,
 				onOrder: goOn
 			}),
@@ -7199,6 +7382,18 @@ var takeTypedCoupon = (id) => {
 	applyCoupon(id, typedCoupon);
 	toast({ text: t("coupon_first") });
 	return true;
+};
+var Shortage = ({ id, shortage, answer }) => {
+	if (!shortage) return null;
+	const pickup = restaurantOf(id).value?.pickup;
+	const hasPickup = wish().at ? pickup?.reason !== "off" : pickup?.open === true;
+	const slots = answer?.about === "courier" ? answer.slots : void 0;
+	return a(ShortageNotice, {
+		id,
+		shortage,
+		hasPickup,
+		slots
+	});
 };
 var TipPart = ({ id, quote, problem }) => {
 	const tip = entryOf(id, "tip");
@@ -7262,4 +7457,4 @@ var NothingThere = ({ id }) => {
 		})
 	});
 };
-export { AddressesPage, CardsPage, DataPage, FilterSheet, Found, HelpPage, HomeShelf, Liked, LoginSheet, LoginsPage, MePage, MenuPage, MessagesPage, NobodyOpen, OrderPage, OrdersPage, PayPage, RatePage, Where, WithoutMap };
+export { AddressesPage, CardsPage, DataPage, FilterSheet, Found, HelpPage, HomeShelf, Liked, ListShortage, LoginSheet, LoginsPage, MePage, MenuPage, MessagesPage, NobodyOpen, OrderPage, OrdersPage, PayPage, RatePage, Where, WithoutMap };

@@ -169,6 +169,25 @@ export default {
 		"link_copied": "Ligação copiada",
 		"link_not_copied": "Copie a ligação da barra de endereço do navegador."
 	},
+	"availability": {
+		"nobody": "De momento não há estafetas disponíveis.",
+		"nobody_then": "Não há estafetas disponíveis à hora escolhida.",
+		"busy": "Os estafetas estão ocupados e a entrega demora mais.",
+		"too_large": "Esta encomenda é demasiado grande para os estafetas disponíveis.",
+		"too_far": "Esta entrega fica demasiado longe para os estafetas disponíveis.",
+		"split": "Pode dividi-la em encomendas mais pequenas.",
+		"may_wait": "Pode encomendar, mas a espera pode ser longa. Se não encontrarmos estafeta, não paga nada.",
+		"updates": "Esta página atualiza-se assim que pudermos entregar.",
+		"deliver_at": "Entregar mais tarde: {day}, {time}",
+		"arrives": "Chegada: {window}",
+		"other_ways": "Ver outras opções",
+		"ready": "A sua comida está pronta.",
+		"waits_for_courier": "Estamos à procura de um estafeta.",
+		"waits_for_signal": "Estamos sem sinal do seu estafeta.",
+		"uncertain": "estimativa incerta",
+		"free_from": "Se nada mudar até às {time}, pode cancelar sem custos.",
+		"cancel_free": "Cancelar sem custos"
+	},
 	"customer-me": {
 		"nobody": "Não tem sessão iniciada",
 		"nobody_hint": "Pode ver os restaurantes sem conta. Com uma conta guarda moradas, cartões e encomendas.",
@@ -426,7 +445,7 @@ export default {
 		"refund_by_hand": "Em dinheiro",
 		"something_wrong": "Comunicar um problema",
 		"claims_made": "Ver o estado da sua reclamação",
-		"expected": "Hora prevista: {window}",
+		"promised": "Hora prometida: {window}",
 		"late_rule": "Se chegar mais de 20 minutos atrasada, devolvemos a taxa de entrega.",
 		"cancel_hint": "Vê o custo antes de confirmar.",
 		"after_it_came": "Falta algo, está errado ou frio?",
@@ -507,6 +526,11 @@ export default {
 	},
 	"paged": {
 		"show_more": "Mostrar mais"
+	},
+	"rescued": {
+		"changes_courier": "O seu estafeta não pode continuar. Vamos enviar outro para buscar a sua comida.",
+		"new_meal": "Algo correu mal no caminho. Vai receber uma nova refeição sem custo adicional.",
+		"cook_again": "Prepare de novo: a primeira refeição não chegou. Recebe pelas duas."
 	},
 	"checkout": {
 		"contact": "Contacto para esta encomenda",

@@ -3821,6 +3821,22 @@ var Shown = ({ name, read, waiting, children }) => {
 		children
 	});
 };
+// src/customer/arrival.ts
+var WINDOW_MIN = 10;
+var STEP_MIN = 5;
+var SOON_MIN = 90;
+var minutesRange = ({ minutes, minutes_from, minutes_to }) => {
+	const from = minutes_from ?? Math.ceil((minutes ?? 0) / STEP_MIN) * STEP_MIN;
+	return t$2("minutes", {
+		from,
+		to: minutes_to ?? from + WINDOW_MIN
+	});
+};
+var minutesLeft = (arrival, now) => {
+	const left = Math.ceil((Date.parse(arrival?.likely ?? "") - now) / 6e4);
+	return left > 0 && left <= SOON_MIN ? left : void 0;
+};
+var lacksCourier = (of) => (of.courier_shortage?.why ?? "busy") !== "busy";
 // src/customer/find/sample.ts
 var blocksSamples = () => city().value?.samples_blocked ?? false;
 var isOrderable = (of) => !(of?.sample && blocksSamples());
@@ -4004,21 +4020,6 @@ var Stars = ({ label, value = 0, onChange }) => {
 		})]
 	});
 };
-// src/customer/arrival.ts
-var WINDOW_MIN = 10;
-var STEP_MIN = 5;
-var SOON_MIN = 90;
-var minutesRange = ({ minutes, minutes_from, minutes_to }) => {
-	const from = minutes_from ?? Math.ceil((minutes ?? 0) / STEP_MIN) * STEP_MIN;
-	return t$2("minutes", {
-		from,
-		to: minutes_to ?? from + WINDOW_MIN
-	});
-};
-var minutesLeft = (arrival, now) => {
-	const left = Math.ceil((Date.parse(arrival?.likely ?? "") - now) / 6e4);
-	return left > 0 && left <= SOON_MIN ? left : void 0;
-};
 // src/customer/pictures.ts
 var photoOf = (picture) => ({
 	src: picture?.urls[0] && addressOf$2(picture.urls[0].url),
@@ -4077,20 +4078,29 @@ var Trip = ({ of }) => {
 		kind: "warm",
 		children: t$2("too_far")
 	});
-	const fee = of.delivery_fee.amount === 0 ? a(Badge, {
+	const isCurrent = !(at && "delivers_there" in of);
+	const isUnserved = !isPickup && isCurrent && lacksCourier(of);
+	const fee = of.delivery_fee.amount === 0 && !of.delivery_fee_is_lowest ? a(Badge, {
 		kind: "good",
 		children: t$2("free_delivery")
 	}) : a("span", {
 		class: "soft",
-		children: t$2("delivery_fee", { amount: money(of.delivery_fee) })
+		children: t$2(of.delivery_fee_is_lowest ? "lowest_fee" : "delivery_fee", { amount: money(of.delivery_fee) })
 	});
-	return a($, { children: [of.minutes && of.open && !at ? a("b", {
-		class: "number",
-		children: minutesRange(of)
-	}) : null, isPickup ? of.distance_m != null && a("span", {
-		class: "soft",
-		children: distance(of.distance_m)
-	}) : fee] });
+	return a($, { children: [
+		isUnserved && a(Badge, {
+			kind: "warm",
+			children: t$2("no_courier")
+		}),
+		of.minutes && of.open && !at && !isUnserved ? a("b", {
+			class: "number",
+			children: minutesRange(of)
+		}) : null,
+		isPickup ? of.distance_m != null && a("span", {
+			class: "soft",
+			children: distance(of.distance_m)
+		}) : fee
+	] });
 };
 var Facts = ({ of }) => a("span", {
 	class: "facts",
@@ -4158,19 +4168,33 @@ var questionOf = ({ point, samples }, cursor) => ({
 	limit: LIMIT$2,
 	cursor
 });
+var listOf = (props) => {
+	const query = questionOf(props);
+	const read = () => answer("GET /v1/restaurants", { query });
+	return {
+		name: `restaurants/${JSON.stringify(query)}`,
+		read
+	};
+};
 var Browse = (props) => {
 	if (chosen.value.cuisine === "liked") return a(FromLater, { children: ({ Liked }) => a(Liked, { point: props.point }) });
-	const query = questionOf(props);
-	const name = `restaurants/${JSON.stringify(query)}`;
-	const read = () => answer("GET /v1/restaurants", { query });
+	const list = listOf(props);
 	return a(Shown, {
-		name,
-		read,
+		...list,
 		children: (page) => a(Restaurants, {
 			first: page,
 			...props
-		})
-	}, name);
+		}, `${page.data.some(lacksCourier)}`)
+	}, list.name);
+};
+var BrowseShortage = (props) => {
+	const list = listOf(props);
+	const all = contentOf(list.name).value?.data;
+	if (!all?.some((one) => one.courier_shortage)) return null;
+	return a(FromLater, { children: ({ ListShortage }) => a(ListShortage, {
+		of: all,
+		...list
+	}) });
 };
 var Restaurants = ({ first, point, samples }) => {
 	const more = useSignal([]);
@@ -4200,7 +4224,7 @@ var Restaurants = ({ first, point, samples }) => {
 			closed: shut
 		}) }),
 		a(RestaurantList, {
-			title: headingOf(open.length, shut.length > 0 || !next),
+			title: headingOf(open, shut.length > 0 || !next),
 			of: open
 		}),
 		a(RestaurantList, {
@@ -4213,12 +4237,12 @@ var Restaurants = ({ first, point, samples }) => {
 		})
 	] });
 };
-var headingOf = (count, isAll) => {
+var headingOf = (open, isAll) => {
 	const { door, fulfilment, at } = wish();
 	if (at) return t$2("bring_then");
-	if (!door) return t$2("open_now");
+	if (!door || open.some(lacksCourier)) return t$2("open_now");
 	if (fulfilment === "pickup") return t$2("for_pickup");
-	return isAll ? t$2("bring_now", { count }) : t$2("bring_now_many");
+	return isAll ? t$2("bring_now", { count: open.length }) : t$2("bring_now_many");
 };
 // src/ui/row.tsx
 var Rows = ({ children, apart }) => a("ul", {
@@ -4806,6 +4830,7 @@ var Find = () => {
 				})]
 			}),
 			!words && a(UnderWay, {}),
+			!words && a(BrowseShortage, { point }),
 			!(words || isFiltered()) && a(ForYou, { point }),
 			words ? a(FromLater, { children: ({ Found }) => a(Found, {
 				words,
@@ -4865,8 +4890,9 @@ var OpenOrder = ({ order }) => a("a", {
 				class: "small",
 				children: [
 					a("bdi", { children: order.restaurant_name }),
-					" · ",
-					span(order.promised.from, order.promised.to)
+					" ·",
+					" ",
+					t$2("promised", { span: span(order.promised.from, order.promised.to) })
 				]
 			})]
 		}),
@@ -5091,4 +5117,4 @@ recallAvoided();
 goOn();
 var LATER_MS = 1e3;
 window.addEventListener("load", () => setTimeout(loadLater, LATER_MS), { once: true });
-export { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, Count, Cover, Doors, Empty, Facts, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS, Sheet, Shown, Skeleton, Stars, Submit, SupportContact, Switch, TEST_CARDS, Trip, UNITS, _$1 as _, a, account, addressOf, ago, amountOf, announce, answer, applyCoupon, askForCode, avoid, avoided, awaitedCode, blocksSamples, call, changePassword, changesAt, checkoutOf, choose, chooseLanguage, chosen, city, clearFilters, conditionsOf, contentOf, count$1 as count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, endedAt, enterCode, explain, explainProblem, favourites, forgetCode, ground, happeningOf, hasFailed, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOrderable, isOver, isRefused, j$1 as j, language, learnMe, leaveForGood, leaveNode, linesOf, list, loadFavourites, loadOrders, logIn, logOut, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, photoOf, placeOrder, preferCard, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t$1 as t, t$2 as t$1, taxRate, testCardsOf, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y$1 as y, y$2 as y$1 };
+export { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, Count, Cover, Doors, Empty, Facts, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS, Sheet, Shown, Skeleton, Stars, Submit, SupportContact, Switch, TEST_CARDS, Trip, UNITS, _$1 as _, a, account, addressOf, ago, amountOf, announce, answer, applyCoupon, askForCode, avoid, avoided, awaitedCode, blocksSamples, call, changePassword, changesAt, checkoutOf, choose, chooseLanguage, chosen, city, clearFilters, conditionsOf, contentOf, count$1 as count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, endedAt, enterCode, explain, explainProblem, favourites, forgetCode, ground, happeningOf, hasFailed, inCurrency, isCancellable, isCarried, isChecking, isFiltered, isOrderable, isOver, isRefused, j$1 as j, lacksCourier, language, learnMe, leaveForGood, leaveNode, linesOf, list, loadFavourites, loadOrders, logIn, logOut, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, ownOrders, pages, pathOf, pauseFor, paymentOf, photoOf, placeOrder, preferCard, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, renewed, resetPassword, restaurantName, restaurantOf, savePaidCard, saveWhenPaid, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t$1 as t, t$2 as t$1, taxRate, testCardsOf, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y$1 as y, y$2 as y$1 };

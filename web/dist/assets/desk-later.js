@@ -1,6 +1,6 @@
-import { $, A, AccountForm, AnyOf, Badge, BanDeed, Button, ButtonLink, CallError, Cards, Choose, Deed, Empty, Facts, Field, Icon, LANGUAGES, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, Parts, PersonContact, Reason, Row, Rows, SIGNS, Sheet, Shown, Skeleton, Submit, Switch, Tabled, Until, _, a, account, addressOf, ago, answer, askForCode, beginningOf, call, changePassword, checklist, chooseLanguage, city, closeOver, contentOf as contentOf$2, count, countdown, courierName, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, healthOf, inCurrency, isIn, isOptional, isRefused, j, language, lastDayOf, learnMe, like, list, logOut, may, mayJudge, me, metresBetween, money, nameOf as nameOf$4, now, numberIn, openOver, openingPage, pageOf, pages, placeOf, problem, readChecklist, readMe, restaurant, restaurants, said, saveFile, say as say$1, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t as t$7, t$1 as t$8, taxRate, time, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, useRestaurants, useRows, useSignal, useText, useTold, whyNoCode, y as y$1, y$1 as y } from "./desk.js";
+import { $, A, AccountForm, AnyOf, Badge, BanDeed, Button, ButtonLink, CallError, Cards, Choose as Choose$1, Deed, Empty, Facts, Field, Icon, LANGUAGES, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, Parts, PersonContact, Reason, Row, Rows, SIGNS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Tabled, Until as Until$1, _, a, account, addressOf, ago, answer, askForCode, beginningOf, call, changePassword, checklist, chooseLanguage, city, closeOver, contentOf as contentOf$2, count, countdown, courierName, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, healthOf, inCurrency, isIn, isOptional, isRefused, j, language, lastDayOf, learnMe, like, list, load as load$1, localOf, logOut, may, mayJudge, me, metresBetween, minutes, momentOf, money, nameOf as nameOf$4, now, numberIn, openOver, openingPage, pageOf, pages, placeOf, problem, readChecklist, readMe, restaurant, restaurants, said, saveFile, say as say$1, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t as t$10, t$1 as t$11, taxRate, time, timeZone, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, useRestaurants, useRows, useSignal, useText, useTold, whyNoCode, y as y$1, y$1 as y } from "./desk.js";
 // src/core/texts/account/index.ts
-var t$6 = speakLoaded("account");
+var t$9 = speakLoaded("account");
 // src/start/account.tsx
 var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
 	class: "stack",
@@ -79,14 +79,14 @@ var Person = () => {
 					})]
 				}), a(Button, {
 					icon: "edit",
-					label: t$6("change_name"),
+					label: t$9("change_name"),
 					onPress: show("name")
 				})]
 			}),
 			a(Button, {
 				icon: "lock",
 				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$6("change_password") : shared("set_password")
+				children: hasPassword ? t$9("change_password") : shared("set_password")
 			}),
 			open.value === "name" && a(NameSheet, { onClose: show() }),
 			open.value === "password" && a(PasswordSheet, {
@@ -104,10 +104,10 @@ var NameSheet = ({ onClose }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$6("change_name"),
+		title: t$9("change_name"),
 		onClose,
 		children: a(AccountForm, {
-			action: t$6("save"),
+			action: t$9("save"),
 			onSend: save,
 			children: (problems) => a(Field, {
 				label: shared("your_name"),
@@ -127,7 +127,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		try {
 			await changePassword(old.value, password.value);
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$6("old_wrong") };
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$9("old_wrong") };
 			throw error;
 		}
 		toast({
@@ -137,13 +137,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$6("change_password"),
+		title: t$9("change_password"),
 		onClose,
 		children: [a(AccountForm, {
 			action: shared("save_password"),
 			onSend: save,
 			children: (problems) => a($, { children: [a(Field, {
-				label: t$6("old_password"),
+				label: t$9("old_password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: old,
@@ -164,13 +164,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 	});
 };
 // src/core/texts/desk-city/index.ts
-var t$5 = speakLoaded("desk-city", "desk");
+var t$8 = speakLoaded("desk-city", "desk");
 // src/core/texts/integrations/index.ts
-var t$4 = speakLoaded("integrations");
+var t$7 = speakLoaded("integrations");
 // src/start/integrations/action.tsx
 var textOf = (error) => {
 	const { text, fields } = explain(error);
-	return t$4.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
+	return t$7.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
 };
 var Action = ({ title, show, bad, waits, onDo, onDone, children }) => {
 	const problem = useSignal("");
@@ -220,7 +220,7 @@ var Secret = ({ text }) => {
 	const isCopied = useSignal(false);
 	if (text === null) return a("p", {
 		role: "alert",
-		children: t$4("secret_lost")
+		children: t$7("secret_lost")
 	});
 	const copy = async () => {
 		try {
@@ -228,7 +228,7 @@ var Secret = ({ text }) => {
 			isCopied.value = true;
 		} catch {
 			toast({
-				text: t$4("copy_by_hand"),
+				text: t$7("copy_by_hand"),
 				kind: "bad"
 			});
 		}
@@ -236,7 +236,7 @@ var Secret = ({ text }) => {
 	return a($, { children: [
 		a("p", {
 			role: "status",
-			children: t$4("secret_once")
+			children: t$7("secret_once")
 		}),
 		a("code", {
 			class: "card",
@@ -245,7 +245,7 @@ var Secret = ({ text }) => {
 		a(Button, {
 			kind: "main",
 			onPress: copy,
-			children: t$4(isCopied.value ? "copied" : "copy")
+			children: t$7(isCopied.value ? "copied" : "copy")
 		})
 	] });
 };
@@ -274,20 +274,20 @@ var Keys = ({ restaurant_id, show }) => {
 	const revoke = ({ key_id: id, label }) => show(a(Action, {
 		...dialog,
 		bad: true,
-		title: t$4("revoke"),
+		title: t$7("revoke"),
 		onDo: () => call("DELETE /v1/keys/{id}", {
 			path: { id },
 			query
 		}),
-		children: a("p", { children: t$4("revoke_what", { label }) })
+		children: a("p", { children: t$7("revoke_what", { label }) })
 	}));
 	return a("section", {
 		class: "stack",
 		children: [
-			a("h2", { children: t$4("keys") }),
+			a("h2", { children: t$7("keys") }),
 			a("p", {
 				class: "soft",
-				children: t$4("keys_about")
+				children: t$7("keys_about")
 			}),
 			a(Shown, {
 				name,
@@ -296,23 +296,23 @@ var Keys = ({ restaurant_id, show }) => {
 					class: "card stack",
 					children: [
 						a("h3", { children: a("bdi", { children: key.label }) }),
-						a("p", { children: list(rightsOf(key).map((right) => t$4(`may_${right}`))) }),
+						a("p", { children: list(rightsOf(key).map((right) => t$7(`may_${right}`))) }),
 						a("p", {
 							class: "soft small",
-							children: key.expires_at ? t$4("ends", {
+							children: key.expires_at ? t$7("ends", {
 								date: date(key.expires_at),
 								time: time(key.expires_at)
-							}) : t$4("made", { date: date(key.made_at) })
+							}) : t$7("made", { date: date(key.made_at) })
 						}),
 						a("div", {
 							class: "side wrap",
 							children: [a(Button, {
 								onPress: () => make(key),
-								children: t$4("renew")
+								children: t$7("renew")
 							}), a(Button, {
 								kind: "bad",
 								onPress: () => revoke(key),
-								children: t$4("revoke")
+								children: t$7("revoke")
 							})]
 						})
 					]
@@ -321,7 +321,7 @@ var Keys = ({ restaurant_id, show }) => {
 			a("div", { children: a(Button, {
 				icon: "add",
 				onPress: () => make(),
-				children: t$4("add_key")
+				children: t$7("add_key")
 			}) })
 		]
 	});
@@ -345,23 +345,23 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 	const offered = restaurant_id ? SCOPES : [...SCOPES, "fleet"];
 	return a(Action, {
 		...dialog,
-		title: t$4(old ? "renew" : "add_key"),
+		title: t$7(old ? "renew" : "add_key"),
 		waits: !label.value.trim() || rights.value.length === 0,
 		onDo: make,
 		children: [
-			old && a("p", { children: t$4("renew_what") }),
+			old && a("p", { children: t$7("renew_what") }),
 			a(Field, {
-				label: t$4("label"),
+				label: t$7("label"),
 				value: label,
 				maxLength: 100,
 				autocomplete: "off"
 			}),
 			a(AnyOf, {
-				label: t$4("rights"),
+				label: t$7("rights"),
 				values: rights.value,
 				options: offered.map((value) => ({
 					value,
-					text: t$4(`may_${value}`)
+					text: t$7(`may_${value}`)
 				})),
 				onChange: (values) => {
 					rights.value = values;
@@ -372,9 +372,9 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 };
 // src/start/integrations/attempts.tsx
 var resultOf = ({ taken, status, problem }) => {
-	if (taken) return t$4("taken");
-	if (status) return t$4("refused", { status });
-	return t$4(problem === "address_refused" ? "wrong_url" : "no_answer");
+	if (taken) return t$7("taken");
+	if (status) return t$7("refused", { status });
+	return t$7(problem === "address_refused" ? "wrong_url" : "no_answer");
 };
 var Attempts = ({ id, show }) => {
 	const path = { id };
@@ -387,17 +387,17 @@ var Attempts = ({ id, show }) => {
 	const replay = (event) => report(call("POST /v1/webhooks/{id}/replay", {
 		path,
 		body: { event }
-	}).then(() => t$4("queued")));
+	}).then(() => t$7("queued")));
 	const foot = a($, { children: [a("p", {
 		class: "grow",
 		role: "status",
 		children: result.value
 	}), a(Button, {
 		onPress: test,
-		children: t$4("test")
+		children: t$7("test")
 	})] });
 	return a(Sheet, {
-		title: t$4("attempts"),
+		title: t$7("attempts"),
 		onClose: () => show(null),
 		foot,
 		children: a(Shown, {
@@ -405,13 +405,13 @@ var Attempts = ({ id, show }) => {
 			read: () => answer("GET /v1/webhooks/{id}/attempts", { path }),
 			children: ({ data }) => data.length === 0 ? a("p", {
 				class: "soft",
-				children: t$4("no_attempts")
+				children: t$7("no_attempts")
 			}) : a(Rows, { children: data.map((one) => a(Row, {
 				title: resultOf(one),
 				detail: `${day(one.at)}, ${time(one.at)}`,
 				end: one.event && a(Button, {
 					onPress: () => replay(one.event),
-					children: t$4("replay")
+					children: t$7("replay")
 				})
 			}, one.at + one.event)) })
 		})
@@ -429,10 +429,10 @@ var Webhooks = (owned) => {
 	return a("section", {
 		class: "stack",
 		children: [
-			a("h2", { children: t$4("webhooks") }),
+			a("h2", { children: t$7("webhooks") }),
 			a("p", {
 				class: "soft",
-				children: t$4("webhooks_about")
+				children: t$7("webhooks_about")
 			}),
 			a(Shown, {
 				name,
@@ -444,8 +444,8 @@ var Webhooks = (owned) => {
 			}),
 			a("div", { children: a(Button, {
 				icon: "add",
-				onPress: () => show(a(Form$1, { ...edited })),
-				children: t$4("add_webhook")
+				onPress: () => show(a(Form$2, { ...edited })),
+				children: t$7("add_webhook")
 			}) })
 		]
 	});
@@ -458,15 +458,15 @@ var Card = ({ hook, ...edited }) => {
 		const bad = name === "remove";
 		const sheet = a(Action, {
 			...edited,
-			title: t$4(name),
+			title: t$7(name),
 			bad,
 			onDo,
-			children: a("p", { children: t$4(`${name}_what`) })
+			children: a("p", { children: t$7(`${name}_what`) })
 		});
 		return a(Button, {
 			kind: bad ? "bad" : "plain",
 			onPress: () => show(sheet),
-			children: t$4(name)
+			children: t$7(name)
 		});
 	};
 	const isOn = state === "on";
@@ -486,17 +486,17 @@ var Card = ({ hook, ...edited }) => {
 			a("p", { children: [
 				a(Badge, {
 					kind: health === "on" ? "good" : "warm",
-					children: t$4(`is_${health}`)
+					children: t$7(`is_${health}`)
 				}),
 				" ",
-				off && t$4.find(`off_${off.why}`)
+				off && t$7.find(`off_${off.why}`)
 			] }),
 			a("p", {
 				class: "soft small",
 				children: [
-					types.join(", ") || t$4("all_events"),
+					types.join(", ") || t$7("all_events"),
 					" · ",
-					t$4("counts", {
+					t$7("counts", {
 						delivered,
 						failed
 					})
@@ -510,14 +510,14 @@ var Card = ({ hook, ...edited }) => {
 							id: path.id,
 							show
 						})),
-						children: t$4("attempts")
+						children: t$7("attempts")
 					}),
 					a(Button, {
-						onPress: () => show(a(Form$1, {
+						onPress: () => show(a(Form$2, {
 							...edited,
 							old: hook
 						})),
-						children: t$4("edit")
+						children: t$7("edit")
 					}),
 					button(isOn ? "pause" : "resume", turn),
 					button("renew", renew),
@@ -527,7 +527,7 @@ var Card = ({ hook, ...edited }) => {
 		]
 	});
 };
-var Form$1 = ({ restaurant_id, old, ...dialog }) => {
+var Form$2 = ({ restaurant_id, old, ...dialog }) => {
 	const url = useText(old?.url);
 	const types = useText(old?.types.join(", ") ?? "order.*");
 	const save = async (key) => {
@@ -551,18 +551,18 @@ var Form$1 = ({ restaurant_id, old, ...dialog }) => {
 	};
 	return a(Action, {
 		...dialog,
-		title: t$4(old ? "save" : "add_webhook"),
+		title: t$7(old ? "save" : "add_webhook"),
 		waits: !url.value.trim(),
 		onDo: save,
 		children: [a(Field, {
-			label: t$4("url"),
+			label: t$7("url"),
 			value: url,
 			placeholder: "https://",
 			autocomplete: "off"
 		}), a(Field, {
-			label: t$4("types"),
+			label: t$7("types"),
 			value: types,
-			hint: t$4("types_hint"),
+			hint: t$7("types_hint"),
 			autocomplete: "off"
 		})]
 	});
@@ -578,7 +578,7 @@ var Integrations = ({ restaurantId }) => {
 		children: [
 			a("p", {
 				class: "soft",
-				children: t$4("about")
+				children: t$7("about")
 			}),
 			a(Keys, {
 				restaurant_id: restaurantId,
@@ -593,7 +593,7 @@ var Integrations = ({ restaurantId }) => {
 	});
 };
 // src/core/texts/desk-opening/index.ts
-var t$3 = speakLoaded("desk-opening");
+var t$6 = speakLoaded("desk-opening");
 // src/desk/opening/fresh.tsx
 var Fresh = ({ read, every_ms, children }) => {
 	const state = useSignal({});
@@ -625,19 +625,19 @@ var Fresh = ({ read, every_ms, children }) => {
 	});
 };
 // src/desk/opening/codes.tsx
-var LOOK_MS$5 = 3e3;
+var LOOK_MS$7 = 3e3;
 var Codes = () => a($, { children: [
-	a("h2", { children: t$3("codes") }),
+	a("h2", { children: t$6("codes") }),
 	a("p", {
 		class: "soft",
-		children: t$3("codes_about")
+		children: t$6("codes_about")
 	}),
 	a(Fresh, {
 		read: () => call("GET /v1/admin/notices/unsent"),
-		every_ms: LOOK_MS$5,
+		every_ms: LOOK_MS$7,
 		children: ({ messages }) => a("ul", {
 			class: "stack",
-			children: [messages.length === 0 && a("li", { children: t$3("no_codes") }), messages.map(({ at, hint, title, text }) => a("li", {
+			children: [messages.length === 0 && a("li", { children: t$6("no_codes") }), messages.map(({ at, hint, title, text }) => a("li", {
 				class: "opening-message",
 				children: [a("b", { children: [
 					time(at),
@@ -650,7 +650,7 @@ var Codes = () => a($, { children: [
 ] });
 var CodesLink = ({ steps = checklist().value?.steps }) => may("operator") && steps?.some(({ step, test_only }) => step === "messages" && test_only) ? a("a", {
 	href: openingPage("codes"),
-	children: t$3("codes")
+	children: t$6("codes")
 }) : null;
 // src/desk/opening/copyable.tsx
 var appLink = (publicUrl, app) => `${publicUrl}/${app}/`;
@@ -659,12 +659,12 @@ var Copyable = ({ text }) => {
 		try {
 			await navigator.clipboard.writeText(text);
 			toast({
-				text: t$3("copied"),
+				text: t$6("copied"),
 				kind: "good"
 			});
 		} catch {
 			toast({
-				text: t$3("copy_by_hand"),
+				text: t$6("copy_by_hand"),
 				kind: "bad"
 			});
 		}
@@ -677,10 +677,69 @@ var Copyable = ({ text }) => {
 			children: text
 		}), a(Button, {
 			onPress: copy,
-			children: t$3("copy")
+			children: t$6("copy")
 		})]
 	});
 };
+// src/desk/opening/availability.tsx
+var CHOICES = ["refuse", "accept"];
+var putSetting = async (refuse_without_courier) => {
+	let { version, now, next } = await call("GET /v1/admin/dispatch");
+	if (now.refuse_without_courier === refuse_without_courier) return;
+	for (const terms of next ? [now, next] : [now]) {
+		const headers = { "If-Match": `"${version}"` };
+		const body = {
+			...terms,
+			refuse_without_courier
+		};
+		({version} = await call("PUT /v1/admin/dispatch", {
+			headers,
+			body
+		}));
+	}
+};
+var Choose = ({ first }) => {
+	const choice = useSignal(first);
+	const save = async () => {
+		try {
+			await putSetting(choice.value === "refuse");
+			checklist().set(await call("POST /v1/admin/opening/confirm", { body: { step: "availability" } }));
+			pages.go(openingPage());
+		} catch (error) {
+			toast({
+				text: explain(error).text,
+				kind: "bad"
+			});
+		}
+	};
+	return a("div", {
+		class: "stack",
+		children: [a(OneOf, {
+			bare: true,
+			label: t$6("availability"),
+			value: choice.value,
+			options: CHOICES.map((value) => ({
+				value,
+				text: t$6(value),
+				detail: t$6(`${value}_about`)
+			})),
+			onChange: (value) => {
+				choice.value = value;
+			}
+		}), a(Button, {
+			kind: "main",
+			onPress: save,
+			children: t$6("save")
+		})]
+	});
+};
+var AvailabilityStep = ({ step }) => may("operator") ? a(Fresh, {
+	read: () => call("GET /v1/admin/dispatch"),
+	children: ({ now }) => a(Choose, { first: step.done && !now.refuse_without_courier ? "accept" : "refuse" })
+}) : a("p", {
+	class: "soft",
+	children: t$6("only_operators")
+});
 // src/desk/opening/draft.ts
 var savedText = ({ company, legal }, pointer) => {
 	const [, name, page, language = ""] = pointer.split("/");
@@ -741,7 +800,7 @@ var openDraft = async () => {
 	drafts.set(key, draft);
 	return draft;
 };
-var rebase = (draft, newer) => Object.fromEntries(draft.rebase(newer).map(([pointer, theirs]) => [pointer, t$3("theirs", { text: theirs.slice(0, QUOTED) })]));
+var rebase = (draft, newer) => Object.fromEntries(draft.rebase(newer).map(([pointer, theirs]) => [pointer, t$6("theirs", { text: theirs.slice(0, QUOTED) })]));
 var save = async (draft) => {
 	const headers = { "If-Match": `"${draft.version}"` };
 	const { company } = await call("PATCH /v1/admin/company", {
@@ -756,7 +815,7 @@ var save = async (draft) => {
 	});
 	await checklist().refresh(readChecklist);
 	toast({
-		text: t$3("saved"),
+		text: t$6("saved"),
 		kind: "good"
 	});
 	pages.go(openingPage());
@@ -768,9 +827,9 @@ var markFields = async (draft, error) => {
 		if (newer) Object.assign(fields, rebase(draft, newer));
 	}
 	draft.problems.value = fields;
-	return fields["/legal"] ? t$3("all_too_long") : text;
+	return fields["/legal"] ? t$6("all_too_long") : text;
 };
-var Form = ({ draft, children }) => {
+var Form$1 = ({ draft, children }) => {
 	const isBusy = useSignal(false);
 	const problem = useSignal("");
 	const submit = async (event) => {
@@ -797,17 +856,17 @@ var Form = ({ draft, children }) => {
 			}),
 			may("operator") ? a(Submit, {
 				busy: isBusy.value,
-				children: t$3("save")
+				children: t$6("save")
 			}) : a("p", {
 				class: "soft",
-				children: t$3("only_operators")
+				children: t$6("only_operators")
 			})
 		]
 	});
 };
 var CompanyForm = (props) => a(Fresh, {
 	read: openDraft,
-	children: (draft) => a(Form, {
+	children: (draft) => a(Form$1, {
 		draft,
 		children: props.children(draft)
 	})
@@ -818,7 +877,7 @@ var DraftField = ({ draft, at, most = 300, ...field }) => {
 	const clear = () => {
 		if (problem) draft.problems.value = others;
 	};
-	const invalid = [...value.value].length > most ? t$3("too_long", { most }) : field.invalid;
+	const invalid = [...value.value].length > most ? t$6("too_long", { most }) : field.invalid;
 	return a(Field, {
 		...field,
 		value,
@@ -933,7 +992,7 @@ var LogoField = ({ hash }) => {
 		children: shared("sending")
 	});
 	if (!hash.value) return a(PhotoInput, {
-		label: t$3("choose_logo"),
+		label: t$6("choose_logo"),
 		value: void 0,
 		onChange: choose
 	});
@@ -942,10 +1001,10 @@ var LogoField = ({ hash }) => {
 		children: [a("img", {
 			class: "opening-logo",
 			src: addressOf(`/img/${hash.value}-320.jpg`),
-			alt: t$3("logo")
+			alt: t$6("logo")
 		}), a(Button, {
 			onPress: () => choose(),
-			children: t$3("remove_logo")
+			children: t$6("remove_logo")
 		})]
 	});
 };
@@ -963,10 +1022,10 @@ var ColourField = ({ draft }) => {
 	return a($, { children: [a(DraftField, {
 		draft,
 		at: "/colour",
-		label: t$3("colour"),
-		hint: t$3("colour_hint"),
+		label: t$6("colour"),
+		hint: t$6("colour_hint"),
 		placeholder: USUAL_COLOUR,
-		invalid: typed && !isColour ? t$3("colour_invalid") : void 0,
+		invalid: typed && !isColour ? t$6("colour_invalid") : void 0,
 		optional: true
 	}), a("label", {
 		class: "side",
@@ -976,31 +1035,31 @@ var ColourField = ({ draft }) => {
 			onInput: ({ currentTarget }) => {
 				colour.value = currentTarget.value;
 			}
-		}), t$3("pick_colour")]
+		}), t$6("pick_colour")]
 	})] });
 };
 var CompanyStep = () => a(CompanyForm, { children: (draft) => a($, { children: [
 	a(DraftField, {
 		draft,
 		at: "/brand",
-		label: t$3("brand"),
+		label: t$6("brand"),
 		most: 60
 	}),
 	a(DraftField, {
 		draft,
 		at: "/legal_name",
-		label: t$3("legal_name")
+		label: t$6("legal_name")
 	}),
 	a(DraftField, {
 		draft,
 		at: "/address",
-		label: t$3("address"),
+		label: t$6("address"),
 		lines: 3
 	}),
 	a(DraftField, {
 		draft,
 		at: "/vat_id",
-		label: t$7("vat_id"),
+		label: t$10("vat_id"),
 		most: 60
 	}),
 	a(ColourField, { draft }),
@@ -1009,12 +1068,12 @@ var CompanyStep = () => a(CompanyForm, { children: (draft) => a($, { children: [
 var SupportStep = () => a(CompanyForm, { children: (draft) => a($, { children: [a(DraftField, {
 	draft,
 	at: "/support_phone",
-	label: t$3("support_phone"),
+	label: t$6("support_phone"),
 	type: "tel"
 }), a(DraftField, {
 	draft,
 	at: "/support_email",
-	label: t$3("support_email"),
+	label: t$6("support_email"),
 	type: "email"
 })] }) });
 var LegalFields = ({ draft }) => {
@@ -1029,21 +1088,21 @@ var LegalFields = ({ draft }) => {
 		};
 	});
 	return a($, { children: [
-		a(Choose, {
-			label: t$3("language"),
+		a(Choose$1, {
+			label: t$6("language"),
 			value: chosen,
 			options
 		}),
 		a("p", {
 			class: "soft small",
-			children: t$3("legal_hint")
+			children: t$6("legal_hint")
 		}),
 		PAGES.map((page) => {
 			const at = `/legal/${page}/${chosen.value}`;
 			return a(DraftField, {
 				draft,
 				at,
-				label: t$7(page),
+				label: t$10(page),
 				lines: 8,
 				most: 1e5
 			}, at);
@@ -1111,19 +1170,19 @@ var ConfigurationStep = ({ step: { step, test_only }, publicUrl }) => {
 	const known = city().value;
 	const recipe = known && recipes(known, publicUrl)[step];
 	if (!recipe) return null;
-	const how = t$3.find(`${step}_how`);
+	const how = t$6.find(`${step}_how`);
 	return a($, { children: [
 		step === "messages" && test_only && may("operator") && a("a", {
 			href: openingPage("codes"),
-			children: t$3("codes")
+			children: t$6("codes")
 		}),
 		how && a("p", { children: how }),
 		recipe.first && a(Copyable, { text: recipe.first.join("\n") }),
-		a("p", { children: t$3("configure") }),
+		a("p", { children: t$6("configure") }),
 		a(Copyable, { text: recipe.lines.join("\n") }),
 		a("p", {
 			class: "soft small",
-			children: t$3("manual", { page: `docs/operate/${recipe.manual}.md` })
+			children: t$6("manual", { page: `docs/operate/${recipe.manual}.md` })
 		})
 	] });
 };
@@ -1131,17 +1190,17 @@ var ConfigurationStep = ({ step: { step, test_only }, publicUrl }) => {
 var JoiningStep = ({ step, publicUrl }) => {
 	const isCourier = step.step === "courier";
 	return a($, { children: [
-		a("p", { children: t$3(isCourier ? "courier_how" : "restaurant_how") }),
+		a("p", { children: t$6(isCourier ? "courier_how" : "restaurant_how") }),
 		a(Copyable, { text: appLink(publicUrl, isCourier ? "courier" : "kitchen") }),
 		a("div", {
 			class: "side wrap",
 			children: [a(ButtonLink, {
 				kind: "main",
 				href: pages.to("queue", { part: "approvals" }),
-				children: t$3("applications")
+				children: t$6("applications")
 			}), !isCourier && a(ButtonLink, {
 				href: pages.to("list", { part: "restaurants" }),
-				children: t$3("add_yourself")
+				children: t$6("add_yourself")
 			})]
 		})
 	] });
@@ -1165,7 +1224,7 @@ var Decide$1 = ({ step, links }) => {
 		children: [!step.done && a(Button, {
 			kind: "main",
 			onPress: keep,
-			children: t$3("keep")
+			children: t$6("keep")
 		}), Object.entries(links).map(([part, text]) => a(ButtonLink, {
 			href: pages.to("part", { part }),
 			children: text
@@ -1177,11 +1236,11 @@ var TaxesStep = ({ step }) => a(Fresh, {
 	children: ({ now }) => a("div", {
 		class: "stack",
 		children: [
-			a(Facts, { of: Object.entries(now.classes).map(([name, rate]) => [name === "standard" ? t$3("standard_rate") : name, taxRate(rate)]) }),
-			a("p", { children: t$3(now.included ? "tax_included" : "tax_added") }),
+			a(Facts, { of: Object.entries(now.classes).map(([name, rate]) => [name === "standard" ? t$6("standard_rate") : name, taxRate(rate)]) }),
+			a("p", { children: t$6(now.included ? "tax_included" : "tax_added") }),
 			a(Decide$1, {
 				step,
-				links: { taxes: t$3("change_taxes") }
+				links: { taxes: t$6("change_taxes") }
 			})
 		]
 	})
@@ -1193,15 +1252,15 @@ var FeesStep = ({ step }) => a(Fresh, {
 	children: ([{ now: fees }, { now: rules }]) => a("div", {
 		class: "stack",
 		children: [a(Facts, { of: [
-			[t$3("delivery_fee"), fees.delivery?.base == null ? t$3("by_restaurant") : amount$1(fees.delivery.base)],
-			[t$3("service_fee"), amount$1(fees.service) + plusShare(fees.service_millionths)],
-			[t$3("commission"), taxRate(rules.commission_millionths ?? 0)],
-			[t$3("courier_pay"), `${amount$1(rules.courier_base)} + ${amount$1(rules.courier_per_km)}/km`]
+			[t$6("delivery_fee"), fees.delivery?.base == null ? t$6("by_restaurant") : amount$1(fees.delivery.base)],
+			[t$6("service_fee"), amount$1(fees.service) + plusShare(fees.service_millionths)],
+			[t$6("commission"), taxRate(rules.commission_millionths ?? 0)],
+			[t$6("courier_pay"), `${amount$1(rules.courier_base)} + ${amount$1(rules.courier_per_km)}/km`]
 		] }), a(Decide$1, {
 			step,
 			links: {
-				fees: t$3("change_fees"),
-				settings: t$3("change_pay")
+				fees: t$6("change_fees"),
+				settings: t$6("change_pay")
 			}
 		})]
 	})
@@ -1213,6 +1272,7 @@ var STEPS = {
 	legal: LegalStep,
 	taxes: TaxesStep,
 	fees: FeesStep,
+	availability: AvailabilityStep,
 	payments: ConfigurationStep,
 	messages: ConfigurationStep,
 	map: ConfigurationStep,
@@ -1222,24 +1282,24 @@ var STEPS = {
 	courier: JoiningStep
 };
 // src/desk/opening/page.tsx
-var LOOK_MS$4 = 1e4;
-var nameOf$3 = (name) => t$3.find(name) ?? t$7.find(name) ?? name;
-var aboutOf = ({ step, advice }) => t$3.find(`${step}_about`) ?? advice;
+var LOOK_MS$6 = 1e4;
+var nameOf$3 = (name) => t$6.find(name) ?? t$10.find(name) ?? name;
+var aboutOf = ({ step, advice }) => t$6.find(`${step}_about`) ?? advice;
 var State = ({ step }) => {
 	if (step.test_only) return a(Badge, {
 		kind: "warm",
 		icon: "alert",
-		children: t$3("test_only")
+		children: t$6("test_only")
 	});
 	return step.done ? a(Badge, {
 		kind: "good",
 		icon: "check",
-		children: t$3("done")
-	}) : a(Badge, { children: t$3("to_do") });
+		children: t$6("done")
+	}) : a(Badge, { children: t$6("to_do") });
 };
 var StepRow = ({ step, number }) => {
 	const parts = step.lacks.map(nameOf$3).join(", ");
-	const left = parts ? t$3("lacks", { parts }) : aboutOf(step);
+	const left = parts ? t$6("lacks", { parts }) : aboutOf(step);
 	return a(Row, {
 		href: openingPage(step.step),
 		picture: a("span", {
@@ -1252,7 +1312,7 @@ var StepRow = ({ step, number }) => {
 			" ",
 			step.test_only && a(State, { step })
 		] }),
-		detail: step.done ? t$3("done") : left
+		detail: step.done ? t$6("done") : left
 	});
 };
 var Steps = ({ steps, public_url }) => {
@@ -1261,8 +1321,8 @@ var Steps = ({ steps, public_url }) => {
 		a("section", {
 			class: "card stack",
 			children: [
-				a("h2", { children: t$3(done === steps.length ? "all_done" : "title") }),
-				a("label", { children: [t$3("progress", {
+				a("h2", { children: t$6(done === steps.length ? "all_done" : "title") }),
+				a("label", { children: [t$6("progress", {
 					done,
 					all: steps.length
 				}), a("progress", {
@@ -1271,7 +1331,7 @@ var Steps = ({ steps, public_url }) => {
 				})] }),
 				steps.some((step) => step.test_only) && a("p", {
 					class: "soft",
-					children: t$3("still_testing")
+					children: t$6("still_testing")
 				}),
 				a(CodesLink, { steps })
 			]
@@ -1282,7 +1342,7 @@ var Steps = ({ steps, public_url }) => {
 		}, step.step)) }),
 		a("section", {
 			class: "card stack",
-			children: [a("h2", { children: t$3("customers_link") }), a(Copyable, { text: appLink(public_url, "app") })]
+			children: [a("h2", { children: t$6("customers_link") }), a(Copyable, { text: appLink(public_url, "app") })]
 		})
 	] });
 };
@@ -1290,7 +1350,7 @@ var Detail = ({ children }) => a($, { children: [a("div", { children: a(ButtonLi
 	kind: "quiet",
 	icon: "back",
 	href: openingPage(),
-	children: t$3("all_steps")
+	children: t$6("all_steps")
 }) }), a("section", {
 	class: "card stack",
 	children
@@ -1322,7 +1382,7 @@ var OpeningView = ({ list, open }) => a("div", {
 var OpeningPage = () => {
 	const open = pages.now.value.query.get("step");
 	y(() => {
-		const timer = setInterval(() => document.hidden || checklist().load(readChecklist), LOOK_MS$4);
+		const timer = setInterval(() => document.hidden || checklist().load(readChecklist), LOOK_MS$6);
 		return () => clearInterval(timer);
 	}, []);
 	return a(Shown, {
@@ -1356,10 +1416,16 @@ var en$1 = {
 	drop_payment_method: "Card: remove",
 	prefer_payment_method: "Card: prefer",
 	advance_delivery: "Delivery: advance",
+	rescue_delivery: "Delivery: hand over or cook again",
 	direct_delivery: "Delivery: decide",
 	drop_delivery: "Delivery: give back",
 	fail_delivery: "Delivery: failed",
 	join_delivery: "Delivery: combine",
+	take_delivery: "Delivery: take",
+	release_courier: "Delivery: free the courier",
+	extend_pickup_deadline: "Delivery: allow more time",
+	ask_courier_again: "Delivery: ask again",
+	report_missing_courier: "Delivery: no courier left",
 	swap_deliveries: "Delivery: swap",
 	unassign_delivery: "Delivery: unassign",
 	answer_claim: "Complaint: answer",
@@ -1368,6 +1434,7 @@ var en$1 = {
 	answer_substitution: "Replacement: answer",
 	propose_substitution: "Replacement: send",
 	approve_courier: "Courier: approve",
+	set_courier_shift: "Courier: times of shifts",
 	set_courier_rules: "Courier: settings",
 	sign_up_courier: "Courier: create",
 	approve_restaurant: "Restaurant: approve",
@@ -1476,7 +1543,7 @@ var en$1 = {
 	show_contact: "Contact: view"
 };
 // src/core/texts/desk-actions/index.ts
-var t$2 = speakLoaded("desk-actions");
+var t$5 = speakLoaded("desk-actions");
 // src/desk/city/audit.tsx
 var VERDICTS = ["yes", "repeat"];
 var OTHER = "other";
@@ -1486,7 +1553,7 @@ var linkOf = (id, team) => {
 	return page ? a("a", {
 		href: page,
 		children: [name ?? shortOf(id), " "]
-	}, id) : t$5.find(`actor_${id}`) ?? a("code", { children: [id, " "] }, id);
+	}, id) : t$8.find(`actor_${id}`) ?? a("code", { children: [id, " "] }, id);
 };
 var orderCalled = async (number, to) => {
 	for (let cursor;;) {
@@ -1537,7 +1604,7 @@ var Filters = ({ team, onFind }) => {
 	};
 	const all = {
 		value: "",
-		text: t$5("only_all")
+		text: t$8("only_all")
 	};
 	const actors = [...team.map(({ account_id: value, name }) => ({
 		value,
@@ -1548,7 +1615,7 @@ var Filters = ({ team, onFind }) => {
 		OTHER
 	].map((value) => ({
 		value,
-		text: t$5(`actor_${value}`)
+		text: t$8(`actor_${value}`)
 	}))];
 	const commands = Object.keys(en$1).map((value) => ({
 		value,
@@ -1558,54 +1625,54 @@ var Filters = ({ team, onFind }) => {
 		class: "fields audit",
 		onSubmit: find,
 		children: [
-			a(Until, {
+			a(Until$1, {
 				value: from,
-				label: t$5("period_from"),
+				label: t$8("period_from"),
 				least: ""
 			}),
-			a(Until, {
+			a(Until$1, {
 				value: until,
 				least: from.value
 			}),
-			a(Choose, {
-				label: t$5("actor"),
+			a(Choose$1, {
+				label: t$8("actor"),
 				value: actor,
 				options: [all, ...actors]
 			}),
 			actor.value === OTHER && a(Field, {
-				label: t$5("id"),
+				label: t$8("id"),
 				value: other,
 				placeholder: "acc_…"
 			}),
-			a(Choose, {
-				label: t$5("command"),
+			a(Choose$1, {
+				label: t$8("command"),
 				value: command,
 				options: [all, ...commands]
 			}),
 			a(Field, {
-				label: t$5("number_or_id"),
+				label: t$8("number_or_id"),
 				value: subject,
 				autocomplete: "off"
 			}),
 			a(Submit, {
 				kind: "plain",
 				icon: "search",
-				children: t$5("find")
+				children: t$8("find")
 			})
 		]
 	});
 };
-var commandName = (name) => t$2.find(name) ?? name.replaceAll("_", " ");
+var commandName = (name) => t$5.find(name) ?? name.replaceAll("_", " ");
 var verdictOf = ({ verdict }) => {
 	const known = VERDICTS.find((one) => one === verdict);
 	if (known) return a(Badge, {
 		kind: known === "yes" ? "good" : "plain",
-		children: t$5(`verdict_${known}`)
+		children: t$8(`verdict_${known}`)
 	});
 	return a($, { children: [
 		a(Badge, {
 			kind: "bad",
-			children: t$5("verdict_no")
+			children: t$8("verdict_no")
 		}),
 		" ",
 		a("code", { children: verdict })
@@ -1634,11 +1701,11 @@ var Audit = () => {
 				children: ({ index, at, hash }) => a("details", {
 					class: "card",
 					children: [
-						a("summary", { children: t$5("last_entry") }),
-						a(Facts, { of: [[t$5("entry"), `${index} · ${date(at)}, ${time(at)}`], [t$5("seal"), a("code", { children: hash }, "seal")]] }),
+						a("summary", { children: t$8("last_entry") }),
+						a(Facts, { of: [[t$8("entry"), `${index} · ${date(at)}, ${time(at)}`], [t$8("seal"), a("code", { children: hash }, "seal")]] }),
 						a("p", {
 							class: "soft small",
-							children: t$5("audit_more")
+							children: t$8("audit_more")
 						})
 					]
 				})
@@ -1648,44 +1715,44 @@ var Audit = () => {
 				onFind: find
 			}),
 			a(Tabled, {
-				label: t$5("audit"),
+				label: t$8("audit"),
 				of: rows,
 				keyOf: ({ index }) => `${index}`,
 				empty: {
 					icon: "shield",
-					title: t$5("no_entries"),
-					text: t$5("widen_search")
+					title: t$8("no_entries"),
+					text: t$8("widen_search")
 				},
 				columns: [
 					{
-						text: t$5("command"),
+						text: t$8("command"),
 						width: 1.8,
 						show: ({ command }) => a("b", { children: commandName(command) })
 					},
 					{
-						text: t$5("when"),
+						text: t$8("when"),
 						width: 1.6,
 						show: ({ at }) => `${date(at)}, ${time(at)}`
 					},
 					{
-						text: t$5("actor"),
+						text: t$8("actor"),
 						show: ({ actor }) => linkOf(actor, team)
 					},
 					{
-						text: t$5("subject"),
+						text: t$8("subject"),
 						show: ({ subject }) => subject?.split(" ").map((id) => linkOf(id, team))
 					},
 					{
-						text: t$5("reason"),
+						text: t$8("reason"),
 						width: 1.5,
 						show: ({ reason }) => reason && a("bdi", { children: reason })
 					},
 					{
-						text: t$5("verdict"),
+						text: t$8("verdict"),
 						show: verdictOf
 					},
 					{
-						text: t$5("entry"),
+						text: t$8("entry"),
 						width: "6rem",
 						number: true,
 						show: ({ index }) => index
@@ -1766,37 +1833,37 @@ var MoneyPage = () => {
 				hidden: all.length === 0,
 				children: a(Facts, { of: all.filter(({ holder }) => OWN.includes(holder)).map(({ holder, amount }) => [say("holder", holder), money(amount)]) })
 			}),
-			a("h2", { children: t$5("to_pay") }),
+			a("h2", { children: t$8("to_pay") }),
 			a(ToPay, {
 				balances,
 				onDone: again
 			}),
-			a("h2", { children: t$5("payouts") }),
+			a("h2", { children: t$8("payouts") }),
 			a(Tabled, {
-				label: t$5("payouts"),
+				label: t$8("payouts"),
 				of: paid,
 				keyOf: ({ payout_id }) => payout_id,
 				empty: {
 					icon: "card",
-					title: t$5("no_payouts")
+					title: t$8("no_payouts")
 				},
 				columns: [
 					{
-						text: t$5("recipient"),
+						text: t$8("recipient"),
 						width: 2,
 						show: ({ payee }) => a("bdi", { children: nameOf$4(payee) })
 					},
 					{
-						text: t$5("when"),
+						text: t$8("when"),
 						show: ({ made_at: at }) => date(at)
 					},
 					{
-						text: t$5("reason"),
+						text: t$8("reason"),
 						width: 2,
 						show: ({ reason }) => a("bdi", { children: reason })
 					},
 					{
-						text: t$5("amount"),
+						text: t$8("amount"),
 						number: true,
 						show: ({ amount }) => money(amount)
 					}
@@ -1808,32 +1875,32 @@ var MoneyPage = () => {
 var ToPay = ({ balances, onDone }) => {
 	const columns = [
 		{
-			text: t$5("recipient"),
+			text: t$8("recipient"),
 			width: 2,
 			show: ({ holder }) => a("bdi", { children: nameOf$4(holder) })
 		},
 		{
-			text: t$5("entries"),
+			text: t$8("entries"),
 			number: true,
 			show: ({ entries }) => count(entries)
 		},
 		{
-			text: t$5("earned"),
+			text: t$8("earned"),
 			number: true,
 			show: (row) => money(found(row).earned)
 		},
 		{
-			text: t$5("cash_kept"),
+			text: t$8("cash_kept"),
 			number: true,
 			show: (row) => money(found(row).cash)
 		},
 		{
-			text: t$5("to_pay"),
+			text: t$8("to_pay"),
 			number: true,
 			show: (row) => a("b", { children: money(found(row).left) })
 		},
 		{
-			text: t$5("pay"),
+			text: t$8("pay"),
 			acts: true,
 			show: (row) => {
 				const own = {
@@ -1845,9 +1912,9 @@ var ToPay = ({ balances, onDone }) => {
 					onDone
 				}));
 				return mayJudge("operator", own) && a(Button, {
-					label: `${t$5("pay")}: ${nameOf$4(row.holder)}`,
+					label: `${t$8("pay")}: ${nameOf$4(row.holder)}`,
 					onPress: open,
-					children: t$5("pay")
+					children: t$8("pay")
 				});
 			}
 		}
@@ -1855,7 +1922,7 @@ var ToPay = ({ balances, onDone }) => {
 	const open = payables(balances.all ?? []);
 	const found = ({ holder }) => open.get(holder);
 	return a(Tabled, {
-		label: t$5("to_pay"),
+		label: t$8("to_pay"),
 		of: balances,
 		columns,
 		keyOf: ({ holder }) => holder,
@@ -1863,8 +1930,8 @@ var ToPay = ({ balances, onDone }) => {
 		where: ({ holder }) => open.has(holder),
 		empty: {
 			icon: "check",
-			title: t$5("nothing_to_pay"),
-			text: t$5("nothing_to_pay_more")
+			title: t$8("nothing_to_pay"),
+			text: t$8("nothing_to_pay_more")
 		}
 	});
 };
@@ -1885,13 +1952,13 @@ var PayDeed = ({ of, onDone }) => {
 	const amount = money(of.left);
 	return a(Deed, {
 		title: nameOf$4(of.payee),
-		what: of.left.amount < 0 ? t$5("pay_in_what", { amount }) : t$5("pay_what", { amount }),
-		act: t$5("book"),
-		done: t$5("booked"),
+		what: of.left.amount < 0 ? t$8("pay_in_what", { amount }) : t$8("pay_what", { amount }),
+		act: t$8("book"),
+		done: t$8("booked"),
 		onDo: pay,
 		children: a(Reason, {
 			value: reason,
-			hint: t$5("on_statement")
+			hint: t$8("on_statement")
 		})
 	});
 };
@@ -1951,18 +2018,18 @@ var Books = () => {
 				account.value = "";
 			},
 			children: [
-				a(Choose, {
-					label: t$5("account"),
+				a(Choose$1, {
+					label: t$8("account"),
 					value: account,
 					options: [{
 						value: "",
-						text: t$5("only_all")
+						text: t$8("only_all")
 					}, ...accounts]
 				}),
 				a("div", {
 					class: "grow",
 					children: a(Field, {
-						label: t$5("books_of"),
+						label: t$8("books_of"),
 						value: typed,
 						placeholder: "ord_…, res_…, cou_…",
 						autocomplete: "off"
@@ -1970,30 +2037,30 @@ var Books = () => {
 				}),
 				a(Button, {
 					onPress: save,
-					children: t$5("as_table")
+					children: t$8("as_table")
 				})
 			]
 		}), a(Tabled, {
-			label: t$5("books"),
+			label: t$8("books"),
 			of: rows,
 			keyOf: ({ place }) => place,
 			empty: {
 				icon: "list",
-				title: t$5("no_entries"),
-				text: t$5("books_empty")
+				title: t$8("no_entries"),
+				text: t$8("books_empty")
 			},
 			columns: [
 				{
-					text: t$5("when"),
+					text: t$8("when"),
 					show: ({ at }) => `${day(at)}, ${time(at)}`
 				},
 				{
-					text: t$5("what"),
+					text: t$8("what"),
 					width: 1.3,
 					show: ({ what }) => say("ledger", what)
 				},
 				{
-					text: t$5("order"),
+					text: t$8("order"),
 					width: "4.5rem",
 					show: ({ order_id: id }) => id && a("a", {
 						href: pageOf(id),
@@ -2001,7 +2068,7 @@ var Books = () => {
 					})
 				},
 				{
-					text: t$5("postings"),
+					text: t$8("postings"),
 					width: 3,
 					show: ({ postings }) => a("ul", {
 						class: "postings",
@@ -2134,7 +2201,7 @@ var Fields = ({ of, names, onChange, disabled }) => a($, { children: names.map((
 	label: say("field", name),
 	unit: unitOf(name),
 	value: of[name] ?? (isOptional(name) ? null : 0),
-	empty: isOptional(name) ? say.find("empty", name) ?? t$5("none") : void 0,
+	empty: isOptional(name) ? say.find("empty", name) ?? t$8("none") : void 0,
 	hint: say.find("hint", name),
 	disabled,
 	onChange: (value) => onChange({ [name]: value ?? void 0 })
@@ -2156,7 +2223,7 @@ var Others = ({ of }) => of.length === 0 ? null : a("section", {
 		children: [
 			a(Icon, { name: "alert" }),
 			" ",
-			t$5("others_changed")
+			t$8("others_changed")
 		]
 	}), a("ul", { children: of.map(({ path, was, is, isOurs }) => a("li", { children: [
 		a("bdi", { children: path.map((name) => say("field", name)).join(" › ") }),
@@ -2170,7 +2237,7 @@ var Others = ({ of }) => of.length === 0 ? null : a("section", {
 			class: "soft",
 			children: [
 				"(",
-				t$5("yours_stays"),
+				t$8("yours_stays"),
 				")"
 			]
 		})
@@ -2185,7 +2252,7 @@ var RestaurantChoice = ({ chosen, ...group }) => {
 		of: rows,
 		empty: {
 			icon: "pot",
-			title: t$8("no_restaurants"),
+			title: t$11("no_restaurants"),
 			text: group.problem
 		},
 		children: (all) => {
@@ -2198,27 +2265,27 @@ var RestaurantChoice = ({ chosen, ...group }) => {
 			}));
 			return a($, { children: [
 				all.length > OFFERED && a(Field, {
-					label: t$8("find_restaurant"),
+					label: t$11("find_restaurant"),
 					icon: "search",
 					type: "search",
 					value: words
 				}),
 				a(AnyOf, {
 					...group,
-					label: t$8("restaurants"),
+					label: t$11("restaurants"),
 					values: chosen,
 					options
 				}),
 				found.length === 0 && a("p", {
 					class: "soft",
-					children: t$8("nothing_found", { text: words.value })
+					children: t$11("nothing_found", { text: words.value })
 				})
 			] });
 		}
 	});
 };
 // src/desk/city/coupon.tsx
-var LIMITS$1 = [
+var LIMITS$2 = [
 	"minimum",
 	"per_person",
 	"total",
@@ -2268,9 +2335,9 @@ var CouponDeed = ({ coupon, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: coupon ? coupon.code : t$5("add_coupon"),
-		act: coupon ? t$5("change") : t$5("add_coupon"),
-		done: t$5("coupon_saved"),
+		title: coupon ? coupon.code : t$8("add_coupon"),
+		act: coupon ? t$8("change") : t$8("add_coupon"),
+		done: t$8("coupon_saved"),
 		words: SETTING_WORDS,
 		waits: draft.value.value.code.length < 3 || lacksPayer(draft.value.value),
 		onDo: save,
@@ -2279,7 +2346,7 @@ var CouponDeed = ({ coupon, onDone }) => {
 			a(Named, { draft }),
 			a(Fields, {
 				of: draft.value.value,
-				names: LIMITS$1,
+				names: LIMITS$2,
 				onChange: (members) => draft.set(members)
 			}),
 			a(Bounds, {
@@ -2302,16 +2369,16 @@ var Named = ({ draft }) => {
 	const read = () => draft.set({ code: code.value.trim() });
 	return a($, { children: [
 		a(Field, {
-			label: t$5("code"),
+			label: t$8("code"),
 			value: code,
-			hint: t$5("code_hint"),
+			hint: t$8("code_hint"),
 			maxLength: 40,
-			invalid: /[^\p{L}\p{N}_-]/u.test(code.value.trim()) ? t$5("code_hint") : void 0,
+			invalid: /[^\p{L}\p{N}_-]/u.test(code.value.trim()) ? t$8("code_hint") : void 0,
 			onInput: read
 		}),
 		a(OneOf, {
 			chips: true,
-			label: t$5("gives"),
+			label: t$8("gives"),
 			value: kindOf(terms),
 			options: [
 				"percent",
@@ -2327,13 +2394,13 @@ var Named = ({ draft }) => {
 			terms,
 			onChange: (gives) => draft.set({ gives })
 		}),
-		a(Until, {
+		a(Until$1, {
 			value: from,
-			label: t$5("from_day"),
+			label: t$8("from_day"),
 			least: "",
 			onInput: () => draft.set({ from: beginningOf(from.value) })
 		}),
-		a(Until, {
+		a(Until$1, {
 			value: until,
 			least: from.value,
 			onInput: () => draft.set({ until: endOf(until.value) })
@@ -2344,18 +2411,18 @@ var Bounds = ({ draft, isOld }) => {
 	const { first_order: isFirst, payer, disabled: isOff } = draft.value.value;
 	return a($, { children: [
 		a(Switch, {
-			label: t$5("first_order"),
+			label: t$8("first_order"),
 			on: isFirst ?? false,
 			onChange: (first_order) => draft.set({ first_order })
 		}),
 		a(Switch, {
-			label: t$5("public_coupon"),
+			label: t$8("public_coupon"),
 			on: draft.value.value.public ?? false,
 			onChange: (on) => draft.set({ public: on })
 		}),
 		a(OneOf, {
 			chips: true,
-			label: t$5("payer"),
+			label: t$8("payer"),
 			value: payer ?? "platform",
 			options: ["platform", "restaurant"].map((value) => ({
 				value,
@@ -2365,12 +2432,12 @@ var Bounds = ({ draft, isOld }) => {
 		}),
 		a(RestaurantChoice, {
 			chosen: draft.value.value.restaurants ?? [],
-			hint: t$5(payer === "restaurant" ? "paying_restaurants" : "any_restaurant"),
-			problem: lacksPayer(draft.value.value) ? t$5("paying_restaurants") : void 0,
+			hint: t$8(payer === "restaurant" ? "paying_restaurants" : "any_restaurant"),
+			problem: lacksPayer(draft.value.value) ? t$8("paying_restaurants") : void 0,
 			onChange: (restaurants) => draft.set({ restaurants })
 		}),
 		isOld && a(Switch, {
-			label: t$5("switched_off"),
+			label: t$8("switched_off"),
 			on: isOff ?? false,
 			onChange: (disabled) => draft.set({ disabled })
 		})
@@ -2398,29 +2465,29 @@ var amount = (value) => money({
 	currency: city().value?.currency ?? "EUR"
 });
 var givesOf = ({ gives }) => {
-	if (gives === "free_delivery") return t$5("free_delivery");
+	if (gives === "free_delivery") return t$8("free_delivery");
 	if ("fixed" in gives) return amount(gives.fixed.amount);
 	const { millionths, up_to: most } = gives.percent;
 	const share = taxRate(millionths);
-	return most ? t$5("up_to", {
+	return most ? t$8("up_to", {
 		share,
 		amount: amount(most)
 	}) : share;
 };
 var stateOf$1 = ({ disabled, until, from }) => {
 	const now = Date.now();
-	if (disabled) return a(Badge, { children: t$5("is_off") });
-	if (until && Date.parse(until) < now) return a(Badge, { children: t$5("is_over") });
+	if (disabled) return a(Badge, { children: t$8("is_off") });
+	if (until && Date.parse(until) < now) return a(Badge, { children: t$8("is_over") });
 	if (from && Date.parse(from) > now) return a(Badge, {
 		kind: "warm",
 		children: date(from)
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$5("is_good")
+		children: t$8("is_good")
 	});
 };
-var placesOf = ({ restaurants: ids = [] }) => ids.length > 3 ? count(ids.length) : ids.map((id) => nameOf$4(id)).join(", ") || t$5("only_all");
+var placesOf = ({ restaurants: ids = [] }) => ids.length > 3 ? count(ids.length) : ids.map((id) => nameOf$4(id)).join(", ") || t$8("only_all");
 var Coupons = () => {
 	useRestaurants();
 	const rows = useRows("coupons", (cursor) => call("GET /v1/admin/coupons", { query: {
@@ -2431,70 +2498,72 @@ var Coupons = () => {
 	useTold({ types: ["coupon.put"] }, again);
 	const columns = [
 		{
-			text: t$5("code"),
+			text: t$8("code"),
 			show: ({ code }) => a("b", { children: code })
 		},
 		{
-			text: t$5("gives"),
+			text: t$8("gives"),
 			width: 1.5,
 			show: givesOf
 		},
 		{
-			text: t$5("restaurants"),
+			text: t$8("restaurants"),
 			width: 1.5,
 			show: placesOf
 		},
 		{
-			text: t$5("payer"),
+			text: t$8("payer"),
 			show: ({ payer }) => say("fault", payer ?? "platform")
 		},
 		{
-			text: t$5("state"),
+			text: t$8("state"),
 			show: stateOf$1
 		},
 		{
-			text: t$5("used"),
+			text: t$8("used"),
 			number: true,
 			show: ({ used, total }) => total ? `${count(used)} / ${count(total)}` : count(used)
 		},
 		{
-			text: t$5("cost"),
+			text: t$8("cost"),
 			number: true,
 			show: ({ spent }) => money(spent)
 		}
 	];
 	if (may("operator")) columns.push({
-		text: t$5("change"),
+		text: t$8("change"),
 		acts: true,
 		show: (coupon) => a(Button, {
-			label: `${t$5("change")}: ${coupon.code}`,
+			label: `${t$8("change")}: ${coupon.code}`,
 			onPress: () => openOver(a(CouponDeed, {
 				coupon,
 				onDone: again
 			})),
-			children: t$5("change")
+			children: t$8("change")
 		})
 	});
 	const add = may("operator") && a(Button, {
 		icon: "add",
 		onPress: () => openOver(a(CouponDeed, { onDone: again })),
-		children: t$5("add_coupon")
+		children: t$8("add_coupon")
 	});
 	return a("div", {
 		class: "stack",
 		children: [add && a("div", { children: add }), a(Tabled, {
-			label: t$5("coupons"),
+			label: t$8("coupons"),
 			of: rows,
 			columns,
 			keyOf: ({ coupon_id }) => coupon_id,
 			empty: {
 				icon: "receipt",
-				title: t$5("no_coupons"),
-				text: t$5("no_coupons_more")
+				title: t$8("no_coupons"),
+				text: t$8("no_coupons_more")
 			}
 		})]
 	});
 };
+// src/core/texts/vehicles/index.ts
+var v = speakLoaded("vehicles");
 // src/desk/city/terms.tsx
 var contentOf = ({ now, next }) => {
 	const { effective_from: _, ...content } = next ?? now;
@@ -2543,14 +2612,14 @@ var Terms = ({ read, put, about, children }) => {
 			}),
 			from && a("p", {
 				class: "note",
-				children: t$5("planned_from", {
+				children: t$8("planned_from", {
 					date: date(from),
 					time: time(from)
 				})
 			}),
 			isFixed && a("p", {
 				class: "note",
-				children: t$5("only_operators")
+				children: t$8("only_operators")
 			}),
 			a(Others, { of: draft.value.others.value }),
 			children(draft.value, isFixed),
@@ -2604,35 +2673,35 @@ var Foot = (props) => {
 				children: typeof value === "string" ? a("p", {
 					class: "problem",
 					children: value
-				}) : value ? a(Effect, { of: value }) : a("p", { children: t$5("not_saved") })
+				}) : value ? a(Effect, { of: value }) : a("p", { children: t$8("not_saved") })
 			}),
 			a(Button, {
 				kind: "quiet",
 				onPress: () => draft.reset(),
-				children: t$5("take_back")
+				children: t$8("take_back")
 			}),
 			a(Button, {
 				saves: true,
 				onPress: test,
-				children: t$5("try_out")
+				children: t$8("try_out")
 			}),
 			a(Button, {
 				kind: "main",
 				onPress: () => openOver(a(PutDeed, { ...props })),
-				children: t$5("put_in_force")
+				children: t$8("put_in_force")
 			})
 		]
 	});
 };
-var Effect = ({ of }) => of.orders === 0 ? a("p", { children: t$5("put_what") }) : a("p", { children: [
-	t$5("would_have", {
+var Effect = ({ of }) => of.orders === 0 ? a("p", { children: t$8("put_what") }) : a("p", { children: [
+	t$8("would_have", {
 		count: of.orders,
 		dearer: count(of.dearer),
 		cheaper: count(of.cheaper)
 	}),
 	" ",
-	of.not_deliverable > 0 && a("b", { children: [t$5("would_not_deliver", { count: of.not_deliverable }), " "] }),
-	t$5("totals", {
+	of.not_deliverable > 0 && a("b", { children: [t$8("would_not_deliver", { count: of.not_deliverable }), " "] }),
+	t$8("totals", {
 		before: money(of.before),
 		after: money(of.after)
 	})
@@ -2651,19 +2720,92 @@ var PutDeed = (props) => {
 		props.draft.reset();
 	};
 	return a(Deed, {
-		title: t$5("put_in_force"),
-		what: effect.value ? a(Effect, { of: effect.value }) : t$5("put_what"),
-		act: t$5("put_in_force"),
-		done: t$5("in_force"),
+		title: t$8("put_in_force"),
+		what: effect.value ? a(Effect, { of: effect.value }) : t$8("put_what"),
+		act: t$8("put_in_force"),
+		done: t$8("in_force"),
 		words: SETTING_WORDS,
 		onDo: save,
-		children: a(Until, {
+		children: a(Until$1, {
 			value: from,
-			label: t$5("from_day"),
-			hint: t$5("at_once")
+			label: t$8("from_day"),
+			hint: t$8("at_once")
 		})
 	});
 };
+// src/desk/city/dispatch.tsx
+var SWITCHES = ["refuse_without_courier", "road_fees"];
+var VEHICLES = [
+	"foot",
+	"bicycle",
+	"scooter",
+	"car"
+];
+var LIMITS$1 = [
+	[
+		"orders",
+		1,
+		4
+	],
+	[
+		"portions",
+		1,
+		1e4
+	],
+	[
+		"to_restaurant_m",
+		100,
+		5e4
+	],
+	[
+		"to_door_m",
+		100,
+		5e4
+	]
+];
+var DispatchPage = () => a(Terms, {
+	read: () => call("GET /v1/admin/dispatch"),
+	put: (asked) => call("PUT /v1/admin/dispatch", asked),
+	children: (draft, isFixed) => a($, { children: [
+		a("div", {
+			class: "card stack",
+			children: SWITCHES.map((name) => a(Switch, {
+				label: say("field", name),
+				detail: say("hint", name),
+				on: draft.value.value[name],
+				disabled: isFixed,
+				onChange: (on) => draft.set({ [name]: on })
+			}, name))
+		}),
+		a("p", {
+			class: "soft",
+			children: [
+				v("portion"),
+				" ",
+				say("hint", "vehicles")
+			]
+		}),
+		VEHICLES.map((vehicle) => a("section", {
+			class: "card fields",
+			"aria-label": say("field", vehicle),
+			children: [a("h2", {
+				class: "all",
+				children: say("field", vehicle)
+			}), LIMITS$1.map(([name, least, most]) => a(NumberField, {
+				label: say("field", name),
+				unit: unitOf(name),
+				value: draft.value.value[vehicle][name],
+				least,
+				most,
+				disabled: isFixed,
+				onChange: (value) => draft.set({ [vehicle]: {
+					...draft.value.peek()[vehicle],
+					[name]: value
+				} })
+			}, name))]
+		}, vehicle))
+	] })
+});
 // src/core/week.ts
 var DAYS = [
 	"monday",
@@ -2711,7 +2853,7 @@ var Day = ({ name, ranges, onChange }) => {
 		value: typed,
 		placeholder: "18:00-22:00",
 		autocomplete: "off",
-		invalid: !isValid(typed.value) ? t$5("no_hours") : void 0,
+		invalid: !isValid(typed.value) ? t$8("no_hours") : void 0,
 		onInput: (text) => {
 			if (isValid(text)) onChange(rangesIn(text));
 		}
@@ -2725,7 +2867,7 @@ var WAY = [
 	"free_from"
 ];
 var FeesPage = () => a(Terms, {
-	about: t$5("fees_about"),
+	about: t$8("fees_about"),
 	read: () => call("GET /v1/admin/fees"),
 	put: async (asked) => (await answer("PUT /v1/admin/fees", asked)).value,
 	children: (draft, isFixed) => {
@@ -2733,10 +2875,10 @@ var FeesPage = () => a(Terms, {
 		return a("div", {
 			class: "card fields",
 			children: [
-				a("h3", { children: t$5("way_fee") }),
+				a("h3", { children: t$8("way_fee") }),
 				a("p", {
 					class: "all soft small",
-					children: t$5("zones_have_fees")
+					children: t$8("zones_have_fees")
 				}),
 				a(Fields, {
 					of: delivery,
@@ -2747,7 +2889,7 @@ var FeesPage = () => a(Terms, {
 						...members
 					} })
 				}),
-				a("h3", { children: t$5("platform_fee") }),
+				a("h3", { children: t$8("platform_fee") }),
 				a(Fields, {
 					of: fees,
 					names: [
@@ -2761,7 +2903,7 @@ var FeesPage = () => a(Terms, {
 					disabled: isFixed,
 					onChange: (members) => draft.set(members)
 				}),
-				a("h3", { children: t$5("peaks") }),
+				a("h3", { children: t$8("peaks") }),
 				a(Peaks, {
 					peaks,
 					isFixed,
@@ -2784,7 +2926,7 @@ var Peaks = ({ peaks, isFixed, onChange }) => {
 		children: [
 			a("legend", {
 				class: "heard",
-				children: t$5("peaks")
+				children: t$8("peaks")
 			}),
 			a(NumberField, {
 				label: say("field", "factor_millionths"),
@@ -2805,7 +2947,7 @@ var Peaks = ({ peaks, isFixed, onChange }) => {
 			!isFixed && a(Button, {
 				kind: "quiet",
 				onPress: () => remove(at),
-				children: t$5("remove")
+				children: t$8("remove")
 			})
 		]
 	}, keys[at])), !isFixed && a(Button, {
@@ -2814,7 +2956,7 @@ var Peaks = ({ peaks, isFixed, onChange }) => {
 			hours: {},
 			factor_millionths: 125e4
 		}]),
-		children: t$5("add_peak")
+		children: t$8("add_peak")
 	})] });
 };
 // src/desk/city/holidays.tsx
@@ -2826,14 +2968,14 @@ var HolidaysPage = () => a(Terms, {
 		const put = (days) => draft.set({ holidays: [...new Set(days)].sort((a, b) => a.localeCompare(b)) });
 		return a($, { children: [!isFixed && a(Add, { onAdd: (day) => put([...holidays, day]) }), holidays.length === 0 ? a("p", {
 			class: "soft",
-			children: t$5("no_holidays")
+			children: t$8("no_holidays")
 		}) : a(Rows, { children: holidays.map((day) => a(Row, {
 			title: date(beginningOf(day) ?? day),
 			end: !isFixed && a(Button, {
 				kind: "quiet",
-				label: `${t$5("remove")}: ${day}`,
+				label: `${t$8("remove")}: ${day}`,
 				onPress: () => put(holidays.filter((one) => one !== day)),
-				children: t$5("remove")
+				children: t$8("remove")
 			})
 		}, day)) })] });
 	}
@@ -2847,7 +2989,7 @@ var Add = ({ onAdd }) => {
 	return a("div", {
 		class: "side wrap end",
 		children: [a(Field, {
-			label: t$5("day"),
+			label: t$8("day"),
 			type: "date",
 			value: day,
 			invalid: faultOfDay(day.value)
@@ -2856,7 +2998,7 @@ var Add = ({ onAdd }) => {
 			icon: "add",
 			onPress: add,
 			disabled: !day.value,
-			children: t$5("add")
+			children: t$8("add")
 		})]
 	});
 };
@@ -2867,10 +3009,10 @@ var ServerText = ({ of }) => {
 		children: text
 	}, text) : []);
 	if (lines.length === 0 || language.value === "en") return a($, { children: lines });
-	return a("details", { children: [a("summary", { children: t$8("server_text") }), lines] });
+	return a("details", { children: [a("summary", { children: t$11("server_text") }), lines] });
 };
 // src/desk/city/nodes.tsx
-var LOOK_MS$3 = 5e3;
+var LOOK_MS$5 = 5e3;
 var settled = (promise) => promise.catch(() => void 0);
 var look = async () => {
 	const first = await call("GET /v1/admin/cluster");
@@ -2912,7 +3054,7 @@ var Nodes = () => {
 		}
 	};
 	y(() => void load(), []);
-	useNow(LOOK_MS$3, load);
+	useNow(LOOK_MS$5, load);
 	if (!seen.value) return problem.value ? a(Empty, {
 		icon: "alert",
 		title: problem.value
@@ -2934,13 +3076,13 @@ var NodesView = ({ of, onDone }) => {
 			children: [a("div", {
 				class: "grow",
 				children: [
-					a("h2", { children: t$5("level", { level: `${level.level}` }) }),
+					a("h2", { children: t$8("level", { level: `${level.level}` }) }),
 					a("p", {
 						class: "soft",
-						children: [level.held && `${t$5("held")} `, level.rises_at ? t$5("rises_at", {
+						children: [level.held && `${t$8("held")} `, level.rises_at ? t$8("rises_at", {
 							date: date(level.rises_at),
 							time: time(level.rises_at)
-						}) : level.waits_for && t$5("waits_for")]
+						}) : level.waits_for && t$8("waits_for")]
 					}),
 					a(ServerText, { of: [level.waits_for] })
 				]
@@ -2949,13 +3091,13 @@ var NodesView = ({ of, onDone }) => {
 					hold: !level.held,
 					onDone
 				})),
-				children: t$5(level.held ? "release" : "hold")
+				children: t$8(level.held ? "release" : "hold")
 			}), a(Button, {
 				onPress: () => openOver(a(LeadDeed, {
 					nodes,
 					onDone
 				})),
-				children: t$5("transfer")
+				children: t$8("transfer")
 			})] })]
 		}), a("ul", {
 			class: "columns",
@@ -2966,19 +3108,19 @@ var NodesView = ({ of, onDone }) => {
 var stateOf = ({ own, health, level }) => {
 	if (!own && !health && !level?.answers) return a(Badge, {
 		kind: "bad",
-		children: t$5("no_answer")
+		children: t$8("no_answer")
 	});
 	if (health && !health.ready) return a(Badge, {
 		kind: "bad",
-		children: t$5("not_ready")
+		children: t$8("not_ready")
 	});
 	if (health?.warnings?.length) return a(Badge, {
 		kind: "warm",
-		children: t$5("ready_but")
+		children: t$8("ready_but")
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$5("ready")
+		children: t$8("ready")
 	});
 };
 var Node = ({ of }) => {
@@ -2992,7 +3134,7 @@ var Node = ({ of }) => {
 				children: [
 					a("h3", {
 						class: "grow",
-						children: t$5("node", { id: `${id}` })
+						children: t$8("node", { id: `${id}` })
 					}),
 					a(Badge, {
 						kind: role === "leader" ? "good" : "plain",
@@ -3006,22 +3148,22 @@ var Node = ({ of }) => {
 				children: a(ServerText, { of: complaints })
 			}),
 			a(Facts, { of: [
-				[t$5("address"), address],
-				[t$5("release_name"), level?.release],
-				[t$5("supports"), level?.supported_level],
-				[t$5("lag"), lag != null && count(lag)],
-				[t$5("applied"), own && count(own.applied)],
-				[t$5("index_at"), own && count(own.derived)],
-				[t$5("test_only"), health?.test_only?.[0] && a(ServerText, { of: health.test_only }, "tests")]
+				[t$8("address"), address],
+				[t$8("release_name"), level?.release],
+				[t$8("supports"), level?.supported_level],
+				[t$8("lag"), lag != null && count(lag)],
+				[t$8("applied"), own && count(own.applied)],
+				[t$8("index_at"), own && count(own.derived)],
+				[t$8("test_only"), health?.test_only?.[0] && a(ServerText, { of: health.test_only }, "tests")]
 			] })
 		]
 	});
 };
 var HoldDeed = ({ hold, onDone }) => a(Deed, {
-	title: t$5(hold ? "hold" : "release"),
-	what: t$5(hold ? "hold_what" : "release_what"),
-	act: t$5(hold ? "hold" : "release"),
-	done: t$5("decided"),
+	title: t$8(hold ? "hold" : "release"),
+	what: t$8(hold ? "hold_what" : "release_what"),
+	act: t$8(hold ? "hold" : "release"),
+	done: t$8("decided"),
 	onDo: async () => {
 		await call("PUT /v1/admin/cluster/level/hold", { body: { hold } });
 		await onDone();
@@ -3030,10 +3172,10 @@ var HoldDeed = ({ hold, onDone }) => a(Deed, {
 var LeadDeed = ({ nodes, onDone }) => {
 	const next = nodes.filter(({ role, own }) => role === "follower" && own).toSorted((a, b) => (a.lag ?? 0) - (b.lag ?? 0))[0];
 	return a(Deed, {
-		title: t$5("transfer"),
-		what: next ? t$5("transfer_what", { id: `${next.id}` }) : t$5("transfer_none"),
-		act: t$5("transfer"),
-		done: t$5("decided"),
+		title: t$8("transfer"),
+		what: next ? t$8("transfer_what", { id: `${next.id}` }) : t$8("transfer_none"),
+		act: t$8("transfer"),
+		done: t$8("decided"),
 		waits: !next,
 		onDo: async () => {
 			await call("POST /v1/admin/cluster/transfer", { body: { to: next?.id } });
@@ -3078,7 +3220,7 @@ var NAMES$1 = [
 	"two_typos_millionths"
 ];
 var RankingPage = () => a(Terms, {
-	about: t$5("ranking_about"),
+	about: t$8("ranking_about"),
 	read: () => call("GET /v1/admin/search/weights"),
 	put: (asked) => call("PUT /v1/admin/search/weights", asked),
 	children: (draft, isFixed) => a("div", {
@@ -3131,7 +3273,7 @@ var RulesView = ({ draft, onOld }) => {
 				class: "card fields",
 				children: [
 					a(OneOf, {
-						label: t$5("mode"),
+						label: t$8("mode"),
 						value: set.mode,
 						options: ["shadow", "enforce"].map((value) => ({
 							value,
@@ -3142,7 +3284,7 @@ var RulesView = ({ draft, onOld }) => {
 						onChange: (mode) => draft.set({ mode })
 					}),
 					a(OneOf, {
-						label: t$5("unreviewed"),
+						label: t$8("unreviewed"),
 						value: set.unreviewed,
 						options: ["cancel", "release"].map((value) => ({
 							value,
@@ -3169,12 +3311,12 @@ var RulesView = ({ draft, onOld }) => {
 				children: [
 					a("p", {
 						class: "grow",
-						children: t$5("not_saved")
+						children: t$8("not_saved")
 					}),
 					a(Button, {
 						kind: "quiet",
 						onPress: () => draft.reset(),
-						children: t$5("take_back")
+						children: t$8("take_back")
 					}),
 					a(Button, {
 						kind: "main",
@@ -3182,7 +3324,7 @@ var RulesView = ({ draft, onOld }) => {
 							draft,
 							onOld
 						})),
-						children: t$5("put_in_force")
+						children: t$8("put_in_force")
 					})
 				]
 			})
@@ -3224,7 +3366,7 @@ var RuleList = ({ rules, isFixed, onChange }) => {
 };
 var RulesDeed = ({ draft, onOld }) => {
 	const reason = useText();
-	const effect = useSignal(t$5("put_what"));
+	const effect = useSignal(t$8("put_what"));
 	const ask = async (dry_run) => {
 		const headers = { "If-Match": `"${draft.version}"` };
 		const query = {
@@ -3247,7 +3389,7 @@ var RulesDeed = ({ draft, onOld }) => {
 		ask(true).then(({ dry_run: tried }) => {
 			if (!tried) return;
 			const { orders, now, then } = tried;
-			effect.value = t$5("rules_would", {
+			effect.value = t$8("rules_would", {
 				count: orders,
 				review: count(now.review),
 				deny: count(now.deny),
@@ -3259,10 +3401,10 @@ var RulesDeed = ({ draft, onOld }) => {
 		});
 	}, []);
 	return a(Deed, {
-		title: t$5("put_in_force"),
+		title: t$8("put_in_force"),
 		what: effect.value,
-		act: t$5("put_in_force"),
-		done: t$5("in_force"),
+		act: t$8("put_in_force"),
+		done: t$8("in_force"),
 		words: SETTING_WORDS,
 		waits: !reason.value.trim(),
 		onDo: async () => {
@@ -3318,9 +3460,9 @@ var SettingsPage = () => a(Terms, {
 // src/desk/city/taxes.tsx
 var STANDARD = "standard";
 var ALL = 1e6;
-var nameOf$2 = (name) => name === STANDARD ? t$5("standard_class") : name;
+var nameOf$2 = (name) => name === STANDARD ? t$8("standard_class") : name;
 var TaxesPage = () => a(Terms, {
-	about: t$5("taxes_about"),
+	about: t$8("taxes_about"),
 	read: () => call("GET /v1/admin/taxes"),
 	put: async (asked) => (await answer("PUT /v1/admin/taxes", asked)).value,
 	children: (draft, isFixed) => {
@@ -3343,8 +3485,8 @@ var TaxesPage = () => a(Terms, {
 				a("div", {
 					class: "all",
 					children: a(Switch, {
-						label: t$5("tax_included"),
-						detail: t$5("tax_included_more"),
+						label: t$8("tax_included"),
+						detail: t$8("tax_included_more"),
 						on: included,
 						disabled: isFixed,
 						onChange: (on) => draft.set({ included: on })
@@ -3357,7 +3499,7 @@ var TaxesPage = () => a(Terms, {
 						children: a(NumberField, {
 							label: nameOf$2(name),
 							most: ALL,
-							hint: t$5(name === STANDARD ? "standard_hint" : "class_hint"),
+							hint: t$8(name === STANDARD ? "standard_hint" : "class_hint"),
 							unit: "percent",
 							value: classes[name],
 							disabled: isFixed,
@@ -3365,7 +3507,7 @@ var TaxesPage = () => a(Terms, {
 						})
 					}), !isFixed && name !== STANDARD && a(Button, {
 						icon: "close",
-						label: `${t$5("remove")}: ${name}`,
+						label: `${t$8("remove")}: ${name}`,
 						onPress: () => remove(name)
 					})]
 				}, name)),
@@ -3377,15 +3519,15 @@ var TaxesPage = () => a(Terms, {
 							taken: names,
 							onAdd: setRate
 						})),
-						children: t$5("new_class")
+						children: t$8("new_class")
 					})
 				}),
 				a("div", {
 					class: "all",
 					children: a(OneOf, {
 						chips: true,
-						label: t$5("fees_class"),
-						hint: t$5("fees_class_hint"),
+						label: t$8("fees_class"),
+						hint: t$8("fees_class_hint"),
 						value: ofFees,
 						options: names.map((name) => ({
 							value: name,
@@ -3400,23 +3542,23 @@ var TaxesPage = () => a(Terms, {
 	}
 });
 var AddRate = ({ taken, onAdd }) => {
-	const name = useText(taken.length === 1 ? t$5("drinks") : "");
+	const name = useText(taken.length === 1 ? t$8("drinks") : "");
 	const rate = useSignal(null);
 	const isTaken = taken.some((one) => one.toLowerCase() === name.value.trim().toLowerCase());
 	return a(Deed, {
-		title: t$5("new_class"),
-		act: t$5("add"),
+		title: t$8("new_class"),
+		act: t$8("add"),
 		waits: !name.value.trim() || rate.value === null,
 		onDo: async () => onAdd(name.value.trim(), rate.value ?? 0),
 		children: [a(Field, {
-			label: t$5("name"),
+			label: t$8("name"),
 			value: name,
-			hint: t$5("class_hint"),
-			invalid: isTaken ? t$5("own_name") : void 0,
+			hint: t$8("class_hint"),
+			invalid: isTaken ? t$8("own_name") : void 0,
 			maxLength: 40,
 			autocomplete: "off"
 		}), a(NumberField, {
-			label: t$5("tax"),
+			label: t$8("tax"),
 			unit: "percent",
 			value: rate.value,
 			most: ALL,
@@ -3482,7 +3624,7 @@ var LEAST = 3;
 var ZonesPage = () => {
 	const chosen = useSignal(0);
 	return a(Terms, {
-		about: t$5("zones_about"),
+		about: t$8("zones_about"),
 		read: () => call("GET /v1/admin/zones"),
 		put: async (asked) => (await answer("PUT /v1/admin/zones", asked)).value,
 		children: (draft, isFixed) => a(Editor$1, {
@@ -3500,7 +3642,7 @@ var Editor$1 = ({ draft, chosen, isFixed }) => {
 	const fees = useContent("fees", () => answer("GET /v1/admin/fees"));
 	const add = () => {
 		const area = square(centreOf(zones));
-		const name = [t$5("new_zone"), ...zones.map((_, place) => `${t$5("new_zone")} ${place + 2}`)].find((free) => zones.every((one) => one.name !== free)) ?? "";
+		const name = [t$8("new_zone"), ...zones.map((_, place) => `${t$8("new_zone")} ${place + 2}`)].find((free) => zones.every((one) => one.name !== free)) ?? "";
 		draft.set({ zones: [...zones, {
 			name,
 			area,
@@ -3539,13 +3681,13 @@ var Editor$1 = ({ draft, chosen, isFixed }) => {
 				}),
 				zones.length === 0 && a("p", {
 					class: "soft",
-					children: t$5("no_zones")
+					children: t$8("no_zones")
 				}),
 				!isFixed && a(Button, {
 					saves: true,
 					icon: "add",
 					onPress: add,
-					children: t$5("add_zone")
+					children: t$8("add_zone")
 				}),
 				zone && a("section", {
 					class: "card stack",
@@ -3557,7 +3699,7 @@ var Editor$1 = ({ draft, chosen, isFixed }) => {
 					}), !isFixed && a(Button, {
 						kind: "bad",
 						onPress: () => put(),
-						children: t$5("remove_zone")
+						children: t$8("remove_zone")
 					})]
 				}, `${at}of${zones.length}`)
 			]
@@ -3593,7 +3735,7 @@ var ZoneMap = ({ zones, at, isFixed, onChoose, onChange }) => {
 	const pins = area.map((place, number) => ({
 		name: `${number}`,
 		at: place,
-		label: t$5("corner", { number: `${number + 1}` }),
+		label: t$8("corner", { number: `${number + 1}` }),
 		kind: number === corner.value ? "bad" : "dot",
 		onPress: () => {
 			corner.value = number;
@@ -3612,14 +3754,14 @@ var ZoneMap = ({ zones, at, isFixed, onChoose, onChange }) => {
 			class: "side",
 			children: [a(Button, {
 				onPress: () => shape(withMiddle(area)),
-				children: t$5("add_corner")
+				children: t$8("add_corner")
 			}), a(Button, {
 				disabled: !mayRemove,
 				onPress: remove,
-				children: t$5("remove_corner")
+				children: t$8("remove_corner")
 			})]
 		}), a(MapView, {
-			label: t$5("zones"),
+			label: t$8("zones"),
 			fit: fit.value,
 			areas,
 			onPlace: press,
@@ -3630,11 +3772,11 @@ var ZoneMap = ({ zones, at, isFixed, onChoose, onChange }) => {
 var ZoneFields = ({ zone, taken, isFixed, onChange }) => {
 	const name = useSignal(zone.name);
 	return a($, { children: [a(Field, {
-		label: t$5("name"),
+		label: t$8("name"),
 		value: name,
 		disabled: isFixed,
 		maxLength: 80,
-		invalid: ["", ...taken].includes(name.value.trim()) ? t$5("own_name") : void 0,
+		invalid: ["", ...taken].includes(name.value.trim()) ? t$8("own_name") : void 0,
 		onInput: (text) => onChange({
 			...zone,
 			name: text.trim()
@@ -3658,6 +3800,7 @@ var PARTS = {
 	zones: ZonesPage,
 	fees: FeesPage,
 	settings: SettingsPage,
+	dispatch: DispatchPage,
 	policy: PolicyPage,
 	taxes: TaxesPage,
 	holidays: HolidaysPage,
@@ -3669,7 +3812,7 @@ var PARTS = {
 	audit: Audit,
 	integrations: () => may("operator") ? a(Integrations, {}) : a("p", {
 		class: "note",
-		children: t$5("only_operators")
+		children: t$8("only_operators")
 	}),
 	nodes: Nodes
 };
@@ -3680,14 +3823,660 @@ var CityPage = ({ part = "zones" }) => {
 	const Page = PARTS[open];
 	const parts = NAMES.map((name) => ({
 		name,
-		text: t$5(name),
+		text: t$8(name),
 		href: pages.to("part", { part: name })
 	}));
 	return a(Parts, {
-		label: t$5("city"),
+		label: t$8("city"),
 		parts,
 		open,
 		children: a(Page, {}, open)
+	});
+};
+// src/core/texts/desk-hours/index.ts
+var t$4 = speakLoaded("desk-hours");
+// src/core/shifts.ts
+var MINUTE_MS = 6e4;
+var HOUR_MS = 60 * MINUTE_MS;
+var DAY_MS = 24 * HOUR_MS;
+var iso = (at) => new Date(at).toISOString();
+var firstAfter = (start, time, zone) => {
+	const [date] = localOf(iso(start), zone);
+	const sameDay = momentOf(date, time, zone);
+	if (Date.parse(sameDay) > start) return sameDay;
+	return momentOf(iso(Date.parse(date) + DAY_MS).slice(0, 10), time, zone);
+};
+var nextFullHour = (at, zone) => {
+	const minute = Number(localOf(iso(at), zone)[1].slice(3));
+	return at - at % MINUTE_MS + (60 - minute) * MINUTE_MS;
+};
+// src/core/texts/shifts/index.ts
+var t$3 = speakLoaded("shifts");
+// src/start/shift-times.tsx
+var USUAL_MS = 4 * HOUR_MS;
+var AHEAD_MS = 14 * DAY_MS;
+var JUST_PASSED_MS = 10 * MINUTE_MS;
+var period = ({ from, until }) => `${day(from)}, ${time(from)} – ${time(until)}`;
+var setEnd = (id, until) => call("PUT /v1/delivery/{id}/shift/end", {
+	path: { id },
+	body: { until }
+});
+var EndLine = ({ of: { shift_until: at }, onPress }) => a(TimeLine, {
+	name: t$3("end"),
+	text: at ? `${day(at)}, ${time(at)}` : t$3("no_end"),
+	onPress
+});
+var NextLine = ({ of: { next_shift: next }, onPress }) => a(TimeLine, {
+	name: t$3("next"),
+	text: next ? period(next) : t$3("not_announced"),
+	onPress
+});
+var TimeLine = ({ name, text, onPress }) => {
+	const words = a("span", {
+		class: "grow",
+		children: [
+			a("span", {
+				class: "soft",
+				children: name
+			}),
+			" ",
+			a("b", {
+				class: "number",
+				children: text
+			})
+		]
+	});
+	if (!onPress) return a("p", {
+		class: "shift-line",
+		children: words
+	});
+	return a("button", {
+		type: "button",
+		class: "shift-line",
+		onClick: onPress,
+		children: [words, a(Icon, { name: "next" })]
+	});
+};
+var Form = ({ of, title, hint, save, removal, remove, onSaved, onClose, children }) => {
+	const problem = useSignal();
+	const send = (request) => async () => {
+		try {
+			await request();
+			await onSaved();
+			onClose();
+		} catch (error) {
+			problem.value = explain(error).text;
+		}
+	};
+	const foot = a(Button, {
+		kind: "main",
+		wide: true,
+		onPress: send(save),
+		children: t$3("save")
+	});
+	return a(Sheet, {
+		title,
+		onClose,
+		foot,
+		children: [
+			of.name && a("bdi", {
+				class: "strong",
+				children: of.name
+			}),
+			children,
+			a("p", {
+				class: "soft",
+				children: hint
+			}),
+			removal && a(Button, {
+				onPress: send(remove),
+				children: removal
+			}),
+			problem.value && a("p", {
+				class: "problem",
+				role: "alert",
+				children: problem.value
+			})
+		]
+	});
+};
+var Until = ({ value, from }) => a(Field, {
+	type: "time",
+	label: t$3("until"),
+	value,
+	hint: value.value && value.value <= from ? t$3("next_day") : void 0,
+	invalid: value.value ? void 0 : t$3("enter_time")
+});
+var EndSheet = (dialog) => {
+	const { courier_id: id, shift_until } = dialog.of;
+	const zone = timeZone();
+	const until = useSignal(localOf(shift_until ?? iso(nextFullHour(now(), zone) + USUAL_MS), zone)[1]);
+	return a(Form, {
+		...dialog,
+		title: t$3("end"),
+		hint: t$3("end_hint"),
+		save: () => setEnd(id, firstAfter(now(), until.value, zone)),
+		removal: shift_until ? t$3("no_end") : void 0,
+		remove: () => call("DELETE /v1/delivery/{id}/shift/end", { path: { id } }),
+		children: a(Until, {
+			value: until,
+			from: localOf(iso(now()), zone)[1]
+		})
+	});
+};
+var NextSheet = (dialog) => {
+	const { courier_id: id, next_shift, online } = dialog.of;
+	const zone = timeZone();
+	const soon = nextFullHour(now() + (online ? DAY_MS - HOUR_MS : 0), zone);
+	const first = next_shift ?? dialog.suggested ?? {
+		from: iso(soon),
+		until: iso(soon + USUAL_MS)
+	};
+	const [firstDate, firstTime] = localOf(iso(Math.max(Date.parse(first.from), now())), zone);
+	const date = useSignal(firstDate);
+	const from = useSignal(firstTime);
+	const until = useSignal(localOf(first.until, zone)[1]);
+	const ahead = Date.parse(date.value) - Date.parse(localOf(iso(now()), zone)[0]);
+	const isDay = ahead >= 0 && ahead < AHEAD_MS;
+	const start = isDay && from.value ? Date.parse(momentOf(date.value, from.value, zone)) : now();
+	const passed = start <= now() - JUST_PASSED_MS ? t$3("has_passed") : void 0;
+	const save = () => {
+		const body = {
+			from: iso(start),
+			until: firstAfter(start, until.value, zone)
+		};
+		return call("PUT /v1/delivery/{id}/shift/next", {
+			path: { id },
+			body
+		});
+	};
+	return a(Form, {
+		...dialog,
+		title: t$3("next"),
+		hint: t$3("next_hint"),
+		save,
+		removal: next_shift ? t$3("withdraw") : void 0,
+		remove: () => call("DELETE /v1/delivery/{id}/shift/next", { path: { id } }),
+		children: [a(Field, {
+			type: "date",
+			label: t$3("day"),
+			value: date,
+			hint: day(start),
+			invalid: isDay ? void 0 : t$3("bad_day")
+		}), a("div", {
+			class: "shift-span",
+			children: [a(Field, {
+				type: "time",
+				label: t$3("from"),
+				value: from,
+				invalid: from.value ? passed : t$3("enter_time")
+			}), a(Until, {
+				value: until,
+				from: from.value
+			})]
+		})]
+	});
+};
+// src/desk/hours/couriers.tsx
+var ShiftLines = (dialog) => {
+	const open = (Form) => may("operator") ? () => openOver(a(Form, {
+		...dialog,
+		onClose: closeOver
+	})) : void 0;
+	return a("div", { children: [dialog.of.online && a(EndLine, {
+		of: dialog.of,
+		onPress: open(EndSheet)
+	}), a(NextLine, {
+		of: dialog.of,
+		onPress: open(NextSheet)
+	})] });
+};
+var KINDS = {
+	working: "good",
+	absent: "bad",
+	silent: "warm"
+};
+var CourierCard = ({ of, ...editing }) => {
+	const { courier_id, state } = of;
+	const name = of.name ?? courierName(courier_id);
+	const isLeftOut = state === "absent" || state === "silent" && !of.shift_until;
+	return a("article", {
+		class: "card",
+		"aria-label": name,
+		children: [
+			a("header", {
+				class: "side wrap",
+				children: [
+					a("h3", { children: a("a", {
+						href: pageOf(courier_id),
+						children: a("bdi", { children: name })
+					}) }),
+					a("span", {
+						class: "soft",
+						children: say$1("vehicle", of.vehicle)
+					}),
+					a(Badge, {
+						kind: KINDS[state],
+						children: t$4.find(`is_${state}`) ?? state
+					})
+				]
+			}),
+			isLeftOut && a("p", {
+				class: "soft small",
+				children: t$4("not_counted")
+			}),
+			a(ShiftLines, {
+				of: {
+					...of,
+					online: state === "working" || state === "silent"
+				},
+				...editing
+			}),
+			a(ShowContact, { account: of.account_id })
+		]
+	});
+};
+// src/core/texts/desk-plans/index.ts
+var t$2 = speakLoaded("desk-plans");
+// src/ui/stop-pins.ts
+var stopPins = (stops) => {
+	const isNumbered = stops.filter(({ isDoor }) => isDoor).length > 1 || stops.length > 2;
+	const pins = new Map();
+	for (const [index, { point, label, isDoor }] of stops.entries()) {
+		const name = `${point.lat},${point.lng}`;
+		const known = pins.get(name);
+		const mark = isNumbered ? `${index + 1}` : void 0;
+		const own = mark ? `${mark}. ${label}` : label;
+		pins.set(name, {
+			name,
+			at: point,
+			label: known ? `${known.label}, ${own}` : own,
+			mark: known?.mark ? `${known.mark.split("·")[0]}·${mark}` : mark,
+			icon: isDoor ? "home" : "pot",
+			kind: isDoor ? "good" : "plain"
+		});
+	}
+	return [...pins.values()];
+};
+// src/desk/plans/page.tsx
+var LOOK_MS$4 = 8e3;
+var PlansPage = () => {
+	const summary = useSignal();
+	const rows = useRows("plans", async (cursor) => {
+		const page = await call("GET /v1/admin/plans", { query: {
+			limit: 100,
+			cursor
+		} });
+		summary.value = page;
+		return page;
+	});
+	useRestaurants();
+	const load = () => rows.isLoading.peek() ? void 0 : rows.again();
+	useTold({ types: ["delivery.", "offer."] }, load);
+	useNow(LOOK_MS$4, load);
+	const { available = true, note, planned_at, unplanned = [] } = summary.value ?? {};
+	const empty = available ? {
+		icon: "map",
+		title: t$2("no_plans"),
+		text: t$2("no_plans_detail")
+	} : {
+		icon: "alert",
+		title: t$2("unavailable"),
+		action: a(ServerText, { of: [note] })
+	};
+	return a("div", {
+		class: "stack",
+		children: [a("p", {
+			class: "side wrap",
+			children: [planned_at && a("span", {
+				class: "soft",
+				children: t$2("planned_ago", { ago: ago(planned_at) })
+			}), unplanned.length > 0 && a("a", {
+				href: pages.to("orders"),
+				children: t$2("unplanned", { count: unplanned.length })
+			})]
+		}), a(Listed, {
+			of: rows,
+			empty,
+			children: (plans) => a(PlansView, { plans })
+		})]
+	});
+};
+var stopText = ({ kind, number }) => t$2(`stop_${kind}`, { number });
+var PlansView = ({ plans }) => {
+	const chosen = useSignal();
+	const shown = plans.find(({ courier_id }) => courier_id === chosen.value) ?? plans[0];
+	return a("div", {
+		class: "plans",
+		children: [shown && a(PlanMap, { plan: shown }, shown.courier_id), a("div", {
+			class: "stack",
+			children: plans.map((plan) => a(PlanCard, {
+				plan,
+				isShown: plan === shown,
+				onShow: () => {
+					chosen.value = plan.courier_id;
+				}
+			}, plan.courier_id))
+		})]
+	});
+};
+var PlanMap = ({ plan: { courier_id, position, stops, wait_at } }) => {
+	const name = courierName(courier_id);
+	const pins = stopPins(stops.map((stop) => ({
+		point: stop.point,
+		label: stopText(stop),
+		isDoor: stop.kind === "drop"
+	})));
+	if (wait_at) pins.push({
+		name: "wait",
+		at: wait_at.point,
+		label: wait_at.label,
+		icon: "clock"
+	});
+	if (position) pins.push({
+		name: "me",
+		at: position,
+		label: name,
+		icon: "bike",
+		kind: "warm"
+	});
+	const line = [
+		position ?? [],
+		stops.map(({ point }) => point),
+		wait_at?.point ?? []
+	].flat();
+	return a(MapView, {
+		label: t$2("map_of_plan", { name }),
+		pins,
+		line
+	});
+};
+var COMMITMENTS = {
+	accepted: "good",
+	offered: "warm",
+	planned: "plain"
+};
+var PlanCard = ({ plan: { courier_id, vehicle, stops, wait_at }, isShown, onShow }) => {
+	const name = courierName(courier_id);
+	return a("article", {
+		class: "card stack",
+		children: [
+			a("header", {
+				class: "side",
+				children: [
+					a("h2", { children: a("a", {
+						href: pageOf(courier_id),
+						children: name
+					}) }),
+					a("span", {
+						class: "grow soft",
+						children: say$1("vehicle", vehicle)
+					}),
+					a(Button, {
+						icon: "map",
+						label: t$2("show_plan", { name }),
+						pressed: isShown,
+						onPress: onShow
+					})
+				]
+			}),
+			stops.length > 0 && a("ol", { children: stops.map((stop, at) => a("li", {
+				class: "side",
+				children: [
+					a("span", {
+						class: "number soft",
+						children: at + 1
+					}),
+					a("b", {
+						class: "number",
+						children: time(stop.at)
+					}),
+					a("span", {
+						class: "grow",
+						children: [
+							a("a", {
+								href: pageOf(stop.order_id),
+								children: stopText(stop)
+							}),
+							" ",
+							stop.kind === "pickup" && a("bdi", {
+								class: "soft",
+								children: nameOf$4(stop.restaurant_id)
+							})
+						]
+					}),
+					a(Badge, {
+						kind: COMMITMENTS[stop.commitment],
+						children: t$2.find(`is_${stop.commitment}`) ?? stop.commitment
+					})
+				]
+			}, `${stop.delivery_id} ${stop.kind}`)) }),
+			wait_at && a("p", { children: t$2.parts("waits_at", {
+				name: a("bdi", { children: wait_at.label }),
+				time: time(wait_at.until)
+			}) })
+		]
+	});
+};
+// src/desk/hours/gaps.ts
+var missingIn = (hour) => Math.max(0, hour.couriers_needed - hour.couriers_there);
+var gapsOf = (hours) => {
+	const gaps = [];
+	for (const hour of hours.filter(missingIn)) {
+		const before = gaps.at(-1)?.until === hour.from ? gaps.pop() : void 0;
+		gaps.push({
+			from: before?.from ?? hour.from,
+			until: iso(Date.parse(hour.from) + HOUR_MS),
+			missing: Math.max(before?.missing ?? 0, missingIn(hour))
+		});
+	}
+	return gaps;
+};
+// src/desk/hours/chart.tsx
+var Bar = ({ kind, share }) => share > 0 ? a("span", {
+	class: kind,
+	style: { width: `${share * 100}%` }
+}) : null;
+var Chart = ({ hours }) => {
+	const orders = Math.max(4, ...hours.map((it) => it.orders_expected));
+	const couriers = Math.max(3, ...hours.flatMap((it) => [it.couriers_needed, it.couriers_there]));
+	return a("table", {
+		class: "hours-chart",
+		"aria-label": t$4("hours"),
+		children: [a("thead", { children: a("tr", { children: [
+			a("th", {
+				scope: "col",
+				children: t$4("hour")
+			}),
+			a("th", {
+				scope: "col",
+				children: t$4("orders")
+			}),
+			a("th", {
+				scope: "col",
+				children: t$4("couriers")
+			})
+		] }) }), a("tbody", { children: hours.map((hour, at) => {
+			const { from, orders_expected: expected, orders_scheduled: scheduled } = hour;
+			const { couriers_there: there, couriers_needed: needed } = hour;
+			const missing = missingIn(hour);
+			const isUnknown = hour.basis === "nothing" && expected === 0 && needed > 0;
+			return a("tr", {
+				class: missing > 0 ? "lacking" : void 0,
+				children: [
+					a("th", {
+						scope: "row",
+						class: "number",
+						children: [
+							time(from),
+							" ",
+							day(from) !== day(hours[at - 1]?.from ?? from) && a("small", { children: day(from) })
+						]
+					}),
+					a("td", {
+						title: list(hour.busiest.map(({ name }) => name)),
+						children: [
+							isUnknown ? a("small", { children: t$4("unknown") }) : a("b", {
+								class: "number",
+								children: count(expected)
+							}),
+							" ",
+							scheduled > 0 && a("small", { children: [
+								"(",
+								t$4("scheduled", { count: scheduled }),
+								")"
+							] }),
+							a("div", {
+								class: "hour-bars",
+								children: [a(Bar, {
+									kind: "is-booked",
+									share: scheduled / orders
+								}), a(Bar, {
+									kind: "is-usual",
+									share: (expected - scheduled) / orders
+								})]
+							})
+						]
+					}),
+					a("td", { children: [
+						a("b", {
+							class: "number",
+							children: [
+								count(there),
+								" / ",
+								count(needed)
+							]
+						}),
+						" ",
+						missing > 0 && a("strong", { children: t$4("missing", { count: missing }) }),
+						a("div", {
+							class: "hour-bars",
+							children: [a(Bar, {
+								kind: "is-there",
+								share: there / couriers
+							}), a(Bar, {
+								kind: "is-missing",
+								share: missing / couriers
+							})]
+						})
+					] })
+				]
+			}, from);
+		}) })]
+	});
+};
+// src/desk/hours/page.tsx
+var LOOK_MS$3 = 3e4;
+var PERIODS = [
+	12,
+	24,
+	48
+];
+var SHIFT_MS = 6 * HOUR_MS;
+var NAME = "couriers/hours";
+var PlanTabs = ({ open }) => {
+	const parts = [{
+		name: "plans",
+		text: t$4("stops"),
+		href: pages.to("plans")
+	}, {
+		name: "hours",
+		text: t$4("hours"),
+		href: pages.to("hours")
+	}];
+	return a(Parts, {
+		label: t$11("plans"),
+		parts,
+		open,
+		children: open === "hours" ? a(HoursPage, {}) : a(PlansPage, {})
+	});
+};
+var read = () => answer("GET /v1/admin/coming-hours", { query: { hours: Math.max(...PERIODS) } });
+var load = () => contentOf$2(NAME).refresh(read);
+var HoursPage = () => {
+	useTold({ types: ["courier."] }, load);
+	useNow(LOOK_MS$3, load);
+	return a(Shown, {
+		name: NAME,
+		read,
+		children: (coming) => a(HoursView, { of: coming })
+	});
+};
+var gapText = (gap) => {
+	const { from, until, missing } = gap;
+	return t$4("gap", {
+		when: Date.parse(until) - Date.parse(from) > 432e5 ? [from, until].map((at) => `${day(at)}, ${time(at)}`).join(" – ") : period(gap),
+		count: missing
+	});
+};
+var shiftFor = ({ from, until }) => ({
+	from,
+	until: iso(Math.min(Date.parse(until), Date.parse(from) + SHIFT_MS))
+});
+var HoursView = ({ of }) => {
+	const shown = useSignal(`${PERIODS[0]}`);
+	const hours = of.hours.slice(0, Number(shown.value));
+	const gaps = gapsOf(hours);
+	const bases = [...new Set(hours.map(({ basis }) => t$4.find(`basis_${basis}`)))];
+	const pace = t$4(of.deliveries_measured > 0 ? "measured" : "assumed", { time: minutes(of.delivery_minutes) });
+	const isAway = ({ state }) => state === "off" || state === "absent";
+	const cards = (couriers, nobody) => couriers.length === 0 ? a("p", {
+		class: "soft",
+		children: nobody
+	}) : couriers.map((it) => a(CourierCard, {
+		of: it,
+		suggested: gaps[0] && shiftFor(gaps[0]),
+		onSaved: load
+	}, it.courier_id));
+	return a("div", {
+		class: "coming-hours",
+		children: [a("section", {
+			class: "stack",
+			children: [
+				a(OneOf, {
+					chips: true,
+					bare: true,
+					label: t$4("period"),
+					value: shown.value,
+					options: PERIODS.map((count) => ({
+						value: `${count}`,
+						text: t$4("next_hours", { count })
+					})),
+					onChange: (value) => {
+						shown.value = value;
+					}
+				}),
+				gaps.map((gap) => a("p", {
+					class: "side staffing lacking",
+					children: [a(Icon, { name: "alert" }), a("b", { children: gapText(gap) })]
+				}, gap.from)),
+				gaps.length === 0 && hours.some((hour) => hour.couriers_needed > 0) && a("p", {
+					class: "side staffing",
+					children: [a(Icon, { name: "check" }), a("b", { children: t$4("no_gap") })]
+				}),
+				a(Chart, { hours }),
+				a("p", {
+					class: "soft small",
+					children: [
+						...bases,
+						pace,
+						t$4("counting")
+					].join(" ")
+				})
+			]
+		}), a("section", {
+			class: "stack",
+			children: [
+				a("h2", { children: t$4("who_works") }),
+				cards(of.couriers.filter((it) => !isAway(it)), t$4("nobody_works")),
+				a("h2", { children: t$4("whom_to_call") }),
+				cards(of.couriers.filter(isAway), t$4("nobody_to_call")),
+				of.more_couriers > 0 && a("a", {
+					href: pages.to("list", { part: "couriers" }),
+					children: t$4("more", { count: of.more_couriers })
+				})
+			]
+		})]
 	});
 };
 // src/core/texts/cuisines/en.ts
@@ -4875,7 +5664,7 @@ var ProfileCard = ({ place, onChange }) => {
 			}),
 			a(MapView, {
 				still: true,
-				label: t$8("address"),
+				label: t$11("address"),
 				pins: [{
 					name: id,
 					at: place.position,
@@ -4884,9 +5673,9 @@ var ProfileCard = ({ place, onChange }) => {
 				}]
 			}),
 			a(Facts, { of: [
-				[t$8("state"), t$8(place.open ? "is_open" : "is_closed")],
-				[t$8("why"), place.delivery.reason && say$1("closed", place.delivery.reason)],
-				[t$8("address"), given(place.address)],
+				[t$11("state"), t$11(place.open ? "is_open" : "is_closed")],
+				[t$11("why"), place.delivery.reason && say$1("closed", place.delivery.reason)],
+				[t$11("address"), given(place.address)],
 				[r("cuisines"), given(cuisineNames(place.cuisines))],
 				[r("phone"), place.phone ? a("a", {
 					href: `tel:${place.phone}`,
@@ -4898,7 +5687,7 @@ var ProfileCard = ({ place, onChange }) => {
 				[r("delivery_fee"), money(place.delivery_fee)],
 				[r("delivery_radius_m"), distance(place.delivery_radius_m)],
 				[r("preparation_minutes"), place.preparation_minutes],
-				[t$8("id"), a("code", { children: id }, "id")]
+				[t$11("id"), a("code", { children: id }, "id")]
 			] }),
 			may("operator") && a(Button, {
 				icon: "edit",
@@ -4922,18 +5711,18 @@ var HoursCard = ({ place: { hours, sample_hours } }) => a("section", {
 		j("hours"),
 		" ",
 		sample_hours && a(Invented, {})
-	] }), DAYS.some((day) => hours[day]?.length) ? a(Facts, { of: DAYS.map((day) => [dayName(day, language.value), hours[day]?.join(", ") || t$8("is_closed")]) }) : a("p", { children: a(Missing, {}) })]
+	] }), DAYS.some((day) => hours[day]?.length) ? a(Facts, { of: DAYS.map((day) => [dayName(day, language.value), hours[day]?.join(", ") || t$11("is_closed")]) }) : a("p", { children: a(Missing, {}) })]
 });
 var MenuCard = ({ place }) => a("section", {
 	class: "card stack",
 	children: [a("h2", { children: [
-		t$8("menu"),
+		t$11("menu"),
 		" ",
 		place.sample && a(Invented, {})
 	] }), place.dish_count > 0 && may("support") ? a("details", {
 		open: !place.approved,
-		children: [a("summary", { children: t$8("dishes", { count: place.dish_count }) }), a(Dishes, { id: place.restaurant_id }, place.menu_version)]
-	}) : a("p", { children: place.dish_count > 0 ? t$8("dishes", { count: place.dish_count }) : a(Missing, {}) })]
+		children: [a("summary", { children: t$11("dishes", { count: place.dish_count }) }), a(Dishes, { id: place.restaurant_id }, place.menu_version)]
+	}) : a("p", { children: place.dish_count > 0 ? t$11("dishes", { count: place.dish_count }) : a(Missing, {}) })]
 });
 var named = (words) => words[language.value] ?? Object.values(words)[0];
 var Dishes = ({ id }) => {
@@ -4972,199 +5761,17 @@ var Dishes = ({ id }) => {
 		})
 	});
 };
-// src/core/texts/desk-plans/index.ts
-var t = speakLoaded("desk-plans");
-// src/ui/stop-pins.ts
-var stopPins = (stops) => {
-	const isNumbered = stops.filter(({ isDoor }) => isDoor).length > 1 || stops.length > 2;
-	const pins = new Map();
-	for (const [index, { point, label, isDoor }] of stops.entries()) {
-		const name = `${point.lat},${point.lng}`;
-		const known = pins.get(name);
-		const mark = isNumbered ? `${index + 1}` : void 0;
-		const own = mark ? `${mark}. ${label}` : label;
-		pins.set(name, {
-			name,
-			at: point,
-			label: known ? `${known.label}, ${own}` : own,
-			mark: known?.mark ? `${known.mark.split("·")[0]}·${mark}` : mark,
-			icon: isDoor ? "home" : "pot",
-			kind: isDoor ? "good" : "plain"
-		});
-	}
-	return [...pins.values()];
-};
-// src/desk/plans/page.tsx
-var LOOK_MS$1 = 8e3;
-var PlansPage = () => {
-	const summary = useSignal();
-	const rows = useRows("plans", async (cursor) => {
-		const page = await call("GET /v1/admin/plans", { query: {
-			limit: 100,
-			cursor
-		} });
-		summary.value = page;
-		return page;
-	});
-	useRestaurants();
-	const load = () => rows.isLoading.peek() ? void 0 : rows.again();
-	useTold({ types: ["delivery.", "offer."] }, load);
-	useNow(LOOK_MS$1, load);
-	const { available = true, note, planned_at, unplanned = [] } = summary.value ?? {};
-	const empty = available ? {
-		icon: "map",
-		title: t("no_plans"),
-		text: t("no_plans_detail")
-	} : {
-		icon: "alert",
-		title: t("unavailable"),
-		action: a(ServerText, { of: [note] })
-	};
-	return a("div", {
-		class: "stack",
-		children: [a("p", {
-			class: "side wrap",
-			children: [planned_at && a("span", {
-				class: "soft",
-				children: t("planned_ago", { ago: ago(planned_at) })
-			}), unplanned.length > 0 && a("a", {
-				href: pages.to("orders"),
-				children: t("unplanned", { count: unplanned.length })
-			})]
-		}), a(Listed, {
-			of: rows,
-			empty,
-			children: (plans) => a(PlansView, { plans })
-		})]
-	});
-};
-var stopText = ({ kind, number }) => t(`stop_${kind}`, { number });
-var PlansView = ({ plans }) => {
-	const chosen = useSignal();
-	const shown = plans.find(({ courier_id }) => courier_id === chosen.value) ?? plans[0];
-	return a("div", {
-		class: "plans",
-		children: [shown && a(PlanMap, { plan: shown }, shown.courier_id), a("div", {
-			class: "stack",
-			children: plans.map((plan) => a(PlanCard, {
-				plan,
-				isShown: plan === shown,
-				onShow: () => {
-					chosen.value = plan.courier_id;
-				}
-			}, plan.courier_id))
-		})]
-	});
-};
-var PlanMap = ({ plan: { courier_id, position, stops, wait_at } }) => {
-	const name = courierName(courier_id);
-	const pins = stopPins(stops.map((stop) => ({
-		point: stop.point,
-		label: stopText(stop),
-		isDoor: stop.kind === "drop"
-	})));
-	if (wait_at) pins.push({
-		name: "wait",
-		at: wait_at.point,
-		label: wait_at.label,
-		icon: "clock"
-	});
-	if (position) pins.push({
-		name: "me",
-		at: position,
-		label: name,
-		icon: "bike",
-		kind: "warm"
-	});
-	const line = [
-		position ?? [],
-		stops.map(({ point }) => point),
-		wait_at?.point ?? []
-	].flat();
-	return a(MapView, {
-		label: t("map_of_plan", { name }),
-		pins,
-		line
-	});
-};
-var COMMITMENTS = {
-	accepted: "good",
-	offered: "warm",
-	planned: "plain"
-};
-var PlanCard = ({ plan: { courier_id, vehicle, stops, wait_at }, isShown, onShow }) => {
-	const name = courierName(courier_id);
-	return a("article", {
-		class: "card stack",
-		children: [
-			a("header", {
-				class: "side",
-				children: [
-					a("h2", { children: a("a", {
-						href: pageOf(courier_id),
-						children: name
-					}) }),
-					a("span", {
-						class: "grow soft",
-						children: say$1("vehicle", vehicle)
-					}),
-					a(Button, {
-						icon: "map",
-						label: t("show_plan", { name }),
-						pressed: isShown,
-						onPress: onShow
-					})
-				]
-			}),
-			stops.length > 0 && a("ol", { children: stops.map((stop, at) => a("li", {
-				class: "side",
-				children: [
-					a("span", {
-						class: "number soft",
-						children: at + 1
-					}),
-					a("b", {
-						class: "number",
-						children: time(stop.at)
-					}),
-					a("span", {
-						class: "grow",
-						children: [
-							a("a", {
-								href: pageOf(stop.order_id),
-								children: stopText(stop)
-							}),
-							" ",
-							stop.kind === "pickup" && a("bdi", {
-								class: "soft",
-								children: nameOf$4(stop.restaurant_id)
-							})
-						]
-					}),
-					a(Badge, {
-						kind: COMMITMENTS[stop.commitment],
-						children: t.find(`is_${stop.commitment}`) ?? stop.commitment
-					})
-				]
-			}, `${stop.delivery_id} ${stop.kind}`)) }),
-			wait_at && a("p", { children: t.parts("waits_at", {
-				name: a("bdi", { children: wait_at.label }),
-				time: time(wait_at.until)
-			}) })
-		]
-	});
-};
 // src/desk/plans/why.tsx
-var LOOK_MS = 15e3;
+var LOOK_MS$1 = 15e3;
 var Why = ({ deliveryId: id }) => {
 	const name = `why/${id}`;
 	const read = () => answer("GET /v1/admin/delivery/{id}/why", { path: { id } });
 	const reasons = contentOf$2(name);
 	useTold({ id }, () => reasons.refresh(read));
-	useNow(LOOK_MS, () => reasons.value?.state === "unassigned" && reasons.load(read));
+	useNow(LOOK_MS$1, () => reasons.value?.state === "unassigned" && reasons.load(read));
 	return a("section", {
 		class: "card stack why",
-		children: [a("h2", { children: t("why") }), a(Shown, {
+		children: [a("h2", { children: t$2("why") }), a(Shown, {
 			name,
 			read,
 			children: (of) => a(Reasons, { of })
@@ -5181,16 +5788,47 @@ var WITHOUT = {
 	waiting: "not_asked",
 	unassigned: "not_planned"
 };
-var Reasons = ({ of: { source, at, state, candidates } }) => {
+var Reasons = ({ of }) => {
+	const { source, at, state, size, unfit = [] } = of;
+	const others = unfit.filter((one) => one.courier_id !== of.courier_id);
+	const candidates = of.candidates.filter(({ courier_id: id }) => !others.some((one) => one.courier_id === id));
 	const known = SOURCES.find((one) => one === source);
 	return a("div", {
 		class: "stack",
-		children: [a("p", { children: known && at ? t(`from_${known}`, { time: time(at) }) : t(WITHOUT[state] ?? "no_reasons") }), candidates.length > 0 && a("ol", { children: candidates.map((candidate) => a(Candidate, { of: candidate }, candidate.courier_id)) })]
+		children: [
+			(known || state !== "unassigned" || others.length === 0) && a("p", { children: known && at ? t$2(`from_${known}`, { time: time(at) }) : t$2(WITHOUT[state] ?? "no_reasons") }),
+			size && a("p", {
+				class: "strong",
+				children: v("size", { portions: v("portions", { count: size }) })
+			}),
+			candidates.length + others.length > 0 && a("ol", { children: [candidates.map((candidate) => a(Candidate, { of: candidate }, candidate.courier_id)), others.map((one) => a(Unfit, { of: one }, one.courier_id))] })
+		]
 	});
 };
+var Unfit = ({ of: { courier_id, vehicle, reason, limits } }) => a("li", { children: [a("p", {
+	class: "side wrap",
+	children: [a("a", {
+		class: "grow strong",
+		href: pageOf(courier_id),
+		children: courierName(courier_id)
+	}), a("span", { children: say$1("vehicle", vehicle) })]
+}), a("p", {
+	class: "soft",
+	children: [
+		v.find(reason),
+		" ",
+		reason === "too_far" ? v("range", {
+			kitchen: distance(limits.to_restaurant_m),
+			door: distance(limits.to_door_m)
+		}) : v("load", {
+			count: limits.orders,
+			portions: v("portions", { count: limits.portions })
+		})
+	]
+})] });
 var Candidate = ({ of }) => {
 	const { courier_id, door_at, verdict, dearer_by_s: seconds } = of;
-	const reason = verdict === "dearer" ? t("verdict_dearer", { time: `${countdown(seconds ?? 0)}\u00a0min` }) : t.find(`verdict_${verdict}`) ?? verdict;
+	const reason = verdict === "dearer" ? t$2("verdict_dearer", { time: `${countdown(seconds ?? 0)}\u00a0min` }) : t$2.find(`verdict_${verdict}`) ?? verdict;
 	return a("li", { children: [a("p", {
 		class: "side wrap",
 		children: [a("a", {
@@ -5199,7 +5837,7 @@ var Candidate = ({ of }) => {
 			children: courierName(courier_id)
 		}), a("span", {
 			class: "number",
-			children: t("at_door", { time: time(door_at) })
+			children: t$2("at_door", { time: time(door_at) })
 		})]
 	}), verdict === "chosen" ? a(Badge, {
 		kind: "good",
@@ -5248,7 +5886,7 @@ var Fraud = () => {
 			children: [a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$5("which"),
+				label: t$8("which"),
 				value: state.value,
 				options: [
 					"open",
@@ -5266,14 +5904,14 @@ var Fraud = () => {
 				kind: "quiet",
 				icon: "settings",
 				href: pages.to("part", { part: "rules" }),
-				children: t$5("rules")
+				children: t$8("rules")
 			})]
 		}), a(Cards, {
 			of: rows,
 			empty: {
 				icon: "shield",
-				title: t$5("no_fraud"),
-				text: t$5("no_fraud_more")
+				title: t$8("no_fraud"),
+				text: t$8("no_fraud_more")
 			},
 			children: (one) => a(FraudCase, {
 				of: one,
@@ -5312,7 +5950,7 @@ var FraudCase = ({ of, onDone }) => {
 					}),
 					a(Badge, {
 						kind: points >= 80 ? "bad" : "warm",
-						children: t$5("points", { count: points })
+						children: t$8("points", { count: points })
 					})
 				]
 			}),
@@ -5339,7 +5977,7 @@ var FraudCase = ({ of, onDone }) => {
 			state === "open" && decide_by && a("p", {
 				class: "soft",
 				children: [
-					t$5("decide_by"),
+					t$8("decide_by"),
 					" ",
 					a(Countdown, {
 						until: decide_by,
@@ -5350,7 +5988,7 @@ var FraudCase = ({ of, onDone }) => {
 			reason && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t$5("reason"), ":"]
+					children: [t$8("reason"), ":"]
 				}),
 				" ",
 				a("bdi", { children: reason })
@@ -5369,11 +6007,11 @@ var FraudCase = ({ of, onDone }) => {
 					})] }),
 					state !== "denied" && a("a", {
 						href: pageOf(order_id),
-						children: t$5("order")
+						children: t$8("order")
 					}),
 					a("a", {
 						href: pageOf(account_id),
-						children: t$5("customer")
+						children: t$8("customer")
 					}),
 					may("operator") && [device, card].map((mark) => mark && a("button", {
 						type: "button",
@@ -5382,7 +6020,7 @@ var FraudCase = ({ of, onDone }) => {
 							subject: mark,
 							onDone
 						})),
-						children: t$5(mark === device ? "ban_device" : "ban_card")
+						children: t$8(mark === device ? "ban_device" : "ban_card")
 					}, mark))
 				]
 			})
@@ -5418,10 +6056,10 @@ var DecideDeed = ({ of, decision, onDone }) => {
 	const isOver = of.state === "denied";
 	return a(Deed, {
 		title: `${say("fraud", decision)}: ${shortOf(of.order_id)}`,
-		what: t$5(decision === "deny" ? "deny_what" : isOver ? "appeal_what" : "allow_what"),
+		what: t$8(decision === "deny" ? "deny_what" : isOver ? "appeal_what" : "allow_what"),
 		act: say("fraud", decision),
 		bad: decision === "deny",
-		done: t$5("decided"),
+		done: t$8("decided"),
 		waits: !reason.value.trim(),
 		onDo: decide,
 		children: a(Reason, { value: reason })
@@ -5446,51 +6084,51 @@ var Messages = () => {
 	};
 	const columns = [
 		{
-			text: t$8("message"),
+			text: t$11("message"),
 			width: 1.4,
 			show: ({ kind }) => nameOf(kind)
 		},
 		{
-			text: t$8("by_way"),
+			text: t$11("by_way"),
 			show: ({ channel }) => say("channel", channel)
 		},
 		{
-			text: t$8("recipient"),
+			text: t$11("recipient"),
 			show: ({ recipient }) => a("a", {
 				href: pageOf(recipient),
 				children: shortOf(recipient)
 			})
 		},
 		{
-			text: t$8("order"),
+			text: t$11("order"),
 			show: ({ order_id: id }) => id && a("a", {
 				href: pageOf(id),
 				children: shortOf(id)
 			})
 		},
 		{
-			text: t$8("when"),
+			text: t$11("when"),
 			show: ({ at }) => ago(at)
 		},
 		{
-			text: t$8("tries"),
+			text: t$11("tries"),
 			width: "5rem",
 			number: true,
 			show: ({ tries }) => count(tries)
 		},
 		{
-			text: t$8("problem"),
+			text: t$11("problem"),
 			width: 2,
 			show: ({ error }) => a(ServerText, { of: [error] })
 		}
 	];
 	if (may("support")) columns.push({
-		text: t$8("send_again"),
+		text: t$11("send_again"),
 		width: "10rem",
 		acts: true,
 		show: ({ notice_id: id }) => a(Button, {
 			onPress: () => retry(id),
-			children: t$8("send_again")
+			children: t$11("send_again")
 		})
 	});
 	return a("div", {
@@ -5500,7 +6138,7 @@ var Messages = () => {
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$8("which"),
+				label: t$11("which"),
 				value: state.value,
 				options: ["failed", "waiting"].map((value) => ({
 					value,
@@ -5511,17 +6149,312 @@ var Messages = () => {
 				}
 			}),
 			a(Tabled, {
-				label: t$8("messages"),
+				label: t$11("messages"),
 				columns,
 				keyOf: ({ notice_id }) => notice_id,
 				of: rows,
 				empty: {
 					icon: "check",
-					title: t$8("no_messages"),
-					text: t$8("no_messages_more")
+					title: t$11("no_messages"),
+					text: t$11("no_messages_more")
 				}
 			})
 		]
 	});
 };
-export { AccountSettings, CityPage, Fraud, Messages, NewRestaurantSheet, PlansPage, RestaurantCards, Why };
+// src/core/texts/desk-rescue/index.ts
+var t = speakLoaded("desk-rescue");
+// src/desk/rescue/actions.ts
+var withFood = ({ data }) => data.find(({ fit }) => fit === "has_food");
+var actionsFor = (known) => {
+	const { state } = known;
+	const last = withFood(known) ? ["remake", "cancel"] : ["cancel"];
+	if (state === "waiting") return last;
+	if (state === "unassigned" || state === "offering") return ["offer", ...last];
+	if (state === "assigned" || state === "at_store") return ["unassign", ...last];
+	return withFood(known) ? [
+		"hand_over",
+		"remake",
+		"lost"
+	] : [];
+};
+var send = (action, form) => {
+	const { deliveryId, orderId, from, to, place, note, pay_courier, reason } = form;
+	const path = { id: deliveryId };
+	const body = {
+		from,
+		pay_courier,
+		reason
+	};
+	switch (action) {
+		case "offer": return call("POST /v1/admin/delivery/{id}/offer", {
+			path,
+			body: { courier_id: to ?? "" }
+		});
+		case "unassign": return call("POST /v1/admin/delivery/{id}/unassign", {
+			path,
+			body: { reason }
+		});
+		case "hand_over": return call("POST /v1/admin/delivery/{id}/hand-over", {
+			path,
+			body: {
+				...body,
+				to,
+				place,
+				note
+			}
+		});
+		case "remake": return call("POST /v1/admin/delivery/{id}/remake", {
+			path,
+			body
+		});
+		case "lost": return call("POST /v1/admin/delivery/{id}/direct", {
+			path,
+			body: {
+				to: "lost",
+				reason
+			}
+		});
+		case "cancel": return call("POST /v1/admin/order/{id}/cancel", {
+			path: { id: orderId },
+			body: {
+				reason: "no_courier",
+				fault: "platform"
+			}
+		});
+	}
+};
+// src/desk/rescue/couriers.tsx
+var ASKABLE = [
+	"asked",
+	"free",
+	"busy",
+	"unreachable",
+	"too_far",
+	"too_large"
+];
+var canBeAsked = ({ fit }) => ASKABLE.includes(fit);
+var isInvolved = ({ fit }) => fit === "has_food" || fit === "assigned";
+var titleOf = ({ name, courier_id, vehicle }) => `${name ?? shortOf(courier_id)} · ${say$1("vehicle", vehicle)}`;
+var detailOf = ({ fit, passed, age_ms: age }) => [
+	t.find(`fit_${fit}`),
+	passed && t("passed"),
+	age && age >= 18e4 && t$11("courier_seen", { ago: ago(now() - age) })
+].filter(Boolean).join(" · ");
+var CallList = ({ of }) => a($, { children: of.map((courier) => a("div", {
+	class: "to-call",
+	children: [a("p", { children: [a("bdi", {
+		class: "strong",
+		children: titleOf(courier)
+	}), a("span", {
+		class: "soft small",
+		children: detailOf(courier)
+	})] }), a(ShowContact, { account: courier.account_id })]
+}, courier.courier_id)) });
+var CourierChoice = (props) => {
+	const { of, value, orAnybody } = props;
+	if (of.length === 0) return a("p", {
+		class: "problem",
+		children: t$11("nobody_free")
+	});
+	const options = of.map((courier) => ({
+		value: courier.courier_id,
+		text: titleOf(courier),
+		detail: detailOf(courier),
+		end: courier.distance_m == null ? t$11("no_position") : distance(courier.distance_m)
+	}));
+	return a(OneOf, {
+		label: t$11("couriers"),
+		value: value.value,
+		options: orAnybody ? [{
+			value: "",
+			text: t("anybody")
+		}, ...options] : options,
+		onChange: (id) => {
+			value.value = id;
+		}
+	});
+};
+// src/desk/rescue/meeting-place.tsx
+var MeetingPlace = ({ last, place, note }) => {
+	const { map, centre = {
+		lat: 0,
+		lng: 0
+	} } = city().value ?? {};
+	const at = place.value ?? last;
+	const middle = useSignal(at ?? centre);
+	const searched = useText();
+	const found = useSuggestions(map ? searched.value : "");
+	const move = (to) => {
+		place.value = to;
+	};
+	return a($, { children: [
+		a("h3", { children: t("place") }),
+		a(MapView, {
+			label: t("place"),
+			fit: [middle.value],
+			pins: at ? [{
+				name: "food",
+				at,
+				label: t("place"),
+				icon: "bag",
+				onMove: move
+			}] : [],
+			onPlace: move
+		}, middle.value),
+		a("p", {
+			class: at ? "soft small" : "problem",
+			children: t(last ? "place_hint" : "place_unknown")
+		}),
+		a(Field, {
+			label: t("note"),
+			autocomplete: "off",
+			maxLength: 200,
+			value: note,
+			onInput: (text) => {
+				searched.value = text.trim();
+			}
+		}),
+		found.length > 0 && a(Rows, { children: found.map(({ kind, label, detail, position }) => a(Row, {
+			title: a("bdi", { children: label }),
+			detail: a("bdi", { children: detail }),
+			onPress: () => {
+				note.value = kind === "street" ? withNumber(label, note.value) : label;
+				[searched.value, middle.value] = ["", position];
+				move(position);
+			}
+		}, `${label}${position.lat}`)) })
+	] });
+};
+// src/desk/rescue/sheet.tsx
+var LOOK_MS = 5e3;
+var Rescue = (props) => {
+	const known = useSignal(void 0);
+	const read = async () => {
+		try {
+			const path = { id: props.deliveryId };
+			known.value = await call("GET /v1/admin/delivery/{id}/couriers", { path });
+		} catch (error) {
+			if (known.value) return;
+			toast({
+				text: said(error),
+				kind: "bad"
+			});
+			closeOver();
+		}
+	};
+	y(() => void read(), []);
+	useNow(LOOK_MS, read);
+	return known.value ? a(RescueDeed, {
+		...props,
+		known: known.value
+	}) : null;
+};
+var wordsOf = (action) => {
+	if (action === "offer" || action === "unassign") return {
+		text: t$11(action),
+		detail: t$11(`${action}_what`),
+		done: t$11(`${action}ed`)
+	};
+	const detail = t(`${action}_what`);
+	return action === "cancel" || action === "lost" ? {
+		text: t("cancel"),
+		detail,
+		done: t$11("cancelled"),
+		bad: true
+	} : {
+		text: t(action),
+		detail,
+		done: t(`${action}_done`)
+	};
+};
+var RescueDeed = (props) => {
+	const { deliveryId, orderId, known, first, onDone = load$1 } = props;
+	const actions = actionsFor(known);
+	const chosen = useSignal(first ?? "offer");
+	const action = actions.find((one) => one === chosen.value);
+	const [to, note, reason] = [
+		useText(),
+		useText(),
+		useText()
+	];
+	const place = useSignal(void 0);
+	const isPaid = useSignal(true);
+	const last = known.food_at ?? void 0;
+	const words = action && wordsOf(action);
+	const isRescue = action === "hand_over" || action === "remake";
+	const act = async () => {
+		if (!(action && words)) return;
+		await send(action, {
+			deliveryId,
+			orderId,
+			from: withFood(known)?.courier_id,
+			to: to.value || void 0,
+			place: place.value ?? last,
+			note: note.value,
+			pay_courier: isPaid.value,
+			reason: reason.value.trim() || words.text
+		});
+		await onDone();
+	};
+	const askable = known.data.filter(canBeAsked);
+	const others = known.data.filter((one) => !isInvolved(one));
+	const lacks = action === "offer" ? !to.value : action === "hand_over" && !(place.value ?? last);
+	return a(Deed, {
+		title: action === "offer" || action === "unassign" ? t$11(`${action}_title`) : t("title"),
+		act: words?.text ?? t$11("decide"),
+		done: words?.done,
+		bad: words?.bad,
+		waits: !action || lacks,
+		onDo: act,
+		children: [
+			a("p", {
+				class: "soft",
+				children: known.state === "waiting" ? t("waiting") : say$1("delivery", known.state)
+			}),
+			a(CallList, { of: known.data.filter(isInvolved) }),
+			a(OneOf, {
+				label: t$11("what_now"),
+				value: action,
+				options: actions.map((value) => ({
+					value,
+					...wordsOf(value)
+				})),
+				onChange: (value) => {
+					chosen.value = value;
+				}
+			}),
+			action === "hand_over" && a(MeetingPlace, {
+				last,
+				place,
+				note
+			}),
+			(action === "offer" || action === "hand_over") && a(CourierChoice, {
+				of: askable,
+				value: to,
+				orAnybody: action === "hand_over"
+			}),
+			action === "remake" && a("div", {
+				class: "to-call",
+				children: [a("p", { children: t("call_kitchen") }), a(ShowContact, {
+					order: orderId,
+					party: "restaurant"
+				})]
+			}),
+			isRescue && actions[0] !== "offer" && known.callout.amount > 0 && a(Switch, {
+				label: t("pay", { amount: money(known.callout) }),
+				on: isPaid.value,
+				onChange: (on) => {
+					isPaid.value = on;
+				}
+			}),
+			action && action !== "offer" && action !== "cancel" && a(Reason, { value: reason }),
+			others.length > 0 && a("details", {
+				class: "calls",
+				open: !withFood(known) || askable.length === 0,
+				children: [a("summary", { children: t("call") }), a(CallList, { of: others })]
+			})
+		]
+	});
+};
+export { AccountSettings, CityPage, Fraud, Messages, NewRestaurantSheet, PlanTabs, Rescue, RestaurantCards, ShiftLines, Why };

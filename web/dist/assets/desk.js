@@ -1,7 +1,7 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["desk-later.css"])))=>i.map(i=>d[i]);
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$6;
+var t$7;
 var r$3;
 var i$2;
 var f$3;
@@ -39,7 +39,7 @@ function m$3(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$6,
+		__v: o || ++t$7,
 		__i: -1,
 		__u: 0
 	};
@@ -291,7 +291,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$6 = 0, r$3 = function(n) {
+} }, t$7 = 0, r$3 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -302,7 +302,7 @@ n$1 = { __e: function(n, t, r, i) {
 	return n.__v.__b - t.__v.__b;
 }, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$3 = {}, s$1 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$5;
+var t$6;
 var r$2;
 var u$1;
 var o$2 = Object.is;
@@ -315,7 +315,7 @@ var v$1 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$2(n) {
-	var u = t$5++;
+	var u = t$6++;
 	e$1.__h && e$1.__h(r$2, u, i$1 || n), i$1 = 0;
 	var o = r$2.__H || (r$2.__H = {
 		__: [],
@@ -381,7 +381,7 @@ e$1.__k = x$1, e$1.__r = function(n) {
 	var u = n.__c, o = u.__H;
 	o && (r$2 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$2 = u, t$5 = 0;
+	})), r$2 = u, t$6 = 0;
 }, e$1.diffed = function(n) {
 	v$1 && v$1(n);
 	var t = n.__c;
@@ -440,7 +440,7 @@ function C(n, t) {
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$4() {
+function t$5() {
 	if (!(v > 1)) {
 		var i, t = !1;
 		(function() {
@@ -485,7 +485,7 @@ function r$1(i) {
 	try {
 		return i();
 	} finally {
-		t$4();
+		t$5();
 	}
 }
 var n;
@@ -641,7 +641,7 @@ Object.defineProperty(l.prototype, "value", {
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$4();
+				t$5();
 			}
 		}
 	}
@@ -769,7 +769,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$4();
+			t$5();
 		}
 	}
 }
@@ -787,7 +787,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$4();
+		t$5();
 	}
 }
 function m$1(i, t) {
@@ -1913,6 +1913,7 @@ var inCurrency = (amount) => ({
 	amount,
 	currency: currency.value
 });
+var timeZone = () => zone$1.value;
 var WITHOUT_REGION = {
 	en: "en-GB",
 	pt: "pt-PT"
@@ -2086,7 +2087,7 @@ var loadTexts = async (script) => {
 	await scripts.get(script);
 };
 // src/core/texts/desk/index.ts
-var t$3 = speakLoaded("desk");
+var t$4 = speakLoaded("desk");
 // src/core/texts/shared/index.ts
 var shared = speakLoaded("shared");
 // src/map/tiles.ts
@@ -2251,7 +2252,7 @@ var noteForSupport = (problem) => {
 	needsSupport.value = true;
 };
 // src/core/texts/company/index.ts
-var t$2 = speakLoaded("company");
+var t$3 = speakLoaded("company");
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var f = Symbol.for("pv");
 var o = 0;
@@ -2412,7 +2413,7 @@ var SupportContact = () => {
 	return a("p", {
 		class: "company-links support-contact",
 		children: [
-			a("b", { children: t$2("support") }),
+			a("b", { children: t$3("support") }),
 			phone && a("a", {
 				href: `tel:${phone}`,
 				children: [a(Icon, { name: "phone" }), a("bdi", { children: spacedPhone(phone) })]
@@ -2450,7 +2451,7 @@ var LegalLink = ({ page, version }) => {
 		href: pathOf$1("GET /legal/{page}", { page }, query),
 		target: "_blank",
 		rel: "noopener",
-		children: t$2(page)
+		children: t$3(page)
 	});
 };
 var LegalLinks = () => {
@@ -2466,7 +2467,7 @@ var LegalConsent = () => {
 	if (pages.length === 0) return null;
 	return a("p", {
 		class: "soft small",
-		children: pages.map((page) => [t$2.parts(`consent_${page}`, { link: a(LegalLink, { page }) }), " "])
+		children: pages.map((page) => [t$3.parts(`consent_${page}`, { link: a(LegalLink, { page }) }), " "])
 	});
 };
 // src/core/history.ts
@@ -3200,7 +3201,7 @@ var Lost = ({ start }) => a(Empty, {
 	})
 });
 // src/start/version.ts
-var LOOK_MS$2 = 36e5;
+var LOOK_MS$3 = 36e5;
 var waiting$1 = y$1();
 O(() => waiting$1.value !== void 0);
 var keepApp = async (path) => {
@@ -3216,7 +3217,7 @@ var keepApp = async (path) => {
 			if (worker.state === "installed" && hadOne) waiting$1.value = worker;
 		});
 	});
-	setInterval(() => registration.update().catch(() => void 0), LOOK_MS$2);
+	setInterval(() => registration.update().catch(() => void 0), LOOK_MS$3);
 };
 var addressOfWorker = (address) => {
 	const { trustedTypes } = window;
@@ -3227,7 +3228,7 @@ var addressOfWorker = (address) => {
 	return trustedTypes?.createPolicy("fd", { createScriptURL }).createScriptURL(address) ?? address;
 };
 // src/start/start.tsx
-var LOOK_MS$1 = 5e3;
+var LOOK_MS$2 = 5e3;
 var startApp = ({ name, path, touch, page: Page }) => {
 	nameDevice(name);
 	if (touch) document.documentElement.dataset.touch = touch;
@@ -3240,7 +3241,7 @@ var startApp = ({ name, path, touch, page: Page }) => {
 	loadTexts(name).then(() => J(a(Page, {}), root));
 	setInterval(() => {
 		if (connection.value !== "on" && !document.hidden) loadCity();
-	}, LOOK_MS$1);
+	}, LOOK_MS$2);
 	document.addEventListener("visibilitychange", () => document.hidden || loadCity());
 	const later = () => {
 		forgetOldContent();
@@ -3342,6 +3343,7 @@ var pages = router("/desk/", {
 	orders: "orders",
 	order: "orders/:id",
 	plans: "plans",
+	hours: "plans/hours",
 	queues: "queues",
 	queue: "queues/:part",
 	people: "people",
@@ -3402,8 +3404,8 @@ var FindField = ({ text }) => {
 			bare: true,
 			icon: "search",
 			type: "search",
-			label: t$3("find_label"),
-			placeholder: t$3("find_hint"),
+			label: t$4("find_label"),
+			placeholder: t$4("find_hint"),
 			value: typed,
 			autocomplete: "off"
 		}), a("kbd", { children: "Ctrl K" })]
@@ -3614,7 +3616,7 @@ var Listed = ({ of, empty, children }) => {
 	return a($, { children: [
 		all.length > 0 ? children(all) : !problem && a("p", {
 			role: "status",
-			children: t$3("still_searching")
+			children: t$4("still_searching")
 		}),
 		problem && a("p", {
 			class: "side problem",
@@ -3659,7 +3661,7 @@ var More = ({ onPress }) => {
 		class: "more",
 		children: a(Button, {
 			onPress,
-			children: t$3("more")
+			children: t$4("more")
 		})
 	});
 };
@@ -3692,7 +3694,7 @@ var frame = (text) => {
 	return found;
 };
 // src/core/follow.ts
-var SILENT_MS = 15e3;
+var SILENT_MS$1 = 15e3;
 var PAUSE_FIRST_MS = 250;
 var PAUSE_LONGEST_MS = 5e3;
 var follow = async (route, asked, listener) => {
@@ -3719,7 +3721,7 @@ var readOnce = async (address, after, signal, listener, onId) => {
 	const hide = () => document.hidden && stop();
 	signal.addEventListener("abort", stop);
 	if (!listener.whileHidden && typeof document !== "undefined") document.addEventListener("visibilitychange", hide);
-	let silence = setTimeout(stop, SILENT_MS);
+	let silence = setTimeout(stop, SILENT_MS$1);
 	try {
 		const { response, who } = await openStream(address, after, watch.signal);
 		if (!response.ok || !response.body) return await refused(response, who);
@@ -3731,7 +3733,7 @@ var readOnce = async (address, after, signal, listener, onId) => {
 			const { done, value } = await reader.read();
 			if (done) return "lost";
 			clearTimeout(silence);
-			silence = setTimeout(stop, SILENT_MS);
+			silence = setTimeout(stop, SILENT_MS$1);
 			listener.onAlive?.();
 			for (const { type, data, id } of frames(value)) {
 				if (id) onId(id);
@@ -3843,8 +3845,7 @@ var useTold = (about, look) => {
 		};
 	}, [types.join(), id]);
 };
-// src/desk/parts/local.ts
-var DAY_MS = 864e5;
+// src/core/local.ts
 var ahead = (at, timeZone) => {
 	const shown = new Intl.DateTimeFormat("en-CA", {
 		timeZone,
@@ -3864,6 +3865,8 @@ var localOf = (at, timeZone) => {
 	const shown = new Date(moment + ahead(moment, timeZone)).toISOString();
 	return [shown.slice(0, 10), shown.slice(11, 16)];
 };
+// src/desk/parts/local.ts
+var DAY_MS = 864e5;
 var zone = () => city().value?.time_zone ?? "UTC";
 var isDay = (date) => /^2\d{3}-\d\d-\d\d$/.test(date);
 var endOf = (date) => {
@@ -3875,39 +3878,39 @@ var dayOf = (at) => at ? localOf(at, zone())[0] : "";
 var lastDayOf = (end) => end ? dayOf(new Date(Date.parse(end) - 1).toISOString()) : "";
 // src/desk/parts/said.ts
 var PLAIN = {
-	name: (field) => t$3.find(field),
+	name: (field) => t$4.find(field),
 	number: (_, value) => count$1(value)
 };
 var ruleOf = (rule, show) => {
 	const [, least, most, rest] = /from (\d+) to (\d+)( letters| of them)?$/.exec(rule) ?? [];
 	if (least && most) {
-		if (!rest) return t$3("rule_between", {
+		if (!rest) return t$4("rule_between", {
 			least: show(Number(least)),
 			most: show(Number(most))
 		});
-		return t$3(rest === " letters" ? "rule_letters" : "rule_items", {
+		return t$4(rest === " letters" ? "rule_letters" : "rule_items", {
 			least,
 			most
 		});
 	}
-	if (rule.endsWith("in the future")) return t$3("rule_future");
-	if (rule.endsWith("within a year")) return t$3("rule_year");
-	return t$3("rule_other", { rule });
+	if (rule.endsWith("in the future")) return t$4("rule_future");
+	if (rule.endsWith("within a year")) return t$4("rule_year");
+	return t$4("rule_other", { rule });
 };
 var said = (error, words = PLAIN) => {
 	const { text, fields } = explain(error);
 	if (!(error instanceof CallError && error.failure.kind === "refused")) return text;
 	const rules = (error.failure.problem.errors ?? []).map(({ pointer, detail }) => {
 		const field = pointer.split("/").findLast((part) => !/^\d*$/.test(part)) ?? "";
-		if (field === "q") return t$3("find_help");
-		if (field === "area") return t$3("rule_area");
+		if (field === "q") return t$4("find_help");
+		if (field === "area") return t$4("rule_area");
 		if ([
 			"login",
 			"phone",
 			"email"
 		].includes(field)) return fields[pointer];
 		const rule = ruleOf(detail, (value) => words.number(field, value));
-		const name = words.name(field) ?? t$3.find(field) ?? field.replaceAll("_", " ");
+		const name = words.name(field) ?? t$4.find(field) ?? field.replaceAll("_", " ");
 		return name ? `${name}: ${rule}` : rule;
 	});
 	return rules.length > 0 ? rules.join(" ") : text;
@@ -3983,11 +3986,11 @@ var useRows = (name, ask) => {
 // src/desk/parts/until.tsx
 var faultOfDay = (day, least = "") => {
 	if (day === "") return void 0;
-	if (!isDay(day)) return t$3("no_date");
+	if (!isDay(day)) return t$4("no_date");
 	const first = beginningOf(least);
-	return first && day < least ? t$3("not_before", { date: date(first) }) : void 0;
+	return first && day < least ? t$4("not_before", { date: date(first) }) : void 0;
 };
-var Until = ({ label = t$3("until"), least, ...field }) => a(Field, {
+var Until = ({ label = t$4("until"), least, ...field }) => a(Field, {
 	...field,
 	optional: true,
 	label,
@@ -4090,7 +4093,7 @@ var OrderState = ({ of }) => {
 };
 var COLUMNS = () => [
 	{
-		text: t$3("number"),
+		text: t$4("number"),
 		width: "4.5rem",
 		show: ({ number }) => a("span", {
 			class: "number",
@@ -4098,34 +4101,34 @@ var COLUMNS = () => [
 		})
 	},
 	{
-		text: t$3("state"),
+		text: t$4("state"),
 		width: 1.6,
 		show: (order) => a(OrderState, { of: order })
 	},
 	{
-		text: t$3("restaurant"),
+		text: t$4("restaurant"),
 		width: 1.8,
 		show: (order) => a("bdi", { children: order.restaurant_name })
 	},
 	{
-		text: t$3("placed"),
+		text: t$4("placed"),
 		width: 1.2,
 		show: ({ placed_at: at }) => `${now() - Date.parse(at) > RECENT_MS ? date(at) : day(at)}, ${time(at)}`
 	},
 	{
-		text: t$3("promised"),
+		text: t$4("promised"),
 		width: 1,
 		show: ({ promised }) => span(promised.from, promised.to)
 	},
 	{
-		text: t$3("total"),
+		text: t$4("total"),
 		width: "6rem",
 		number: true,
 		show: ({ receipt }) => money(receipt.total)
 	}
 ];
 var table = () => ({
-	label: t$3("orders"),
+	label: t$4("orders"),
 	columns: COLUMNS(),
 	keyOf: ({ order_id }) => order_id,
 	href: ({ order_id }) => pageOf(order_id)
@@ -4140,14 +4143,14 @@ var OrdersOf = (query) => {
 		cursor,
 		limit: 20
 	} }));
-	const columns = COLUMNS().filter(({ text }) => !query.restaurant_id || text !== t$3("restaurant"));
+	const columns = COLUMNS().filter(({ text }) => !query.restaurant_id || text !== t$4("restaurant"));
 	return a(Tabled, {
 		...table(),
 		columns,
 		of: rows,
 		empty: {
 			icon: "bag",
-			title: t$3("no_orders")
+			title: t$4("no_orders")
 		}
 	});
 };
@@ -4179,7 +4182,7 @@ var Orders = ({ query }) => {
 		"all"
 	].map((value) => ({
 		value,
-		text: t$3(`only_${value}`)
+		text: t$4(`only_${value}`)
 	}));
 	return a("div", {
 		class: "stack",
@@ -4188,13 +4191,13 @@ var Orders = ({ query }) => {
 			children: [a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$3("which"),
+				label: t$4("which"),
 				options,
 				value: only,
 				onChange: (value) => pages.go(pages.to("orders", {}, { only: value }), "replace")
 			}), a(Field, {
 				bare: true,
-				label: t$3("day"),
+				label: t$4("day"),
 				type: "date",
 				value: date,
 				invalid: faultOfDay(date.value)
@@ -4205,8 +4208,8 @@ var Orders = ({ query }) => {
 			where: only === "late" ? (order) => isLate$1(order, now()) : void 0,
 			empty: {
 				icon: "receipt",
-				title: t$3("no_orders"),
-				text: t$3("no_orders_more")
+				title: t$4("no_orders"),
+				text: t$4("no_orders_more")
 			}
 		})]
 	});
@@ -4214,13 +4217,27 @@ var Orders = ({ query }) => {
 // src/desk/parts/short.ts
 var shortOf = (id) => id.slice(-4).toUpperCase();
 // src/desk/now/overview.ts
+var SILENT_MS = 18e4;
+var STUCK = [
+	"courier_silent",
+	"courier_left",
+	"hand_over_stuck"
+];
+var URGENT = [
+	"delivery_failed",
+	"pin_locked",
+	"courier_missing",
+	"kitchen_silent",
+	"order_late"
+];
+var isUrgent = ({ kind }) => URGENT.includes(kind) || STUCK.includes(kind);
 var overview = () => contentOf("overview");
 var readOverview = () => answer("GET /v1/admin/overview");
 var couriers = () => contentOf("couriers");
 var readCouriers = () => answer("GET /v1/admin/couriers", { query: { all: true } });
 var load = () => overview().load(readOverview);
 // src/desk/plans/courier-name.ts
-var courierName = (id) => couriers().value?.data.find(({ courier_id }) => courier_id === id)?.name ?? t$3("courier_name", { id: shortOf(id) });
+var courierName = (id) => couriers().value?.data.find(({ courier_id }) => courier_id === id)?.name ?? t$4("courier_name", { id: shortOf(id) });
 var useCourierNames = (isAtWork) => {
 	const load = () => couriers().refresh(readCouriers);
 	y$2(() => {
@@ -4315,19 +4332,19 @@ var Found = ({ text }) => {
 	}, [only]);
 	if (lists.every(({ isEmpty }) => isEmpty)) return a(Empty, {
 		icon: "search",
-		title: t$3("nothing_found", { text }),
-		children: t$3("find_help")
+		title: t$4("nothing_found", { text }),
+		children: t$4("find_help")
 	});
 	return a("div", {
 		class: "stack apart",
 		children: [
 			a(Hits, {
-				title: t$3("orders"),
+				title: t$4("orders"),
 				of: orders,
 				children: (rows) => a(OrderTable, { rows })
 			}),
 			a(Hits, {
-				title: t$3("restaurants"),
+				title: t$4("restaurants"),
 				of: kitchens,
 				children: (rows) => a(Rows$1, { children: rows.map(({ restaurant_id: id, name, address }) => a(Row, {
 					href: pageOf(id),
@@ -4336,12 +4353,12 @@ var Found = ({ text }) => {
 				}, id)) })
 			}),
 			a(Hits, {
-				title: t$3("people"),
+				title: t$4("people"),
 				of: people,
 				children: (rows) => a(Rows$1, { children: rows.map(({ account_id: id, name, created_at: since }) => a(Row, {
 					href: pageOf(id),
 					title: a("bdi", { children: name }),
-					detail: t$3("since", { date: date(since) })
+					detail: t$4("since", { date: date(since) })
 				}, id)) })
 			})
 		]
@@ -4358,6 +4375,48 @@ var Hits = ({ title, of, children }) => of.isEmpty ? null : a("section", {
 		children
 	})]
 });
+// src/desk/now/attention.ts
+var LOOK_MS$1 = 1e4;
+var BEEP_S = .5;
+var beep = () => {
+	if (!navigator.userActivation?.hasBeenActive) return;
+	navigator.vibrate?.(300);
+	const audio = new AudioContext();
+	const [note, volume] = [audio.createOscillator(), audio.createGain()];
+	note.frequency.value = 880;
+	volume.gain.setValueAtTime(.4, 0);
+	volume.gain.exponentialRampToValueAtTime(.001, BEEP_S);
+	note.connect(volume).connect(audio.destination);
+	note.onended = () => void audio.close();
+	note.start();
+	note.stop(BEEP_S);
+};
+var useAttention = (isAtWork) => {
+	y$2(() => {
+		if (!isAtWork) return;
+		const timer = setInterval(load, LOOK_MS$1);
+		return () => clearInterval(timer);
+	}, [isAtWork]);
+	const tasks = (isAtWork ? overview().value?.needs : void 0)?.filter((need) => isUrgent(need) && need.kind !== "order_late");
+	const before = _$1(tasks);
+	y$2(() => {
+		const fresh = tasks?.find(({ kind, order_id }) => before.current?.every((old) => old.kind !== kind || old.order_id !== order_id));
+		before.current = tasks;
+		const count = tasks?.length ? `(${tasks.length}) ` : "";
+		document.title = document.title.replace(/^(\(\d+\) )?/, count);
+		if (!fresh) return;
+		const action = {
+			text: t$4("look"),
+			onPress: () => pages.go(pages.to("now"))
+		};
+		toast({
+			text: `${t$4("needs_you")}: ${fresh.number}`,
+			kind: "bad",
+			action: pages.now.value.name === "now" ? void 0 : action
+		});
+		beep();
+	});
+};
 // src/ui/loaded.tsx
 var FRESH_MS = 6e4;
 var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
@@ -4381,6 +4440,32 @@ var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
 			children: shared("as_of", { ago: ago(at) })
 		}), retry]
 	}), children(value)] });
+};
+// src/core/texts/desk-gaps/index.ts
+var t$2 = speakLoaded("desk-gaps");
+// src/desk/hours/gap-link.tsx
+var LOOK_MS = 6e4;
+var GapLink = () => {
+	const gaps = useSignal();
+	const load = async () => {
+		const coming = await call("GET /v1/admin/coming-hours", {}).catch(() => void 0);
+		gaps.value = coming?.hours.filter((it) => it.couriers_there < it.couriers_needed).length;
+	};
+	y$2(() => void load(), []);
+	useNow(LOOK_MS, load);
+	const count = gaps.value ?? 0;
+	return a("li", { children: a("a", {
+		href: pages.to("hours"),
+		class: count > 0 ? "bad" : void 0,
+		children: [
+			a("b", {
+				class: "number",
+				children: gaps.value ?? "–"
+			}),
+			" ",
+			t$2("gaps", { count })
+		]
+	}) });
 };
 var EARTH_M = 40075017;
 var spotOf = ({ lat, lng }) => {
@@ -5130,7 +5215,7 @@ var Choose = ({ label, value, options }) => {
 				},
 				children: [value.value === void 0 && a("option", {
 					value: "",
-					children: t$3("choose")
+					children: t$4("choose")
 				}), options.map((option) => a("option", {
 					value: option.value,
 					children: option.text
@@ -5207,11 +5292,11 @@ var Deed = ({ title, what, act, bad, done, onDo, waits, words, children }) => {
 	});
 };
 var Reason = ({ value, hint }) => a(Field, {
-	label: t$3("reason"),
+	label: t$4("reason"),
 	value,
 	lines: 2,
 	maxLength: 500,
-	hint: hint ?? t$3("reason_for")
+	hint: hint ?? t$4("reason_for")
 });
 // src/desk/order/answer.tsx
 var MINUTES = [
@@ -5257,18 +5342,18 @@ var AnswerDeed = (props) => {
 	};
 	const said = status.value;
 	return a(Deed, {
-		title: t$3("answer_title"),
-		what: t$3("answer_what"),
-		act: said ? nameOf$1(said) : t$3("answer"),
+		title: t$4("answer_title"),
+		what: t$4("answer_what"),
+		act: said ? nameOf$1(said) : t$4("answer"),
 		bad: said === "rejected" || said === "no_show",
-		done: t$3("answered"),
+		done: t$4("answered"),
 		waits: !said || said === "rejected" && !reason.value,
 		onDo: answer,
 		children: [
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$3("what_now"),
+				label: t$4("what_now"),
 				value: said,
 				options: next.map((value) => ({
 					value,
@@ -5280,7 +5365,7 @@ var AnswerDeed = (props) => {
 			}),
 			said === "accepted" && a(OneOf, {
 				chips: true,
-				label: t$3("ready_in"),
+				label: t$4("ready_in"),
 				value: ready.value,
 				options: MINUTES.map((value) => ({
 					value,
@@ -5291,7 +5376,7 @@ var AnswerDeed = (props) => {
 				}
 			}),
 			said === "rejected" && a(Choose, {
-				label: t$3("reason"),
+				label: t$4("reason"),
 				value: reason,
 				options: REASONS$1.map((value) => ({
 					value,
@@ -5302,70 +5387,6 @@ var AnswerDeed = (props) => {
 	});
 };
 // src/desk/order/carrying.tsx
-var NEAR = 12;
-var MOST_CARRIED = 2;
-var candidates = (all, from) => all.filter(({ online, offered, carrying }) => online && !offered && carrying.length < MOST_CARRIED).map((courier) => ({
-	courier,
-	metres: from && courier.position ? metresBetween(from, courier.position) : void 0
-})).sort((a, b) => (a.metres ?? 1e9) - (b.metres ?? 1e9)).slice(0, NEAR);
-var OfferDeed = (props) => {
-	const { deliveryId: id, from, onDone = load } = props;
-	const chosen = useSignal(void 0);
-	y$2(() => void couriers().load(readCouriers), []);
-	const near = candidates(couriers().value?.data ?? [], restaurant(from)?.position);
-	const offer = async () => {
-		await call("POST /v1/admin/delivery/{id}/offer", {
-			path: { id },
-			body: { courier_id: chosen.value ?? "" }
-		});
-		await onDone();
-	};
-	return a(Deed, {
-		title: t$3("offer_title"),
-		what: t$3("offer_what"),
-		act: t$3("offer"),
-		done: t$3("offered"),
-		waits: !chosen.value,
-		onDo: offer,
-		children: near.length === 0 ? a(Empty, {
-			icon: "bike",
-			title: t$3("nobody_free")
-		}) : a(OneOf, {
-			label: t$3("couriers"),
-			value: chosen.value,
-			options: near.map(({ courier, metres }) => ({
-				value: courier.courier_id,
-				text: `${courierName(courier.courier_id)} · ${say("vehicle", courier.vehicle)}`,
-				detail: courier.carrying.length === 0 ? t$3("free") : t$3("carries", { count: courier.carrying.length }),
-				end: metres === void 0 ? t$3("no_position") : distance(metres)
-			})),
-			onChange: (value) => {
-				chosen.value = value;
-			}
-		})
-	});
-};
-var UnassignDeed = ({ deliveryId: id, onDone = load }) => {
-	const reason = useText();
-	const take = async () => {
-		const body = { reason: reason.value };
-		await call("POST /v1/admin/delivery/{id}/unassign", {
-			path: { id },
-			body
-		});
-		await onDone();
-	};
-	return a(Deed, {
-		bad: true,
-		title: t$3("unassign_title"),
-		what: t$3("unassign_what"),
-		act: t$3("unassign"),
-		done: t$3("unassigned"),
-		waits: !reason.value.trim(),
-		onDo: take,
-		children: a(Reason, { value: reason })
-	});
-};
 var WAYS = {
 	failed: [
 		"resumed",
@@ -5400,15 +5421,15 @@ var DirectDeed = (props) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$3("direct_title"),
-		what: t$3("direct_what"),
-		act: to.value ? say("to", to.value) : t$3("decide"),
+		title: t$4("direct_title"),
+		what: t$4("direct_what"),
+		act: to.value ? say("to", to.value) : t$4("decide"),
 		bad: to.value === "lost" || to.value === "disposed",
-		done: t$3("decided"),
+		done: t$4("decided"),
 		waits: !(to.value && reason.value.trim()),
 		onDo: direct,
 		children: [a(OneOf, {
-			label: t$3("what_now"),
+			label: t$4("what_now"),
 			value: to.value,
 			options: (WAYS[state] ?? []).map((way) => ({
 				value: way,
@@ -5419,363 +5440,6 @@ var DirectDeed = (props) => {
 				to.value = value;
 			}
 		}), a(Reason, { value: reason })]
-	});
-};
-// src/desk/rights.ts
-var ROLES$1 = [
-	"auditor",
-	"support",
-	"operator"
-];
-var may = (least) => ROLES$1.indexOf(me.value?.operator ?? "") >= ROLES$1.indexOf(least);
-var isOwn = ({ account_id, restaurant_id, courier_id }) => {
-	const own = me.value;
-	if (!own) return false;
-	return own.account_id === account_id || courier_id != null && own.courier_id === courier_id || own.restaurants.some((place) => place.restaurant_id === restaurant_id);
-};
-var mayJudge = (least, concerned) => may(least) && !isOwn(concerned);
-// src/desk/now/reopen.tsx
-var read$4 = () => answer("GET /v1/admin/cluster");
-var Reopen = () => {
-	const cluster = useContent("cluster", read$4);
-	if (!cluster.value?.closed) return null;
-	const open = async () => {
-		await call("POST /v1/admin/cluster/open");
-		await cluster.refresh(read$4);
-	};
-	const deed = a(Deed, {
-		title: t$3("reopen"),
-		what: t$3("reopen_what"),
-		act: t$3("reopen"),
-		done: t$3("decided"),
-		onDo: open
-	});
-	return a("div", {
-		class: "card stack",
-		children: [a("p", {
-			class: "problem",
-			children: t$3("restored")
-		}), may("operator") && a(Button, {
-			onPress: () => openOver(deed),
-			children: t$3("reopen")
-		})]
-	});
-};
-// src/desk/now/needs.tsx
-var placeOf = ({ kind, order_id, case_id, claim_id }) => {
-	if (kind === "failed_notice") return pages.to("queue", { part: "messages" });
-	if (case_id) return pages.to("queue", { part: "fraud" });
-	if (claim_id) return pages.to("queue", { part: "complaints" });
-	return pageOf(order_id ?? "") ?? pages.to("orders");
-};
-var Needs = ({ needs, at }) => a("section", {
-	class: "needs",
-	"aria-labelledby": "needs",
-	children: [
-		a("h2", {
-			id: "needs",
-			children: t$3("needs_you")
-		}),
-		a(Reopen, {}),
-		needs.length === 0 ? a(Empty, {
-			icon: "check",
-			title: t$3("all_well"),
-			children: t$3("all_well_more")
-		}) : a("ul", {
-			class: "rows card",
-			onKeyDown: step,
-			children: needs.map((need) => a(One, {
-				need,
-				at
-			}, `${need.kind}${need.order_id}${need.notice_id}`))
-		})
-	]
-});
-var URGENT = [
-	"delivery_failed",
-	"pin_locked",
-	"courier_missing",
-	"kitchen_silent",
-	"order_late"
-];
-var One = ({ need, at }) => {
-	const { kind, number, restaurant_name: kitchen, detail, since, title } = need;
-	const passed = minutesSince(since, at);
-	const isUrgent = URGENT.includes(kind);
-	const more = kind !== "failed_notice" && detail && say("fail", detail);
-	return a("li", {
-		class: "need",
-		children: [
-			a("span", { children: [a("a", {
-				class: "title",
-				href: placeOf(need),
-				children: say.find("need", kind) ?? title
-			}), a("span", {
-				class: "soft small detail",
-				children: [
-					number && a("b", {
-						class: "number",
-						children: number
-					}),
-					" ",
-					kitchen && a("bdi", { children: kitchen }),
-					" ",
-					more && a("span", { children: [
-						"(",
-						more,
-						")"
-					] })
-				]
-			})] }),
-			a(Badge, {
-				kind: isUrgent ? "bad" : "warm",
-				children: a("time", {
-					class: "number",
-					dateTime: since,
-					children: passed < 100 ? minutes(passed) : t$3("hours", { count: Math.round(passed / 60) })
-				})
-			}),
-			a(Act, { need })
-		]
-	});
-};
-var Act = ({ need }) => {
-	const { kind, order_id, delivery_id, restaurant_id, notice_id } = need;
-	const look = a(ButtonLink, {
-		href: placeOf(need),
-		label: `${t$3("look")}: ${need.number ?? ""}`,
-		children: t$3("look")
-	});
-	if (!may("support")) return look;
-	const button = (text, sheet) => a(Button, {
-		label: `${text}: ${need.number ?? ""}`,
-		onPress: () => openOver(sheet),
-		children: text
-	});
-	if (kind === "courier_missing" && delivery_id && restaurant_id) return button(t$3("find_courier"), a(OfferDeed, {
-		deliveryId: delivery_id,
-		from: restaurant_id
-	}));
-	if (kind === "delivery_failed" && delivery_id) return button(t$3("decide"), a(DirectDeed, {
-		deliveryId: delivery_id,
-		state: "failed"
-	}));
-	if (kind === "pin_locked" && delivery_id) return button(t$3("decide"), a(DirectDeed, {
-		deliveryId: delivery_id,
-		state: "at_door"
-	}));
-	if (kind === "kitchen_silent" && order_id && restaurant_id) {
-		const sheet = a(AnswerDeed, {
-			orderId: order_id,
-			restaurantId: restaurant_id
-		});
-		return button(t$3("answer_short"), sheet);
-	}
-	if (kind === "failed_notice" && notice_id) return a(Button, {
-		onPress: () => sendAgain(notice_id),
-		children: t$3("send_again")
-	});
-	return look;
-};
-var sendAgain = async (id) => {
-	try {
-		await call("POST /v1/admin/notices/{id}/retry", { path: { id } });
-		toast({
-			text: t$3("sent_again"),
-			kind: "good"
-		});
-		await load();
-	} catch (error) {
-		toast({
-			text: said(error),
-			kind: "bad"
-		});
-	}
-};
-// src/desk/now/city-view.tsx
-var SIGNS$1 = {
-	courier_missing: "bike",
-	kitchen_silent: "pot",
-	order_late: "clock",
-	pin_locked: "lock"
-};
-var OLD_MS = 6e5;
-var POSITIONS_MS = 8e3;
-var courierPin = (courier) => {
-	const { courier_id: id, position, online, carrying, offered, vehicle, age_ms: age } = courier;
-	if (!(online && position) || (age ?? 0) > OLD_MS) return [];
-	const isFree = carrying.length === 0 && !offered;
-	const load = isFree ? t$3("free") : t$3("carries", { count: carrying.length });
-	return [{
-		name: id,
-		at: position,
-		label: `${courier.name ?? t$3("courier")}, ${say("vehicle", vehicle)}, ${load}`,
-		kind: isFree ? "dot free" : "dot",
-		inList: true,
-		onPress: () => pages.go(pageOf(id) ?? "")
-	}];
-};
-var placeIn = (need, couriers) => couriers.find(({ courier_id: id }) => id === need.courier_id)?.position ?? restaurant(need.restaurant_id)?.position;
-var CityView = ({ needs }) => {
-	const riders = useContent("couriers", readCouriers);
-	const couriers = riders.value?.data ?? [];
-	useRestaurants();
-	useNow(POSITIONS_MS, () => riders.load(readCouriers));
-	const first = _$1([]);
-	const late = needs.flatMap((need) => {
-		const at = need.order_id ? placeIn(need, couriers) : void 0;
-		if (!at || !(need.kind in SIGNS$1 || need.kind === "delivery_failed")) return [];
-		const what = say.find("need", need.kind) ?? need.title;
-		return [{
-			name: need.order_id ?? "",
-			at,
-			label: `${need.number}: ${what}`,
-			icon: SIGNS$1[need.kind] ?? "alert",
-			kind: "bad",
-			inList: true,
-			onPress: () => pages.go(placeOf(need))
-		}];
-	});
-	const pins = [...couriers.flatMap(courierPin), ...late];
-	if (first.current.length < 2) first.current = pins.map(({ at }) => at);
-	const centre = city().value?.centre;
-	const fit = first.current.length > 0 ? first.current : centre ? [centre] : [];
-	return a(MapView, {
-		label: t$3("map_of_city"),
-		pins,
-		fit,
-		children: a("p", {
-			class: "legend",
-			children: [a("span", {
-				class: "free",
-				children: t$3("free")
-			}), a("span", { children: t$3("carrying") })]
-		})
-	});
-};
-// src/desk/now/now.tsx
-var TYPES = [
-	"order.",
-	"delivery.",
-	"claim.",
-	"fraud.",
-	"courier.",
-	"payment."
-];
-var LOOK_MS = 15e3;
-var Now = () => {
-	const seen = useContent("overview", readOverview);
-	const load = () => seen.load(readOverview);
-	useTold({ types: TYPES }, load);
-	const at = useNow(LOOK_MS, load);
-	const problem = seen.error === void 0 ? void 0 : explain(seen.error).text;
-	return a(Loaded, {
-		value: seen.value,
-		at: seen.at,
-		problem,
-		onRetry: load,
-		children: (overview) => a(NowView, {
-			of: overview,
-			at
-		})
-	});
-};
-var NowView = ({ of: { counts, needs }, at }) => {
-	const hasTime = useSignal(false);
-	y$2(() => {
-		const show = () => {
-			hasTime.value = true;
-		};
-		const frame = requestAnimationFrame(() => setTimeout(show));
-		return () => cancelAnimationFrame(frame);
-	}, []);
-	return a("div", {
-		class: "now",
-		children: [
-			a(Strip, { of: counts }),
-			hasTime.value ? a(CityView, { needs }) : a("div", { class: "map" }),
-			a(Needs, {
-				needs,
-				at
-			})
-		]
-	});
-};
-var Strip = ({ of }) => {
-	return a("ul", {
-		class: "strip",
-		children: [
-			[
-				of.open_orders,
-				t$3("under_way", { count: of.open_orders }),
-				pages.to("orders")
-			],
-			[
-				of.late_orders,
-				t$3("late"),
-				pages.to("orders", {}, { only: "late" }),
-				of.late_orders > 0
-			],
-			[
-				of.couriers_online,
-				t$3("couriers_free", {
-					count: of.couriers_online,
-					free: of.couriers_free
-				}),
-				pages.to("list", { part: "couriers" }),
-				of.couriers_free === 0 && of.couriers_online > 0
-			],
-			[
-				of.restaurants_open,
-				t$3("kitchens_open", { count: of.restaurants_open }),
-				pages.to("list", { part: "restaurants" })
-			]
-		].map(([count, text, href, isBad]) => a("li", { children: a("a", {
-			href,
-			class: isBad ? "bad" : void 0,
-			children: [
-				a("b", {
-					class: "number",
-					children: count
-				}),
-				" ",
-				text
-			]
-		}) }, href))
-	});
-};
-// src/desk/opening/checklist.ts
-var checklist = () => contentOf("opening");
-var readChecklist = () => answer("GET /v1/opening");
-var openingPage = (step) => pages.to("part", { part: "opening" }, step ? { step } : void 0);
-var stepsLeft = () => checklist().value?.steps.filter(({ done }) => !done) ?? [];
-var useOpening = () => {
-	const isOperator = may("operator");
-	y$2(() => {
-		if (!isOperator) return;
-		const open = () => {
-			const left = stepsLeft().map(({ step }) => step);
-			if (left.includes("restaurant") && left.includes("courier") && pages.now.peek().name === "now") pages.go(openingPage(), "replace");
-		};
-		checklist().load(readChecklist).then(open);
-	}, [isOperator]);
-	const count = isOperator ? stepsLeft().length : 0;
-	return count > 0 ? {
-		href: openingPage(),
-		count
-	} : {};
-};
-// src/start/shown.tsx
-var Shown = ({ name, read, waiting, children }) => {
-	const content = useContent(name, read);
-	const { value, at, error } = content;
-	return a(Loaded, {
-		value,
-		at,
-		problem: error === void 0 ? void 0 : explain(error).text,
-		onRetry: () => content.load(read),
-		waiting,
-		children
 	});
 };
 // \0vite/preload-helper.js
@@ -5819,6 +5483,383 @@ var Later = ({ page, ...props }) => {
 		action: retry
 	});
 };
+// src/desk/rights.ts
+var ROLES$1 = [
+	"auditor",
+	"support",
+	"operator"
+];
+var may = (least) => ROLES$1.indexOf(me.value?.operator ?? "") >= ROLES$1.indexOf(least);
+var isOwn = ({ account_id, restaurant_id, courier_id }) => {
+	const own = me.value;
+	if (!own) return false;
+	return own.account_id === account_id || courier_id != null && own.courier_id === courier_id || own.restaurants.some((place) => place.restaurant_id === restaurant_id);
+};
+var mayJudge = (least, concerned) => may(least) && !isOwn(concerned);
+// src/desk/now/reopen.tsx
+var read$4 = () => answer("GET /v1/admin/cluster");
+var Reopen = () => {
+	const cluster = useContent("cluster", read$4);
+	if (!cluster.value?.closed) return null;
+	const open = async () => {
+		await call("POST /v1/admin/cluster/open");
+		await cluster.refresh(read$4);
+	};
+	const deed = a(Deed, {
+		title: t$4("reopen"),
+		what: t$4("reopen_what"),
+		act: t$4("reopen"),
+		done: t$4("decided"),
+		onDo: open
+	});
+	return a("div", {
+		class: "card stack",
+		children: [a("p", {
+			class: "problem",
+			children: t$4("restored")
+		}), may("operator") && a(Button, {
+			onPress: () => openOver(deed),
+			children: t$4("reopen")
+		})]
+	});
+};
+// src/desk/now/needs.tsx
+var placeOf = ({ kind, order_id, case_id, claim_id }) => {
+	if (kind === "failed_notice") return pages.to("queue", { part: "messages" });
+	if (case_id) return pages.to("queue", { part: "fraud" });
+	if (claim_id) return pages.to("queue", { part: "complaints" });
+	return pageOf(order_id ?? "") ?? pages.to("orders");
+};
+var Needs = ({ needs, at }) => a("section", {
+	class: "needs",
+	"aria-labelledby": "needs",
+	children: [
+		a("h2", {
+			id: "needs",
+			children: t$4("needs_you")
+		}),
+		a(Reopen, {}),
+		needs.length === 0 ? a(Empty, {
+			icon: "check",
+			title: t$4("all_well"),
+			children: t$4("all_well_more")
+		}) : a("ul", {
+			class: "rows card",
+			onKeyDown: step,
+			children: needs.map((need) => a(One, {
+				need,
+				at
+			}, `${need.kind}${need.order_id}${need.notice_id}`))
+		})
+	]
+});
+var One = ({ need, at }) => {
+	const { kind, number, restaurant_name: kitchen, detail, since, title } = need;
+	const passed = minutesSince(since, at);
+	const more = kind !== "failed_notice" && detail && (say.find("cause", detail) ?? say("fail", detail));
+	return a("li", {
+		class: "need",
+		children: [
+			a("span", { children: [a("a", {
+				class: "title",
+				href: placeOf(need),
+				children: say.find("need", kind) ?? title
+			}), a("span", {
+				class: "soft small detail",
+				children: [
+					number && a("b", {
+						class: "number",
+						children: number
+					}),
+					" ",
+					kitchen && a("bdi", { children: kitchen }),
+					" ",
+					more && a("span", { children: [
+						"(",
+						more,
+						")"
+					] })
+				]
+			})] }),
+			a(Badge, {
+				kind: isUrgent(need) ? "bad" : "warm",
+				children: a("time", {
+					class: "number",
+					dateTime: since,
+					children: passed < 100 ? minutes(passed) : t$4("hours", { count: Math.round(passed / 60) })
+				})
+			}),
+			a(Act, { need })
+		]
+	});
+};
+var MISHAPS = [
+	"damaged",
+	"lost",
+	"accident",
+	"vehicle"
+];
+var Act = ({ need }) => {
+	const { kind, order_id, delivery_id, restaurant_id, notice_id } = need;
+	const look = a(ButtonLink, {
+		href: placeOf(need),
+		label: `${t$4("look")}: ${need.number ?? ""}`,
+		children: t$4("look")
+	});
+	if (!may("support")) return look;
+	const button = (text, sheet) => a(Button, {
+		label: `${text}: ${need.number ?? ""}`,
+		onPress: () => openOver(sheet),
+		children: text
+	});
+	const rescue = delivery_id && order_id && a(Later, {
+		page: "Rescue",
+		deliveryId: delivery_id,
+		orderId: order_id
+	});
+	if (kind === "courier_missing") return button(t$4("find_courier"), rescue);
+	if (STUCK.includes(kind)) return button(t$4("rescue"), rescue);
+	if (kind === "delivery_failed" && delivery_id) return a($, { children: [button(t$4("decide"), a(DirectDeed, {
+		deliveryId: delivery_id,
+		state: "failed"
+	})), MISHAPS.includes(need.detail ?? "") && button(t$4("rescue"), rescue)] });
+	if (kind === "pin_locked" && delivery_id) return button(t$4("decide"), a(DirectDeed, {
+		deliveryId: delivery_id,
+		state: "at_door"
+	}));
+	if (kind === "kitchen_silent" && order_id && restaurant_id) {
+		const sheet = a(AnswerDeed, {
+			orderId: order_id,
+			restaurantId: restaurant_id,
+			next: nextOf(need.detail === "not_started" ? "accepted" : "placed", "")
+		});
+		return button(t$4("answer_short"), sheet);
+	}
+	if (kind === "failed_notice" && notice_id) return a(Button, {
+		onPress: () => sendAgain(notice_id),
+		children: t$4("send_again")
+	});
+	return look;
+};
+var sendAgain = async (id) => {
+	try {
+		await call("POST /v1/admin/notices/{id}/retry", { path: { id } });
+		toast({
+			text: t$4("sent_again"),
+			kind: "good"
+		});
+		await load();
+	} catch (error) {
+		toast({
+			text: said(error),
+			kind: "bad"
+		});
+	}
+};
+// src/desk/now/city-view.tsx
+var SIGNS$1 = {
+	courier_missing: "bike",
+	kitchen_silent: "pot",
+	order_late: "clock",
+	pin_locked: "lock"
+};
+var POSITIONS_MS = 8e3;
+var courierPin = (courier) => {
+	const { courier_id: id, position, online, carrying, offered, vehicle, age_ms: age } = courier;
+	if (!(online && position)) return [];
+	const isSilent = (age ?? 0) >= SILENT_MS;
+	const isFree = carrying.length === 0 && !offered;
+	const load = isFree ? t$4("free") : t$4("carries", { count: carrying.length });
+	return [{
+		name: id,
+		at: position,
+		label: `${courier.name ?? t$4("courier")}, ${say("vehicle", vehicle)}, ${isSilent ? t$4("unreachable") : load}`,
+		kind: isSilent ? "dot silent" : isFree ? "dot free" : "dot",
+		inList: true,
+		onPress: () => pages.go(pageOf(id) ?? "")
+	}];
+};
+var placeIn = (need, couriers) => couriers.find(({ courier_id: id }) => id === need.courier_id)?.position ?? restaurant(need.restaurant_id)?.position;
+var CityView = ({ needs }) => {
+	const riders = useContent("couriers", readCouriers);
+	const couriers = riders.value?.data ?? [];
+	useRestaurants();
+	useNow(POSITIONS_MS, () => riders.load(readCouriers));
+	const first = _$1([]);
+	const late = needs.flatMap((need) => {
+		const at = need.order_id ? placeIn(need, couriers) : void 0;
+		if (!(at && isUrgent(need))) return [];
+		const what = say.find("need", need.kind) ?? need.title;
+		return [{
+			name: need.order_id ?? "",
+			at,
+			label: `${need.number}: ${what}`,
+			icon: SIGNS$1[need.kind] ?? "alert",
+			kind: "bad",
+			inList: true,
+			onPress: () => pages.go(placeOf(need))
+		}];
+	});
+	const pins = [...couriers.flatMap(courierPin), ...late];
+	if (first.current.length < 2) first.current = pins.map(({ at }) => at);
+	const centre = city().value?.centre;
+	const fit = first.current.length > 0 ? first.current : centre ? [centre] : [];
+	return a(MapView, {
+		label: t$4("map_of_city"),
+		pins,
+		fit,
+		children: a("p", {
+			class: "legend",
+			children: [
+				a("span", {
+					class: "free",
+					children: t$4("free")
+				}),
+				a("span", { children: t$4("carrying") }),
+				a("span", {
+					class: "silent",
+					children: t$4("unreachable")
+				})
+			]
+		})
+	});
+};
+// src/desk/now/now.tsx
+var TYPES = [
+	"order.",
+	"delivery.",
+	"offer.",
+	"claim.",
+	"fraud.",
+	"courier.",
+	"payment."
+];
+var Now = () => {
+	const seen = useContent("overview", readOverview);
+	const load = () => seen.load(readOverview);
+	useTold({ types: TYPES }, load);
+	const at = useNow();
+	const problem = seen.error === void 0 ? void 0 : explain(seen.error).text;
+	return a(Loaded, {
+		value: seen.value,
+		at: seen.at,
+		problem,
+		onRetry: load,
+		children: (overview) => a(NowView, {
+			of: overview,
+			at
+		})
+	});
+};
+var NowView = ({ of: { counts, needs }, at }) => {
+	const hasTime = useSignal(false);
+	y$2(() => {
+		const show = () => {
+			hasTime.value = true;
+		};
+		const frame = requestAnimationFrame(() => setTimeout(show));
+		return () => cancelAnimationFrame(frame);
+	}, []);
+	return a("div", {
+		class: "now",
+		children: [
+			a(Strip, { of: counts }),
+			hasTime.value ? a(CityView, { needs }) : a("div", { class: "map" }),
+			a(Needs, {
+				needs,
+				at
+			})
+		]
+	});
+};
+var Strip = ({ of }) => {
+	const free = of.couriers_free - (of.couriers_free_unreachable ?? 0);
+	const figures = [
+		[
+			of.open_orders,
+			t$4("under_way", { count: of.open_orders }),
+			pages.to("orders")
+		],
+		[
+			of.late_orders,
+			t$4("late"),
+			pages.to("orders", {}, { only: "late" }),
+			of.late_orders > 0
+		],
+		[
+			of.couriers_online,
+			t$4("couriers_free", {
+				count: of.couriers_online,
+				free
+			}),
+			pages.to("list", { part: "couriers" }),
+			free === 0 && of.couriers_online > 0
+		],
+		[
+			of.restaurants_open,
+			t$4("kitchens_open", { count: of.restaurants_open }),
+			pages.to("list", { part: "restaurants" })
+		]
+	];
+	if (of.couriers_unreachable) {
+		const href = pages.to("list", { part: "couriers" });
+		figures.splice(3, 0, [
+			of.couriers_unreachable,
+			t$4("unreachable"),
+			href,
+			true
+		]);
+	}
+	return a("ul", {
+		class: "strip",
+		children: [figures.map(([count, text, href, isBad]) => a("li", { children: a("a", {
+			href,
+			class: isBad ? "bad" : void 0,
+			children: [
+				a("b", {
+					class: "number",
+					children: count
+				}),
+				" ",
+				text
+			]
+		}) }, text)), a(GapLink, {})]
+	});
+};
+// src/desk/opening/checklist.ts
+var checklist = () => contentOf("opening");
+var readChecklist = () => answer("GET /v1/opening");
+var openingPage = (step) => pages.to("part", { part: "opening" }, step ? { step } : void 0);
+var stepsLeft = () => checklist().value?.steps.filter(({ done }) => !done) ?? [];
+var useOpening = () => {
+	const isOperator = may("operator");
+	y$2(() => {
+		if (!isOperator) return;
+		const open = () => {
+			const left = stepsLeft().map(({ step }) => step);
+			if (left.includes("restaurant") && left.includes("courier") && pages.now.peek().name === "now") pages.go(openingPage(), "replace");
+		};
+		checklist().load(readChecklist).then(open);
+	}, [isOperator]);
+	const count = isOperator ? stepsLeft().length : 0;
+	return count > 0 ? {
+		href: openingPage(),
+		count
+	} : {};
+};
+// src/start/shown.tsx
+var Shown = ({ name, read, waiting, children }) => {
+	const content = useContent(name, read);
+	const { value, at, error } = content;
+	return a(Loaded, {
+		value,
+		at,
+		problem: error === void 0 ? void 0 : explain(error).text,
+		onRetry: () => content.load(read),
+		waiting,
+		children
+	});
+};
 // src/desk/order/fault.tsx
 var FAULTS = [
 	"restaurant",
@@ -5829,7 +5870,7 @@ var FAULTS = [
 var useFault = () => useSignal(void 0);
 var FaultChoice = ({ value }) => a(OneOf, {
 	chips: true,
-	label: t$3("fault"),
+	label: t$4("fault"),
 	value: value.value,
 	options: FAULTS.map((fault) => ({
 		value: fault,
@@ -5897,9 +5938,9 @@ var CancelDeed = ({ order, onDone }) => {
 	}, [why, who]);
 	return a(Deed, {
 		bad: true,
-		title: t$3("cancel_of", { number }),
-		act: t$3("cancel_order"),
-		done: t$3("cancelled"),
+		title: t$4("cancel_of", { number }),
+		act: t$4("cancel_order"),
+		done: t$4("cancelled"),
 		what: a(Cost, { of: bill.value }),
 		waits: !(why && typeof bill.value === "object"),
 		onDo: async () => {
@@ -5907,7 +5948,7 @@ var CancelDeed = ({ order, onDone }) => {
 			await onDone();
 		},
 		children: [a(Choose, {
-			label: t$3("reason"),
+			label: t$4("reason"),
 			value: reason,
 			options: (isCarried ? LATE_REASONS : REASONS).map((one) => ({
 				value: one,
@@ -5917,18 +5958,18 @@ var CancelDeed = ({ order, onDone }) => {
 	});
 };
 var Cost = ({ of }) => {
-	if (of === void 0) return a("p", { children: t$3("cancel_what") });
+	if (of === void 0) return a("p", { children: t$4("cancel_what") });
 	if (typeof of === "string") return a("p", {
 		class: "problem",
 		children: of
 	});
 	const { customer_pays: pays, restaurant_paid, courier_paid, callout, fault } = of;
 	return a("ul", { children: [
-		a("li", { children: pays.amount > 0 ? t$3("customer_pays", { amount: money(pays) }) : t$3("customer_free") }),
-		a("li", { children: t$3(restaurant_paid ? "kitchen_paid" : "kitchen_unpaid") }),
-		courier_paid && a("li", { children: t$3("courier_paid") }),
-		callout.amount > 0 && a("li", { children: t$3("callout", { amount: money(callout) }) }),
-		fault && a("li", { children: t$3("borne_by", { who: say("fault", fault) }) })
+		a("li", { children: pays.amount > 0 ? t$4("customer_pays", { amount: money(pays) }) : t$4("customer_free") }),
+		a("li", { children: t$4(restaurant_paid ? "kitchen_paid" : "kitchen_unpaid") }),
+		courier_paid && a("li", { children: t$4("courier_paid") }),
+		callout.amount > 0 && a("li", { children: t$4("callout", { amount: money(callout) }) }),
+		fault && a("li", { children: t$4("borne_by", { who: say("fault", fault) }) })
 	] });
 };
 // src/desk/order/changes.tsx
@@ -5945,7 +5986,7 @@ var pathOf = ({ restaurant_id: id, order_id }) => ({
 });
 var delayOf = (order) => ({
 	title: t$1("delay"),
-	what: t$3("answer_what"),
+	what: t$4("answer_what"),
 	options: DELAYS.map((more) => ({
 		text: `+${minutes(more)}`,
 		send: () => {
@@ -5960,7 +6001,7 @@ var delayOf = (order) => ({
 });
 var soldOutOf = (order) => ({
 	title: t$1("sold_out"),
-	what: t$3("answer_what"),
+	what: t$4("answer_what"),
 	options: order.receipt.lines.map(({ quantity, title }, line) => ({
 		text: `${quantity} × ${title}`,
 		send: () => call("POST /v1/restaurant/{id}/order/{order_id}/substitution", {
@@ -5985,7 +6026,7 @@ var answerOf = ({ order_id, receipt }, proposal) => {
 		text: t$1("leave_out"),
 		send: send("cancel_line")
 	}, {
-		text: t$3("cancel_order"),
+		text: t$4("cancel_order"),
 		send: send("cancel_order")
 	}];
 	if (instead) {
@@ -6026,7 +6067,7 @@ var ChangeDeed = ({ title, what, options, onDone }) => {
 		title,
 		what,
 		act: title,
-		done: t$3("answered"),
+		done: t$4("answered"),
 		waits: !chosen.value,
 		onDo: send,
 		children: a(OneOf, {
@@ -6088,7 +6129,7 @@ var FIELDS = [
 	["factor", "factor_millionths"],
 	["minutes", "quote_ms pay_by_ms accept_ms substitution_ms no_courier_ms claim_answer_ms tip_ms"],
 	["seconds", "review_ms offer_ms alert_push_ms alert_sms_ms alert_call_ms alert_operators_ms"],
-	["metres", "included_m half_score_m"]
+	["metres", "included_m half_score_m to_restaurant_m to_door_m"]
 ];
 var unitOf = (field) => FIELDS.find(([, names]) => names.split(/\s+/).includes(field))?.[0] ?? (field.endsWith("millionths") ? "percent" : "count");
 var OPTIONAL = "base free_from service_at_most pin_from per_person total budget up_to".split(" ");
@@ -6201,7 +6242,7 @@ var ClaimCard = ({ claim, onDone }) => {
 					children: [
 						say("claim", kind),
 						" · ",
-						t$3("asks_for", { amount: money(claim.asked) })
+						t$4("asks_for", { amount: money(claim.asked) })
 					]
 				}), a(Badge, {
 					kind: claim.state === "contested" ? "warm" : "plain",
@@ -6213,7 +6254,7 @@ var ClaimCard = ({ claim, onDone }) => {
 				class: "side wrap",
 				children: photos.map((hash) => a(Photo, {
 					name: hash,
-					label: t$3("photo_of", { number: shortOf(order_id) }),
+					label: t$4("photo_of", { number: shortOf(order_id) }),
 					read: () => call("GET /v1/images/{hash}", {
 						path: { hash },
 						query: { width: 640 }
@@ -6223,24 +6264,24 @@ var ClaimCard = ({ claim, onDone }) => {
 			answer && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t$3("kitchen_says"), ":"]
+					children: [t$4("kitchen_says"), ":"]
 				}),
 				" ",
 				a("bdi", { children: answer })
 			] }),
 			claim.answer_by && isOpen(claim) && a("p", {
 				class: "soft small",
-				children: t$3("answer_by", { time: time(claim.answer_by) })
+				children: t$4("answer_by", { time: time(claim.answer_by) })
 			}),
 			amount && fault && a("p", { children: [
 				a("b", { children: money(amount) }),
 				" · ",
-				t$3("borne_by", { who: say("fault", fault) })
+				t$4("borne_by", { who: say("fault", fault) })
 			] }),
 			decision && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t$3("decision"), ":"]
+					children: [t$4("decision"), ":"]
 				}),
 				" ",
 				a("bdi", { children: decision })
@@ -6248,15 +6289,15 @@ var ClaimCard = ({ claim, onDone }) => {
 			a("footer", {
 				class: "side wrap",
 				children: [isOpen(claim) && mayJudge("support", claim) && a(Button, {
-					label: `${t$3("decide")}: ${shortOf(order_id)}`,
+					label: `${t$4("decide")}: ${shortOf(order_id)}`,
 					onPress: () => openOver(a(SettleDeed, {
 						claim,
 						onDone
 					}, claim_id)),
-					children: t$3("decide")
+					children: t$4("decide")
 				}), a("a", {
 					href: pageOf(order_id),
-					children: t$3("to_order", { number: shortOf(order_id) })
+					children: t$4("to_order", { number: shortOf(order_id) })
 				})]
 			})
 		]
@@ -6288,26 +6329,26 @@ var SettleDeed = ({ claim, onDone }) => {
 	const isNo = amount.amount === 0;
 	return a(Deed, {
 		title: say("claim", claim.kind),
-		what: isNo ? t$3("settle_no") : t$3("settle_what", { amount: money(asked) }),
-		act: !isNo ? t$3("refund_amount", { amount: money(amount) }) : t$3("refuse"),
+		what: isNo ? t$4("settle_no") : t$4("settle_what", { amount: money(asked) }),
+		act: !isNo ? t$4("refund_amount", { amount: money(amount) }) : t$4("refuse"),
 		bad: isNo,
-		done: t$3("decided"),
+		done: t$4("decided"),
 		waits: !(who && reason.value.trim()),
 		onDo: settle,
 		children: [
 			a(NumberField, {
-				label: t$3("amount"),
+				label: t$4("amount"),
 				unit: "money",
 				value: typed.value,
 				onChange: (value) => {
 					typed.value = value ?? 0;
 				},
-				hint: t$3("zero_refuses")
+				hint: t$4("zero_refuses")
 			}),
 			a(FaultChoice, { value: fault }),
 			a(Reason, {
 				value: reason,
-				hint: t$3("reason_for_all")
+				hint: t$4("reason_for_all")
 			})
 		]
 	});
@@ -6355,7 +6396,7 @@ var Facts = ({ of }) => a("dl", {
 });
 // src/desk/order/payment.tsx
 var PaymentSheet = ({ id }) => a(Sheet, {
-	title: t$3("payment"),
+	title: t$4("payment"),
 	onClose: closeOver,
 	children: [a(Shown, {
 		name: `payment/${id}`,
@@ -6368,29 +6409,29 @@ var Report = ({ title, text }) => a("details", { children: [a("summary", { child
 	children: text
 })] });
 var Sides = ({ of: { ours, theirs, silence } }) => a($, { children: [
-	a("h3", { children: t$3("ours") }),
+	a("h3", { children: t$4("ours") }),
 	a(Facts, { of: [
-		[t$3("state"), say("payment", ours.state)],
-		[t$3("amount"), money(ours.amount)],
-		[t$3("taken"), money(ours.to_capture)],
-		[t$3("given_back"), money(ours.refunded)],
-		[t$3("id"), a("code", { children: ours.payment_id }, "id")]
+		[t$4("state"), say("payment", ours.state)],
+		[t$4("amount"), money(ours.amount)],
+		[t$4("taken"), money(ours.to_capture)],
+		[t$4("given_back"), money(ours.refunded)],
+		[t$4("id"), a("code", { children: ours.payment_id }, "id")]
 	] }),
-	a("h3", { children: t$3("theirs") }),
+	a("h3", { children: t$4("theirs") }),
 	theirs.length === 0 && (silence ? a(Report, {
 		title: t$1("gateway_silent"),
 		text: silence
 	}) : a("p", {
 		class: "soft",
-		children: t$3("no_gateway")
+		children: t$4("no_gateway")
 	})),
 	theirs.map((view) => a(Facts, { of: [
-		[t$3("state"), say("payment", view.state)],
-		[t$3("amount"), money(view.amount)],
-		[t$3("taken"), money(view.captured)],
-		[t$3("given_back"), money(view.refunded)],
-		[t$3("disputed"), view.disputed && money(view.disputed)],
-		[t$3("id"), a("code", { children: view.gateway_ref }, "id")]
+		[t$4("state"), say("payment", view.state)],
+		[t$4("amount"), money(view.amount)],
+		[t$4("taken"), money(view.captured)],
+		[t$4("given_back"), money(view.refunded)],
+		[t$4("disputed"), view.disputed && money(view.disputed)],
+		[t$4("id"), a("code", { children: view.gateway_ref }, "id")]
 	] }, view.gateway_ref))
 ] });
 var AskAgain = ({ id }) => {
@@ -6404,7 +6445,7 @@ var AskAgain = ({ id }) => {
 			heard.value = asked.length > 0 ? a(Report, {
 				title: t$1("gateway_asked"),
 				text: asked.join("; ")
-			}) : t$3("nothing_open");
+			}) : t$4("nothing_open");
 		} catch (error) {
 			heard.value = said(error);
 		}
@@ -6413,7 +6454,7 @@ var AskAgain = ({ id }) => {
 		class: "side wrap",
 		children: [a(Button, {
 			onPress: ask,
-			children: t$3("ask_gateway")
+			children: t$4("ask_gateway")
 		}), a("div", {
 			role: "status",
 			children: heard.value
@@ -6430,34 +6471,34 @@ var feesOf = (receipt) => {
 	};
 	return [
 		{
-			text: t$3("delivery_fee"),
+			text: t$4("delivery_fee"),
 			amount: fees.delivery_fee
 		},
 		{
-			text: t$3("service_fee"),
+			text: t$4("service_fee"),
 			amount: fees.service_fee
 		},
 		{
-			text: t$3("small_fee"),
+			text: t$4("small_fee"),
 			amount: fees.small_order_fee
 		},
 		{
-			text: t$3("bag"),
+			text: t$4("bag"),
 			amount: fees.bag_fee
 		},
 		{
-			text: t$3("coupon"),
+			text: t$4("coupon"),
 			amount: coupon ? less : {
 				...discount,
 				amount: 0
 			}
 		},
 		{
-			text: t$3("tax"),
+			text: t$4("tax"),
 			amount: fees.tax_added
 		},
 		{
-			text: t$3("tip"),
+			text: t$4("tip"),
 			amount: fees.tip
 		}
 	].filter(({ amount }) => amount.amount !== 0);
@@ -6465,7 +6506,7 @@ var feesOf = (receipt) => {
 var Priced = ({ order: { receipt, note } }) => a("section", {
 	class: "card stack",
 	children: [
-		a("h2", { children: t$3("receipt") }),
+		a("h2", { children: t$4("receipt") }),
 		note && a("p", {
 			class: "note",
 			children: a("bdi", { children: note })
@@ -6482,7 +6523,7 @@ var Priced = ({ order: { receipt, note } }) => a("section", {
 			})),
 			...feesOf(receipt),
 			{
-				text: t$3("total"),
+				text: t$4("total"),
 				amount: receipt.total,
 				total: true
 			}
@@ -6499,10 +6540,10 @@ var Paid = ({ order }) => {
 	return a("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: t$3("payment") }),
+			a("h2", { children: t$4("payment") }),
 			order.bill && order.state !== "completed" && a("p", {
 				class: "strong",
-				children: t$3("customer_pays", { amount: money(order.bill.customer_pays) })
+				children: t$4("customer_pays", { amount: money(order.bill.customer_pays) })
 			}),
 			payments.length === 0 && a("p", { children: say("payment", state) }),
 			a("ul", {
@@ -6531,7 +6572,7 @@ var Paid = ({ order }) => {
 					}), a(Button, {
 						kind: "quiet",
 						onPress: () => openOver(a(PaymentSheet, { id })),
-						children: t$3("look")
+						children: t$4("look")
 					})]
 				}, id)), refunds.map(({ refund_id: id, amount, state: how, fault, tip, made_at: at }) => a("li", { children: [
 					a("b", {
@@ -6550,7 +6591,7 @@ var Paid = ({ order }) => {
 							time(at),
 							" ·",
 							" ",
-							tip?.amount === amount.amount ? t$3("tip") : t$3("borne_by", { who: say("fault", fault) })
+							tip?.amount === amount.amount ? t$4("tip") : t$4("borne_by", { who: say("fault", fault) })
 						]
 					})
 				] }, id))]
@@ -6587,12 +6628,12 @@ var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 // src/desk/order/refund.tsx
 var extrasOf = (order) => [{
 	value: "fees",
-	text: t$3("by_fees"),
+	text: t$4("by_fees"),
 	left: feesLeft(order),
 	what: { fees: true }
 }, ...tipsLeft(order).map(({ id, left }) => ({
 	value: id,
-	text: `${t$3("tip")} ${money(left)}`,
+	text: `${t$4("tip")} ${money(left)}`,
 	left,
 	what: { tip: id }
 }))].filter(({ left }) => left.amount > 0);
@@ -6635,26 +6676,26 @@ var RefundDeed = ({ order, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$3("refund_of", { number }),
-		act: amount.amount > 0 ? t$3("refund_amount", { amount: money(amount) }) : t$3("refund"),
-		done: t$3("refund_done"),
+		title: t$4("refund_of", { number }),
+		act: amount.amount > 0 ? t$4("refund_amount", { amount: money(amount) }) : t$4("refund"),
+		done: t$4("refund_done"),
 		waits: amount.amount === 0 || isTooMuch || !who || !reason.value.trim(),
-		what: t$3("refund_what", { most: money(most) }),
+		what: t$4("refund_what", { most: money(most) }),
 		onDo: give,
 		children: [
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$3("refund"),
+				label: t$4("refund"),
 				value: by.value,
 				options: [
 					{
 						value: "lines",
-						text: t$3("by_lines")
+						text: t$4("by_lines")
 					},
 					{
 						value: "amount",
-						text: t$3("by_amount")
+						text: t$4("by_amount")
 					},
 					...extras
 				],
@@ -6668,15 +6709,15 @@ var RefundDeed = ({ order, onDone }) => {
 				of: receipt.lines,
 				counts
 			}) : a(Field, {
-				label: t$3("amount"),
+				label: t$4("amount"),
 				value: typed,
 				inputMode: "decimal"
 			}),
 			isTooMuch && a("p", {
 				class: "problem",
-				children: t$3("at_most", { amount: money(most) })
+				children: t$4("at_most", { amount: money(most) })
 			}),
-			isTip ? a("p", { children: t$3("tip_back") }) : a(FaultChoice, { value: fault }),
+			isTip ? a("p", { children: t$4("tip_back") }) : a(FaultChoice, { value: fault }),
 			a(Reason, { value: reason })
 		]
 	});
@@ -6718,7 +6759,7 @@ var Timeline = ({ order }) => {
 	return a("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: t$3("happened") }),
+			a("h2", { children: t$4("happened") }),
 			a("ol", {
 				class: "timeline",
 				children: timeline.map(({ at, occurred_at: occurred, what }, place) => a("li", { children: [a("time", {
@@ -6727,17 +6768,17 @@ var Timeline = ({ order }) => {
 					children: time(occurred ?? at)
 				}), a("span", { children: [textOf(what), isLate(at, occurred) && a("small", {
 					class: "soft",
-					children: [" ", t$3("told_at", { time: time(at) })]
+					children: [" ", t$4("told_at", { time: time(at) })]
 				})] })] }, `${place}${what}`))
 			}),
 			why && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t$3("reason"), ":"]
+					children: [t$4("reason"), ":"]
 				}),
 				" ",
 				say("reason", why),
-				fault && `, ${t$3("borne_by", { who: say("fault", fault) })}`
+				fault && `, ${t$4("borne_by", { who: say("fault", fault) })}`
 			] })
 		]
 	});
@@ -6865,7 +6906,7 @@ var Way = ({ order, onDone }) => {
 		kind: "good"
 	});
 	if (rider?.at) {
-		const label = t$3("courier_seen", { ago: ago(rider.seen ?? 0) });
+		const label = t$4("courier_seen", { ago: ago(rider.seen ?? 0) });
 		pins.push({
 			name: "courier",
 			at: rider.at,
@@ -6887,14 +6928,14 @@ var Way = ({ order, onDone }) => {
 	return a("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: t$3("way") }),
+			a("h2", { children: t$4("way") }),
 			pins.length > 0 && a(MapView, {
-				label: t$3("way"),
+				label: t$4("way"),
 				pins
 			}),
 			state && a("p", { children: [a("b", { children: say("delivery", state) }), rider?.seen && a("span", {
 				class: "soft",
-				children: [" · ", t$3("courier_seen", { ago: ago(rider.seen) })]
+				children: [" · ", t$4("courier_seen", { ago: ago(rider.seen) })]
 			})] }),
 			a(Carrying, {
 				order,
@@ -6902,19 +6943,19 @@ var Way = ({ order, onDone }) => {
 			}),
 			state === "delivered" && may("support") && a(Photo, {
 				name: order.order_id,
-				label: t$3("proof"),
+				label: t$4("proof"),
 				read: () => call("GET /v1/order/{order_id}/proof/{kind}", { path: {
 					order_id: order.order_id,
 					kind: "photo"
 				} })
 			}),
 			a(Facts, { of: [
-				[t$3("courier"), courier && party("courier", courier, courierName(courier))],
-				[t$3("customer"), order.account_id && party("customer", order.account_id)],
-				[t$3("address"), address && a("bdi", { children: address.lines })],
-				[t$3("door_note"), address?.door_note && a("bdi", { children: address.door_note })],
-				[t$3("restaurant"), party("restaurant", kitchen, order.restaurant_name)],
-				[t$3("id"), a("code", { children: order.order_id }, "id")]
+				[t$4("courier"), courier && party("courier", courier, courierName(courier))],
+				[t$4("customer"), order.account_id && party("customer", order.account_id)],
+				[t$4("address"), address && a("bdi", { children: address.lines })],
+				[t$4("door_note"), address?.door_note && a("bdi", { children: address.door_note })],
+				[t$4("restaurant"), party("restaurant", kitchen, order.restaurant_name)],
+				[t$4("id"), a("code", { children: order.order_id }, "id")]
 			] })
 		]
 	});
@@ -6922,46 +6963,40 @@ var Way = ({ order, onDone }) => {
 var TAKEN = ["assigned", "at_store"];
 var FREE = ["unassigned", "offering"];
 var Carrying = ({ order, onDone }) => {
-	const { delivery_id: id, delivery_state: state, restaurant_id: from } = order;
+	const { delivery_id: id, delivery_state: state, order_id: orderId } = order;
 	if (!(id && state && mayJudge("support", order))) return null;
-	if (TAKEN.includes(state)) {
-		const open = () => openOver(a(UnassignDeed, {
+	const rescue = (text, first) => {
+		const sheet = a(Later, {
+			page: "Rescue",
 			deliveryId: id,
+			orderId,
+			first,
 			onDone
-		}));
-		return a(Button, {
-			onPress: open,
-			children: t$3("unassign")
 		});
-	}
-	if (FREE.includes(state)) {
-		const open = () => openOver(a(OfferDeed, {
-			deliveryId: id,
-			from,
-			onDone
-		}));
 		return a(Button, {
-			onPress: open,
-			children: t$3("find_courier")
+			onPress: () => openOver(sheet),
+			children: text
 		});
-	}
+	};
+	if (TAKEN.includes(state)) return rescue(t$4("unassign"), "unassign");
+	if (FREE.includes(state)) return rescue(t$4("find_courier"));
 	if (!canBeDirected(state)) return null;
 	const open = () => openOver(a(DirectDeed, {
 		deliveryId: id,
 		state,
 		onDone
 	}));
-	return a(Button, {
+	return a($, { children: [a(Button, {
 		onPress: open,
-		children: t$3("decide")
-	});
+		children: t$4("decide")
+	}), rescue(t$4("rescue"))] });
 };
 // src/desk/order/page.tsx
 var nameOf = (id) => `order/${id}`;
 var read$2 = (id) => () => answer("GET /v1/order/{order_id}", { path: { order_id: id } });
 var orderTitle = (id) => {
 	const order = contentOf(nameOf(id)).value;
-	return order ? t$3("order_title", { number: order.number }) : t$3("order");
+	return order ? t$4("order_title", { number: order.number }) : t$4("order");
 };
 var OrderPage = ({ id }) => {
 	const load = () => contentOf(nameOf(id)).refresh(read$2(id));
@@ -6994,7 +7029,7 @@ var OrderView = ({ order, onChange }) => {
 						date(order.placed_at),
 						" ·",
 						" ",
-						t$3("promised_at", { span: span(order.promised.from, order.promised.to) })
+						t$4("promised_at", { span: span(order.promised.from, order.promised.to) })
 					]
 				}),
 				a(Acts, {
@@ -7040,7 +7075,7 @@ var Acts = ({ order, onDone }) => {
 				next,
 				onDone
 			})),
-			children: t$3("answer")
+			children: t$4("answer")
 		}),
 		a(Changes, {
 			order,
@@ -7052,7 +7087,7 @@ var Acts = ({ order, onDone }) => {
 				order,
 				onDone
 			})),
-			children: t$3("refund")
+			children: t$4("refund")
 		}),
 		canBeCancelled(order) && a(Button, {
 			kind: "bad",
@@ -7060,7 +7095,7 @@ var Acts = ({ order, onDone }) => {
 				order,
 				onDone
 			})),
-			children: t$3("cancel_order")
+			children: t$4("cancel_order")
 		})
 	] });
 };
@@ -7122,20 +7157,20 @@ var BanDeed = ({ subject, onDone }) => {
 	};
 	return a(Deed, {
 		bad: true,
-		title: t$3("ban_title", { who: /^(cou|res)_/.test(subject) ? nameOf$2(subject) : `${say("kind", kind)} ${shortOf(subject)}` }),
+		title: t$4("ban_title", { who: /^(cou|res)_/.test(subject) ? nameOf$2(subject) : `${say("kind", kind)} ${shortOf(subject)}` }),
 		what: say("banned", kind),
-		act: t$3("ban"),
-		done: t$3("banned"),
+		act: t$4("ban"),
+		done: t$4("banned"),
 		waits: !reason.value.trim(),
 		onDo: ban,
 		children: [
 			a(Reason, { value: reason }),
 			a(Until, {
 				value: until,
-				hint: t$3("for_good")
+				hint: t$4("for_good")
 			}),
 			(kind === "account" || kind === "restaurant") && a(Switch, {
-				label: t$3("cancel_open"),
+				label: t$4("cancel_open"),
 				on: cancel_open.value,
 				onChange: (on) => {
 					cancel_open.value = on;
@@ -7154,10 +7189,10 @@ var UnbanDeed = ({ subject, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$3("unban"),
-		what: t$3("unban_what"),
-		act: t$3("unban"),
-		done: t$3("unbanned"),
+		title: t$4("unban"),
+		what: t$4("unban_what"),
+		act: t$4("unban"),
+		done: t$4("unbanned"),
 		waits: !reason.value.trim(),
 		onDo: lift,
 		children: a(Reason, { value: reason })
@@ -7173,15 +7208,15 @@ var AppealDeed = ({ subject, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$3("appeal"),
-		what: t$3("appeal_note"),
-		act: t$3("write_down"),
-		done: t$3("written"),
+		title: t$4("appeal"),
+		what: t$4("appeal_note"),
+		act: t$4("write_down"),
+		done: t$4("written"),
 		waits: !note.value.trim(),
 		onDo: write,
 		children: a(Reason, {
 			value: note,
-			hint: t$3("last_note")
+			hint: t$4("last_note")
 		})
 	});
 };
@@ -7215,14 +7250,14 @@ var BanState = ({ subject }) => {
 		return a(Button, {
 			kind: "bad",
 			onPress: open,
-			children: t$3("ban")
+			children: t$4("ban")
 		});
 	}
 	return a($, { children: [a(Badge, {
 		kind: "bad",
 		icon: "lock",
 		children: [
-			value.expires_at ? t$3("banned_until", { date: date(value.expires_at) }) : t$3("banned"),
+			value.expires_at ? t$4("banned_until", { date: date(value.expires_at) }) : t$4("banned"),
 			":",
 			" ",
 			a("bdi", { children: value.reason })
@@ -7237,13 +7272,13 @@ var BanActs = ({ ban: { subject }, onDone }) => a($, { children: [may("support")
 		subject,
 		onDone
 	})),
-	children: t$3("appeal")
+	children: t$4("appeal")
 }), may("operator") && a(Button, {
 	onPress: () => openOver(a(UnbanDeed, {
 		subject,
 		onDone
 	})),
-	children: t$3("unban")
+	children: t$4("unban")
 })] });
 // src/desk/people/bans.tsx
 var KINDS = [
@@ -7273,28 +7308,28 @@ var Bans = () => {
 			show: ({ subject }) => nameOf$2(subject)
 		},
 		{
-			text: t$3("reason"),
+			text: t$4("reason"),
 			width: 2.5,
 			show: ({ reason }) => a("bdi", { children: reason })
 		},
 		{
-			text: t$3("since_when"),
+			text: t$4("since_when"),
 			width: "9.5rem",
 			show: ({ banned_at: at }) => date(at)
 		},
 		{
-			text: t$3("until"),
+			text: t$4("until"),
 			width: "9.5rem",
-			show: ({ expires_at: at }) => at ? date(at) : t$3("for_good_short")
+			show: ({ expires_at: at }) => at ? date(at) : t$4("for_good_short")
 		},
 		{
-			text: t$3("appeal"),
+			text: t$4("appeal"),
 			width: 2,
 			show: ({ appeal }) => appeal && a("bdi", { children: appeal })
 		}
 	];
 	if (may("support")) columns.push({
-		text: t$3("decide"),
+		text: t$4("decide"),
 		width: "19rem",
 		acts: true,
 		show: (ban) => a(BanActs, {
@@ -7307,7 +7342,7 @@ var Bans = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$3("which"),
+			label: t$4("which"),
 			value: kind.value,
 			options: KINDS.map((value) => ({
 				value,
@@ -7317,15 +7352,15 @@ var Bans = () => {
 				kind.value = value;
 			}
 		}), a(Tabled, {
-			label: t$3("bans"),
+			label: t$4("bans"),
 			of: rows,
 			columns,
 			keyOf: ({ subject }) => subject,
 			href: ({ subject }) => pageOf(subject),
 			empty: {
 				icon: "shield",
-				title: t$3("nobody_banned"),
-				text: t$3("nobody_banned_more")
+				title: t$4("nobody_banned"),
+				text: t$4("nobody_banned_more")
 			}
 		})]
 	});
@@ -7356,7 +7391,7 @@ var Decide$1 = (props) => {
 			if (id.startsWith("res_")) await call("POST /v1/admin/restaurant/{id}/approve", { path: { id } });
 			else await call("POST /v1/admin/courier/{id}/approve", { path: { id } });
 			toast({
-				text: t$3("approved"),
+				text: t$4("approved"),
 				kind: "good"
 			});
 			await onDone();
@@ -7374,15 +7409,15 @@ var Decide$1 = (props) => {
 		children: j("reject")
 	}) : a(Badge, {
 		kind: "warm",
-		children: t$3("is_new")
+		children: t$4("is_new")
 	});
 	return a("div", {
 		class: "side wrap",
 		children: [may("operator") && a(Button, {
 			kind: "main",
-			label: `${t$3("approve")}: ${name}`,
+			label: `${t$4("approve")}: ${name}`,
 			onPress: approve,
-			children: t$3("approve")
+			children: t$4("approve")
 		}), rejection == null ? reject : a("p", { children: [
 			a(Badge, {
 				kind: "bad",
@@ -7429,7 +7464,7 @@ var Restaurants = () => {
 		if (sample) return a(Badge, { children: j("invented") });
 		return a(Badge, {
 			kind: open ? "good" : "plain",
-			children: t$3(open ? "is_open" : "is_closed")
+			children: t$4(open ? "is_open" : "is_closed")
 		});
 	};
 	return a("div", {
@@ -7446,38 +7481,38 @@ var Restaurants = () => {
 			a(Field, {
 				bare: true,
 				icon: "search",
-				label: t$3("narrow"),
-				placeholder: t$3("narrow"),
+				label: t$4("narrow"),
+				placeholder: t$4("narrow"),
 				value: words
 			}),
 			a(Tabled, {
-				label: t$3("restaurants"),
+				label: t$4("restaurants"),
 				of: rows,
 				where: ({ name, address }) => like(`${name} ${address}`, words.value),
 				empty: {
 					icon: "pot",
-					title: t$3("no_restaurants")
+					title: t$4("no_restaurants")
 				},
 				keyOf: ({ restaurant_id }) => restaurant_id,
 				href: ({ restaurant_id: id }) => pageOf(id),
 				columns: [
 					{
-						text: t$3("name"),
+						text: t$4("name"),
 						width: 2,
 						show: ({ name }) => a("bdi", { children: name })
 					},
 					{
-						text: t$3("address"),
+						text: t$4("address"),
 						width: 2,
 						show: ({ address }) => a("bdi", { children: address })
 					},
 					{
-						text: t$3("state"),
+						text: t$4("state"),
 						width: 1.5,
 						show: state
 					},
 					{
-						text: t$3("stars"),
+						text: t$4("stars"),
 						width: "7rem",
 						number: true,
 						show: ({ rating, rating_count: of }) => rating ? `${count$1(rating, 1)} (${count$1(of)})` : "–"
@@ -7489,7 +7524,7 @@ var Restaurants = () => {
 };
 var Unapproved = ({ rejection }) => rejection == null ? a(Badge, {
 	kind: "warm",
-	children: t$3("is_new")
+	children: t$4("is_new")
 }) : a(Badge, {
 	kind: "bad",
 	children: j("rejected")
@@ -7500,16 +7535,20 @@ var stateOf = (of) => {
 	if (!approved) return a(Badge, { children: j("erased") });
 	if (of.quarantined) return a(Badge, {
 		kind: "bad",
-		children: t$3("quarantined")
+		children: t$4("quarantined")
 	});
-	if (!online) return a(Badge, { children: t$3("off_shift") });
+	if (!online) return a(Badge, { children: t$4("off_shift") });
+	if ((of.age_ms ?? 18e4) >= 18e4) return a(Badge, {
+		kind: "bad",
+		children: t$4("unreachable")
+	});
 	if (carrying.length > 0) return a(Badge, {
 		kind: "warm",
-		children: t$3("carries", { count: carrying.length })
+		children: t$4("carries", { count: carrying.length })
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$3(offered ? "is_asked" : "free")
+		children: t$4(offered ? "is_asked" : "free")
 	});
 };
 var read$1 = async () => {
@@ -7525,31 +7564,31 @@ var Couriers = () => {
 		children: [a(Field, {
 			bare: true,
 			icon: "search",
-			label: t$3("narrow"),
-			placeholder: t$3("narrow"),
+			label: t$4("narrow"),
+			placeholder: t$4("narrow"),
 			value: words
 		}), a(Tabled, {
-			label: t$3("couriers"),
+			label: t$4("couriers"),
 			of: rows,
 			where: ({ courier_id: id, name, vehicle }) => like(`${name ?? ""} ${id} ${say("vehicle", vehicle)}`, words.value),
 			empty: {
 				icon: "bike",
-				title: t$3("no_couriers")
+				title: t$4("no_couriers")
 			},
 			keyOf: ({ courier_id }) => courier_id,
 			href: ({ courier_id: id }) => pageOf(id),
 			columns: [
 				{
-					text: t$3("courier"),
+					text: t$4("courier"),
 					width: 2,
 					show: ({ courier_id: id, name }) => a("bdi", { children: name ?? courierName(id) })
 				},
 				{
-					text: t$3("vehicle"),
+					text: t$4("vehicle"),
 					show: ({ vehicle }) => say("vehicle", vehicle)
 				},
 				{
-					text: t$3("state"),
+					text: t$4("state"),
 					width: 1.5,
 					show: stateOf
 				}
@@ -7570,7 +7609,7 @@ var Score = ({ of }) => {
 };
 var Held = ({ of: { measure } }) => measure ? a(Badge, {
 	kind: "bad",
-	children: [say("measure", measure.action), measure.until && `, ${t$3("until")} ${date(measure.until)}`]
+	children: [say("measure", measure.action), measure.until && `, ${t$4("until")} ${date(measure.until)}`]
 }) : null;
 var worst = ({ parts }) => parts.filter(({ lost }) => lost > 0).toSorted((a, b) => b.lost - a.lost).map(({ part, lost }) => `${say("flaw", part)} −${lost}`).join(", ");
 var QualityList = () => {
@@ -7586,47 +7625,47 @@ var QualityList = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$3("which"),
+			label: t$4("which"),
 			value: kind.value,
 			options: ["restaurant", "courier"].map((value) => ({
 				value,
-				text: t$3(`${value}s`)
+				text: t$4(`${value}s`)
 			})),
 			onChange: (value) => {
 				kind.value = value;
 			}
 		}), a(Tabled, {
-			label: t$3("quality"),
+			label: t$4("quality"),
 			of: rows,
 			empty: {
 				icon: "chart",
-				title: t$3("no_quality"),
-				text: t$3("no_score")
+				title: t$4("no_quality"),
+				text: t$4("no_score")
 			},
 			keyOf: ({ subject }) => subject,
 			href: ({ subject }) => pageOf(subject),
 			columns: [
 				{
-					text: t$3("name"),
+					text: t$4("name"),
 					width: 1.5,
 					show: ({ subject }) => a("bdi", { children: nameOf$2(subject) })
 				},
 				{
-					text: t$3("score"),
+					text: t$4("score"),
 					width: "5rem",
 					show: ({ score }) => a(Score, { of: score })
 				},
 				{
-					text: t$3("lost_for"),
+					text: t$4("lost_for"),
 					width: 2.5,
 					show: worst
 				},
 				{
-					text: t$3("measure"),
+					text: t$4("measure"),
 					show: (of) => a(Held, { of })
 				},
 				{
-					text: t$3("orders"),
+					text: t$4("orders"),
 					width: "5rem",
 					number: true,
 					show: ({ orders }) => count$1(orders)
@@ -7650,7 +7689,7 @@ var QualityCard = ({ of, onDone }) => {
 					a("h2", {
 						class: "grow",
 						children: [
-							t$3("quality"),
+							t$4("quality"),
 							" ",
 							a(Score, { of: score })
 						]
@@ -7661,14 +7700,14 @@ var QualityCard = ({ of, onDone }) => {
 							of,
 							onDone
 						})),
-						children: t$3("take_measure")
+						children: t$4("take_measure")
 					})
 				]
 			}),
 			measure?.reason && a("bdi", { children: measure.reason }),
 			a("p", {
 				class: "soft small",
-				children: score == null ? t$3("no_score") : t$3("orders_in_days", {
+				children: score == null ? t$4("no_score") : t$4("orders_in_days", {
 					count: orders,
 					days
 				})
@@ -7728,17 +7767,17 @@ var MeasureDeed = ({ of, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$3("take_measure"),
-		what: value ? say(isCourier ? "courier" : "kitchen", value) : t$3("measure_what"),
-		act: value ? say("do", value) : t$3("take_measure"),
+		title: t$4("take_measure"),
+		what: value ? say(isCourier ? "courier" : "kitchen", value) : t$4("measure_what"),
+		act: value ? say("do", value) : t$4("take_measure"),
 		bad: value === "pause" || value === "hide",
-		done: t$3("decided"),
+		done: t$4("decided"),
 		waits: !(value && reason.value.trim()),
 		onDo: act,
 		children: [
 			a(OneOf, {
 				chips: true,
-				label: t$3("measure"),
+				label: t$4("measure"),
 				value,
 				options: options.map((one) => ({
 					value: one,
@@ -7750,11 +7789,11 @@ var MeasureDeed = ({ of, onDone }) => {
 			}),
 			value !== "clear" && a(Until, {
 				value: until,
-				hint: t$3("until_taken_back")
+				hint: t$4("until_taken_back")
 			}),
 			a(Reason, {
 				value: reason,
-				hint: t$3("reason_for_them")
+				hint: t$4("reason_for_them")
 			})
 		]
 	});
@@ -7770,31 +7809,31 @@ var FindColleague = ({ onFound }) => {
 	};
 	const link = a("code", { children: location.origin + pages.to("now") });
 	return a(Sheet, {
-		title: t$3("add_colleague"),
+		title: t$4("add_colleague"),
 		onClose: closeOver,
 		children: [
-			a("p", { children: t$3.parts("colleague_steps", { link }) }),
+			a("p", { children: t$4.parts("colleague_steps", { link }) }),
 			a("form", {
 				class: "stack",
 				onSubmit: find,
 				children: [a(Field, {
-					label: t$3("colleague_contact"),
+					label: t$4("colleague_contact"),
 					value: typed,
 					autocomplete: "off"
 				}), a(Submit, {
 					icon: "search",
-					children: t$3("find")
+					children: t$4("find")
 				})]
 			}),
 			asked.value && a(Listed, {
 				of: people,
 				empty: {
 					icon: "person",
-					title: t$3("nothing_found", { text: asked.value })
+					title: t$4("nothing_found", { text: asked.value })
 				},
 				children: (found) => a(Rows$1, { children: found.map((one) => a(Row, {
 					title: a("bdi", { children: one.name }),
-					detail: t$3("compare_id", { id: shortOf(one.account_id) }),
+					detail: t$4("compare_id", { id: shortOf(one.account_id) }),
 					onPress: () => onFound(one)
 				}, one.account_id)) })
 			})
@@ -7820,42 +7859,42 @@ var Roles = () => {
 	const nameOf = (id) => rows.all?.find((one) => one.account_id === id)?.name ?? shortOf(id);
 	const columns = [
 		{
-			text: t$3("name"),
+			text: t$4("name"),
 			width: 1.5,
 			show: ({ account_id: id }) => a("bdi", { children: nameOf(id) })
 		},
 		{
-			text: t$3("role"),
+			text: t$4("role"),
 			width: 1.5,
 			show: ({ role, holds }) => a($, { children: [
 				say("role", role),
 				" ",
 				!holds && a(Badge, {
 					kind: "warm",
-					children: t$3("second_missing")
+					children: t$4("second_missing")
 				})
 			] })
 		},
 		{
-			text: t$3("reason"),
+			text: t$4("reason"),
 			width: 2,
-			show: ({ reason }) => a("bdi", { children: reason === FOUNDED ? t$3("founded") : reason })
+			show: ({ reason }) => a("bdi", { children: reason === FOUNDED ? t$4("founded") : reason })
 		},
 		{
-			text: t$3("given_by"),
+			text: t$4("given_by"),
 			show: ({ by }) => a("a", {
 				href: pageOf(by),
 				children: nameOf(by)
 			})
 		},
 		{
-			text: t$3("until"),
+			text: t$4("until"),
 			width: "9.5rem",
-			show: ({ until }) => until ? date(until) : t$3("for_good_short")
+			show: ({ until }) => until ? date(until) : t$4("for_good_short")
 		}
 	];
 	if (may("operator")) columns.push({
-		text: t$3("decide"),
+		text: t$4("decide"),
 		width: "18rem",
 		acts: true,
 		show: (role) => a(RoleActs, {
@@ -7868,16 +7907,16 @@ var Roles = () => {
 		children: [may("operator") && a("div", { children: a(Button, {
 			icon: "add",
 			onPress: () => openOver(a(FindColleague, { onFound: give })),
-			children: t$3("add_colleague")
+			children: t$4("add_colleague")
 		}) }), a(Tabled, {
-			label: t$3("roles"),
+			label: t$4("roles"),
 			of: rows,
 			columns,
 			keyOf: ({ account_id, holds }) => `${account_id}${holds}`,
 			href: ({ account_id: id }) => pageOf(id),
 			empty: {
 				icon: "people",
-				title: t$3("no_roles")
+				title: t$4("no_roles")
 			}
 		})]
 	});
@@ -7891,7 +7930,7 @@ var RoleActs = ({ of, onDone }) => {
 			asked: of,
 			onDone
 		})),
-		children: t$3("agree")
+		children: t$4("agree")
 	}), a(Button, {
 		kind: "bad",
 		onPress: () => openOver(a(EndRoleDeed, {
@@ -7899,12 +7938,12 @@ var RoleActs = ({ of, onDone }) => {
 			name,
 			onDone
 		})),
-		children: t$3("end_role")
+		children: t$4("end_role")
 	})] });
 };
 var RoleDeed = ({ id, name, asked, onDone }) => {
 	const role = useSignal(asked?.role);
-	const reason = useText(asked?.reason ?? t$3("joins_team"));
+	const reason = useText(asked?.reason ?? t$4("joins_team"));
 	const until = useText(lastDayOf(asked?.until));
 	const give = async () => {
 		const end = until.value === lastDayOf(asked?.until) ? asked?.until : endOf(until.value);
@@ -7918,17 +7957,17 @@ var RoleDeed = ({ id, name, asked, onDone }) => {
 			body
 		});
 		await onDone();
-		return holds ? void 0 : t$3("second_needed");
+		return holds ? void 0 : t$4("second_needed");
 	};
 	return a(Deed, {
-		title: t$3("role_of", { who: name ?? shortOf(id) }),
-		act: t$3("give_role"),
-		done: t$3("role_given"),
+		title: t$4("role_of", { who: name ?? shortOf(id) }),
+		act: t$4("give_role"),
+		done: t$4("role_given"),
 		waits: !(role.value && reason.value.trim()),
 		onDo: give,
 		children: [
 			a(OneOf, {
-				label: t$3("role"),
+				label: t$4("role"),
 				value: role.value,
 				options: ROLES.map((value) => ({
 					value,
@@ -7941,7 +7980,7 @@ var RoleDeed = ({ id, name, asked, onDone }) => {
 			}),
 			a(Until, {
 				value: until,
-				hint: t$3("until_taken_back")
+				hint: t$4("until_taken_back")
 			}),
 			a(Reason, { value: reason })
 		]
@@ -7959,10 +7998,10 @@ var EndRoleDeed = ({ id, name, onDone }) => {
 	};
 	return a(Deed, {
 		bad: true,
-		title: t$3("role_of", { who: name ?? shortOf(id) }),
-		what: t$3("end_role_what"),
-		act: t$3("end_role"),
-		done: t$3("role_ended"),
+		title: t$4("role_of", { who: name ?? shortOf(id) }),
+		what: t$4("end_role_what"),
+		act: t$4("end_role"),
+		done: t$4("role_ended"),
 		waits: !reason.value.trim(),
 		onDo: end,
 		children: a(Reason, { value: reason })
@@ -7982,17 +8021,17 @@ var PeoplePage = ({ part = "restaurants" }) => {
 	if (!open) return a(Lost, { start: pages.to("people") });
 	const parts = NAMES$1.map((name) => ({
 		name,
-		text: t$3(name),
+		text: t$4(name),
 		href: pages.to("list", { part: name })
 	}));
 	const Page = LISTS[open];
 	return a(Parts, {
-		label: t$3("people"),
+		label: t$4("people"),
 		parts,
 		open,
 		children: [a("p", {
 			class: "soft hint",
-			children: t$3("find_people")
+			children: t$4("find_people")
 		}), a(Page, {})]
 	});
 };
@@ -8005,7 +8044,7 @@ var saveFile = (name, text, type) => {
 	URL.revokeObjectURL(link.href);
 };
 // src/desk/people/person.tsx
-var personName = (id) => contentOf(`person/${id}`).value?.accounts[0]?.name ?? t$3("account");
+var personName = (id) => contentOf(`person/${id}`).value?.accounts[0]?.name ?? t$4("account");
 var Person = ({ id }) => a(Shown, {
 	name: `person/${id}`,
 	read: () => answer("GET /v1/admin/accounts", { query: { q: id } }),
@@ -8015,8 +8054,8 @@ var Person = ({ id }) => a(Shown, {
 		since: found.created_at
 	}) : a(Empty, {
 		icon: "person",
-		title: t$3("person_gone"),
-		children: t$3("person_gone_more")
+		title: t$4("person_gone"),
+		children: t$4("person_gone_more")
 	})
 });
 var PersonView = ({ id, name, since }) => {
@@ -8038,15 +8077,15 @@ var PersonView = ({ id, name, since }) => {
 				class: "card side wrap top",
 				children: [
 					a(Facts, { of: [
-						[t$3("since_when"), date(since)],
-						[t$3("id"), a("code", { children: id }, "id")],
-						[t$3("role"), role && say("role", role.role)],
-						[t$3("courier"), rider && a("a", {
+						[t$4("since_when"), date(since)],
+						[t$4("id"), a("code", { children: id }, "id")],
+						[t$4("role"), role && say("role", role.role)],
+						[t$4("courier"), rider && a("a", {
 							href: pageOf(rider.courier_id),
 							children: courierName(rider.courier_id)
 						})],
-						[t$3("charged_orders"), owed && count$1(owed.charged_orders)],
-						[t$3("debt"), owed && money(owed.debt)]
+						[t$4("charged_orders"), owed && count$1(owed.charged_orders)],
+						[t$4("debt"), owed && money(owed.debt)]
 					] }),
 					a(ShowContact, { account: id }),
 					a("div", {
@@ -8057,14 +8096,14 @@ var PersonView = ({ id, name, since }) => {
 									of: owed,
 									onDone: () => tab.again()
 								})),
-								children: t$3("clear_debt")
+								children: t$4("clear_debt")
 							}),
 							may("operator") && a(Button, {
 								onPress: () => openOver(a(RoleDeed, {
 									id,
 									onDone: () => roles.again()
 								})),
-								children: t$3("give_role")
+								children: t$4("give_role")
 							}),
 							may("operator") && role && a(Button, {
 								kind: "bad",
@@ -8072,7 +8111,7 @@ var PersonView = ({ id, name, since }) => {
 									id,
 									onDone: () => roles.again()
 								})),
-								children: t$3("end_role")
+								children: t$4("end_role")
 							}),
 							may("operator") && a(Data, {
 								id,
@@ -8083,7 +8122,7 @@ var PersonView = ({ id, name, since }) => {
 					})
 				]
 			}),
-			a("h2", { children: t$3("orders") }),
+			a("h2", { children: t$4("orders") }),
 			a(OrdersOf, { account_id: id })
 		]
 	});
@@ -8105,16 +8144,16 @@ var DebtDeed = ({ of, onDone }) => {
 	};
 	const amount = money(of.debt);
 	return a(Deed, {
-		title: t$3("clear_debt"),
-		what: how.value === "paid" ? t$3("debt_paid_what", { amount }) : t$3("debt_gone_what", { amount }),
-		act: t$3("clear_debt"),
-		done: t$3("debt_cleared"),
+		title: t$4("clear_debt"),
+		what: how.value === "paid" ? t$4("debt_paid_what", { amount }) : t$4("debt_gone_what", { amount }),
+		act: t$4("clear_debt"),
+		done: t$4("debt_cleared"),
 		waits: !reason.value.trim(),
 		onDo: clear,
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$3("clear_debt"),
+			label: t$4("clear_debt"),
 			value: how.value,
 			options: ["paid", "forgiven"].map((value) => ({
 				value,
@@ -8128,14 +8167,14 @@ var DebtDeed = ({ of, onDone }) => {
 };
 var Data = ({ id, name }) => a($, { children: [a(Button, {
 	onPress: () => openOver(a(ExportDeed, { id })),
-	children: t$3("export")
+	children: t$4("export")
 }), a(Button, {
 	kind: "bad",
 	onPress: () => openOver(a(EraseDeed, {
 		id,
 		name
 	})),
-	children: t$3("erase")
+	children: t$4("erase")
 })] });
 var ExportDeed = ({ id }) => {
 	const reason = useText();
@@ -8148,15 +8187,15 @@ var ExportDeed = ({ id }) => {
 		saveFile(`${id}.json`, JSON.stringify(archive, null, 2), "application/json");
 	};
 	return a(Deed, {
-		title: t$3("export"),
-		what: t$3("export_what"),
-		act: t$3("export_act"),
-		done: t$3("exported"),
+		title: t$4("export"),
+		what: t$4("export_what"),
+		act: t$4("export_act"),
+		done: t$4("exported"),
 		waits: !reason.value.trim(),
 		onDo: read,
 		children: a(Reason, {
 			value: reason,
-			hint: t$3("letter")
+			hint: t$4("letter")
 		})
 	});
 };
@@ -8170,21 +8209,21 @@ var EraseDeed = ({ id, name }) => {
 			path: { account_id: id },
 			body
 		});
-		return t$3("erased", { index: `${index}` });
+		return t$4("erased", { index: `${index}` });
 	};
 	return a(Deed, {
 		bad: true,
-		title: t$3("erase_title", { name }),
-		what: t$3("erase_what"),
-		act: t$3("erase_act"),
-		done: t$3("decided"),
+		title: t$4("erase_title", { name }),
+		what: t$4("erase_what"),
+		act: t$4("erase_act"),
+		done: t$4("decided"),
 		waits: !reason.value.trim() || again.value.trim().toUpperCase() !== end,
 		onDo: erase,
 		children: [a(Reason, {
 			value: reason,
-			hint: t$3("letter")
+			hint: t$4("letter")
 		}), a(Field, {
-			label: t$3("type_again", { end }),
+			label: t$4("type_again", { end }),
 			value: again,
 			autocomplete: "off",
 			maxLength: 4
@@ -8194,7 +8233,7 @@ var EraseDeed = ({ id, name }) => {
 // src/desk/people/work.tsx
 var workName = (id) => {
 	if (id.startsWith("cou_")) return courierName(id);
-	return contentOf(`restaurant/${id}`).value?.name ?? t$3("restaurant");
+	return contentOf(`restaurant/${id}`).value?.name ?? t$4("restaurant");
 };
 var Work = ({ id }) => id.startsWith("cou_") ? a(CourierPage, { id }) : a(RestaurantPage, { id });
 var Marks = ({ id }) => {
@@ -8254,7 +8293,7 @@ var RestaurantPage = ({ id }) => {
 					onChange: again
 				}),
 				place.approved && a(Marks, { id }),
-				a("h2", { children: t$3("orders") }),
+				a("h2", { children: t$4("orders") }),
 				a(OrdersOf, { restaurant_id: id })
 			]
 		})
@@ -8271,7 +8310,7 @@ var CourierPage = ({ id }) => {
 		read: readCouriers,
 		children: ({ data }) => {
 			const courier = data.find(({ courier_id }) => courier_id === id);
-			if (!courier) return a("p", { children: t$3("courier_gone") });
+			if (!courier) return a("p", { children: t$4("courier_gone") });
 			const { online, position, vehicle, carrying } = courier;
 			return a("div", {
 				class: "stack apart",
@@ -8291,20 +8330,25 @@ var CourierPage = ({ id }) => {
 							a(PersonContact, { of: courier }),
 							position && a(MapView, {
 								still: true,
-								label: t$3("courier"),
+								label: t$4("courier"),
 								pins: [{
 									name: id,
 									at: position,
-									label: t$3("courier"),
+									label: t$4("courier"),
 									icon: "bike"
 								}]
 							}),
 							a(Facts, { of: [
-								[t$3("state"), t$3(online ? "on_shift" : "off_shift")],
-								[t$3("vehicle"), say("vehicle", vehicle)],
-								[t$3("carries_now"), carrying.length],
-								[t$3("id"), a("code", { children: id }, "id")]
-							] })
+								[t$4("state"), t$4(online ? "on_shift" : "off_shift")],
+								[t$4("vehicle"), say("vehicle", vehicle)],
+								[t$4("carries_now"), carrying.length],
+								[t$4("id"), a("code", { children: id }, "id")]
+							] }),
+							courier.approved && a(Later, {
+								page: "ShiftLines",
+								of: courier,
+								onSaved: again
+							})
 						]
 					}), a(Marks, { id })]
 				})]
@@ -8320,13 +8364,13 @@ var read = async () => {
 	const people = couriers.value.data.filter(({ awaits_approval }) => awaits_approval).map((courier) => ({
 		id: courier.courier_id,
 		name: courier.name ?? courierName(courier.courier_id),
-		detail: `${t$3("courier")} · ${say("vehicle", courier.vehicle)}`,
+		detail: `${t$4("courier")} · ${say("vehicle", courier.vehicle)}`,
 		people: [courier]
 	}));
 	const places = restaurants.value.data.filter(({ rejection }) => rejection == null).map(({ restaurant_id: id, name, address, dish_count: count, owners }) => ({
 		id,
 		name,
-		detail: `${address} · ${t$3("dishes", { count })}`,
+		detail: `${address} · ${t$4("dishes", { count })}`,
 		people: owners
 	}));
 	return { data: [...people, ...places] };
@@ -8345,7 +8389,7 @@ var Approvals = () => {
 		of: rows,
 		empty: {
 			icon: "check",
-			title: t$3("nobody_new")
+			title: t$4("nobody_new")
 		},
 		children: (all) => a("div", {
 			class: "cards",
@@ -8402,20 +8446,20 @@ var Complaints = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$3("which"),
+			label: t$4("which"),
 			value: state.value,
 			options: [
 				{
 					value: "contested",
-					text: t$3("to_decide")
+					text: t$4("to_decide")
 				},
 				{
 					value: "open",
-					text: t$3("with_kitchen")
+					text: t$4("with_kitchen")
 				},
 				{
 					value: "settled",
-					text: t$3("done_ones")
+					text: t$4("done_ones")
 				}
 			],
 			onChange: (value) => {
@@ -8425,8 +8469,8 @@ var Complaints = () => {
 			of: rows,
 			empty: {
 				icon: "check",
-				title: t$3("no_complaints"),
-				text: t$3("no_complaints_more")
+				title: t$4("no_complaints"),
+				text: t$4("no_complaints_more")
 			},
 			children: (claim) => a(ClaimCard, {
 				claim,
@@ -8549,7 +8593,7 @@ var ReviewCard = (props) => {
 				] }), order && a("a", {
 					href: pageOf(order),
 					children: [
-						t$3("order"),
+						t$4("order"),
 						" ",
 						shortOf(order)
 					]
@@ -8614,17 +8658,17 @@ var Unsettled = () => {
 	return a("div", {
 		class: "stack",
 		children: [a(Compare, { onDone: () => rows.again() }), a(Tabled, {
-			label: t$3("unsettled"),
+			label: t$4("unsettled"),
 			of: rows,
 			empty: {
 				icon: "check",
-				title: t$3("all_settled"),
-				text: t$3("all_settled_more")
+				title: t$4("all_settled"),
+				text: t$4("all_settled_more")
 			},
 			keyOf: ({ payment_id }) => payment_id,
 			columns: [
 				{
-					text: t$3("order"),
+					text: t$4("order"),
 					width: "5rem",
 					show: ({ order_id: id }) => a("a", {
 						href: pageOf(id),
@@ -8632,25 +8676,25 @@ var Unsettled = () => {
 					})
 				},
 				{
-					text: t$3("state"),
+					text: t$4("state"),
 					width: 1.5,
 					show: ({ state }) => say("payment", state)
 				},
 				{
-					text: t$3("since_when"),
+					text: t$4("since_when"),
 					show: ({ created_at: at }) => ago(at)
 				},
 				{
-					text: t$3("amount"),
+					text: t$4("amount"),
 					number: true,
 					show: ({ amount }) => money(amount)
 				},
 				{
-					text: t$3("look"),
+					text: t$4("look"),
 					acts: true,
 					show: ({ payment_id: id }) => a(Button, {
 						onPress: () => openOver(a(PaymentSheet, { id })),
-						children: t$3("look")
+						children: t$4("look")
 					})
 				}
 			]
@@ -8675,15 +8719,15 @@ var Compare = ({ onDone }) => {
 			children: [
 				a("p", {
 					class: "grow",
-					children: t$3("compare_what")
+					children: t$4("compare_what")
 				}),
 				a(Button, {
 					onPress: () => compare(true),
-					children: t$3("compare")
+					children: t$4("compare")
 				}),
 				may("support") && typeof value === "object" && value.repaired.length > 0 && a(Button, {
 					onPress: () => compare(false),
-					children: t$3("repair")
+					children: t$4("repair")
 				})
 			]
 		}), a("div", {
@@ -8692,9 +8736,9 @@ var Compare = ({ onDone }) => {
 				class: "problem",
 				children: value
 			}), typeof value === "object" && a(Facts, { of: [
-				[t$3("checked"), value.checked],
-				[t$3("missed"), value.repaired.length],
-				...value.differences.map((one) => [`${say("differs", one.kind)} ${one.gateway_ref}`, t$3("differs", {
+				[t$4("checked"), value.checked],
+				[t$4("missed"), value.repaired.length],
+				...value.differences.map((one) => [`${say("differs", one.kind)} ${one.gateway_ref}`, t$4("differs", {
 					ours: one.ours,
 					theirs: one.theirs
 				})])
@@ -8755,13 +8799,13 @@ var QueuesPage = ({ part = "complaints" }) => {
 	const { counts } = overview().value ?? {};
 	const parts = NAMES.map((name) => ({
 		name,
-		text: name === "reviews" ? r(name) : t$3(name),
+		text: name === "reviews" ? r(name) : t$4(name),
 		href: pages.to("queue", { part: name }),
 		count: counts && QUEUES[name].count(counts)
 	}));
 	const { page: Page } = QUEUES[open];
 	return a(Parts, {
-		label: t$3("queues"),
+		label: t$4("queues"),
 		parts,
 		open,
 		children: a(Page, {})
@@ -8770,6 +8814,7 @@ var QueuesPage = ({ part = "complaints" }) => {
 // src/desk/main.tsx
 var wayOf = ({ name }) => {
 	if (name === "order") return "orders";
+	if (name === "hours") return "plans";
 	if (name === "queue") return "queues";
 	if (name === "part") return "city";
 	return name === "list" || name === "person" || name === "work" ? "people" : name;
@@ -8778,8 +8823,8 @@ var titleOf = (place, ways) => {
 	if (place.name === "order") return orderTitle(place.values.id);
 	if (place.name === "person") return personName(place.values.id);
 	if (place.name === "work") return workName(place.values.id);
-	if (place.name === "account") return t$3("my_account");
-	if (place.name === "find") return t$3("find");
+	if (place.name === "account") return t$4("my_account");
+	if (place.name === "find") return t$4("find");
 	return ways.find(({ open }) => open)?.text ?? shared("page_unknown");
 };
 var backOf = ({ name, values }) => {
@@ -8803,7 +8848,11 @@ var Content = ({ place }) => {
 		});
 		case "orders": return a(Orders, { query: place.query });
 		case "order": return a(OrderPage, { id: place.values.id }, place.values.id);
-		case "plans": return a(Later, { page: "PlansPage" });
+		case "plans":
+		case "hours": return a(Later, {
+			page: "PlanTabs",
+			open: place.name
+		});
 		case "queues": return a(QueuesPage, {});
 		case "queue": return a(QueuesPage, { part: place.values.part });
 		case "people": return a(PeoplePage, {});
@@ -8828,7 +8877,7 @@ var Door = () => {
 	});
 	if (account.value === void 0) return a(Empty, {
 		icon: "lock",
-		title: t$3("for_operators"),
+		title: t$4("for_operators"),
 		action: button
 	});
 	if (me.value === void 0) return a(Skeleton, {});
@@ -8842,9 +8891,9 @@ var Door = () => {
 	})] });
 	return a(Empty, {
 		icon: "lock",
-		title: t$3("no_role"),
+		title: t$4("no_role"),
 		action: actions,
-		children: t$3("ask_for_role", {
+		children: t$4("ask_for_role", {
 			contact: me.value.contact ?? account.value,
 			id: shortOf(account.value)
 		})
@@ -8868,13 +8917,14 @@ var Page = () => {
 	}, []);
 	useCounts(isAtWork && place.name !== "now");
 	useCourierNames(isAtWork);
+	useAttention(isAtWork);
 	useTold({ types: ["role."] }, () => readMe().catch(() => void 0));
 	y$2(closeOver, [place]);
 	const opening = useOpening();
 	const open = wayOf(place);
 	const { needs = [], counts } = overview().value ?? {};
 	const way = (name, icon) => ({
-		text: t$3(name),
+		text: t$4(name),
 		href: pages.to(name),
 		icon,
 		open: name === open
@@ -8899,14 +8949,14 @@ var Page = () => {
 	];
 	return a(Frame, {
 		title: titleOf(place, ways),
-		app: city().value?.name ?? t$3("app"),
+		app: city().value?.name ?? t$4("app"),
 		ways: isAtWork ? ways : [],
 		menu: "side",
 		back: isAtWork ? backOf(place) : void 0,
 		full: place.name === "now",
 		tools: isAtWork && a($, { children: [a(FindField, { text: place.query.get("q") ?? "" }), a(ButtonLink, {
 			icon: "person",
-			label: t$3("my_account"),
+			label: t$4("my_account"),
 			href: pages.to("account")
 		})] }),
 		login: Login,
@@ -8920,4 +8970,4 @@ startApp({
 	page: Page
 });
 forgetPeople();
-export { $, A$1 as A, AccountForm, AnyOf, Badge, BanDeed, Button, ButtonLink, CallError, Cards, Choose, Deed, Empty, Facts, Field, Icon, LANGUAGES, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, Parts, PersonContact, Reason, Row, Rows$1 as Rows, SIGNS, Sheet, Shown, Skeleton, Submit, Switch, Tabled, Until, _$1 as _, a, account, addressOf$1 as addressOf, ago, answer, askForCode, beginningOf, call, changePassword, checklist, chooseLanguage, city, closeOver, contentOf, count$1 as count, countdown, courierName, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, healthOf, inCurrency, isIn, isOptional, isRefused, j, language, lastDayOf, learnMe, like, list, logOut, may, mayJudge, me, metresBetween, money, nameOf$2 as nameOf, now, numberIn, openOver, openingPage, pageOf, pages, placeOf$1 as placeOf, problem, readChecklist, readMe, restaurant, restaurants, said, saveFile, say, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t$2 as t, t$3 as t$1, taxRate, time, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, useRestaurants, useRows, useSignal, useText, useTold, whyNoCode, y$1 as y, y$2 as y$1 };
+export { $, A$1 as A, AccountForm, AnyOf, Badge, BanDeed, Button, ButtonLink, CallError, Cards, Choose, Deed, Empty, Facts, Field, Icon, LANGUAGES, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, Parts, PersonContact, Reason, Row, Rows$1 as Rows, SIGNS, SILENT_MS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Tabled, Until, _$1 as _, a, account, addressOf$1 as addressOf, ago, answer, askForCode, beginningOf, call, changePassword, checklist, chooseLanguage, city, closeOver, contentOf, count$1 as count, countdown, courierName, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, healthOf, inCurrency, isIn, isOptional, isRefused, j, language, lastDayOf, learnMe, like, list, load, localOf, logOut, may, mayJudge, me, metresBetween, minutes, momentOf, money, nameOf$2 as nameOf, now, numberIn, openOver, openingPage, pageOf, pages, placeOf$1 as placeOf, problem, readChecklist, readMe, restaurant, restaurants, said, saveFile, say, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t$3 as t, t$4 as t$1, taxRate, time, timeZone, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, useRestaurants, useRows, useSignal, useText, useTold, whyNoCode, y$1 as y, y$2 as y$1 };

@@ -202,6 +202,7 @@ export default {
 		"restaurant_paused": "Das Restaurant nimmt zurzeit keine Bestellungen an.",
 		"restaurant_paused_until": "Das Restaurant nimmt bis {time} keine Bestellungen an.",
 		"fulfilment_off": "Das bietet das Restaurant gerade nicht an. Wählen Sie stattdessen Lieferung oder Abholung.",
+		"no_courier": "Kein Kurier ist verfügbar. Wählen Sie Abholung oder eine spätere Zeit.",
 		"sample_menu": "Diese Speisekarte ist nur ein Beispiel. Wählen Sie ein anderes Restaurant.",
 		"slot_full": "Das Restaurant kann für diese Zeit keine Bestellungen mehr annehmen. Wählen Sie eine andere Zeit.",
 		"coupon_refused": "Dieser Gutschein gilt für diese Bestellung nicht.",
@@ -327,6 +328,15 @@ export default {
 		"password_hint": "Mindestens 8 Zeichen. Ihre anderen Geräte werden abgemeldet.",
 		"save_password": "Passwort speichern",
 		"password_saved": "Ihr Passwort ist gespeichert"
+	},
+	"rescued": {
+		"changes_courier": "Ihr Kurier kann nicht weiterfahren. Wir schicken einen anderen zu Ihrem Essen.",
+		"new_meal": "Unterwegs ist etwas schiefgegangen. Sie erhalten ohne Aufpreis ein frisches Essen.",
+		"cook_again": "Bitte neu zubereiten: Das erste Essen kam nicht an. Beide werden bezahlt."
+	},
+	"kitchen-courier": {
+		"nobody": "Kein Kurier verfügbar. Das Essen muss vielleicht warten.",
+		"expected": "Kurier gegen {time} erwartet"
 	},
 	"kitchen-manage": {
 		"way_stock": "Ausverkauft",
@@ -593,6 +603,7 @@ export default {
 		"part_loss": "Gescheiterte Bestellungen",
 		"part_refund": "Erstattungen an Kunden",
 		"part_payout": "Ausgezahlt",
+		"entry_rescued": "Unterwegs verlorenes Essen",
 		"entry_order_ended": "Bestellung",
 		"entry_refunded": "Erstattung für Bestellung",
 		"entry_refunded_by_hand": "Erstattung für Bestellung",
@@ -1005,6 +1016,16 @@ export default {
 		"change": "Ändern",
 		"end": "Beenden",
 		"resume": "Fortsetzen"
+	},
+	"dish-sizes": {
+		"size": "Größe für Kuriere",
+		"auto": "Automatisch",
+		"tiny": "Wie eine Soße",
+		"small": "Wie eine Getränkedose",
+		"half": "Wie eine Beilage",
+		"regular": "Wie ein Hauptgericht",
+		"large": "Wie 2 Hauptgerichte",
+		"tray": "Wie 8 Hauptgerichte"
 	},
 	"account": {
 		"change_name": "Namen ändern",

@@ -202,6 +202,7 @@ export default {
 		"restaurant_paused": "The restaurant is not taking orders at the moment.",
 		"restaurant_paused_until": "The restaurant is not taking orders until {time}.",
 		"fulfilment_off": "The restaurant does not offer this at the moment. Choose delivery or pickup instead.",
+		"no_courier": "No courier is available. Choose pickup or a later time.",
 		"sample_menu": "This menu is only an example. Choose another restaurant.",
 		"slot_full": "The restaurant cannot take more orders for this time. Choose another time.",
 		"coupon_refused": "This coupon is not valid for this order.",
@@ -327,6 +328,15 @@ export default {
 		"password_hint": "At least 8 characters. Your other devices will be logged out.",
 		"save_password": "Save password",
 		"password_saved": "Your password is saved"
+	},
+	"rescued": {
+		"changes_courier": "Your courier cannot go on. We are sending another one for your food.",
+		"new_meal": "Something went wrong on the way. You get a fresh meal at no extra cost.",
+		"cook_again": "Please cook again: the first meal did not arrive. You are paid for both."
+	},
+	"kitchen-courier": {
+		"nobody": "No courier is available. The food may have to wait.",
+		"expected": "Courier expected at about {time}"
 	},
 	"kitchen-manage": {
 		"way_stock": "Sold out",
@@ -593,6 +603,7 @@ export default {
 		"part_loss": "Failed orders",
 		"part_refund": "Refunds to customers",
 		"part_payout": "Paid out",
+		"entry_rescued": "Meal lost on the way",
 		"entry_order_ended": "Order",
 		"entry_refunded": "Refund for order",
 		"entry_refunded_by_hand": "Refund for order",
@@ -1005,6 +1016,16 @@ export default {
 		"change": "Change",
 		"end": "End",
 		"resume": "Resume"
+	},
+	"dish-sizes": {
+		"size": "Size for couriers",
+		"auto": "Automatic",
+		"tiny": "Like a sauce",
+		"small": "Like a can",
+		"half": "Like a side dish",
+		"regular": "Like a main dish",
+		"large": "Like 2 main dishes",
+		"tray": "Like 8 main dishes"
 	},
 	"account": {
 		"change_name": "Edit your name",

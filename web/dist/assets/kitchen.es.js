@@ -202,6 +202,7 @@ export default {
 		"restaurant_paused": "El restaurante no acepta pedidos en este momento.",
 		"restaurant_paused_until": "El restaurante no acepta pedidos hasta las {time}.",
 		"fulfilment_off": "El restaurante no lo ofrece en este momento. Elija entrega o recogida.",
+		"no_courier": "No hay repartidores. Elija recogida u otra hora.",
 		"sample_menu": "Esta carta es solo un ejemplo. Elija otro restaurante.",
 		"slot_full": "El restaurante no acepta más pedidos para esta hora. Elija otra.",
 		"coupon_refused": "Este cupón no vale para este pedido.",
@@ -327,6 +328,15 @@ export default {
 		"password_hint": "Al menos 8 caracteres. Se cerrará la sesión en sus otros dispositivos.",
 		"save_password": "Guardar contraseña",
 		"password_saved": "Contraseña guardada"
+	},
+	"rescued": {
+		"changes_courier": "Su repartidor no puede continuar. Enviamos a otro a por su comida.",
+		"new_meal": "Algo ha fallado por el camino. Recibirá una comida nueva sin coste adicional.",
+		"cook_again": "Prepárelo de nuevo: la primera comida no llegó. Cobrará las dos."
+	},
+	"kitchen-courier": {
+		"nobody": "No hay repartidores. Puede que la comida tenga que esperar.",
+		"expected": "Repartidor previsto hacia las {time}"
 	},
 	"kitchen-manage": {
 		"way_stock": "Agotado",
@@ -593,6 +603,7 @@ export default {
 		"part_loss": "Pedidos fallidos",
 		"part_refund": "Reembolsos a clientes",
 		"part_payout": "Pagado",
+		"entry_rescued": "Comida perdida por el camino",
 		"entry_order_ended": "Pedido",
 		"entry_refunded": "Reembolso del pedido",
 		"entry_refunded_by_hand": "Reembolso del pedido",
@@ -1005,6 +1016,16 @@ export default {
 		"change": "Cambiar",
 		"end": "Finalizar",
 		"resume": "Reactivar"
+	},
+	"dish-sizes": {
+		"size": "Tamaño para el reparto",
+		"auto": "Automático",
+		"tiny": "Como una salsa",
+		"small": "Como una lata",
+		"half": "Como una guarnición",
+		"regular": "Como un plato principal",
+		"large": "Como 2 platos principales",
+		"tray": "Como 8 platos principales"
 	},
 	"account": {
 		"change_name": "Cambiar su nombre",

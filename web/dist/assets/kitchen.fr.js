@@ -202,6 +202,7 @@ export default {
 		"restaurant_paused": "Le restaurant ne prend pas de commandes pour le moment.",
 		"restaurant_paused_until": "Le restaurant ne prend pas de commandes jusqu’à {time}.",
 		"fulfilment_off": "Le restaurant ne le propose pas pour le moment. Choisissez livraison ou retrait.",
+		"no_courier": "Aucun livreur n’est disponible. Choisissez le retrait ou une autre heure.",
 		"sample_menu": "Cette carte n'est qu'un exemple. Choisissez un autre restaurant.",
 		"slot_full": "Le restaurant ne prend plus de commandes pour cette heure. Choisissez-en une autre.",
 		"coupon_refused": "Ce bon n’est pas valable pour cette commande.",
@@ -327,6 +328,15 @@ export default {
 		"password_hint": "Au moins 8 caractères. Vos autres appareils seront déconnectés.",
 		"save_password": "Enregistrer le mot de passe",
 		"password_saved": "Mot de passe enregistré"
+	},
+	"rescued": {
+		"changes_courier": "Votre livreur ne peut pas continuer. Nous en envoyons un autre chercher votre repas.",
+		"new_meal": "Un problème est survenu en route. Vous recevrez un nouveau repas sans supplément.",
+		"cook_again": "À refaire : le premier repas n’est pas arrivé. Les deux vous sont payés."
+	},
+	"kitchen-courier": {
+		"nobody": "Aucun livreur disponible. Le repas risque d’attendre.",
+		"expected": "Livreur attendu vers {time}"
 	},
 	"kitchen-manage": {
 		"way_stock": "Épuisé",
@@ -593,6 +603,7 @@ export default {
 		"part_loss": "Commandes échouées",
 		"part_refund": "Remboursements aux clients",
 		"part_payout": "Versé",
+		"entry_rescued": "Repas perdu en route",
 		"entry_order_ended": "Commande",
 		"entry_refunded": "Remboursement de la commande",
 		"entry_refunded_by_hand": "Remboursement de la commande",
@@ -1005,6 +1016,16 @@ export default {
 		"change": "Modifier",
 		"end": "Arrêter",
 		"resume": "Réactiver"
+	},
+	"dish-sizes": {
+		"size": "Taille pour la livraison",
+		"auto": "Automatique",
+		"tiny": "Comme une sauce",
+		"small": "Comme une canette",
+		"half": "Comme un accompagnement",
+		"regular": "Comme un plat",
+		"large": "Comme 2 plats",
+		"tray": "Comme 8 plats"
 	},
 	"account": {
 		"change_name": "Modifier votre nom",

@@ -1,6 +1,6 @@
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$9;
+var t$10;
 var r$4;
 var i$2;
 var f$3;
@@ -10,7 +10,7 @@ var e$2;
 var l$2;
 var c$3;
 var a$4;
-var s$2;
+var s$3;
 var h$3 = Symbol.for("pv");
 var p$3 = {};
 var y$3 = [];
@@ -38,7 +38,7 @@ function m$4(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$9,
+		__v: o || ++t$10,
 		__i: -1,
 		__u: 0
 	};
@@ -276,7 +276,7 @@ function Q(n) {
 			};
 		}), n.children;
 	}
-	return t.__c = "__cC" + s$2++, t.__ = n, t.Provider = (t.Consumer = function(n, t) {
+	return t.__c = "__cC" + s$3++, t.__ = n, t.Provider = (t.Consumer = function(n, t) {
 		return n.children(t);
 	}).contextType = t, t;
 }
@@ -290,7 +290,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$9 = 0, r$4 = function(n) {
+} }, t$10 = 0, r$4 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -299,9 +299,9 @@ n$1 = { __e: function(n, t, r, i) {
 	this.__v && (this.__g |= 4, n && this.__h.push(n), C$1(this));
 }, x$2.prototype.render = $, i$2 = [], u$2 = 0, o$3 = function(n, t) {
 	return n.__v.__b - t.__v.__b;
-}, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$3 = 0, a$4 = {}, s$2 = 0;
+}, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$3 = 0, a$4 = {}, s$3 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$8;
+var t$9;
 var r$3;
 var u$1;
 var o$2 = Object.is;
@@ -314,7 +314,7 @@ var v$1 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$3(n) {
-	var u = t$8++;
+	var u = t$9++;
 	e$1.__h && e$1.__h(r$3, u, i$1 || n), i$1 = 0;
 	var o = r$3.__H || (r$3.__H = {
 		__: [],
@@ -322,7 +322,7 @@ function m$3(n) {
 	});
 	return o.__[u] || (o.__[u] = {});
 }
-function s$1(n) {
+function s$2(n) {
 	return i$1 = 1, p$2(D, n);
 }
 function p$2(n, t, u) {
@@ -401,7 +401,7 @@ e$1.__k = x$1, e$1.__r = function(n) {
 	var u = n.__c, o = u.__H;
 	o && (r$3 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$3 = u, t$8 = 0;
+	})), r$3 = u, t$9 = 0;
 }, e$1.diffed = function(n) {
 	v$1 && v$1(n);
 	var t = n.__c;
@@ -538,7 +538,7 @@ var large = {
 };
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$7() {
+function t$8() {
 	if (!(v > 1)) {
 		var i, t = !1;
 		(function() {
@@ -555,7 +555,7 @@ function t$7() {
 		while (void 0 !== h$1) {
 			var r = h$1;
 			h$1 = void 0;
-			s++;
+			s$1++;
 			while (void 0 !== r) {
 				var n = r.u;
 				r.u = void 0;
@@ -571,7 +571,7 @@ function t$7() {
 				r = n;
 			}
 		}
-		s = 0;
+		s$1 = 0;
 		v--;
 		if (t) throw i;
 	} else v--;
@@ -583,7 +583,7 @@ function r$2(i) {
 	try {
 		return i();
 	} finally {
-		t$7();
+		t$8();
 	}
 }
 var n;
@@ -601,7 +601,7 @@ function f$1(i) {
 }
 var h$1 = void 0;
 var v = 0;
-var s = 0;
+var s$1 = 0;
 var e = 0;
 var u = 0;
 var c$1 = void 0;
@@ -718,9 +718,9 @@ Object.defineProperty(l.prototype, "value", {
 	},
 	set: function(i) {
 		if (i !== this.v) {
-			if (s > 100) throw new Error("Cycle detected");
+			if (s$1 > 100) throw new Error("Cycle detected");
 			(function(i) {
-				if (0 !== v && 0 === s) {
+				if (0 !== v && 0 === s$1) {
 					if (i.l !== u) {
 						i.l = u;
 						c$1 = {
@@ -739,7 +739,7 @@ Object.defineProperty(l.prototype, "value", {
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$7();
+				t$8();
 			}
 		}
 	}
@@ -867,7 +867,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$7();
+			t$8();
 		}
 	}
 }
@@ -885,7 +885,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$7();
+		t$8();
 	}
 }
 function m$2(i, t) {
@@ -2095,7 +2095,7 @@ var loadTexts = async (script) => {
 	await scripts.get(script);
 };
 // src/core/texts/kitchen/index.ts
-var t$6 = speakLoaded("kitchen");
+var t$7 = speakLoaded("kitchen");
 // src/map/tiles.ts
 var UNITS = 4096;
 var MOST_TILES = 96;
@@ -2318,6 +2318,22 @@ var startApp = ({ name, path, touch, page: Page }) => {
 	};
 	if (document.readyState === "complete") later();
 	else window.addEventListener("load", later, { once: true });
+};
+// src/core/polling.ts
+var POLL_MS = 15e3;
+var usePolling = (isWanted, load) => {
+	const newest = _$1(load);
+	newest.current = load;
+	y$2(() => {
+		if (!isWanted) return;
+		const poll = () => document.hidden || newest.current();
+		const timer = setInterval(poll, POLL_MS);
+		document.addEventListener("visibilitychange", poll);
+		return () => {
+			clearInterval(timer);
+			document.removeEventListener("visibilitychange", poll);
+		};
+	}, [isWanted]);
 };
 // src/core/support.ts
 var CODES = [
@@ -2909,7 +2925,12 @@ var orders = followed(() => `orders/${here().id}`, readAll$1);
 var take = (order) => {
 	answered.set(order.order_id, order);
 	const content = orders.content();
-	content.set((content.value ?? []).map((one) => one.order_id === order.order_id ? order : one));
+	const changed = ({ lacks_courier, courier_expected_at }) => ({
+		...order,
+		lacks_courier,
+		courier_expected_at
+	});
+	content.set((content.value ?? []).map((one) => one.order_id === order.order_id ? changed(one) : one));
 };
 var tried = async (act) => {
 	try {
@@ -2972,6 +2993,29 @@ var touch = async (order) => {
 		touched.value = others;
 	}
 };
+// src/core/rescued.ts
+var isRemade = ({ state, timeline }) => [
+	"accepted",
+	"preparing",
+	"ready"
+].includes(state) && timeline.some(({ what }) => what === "order.remake");
+// src/core/texts/rescued/index.ts
+var rescued = speakLoaded("rescued");
+// src/core/texts/kitchen-courier/index.ts
+var t$6 = speakLoaded("kitchen-courier");
+// src/kitchen/board/courier-note.tsx
+var CourierNote = ({ order }) => {
+	const { lacks_courier, courier_expected_at: at } = order;
+	if (at) return a$1("p", {
+		class: "soft",
+		children: t$6("expected", { time: time$1(at) })
+	});
+	if (!lacks_courier) return null;
+	return a$1("p", {
+		class: "said",
+		children: [a$1(Icon, { name: "bike" }), t$6("nobody")]
+	});
+};
 // src/kitchen/board/ticket.tsx
 var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 	const number = numberOf$1(order);
@@ -2980,7 +3024,7 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 	const age = ageToCheck(order);
 	return a$1("article", {
 		class: `ticket ${look ?? ""}`,
-		"aria-label": t$6("order", { number }),
+		"aria-label": t$7("order", { number }),
 		"data-moved": place % 4,
 		onPointerDown: onTouch,
 		children: a$1("div", {
@@ -2998,7 +3042,7 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 							}),
 							a$1("span", {
 								class: "heard",
-								children: t$6("details")
+								children: t$7("details")
 							}),
 							a$1(Icon, { name: "next" })
 						]
@@ -3018,13 +3062,18 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 				a$1("div", {
 					class: "what",
 					children: [
+						isRemade(order) && a$1(Note, {
+							urgent: false,
+							text: rescued("cook_again")
+						}),
 						isUrgent && a$1(Note, { text: note }),
 						a$1(Dishes$1, { lines: order.receipt.lines }),
 						note && !isUrgent && a$1(Note, { text: note }),
 						age > 0 && a$1(Note, {
 							urgent: false,
-							text: t$6("check_age", { age })
-						})
+							text: t$7("check_age", { age })
+						}),
+						a$1(CourierNote, { order })
 					]
 				}),
 				children && a$1("footer", { children })
@@ -3056,7 +3105,7 @@ var Note = ({ text, urgent }) => {
 	const isUrgent = urgent ?? isAllergy(text);
 	return a$1("p", {
 		class: isUrgent ? "said allergy" : "said",
-		children: [a$1(Icon, { name: isUrgent ? "alert" : "note" }), a$1("span", { children: [isUrgent && a$1("b", { children: [t$6("allergy"), " "] }), a$1("bdi", { children: text })] })]
+		children: [a$1(Icon, { name: isUrgent ? "alert" : "note" }), a$1("span", { children: [isUrgent && a$1("b", { children: [t$7("allergy"), " "] }), a$1("bdi", { children: text })] })]
 	});
 };
 var Due = ({ at }) => {
@@ -3066,7 +3115,7 @@ var Due = ({ at }) => {
 		class: isLate ? "due late" : "due",
 		children: [a$1("bdi", {
 			class: "left number",
-			children: left.value === 0 ? t$6("now") : isLate ? `+${minutes(-left.value)}` : minutes(left.value)
+			children: left.value === 0 ? t$7("now") : isLate ? `+${minutes(-left.value)}` : minutes(left.value)
 		}), a$1("time", {
 			class: "number",
 			dateTime: at,
@@ -3097,11 +3146,11 @@ var Columns = ({ places, onOpen }) => {
 		class: "board",
 		children: [
 			a$1(Column, {
-				name: t$6("new"),
+				name: t$7("new"),
 				icon: "bell",
 				class: "fresh",
 				count: fresh.length,
-				empty: t$6("no_new"),
+				empty: t$7("no_new"),
 				children: fresh.map((order, place) => a$1(Fresh, {
 					order,
 					place,
@@ -3109,11 +3158,11 @@ var Columns = ({ places, onOpen }) => {
 				}, order.order_id))
 			}),
 			a$1(Column, {
-				name: t$6("cooking"),
+				name: t$7("cooking"),
 				icon: "pot",
 				class: "cooking",
 				count: cooking.length,
-				empty: t$6("no_cooking"),
+				empty: t$7("no_cooking"),
 				children: [cooking.map((order, place) => a$1(Cooking, {
 					order,
 					place,
@@ -3124,11 +3173,11 @@ var Columns = ({ places, onOpen }) => {
 				})]
 			}),
 			a$1(Column, {
-				name: t$6("ready"),
+				name: t$7("ready"),
 				icon: "bag",
 				class: "ready",
 				count: ready.length + returning.length,
-				empty: t$6("no_ready"),
+				empty: t$7("no_ready"),
 				children: [returning.map((order, place) => a$1(Returning, {
 					order,
 					place
@@ -3166,19 +3215,19 @@ var Fresh = ({ order, place, onOpen }) => {
 			children: [a$1("p", {
 				class: "grow soft",
 				"aria-hidden": "true",
-				children: !slot && t$6("ready_in")
+				children: !slot && t$7("ready_in")
 			}), a$1("button", {
 				type: "button",
 				class: "cannot",
 				onClick: () => onOpen("reject", order),
-				children: t$6("cannot")
+				children: t$7("cannot")
 			})]
 		}), slot ? a$1(Button, {
 			kind: "main",
 			large: true,
 			wide: true,
 			onPress: () => take(),
-			children: t$6("accept_for", {
+			children: t$7("accept_for", {
 				day: day(slot),
 				time: time$1(slot)
 			})
@@ -3187,7 +3236,7 @@ var Fresh = ({ order, place, onOpen }) => {
 			disabled: isSending.value,
 			children: [a$1("legend", {
 				class: "heard",
-				children: t$6("ready_in")
+				children: t$7("ready_in")
 			}), READY_IN.map((answer) => a$1(Button, {
 				large: true,
 				kind: answer === own ? "main" : "plain",
@@ -3221,7 +3270,7 @@ var Cooking = ({ order, place, onOpen }) => {
 			role: "status",
 			children: [a$1("span", {
 				class: "grow",
-				children: t$6("asked")
+				children: t$7("asked")
 			}), a$1(Countdown, {
 				until: substitution.answer_by,
 				urgent_s: 0
@@ -3233,20 +3282,20 @@ var Cooking = ({ order, place, onOpen }) => {
 				large: true,
 				icon: "pot",
 				onPress: () => told$1(say(order, { status: "preparing" })),
-				children: t$6("start")
+				children: t$7("start")
 			}), a$1(Button, {
 				kind: isWaiting ? "plain" : "main",
 				large: true,
 				icon: "check",
 				onPress: () => told$1(say(order, { status: "ready" })),
-				children: t$6("is_ready")
+				children: t$7("is_ready")
 			})]
 		})
 	});
 };
 var Later = ({ orders, onOpen }) => a$1("section", {
 	class: "later",
-	children: [a$1("h3", { children: t$6("later") }), a$1("ul", { children: orders.map((order) => a$1("li", { children: a$1("button", {
+	children: [a$1("h3", { children: t$7("later") }), a$1("ul", { children: orders.map((order) => a$1("li", { children: a$1("button", {
 		type: "button",
 		onClick: () => onOpen("details", order),
 		children: [
@@ -3281,25 +3330,25 @@ var Ready = ({ order, place, onOpen }) => a$1(Ticket, {
 		large: true,
 		wide: true,
 		onPress: () => onOpen("hand_over", order),
-		children: t$6("hand_over")
+		children: t$7("hand_over")
 	})
 });
 var Waits = ({ since }) => {
 	return a$1("bdi", {
 		class: "waits number",
-		children: t$6("waits", { minutes: minutes(useComputed(() => Math.max(0, -minutesTo(since, second.value))).value) })
+		children: t$7("waits", { minutes: minutes(useComputed(() => Math.max(0, -minutesTo(since, second.value))).value) })
 	});
 };
 var Returning = ({ order, place }) => a$1(Ticket, {
 	order,
 	place,
 	look: "late",
-	way: t$6("comes_back"),
+	way: t$7("comes_back"),
 	end: null,
 	children: order.handover_code && a$1("p", {
 		class: "code",
 		children: [
-			t$6("say_code"),
+			t$7("say_code"),
 			" ",
 			a$1("b", {
 				class: "number",
@@ -3309,13 +3358,13 @@ var Returning = ({ order, place }) => a$1(Ticket, {
 	})
 });
 var Way = ({ order }) => {
-	if (order.fulfilment === "pickup") return a$1($, { children: t$6("pickup") });
-	if (order.state === "placed") return a$1($, { children: t$6("delivery") });
+	if (order.fulfilment === "pickup") return a$1($, { children: t$7("pickup") });
+	if (order.state === "placed") return a$1($, { children: t$7("delivery") });
 	if (order.delivery_state === "at_store") return a$1("b", {
 		class: "is-here",
-		children: [a$1(Icon, { name: "bike" }), t$6("courier_here")]
+		children: [a$1(Icon, { name: "bike" }), t$7("courier_here")]
 	});
-	return a$1($, { children: t$6(order.delivery_state === "assigned" ? "courier_coming" : "courier_sought") });
+	return a$1($, { children: t$7(order.delivery_state === "assigned" ? "courier_coming" : "courier_sought") });
 };
 // src/core/phone.ts
 var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
@@ -3463,22 +3512,23 @@ var Paper = ({ order }) => {
 			children: [when !== "asap" && a$1("small", { children: day(ready) }), time$1(ready)]
 		})] }),
 		a$1("p", { children: [
-			t$6(order.fulfilment === "pickup" ? "pickup" : "delivery"),
+			t$7(order.fulfilment === "pickup" ? "pickup" : "delivery"),
 			" · ",
-			t$6("placed_at"),
+			t$7("placed_at"),
 			" ",
 			time$1(order.placed_at)
 		] }),
+		isRemade(order) && a$1(Said, { text: rescued("cook_again") }),
 		note && a$1(Said, { text: note }),
 		a$1("ul", { children: receipt.lines.map((line, at) => a$1(Line$1, { line }, at)) }),
 		age > 0 && a$1("p", {
 			class: "framed",
-			children: t$6("check_age", { age })
+			children: t$7("check_age", { age })
 		}),
 		isCash && a$1("p", {
 			class: "cash",
 			children: [
-				t$6("to_pay"),
+				t$7("to_pay"),
 				" ",
 				a$1("b", { children: money(receipt.total) })
 			]
@@ -3496,7 +3546,7 @@ var Line$1 = ({ line }) => a$1("li", { children: [a$1("b", { children: [line.qua
 ] })] });
 var Said = ({ text }) => a$1("p", {
 	class: isAllergy(text) ? "framed warning" : "framed",
-	children: [isAllergy(text) && a$1("b", { children: [t$6("allergy"), " "] }), text]
+	children: [isAllergy(text) && a$1("b", { children: [t$7("allergy"), " "] }), text]
 });
 // src/kitchen/print/print.tsx
 var PATIENCE_MS$1 = 6e4;
@@ -3567,26 +3617,26 @@ var DetailSheet = ({ order, onReject, onReplace, onClose }) => {
 	const { note, promised, substitution, handover_code: code } = order;
 	return a$1(Sheet, {
 		aside: true,
-		title: t$6("order", { number: numberOf$1(order) }),
+		title: t$7("order", { number: numberOf$1(order) }),
 		onClose,
 		children: [
 			a$1("dl", {
 				class: "facts",
 				children: [
 					a$1(Fact, {
-						name: t$6("promised"),
+						name: t$7("promised"),
 						children: [order.when === "asap" ? "" : `${day(promised.from)}, `, span(promised.from, promised.to)]
 					}),
 					order.ready_at && a$1(Fact, {
-						name: t$6("ready_at"),
+						name: t$7("ready_at"),
 						children: time$1(order.ready_at)
 					}),
 					a$1(Fact, {
-						name: t$6("total"),
+						name: t$7("total"),
 						children: money(order.receipt.total)
 					}),
 					code && order.fulfilment === "delivery" && a$1(Fact, {
-						name: t$6("courier_code"),
+						name: t$7("courier_code"),
 						children: code
 					})
 				]
@@ -3604,28 +3654,28 @@ var DetailSheet = ({ order, onReject, onReplace, onClose }) => {
 			a$1(Dishes$1, { lines: order.receipt.lines }),
 			substitution && a$1("p", {
 				class: "asked",
-				children: t$6("asked")
+				children: t$7("asked")
 			}),
 			isCooking && !substitution && a$1($, { children: [a$1(Delay, { order }), a$1(Button, {
 				large: true,
 				wide: true,
 				icon: "turn",
 				onPress: onReplace,
-				children: t$6("something_missing")
+				children: t$7("something_missing")
 			})] }),
 			a$1(Button, {
 				large: true,
 				wide: true,
 				icon: "print",
 				onPress: () => printTicket(order),
-				children: t$6("print")
+				children: t$7("print")
 			}),
 			a$1(Button, {
 				kind: "bad",
 				large: true,
 				wide: true,
 				onPress: onReject,
-				children: t$6(order.state === "placed" ? "cannot" : "cancel_this")
+				children: t$7(order.state === "placed" ? "cannot" : "cancel_this")
 			})
 		]
 	});
@@ -3645,7 +3695,7 @@ var Delay = ({ order }) => {
 	return a$1("fieldset", {
 		class: "longer",
 		children: [
-			a$1("legend", { children: t$6("needs_longer") }),
+			a$1("legend", { children: t$7("needs_longer") }),
 			LONGER$1.map((more) => a$1(Button, {
 				large: true,
 				onPress: () => needLonger(more),
@@ -3832,20 +3882,20 @@ var HandOverSheet = ({ order, onClose }) => {
 		if (!problem.value) onClose();
 	};
 	return a$1(Sheet, {
-		title: t$6("hand_over_order", { number: numberOf$1(order) }),
+		title: t$7("hand_over_order", { number: numberOf$1(order) }),
 		onClose,
 		foot: a$1(Button, {
 			kind: "quiet",
 			wide: true,
 			onPress: () => close("no_show"),
-			children: t$6("nobody_came")
+			children: t$7("nobody_came")
 		}),
 		children: [
 			a$1(Dishes$1, { lines: order.receipt.lines }),
 			order.payment_state === "cash_due" && a$1("p", {
 				class: "asked",
 				children: [
-					t$6("to_pay"),
+					t$7("to_pay"),
 					" ",
 					a$1("b", {
 						class: "number",
@@ -3854,16 +3904,16 @@ var HandOverSheet = ({ order, onClose }) => {
 				]
 			}),
 			age > 0 && a$1(Switch, {
-				label: t$6("age_checked", { age }),
-				detail: t$6("age_hint"),
+				label: t$7("age_checked", { age }),
+				detail: t$7("age_hint"),
 				on: isAgeChecked.value,
 				onChange: into(isAgeChecked)
 			}),
 			age > 0 && !isAgeChecked.value ? a$1(Problem, { text: problem.value }) : a$1($, { children: [a$1("p", {
 				class: "strong",
-				children: t$6("ask_for_pin")
+				children: t$7("ask_for_pin")
 			}), a$1(PinPad, {
-				label: t$6("ask_for_pin"),
+				label: t$7("ask_for_pin"),
 				length: DIGITS,
 				value: pin.value,
 				problem: problem.value,
@@ -3966,11 +4016,11 @@ var RejectSheet = ({ order, onClose }) => {
 		await end("out_of_stock");
 		if (!problem.value) await takeOff(missing.value ?? []);
 	};
-	const title = t$6(isNew ? "reject" : "cancel_order", { number: numberOf$1(order) });
+	const title = t$7(isNew ? "reject" : "cancel_order", { number: numberOf$1(order) });
 	if (missing.value) {
 		const dishes = new Map(order.receipt.lines.map(({ dish_id: id, title }) => [id, title]));
 		return a$1(Sheet, {
-			title: t$6("what_is_out"),
+			title: t$7("what_is_out"),
 			onClose,
 			foot: a$1(Button, {
 				kind: "bad",
@@ -3983,7 +4033,7 @@ var RejectSheet = ({ order, onClose }) => {
 				a$1(Problem, { text: problem.value }),
 				a$1(AnyOf, {
 					bare: true,
-					label: t$6("what_is_out"),
+					label: t$7("what_is_out"),
 					values: missing.value,
 					options: [...dishes].map(([value, text]) => ({
 						value,
@@ -3993,7 +4043,7 @@ var RejectSheet = ({ order, onClose }) => {
 				}),
 				a$1("p", {
 					class: "soft",
-					children: t$6("out_until_morning")
+					children: t$7("out_until_morning")
 				})
 			]
 		});
@@ -4004,14 +4054,14 @@ var RejectSheet = ({ order, onClose }) => {
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$6(isNew ? "reject_hint" : "cancel_hint")
+				children: t$7(isNew ? "reject_hint" : "cancel_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			(isNew ? REJECT : CANCEL).map((reason) => a$1(Button, {
 				large: true,
 				wide: true,
 				onPress: () => choose(reason),
-				children: t$6(`because_${reason}`)
+				children: t$7(`because_${reason}`)
 			}, reason))
 		]
 	});
@@ -4134,13 +4184,13 @@ var Row = ({ title, detail, picture, end, href, onPress, pale }) => {
 // src/core/texts/kitchen-manage/index.ts
 var m = speakLoaded("kitchen-manage");
 // src/kitchen/menu/allergens.ts
-var allergen = (name) => t$6.find(`allergen_${name}`) ?? name;
+var allergen = (name) => t$7.find(`allergen_${name}`) ?? name;
 var contentsWords = ({ declared, named, isStated, age }) => [
-	declared.length > 0 && t$6("contains", { allergens: list(declared.map(allergen)) }),
-	!isStated && t$6(declared.length > 0 ? "partly_stated" : "not_stated"),
-	named.length > 0 && t$6("text_names", { allergens: list(named.map(allergen)) }),
-	isStated && declared.length + named.length === 0 && t$6("contains_nothing"),
-	age > 0 && t$6("from_age", { age })
+	declared.length > 0 && t$7("contains", { allergens: list(declared.map(allergen)) }),
+	!isStated && t$7(declared.length > 0 ? "partly_stated" : "not_stated"),
+	named.length > 0 && t$7("text_names", { allergens: list(named.map(allergen)) }),
+	isStated && declared.length + named.length === 0 && t$7("contains_nothing"),
+	age > 0 && t$7("from_age", { age })
 ].filter(Boolean).join(" ");
 var DIETS = [
 	"vegan",
@@ -4182,7 +4232,7 @@ var ReplaceSheet = ({ order, onClose }) => {
 	};
 	y$2(() => void sold.refresh(), []);
 	return a$1(Sheet, {
-		title: line ? t$6("instead_of", { dish: line.title }) : t$6("what_is_missing"),
+		title: line ? t$7("instead_of", { dish: line.title }) : t$7("what_is_missing"),
 		onClose,
 		children: [a$1(Problem, { text: problem.value }), line ? a$1(Proposals, {
 			line,
@@ -4209,19 +4259,19 @@ var Proposals = ({ line, isOnly, onOffer }) => {
 	return a$1($, { children: [
 		a$1("p", {
 			class: "soft",
-			children: t$6("propose_hint")
+			children: t$7("propose_hint")
 		}),
 		fewer.map((quantity) => a$1(Button, {
 			large: true,
 			wide: true,
 			onPress: () => onOffer({ fewer: { quantity } }),
-			children: t$6("only_so_many", { count: quantity })
+			children: t$7("only_so_many", { count: quantity })
 		}, quantity)),
 		!isOnly && a$1(Button, {
 			large: true,
 			wide: true,
 			onPress: () => onOffer("remove"),
-			children: t$6("leave_out")
+			children: t$7("leave_out")
 		}),
 		a$1(Loaded, {
 			value: menu.value,
@@ -4242,18 +4292,18 @@ var Substitutes = (props) => {
 	return a$1("section", {
 		class: "stack",
 		children: [
-			a$1("h3", { children: t$6("another_dish") }),
+			a$1("h3", { children: t$7("another_dish") }),
 			props.dishes.length > FEW && a$1(Field, {
 				bare: true,
 				type: "search",
 				icon: "search",
-				label: t$6("find_dish"),
-				placeholder: t$6("find_dish"),
+				label: t$7("find_dish"),
+				placeholder: t$7("find_dish"),
 				value: wanted
 			}),
 			found.length === 0 && a$1("p", {
 				class: "soft",
-				children: t$6("no_substitute")
+				children: t$7("no_substitute")
 			}),
 			a$1(Rows$1, { children: found.map((dish) => a$1(Row, {
 				title: a$1("bdi", { children: named(dish.title) }),
@@ -4288,7 +4338,7 @@ var Chosen = ({ menu, line, dish, onOffer }) => {
 		}),
 		added.length > 0 && a$1(Note, {
 			urgent: true,
-			text: t$6("contains_new", { allergens: list(added.map(allergen)) })
+			text: t$7("contains_new", { allergens: list(added.map(allergen)) })
 		}),
 		asked.map(({ option_group_id: id, title, max, options }) => a$1(AnyOf, {
 			label: named(title),
@@ -4310,11 +4360,11 @@ var Chosen = ({ menu, line, dish, onOffer }) => {
 			large: true,
 			wide: true,
 			onPress: () => onOffer({ replace }),
-			children: t$6("propose")
+			children: t$7("propose")
 		}),
 		a$1("p", {
 			class: "soft small",
-			children: t$6("propose_hint")
+			children: t$7("propose_hint")
 		})
 	] });
 };
@@ -4331,6 +4381,7 @@ var Board = () => {
 };
 var Open = ({ orders: known }) => {
 	const opened = useSignal();
+	usePolling(known.some((one) => one.fulfilment === "delivery" && one.state !== "handed_off"), orders.refresh);
 	const minute = minuteNow();
 	const places = A$1(() => placesOf(known, minute), [known, minute]);
 	const open = (what, order) => {
@@ -4946,11 +4997,11 @@ var confirmEnds = async (ended) => {
 	} });
 	await cancellations.refresh();
 };
-var endingOf = ({ state }) => t$6.find(`ended_${state}`) ?? state;
+var endingOf = ({ state }) => t$7.find(`ended_${state}`) ?? state;
 var whyEnded = ({ state, cancel_reason, reject_reason, bill }) => {
 	if (state === "completed" || state === "handed_off") return "";
 	const reason = cancel_reason ?? reject_reason;
-	return [reason && `${t$6.find(`because_${reason}`) ?? t$6("because_operator")}.`, bill && t$6(bill.restaurant_paid ? "you_are_paid" : "you_are_not_paid")].filter(Boolean).join(" ");
+	return [reason && `${t$7.find(`because_${reason}`) ?? t$7("because_operator")}.`, bill && t$7(bill.restaurant_paid ? "you_are_paid" : "you_are_not_paid")].filter(Boolean).join(" ");
 };
 var dishLine = ({ receipt }) => receipt.lines.map(({ quantity, title }) => `${quantity}× ${title}`).join(", ");
 // src/kitchen/board/cancellations.tsx
@@ -4969,7 +5020,7 @@ var Cancellations = () => {
 				class: "grow",
 				children: [
 					a$1("p", { children: [
-						t$6("order", { number: numberOf$1(order) }),
+						t$7("order", { number: numberOf$1(order) }),
 						" · ",
 						endingOf(order)
 					] }),
@@ -4980,7 +5031,7 @@ var Cancellations = () => {
 					a$1("p", {
 						class: "small",
 						children: [
-							t$6("stop_order"),
+							t$7("stop_order"),
 							" ",
 							whyEnded(order)
 						]
@@ -4988,11 +5039,11 @@ var Cancellations = () => {
 				]
 			}), a$1(Button, {
 				onPress: () => confirm([order]),
-				children: t$6("got_it")
+				children: t$7("got_it")
 			})]
 		}, order.order_id)), ended.length > 1 && a$1(Button, {
 			onPress: () => confirm(ended),
-			children: t$6("confirm_all")
+			children: t$7("confirm_all")
 		})]
 	});
 };
@@ -7582,7 +7633,7 @@ var runShift = (restaurant) => {
 var waitingBefore = 0;
 var tell = () => {
 	const count = known().filter(({ state }) => state === "placed").length;
-	if (count > waitingBefore) announce(t$6("orders_wait", { count }));
+	if (count > waitingBefore) announce(t$7("orders_wait", { count }));
 	waitingBefore = count;
 };
 var ringsAlone = () => small.read("rings_alone") ?? false;
@@ -7642,16 +7693,16 @@ var Muted = () => a$1("button", {
 	onClick: unlockSound,
 	children: [a$1(Icon, { name: "bell" }), a$1("span", {
 		class: "grow",
-		children: t$6(hasNoSound.value ? "no_sound" : "muted")
+		children: t$7(hasNoSound.value ? "no_sound" : "muted")
 	})]
 });
 var Silent = ({ since }) => a$1(Bar, {
 	look: "bad",
 	icon: "wifi_off",
-	text: t$6("silent", { time: time$1(since) }),
+	text: t$7("silent", { time: time$1(since) }),
 	action: isAlarming() && a$1(Button, {
 		onPress: noteSilence,
-		children: t$6("quiet")
+		children: t$7("quiet")
 	})
 });
 var HowItIs = () => {
@@ -7667,10 +7718,10 @@ var HowItIs = () => {
 	if (paused) return a$1(Bar, {
 		look: "warm",
 		icon: "pause",
-		text: t$6("paused_until", { time: time$1(paused) }),
+		text: t$7("paused_until", { time: time$1(paused) }),
 		action: a$1(Button, {
 			onPress: open,
-			children: t$6("open_again")
+			children: t$7("open_again")
 		})
 	});
 	if (!more) return null;
@@ -7678,13 +7729,13 @@ var HowItIs = () => {
 	return a$1(Bar, {
 		look: "warm",
 		icon: "clock",
-		text: until ? t$6("busy_until", {
+		text: until ? t$7("busy_until", {
 			longer,
 			time: time$1(until)
-		}) : t$6("busy", { longer }),
+		}) : t$7("busy", { longer }),
 		action: a$1(Button, {
 			onPress: open,
-			children: t$6("as_usual")
+			children: t$7("as_usual")
 		})
 	});
 };
@@ -7693,12 +7744,12 @@ var Waiting = () => {
 	if (count === 0) return null;
 	const action = a$1(ButtonLink, {
 		href: pages.to("board"),
-		children: t$6("to_board")
+		children: t$7("to_board")
 	});
 	return a$1(Bar, {
 		look: "warm",
 		icon: "bell",
-		text: t$6("orders_wait", { count }),
+		text: t$7("orders_wait", { count }),
 		action
 	});
 };
@@ -7741,21 +7792,21 @@ var BusySheet = ({ onClose }) => {
 	const lasts = useSignal("60");
 	const until = () => lasts.value ? inMinutes(Number(lasts.value)) : void 0;
 	return a$1(Sheet, {
-		title: t$6("busy_title"),
+		title: t$7("busy_title"),
 		onClose,
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$6("busy_hint")
+				children: t$7("busy_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			a$1(OneOf, {
 				chips: true,
-				label: t$6("for_how_long"),
+				label: t$7("for_how_long"),
 				value: lasts.value,
 				options: BUSY_FOR.map((value) => ({
 					value,
-					text: value ? minutes(Number(value)) : t$6("rest_of_day")
+					text: value ? minutes(Number(value)) : t$7("rest_of_day")
 				})),
 				onChange: into(lasts)
 			}),
@@ -7767,7 +7818,7 @@ var BusySheet = ({ onClose }) => {
 					extra_minutes: more,
 					until: until()
 				}),
-				children: t$6("longer_by", { longer: minutes(more) })
+				children: t$7("longer_by", { longer: minutes(more) })
 			}, more))
 		]
 	});
@@ -7775,12 +7826,12 @@ var BusySheet = ({ onClose }) => {
 var PauseSheet = ({ onClose }) => {
 	const { problem, say } = useSaying(onClose);
 	return a$1(Sheet, {
-		title: t$6("pause_title"),
+		title: t$7("pause_title"),
 		onClose,
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$6("pause_hint")
+				children: t$7("pause_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			PAUSES.map((count) => a$1(Button, {
@@ -7790,7 +7841,7 @@ var PauseSheet = ({ onClose }) => {
 					mode: "paused",
 					until: inMinutes(count)
 				}),
-				children: t$6("pause_until", {
+				children: t$7("pause_until", {
 					minutes: minutes(count),
 					time: time$1(inMinutes(count))
 				})
@@ -7799,7 +7850,7 @@ var PauseSheet = ({ onClose }) => {
 				large: true,
 				wide: true,
 				onPress: () => say({ mode: "paused" }),
-				children: t$6("rest_of_day")
+				children: t$7("rest_of_day")
 			})
 		]
 	});
@@ -7808,7 +7859,7 @@ var PauseSheet = ({ onClose }) => {
 var Quiet = ({ title, children }) => a$1(Frame, {
 	login: LoginSheet,
 	title,
-	app: t$6("app"),
+	app: t$7("app"),
 	menu: "none",
 	tools: a$1(ButtonLink, {
 		icon: "person",
@@ -7836,33 +7887,33 @@ var OnBoard = ({ children }) => {
 	return a$1(Frame, {
 		login: LoginSheet,
 		full: true,
-		title: t$6("board"),
-		app: workplace()?.name ?? t$6("app"),
+		title: t$7("board"),
+		app: workplace()?.name ?? t$7("app"),
 		menu: "none",
 		head: a$1(House, {}),
 		tools: a$1("nav", {
 			class: "tools",
-			"aria-label": t$6("tools"),
+			"aria-label": t$7("tools"),
 			children: [
 				a$1(Button, {
 					icon: "clock",
 					onPress: open("busy"),
-					children: t$6("busy_button")
+					children: t$7("busy_button")
 				}),
 				a$1(Button, {
 					icon: "pause",
 					onPress: open("pause"),
-					children: t$6("pause")
+					children: t$7("pause")
 				}),
 				a$1(ButtonLink, {
 					icon: "pot",
 					href: pages.to("stock"),
-					children: [t$6("sold_out"), out > 0 && a$1(Count, { value: out })]
+					children: [t$7("sold_out"), out > 0 && a$1(Count, { value: out })]
 				}),
 				a$1(ButtonLink, {
 					icon: "settings",
 					href: pages.to("manage"),
-					label: t$6("manage")
+					label: t$7("manage")
 				})
 			]
 		}),
@@ -7880,7 +7931,7 @@ var OnBoard = ({ children }) => {
 var Managed = ({ title, ways, up, children }) => a$1(Frame, {
 	login: LoginSheet,
 	title,
-	app: workplace()?.name ?? t$6("app"),
+	app: workplace()?.name ?? t$7("app"),
 	menu: ways ? "side" : "none",
 	ways,
 	back: ways ? void 0 : { href: up },
@@ -7913,13 +7964,13 @@ var House = () => {
 	});
 };
 var hours = (isOpen, change) => {
-	if (!change) return t$6(isOpen ? "open" : "closed");
+	if (!change) return t$7(isOpen ? "open" : "closed");
 	const at = {
 		day: day(change),
 		time: time$1(change)
 	};
-	if (at.day === day(now())) return t$6(isOpen ? "open_until" : "closed_until", at);
-	return t$6(isOpen ? "open_until_day" : "closed_until_day", at);
+	if (at.day === day(now())) return t$7(isOpen ? "open_until" : "closed_until", at);
+	return t$7(isOpen ? "open_until_day" : "closed_until_day", at);
 };
 // src/core/texts/integrations/index.ts
 var t$2 = speakLoaded("integrations");
@@ -8438,7 +8489,7 @@ var lastDayFault = (first, last) => {
 };
 // src/kitchen/tried.ts
 var useTried = () => {
-	const [tries, setTries] = s$1(0);
+	const [tries, setTries] = s$2(0);
 	y$2(() => {
 		const topmost = [...document.querySelectorAll("dialog[open]")].at(-1);
 		if (tries > 0 && topmost) showInvalidField(topmost);
@@ -9390,7 +9441,8 @@ var useDishForm = (dish) => ({
 	isHidden: useSignal(dish?.hidden ?? false),
 	hasAlcohol: useSignal(dish?.alcohol ?? false),
 	age: useSignal(dish?.min_age ?? 0),
-	taxClass: useSignal(dish?.tax_class)
+	taxClass: useSignal(dish?.tax_class),
+	size: useSignal()
 });
 var before = (menu, dish) => writtenOf(menu).dishes.find((one) => keyOf(one) === dish?.dish_id);
 var dishOf = async (form, menu, dish) => {
@@ -9410,7 +9462,8 @@ var dishOf = async (form, menu, dish) => {
 		hidden: form.isHidden.value,
 		alcohol: form.hasAlcohol.value,
 		min_age: form.age.value,
-		tax_class: form.taxClass.value
+		tax_class: form.taxClass.value,
+		size: form.size.value
 	};
 };
 var pictureOf = async ({ photo, keepsPicture }, known) => {
@@ -9739,6 +9792,27 @@ var AnswerRow = ({ menu, answer, isChecked, onChange, onUp, onDrop }) => {
 		})
 	] });
 };
+// src/core/texts/dish-sizes/index.ts
+var s = speakLoaded("dish-sizes");
+// src/kitchen/menu/size-field.tsx
+var SIZES = [
+	"auto",
+	"tiny",
+	"small",
+	"half",
+	"regular",
+	"large",
+	"tray"
+];
+var SizeField = ({ size, dish }) => a$1(Select, {
+	label: s("size"),
+	value: size.value ?? dish?.size ?? "auto",
+	options: SIZES.map((value) => ({
+		value,
+		text: s(value)
+	})),
+	onChange: into(size)
+});
 // src/kitchen/menu/dish-sheet.tsx
 var STANDARD = "standard";
 var ADULT = 18;
@@ -9809,6 +9883,10 @@ var DishSheet = ({ menu, dish, category, onClose }) => {
 				onChange: into(place)
 			}),
 			a$1(TaxClass, { form }),
+			a$1(SizeField, {
+				size: form.size,
+				dish
+			}),
 			a$1(Pictured, {
 				form,
 				dish
@@ -10348,8 +10426,8 @@ var StockPage = () => {
 		onRetry: stock.refresh,
 		children: (lines) => lines.length === 0 ? a$1(Empty, {
 			icon: "pot",
-			title: t$6("no_dishes"),
-			children: t$6("no_dishes_hint")
+			title: t$7("no_dishes"),
+			children: t$7("no_dishes_hint")
 		}) : a$1(Lines$1, { lines })
 	});
 };
@@ -10366,13 +10444,13 @@ var Lines$1 = ({ lines }) => {
 				bare: true,
 				type: "search",
 				icon: "search",
-				label: t$6("find_dish"),
-				placeholder: t$6("find_dish"),
+				label: t$7("find_dish"),
+				placeholder: t$7("find_dish"),
 				value: wanted
 			}),
 			a$1("p", {
 				class: "soft",
-				children: t$6(found.length === 0 ? "none_found" : "touch_to_take_off")
+				children: t$7(found.length === 0 ? "none_found" : "touch_to_take_off")
 			}),
 			a$1("ul", { children: found.map((line) => a$1(Line, {
 				line,
@@ -10426,19 +10504,19 @@ var Line = ({ line, onCount }) => {
 				})]
 			}), isSending.value ? a$1("span", { class: "busy" }) : a$1(Icon, { name: out ? "close" : "check" })]
 		}), a$1(Button, {
-			label: t$6("count_dish", { dish: name }),
+			label: t$7("count_dish", { dish: name }),
 			onPress: onCount,
-			children: t$6("count")
+			children: t$7("count")
 		})]
 	});
 };
 var stateOf = (line) => {
 	const { until, left } = line;
-	if (isOut(line)) return until ? t$6("out_until", {
+	if (isOut(line)) return until ? t$7("out_until", {
 		day: day(until),
 		time: time$1(until)
-	}) : t$6("sold_out");
-	return left == null ? t$6("there") : t$6("portions_left", { count: left });
+	}) : t$7("sold_out");
+	return left == null ? t$7("there") : t$7("portions_left", { count: left });
 };
 var CountSheet = ({ line, onClose }) => {
 	const count = useSignal(line.left ?? 5);
@@ -10461,12 +10539,12 @@ var CountSheet = ({ line, onClose }) => {
 			large: true,
 			wide: true,
 			onPress: () => change("quantity"),
-			children: t$6("sell_so_many", { count: count.value })
+			children: t$7("sell_so_many", { count: count.value })
 		}),
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$6("count_hint")
+				children: t$7("count_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			a$1("div", {
@@ -10495,7 +10573,7 @@ var CountSheet = ({ line, onClose }) => {
 				large: true,
 				wide: true,
 				onPress: () => change("in_stock"),
-				children: t$6("do_not_count")
+				children: t$7("do_not_count")
 			})
 		]
 	});
@@ -11457,7 +11535,7 @@ var Overview = ({ parts }) => a$1("div", {
 	class: "stack",
 	children: [!isOnShift() && a$1("p", {
 		class: "soft",
-		children: t$6("off_shift")
+		children: t$7("off_shift")
 	}), a$1(Rows$1, { children: parts.map(({ name, icon, text, href }) => {
 		const State = STATES$1[name];
 		return a$1(Row, {
@@ -11542,7 +11620,7 @@ var PastPage = () => {
 			read: read$1,
 			children: (orders) => orders.length === 0 ? a$1(Empty, {
 				icon: "receipt",
-				title: t$6("no_past")
+				title: t$7("no_past")
 			}) : a$1(Rows$1, { children: orders.map((order) => a$1(Row, {
 				title: a$1($, { children: [
 					numberOf$1(order),
@@ -11575,20 +11653,20 @@ var PastSheet = ({ order, onClose }) => {
 	const last = timeline.findLast(({ what }) => what === `order.${state}`);
 	return a$1(Sheet, {
 		aside: true,
-		title: t$6("order", { number: numberOf$1(order) }),
+		title: t$7("order", { number: numberOf$1(order) }),
 		onClose,
 		children: [
 			a$1("p", { children: [
 				a$1(Ending, { order }),
 				" ",
-				a$1(Badge, { children: t$6(order.fulfilment) })
+				a$1(Badge, { children: t$7(order.fulfilment) })
 			] }),
 			!wasServed(order) && a$1("p", { children: whyEnded(order) }),
 			a$1("dl", {
 				class: "facts",
 				children: [
 					a$1(Fact, {
-						name: t$6("ordered"),
+						name: t$7("ordered"),
 						children: placedAt(order)
 					}),
 					last && a$1(Fact, {
@@ -11604,11 +11682,11 @@ var PastSheet = ({ order, onClose }) => {
 						children: money(receipt.dishes)
 					}),
 					receipt.coupon && a$1(Fact, {
-						name: t$6("discount"),
+						name: t$7("discount"),
 						children: money(receipt.coupon.amount)
 					}),
 					a$1(Fact, {
-						name: t$6("total"),
+						name: t$7("total"),
 						children: money(receipt.total)
 					})
 				]
@@ -11619,7 +11697,7 @@ var PastSheet = ({ order, onClose }) => {
 				wide: true,
 				icon: "print",
 				onPress: () => printTicket(order),
-				children: t$6("print")
+				children: t$7("print")
 			})
 		]
 	});
@@ -12199,7 +12277,7 @@ var TabletPage = () => {
 			a$1("section", {
 				class: "card stack",
 				children: [a$1(Switch, {
-					label: t$6("prints"),
+					label: t$7("prints"),
 					detail: m("prints_hint"),
 					on: tablet.value?.prints ?? false,
 					onChange: (prints) => changeTablet({ prints })
@@ -12296,7 +12374,7 @@ var Manage = () => {
 	const Screen = SCREENS[name];
 	const open = BELOW[name] ?? name;
 	const ways = [{
-		text: t$6("board"),
+		text: t$7("board"),
 		href: pages.to("board"),
 		icon: "bell"
 	}, ...parts().map((part) => ({
@@ -12305,7 +12383,7 @@ var Manage = () => {
 	}))];
 	const above = BELOW[name] ?? (!workplace() || name === "manage" || name === "stock" && isOnShift() ? "board" : "manage");
 	return a$1(Managed, {
-		title: name === "manage" ? t$6("manage") : m(`way_${name}`),
+		title: name === "manage" ? t$7("manage") : m(`way_${name}`),
 		ways: isWide.value && workplace() ? ways : void 0,
 		up: pages.to(above),
 		children: a$1(Screen, {}, name)
@@ -12328,14 +12406,14 @@ var runOffShift = () => {
 var Start = () => {
 	if (!account.value) return a$1(Empty, {
 		icon: "pot",
-		title: t$6("start_title"),
+		title: t$7("start_title"),
 		action: a$1($, { children: [a$1(Button, {
 			kind: "main",
 			large: true,
 			onPress: needLogin,
 			children: shared("log_in")
 		}), a$1(RegisterButton, {})] }),
-		children: t$6("log_in_hint")
+		children: t$7("log_in_hint")
 	});
 	const places = me.value?.restaurants;
 	if (!places) return a$1(Skeleton, {});
@@ -12348,9 +12426,9 @@ var Choose = ({ places }) => {
 		await startShift(id, prints.value);
 		if (!canRing.value) return;
 		toast({
-			text: t$6("heard"),
+			text: t$7("heard"),
 			action: {
-				text: t$6("once_more"),
+				text: t$7("once_more"),
 				onPress: () => ringOnce("order")
 			}
 		});
@@ -12358,9 +12436,9 @@ var Choose = ({ places }) => {
 	return a$1("section", {
 		class: "start-shift card",
 		children: [
-			a$1("h2", { children: places.length === 1 ? a$1("bdi", { children: places[0]?.name }) : t$6("start_title") }),
+			a$1("h2", { children: places.length === 1 ? a$1("bdi", { children: places[0]?.name }) : t$7("start_title") }),
 			places.length > 1 && a$1(OneOf, {
-				label: t$6("where"),
+				label: t$7("where"),
 				value: id,
 				options: places.map(({ restaurant_id: value, name }) => ({
 					value,
@@ -12371,8 +12449,8 @@ var Choose = ({ places }) => {
 			a$1(Setup, {}),
 			!lacksApproval() && a$1($, { children: [
 				a$1(Switch, {
-					label: t$6("prints"),
-					detail: t$6("prints_hint"),
+					label: t$7("prints"),
+					detail: t$7("prints_hint"),
 					on: prints.value,
 					onChange: into(prints)
 				}),
@@ -12382,15 +12460,15 @@ var Choose = ({ places }) => {
 					wide: true,
 					icon: "bell",
 					onPress: start,
-					children: t$6("start_shift")
+					children: t$7("start_shift")
 				}),
 				a$1("p", {
 					class: "soft",
-					children: t$6("start_hint")
+					children: t$7("start_hint")
 				}),
 				!canStayAwake() && a$1("p", {
 					class: "soft",
-					children: t$6("screen_hint")
+					children: t$7("screen_hint")
 				}),
 				a$1(Phone, { id }, id)
 			] }),
@@ -12399,7 +12477,7 @@ var Choose = ({ places }) => {
 				wide: true,
 				icon: "settings",
 				href: pages.to("manage"),
-				children: t$6("manage")
+				children: t$7("manage")
 			}),
 			a$1(RegisterButton, {})
 		]
@@ -12411,7 +12489,7 @@ var Phone = ({ id }) => {
 	if (!value) return null;
 	return a$1("p", {
 		class: "soft side",
-		children: [a$1(Icon, { name: "phone" }), value.phone_ends ? t$6("we_call", { digits: value.phone_ends }) : t$6("we_call_owners")]
+		children: [a$1(Icon, { name: "phone" }), value.phone_ends ? t$7("we_call", { digits: value.phone_ends }) : t$7("we_call_owners")]
 	});
 };
 // src/kitchen/main.tsx
@@ -12429,7 +12507,7 @@ var Page = () => {
 		account.value
 	]);
 	if (restaurant ? !isOn && name === "board" : name !== "account") return a$1(Quiet, {
-		title: t$6("app"),
+		title: t$7("app"),
 		children: a$1(Start, {})
 	});
 	if (name !== "board") return a$1(Manage, {}, restaurant);

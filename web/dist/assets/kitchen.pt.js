@@ -202,6 +202,7 @@ export default {
 		"restaurant_paused": "De momento o restaurante não aceita encomendas.",
 		"restaurant_paused_until": "O restaurante não aceita encomendas até às {time}.",
 		"fulfilment_off": "O restaurante não oferece isto de momento. Escolha entrega ou recolha.",
+		"no_courier": "Não há estafetas. Escolha a recolha ou outra hora.",
 		"sample_menu": "Esta ementa é apenas um exemplo. Escolha outro restaurante.",
 		"slot_full": "O restaurante não aceita mais encomendas para esta hora. Escolha outra.",
 		"coupon_refused": "Este cupão não é válido para esta encomenda.",
@@ -327,6 +328,15 @@ export default {
 		"password_hint": "Pelo menos 8 caracteres. A sessão termina nos seus outros dispositivos.",
 		"save_password": "Guardar palavra-passe",
 		"password_saved": "Palavra-passe guardada"
+	},
+	"rescued": {
+		"changes_courier": "O seu estafeta não pode continuar. Vamos enviar outro para buscar a sua comida.",
+		"new_meal": "Algo correu mal no caminho. Vai receber uma nova refeição sem custo adicional.",
+		"cook_again": "Prepare de novo: a primeira refeição não chegou. Recebe pelas duas."
+	},
+	"kitchen-courier": {
+		"nobody": "Não há estafetas. A comida pode ter de esperar.",
+		"expected": "Estafeta previsto por volta das {time}"
 	},
 	"kitchen-manage": {
 		"way_stock": "Esgotado",
@@ -593,6 +603,7 @@ export default {
 		"part_loss": "Pedidos falhados",
 		"part_refund": "Reembolsos a clientes",
 		"part_payout": "Pago",
+		"entry_rescued": "Refeição perdida no caminho",
 		"entry_order_ended": "Pedido",
 		"entry_refunded": "Reembolso do pedido",
 		"entry_refunded_by_hand": "Reembolso do pedido",
@@ -1005,6 +1016,16 @@ export default {
 		"change": "Alterar",
 		"end": "Terminar",
 		"resume": "Reativar"
+	},
+	"dish-sizes": {
+		"size": "Tamanho para a entrega",
+		"auto": "Automático",
+		"tiny": "Como um molho",
+		"small": "Como uma lata",
+		"half": "Como um acompanhamento",
+		"regular": "Como um prato principal",
+		"large": "Como 2 pratos principais",
+		"tray": "Como 8 pratos principais"
 	},
 	"account": {
 		"change_name": "Alterar o seu nome",
