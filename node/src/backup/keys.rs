@@ -75,10 +75,8 @@ pub(super) async fn run(backup: &Backup) {
             _ = asked.changed() => {}
         }
         let (last, last_of_all) = *asked.borrow_and_update();
-        if last_of_all > *backup.key_uploads.tried.borrow() {
-            copies.all_at = None;
-        }
-        match copies.update().await {
+        let wants_all = last_of_all > *backup.key_uploads.tried.borrow();
+        match copies.update(wants_all).await {
             Ok(()) => {
                 backup.works(BackupPart::Keys);
                 backup.of.state.note(|known| known.keys_ms = Some(clock::now().0));
@@ -103,9 +101,15 @@ struct OwnCopies<'a> {
 }
 
 impl OwnCopies<'_> {
-    async fn update(&mut self) -> anyhow::Result<()> {
+    async fn update(&mut self, wants_all: bool) -> anyhow::Result<()> {
+        // A new full copy would hide a loss, so the old one is checked first.
+        let is_due = wants_all || self.checked_at.elapsed() >= self.backup.check_every();
+        let checks = is_due && self.all_at.is_some();
+        if wants_all {
+            self.all_at = None;
+        }
         let was_emptied = self.backup.check_place(&self.archive, VAULT).await?;
-        if was_emptied || self.has_lost_copy().await? {
+        if was_emptied || checks && self.has_lost_copy().await? {
             self.all_at = None;
         }
         match self.all_at.is_none_or(|at| at.elapsed() >= ALL_EVERY) {
@@ -116,9 +120,6 @@ impl OwnCopies<'_> {
     }
 
     async fn has_lost_copy(&mut self) -> anyhow::Result<bool> {
-        if self.all_at.is_none() || self.checked_at.elapsed() < self.backup.check_every() {
-            return Ok(false);
-        }
         let lost = match self.archive.check_keys_of(self.of, &self.times).await {
             Err(error) if !error.is_loss() => return Err(error.into()),
             checked => checked.err(),

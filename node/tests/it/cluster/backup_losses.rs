@@ -265,6 +265,11 @@ async fn running_node_warns_of_vanished_objects_and_writes_new_ones() {
     assert!(warnings(&city, 1).await.contains("objects have vanished from the backup"));
     assert!(city.by(1, &founder).get(BACKUP).await.text().contains("objects have vanished"));
 
+    let before = losses().await;
+    empty(&place.path().join("vault/keys"));
+    make_base(&city, 1, &founder).await;
+    assert!(losses().await > before, "a new full copy has hidden the loss of keys");
+
     // From here on, nobody asks for a backup.
     for folders in [["backup/0/log", "vault/keys"], ["backup/files", "vault"], ["backup", "vault"]]
     {
