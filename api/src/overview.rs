@@ -125,7 +125,7 @@ pub enum NeedKind {
     CourierSilent,
     /// A courier does not get the food from another one.
     HandOverStuck,
-    /// Nobody is left to ask for a delivery, or its food waits too long.
+    /// A delivery has no courier left to ask, or its food waits too long.
     CourierMissing,
     /// A restaurant does not react to an order.
     KitchenSilent,

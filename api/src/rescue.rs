@@ -27,7 +27,7 @@ pub struct CourierHandOverRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "In front of the pharmacy", max_length = 200)]
     pub note: Option<String>,
-    /// Whether the first courier gets the pay for a wasted trip; true if absent.
+    /// True if the first courier gets the pay for a wasted trip; true if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pay_courier: Option<bool>,
     /// Reason for this change, recorded in the audit chain.
@@ -43,7 +43,7 @@ pub struct RemakeRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "cou_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub from: Option<CourierId>,
-    /// Whether the courier who loses the delivery gets the pay for a wasted trip; true if absent.
+    /// True if the courier who loses the delivery gets the pay for a wasted trip; true if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pay_courier: Option<bool>,
     /// Reason for this change, recorded in the audit chain.

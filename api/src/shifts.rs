@@ -82,9 +82,9 @@ pub struct RestaurantDemand {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DemandBasis {
-    /// The same hour of the same weekday in recent weeks.
+    /// Orders of this hour and weekday in recent weeks.
     Weeks,
-    /// The same hour of recent days.
+    /// Orders of this hour on recent days.
     Days,
     /// The orders of the last 60 minutes.
     LastHour,

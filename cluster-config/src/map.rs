@@ -13,7 +13,7 @@ pub struct Map {
     /// Roads for travel times and routes, written by `fdctl map roads`, or an OpenStreetMap
     /// extract. If `None`, only the sample city has roads.
     pub roads: Option<PathBuf>,
-    /// Whether the node uses no roads, not even those of the sample city.
+    /// True if the node uses no roads, not even those of the sample city.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub straight_lines: bool,
 }

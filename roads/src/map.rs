@@ -152,7 +152,7 @@ pub struct RoadMap {
     /// other fields. Empty if the file has format 1.
     #[serde(skip)]
     pub(crate) no_stops: Vec<Vehicles>,
-    /// Whether the roads are not from OpenStreetMap.
+    /// True if the roads are not from OpenStreetMap.
     #[serde(skip)]
     pub(crate) is_invented: bool,
     /// Checksum of the file.
@@ -176,7 +176,7 @@ impl RoadMap {
         self.keeps_left
     }
 
-    /// Whether the file is from a release that did not read tunnels, bridges, ways in buildings and
+    /// True if the file is from a release that did not read tunnels, bridges, ways in buildings and
     /// compulsory cycle paths. It works, but should be made again.
     pub fn is_outdated(&self) -> bool {
         self.no_stops.is_empty()
@@ -228,7 +228,7 @@ impl RoadMap {
         self.km_per_h(arc, vehicle) > 0.0
     }
 
-    /// Whether a vehicle can stop on an arc to reach a door.
+    /// True if a vehicle can stop on an arc to reach a door.
     pub(crate) fn may_stop(&self, arc: u32, vehicle: Vehicle) -> bool {
         match self.no_stops.get(self.link(arc).road as usize) {
             Some(no_stop) => !no_stop.has(vehicle),

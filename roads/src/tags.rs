@@ -27,12 +27,12 @@ impl<'a> Tags<'a> {
         self.get(key).is_some_and(|value| values.contains(&value))
     }
 
-    /// Whether the key is present with none of these values.
+    /// True if the key is present with none of these values.
     fn is_other_than(self, key: &str, values: &[&str]) -> bool {
         self.get(key).is_some_and(|value| !values.contains(&value))
     }
 
-    /// Whether the key has only numbers that pass the test, such as `level=-2;-1`.
+    /// True if the key has only numbers that pass the test, such as `level=-2;-1`.
     fn has_only(self, key: &str, test: fn(f32) -> bool) -> bool {
         let passes = |number: &str| number.trim().parse().is_ok_and(test);
         self.get(key).is_some_and(|value| value.split(';').all(passes))
@@ -103,12 +103,12 @@ impl Access {
     }
 }
 
-/// Whether a vehicle has to use the path beside the road.
+/// True if a vehicle has to use the path beside the road.
 fn has_sidepath(tags: Tags<'_>, vehicle: Vehicle) -> bool {
     tags.is(keys(vehicle)[0], &["use_sidepath"])
 }
 
-/// Whether a way is an arcade, or a passage through a house at street level.
+/// True if a way is an arcade, or a passage through a house at street level.
 fn is_passage(tags: Tags<'_>) -> bool {
     let is_roofed = tags.is("tunnel", &["building_passage", "passage"])
         || tags.is("covered", &["arcade", "colonnade"]);
@@ -137,7 +137,7 @@ pub(crate) fn no_stop(tags: Tags<'_>) -> Vehicles {
     Vehicles::matching(|vehicle| has_no_doors || has_sidepath(tags, vehicle))
 }
 
-/// Whether a tag such as `bicycle:forward=use_sidepath` closes one direction to a vehicle.
+/// True if a tag such as `bicycle:forward=use_sidepath` closes one direction to a vehicle.
 fn is_closed_towards(tags: Tags<'_>, vehicle: Vehicle, direction: &str) -> bool {
     tags.0.iter().any(|(key, value)| {
         matches!(value.trim(), "no" | "use_sidepath")

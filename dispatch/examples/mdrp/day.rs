@@ -29,11 +29,11 @@ pub struct DayConditions {
     pub weights: Weights,
     /// Habits of couriers if the day is played as a city runs it. `None` for the planner alone.
     pub city: Option<CityHabits>,
-    /// Whether every second courier stays at home.
+    /// True if every second courier stays at home.
     pub half: bool,
     /// Most orders on a trip. `None` for a city's default, or any number with the planner alone.
     pub orders: Option<u32>,
-    /// Whether mean preparation times are learnt during the day. Otherwise they are known.
+    /// True if mean preparation times are learnt during the day. Otherwise they are known.
     pub learns: bool,
     /// Whether preparation times are known only when the food is ready.
     pub uncertain: bool,
@@ -55,9 +55,9 @@ pub struct DayConditions {
 /// Choices that a city leaves to its couriers.
 #[derive(Clone, Copy, Debug)]
 pub struct CityHabits {
-    /// Whether they announce the start and the end of their shifts.
+    /// True if couriers announce the start and the end of their shifts.
     pub announce: bool,
-    /// Whether orders may be added and exchanged without asking.
+    /// True if orders may be added and exchanged without asking.
     pub auto_accept: bool,
 }
 

@@ -66,7 +66,7 @@ impl Job {
         matches!(self.state(), DeliveryState::PickedUp | DeliveryState::AtDoor)
     }
 
-    /// Whether both deliveries are picked up at the same counter.
+    /// True if both deliveries are picked up at the same counter.
     fn is_beside(&self, other: &Self) -> bool {
         let (one, other) = (&self.delivery, &other.delivery);
         one.restaurant_id == other.restaurant_id && one.pickup == other.pickup
@@ -101,7 +101,7 @@ impl CourierWork {
         self.seen.map(|(position, _)| position).or_else(|| self.jobs.first().map(by_step))
     }
 
-    /// Whether the courier has no open offer, and room for this delivery beside their others.
+    /// True if the courier has no open offer, and room for this delivery beside their others.
     fn can_add(&self, delivery: &Delivery, terms: &DispatchTerms) -> bool {
         let sizes = self.jobs.iter().map(|job| job.delivery.size);
         let portions = sizes.fold(delivery.size, u32::saturating_add);
@@ -161,7 +161,7 @@ struct FleetMember {
     work: CourierWork,
     /// Stops that the planner cannot change. The courier's planned route begins after them.
     fixed: Vec<TimedStop>,
-    /// Whether the courier is on shift and has a recent position.
+    /// True if the courier is on shift and has a recent position.
     is_present: bool,
 }
 

@@ -96,7 +96,7 @@ impl Fleet {
         Some(best.record.id)
     }
 
-    /// Whether a courier fetches this delivery right after the food in their bag, and can be asked
+    /// True if a courier fetches this delivery right after the food in their bag, and can be asked
     /// for it already.
     fn comes_next(&self, courier: CourierId, job: &Job) -> bool {
         let Some(FleetMember { work, .. }) = self.members.get(&courier) else { return false };
@@ -107,7 +107,7 @@ impl Fleet {
             && job.delivery.pass_of(courier).is_none()
     }
 
-    /// Whether a courier may be asked for a delivery, and their empty vehicle can bring it.
+    /// True if a courier may be asked for a delivery, and their empty vehicle can bring it.
     fn suits(&self, member: &FleetMember, delivery: &Delivery, now: Timestamp) -> bool {
         let (record, from) = (&member.work.record, member.work.position());
         let limits = self.terms.vehicle(record.vehicle);

@@ -44,7 +44,7 @@ impl Insertion {
     }
 }
 
-/// Whether two positions are at most `metres` apart. Most pairs need no exact distance.
+/// True if two positions are at most `metres` apart. Most pairs need no exact distance.
 fn is_within(a: Position, b: Position, metres: u32) -> bool {
     /// Fewest units of latitude or longitude in a metre.
     const UNITS: i64 = 89;

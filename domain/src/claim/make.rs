@@ -196,7 +196,7 @@ fn arrived_at(case: &OrderCase) -> Option<Timestamp> {
     }
 }
 
-/// Whether the food was ready so late that the courier could not be on time. From feature level 3
+/// True if the food was ready so late that the courier could not be on time. From feature level 3
 /// on, a report that only followed a late courier does not count, nor does a rescued order.
 fn kitchen_was_late(case: &OrderCase) -> bool {
     let order = case.order();

@@ -112,7 +112,7 @@ pub(super) fn is_offered_so(delivery: &Delivery, courier_id: CourierId, seen: u3
         if asked == courier_id && seen.checked_add(1) == Some(delivery.fence))
 }
 
-/// Whether the courier may work, is on shift, and has no open offer.
+/// True if the courier may work, is on shift, and has no open offer.
 pub(super) fn may_be_asked(courier: &Courier) -> bool {
     courier.may_carry() && courier.online && courier.offered.is_none()
 }

@@ -38,7 +38,7 @@ pub struct RescueDelivery {
     /// Courier who has the food, as the operator saw it. `None` for whoever has it now.
     pub from: Option<CourierId>,
     pub by: Rescue,
-    /// Whether the courier who loses the delivery gets the city's pay for a wasted trip.
+    /// True if the courier who loses the delivery gets the city's pay for a wasted trip.
     pub pay_courier: bool,
     pub reason: String,
 }

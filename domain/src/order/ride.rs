@@ -14,7 +14,7 @@ const USUAL_DETOUR_PERCENT: u32 = 140;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RoadDistance {
     pub metres: u32,
-    /// Whether it counts for the delivery fee and radius. In a command, this takes effect only if
+    /// True if it counts for the delivery fee and radius. In a command, this takes effect only if
     /// the city has set `road_fees`. For the courier's pay it always counts.
     pub for_fees: bool,
 }

@@ -52,7 +52,7 @@ fn delivery(dishes: Money, terms: &Terms<'_>) -> Option<Money> {
 pub struct TripFee {
     fee: DeliveryFee,
     peak_millionths: i64,
-    /// Whether the city counts distances by road.
+    /// True if the city counts distances by road.
     is_by_road: bool,
 }
 
@@ -69,7 +69,7 @@ impl TripFee {
         Self { is_by_road, ..self }
     }
 
-    /// Whether the fee by road may be higher than that for the straight line.
+    /// True if the fee by road may be higher than that for the straight line.
     pub fn may_rise_by_road(&self, dishes: Money) -> bool {
         let DeliveryFee { per_100m, free_from, .. } = self.fee;
         self.is_by_road && per_100m > Money::ZERO && free_from.is_none_or(|from| dishes < from)

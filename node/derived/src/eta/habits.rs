@@ -30,7 +30,7 @@ const SIMULATED_FROM: u32 = 30;
 pub(super) struct PlannedRides {
     /// Ride to the door, from the restaurant or from the door before.
     pub to_door_ms: f64,
-    /// The same ride, estimated from the straight line.
+    /// Time of the ride, estimated from the straight line.
     pub straight_ms: f64,
     /// Moment of the courier's delivery before this one, after the placing of this order, and the
     /// ride from that door to the restaurant. `None` if none is known.

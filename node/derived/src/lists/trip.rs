@@ -18,7 +18,7 @@ pub struct Trip {
     pub distance_m: u32,
     /// Delivery fee for an order of the minimum amount.
     pub fee: Money,
-    /// Whether the fee is that of the straight line, and may be higher by road.
+    /// True if the fee is that of the straight line, and may be higher by road.
     pub is_lowest_fee: bool,
     /// Order subtotal from which delivery is free. `None` if it never is.
     pub free_from: Option<Money>,
@@ -76,7 +76,7 @@ pub fn way_to(
     )
 }
 
-/// Whether the city's fees and radii count the way by road.
+/// True if the city's fees and radii count the way by road.
 pub fn has_road_fees(terms: Option<&CityTerms>, now: Timestamp) -> bool {
     terms.is_some_and(|terms| terms.dispatch.at(now).road_fees)
 }
