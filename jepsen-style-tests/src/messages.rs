@@ -231,6 +231,9 @@ impl MessageRun {
                 "order.accepted" | "order.rejected" => {
                     expected.must.insert(key(self.apps[customer]), what);
                 }
+                // The city has no couriers, which a leader reports after half a minute. The
+                // tablet's account is also the operator's.
+                "delivery.courier_missing" => drop(expected.must.insert(key(self.tablet), what)),
                 // Sent only if a fault delayed the answer to an order.
                 "order.alerted" => drop(expected.may.insert(key(self.tablet))),
                 _ => {}
