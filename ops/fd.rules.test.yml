@@ -238,6 +238,88 @@ tests:
       - eval_time: 5400s
         alertname: FdCertificateEnds
         exp_alerts: []
+  - name: FdMessagesFail
+    interval: 60s
+    input_series:
+      - series: 'fd_notices_provider_failing{city="a",instance="n1",channel="sms"}'
+        values: '1x12 0x18'
+    alert_rule_test:
+      - eval_time: 660s
+        alertname: FdMessagesFail
+        exp_alerts:
+          - exp_labels:
+              channel: 'sms'
+              city: 'a'
+              severity: 'page'
+            exp_annotations:
+              summary: 'a: a provider for sms fails'
+              description: >-
+                `fdctl notice channels` has the provider's reason, and `fdctl notice test` tries it
+                again. See docs/operate/messages.md.
+      - eval_time: 1800s
+        alertname: FdMessagesFail
+        exp_alerts: []
+  - name: FdMessagesGivenUp
+    interval: 60s
+    input_series:
+      - series: 'fd_notices_total{city="a",instance="n1",channel="sms",result="failed"}'
+        values: '0+1x12 12x18'
+    alert_rule_test:
+      - eval_time: 660s
+        alertname: FdMessagesGivenUp
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a: many messages do not arrive'
+              description: >-
+                `fdctl notice list --state failed` has the reason of each.
+      - eval_time: 1800s
+        alertname: FdMessagesGivenUp
+        exp_alerts: []
+  - name: FdHttpsNotRenewed
+    interval: 60s
+    input_series:
+      - series: 'fd_https_certificate_failing{city="a",instance="n1",host="a.example"}'
+        values: '1x12 0x18'
+    alert_rule_test:
+      - eval_time: 660s
+        alertname: FdHttpsNotRenewed
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              host: 'a.example'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a.example gets no new certificate'
+              description: >-
+                `fdctl doctor` has the authority's reason. Each server of the name must answer on
+                port 80.
+      - eval_time: 1800s
+        alertname: FdHttpsNotRenewed
+        exp_alerts: []
+  - name: FdHttpsEnds
+    interval: 60s
+    input_series:
+      - series: 'fd_https_certificate_left_seconds{city="a",instance="n1",host="a.example"}'
+        values: '600x12 999999x18'
+    alert_rule_test:
+      - eval_time: 660s
+        alertname: FdHttpsEnds
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              host: 'a.example'
+              severity: 'page'
+            exp_annotations:
+              summary: 'The certificate of a.example ends within a day'
+              description: >-
+                Browsers will refuse this name. `fdctl doctor` says why it is not renewed, and so
+                does the page at http:// once it has ended.
+      - eval_time: 1800s
+        alertname: FdHttpsEnds
+        exp_alerts: []
   - name: FdRevocationsWait
     interval: 60s
     input_series:

@@ -126,6 +126,45 @@ groups:
           description: >-
             Replace the files of `tls.certificate` and `tls.key`, then restart the node. The
             section "Certificates" of docs/operate/keys.md has all steps.
+      - alert: FdMessagesFail
+        expr: 'max by (city, channel) (fd_notices_provider_failing) == 1'
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: '{{ $labels.city }}: a provider for {{ $labels.channel }} fails'
+          description: >-
+            `fdctl notice channels` has the provider's reason, and `fdctl notice test` tries it
+            again. See docs/operate/messages.md.
+      - alert: FdMessagesGivenUp
+        expr: 'sum by (city) (increase(fd_notices_total{result="failed"}[10m])) >= 5'
+        for: 1m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.city }}: many messages do not arrive'
+          description: >-
+            `fdctl notice list --state failed` has the reason of each.
+      - alert: FdHttpsNotRenewed
+        expr: 'max by (city, host) (fd_https_certificate_failing) == 1'
+        for: 10m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.host }} gets no new certificate'
+          description: >-
+            `fdctl doctor` has the authority's reason. Each server of the name must answer on
+            port 80.
+      - alert: FdHttpsEnds
+        expr: 'min by (city, host) (fd_https_certificate_left_seconds) < 86400'
+        for: 10m
+        labels:
+          severity: page
+        annotations:
+          summary: 'The certificate of {{ $labels.host }} ends within a day'
+          description: >-
+            Browsers will refuse this name. `fdctl doctor` says why it is not renewed, and so
+            does the page at http:// once it has ended.
       - alert: FdRevocationsWait
         expr: 'max by (city, to) (fd_revocations_oldest_seconds) > 86400'
         for: 1m

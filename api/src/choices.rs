@@ -189,6 +189,10 @@ choices! {
     NoticeState = domain::notice::NoticeState::ALL, as "failed";
     /// Channel of a message.
     NoticeChannel = domain::notice::Channel::ALL, as "sms";
+    /// Service that delivers messages. `unsent` means that the node only stores them.
+    NoticeProvider = crate::notices::NoticeProvider::ALL, as "twilio";
+    /// Web app that receives push messages.
+    PushApp = domain::notice::PushApp::ALL, as "courier";
     /// Escalation step of the alert to a restaurant that does not answer an order.
     AlertStep = domain::order::AlertStep::ALL, as "sms";
     /// Subject of a quality score: restaurant or courier.

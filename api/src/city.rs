@@ -53,6 +53,11 @@ pub struct CityInfo {
     /// True if restaurants that are marked `sample` take no orders, because payments are real.
     #[serde(default)]
     pub samples_blocked: bool,
+    /// Public key for subscribing to Web Push (`applicationServerKey`), in base64url; absent if it
+    /// is switched off, and below feature level 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "BCVxsr7N_eNgVRqvHtD0zTZs")]
+    pub push_key: Option<String>,
     /// URLs of the city's nodes for browsers. Any of them answers any request. If empty, use the
     /// URL that gave this answer.
     #[schema(example = json!(["https://node-1.example.net", "https://node-2.example.net"]))]

@@ -122,3 +122,25 @@ pub struct PositionsTaken {
     /// Number of positions that were older than the known one.
     pub stale: usize,
 }
+
+/// Answer to `POST /v1/delivery/{id}/tracker`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct NewTracker {
+    /// Key that can only report this courier's positions. It is shown only this once.
+    #[schema(example = "cou_0004hnq5w1k60vy4q8d3j2m7zc_9f86d081884c7d659a2feaa0c55ad015")]
+    pub key: String,
+}
+
+/// Answer to `GET /v1/delivery/{id}/tracker`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Tracker {
+    /// True if the courier has a valid key.
+    #[schema(example = true)]
+    pub active: bool,
+    /// When that key was made.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub made_at: Option<Time>,
+    /// Last request with that key that this node knows of, also off shift.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub heard_at: Option<Time>,
+}

@@ -35,7 +35,8 @@ pub struct OverviewCounts {
     #[serde(default)]
     #[schema(example = 1)]
     pub couriers_free_unreachable: usize,
-    /// Couriers on shift without a position from the last 3 minutes.
+    /// Couriers on shift without a position from the last 3 minutes. An idle one whose app gets
+    /// push messages counts after 10 minutes.
     #[serde(default)]
     #[schema(example = 1)]
     pub couriers_unreachable: usize,

@@ -152,7 +152,7 @@ fn urls_to_ask(
     is_for_all: bool,
 ) -> Vec<String> {
     let url = |config: &Config| {
-        let scheme = if config.http.certificate.is_some() { "https" } else { "http" };
+        let scheme = config.http.scheme();
         format!("{scheme}://{}", config.node.http_advertise)
     };
     let configs: Vec<_> = files.iter().filter_map(|file| Config::load(file).ok()).collect();

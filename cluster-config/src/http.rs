@@ -1,8 +1,11 @@
 //! Settings of the HTTP API: addresses for browsers, and websites that may call it.
 
+use crate::acme::Acme;
 use crate::checks;
 use crate::reader::TableReader;
+use domain::limits::CERTIFICATE_HOSTS;
 use serde::Serialize;
+use std::net::IpAddr;
 use std::path::PathBuf;
 
 /// Settings of the HTTP API.
@@ -19,6 +22,9 @@ pub struct Http {
     // Not written if unset, because the previous release does not know this key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub desk_host: Option<String>,
+    /// Addresses that may read the metrics, in addition to this machine. `None` for all.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub monitors: Option<Vec<IpAddr>>,
     /// Certificate for HTTPS as a PEM file. Plain HTTP if `None`.
     // Not written if unset, because the previous release does not know this key.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -27,9 +33,47 @@ pub struct Http {
     // Not written if unset, because the previous release does not know this key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub key: Option<PathBuf>,
+    /// `None` unless the city orders its certificates itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub acme: Option<Acme>,
 }
 
 impl Http {
+    /// Returns the scheme of the node's own URLs: `https` or `http`.
+    pub fn scheme(&self) -> &'static str {
+        if self.certificate.is_some() || self.acme.is_some() { "https" } else { "http" }
+    }
+
+    /// Lists the host names of `public_urls` and `desk_host` in lower case, each once.
+    pub fn hosts(&self) -> Vec<String> {
+        let named =
+            self.public_urls.iter().map(|url| host_of(url)).chain(self.desk_host.as_deref());
+        let mut hosts = Vec::new();
+        for host in named.map(str::to_ascii_lowercase) {
+            if !hosts.contains(&host) {
+                hosts.push(host);
+            }
+        }
+        hosts
+    }
+
+    /// Checks the keys that ordered certificates depend on.
+    fn check_for_acme(&self, s: &TableReader<'_, '_>) {
+        if self.certificate.is_some() {
+            s.wrong("certificate", "use either the files or [http.acme]");
+        }
+        let hosts = self.hosts();
+        let is_address = |host: &String| host.starts_with('[') || host.parse::<IpAddr>().is_ok();
+        let is_plain = self.public_urls.iter().any(|url| !url.starts_with("https://"));
+        if self.public_urls.is_empty() || is_plain || hosts.iter().any(is_address) {
+            let what = "[http.acme] needs https:// URLs with host names, such as \
+                        https://node-1.example.net";
+            s.wrong("public_urls", what);
+        } else if hosts.len() > CERTIFICATE_HOSTS {
+            s.wrong("public_urls", format!("[http.acme] serves at most {CERTIFICATE_HOSTS} hosts"));
+        }
+    }
+
     pub(crate) fn read(s: &mut TableReader<'_, '_>) -> Option<Self> {
         let origins = |all: &Vec<String>| all.iter().all(|origin| checks::is_origin(origin));
         let cors_origins = s.checked("cors_origins", origins, checks::ORIGIN);
@@ -39,15 +83,29 @@ impl Http {
         if desk_host.as_deref().is_some_and(|host| !checks::is_host(host)) {
             s.wrong("desk_host", checks::HOST);
         }
+        let monitors = s.optional("monitors");
         let (certificate, key) = https(s);
-        Some(Self {
+        let acme = s.section("acme", Acme::read);
+        let http = Self {
             cors_origins: cors_origins?,
             public_urls: public_urls?,
             desk_host,
+            monitors,
             certificate,
             key,
-        })
+            acme: acme?,
+        };
+        if http.acme.is_some() {
+            http.check_for_acme(s);
+        }
+        Some(http)
     }
+}
+
+fn host_of(origin: &str) -> &str {
+    let place = origin.split_once("://").map_or(origin, |(_, place)| place);
+    let with_port = place.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok());
+    with_port.map_or(place, |(host, _)| host)
 }
 
 /// Reads `certificate` and `key`. Either both are set, or none for plain HTTP.

@@ -4,6 +4,7 @@
 //! `reference.toml` and `directory.toml` contain both the defaults and the documentation. No
 //! default is in the code. This crate opens no sockets and reads no secrets.
 
+mod acme;
 mod add_city;
 mod backup;
 mod boundary;
@@ -28,8 +29,10 @@ mod sections;
 mod test_only;
 mod text_file;
 mod tracking;
+mod twilio;
 mod upgrade;
 
+pub use acme::Acme;
 pub use backup::{Backup, BackupLocation};
 pub use boundary::{Boundary, BoundaryError};
 pub use charge_rules::ChargeRules;
@@ -53,6 +56,7 @@ pub use sections::{
 };
 pub use text_file::{decoded, read_text};
 pub use tracking::Tracking;
+pub use twilio::Twilio;
 pub use upgrade::Upgrade;
 
 /// All keys of a node's configuration, with defaults and explanations.

@@ -85,6 +85,20 @@ impl Config {
         toml::to_string(self).expect("every value of a configuration is one of TOML")
     }
 
+    /// Writes the configuration without some of its tables, so that they can be appended.
+    pub fn to_toml_without(&self, tables: &[&str]) -> String {
+        let mut is_kept = true;
+        let mut text = String::new();
+        for line in self.to_toml().split_inclusive('\n') {
+            if let Some(header) = line.strip_prefix('[') {
+                let name = header.trim_start_matches('[').split(['.', ']']).next();
+                is_kept = name.is_none_or(|name| !tables.contains(&name));
+            }
+            text += if is_kept { line } else { "" };
+        }
+        text
+    }
+
     /// Finds files that are named but do not exist, and reports all of them. This is for checking a
     /// configuration in advance. A node checks them itself when it starts.
     pub fn missing_files(&self) -> Vec<Problem> {
@@ -99,10 +113,12 @@ impl Config {
             ("secrets.founder_password_file", Some(&*self.secrets.founder_password_file)),
             ("notices.mail_password_file", self.notices.mail_password_file.as_deref()),
             ("notices.token_file", self.notices.token_file.as_deref()),
+            ("notices.twilio.token_file", self.notices.twilio.as_ref().map(|it| &*it.token_file)),
             ("payments.key_file", self.payments.key_file.as_deref()),
             ("payments.webhook_secret_file", self.payments.webhook_secret_file.as_deref()),
             ("http.certificate", self.http.certificate.as_deref()),
             ("http.key", self.http.key.as_deref()),
+            ("http.acme.ca", self.http.acme.as_ref().and_then(|acme| acme.ca.as_deref())),
             ("map.file", self.map.file.as_deref()),
             ("map.roads", self.map.roads.as_deref()),
             ("backup.credentials_file", self.backup.place.credentials_file.as_deref()),
@@ -154,6 +170,9 @@ impl Config {
         if let (Some(city), Some(payments)) = (&city, &payments) {
             check_currency(document, city, payments);
         }
+        if let (Some(city), Some(notices)) = (&city, &notices) {
+            check_countries(document, city, notices);
+        }
         if let Some(tls) = &tls {
             check_tls(document, tls, (node.as_ref(), cluster.as_ref(), raft.as_ref()));
         }
@@ -195,6 +214,8 @@ impl Config {
         self.map.roads.iter_mut().for_each(root);
         self.http.certificate.iter_mut().for_each(root);
         self.http.key.iter_mut().for_each(root);
+        self.http.acme.iter_mut().flat_map(|acme| &mut acme.ca).for_each(root);
+        self.notices.twilio.iter_mut().map(|twilio| &mut twilio.token_file).for_each(root);
         let Tls { ca, certificate, key, plain_on_loopback: _ } = &mut self.tls;
         let Payments { key_file, webhook_secret_file, .. } = &mut self.payments;
         let Notices { token_file, mail_password_file, .. } = &mut self.notices;
@@ -300,6 +321,13 @@ fn check_currency(document: &Document, city: &CityConfig, payments: &Payments) {
     } else if payments.gateway.charging(currency).is_none() {
         let what = format!("the gateway in payments.gateway does not support {currency}");
         document.wrong("city.currency", what);
+    }
+}
+
+fn check_countries(document: &Document, city: &CityConfig, notices: &Notices) {
+    let names_none = notices.twilio.as_ref().is_some_and(|twilio| twilio.countries.is_empty());
+    if names_none && city.country().is_none() {
+        document.wrong("notices.twilio.countries", "required, because city.country is not set");
     }
 }
 

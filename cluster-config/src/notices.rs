@@ -2,6 +2,7 @@
 
 use crate::checks::is_loopback;
 use crate::reader::TableReader;
+use crate::twilio::Twilio;
 use serde::{Deserialize, Serialize};
 use std::path::PathBuf;
 
@@ -14,6 +15,10 @@ pub struct Notices {
     // Not written if it is the default, because the previous release does not know this key.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub allow_unsent: bool,
+    /// Whether messages go to browsers by Web Push.
+    // Not written if it is the default, because the previous release does not know this key.
+    #[serde(skip_serializing_if = "Clone::clone")]
+    pub web_push: bool,
     /// Address of the service that sends push messages. If `None`, none are sent.
     pub push_url: Option<String>,
     /// Address of the service that sends text messages.
@@ -30,13 +35,16 @@ pub struct Notices {
     pub token_file: Option<PathBuf>,
     /// Time that a service has to accept one message, in milliseconds.
     pub timeout_ms: u64,
+    /// `None` unless Twilio sends text messages and makes calls.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub twilio: Option<Twilio>,
 }
 
 /// Way of sending messages to people.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NoticeAdapter {
-    /// Sends nothing. Operators can see the latest messages in their app.
+    /// Sends only Web Push. Operators can see the latest other messages in their app.
     Embedded,
     /// Sends each message by HTTP or SMTP to the configured service of its channel.
     Http,
@@ -59,6 +67,7 @@ impl Notices {
     pub(crate) fn read(s: &mut TableReader<'_, '_>) -> Option<Self> {
         let adapter = s.required("adapter");
         let allow_unsent = s.required("allow_unsent");
+        let web_push = s.required("web_push");
         let push_url = s.optional("push_url");
         let sms_url = s.optional("sms_url");
         let email_url = s.optional("email_url");
@@ -68,9 +77,11 @@ impl Notices {
         let token_file = s.optional("token_file");
         let time = |ms: &u64| (1..=MAX_TIMEOUT_MS).contains(ms);
         let timeout_ms = s.checked("timeout_ms", time, "must be 1 to 60000 milliseconds");
+        let twilio = s.section("twilio", Twilio::read);
         let notices = Self {
             adapter: adapter?,
             allow_unsent: allow_unsent?,
+            web_push: web_push?,
             push_url,
             sms_url,
             email_url,
@@ -79,6 +90,7 @@ impl Notices {
             mail_password_file,
             token_file,
             timeout_ms: timeout_ms?,
+            twilio: twilio?,
         };
         for (key, url) in notices.urls() {
             let mails = key == "email_url" && url.is_some_and(|url| is_smtp(url));
@@ -86,18 +98,19 @@ impl Notices {
                 s.wrong(key, "must be an https:// URL; http:// is only allowed for this machine");
             }
         }
-        let some = notices.urls().iter().any(|(_, url)| url.is_some());
+        let some = notices.urls().iter().any(|(_, url)| url.is_some()) || notices.twilio.is_some();
         match notices.adapter {
             NoticeAdapter::Http if !some => {
                 s.wrong(
                     "adapter",
-                    "\"http\" needs at least one of push_url, sms_url, email_url and voice_url",
+                    "\"http\" needs [notices.twilio], or one of push_url, sms_url, email_url and \
+                     voice_url",
                 );
             }
             NoticeAdapter::Embedded if some => {
                 s.wrong(
                     "adapter",
-                    "\"embedded\" sends no messages: choose \"http\", or remove the URLs",
+                    "\"embedded\" sends no messages: choose \"http\", or remove the providers",
                 );
             }
             NoticeAdapter::Http | NoticeAdapter::Embedded => {}

@@ -576,3 +576,37 @@ fn only_the_sample_city_has_a_built_in_map_and_others_need_a_map_file() {
     assert_eq!(with_roads.map.roads.as_deref(), Some(Path::new("/etc/fd/city.roads")));
     assert!(with_roads.missing_files().iter().any(|problem| problem.key == "map.roads"));
 }
+
+#[test]
+fn twilio_and_acme_name_their_wrong_keys() {
+    let wrong = |tables: &str| match Config::parse(&node(tables), Path::new("/")) {
+        Ok(config) => {
+            assert_eq!(Config::parse(&config.to_toml(), Path::new("/")).unwrap(), config);
+            String::new()
+        }
+        Err(problems) => problems.all().iter().map(|it| &*it.key).collect::<Vec<_>>().join(" "),
+    };
+    let twilio = |more: &str| {
+        let account = format!("account = \"AC{}\"\ntoken_file = \"token\"", "0".repeat(32));
+        format!("[notices]\nadapter = \"http\"\n[notices.twilio]\n{account}\n{more}")
+    };
+    let acme =
+        |urls: &str, more: &str| format!("[http]\npublic_urls = [{urls}]\n[http.acme]\n{more}");
+    for (tables, keys) in [
+        (twilio("from = \"+34600000000\""), ""),
+        (twilio("from = \"Marisol\"\ncountries = [\"PT\"]"), ""),
+        (twilio("from = \"600000000\""), "notices.twilio.from"),
+        (twilio("from = \"a\"\nvoice_from = \"a\""), "notices.twilio.voice_from"),
+        (twilio("from = \"a\"\ncountries = [\"+34\"]"), "notices.twilio.countries"),
+        (twilio("from = \"a\"\nurl = \"http://api.example\""), "notices.twilio.url"),
+        (twilio("from = \"a\"").replace("\"AC", "\"SK"), "notices.twilio.account"),
+        (twilio("from = \"a\"").replace("http", "embedded"), "notices.adapter"),
+        (acme("\"https://a.example\"", "agree = true"), ""),
+        (acme("\"https://a.example\"", "contact = \"a@a.example\""), "http.acme.agree"),
+        (acme("", "agree = true"), "http.public_urls"),
+        (acme("\"http://a.example\"", "agree = true"), "http.public_urls"),
+        (acme("\"https://10.0.0.1:8443\"", "agree = true"), "http.public_urls"),
+    ] {
+        assert_eq!(wrong(&tables), keys, "{tables}");
+    }
+}

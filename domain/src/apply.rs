@@ -10,6 +10,7 @@ use crate::account::tab::clear_debt;
 use crate::account::visit::revocation::with_outbox;
 use crate::authority::standing;
 use crate::bulk::counted;
+use crate::city::certificates::store_certificates;
 use crate::city::founding::found_city;
 use crate::city::operate::operate;
 use crate::city::restore::{apply_restore, require_open};
@@ -159,6 +160,7 @@ decide! {
     Command::AdvanceDelivery(wish) => advance_delivery(city, stamp, actor, wish),
     Command::FailDelivery(wish) => fail_delivery(city, stamp, actor, wish),
     Command::Company(wish) => apply_company(city, stamp, actor, wish),
+    Command::StoreCertificates(wish) => store_certificates(city, stamp, actor, *wish),
     Command::SetTerms(wish) => set_terms(city, stamp, actor, *wish),
     Command::TrimFeed(wish) => trim_feed(city, stamp, actor, wish),
     Command::ClearDebt(wish) => clear_debt(city, stamp, actor, wish),

@@ -2,7 +2,7 @@
 
 use crate::access::AccessCommand;
 use crate::account::*;
-use crate::city::{FoundCity, Operate, RestoreCommand, SetTerms, TrimFeed};
+use crate::city::{Certificates, FoundCity, Operate, RestoreCommand, SetTerms, TrimFeed};
 use crate::claim::{AnswerClaim, MakeClaim, SettleClaim};
 use crate::company::CompanyCommand;
 use crate::coupon::PutCoupon;
@@ -104,6 +104,7 @@ pub enum Command {
     Dispatch(Box<DispatchCommand>),
     Tracking(Box<TrackingCommand>),
     Company(CompanyCommand),
+    StoreCertificates(Box<Certificates>),
 }
 
 /// Generates the code that returns the name of each command, from one row per command. A plain
@@ -186,6 +187,7 @@ names! {
     DirectDelivery "direct_delivery";
     FireDeadline "fire_deadline";
     RaiseLevel "raise_level";
+    StoreCertificates "store_certificates";
     [Own Attempt Access Hours Webhook Notice Moderation Fraud Operate Restore Dispatch Tracking
         Company]
 }
@@ -268,7 +270,7 @@ impl Command {
             Self::Restore(c) => return c.subject(),
             Self::Dispatch(c) => c.subject(),
             Self::Tracking(c) => c.subject(),
-            Self::Company(_) => return None,
+            any_of!(Company StoreCertificates) => return None,
         })
     }
 
@@ -302,7 +304,7 @@ impl Command {
                 SetTerms TrimFeed SetAvailability Hours SetCapacity SetStock PutCoupon PutImage
                 Webhook Notice SeenOrder HandOverOrder NoShowOrder ProposeSubstitution
                 AnswerSubstitution MakeClaim AnswerClaim ReplyRating LogContact AttachProof
-                FireDeadline RaiseLevel Operate Tracking Company
+                FireDeadline RaiseLevel Operate Tracking Company StoreCertificates
             } => None,
         }
     }

@@ -33,6 +33,7 @@ use crate::moderation::ModerationCommand;
 use crate::notice::NoticeCommand;
 use crate::restaurant::HoursCommand;
 use crate::role::RoleCommand;
+use crate::tracking::TrackingCommand;
 use crate::webhook::WebhookCommand;
 
 /// Generates the method `since` for each enum of commands, from one row per feature level. Its
@@ -63,10 +64,10 @@ since! {
             SetAvailability SetCapacity SetStock PutImage SeenOrder HandOverOrder
             NoShowOrder AnswerSubstitution MakeClaim AnswerClaim
             SettleClaim ReplyRating LogContact AttachProof DirectDelivery;
-        TWO: Operate Tracking;
-        THREE: Company;
+        TWO: Operate;
+        THREE: Company StoreCertificates;
         [Own Attempt Access Hours Webhook Notice Moderation Fraud FireDeadline RaiseLevel Restore
-            RetryPayment TipOrder Dispatch SetCourierOnline
+            RetryPayment TipOrder Dispatch SetCourierOnline Tracking
             OpenSession RecordDifference PutRestaurant SetTerms PutCoupon MakeQuote PlaceOrder
             PutMenu EditMenu ProposeSubstitution CancelOrder RefundOrder]
     }
@@ -86,7 +87,8 @@ since! {
     RestoreCommand { TWO: Begin EraseAgain Open; THREE: ReplaceLostKey RecoverContact; }
     HoursCommand { ONE: Set PutDated DropDated; }
     WebhookCommand { ONE: Put Change Rotate Drop Replay Record; TWO: End; }
-    NoticeCommand { ONE: Prefer PutDevice DropDevice Phone Record Retry; }
+    NoticeCommand { ONE: Prefer DropDevice Phone Retry; THREE: Begin; [PutDevice Record] }
+    TrackingCommand { TWO: Arrive StoreTrail ReadTrail Quarantine; THREE: SetTrackerKey; }
     ModerationCommand { ONE: Impose Lift Appeal Measure; THREE: ReportReview ModerateReview; }
     FraudCommand { ONE: PutRules Decide; }
     Due {

@@ -117,6 +117,14 @@ pub const DEVICES: usize = 10;
 pub const NOTICE_BATCH: usize = 1_000;
 /// Storage time of an undeliverable notification, so that operators can see it.
 pub const NOTICE_KEPT_MS: i64 = 30 * DAY_MS;
+/// Time after which a provider is asked for a message whose request got no answer.
+pub const NOTICE_ANSWER_MS: i64 = 20 * SECOND_MS;
+/// Number of commands to begin a paid message whose repeats are recognised.
+pub const RECENT_SENDINGS: usize = 128;
+/// Maximum number of host names with a certificate for HTTPS.
+pub const CERTIFICATE_HOSTS: usize = 32;
+/// Maximum length of a certificate chain in PEM form.
+pub const CERTIFICATE_LETTERS: usize = 32_768;
 /// Maximum number of people at a restaurant or the platform who are notified of one event.
 pub const NOTICE_PEOPLE: usize = 100;
 /// Unanswered orders in a row after which a restaurant is paused.
@@ -209,6 +217,8 @@ pub const COURIER_MISSING_MS: i64 = 15 * MINUTE_MS;
 pub const NO_PROGRESS_MS: i64 = (10 + 15) * MINUTE_MS;
 /// Time without a position or a step after which a courier counts as silent.
 pub const COURIER_SILENT_MS: i64 = 3 * MINUTE_MS;
+/// Age of the last position up to which an idle courier gets offers by push.
+pub const COURIER_PUSHED_MS: i64 = 10 * MINUTE_MS;
 /// Distance from the door in metres within which a courier counts as being there.
 pub const NEAR_DOOR_M: u32 = 150;
 /// Attempts to reach a customer before they count as absent.

@@ -110,6 +110,7 @@ names! {
         Phone "set_alert_phone";
         Record "record_notices";
         Retry "retry_notice";
+        Begin "begin_sending";
     }
     ModerationCommand {
         Impose "impose_ban";
@@ -151,6 +152,7 @@ names! {
         StoreTrail "store_trail";
         ReadTrail "read_trail";
         Quarantine "set_quarantine";
+        SetTrackerKey "set_tracker_key";
     }
     RestoreCommand {
         Begin "restore_city";

@@ -114,6 +114,8 @@ pub enum Write {
     Company(Arc<Company>),
     CompanyVersion(Arc<CompanyVersion>),
     ConfirmedSteps(Arc<ConfirmedSteps>),
+    SentToday(Arc<SentToday>),
+    Certificates(Arc<Certificates>),
     /// Quality record of a restaurant or courier.
     Quality(Arc<Quality>),
     /// Way that a courier took for an order.

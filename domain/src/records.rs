@@ -3,7 +3,7 @@
 
 pub use crate::account::visit::{Revocation, Visitor};
 pub use crate::account::{Account, Attempts, Belongings, Session, Tab};
-pub use crate::city::{City, CityTerms};
+pub use crate::city::{Certificates, City, CityTerms};
 pub use crate::claim::Claim;
 pub use crate::company::{Company, CompanyVersion, ConfirmedSteps};
 pub use crate::coupon::{Coupon, CouponUse, CouponsOf};
@@ -16,7 +16,7 @@ pub use crate::key::{ApiKeys, KeyOwner};
 pub use crate::ledger::{Balance, Holder, LedgerEntry, Payout};
 pub use crate::level::CityLevel;
 pub use crate::menu::{Dish, Menu, OptionGroup};
-pub use crate::notice::{Notice, Notified, Preferences};
+pub use crate::notice::{Notice, Notified, Preferences, SentToday};
 pub use crate::order::Order;
 pub use crate::payment::{Difference, GatewayEvent, Payment, Work, WorkId};
 pub use crate::quality::{Quality, QualitySubject};
@@ -136,6 +136,10 @@ macro_rules! records {
             /// Position in the event feed up to which the notifier has read. `None` before it has
             /// started.
             notified: notified() -> Notified = (), [Notified(it) = ()];
+            /// Number of paid messages on the last day that had any. `None` before the first.
+            sent_today: sent_today() -> SentToday = (), [SentToday(it) = ()];
+            /// Certificates for HTTPS. `None` unless the city has ordered any.
+            certificates: certificates() -> Certificates = (), [Certificates(it) = ()];
             /// A webhook.
             webhooks: webhook(id: WebhookId) -> Webhook = id,
                 [Webhook(it) = it.id, DropWebhook(id)];

@@ -1,15 +1,17 @@
 //! Starts the background tasks of a node, and gives each the parts that it needs.
 
 use crate::backup::Backup;
+use crate::certificates::PlainPort;
 use crate::http::{AppState, NodeParts};
 use crate::{backup, founding, peers, settings};
+use api::server::Https;
 use cluster_config::Config;
 use domain::city::FoundCity;
 use node_derived::eta::Learner;
 use node_derived::follower::{Follower, FollowerContext};
 use node_derived::menu_indexer::MenuIndexer;
 use node_derived::plans::fetch_suggestions;
-use node_leader::{LeaderContext, run_while_leading};
+use node_leader::{CertificateSettings, LeaderContext, run_while_leading};
 use node_live::hub::Announcer;
 use node_live::roads::RoadKeeper;
 use node_live::tracking::TrackingKeeper;
@@ -17,6 +19,7 @@ use node_process::tasks::{spawn, spawn_if_some};
 use raft::CityHandle;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
@@ -78,6 +81,24 @@ pub(crate) fn follow(
     spawn(tasks, peers::run(parts, stop.clone()));
 }
 
+/// Starts the tasks that keep the certificates for HTTPS current. `plain` is the port for their
+/// orders, and `None` if they come from files.
+pub(crate) fn keep_https(
+    parts: &AppState,
+    (https, plain): (Option<Https>, Option<TcpListener>),
+    tasks: &TaskTracker,
+    stop: &CancellationToken,
+) {
+    let Some(https) = https else { return };
+    let Some(listener) = plain else { return spawn(tasks, https.follow_files(stop.clone())) };
+    let NodeParts { certificates, city, reader, vault, metrics, .. } = &**parts;
+    certificates.load(reader, vault, &https);
+    let sources = (reader.clone(), vault.clone(), metrics.clone());
+    spawn(tasks, certificates.clone().follow(sources, https, stop.clone()));
+    let (certificates, city, reader) = (certificates.clone(), city.clone(), reader.clone());
+    spawn(tasks, PlainPort { certificates, city, reader }.serve(listener, stop.clone()));
+}
+
 /// Starts the task that loads the roads and learns their speeds, if roads are configured.
 fn load_roads(parts: &AppState, config: &Config, tasks: &TaskTracker, stop: &CancellationToken) {
     let NodeParts { roads, couriers, reader, metrics, .. } = &**parts;
@@ -113,6 +134,11 @@ pub(crate) fn desk(parts: &AppState, config: &Config) -> LeaderContext {
         gateway: parts.gateway.clone(),
         providers: parts.providers.clone(),
         webhooks: parts.webhooks.clone(),
+        certificates: config
+            .http
+            .acme
+            .clone()
+            .map(|acme| Arc::new(CertificateSettings { acme, hosts: config.http.hosts() })),
         cities: parts.cities.clone(),
         sink: settings::sink(config),
         vault: parts.vault.clone(),

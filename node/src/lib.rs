@@ -8,6 +8,7 @@
 mod background;
 pub mod backup;
 mod catch_up;
+mod certificates;
 pub mod contract;
 mod founding;
 mod http;

@@ -3,11 +3,12 @@
 
 pub use crate::progress::DerivedProgress;
 
-use crate::background::{back_up, desk, follow, found_and_lead};
+use crate::background::{back_up, desk, follow, found_and_lead, keep_https};
+use crate::certificates::OrderedCertificates;
 use crate::http::{AppState, BriefReads, Limits, NodeParts, SavedStateHash, UploadQuota};
 use crate::{backup, catch_up, founding, http, settings};
 use anyhow::Context;
-use api::server::{ClosedPort, serve};
+use api::server::{ClosedPort, listen, serve};
 use cluster_config::Config;
 use domain::ids::CityNumber;
 use geo_index::Couriers;
@@ -33,7 +34,7 @@ use node_process::backup_state::BackupState;
 use node_process::clock::Clock;
 use node_process::metrics::Metrics;
 use node_process::secrets;
-use node_process::tasks::{spawn, spawn_if_some};
+use node_process::tasks::spawn;
 use node_process::threads::{LongReads, Threads};
 use raft::{CityHandle, WallClock};
 use std::net::SocketAddr;
@@ -88,7 +89,8 @@ impl Node {
         let vault = Vault::new(keys.clone(), people(&config, &keys, reader.clone())?);
         let (tokens, metrics) = (settings::tokens(&config, &keys)?, Metrics::new());
         let cities = OtherCities::of(&config, &tokens, &metrics)?;
-        let (port, stop) = (bind(config.node.http_listen)?, CancellationToken::new());
+        let ((port, plain), stop) = (bind(&config)?, CancellationToken::new());
+        let facts = Arc::new(settings::facts(&config)?);
         let (threads, city) = start_log(&config, &keys, &clock, writer).await?;
         let (couriers, kitchens, tracking) = maps(&config)?;
         let (menus, indexer) = MenuIndexer::new(reader.clone(), &kitchens, &config.city.language)?;
@@ -102,7 +104,6 @@ impl Node {
             city: city.clone(),
             reader: reader.clone(),
             number: CityNumber(config.city.number),
-            facts: Arc::new(settings::facts(&config)?),
             about: settings::describe_city(&config, city.clone())?,
             tokens,
             names: Names::new(reader.clone(), vault.clone()),
@@ -125,7 +126,9 @@ impl Node {
             pictures: Pictures::new(),
             live: LiveHub::new(stop.clone(), metrics.clone()),
             webhooks: settings::webhooks(&config),
-            providers: settings::providers(&config)?,
+            providers: settings::providers(&config, &facts, &keys)?,
+            facts,
+            certificates: OrderedCertificates::of(&config),
             gateway: settings::gateway(&config, reader)?,
             clock,
             metrics,
@@ -138,9 +141,9 @@ impl Node {
         let (desk, backup) = (desk(&parts, &config), back_up(&parts, &config, &city_key)?);
         let (router, http) = (router(&parts, &config)?, port.address()?);
         let (tasks, progress) = (TaskTracker::new(), DerivedProgress::of(&parts));
+        keep_https(&parts, (https.clone(), plain), &tasks, &stop);
         follow(parts, &config, indexer, reached, &tasks, &stop);
         found_and_lead(&config, found, desk, backup, &tasks, &stop);
-        spawn_if_some(&tasks, https.clone().map(|https| https.follow_files(stop.clone())));
         let server = move |listener, stop| serve(listener, https, router, room, stop);
         Self { city, http, stop, tasks, threads, progress }.open(port, server, ended).await
     }
@@ -248,9 +251,16 @@ fn router(parts: &AppState, config: &Config) -> anyhow::Result<axum::Router> {
     Ok(http::router(parts.clone(), cors))
 }
 
-/// Binds the HTTP port before the log is applied, so that a wrong address is reported early.
-fn bind(at: SocketAddr) -> anyhow::Result<ClosedPort> {
-    ClosedPort::bind(at).with_context(|| format!("cannot listen on {at}"))
+/// Binds the HTTP port before the log is applied, so that a wrong address is reported early. Also
+/// opens the plain port for ordered certificates.
+fn bind(config: &Config) -> anyhow::Result<(ClosedPort, Option<TcpListener>)> {
+    let refused = |at: SocketAddr| match at.port() {
+        1..1_024 => format!("cannot listen on {at}, which needs CAP_NET_BIND_SERVICE"),
+        _ => format!("cannot listen on {at}"),
+    };
+    let at = config.node.http_listen;
+    let plain = settings::plain_port(config).map(|at| listen(at).with_context(|| refused(at)));
+    Ok((ClosedPort::bind(at).with_context(|| refused(at))?, plain.transpose()?))
 }
 
 /// Creates the collections of couriers and restaurants in memory, without any entries yet.

@@ -11,7 +11,7 @@ use api::version::VERSION;
 use cluster_config::{Config, NoticeAdapter};
 use domain::ids::CityNumber;
 use geo_index::{Area, MAX_HALF_SIDE_M};
-use node_outbound::notices::{Language, Providers};
+use node_outbound::notices::{Language, ProviderSecrets, Providers};
 use node_outbound::sinks::Nats;
 use node_outbound::webhooks::Sender;
 use node_payments::gateways::{Account, EmbeddedGateway, Gateway, SandboxClient, Stripe};
@@ -20,6 +20,7 @@ use node_people::vault::CityKeys;
 use node_process::facts::{CityFacts, TestSetting};
 use node_process::secrets;
 use raft::{Limits, Member, Snapshots, Timings, Tls, WallClock};
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
@@ -56,7 +57,7 @@ pub(crate) fn vault_file_in(config: &Config, data_dir: &Path) -> PathBuf {
 }
 
 pub(crate) fn facts(config: &Config) -> anyhow::Result<CityFacts> {
-    let scheme = if config.http.certificate.is_some() { "https" } else { "http" };
+    let scheme = config.http.scheme();
     Ok(CityFacts {
         city_number: CityNumber(config.city.number),
         slug: config.city.slug.clone(),
@@ -93,16 +94,21 @@ fn test_only(config: &Config) -> anyhow::Result<Vec<TestSetting>> {
 }
 
 /// Providers that send this city's messages.
-pub(crate) fn providers(config: &Config) -> anyhow::Result<Providers> {
-    let notices = &config.notices;
-    match notices.adapter {
-        NoticeAdapter::Embedded => Ok(Providers::embedded()),
-        NoticeAdapter::Http => {
-            let token = notices.token_file.as_deref().map(secrets::file).transpose()?;
-            let password = notices.mail_password_file.as_deref().map(secrets::file).transpose()?;
-            Providers::relays(notices, token, password)
-        }
-    }
+pub(crate) fn providers(
+    config: &Config,
+    facts: &CityFacts,
+    keys: &CityKeys,
+) -> anyhow::Result<Providers> {
+    let of = &config.notices;
+    let is_used = of.adapter == NoticeAdapter::Http;
+    let read = |file: Option<&Path>| file.filter(|_| is_used).map(secrets::file).transpose();
+    let secrets = ProviderSecrets {
+        relay_token: read(of.token_file.as_deref())?,
+        mail_password: read(of.mail_password_file.as_deref())?,
+        twilio_token: read(of.twilio.as_ref().map(|twilio| &*twilio.token_file))?,
+        push_seed: *keys.push_seed(),
+    };
+    Providers::new(config, facts, secrets)
 }
 
 /// The payment gateway, with the secrets from their files.
@@ -144,11 +150,20 @@ pub(crate) fn gateway(config: &Config, reader: Reader) -> anyhow::Result<Gateway
 
 /// The certificate for HTTPS. `None` if the node uses plain HTTP.
 pub(crate) fn https(config: &Config) -> anyhow::Result<Option<Https>> {
+    if config.http.acme.is_some() {
+        return Https::without_certificates().context("http.acme").map(Some);
+    }
     let (Some(certificate), Some(key)) = (&config.http.certificate, &config.http.key) else {
         return Ok(None);
     };
     let files = CertificateFiles { certificate: certificate.clone(), key: key.clone() };
     Https::open(files).context("http.certificate, http.key").map(Some)
+}
+
+/// Address of the plain port for ordered certificates. `None` if the city orders none.
+pub(crate) fn plain_port(config: &Config) -> Option<SocketAddr> {
+    let usual = SocketAddr::new(config.node.http_listen.ip(), 80);
+    config.http.acme.as_ref().map(|acme| acme.listen.unwrap_or(usual))
 }
 
 /// Settings for the web server of the apps.
@@ -158,6 +173,7 @@ pub(crate) fn hosting(config: &Config) -> Hosting {
         pays_by_stripe: config.payments.gateway == cluster_config::Gateway::Stripe
             || !config.cities.directories.is_empty(),
         desk_host: config.http.desk_host.clone(),
+        monitors: config.http.monitors.clone(),
         proxies: config.limits.proxies.clone(),
     }
 }
@@ -206,6 +222,7 @@ pub(crate) fn describe_city(
         },
         company: None,
         samples_blocked: false,
+        push_key: None,
         nodes: Vec::new(),
         version: VERSION.to_owned(),
     };

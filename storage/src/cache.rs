@@ -118,6 +118,8 @@ hot! {
     belongings: Belongings, 15;
     notices: Notice, 8;
     notified: Notified, 1;
+    sent_today: SentToday, 0;
+    certificates: Certificates, 0;
     works: Work, 8;
     attempts: Attempts, 4;
     traces: Trace, 160;

@@ -14,6 +14,7 @@
 //! | | kind, id; kind | fraud case; fraud rules |
 //! | | kind, party kind, id | quality record of a restaurant or courier |
 //! | | kind | level of the city |
+//! | | kind | paid messages of the day; certificates for HTTPS |
 //! | | kind, id; kind, city, id | visitor; request to a city to read a person again |
 //! | `menus` | kind, restaurant, (id) | restaurant, menu, dish, option group, stock, slot, score |
 //! | `quotes` | id | quote; separate, since quotes are many and soon deleted |
@@ -128,6 +129,8 @@ pub(crate) enum KeyKind {
     ConfirmedSteps = 118,
     Visitor = 119,
     Revocation = 120,
+    SentToday = 121,
+    Certificates = 122,
     // menus
     Restaurant = 32,
     Menu = 33,

@@ -1,7 +1,7 @@
 //! External programs that tests and benchmarks use: a fake of Stripe, the reference for webhook
 //! signatures, an API fuzzer, a mail server, a message broker, a packet filter, a file system tool,
-//! a browser, a fake of S3, two search engines, etcd and Redis. They are not part of fd, and the
-//! quick tests run without them.
+//! a browser, a fake of S3, a push service, Twilio's library, a certificate authority, two search
+//! engines, etcd and Redis. They are not part of fd, and the quick tests run without them.
 //!
 //! Most lie in `peers` in the user's cache. Each Python program has an environment there, with
 //! pinned versions (`peers/NAME/bin`). Servers are unpacked there and run through `peers/bin`. A
@@ -23,13 +23,22 @@ const PYTHON: &[(&str, &[&str])] = &[
     ("standardwebhooks", &["standardwebhooks==1.1.0"]),
     ("aiosmtpd", &["aiosmtpd==1.4.6", "atpublic==9.0.0", "attrs==26.1.0"]),
     ("moto", &["moto[s3]==5.2.7", "flask==3.1.3", "flask-cors==6.0.5"]),
+    ("twilio", &["twilio==9.14.1"]),
 ];
+
+/// Name of each folder with npm packages, and the packages that are installed in it.
+const NPM: &[(&str, &[&str])] = &[("web-push-testing", &["web-push-testing@1.2.2"])];
 
 /// Python environments for checks that are run by hand.
 const PYTHON_BY_HAND: &[(&str, &[&str])] = &[("schemathesis", &["schemathesis==4.32.5"])];
 
 /// Programs that are unpacked into the cache, each with its Debian package.
-const UNPACKED: &[(&str, &str)] = &[("nats-server", "nats-server"), ("promtool", "prometheus")];
+const UNPACKED: &[(&str, &str)] = &[
+    ("nats-server", "nats-server"),
+    ("promtool", "prometheus"),
+    ("pebble", "pebble"),
+    ("pebble-challtestsrv", "pebble"),
+];
 
 /// Programs that are installed on the machine, each with its Debian package.
 const INSTALLED: &[(&str, &str)] = &[
@@ -81,11 +90,15 @@ fn install_with(environments: &[(&str, &[&str])]) -> Result<()> {
     let folder = folder()?;
     eprintln!("xtask: setting up what is missing of these; no service is enabled or started");
     eprintln!("  Python environments in {}: {}", folder.display(), names(environments));
+    eprintln!("  npm packages there: {}", names(NPM));
     eprintln!("  Debian's programs, unpacked there: {}", names(UNPACKED));
     eprintln!("  Debian's programs, installed if you are root: {}", names(INSTALLED));
     eprintln!("  packages of the web apps, in web/node_modules");
     for (name, packages) in environments {
         report(name, python(name, packages));
+    }
+    for (name, packages) in NPM {
+        report(name, npm(name, packages));
     }
     for (program, package) in UNPACKED {
         report(program, unpack(program, package));
@@ -117,7 +130,9 @@ fn is_installed(program: &str) -> bool {
 fn unpack(program: &str, package: &str) -> Result<()> {
     let (peers, _lock) = locked()?;
     let (folder, launcher) = (peers.join(package), peers.join("bin").join(program));
-    if [program, &launcher.to_string_lossy()].iter().any(|it| run::works(it, &["--version"])) {
+    // Pebble knows no `--version`.
+    let works = |it: &&str| ["--version", "--help"].iter().any(|flag| run::works(it, &[flag]));
+    if [program, &launcher.to_string_lossy()].iter().any(works) {
         return Ok(());
     }
     eprintln!("xtask: unpacking Debian's {package} into {}", folder.display());
@@ -176,6 +191,14 @@ fn python(name: &str, packages: &[&str]) -> Result<()> {
         let mut pip = Command::new(folder.join("bin/pip"));
         pip.args(["install", "--quiet", "--disable-pip-version-check"]).args(packages);
         run::check(&mut pip)
+    })
+}
+
+fn npm(name: &str, packages: &[&str]) -> Result<()> {
+    in_peers(name, packages, |folder, packages| {
+        let mut npm = Command::new("npm");
+        npm.args(["install", "--silent", "--ignore-scripts", "--no-audit", "--prefix"]).arg(folder);
+        run::check(npm.args(packages))
     })
 }
 

@@ -1,4 +1,5 @@
-//! HTTPS certificates. The files can be replaced while the server runs.
+//! HTTPS certificates, from files or one for each host name. Both can be replaced while the server
+//! runs.
 
 use parking_lot::{Mutex, RwLock};
 use rustls::ServerConfig;
@@ -78,8 +79,8 @@ struct Pem {
 pub struct Https {
     acceptor: TlsAcceptor,
     certificate: Arc<CurrentCertificate>,
-    files: CertificateFiles,
-    read: Arc<Mutex<Pem>>,
+    /// Files and their content at the last reading. `None` if the program sets the certificates.
+    files: Option<(CertificateFiles, Arc<Mutex<Pem>>)>,
 }
 
 impl std::fmt::Debug for Https {
@@ -88,13 +89,15 @@ impl std::fmt::Debug for Https {
     }
 }
 
-/// Certificate for new connections.
-#[derive(Debug)]
-struct CurrentCertificate(RwLock<Arc<CertifiedKey>>);
+/// Certificates for new connections, by host name. The first also serves all other names.
+#[derive(Debug, Default)]
+struct CurrentCertificate(RwLock<Vec<(String, Arc<CertifiedKey>)>>);
 
 impl ResolvesServerCert for CurrentCertificate {
-    fn resolve(&self, _: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
-        Some(Arc::clone(&self.0.read()))
+    fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
+        let (all, asked) = (self.0.read(), hello.server_name().unwrap_or_default());
+        let named = all.iter().find(|(host, _)| host.eq_ignore_ascii_case(asked));
+        named.or(all.first()).map(|(_, certificate)| Arc::clone(certificate))
     }
 }
 
@@ -118,9 +121,17 @@ impl Https {
     /// # Errors
     /// The files cannot be read, or the certificate and the key do not match.
     pub fn open(files: CertificateFiles) -> Result<Self, CertificateError> {
-        let (pem, provider) = (files.read()?, Arc::new(ring::default_provider()));
-        let certificate =
-            Arc::new(CurrentCertificate(RwLock::new(Arc::new(pem.certified(&provider)?))));
+        let (pem, https) = (files.read()?, Self::without_certificates()?);
+        https.use_only(&pem)?;
+        Ok(Self { files: Some((files, Arc::new(Mutex::new(pem)))), ..https })
+    }
+
+    /// Creates a configuration whose handshakes fail until [`Self::serve_hosts`] is called.
+    ///
+    /// # Errors
+    /// The library supports no safe version of TLS.
+    pub fn without_certificates() -> Result<Self, CertificateError> {
+        let (certificate, provider) = (Arc::default(), Arc::new(ring::default_provider()));
         let resolver: Arc<dyn ResolvesServerCert> = Arc::<CurrentCertificate>::clone(&certificate);
         let mut config = ServerConfig::builder_with_provider(provider)
             .with_safe_default_protocol_versions()
@@ -129,7 +140,31 @@ impl Https {
             .with_cert_resolver(resolver);
         config.alpn_protocols = vec![HTTP2.to_vec(), b"http/1.1".to_vec()];
         let acceptor = TlsAcceptor::from(Arc::new(config));
-        Ok(Self { acceptor, certificate, files, read: Arc::new(Mutex::new(pem)) })
+        Ok(Self { acceptor, certificate, files: None })
+    }
+
+    /// Uses these certificates for new connections. Each has its host name, its chain and its key
+    /// in PEM form. If one is invalid, the old ones stay in use.
+    ///
+    /// # Errors
+    /// A certificate and its key do not match.
+    pub fn serve_hosts(
+        &self,
+        hosts: Vec<(String, String, String)>,
+    ) -> Result<(), CertificateError> {
+        let mut all = Vec::with_capacity(hosts.len());
+        for (host, certificate, key) in hosts {
+            let pem = Pem { certificate: certificate.into_bytes(), key: key.into_bytes() };
+            all.push((host, Arc::new(pem.certified(&ring::default_provider())?)));
+        }
+        *self.certificate.0.write() = all;
+        Ok(())
+    }
+
+    fn use_only(&self, pem: &Pem) -> Result<(), CertificateError> {
+        let certified = Arc::new(pem.certified(&ring::default_provider())?);
+        *self.certificate.0.write() = vec![(String::new(), certified)];
+        Ok(())
     }
 
     /// Reloads the files, and uses their certificate for new connections. Returns whether the files
@@ -138,12 +173,13 @@ impl Https {
     /// # Errors
     /// See [`Self::open`].
     pub fn read_again(&self) -> Result<bool, CertificateError> {
-        let pem = self.files.read()?;
-        let mut read = self.read.lock();
+        let Some((files, read)) = &self.files else { return Ok(false) };
+        let pem = files.read()?;
+        let mut read = read.lock();
         if *read == pem {
             return Ok(false);
         }
-        *self.certificate.0.write() = Arc::new(pem.certified(&ring::default_provider())?);
+        self.use_only(&pem)?;
         *read = pem;
         Ok(true)
     }

@@ -106,7 +106,9 @@ fn wrong_contents(config: &Config) -> Vec<Problem> {
     let gateway_key = config.payments.key_file.as_ref().map(|path| read_text(path));
     let gateway_key = gateway_key.and_then(Result::ok);
     problems.extend(gateway_key.and_then(|key| config.wrong_gateway_key(key.trim())));
+    let twilio_token = config.notices.twilio.as_ref().map(|twilio| twilio.token_file.clone());
     for (key, path) in [
+        ("notices.twilio.token_file", &twilio_token),
         ("payments.key_file", &config.payments.key_file),
         ("payments.webhook_secret_file", &config.payments.webhook_secret_file),
         ("notices.token_file", &config.notices.token_file),

@@ -124,16 +124,6 @@ impl Folder {
         cluster: Cluster,
         authority: Option<&Authority>,
     ) -> anyhow::Result<()> {
-        config.tls =
-            Tls { ca: None, certificate: None, key: None, plain_on_loopback: authority.is_none() };
-        if let Some(authority) = authority {
-            let PemPair { certificate, key } = authority.node(id)?;
-            let names = [format!("tls/node{id}.pem"), format!("tls/node{id}-key.pem")];
-            self.public(&names[0], &certificate);
-            self.secret(&names[1], &key);
-            let [certificate, key] = names.map(|name| Some(PathBuf::from(name)));
-            config.tls = Tls { ca: Some(CA.into()), certificate, key, plain_on_loopback: false };
-        }
         let [http, raft] = addresses(port);
         config.node = Node {
             id,
@@ -146,11 +136,31 @@ impl Folder {
             raft_advertise: raft.to_string(),
         };
         config.cluster = cluster;
-        let name = format!("node{id}.toml");
-        let text = format!("{}{}", header("fdnode", &name), config.to_toml());
+        self.node_file(config, authority, &[])
+    }
+
+    /// Adds a node that has its addresses. The tables in `left_out` are not written.
+    pub(super) fn node_file(
+        &mut self,
+        mut config: Config,
+        authority: Option<&Authority>,
+        left_out: &[&str],
+    ) -> anyhow::Result<()> {
+        let id = config.node.id;
+        config.tls =
+            Tls { ca: None, certificate: None, key: None, plain_on_loopback: authority.is_none() };
+        if let Some(authority) = authority {
+            let PemPair { certificate, key } = authority.node(id)?;
+            let names = [format!("tls/node{id}.pem"), format!("tls/node{id}-key.pem")];
+            self.public(&names[0], &certificate);
+            self.secret(&names[1], &key);
+            let [certificate, key] = names.map(|name| Some(PathBuf::from(name)));
+            config.tls = Tls { ca: Some(CA.into()), certificate, key, plain_on_loopback: false };
+        }
         // Validates arguments by the same rules as a configuration file.
-        Config::parse(&text, &self.root)?;
-        self.public(&name, &text);
+        Config::parse(&config.to_toml(), &self.root)?;
+        let name = format!("node{id}.toml");
+        self.public(&name, &(header("fdnode", &name) + &config.to_toml_without(left_out)));
         Ok(())
     }
 }

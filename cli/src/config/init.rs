@@ -5,7 +5,7 @@ use super::authority::Authority;
 use super::directory_file::{DirectoryFile, empty_directory};
 use super::folder::{CA, CA_KEY, CITY_KEY, Folder, PASSWORD, addresses, header};
 use super::place::{CityOptions, Founding};
-use super::{next_steps, regions, vacancy};
+use super::{next_steps, public, regions, vacancy};
 use crate::exit::Exit;
 use crate::output::Output;
 use anyhow::{Context, ensure};
@@ -58,6 +58,14 @@ pub(crate) struct Init {
     /// Host names or IP addresses of the nodes' later machines, for that certificate
     #[arg(long, value_name = "HOSTS", value_delimiter = ',', requires = "https")]
     https_hosts: Vec<String>,
+    /// Domain of a public city, such as food.example.net. Its nodes run on servers of their own at
+    /// node1.DOMAIN and so on, and order their certificates from Let's Encrypt
+    #[arg(long, value_parser = public::domain, requires = "agree",
+        conflicts_with_all = ["plain", "https", "directory", "base_port"])]
+    domain: Option<String>,
+    /// Accept the terms of Let's Encrypt: https://letsencrypt.org/repository/
+    #[arg(long, requires = "domain")]
+    agree: bool,
     /// Regions of the nodes, such as a,b,c, with the leader's first. Sets timers for round trips of
     /// up to 150 ms. Surviving the loss of any region takes three regions, and 3 or 5 nodes
     #[arg(long, value_delimiter = ',')]
@@ -120,14 +128,24 @@ impl Init {
         let login = login.unwrap_or_else(|| format!("operator@{}.example", city.slug));
         let mut config = new_config(city, login);
         regions::configure(&mut config.raft, &regions);
+        folder.public(BOUNDARY, &boundary);
+        let chosen = derived.unwrap_or_default() + &regions::described(&regions, self.nodes);
+        let (slug, city_number) = (config.city.slug.clone(), config.city.number);
+        if let Some(domain) = &self.domain {
+            public::add_nodes(&mut folder, config, (domain, self.nodes), &regions)?;
+            let message = chosen + &public::next_steps(domain, self.nodes);
+            return Ok(WrittenFiles {
+                files: folder.write(|| Ok(()))?,
+                city: slug,
+                city_number,
+                message,
+            });
+        }
         self.connect(&mut config, &directory, &mut folder)?;
         let nodes = self.add_nodes(&mut folder, &config, base_port, &regions)?;
-        folder.public(BOUNDARY, &boundary);
-
         let file = self.directory.clone().unwrap_or_else(|| self.dir.join(DIRECTORY));
-        let message = derived.unwrap_or_default()
-            + &regions::described(&regions, self.nodes)
-            + &next_steps::after_init(&self.dir, &config, &nodes, (&file, &directory));
+        let message =
+            chosen + &next_steps::after_init(&self.dir, &config, &nodes, (&file, &directory));
         let files = if let Some(shared) = shared {
             // The path from the directory's file to the folder is known once the folder exists.
             let entry = || anyhow::Ok(self.entry(&config.city, nodes, &shared.path_to(&self.dir)?));
@@ -141,7 +159,7 @@ impl Init {
             folder.public(DIRECTORY, &(header("fddirectory", DIRECTORY) + &text));
             folder.write(|| Ok(()))?
         };
-        Ok(WrittenFiles { files, city: config.city.slug, city_number: config.city.number, message })
+        Ok(WrittenFiles { files, city: slug, city_number, message })
     }
 
     /// Sets the keys with which nodes reach the directory, and trust the callers that it names.
@@ -337,6 +355,26 @@ mod tests {
         pub(in crate::config) fn in_folder(dir: &Path) -> Self {
             args(dir, &[])
         }
+    }
+
+    #[test]
+    fn public_city_is_valid_once_payments_and_messages_are_appended() {
+        let dir = tempfile::tempdir().unwrap();
+        args(dir.path(), &["--domain", "food.example.net", "--agree"]).write().unwrap();
+        let text = read_text(&dir.path().join("node2.toml")).unwrap();
+        let missing = Config::parse(&text, dir.path()).unwrap_err();
+        let keys: Vec<_> = missing.all().iter().map(|problem| &*problem.key).collect();
+        assert_eq!(keys, ["payments.gateway", "notices.adapter"]);
+
+        let page = include_str!("../../../docs/start/going-public.md");
+        let appended = page.split("<<'END'").nth(1).unwrap().split("    END").next().unwrap();
+        let config = Config::parse(&format!("{text}{appended}"), dir.path()).unwrap();
+        let hosts =
+            ["", "node1.", "node2.", "node3.", "desk."].map(|it| format!("{it}food.example.net"));
+        assert_eq!(config.http.hosts(), hosts);
+        assert_eq!(config.node.http_advertise, "node2.food.example.net:443");
+        assert!(config.http.acme.is_some() && config.notices.twilio.is_some());
+        assert!(!config.payments.allow_test_cards && !config.notices.allow_unsent);
     }
 
     #[test]

@@ -7,6 +7,7 @@ mod folder;
 mod init;
 mod next_steps;
 mod place;
+mod public;
 mod regions;
 mod together;
 mod vacancy;

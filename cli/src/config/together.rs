@@ -118,9 +118,10 @@ fn against_directory(node: &Config, directory: &DirectoryConfig, file: &str) -> 
 /// Checks a node as the directory will when it connects to `url`.
 fn https_problem(node: &Config, city: &DirectoryCity, url: &str) -> Option<String> {
     let what = match (url.starts_with("https://"), &node.http.certificate) {
-        (false, None) => return None,
+        (false, None) if node.http.acme.is_none() => return None,
+        (true, None) if node.http.acme.is_some() => return None,
         (true, None) => format!("required, because the directory calls {url}"),
-        (false, Some(_)) => format!("the node serves HTTPS, but the directory calls {url}"),
+        (false, _) => format!("the node serves HTTPS, but the directory calls {url}"),
         (true, Some(certificate)) => {
             let (ca, key) = (city.ca.as_ref()?, node.http.key.as_ref()?);
             check_chain(ca, certificate, key, host_of(url)).err()?

@@ -85,6 +85,8 @@ pub struct CourierWork {
     pub record: Arc<Courier>,
     /// Last position and its time. `None` if there is none.
     pub seen: Option<(Position, Timestamp)>,
+    /// True if the courier is idle, and a push message would wake their phone.
+    pub is_woken_by_push: bool,
     /// Accepted deliveries, and the offered one.
     pub jobs: Vec<Job>,
 }
@@ -161,8 +163,10 @@ struct FleetMember {
     work: CourierWork,
     /// Stops that the planner cannot change. The courier's planned route begins after them.
     fixed: Vec<TimedStop>,
-    /// True if the courier is on shift and has a recent position.
+    /// True if the courier is on shift, and has a recent position or can be woken.
     is_present: bool,
+    /// True if the courier is present only because a push message would wake their phone.
+    must_be_woken: bool,
 }
 
 /// Plans of all couriers of a city.
@@ -298,8 +302,13 @@ impl Fleet {
         let coming = self.outlook.coming.iter().filter_map(|courier| courier.coming_shift(now));
         self.planner.expect_shifts(coming.collect());
         let mut jobs = Vec::with_capacity(self.jobs.len());
+        let asleep = self.members.iter().filter(|(_, member)| member.must_be_woken);
+        let asleep: Vec<CourierId> = asleep.map(|(id, _)| *id).collect();
         for job in self.jobs.values() {
-            let barred = self.barred(&job.delivery, now);
+            let mut barred = self.barred(&job.delivery, now);
+            if !asleep.is_empty() && self.has_courier_awake(&job.delivery, now) {
+                barred.extend(&asleep);
+            }
             jobs.push(planner_job(job, barred, &terms, &mut self.places));
         }
         planner::Snapshot { now, jobs, couriers }
@@ -323,8 +332,9 @@ impl Fleet {
         let timing = &self.places.timing;
         let route = itinerary(&fixed, (position, vehicle), now, timing);
         let fresh_from = now.plus_ms(-i64::from(timing.weights.position_age_s) * SECOND_MS);
-        let is_present =
-            work.is_available(now) && work.seen.is_some_and(|(_, at)| at >= fresh_from);
+        let is_fresh = work.seen.is_some_and(|(_, at)| at >= fresh_from);
+        let is_present = work.is_available(now) && (is_fresh || work.is_woken_by_push);
+        let must_be_woken = is_present && !is_fresh;
         let (limits, orders) = (self.terms.vehicle(vehicle), self.terms.orders(&work.record));
         let behind_ms =
             work.jobs.iter().map(|job| overdue_ms(job, (vehicle, orders), now, timing)).max();
@@ -351,7 +361,8 @@ impl Fleet {
             skills: !other_than(vehicle),
             accepts_permille: work.record.answers.accepts_permille(),
         };
-        self.members.insert(courier.id, FleetMember { work, fixed: route.stops, is_present });
+        let member = FleetMember { work, fixed: route.stops, is_present, must_be_woken };
+        self.members.insert(courier.id, member);
         Some(courier)
     }
 }

@@ -69,6 +69,7 @@ impl Town {
         let couriers = city.couriers.values().map(|record| CourierWork {
             record: Arc::clone(record),
             seen: self.positions.get(&record.id).map(|position| (*position, now)),
+            is_woken_by_push: false,
             jobs: record.carrying.iter().chain(&record.offered).map(|id| self.job(id)).collect(),
         });
         let (open, couriers) = (open.map(|it| self.job(&it.id)).collect(), couriers.collect());

@@ -66,6 +66,15 @@ impl Fleet {
         barred
     }
 
+    /// Returns whether a free courier with a recent position could be asked for an open delivery.
+    /// Those whose phone must be woken come after them.
+    pub(super) fn has_courier_awake(&self, delivery: &Delivery, now: Timestamp) -> bool {
+        let could_take =
+            |it: &FleetMember| it.is_free() && !it.must_be_woken && self.suits(it, delivery, now);
+        delivery.status.state() == DeliveryState::Unassigned
+            && self.members.values().any(could_take)
+    }
+
     fn waiting_food(&self, now: Timestamp) -> Vec<DeliveryId> {
         let are_few = self.has_few_couriers();
         let patience_ms = self.places.timing.scaled_ms(PATIENCE_MS);
@@ -84,9 +93,11 @@ impl Fleet {
     fn free_courier(&self, job: &Job, now: Timestamp, due: &DueCommands) -> Option<CourierId> {
         let delivery = &job.delivery;
         let asked_at = |work: &CourierWork| delivery.pass_of(work.record.id).map(|pass| pass.at);
+        let lets_sleep = self.has_courier_awake(delivery, now);
         let free = self.members.iter().filter(|(id, member)| {
             member.is_free() && !due.used.contains(id) && self.suits(member, delivery, now)
         });
+        let free = free.filter(|(_, member)| !(lets_sleep && member.must_be_woken));
         let mut free: Vec<_> = free.map(|(_, member)| &member.work).collect();
         free.sort_by_cached_key(|work| {
             (asked_at(work), work.position().map(|from| metres_between(from, delivery.pickup)))

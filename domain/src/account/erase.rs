@@ -97,6 +97,7 @@ pub(crate) fn erase(
         courier.forget_next_shift(&mut changes);
         courier.approved = false;
         courier.decision = None;
+        courier.tracker = None;
         courier.revision = stamp.index;
         changes.write(Write::Courier(Arc::new(courier)));
     }

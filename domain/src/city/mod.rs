@@ -1,5 +1,6 @@
 //! The city: its record, and the rules that operators can change.
 
+pub(crate) mod certificates;
 mod dispatch;
 pub(crate) mod founding;
 pub(crate) mod lost_key;
@@ -11,6 +12,10 @@ pub(crate) mod set_terms;
 pub(crate) mod terms;
 pub(crate) mod trim_feed;
 
+pub use certificates::{
+    AcmeAccount, CertificateFailure, CertificateOrder, Certificates, HostCertificate,
+    IssuedCertificate,
+};
 pub use dispatch::{DispatchTerms, Misfit, TRIP_ORDERS, VehicleLimits};
 pub use founding::FoundCity;
 pub use lost_key::{RecoverContact, ReplaceLostKey};

@@ -155,6 +155,7 @@ pub(crate) fn require_open(
                 | Command::CloseSession(_)
                 | Command::TrimFeed(_)
                 | Command::RaiseLevel(_)
+                | Command::StoreCertificates(_)
                 | Command::Restore(_)
         )
     };

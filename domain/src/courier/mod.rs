@@ -3,6 +3,7 @@
 mod answers;
 pub(crate) mod approve;
 pub(crate) mod online;
+mod reach;
 pub(crate) mod rules;
 pub(crate) mod shift;
 pub(crate) mod sign_up;
@@ -21,6 +22,7 @@ use crate::moderation::Ban;
 use crate::quality::{Measure, MeasureLevel};
 use crate::rating::Tally;
 use crate::time::Timestamp;
+use crate::tracking::TrackerKey;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -78,6 +80,9 @@ pub struct Courier {
     /// True if the courier's positions seem faked. Set from feature level 2 on.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub quarantined: bool,
+    /// Key of the courier's tracker app. Set from feature level 3 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tracker: Option<TrackerKey>,
     /// Log index of the last change.
     pub revision: u64,
 }

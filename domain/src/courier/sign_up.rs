@@ -65,6 +65,7 @@ pub(crate) fn sign_up_courier(
         auto_accept: false,
         answers: super::OfferAnswers::default(),
         quarantined: false,
+        tracker: None,
         revision: stamp.index,
     };
     let mut changes = Changes::new(stamp);

@@ -108,6 +108,7 @@ fn ban_courier(
     let subject = BanSubject::Courier(courier_id);
     move_end(&mut changes, subject, courier.ban.as_ref(), Some(&ban));
     courier.ban = Some(ban.in_place_of(courier.ban.take()));
+    courier.tracker = None;
     changes.event(Event::CourierBanned { courier_id, until });
     Ok(take_all_deliveries(city, changes, courier)?.yes())
 }

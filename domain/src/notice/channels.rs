@@ -44,6 +44,18 @@ pub fn choose_channel(
     tried.iter().copied().find(|channel| open(channel))
 }
 
+/// Channel that follows a push message whose receipt no app confirms. `None` unless the
+/// notification is urgent and may reach the person outside the apps.
+pub fn choose_after_push(
+    kind: NoticeKind,
+    preferences: &Preferences,
+    ear: Reachability,
+    offered: &BTreeSet<Channel>,
+) -> Option<Channel> {
+    choose_channel(kind, preferences, Reachability { app: false, ..ear }, offered)
+        .filter(|_| kind.needs_receipt())
+}
+
 /// Earliest time to send a notification: `at`, or the end of quiet hours unless it is urgent.
 /// `time_zone` is an IANA name.
 pub fn not_before(

@@ -1,5 +1,6 @@
 //! Commands about notifications. Each variant has a file of its own.
 
+use super::begin::{BeginSending, begin_sending};
 use super::device::{DropDevice, PutDevice, drop_device, put_device};
 use super::phone::{SetAlertPhone, set_alert_phone};
 use super::prefer::{SetPreferences, set_preferences};
@@ -19,6 +20,7 @@ pub enum NoticeCommand {
     Phone(SetAlertPhone),
     Record(RecordNotices),
     Retry(RetryNotice),
+    Begin(BeginSending),
 }
 
 impl NoticeCommand {
@@ -30,6 +32,7 @@ impl NoticeCommand {
             Self::DropDevice(c) => Some(c.device_id.to_string()),
             Self::Phone(c) => Some(c.restaurant_id.to_string()),
             Self::Retry(c) => Some(c.notice_id.to_string()),
+            Self::Begin(c) => c.attempt.map(|attempt| attempt.id.to_string()),
         }
     }
 }
@@ -41,6 +44,7 @@ pub(crate) fn apply_notice(
     command: NoticeCommand,
 ) -> Result<Outcome, Stop> {
     match command {
+        NoticeCommand::Begin(wish) => begin_sending(city, stamp, actor, wish),
         NoticeCommand::Prefer(wish) => set_preferences(city, stamp, actor, wish),
         NoticeCommand::PutDevice(wish) => put_device(city, stamp, actor, wish),
         NoticeCommand::DropDevice(wish) => drop_device(city, stamp, actor, wish),

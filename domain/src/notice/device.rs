@@ -1,10 +1,11 @@
 //! Registers apps for push notifications.
 
-use super::{Device, Preferences};
+use super::{Device, Preferences, PushApp};
 use crate::authority::person;
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::{AccountId, DeviceId, SessionId};
+use crate::level::Level;
 use crate::limits::DEVICES;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
@@ -20,8 +21,17 @@ use std::sync::Arc;
 pub struct PutDevice {
     /// Derived from the account and the token.
     pub device_id: DeviceId,
-    /// The push provider's token, encrypted.
+    /// The push provider's token, or the browser's subscription, encrypted.
     pub token: Sealed,
+    /// Web app that subscribed to Web Push. `None` if the token is for the relay.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub app: Option<PushApp>,
+}
+
+impl PutDevice {
+    pub(crate) fn since(&self) -> Level {
+        if self.app.is_some() { Level::THREE } else { Level::ONE }
+    }
 }
 
 /// Removes an app. Allowed only for one's own account. An unknown app is accepted.
@@ -37,7 +47,7 @@ pub(crate) fn put_device(
     command: PutDevice,
 ) -> Result<Outcome, Stop> {
     let (account_id, session_id) = who(actor).ok_or(Rejection::Forbidden)?;
-    let PutDevice { device_id, token } = command;
+    let PutDevice { device_id, token, app } = command;
     field::sealed("/token", &token)?;
     let mut preferences = preferences_of(city, account_id)?;
     let known = preferences.devices.iter().position(|device| device.id == device_id);
@@ -51,7 +61,7 @@ pub(crate) fn put_device(
         preferences.devices.remove(0);
     }
     let renewed_at = stamp.at;
-    preferences.devices.push(Device { id: device_id, token, session_id, renewed_at });
+    preferences.devices.push(Device { id: device_id, token, app, session_id, renewed_at });
     Ok(changed(stamp, preferences))
 }
 

@@ -1,6 +1,6 @@
 //! The table of notifications: topic, channels, urgency and lifetime of each kind.
 
-use super::Topic;
+use super::{PushApp, Topic};
 use crate::time::MINUTE_MS;
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +10,7 @@ pub enum NoticeReach {
     /// Push notifications only.
     Apps,
     /// Push notifications, or the account's phone number or e-mail address if the person has no
-    /// app.
+    /// app or does not receive an urgent one.
     Person,
     /// A text message, or an e-mail if there is no phone number.
     Sms,
@@ -21,8 +21,8 @@ pub enum NoticeReach {
 }
 
 macro_rules! kinds {
-    ($($(#[$doc:meta])* $name:ident = $text:literal: $topic:ident $reach:ident $urgent:literal
-        $minutes:literal;)*) => {
+    ($($(#[$doc:meta])* $name:ident = $text:literal: $topic:ident $($app:ident)|+,
+        $reach:ident $urgent:literal $minutes:literal;)*) => {
         /// Kind of notification. The names are stored and never change.
         #[derive(
             Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
@@ -46,6 +46,13 @@ macro_rules! kinds {
             pub fn topic(self) -> Topic {
                 match self {
                     $(Self::$name => Topic::$topic,)*
+                }
+            }
+
+            /// Web apps that show the notification.
+            pub fn apps(self) -> &'static [PushApp] {
+                match self {
+                    $(Self::$name => &[$(PushApp::$app),+],)*
                 }
             }
 
@@ -73,70 +80,77 @@ macro_rules! kinds {
     };
 }
 
-// Columns: stored name, topic, reach, urgent, minutes of use.
+// Columns: stored name, topic, apps, reach, urgent, minutes of use.
 kinds! {
-    OrderAccepted = "order_accepted": Orders Person false 30;
-    OrderRejected = "order_rejected": Orders Person true 120;
-    OrderExpired = "order_expired": Orders Person true 120;
-    OrderCancelled = "order_cancelled": Orders Person true 1440;
-    NoCourier = "no_courier": Orders Person true 1440;
-    OrderDelayed = "order_delayed": Orders Person false 30;
+    OrderAccepted = "order_accepted": Orders Customer, Person false 30;
+    OrderRejected = "order_rejected": Orders Customer, Person true 120;
+    OrderExpired = "order_expired": Orders Customer, Person true 120;
+    OrderCancelled = "order_cancelled": Orders Customer, Person true 1440;
+    NoCourier = "no_courier": Orders Customer, Person true 1440;
+    OrderDelayed = "order_delayed": Orders Customer, Person false 30;
     /// A pickup order is ready.
-    OrderReady = "order_ready": Orders Person true 60;
-    OrderPickedUp = "order_picked_up": Orders Person false 30;
-    CourierAtDoor = "courier_at_door": Orders Person true 15;
-    OrderDelivered = "order_delivered": Orders Person false 720;
-    OrderNoShow = "order_no_show": Orders Person false 1440;
-    SubstitutionProposed = "substitution_proposed": Orders Person true 10;
-    PaymentDeclined = "payment_declined": Orders Person true 10;
-    PaymentAction = "payment_action": Orders Person true 10;
-    RefundDone = "refund_done": Orders Person false 10080;
-    DebtAdded = "debt_added": Orders Person false 10080;
-    ClaimSettled = "claim_settled": Orders Person false 10080;
-    ClaimRefused = "claim_refused": Orders Person false 10080;
-    KitchenNew = "kitchen_new": Work Apps true 15;
-    KitchenAgain = "kitchen_again": Work Apps true 5;
-    KitchenSms = "kitchen_sms": Work Sms true 5;
-    KitchenCall = "kitchen_call": Work Call true 5;
+    OrderReady = "order_ready": Orders Customer, Person true 60;
+    OrderPickedUp = "order_picked_up": Orders Customer, Person false 30;
+    CourierAtDoor = "courier_at_door": Orders Customer, Person true 15;
+    OrderDelivered = "order_delivered": Orders Customer, Person false 720;
+    OrderNoShow = "order_no_show": Orders Customer, Person false 1440;
+    SubstitutionProposed = "substitution_proposed": Orders Customer, Person true 10;
+    PaymentDeclined = "payment_declined": Orders Customer, Person true 10;
+    PaymentAction = "payment_action": Orders Customer, Person true 10;
+    RefundDone = "refund_done": Orders Customer, Person false 10080;
+    DebtAdded = "debt_added": Orders Customer, Person false 10080;
+    ClaimSettled = "claim_settled": Orders Customer, Person false 10080;
+    ClaimRefused = "claim_refused": Orders Customer, Person false 10080;
+    KitchenNew = "kitchen_new": Work Kitchen, Apps true 15;
+    KitchenAgain = "kitchen_again": Work Kitchen, Apps true 5;
+    KitchenSms = "kitchen_sms": Work Kitchen, Sms true 5;
+    KitchenCall = "kitchen_call": Work Kitchen, Call true 5;
     /// A scheduled order must be started.
-    KitchenDue = "kitchen_due": Work Apps true 30;
-    KitchenCancelled = "kitchen_cancelled": Work Apps true 120;
-    KitchenAnswered = "kitchen_answered": Work Apps true 30;
-    KitchenClaim = "kitchen_claim": Work Person false 1440;
+    KitchenDue = "kitchen_due": Work Kitchen, Apps true 30;
+    KitchenCancelled = "kitchen_cancelled": Work Kitchen, Apps true 120;
+    KitchenAnswered = "kitchen_answered": Work Kitchen, Apps true 30;
+    KitchenClaim = "kitchen_claim": Work Kitchen, Person false 1440;
     /// The restaurant's quality score is low, or an operator has restricted the restaurant.
-    KitchenWarned = "kitchen_warned": Work Person false 10080;
-    KitchenLimited = "kitchen_limited": Work Person false 10080;
-    KitchenPaused = "kitchen_paused": Work Person true 10080;
+    KitchenWarned = "kitchen_warned": Work Kitchen, Person false 10080;
+    KitchenLimited = "kitchen_limited": Work Kitchen, Person false 10080;
+    KitchenPaused = "kitchen_paused": Work Kitchen, Person true 10080;
     /// The restrictions on a restaurant for low quality have ended.
-    KitchenFreed = "kitchen_freed": Work Person false 10080;
-    CourierOffer = "courier_offer": Work Apps true 2;
-    CourierReady = "courier_ready": Work Apps true 30;
-    CourierReleased = "courier_released": Work Apps true 30;
-    CourierMeasured = "courier_measured": Work Person false 10080;
-    OperatorsAlert = "operators_alert": Work Person true 60;
-    OperatorsNoCourier = "operators_no_courier": Work Person true 60;
-    OperatorsFailed = "operators_failed": Work Person true 240;
+    KitchenFreed = "kitchen_freed": Work Kitchen, Person false 10080;
+    CourierOffer = "courier_offer": Work Courier, Apps true 2;
+    CourierReady = "courier_ready": Work Courier, Apps true 30;
+    CourierReleased = "courier_released": Work Courier, Apps true 30;
+    CourierMeasured = "courier_measured": Work Courier, Person false 10080;
+    OperatorsAlert = "operators_alert": Work Desk, Person true 60;
+    OperatorsNoCourier = "operators_no_courier": Work Desk, Person true 60;
+    OperatorsFailed = "operators_failed": Work Desk, Person true 240;
     /// Tells operators that a banned courier still has the food of an order.
-    OperatorsStranded = "operators_stranded": Work Person true 240;
+    OperatorsStranded = "operators_stranded": Work Desk, Person true 240;
     /// An order waits for a fraud review.
-    OperatorsReview = "operators_review": Work Person true 30;
+    OperatorsReview = "operators_review": Work Desk, Person true 30;
     /// A restaurant was paused for low quality, and an operator should contact it.
-    OperatorsPaused = "operators_paused": Work Person false 1440;
-    OperatorsMoney = "operators_money": Work Person true 1440;
-    OperatorsDispute = "operators_dispute": Work Person true 1440;
-    OperatorsDifference = "operators_difference": Work Person false 1440;
-    WebhookOff = "webhook_off": Work Person false 10080;
+    OperatorsPaused = "operators_paused": Work Desk, Person false 1440;
+    OperatorsMoney = "operators_money": Work Desk, Person true 1440;
+    OperatorsDispute = "operators_dispute": Work Desk, Person true 1440;
+    OperatorsDifference = "operators_difference": Work Desk, Person false 1440;
+    WebhookOff = "webhook_off": Work Kitchen | Desk, Person false 10080;
     /// A webhook has ended, because its creator has lost the role that it requires.
-    WebhookEnded = "webhook_ended": Work Person false 10080;
+    WebhookEnded = "webhook_ended": Work Kitchen | Desk, Person false 10080;
     /// The courier has tried to reach the customer. From feature level 3 on.
-    CourierCalling = "courier_calling": Orders Person true 10;
+    CourierCalling = "courier_calling": Orders Customer, Person true 10;
     /// The receipt of a new order. From feature level 3 on.
-    OrderConfirmed = "order_confirmed": Orders Document true 1440;
+    OrderConfirmed = "order_confirmed": Orders Customer, Document true 1440;
     /// Answers to applications, sent from feature level 3 on.
-    KitchenApproved = "kitchen_approved": Work Person false 10080;
-    KitchenRejected = "kitchen_rejected": Work Person false 10080;
-    CourierApproved = "courier_approved": Work Person false 10080;
-    CourierRejected = "courier_rejected": Work Person false 10080;
+    KitchenApproved = "kitchen_approved": Work Kitchen, Person false 10080;
+    KitchenRejected = "kitchen_rejected": Work Kitchen, Person false 10080;
+    CourierApproved = "courier_approved": Work Courier, Person false 10080;
+    CourierRejected = "courier_rejected": Work Courier, Person false 10080;
+}
+
+impl NoticeKind {
+    /// Returns whether another channel follows a push message that no app confirms.
+    pub fn needs_receipt(self) -> bool {
+        self.is_urgent() && self.reach() == NoticeReach::Person
+    }
 }
 
 #[cfg(test)]

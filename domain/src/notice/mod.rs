@@ -3,6 +3,7 @@
 //! Notifications follow from events in the feed. A task of the leader plans and sends them and
 //! records its position. Only messages that must wait or have failed are stored.
 
+mod begin;
 mod channels;
 pub(crate) mod command;
 mod device;
@@ -13,7 +14,8 @@ mod prefer;
 mod record;
 mod retry;
 
-pub use channels::{Reachability, choose_channel, not_before};
+pub use begin::{BeginSending, NoticeAttempt, SendingState, SentToday};
+pub use channels::{Reachability, choose_after_push, choose_channel, not_before};
 pub use command::NoticeCommand;
 pub use device::{DropDevice, PutDevice};
 pub use kind::{NoticeKind, NoticeReach};
@@ -23,11 +25,13 @@ pub use prefer::SetPreferences;
 pub use record::{RecordNotices, TriedNotice, TryResult};
 pub use retry::RetryNotice;
 
+use crate::account::Account;
 use crate::calendar::Range;
 use crate::cursor::Cursor;
 use crate::ids::{AccountId, CityNumber, DeviceId, NoticeId, RestaurantId, SessionId};
 use crate::sealed::Sealed;
 use crate::time::Timestamp;
+use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -116,6 +120,28 @@ impl Preferences {
     pub fn channels_of(&self, topic: Topic) -> BTreeSet<Channel> {
         self.channels.get(&topic).cloned().unwrap_or_else(|| topic.usual())
     }
+
+    /// Returns the devices on which the person is still logged in. Devices on which they logged out
+    /// may belong to somebody else now.
+    ///
+    /// # Errors
+    /// If the state cannot be read.
+    pub fn open_devices(
+        &self,
+        city: &impl View,
+        account: &Account,
+        now: Timestamp,
+    ) -> Result<Vec<Device>, Unreadable> {
+        let mut open = Vec::new();
+        for device in &self.devices {
+            let Some(session_id) = device.session_id else { continue };
+            let session = city.session(session_id)?;
+            if session.is_some_and(|it| it.epoch == account.epoch && now < it.ends_at) {
+                open.push(device.clone());
+            }
+        }
+        Ok(open)
+    }
 }
 
 /// An app that receives push notifications while its session is open.
@@ -123,12 +149,37 @@ impl Preferences {
 pub struct Device {
     /// Derived from the account and the token.
     pub id: DeviceId,
-    /// The push provider's token, encrypted.
+    /// The push provider's token, or the browser's subscription, encrypted.
     pub token: Sealed,
+    /// Web app that subscribed to Web Push. `None` if the token is for the relay. Set from feature
+    /// level 3 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub app: Option<PushApp>,
     /// Session that registered the app. No notifications are sent after the session ends.
     pub session_id: Option<SessionId>,
     /// When the app was registered or last renewed.
     pub renewed_at: Timestamp,
+}
+
+impl Device {
+    /// Returns whether the device gets this kind of notification.
+    pub fn shows(&self, kind: NoticeKind) -> bool {
+        self.app.is_none_or(|app| kind.apps().contains(&app))
+    }
+}
+
+/// Web app that receives push notifications.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PushApp {
+    Customer,
+    Kitchen,
+    Courier,
+    Desk,
+}
+
+impl PushApp {
+    pub const ALL: [Self; 4] = [Self::Customer, Self::Kitchen, Self::Courier, Self::Desk];
 }
 
 /// Recipient of one notification.
@@ -180,6 +231,13 @@ pub struct Notice {
     /// Error of the last attempt to send the notification, without phone numbers or e-mail
     /// addresses.
     pub error: Option<String>,
+    /// Progress of the current attempt at a provider that does not recognise repeats. `None` while
+    /// no attempt is open. Set from feature level 3 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sending: Option<SendingState>,
+    /// True if an attempt with an unknown result was repeated. Set from feature level 3 on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub repeated: bool,
     /// Log index of the last change.
     pub revision: u64,
 }
@@ -205,7 +263,9 @@ impl Notice {
 
     /// When the notification is no longer useful.
     pub fn useless_from(&self) -> Timestamp {
-        self.at.plus_ms(self.kind.useful_ms())
+        let usual = self.at.plus_ms(self.kind.useful_ms());
+        let offer_ends = self.about.moment.filter(|_| self.kind == NoticeKind::CourierOffer);
+        offer_ends.unwrap_or(usual)
     }
 }
 

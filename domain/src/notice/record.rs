@@ -1,12 +1,13 @@
 //! Records which events were handled by the leader's task for notifications, and stores
 //! notifications that could not be sent at once.
 
-use super::{Notice, Notified};
+use super::{Notice, Notified, SendingState};
 use crate::authority::require_system;
 use crate::cursor::Cursor;
 use crate::entry::{Actor, Stamp};
 use crate::field;
 use crate::ids::{AccountId, DeviceId, NoticeId};
+use crate::level::Level;
 use crate::limits::{NOTICE_BATCH, NOTICE_KEPT_MS, TEXT_LETTERS};
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
@@ -36,6 +37,14 @@ pub struct RecordNotices {
     pub gone: Vec<(AccountId, DeviceId)>,
 }
 
+impl RecordNotices {
+    pub(crate) fn since(&self) -> Level {
+        let kept = self.keep.iter().any(|notice| notice.sending.is_some() || notice.repeated);
+        let tried = self.tried.iter().any(|tried| tried.result.needs_begun_attempt());
+        if kept || tried { Level::THREE } else { Level::ONE }
+    }
+}
+
 /// Result of another attempt to send a stored notification.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TriedNotice {
@@ -55,6 +64,21 @@ pub enum TryResult {
     Later { next_at: Timestamp, error: String },
     /// The notification has failed for good.
     GivenUp { error: String },
+    /// The provider has the message. Its report of the delivery is awaited until this time.
+    Accepted { until: Timestamp },
+    /// The provider may have the message. It is asked at this time.
+    Unknown { next_at: Timestamp, error: String },
+    /// The provider does not list the message, so it is sent once more.
+    Missing,
+}
+
+impl TryResult {
+    fn needs_begun_attempt(&self) -> bool {
+        match self {
+            Self::Done | Self::Later { .. } | Self::GivenUp { .. } => false,
+            Self::Accepted { .. } | Self::Unknown { .. } | Self::Missing => true,
+        }
+    }
 }
 
 pub(crate) fn record_notices(
@@ -131,18 +155,37 @@ fn apply_try(
     let TriedNotice { id, tries, result } = tried;
     let seen = |notice: &Arc<Notice>| notice.next_at.is_some() && notice.tries == tries;
     let Some(notice) = city.notice(id)?.filter(seen) else { return Ok(false) };
-    let (next_at, error) = match result {
+    let is_outdated = match notice.sending {
+        None => result.needs_begun_attempt(),
+        Some(SendingState::Begun(_)) => false,
+        Some(SendingState::Accepted) => {
+            !matches!(result, TryResult::Done | TryResult::GivenUp { .. })
+        }
+    };
+    if is_outdated {
+        return Ok(false);
+    }
+    let mut notice = Arc::unwrap_or_clone(notice);
+    let ended = (notice.tries.saturating_add(1), None);
+    ((notice.tries, notice.sending), notice.next_at, notice.error) = match result {
         TryResult::Done => {
             changes.write(Write::DropNotice(id));
             return Ok(true);
         }
-        TryResult::Later { next_at, error } => (Some(next_at), error),
-        TryResult::GivenUp { error } => (None, error),
+        TryResult::Later { next_at, error } => (ended, Some(next_at), Some(short(error))),
+        TryResult::GivenUp { error } => (ended, None, Some(short(error))),
+        TryResult::Accepted { until } => ((tries, Some(SendingState::Accepted)), Some(until), None),
+        TryResult::Unknown { next_at, error } => {
+            if notice.next_at >= Some(next_at) && notice.error == Some(short(error.clone())) {
+                return Ok(false);
+            }
+            ((tries, notice.sending), Some(next_at), Some(short(error)))
+        }
+        TryResult::Missing => {
+            notice.repeated = true;
+            (ended, Some(changes.stamp().at), notice.error.clone())
+        }
     };
-    let mut notice = Arc::unwrap_or_clone(notice);
-    notice.tries = notice.tries.saturating_add(1);
-    notice.next_at = next_at;
-    notice.error = Some(short(error));
     notice.revision = changes.stamp().index;
     changes.write(Write::Notice(Arc::new(notice)));
     Ok(true)

@@ -31,6 +31,7 @@ pub(crate) fn retry_notice(
     let mut notice = Arc::unwrap_or_clone(notice);
     notice.at = stamp.at;
     notice.tries = 0;
+    notice.repeated = false;
     notice.next_at = Some(stamp.at);
     notice.revision = stamp.index;
     let mut changes = Changes::new(stamp);

@@ -58,6 +58,8 @@ pub struct MemoryCity {
     pub belongings: BTreeMap<AccountId, Arc<Belongings>>,
     pub notices: BTreeMap<NoticeId, Arc<Notice>>,
     pub notified: Option<Arc<Notified>>,
+    pub sent_today: Option<Arc<SentToday>>,
+    pub certificates: Option<Arc<Certificates>>,
     pub webhooks: BTreeMap<WebhookId, Arc<Webhook>>,
     pub webhooks_of: BTreeMap<WebhookOwner, Arc<WebhooksOf>>,
     pub api_keys: BTreeMap<KeyOwner, Arc<ApiKeys>>,

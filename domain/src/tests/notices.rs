@@ -210,8 +210,11 @@ fn notification_settings_and_up_to_ten_devices_are_stored() {
     let quiet = Some(crate::calendar::Range { from: 60, to: 60 });
     let never = SetPreferences { quiet, ..wish.clone() };
     assert!(matches!(set(&never), Verdict::No(Rejection::FieldInvalid { .. })));
-    let device =
-        |number: u8| PutDevice { device_id: DeviceId([number; 16]), token: Sealed(vec![number]) };
+    let device = |number: u8| PutDevice {
+        device_id: DeviceId([number; 16]),
+        token: Sealed(vec![number]),
+        app: None,
+    };
     for number in 0..=10 {
         let put = about(NoticeCommand::PutDevice(device(number)));
         script.propose(Timestamp(i64::from(number)), actor.clone(), put);
@@ -282,6 +285,8 @@ fn notice(event: Cursor, next_at: Option<i64>) -> Notice {
         tries: 1,
         next_at: next_at.map(Timestamp),
         error: None,
+        sending: None,
+        repeated: false,
         revision: 0,
     }
 }

@@ -144,8 +144,10 @@ impl PlanBoard {
         }
         let seen = self.sources.couriers.get(id, self.sources.clock.outside());
         let seen = seen.filter(|_| record.is_working());
+        let is_woken_by_push =
+            seen.as_ref().is_some_and(|seen| record.is_woken_by_push(view, seen.age_ms, now));
         let seen = seen.map(|seen| (seen.position, now.plus_ms(-seen.age_ms)));
-        Ok(Some(CourierWork { record, seen, jobs }))
+        Ok(Some(CourierWork { record, seen, is_woken_by_push, jobs }))
     }
 
     /// Metres by road from a courier to the pickup. `None` without roads or without a position.

@@ -21,7 +21,7 @@ const TICK: Duration = Duration::from_millis(250);
 /// Distance from a restaurant within which couriers are compared, in metres. See
 /// [`candidates::nearest_idle`] for those beyond it.
 const REACH_M: f64 = 7_000.0;
-/// Maximum age of the position of a courier who gets an offer.
+/// Maximum age of the position of a courier who gets an offer, unless a push message can wake them.
 const FRESH_MS: i64 = 15_000;
 /// Longest time that a new leader waits to apply the log entries of earlier leaders. Then it works
 /// with the data that it has.

@@ -4,6 +4,7 @@
 //! Every task finds its work in the database. So the next leader continues a task that stopped. Two
 //! leaders at the same time do no harm, because the second result for the same work is rejected.
 
+mod certificates;
 mod deadlines;
 mod deliveries;
 mod dispatcher;
@@ -18,7 +19,9 @@ mod revocations;
 mod sink;
 mod webhooks;
 
+pub use certificates::{CERTIFICATE_KEYS, CertificateSettings};
 pub use levels::begin_at_newest;
+pub use notifier::settled_by;
 pub use revocations::Revocations;
 
 use domain::{Actor, Command, Cursor, Proposal, Verdict};
@@ -56,6 +59,8 @@ pub struct LeaderContext {
     pub plans: node_derived::plans::PlanBoard,
     /// Services that send mails, text messages and push messages.
     pub providers: Providers,
+    /// `None` unless the city orders its certificates for HTTPS.
+    pub certificates: Option<Arc<CertificateSettings>>,
     /// Sends webhooks.
     pub webhooks: Sender,
     /// The other cities. `None` without `cities.directories`.
@@ -156,10 +161,11 @@ async fn next_change(
 }
 
 /// Starts all tasks of the leader. In a city that was restored and is not opened yet, only those
-/// run that raise the feature level and read visitors from their homes.
+/// run that raise the feature level, keep the certificates and read visitors from their homes.
 fn start(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
     let mut running = JoinSet::new();
     running.spawn(levels::run(desk.clone(), stop.clone()).boxed());
+    running.spawn(certificates::run(desk.clone(), stop.clone()).boxed());
     running.spawn(revocations::run(desk.clone(), stop.clone()).boxed());
     let (desk, stop) = (desk.clone(), stop.clone());
     running.spawn(async move {

@@ -2,27 +2,33 @@
 //! feed, sends the messages, and records the progress in the city's log.
 //!
 //! Messages that are sent at once share one log entry for many events. The same entry stores
-//! messages that must wait or whose sending failed. Each channel (push, text message, mail, voice
-//! call) has its own loop that retries them, so a provider that is down delays neither new messages
-//! nor the other channels. After a change of leader, the new one plans all messages again that were
-//! not recorded. They have the same ids, so that providers send them only once.
+//! messages that must wait, have failed, or still wait for their provider's answer. Each channel
+//! (push, text message, mail, voice call) has its own loop for those, in `retries.rs`. So a provider
+//! that hangs delays neither new messages nor the other channels. After a change of leader, the new
+//! one plans all messages again that were not recorded. They have the same ids, so that nobody sees
+//! them twice. Messages for Twilio, which knows no ids, are stored first: see `paid.rs`.
+
+mod paid;
+mod retries;
+
+pub use paid::settled_by;
 
 use super::LeaderContext;
+use api::notices::NoticeProvider;
 use domain::ids::{AccountId, DeviceId, NoticeId};
 use domain::limits::{NOTICE_BATCH, NOTICE_KEPT_MS};
 use domain::notice::{
     Channel, Notice, NoticeCommand, Recipient, RecordNotices, TriedNotice, TryResult, planned,
 };
-use domain::time::{HOUR_MS, MINUTE_MS, SECOND_MS, Timestamp};
 use domain::{Command, Cursor, Unreadable, Verdict};
-use futures_util::future::try_join_all;
-use futures_util::stream::{FuturesUnordered, StreamExt};
+use futures_util::future::join_all;
 use node_outbound::notices::{OutgoingMessage, People, SendError};
 use parking_lot::Mutex;
-use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::Arc;
 use std::time::Duration;
 use storage::FeedEvent;
-use tokio::time::{Instant, MissedTickBehavior, interval, timeout_at};
+use tokio::sync::Notify;
+use tokio::time::{Instant, interval, timeout_at};
 use tokio_util::sync::CancellationToken;
 
 /// Number of events that are read from the database at once.
@@ -36,77 +42,31 @@ const QUIET_FACTS: usize = 2_000;
 const QUIET_FOR: Duration = Duration::from_secs(3_600);
 /// Time for which new events are collected before they are processed together.
 const GATHER: Duration = Duration::from_millis(20);
-/// Timeout for the first attempts to send a batch of messages. Messages without an answer by then
-/// are stored and retried.
-const FIRST_TRIES: Duration = Duration::from_secs(2);
-/// Maximum number of parallel requests to a provider.
-const AT_ONCE: usize = 64;
-/// Number of consecutive failures after which a channel's provider counts as unavailable. Then only
-/// one message at a time is tried.
-const DOWN_AFTER: u32 = 3;
-/// Interval for checking whether stored messages are due.
-const LOOK_EVERY: Duration = Duration::from_millis(250);
+/// Time for which the next events wait for the answers to a batch of messages. Requests without an
+/// answer by then go on, and their messages are stored until it comes.
+const FIRST_ANSWERS: Duration = Duration::from_millis(100);
 /// Delay before messages are planned again after their log entry was rejected or the database could
 /// not be read.
 const PAUSE: Duration = Duration::from_millis(200);
 /// Interval for deleting failed messages that are old enough.
 const FORGET_EVERY: Duration = Duration::from_secs(600);
-/// Delays between the attempts to send a message, in milliseconds. After the last one the message
-/// has failed for good.
-const WAITS_MS: [i64; 8] = [
-    5 * SECOND_MS,
-    30 * SECOND_MS,
-    2 * MINUTE_MS,
-    10 * MINUTE_MS,
-    30 * MINUTE_MS,
-    HOUR_MS,
-    2 * HOUR_MS,
-    4 * HOUR_MS,
-];
-
-/// State of the provider for one channel.
-#[derive(Debug, Default)]
-struct ChannelState {
-    failures: AtomicU32,
-}
-
-impl ChannelState {
-    fn is_down(&self) -> bool {
-        self.failures.load(Ordering::Relaxed) >= DOWN_AFTER
-    }
-
-    fn heard(&self, answer: &Result<(), SendError>) {
-        match answer {
-            Ok(()) | Err(SendError::Refused(_) | SendError::Gone) => {
-                self.failures.store(0, Ordering::Relaxed)
-            }
-            Err(SendError::NoAnswer(_)) => {
-                self.failures.fetch_add(1, Ordering::Relaxed);
-            }
-            // A slow provider is not down.
-            Err(SendError::UnderWay) => {}
-        }
-    }
-}
 
 /// The leader's task that sends messages to people.
 struct Notifier {
     desk: LeaderContext,
-    lanes: [ChannelState; Channel::ALL.len()],
+    /// Tells the loop of each channel that messages were stored.
+    stored: [Notify; Channel::ALL.len()],
     /// Devices that no longer exist. The next log entry about messages deletes them from their
     /// accounts.
     gone: Mutex<Vec<(AccountId, DeviceId)>>,
 }
 
 pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
-    let notifier = Notifier { desk, lanes: Default::default(), gone: Mutex::default() };
+    let notifier = Arc::new(Notifier { desk, stored: Default::default(), gone: Mutex::default() });
     tokio::select! {
         () = stop.cancelled() => {}
         () = notifier.follow() => {}
-        () = notifier.retry(Channel::Push) => {}
-        () = notifier.retry(Channel::Sms) => {}
-        () = notifier.retry(Channel::Email) => {}
-        () = notifier.retry(Channel::Voice) => {}
+        _ = join_all(Channel::ALL.map(|channel| retries::run(&notifier, channel))) => {}
         () = notifier.forget() => {}
     }
 }
@@ -120,10 +80,6 @@ struct Batch {
 }
 
 impl Notifier {
-    fn lane(&self, channel: Channel) -> &ChannelState {
-        &self.lanes[channel as usize]
-    }
-
     /// Sends messages about new events until the node stops.
     async fn follow(&self) {
         let mut applied = self.desk.city.applied_watch();
@@ -211,11 +167,15 @@ impl Notifier {
     }
 
     async fn move_on(&self, from: Cursor, to: Cursor, keep: Vec<Notice>) -> FollowStep {
-        let (tried, forget) = (Vec::new(), Vec::new());
+        let (tried, forget, now) = (Vec::new(), Vec::new(), Some(self.desk.clock.now()));
+        let due: Vec<_> = keep.iter().filter(|it| it.next_at <= now).map(|it| it.channel).collect();
         let record = RecordNotices { from, to, keep, tried, forget, gone: self.take_gone() };
         let command = Command::Notice(Box::new(NoticeCommand::Record(record)));
         match self.desk.propose("notifier", command).await {
-            Some(Verdict::Yes { .. }) => FollowStep::On(None),
+            Some(Verdict::Yes { .. }) => {
+                due.into_iter().for_each(|channel| self.stored[channel as usize].notify_one());
+                FollowStep::On(None)
+            }
             Some(Verdict::No(_)) | None => FollowStep::Refused,
         }
     }
@@ -261,144 +221,85 @@ impl Notifier {
     }
 
     fn people<'a>(&'a self, view: &'a storage::CityView) -> People<'a> {
-        let LeaderContext { vault, facts, clock, .. } = &self.desk;
-        People { view, vault, facts, now: clock.now() }
+        let LeaderContext { vault, facts, clock, providers, .. } = &self.desk;
+        People {
+            view,
+            vault,
+            facts,
+            now: clock.now(),
+            has_web_push: providers.push_key().is_some(),
+        }
     }
 
-    /// Sends the messages that are due now. Returns those that must be stored because they are due
-    /// later or failed.
+    /// Sends the messages that are due now. Returns those that must be stored.
     async fn send_first(&self, messages: Vec<Notice>) -> Result<Vec<Notice>, Unreadable> {
         let now = self.desk.clock.now();
-        let until = Instant::now() + FIRST_TRIES;
-        let (now_or_never, later): (Vec<_>, Vec<_>) = messages
-            .into_iter()
-            .partition(|it| it.next_at <= Some(now) && !self.lane(it.channel).is_down());
-        let mut keep: Vec<Notice> = later;
-        for notice in &keep {
-            self.desk.metrics.notice(notice.channel, "held");
-        }
-        let mut lanes = Vec::new();
-        for channel in Channel::ALL {
-            let own = now_or_never.iter().filter(|it| it.channel == channel);
-            lanes.push(self.send_all(own.cloned().collect(), until));
-        }
-        for (notice, result) in try_join_all(lanes).await?.into_iter().flatten() {
-            match result {
-                Some(TryResult::Done) => {}
-                Some(TryResult::Later { next_at, error }) => {
-                    let (next_at, error) = (Some(next_at), Some(error));
-                    keep.push(Notice { tries: 1, next_at, error, ..notice });
+        let (mut keep, mut letters) = (Vec::new(), Vec::new());
+        {
+            let view = self.desk.reader.view();
+            let people = self.people(&view);
+            for notice in messages {
+                if notice.next_at > Some(now) {
+                    self.desk.metrics.notice(notice.channel, "held");
+                    keep.push(notice);
+                    continue;
                 }
-                Some(TryResult::GivenUp { error }) => {
-                    let error = Some(error);
-                    keep.push(Notice { tries: 1, next_at: None, error, ..notice });
+                match people.letter(&notice)? {
+                    Some(letter) if self.is_paid(&letter) => keep.push(notice),
+                    Some(letter) => letters.push((notice, letter)),
+                    // The recipient has logged out or no longer has this contact.
+                    None => {}
                 }
-                // The time was over before its turn. It is sent with the waiting messages.
-                None => keep.push(notice),
             }
+        }
+        let until = Instant::now() + FIRST_ANSWERS;
+        let tries = letters.iter().map(|(notice, it)| timeout_at(until, self.send(notice, it)));
+        let results = join_all(tries).await;
+        for ((notice, _), result) in letters.into_iter().zip(results) {
+            let (next_at, error) = match result.ok().flatten() {
+                Some(TryResult::Done) => continue,
+                Some(TryResult::Later { next_at, error }) => (Some(next_at), error),
+                Some(TryResult::GivenUp { error }) => (None, error),
+                Some(
+                    TryResult::Accepted { .. } | TryResult::Unknown { .. } | TryResult::Missing,
+                )
+                | None => {
+                    keep.push(notice);
+                    continue;
+                }
+            };
+            keep.push(Notice { tries: 1, next_at, error: Some(error), ..notice });
         }
         Ok(keep)
     }
 
-    /// Sends messages of one channel, several in parallel, until a moment. Messages that were not
-    /// tried by then are returned without a result.
-    async fn send_all(
-        &self,
-        notices: Vec<Notice>,
-        until: Instant,
-    ) -> Result<Vec<(Notice, Option<TryResult>)>, Unreadable> {
-        let mut results = Vec::with_capacity(notices.len());
-        let mut letters = Vec::with_capacity(notices.len());
-        {
-            let view = self.desk.reader.view();
-            let people = self.people(&view);
-            for notice in notices {
-                match people.letter(&notice)? {
-                    Some(letter) => letters.push((notice, letter)),
-                    // The recipient has logged out or no longer has this contact.
-                    None => results.push((notice, Some(TryResult::Done))),
-                }
-            }
-        }
-        let mut calls = FuturesUnordered::new();
-        for (notice, letter) in letters {
-            if calls.len() >= AT_ONCE {
-                results.extend(calls.next().await);
-            }
-            calls.push(self.send(notice, letter, until));
-        }
-        while let Some(result) = calls.next().await {
-            results.push(result);
-        }
-        Ok(results)
+    fn is_paid(&self, letter: &OutgoingMessage) -> bool {
+        self.desk.providers.of(letter) == Ok(NoticeProvider::Twilio)
     }
 
-    async fn send(
-        &self,
-        notice: Notice,
-        letter: OutgoingMessage,
-        until: Instant,
-    ) -> (Notice, Option<TryResult>) {
-        if Instant::now() >= until {
-            return (notice, None);
-        }
-        let answer = timeout_at(until, self.desk.providers.send(&letter)).await;
-        let answer = answer.unwrap_or_else(|_| Err(self.desk.providers.late(notice.channel)));
-        self.lane(notice.channel).heard(&answer);
+    /// Sends a message that may be repeated, or waits for its open request. `None` if its provider
+    /// has no room.
+    async fn send(&self, notice: &Notice, letter: &OutgoingMessage) -> Option<TryResult> {
+        let answer = self.desk.providers.send(letter, true).await;
         if let (Err(SendError::Gone), Recipient::Device(id, device)) = (&answer, notice.to) {
             self.gone.lock().push((id, device));
         }
-        let result = judged(&notice, self.desk.clock.now(), answer);
+        self.counted(notice, answer)
+    }
+
+    /// Judges an attempt, and adds it to the metrics. `None` if the message was not tried.
+    fn counted(&self, notice: &Notice, answer: Result<(), SendError>) -> Option<TryResult> {
+        if answer == Err(SendError::Busy) {
+            return None;
+        }
+        let result = retries::judged(notice, self.desk.clock.now(), answer);
         let word = match &result {
-            TryResult::Done => "sent",
-            TryResult::Later { .. } => "later",
+            TryResult::Done | TryResult::Accepted { .. } => "sent",
+            TryResult::Later { .. } | TryResult::Unknown { .. } | TryResult::Missing => "later",
             TryResult::GivenUp { .. } => "failed",
         };
         self.desk.metrics.notice(notice.channel, word);
-        (notice, Some(result))
-    }
-
-    /// Sends the stored messages of one channel when they are due, until the node stops.
-    async fn retry(&self, channel: Channel) {
-        let mut ticks = interval(LOOK_EVERY);
-        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        loop {
-            ticks.tick().await;
-            match self.retry_once(channel).await {
-                // Full pages follow each other without a delay.
-                Ok(true) => ticks.reset_immediately(),
-                Ok(false) => {}
-                Err(error) => tracing::error!(%error, "waiting messages cannot be read"),
-            }
-        }
-    }
-
-    /// Sends one page of stored messages that are due. Returns whether more may be due.
-    async fn retry_once(&self, channel: Channel) -> Result<bool, Unreadable> {
-        let now = self.desk.clock.now();
-        let due = self.desk.reader.notices_due(channel, now, PAGE)?;
-        if due.is_empty() {
-            return Ok(false);
-        }
-        let (useless, useful): (Vec<_>, Vec<_>) =
-            due.iter().partition(|notice| notice.useless_from() <= now);
-        let down = self.lane(channel).is_down();
-        let some = if down { 1 } else { useful.len() };
-        let some: Vec<_> = useful.iter().take(some).map(|it| Notice::clone(it)).collect();
-        let until = Instant::now() + self.desk.providers.patience();
-        let results = self.send_all(some, until).await?.into_iter();
-        let mut tried: Vec<_> = results
-            .filter_map(|(Notice { id, tries, .. }, result)| {
-                result.map(|result| TriedNotice { id, tries, result })
-            })
-            .collect();
-        for Notice { id, tries, error, .. } in useless.into_iter().map(AsRef::as_ref) {
-            let error = error.as_deref().unwrap_or("the message is out of date");
-            let result = TryResult::GivenUp { error: format!("too late: {error}") };
-            tried.push(TriedNotice { id: *id, tries: *tries, result });
-        }
-        let recorded = self.record(tried, Vec::new()).await;
-        Ok(recorded && due.len() == PAGE && !self.lane(channel).is_down())
+        Some(result)
     }
 
     async fn record(&self, tried: Vec<TriedNotice>, forget: Vec<NoticeId>) -> bool {
@@ -446,78 +347,4 @@ enum FollowStep {
     /// The log entry that records the notifier's progress was rejected because another leader was
     /// faster, or its result is unknown. Read the last recorded feed position again.
     Refused,
-}
-
-/// Decides after an attempt whether a message was sent, is retried later or has failed.
-fn judged(notice: &Notice, now: Timestamp, answer: Result<(), SendError>) -> TryResult {
-    let error = match answer {
-        // The app was removed from the device, so the message is not needed.
-        Ok(()) | Err(SendError::Gone) => return TryResult::Done,
-        Err(error @ SendError::Refused(_)) => {
-            return TryResult::GivenUp { error: error.to_string() };
-        }
-        Err(error @ (SendError::NoAnswer(_) | SendError::UnderWay)) => error.to_string(),
-    };
-    let wait = usize::try_from(notice.tries).ok().and_then(|tries| WAITS_MS.get(tries));
-    match wait.map(|wait| now.plus_ms(*wait)) {
-        Some(next_at) if next_at < notice.useless_from() => TryResult::Later { next_at, error },
-        Some(_) => TryResult::GivenUp { error: format!("too late: {error}") },
-        None => TryResult::GivenUp { error: format!("too many failed attempts: {error}") },
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use domain::ids::CityNumber;
-    use domain::notice::{NoticeDetails, NoticeKind};
-
-    fn notice(kind: NoticeKind) -> Notice {
-        let (event, channel) = (Cursor { index: 7, number: 0 }, Channel::Sms);
-        let to = Recipient::Account(AccountId([1; 16]));
-        Notice {
-            id: NoticeId::of(CityNumber(1), event, to, channel),
-            event,
-            at: Timestamp(0),
-            kind,
-            about: NoticeDetails::default(),
-            to,
-            channel,
-            tries: 0,
-            next_at: None,
-            error: None,
-            revision: 0,
-        }
-    }
-
-    fn life(kind: NoticeKind) -> String {
-        let mut notice = notice(kind);
-        let (mut now, mut told) = (Timestamp(0), String::new());
-        loop {
-            let no_answer = Err(SendError::NoAnswer("503".to_owned()));
-            match judged(&notice, now, no_answer) {
-                TryResult::Later { next_at, .. } => {
-                    told += &format!("{} s, ", next_at.0 / 1_000);
-                    notice.tries += 1;
-                    now = next_at;
-                }
-                TryResult::GivenUp { error } => return told + &error,
-                TryResult::Done => return told + "sent",
-            }
-        }
-    }
-
-    #[test]
-    fn retries_end_after_the_last_delay_or_when_the_message_is_outdated() {
-        expect_test::expect!["5 s, 35 s, 155 s, too late: no answer: 503"]
-            .assert_eq(&life(NoticeKind::KitchenSms));
-        expect_test::expect![[
-            "5 s, 35 s, 155 s, 755 s, 2555 s, 6155 s, 13355 s, 27755 s, too many failed attempts: \
-             no answer: 503"
-        ]]
-        .assert_eq(&life(NoticeKind::RefundDone));
-        let refused = Err(SendError::Refused("422".to_owned()));
-        let given_up = TryResult::GivenUp { error: "refused: 422".to_owned() };
-        assert_eq!(judged(&notice(NoticeKind::RefundDone), Timestamp(0), refused), given_up);
-    }
 }

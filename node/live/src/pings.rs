@@ -6,6 +6,9 @@
 mod devices;
 mod gossip;
 mod message;
+mod trackers;
+
+pub use trackers::{TrackerPoint, osmand, owntracks};
 
 use crate::tracking::Tracking;
 use api::pings::Motion;
@@ -20,6 +23,7 @@ use node_process::ping_counts::PingCounts;
 use node_process::threads::LongReads;
 use parking_lot::Mutex;
 use raft::CityHandle;
+use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use storage::Reader;
@@ -34,6 +38,8 @@ pub struct Pings {
     couriers: Arc<Couriers>,
     tracking: Tracking,
     devices: Arc<Mutex<Devices>>,
+    /// Time of the last request of each courier's tracker app at this node.
+    trackers: Arc<Mutex<HashMap<CourierId, Timestamp>>>,
     metrics: Metrics,
 }
 
@@ -44,12 +50,15 @@ pub struct DeviceState {
     pub mock_location: bool,
     /// Accuracy of the positions in metres. `None` if it is unknown.
     pub accuracy_m: Option<u8>,
+    /// Time of the last position from a tracker app. `None` if the courier's own app has reported
+    /// since.
+    pub tracker_at: Option<Timestamp>,
 }
 
 impl Pings {
     /// Creates a receiver that stores the positions in `couriers`, and shows them to `tracking`.
     pub fn new(couriers: Arc<Couriers>, metrics: Metrics, tracking: Tracking) -> Self {
-        Self { couriers, tracking, devices: Arc::default(), metrics }
+        Self { couriers, tracking, devices: Arc::default(), trackers: Arc::default(), metrics }
     }
 
     /// Returns the slot for a courier's positions. Connections keep it.
@@ -96,7 +105,7 @@ impl Pings {
 
     /// Records the state of a courier's device, and sends it to the other nodes soon.
     pub fn take_device(&self, slot: CourierSlot, device: DeviceState) {
-        self.tracking.device(slot.number(), device.mock_location, device.accuracy_m);
+        self.tracking.device(slot.number(), device);
         self.devices.lock().put(slot, device);
     }
 

@@ -6,6 +6,7 @@ mod cities;
 mod dispatch;
 mod machine;
 mod positions;
+mod reach;
 mod replica;
 mod requests;
 mod revocations;
@@ -61,6 +62,7 @@ struct MetricFamilies {
     feed_index: Gauge,
     streams: Gauge,
     backup: Backup,
+    reach: reach::ReachMetrics,
     cities: cities::CityMetrics,
     revocations: revocations::RevocationMetrics,
     roads: self::roads::RoadMetrics,
@@ -226,6 +228,7 @@ impl Metrics {
             money: Money::new(&mut registry),
             outside: OutboundMetrics::new(&mut registry),
             backup: Backup::new(&mut registry),
+            reach: reach::ReachMetrics::new(&mut registry),
             cities: cities::CityMetrics::new(&mut registry),
             revocations: revocations::RevocationMetrics::new(&mut registry),
             roads: Default::default(),

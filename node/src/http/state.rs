@@ -1,5 +1,6 @@
 //! The parts of a node that request handlers can use.
 
+use crate::certificates::OrderedCertificates;
 use crate::http::request::auth::visitor::ForeignLogins;
 use crate::http::{BriefReads, CityDescription, Hosting, Limits, SavedStateHash, UploadQuota};
 use axum::extract::FromRef;
@@ -115,4 +116,5 @@ node_parts! {
     pub brief_reads: BriefReads,
     pub hosting: Arc<Hosting>,
     pub backup: BackupState,
+    pub certificates: OrderedCertificates,
 }

@@ -187,6 +187,12 @@ impl TestCity {
         .await
     }
 
+    /// Number of a running node that leads now, found without HTTP.
+    pub(crate) fn leading(&self) -> Option<usize> {
+        let leads = |it: &TestNode| it.node.city().leadership().borrow().leads;
+        self.nodes.iter().position(|node| node.as_ref().is_some_and(leads)).map(|place| place + 1)
+    }
+
     /// Stops a node in the orderly way in which an operator would.
     pub(crate) async fn stop_node(&mut self, node: usize) {
         self.nodes[node - 1].take().unwrap().stop().await;

@@ -19,6 +19,7 @@ mod menus;
 mod money;
 mod orders;
 mod people;
+mod phones;
 mod receiver;
 mod relay;
 mod request;

@@ -1,4 +1,4 @@
-//! Golden bytes of the fields for dispatch that are stored from feature level 3 on. The samples
+//! Golden bytes of the fields that are stored from feature level 3 on. The samples
 //! leave them empty, so that their bytes stay those of the released versions.
 
 use super::{round_trip, samples, shown};
@@ -7,9 +7,11 @@ use domain::courier::Shift;
 use domain::delivery::{Meeting, Pass, PassReason};
 use domain::menu::DishSize;
 use domain::money::Money;
+use domain::notice::{Notice, PushApp, SendingState};
 use domain::order::{RidePay, RoadDistance};
-use domain::sealed::Sealed;
+use domain::sealed::{Digest, Sealed};
 use domain::time::Timestamp;
+use domain::tracking::TrackerKey;
 use expect_test::expect;
 use serde::{Serialize, de::DeserializeOwned};
 use std::fmt::Debug;
@@ -76,4 +78,21 @@ fn golden_bytes_of_the_fields_for_dispatch_do_not_change() {
         \02\a8portionsP\afto_restaurant_m\cd\c3P\a9to_door_m\cd\c3P\a4next\c0\a8
     "#]]
     .assert_eq(&all.concat());
+}
+
+#[test]
+fn golden_bytes_of_the_fields_for_phones_do_not_change() {
+    let mut preferences = samples::preferences();
+    preferences.devices[0].app = Some(PushApp::Courier);
+    let mut courier = samples::courier();
+    let digest = Digest([b'd'; 32]);
+    courier.tracker = Some(TrackerKey { digest, epoch: 2, made_at: Timestamp(70) });
+    let notice = |sending| Notice { sending: Some(sending), repeated: true, ..samples::notice() };
+    let all = [
+        fields(&preferences, "app", "session_id"),
+        fields(&courier, "tracker", "revision"),
+        fields(&notice(SendingState::Begun(Timestamp(71))), "sending", "revision"),
+        fields(&notice(SendingState::Accepted), "sending", "revision"),
+    ];
+    expect![[r#""#]].assert_eq(&all.concat());
 }

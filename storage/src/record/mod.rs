@@ -8,6 +8,7 @@ pub(crate) mod audit;
 pub(crate) mod balance;
 pub(crate) mod ban;
 mod belongings;
+mod certificates;
 mod city;
 pub(crate) mod claim;
 mod company;
@@ -45,6 +46,7 @@ mod restaurant;
 mod roster;
 #[cfg(test)]
 pub(crate) mod samples;
+mod sent_today;
 pub(crate) mod session;
 mod slot;
 pub(crate) mod stock;

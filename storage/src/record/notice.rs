@@ -8,7 +8,7 @@ use super::{IndexRow, Record};
 use crate::column::{Column, KeyKind};
 use crate::row::{KeyReader, RowKey};
 use domain::ids::NoticeId;
-use domain::notice::{Channel, Notice, NoticeState};
+use domain::notice::{Channel, Notice, NoticeState, SendingState};
 use domain::time::Timestamp;
 
 /// Returns the start of the keys of the city's notifications in one state.
@@ -56,8 +56,11 @@ impl Record for Notice {
     }
 
     fn index(&self, into: &mut Vec<IndexRow>) {
-        let list = of_city(self.state()).time_backwards(self.at).bytes(&self.id.0);
-        into.push(IndexRow::new(Column::Index, list));
+        // A message that the provider has accepted no longer waits for this city.
+        if self.sending != Some(SendingState::Accepted) {
+            let list = of_city(self.state()).time_backwards(self.at).bytes(&self.id.0);
+            into.push(IndexRow::new(Column::Index, list));
+        }
         if let Some(next_at) = self.next_at {
             let row = RowKey::new(queue(self.channel)).time(next_at).bytes(&self.id.0);
             into.push(IndexRow::new(Column::Queues, row));

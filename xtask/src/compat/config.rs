@@ -53,7 +53,7 @@ pub(crate) fn other_defaults(file: &str, released: &str, today: &str) -> Vec<Bre
 
 /// Replacements that turn a reference configuration into one in which every key is set. They fill
 /// empty lists, and change values that other keys depend on.
-const WITH_EVERYTHING: [(&str, &str); 7] = [
+const WITH_EVERYTHING: [(&str, &str); 10] = [
     (
         "members = []",
         concat!(
@@ -63,6 +63,10 @@ const WITH_EVERYTHING: [(&str, &str); 7] = [
     ),
     ("dial = []", "dial = [{ id = 2, raft = \"node-2.example.net:9080\" }]"),
     ("cities = []", ""),
+    // Ordered certificates exclude those from files.
+    ("contact = \"ops@example.net\"", ""),
+    ("ca = \"acme-ca.pem\"", ""),
+    ("listen = \"0.0.0.0:80\"", ""),
     ("public_key = \"pk_live_...\"", "public_key = \"pk_live_example\""),
     // A node that is reachable from other machines needs a real gateway and a message service.
     ("gateway = \"embedded\"", "gateway = \"stripe\""),

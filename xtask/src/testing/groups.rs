@@ -57,6 +57,7 @@ const SLOW: &[(&str, &[Pattern])] = &[
         "with programs of other projects",
         &[
             Program("archive", "s3"),
+            Named("node", "counterparts"),
             Named("node", "alert_rules_pass_their_own_tests"),
             Named("node", "events_deleted_before_publishing_are_reported_to_the_broker"),
             Named("node", "nats_stream_contains_the_same_events_as_the_feed_after_failures"),

@@ -68,6 +68,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "node-leader",
         &[
+            "api",
             "cluster-config",
             "dispatch",
             "domain",

@@ -64,8 +64,11 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("bincode", &["roads"]),
     ("opening-hours", &["cli"]),
     ("opening-hours-syntax", &["cli"]),
-    // Creates certificates: in the tool for operators, and in tests of encrypted connections.
-    ("rcgen", &["api", "cli", "directory", "raft", "node-people"]),
+    // Creates certificates and their keys: in the tool for operators, for ACME, and in tests.
+    ("rcgen", &["api", "cli", "directory", "raft", "node", "node-outbound", "node-people"]),
+    ("instant-acme", &["node-outbound"]),
+    ("x509-parser", &["node-outbound"]),
+    ("web-push-native", &["node-outbound"]),
     ("clap_complete", &["cli"]),
     ("comfy-table", &["cli"]),
     ("indicatif", &["cli"]),

@@ -27,10 +27,16 @@ pub fn program(name: &str) -> Option<PathBuf> {
 /// Finds a program in a Python environment of `cargo xtask peers`. Skips the test and returns
 /// `None` if the environment is missing or incomplete.
 pub fn python_program(environment: &str, name: &str) -> Option<PathBuf> {
+    installed_file(environment, &format!("bin/{name}"))
+}
+
+/// Finds a file among the Python or npm packages of `cargo xtask peers`. Skips the test and returns
+/// `None` if they are missing or incomplete.
+pub fn installed_file(environment: &str, path: &str) -> Option<PathBuf> {
     let folder = peers().map(|peers| peers.join(environment));
     let complete = folder.filter(|folder| folder.join("installed").is_file());
     let why = format!("no {environment}: `cargo xtask peers` installs it");
-    file_or_skip(complete.map(|folder| folder.join("bin").join(name)), &why)
+    file_or_skip(complete.map(|folder| folder.join(path)), &why)
 }
 
 /// Finds an extract of OpenStreetMap in the folder `FD_OSM_DIR`. Skips the test and returns `None`

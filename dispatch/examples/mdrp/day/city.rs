@@ -213,7 +213,7 @@ impl<'a> City<'a> {
             let revision = self.day.fleet[courier].version;
             let record = Arc::new(Courier { carrying, revision, ..record.clone() });
             let position = self.streets.courier(courier, self.ride(courier).0);
-            CourierWork { record, seen: Some((position, now)), jobs }
+            CourierWork { record, seen: Some((position, now)), is_woken_by_push: false, jobs }
         });
         let (open, couriers) = (jobs_of(None), couriers.collect());
         FleetSnapshot { now, level: Level::NEWEST, terms: self.terms, open, couriers }

@@ -152,7 +152,7 @@ impl Survey<'_> {
         for (courier, since) in couriers {
             let held = courier.carrying.iter().filter_map(|id| open.remove(id)).collect();
             let mut run = CourierRun { courier, held, seen: self.seen(courier) };
-            let is_present = self.is_present(&run, *since);
+            let is_present = self.is_present(view, &run, *since);
             if !is_present {
                 // The courier is about to lose these.
                 waiting.extend(run.held.extract_if(.., |(it, _)| awaits_pickup(it)).map(|it| it.1));

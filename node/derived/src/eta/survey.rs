@@ -10,11 +10,11 @@ use dispatch::planner::ReadyTime;
 use domain::city::{DispatchTerms, VehicleLimits};
 use domain::courier::{Courier, Vehicle};
 use domain::delivery::{Delivery, DeliveryState};
-use domain::limits::COURIER_SILENT_MS;
 use domain::order::Order;
 use domain::position::Position;
 use domain::time::Timestamp;
 use std::sync::Arc;
+use storage::CityView;
 
 /// Time before an announced shift from which its courier gets a lane.
 const COMING_MS: f64 = 90.0 * MINUTE;
@@ -188,11 +188,16 @@ impl Survey<'_> {
     }
 
     /// Returns whether a courier takes deliveries now. `since` is the start of the shift.
-    pub(super) fn is_present(&self, run: &CourierRun<'_>, since: Timestamp) -> bool {
+    pub(super) fn is_present(
+        &self,
+        view: &CityView,
+        run: &CourierRun<'_>,
+        since: Timestamp,
+    ) -> bool {
         let heard_at = run.heard_at().map_or(since, |at| at.max(since));
         run.courier.is_on_shift(self.now)
             && run.courier.may_carry()
-            && self.now.ms_since(heard_at) < COURIER_SILENT_MS
+            && run.courier.is_reachable(view, self.now.ms_since(heard_at), self.now)
     }
 
     /// Creates the lane of a courier, after the trip that has begun. `None` for a courier who is

@@ -6,6 +6,7 @@ use domain::Unreadable;
 use domain::city::DispatchTerms;
 use domain::courier::Courier;
 use domain::delivery::{Delivery, PassReason};
+use domain::limits::COURIER_PUSHED_MS;
 use domain::position::Position;
 use domain::time::{MINUTE_MS, Timestamp};
 use geo_index::NearbyCourier;
@@ -41,13 +42,25 @@ impl<'a> Candidates<'a> {
             && limits.misfit(delivery.size, Some(from), delivery.pickup, delivery.drop).is_none()
     }
 
-    /// Nearest courier without a delivery who may be asked for this one.
+    /// Nearest courier with a recent position and without a delivery who may be asked for this one.
     pub(super) fn idle(&self, delivery: &Delivery) -> Option<NearbyCourier> {
-        self.nearest(delivery, FRESH_MS, |courier| {
-            // A pause also ends while another courier has the delivery.
-            let has_paused = delivery.asks_again_at(courier.id).is_some_and(|at| at <= self.now);
-            courier.carrying.is_empty() && (has_paused || delivery.may_ask(courier.id, self.now))
-        })
+        self.nearest(delivery, FRESH_MS, |courier| self.may_ask_idle(delivery, courier))
+    }
+
+    fn may_ask_idle(&self, delivery: &Delivery, courier: &Courier) -> bool {
+        // A pause also ends while another courier has the delivery.
+        let has_paused = delivery.asks_again_at(courier.id).is_some_and(|at| at <= self.now);
+        courier.carrying.is_empty() && (has_paused || delivery.may_ask(courier.id, self.now))
+    }
+
+    /// Nearest idle courier whose phone a push message would wake.
+    fn to_wake(
+        &self,
+        delivery: &Delivery,
+        will_do: impl Fn(&Courier) -> bool,
+    ) -> Option<NearbyCourier> {
+        let has_push = |it: &Courier| will_do(it) && it.is_woken_by_push(self.view, 0, self.now);
+        self.nearest(delivery, COURIER_PUSHED_MS - 1, has_push)
     }
 
     /// Returns whether a courier without a delivery has yet to be asked for this one.
@@ -58,7 +71,9 @@ impl<'a> Candidates<'a> {
 
     /// Returns whether any courier, busy or not, has yet to be asked for the delivery.
     pub(super) fn has_unasked(&self, delivery: &Delivery) -> bool {
-        self.nearest(delivery, REACHABLE_MS, |courier| is_unasked(delivery, courier)).is_some()
+        let will_do = |courier: &Courier| is_unasked(delivery, courier);
+        self.nearest(delivery, REACHABLE_MS, will_do).is_some()
+            || self.to_wake(delivery, will_do).is_some()
     }
 
     fn nearest(
@@ -86,7 +101,8 @@ pub(super) fn is_unasked(delivery: &Delivery, courier: &Courier) -> bool {
 }
 
 /// Finds the nearest idle courier who fits, for each of the most urgent deliveries. So neither
-/// distance nor a crowd of small vehicles hides the only one.
+/// distance nor a crowd of small vehicles hides the only one. A courier with an old position is
+/// found only if no other fits, and a push message would wake their phone.
 pub(super) fn nearest_idle(
     desk: &LeaderContext,
     view: &CityView,
@@ -94,5 +110,9 @@ pub(super) fn nearest_idle(
 ) -> Vec<NearbyCourier> {
     // The caller reads the terms too, and reports it if that fails.
     let Ok(candidates) = Candidates::new(desk, view) else { return Vec::new() };
-    open.iter().take(FAR_SEARCHES).filter_map(|delivery| candidates.idle(delivery)).collect()
+    let nearest = |delivery: &Arc<Delivery>| {
+        let may_ask = |courier: &Courier| candidates.may_ask_idle(delivery, courier);
+        candidates.idle(delivery).or_else(|| candidates.to_wake(delivery, may_ask))
+    };
+    open.iter().take(FAR_SEARCHES).filter_map(nearest).collect()
 }

@@ -85,9 +85,9 @@ fn snapshot(desk: &LeaderContext, weights: &Weights) -> Result<Option<Snapshot>,
         }
     }
     for seen in nearest_idle(desk, &view, &open) {
-        if let Entry::Vacant(unknown) = couriers.entry(seen.courier) {
-            unknown.insert(courier(&view, &terms, &seen, now, weights)?);
-        }
+        // A courier whose phone will be woken is asked from their last place.
+        let seen = geo_index::NearbyCourier { age_ms: 0, ..seen };
+        couriers.insert(seen.courier, courier(&view, &terms, &seen, now, weights)?);
     }
     let jobs = open.iter().map(|delivery| job(delivery, now)).collect();
     let couriers = couriers.into_values().flatten().collect();

@@ -10,6 +10,7 @@ use domain::city::DispatchTerms;
 use domain::courier::Courier;
 use domain::ids::{CourierId, DeliveryId};
 use domain::position::Position;
+use geo_index::NearbyCourier;
 use std::collections::{BTreeMap, BTreeSet};
 use storage::{CityView, Error, PAGE};
 
@@ -95,11 +96,16 @@ fn near(
         let read = || record().is_some_and(|it| it.online && it.may_carry() && terms.has_room(&it));
         *usable.entry(id).or_insert_with(read)
     };
+    let now = desk.clock.now();
+    let is_woken = |seen: &NearbyCourier| {
+        let record = view.courier(seen.courier).ok().flatten();
+        record.is_some_and(|it| it.is_woken_by_push(view, seen.age_ms, now))
+    };
     let mut found = BTreeSet::new();
     for (&[lat_e7, lng_e7], count) in wanted {
         let place = Position { lat_e7, lng_e7 };
         let nearest = desk.couriers.nearest_within(place, *count, REACH_M, outside, |seen| {
-            seen.age_ms <= FRESH_MS && is_usable(seen.courier)
+            (seen.age_ms <= FRESH_MS || is_woken(seen)) && is_usable(seen.courier)
         });
         found.extend(nearest.into_iter().map(|seen| seen.courier));
     }

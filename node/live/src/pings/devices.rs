@@ -55,7 +55,7 @@ mod tests {
         let (courier, mut devices) = (CourierId([1; 16]), Devices::default());
         let slot = Couriers::new(area).slot(courier).unwrap();
         for mock_location in [true, false] {
-            let state = DeviceState { mock_location, accuracy_m: None };
+            let state = DeviceState { mock_location, accuracy_m: None, tracker_at: None };
             devices.put(slot, state);
             assert_eq!(devices.due(0..0, |_| true), [(courier, state)]);
             devices.put(slot, state);

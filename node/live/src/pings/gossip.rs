@@ -133,7 +133,7 @@ impl Gossip {
         let Pings { couriers, tracking, metrics, .. } = &self.pings;
         for (courier, device) in message.devices.iter().filter_map(WireDevice::read) {
             if let Ok(slot) = couriers.slot(courier) {
-                tracking.device(slot.number(), device.mock_location, device.accuracy_m);
+                tracking.device(slot.number(), device);
             }
         }
         let (now, mut taken) = (clock::now(), 0);

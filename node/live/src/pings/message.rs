@@ -79,6 +79,8 @@ pub(super) struct WireDevice {
     mock_location: bool,
     #[prost(uint32, optional, tag = "3")]
     accuracy_m: Option<u32>,
+    #[prost(sint64, optional, tag = "4")]
+    tracker_at_ms: Option<i64>,
 }
 
 impl PositionsMessage {
@@ -173,7 +175,9 @@ impl WirePosition {
 impl From<(CourierId, DeviceState)> for WireDevice {
     fn from((courier, device): (CourierId, DeviceState)) -> Self {
         let accuracy_m = device.accuracy_m.map(u32::from);
-        Self { courier: courier.0.to_vec(), mock_location: device.mock_location, accuracy_m }
+        let (mock_location, tracker_at_ms) =
+            (device.mock_location, device.tracker_at.map(|it| it.0));
+        Self { courier: courier.0.to_vec(), mock_location, accuracy_m, tracker_at_ms }
     }
 }
 
@@ -182,7 +186,8 @@ impl WireDevice {
     pub(super) fn read(&self) -> Option<(CourierId, DeviceState)> {
         let courier = CourierId(self.courier.as_slice().try_into().ok()?);
         let accuracy_m = self.accuracy_m.map(|metres| u8::try_from(metres).unwrap_or(u8::MAX));
-        Some((courier, DeviceState { mock_location: self.mock_location, accuracy_m }))
+        let tracker_at = self.tracker_at_ms.map(Timestamp);
+        Some((courier, DeviceState { mock_location: self.mock_location, accuracy_m, tracker_at }))
     }
 }
 
@@ -232,7 +237,7 @@ mod tests {
 
     #[test]
     fn first_release_reads_the_positions_of_a_message_with_newer_fields() {
-        let device = DeviceState { mock_location: true, accuracy_m: Some(9) };
+        let device = DeviceState { mock_location: true, accuracy_m: Some(9), tracker_at: None };
         let devices = vec![WireDevice::from((sample().courier, device))];
         assert_eq!(devices[0].read(), Some((sample().courier, device)));
         let message = message_of(Layout::Fields, &[sample()]);

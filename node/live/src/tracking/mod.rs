@@ -20,6 +20,7 @@ pub use trail::TrailPoint;
 pub use trail::decode as decode_trail;
 pub use window::Onlooker;
 
+use crate::pings::DeviceState;
 use api::orders::CourierOnMap;
 use domain::Event;
 use domain::delivery::Delivery;
@@ -73,6 +74,8 @@ struct TrackingState {
 struct TrackedCourier {
     duty: Duty,
     device: Device,
+    /// Time of the last position from a tracker app.
+    tracker_at: Option<Timestamp>,
     suspicion: Suspicion,
     /// True if the courier's record said `quarantined` when it was last read.
     is_quarantined: bool,
@@ -168,10 +171,18 @@ impl Tracking {
     }
 
     /// Takes what the device of the courier in this slot reports about its next positions.
-    pub fn device(&self, number: u32, is_mocked: bool, accuracy_m: Option<u8>) {
+    pub fn device(&self, number: u32, state: DeviceState) {
         if let Some(entry) = self.entry(number) {
-            entry.lock().device = Device { is_mocked, accuracy_m };
+            let courier = &mut *entry.lock();
+            courier.device =
+                Device { is_mocked: state.mock_location, accuracy_m: state.accuracy_m };
+            courier.tracker_at = state.tracker_at;
         }
+    }
+
+    /// Returns the time of the last position from a courier's tracker app, if it is their source.
+    pub(crate) fn tracker_at(&self, id: CourierId) -> Option<Timestamp> {
+        self.entry_of(id)?.lock().tracker_at
     }
 
     /// Takes an event of the city, which may change a courier's shift or deliveries.

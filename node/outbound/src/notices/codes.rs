@@ -1,4 +1,4 @@
-//! Texts of the messages that contain a one-time code, for example for a login.
+//! Texts of the messages that people ask for: one-time codes and tests.
 
 use super::placeholders::Language;
 
@@ -10,6 +10,18 @@ pub fn code_text(language: Language, digits: Option<&str>) -> (String, String) {
         Some(digits) => (title.to_owned(), code.replace("{code}", digits)),
         None => (title.to_owned(), known.to_owned()),
     }
+}
+
+/// Returns the title and text of a message that tests a channel.
+pub fn test_text(language: Language) -> (String, String) {
+    let (title, text) = match language {
+        Language::En => ("Test", "This is a test. Messages reach you here."),
+        Language::De => ("Test", "Dies ist ein Test. Nachrichten erreichen Sie hier."),
+        Language::Es => ("Prueba", "Esto es una prueba. Los mensajes te llegan aquí."),
+        Language::Pt => ("Teste", "Isto é um teste. As mensagens chegam-lhe aqui."),
+        Language::Fr => ("Test", "Ceci est un test. Les messages vous parviennent ici."),
+    };
+    (title.to_owned(), text.to_owned())
 }
 
 /// Title of the message, its text with a code, and its text for somebody who tries to register

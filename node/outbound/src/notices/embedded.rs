@@ -29,13 +29,13 @@ pub struct StoredMessage {
 
 /// The last messages that were stored instead of being sent. Cheap to clone.
 #[derive(Clone, Debug, Default)]
-pub struct EmbeddedProvider {
+pub(super) struct EmbeddedProvider {
     last: Arc<Mutex<VecDeque<StoredMessage>>>,
 }
 
 impl EmbeddedProvider {
     pub(super) fn take(&self, letter: &OutgoingMessage) {
-        let OutgoingMessage { key, channel, title, text, to } = letter.clone();
+        let OutgoingMessage { key, channel, title, text, to, .. } = letter.clone();
         let hint = match channel {
             Channel::Email => to.chars().take(3).chain(['…']).collect(),
             Channel::Sms | Channel::Voice => {
@@ -65,12 +65,10 @@ mod tests {
     #[test]
     fn repeated_message_is_stored_once_and_old_ones_are_dropped() {
         let embedded = EmbeddedProvider::default();
-        let letter = |number: usize| OutgoingMessage {
-            key: NoticeId((number as u128).to_be_bytes()),
-            channel: Channel::Sms,
-            to: "+34600000001".to_owned(),
-            title: "Casa Marisol".to_owned(),
-            text: format!("{number}"),
+        let letter = |number: usize| {
+            let (key, to) = (NoticeId((number as u128).to_be_bytes()), "+34600000001".to_owned());
+            let words = ("Casa Marisol".to_owned(), format!("{number}"));
+            OutgoingMessage::new(key, (Channel::Sms, to), words, crate::notices::Language::En, 1)
         };
         for number in (0..KEPT + 10).chain([KEPT]) {
             embedded.take(&letter(number));

@@ -1,308 +1,208 @@
-//! Sends mails by SMTP.
-//!
-//! A mail that is being sent cannot be cancelled, and its connection is usable again only after the
-//! server's answer. So each mail has its own task that always runs to its end. A caller may stop
-//! waiting. If it calls again with the same message id, it gets the answer of the first task.
+//! Sends mails by SMTP. The commands are sent one by one, because only a refused recipient is a
+//! reason to give a mail up: an operator can correct everything else.
 
+use super::reasons::{root_cause, without_contacts};
 use super::{OutgoingMessage, SendError};
 use anyhow::Context;
-use domain::ids::NoticeId;
-use lettre::message::Mailbox;
-use lettre::message::header::ContentType;
-use lettre::transport::smtp::{AsyncSmtpTransportBuilder, Error};
-use lettre::{AsyncSmtpTransport, AsyncTransport, Message, Tokio1Executor};
+use api::texts::one_line;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use lettre::message::header::{HeaderName, HeaderValue};
+use lettre::message::{Mailbox, SinglePart};
+use lettre::transport::smtp::authentication::{Credentials, DEFAULT_MECHANISMS};
+use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
+use lettre::transport::smtp::commands::{Data, Mail, Rcpt};
+use lettre::transport::smtp::extension::{ClientId, Extension, MailParameter};
+use lettre::transport::smtp::{Error, SMTP_PORT, SUBMISSION_PORT, SUBMISSIONS_PORT};
+use lettre::{Address, Message};
 use parking_lot::Mutex;
-use quick_cache::sync::Cache;
+use percent_encoding::percent_decode_str;
 use reqwest::Url;
-use std::fmt;
-use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::{Semaphore, watch};
-use tokio_util::task::TaskTracker;
+use tokio::time::{Instant, timeout};
 
 /// Maximum time for sending one mail. A shorter time could send mails twice, because RFC 5321,
 /// section 4.5.3.2, lets a server take long for each step: the greeting, the server's name, the
 /// sender and the recipient (5 minutes each), the start of the data (2), the data (3) and the final
 /// answer (10).
 const WITHIN: Duration = Duration::from_secs(35 * 60);
-/// Maximum number of mails whose result is cached, so that they are not sent again.
-const BEGUN: usize = 50_000;
-/// Maximum number of mails that are sent at the same time, each with its own connection. Without a
-/// limit, a server that does not answer would keep more and more connections open.
-const AT_ONCE: usize = 100;
+/// Maximum number of idle connections.
+const IDLE: usize = 8;
+/// Time for which an idle connection is used again.
+const IDLE_FOR: Duration = Duration::from_secs(60);
+/// Number of characters in one encoded word of a header, which may have 75 bytes.
+const WORD_LETTERS: usize = 9;
 
-type Server = AsyncSmtpTransport<Tokio1Executor>;
-/// Result of sending a mail. `None` while it is being sent.
-type MailResult = Option<Result<(), SendError>>;
-
-/// Sends mails. Cheap to clone, with shared connections.
-#[derive(Clone)]
+/// Client of one mail server.
 pub(super) struct Mailer {
-    parts: Arc<MailerState>,
-}
-
-struct MailerState {
-    builder: AsyncSmtpTransportBuilder,
-    server: Mutex<Server>,
+    server: (String, u16),
+    /// `None` for a plain connection.
+    tls: Option<TlsParameters>,
+    /// True if TLS begins after the greeting.
+    starttls: bool,
+    hello: ClientId,
+    credentials: Option<Credentials>,
+    connect_within: Duration,
     from: Mailbox,
-    begun: Cache<NoticeId, watch::Receiver<MailResult>>,
-    tasks: TaskTracker,
-    places: Arc<Semaphore>,
-}
-
-impl fmt::Debug for Mailer {
-    /// Omits the server and the password.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Mailer")
-    }
+    idle: Mutex<Vec<(Instant, AsyncSmtpConnection)>>,
 }
 
 impl Mailer {
-    /// Creates a client for a mail server such as `smtps://user@mail.example.net`. The password is
-    /// added to the URL. `connect_within` is the timeout for connecting only, not for sending.
+    /// Creates a client for a mail server such as `smtps://user@mail.example.net`. `connect_within`
+    /// is the timeout for connecting only, not for sending.
     pub(super) fn new(
-        url: &Url,
+        url: &str,
         from: &str,
         password: Option<&str>,
         connect_within: Duration,
     ) -> anyhow::Result<Self> {
-        let mut url = url.clone();
-        if let Some(password) = password {
-            let set = url.set_password(Some(password));
-            set.map_err(|()| anyhow::anyhow!("notices.email_url names a user for the password"))?;
-        }
-        let builder = Server::from_url(url.as_str())
-            .map_err(|error| anyhow::anyhow!("notices.email_url: {}", said(&error)))?;
-        let builder = builder.timeout(Some(connect_within));
-        let from = from
+        let from: Mailbox = from
             .parse()
             .context("notices.mail_from must be a sender such as fd <no-reply@city.example>")?;
-        let (server, begun) = (Mutex::new(builder.clone().build()), Cache::new(BEGUN));
-        let (tasks, places) = (TaskTracker::new(), Arc::new(Semaphore::new(AT_ONCE)));
-        Ok(Self { parts: Arc::new(MailerState { builder, server, from, begun, tasks, places }) })
-    }
-
-    /// Sends a mail and returns the result. If a mail with the same id was sent or is being sent,
-    /// no second one is sent. Sending continues even if the caller stops waiting.
-    pub(super) async fn send(&self, letter: &OutgoingMessage) -> Result<(), SendError> {
-        let begun = &self.parts.begun;
-        let mut answer = begun.get_or_insert_with(&letter.key, || self.begin(letter))?;
-        let broken = || SendError::NoAnswer("the connection was interrupted".to_owned());
-        let answer = match answer.wait_for(Option::is_some).await {
-            Ok(answer) => answer.clone().unwrap_or_else(|| Err(broken())),
-            Err(_) => Err(broken()),
+        let url = Url::parse(url).context("notices.email_url")?;
+        let host = url.host_str().context("notices.email_url names no host")?;
+        let host = host.trim_matches(['[', ']']).to_owned();
+        let (is_smtps, starttls) = (url.scheme() == "smtps", url.query() == Some("tls=required"));
+        let usual_port = match (is_smtps, starttls) {
+            (true, _) => SUBMISSIONS_PORT,
+            (false, true) => SUBMISSION_PORT,
+            (false, false) => SMTP_PORT,
         };
-        // A sent mail is never sent again. A failed one may be retried.
-        if answer.is_err() {
-            begun.remove(&letter.key);
-        }
-        answer
+        let tls = (is_smtps || starttls).then(|| TlsParameters::new(host.clone()));
+        let decoded = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
+        let password = password.map(|it| it.trim().to_owned()).or(url.password().map(decoded));
+        let hello = Some(url.path().trim_matches('/')).filter(|name| !name.is_empty());
+        Ok(Self {
+            tls: tls.transpose().context("notices.email_url")?,
+            server: (host, url.port().unwrap_or(usual_port)),
+            starttls: starttls && !is_smtps,
+            hello: ClientId::Domain(hello.unwrap_or(from.email.domain()).to_owned()),
+            credentials: password.map(|it| Credentials::new(decoded(url.username()), it)),
+            connect_within,
+            from,
+            idle: Mutex::default(),
+        })
     }
 
-    /// Waits until no mail is being sent.
-    pub(super) async fn idle(&self) {
-        self.parts.tasks.close();
-        self.parts.tasks.wait().await;
+    pub(super) async fn send(&self, letter: &OutgoingMessage) -> Result<(), SendError> {
+        let invalid = |_| SendError::Refused("invalid e-mail address".to_owned());
+        let to: Address = letter.to.parse().map_err(invalid)?;
+        let mail = self.mail(letter, &to)?;
+        let sending = timeout(WITHIN, self.deliver(to, &mail)).await;
+        sending.unwrap_or_else(|_| Err(SendError::NoAnswer("time-out".to_owned())))
     }
 
-    fn begin(&self, letter: &OutgoingMessage) -> Result<watch::Receiver<MailResult>, SendError> {
-        let mail = self.mail(letter)?;
-        let place = Arc::clone(&self.parts.places).try_acquire_owned();
-        let place = place.map_err(|_| {
-            SendError::NoAnswer(format!("{AT_ONCE} e-mails are still waiting for the mail server"))
-        })?;
-        let (tell, told) = watch::channel(None);
-        let mailer = self.clone();
-        self.parts.tasks.spawn(async move {
-            let answer = mailer.deliver(mail).await;
-            drop(place);
-            tell.send_replace(Some(answer));
-        });
-        Ok(told)
-    }
-
-    fn mail(&self, letter: &OutgoingMessage) -> Result<Message, SendError> {
-        let from = &self.parts.from;
-        let refused = |_| SendError::Refused("the message cannot be sent as an e-mail".to_owned());
-        let to = letter
-            .to
-            .parse()
-            .map_err(|_| SendError::Refused("invalid e-mail address".to_owned()))?;
+    fn mail(&self, letter: &OutgoingMessage, to: &Address) -> Result<Vec<u8>, SendError> {
         // Every attempt has the same id, so that servers and mail programs can detect repeats.
-        let id = format!("<{}@{}>", letter.key, from.email.domain());
-        Message::builder()
+        let id = format!("<{}@{}>", letter.key, self.from.email.domain());
+        let mail = Message::builder()
             .message_id(Some(id))
-            .from(from.clone())
-            .to(Mailbox::new(None, to))
-            .subject(letter.title.clone())
-            .header(ContentType::TEXT_PLAIN)
-            .body(letter.text.clone())
-            .map_err(refused)
+            .from(self.from.clone())
+            .to(Mailbox::new(None, to.clone()))
+            .raw_header(subject(&letter.title))
+            .singlepart(SinglePart::plain(letter.text.clone()));
+        let refused = |_| SendError::Refused("the message cannot be sent as an e-mail".to_owned());
+        Ok(mail.map_err(refused)?.formatted())
     }
 
-    async fn deliver(&self, mail: Message) -> Result<(), SendError> {
-        let server = self.parts.server.lock().clone();
-        match tokio::time::timeout(WITHIN, server.send(mail)).await {
-            Ok(Ok(_)) => Ok(()),
-            Ok(Err(error)) if is_final(&error) => Err(SendError::Refused(said(&error))),
-            Ok(Err(error)) => Err(SendError::NoAnswer(said(&error))),
-            Err(_) => {
-                // The answer may still arrive on this connection, so the connection must not be
-                // used again.
-                *self.parts.server.lock() = self.parts.builder.clone().build();
-                Err(SendError::NoAnswer("time-out".to_owned()))
+    async fn deliver(&self, to: Address, mail: &[u8]) -> Result<(), SendError> {
+        let mut connection = self.connection().await.map_err(|error| failure(&error))?;
+        let mut options = Vec::new();
+        if !mail.is_ascii() {
+            if !connection.server_info().supports_feature(Extension::SmtpUtfEight) {
+                let why = "the mail server takes only addresses in ASCII";
+                return Err(SendError::Refused(why.to_owned()));
             }
+            options.push(MailParameter::SmtpUtfEight);
         }
+        let sender = Mail::new(Some(self.from.email.clone()), options);
+        connection.command(sender).await.map_err(|error| failure(&error))?;
+        let recipient = connection.command(Rcpt::new(to, Vec::new())).await;
+        recipient.map_err(|error| match refuses_recipient(&error) {
+            true => SendError::Refused(said(&error)),
+            false => failure(&error),
+        })?;
+        connection.command(Data).await.map_err(|error| failure(&error))?;
+        // The last line break is part of the mark that ends the mail.
+        let mail = mail.strip_suffix(b"\r\n").unwrap_or(mail);
+        connection.message(mail).await.map_err(|error| failure(&error))?;
+        let mut idle = self.idle.lock();
+        if idle.len() < IDLE {
+            idle.push((Instant::now(), connection));
+        }
+        Ok(())
+    }
+
+    /// Returns an idle connection that still answers, or a new one.
+    async fn connection(&self) -> Result<AsyncSmtpConnection, Error> {
+        let idle = self.idle.lock().pop().filter(|(since, _)| since.elapsed() < IDLE_FOR);
+        if let Some((_, mut connection)) = idle
+            && timeout(self.connect_within, connection.test_connected()).await == Ok(true)
+        {
+            return Ok(connection);
+        }
+        let (within, at_once) =
+            (Some(self.connect_within), self.tls.clone().filter(|_| !self.starttls));
+        let server = (self.server.0.as_str(), self.server.1);
+        let connecting =
+            AsyncSmtpConnection::connect_tokio1(server, within, &self.hello, at_once, None);
+        let mut connection = Box::pin(connecting).await?;
+        if let Some(tls) = self.tls.clone().filter(|_| self.starttls) {
+            Box::pin(connection.starttls(tls, &self.hello)).await?;
+        }
+        if let Some(credentials) = &self.credentials {
+            connection.auth(DEFAULT_MECHANISMS, credentials).await?;
+        }
+        Ok(connection)
     }
 }
 
-/// Whether the server will never accept this mail, because the recipient's address does not exist
-/// (status 550 to 559). An operator can correct other errors, such as a wrong password.
-fn is_final(error: &Error) -> bool {
-    error.status().is_some_and(|status| (550..560).contains(&u16::from(status)))
+/// Writes the header `Subject`, so that mail programs show exactly this text.
+fn subject(title: &str) -> HeaderValue {
+    let (name, title) = (HeaderName::new_from_ascii_str("Subject"), one_line(title));
+    if !title.contains("=?") {
+        return HeaderValue::new(name, title);
+    }
+    // Mail programs would decode such a text, so it is encoded itself.
+    let letters: Vec<char> = title.chars().collect();
+    let word = |part: &[char]| format!("=?utf-8?b?{}?=", STANDARD.encode(String::from_iter(part)));
+    let words: Vec<String> = letters.chunks(WORD_LETTERS).map(word).collect();
+    HeaderValue::dangerous_new_pre_encoded(name, title, words.join("\r\n "))
 }
 
-/// Describes an error by its status only, since the server's text often contains the address.
+/// Checks whether the answer to `RCPT` is about the recipient. Servers also refuse a sender, a
+/// missing login or a used-up quota there.
+fn refuses_recipient(error: &Error) -> bool {
+    let text = root_cause(error).to_lowercase();
+    let is_final = error.status().is_some_and(|code| matches!(u16::from(code), 501 | 550..=559));
+    let detail = text.split_whitespace().next().filter(|word| word.starts_with("5."));
+    // The details of RFC 3463 for addresses and mailboxes, and for domains without a route.
+    let of_recipient = ["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1", "5.2.2", "5.4.4"];
+    let of_city = ["sender", "relay", "auth", "quota", "limit", "verified", "blocked"];
+    is_final
+        && detail.map_or_else(
+            || !of_city.iter().any(|word| without_contacts(&text).contains(word)),
+            |detail| of_recipient.contains(&detail) || text.contains("recipient address rejected"),
+        )
+}
+
+/// Classifies an error that is not about the recipient.
+fn failure(error: &Error) -> SendError {
+    let said = said(error);
+    if error.is_permanent() || error.is_client() || said.contains("certificate") {
+        return SendError::NotAccepted(said);
+    }
+    SendError::NoAnswer(said)
+}
+
 fn said(error: &Error) -> String {
+    let text = without_contacts(&root_cause(error));
     match error.status() {
-        Some(status) => status.to_string(),
+        Some(status) => format!("{status} {text}"),
         None if error.is_timeout() => "time-out".to_owned(),
-        None => "no connection".to_owned(),
+        None => text,
     }
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use domain::notice::Channel;
-    use std::sync::atomic::{AtomicUsize, Ordering};
-    use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
-    use tokio::net::{TcpListener, TcpStream};
-
-    /// A mail server that answers mails only when the test allows it.
-    struct SlowMailServer {
-        url: Url,
-        taken: Arc<AtomicUsize>,
-        answers: watch::Sender<bool>,
-    }
-
-    impl SlowMailServer {
-        async fn start() -> Self {
-            let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-            let url = format!("smtp://{}", listener.local_addr().unwrap()).parse().unwrap();
-            let (taken, answers) = (Arc::<AtomicUsize>::default(), watch::channel(false).0);
-            let (count, told) = (Arc::clone(&taken), answers.subscribe());
-            tokio::spawn(async move {
-                while let Ok((stream, _)) = listener.accept().await {
-                    tokio::spawn(serve(stream, Arc::clone(&count), told.clone()));
-                }
-            });
-            Self { url, taken, answers }
-        }
-
-        fn taken(&self) -> usize {
-            self.taken.load(Ordering::Relaxed)
-        }
-    }
-
-    async fn serve(stream: TcpStream, taken: Arc<AtomicUsize>, mut told: watch::Receiver<bool>) {
-        let (read, mut write) = stream.into_split();
-        let mut lines = BufReader::new(read).lines();
-        let (mut reply, mut text) = (Some("220 slow"), false);
-        loop {
-            if let Some(reply) = reply {
-                write.write_all(format!("{reply}\r\n").as_bytes()).await.unwrap();
-            }
-            let Ok(Some(line)) = lines.next_line().await else { return };
-            reply = match (text, line.as_str()) {
-                (true, ".") => {
-                    text = false;
-                    taken.fetch_add(1, Ordering::Relaxed);
-                    told.wait_for(|answers| *answers).await.unwrap();
-                    Some("250 taken")
-                }
-                (true, _) => None,
-                (false, "DATA") => {
-                    text = true;
-                    Some("354 go on")
-                }
-                (false, _) => Some("250 yes"),
-            };
-        }
-    }
-
-    fn letter(key: u8) -> OutgoingMessage {
-        OutgoingMessage {
-            key: NoticeId([key; 16]),
-            channel: Channel::Email,
-            to: "ana@example.org".to_owned(),
-            title: "Your order".to_owned(),
-            text: "It is on its way.".to_owned(),
-        }
-    }
-
-    #[tokio::test]
-    async fn mail_is_sent_once_although_callers_stop_waiting() {
-        let server = SlowMailServer::start().await;
-        let mailer =
-            Mailer::new(&server.url, "no-reply@city.example", None, Duration::from_secs(120));
-        let mailer = mailer.unwrap();
-        let first = letter(1);
-        for _ in 0..3 {
-            let moment = Duration::from_millis(50);
-            let gone = tokio::time::timeout(moment, mailer.send(&first)).await;
-            assert!(gone.is_err(), "the server has not answered yet");
-        }
-        server.answers.send_replace(true);
-        assert_eq!(mailer.send(&first).await, Ok(()));
-        assert_eq!(mailer.send(&first).await, Ok(()), "told again, and not sent again");
-        assert_eq!(server.taken(), 1);
-
-        // The connection is in a valid state and sends the next mail.
-        assert_eq!(mailer.send(&letter(2)).await, Ok(()));
-        assert_eq!(server.taken(), 2);
-        mailer.idle().await;
-    }
-
-    #[tokio::test]
-    async fn parallel_mails_to_a_server_that_does_not_answer_are_limited() {
-        let server = SlowMailServer::start().await;
-        let mailer =
-            Mailer::new(&server.url, "no-reply@city.example", None, Duration::from_secs(120));
-        let mailer = mailer.unwrap();
-        let numbered = |number: usize| {
-            let mut key = [0; 16];
-            key[..8].copy_from_slice(&number.to_be_bytes());
-            OutgoingMessage { key: NoticeId(key), ..letter(0) }
-        };
-        for number in 0..AT_ONCE {
-            let begun = tokio::time::timeout(Duration::ZERO, mailer.send(&numbered(number))).await;
-            assert!(begun.is_err(), "the server has not answered yet");
-        }
-        let refused = mailer.send(&numbered(AT_ONCE)).await;
-        assert!(matches!(refused, Err(SendError::NoAnswer(_))), "{refused:?}");
-
-        server.answers.send_replace(true);
-        mailer.idle().await;
-        assert_eq!(mailer.send(&numbered(AT_ONCE)).await, Ok(()), "there is room again");
-        assert_eq!(server.taken(), AT_ONCE + 1);
-    }
-
-    #[tokio::test]
-    async fn failed_mail_is_retried() {
-        let nobody = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let url: Url = format!("smtp://{}", nobody.local_addr().unwrap()).parse().unwrap();
-        drop(nobody);
-        let mailer = Mailer::new(&url, "no-reply@city.example", None, Duration::from_secs(5));
-        let mailer = mailer.unwrap();
-        for _ in 0..2 {
-            let answer = mailer.send(&letter(1)).await;
-            assert!(matches!(answer, Err(SendError::NoAnswer(_))), "{answer:?}");
-        }
-        let wrong = OutgoingMessage { to: "ana@@example.org".to_owned(), ..letter(2) };
-        assert_eq!(
-            mailer.send(&wrong).await,
-            Err(SendError::Refused("invalid e-mail address".to_owned()))
-        );
-    }
-}
+mod tests;

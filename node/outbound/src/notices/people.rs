@@ -1,26 +1,30 @@
 //! Determines who receives a message, with their phone number, mail address or device, and their
 //! language.
 
-use super::OutgoingMessage;
 use super::placeholders::{Language, Placeholders, day_and_time, filled, time_of_day};
+use super::{OutgoingMessage, PushDetails, PushReceipt, test_text};
 use api::texts::one_line;
-use domain::Cursor;
 use domain::account::{Account, OperatorRole, StaffRole};
-use domain::ids::{AccountId, DeliveryId, NoticeId, RestaurantId};
+use domain::ids::{AccountId, DeliveryId, DeviceId, NoticeId, RestaurantId};
 use domain::limits::{CONTACTS_BEFORE_ABSENT, NOTICE_PEOPLE};
 use domain::notice::{
     Channel, Device, Notice, NoticeDetails, NoticeKind, NoticeReach, PlannedNotice, Preferences,
-    Reachability, Recipient, RecipientGroup, choose_channel, is_wanted, not_before,
+    Reachability, Recipient, RecipientGroup, choose_after_push, choose_channel, is_wanted,
+    not_before,
 };
-use domain::order::OrderTiming;
+use domain::order::{Order, OrderState, OrderTiming};
 use domain::restaurant::Restaurant;
-use domain::time::Timestamp;
+use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
+use domain::{Cursor, Unreadable};
 use node_people::contacts::{OrderContact, reached_at};
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use storage::CityView;
+
+/// Time that a browser has to confirm an urgent push message, before another channel is used.
+const RECEIPT_WITHIN_MS: i64 = 30 * SECOND_MS;
 
 /// Finds the recipients of messages in the city's records, as of one moment.
 #[derive(Debug)]
@@ -33,6 +37,8 @@ pub struct People<'a> {
     pub facts: &'a CityFacts,
     /// The present time.
     pub now: Timestamp,
+    /// False if the city sends no Web Push.
+    pub has_web_push: bool,
 }
 
 /// An account with the person's choices of channels, languages and quiet hours.
@@ -44,7 +50,7 @@ struct Addressee {
 impl People<'_> {
     /// Creates the messages about one event: one for each recipient, by the channel that they
     /// prefer. Messages that are not urgent are due only after the recipient's quiet hours.
-    /// `offered` are the channels that the city can use.
+    /// `offered` are the channels that the city can use, apart from Web Push.
     ///
     /// # Errors
     /// If the database cannot be read.
@@ -54,7 +60,7 @@ impl People<'_> {
         at: Timestamp,
         planned: &PlannedNotice,
         offered: &BTreeSet<Channel>,
-    ) -> Result<Vec<Notice>, storage::Error> {
+    ) -> Result<Vec<Notice>, Unreadable> {
         let PlannedNotice { kind, whom, about } = *planned;
         if kind == NoticeKind::CourierCalling && !self.is_early_attempt(&about, at)? {
             return Ok(Vec::new());
@@ -77,6 +83,8 @@ impl People<'_> {
                 tries,
                 next_at,
                 error,
+                sending: None,
+                repeated: false,
                 revision,
             });
         };
@@ -85,24 +93,48 @@ impl People<'_> {
             return Ok(all);
         }
         for person in self.people(kind, whom)? {
-            let Addressee { account, preferences } = &person;
-            let devices = self.open_devices(account, preferences)?;
-            if devices.is_empty() && kind.reach() == NoticeReach::Apps {
-                continue;
-            }
-            let ear = self.ear(account, !devices.is_empty());
-            let choose = |ear| choose_channel(kind, preferences, ear, offered);
-            let Some(channel) = choose(by_order).or_else(|| choose(ear)) else { continue };
-            let then = not_before(kind, preferences, self.now, &self.facts.time_zone);
-            if channel == Channel::Push {
-                for device in devices {
-                    add(Recipient::Device(account.id, device.id), channel, then);
-                }
-            } else {
-                add(Recipient::Account(account.id), channel, then);
+            for (to, channel, at) in self.ways_to(&person, kind, by_order, offered)? {
+                add(to, channel, at);
             }
         }
         Ok(all)
+    }
+
+    /// Chooses the recipient, channel and time of each message to one person. `by_order` says
+    /// whether the order has a number of its own.
+    fn ways_to(
+        &self,
+        Addressee { account, preferences }: &Addressee,
+        kind: NoticeKind,
+        by_order: Reachability,
+        offered: &BTreeSet<Channel>,
+    ) -> Result<Vec<(Recipient, Channel, Timestamp)>, Unreadable> {
+        let mut devices = preferences.open_devices(self.view, account, self.now)?;
+        devices.retain(|it| {
+            it.shows(kind)
+                && if it.app.is_some() {
+                    self.has_web_push
+                } else {
+                    offered.contains(&Channel::Push)
+                }
+        });
+        if devices.is_empty() && kind.reach() == NoticeReach::Apps {
+            return Ok(Vec::new());
+        }
+        let offered = offered.iter().copied().chain([Channel::Push]).collect();
+        let ear = self.ear(account, !devices.is_empty());
+        let choose = |ear| choose_channel(kind, preferences, ear, &offered);
+        let Some(channel) = choose(by_order).or_else(|| choose(ear)) else { return Ok(Vec::new()) };
+        let then = not_before(kind, preferences, self.now, &self.facts.time_zone);
+        if channel != Channel::Push {
+            return Ok(vec![(Recipient::Account(account.id), channel, then)]);
+        }
+        let pushes = devices.iter().map(|it| (Recipient::Device(account.id, it.id), channel, then));
+        // Apps behind a relay send no receipts.
+        let follows = choose_after_push(kind, preferences, ear, &offered)
+            .filter(|_| devices.iter().all(|device| device.app.is_some()))
+            .map(|next| (Recipient::Account(account.id), next, then.plus_ms(RECEIPT_WITHIN_MS)));
+        Ok(pushes.chain(follows).collect())
     }
 
     /// Builds a message with its text and the recipient's contact, to be sent at once. `None` if
@@ -110,12 +142,16 @@ impl People<'_> {
     ///
     /// # Errors
     /// If the database cannot be read.
-    pub fn letter(&self, notice: &Notice) -> Result<Option<OutgoingMessage>, storage::Error> {
+    pub fn letter(&self, notice: &Notice) -> Result<Option<OutgoingMessage>, Unreadable> {
         let order = match notice.about.order_id {
             Some(id) => self.view.order(id)?,
             None => None,
         };
-        if order.as_ref().is_some_and(|order| !is_wanted(notice.kind, order)) {
+        let is_late = self.now.ms_since(notice.at) >= RECEIPT_WITHIN_MS;
+        let is_outdated = |order: &Arc<Order>| {
+            !is_wanted(notice.kind, order) || (is_late && is_overtaken(notice.kind, order))
+        };
+        if order.as_ref().is_some_and(is_outdated) {
             return Ok(None);
         }
         let later = order.and_then(|order| match order.when {
@@ -126,38 +162,80 @@ impl People<'_> {
             Some(id) => self.view.restaurant(id)?,
             None => None,
         };
-        let order_phone = self.order_phone(notice.kind, &notice.about)?;
-        let order_phone = order_phone.filter(|_| notice.channel == Channel::Sms);
-        let found = match notice.to {
-            Recipient::Restaurant(id) => {
-                let phone = self.view.restaurant(id)?.and_then(|it| self.house_phone(&it));
-                let language = Language::first_of([self.facts.language.as_str()]);
-                phone.map(|phone| (reached_at(phone), language))
-            }
-            Recipient::Account(id) => self.person(id)?.and_then(|person| {
-                let contact =
-                    order_phone.or_else(|| self.vault.open(id, &person.account.contact))?;
-                Some((reached_at(contact), self.language(&person)))
-            }),
-            Recipient::Device(id, device_id) => match self.person(id)? {
-                Some(person) => {
-                    let open = self.open_devices(&person.account, &person.preferences)?;
-                    let device = open.into_iter().find(|device| device.id == device_id);
-                    let token = device.and_then(|device| self.vault.open(id, &device.token));
-                    token.map(|token| (token, self.language(&person)))
-                }
-                None => None,
-            },
-        };
-        let Some((to, language)) = found else { return Ok(None) };
+        let Some((to, language, web_push)) = self.recipient(notice)? else { return Ok(None) };
         // The name becomes the subject of a mail, and old names may contain line breaks.
         let name = restaurant.map(|restaurant| one_line(&restaurant.profile.name));
         let name = name.filter(|name| !name.is_empty());
         let title = name.clone().unwrap_or_else(|| self.facts.slug.clone());
         let blanks = self.blanks(&notice.about, name.unwrap_or_default(), later);
         let text = filled(notice.kind, language, &blanks);
-        let message = OutgoingMessage { key: notice.id, channel: notice.channel, to, title, text };
-        self.completed(notice, message, language).map(Some)
+        let life_ms = notice.useless_from().ms_since(self.now);
+        let message =
+            OutgoingMessage::new(notice.id, (notice.channel, to), (title, text), language, life_ms);
+        Ok(Some(self.completed(notice, OutgoingMessage { web_push, ..message }, language)?))
+    }
+
+    /// Decrypts the contact of a message's recipient. `None` if they cannot be reached.
+    fn recipient(
+        &self,
+        notice: &Notice,
+    ) -> Result<Option<(String, Language, Option<PushDetails>)>, Unreadable> {
+        let order_phone = self.order_phone(notice.kind, &notice.about)?;
+        let order_phone = order_phone.filter(|_| notice.channel == Channel::Sms);
+        Ok(match notice.to {
+            Recipient::Restaurant(id) => {
+                let phone = self.view.restaurant(id)?.and_then(|it| self.house_phone(&it));
+                let language = Language::first_of([self.facts.language.as_str()]);
+                phone.map(|phone| (reached_at(phone), language, None))
+            }
+            Recipient::Account(id) => self.person(id)?.and_then(|person| {
+                let contact =
+                    order_phone.or_else(|| self.vault.open(id, &person.account.contact))?;
+                Some((reached_at(contact), self.language(&person), None))
+            }),
+            Recipient::Device(id, device_id) => {
+                let Some(person) = self.person(id)? else { return Ok(None) };
+                let open = person.preferences.open_devices(self.view, &person.account, self.now)?;
+                open.into_iter().find(|device| device.id == device_id).and_then(|device| {
+                    let details = device.app.map(|_| self.push_details(notice, id));
+                    Some((self.vault.open(id, &device.token)?, self.language(&person), details))
+                })
+            }
+        })
+    }
+
+    fn push_details(&self, notice: &Notice, account_id: AccountId) -> PushDetails {
+        let (kind, receipt) = (notice.kind, PushReceipt { event: notice.event, account_id });
+        PushDetails {
+            kind: kind.name(),
+            urgent: kind.is_urgent(),
+            order_id: notice.about.order_id,
+            restaurant_id: notice.about.restaurant_id,
+            receipt: kind.needs_receipt().then(|| receipt.text(self.vault, notice.id)),
+        }
+    }
+
+    /// Builds a test message for each device on which a person is logged in.
+    ///
+    /// # Errors
+    /// If the database cannot be read.
+    pub fn push_tests(
+        &self,
+        id: AccountId,
+        nonce: &[u8],
+    ) -> Result<Vec<(DeviceId, OutgoingMessage)>, Unreadable> {
+        let Some(person) = self.person(id)? else { return Ok(Vec::new()) };
+        let (language, company) = (self.language(&person), self.view.company()?);
+        let test = |device: Device| {
+            let key = NoticeId::derive(self.facts.city_number, &[nonce, &device.id.0]);
+            let to = (Channel::Push, self.vault.open(id, &device.token)?);
+            let details = PushDetails { kind: "test", urgent: true, ..PushDetails::default() };
+            let letter = OutgoingMessage::new(key, to, test_text(language), language, MINUTE_MS);
+            let letter = OutgoingMessage { web_push: device.app.map(|_| details), ..letter };
+            Some((device.id, letter.signed(company.as_deref(), language)))
+        };
+        let devices = person.preferences.open_devices(self.view, &person.account, self.now)?;
+        Ok(devices.into_iter().filter_map(test).collect())
     }
 
     /// Checks that the courier's attempt at this time is one of those that the customer is told of.
@@ -283,27 +361,6 @@ impl People<'_> {
         Ok(Some(Addressee { account, preferences }))
     }
 
-    /// Returns the devices on which the person is still logged in. Devices on which they logged out
-    /// may belong to somebody else now.
-    fn open_devices(
-        &self,
-        account: &Account,
-        preferences: &Preferences,
-    ) -> Result<Vec<Device>, storage::Error> {
-        let mut open = Vec::new();
-        for device in &preferences.devices {
-            let Some(session_id) = device.session_id else { continue };
-            let session = self.view.session(session_id)?;
-            let holds = session.is_some_and(|session| {
-                session.epoch == account.epoch && self.now < session.ends_at
-            });
-            if holds {
-                open.push(device.clone());
-            }
-        }
-        Ok(open)
-    }
-
     fn ear(&self, account: &Account, app: bool) -> Reachability {
         let contact = self.vault.open(account.id, &account.contact).unwrap_or_default();
         Reachability { app, phone: contact.starts_with('+'), mail: contact.contains('@') }
@@ -313,6 +370,15 @@ impl People<'_> {
         let chosen = person.preferences.language.as_deref();
         let tags = [chosen, person.account.locale.as_deref(), Some(self.facts.language.as_str())];
         Language::first_of(tags.into_iter().flatten())
+    }
+}
+
+/// Returns whether the person has done what a message asks of them.
+fn is_overtaken(kind: NoticeKind, order: &Order) -> bool {
+    let state = order.status.state();
+    match [NoticeKind::CourierAtDoor, NoticeKind::OrderReady].contains(&kind) {
+        true => state.is_terminal(),
+        false => kind == NoticeKind::PaymentAction && state != OrderState::Pending,
     }
 }
 

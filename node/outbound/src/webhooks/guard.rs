@@ -1,14 +1,14 @@
-//! Restricts the targets of webhooks. A URL from a user must not make a node send requests to its
-//! own network, to the cloud's metadata service or to a neighbour. Only the public internet is
-//! allowed, and only over TLS.
+//! Restricts the targets of webhooks and Web Push. A URL from a user must not make a node send
+//! requests to its own network, to the cloud's metadata service or to a neighbour. Only the public
+//! internet is allowed, and only over TLS.
 //!
 //! The node resolves the host name and checks every IP address. The HTTP client connects to exactly
 //! these addresses and resolves nothing itself. So a name that changes its address in between (DNS
 //! rebinding) is harmless. The check runs when a webhook is created, so that its owner sees an
 //! error, and again at each connection, because names can change.
 
-use reqwest::Url;
 use reqwest::dns::{Addrs, Name, Resolve, Resolving};
+use reqwest::{Client, Url};
 use std::fmt;
 use std::future::Future;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
@@ -26,6 +26,8 @@ const LOOK_UP_WITHIN: Duration = Duration::from_secs(5);
 /// Lowest allowed port of a webhook's URL, besides 443. Lower ports belong to other system
 /// services.
 const PORTS_FROM: u16 = 1_024;
+/// Timeout for connecting, as a part of the timeout for the whole request.
+const CONNECT_WITHIN: Duration = Duration::from_secs(5);
 
 /// Reason why the URL of a webhook is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -42,6 +44,52 @@ pub enum UrlRejection {
     NotPublic,
     #[error("the host name has no IP address")]
     NoAddress,
+}
+
+/// HTTP clients for URLs from users. Cheap to clone, with shared connections.
+#[derive(Clone, Debug)]
+pub(crate) struct GuardedClients {
+    public: GuardedClient,
+    /// Client for this machine by plain HTTP. `None` if that is not allowed.
+    loopback: Option<GuardedClient>,
+}
+
+/// An HTTP client that connects only to addresses that its guard allows.
+#[derive(Clone, Debug)]
+pub(crate) struct GuardedClient {
+    pub(crate) guard: Guard,
+    /// `None` if the system provides no client.
+    pub(crate) client: Option<Client>,
+}
+
+impl GuardedClients {
+    /// Creates clients that keep up to `idle` connections to each host.
+    pub(crate) fn new(plain_on_loopback: bool, user_agent: &str, idle: usize) -> Self {
+        // Fails if a provider is installed already. Any provider works.
+        let _ = rustls::crypto::ring::default_provider().install_default();
+        let guarded = |guard: Guard| {
+            let client = Client::builder()
+                .dns_resolver(guard.clone())
+                .redirect(reqwest::redirect::Policy::none())
+                .no_proxy()
+                .connect_timeout(CONNECT_WITHIN)
+                .pool_max_idle_per_host(idle)
+                .user_agent(user_agent)
+                .build();
+            if let Err(error) = &client {
+                tracing::error!(%error, "webhooks and Web Push cannot be sent from this machine");
+            }
+            GuardedClient { guard, client: client.ok() }
+        };
+        let loopback = plain_on_loopback.then(|| guarded(Guard::loopback()));
+        Self { public: guarded(Guard::public()), loopback }
+    }
+
+    /// Chooses the client for a URL.
+    pub(crate) fn of(&self, url: &str) -> &GuardedClient {
+        let plain = url.get(..5).is_some_and(|scheme| scheme.eq_ignore_ascii_case("http:"));
+        self.loopback.as_ref().filter(|_| plain).unwrap_or(&self.public)
+    }
 }
 
 /// Function that resolves a host name. Tests replace it.

@@ -7,6 +7,7 @@ mod guard;
 mod sender;
 mod signature;
 
+pub(crate) use guard::GuardedClients;
 pub use guard::UrlRejection;
 pub use sender::{Message, SendResult, Sender};
 pub use signature::{SECRET_BYTES, secret_text};

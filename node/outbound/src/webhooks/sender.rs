@@ -1,18 +1,16 @@
 //! Sends one request to a webhook and returns the receiver's answer.
 
-use super::guard::{Guard, UrlRejection};
+use super::guard::{GuardedClients, UrlRejection};
 use super::signature::signatures;
 use domain::limits::WEBHOOK_RETRY_AFTER_MS;
 use domain::time::{SECOND_MS, Timestamp};
 use domain::webhook::WebhookAnswer;
 use reqwest::header::{CONTENT_TYPE, HeaderMap, RETRY_AFTER};
-use reqwest::{Client, Response, StatusCode};
+use reqwest::{Response, StatusCode};
 use std::error::Error;
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// Timeout for connecting to a webhook's receiver, as a part of the timeout for the whole request.
-const CONNECT_WITHIN: Duration = Duration::from_secs(5);
 /// Maximum number of bytes that are read of a receiver's answer. Its content is ignored, but the
 /// connection can be used again only after it was read.
 const ANSWER_BYTES: usize = 16 << 10;
@@ -22,17 +20,8 @@ const IDLE: usize = 2;
 /// Sends requests to webhooks. Cheap to clone, with shared connections.
 #[derive(Clone, Debug)]
 pub struct Sender {
-    public: GuardedClient,
-    /// Client for receivers on this machine by plain HTTP. `None` if they are not allowed.
-    loopback: Option<GuardedClient>,
+    clients: GuardedClients,
     within: Duration,
-}
-
-/// An HTTP client that connects only to addresses that its guard allows.
-#[derive(Clone, Debug)]
-struct GuardedClient {
-    guard: Guard,
-    client: Option<Client>,
 }
 
 /// An event in the form in which it is sent to a webhook.
@@ -62,10 +51,7 @@ impl Sender {
     /// Creates a sender. `within` is the timeout of a request. `plain_on_loopback` also allows
     /// receivers on this machine by plain HTTP.
     pub fn new(plain_on_loopback: bool, within: Duration) -> Self {
-        // Fails if a provider is installed already. Any provider works.
-        let _ = rustls::crypto::ring::default_provider().install_default();
-        let loopback = plain_on_loopback.then(|| GuardedClient::new(Guard::loopback()));
-        Self { public: GuardedClient::new(Guard::public()), loopback, within }
+        Self { clients: GuardedClients::new(plain_on_loopback, "fd-webhooks/1", IDLE), within }
     }
 
     /// Checks whether requests to a URL are allowed. Resolves its host name and checks the IP
@@ -74,7 +60,7 @@ impl Sender {
     /// # Errors
     /// If requests to the URL are not allowed.
     pub async fn check(&self, url: &str) -> Result<(), UrlRejection> {
-        self.way(url).guard.check(url).await
+        self.clients.of(url).guard.check(url).await
     }
 
     /// Sends an event to a URL, signed with each of these secrets.
@@ -92,7 +78,7 @@ impl Sender {
         secrets: &[String],
         message: Message<'_>,
     ) -> (WebhookAnswer, Option<i64>) {
-        let way = self.way(url);
+        let way = self.clients.of(url);
         // The client does not resolve hosts that are IP addresses, so they are checked here.
         let Ok(url) = way.guard.read(url) else {
             return (WebhookAnswer::AddressRefused, None);
@@ -120,28 +106,6 @@ impl Sender {
             Err(error) if was_refused(&error) => (WebhookAnswer::AddressRefused, None),
             Err(_) => (WebhookAnswer::Unreachable, None),
         }
-    }
-
-    fn way(&self, url: &str) -> &GuardedClient {
-        let plain = url.get(..5).is_some_and(|scheme| scheme.eq_ignore_ascii_case("http:"));
-        self.loopback.as_ref().filter(|_| plain).unwrap_or(&self.public)
-    }
-}
-
-impl GuardedClient {
-    fn new(guard: Guard) -> Self {
-        let client = Client::builder()
-            .dns_resolver(guard.clone())
-            .redirect(reqwest::redirect::Policy::none())
-            .no_proxy()
-            .connect_timeout(CONNECT_WITHIN)
-            .pool_max_idle_per_host(IDLE)
-            .user_agent("fd-webhooks/1")
-            .build();
-        if let Err(error) = &client {
-            tracing::error!(%error, "webhooks cannot be sent from this machine");
-        }
-        Self { guard, client: client.ok() }
     }
 }
 

@@ -8,6 +8,7 @@ mod mail;
 mod phone;
 mod stored;
 
+pub use phone::country_of_number;
 pub use stored::{OrderContact, phone_of};
 
 use std::sync::Arc;

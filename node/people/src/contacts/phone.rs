@@ -30,6 +30,15 @@ pub(super) fn read(typed: &str, country: Option<&str>) -> Option<Phone> {
     Some(Phone { text: format!("+{code}{rest}"), with_zero })
 }
 
+/// Returns the country (ISO 3166) of a normalised number. `None` for international networks, and
+/// for an unknown number whose country code several countries share.
+pub fn country_of_number(number: &str) -> Option<String> {
+    let number = parse(None, number).ok()?;
+    let by_plan = number.country().id().map(|id| id.as_ref().to_owned());
+    let sharing = DATABASE.region(&number.code().value()).unwrap_or_default();
+    by_plan.or_else(|| (sharing.len() == 1).then(|| sharing[0].to_owned())).filter(|it| it != "001")
+}
+
 /// Reduces a phone number to its digits, with at most one plus in front. Accepts digits of several
 /// scripts.
 fn dialled(typed: &str) -> Option<String> {

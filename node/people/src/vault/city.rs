@@ -30,6 +30,7 @@ struct Keys {
     codes: hmac::Key,
     signing_seed: [u8; 32],
     heads_seed: [u8; 32],
+    push_seed: [u8; 32],
     wrapping: [u8; 32],
     random: SystemRandom,
 }
@@ -74,6 +75,7 @@ impl CityKeys {
             codes: hmac::Key::new(hmac::HMAC_SHA256, &part("fd codes 1")),
             signing_seed: part("fd tokens 1"),
             heads_seed: part("fd heads 1"),
+            push_seed: part("fd push 1"),
             wrapping: part("fd vault 1"),
             random: SystemRandom::new(),
         };
@@ -158,6 +160,12 @@ impl CityKeys {
     /// the city exists, so that old signatures can still be verified.
     pub fn heads_seed(&self) -> &[u8; 32] {
         &self.keys.heads_seed
+    }
+
+    /// Seed of the key that signs Web Push requests. It must never change, because the
+    /// subscriptions of browsers are bound to it.
+    pub fn push_seed(&self) -> &[u8; 32] {
+        &self.keys.push_seed
     }
 
     /// Returns random bytes.

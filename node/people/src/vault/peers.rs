@@ -62,6 +62,8 @@ pub enum PeerTopic {
     Hash,
     /// Newest messages that the other node has kept instead of sending them.
     Unsent,
+    /// Providers of messages that have failed the other node lately.
+    Providers,
     /// Ids of the secret keys that the other node uses.
     Keys,
     /// Asks the other node to hash its state right after a future log entry and to keep the hash.

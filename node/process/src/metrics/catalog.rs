@@ -78,6 +78,7 @@ impl Metrics {
             feed_index: _,
             streams: _,
             backup,
+            reach: _,
             cities: _,
             revocations: _,
             roads: _,
@@ -95,6 +96,8 @@ impl Metrics {
         metrics.reconcile_age("", 0, 0);
         metrics.revocations(&[RevocationBacklog::default()]);
         metrics.city_called("", "", "");
+        metrics.providers_failing(&[]);
+        metrics.https_certificate("", 0, false);
         metrics.dispatched("", "");
         metrics.tracking_proposed("", "");
         metrics.roads_in_use(&::roads::TravelTimes::default());

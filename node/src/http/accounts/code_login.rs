@@ -28,7 +28,7 @@ use node_outbound::notices::Providers;
 pub(super) async fn login_channels(State(providers): State<Providers>) -> impl IntoResponse {
     let offered = providers.offered();
     let (sms, email) = (offered.contains(&Channel::Sms), offered.contains(&Channel::Email));
-    let test_mode = matches!(providers, Providers::Embedded(_));
+    let test_mode = providers.only_stores();
     axum::Json(shape::LoginChannels { sms, email, test_mode })
 }
 
@@ -56,6 +56,10 @@ pub(super) async fn send_here(
     if !desk.parts.providers.offered().contains(&channel) {
         let how =
             format!("this city sends no {}; use another contact or a password", channel.name());
+        return Err(ApiError::field(Code::FieldInvalid, "/login", how));
+    }
+    if desk.parts.providers.of_contact(channel, &to).is_err() {
+        let how = "this city sends no SMS to this country; use another contact or a password";
         return Err(ApiError::field(Code::FieldInvalid, "/login", how));
     }
     desk.limits.login(desk.origin, &login)?;

@@ -7,6 +7,7 @@ use super::{NewAccount, password};
 use crate::http::cities::visits::release_contact;
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::messages::send_now;
 use crate::http::request::titles::name;
 use crate::http::request::writing::WriteResult;
 use api::accounts as shape;
@@ -18,6 +19,7 @@ use domain::account::{
     self, Account, AttemptCommand, CodeAction, CodePurpose, SendCode, UnverifiedLimit,
 };
 use domain::ids::NoticeId;
+use domain::limits::CODE_MS;
 use domain::notice::Channel;
 use domain::sealed::{Digest, Sealed};
 use domain::{Actor, Command};
@@ -141,13 +143,12 @@ pub(super) fn send(
     if desk.is_muted {
         return Ok(());
     }
-    let (providers, language) = (desk.parts.providers.clone(), language_of(desk, account));
-    let (title, text) = code_text(language, digits);
-    let (key, channel) = (NoticeId(desk.vault.random()?), channel_of(&to));
-    let letter = OutgoingMessage { key, channel, to, title, text };
+    let (parts, log, language) = (desk.parts.clone(), desk.log.clone(), language_of(desk, account));
+    let (key, to) = (NoticeId(desk.vault.random()?), (channel_of(&to), to));
+    let letter = OutgoingMessage::new(key, to, code_text(language, digits), language, CODE_MS);
     let letter = letter.signed(desk.reads.here().company()?.as_deref(), language);
     tokio::spawn(async move {
-        if let Err(error) = providers.send(&letter).await {
+        if let Err(error) = Box::pin(send_now(&parts, &log, &letter)).await {
             tracing::warn!(%error, ?letter, "a one-time code could not be sent");
         }
     });

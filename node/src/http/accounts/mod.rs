@@ -7,6 +7,8 @@ pub(super) mod codes;
 mod exchange;
 mod favourites;
 pub(super) mod login;
+mod notice_checks;
+mod notice_reports;
 mod notices;
 pub(super) mod people;
 mod profile;

@@ -19,10 +19,10 @@ use domain::Command;
 use domain::calendar::Range;
 use domain::ids::{DeviceId, NoticeId};
 use domain::notice::{
-    AlertPhone, Channel, DropDevice, Notice, NoticeCommand, NoticeState, Preferences, PutDevice,
-    Recipient, RetryNotice, SetAlertPhone, SetPreferences, Topic,
+    AlertPhone, Channel, DropDevice, Notice, NoticeCommand, NoticeState, Preferences, PushApp,
+    PutDevice, Recipient, RetryNotice, SetAlertPhone, SetPreferences, Topic,
 };
-use node_outbound::notices::{Providers, house};
+use node_outbound::notices::{Providers, Subscription, SubscriptionError, house};
 use node_people::contacts::Contacts;
 use node_people::vault::Vault;
 use node_process::facts::CityFacts;
@@ -80,13 +80,15 @@ pub(super) async fn put(
 
 /// Register a device for push notifications
 ///
-/// Lasts as long as this login. Registering the same token again keeps the device. An account can
-/// have 10 devices: the next one replaces the device that was renewed longest ago.
+/// Takes a browser's Web Push subscription, or a token for the city's push relay. Lasts as long as
+/// this login. Registering the same one again keeps the device. An account can have 10 devices: the
+/// next one replaces the device that was renewed longest ago.
 #[utoipa::path(post, path = "/me/devices", tag = "accounts", security(("bearer" = [])),
     request_body = shape::DeviceRequest,
     responses((status = 201, body = shape::Device, description = "Registered"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn add_device(
+    State(providers): State<Providers>,
     State(vault): State<Vault>,
     State(facts): State<Arc<CityFacts>>,
     person: Person,
@@ -94,14 +96,11 @@ pub(super) async fn add_device(
     reads: Reads,
     Json(body): Json<shape::DeviceRequest>,
 ) -> ApiResult<impl IntoResponse> {
-    let token = body.token.trim();
-    if token.is_empty() || token.len() > TOKEN_LETTERS {
-        return Err(ApiError::field(Code::FieldInvalid, "/token", "must be 1 to 4096 letters"));
-    }
+    let (token, app) = device_token(&providers, body)?;
     let account_id = person.account.id;
-    let digest = vault.lookup(token);
+    let digest = vault.lookup(&app.map_or(token.clone(), |app| format!("{app:?} {token}")));
     let device_id = DeviceId::derive(facts.city_number, &[&account_id.0, &digest.0]);
-    let wish = PutDevice { device_id, token: vault.seal(account_id, token)? };
+    let wish = PutDevice { device_id, token: vault.seal(account_id, &token)?, app };
     let done = log.propose(person.caller.actor(), about(NoticeCommand::PutDevice(wish))).await?;
     let view = reads.after_write(done.index).await?.view;
     let devices = view.preferences(account_id)?.map(|it| it.devices.clone()).unwrap_or_default();
@@ -110,6 +109,38 @@ pub(super) async fn add_device(
     // next start.
     let device = device.ok_or_else(|| ApiError::new(Code::VerdictUnknown))?;
     Ok((StatusCode::CREATED, done, axum::Json(device_shown(&person.caller, device))))
+}
+
+/// Checks a device, and returns what is stored of it.
+fn device_token(
+    providers: &Providers,
+    body: shape::DeviceRequest,
+) -> ApiResult<(String, Option<PushApp>)> {
+    let invalid = |pointer, rule: &str| Err(ApiError::field(Code::FieldInvalid, pointer, rule));
+    let shape::DeviceRequest { token, endpoint, keys, app } = body;
+    let Some(endpoint) = endpoint else {
+        let token = token.as_deref().unwrap_or_default().trim();
+        if token.is_empty() || token.len() > TOKEN_LETTERS {
+            return invalid("/token", "must be 1 to 4096 letters, unless `endpoint` is sent");
+        }
+        if keys.is_some() || app.is_some() {
+            return invalid("/endpoint", "required beside `keys` and `app`");
+        }
+        return Ok((token.to_owned(), None));
+    };
+    let (None, Some(shape::SubscriptionKeys { p256dh, auth }), Some(_)) = (token, keys, app) else {
+        return invalid("/endpoint", "needs `keys` and `app`, and no `token`");
+    };
+    let subscription = Subscription { endpoint, p256dh, auth };
+    let Err(why) = providers.check_subscription(&subscription) else {
+        return Ok((subscription.text(), app));
+    };
+    let pointer = match why {
+        SubscriptionError::Endpoint(_) => "/endpoint",
+        SubscriptionError::PublicKey => "/keys/p256dh",
+        SubscriptionError::Secret => "/keys/auth",
+    };
+    invalid(pointer, &why.to_string())
 }
 
 /// List my devices that get push notifications
@@ -135,10 +166,7 @@ pub(super) async fn drop_device(
     log: Log,
     Path(id): Path<String>,
 ) -> ApiResult<impl IntoResponse> {
-    let malformed =
-        |_| ApiError::field(Code::ParamInvalid, "device_id", "must be dev_ and 26 letters");
-    let device_id: DeviceId = id.parse().map_err(malformed)?;
-    let command = about(NoticeCommand::DropDevice(DropDevice { device_id }));
+    let command = about(NoticeCommand::DropDevice(DropDevice { device_id: device_id(&id)? }));
     let done = log.propose(person.caller.actor(), command).await?;
     Ok((StatusCode::NO_CONTENT, done, ()))
 }
@@ -269,7 +297,12 @@ pub(super) async fn outbox(
     Ok(axum::Json(shape::Outbox { messages }))
 }
 
-fn about(wish: NoticeCommand) -> Command {
+pub(super) fn device_id(text: &str) -> ApiResult<DeviceId> {
+    let rule = "must be dev_ and 26 letters";
+    text.parse().map_err(|_| ApiError::field(Code::ParamInvalid, "device_id", rule))
+}
+
+pub(super) fn about(wish: NoticeCommand) -> Command {
     Command::Notice(Box::new(wish))
 }
 
@@ -327,6 +360,7 @@ fn device_shown(caller: &Caller, device: &domain::notice::Device) -> shape::Devi
         device_id: device.id,
         renewed_at: Time(device.renewed_at),
         this_login: device.session_id == Some(caller.session_id()),
+        app: device.app,
     }
 }
 

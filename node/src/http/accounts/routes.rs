@@ -1,7 +1,8 @@
 //! Lists the routes for logins, and for a person's own account and data.
 
 use super::{
-    addresses, code_login, codes, exchange, favourites, notices, people, profile, sessions,
+    addresses, code_login, codes, exchange, favourites, notice_checks, notice_reports, notices,
+    people, profile, sessions,
 };
 use crate::http::accounts;
 use crate::http::route_macro::routes;
@@ -41,12 +42,17 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(notices::show, notices::put))
             .routes(routes!(notices::devices, notices::add_device))
             .routes(routes!(notices::drop_device))
+            .routes(routes!(notice_checks::test_device))
+            .routes(routes!(notice_reports::received))
+            .routes(routes!(notice_reports::twilio))
             .routes(routes!(notices::phone, notices::put_phone)),
         admin: OpenApiRouter::new()
             .routes(routes!(people::erase))
             .routes(routes!(people::export))
             .routes(routes!(notices::list))
             .routes(routes!(notices::retry))
+            .routes(routes!(notice_checks::channels))
+            .routes(routes!(notice_checks::test))
             .routes(routes!(notices::outbox)),
         ..SubjectRoutes::default()
     }

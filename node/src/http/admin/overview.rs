@@ -157,7 +157,7 @@ impl OverviewSource<'_> {
         each_courier(self.view, |courier| {
             let is_free = courier.carrying.is_empty() && courier.offered.is_none();
             counts.couriers_online += usize::from(courier.online);
-            let is_reachable = courier.online && self.roster.add(courier);
+            let is_reachable = courier.online && self.roster.add(self.view, courier);
             counts.couriers_free += usize::from(courier.online && is_free);
             counts.couriers_free_unreachable +=
                 usize::from(courier.online && is_free && !is_reachable);

@@ -20,7 +20,6 @@ use axum::response::IntoResponse;
 use domain::city::{DispatchTerms, Misfit, rules_at};
 use domain::courier::Courier;
 use domain::delivery::{Delivery, DispatchCommand, Rescue, RescueDelivery};
-use domain::limits::COURIER_SILENT_MS;
 use domain::position::{Position, metres_between};
 use domain::{Command, Unreadable};
 use std::collections::BTreeSet;
@@ -80,7 +79,10 @@ fn options(
         let Some(account) = view.account(courier.account_id)? else { continue };
         let seen = parts.couriers.get(courier_id, outside).filter(|_| courier.is_working());
         let (from, age_ms) = seen.map(|seen| (seen.position, seen.age_ms)).unzip();
-        let fit = fit(&courier, delivery, terms.misfit(view, &courier, delivery, from)?, age_ms);
+        let is_reachable =
+            age_ms.is_some_and(|it| courier.is_reachable(view, it, parts.clock.now()));
+        let misfit = terms.misfit(view, &courier, delivery, from)?;
+        let fit = fit(&courier, delivery, misfit, is_reachable);
         let may_work = courier.may_carry() && account.is_anybody() && account.ban.is_none();
         if may_work || fit <= CourierFit::Asked {
             options.push(CourierOption {
@@ -104,7 +106,7 @@ fn fit(
     courier: &Courier,
     delivery: &Delivery,
     misfit: Option<Misfit>,
-    age_ms: Option<i64>,
+    is_reachable: bool,
 ) -> CourierFit {
     match misfit {
         _ if delivery.food_with() == Some(courier.id) => CourierFit::HasFood,
@@ -115,7 +117,7 @@ fn fit(
         Some(Misfit::NoRoom) => CourierFit::NoRoom,
         Some(Misfit::TooLarge) => CourierFit::TooLarge,
         Some(Misfit::TooFar) => CourierFit::TooFar,
-        None if age_ms.is_none_or(|age_ms| age_ms >= COURIER_SILENT_MS) => CourierFit::Unreachable,
+        None if !is_reachable => CourierFit::Unreachable,
         None if courier.carrying.is_empty() => CourierFit::Free,
         None => CourierFit::Busy,
     }

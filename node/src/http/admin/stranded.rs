@@ -64,10 +64,12 @@ impl<'a> ShiftRoster<'a> {
         self.givers.extend(delivery.giver());
     }
 
-    /// Adds a courier who is on shift. Returns whether their phone sends positions.
-    pub(super) fn add(&mut self, courier: &Courier) -> bool {
+    /// Adds a courier who is on shift. Returns whether their phone sends positions or can be woken.
+    pub(super) fn add(&mut self, view: &CityView, courier: &Courier) -> bool {
         let seen = self.positions.get(courier.id, self.outside);
-        let at = seen.filter(|seen| seen.age_ms < COURIER_SILENT_MS).map(|seen| seen.position);
+        let at = seen
+            .filter(|it| courier.is_reachable(view, it.age_ms, self.now))
+            .map(|seen| seen.position);
         match at {
             _ if !courier.may_carry() || !courier.is_on_shift(self.now) => {}
             None => self.has_unreachable = true,

@@ -6,22 +6,19 @@ use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::params::Params;
 use crate::http::request::writing::Log;
-use crate::http::restaurants::search::DerivedIndex;
 use crate::http::{AppState, NodeParts};
 use api::admin as shape;
 use api::codes::Code;
 use api::metrics::Format;
 use api::problem::Problem;
-use axum::extract::{Path, State};
-use axum::http::{HeaderMap, StatusCode, header};
+use axum::extract::{Path, Request, State};
+use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use data_encoding::HEXLOWER;
 use domain::city::Operate;
-use node_people::vault::{PeerTopic, Vault};
-use node_process::backup_state::BackupState;
-use node_process::facts::CityFacts;
+use node_outbound::notices::ProviderProblem;
+use node_people::vault::PeerTopic;
 use raft::{CityHandle, Member, Role};
-use std::sync::Arc;
 use std::time::Duration;
 
 /// Longest time to create a snapshot.
@@ -30,39 +27,24 @@ const SNAPSHOT_WITHIN: Duration = Duration::from_secs(8);
 /// Check whether this node's process runs
 #[utoipa::path(get, path = "/health", tag = "health",
     responses((status = 200, body = shape::Health, description = "The process runs")))]
-pub(super) async fn alive(
-    State(city): State<CityHandle>,
-    State(reached): State<DerivedIndex>,
-    State(vault): State<Vault>,
-    State(facts): State<Arc<CityFacts>>,
-    State(backup): State<BackupState>,
-) -> axum::Json<shape::Health> {
-    axum::Json(health(&city, &reached, &vault, &facts, &backup))
+pub(super) async fn alive(State(parts): State<AppState>) -> axum::Json<shape::Health> {
+    axum::Json(health(&parts))
 }
 
 /// Check whether this node can take requests
 #[utoipa::path(get, path = "/ready", tag = "health",
     responses((status = 200, body = shape::Health, description = "Ready"),
         (status = 503, body = shape::Health, description = "Not ready; `missing` says why")))]
-pub(super) async fn ready(
-    State(city): State<CityHandle>,
-    State(reached): State<DerivedIndex>,
-    State(vault): State<Vault>,
-    State(facts): State<Arc<CityFacts>>,
-    State(backup): State<BackupState>,
-) -> impl IntoResponse {
-    let health = health(&city, &reached, &vault, &facts, &backup);
+pub(super) async fn ready(State(parts): State<AppState>) -> impl IntoResponse {
+    let health = health(&parts);
     let status = if health.ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
     (status, axum::Json(health))
 }
 
-fn health(
-    city: &CityHandle,
-    reached: &DerivedIndex,
-    vault: &Vault,
-    facts: &CityFacts,
-    backup: &BackupState,
-) -> shape::Health {
+fn health(parts: &NodeParts) -> shape::Health {
+    let NodeParts { city, reached, vault, facts, backup, providers, certificates, .. } = parts;
+    let failing =
+        |it: ProviderProblem| format!("{} messages fail at {}", it.channel.name(), it.text);
     let status = city.status();
     let mut missing = status.problems();
     missing.extend(vault.doubt());
@@ -80,8 +62,14 @@ fn health(
         search: if warm { "ready" } else { "warming" }.to_owned(),
         missing,
         test_only: facts.test_only.iter().map(|it| it.describe().to_owned()).collect(),
-        warnings: [status.warnings(), backup.warnings(), Vec::from_iter(vault.people().warning())]
-            .concat(),
+        warnings: [
+            status.warnings(),
+            backup.warnings(),
+            Vec::from_iter(vault.people().warning()),
+            providers.problems().into_iter().map(failing).collect(),
+            certificates.warnings(),
+        ]
+        .concat(),
         without_backup: backup.uncovered().map(str::to_owned),
         members: status.members.iter().map(address).collect(),
         city: Some(facts.slug.clone()),
@@ -116,22 +104,28 @@ fn round_trip_ms(member: &raft::MemberStatus) -> Option<u64> {
 /// In the OpenMetrics format if `Accept` asks for it, otherwise in the older text format.
 #[utoipa::path(get, path = "/metrics", tag = "health",
     responses((status = 200, description = "Every metric", content(
-        (String = "application/openmetrics-text"), (String = "text/plain")))))]
+        (String = "application/openmetrics-text"), (String = "text/plain"))),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn metrics(
     State(parts): State<AppState>,
-    headers: HeaderMap,
-) -> impl IntoResponse {
-    let NodeParts { metrics, city, couriers, reached, vault, facts, backup, .. } = &*parts;
+    request: Request,
+) -> ApiResult<impl IntoResponse> {
+    if !parts.hosting.shows_metrics(&request) {
+        let who = "only this machine and the addresses in `http.monitors` can read the metrics";
+        return Err(ApiError::because(Code::Forbidden, who));
+    }
+    let NodeParts { metrics, city, couriers, vault, providers, .. } = &*parts;
     if let Ok(levels) = city.levels() {
         metrics.levels(levels.city.0, levels.supported.0);
     }
     metrics.people_without_key(vault.people().without_key());
-    let accept = headers.get(header::ACCEPT).and_then(|accept| accept.to_str().ok());
+    metrics.providers_failing(&Vec::from_iter(providers.problems().iter().map(|it| it.channel)));
+    let accept = request.headers().get(header::ACCEPT).and_then(|accept| accept.to_str().ok());
     let (format, status) = (Format::from_accept(accept), city.status());
-    let health = health(city, reached, vault, facts, backup);
+    let health = health(&parts);
     let is_sound = health.ready || health.stands_by();
     let text = format.write(metrics.text(&status, is_sound, couriers.len()));
-    ([(header::CONTENT_TYPE, format.content_type())], text)
+    Ok(([(header::CONTENT_TYPE, format.content_type())], text))
 }
 
 /// Get a node's state, and its view of the city's other nodes

@@ -10,6 +10,7 @@ use crate::http::couriers::plans::{own_choice, own_page};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::site::unsent::own_unsent;
 use api::codes::Code;
+use futures_util::future::join_all;
 use node_people::vault::PeerTopic;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -52,6 +53,18 @@ pub(crate) async fn ask<T: DeserializeOwned>(
     answer.ok_or_else(|| ApiError::because(Code::NoNode, format!("node {id} does not answer")))
 }
 
+/// Requests a list from each other voter, and joins the lists of those that answer.
+pub(crate) async fn ask_others<T: DeserializeOwned>(parts: &AppState, about: PeerTopic) -> Vec<T> {
+    let status = parts.city.status();
+    let mut requests = Vec::new();
+    for member in &status.members {
+        if member.voter && member.member.id != status.node_id {
+            requests.push(ask::<Vec<T>>(parts, member.member.id, about));
+        }
+    }
+    join_all(requests).await.into_iter().flatten().flatten().collect()
+}
+
 /// Answers another node's request for information about this node. `None` if this node cannot
 /// answer now.
 pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Vec<u8>> {
@@ -70,6 +83,7 @@ pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Ve
         PeerTopic::Choice { delivery } => written(Ok(own_choice(parts, delivery).await?)),
         PeerTopic::WaitingPlaces => written(Ok(parts.plans.wire_suggestions())),
         PeerTopic::Unsent => written(Ok(own_unsent(parts))),
+        PeerTopic::Providers => written(Ok(parts.providers.problems())),
         PeerTopic::Keys => {
             written(Ok(node_people::key_check::KeyNames::of(&parts.vault, &parts.tokens)))
         }

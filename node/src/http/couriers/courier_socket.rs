@@ -313,7 +313,10 @@ impl CourierSocket {
                 Ok(self.heard >= self.acked + ACK_EVERY)
             }
             Frame::Status(Status { mock_location, accuracy_m, .. }) => {
-                self.pings.take_device(self.slot, DeviceState { mock_location, accuracy_m });
+                self.pings.take_device(
+                    self.slot,
+                    DeviceState { mock_location, accuracy_m, tracker_at: None },
+                );
                 Ok(true)
             }
             Frame::Batch(_) | Frame::Ack(_) => {

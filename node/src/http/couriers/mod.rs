@@ -11,6 +11,7 @@ pub(crate) mod plans;
 pub(super) mod routes;
 mod shifts;
 mod steps;
+mod trackers;
 mod trails;
 mod vehicles;
 mod waiting;
@@ -183,7 +184,7 @@ pub(super) fn store_report(
     }
     let mock_location = report.mock_location.unwrap_or(false);
     let accuracy_m = report.accuracy_m.map(|metres| metres as u8);
-    pings.take_device(slot, DeviceState { mock_location, accuracy_m });
+    pings.take_device(slot, DeviceState { mock_location, accuracy_m, tracker_at: None });
     // A report from an offline phone keeps its original time. A time in the future would make the
     // courier's next positions seem older.
     let at = taken_at.min(now);

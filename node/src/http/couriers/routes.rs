@@ -1,8 +1,8 @@
 //! Lists the routes for couriers, their deliveries and directions.
 
 use super::{
-    batch, courier_socket, deliveries, doorstep, fleet, nav, plans, shifts, trails, vehicles,
-    waiting,
+    batch, courier_socket, deliveries, doorstep, fleet, nav, plans, shifts, trackers, trails,
+    vehicles, waiting,
 };
 use crate::http::couriers;
 use crate::http::request::body_limits::picture_body;
@@ -26,6 +26,9 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(shifts::put_end, shifts::drop_end))
             .routes(routes!(shifts::put_next, shifts::drop_next))
             .routes(routes!(couriers::positions))
+            .routes(routes!(trackers::make_tracker, trackers::show_tracker, trackers::end_tracker))
+            .routes(routes!(trackers::post_osmand, trackers::get_osmand))
+            .routes(routes!(trackers::post_owntracks))
             .routes(routes!(plans::route))
             .routes(routes!(plans::rules))
             .routes(routes!(vehicles::list_vehicles))

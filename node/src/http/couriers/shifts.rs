@@ -18,7 +18,6 @@ use domain::Command;
 use domain::courier::{SetCourierShift, Shift, ShiftChange};
 use domain::delivery::DispatchCommand;
 use domain::ids::CourierId;
-use domain::limits::COURIER_SILENT_MS;
 use serde::Deserialize;
 
 /// Number of coming hours if the request names none.
@@ -143,7 +142,8 @@ pub(super) async fn coming_hours(
     let compute = move || -> Result<shape::ComingHours, storage::Error> {
         let (now, outside) = (parts.clock.now(), parts.clock.outside());
         let is_silent = |id: CourierId| {
-            parts.couriers.get(id, outside).is_none_or(|seen| seen.age_ms > COURIER_SILENT_MS)
+            let known = parts.couriers.get(id, outside).zip(view.courier(id).ok().flatten());
+            known.is_none_or(|(seen, courier)| !courier.is_reachable(&view, seen.age_ms, now))
         };
         let speed = i64::from(parts.plans.settings.simulated_speed);
         let mut answer = parts.outlook.coming_hours(now, hours, speed, &is_silent)?;

@@ -8,11 +8,13 @@ use crate::http::orders::render::workplaces;
 use crate::http::request::auth::{Person, Staff};
 use crate::http::request::body::Json;
 use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::messages::send_now;
 use crate::http::request::reading::{FdIndex, Reads};
 use crate::http::request::writing::Log;
 use crate::http::restaurants::search::{DerivedIndex, reach, warm};
 use api::codes::Code;
 use api::joining as shape;
+use api::notices::NoticeProvider;
 use api::problem::Problem;
 use api::texts::one_line;
 use api::wire::Confirmation;
@@ -20,8 +22,9 @@ use axum::extract::{Path, State};
 use axum::response::IntoResponse;
 use domain::ids::NoticeId;
 use domain::joining::{InviteStaff, JoinCommand};
+use domain::time::DAY_MS;
 use node_derived::lists::kitchens::Kitchens;
-use node_outbound::notices::{Language, OutgoingMessage, Providers, house, invitation_text};
+use node_outbound::notices::{Language, OutgoingMessage, house, invitation_text};
 use node_process::clock;
 use node_process::facts::CityFacts;
 use std::sync::Arc;
@@ -41,7 +44,6 @@ const SENT_WITHIN: Duration = Duration::from_secs(2);
     responses((status = 200, body = shape::InviteAnswer, description = "Invited"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn invite(
-    State(providers): State<Providers>,
     State(facts): State<Arc<CityFacts>>,
     staff: Staff,
     logins: LoginContext,
@@ -69,27 +71,27 @@ pub(super) async fn invite(
     let invitation = restaurant.invitations.iter().find(|it| it.login == login);
     let number = invitation.map_or(done.index, |it| it.number);
     let title = one_line(&restaurant.profile.name);
-    let letter = OutgoingMessage {
-        // A repeated request has the same key, so that the provider sends one message.
-        key: NoticeId::derive(facts.city_number, &[&login.0, &number.to_be_bytes()]),
-        channel: channel_of(&contact.text),
-        to: contact.text,
-        text: invitation_text(language, &title, &link),
-        title,
-    };
+    // A repeated request has the same key, so that the provider sends one message.
+    let key = NoticeId::derive(facts.city_number, &[&login.0, &number.to_be_bytes()]);
+    let (text, to) =
+        (invitation_text(language, &title, &link), (channel_of(&contact.text), contact.text));
+    let letter = OutgoingMessage::new(key, to, (title, text), language, DAY_MS);
     let letter = letter.signed(logins.reads.here().company()?.as_deref(), language);
-    let sent = send(providers, letter).await;
+    // Twilio knows no keys, and would send it again.
+    let is_paid = logins.parts.providers.of(&letter) == Ok(NoticeProvider::Twilio);
+    let sent = (done.changed || !is_paid) && send(&logins, letter).await;
     Ok((done, axum::Json(shape::InviteAnswer { joined, sent, link })))
 }
 
 /// Sends a message, and returns whether a provider has taken it in time.
-async fn send(providers: Providers, letter: OutgoingMessage) -> bool {
+async fn send(logins: &LoginContext, letter: OutgoingMessage) -> bool {
+    let (parts, log) = (logins.parts.clone(), logins.log.clone());
     let sending = tokio::spawn(async move {
-        let result = providers.send(&letter).await;
+        let result = Box::pin(send_now(&parts, &log, &letter)).await;
         if let Err(error) = &result {
             tracing::warn!(%error, ?letter, "an invitation could not be sent");
         }
-        result.is_ok() && !matches!(providers, Providers::Embedded(_))
+        result.is_ok() && !parts.providers.only_stores()
     });
     matches!(tokio::time::timeout(SENT_WITHIN, sending).await, Ok(Ok(true)))
 }

@@ -50,6 +50,9 @@ const LOGINS: [&str; 10] = [
 ];
 /// Paths for monitoring, which have no limit.
 const PROBES: [&str; 3] = ["/health", "/ready", "/metrics"];
+/// Prefix of the paths for tracker apps. They send hours of positions at once and repeat a refused
+/// one for ever, so only requests with a wrong key are counted.
+const TRACKERS: &str = "/v1/track/";
 /// Prefixes of paths to static files. They have a quota of their own, since a page loads dozens of
 /// them at once.
 const FILES: [&str; 3] = ["/assets/", "/map/", "/img/"];
@@ -167,7 +170,9 @@ impl Limits {
         let origin = self.origin(peer, request.headers());
         request.extensions_mut().insert(origin);
         let path = request.uri().path();
-        let Some(address) = origin.0.filter(|_| !PROBES.contains(&path)) else {
+        let Some(address) =
+            origin.0.filter(|_| !PROBES.contains(&path) && !path.starts_with(TRACKERS))
+        else {
             return CountedRequest::default();
         };
         let headers = request.headers();
@@ -191,6 +196,14 @@ impl Limits {
         // one.
         who.iter_mut().zip(&login.0).for_each(|(byte, mixed)| *byte ^= mixed);
         refused(self.take(Scope::LoginsOf, who))
+    }
+
+    /// Counts a request that [`Self::count`] has left out against its IP address.
+    ///
+    /// # Errors
+    /// `rate_limited` if the quota is used up.
+    pub(crate) fn stranger(&self, origin: Origin) -> Result<(), ApiError> {
+        origin.0.map_or(Ok(()), |address| refused(self.take(Scope::Address, name_of(address))))
     }
 
     /// Maximum number of one-time codes per hour to unverified contacts, for the whole city. `None`

@@ -18,7 +18,7 @@ use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 
 /// Routes of short reads: each returns a single record, or data of this node.
-const SHORT: [&str; 15] = [
+const SHORT: [&str; 16] = [
     "/",
     "/health",
     "/ready",
@@ -31,6 +31,7 @@ const SHORT: [&str; 15] = [
     "/restaurant/{id}/orders",
     "/delivery/assignments",
     "/delivery/{id}",
+    "/track/osmand",
     "/quotes/{id}",
     "/me",
     "/map/{hash}/{level}/{x}/{tile}",

@@ -49,7 +49,7 @@ pub(crate) struct NodeUrls {
 impl NodeUrls {
     /// Uses the configured URLs. Without any, only nodes on this machine are known.
     pub(crate) fn new(http: &Http, city: CityHandle) -> Self {
-        let scheme = if http.certificate.is_some() { "https://" } else { "http://" };
+        let scheme = if http.scheme() == "https" { "https://" } else { "http://" };
         Self { given: http.public_urls.as_slice().into(), scheme, city }
     }
 

@@ -12,6 +12,7 @@ pub(crate) mod cursors;
 pub(crate) mod error;
 pub(crate) mod headers;
 pub(crate) mod marks;
+pub(crate) mod messages;
 pub(crate) mod names;
 pub(crate) mod next_level;
 pub(crate) mod params;

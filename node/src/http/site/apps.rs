@@ -29,6 +29,8 @@ use std::sync::Arc;
 
 const PERMISSIONS: HeaderName = HeaderName::from_static("permissions-policy");
 
+/// Text in a service worker that stands for the hash of its page's security headers.
+const POLICY_HASH: &str = "POLICY_HASH";
 /// Cache header for files whose URL contains a hash of the release.
 const FOR_EVER: &str = "public, max-age=31536000, immutable";
 
@@ -41,6 +43,8 @@ pub(crate) struct Hosting {
     pub(crate) desk_host: Option<String>,
     /// Reverse proxies in front of this node.
     pub(crate) proxies: Vec<IpAddr>,
+    /// Other machines that may read the metrics. `None` for all.
+    pub(crate) monitors: Option<Vec<IpAddr>>,
 }
 
 /// A file of an app, with compressed copies where they are smaller.
@@ -110,14 +114,19 @@ async fn page(State(parts): State<AppState>, request: Request) -> ApiResult<Resp
     let view = reader.view();
     let (branding, plain) =
         (Branding { app, view: &view, facts }, String::from_utf8_lossy(file.plain));
+    let content = policy::content(app, &about.nodes.all(), hosting.pays_by_stripe);
+    let device = policy::device(app, hosting.pays_by_stripe);
     let branded = match file.name.rsplit('.').next() {
+        // A device keeps the page with its headers until the service worker changes.
+        Some("js") if name == "sw.js" => {
+            let policy = Sha256::digest(format!("{content}\n{device}"));
+            Some(plain.replace(POLICY_HASH, &HEXLOWER.encode(policy.get(..4).unwrap_or_default())))
+        }
         Some("html") => branding.page(&plain, name, &origin(facts, &request))?,
         Some("webmanifest") => branding.manifest(&plain)?,
         _ => None,
     };
 
-    let content = policy::content(app, &about.nodes.all(), hosting.pays_by_stripe);
-    let device = policy::device(app, hosting.pays_by_stripe);
     // The ETag also covers the security headers. Browsers keep the old headers if a page has not
     // changed.
     let rules = Sha256::digest(format!("{content}\n{device}{}", branded.as_deref().unwrap_or("")));
@@ -214,12 +223,19 @@ impl Hosting {
 
     /// Whether the request comes from this machine, and not from elsewhere through a proxy.
     fn is_local(&self, request: &Request) -> bool {
+        self.caller(request).is_some_and(|caller| caller.is_local)
+    }
+
+    /// Returns whether the sender of a request may read the metrics.
+    pub(crate) fn shows_metrics(&self, request: &Request) -> bool {
+        let Some(monitors) = &self.monitors else { return true };
+        self.caller(request).is_some_and(|it| it.is_local || monitors.contains(&it.address))
+    }
+
+    fn caller(&self, request: &Request) -> Option<caller::Origin> {
         let lines = request.headers().get_all(caller::FORWARDED_FOR).iter();
-        let lines = lines.map(HeaderValue::as_bytes);
-        let peer = request.extensions().get::<ConnectInfo<SocketAddr>>();
-        peer.is_some_and(|ConnectInfo(peer)| {
-            caller::origin(peer.ip(), lines, &self.proxies).is_local
-        })
+        let ConnectInfo(peer) = request.extensions().get::<ConnectInfo<SocketAddr>>()?;
+        Some(caller::origin(peer.ip(), lines.map(HeaderValue::as_bytes), &self.proxies))
     }
 }
 
@@ -324,6 +340,7 @@ mod tests {
             pays_by_stripe: false,
             desk_host: Some("desk.example".to_owned()),
             proxies: Vec::new(),
+            monitors: None,
         };
         let mut request = Request::new(Body::empty());
         request.headers_mut().insert(header::HOST, name.parse().unwrap());

@@ -9,7 +9,9 @@ use axum::extract::State;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use data_encoding::HEXLOWER;
+use domain::Level;
 use node_derived::maps::{CityMap, MapFacts};
+use node_outbound::notices::Providers;
 use node_process::facts::CityFacts;
 use sha2::{Digest as _, Sha256};
 use std::sync::Arc;
@@ -60,11 +62,15 @@ pub(super) async fn show(
     State(map): State<CityMap>,
     State(reader): State<Reader>,
     State(facts): State<Arc<CityFacts>>,
+    State(providers): State<Providers>,
     headers: HeaderMap,
 ) -> ApiResult<Response> {
     let company = reader.view().company()?.map(|company| facts.company(&company));
     let samples_blocked = facts.blocks_samples();
-    let body = serde_json::to_vec(&shape::CityInfo { company, samples_blocked, ..about.now(&map) })
+    let has_push = reader.view().level()?.is_some_and(|raised| raised.level >= Level::THREE);
+    let push_key = providers.push_key().filter(|_| has_push).map(str::to_owned);
+    let city = shape::CityInfo { company, samples_blocked, push_key, ..about.now(&map) };
+    let body = serde_json::to_vec(&city)
         .map_err(|error| ApiError::internal("telling of the city", &error))?;
     let content = Sha256::digest(&body);
     let tag = format!("\"{}\"", HEXLOWER.encode(content.get(..8).unwrap_or_default()));

@@ -7,7 +7,6 @@ use api::company::{UnsentMessage, UnsentMessages};
 use api::problem::Problem;
 use api::wire::Time;
 use axum::extract::State;
-use futures_util::future::join_all;
 use node_outbound::notices::StoredMessage;
 use node_people::vault::PeerTopic;
 use std::cmp::Reverse;
@@ -25,17 +24,8 @@ pub(super) async fn list(
     State(parts): State<AppState>,
     _: Operator<FullAccess>,
 ) -> axum::Json<UnsentMessages> {
-    let status = parts.city.status();
-    let mut requests = Vec::new();
-    for member in &status.members {
-        let id = member.member.id;
-        if member.voter && id != status.node_id {
-            requests.push(members::ask::<Vec<UnsentMessage>>(&parts, id, PeerTopic::Unsent));
-        }
-    }
-    let answers = join_all(requests).await;
-    let mut messages = own_unsent(&parts);
-    messages.extend(answers.into_iter().flatten().flatten());
+    let mut messages: Vec<UnsentMessage> = members::ask_others(&parts, PeerTopic::Unsent).await;
+    messages.extend(own_unsent(&parts));
     messages.sort_by_key(|message| Reverse(message.at.0));
     axum::Json(UnsentMessages { messages })
 }

@@ -132,7 +132,7 @@ fn wishes(teller: &mut CommandWriter<'_>) {
     teller.notice(&zoe, NoticeCommand::Prefer(prefer));
     for device in [1, 2] {
         let (device_id, token) = (DeviceId([device; 16]), Sealed(vec![device]));
-        teller.notice(&zoe, NoticeCommand::PutDevice(PutDevice { device_id, token }));
+        teller.notice(&zoe, NoticeCommand::PutDevice(PutDevice { device_id, token, app: None }));
     }
     let device_id = DeviceId([1; 16]);
     teller.notice(&zoe, NoticeCommand::DropDevice(DropDevice { device_id }));
@@ -160,6 +160,8 @@ fn messages(teller: &mut CommandWriter<'_>) {
             tries: 1,
             next_at: waits.then(|| at.plus_ms(30 * 24 * 60 * MINUTE_MS)),
             error: None,
+            sending: None,
+            repeated: false,
             revision: 0,
         }
     };

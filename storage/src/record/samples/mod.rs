@@ -183,6 +183,7 @@ pub(crate) fn courier() -> Courier {
         auto_accept: false,
         answers: domain::courier::OfferAnswers::default(),
         quarantined: false,
+        tracker: None,
         revision: 40,
     }
 }

@@ -20,6 +20,7 @@ pub(crate) fn preferences() -> Preferences {
         devices: vec![Device {
             id: DeviceId(id(b'v')),
             token: Sealed(b"token".to_vec()),
+            app: None,
             session_id: Some(SessionId(id(b's'))),
             renewed_at: Timestamp(50),
         }],
@@ -44,6 +45,8 @@ pub(crate) fn notice() -> Notice {
         tries: 2,
         next_at: Some(Timestamp(53)),
         error: Some("no answer".to_owned()),
+        sending: None,
+        repeated: false,
         revision: 43,
     }
 }

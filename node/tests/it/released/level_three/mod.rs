@@ -10,6 +10,7 @@ mod money;
 mod offers;
 mod owners;
 mod payments;
+mod phones;
 mod promises;
 mod rescue;
 mod revocations;
@@ -30,6 +31,7 @@ pub(super) fn tell(scene: &mut Scene<'_>) {
     promises::tell(scene);
     contact::tell(scene);
     saved::tell(scene);
+    phones::tell(scene);
     rescue::tell(scene);
     distances::tell(scene);
     shifts::tell(scene);

@@ -1,0 +1,193 @@
+//! Sends text messages and makes calls by Twilio's REST API of 2010-04-01, and reads its reports.
+//!
+//! Its requests have no idempotency key. So a request that may have arrived is never repeated
+//! here: the caller looks for its message with [`Twilio::has`].
+
+mod reports;
+mod requests;
+
+pub use reports::DeliveryReport;
+
+use super::reasons::{ERROR_BYTES, body_start, unanswered, without_contacts};
+use super::relay::provider_client;
+use super::{OutgoingMessage, SendError};
+use domain::notice::{Channel, NoticeAttempt};
+use domain::time::{SECOND_MS, Timestamp};
+use node_people::contacts::country_of_number;
+use node_process::facts::CityFacts;
+use reqwest::header::CONTENT_TYPE;
+use reqwest::{Client, RequestBuilder, StatusCode, Url};
+use serde_json::Value;
+use std::fmt;
+use std::time::Duration;
+
+/// Timeout of a request. It ends before the next leader asks for the message.
+const WITHIN: Duration = Duration::from_secs(15);
+/// Maximum number of bytes that are read of an answer.
+const ANSWER_BYTES: usize = 1 << 20;
+/// Number of a recipient's newest messages in which a missing one is looked for.
+const LISTED: &str = "50";
+/// Time by which Twilio's clock may be behind that of a node.
+const CLOCK_BEHIND_MS: i64 = 5 * SECOND_MS;
+
+/// Client of one Twilio account.
+pub struct Twilio {
+    client: Client,
+    config: cluster_config::Twilio,
+    token: String,
+    /// Origin to which Twilio sends its reports. `None` if it cannot reach the city.
+    reports_to: Option<String>,
+}
+
+/// Twilio's id of a message or call.
+#[derive(Clone, Debug)]
+pub struct TwilioId(String);
+
+impl fmt::Debug for Twilio {
+    /// Omits the token.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Twilio")
+    }
+}
+
+impl Twilio {
+    pub(super) fn new(
+        config: &cluster_config::Twilio,
+        token: String,
+        country: Option<&str>,
+        facts: &CityFacts,
+    ) -> anyhow::Result<Self> {
+        let mut config = config.clone();
+        if config.countries.is_empty() {
+            config.countries.extend(country.map(str::to_owned));
+        }
+        // Twilio refuses a message whose callback has no public host.
+        let is_reachable = !facts.public_urls.is_empty() && !is_on_this_machine(facts.public_url());
+        let gets_reports = is_reachable || is_on_this_machine(&config.url);
+        let reports_to = gets_reports.then(|| facts.public_url().to_owned());
+        let token = token.trim().to_owned();
+        Ok(Self { client: provider_client(WITHIN)?, config, token, reports_to })
+    }
+
+    /// Maximum number of messages and calls on one day.
+    pub fn daily_limit(&self) -> u32 {
+        self.config.daily_limit
+    }
+
+    /// Countries whose numbers get messages.
+    pub fn countries(&self) -> &[String] {
+        &self.config.countries
+    }
+
+    /// Returns whether Twilio reports deliveries to this city.
+    pub fn reports(&self) -> bool {
+        self.reports_to.is_some()
+    }
+
+    pub(super) fn serves(&self, channel: Channel) -> bool {
+        channel == Channel::Sms || (channel == Channel::Voice && self.config.caller().is_some())
+    }
+
+    pub(super) fn reaches(&self, number: &str) -> bool {
+        country_of_number(number).is_some_and(|country| self.config.countries.contains(&country))
+    }
+
+    pub(super) async fn send(
+        &self,
+        letter: &OutgoingMessage,
+        attempt: Option<NoticeAttempt>,
+    ) -> Result<TwilioId, SendError> {
+        let callback = self.reports_to.as_ref().zip(attempt);
+        let callback = callback.map(|(origin, attempt)| reports::callback_url(origin, attempt));
+        let form = requests::form(&self.config, letter, callback);
+        let request = self.client.post(self.url(letter.channel, "")).body(form);
+        let created = self.ask(request.header(CONTENT_TYPE, "application/x-www-form-urlencoded"));
+        Ok(TwilioId(created.await?["sid"].as_str().unwrap_or_default().to_owned()))
+    }
+
+    /// Looks for a message whose request may have been made at `since`, by the wall clock. `None`
+    /// if Twilio does not have it.
+    ///
+    /// # Errors
+    /// If Twilio does not answer with its list.
+    pub async fn has(
+        &self,
+        letter: &OutgoingMessage,
+        since: Timestamp,
+    ) -> Result<Option<DeliveryReport>, SendError> {
+        // Twilio's filter by date is for the time of sending, which a queued message lacks.
+        let query = [("To", letter.to.as_str()), ("PageSize", LISTED)];
+        let page = self.ask(self.client.get(self.url(letter.channel, "")).query(&query)).await?;
+        let is_call = letter.channel == Channel::Voice;
+        let rows = page[if is_call { "calls" } else { "messages" }].as_array();
+        let rows = rows.ok_or_else(|| SendError::NoAnswer("Twilio sent no list".to_owned()))?;
+        let body = requests::body(letter);
+        let is_it = |row: &&Value| {
+            let created = row["date_created"].as_str().and_then(reports::time_of);
+            // Trial accounts put a sentence before the text.
+            let has_text = row["body"].as_str().is_some_and(|sent| sent.ends_with(&body));
+            created.is_some_and(|at| at >= since.plus_ms(-CLOCK_BEHIND_MS)) && (is_call || has_text)
+        };
+        Ok(rows.iter().find(is_it).map(DeliveryReport::of_resource))
+    }
+
+    /// Asks for the state of a message or call.
+    ///
+    /// # Errors
+    /// If Twilio does not answer with it.
+    pub async fn state(
+        &self,
+        channel: Channel,
+        id: &TwilioId,
+    ) -> Result<DeliveryReport, SendError> {
+        let sid: String = id.0.chars().filter(char::is_ascii_alphanumeric).collect();
+        let found = self.ask(self.client.get(self.url(channel, &format!("/{sid}")))).await?;
+        Ok(DeliveryReport::of_resource(&found))
+    }
+
+    /// Reads a report that Twilio sent to one of these origins. `None` if its signature is wrong.
+    pub fn report<'a>(
+        &self,
+        origins: impl IntoIterator<Item = &'a String>,
+        attempt: NoticeAttempt,
+        signature: &str,
+        form: &[u8],
+    ) -> Option<DeliveryReport> {
+        let mut urls = origins.into_iter().map(|origin| reports::callback_url(origin, attempt));
+        let is_signed = urls.any(|url| reports::is_signed(&self.token, &url, form, signature));
+        is_signed.then(|| DeliveryReport::of_callback(form))
+    }
+
+    fn url(&self, channel: Channel, item: &str) -> String {
+        let list = if channel == Channel::Voice { "Calls" } else { "Messages" };
+        let (api, account) = (self.config.url.trim_end_matches('/'), &self.config.account);
+        format!("{api}/2010-04-01/Accounts/{account}/{list}{item}.json")
+    }
+
+    async fn ask(&self, request: RequestBuilder) -> Result<Value, SendError> {
+        let answer = request.basic_auth(&self.config.account, Some(&self.token)).send().await;
+        let answer = answer.map_err(|error| match error.is_connect() {
+            true => SendError::NoAnswer(unanswered(error)),
+            false => SendError::Unknown(unanswered(error)),
+        })?;
+        let status = answer.status();
+        let body = body_start(answer, if status.is_success() { ANSWER_BYTES } else { ERROR_BYTES });
+        let body: Value = serde_json::from_slice(&body.await).unwrap_or_default();
+        let code = body["code"].as_u64().map(|code| format!(", error {code}")).unwrap_or_default();
+        let message = without_contacts(body["message"].as_str().unwrap_or_default());
+        let said = format!("{}{code} {message}", status.as_u16()).trim_end().to_owned();
+        match status {
+            _ if status.is_success() => Ok(body),
+            StatusCode::TOO_MANY_REQUESTS => Err(SendError::NoAnswer(said)),
+            StatusCode::UNAUTHORIZED => Err(SendError::NotAccepted(said)),
+            _ if status.is_server_error() => Err(SendError::Unknown(said)),
+            _ => Err(SendError::Refused(said)),
+        }
+    }
+}
+
+fn is_on_this_machine(url: &str) -> bool {
+    let url = Url::parse(url).ok();
+    let host = url.as_ref().and_then(Url::host_str).unwrap_or_default().trim_matches(['[', ']']);
+    host == "localhost" || host.parse().is_ok_and(|ip: std::net::IpAddr| ip.is_loopback())
+}

@@ -1,0 +1,36 @@
+//! Sends the messages that a request causes and that are not stored: one-time codes, invitations
+//! and tests.
+
+use super::writing::Log;
+use crate::http::AppState;
+use api::notices::NoticeProvider;
+use domain::notice::{BeginSending, NoticeCommand};
+use domain::{Actor, Command, Rejection};
+use node_outbound::notices::{OutgoingMessage, SendError, TwilioId};
+
+/// Sends a message once. One for Twilio is counted in the log first, and its id is returned.
+///
+/// # Errors
+/// If the message was not sent, or the result is unknown.
+pub(crate) async fn send_now(
+    parts: &AppState,
+    log: &Log,
+    letter: &OutgoingMessage,
+) -> Result<Option<TwilioId>, SendError> {
+    let providers = &parts.providers;
+    let is_paid = providers.of(letter)? == NoticeProvider::Twilio;
+    let Some(twilio) = providers.twilio().filter(|_| is_paid) else {
+        return providers.send(letter, false).await.map(|()| None);
+    };
+    let uncounted = |why: &str| SendError::NoAnswer(format!("it could not be counted: {why}"));
+    let permit = providers.reserve(letter, false)?;
+    let nonce = parts.vault.random().map_err(|error| uncounted(&error.to_string()))?;
+    let (nonce, daily_limit) = (u64::from_le_bytes(nonce), twilio.daily_limit());
+    let begin = NoticeCommand::Begin(BeginSending { nonce, attempt: None, daily_limit });
+    match log.decide(Actor::System, Command::Notice(Box::new(begin))).await {
+        Ok(Ok(_)) => providers.send_paid(permit, letter, None).await.map(Some),
+        Ok(Err(Rejection::TooOften { .. })) => Err(providers.limit_reached(permit)),
+        Ok(Err(why)) => Err(uncounted(&why.to_string())),
+        Err(_) => Err(uncounted("the city has no leader, or is still below feature level 3")),
+    }
+}

@@ -1,0 +1,8 @@
+//! Tests against programs of other projects: a push service that decrypts, Twilio's library, and a
+//! certificate authority.
+
+mod certificates;
+mod pebble;
+mod push;
+mod push_service;
+mod twilio_library;

@@ -1,0 +1,153 @@
+//! Tests that Twilio gets each message once, and none beyond the city's limits.
+
+use super::Cast;
+use super::fake_twilio::{FakeTwilio, Reaction};
+use crate::city::{CitySetup, TestCity, keep_clear_of, until};
+use api::codes::Code;
+use serde_json::json;
+use std::time::Duration;
+
+async fn start(more: &str) -> (FakeTwilio, CitySetup, TestCity, Cast) {
+    let twilio = FakeTwilio::start().await;
+    let setup = twilio.setup(more);
+    let city = TestCity::start_as(&setup).await;
+    let cast = Cast::of(&city, "Casa Marisol").await;
+    (twilio, setup, city, cast)
+}
+
+/// Moves the clock on by the time after which the leader asks Twilio, once this many attempts have
+/// an unknown result.
+async fn gives_up_waiting(city: &TestCity, setup: &CitySetup, cast: &Cast, tries: u32) {
+    until("the result is unknown", async || {
+        let waiting = cast.notices(city, "waiting", 1).await.remove(0);
+        let error = waiting["error"].as_str()?;
+        (error.starts_with("unknown result") && waiting["tries"] == tries).then_some(())
+    })
+    .await;
+    setup.clock.forward(Duration::from_secs(21));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn slow_answer_and_killed_leader_give_one_text_message_each() {
+    let (twilio, setup, mut city, cast) = start("").await;
+    twilio.reacts([
+        Reaction::Takes(Duration::from_secs(4)),
+        Reaction::Takes(Duration::from_secs(600)),
+    ]);
+    cast.answered(&city, "rejected").await;
+    let first = twilio.request(1).await;
+    assert_eq!(first.form["To"], cast.ana.login);
+    let validity_s: u32 = first.form["ValidityPeriod"].parse().unwrap();
+    assert!((7_100..=7_200).contains(&validity_s), "{validity_s}");
+    cast.notices(&city, "waiting", 0).await;
+    assert_eq!(twilio.requests().len(), 1);
+
+    cast.answered(&city, "rejected").await;
+    twilio.request(2).await;
+    city.kill_node(city.leader().await).await;
+    city.leader().await;
+    cast.notices(&city, "waiting", 1).await;
+    setup.clock.forward(Duration::from_secs(21));
+    cast.notices(&city, "waiting", 0).await;
+    cast.notices(&city, "failed", 0).await;
+    assert_eq!(twilio.requests().len(), 2);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn message_with_an_unknown_result_is_repeated_only_if_it_is_missing_and_urgent() {
+    let (twilio, setup, city, cast) = start("").await;
+    let lost = Reaction::Refuses(500, 20_500);
+    twilio.reacts([Reaction::TakesAndFails]);
+    cast.answered(&city, "rejected").await;
+    gives_up_waiting(&city, &setup, &cast, 0).await;
+    cast.notices(&city, "waiting", 0).await;
+    assert_eq!(twilio.requests().len(), 1, "Twilio lists it");
+
+    twilio.reacts([lost]);
+    cast.answered(&city, "accepted").await;
+    gives_up_waiting(&city, &setup, &cast, 0).await;
+    let failed = cast.notices(&city, "failed", 1).await.remove(0);
+    assert!(failed["error"].as_str().unwrap().starts_with("Twilio does not list it"), "{failed}");
+    assert_eq!(twilio.requests().len(), 2, "it is not urgent");
+
+    twilio.reacts([lost, lost]);
+    cast.answered(&city, "rejected").await;
+    gives_up_waiting(&city, &setup, &cast, 0).await;
+    twilio.request(4).await;
+    // The second attempt shows the error of the first until it has its own.
+    until("the message has failed", async || {
+        setup.clock.forward(Duration::from_secs(1));
+        let failed = city.by(1, &cast.founder).get("/v1/admin/notices?state=failed").await.ok(200);
+        failed["data"].get(1).map(drop)
+    })
+    .await;
+    assert_eq!(twilio.requests().len(), 4, "it is sent once more, and no third time");
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn overload_and_a_wrong_token_are_retried_and_other_refusals_show_their_code() {
+    let (twilio, setup, city, cast) = start("").await;
+    twilio.reacts([Reaction::Refuses(429, 20_429), Reaction::Refuses(401, 20_003)]);
+    cast.answered(&city, "rejected").await;
+    for (tries, wait_s) in [(1, 5), (2, 30)] {
+        until("the attempt is recorded", async || {
+            (cast.notices(&city, "waiting", 1).await[0]["tries"] == tries).then_some(())
+        })
+        .await;
+        if tries == 2 {
+            let all = city.by(1, &cast.founder).get("/v1/admin/notices/channels").await.ok(200);
+            let problem = "Twilio: not accepted: 401, error 20003 No message to … today";
+            assert_eq!(all["channels"][1]["problem"], problem, "{all}");
+            assert_eq!(all["twilio"]["countries"], json!(["ES"]));
+        }
+        setup.clock.forward(Duration::from_secs(wait_s));
+    }
+    assert!(twilio.request(3).await.is_taken);
+
+    twilio.reacts([Reaction::Refuses(400, 21_610)]);
+    cast.answered(&city, "rejected").await;
+    let failed = cast.notices(&city, "failed", 1).await.remove(0);
+    assert_eq!(failed["error"], "refused: 400, error 21610 No message to … today");
+
+    *twilio.undelivered.lock() = Some(30_034);
+    let test = cast.tests(&city, "sms", Some("600 000 001")).await;
+    let reason = "refused: undelivered, see https://www.twilio.com/docs/api/errors/30034";
+    assert_eq!(test, json!({"sent": false, "provider": "twilio", "reason": reason}));
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn other_countries_and_messages_beyond_the_daily_limit_get_no_request() {
+    keep_clear_of(0).await;
+    let (twilio, setup, city, cast) = start("daily_limit = 3\ncountries = [\"ES\", \"US\"]").await;
+    // Portugal, and Jamaica, which shares its country code with the United States.
+    for abroad in ["+351912345678", "+18762101234"] {
+        let test = cast.tests(&city, "sms", Some(abroad)).await;
+        assert!(test["reason"].as_str().unwrap().contains("notices.twilio.countries"), "{test}");
+        let code = city.at(1).post("/v1/login/otp", json!({"login": abroad})).await;
+        assert_eq!(code.code(), Code::FieldInvalid);
+    }
+    assert_eq!(twilio.requests().len(), 0);
+
+    for (node, login) in [(1, "+34600999001"), (2, "+12025550123")] {
+        city.at(node).post("/v1/login/otp", json!({"login": login})).await.ok(202);
+        assert_eq!(twilio.request(node).await.form["ValidityPeriod"], "300");
+    }
+    cast.answered(&city, "rejected").await;
+    twilio.request(3).await;
+    cast.answered(&city, "rejected").await;
+    let used_up = "refused: today's 3 messages are used up (notices.twilio.daily_limit)";
+    assert_eq!(cast.notices(&city, "failed", 1).await[0]["error"], used_up);
+    assert_eq!(cast.tests(&city, "voice", Some("+34600999001")).await["reason"], used_up);
+    let metrics = city.at(city.leader().await).get("/metrics").await.text();
+    assert!(metrics.contains("fd_notices_provider_failing{channel=\"sms\"} 1"), "{metrics}");
+    assert_eq!(twilio.requests().len(), 3);
+
+    let now = domain::time::Timestamp(setup.clock.now_ms());
+    setup.clock.forward_to(domain::calendar::next_local_minute(now, 1, "Europe/Madrid").0);
+    city.at(3).post("/v1/login/otp", json!({"login": "+34600999002"})).await.ok(202);
+    twilio.request(4).await;
+    city.end().await;
+}
