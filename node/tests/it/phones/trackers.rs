@@ -72,7 +72,7 @@ fn is_at(shown: &Value, (lat, lng): Place) -> bool {
 /// Adds a courier who has accepted an order and reports only by a tracker. Returns both and the key.
 async fn on_the_way(town: &Town, from: Place) -> (TestCourier, String, String) {
     let courier = town.courier("bicycle", from).await;
-    let id = town.accepted(&town.kitchen, DOOR, 1).await;
+    let id = town.accepted(&town.kitchen, DOOR, 2).await;
     town.offered(&courier, &id, 120).await;
     town.says(&courier, &id, "accepted").await.ok(200);
     town.set_silent(&courier, true);
@@ -222,7 +222,7 @@ async fn silent_courier_is_asked_by_push_after_the_others(town: &mut Town) {
     let counts = town.desk().get("/v1/admin/overview").await.ok(200)["counts"].take();
     assert_eq!(counts["couriers_unreachable"], 1, "only the one without push");
 
-    let id = town.accepted(&town.kitchen, DOOR, 1).await;
+    let id = town.accepted(&town.kitchen, DOOR, 2).await;
     town.offered(&awake, &id, 60).await;
     assert!(seen.lock().is_empty());
     town.says(&awake, &id, "declined").await.ok(200);

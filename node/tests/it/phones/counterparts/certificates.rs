@@ -16,20 +16,16 @@ const DESK: &str = "desk.fd.test";
 struct PublicCity {
     city: TestCity,
     pebble: Pebble,
-    /// Makes a new connection for each request.
-    browser: Client,
 }
 
 impl PublicCity {
     async fn prepare(pebble: Pebble, directory: &str) -> Self {
         let mut city = TestCity::prepare(&CitySetup::default());
-        let mut browser = pebble.browser().tls_info(true).pool_max_idle_per_host(0);
         let mut urls = Vec::new();
         for (node, host) in
             (1..=3).map(|it| (it, format!("node{it}.fd.test"))).chain([(3, DESK.into())])
         {
             pebble.resolve(&host, &format!("127.0.0.{node}")).await;
-            browser = browser.resolve(&host, SocketAddr::from(([127, 0, 0, 1], 0)));
             urls.push(format!("https://{host}:{}", city.config(node).node.http_listen.port()));
         }
         city.configure(|config| {
@@ -43,7 +39,13 @@ impl PublicCity {
                 ..cluster_config::Acme::agreed()
             });
         });
-        Self { city, pebble, browser: browser.build().unwrap() }
+        Self { city, pebble }
+    }
+
+    /// Creates a client without a TLS session, which would hide a new certificate.
+    fn browser(&self, host: &str) -> Client {
+        let nodes = SocketAddr::from(([127, 0, 0, 1], 0));
+        self.pebble.browser().tls_info(true).resolve(host, nodes).build().unwrap()
     }
 
     async fn start(&mut self) {
@@ -58,7 +60,8 @@ impl PublicCity {
 
     /// Waits until a node serves a host name with a valid certificate.
     async fn health(&self, node: usize, host: &str) -> Response {
-        let ask = async || self.browser.get(self.url(node, host, "/health")).send().await.ok();
+        let browser = self.browser(host);
+        let ask = async || browser.get(self.url(node, host, "/health")).send().await.ok();
         until(&format!("node {node} serves {host}"), ask).await
     }
 
@@ -144,7 +147,8 @@ async fn leader_killed_at_any_step_causes_no_second_certificate() {
 /// Opens a stream, waits for the next certificate, and reads a later event from the same stream.
 async fn stream_survives_a_renewal(mut public: PublicCity) {
     public.start().await;
-    let (host, browser) = ("node1.fd.test", &public.browser);
+    let host = "node1.fd.test";
+    let browser = public.browser(host);
     public.health(1, host).await;
     let token = until("the founder logs in", async || {
         let login = json!({"login": FOUNDER, "password": FOUNDER_PASSWORD});
