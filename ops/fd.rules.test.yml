@@ -259,6 +259,25 @@ tests:
       - eval_time: 1800s
         alertname: FdMessagesFail
         exp_alerts: []
+  - name: FdPushFails
+    interval: 60s
+    input_series:
+      - series: 'fd_notices_provider_failing{city="a",instance="n1",channel="push"}'
+        values: '1x12 0x18'
+    alert_rule_test:
+      - eval_time: 660s
+        alertname: FdPushFails
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a: a push service fails'
+              description: >-
+                `fdctl notice channels` has its host and its reason. See docs/operate/messages.md.
+      - eval_time: 1800s
+        alertname: FdPushFails
+        exp_alerts: []
   - name: FdMessagesGivenUp
     interval: 60s
     input_series:
@@ -274,7 +293,7 @@ tests:
             exp_annotations:
               summary: 'a: many messages do not arrive'
               description: >-
-                `fdctl notice list --state failed` has the reason of each.
+                `fdctl notice list` has the reason of each.
       - eval_time: 1800s
         alertname: FdMessagesGivenUp
         exp_alerts: []

@@ -127,7 +127,7 @@ groups:
             Replace the files of `tls.certificate` and `tls.key`, then restart the node. The
             section "Certificates" of docs/operate/keys.md has all steps.
       - alert: FdMessagesFail
-        expr: 'max by (city, channel) (fd_notices_provider_failing) == 1'
+        expr: 'max by (city, channel) (fd_notices_provider_failing{channel!="push"}) == 1'
         for: 1m
         labels:
           severity: page
@@ -136,6 +136,16 @@ groups:
           description: >-
             `fdctl notice channels` has the provider's reason, and `fdctl notice test` tries it
             again. See docs/operate/messages.md.
+      # People choose their push services, so one person can cause this.
+      - alert: FdPushFails
+        expr: 'max by (city) (fd_notices_provider_failing{channel="push"}) == 1'
+        for: 1m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.city }}: a push service fails'
+          description: >-
+            `fdctl notice channels` has its host and its reason. See docs/operate/messages.md.
       - alert: FdMessagesGivenUp
         expr: 'sum by (city) (increase(fd_notices_total{result="failed"}[10m])) >= 5'
         for: 1m
@@ -144,7 +154,7 @@ groups:
         annotations:
           summary: '{{ $labels.city }}: many messages do not arrive'
           description: >-
-            `fdctl notice list --state failed` has the reason of each.
+            `fdctl notice list` has the reason of each.
       - alert: FdHttpsNotRenewed
         expr: 'max by (city, host) (fd_https_certificate_failing) == 1'
         for: 10m

@@ -498,8 +498,8 @@ fn notification_providers_need_a_url_and_an_encrypted_connection() {
     ];
     expect![[r#"
         None
-        notices.adapter: "embedded" sends no messages: choose "http", or remove the URLs
-        line 18: notices.adapter: "http" needs at least one of push_url, sms_url, email_url and voice_url
+        notices.adapter: "embedded" sends no messages: choose "http", or remove the providers
+        line 18: notices.adapter: "http" needs [notices.twilio], or one of push_url, sms_url, email_url and voice_url
         Some("/etc/fd/token")
         None
         None

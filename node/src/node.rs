@@ -126,7 +126,7 @@ impl Node {
             pictures: Pictures::new(),
             live: LiveHub::new(stop.clone(), metrics.clone()),
             webhooks: settings::webhooks(&config),
-            providers: settings::providers(&config, &facts, &keys)?,
+            providers: settings::providers(&config, &facts, &keys, reader.clone())?,
             facts,
             certificates: OrderedCertificates::of(&config),
             gateway: settings::gateway(&config, reader)?,

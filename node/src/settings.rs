@@ -9,6 +9,7 @@ use api::server::{
 };
 use api::version::VERSION;
 use cluster_config::{Config, NoticeAdapter};
+use domain::Level;
 use domain::ids::CityNumber;
 use geo_index::{Area, MAX_HALF_SIDE_M};
 use node_outbound::notices::{Language, ProviderSecrets, Providers};
@@ -98,6 +99,7 @@ pub(crate) fn providers(
     config: &Config,
     facts: &CityFacts,
     keys: &CityKeys,
+    reader: Reader,
 ) -> anyhow::Result<Providers> {
     let of = &config.notices;
     let is_used = of.adapter == NoticeAdapter::Http;
@@ -108,7 +110,8 @@ pub(crate) fn providers(
         twilio_token: read(of.twilio.as_ref().map(|twilio| &*twilio.token_file))?,
         push_seed: *keys.push_seed(),
     };
-    Providers::new(config, facts, secrets)
+    let can_count = move || Level::of(&reader.view()).is_ok_and(|level| level >= Level::THREE);
+    Providers::new(config, facts, secrets, can_count)
 }
 
 /// The payment gateway, with the secrets from their files.

@@ -150,6 +150,7 @@ impl CertificateKeeper {
             own.order = Some(CertificateOrder { url: new.url, key, challenge: new.challenge });
         } else if let Some(issued) = issued {
             self.ask_for_renewal(host, account, issued, now).await;
+            own.failure = None;
         }
         self.unreachable_since.remove(host);
         Ok(())

@@ -222,13 +222,7 @@ impl Notifier {
 
     fn people<'a>(&'a self, view: &'a storage::CityView) -> People<'a> {
         let LeaderContext { vault, facts, clock, providers, .. } = &self.desk;
-        People {
-            view,
-            vault,
-            facts,
-            now: clock.now(),
-            has_web_push: providers.push_key().is_some(),
-        }
+        People { view, vault, facts, now: clock.now(), providers }
     }
 
     /// Sends the messages that are due now. Returns those that must be stored.

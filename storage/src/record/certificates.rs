@@ -48,6 +48,7 @@ mod tests {
             mple\83\a6issued\85\a5chain\a3pem\a3key\c4\03key\a9directory\a2ca\a8renew_at2\aae
             xpires_at<\a5order\83\a3url\a3url\a3key\c4\03key\a9challenge\a3a.b\a7failure\83\a5
             count\01\a6reason\a3dns\abnext_try_at7\a8revision\07
-        "#]].assert_eq(&round_trip(&all));
+        "#]]
+        .assert_eq(&round_trip(&all));
     }
 }

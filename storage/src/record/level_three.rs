@@ -99,5 +99,6 @@ fn golden_bytes_of_the_fields_for_phones_do_not_change() {
         tracker\83\a6digest\c4 dddddddddddddddddddddddddddddddd\a5epoch\02\a7made_atF\a8
         sending\81\a5begunG\a8repeated\c3\a8
         sending\a8accepted\a8repeated\c3\a8
-    "#]].assert_eq(&all.concat());
+    "#]]
+    .assert_eq(&all.concat());
 }

@@ -25,6 +25,7 @@ mod tests {
         let sent = SentToday { day, count: 2, nonces: vec![5, 6], revision: 7 };
         expect_test::expect![[r#"
             \01\01\84\a3day\aa2026-12-24\a5count\02\a6nonces\92\05\06\a8revision\07
-        "#]].assert_eq(&round_trip(&sent));
+        "#]]
+        .assert_eq(&round_trip(&sent));
     }
 }

@@ -8,7 +8,7 @@ use super::Notifier;
 use domain::limits::NOTICE_ANSWER_MS;
 use domain::notice::{BeginSending, Notice, NoticeAttempt, NoticeCommand, TryResult};
 use domain::time::{HOUR_MS, MINUTE_MS, Timestamp};
-use domain::{Command, Level, Rejection, Verdict};
+use domain::{Command, Rejection, Verdict};
 use node_outbound::notices::{DeliveryReport, OutgoingMessage};
 use std::time::Duration;
 use tokio::time::Instant;
@@ -40,9 +40,6 @@ impl Notifier {
         letter: &OutgoingMessage,
     ) -> Option<TryResult> {
         let (providers, began) = (&self.desk.providers, Instant::now());
-        if Level::of(&self.desk.reader.view()).ok()? < Level::THREE {
-            return None;
-        }
         let (twilio, permit) = (providers.twilio()?, providers.reserve(letter, true).ok()?);
         let attempt = Some(NoticeAttempt { id: notice.id, tries: notice.tries });
         let nonce = u64::from_le_bytes(self.desk.vault.random().ok()?);
@@ -54,7 +51,9 @@ impl Notifier {
                 return Some(TryResult::Later { next_at: self.desk.clock.now(), error });
             }
             Verdict::Yes { .. } => providers.send_paid(permit, letter, attempt).await.map(drop),
-            Verdict::No(Rejection::TooOften { .. }) => Err(providers.limit_reached(permit)),
+            Verdict::No(Rejection::TooOften { .. }) => {
+                Err(providers.limit_reached(permit, twilio.daily_limit()))
+            }
             Verdict::No(_) => return None,
         };
         let awaits_report = answer.is_ok() && twilio.reports();

@@ -84,16 +84,20 @@ impl Notifier {
         // The recipient may have logged out, or the message is no longer needed.
         let letter = self.people(&self.desk.reader.view()).letter(notice)?;
         let Some(letter) = letter else { return Ok(Some(TryResult::Done)) };
-        Ok(if let Some(SendingState::Begun(at)) = notice.sending {
+        let result = if let Some(SendingState::Begun(at)) = notice.sending {
             self.look_up(notice, &letter, at).await
         } else if notice.useless_from() <= self.desk.clock.now() {
             let error = notice.error.as_deref().unwrap_or("the message is out of date");
             Some(TryResult::GivenUp { error: format!("too late: {error}") })
         } else if self.is_paid(&letter) {
-            self.send_paid(notice, &letter).await
+            return Ok(self.send_paid(notice, &letter).await);
         } else {
-            self.send(notice, &letter).await
-        })
+            return Ok(self.send(notice, &letter).await);
+        };
+        if let Some(TryResult::GivenUp { .. }) = result {
+            self.desk.metrics.notice(notice.channel, "failed");
+        }
+        Ok(result)
     }
 }
 

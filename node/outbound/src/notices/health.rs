@@ -7,7 +7,8 @@ use domain::notice::Channel;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
+use tokio::time::Instant;
 
 /// Maximum number of open requests to one provider.
 pub(super) const AT_ONCE: usize = 64;
@@ -17,6 +18,9 @@ const AT_ONCE_BY_HOST: (usize, usize) = (128, 512);
 const FAILING_AFTER: u32 = 3;
 /// Time after the last failure for which a provider counts as failing.
 const REMEMBERED: Duration = Duration::from_secs(3_600);
+/// Time without an answer to any open request after which a provider counts as failing. Mail servers
+/// may take much longer before a request is given up.
+const HANGS_AFTER: Duration = Duration::from_secs(30);
 /// Maximum number of push services whose failures are remembered.
 const HOSTS: usize = 1_000;
 /// Maximum number of push services that are reported as failing.
@@ -48,6 +52,8 @@ pub(super) struct ProviderHealth {
 #[derive(Debug, Default)]
 struct RouteState {
     open: usize,
+    /// Time since which requests are open and none has succeeded.
+    waits_since: Option<Instant>,
     /// Consecutive attempts that did not send their message.
     failures: u32,
     /// Consecutive failures that were not about the single message.
@@ -60,12 +66,16 @@ struct RouteState {
 pub struct Permit {
     health: ProviderHealth,
     route: Route,
+    /// False for codes, invitations and tests, whose recipient anybody may have chosen.
+    is_stored: bool,
 }
 
 impl RouteState {
-    fn recent_failure(&self) -> Option<&str> {
+    fn problem(&self) -> Option<&str> {
         let recent = self.last_failure.as_ref().filter(|(at, _)| at.elapsed() < REMEMBERED);
-        recent.map(|(_, reason)| reason.as_str())
+        let reason = recent.filter(|_| self.failures >= FAILING_AFTER).map(|it| it.1.as_str());
+        let hangs = self.open > 0 && self.waits_since.is_some_and(|at| at.elapsed() >= HANGS_AFTER);
+        reason.or(hangs.then_some("no answer for 30 seconds"))
     }
 }
 
@@ -92,17 +102,19 @@ impl ProviderHealth {
         if state.open >= limit {
             return None;
         }
+        if state.open == 0 {
+            state.waits_since = Some(Instant::now());
+        }
         state.open += 1;
-        Some(Permit { health: self.clone(), route })
+        Some(Permit { health: self.clone(), route, is_stored: can_wait })
     }
 
     /// Lists the providers that fail.
     pub(super) fn problems(&self) -> Vec<ProviderProblem> {
         let routes = self.routes.lock();
-        let failing = routes.iter().filter(|(_, state)| state.failures >= FAILING_AFTER);
         let (mut problems, mut hosts) = (Vec::new(), 0);
-        for (Route { channel, provider, host }, state) in failing {
-            let Some(reason) = state.recent_failure() else { continue };
+        for (Route { channel, provider, host }, state) in routes.iter() {
+            let Some(reason) = state.problem() else { continue };
             hosts += usize::from(!host.is_empty());
             if host.is_empty() || hosts <= REPORTED_HOSTS {
                 let name = format!("{} {host}", provider.title());
@@ -119,6 +131,15 @@ impl Permit {
     pub(super) fn finish<T>(self, result: &Result<T, SendError>) {
         let mut routes = self.health.routes.lock();
         let state = routes.entry(self.route.clone()).or_default();
+        let is_chosen = !self.is_stored
+            && (self.route.channel == Channel::Push
+                || matches!(result, Err(SendError::Refused(_))));
+        match result {
+            Ok(_) => state.waits_since = Some(Instant::now()),
+            // Otherwise one person could raise the alert.
+            Err(_) if is_chosen => return,
+            Err(_) => {}
+        }
         let (failures, outages) =
             (state.failures.saturating_add(1), state.outages.saturating_add(1));
         (state.failures, state.outages) = match result {
@@ -189,6 +210,30 @@ mod tests {
             "the relay: not accepted: 401",
         ];
         assert_eq!(texts(&health), expected);
+    }
+
+    #[test]
+    fn refused_codes_and_failed_tests_of_devices_are_not_reported() {
+        let health = ProviderHealth::default();
+        for _ in 0..FAILING_AFTER {
+            let (refused, silent) =
+                (SendError::Refused("400".into()), SendError::NoAnswer("".into()));
+            health.enter(sms(), false).unwrap().finish::<()>(&Err(refused));
+            health.enter(push("a.example"), false).unwrap().finish::<()>(&Err(silent));
+        }
+        assert!(texts(&health).is_empty());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn provider_that_answers_no_open_request_is_reported() {
+        let health = ProviderHealth::default();
+        let _hanging = health.enter(sms(), true);
+        tokio::time::advance(HANGS_AFTER / 2).await;
+        assert!(texts(&health).is_empty());
+        tokio::time::advance(HANGS_AFTER / 2).await;
+        assert_eq!(texts(&health), ["the relay: no answer for 30 seconds"]);
+        health.enter(sms(), true).unwrap().finish(&Ok(()));
+        assert!(texts(&health).is_empty());
     }
 
     #[test]

@@ -21,11 +21,11 @@ use reqwest::Url;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
 
-/// Maximum time for sending one mail. A shorter time could send mails twice, because RFC 5321,
-/// section 4.5.3.2, lets a server take long for each step: the greeting, the server's name, the
-/// sender and the recipient (5 minutes each), the start of the data (2), the data (3) and the final
-/// answer (10).
-const WITHIN: Duration = Duration::from_secs(35 * 60);
+/// Maximum time until the server has accepted the recipient. It has no mail yet, so a retry is safe.
+const BEGUN_WITHIN: Duration = Duration::from_secs(60);
+/// Maximum time for the rest. A shorter time could send mails twice: RFC 5321, section 4.5.3.2,
+/// gives a server 2 minutes for the start of the data, 3 for the data and 10 for its answer.
+const TAKEN_WITHIN: Duration = Duration::from_secs(15 * 60);
 /// Maximum number of idle connections.
 const IDLE: usize = 8;
 /// Time for which an idle connection is used again.
@@ -88,8 +88,9 @@ impl Mailer {
         let invalid = |_| SendError::Refused("invalid e-mail address".to_owned());
         let to: Address = letter.to.parse().map_err(invalid)?;
         let mail = self.mail(letter, &to)?;
-        let sending = timeout(WITHIN, self.deliver(to, &mail)).await;
-        sending.unwrap_or_else(|_| Err(SendError::NoAnswer("time-out".to_owned())))
+        let late = |_| SendError::NoAnswer("time-out".to_owned());
+        let connection = timeout(BEGUN_WITHIN, self.begin(to, &mail)).await.map_err(late)??;
+        timeout(TAKEN_WITHIN, self.deliver(connection, &mail)).await.map_err(late)?
     }
 
     fn mail(&self, letter: &OutgoingMessage, to: &Address) -> Result<Vec<u8>, SendError> {
@@ -105,7 +106,8 @@ impl Mailer {
         Ok(mail.map_err(refused)?.formatted())
     }
 
-    async fn deliver(&self, to: Address, mail: &[u8]) -> Result<(), SendError> {
+    /// Names the sender and the recipient.
+    async fn begin(&self, to: Address, mail: &[u8]) -> Result<AsyncSmtpConnection, SendError> {
         let mut connection = self.connection().await.map_err(|error| failure(&error))?;
         let mut options = Vec::new();
         if !mail.is_ascii() {
@@ -122,6 +124,14 @@ impl Mailer {
             true => SendError::Refused(said(&error)),
             false => failure(&error),
         })?;
+        Ok(connection)
+    }
+
+    async fn deliver(
+        &self,
+        mut connection: AsyncSmtpConnection,
+        mail: &[u8],
+    ) -> Result<(), SendError> {
         connection.command(Data).await.map_err(|error| failure(&error))?;
         // The last line break is part of the mark that ends the mail.
         let mail = mail.strip_suffix(b"\r\n").unwrap_or(mail);
@@ -179,11 +189,14 @@ fn refuses_recipient(error: &Error) -> bool {
     // The details of RFC 3463 for addresses and mailboxes, and for domains without a route.
     let of_recipient = ["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1", "5.2.2", "5.4.4"];
     let of_city = ["sender", "relay", "auth", "quota", "limit", "verified", "blocked"];
+    let names_city = of_city.iter().any(|word| without_contacts(&text).contains(word));
     is_final
-        && detail.map_or_else(
-            || !of_city.iter().any(|word| without_contacts(&text).contains(word)),
-            |detail| of_recipient.contains(&detail) || text.contains("recipient address rejected"),
-        )
+        && detail.map_or(!names_city, |detail| {
+            // Postfix puts this before most refusals, also before those of its rules (5.7).
+            let is_named =
+                text.contains("recipient address rejected") && !detail.starts_with("5.7.");
+            of_recipient.contains(&detail) || (!names_city && (is_named || detail == "5.1.0"))
+        })
 }
 
 /// Classifies an error that is not about the recipient.

@@ -2,7 +2,7 @@
 //! language.
 
 use super::placeholders::{Language, Placeholders, day_and_time, filled, time_of_day};
-use super::{OutgoingMessage, PushDetails, PushReceipt, test_text};
+use super::{OutgoingMessage, Providers, PushDetails, PushReceipt, test_text};
 use api::texts::one_line;
 use domain::account::{Account, OperatorRole, StaffRole};
 use domain::ids::{AccountId, DeliveryId, DeviceId, NoticeId, RestaurantId};
@@ -37,8 +37,8 @@ pub struct People<'a> {
     pub facts: &'a CityFacts,
     /// The present time.
     pub now: Timestamp,
-    /// False if the city sends no Web Push.
-    pub has_web_push: bool,
+    /// Tell which devices and numbers the city can reach.
+    pub providers: &'a Providers,
 }
 
 /// An account with the person's choices of channels, languages and quiet hours.
@@ -113,7 +113,7 @@ impl People<'_> {
         devices.retain(|it| {
             it.shows(kind)
                 && if it.app.is_some() {
-                    self.has_web_push
+                    self.providers.push_key().is_some()
                 } else {
                     offered.contains(&Channel::Push)
                 }
@@ -251,8 +251,8 @@ impl People<'_> {
         Ok(delivery.contacts.iter().take(CONTACTS_BEFORE_ABSENT).any(|attempt| *attempt == at))
     }
 
-    /// Returns the number that was given for an order, if this kind of message goes there. Nobody
-    /// has confirmed it, so it gets only the messages of a waiting courier.
+    /// Returns the number that was given for an order, if this kind of message goes there and a
+    /// provider reaches it. Nobody has confirmed it, so only a waiting courier writes to it.
     fn order_phone(
         &self,
         kind: NoticeKind,
@@ -261,7 +261,8 @@ impl People<'_> {
         let (NoticeKind::CourierCalling, Some(id)) = (kind, about.order_id) else {
             return Ok(None);
         };
-        Ok(self.view.order(id)?.and_then(|order| OrderContact::of(self.vault, &order).phone))
+        let phone = self.view.order(id)?.and_then(|it| OrderContact::of(self.vault, &it).phone);
+        Ok(phone.filter(|phone| self.providers.of_contact(Channel::Sms, phone).is_ok()))
     }
 
     /// Collects the values for the placeholders of a message's text. `later` is the time that the

@@ -40,6 +40,8 @@ struct ProviderClients {
     /// False if the configuration switches Web Push off.
     pushes: bool,
     twilio: Option<Twilio>,
+    /// Tells whether the city's log can count paid messages, which needs feature level 3.
+    can_count: Box<dyn Fn() -> bool + Send + Sync>,
     mailer: Option<Mailer>,
     relays: Relays,
     /// `None` if the city has providers.
@@ -72,7 +74,7 @@ impl fmt::Debug for Providers {
 }
 
 impl Providers {
-    /// Creates the clients for the configured providers.
+    /// Creates the clients for the configured providers. Twilio is used only while `can_count`.
     ///
     /// # Errors
     /// If the configuration is invalid or the system provides no HTTP client.
@@ -80,6 +82,7 @@ impl Providers {
         config: &Config,
         facts: &CityFacts,
         secrets: ProviderSecrets,
+        can_count: impl Fn() -> bool + Send + Sync + 'static,
     ) -> anyhow::Result<Self> {
         let (of, timeout) = (&config.notices, Duration::from_millis(config.notices.timeout_ms));
         let smtp_url = of.email_url.as_deref().filter(|url| url.starts_with("smtp"));
@@ -91,6 +94,7 @@ impl Providers {
             web_push: WebPush::new(config, &secrets.push_seed)?,
             pushes: of.web_push,
             twilio: twilio.transpose()?,
+            can_count: Box::new(can_count),
             mailer: mailer.transpose()?,
             relays: Relays::new(of, secrets.relay_token)?,
             embedded: (of.adapter == NoticeAdapter::Embedded).then(EmbeddedProvider::default),
@@ -106,7 +110,7 @@ impl Providers {
         let all = &*self.all;
         [
             (NoticeProvider::WebPush, channel == Channel::Push && all.pushes),
-            (NoticeProvider::Twilio, all.twilio.as_ref().is_some_and(|it| it.serves(channel))),
+            (NoticeProvider::Twilio, self.has_twilio_for(channel) && (all.can_count)()),
             (NoticeProvider::Smtp, channel == Channel::Email && all.mailer.is_some()),
             (NoticeProvider::Relay, all.relays.serves(channel)),
             (NoticeProvider::Unsent, all.embedded.is_some()),
@@ -114,6 +118,10 @@ impl Providers {
         .into_iter()
         .filter_map(|(provider, serves)| serves.then_some(provider))
         .collect()
+    }
+
+    fn has_twilio_for(&self, channel: Channel) -> bool {
+        self.twilio().is_some_and(|twilio| twilio.serves(channel))
     }
 
     /// Channels by which this city can send messages, apart from Web Push.
@@ -226,9 +234,8 @@ impl Providers {
         result
     }
 
-    /// Reports that the daily limit has stopped a message, and returns the error for it.
-    pub fn limit_reached(&self, permit: Permit) -> SendError {
-        let limit = self.twilio().map_or(0, Twilio::daily_limit);
+    /// Reports that this daily limit has stopped a message, and returns the error for it.
+    pub fn limit_reached(&self, permit: Permit, limit: u32) -> SendError {
         let reason = format!("today's {limit} messages are used up (notices.twilio.daily_limit)");
         permit.finish::<()>(&Err(SendError::NotAccepted(reason.clone())));
         SendError::Refused(reason)
@@ -254,7 +261,12 @@ impl Providers {
 
     /// Lists the providers that have failed this node lately.
     pub fn problems(&self) -> Vec<ProviderProblem> {
-        self.all.health.problems()
+        let waits = |it: &Channel| self.has_twilio_for(*it) && self.of_channel(*it).is_empty();
+        let too_early = Channel::ALL.into_iter().filter(waits).map(|channel| ProviderProblem {
+            channel,
+            text: "Twilio: it needs feature level 3; see `fdctl city level`".to_owned(),
+        });
+        too_early.chain(self.all.health.problems()).collect()
     }
 
     /// Waits until no mail is being sent. The next leader would have to send an interrupted one

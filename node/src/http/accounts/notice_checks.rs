@@ -115,7 +115,7 @@ async fn push(
     let mut letters = {
         let view = reads.current().await?.view;
         let (vault, facts, now) = (&parts.vault, &*parts.facts, parts.clock.now());
-        let people = People { view: &view, vault, facts, now, has_web_push: true };
+        let people = People { view: &view, vault, facts, now, providers: &parts.providers };
         let tests = people.push_tests(caller.account_id(), &vault.random::<16>()?);
         tests.map_err(|error| ApiError::internal("reading devices", &error))?
     };

@@ -16,6 +16,7 @@ use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use data_encoding::HEXLOWER;
 use domain::city::Operate;
+use domain::notice::Channel;
 use node_outbound::notices::ProviderProblem;
 use node_people::vault::PeerTopic;
 use raft::{CityHandle, Member, Role};
@@ -43,8 +44,15 @@ pub(super) async fn ready(State(parts): State<AppState>) -> impl IntoResponse {
 
 fn health(parts: &NodeParts) -> shape::Health {
     let NodeParts { city, reached, vault, facts, backup, providers, certificates, .. } = parts;
-    let failing =
-        |it: ProviderProblem| format!("{} messages fail at {}", it.channel.name(), it.text);
+    let failing = |it: ProviderProblem| match it.channel {
+        // Anybody can read this, and people choose their push services.
+        Channel::Push => "push messages fail: `fdctl notice channels` has the reason".to_owned(),
+        Channel::Sms | Channel::Email | Channel::Voice => {
+            format!("{} messages fail at {}", it.channel.name(), it.text)
+        }
+    };
+    let mut failing: Vec<String> = providers.problems().into_iter().map(failing).collect();
+    failing.dedup();
     let status = city.status();
     let mut missing = status.problems();
     missing.extend(vault.doubt());
@@ -66,7 +74,7 @@ fn health(parts: &NodeParts) -> shape::Health {
             status.warnings(),
             backup.warnings(),
             Vec::from_iter(vault.people().warning()),
-            providers.problems().into_iter().map(failing).collect(),
+            failing,
             certificates.warnings(),
         ]
         .concat(),

@@ -113,7 +113,8 @@ pub(super) async fn get_osmand(
 #[utoipa::path(post, path = "/track/owntracks", tag = "couriers",
     request_body(content = Object, description = "A message of OwnTracks",
         example = json!({"_type": "location", "lat": 43.55, "lon": -5.92, "tst": 1_798_670_405})),
-    responses((status = 200, body = Vec<String>, description = "An empty list"),
+    responses((status = 200, body = Vec<String>, description = "An empty list",
+        example = json!([])),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn post_owntracks(
     State(parts): State<AppState>,

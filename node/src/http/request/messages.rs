@@ -8,6 +8,10 @@ use domain::notice::{BeginSending, NoticeCommand};
 use domain::{Actor, Command, Rejection};
 use node_outbound::notices::{OutgoingMessage, SendError, TwilioId};
 
+/// One part in this many of the daily limit is kept for messages about orders, because anybody can
+/// ask for codes.
+const KEPT_FOR_ORDERS: u32 = 5;
+
 /// Sends a message once. One for Twilio is counted in the log first, and its id is returned.
 ///
 /// # Errors
@@ -25,12 +29,13 @@ pub(crate) async fn send_now(
     let uncounted = |why: &str| SendError::NoAnswer(format!("it could not be counted: {why}"));
     let permit = providers.reserve(letter, false)?;
     let nonce = parts.vault.random().map_err(|error| uncounted(&error.to_string()))?;
-    let (nonce, daily_limit) = (u64::from_le_bytes(nonce), twilio.daily_limit());
+    let nonce = u64::from_le_bytes(nonce);
+    let daily_limit = twilio.daily_limit() - twilio.daily_limit() / KEPT_FOR_ORDERS;
     let begin = NoticeCommand::Begin(BeginSending { nonce, attempt: None, daily_limit });
     match log.decide(Actor::System, Command::Notice(Box::new(begin))).await {
         Ok(Ok(_)) => providers.send_paid(permit, letter, None).await.map(Some),
-        Ok(Err(Rejection::TooOften { .. })) => Err(providers.limit_reached(permit)),
+        Ok(Err(Rejection::TooOften { .. })) => Err(providers.limit_reached(permit, daily_limit)),
         Ok(Err(why)) => Err(uncounted(&why.to_string())),
-        Err(_) => Err(uncounted("the city has no leader, or is still below feature level 3")),
+        Err(_) => Err(uncounted("the city has no leader")),
     }
 }

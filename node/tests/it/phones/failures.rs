@@ -80,6 +80,7 @@ async fn push_has_the_required_headers_and_refusals_show_the_reason_of_the_servi
     let city = TestCity::start_as(&setup).await;
     let cast = Cast::of(&city, "Casa Marisol").await;
     let (desk, staff) = (city.by(3, &cast.founder), city.by(1, &cast.kitchen.staff));
+    let ana = city.by(2, &cast.ana);
     let none = cast.tests(&city, "push", None).await;
     assert!(none["reason"].as_str().unwrap().contains("not switched on"), "{none}");
     let stored = cast.tests(&city, "email", Some("ana@example.org")).await;
@@ -90,10 +91,18 @@ async fn push_has_the_required_headers_and_refusals_show_the_reason_of_the_servi
     for _ in 0..3 {
         assert_eq!(cast.tests(&city, "push", None).await["reason"], "refused: 403 BadJwtToken");
     }
-    let all = city.by(1, &cast.founder).get("/v1/admin/notices/channels").await.ok(200);
-    let problem = "the push service 127.0.0.1: refused: 403 BadJwtToken";
-    let push = json!({"channel": "push", "providers": ["web_push", "unsent"], "problem": problem});
-    assert_eq!(all["channels"][0], push, "another node has seen the failures");
+    let of_push =
+        async || desk.get("/v1/admin/notices/channels").await.ok(200)["channels"][0].take();
+    assert_eq!(of_push().await, json!({"channel": "push", "providers": ["web_push", "unsent"]}));
+    let refusing = subscription_at(&ana, &format!("{url}/refuses"), "customer").await;
+    ana.post("/v1/me/devices", refusing).await.ok(201);
+    for _ in 0..3 {
+        cast.answered(&city, "accepted").await;
+    }
+    let problem = until("a problem", async || of_push().await.get("problem").cloned()).await;
+    assert_eq!(problem, "the push service 127.0.0.1: refused: 403 BadJwtToken");
+    let health = city.at(city.leader().await).get("/health").await.text();
+    assert!(health.contains("push messages fail") && !health.contains("BadJwtToken"), "{health}");
 
     for (name, app) in [("tablet", "kitchen"), ("unknown", "kitchen"), ("own", "customer")] {
         let subscription = subscription_at(&staff, &format!("{url}/{name}"), app).await;

@@ -113,9 +113,10 @@ fn one_ride_gives_the_same_trail_and_speeds_in_each_form() {
                 town.within(20, state, async || has_state().await.then_some(())).await;
             }
             town.cooked(&town.kitchen, &id).await;
-            for status in ["picked_up", "at_door", "delivered"] {
-                town.says(&courier, &id, status).await.ok(200);
-            }
+            town.says(&courier, &id, "picked_up").await.ok(200);
+            town.step(240).await;
+            report(&node, (form, &key), DOOR, now_s(), 0.0).await.ok(200);
+            town.says(&courier, &id, "delivered").await.ok(200);
             town.shift(&courier, json!({"online": false})).await.ok(200);
         }
         assert!(rides.iter().all(|ride| *ride == rides[0]), "{rides:?}");

@@ -3,6 +3,8 @@
 use super::Cast;
 use super::fake_twilio::{FakeTwilio, Reaction};
 use crate::city::{CitySetup, TestCity, keep_clear_of, until};
+use crate::orders::walks::kitchen_says;
+use crate::relay::{Relay, TOKEN};
 use api::codes::Code;
 use serde_json::json;
 use std::time::Duration;
@@ -149,5 +151,66 @@ async fn other_countries_and_messages_beyond_the_daily_limit_get_no_request() {
     setup.clock.forward_to(domain::calendar::next_local_minute(now, 1, "Europe/Madrid").0);
     city.at(3).post("/v1/login/otp", json!({"login": "+34600999002"})).await.ok(202);
     twilio.request(4).await;
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn codes_and_tests_leave_a_fifth_of_the_daily_limit_to_orders() {
+    keep_clear_of(0).await;
+    let (twilio, _, city, cast) = start("daily_limit = 5").await;
+    for number in 1..=4 {
+        let login = json!({"login": format!("+3460099900{number}")});
+        city.at(1).post("/v1/login/otp", login).await.ok(202);
+        twilio.request(number).await;
+    }
+    let test = cast.tests(&city, "sms", Some("+34600999001")).await;
+    assert!(test["reason"].as_str().unwrap().contains("used up"), "{test}");
+    cast.answered(&city, "rejected").await;
+    assert_eq!(twilio.request(5).await.form["To"], cast.ana.login);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn customer_is_told_of_a_call_at_the_account_if_the_order_has_a_foreign_number() {
+    let (twilio, _, city, cast) = start("").await;
+    let (desk, courier) = (city.by(1, &cast.founder), city.courier(&cast.founder).await);
+    let mut body = crate::people::order(&cast.kitchen, 1);
+    (body["phone"], body["payment"]) = (json!("+351912345678"), json!({"method": "cash"}));
+    let placed = city.by(1, &cast.ana).post("/v1/order", body).await.ok(201);
+    let id = placed["order_id"].as_str().unwrap();
+    for status in ["accepted", "ready"] {
+        kitchen_says(&city, 1, &cast.kitchen, id, json!({"status": status})).await.ok(200);
+    }
+    let order = desk.get(&format!("/v1/order/{id}")).await.ok(200);
+    let offer = format!("/v1/admin/delivery/{}/offer", order["delivery_id"].as_str().unwrap());
+    desk.post(&offer, json!({"courier_id": courier.courier_id})).await.ok(200);
+    let (own, path) = (city.by(1, &courier.person), format!("/v1/delivery/me/order/{id}"));
+    for status in ["accepted", "picked_up"] {
+        own.patch(&format!("{path}/status"), json!({"status": status})).await.ok(200);
+    }
+    own.post(&format!("{path}/contact"), json!({"event_id": "first"})).await.ok(200);
+    let told = until("the customer is told", async || {
+        twilio.requests().into_iter().find(|it| it.form["Body"].contains("trying to reach you"))
+    });
+    assert_eq!(told.await.form["To"], cast.ana.login);
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn relay_serves_until_the_city_is_at_level_three_and_a_channel_without_one_is_reported() {
+    let (twilio, relay) = (FakeTwilio::start().await, Relay::start().await);
+    let sms_url = relay.tables().lines().find(|it| it.starts_with("sms_url")).map(str::to_owned);
+    let mut setup = twilio.setup("");
+    let with_relay = format!("[notices]\ntoken_file = \"token\"\n{}", sms_url.unwrap());
+    setup.tables = setup.tables.replace("[notices]", &with_relay);
+    setup.files.push(("token", TOKEN.to_owned()));
+    let mut city = TestCity::prepare(&setup);
+    (1..=3).for_each(|node| city.set_newest_level(node, Some(2)));
+    city.start_all().await;
+    city.at(1).post("/v1/login/otp", json!({"login": "+34600999001"})).await.ok(202);
+    relay.told("sms", "+34600999001", "").await;
+    let health = city.at(1).get("/health").await.text();
+    assert!(health.contains("voice messages fail at Twilio: it needs feature level 3"), "{health}");
+    assert!(!health.contains("sms messages") && twilio.requests().is_empty(), "{health}");
     city.end().await;
 }

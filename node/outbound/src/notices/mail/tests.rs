@@ -92,7 +92,7 @@ fn providers(url: &str, password: Option<&str>) -> Providers {
         twilio_token: None,
         push_seed: [1; 32],
     };
-    Providers::new(&Config::parse(&text, "/".as_ref()).unwrap(), &facts, secrets).unwrap()
+    Providers::new(&Config::parse(&text, "/".as_ref()).unwrap(), &facts, secrets, || true).unwrap()
 }
 
 fn letter(number: usize) -> OutgoingMessage {
@@ -147,6 +147,23 @@ async fn mail_without_a_server_is_retried_and_one_to_an_invalid_address_is_not()
 }
 
 #[tokio::test]
+async fn server_that_never_greets_is_reported_and_left_after_a_minute() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let providers = providers(&format!("smtp://{}", listener.local_addr().unwrap()), None);
+    let letter = letter(1);
+    let mut sending = std::pin::pin!(providers.send(&letter, true));
+    let _open = tokio::select! {
+        result = &mut sending => panic!("{result:?}"),
+        open = listener.accept() => open.unwrap(),
+    };
+    tokio::time::pause();
+    assert!(timeout(Duration::from_secs(31), &mut sending).await.is_err());
+    assert_eq!(providers.problems()[0].text, "the mail server: no answer for 30 seconds");
+    let result = timeout(BEGUN_WITHIN, sending).await.unwrap();
+    assert_eq!(result, Err(SendError::NoAnswer("time-out".to_owned())));
+}
+
+#[tokio::test]
 async fn only_a_refused_recipient_ends_the_attempts() {
     let server = MailServer::start(true).await;
     let providers = providers(&server.url, Some("secret"));
@@ -154,6 +171,9 @@ async fn only_a_refused_recipient_ends_the_attempts() {
     for refusal in [
         ("RCPT", "550 5.1.1 <ana@example.org>: no such user"),
         ("RCPT", "550 not here"),
+        ("RCPT", "550 5.1.0 Address rejected"),
+        ("RCPT", "550 5.4.1 Recipient address rejected: Access denied"),
+        ("RCPT", "554 5.7.1 Recipient address rejected: Access denied"),
         ("RCPT", "550 5.4.5 Daily sending quota exceeded"),
         ("RCPT", "554 5.7.1 Relay access denied"),
         ("RCPT", "550 Sender is not allowed"),
@@ -169,6 +189,9 @@ async fn only_a_refused_recipient_ends_the_attempts() {
     expect_test::expect![[r#"
         RCPT: refused: 550 5.1.1 … no such user
         RCPT: refused: 550 not here
+        RCPT: refused: 550 5.1.0 Address rejected
+        RCPT: refused: 550 5.4.1 Recipient address rejected: Access denied
+        RCPT: not accepted: 554 5.7.1 Recipient address rejected: Access denied
         RCPT: not accepted: 550 5.4.5 Daily sending quota exceeded
         RCPT: not accepted: 554 5.7.1 Relay access denied
         RCPT: not accepted: 550 Sender is not allowed
