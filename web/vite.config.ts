@@ -51,7 +51,7 @@ const bundle = (name: string, input: string, outDir: string): UserConfig => ({
   build: {
     outDir,
     emptyOutDir: false,
-    target: ["chrome123", "firefox121", "safari17.5"],
+    target: ["chrome123", "firefox125", "safari17.5"],
     minify: false,
     cssMinify: false,
     cssCodeSplit: name !== "gallery",

@@ -33,14 +33,23 @@ const WITHOUT_DEVICES = [
   "--disable-audio-output",
 ];
 
-/** Starts the browser that `findBrowser` finds. */
-export const openBrowser = (preferred: string[] = []): Promise<Browser> => {
+/**
+ * Timeout for each step. It is long for busy machines. Tests wait for content and never for a fixed
+ * time.
+ */
+export const PATIENCE_MS = Number(process.env.FD_PATIENCE_MS ?? 120_000);
+
+/** Program and arguments of the browser that `findBrowser` finds. */
+export const launchOptions = (preferred: string[] = []) => {
   const executablePath = findBrowser(preferred);
   if (!executablePath) {
     throw new Error("no Chromium on the path: install it, or name it with CHROMIUM=/path/of/it");
   }
-  return chromium.launch({ executablePath, args: ["--no-sandbox", ...WITHOUT_DEVICES] });
+  return { executablePath, args: ["--no-sandbox", ...WITHOUT_DEVICES] };
 };
+
+export const openBrowser = (preferred: string[] = []): Promise<Browser> =>
+  chromium.launch(launchOptions(preferred));
 
 /** Collects the errors in the console of a page. */
 export const watch = (page: Page, complaints: string[]) => {

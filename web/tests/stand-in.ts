@@ -7,6 +7,7 @@ import { deskPart } from "./stand-in/desk.ts";
 import { joiningPart } from "./stand-in/joining.ts";
 import { kitchenPart } from "./stand-in/kitchen.ts";
 import { peoplePart } from "./stand-in/people.ts";
+import { reach } from "./stand-in/reach.ts";
 import { type Files, type Part, serve } from "./stand-in/server.ts";
 
 /** Creates the fake server. Answers in `more` have priority, so a test can replace some of them. */
@@ -14,6 +15,7 @@ export const standIn = (more: Part[] = [], files: Files[] = [], port = 0) => {
   // The first answer to a request counts. A courier's own part answers for couriers only.
   const parts = [
     peoplePart(),
+    reach().part,
     customerPart(),
     kitchenPart(),
     courierPart(),

@@ -1,5 +1,7 @@
+import { ChannelList, TestResult } from "../../src/desk/opening/channels.tsx";
 import { OpeningView } from "../../src/desk/opening/page.tsx";
 import { checklistOf, STEP_NAMES } from "../../tests/stand-in/desk/company.ts";
+import { CHANNELS, SMS_REASON } from "../../tests/stand-in/reach.ts";
 import type { States } from "../states.ts";
 import { atWork } from "./at-work.tsx";
 
@@ -16,6 +18,13 @@ const states: States = {
     company: at("company"),
     availability: at("availability"),
     "first restaurant": at("restaurant"),
+    messages: () =>
+      atWork("operator", { title: "City", open: 5 }, () => (
+        <div class="opening stack">
+          <ChannelList of={CHANNELS} />
+          <TestResult of={{ sent: false, provider: "twilio", reason: SMS_REASON }} />
+        </div>
+      )),
   },
 };
 export default states;

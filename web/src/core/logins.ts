@@ -8,7 +8,7 @@ import { atMost } from "./patience.ts";
 import type { CodeLoginRequest, Erased, LoginAnswer, Me } from "./schema.ts";
 import { forget, guest, loginAsked, me, personal } from "./session.ts";
 import { elsewhere, keep, login, loginIn } from "./tokens.ts";
-import { adopt } from "./visits.ts";
+import { adopt, newLogins } from "./visits.ts";
 
 const LOGOUT_MS = 3_000;
 
@@ -39,6 +39,7 @@ export const changePassword = async (old: string, password: string): Promise<voi
   const tokens = await call("PUT /v1/me/password", { body: { old, new: password }, city });
   const held = loginIn(city);
   if (held) keep({ ...tokens, account_id: held.account_id }, city);
+  if (!city) newLogins.value++;
 };
 
 /**

@@ -363,6 +363,7 @@ export type City = {
   nodes: string[];
   number: number;
   payment: CityPayment;
+  push_key?: string;
   samples_blocked?: boolean;
   slug: string;
   time_zone: string;
@@ -773,12 +774,16 @@ export type DeliveryLoss = {
 export type DeliveryState = "waiting" | "unassigned" | "offering" | "assigned" | "at_store" | "picked_up" | "at_door" | "delivered" | "failed" | "returning" | "returned" | "disposed" | "cancelled" | "lost";
 export type DemandBasis = "weeks" | "days" | "last_hour" | "nothing";
 export type Device = {
+  app?: PushApp;
   device_id: string;
   renewed_at: Time;
   this_login: boolean;
 };
 export type DeviceRequest = {
-  token: string;
+  app?: PushApp;
+  endpoint?: string;
+  keys?: PushKeys;
+  token?: string;
 };
 export type Devices = {
   devices: Device[];
@@ -3433,9 +3438,94 @@ export type Zones = {
   effective_from?: Time | null;
   zones: Zone[];
 };
+export type PushApp = "customer" | "kitchen" | "courier" | "desk";
+export type PushKeys = {
+  auth: string;
+  p256dh: string;
+};
+export type NoticeTest = {
+  provider: string;
+  reason?: string;
+  sent: boolean;
+};
+export type NoticeTestRequest = {
+  channel: NoticeChannel;
+  to?: string;
+};
+export type NoticeChannels = {
+  channels: ({
+    channel: NoticeChannel;
+    problem?: string;
+    providers: string[];
+  })[];
+  twilio?: {
+    countries: string[];
+    daily_limit: number;
+    sent_today: number;
+  };
+};
+export type Tracker = {
+  active: boolean;
+  heard_at?: Time;
+  made_at?: Time;
+};
+export type TrackerKey = {
+  key: string;
+};
 
 /** Every request of the API. */
 export type Routes = {
+  "POST /v1/me/devices/{device_id}/test": {
+    path: { device_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: NoticeTest;
+  };
+  "GET /v1/admin/notices/channels": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: NoticeChannels;
+  };
+  "POST /v1/admin/notices/test": {
+    path: None;
+    query: None;
+    headers: None;
+    body: NoticeTestRequest;
+    answer: NoticeTest;
+  };
+  "POST /v1/notices/{id}/received": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: {
+    receipt: string;
+  };
+    answer: undefined;
+  };
+  "GET /v1/delivery/{id}/tracker": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Tracker;
+  };
+  "POST /v1/delivery/{id}/tracker": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: TrackerKey;
+  };
+  "DELETE /v1/delivery/{id}/tracker": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: undefined;
+  };
   "GET /health": {
     path: None;
     query: None;

@@ -3,6 +3,7 @@
  * tokens on, so pages ask for one only when they need an account there.
  */
 
+import { signal } from "@preact/signals";
 import { CallError, isRefused } from "./call-error.ts";
 import { findCity, hasCities, openCity, otherCity } from "./cities.ts";
 import { now } from "./clock.ts";
@@ -28,6 +29,9 @@ import {
 const MOST_OFFERS = 3;
 /** Timeout of an exchange, during which the city asks the user's home. */
 const EXCHANGE_MS = 8_000;
+
+/** Number of logins that this page has begun in its city, also for the same account again. */
+export const newLogins = signal(0);
 
 /** Name and contact of the user, also of a guest. The roles may be those of another city. */
 export const user = (): Me | undefined => me.value ?? guest.value?.me;
@@ -58,6 +62,7 @@ export const adopt = async (entered: LoginAnswer, city?: number): Promise<void> 
   if (before && before !== entered.account_id) await forget(city);
   keep(entered, city);
   small.write("last", entered.account_id, city);
+  if (!city) newLogins.value++;
   if (city) await readUser(city).catch(() => undefined);
   else await readMe().catch(() => void learnMe());
 };

@@ -4,6 +4,7 @@
  */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
+import { ignoreSilentMode } from "../core/audio-session.ts";
 
 /** Frequencies of the three notes in hertz. Traffic is less loud at these frequencies. */
 const NOTES = [1_319, 1_760, 2_217];
@@ -20,6 +21,7 @@ const isLocked = signal(true);
 export const isSilent: ReadonlySignal<boolean> = isLocked;
 
 const unlock = async () => {
+  ignoreSilentMode();
   context ??= new AudioContext();
   await context.resume();
   isLocked.value = context.state !== "running";
@@ -71,6 +73,12 @@ export const ring = (seconds: number, signal: AbortSignal) => {
 /** Plays the sound once, unless it is already playing for an offer. */
 export const ringOnce = () => {
   if (ringing === 0) ring(NOTE_S, AbortSignal.timeout(ONCE_MS));
+};
+
+/** Plays the sound of an offer as a test. Must be called by a tap. */
+export const testSound = () => {
+  unlock().catch(() => undefined);
+  ringOnce();
 };
 
 const chime = (on: AudioContext, to: AudioNode, from: number) => {

@@ -4,12 +4,13 @@
  */
 
 import { useEffect } from "preact/hooks";
+import { canStayAwake, isLockRefused } from "../core/awake.ts";
 import { now } from "../core/clock.ts";
 import { answer, call } from "../core/nodes.ts";
 import { explain, explainProblem } from "../core/problems.ts";
 import type { Assigned, City, Courier, CourierStatus, Earnings } from "../core/schema.ts";
 import { me } from "../core/session.ts";
-import { contentOf } from "../core/store.ts";
+import { contentOf, useContent } from "../core/store.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { city } from "../start/city.ts";
 import { Shown } from "../start/shown.tsx";
@@ -17,7 +18,6 @@ import { Skeleton } from "../ui/skeleton.tsx";
 import { toast } from "../ui/toast.tsx";
 import { isSilent } from "./alarm.ts";
 import { Applied } from "./apply.tsx";
-import { isAwake } from "./awake.ts";
 import { midnight } from "./days.ts";
 import { Delivery } from "./delivery.tsx";
 import { earnedIn } from "./earned.ts";
@@ -32,6 +32,7 @@ import { Shift, type Vehicle } from "./shift.tsx";
 import { numberOf } from "./steps.ts";
 import { losses } from "./taking.ts";
 import type { Says } from "./task.ts";
+import { readTracker, TRACKER, type Tracker, trackerApp } from "./tracker/state.ts";
 import { isOnShift, turns } from "./turns.ts";
 import { LiveWaiting } from "./waiting.tsx";
 import { assigned, orderOf, readCourier, say, sayNumber, show, tellAttempt, work } from "./work.ts";
@@ -143,6 +144,7 @@ const LiveShift = ({
       toast({ text: explain(error).text, kind: "bad" });
     }
   };
+  const tracker = useContent<Tracker>(TRACKER, readTracker).value;
   const earned = today.value && earnedIn(today.value);
   const place = work.value?.wait_at;
   return (
@@ -156,7 +158,11 @@ const LiveShift = ({
       waitAt={place && Date.parse(place.until) > now() ? place : undefined}
       waiting={<LiveWaiting here={here.value} />}
       trouble={trouble.value}
-      isAwake={isAwake.value}
+      isAwake={canStayAwake() && !isLockRefused.value}
+      needsTap={isLockRefused.value}
+      tracker={
+        tracker && { app: tracker.active ? trackerApp() : undefined, href: pages.to("tracker") }
+      }
       isSilent={isSilent.value}
       phone={me.value && { number: me.value.phone, href: pages.to("me") }}
       payHref={pages.to("pay")}

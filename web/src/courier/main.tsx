@@ -4,9 +4,11 @@ import { now } from "../core/clock.ts";
 import { account, me, needLogin, owner } from "../core/session.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
+import { t as trackerText } from "../core/texts/tracker/index.ts";
 import { city } from "../start/city.ts";
 import { CitySwitch } from "../start/city-list.tsx";
 import { Lost } from "../start/lost.tsx";
+import { startPush } from "../start/push/device.ts";
 import { startApp } from "../start/start.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
 import { toast } from "../ui/toast.tsx";
@@ -23,6 +25,7 @@ import { startRoute } from "./route.ts";
 import { Screen } from "./screen.tsx";
 import { watchShift } from "./shift-times.tsx";
 import { watchLosses } from "./taking.ts";
+import { TrackerPage } from "./tracker/page.tsx";
 import { speak, startVoice } from "./voice.ts";
 import { Welcome } from "./welcome.tsx";
 import { isOpen, startWork, work } from "./work.ts";
@@ -82,6 +85,12 @@ const Page = () => {
           <MePage />
         </Screen>
       );
+    case "tracker":
+      return (
+        <Screen title={trackerText("title")} back={{ href: pages.to("me") }}>
+          <TrackerPage />
+        </Screen>
+      );
     case "lost":
       return (
         <Screen title={shared("page_unknown")}>
@@ -108,6 +117,7 @@ const onStart = () => {
   prepareSound();
   ringForOffers();
   startVoice();
+  startPush("courier", "/courier/", pages.go);
   void startWork(tell).then(watchLosses).then(watchShift).then(startRoute);
 };
 

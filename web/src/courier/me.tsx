@@ -5,13 +5,17 @@ import { count, day, time } from "../core/format.ts";
 import type { Measure, Notifications, Quality } from "../core/schema.ts";
 import { t } from "../core/texts/courier/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
+import { t as trackerText } from "../core/texts/tracker/index.ts";
 import { AccountSettings } from "../start/account.tsx";
 import { LegalLinks, SupportContact } from "../start/company.tsx";
 import { Button } from "../ui/button.tsx";
 import { AnyOf, OneOf, Switch } from "../ui/choice.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { Row, Rows } from "../ui/row.tsx";
 import { chooseLook, LOOKS, look } from "./look.ts";
 import { OwnPhone } from "./own-phone.tsx";
+import { pages } from "./pages.ts";
+import { trySound } from "./sound-test.ts";
 import "./me.css";
 import { canSpeak, chooseVoice, isSpeaking } from "./voice.ts";
 
@@ -33,6 +37,14 @@ export const Me = (props: Me) => {
         <OwnPhone />
         {quality && <Score of={quality} />}
         <Riding {...props} />
+        <Rows>
+          <Row
+            picture={<Icon name="place" />}
+            title={trackerText("title")}
+            href={pages.to("tracker")}
+          />
+          <Row picture={<Icon name="sound" />} title={t("test_sound")} onPress={trySound} />
+        </Rows>
         {notifications && <Reach notifications={notifications} onChange={onNotifications} />}
         <section class="card">
           <OneOf
@@ -127,8 +139,8 @@ const Holds = ({ measure: { action, until, reason } }: { measure: Measure }) => 
 );
 
 /**
- * Channels for messages that work without a native app. Other channels that were chosen elsewhere
- * stay unchanged.
+ * Channels for messages besides push, which has its own setting. Other channels that were chosen
+ * elsewhere stay unchanged.
  */
 const CHANNELS = ["sms", "email"] as const;
 type Channel = (typeof CHANNELS)[number];

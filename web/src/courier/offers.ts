@@ -8,6 +8,7 @@ import { call } from "../core/nodes.ts";
 import { explain } from "../core/problems.ts";
 import type { Offer } from "../core/schema.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { closeNotifications } from "../start/push/device.ts";
 import { announce, toast } from "../ui/toast.tsx";
 import { ring } from "./alarm.ts";
 import { refresh } from "./assignments.ts";
@@ -26,7 +27,8 @@ export const offered: ReadonlySignal<Offer | undefined> = computed(() =>
 );
 
 /** Hides an offer that was answered or has expired, even if the server still lists it. */
-export const close = ({ offer_id }: Offer) => {
+export const close = ({ offer_id, order_id }: Offer) => {
+  void closeNotifications((one) => one.kind === "courier_offer" && one.order_id === order_id);
   over.value = [...over.value.slice(-20), offer_id];
 };
 

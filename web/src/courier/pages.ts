@@ -7,5 +7,6 @@ export const pages = router("/courier/", {
   pay: "pay",
   messages: "messages",
   me: "me",
+  tracker: "me/tracker",
   apply: "apply",
 });

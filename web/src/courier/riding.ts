@@ -74,7 +74,7 @@ const found = ({ coords }: GeolocationPosition) => {
   const round = (degrees: number) => Math.round(degrees * 1e5) / 1e5;
   const place = { lat: round(coords.latitude), lng: round(coords.longitude) };
   // The phone's clock is used, because the times of satellites can differ from it.
-  const isStill = (coords.speed ?? 0) < STILL_MPS;
+  const isStill = !document.hidden && (coords.speed ?? 0) < STILL_MPS;
   fix.value = { place, at: Date.now(), accuracy: coords.accuracy, isStill };
   if (problem.value !== "outside") problem.value = undefined;
 };
@@ -136,10 +136,20 @@ export const ride = (isCarrying: ReadonlySignal<boolean>, signal: AbortSignal) =
   });
   const timer = setInterval(tell, EVERY_MS);
   void tell();
+  // A hidden page gets no positions, so their absence does not show that the courier stands still.
+  const doubt = () => {
+    const last = fix.peek();
+    if (!document.hidden) void look(isExact.peek());
+    else if (last) fix.value = { ...last, isStill: false };
+  };
   document.addEventListener("visibilitychange", keep, { signal });
+  document.addEventListener("visibilitychange", doubt, { signal });
   signal.addEventListener("abort", () => {
     clearInterval(timer);
     reported.value = undefined;
+    // Nor are there positions between two shifts.
+    const last = fix.peek();
+    if (last) fix.value = { ...last, isStill: false };
     end();
   });
 };

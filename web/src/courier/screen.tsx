@@ -68,7 +68,12 @@ export const Screen = ({ children, ...screen }: Screen) => {
       open: name === "messages",
       count: unread(),
     },
-    { text: t("me"), href: pages.to("me"), icon: "person", open: name === "me" },
+    {
+      text: t("me"),
+      href: pages.to("me"),
+      icon: "person",
+      open: name === "me" || name === "tracker",
+    },
   ];
   const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value).length;
   return (

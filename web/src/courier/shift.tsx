@@ -8,7 +8,10 @@ import type { ComponentChildren } from "preact";
 import { type Amount, distance, money } from "../core/format.ts";
 import type { WaitingPlace } from "../core/schema.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { t as trackerText } from "../core/texts/tracker/index.ts";
 import { metresBetween, type Place } from "../map/projection.ts";
+import { PushInvitation } from "../start/push/card.tsx";
+import { Button } from "../ui/button.tsx";
 import { OneOf } from "../ui/choice.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import { MapView, type Pin } from "../ui/map-view.tsx";
@@ -17,8 +20,10 @@ import type { Trouble } from "./riding.ts";
 import "./shift.css";
 import type { Times } from "../start/shift-times.tsx";
 import { ShiftTimes } from "./shift-times.tsx";
+import { trySound } from "./sound-test.ts";
 import { Stage } from "./stage.tsx";
 import { navigationTo, Ways } from "./stop-head.tsx";
+import { TRACCAR_START, TRACCAR_STOP, type TrackerApp } from "./tracker/links.ts";
 
 export const VEHICLES = ["foot", "bicycle", "scooter", "car"] as const;
 export type Vehicle = (typeof VEHICLES)[number];
@@ -38,7 +43,11 @@ export type Shift = {
   trouble?: Trouble;
   /** Whether the phone keeps its screen on. */
   isAwake: boolean;
+  /** Whether a tap may let the phone keep its screen on. */
+  needsTap?: boolean;
   isSilent: boolean;
+  /** The tracker app, if the courier has a key for one, and the page that sets it up. */
+  tracker?: { app?: TrackerApp; href: string };
   payHref: string;
   /** The courier's number for calls, and the page that changes it. */
   phone?: { number?: string | null; href: string };
@@ -91,6 +100,7 @@ export const Shift = (shift: Shift) => {
         )}
       </div>
       {shift.times && <ShiftTimes of={shift.times} isOn={isOn} />}
+      <PushInvitation app="courier" />
       <Hints {...shift} />
       {!isOn && vehicle && (
         <OneOf
@@ -102,12 +112,18 @@ export const Shift = (shift: Shift) => {
         />
       )}
       {!isOn && vehicle && <VehicleFacts vehicle={vehicle} />}
+      {!isOn && (
+        <Button kind="quiet" icon="sound" onPress={trySound}>
+          {t("test_sound")}
+        </Button>
+      )}
     </Stage>
   );
 };
 
-const Hints = ({ isOn, trouble, isAwake, isSilent, phone }: Shift) => (
+const Hints = ({ isOn, trouble, isAwake, needsTap, isSilent, phone, tracker }: Shift) => (
   <>
+    {tracker && <TrackerHint isOn={isOn} {...tracker} />}
     {!isOn && phone && (
       <Hint icon="phone">
         {phone.number && `${t("own_phone_seen")} `}
@@ -117,9 +133,33 @@ const Hints = ({ isOn, trouble, isAwake, isSilent, phone }: Shift) => (
       </Hint>
     )}
     {isOn && isSilent && <Hint icon="bell">{t("is_silent")}</Hint>}
-    {isOn && !trouble && <Hint icon="sun">{t(isAwake ? "stays_on" : "goes_dark")}</Hint>}
+    {isOn && !trouble && (
+      <Hint icon="sun">
+        {needsTap && `${t("tap_for_screen")} `}
+        {t(isAwake ? "stays_on" : "goes_dark")}
+      </Hint>
+    )}
   </>
 );
+
+/** Starts the tracker with the shift and stops it afterwards, or offers to set one up. */
+const TrackerHint = ({ isOn, app, href }: { isOn: boolean; app?: TrackerApp; href: string }) => {
+  const step = isOn ? "start" : "stop";
+  return (
+    <Hint icon="place">
+      {!app && <a href={href}>{trackerText("invite")}</a>}
+      {app === "owntracks" && trackerText("owntracks_modes")}
+      {app === "traccar" && (
+        <>
+          <a class="button plain tracker-link" href={isOn ? TRACCAR_START : TRACCAR_STOP}>
+            {trackerText(step)}
+          </a>
+          {trackerText(`${step}_about`)}
+        </>
+      )}
+    </Hint>
+  );
+};
 
 type Hint = { icon: IconName; title?: string; isBad?: boolean; children: ComponentChildren };
 

@@ -4,6 +4,7 @@
  */
 
 import { computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
+import { stayAwake } from "../core/awake.ts";
 import { CallError, type Refusal } from "../core/call-error.ts";
 import { now } from "../core/clock.ts";
 import { connection } from "../core/connection.ts";
@@ -23,7 +24,6 @@ import { t } from "../core/texts/courier/index.ts";
 import { city } from "../start/city.ts";
 import { toast } from "../ui/toast.tsx";
 import { assignments, refresh } from "./assignments.ts";
-import { keepAwake } from "./awake.ts";
 import { memoryOf, openMemory, remember } from "./memory.ts";
 import { readMissedNews } from "./missed-news.ts";
 import { hear, type Item, lastHeard, news, noteUnasked } from "./news.ts";
@@ -257,7 +257,7 @@ export const startWork = async (onNews: (item: Item) => void) => {
     () => isAtWork.value,
     (signal) => {
       ride(isCarrying, signal);
-      keepAwake(signal);
+      stayAwake(signal);
     },
   );
   const carried = computed(() => work.value?.deliveries.map((it) => it.order_id).join());

@@ -9,6 +9,7 @@ import { shared } from "../core/texts/shared/index.ts";
 import { Button } from "../ui/button.tsx";
 import { Empty } from "../ui/empty.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
+import { pages } from "./pages.ts";
 
 export type Later = typeof import("./later.tsx");
 const later = signal<Later | undefined>();
@@ -20,6 +21,7 @@ export const loadLater = async (): Promise<Later | undefined> => {
   isMissing.value = false;
   try {
     [later.value] = await Promise.all([import("./later.tsx"), loadTexts("customer-later")]);
+    later.peek()?.startPush("customer", "/app/", pages.go);
   } catch {
     isMissing.value = true;
   }

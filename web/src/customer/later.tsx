@@ -5,6 +5,7 @@
 
 export { returnToCity } from "../core/visits.ts";
 export { LoginSheet } from "../start/login/sheet.tsx";
+export { startPush } from "../start/push/device.ts";
 export { FilterSheet } from "./find/filter-sheet.tsx";
 export { Found } from "./find/found.tsx";
 export { Liked } from "./find/liked.tsx";

@@ -13,6 +13,7 @@ import { LegalLinks, SupportContact } from "../start/company.tsx";
 import { Frame } from "../start/frame.tsx";
 import { LoginSheet } from "../start/login/sheet.tsx";
 import { Lost } from "../start/lost.tsx";
+import { startPush } from "../start/push/device.ts";
 import { startApp } from "../start/start.tsx";
 import { Button, ButtonLink } from "../ui/button.tsx";
 import { Empty } from "../ui/empty.tsx";
@@ -204,4 +205,9 @@ const Page = () => {
   );
 };
 
-void startApp({ name: "desk", path: "/desk/", page: Page, onStart: () => void forgetPeople() });
+const onStart = () => {
+  void forgetPeople();
+  startPush("desk", "/desk/", pages.go);
+};
+
+void startApp({ name: "desk", path: "/desk/", page: Page, onStart });

@@ -3,12 +3,14 @@
 import { useEffect } from "preact/hooks";
 import { account } from "../core/session.ts";
 import { t } from "../core/texts/kitchen/index.ts";
+import { startPush } from "../start/push/device.ts";
 import { startApp } from "../start/start.tsx";
 import { Board } from "./board/board.tsx";
 import { useAccess } from "./join/access.ts";
 import { OnBoard, Quiet } from "./kitchen.tsx";
 import { Manage } from "./manage/manage.tsx";
 import { pages } from "./pages.ts";
+import { followLinkedRestaurant } from "./shift/notified.ts";
 import { runOffShift } from "./shift/off-shift.ts";
 import { runShift } from "./shift/shift.ts";
 import { Start } from "./shift/start.tsx";
@@ -16,6 +18,7 @@ import { here, isOnShift, recallTablet, workplace } from "./shift/tablet.ts";
 
 const Page = () => {
   useAccess();
+  useEffect(followLinkedRestaurant, []);
   const { name } = pages.now.value;
   // If the login expires, the shift continues. The tablet shows that it gets no orders, and rings.
   const isOn = isOnShift();
@@ -39,10 +42,15 @@ const Page = () => {
   );
 };
 
+const onStart = () => {
+  recallTablet();
+  startPush("kitchen", "/kitchen/", pages.go);
+};
+
 void startApp({
   name: "kitchen",
   path: "/kitchen/",
   touch: "large",
   page: Page,
-  onStart: recallTablet,
+  onStart,
 });

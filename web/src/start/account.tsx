@@ -1,4 +1,4 @@
-/** Settings of the user's account, for all apps: name, password, language, and logging out. */
+/** Settings of the user's account, for all apps: name, password, push, language, logging out. */
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
@@ -23,6 +23,7 @@ import { toast } from "../ui/toast.tsx";
 import { CitySwitch } from "./city-list.tsx";
 import { useChannels, whyNoCode } from "./login/channels.ts";
 import { AccountForm } from "./login/form.tsx";
+import { PushCard } from "./push/card.tsx";
 
 type AccountSettings = {
   /** Replaces `logOut`, for an app that has more to end, such as a shift. */
@@ -37,6 +38,7 @@ export const AccountSettings = ({ onLogOut = () => logOut(), children }: Account
     <CitySwitch />
     {isLoggedIn() && <Person />}
     {children}
+    {isLoggedIn() && <PushCard />}
     <section class="card">
       <OneOf
         label={shared("language")}

@@ -8,6 +8,7 @@ import { findLanguage } from "../core/language.ts";
 import { account, guest, learnMe, me, needLogin, startSession } from "../core/session.ts";
 import { forgetOldContent } from "../core/store.ts";
 import { loadTexts } from "../core/texts/files.ts";
+import { shared } from "../core/texts/shared/index.ts";
 import { followCity, loadCity } from "./city.ts";
 import { CityList } from "./city-list.tsx";
 import { enterCity } from "./find-city.ts";
@@ -27,6 +28,10 @@ type App = {
 /** Time between two attempts to reach a node while none answers. */
 const LOOK_MS = 5_000;
 
+/** Whether the browser has the newest features that the apps use: for requests, toasts and colours. */
+const isRecent = () =>
+  "any" in AbortSignal && "popover" in document.body && CSS.supports("color:light-dark(red,red)");
+
 export const startApp = async ({ name, path, touch, page: Page, onStart }: App) => {
   nameDevice(name);
   if (touch) document.documentElement.dataset.touch = touch;
@@ -34,6 +39,7 @@ export const startApp = async ({ name, path, touch, page: Page, onStart }: App) 
   const root = document.getElementById("app");
   if (!root) throw new Error('index.html has no <div id="app">');
   const texts = loadTexts(name);
+  if (!isRecent()) return texts.then(() => render(<p class="card">{shared("too_old")}</p>, root));
   if (!(await enterCity())) return texts.then(() => render(<CityList />, root));
   startSession();
   if (account.peek() && !me.peek()) void learnMe();

@@ -46,6 +46,8 @@ export const distFiles = (salt = "", isPaidByStripe = false): Files => {
   const hash = createHash("sha256").update(salt);
   for (const file of files()) hash.update(readFileSync(file));
   const version = hash.digest("hex").slice(0, 16);
+  const policy = policyOf(isPaidByStripe);
+  const policyHash = createHash("sha256").update(policy).digest("hex").slice(0, 8);
   const read = (name: string, cache: string) => {
     const file = join(DIST, name);
     if (!existsSync(file)) return undefined;
@@ -53,13 +55,16 @@ export const distFiles = (salt = "", isPaidByStripe = false): Files => {
     const bytes = readFileSync(file);
     const body = type.startsWith("image/png")
       ? bytes
-      : bytes.toString().replaceAll("/assets/HASH/", `/assets/${version}/`);
+      : bytes
+          .toString()
+          .replaceAll("/assets/HASH/", `/assets/${version}/`)
+          .replaceAll("POLICY_HASH", policyHash);
     const headers = {
       "Content-Type": type,
       "Cache-Control": cache,
       "X-Content-Type-Options": "nosniff",
     };
-    return { body, headers: { ...headers, "Content-Security-Policy": policyOf(isPaidByStripe) } };
+    return { body, headers: { ...headers, "Content-Security-Policy": policy } };
   };
   return (path) => {
     const [, wanted, asset] = /^\/assets\/(\w+)\/([\w.-]+)$/.exec(path) ?? [];

@@ -34,6 +34,7 @@ export type Part = {
 /** Returns files that are not part of the API, such as pages and map tiles. */
 export type Files = (
   path: string,
+  query?: URLSearchParams,
 ) => { body: string | Buffer; headers: Record<string, string>; status?: number } | undefined;
 
 /**
@@ -124,7 +125,7 @@ const respond = async (
     });
     return answer.end();
   }
-  const file = files.map((one) => one(pathname)).find((one) => one !== undefined);
+  const file = files.map((one) => one(pathname, searchParams)).find((one) => one !== undefined);
   if (file) return answer.writeHead(file.status ?? 200, file.headers).end(file.body);
   const found = find(parts, method, pathname);
   if (!found) throw refuse(404, "route_unknown", { detail: `${method} ${pathname}` });

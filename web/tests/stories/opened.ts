@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, type TestContext } from "node:test";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
-import { findBrowser, openBrowser, watch } from "../browser.ts";
+import { findBrowser, openBrowser, PATIENCE_MS, watch } from "../browser.ts";
 import { distFiles } from "../stand-in/dist.ts";
 import type { Files, Part } from "../stand-in/server.ts";
 import { standIn } from "../stand-in.ts";
@@ -11,12 +11,6 @@ import { standIn } from "../stand-in.ts";
 /** Whether these tests are skipped, because there is no browser. In CI this is an error. */
 export const skip =
   findBrowser() || process.env.CI === "true" ? false : "there is no Chromium on this machine";
-
-/**
- * Timeout for each step. It is long for busy machines. Tests wait for content and never for a fixed
- * time.
- */
-const PATIENCE_MS = Number(process.env.FD_PATIENCE_MS ?? 120_000);
 
 let opened: Promise<Browser> | undefined;
 after(async () => (await opened)?.close());
@@ -58,5 +52,22 @@ export const openApps = async (
   const upgrade = () => {
     files = distFiles("later");
   };
-  return { node, context, open, upgrade };
+  /** Changes the headers of the pages, as a change of the city's way to pay would. */
+  const payByStripe = (isOn: boolean) => {
+    files = distFiles("", isOn);
+  };
+  return { node, context, open, upgrade, payByStripe };
+};
+
+/** Logs in with a password, in the dialog that the button "Log in" or the desk has opened. */
+export const logIn = async (page: Page, login: string) => {
+  const sheet = page.getByRole("dialog");
+  if (!page.url().includes("/desk/")) {
+    await page.getByRole("button", { name: "Log in" }).click();
+    await sheet.getByRole("button", { name: "Use a password" }).click();
+  }
+  await sheet.getByLabel("Mobile number or e-mail").fill(login);
+  await sheet.getByLabel("Password").fill("correct horse battery");
+  await sheet.getByLabel("Password").press("Enter");
+  await sheet.waitFor({ state: "detached" });
 };

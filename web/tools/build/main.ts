@@ -23,7 +23,9 @@ const writeApp = async ({ name, path }: App) => {
   for (const type of ["svg", "png"]) cpSync(`${from}/icon.${type}`, `dist/assets/${name}.${type}`);
   const later = filesOf(name).filter((file) => !/^\w+\.\w+$/.test(file));
   const worker = readFileSync("src/sw/worker.ts", "utf8");
+  const { name: title } = JSON.parse(readFileSync(`${from}/app.webmanifest`, "utf8"));
   const own = worker
+    .replace('"APP_TITLE"', JSON.stringify(title))
     .replace('"APP_NAME"', `"${name}"`)
     .replace('"APP_PATH"', `"${path}"`)
     .replace('"APP_LATER"', later.map((file) => `"${file}"`).join(", "));

@@ -6,6 +6,7 @@ import { explain } from "../../core/problems.ts";
 import type { Notifications } from "../../core/schema.ts";
 import { contentOf } from "../../core/store.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
+import { PushCard } from "../../start/push/card.tsx";
 import { Shown } from "../../start/shown.tsx";
 import { AnyOf, Switch } from "../../ui/choice.tsx";
 import { Field, useText } from "../../ui/field.tsx";
@@ -61,6 +62,7 @@ const Messages = ({ known }: { known: Notifications }) => {
   const hasOffers = (channelsOf(known, "offers") ?? []).length > 0;
   return (
     <div class="column stack">
+      <PushCard />
       <section class="card">
         <AnyOf
           label={t("about_orders")}

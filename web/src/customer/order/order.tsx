@@ -6,6 +6,7 @@ import { money } from "../../core/format.ts";
 import { explain } from "../../core/problems.ts";
 import type { Order, OrderStatus } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { PushInvitation } from "../../start/push/card.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { savePaidCard } from "../cards.ts";
@@ -91,6 +92,7 @@ export const UnderWay = ({ order, status, live }: UnderWay) => {
           <p class="pin-card strong">{t("cash_ready", { amount: money(order.receipt.total) })}</p>
         )}
         {order.fulfilment === "pickup" && <PickupPlace order={order} />}
+        {!(isPaying || hasFailed(happening)) && <PushInvitation app="customer" />}
         <div class="side wrap ways">
           {status?.courier_phone && (
             <ButtonLink icon="phone" href={`tel:${status.courier_phone}`}>

@@ -34,6 +34,9 @@ type Policies = {
 };
 type Page = { Stripe?: (key: string) => Stripe; trustedTypes?: Policies };
 
+/** A page can create its default policy only once. */
+let hasPolicy = false;
+
 /** Allows Stripe's script to load further scripts from Stripe. All other addresses stay blocked. */
 const letStripeIn = ({ trustedTypes }: Page) => {
   const createScriptURL = (url: string) => {
@@ -41,7 +44,8 @@ const letStripeIn = ({ trustedTypes }: Page) => {
     if (/^https:\/\/([\w-]+\.)?js\.stripe\.com$/.test(origin)) return url;
     throw new Error(`${url} is no script of Stripe's`);
   };
-  trustedTypes?.createPolicy("default", { createScriptURL });
+  if (!hasPolicy) trustedTypes?.createPolicy("default", { createScriptURL });
+  hasPolicy = true;
 };
 
 const load = async (key: string): Promise<Stripe> => {

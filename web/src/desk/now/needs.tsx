@@ -6,6 +6,7 @@ import { call } from "../../core/nodes.ts";
 import type { Need } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
+import { PushInvitation } from "../../start/push/card.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";
@@ -34,6 +35,7 @@ export const Needs = ({ needs, at }: { needs: Need[]; at: number }) => (
   <section class="needs" aria-labelledby="needs">
     <h2 id="needs">{t("needs_you")}</h2>
     <Reopen />
+    <PushInvitation app="desk" />
     {needs.length === 0 ? (
       <Empty icon="check" title={t("all_well")}>
         {t("all_well_more")}

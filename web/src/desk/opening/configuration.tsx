@@ -5,6 +5,7 @@ import type { City } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
 import { city } from "../../start/city.ts";
 import { may } from "../rights.ts";
+import { ChannelsLink } from "./channels.tsx";
 import { openingPage } from "./checklist.ts";
 import { Copyable } from "./copyable.tsx";
 import type { StepProps } from "./steps.ts";
@@ -76,6 +77,7 @@ export const ConfigurationStep = ({ step: { step, test_only }, publicUrl }: Step
       {step === "messages" && test_only && may("operator") && (
         <a href={openingPage("codes")}>{t("codes")}</a>
       )}
+      {step === "messages" && <ChannelsLink />}
       {how && <p>{how}</p>}
       {recipe.first && <Copyable text={recipe.first.join("\n")} />}
       <p>{t("configure")}</p>

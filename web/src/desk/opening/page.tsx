@@ -11,6 +11,7 @@ import { ButtonLink } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { pages } from "../pages.ts";
+import { ChannelsLink, ChannelsPage } from "./channels.tsx";
 import { checklist, openingPage, readChecklist } from "./checklist.ts";
 import { Codes, CodesLink } from "./codes.tsx";
 import { appLink, Copyable } from "./copyable.tsx";
@@ -72,6 +73,7 @@ const Steps = ({ steps, public_url }: OpeningChecklist) => {
         </label>
         {steps.some((step) => step.test_only) && <p class="soft">{t("still_testing")}</p>}
         <CodesLink steps={steps} />
+        <ChannelsLink />
       </section>
       <Rows>
         {steps.map((step, at) => (
@@ -86,13 +88,17 @@ const Steps = ({ steps, public_url }: OpeningChecklist) => {
   );
 };
 
+const Back = () => (
+  <div>
+    <ButtonLink kind="quiet" icon="back" href={openingPage()}>
+      {t("all_steps")}
+    </ButtonLink>
+  </div>
+);
+
 const Detail = ({ children }: { children: ComponentChildren }) => (
   <>
-    <div>
-      <ButtonLink kind="quiet" icon="back" href={openingPage()}>
-        {t("all_steps")}
-      </ButtonLink>
-    </div>
+    <Back />
     <section class="card stack">{children}</section>
   </>
 );
@@ -103,6 +109,13 @@ const contentOf = (list: OpeningChecklist, open?: string | null) => {
       <Detail>
         <Codes />
       </Detail>
+    );
+  if (open === "channels")
+    return (
+      <>
+        <Back />
+        <ChannelsPage />
+      </>
     );
   const step = list.steps.find((it) => it.step === open);
   if (!step) return <Steps {...list} />;

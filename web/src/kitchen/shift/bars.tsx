@@ -1,6 +1,7 @@
 /** Warnings that the staff must see on every page, each with a button to solve the problem. */
 
 import type { ComponentChildren } from "preact";
+import { isLockRefused } from "../../core/awake.ts";
 import { minutes, time } from "../../core/format.ts";
 import { explain } from "../../core/problems.ts";
 import { needLogin } from "../../core/session.ts";
@@ -53,6 +54,7 @@ export const Bars = ({ board }: { board?: boolean }) => (
 const Faults = () => (
   <>
     {!canRing.value && <Muted />}
+    {isLockRefused.value && <GoesDark />}
     {silentSince.value !== undefined && <Silent since={silentSince.value} />}
     {refused.value && (
       <Bar
@@ -73,6 +75,14 @@ const Muted = () => (
   <button type="button" class="bar bad" onClick={unlockSound}>
     <Icon name="bell" />
     <span class="grow">{t(hasNoSound.value ? "no_sound" : "muted")}</span>
+  </button>
+);
+
+/** Warning that the screen may turn off. The button needs no action, because any tap asks again. */
+const GoesDark = () => (
+  <button type="button" class="bar warm">
+    <Icon name="sun" />
+    <span class="grow">{t("may_go_dark")}</span>
   </button>
 );
 

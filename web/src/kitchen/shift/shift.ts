@@ -3,6 +3,7 @@
  */
 
 import { computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
+import { stayAwake } from "../../core/awake.ts";
 import { small } from "../../core/device.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { changeOverWhen } from "../../start/version.ts";
@@ -11,11 +12,11 @@ import { isCancellationRinging } from "../board/ended.ts";
 import { isRinging, orders } from "../board/orders.ts";
 import { placesOf } from "../board/view.ts";
 import { printNew } from "../print/print.tsx";
-import { stayAwake } from "./awake.ts";
 import type { Bell } from "./bells.ts";
 import { minuteNow, second, startClock } from "./clock.ts";
 import { followHours } from "./house.ts";
 import { silentSince } from "./life.ts";
+import { closeAnswered } from "./notified.ts";
 import { canRing, ring, ringOnce, unlockSound } from "./sound.ts";
 import { changeTablet, tablet } from "./tablet.ts";
 import { watch } from "./watch.ts";
@@ -75,6 +76,7 @@ export const runShift = (restaurant: string): (() => void) => {
       if (tablet.value?.prints) printNew(placesOf(known(), minuteNow()).cooking);
     }),
     effect(tell),
+    effect(closeAnswered),
     effect(() => {
       const minute = minuteNow();
       untracked(() => followHours(minute));

@@ -4,6 +4,7 @@
  */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
+import { ignoreSilentMode } from "../../core/audio-session.ts";
 import { pauseFor } from "../../core/nodes.ts";
 import { type Bell, samplesOf } from "./bells.ts";
 
@@ -31,6 +32,7 @@ const look = () => {
 const opened = (): AudioContext | undefined => {
   try {
     if (!context) {
+      ignoreSilentMode();
       context = new AudioContext({ latencyHint: "interactive" });
       // This also happens if the system stops the sound, for example during a call.
       context.onstatechange = look;

@@ -4,12 +4,14 @@
  */
 
 import { useSignal } from "@preact/signals";
+import { canStayAwake } from "../../core/awake.ts";
 import { answer } from "../../core/nodes.ts";
 import type { AlertPhone, Workplace } from "../../core/schema.ts";
 import { account, me, needLogin } from "../../core/session.ts";
 import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { shared } from "../../core/texts/shared/index.ts";
+import { PushInvitation } from "../../start/push/card.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { OneOf, Switch } from "../../ui/choice.tsx";
 import { Empty } from "../../ui/empty.tsx";
@@ -18,7 +20,6 @@ import { Skeleton } from "../../ui/skeleton.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { NoRestaurant, RegisterButton } from "../join/register.tsx";
 import { lacksApproval, Setup } from "../join/setup.tsx";
-import { canStayAwake } from "./awake.ts";
 import { startShift } from "./shift.ts";
 import { canRing, ringOnce } from "./sound.ts";
 import { changeTablet, here, tablet } from "./tablet.ts";
@@ -87,6 +88,7 @@ const Choose = ({ places }: { places: Workplace[] }) => {
           </Button>
           <p class="soft">{t("start_hint")}</p>
           {!canStayAwake() && <p class="soft">{t("screen_hint")}</p>}
+          <PushInvitation app="kitchen" />
           <Phone key={id} id={id} />
         </>
       )}

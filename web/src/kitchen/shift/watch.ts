@@ -17,7 +17,7 @@ import { orders } from "../board/orders.ts";
 import { menu } from "../menu/menu.ts";
 import { stock } from "../stock/stock.ts";
 import { house } from "./house.ts";
-import { heard, look } from "./life.ts";
+import { failed, heard, look } from "./life.ts";
 
 const LOOK_MS = 1_000;
 /** Pause after a rejected stream. The user may get the role back or log in again meanwhile. */
@@ -45,6 +45,7 @@ const told = ({ type }: Event) => ABOUT[type.split(".")[0] ?? ""]?.();
  */
 const heardAll = () => {
   if (orders.content().error === undefined) heard();
+  else failed();
 };
 
 const readAll = async () => {
@@ -60,13 +61,20 @@ export const watch = async (id: string, signal: AbortSignal): Promise<void> => {
   look();
   const timer = setInterval(() => look(), LOOK_MS);
   signal.addEventListener("abort", () => clearInterval(timer));
-  const listener = { onOpen: readAll, onAlive: heardAll, onEvent: told, whileHidden: true };
+  const listener = {
+    onOpen: readAll,
+    onAlive: heardAll,
+    onLost: () => failed(),
+    onEvent: told,
+    whileHidden: true,
+  };
   while (!signal.aborted) {
     try {
       refusal.value = undefined;
       await follow("GET /v1/restaurant/{id}/stream", { path: { id }, signal }, listener);
     } catch (error) {
       refusal.value = explain(error).text;
+      failed();
       await pauseFor(REFUSED_MS, signal).catch(() => undefined);
     }
   }

@@ -8,6 +8,7 @@ import { explain } from "../../core/problems.ts";
 import { drawKey } from "../../core/requests.ts";
 import { t } from "../../core/texts/integrations/index.ts";
 import { Button, Submit } from "../../ui/button.tsx";
+import { copyFrom } from "../../ui/copy.ts";
 import { Sheet } from "../../ui/sheet.tsx";
 import { toast } from "../../ui/toast.tsx";
 
@@ -78,19 +79,18 @@ export const Action = ({ title, show, bad, waits, onDo, onDone, children }: Acti
 
 const Secret = ({ text }: { text: string | null }) => {
   const isCopied = useSignal(false);
+  const shown = useRef<HTMLElement>(null);
   if (text === null) return <p role="alert">{t("secret_lost")}</p>;
   const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(text);
-      isCopied.value = true;
-    } catch {
-      toast({ text: t("copy_by_hand"), kind: "bad" });
-    }
+    isCopied.value = await copyFrom(shown.current);
+    if (!isCopied.value) toast({ text: t("copy_by_hand"), kind: "bad" });
   };
   return (
     <>
       <p role="status">{t("secret_once")}</p>
-      <code class="card">{text}</code>
+      <code ref={shown} class="card">
+        {text}
+      </code>
       <Button kind="main" onPress={copy}>
         {t(isCopied.value ? "copied" : "copy")}
       </Button>

@@ -7,7 +7,7 @@ export const de: Translation<typeof en> = {
   take_back: "Wieder übernehmen",
   gone: "Diese Lieferung ist nicht mehr frei. Vielleicht war ein anderer Kurier schneller.",
   silent:
-    "Ihr Handy hat mehrere Minuten keinen Standort gesendet. Lassen Sie die App während einer Lieferung geöffnet.",
+    "Ihr Handy hat mehrere Minuten keinen Standort gesendet. Lassen Sie bei einer Lieferung diese App sichtbar oder eine Tracker-App laufen.",
   no_progress:
     "Sie sind lange nicht näher gekommen oder haben das Essen nicht abgeholt. Das senkt Ihre Qualitätspunkte.",
   kitchen_late:

@@ -5,7 +5,8 @@ export const en = {
   take: "Take it",
   take_back: "Take it again",
   gone: "This delivery no longer waits. Another courier may have been faster.",
-  silent: "Your phone sent no location for several minutes. Keep this app open during a delivery.",
+  silent:
+    "Your phone sent no location for several minutes. During a delivery, keep this app on the screen or run a tracker app.",
   no_progress:
     "For a long time you came no nearer, or did not pick up the food. This lowers your quality score.",
   kitchen_late:

@@ -7,7 +7,7 @@ export const es: Translation<typeof en> = {
   take_back: "Recuperarla",
   gone: "Esta entrega ya no está libre. Quizá otro repartidor fue más rápido.",
   silent:
-    "Su teléfono no envió la ubicación durante varios minutos. Mantenga la aplicación abierta durante la entrega.",
+    "Su teléfono no envió la ubicación durante varios minutos. Durante la entrega, mantenga esta aplicación en pantalla o use un rastreador.",
   no_progress:
     "Pasó mucho tiempo sin acercarse o sin recoger la comida. Esto baja su puntuación de calidad.",
   kitchen_late:

@@ -7,7 +7,7 @@ export const fr: Translation<typeof en> = {
   take_back: "La reprendre",
   gone: "Cette livraison n’est plus libre. Un autre coursier a peut-être été plus rapide.",
   silent:
-    "Votre téléphone n’a pas envoyé de position pendant plusieurs minutes. Gardez l’application ouverte pendant la livraison.",
+    "Votre téléphone n’a pas envoyé de position pendant plusieurs minutes. Pendant la livraison, gardez cette application à l’écran ou utilisez un traceur.",
   no_progress:
     "Pendant longtemps, vous n’avez pas avancé ou pas récupéré le repas. Votre note de qualité baisse.",
   kitchen_late:

@@ -7,7 +7,7 @@ export const pt: Translation<typeof en> = {
   take_back: "Retomar",
   gone: "Esta entrega já não está livre. Talvez outro estafeta tenha sido mais rápido.",
   silent:
-    "O seu telemóvel não enviou a localização durante vários minutos. Mantenha a aplicação aberta durante a entrega.",
+    "O seu telemóvel não enviou a localização durante vários minutos. Durante a entrega, mantenha esta aplicação no ecrã ou use um localizador.",
   no_progress:
     "Passou muito tempo sem se aproximar ou sem recolher a comida. Isto baixa a sua pontuação de qualidade.",
   kitchen_late:

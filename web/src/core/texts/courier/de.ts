@@ -42,10 +42,9 @@ export const de: Translation<typeof en> = {
   today: "Heute",
   deliveries: { one: "Eine Lieferung", other: "{count} Lieferungen" },
   you_are_here: "Sie sind hier",
-  stays_on:
-    "Der Bildschirm bleibt an, weil Ihr Standort nur übertragen wird, solange diese Seite geöffnet ist.",
+  stays_on: "Der Bildschirm bleibt an, solange diese App im Vordergrund ist.",
   goes_dark:
-    "Stellen Sie Ihr Handy so ein, dass der Bildschirm anbleibt. Ist er aus, erhalten wir Ihren Standort nicht, und Sie erhalten keine Angebote.",
+    "Der Bildschirm kann ausgehen. Dann brauchen Sie Mitteilungen für Angebote und eine Tracker-App für Ihren Standort.",
   is_silent: "Tippen Sie einmal auf den Bildschirm, um den Ton für Angebote einzuschalten.",
   place_denied: "Der Standortzugriff ist aus",
   place_denied_detail:
@@ -261,4 +260,7 @@ export const de: Translation<typeof en> = {
   own_phone_missing: "Nummer angeben, damit Gäste und Support Sie anrufen können",
   own_phone_wrong: "Prüfen Sie die Nummer. Eine ausländische braucht die Ländervorwahl.",
   save_phone: "Nummer speichern",
+  tap_for_screen: "Tippen Sie einmal auf den Bildschirm, damit er anbleibt.",
+  test_sound: "Ton für Angebote testen",
+  test_sound_hint: "Kein Ton? Stellen Sie lauter und schalten Sie den Stummmodus aus.",
 };

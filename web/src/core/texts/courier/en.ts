@@ -42,9 +42,9 @@ export const en = {
   today: "Today",
   deliveries: { one: "One delivery", other: "{count} deliveries" },
   you_are_here: "You are here",
-  stays_on: "The screen stays on, because your location is shared only while this page is open.",
+  stays_on: "The screen stays on while this app is in front.",
   goes_dark:
-    "Set your phone to keep the screen on. When the screen is off, we do not get your location and you get no offers.",
+    "The screen may turn off. You then need notifications for offers, and a tracker app for your location.",
   is_silent: "Tap the screen once to turn on the sound for offers.",
   place_denied: "Location access is off",
   place_denied_detail:
@@ -263,4 +263,7 @@ export const en = {
   own_phone_missing: "Add a number, so that customers and support can call you",
   own_phone_wrong: "Check the number. A foreign one needs its country code.",
   save_phone: "Save number",
+  tap_for_screen: "Tap the screen once to keep it on.",
+  test_sound: "Test the sound for offers",
+  test_sound_hint: "No sound? Turn the volume up, and turn off silent mode.",
 } as const;

@@ -38,10 +38,9 @@ export const es: Translation<typeof en> = {
   today: "Hoy",
   deliveries: { one: "Una entrega", other: "{count} entregas" },
   you_are_here: "Usted está aquí",
-  stays_on:
-    "La pantalla sigue encendida porque su ubicación solo se comparte mientras esta página está abierta.",
+  stays_on: "La pantalla sigue encendida mientras esta aplicación está delante.",
   goes_dark:
-    "Ajuste el teléfono para que la pantalla no se apague. Si se apaga, no recibimos su ubicación y usted no recibe ofertas.",
+    "La pantalla puede apagarse. Entonces necesita notificaciones para las ofertas y un rastreador para su ubicación.",
   is_silent: "Toque la pantalla una vez para activar el sonido de las ofertas.",
   place_denied: "El acceso a la ubicación está desactivado",
   place_denied_detail:
@@ -253,4 +252,7 @@ export const es: Translation<typeof en> = {
   own_phone_missing: "Añada un número para que los clientes y el soporte puedan llamarle",
   own_phone_wrong: "Revise el número. Si es extranjero, añada el prefijo del país.",
   save_phone: "Guardar número",
+  tap_for_screen: "Toque la pantalla una vez para mantenerla encendida.",
+  test_sound: "Probar el sonido de las ofertas",
+  test_sound_hint: "¿No suena? Suba el volumen y desactive el modo silencio.",
 };

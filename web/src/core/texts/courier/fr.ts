@@ -40,10 +40,9 @@ export const fr: Translation<typeof en> = {
   today: "Aujourd’hui",
   deliveries: { one: "Une livraison", other: "{count} livraisons" },
   you_are_here: "Vous êtes ici",
-  stays_on:
-    "L’écran reste allumé, car votre position n’est partagée que lorsque cette page est ouverte.",
+  stays_on: "L’écran reste allumé tant que cette application est au premier plan.",
   goes_dark:
-    "Réglez votre téléphone pour que l’écran reste allumé. S’il est éteint, nous ne recevons pas votre position et vous ne recevez pas d’offres.",
+    "L’écran peut s’éteindre. Il vous faut alors les notifications pour les offres, et un traceur pour votre position.",
   is_silent: "Touchez l’écran une fois pour activer le son des offres.",
   place_denied: "L’accès à la position est désactivé",
   place_denied_detail:
@@ -259,4 +258,7 @@ export const fr: Translation<typeof en> = {
   own_phone_missing: "Ajoutez un numéro pour que les clients et l’assistance puissent vous appeler",
   own_phone_wrong: "Vérifiez le numéro. S’il est étranger, ajoutez l’indicatif du pays.",
   save_phone: "Enregistrer le numéro",
+  tap_for_screen: "Touchez l’écran une fois pour le garder allumé.",
+  test_sound: "Tester le son des offres",
+  test_sound_hint: "Pas de son ? Montez le volume et désactivez le mode silencieux.",
 };

@@ -39,10 +39,9 @@ export const pt: Translation<typeof en> = {
   today: "Hoje",
   deliveries: { one: "Uma entrega", other: "{count} entregas" },
   you_are_here: "Está aqui",
-  stays_on:
-    "O ecrã fica ligado, porque a sua localização só é partilhada enquanto esta página estiver aberta.",
+  stays_on: "O ecrã fica ligado enquanto esta aplicação estiver à frente.",
   goes_dark:
-    "Ajuste o telemóvel para o ecrã não se apagar. Com o ecrã apagado não recebemos a sua localização e não recebe ofertas.",
+    "O ecrã pode apagar-se. Precisa então de notificações para as ofertas e de um localizador para a sua localização.",
   is_silent: "Toque uma vez no ecrã para ativar o som das ofertas.",
   place_denied: "O acesso à localização está desativado",
   place_denied_detail:
@@ -252,4 +251,7 @@ export const pt: Translation<typeof en> = {
   own_phone_missing: "Adicione um número para que os clientes e o apoio lhe possam ligar",
   own_phone_wrong: "Verifique o número. Se for estrangeiro, inclua o indicativo do país.",
   save_phone: "Guardar número",
+  tap_for_screen: "Toque uma vez no ecrã para o manter ligado.",
+  test_sound: "Testar o som das ofertas",
+  test_sound_hint: "Sem som? Aumente o volume e desative o modo silencioso.",
 };

@@ -37,7 +37,7 @@ export const de: Translation<typeof en> = {
   messages: "Nachrichten",
   messages_about: "Codes und Nachrichten werden nicht gesendet, nur der Leitung gezeigt.",
   messages_how:
-    "Für den Anfang genügt ein E-Mail-Konto. SMS brauchen zusätzlich ein Relay (sms_url). Links in Nachrichten nutzen die erste öffentliche Adresse.",
+    "Mitteilungen brauchen keine Einrichtung. Für den Anfang genügt ein E-Mail-Konto. SMS und Anrufe brauchen Twilio ([notices.twilio]) oder ein Relay. Links in Nachrichten nutzen die erste öffentliche Adresse.",
   map: "Karte",
   map_about: "Ohne Karte kann niemand eine Adresse suchen.",
   map_how:

@@ -35,7 +35,7 @@ export const en = {
   messages: "Messages",
   messages_about: "Codes and messages are not sent, only shown to operators.",
   messages_how:
-    "A mail account is enough to begin. Text messages need a relay as well (sms_url). Links in messages use the first public address.",
+    "Notifications need no set-up. A mail account is enough to begin. Text messages and calls need Twilio ([notices.twilio]) or a relay. Links in messages use the first public address.",
   map: "Map",
   map_about: "Without a map, nobody can search for an address.",
   map_how:

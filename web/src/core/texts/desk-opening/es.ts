@@ -36,7 +36,7 @@ export const es: Translation<typeof en> = {
   messages: "Mensajes",
   messages_about: "Los códigos y mensajes no se envían; solo los ve dirección.",
   messages_how:
-    "Para empezar basta una cuenta de correo. Los SMS necesitan además una pasarela (sms_url). Los enlaces usan la primera dirección pública.",
+    "Las notificaciones no requieren configuración. Para empezar basta una cuenta de correo. Los SMS y las llamadas necesitan Twilio ([notices.twilio]) o una pasarela. Los enlaces usan la primera dirección pública.",
   map: "Mapa",
   map_about: "Sin mapa, nadie puede buscar una dirección.",
   map_how:

@@ -37,7 +37,7 @@ export const fr: Translation<typeof en> = {
   messages: "Messages",
   messages_about: "Les codes et messages ne sont pas envoyés ; seule la direction les voit.",
   messages_how:
-    "Un compte e-mail suffit pour commencer. Les SMS demandent aussi un relais (sms_url). Les liens utilisent la première adresse publique.",
+    "Les notifications ne demandent aucun réglage. Un compte e-mail suffit pour commencer. Les SMS et les appels demandent Twilio ([notices.twilio]) ou un relais. Les liens utilisent la première adresse publique.",
   map: "Carte",
   map_about: "Sans carte, personne ne peut chercher une adresse.",
   map_how:

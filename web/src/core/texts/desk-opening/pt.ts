@@ -36,7 +36,7 @@ export const pt: Translation<typeof en> = {
   messages: "Mensagens",
   messages_about: "Os códigos e as mensagens não são enviados; só a direção os vê.",
   messages_how:
-    "Para começar basta uma conta de e-mail. Os SMS precisam também de um serviço de envio (sms_url). As ligações usam o primeiro endereço público.",
+    "As notificações não precisam de configuração. Para começar basta uma conta de e-mail. Os SMS e as chamadas precisam do Twilio ([notices.twilio]) ou de um serviço de envio. As ligações usam o primeiro endereço público.",
   map: "Mapa",
   map_about: "Sem mapa, ninguém pode procurar uma morada.",
   map_how:

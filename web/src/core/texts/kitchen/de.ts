@@ -175,4 +175,8 @@ export const de: Translation<typeof en> = {
   discount: "Rabatt",
   no_past: "Noch keine früheren Bestellungen",
   off_shift: "Dieses Gerät klingelt erst für neue Bestellungen, wenn Sie die Schicht starten.",
+  about_other: "Diese Mitteilung betrifft {name}.",
+  switch_to: "Wechseln",
+  may_go_dark:
+    "Der Bildschirm kann ausgehen. Tippen Sie hier, damit er anbleibt, oder schalten Sie den Ruhezustand aus.",
 };

@@ -179,4 +179,7 @@ export const en = {
   discount: "Discount",
   no_past: "No past orders yet",
   off_shift: "This device does not ring for new orders until you start the shift.",
+  about_other: "This notification is about {name}.",
+  switch_to: "Switch",
+  may_go_dark: "The screen may turn off. Tap here to keep it on, or turn off sleep mode.",
 } as const;

@@ -170,4 +170,8 @@ export const es: Translation<typeof en> = {
   discount: "Descuento",
   no_past: "Aún no hay pedidos anteriores",
   off_shift: "Este dispositivo no suena con pedidos nuevos hasta que empiece el turno.",
+  about_other: "Esta notificación es de {name}.",
+  switch_to: "Cambiar",
+  may_go_dark:
+    "La pantalla puede apagarse. Toque aquí para mantenerla encendida o desactive la suspensión.",
 };

@@ -176,4 +176,8 @@ export const fr: Translation<typeof en> = {
   discount: "Remise",
   no_past: "Pas encore de commandes passées",
   off_shift: "Cet appareil ne sonne pour les commandes qu’une fois le service commencé.",
+  about_other: "Cette notification concerne {name}.",
+  switch_to: "Changer",
+  may_go_dark:
+    "L’écran peut s’éteindre. Touchez ici pour le garder allumé, ou désactivez la veille.",
 };

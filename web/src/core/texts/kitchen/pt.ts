@@ -171,4 +171,7 @@ export const pt: Translation<typeof en> = {
   discount: "Desconto",
   no_past: "Ainda não há pedidos anteriores",
   off_shift: "Este dispositivo só toca com novos pedidos depois de começar o turno.",
+  about_other: "Esta notificação é de {name}.",
+  switch_to: "Mudar",
+  may_go_dark: "O ecrã pode apagar-se. Toque aqui para o manter ligado ou desative a suspensão.",
 };

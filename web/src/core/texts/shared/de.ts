@@ -69,4 +69,6 @@ export const de: Translation<typeof en> = {
   password_hint: "Mindestens 8 Zeichen. Ihre anderen Geräte werden abgemeldet.",
   save_password: "Passwort speichern",
   password_saved: "Ihr Passwort ist gespeichert",
+  too_old:
+    "Dieser Browser ist zu alt. Aktualisieren Sie ihn oder nutzen Sie einen anderen. Ein iPhone braucht iOS 17.5.",
 };

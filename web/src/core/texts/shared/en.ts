@@ -68,4 +68,5 @@ export const en = {
   password_hint: "At least 8 characters. Your other devices will be logged out.",
   save_password: "Save password",
   password_saved: "Your password is saved",
+  too_old: "This browser is too old. Update it, or use another one. An iPhone needs iOS 17.5.",
 } as const;

@@ -69,4 +69,6 @@ export const es: Translation<typeof en> = {
   password_hint: "Al menos 8 caracteres. Se cerrará la sesión en sus otros dispositivos.",
   save_password: "Guardar contraseña",
   password_saved: "Contraseña guardada",
+  too_old:
+    "Este navegador es demasiado antiguo. Actualícelo o use otro. Un iPhone necesita iOS 17.5.",
 };

@@ -67,4 +67,6 @@ export const fr: Translation<typeof en> = {
   password_hint: "Au moins 8 caractères. Vos autres appareils seront déconnectés.",
   save_password: "Enregistrer le mot de passe",
   password_saved: "Mot de passe enregistré",
+  too_old:
+    "Ce navigateur est trop ancien. Mettez-le à jour ou utilisez-en un autre. Un iPhone demande iOS 17.5.",
 };

@@ -68,4 +68,6 @@ export const pt: Translation<typeof en> = {
   password_hint: "Pelo menos 8 caracteres. A sessão termina nos seus outros dispositivos.",
   save_password: "Guardar palavra-passe",
   password_saved: "Palavra-passe guardada",
+  too_old:
+    "Este navegador é demasiado antigo. Atualize-o ou use outro. Um iPhone precisa do iOS 17.5.",
 };

@@ -1,0 +1,40 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const de: Translation<typeof en> = {
+  title: "Nachrichten",
+  link: "Nachrichten prüfen und testen",
+  about:
+    "So erreicht die Stadt Kunden, Küchen, Kuriere und Sie. Ein Test ist eine echte Nachricht, die der Anbieter berechnen kann.",
+  configure: "So richten Sie einen Anbieter ein",
+  push: "Mitteilungen",
+  sms: "SMS",
+  email: "E-Mail",
+  voice: "Anrufe",
+  provider: "Anbieter: {names}",
+  by_web_push: "Web Push",
+  by_twilio: "Twilio",
+  by_smtp: "Mailserver",
+  by_relay: "Ihr Relay",
+  by_unsent: "noch keiner",
+  on: "An",
+  off: "Aus",
+  fails: "Gestört",
+  stored_only: "Nur gespeichert",
+  off_about: "Für diesen Kanal ist kein Anbieter eingerichtet.",
+  sent_today: "Heute gesendet: {sent} von höchstens {limit}",
+  limit_reached: "Das Tageslimit ist erreicht.",
+  countries: "Erlaubte Länder: {countries}",
+  to_own:
+    "Ein Test geht an Ihre eigenen Geräte. Schalten Sie zuerst unter {account} die Mitteilungen ein.",
+  account: "Mein Konto",
+  to_phone: "Telefonnummer für einen Test",
+  to_email: "E-Mail-Adresse für einen Test",
+  to_missing: "Geben Sie ein, wer den Test erhält.",
+  phone_wrong: "Geben Sie eine Telefonnummer mit Ländervorwahl ein.",
+  email_wrong: "Geben Sie eine gültige E-Mail-Adresse ein.",
+  send: "Test senden",
+  was_sent: "Der Anbieter ({name}) hat den Test angenommen. Prüfen Sie, ob er ankommt.",
+  not_sent: "Der Test wurde nicht gesendet ({name}).",
+  was_stored: "Der Test wurde nicht gesendet. Zu den ungesendeten Nachrichten.",
+};

@@ -1,0 +1,40 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const es: Translation<typeof en> = {
+  title: "Mensajes",
+  link: "Comprobar y probar los mensajes",
+  about:
+    "Así contacta la ciudad con clientes, cocinas, repartidores y con usted. Una prueba es un mensaje real, que el proveedor puede cobrar.",
+  configure: "Cómo configurar un proveedor",
+  push: "Notificaciones",
+  sms: "SMS",
+  email: "Correo electrónico",
+  voice: "Llamadas",
+  provider: "Proveedor: {names}",
+  by_web_push: "Web Push",
+  by_twilio: "Twilio",
+  by_smtp: "servidor de correo",
+  by_relay: "su pasarela",
+  by_unsent: "ninguno todavía",
+  on: "Activo",
+  off: "Inactivo",
+  fails: "Con fallos",
+  stored_only: "Solo se guardan",
+  off_about: "Este canal no tiene proveedor.",
+  sent_today: "Enviados hoy: {sent} de un máximo de {limit}",
+  limit_reached: "Se alcanzó el límite diario.",
+  countries: "Países permitidos: {countries}",
+  to_own:
+    "La prueba llega a sus propios dispositivos. Active antes las notificaciones en {account}.",
+  account: "Mi cuenta",
+  to_phone: "Teléfono para una prueba",
+  to_email: "Correo para una prueba",
+  to_missing: "Indique quién recibe la prueba.",
+  phone_wrong: "Escriba un teléfono con el prefijo del país.",
+  email_wrong: "Escriba una dirección de correo válida.",
+  send: "Enviar una prueba",
+  was_sent: "El proveedor ({name}) aceptó la prueba. Compruebe que llega.",
+  not_sent: "La prueba no se envió ({name}).",
+  was_stored: "La prueba no se envió. Ver los mensajes no enviados.",
+};

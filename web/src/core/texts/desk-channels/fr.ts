@@ -1,0 +1,40 @@
+import type { Translation } from "../speak.ts";
+import type { en } from "./en.ts";
+
+export const fr: Translation<typeof en> = {
+  title: "Messages",
+  link: "Vérifier et tester les messages",
+  about:
+    "Voici comment la ville joint les clients, les cuisines, les livreurs et vous. Un test est un vrai message, que le fournisseur peut facturer.",
+  configure: "Comment configurer un fournisseur",
+  push: "Notifications",
+  sms: "SMS",
+  email: "E-mail",
+  voice: "Appels",
+  provider: "Fournisseur : {names}",
+  by_web_push: "Web Push",
+  by_twilio: "Twilio",
+  by_smtp: "serveur de messagerie",
+  by_relay: "votre relais",
+  by_unsent: "aucun pour l’instant",
+  on: "Actif",
+  off: "Inactif",
+  fails: "En panne",
+  stored_only: "Seulement stockés",
+  off_about: "Ce canal n’a pas de fournisseur.",
+  sent_today: "Envoyés aujourd’hui : {sent} sur {limit} au plus",
+  limit_reached: "La limite quotidienne est atteinte.",
+  countries: "Pays autorisés : {countries}",
+  to_own:
+    "Le test part vers vos propres appareils. Activez d’abord les notifications dans {account}.",
+  account: "Mon compte",
+  to_phone: "Numéro pour un test",
+  to_email: "Adresse e-mail pour un test",
+  to_missing: "Indiquez qui reçoit le test.",
+  phone_wrong: "Saisissez un numéro avec l’indicatif du pays.",
+  email_wrong: "Saisissez une adresse e-mail valide.",
+  send: "Envoyer un test",
+  was_sent: "Le fournisseur ({name}) a accepté le test. Vérifiez qu’il arrive.",
+  not_sent: "Le test n’a pas été envoyé ({name}).",
+  was_stored: "Le test n’a pas été envoyé. Voir les messages non envoyés.",
+};

@@ -1,0 +1,45 @@
+/** Opens the restaurant that a notification concerns, and closes those of answered orders. */
+
+import { effect, untracked } from "@preact/signals";
+import { me } from "../../core/session.ts";
+import { t } from "../../core/texts/kitchen/index.ts";
+import { closeNotifications } from "../../start/push/device.ts";
+import { toast } from "../../ui/toast.tsx";
+import { orders } from "../board/orders.ts";
+import { pages } from "../pages.ts";
+import { changeTablet, isOnShift, tablet } from "./tablet.ts";
+
+const choose = (restaurant_id: string) => {
+  const place = me.value?.restaurants.find((one) => one.restaurant_id === restaurant_id);
+  if (!place || tablet.value?.restaurant_id === restaurant_id) return;
+  const change = () => changeTablet({ restaurant_id });
+  // During a shift the user decides, because the tablet would stop ringing for its restaurant.
+  if (!isOnShift()) change();
+  else {
+    const action = { text: t("switch_to"), onPress: change };
+    toast({ text: t("about_other", { name: place.name }), action });
+  }
+};
+
+/** Follows `?restaurant=` in the address once the user's restaurants are known. */
+export const followLinkedRestaurant = () =>
+  effect(() => {
+    const id = pages.now.value.query.get("restaurant");
+    if (!(id && me.value)) return;
+    const address = new URL(location.href);
+    address.searchParams.delete("restaurant");
+    untracked(() => {
+      choose(id);
+      pages.go(address.pathname + address.search, "replace");
+    });
+  });
+
+/** Closes the notifications of new orders that somebody has answered. Runs as an effect. */
+export const closeAnswered = () => {
+  const answered = (orders.content().value ?? []).filter(({ state }) => state !== "placed");
+  void closeNotifications(
+    ({ kind, order_id }) =>
+      (kind === "kitchen_new" || kind === "kitchen_again") &&
+      answered.some((order) => order.order_id === order_id),
+  );
+};
