@@ -21,7 +21,7 @@ var learnTime = (date, asked, came) => {
 };
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$8;
+var t$10;
 var r$2;
 var i$2;
 var f$3;
@@ -59,7 +59,7 @@ function m$3(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$8,
+		__v: o || ++t$10,
 		__i: -1,
 		__u: 0
 	};
@@ -311,7 +311,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$8 = 0, r$2 = function(n) {
+} }, t$10 = 0, r$2 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -322,7 +322,7 @@ n$1 = { __e: function(n, t, r, i) {
 	return n.__v.__b - t.__v.__b;
 }, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$4 = {}, s$1 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$7;
+var t$9;
 var r$1;
 var u$1;
 var o$2 = Object.is;
@@ -335,7 +335,7 @@ var v$2 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$2(n) {
-	var u = t$7++;
+	var u = t$9++;
 	e$1.__h && e$1.__h(r$1, u, i$1 || n), i$1 = 0;
 	var o = r$1.__H || (r$1.__H = {
 		__: [],
@@ -401,7 +401,7 @@ e$1.__k = x$1, e$1.__r = function(n) {
 	var u = n.__c, o = u.__H;
 	o && (r$1 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$1 = u, t$7 = 0;
+	})), r$1 = u, t$9 = 0;
 }, e$1.diffed = function(n) {
 	v$2 && v$2(n);
 	var t = n.__c;
@@ -460,7 +460,7 @@ function C(n, t) {
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$6() {
+function t$8() {
 	if (!(v$1 > 1)) {
 		var i, t = !1;
 		(function() {
@@ -505,7 +505,7 @@ function r(i) {
 	try {
 		return i();
 	} finally {
-		t$6();
+		t$8();
 	}
 }
 var n;
@@ -661,7 +661,7 @@ Object.defineProperty(l.prototype, "value", {
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$6();
+				t$8();
 			}
 		}
 	}
@@ -789,7 +789,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$6();
+			t$8();
 		}
 	}
 }
@@ -807,7 +807,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$6();
+		t$8();
 	}
 }
 function m$1(i, t) {
@@ -1113,18 +1113,18 @@ var COMMON = [
 	"look",
 	"voice"
 ];
-var app = "fd";
+var app$1 = "fd";
 var openCity$1;
 var firstCity$1;
 var nameDevice = (name) => {
-	app = name;
+	app$1 = name;
 };
 var keepForCity = (open, first) => {
 	openCity$1 = open;
 	firstCity$1 = first;
 };
-var appIn = (city = openCity$1) => city === firstCity$1 ? app : `${app}@${city}`;
-var keptAs = (name, city) => `fd.${COMMON.includes(name) ? app : appIn(city)}.${name}`;
+var appIn = (city = openCity$1) => city === firstCity$1 ? app$1 : `${app$1}@${city}`;
+var keptAs = (name, city) => `fd.${COMMON.includes(name) ? app$1 : appIn(city)}.${name}`;
 var small = {
 	read(name, city) {
 		try {
@@ -1790,10 +1790,10 @@ var keep = (tokens, city) => {
 var headerOf = (held) => held && `Bearer ${held.access}`;
 var header = async (city) => {
 	const held = loginIn(city);
-	if (held && held.ends_at - now() < SOON_MS) await atMost(city ? OTHER_CITY_MS : REFRESH_MS, refresh$1(held, city));
+	if (held && held.ends_at - now() < SOON_MS) await atMost(city ? OTHER_CITY_MS : REFRESH_MS, refresh$2(held, city));
 	return headerOf(loginIn(city));
 };
-var refresh$1 = (old, city) => alone(keptAs("refresh", city), async () => {
+var refresh$2 = (old, city) => alone(keptAs("refresh", city), async () => {
 	const held = small.read("login", city) ?? loginIn(city);
 	if (held?.account_id !== old.account_id) return false;
 	if (held.refresh !== old.refresh) {
@@ -1843,7 +1843,7 @@ var startSession = () => {
 	recallElsewhere();
 	speakFor({
 		header,
-		renew
+		renew: renew$1
 	});
 	if (recallCode()) askForCode();
 	if (typeof window === "undefined") return;
@@ -1854,6 +1854,10 @@ var startSession = () => {
 	});
 };
 var askForCode = () => void askLogin("needed");
+var onForget = (clear, ...names) => {
+	clearers.add(clear);
+	personal.push(...names);
+};
 var readMe = async () => {
 	person.value = await call("GET /v1/me");
 	small.write("me", person.value);
@@ -1868,10 +1872,10 @@ var forget = async (city) => {
 	for (const clear of clearers) clear();
 	await forgetContent();
 };
-var renew = async (refused, city) => {
+var renew$1 = async (refused, city) => {
 	const held = loginIn(city);
 	if (held && headerOf(held) !== refused) return true;
-	if (held && await refresh$1(held, city)) return true;
+	if (held && await refresh$2(held, city)) return true;
 	if (city) return false;
 	const before = held?.account_id ?? small.read("last");
 	return await askLogin("ended") && account.peek() === before;
@@ -2054,9 +2058,11 @@ var loadTexts = async (script) => {
 	await scripts.get(script);
 };
 // src/core/texts/courier/index.ts
-var t$5 = speakLoaded("courier");
+var t$7 = speakLoaded("courier");
 // src/core/texts/shared/index.ts
 var shared = speakLoaded("shared");
+// src/core/texts/tracker/index.ts
+var t$6 = speakLoaded("tracker");
 // src/map/tiles.ts
 var UNITS = 4096;
 var MOST_TILES = 96;
@@ -2203,7 +2209,7 @@ var follow$1 = (map) => {
 	});
 };
 // src/core/texts/cities/index.ts
-var t$4 = speakLoaded("cities");
+var t$5 = speakLoaded("cities");
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var f = Symbol.for("pv");
 var o = 0;
@@ -2683,8 +2689,8 @@ var CityList = () => {
 	const last = findCity(small.read("last-city"));
 	const back = last && { back: { href: startIn(last.slug) } };
 	return a$1(Shell, {
-		title: t$4("choose"),
-		app: t$4("choose"),
+		title: t$5("choose"),
+		app: t$5("choose"),
 		menu: "none",
 		connection: "on",
 		...back,
@@ -2693,16 +2699,16 @@ var CityList = () => {
 			children: [
 				Boolean(linkedCity(location.href)) && a$1("p", {
 					role: "alert",
-					children: t$4("unknown")
+					children: t$5("unknown")
 				}),
 				a$1(Button, {
 					icon: "map",
 					onPress: locate,
-					children: t$4("locate")
+					children: t$5("locate")
 				}),
 				isLost.value && a$1("p", {
 					role: "alert",
-					children: t$4("not_located")
+					children: t$5("not_located")
 				}),
 				a$1(Rows, { children: cities.value.toSorted((a, b) => a.name.localeCompare(b.name)).map((city) => a$1(Row$1, {
 					picture: a$1(Icon, { name: "city" }),
@@ -2720,7 +2726,7 @@ var CitySwitch = ({ href = startIn() }) => {
 		children: a$1(ButtonLink, {
 			icon: "city",
 			href,
-			label: t$4("change", { city }),
+			label: t$5("change", { city }),
 			children: [a$1("bdi", { children: city }), a$1(Icon, { name: "down" })]
 		})
 	}) : null;
@@ -2750,35 +2756,308 @@ var Lost = ({ start }) => a$1(Empty, {
 		children: shared("to_start")
 	})
 });
+// src/core/visits.ts
+var MOST_OFFERS = 3;
+var EXCHANGE_MS = 8e3;
+var newLogins = y$1(0);
+var user = () => me.value ?? guest.value?.me;
+var isLoggedIn = () => Boolean(login.value ?? guest.value);
+var readUser = async (city = guest.value?.city) => {
+	if (!city) return readMe();
+	const found = await call("GET /v1/me", {
+		city,
+		within_ms: OTHER_CITY_MS
+	});
+	if (loginIn(city)) small.write("me", found, city);
+	recallElsewhere();
+};
+var adopt = async (entered, city) => {
+	const before = loginIn(city)?.account_id ?? small.read("last", city);
+	if (before && before !== entered.account_id) await forget(city);
+	keep(entered, city);
+	small.write("last", entered.account_id, city);
+	if (!city) newLogins.value++;
+	if (city) await readUser(city).catch(() => void 0);
+	else await readMe().catch(() => void learnMe());
+};
+var isLoginRefused = (error) => isRefused(error, "token_missing", "token_invalid", "token_expired", "session_unknown");
+var isHomeSilent = (error) => error instanceof CallError && "last" in error.failure && error.failure.last === "home_unreachable";
+var exchange = async (from, city) => {
+	await header(from);
+	const held = loginIn(from);
+	if (!held) return;
+	if (held.ends_at < now()) throw new CallError({
+		kind: "not_done",
+		last: "home_unreachable"
+	});
+	try {
+		const entered = await call("POST /v1/token/exchange", {
+			body: { subject_token: held.access },
+			city,
+			anonymous: true,
+			within_ms: EXCHANGE_MS
+		});
+		if (loginIn(from)) await adopt(entered, city);
+	} catch (error) {
+		if (isLoginRefused(error)) await atMost(OTHER_CITY_MS, refresh$2(held, from));
+		throw error;
+	}
+};
+var visit = (city) => alone(keptAs("visit", city), async () => {
+	const best = guest.value?.city;
+	const offers = [...new Set([best, ...elsewhere.value.map((one) => one.city)])];
+	let refusal;
+	for (const from of offers.slice(0, MOST_OFFERS)) {
+		if (loginIn(city)) break;
+		await exchange(from, city).catch((error) => {
+			if (!(isLoginRefused(error) || isHomeSilent(error))) throw error;
+			refusal ??= error;
+		});
+	}
+	if (refusal && !loginIn(city)) throw refusal;
+	return loginIn(city) !== void 0;
+});
+var learnHome = async () => {
+	if (!(hasCities() && isLoggedIn())) return;
+	const home = otherCity(user()?.home_city ?? void 0);
+	try {
+		if (home) await visit(home);
+		await readUser(home);
+	} catch {}
+};
+var userHasPassword = () => {
+	const { has_password, home_city } = user() ?? {};
+	const atHome = elsewhere.value.find(({ city }) => city === home_city)?.me;
+	return Boolean(has_password || home_city && (atHome?.has_password ?? true));
+};
+var link = async (body) => adopt(await call("POST /v1/me/link", {
+	body,
+	loginOf: guest.value?.city
+}));
 // src/start/version.ts
-var LOOK_MS$1 = 36e5;
+var LOOK_MS$2 = 36e5;
+var SETTLE_MS$1 = 3e5;
 var waiting = y$1();
 O(() => waiting.value !== void 0);
+var changeOver = (worker) => {
+	if (!worker || Math.abs(Date.now() - (small.read("changed") ?? 0)) < SETTLE_MS$1) return;
+	small.write("changed", Date.now());
+	worker.postMessage("change over");
+};
 var keepApp = async (path) => {
 	const workers = navigator.serviceWorker;
 	if (!workers) return;
 	const hadOne = workers.controller !== null;
 	workers.addEventListener("controllerchange", () => hadOne && location.reload());
-	const registration = await workers.register(addressOfWorker(`${path}sw.js`), { scope: path });
-	if (hadOne) registration.waiting?.postMessage("change over");
+	const registration = await registerWorker(path);
+	if (hadOne) changeOver(registration.waiting);
 	registration.addEventListener("updatefound", () => {
 		const worker = registration.installing;
 		worker?.addEventListener("statechange", () => {
 			if (worker.state === "installed" && hadOne) waiting.value = worker;
 		});
 	});
-	setInterval(() => registration.update().catch(() => void 0), LOOK_MS$1);
+	setInterval(() => registration.update().catch(() => void 0), LOOK_MS$2);
 };
-var addressOfWorker = (address) => {
+var createScriptURL = (url) => {
+	if (!/^\/[a-z]+\/sw\.js$/.test(url)) throw new Error(`${url} is no service worker of ours`);
+	return url;
+};
+var policy;
+var registerWorker = (path, scope = path) => {
 	const { trustedTypes } = window;
-	const createScriptURL = (url) => {
-		if (!/^\/[a-z]+\/sw\.js$/.test(url)) throw new Error(`${url} is no service worker of ours`);
-		return url;
+	policy ??= trustedTypes?.createPolicy("fd", { createScriptURL }) ?? { createScriptURL };
+	return navigator.serviceWorker.register(policy.createScriptURL(`${path}sw.js`), { scope });
+};
+// src/start/push/registration.ts
+var bytesOf = (base64url) => Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
+var registrationsOf = async (path) => (await navigator.serviceWorker.getRegistrations()).filter(({ scope }) => scope.startsWith(location.origin + path));
+var hasKey = ({ options }, key) => new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0)).join() === bytesOf(key).join();
+var activated = (registration) => new Promise((resolve, reject) => {
+	const worker = registration.installing ?? registration.waiting;
+	const look = () => {
+		if (registration.active) resolve();
+		else if (!worker || worker.state === "redundant") reject(new Error("no service worker"));
 	};
-	return trustedTypes?.createPolicy("fd", { createScriptURL }).createScriptURL(address) ?? address;
+	worker?.addEventListener("statechange", look);
+	look();
+});
+var registrationFor = async (path, city, key) => {
+	const all = await registrationsOf(path);
+	const at = (scope) => all.find((one) => one.scope === location.origin + scope);
+	const narrow = `${path}push/${city}/`;
+	const main = at(path) ?? await registerWorker(path);
+	await activated(main);
+	const first = await main.pushManager.getSubscription();
+	if (first && hasKey(first, key)) return main;
+	const isTaken = first !== null && hasCities();
+	const chosen = at(narrow) ?? (isTaken ? await registerWorker(path, narrow) : main);
+	await activated(chosen);
+	const held = await chosen.pushManager.getSubscription();
+	if (held && !hasKey(held, key)) await held.unsubscribe();
+	return chosen;
+};
+// src/start/push/support.ts
+var obstacleOf = (browser) => {
+	if (!browser.isSecure) return "needs_https";
+	if (browser.hasPush) return void 0;
+	return browser.standalone === false && browser.hasTouch ? "needs_install" : "unsupported";
+};
+var thisBrowser = () => ({
+	isSecure: isSecureContext,
+	hasPush: "serviceWorker" in navigator && "PushManager" in window && "Notification" in window,
+	standalone: navigator.standalone,
+	hasTouch: navigator.maxTouchPoints > 0
+});
+// src/start/push/device.ts
+var DEVICE = "push-device";
+var OFF = "push-off";
+var SUBSCRIBE_MS = 6e4;
+var app;
+var ready;
+var device = y$1();
+var permission = y$1("default");
+var isOff = y$1(false);
+var isRenewing = y$1(false);
+var cityKey = O(() => city().value?.push_key ?? void 0);
+var obstacle = () => obstacleOf(thisBrowser());
+var pushState = () => {
+	if (!cityKey.value) return "unavailable";
+	if (permission.value === "granted" && device.value) return "on";
+	return obstacle() ?? (permission.value === "denied" ? "blocked" : "off");
+};
+var isPushSettled = () => isOff.value || isRenewing.value;
+var keepDevice = (id) => {
+	device.value = id;
+	if (id) small.write(DEVICE, id);
+	else small.forget(DEVICE);
+};
+var keepOff = (off) => {
+	isOff.value = off;
+	small.write(OFF, off);
+};
+var recall = () => {
+	permission.value = Notification.permission;
+	device.value = small.read(DEVICE);
+	isOff.value = small.read(OFF) ?? false;
+};
+var inTurn = (act) => alone(`fd.${app?.name}.push`, act);
+var prepare = async () => {
+	const { number, push_key } = city().value ?? {};
+	if (!(app && number && push_key)) throw new Error("the city has no key for push");
+	ready = await registrationFor(app.path, number, push_key);
+	return ready;
+};
+var subscribe = async ({ pushManager }) => {
+	const applicationServerKey = bytesOf(cityKey.peek() ?? "");
+	const subscription = await atMost(SUBSCRIBE_MS, pushManager.subscribe({
+		userVisibleOnly: true,
+		applicationServerKey
+	}));
+	if (!subscription) throw new Error("the browser gave no subscription");
+	return subscription;
+};
+var subscribeAnew = () => inTurn(() => prepare().then(subscribe));
+var register = async (subscription) => {
+	const who = account.peek();
+	if (!who) return;
+	const { endpoint, keys: { p256dh = "", auth = "" } = {} } = subscription.toJSON();
+	const { device_id } = await call("POST /v1/me/devices", { body: {
+		endpoint,
+		keys: {
+			p256dh,
+			auth
+		},
+		app: app?.name
+	} });
+	if (account.peek() === who && !isOff.peek()) keepDevice(device_id);
+};
+var renew = async (signal) => {
+	isRenewing.value = permission.peek() === "granted";
+	const isWanted = () => permission.peek() === "granted" && !isOff.peek() && !signal?.aborted;
+	try {
+		const subscription = await inTurn(async () => {
+			const registration = await prepare();
+			return isWanted() ? subscribe(registration) : void 0;
+		});
+		if (subscription) await untilAnswered(async () => isWanted() && register(subscription), signal);
+	} catch {
+		if (!signal?.aborted) keepDevice(void 0);
+	} finally {
+		if (!signal?.aborted) isRenewing.value = false;
+	}
+};
+var turnPushOn = async () => {
+	try {
+		const subscription = await (ready ? subscribe(ready) : Notification.requestPermission().then(subscribeAnew));
+		keepOff(false);
+		if (await needLogin()) await register(subscription);
+	} catch (error) {
+		ready = void 0;
+		if (Notification.permission === "granted") throw error;
+	} finally {
+		permission.value = Notification.permission;
+	}
+};
+var unsubscribe = async ({ pushManager }) => (await pushManager.getSubscription())?.unsubscribe();
+var turnPushOff = async () => {
+	const deleted = call("DELETE /v1/me/devices/{device_id}", { path: { device_id: device.peek() ?? "" } }).catch((error) => {
+		if (!isRefused(error)) throw error;
+	});
+	const dropped = inTurn(() => prepare().then(unsubscribe));
+	await Promise.any([deleted, dropped]).catch(() => deleted);
+	keepOff(true);
+	keepDevice(void 0);
+};
+var sendPushTest = async () => {
+	const send = () => call("POST /v1/me/devices/{device_id}/test", { path: { device_id: device.peek() ?? "" } });
+	return send().catch(async (error) => {
+		if (!(isRefused(error) && "problem" in error.failure && error.failure.problem?.status === 404)) throw error;
+		await register(await subscribeAnew());
+		return send();
+	});
+};
+var closeNotifications = async (isOver) => {
+	if (!app || permission.peek() !== "granted") return;
+	for (const registration of await registrationsOf(app.path)) {
+		const shown = await registration.getNotifications().catch(() => []);
+		for (const one of shown) if (isOver(one.data ?? {})) one.close();
+	}
+};
+var leave = () => {
+	keepDevice(void 0);
+	const all = async () => Promise.all((await registrationsOf(app?.path ?? "")).map(unsubscribe));
+	Promise.allSettled([inTurn(all), closeNotifications(() => true)]);
+};
+var startPush = (name, path, open) => {
+	if (app || obstacle() || false) return;
+	app = {
+		name,
+		path
+	};
+	recall();
+	onForget(leave, DEVICE);
+	navigator.serviceWorker.addEventListener("message", ({ data }) => {
+		if (typeof data?.open === "string" && data.open.startsWith(path)) open(data.open);
+	});
+	const look = () => {
+		const before = permission.peek();
+		recall();
+		if (account.peek() && cityKey.peek() && before !== permission.peek()) renew();
+	};
+	document.addEventListener("visibilitychange", look);
+	window.addEventListener("focus", look);
+	x(() => {
+		newLogins.value;
+		if (!(account.value && cityKey.value)) return void 0;
+		const stop = new AbortController();
+		f$1(() => void renew(stop.signal));
+		return () => stop.abort();
+	});
 };
 // src/start/start.tsx
-var LOOK_MS = 5e3;
+var LOOK_MS$1 = 5e3;
+var isRecent = () => "any" in AbortSignal && "popover" in document.body && CSS.supports("color:light-dark(red,red)");
 var startApp = async ({ name, path, touch, page: Page, onStart }) => {
 	nameDevice(name);
 	if (touch) document.documentElement.dataset.touch = touch;
@@ -2786,6 +3065,10 @@ var startApp = async ({ name, path, touch, page: Page, onStart }) => {
 	const root = document.getElementById("app");
 	if (!root) throw new Error("index.html has no <div id=\"app\">");
 	const texts = loadTexts(name);
+	if (!isRecent()) return texts.then(() => J(a$1("p", {
+		class: "card",
+		children: shared("too_old")
+	}), root));
 	if (!await enterCity()) return texts.then(() => J(a$1(CityList, {}), root));
 	startSession();
 	if (account.peek() && !me.peek()) learnMe();
@@ -2796,7 +3079,7 @@ var startApp = async ({ name, path, touch, page: Page, onStart }) => {
 	texts.then(() => J(a$1(Page, {}), root));
 	setInterval(() => {
 		if (connection.value !== "on" && !document.hidden) loadCity();
-	}, LOOK_MS);
+	}, LOOK_MS$1);
 	document.addEventListener("visibilitychange", () => document.hidden || loadCity());
 	const later = () => {
 		forgetOldContent();
@@ -2814,6 +3097,11 @@ var Skeleton = ({ rows = 4, plain }) => a$1("div", {
 		children: shared("loading")
 	}), Array.from({ length: rows }, (_, row) => a$1("div", { class: plain ? "grey text" : "grey entry" }, row))]
 });
+// src/core/audio-session.ts
+var ignoreSilentMode = () => {
+	const { audioSession } = navigator;
+	if (audioSession) audioSession.type = "playback";
+};
 // src/courier/alarm.ts
 var NOTES = [
 	1319,
@@ -2834,6 +3122,7 @@ var context;
 var isLocked = y$1(true);
 var isSilent = isLocked;
 var unlock = async () => {
+	ignoreSilentMode();
 	context ??= new AudioContext();
 	await context.resume();
 	isLocked.value = context.state !== "running";
@@ -2873,6 +3162,10 @@ var ring = (seconds, signal) => {
 };
 var ringOnce = () => {
 	if (ringing === 0) ring(NOTE_S, AbortSignal.timeout(ONCE_MS));
+};
+var testSound = () => {
+	unlock().catch(() => void 0);
+	ringOnce();
 };
 var chime = (on, to, from) => {
 	for (const [place, pitch] of NOTES.entries()) {
@@ -2974,11 +3267,11 @@ var explainProblem = (problem) => {
 	noteForSupport(problem);
 	const fields = (problem.errors ?? []).map(({ pointer }) => [pointer, fieldText(pointer)]);
 	return {
-		text: textOf(problem),
+		text: textOf$1(problem),
 		fields: Object.fromEntries(fields)
 	};
 };
-var textOf = (problem) => {
+var textOf$1 = (problem) => {
 	const code = SAME[problem.code] ?? problem.code;
 	const text = WITH_VALUES[code]?.(problem) ?? problem$1.find(code);
 	if (text) return text;
@@ -2991,82 +3284,6 @@ var fieldText = (pointer) => {
 };
 // src/core/texts/applying/index.ts
 var a = speakLoaded("applying");
-// src/core/visits.ts
-var MOST_OFFERS = 3;
-var EXCHANGE_MS = 8e3;
-var user = () => me.value ?? guest.value?.me;
-var isLoggedIn = () => Boolean(login.value ?? guest.value);
-var readUser = async (city = guest.value?.city) => {
-	if (!city) return readMe();
-	const found = await call("GET /v1/me", {
-		city,
-		within_ms: OTHER_CITY_MS
-	});
-	if (loginIn(city)) small.write("me", found, city);
-	recallElsewhere();
-};
-var adopt = async (entered, city) => {
-	const before = loginIn(city)?.account_id ?? small.read("last", city);
-	if (before && before !== entered.account_id) await forget(city);
-	keep(entered, city);
-	small.write("last", entered.account_id, city);
-	if (city) await readUser(city).catch(() => void 0);
-	else await readMe().catch(() => void learnMe());
-};
-var isLoginRefused = (error) => isRefused(error, "token_missing", "token_invalid", "token_expired", "session_unknown");
-var isHomeSilent = (error) => error instanceof CallError && "last" in error.failure && error.failure.last === "home_unreachable";
-var exchange = async (from, city) => {
-	await header(from);
-	const held = loginIn(from);
-	if (!held) return;
-	if (held.ends_at < now()) throw new CallError({
-		kind: "not_done",
-		last: "home_unreachable"
-	});
-	try {
-		const entered = await call("POST /v1/token/exchange", {
-			body: { subject_token: held.access },
-			city,
-			anonymous: true,
-			within_ms: EXCHANGE_MS
-		});
-		if (loginIn(from)) await adopt(entered, city);
-	} catch (error) {
-		if (isLoginRefused(error)) await atMost(OTHER_CITY_MS, refresh$1(held, from));
-		throw error;
-	}
-};
-var visit = (city) => alone(keptAs("visit", city), async () => {
-	const best = guest.value?.city;
-	const offers = [...new Set([best, ...elsewhere.value.map((one) => one.city)])];
-	let refusal;
-	for (const from of offers.slice(0, MOST_OFFERS)) {
-		if (loginIn(city)) break;
-		await exchange(from, city).catch((error) => {
-			if (!(isLoginRefused(error) || isHomeSilent(error))) throw error;
-			refusal ??= error;
-		});
-	}
-	if (refusal && !loginIn(city)) throw refusal;
-	return loginIn(city) !== void 0;
-});
-var learnHome = async () => {
-	if (!(hasCities() && isLoggedIn())) return;
-	const home = otherCity(user()?.home_city ?? void 0);
-	try {
-		if (home) await visit(home);
-		await readUser(home);
-	} catch {}
-};
-var userHasPassword = () => {
-	const { has_password, home_city } = user() ?? {};
-	const atHome = elsewhere.value.find(({ city }) => city === home_city)?.me;
-	return Boolean(has_password || home_city && (atHome?.has_password ?? true));
-};
-var link = async (body) => adopt(await call("POST /v1/me/link", {
-	body,
-	loginOf: guest.value?.city
-}));
 // src/core/logins.ts
 var LOGOUT_MS = 3e3;
 var logIn = async (contact, password) => enter(await call("POST /v1/login", {
@@ -3111,6 +3328,7 @@ var changePassword = async (old, password) => {
 		...tokens,
 		account_id: held.account_id
 	}, city);
+	if (!city) newLogins.value++;
 };
 var logOut = async (where = "here") => {
 	if (where === "everywhere") await call("POST /v1/logout/all", { city: guest.value?.city });
@@ -3135,7 +3353,7 @@ var enter = async (entered) => {
 	loginAsked.value?.answer(true);
 };
 // src/core/texts/account/index.ts
-var t$3 = speakLoaded("account");
+var t$4 = speakLoaded("account");
 // src/ui/choice.tsx
 var OneOf = (props) => a$1(Options, {
 	...props,
@@ -3395,6 +3613,137 @@ var AccountForm = ({ action, onSend, children }) => {
 		]
 	});
 };
+// src/core/texts/push/index.ts
+var t$3 = speakLoaded("push");
+// src/start/push/card.tsx
+var DISMISSED = "push-dismissed";
+var DISMISSED_MS = 2592e6;
+var textOf = (error) => error instanceof CallError ? explain(error).text : t$3("failed");
+var PushCard = ({ state = pushState(), first }) => {
+	const outcome = useSignal(first);
+	const run = (act) => async () => {
+		outcome.value = void 0;
+		await act().catch((error) => {
+			outcome.value = {
+				text: textOf(error),
+				isBad: true
+			};
+		});
+	};
+	const test = async () => {
+		const { sent, reason } = await sendPushTest();
+		outcome.value = {
+			text: t$3(sent ? "test_sent" : "test_failed"),
+			isBad: !sent,
+			reason
+		};
+	};
+	const { text, isBad, reason } = outcome.value ?? {};
+	return a$1("section", {
+		class: "card stack push-card",
+		children: [
+			a$1("div", {
+				class: "side wrap",
+				children: [a$1("h2", {
+					class: "grow",
+					children: t$3("title")
+				}), state === "on" ? a$1(Badge, {
+					kind: "good",
+					icon: "check",
+					children: t$3("on")
+				}) : a$1(Badge, {
+					kind: state === "blocked" ? "warm" : "plain",
+					children: t$3(state === "blocked" ? "blocked" : "off")
+				})]
+			}),
+			a$1("p", {
+				class: "soft",
+				children: t$3(`${state}_about`)
+			}),
+			state === "off" && a$1(Button, {
+				icon: "bell",
+				onPress: run(turnPushOn),
+				children: t$3("turn_on")
+			}),
+			state === "on" && a$1("div", {
+				class: "side wrap",
+				children: [a$1(Button, {
+					icon: "bell",
+					onPress: run(test),
+					children: t$3("test")
+				}), a$1(Button, {
+					kind: "quiet",
+					onPress: run(turnPushOff),
+					children: t$3("turn_off")
+				})]
+			}),
+			text && a$1("div", {
+				role: isBad ? "alert" : "status",
+				children: [a$1("p", {
+					class: isBad ? "problem" : void 0,
+					children: text
+				}), reason && a$1("p", {
+					class: "soft small",
+					lang: "en",
+					dir: "ltr",
+					children: reason
+				})]
+			})
+		]
+	});
+};
+var turnOn = async () => {
+	try {
+		await turnPushOn();
+		const state = pushState();
+		if (state === "on") toast({
+			text: t$3("on_about"),
+			kind: "good"
+		});
+		if (state === "blocked") toast({
+			text: t$3("blocked_about"),
+			kind: "bad"
+		});
+	} catch (error) {
+		toast({
+			text: textOf(error),
+			kind: "bad"
+		});
+	}
+};
+var Invitation = ({ app, state, onDismiss }) => a$1("div", {
+	class: "push-invitation stack",
+	children: [a$1("div", {
+		class: "side",
+		children: [a$1("p", {
+			class: "grow strong",
+			children: t$3(`why_${app}`)
+		}), a$1(Button, {
+			kind: "quiet",
+			icon: "close",
+			label: t$3("not_now"),
+			onPress: onDismiss
+		})]
+	}), state === "off" ? a$1(Button, {
+		icon: "bell",
+		onPress: turnOn,
+		children: t$3("turn_on")
+	}) : a$1("p", { children: t$3("needs_install_about") })]
+});
+var PushInvitation = ({ app }) => {
+	const dismissed = useSignal(small.read(DISMISSED) ?? 0);
+	const state = pushState();
+	if (!((state === "off" || state === "needs_install") && !isPushSettled() && account.value) || Date.now() - dismissed.value < DISMISSED_MS) return null;
+	const dismiss = () => {
+		dismissed.value = Date.now();
+		small.write(DISMISSED, dismissed.value);
+	};
+	return a$1(Invitation, {
+		app,
+		state,
+		onDismiss: dismiss
+	});
+};
 // src/start/account.tsx
 var AccountSettings = ({ onLogOut = () => logOut(), children }) => a$1("div", {
 	class: "stack",
@@ -3402,6 +3751,7 @@ var AccountSettings = ({ onLogOut = () => logOut(), children }) => a$1("div", {
 		a$1(CitySwitch, {}),
 		isLoggedIn() && a$1(Person, {}),
 		children,
+		isLoggedIn() && a$1(PushCard, {}),
 		a$1("section", {
 			class: "card",
 			children: a$1(OneOf, {
@@ -3431,7 +3781,7 @@ var NAMES = {
 	pt: "Português",
 	fr: "Français"
 };
-var complain$1 = (error) => toast({
+var complain$2 = (error) => toast({
 	text: explain(error).text,
 	kind: "bad"
 });
@@ -3441,7 +3791,7 @@ var speak$1 = (chosen) => {
 		body: { locale: language.peek() },
 		city: guest.value?.city
 	});
-	untilAnswered(save).catch(complain$1);
+	untilAnswered(save).catch(complain$2);
 };
 var Person = () => {
 	const open = useSignal();
@@ -3458,7 +3808,7 @@ var Person = () => {
 			text: why,
 			kind: "bad"
 		});
-		else await sendCode(contact, "reset").then(askForCode, complain$1);
+		else await sendCode(contact, "reset").then(askForCode, complain$2);
 	};
 	const hasPassword = userHasPassword();
 	return a$1("section", {
@@ -3477,14 +3827,14 @@ var Person = () => {
 					})]
 				}), a$1(Button, {
 					icon: "edit",
-					label: t$3("change_name"),
+					label: t$4("change_name"),
 					onPress: show("name")
 				})]
 			}),
 			a$1(Button, {
 				icon: "lock",
 				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$3("change_password") : shared("set_password")
+				children: hasPassword ? t$4("change_password") : shared("set_password")
 			}),
 			open.value === "name" && a$1(NameSheet, { onClose: show() }),
 			open.value === "password" && a$1(PasswordSheet, {
@@ -3505,10 +3855,10 @@ var NameSheet = ({ onClose }) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$3("change_name"),
+		title: t$4("change_name"),
 		onClose,
 		children: a$1(AccountForm, {
-			action: t$3("save"),
+			action: t$4("save"),
 			onSend: save,
 			children: (problems) => a$1(Field, {
 				label: shared("your_name"),
@@ -3528,7 +3878,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		try {
 			await changePassword(old.value, password.value);
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$3("old_wrong") };
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$4("old_wrong") };
 			throw error;
 		}
 		toast({
@@ -3538,13 +3888,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$3("change_password"),
+		title: t$4("change_password"),
 		onClose,
 		children: [a$1(AccountForm, {
 			action: shared("save_password"),
 			onSend: save,
 			children: (problems) => a$1($, { children: [a$1(Field, {
-				label: t$3("old_password"),
+				label: t$4("old_password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: old,
@@ -3751,6 +4101,7 @@ var pages = router("/courier/", {
 	pay: "pay",
 	messages: "messages",
 	me: "me",
+	tracker: "me/tracker",
 	apply: "apply"
 });
 var EARTH_M = 40075017;
@@ -4799,7 +5150,7 @@ var read$1 = async () => {
 		value: moved(done.value, since)
 	};
 };
-var refresh = () => {
+var refresh$1 = () => {
 	isOutdated$1 = true;
 	asking ??= ask().finally(() => {
 		asking = void 0;
@@ -4950,7 +5301,7 @@ var turns = new Queue({
 			body: { online },
 			signal
 		});
-		await refresh();
+		await refresh$1();
 		return [];
 	}
 });
@@ -5000,7 +5351,7 @@ var workUntil = async (at) => {
 			kind: "bad"
 		});
 	}
-	await refresh();
+	await refresh$1();
 };
 var EndWarning = ({ end = nearEnd.value }) => {
 	if (!end || confirmed.value === end) return null;
@@ -5070,16 +5421,21 @@ var ShiftTimes = ({ of: times, isOn }) => {
 			}),
 			sheet.value === "end" && a$1(EndSheet, {
 				of,
-				onSaved: refresh,
+				onSaved: refresh$1,
 				onClose: open()
 			}),
 			sheet.value === "next" && a$1(NextSheet, {
 				of,
-				onSaved: refresh,
+				onSaved: refresh$1,
 				onClose: open()
 			})
 		]
 	});
+};
+// src/courier/sound-test.ts
+var trySound = () => {
+	testSound();
+	toast({ text: t$7("test_sound_hint") });
 };
 // src/courier/stage.tsx
 var Stage = ({ map, ways, foot, children }) => a$1("div", {
@@ -5152,10 +5508,56 @@ var Ways = ({ ways }) => a$1("div", {
 	})
 });
 var navigationTo = (stop) => ({
-	text: t$5("navigate"),
+	text: t$7("navigate"),
 	icon: "way",
 	href: wayTo(stop, navigator.userAgent)
 });
+// src/courier/tracker/links.ts
+var TRACKERS = {
+	traccar: {
+		name: "Traccar Client",
+		android: "org.traccar.client",
+		ios: "id843156974"
+	},
+	owntracks: {
+		name: "OwnTracks",
+		android: "org.owntracks.android",
+		ios: "id692424691"
+	}
+};
+var TRACCAR_START = "org.traccar.client://action/start";
+var TRACCAR_STOP = "org.traccar.client://action/stop";
+var OWNTRACKS_USER = "courier";
+var TRACCAR_EVERY_S = 5;
+var OWNTRACKS_EVERY_S = 10;
+var storesOf = (app) => ({
+	"Google Play": `https://play.google.com/store/apps/details?id=${TRACKERS[app].android}`,
+	"App Store": `https://apps.apple.com/app/${TRACKERS[app].ios}`
+});
+var serverOf = (app, origin, city) => `${origin}/v1/track/${app === "traccar" ? "osmand" : app}?${new URLSearchParams({ city })}`;
+var setupLink = (app, url, key) => {
+	if (app === "traccar") return `org.traccar.client://config?${new URLSearchParams({
+		url,
+		id: key,
+		accuracy: "highest",
+		distance: "0",
+		interval: `${TRACCAR_EVERY_S}`,
+		stop_detection: "false"
+	})}`;
+	return `owntracks:///config?inline=${encodeURIComponent(btoa(JSON.stringify({
+		_type: "configuration",
+		mode: 3,
+		monitoring: 2,
+		url,
+		auth: true,
+		username: OWNTRACKS_USER,
+		password: key,
+		deviceId: "phone",
+		tid: "fd",
+		locatorInterval: OWNTRACKS_EVERY_S,
+		moveModeLocatorInterval: OWNTRACKS_EVERY_S
+	})))}`;
+};
 // src/courier/shift.tsx
 var VEHICLES = [
 	"foot",
@@ -5169,7 +5571,7 @@ var Shift = (shift) => {
 	const me = {
 		name: "me",
 		at,
-		label: t$5("you_are_here"),
+		label: t$7("you_are_here"),
 		icon: "bike",
 		kind: "warm"
 	};
@@ -5196,7 +5598,7 @@ var Shift = (shift) => {
 			isOn && a$1("p", {
 				class: "looking",
 				role: "status",
-				children: t$5("waiting")
+				children: t$7("waiting")
 			}),
 			isOn && shift.waiting,
 			a$1("a", {
@@ -5207,7 +5609,7 @@ var Shift = (shift) => {
 						class: "grow",
 						children: [a$1("span", {
 							class: "soft",
-							children: t$5("today")
+							children: t$7("today")
 						}), a$1("b", {
 							class: "number",
 							children: today ? money(today.earned) : "–"
@@ -5215,7 +5617,7 @@ var Shift = (shift) => {
 					}),
 					a$1("span", {
 						class: "number",
-						children: today && t$5("deliveries", { count: today.deliveries })
+						children: today && t$7("deliveries", { count: today.deliveries })
 					}),
 					a$1(Icon, { name: "next" })
 				]
@@ -5223,61 +5625,100 @@ var Shift = (shift) => {
 			trouble && a$1(Hint, {
 				icon: "place",
 				isBad: true,
-				title: t$5(`place_${trouble}`, { city: city.name }),
-				children: t$5(`place_${trouble}_detail`)
+				title: t$7(`place_${trouble}`, { city: city.name }),
+				children: t$7(`place_${trouble}_detail`)
 			}),
 			a$1("div", {
 				"aria-live": "polite",
 				children: waitAt && a$1(Hint, {
 					icon: "place",
-					title: t$5("wait_near", { name: waitAt.label }),
+					title: t$7("wait_near", { name: waitAt.label }),
 					children: [here && a$1("span", {
 						class: "number",
 						"aria-live": "off",
 						children: [
-							t$5("from_here", { distance: distance(metresBetween(here, waitAt.point)) }),
+							t$7("from_here", { distance: distance(metresBetween(here, waitAt.point)) }),
 							".",
 							" "
 						]
-					}), t$5("wait_near_detail")]
+					}), t$7("wait_near_detail")]
 				})
 			}),
 			shift.times && a$1(ShiftTimes, {
 				of: shift.times,
 				isOn
 			}),
+			a$1(PushInvitation, { app: "courier" }),
 			a$1(Hints, { ...shift }),
 			!isOn && vehicle && a$1(OneOf, {
 				chips: true,
-				label: t$5("vehicle"),
+				label: t$7("vehicle"),
 				value: vehicle,
 				options: VEHICLES.map((value) => ({
 					value,
-					text: t$5(value)
+					text: t$7(value)
 				})),
 				onChange: onVehicle
 			}),
-			!isOn && vehicle && a$1(VehicleFacts, { vehicle })
+			!isOn && vehicle && a$1(VehicleFacts, { vehicle }),
+			!isOn && a$1(Button, {
+				kind: "quiet",
+				icon: "sound",
+				onPress: trySound,
+				children: t$7("test_sound")
+			})
 		]
 	});
 };
-var Hints = ({ isOn, trouble, isAwake, isSilent, phone }) => a$1($, { children: [
+var Hints = ({ isOn, trouble, isAwake, needsTap, isSilent, phone, tracker }) => a$1($, { children: [
+	tracker && a$1(TrackerHint, {
+		isOn,
+		...tracker
+	}),
 	!isOn && phone && a$1(Hint, {
 		icon: "phone",
-		children: [phone.number && `${t$5("own_phone_seen")} `, a$1("a", {
+		children: [phone.number && `${t$7("own_phone_seen")} `, a$1("a", {
 			href: phone.href,
-			children: a$1("bdi", { children: phone.number ?? t$5("own_phone_missing") })
+			children: a$1("bdi", { children: phone.number ?? t$7("own_phone_missing") })
 		})]
 	}),
 	isOn && isSilent && a$1(Hint, {
 		icon: "bell",
-		children: t$5("is_silent")
+		children: t$7("is_silent")
 	}),
 	isOn && !trouble && a$1(Hint, {
 		icon: "sun",
-		children: t$5(isAwake ? "stays_on" : "goes_dark")
+		children: [
+			t$7(isAwake ? "stays_on" : "goes_dark"),
+			" ",
+			needsTap && t$7("tap_for_screen")
+		]
 	})
 ] });
+var TrackerHint = ({ isOn, app, href }) => {
+	if (app !== "traccar") {
+		const invitation = a$1("a", {
+			href,
+			children: t$6("invite")
+		});
+		return a$1(Hint, {
+			icon: "place",
+			children: app ? t$6("owntracks_modes") : invitation
+		});
+	}
+	const step = isOn ? "start" : "stop";
+	return a$1("div", {
+		class: "side wrap",
+		children: [a$1(ButtonLink, {
+			icon: isOn ? "play" : "pause",
+			href: isOn ? TRACCAR_START : TRACCAR_STOP,
+			children: t$6(step)
+		}), a$1("p", {
+			class: "tracker-hint soft small",
+			children: t$6(`${step}_about`)
+		})]
+	});
+};
 var Hint = ({ icon, title, isBad, children }) => a$1("p", {
 	class: isBad ? "hint bad" : "hint",
 	role: isBad ? "alert" : void 0,
@@ -5292,7 +5733,7 @@ var ShiftSwitch = ({ isOn, onTurn }) => {
 			turned.value = void 0;
 		});
 	};
-	const busy = turned.value === void 0 ? void 0 : t$5(turned.value ? "starting" : "ending");
+	const busy = turned.value === void 0 ? void 0 : t$7(turned.value ? "starting" : "ending");
 	return a$1("button", {
 		type: "button",
 		role: "switch",
@@ -5302,7 +5743,7 @@ var ShiftSwitch = ({ isOn, onTurn }) => {
 		onClick: turn,
 		children: [a$1("span", {
 			class: "grow",
-			children: [a$1("b", { children: busy ?? t$5(isOn ? "on_shift" : "off_shift") }), a$1("span", { children: t$5(isOn ? "on_detail" : "off_detail") })]
+			children: [a$1("b", { children: busy ?? t$7(isOn ? "on_shift" : "off_shift") }), a$1("span", { children: t$7(isOn ? "on_detail" : "off_detail") })]
 		}), a$1("span", {
 			class: "track",
 			children: busy ? a$1("span", { class: "busy" }) : null
@@ -5321,7 +5762,7 @@ var Welcome = ({ city, centre, applyHref, onLogIn }) => a$1(Stage, {
 		large: true,
 		wide: true,
 		href: applyHref,
-		children: t$5("apply")
+		children: t$7("apply")
 	}),
 	foot: a$1(Button, {
 		kind: "main",
@@ -5332,18 +5773,18 @@ var Welcome = ({ city, centre, applyHref, onLogIn }) => a$1(Stage, {
 	}),
 	children: a$1("div", {
 		class: "welcome",
-		children: [a$1("h2", { children: city ? t$5("welcome", { city }) : t$5("app") }), a$1("ul", { children: [
+		children: [a$1("h2", { children: city ? t$7("welcome", { city }) : t$7("app") }), a$1("ul", { children: [
 			a$1(Point, {
 				icon: "map",
-				text: t$5("promise_pay")
+				text: t$7("promise_pay")
 			}),
 			a$1(Point, {
 				icon: "heart",
-				text: t$5("promise_no")
+				text: t$7("promise_no")
 			}),
 			a$1(Point, {
 				icon: "wifi_off",
-				text: t$5("promise_offline")
+				text: t$7("promise_offline")
 			})
 		] })]
 	})
@@ -5356,13 +5797,48 @@ var InReview = () => a$1(Stage, { children: a$1("div", {
 			class: "sign",
 			children: a$1(Icon, { name: "clock" })
 		}),
-		a$1("h2", { children: t$5("in_review") }),
+		a$1("h2", { children: t$7("in_review") }),
 		a$1("p", {
 			class: "soft",
-			children: t$5("in_review_detail")
+			children: t$7("in_review_detail")
 		})
 	]
 }) });
+// src/core/awake.ts
+var OCCASIONS = [
+	"visibilitychange",
+	"pointerup",
+	"click",
+	"keyup"
+];
+var refused$1 = y$1(false);
+var isLockRefused = refused$1;
+var canStayAwake = () => {
+	const { wakeLock, standalone, userAgent } = navigator;
+	const [, major, minor] = /OS (\d+)_(\d+)[_\d]* like Mac/.exec(userAgent) ?? [];
+	return wakeLock !== void 0 && !(standalone && Number(major) * 100 + Number(minor) < 1804);
+};
+var stayAwake = (signal) => {
+	if (!canStayAwake()) return;
+	let held;
+	const hold = async () => {
+		if (held || document.hidden) return;
+		const lock = await navigator.wakeLock.request("screen").catch(() => void 0);
+		if (held || signal.aborted) return lock?.release();
+		held = lock;
+		refused$1.value = !lock;
+		lock?.addEventListener("release", () => {
+			held = void 0;
+			refused$1.value = !(signal.aborted || document.hidden);
+		});
+	};
+	for (const kind of OCCASIONS) document.addEventListener(kind, hold, { signal });
+	signal.addEventListener("abort", () => {
+		refused$1.value = false;
+		held?.release();
+	});
+	hold();
+};
 // src/core/event-frames.ts
 var frameReader = () => {
 	let rest = "";
@@ -5473,25 +5949,6 @@ var visible = (signal) => new Promise((resolve) => {
 	document.addEventListener("visibilitychange", look);
 	signal.addEventListener("abort", look);
 });
-// src/courier/awake.ts
-var isKept = y$1(false);
-var isAwake = isKept;
-var keepAwake = (signal) => {
-	const lock = navigator.wakeLock;
-	let held;
-	const hold = async () => {
-		if (!lock || document.hidden || signal.aborted) return;
-		held = await lock.request("screen").catch(() => void 0);
-		isKept.value = held !== void 0;
-		held?.addEventListener("release", () => {
-			isKept.value = false;
-		});
-		if (signal.aborted) await held?.release();
-	};
-	document.addEventListener("visibilitychange", hold, { signal });
-	signal.addEventListener("abort", () => void held?.release());
-	hold();
-};
 // src/courier/news.ts
 var KINDS$1 = {
 	"courier.approved": "approved",
@@ -5684,7 +6141,7 @@ var sendSteps = async (entries, signal) => {
 	const problems = results.map(({ problem }) => problem ?? void 0);
 	taken(entries.flatMap(eventOf).filter((_, at) => !problems[at]));
 	for (const [at, { work }] of entries.entries()) learn(work, problems[at]);
-	refresh();
+	refresh$1();
 	return problems;
 };
 var eventOf = ({ key, work }) => {
@@ -5773,7 +6230,7 @@ var found$1 = ({ coords }) => {
 		lat: round(coords.latitude),
 		lng: round(coords.longitude)
 	};
-	const isStill = (coords.speed ?? 0) < STILL_MPS;
+	const isStill = !document.hidden && (coords.speed ?? 0) < STILL_MPS;
 	fix.value = {
 		place,
 		at: Date.now(),
@@ -5839,10 +6296,24 @@ var ride = (isCarrying, signal) => {
 	});
 	const timer = setInterval(tell, EVERY_MS$1);
 	tell();
+	const doubt = () => {
+		const last = fix.peek();
+		if (!document.hidden) look$1(isExact.peek());
+		else if (last) fix.value = {
+			...last,
+			isStill: false
+		};
+	};
 	document.addEventListener("visibilitychange", keep, { signal });
+	document.addEventListener("visibilitychange", doubt, { signal });
 	signal.addEventListener("abort", () => {
 		clearInterval(timer);
 		reported.value = void 0;
+		const last = fix.peek();
+		if (last) fix.value = {
+			...last,
+			isStill: false
+		};
 		end();
 	});
 };
@@ -5938,7 +6409,7 @@ var put = async (about, what) => {
 		return (await outbox.add(owner.peek() ?? "", said)).key;
 	} catch {
 		toast({
-			text: t$5("nothing_kept"),
+			text: t$7("nothing_kept"),
 			kind: "bad"
 		});
 		return;
@@ -6005,7 +6476,7 @@ var listen$1 = async (whileHidden, onNews, signal) => {
 		if (order_id && event.type.startsWith("order.")) readQuietly(order_id);
 		if (event.type.startsWith("courier.")) contentOf("courier").load(readCourier);
 		if (item) onNews(item);
-		refresh();
+		refresh$1();
 	};
 	const asked = {
 		path: { id: "me" },
@@ -6019,7 +6490,7 @@ var listen$1 = async (whileHidden, onNews, signal) => {
 	const onOpen = () => {
 		const courier = contentOf("courier");
 		if (!courier.value?.approved) courier.refresh(readCourier);
-		refresh().then(catchUp).catch(() => void 0);
+		refresh$1().then(catchUp).catch(() => void 0);
 	};
 	await follow("GET /v1/delivery/{id}/stream", asked, {
 		onEvent,
@@ -6063,7 +6534,7 @@ var startWork = async (onNews) => {
 	during(() => listener.value, (signal) => void listen$1(isAtWork.peek(), onNews, signal));
 	during(() => isAtWork.value, (signal) => {
 		ride(isCarrying, signal);
-		keepAwake(signal);
+		stayAwake(signal);
 	});
 	const carried = O(() => work.value?.deliveries.map((it) => it.order_id).join());
 	during(() => carried.value, () => {
@@ -6071,11 +6542,11 @@ var startWork = async (onNews) => {
 	});
 	const isIdle = O(() => isOnShift() && !isCarrying.value);
 	during(() => isIdle.value, (signal) => {
-		const timer = setInterval(() => document.hidden || refresh(), WAITING_MS);
+		const timer = setInterval(() => document.hidden || refresh$1(), WAITING_MS);
 		signal.addEventListener("abort", () => clearInterval(timer));
 	});
 	tellUnasked(onNews);
-	window.addEventListener("online", () => void refresh());
+	window.addEventListener("online", () => void refresh$1());
 };
 // src/courier/apply.tsx
 var apply$1 = async (vehicle) => {
@@ -6102,10 +6573,10 @@ var Apply = () => {
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$5("apply_detail")
+				children: t$7("apply_detail")
 			}),
 			a$1(Form, {
-				action: t$5("send_application"),
+				action: t$7("send_application"),
 				onSend: apply$1
 			}),
 			account.value ? a$1(AccountSettings, {}) : a$1("p", {
@@ -6136,11 +6607,11 @@ var Form = ({ first, action, onSend }) => {
 	}));
 	return a$1($, { children: [
 		a$1(OneOf, {
-			label: t$5("vehicle"),
+			label: t$7("vehicle"),
 			value: vehicle.value,
 			options: VEHICLES.map((value) => ({
 				value,
-				text: t$5(value)
+				text: t$7(value)
 			})),
 			onChange: (value) => {
 				vehicle.value = value;
@@ -6357,7 +6828,7 @@ var arrivedAt = ({ order, memory }) => {
 };
 var isCooking = ({ order }) => order !== void 0 && ["accepted", "preparing"].includes(order.state);
 var callTo = (phone) => phone ? [{
-	text: t$5("call"),
+	text: t$7("call"),
 	icon: "phone",
 	href: `tel:${phone}`
 }] : [];
@@ -6380,7 +6851,7 @@ var ProblemSheet = ({ task, says, onClose, first }) => {
 	};
 	const [kitchen] = signOf(kitchenOf(task), task.order);
 	return a$1(Sheet, {
-		title: t$5("what_is_wrong"),
+		title: t$7("what_is_wrong"),
 		onClose,
 		foot: a$1("div", {
 			class: "report",
@@ -6393,16 +6864,16 @@ var ProblemSheet = ({ task, says, onClose, first }) => {
 				wide: true,
 				disabled: !reason.value,
 				onPress: report,
-				children: t$5("report")
+				children: t$7("report")
 			})]
 		}),
 		children: [a$1(Calls, { task }), a$1(OneOf, {
 			bare: true,
-			label: t$5("what_is_wrong"),
+			label: t$7("what_is_wrong"),
 			value: reason.value,
 			options: REASONS.map((value) => ({
 				value,
-				text: value === "vehicle" ? t$5("vehicle_broken") : t$5(value)
+				text: value === "vehicle" ? t$7("vehicle_broken") : t$7(value)
 			})),
 			onChange: (value) => {
 				reason.value = value;
@@ -6414,7 +6885,7 @@ var Calls = ({ task: { memory } }) => a$1($, { children: [memory.kitchen_phone &
 	wide: true,
 	icon: "phone",
 	href: `tel:${memory.kitchen_phone}`,
-	children: t$5("call_kitchen")
+	children: t$7("call_kitchen")
 }), a$1(SupportContact, {})] });
 var Then = ({ reason, kitchen }) => {
 	const isTheirs = reason === "refused" || reason === "wrong_address";
@@ -6422,25 +6893,25 @@ var Then = ({ reason, kitchen }) => {
 		class: "then",
 		role: "status",
 		children: [
-			isTheirs && a$1("p", { children: t$5("paid_and_back", { kitchen }) }),
-			reason === "unsafe" && a$1("p", { children: t$5("then_unsafe") }),
+			isTheirs && a$1("p", { children: t$7("paid_and_back", { kitchen }) }),
+			reason === "unsafe" && a$1("p", { children: t$7("then_unsafe") }),
 			reason === "accident" && a$1("p", {
 				class: "side wrap",
 				children: [a$1("span", {
 					class: "grow",
-					children: t$5("then_accident")
+					children: t$7("then_accident")
 				}), a$1("a", {
 					class: "button bad large",
 					href: "tel:112",
-					children: [a$1(Icon, { name: "phone" }), t$5("call_emergency")]
+					children: [a$1(Icon, { name: "phone" }), t$7("call_emergency")]
 				})]
 			}),
-			!isTheirs && reason !== "unsafe" && a$1("p", { children: t$5("then_unpaid") })
+			!isTheirs && reason !== "unsafe" && a$1("p", { children: t$7("then_unpaid") })
 		]
 	});
 };
 var GiveBack = (props) => a$1(Sheet, {
-	title: t$5("problem"),
+	title: t$7("problem"),
 	onClose: props.onClose,
 	foot: a$1($, { children: [a$1(Button, {
 		large: true,
@@ -6452,12 +6923,12 @@ var GiveBack = (props) => a$1(Sheet, {
 		large: true,
 		wide: true,
 		onPress: props.onGiveBack,
-		children: t$5("give_back")
+		children: t$7("give_back")
 	})] }),
 	children: [
 		a$1(SupportContact, {}),
-		a$1("h3", { children: t$5("give_back") }),
-		a$1("p", { children: t$5("give_back_detail") }),
+		a$1("h3", { children: t$7("give_back") }),
+		a$1("p", { children: t$7("give_back_detail") }),
 		isOnShift() && a$1($, { children: [a$1("p", {
 			class: "soft",
 			children: w("end_shift_detail")
@@ -6608,7 +7079,7 @@ var WayMap = ({ label, stops, here, line = [] }) => {
 	if (here) pins.push({
 		name: "me",
 		at: here,
-		label: t$5("you_are_here"),
+		label: t$7("you_are_here"),
 		icon: "bike",
 		kind: "warm"
 	});
@@ -6626,7 +7097,7 @@ var ROOM = {
 	bottom: 76,
 	left: 40
 };
-var visitText = ({ kind, number }) => t$5(`visit_${kind}`, { number });
+var visitText = ({ kind, number }) => t$7(`visit_${kind}`, { number });
 var RouteMap = ({ label, task: { guide, here } }) => {
 	return a$1(WayMap, {
 		label,
@@ -6666,12 +7137,12 @@ var NextTurn = ({ task: { guide, here } }) => {
 	const progress = guide?.progress;
 	if (!progress?.turn) return here ? a$1("p", {
 		class: "soft small",
-		children: t$5("straight_line")
+		children: t$7("straight_line")
 	}) : null;
 	const { turn, isOff } = progress;
 	return a$1("section", {
 		class: isOff ? "next-turn off" : "next-turn",
-		"aria-label": t$5("next_turn"),
+		"aria-label": t$7("next_turn"),
 		children: [
 			!isOff && a$1(Arrow, { turn }),
 			a$1("p", {
@@ -6681,12 +7152,12 @@ var NextTurn = ({ task: { guide, here } }) => {
 					children: distance(metresToTurn(progress))
 				}), a$1("span", {
 					"aria-live": isSpeaking.value ? "off" : "polite",
-					children: isOff ? t$5("off_route") : a$1("bdi", { children: turn.instruction })
+					children: isOff ? t$7("off_route") : a$1("bdi", { children: turn.instruction })
 				})]
 			}),
 			canSpeak() && a$1(Button, {
 				icon: "sound",
-				label: t$5("speak_turns"),
+				label: t$7("speak_turns"),
 				pressed: isSpeaking.value,
 				onPress: () => chooseVoice(!isSpeaking.value)
 			})
@@ -6698,7 +7169,7 @@ var LaterStops = ({ task: { guide, delivery } }) => {
 	if (later.every(({ order_id }) => order_id === delivery.order_id)) return null;
 	return a$1("ol", {
 		class: "later-stops",
-		"aria-label": t$5("later_stops"),
+		"aria-label": t$7("later_stops"),
 		start: 2,
 		children: later.map((visit, at) => a$1("li", {
 			class: "side",
@@ -6744,15 +7215,15 @@ var BackWays = ({ task }) => {
 		...stop ? [navigationTo(stop)] : [],
 		...callTo(doorOf(task)?.phone).map((way) => ({
 			...way,
-			text: t$5("customer")
+			text: t$7("customer")
 		})),
 		{
-			text: t$5("problem"),
+			text: t$7("problem"),
 			icon: "help",
 			onPress: open(true)
 		}
 	] }), isOpen.value && a$1(Sheet, {
-		title: t$5("problem"),
+		title: t$7("problem"),
 		onClose: open(false),
 		children: a$1(Calls, { task })
 	})] });
@@ -6763,23 +7234,23 @@ var Failed = ({ task, says }) => {
 	const [name, address] = signOf(stop, order);
 	return a$1(Stage, {
 		map: a$1(RouteMap, {
-			label: t$5("bring_back"),
+			label: t$7("bring_back"),
 			task
 		}),
 		ways: a$1(BackWays, { task }),
 		foot: a$1(NextStep, {
-			text: t$5("riding_back"),
+			text: t$7("riding_back"),
 			onPress: () => says.step("returning")
 		}),
 		children: [
 			a$1(NextTurn, { task }),
 			a$1(StopHead, {
-				what: t$5("bring_back"),
+				what: t$7("bring_back"),
 				far: metresTo(stop, task),
 				name: name || (order?.restaurant_name ?? ""),
 				address
 			}),
-			a$1("p", { children: t$5("bring_back_detail") }),
+			a$1("p", { children: t$7("bring_back_detail") }),
 			a$1(LaterStops, { task })
 		]
 	});
@@ -6796,7 +7267,7 @@ var Returning = ({ task, says }) => {
 	return a$1(Stage, {
 		ways: a$1(BackWays, { task }),
 		foot: a$1(NextStep, {
-			text: t$5("has_given_back"),
+			text: t$7("has_given_back"),
 			icon: "check",
 			disabled: code.value.length < 4,
 			onPress: give
@@ -6805,13 +7276,13 @@ var Returning = ({ task, says }) => {
 			task.guide?.progress && a$1(NextTurn, { task }),
 			a$1(StopHead, {
 				small: true,
-				what: t$5("bring_back"),
+				what: t$7("bring_back"),
 				name,
 				address
 			}),
-			a$1("p", { children: t$5("ask_return_number") }),
+			a$1("p", { children: t$7("ask_return_number") }),
 			a$1(PinPad, {
-				label: t$5("kitchen_number"),
+				label: t$7("kitchen_number"),
 				value: code.value,
 				problem: problem.value,
 				onChange: (value) => {
@@ -6833,39 +7304,39 @@ var ToDoor = ({ task, says }) => {
 	};
 	return a$1(Stage, {
 		map: a$1(RouteMap, {
-			label: t$5("bring_to"),
+			label: t$7("bring_to"),
 			task
 		}),
 		ways: a$1(Ways, { ways: [
 			...stop ? [navigationTo(stop)] : [],
 			...callTo(stop?.phone),
 			{
-				text: t$5("problem"),
+				text: t$7("problem"),
 				icon: "help",
 				onPress: open(true)
 			}
 		] }),
 		foot: a$1(NextStep, {
-			text: t$5("at_door"),
+			text: t$7("at_door"),
 			onPress: () => says.step("at_door")
 		}),
 		children: [
 			a$1(NextTurn, { task }),
 			a$1(StopHead, {
-				what: t$5("bring_to"),
+				what: t$7("bring_to"),
 				far: metresTo(stop, task),
 				aside: order && a$1("span", {
 					class: "number",
-					children: t$5("promised", { span: span(order.promised.from, order.promised.to) })
+					children: t$7("promised", { span: span(order.promised.from, order.promised.to) })
 				}),
-				name: stop?.label ?? t$5("customer"),
+				name: stop?.label ?? t$7("customer"),
 				bell: stop?.recipient,
 				note: stop?.door_note
 			}),
 			cash && a$1("p", { children: a$1(Badge, {
 				kind: "warm",
 				icon: "card",
-				children: t$5("take_cash", { amount: money(cash) })
+				children: t$7("take_cash", { amount: money(cash) })
 			}) }),
 			a$1(LaterStops, { task }),
 			isWrong.value && a$1(ProblemSheet, {
@@ -6983,7 +7454,7 @@ var NobodySheet = (props) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$5("nobody_opens"),
+		title: t$7("nobody_opens"),
 		onClose,
 		foot: a$1(Button, {
 			kind: "main",
@@ -6991,25 +7462,25 @@ var NobodySheet = (props) => {
 			wide: true,
 			disabled: !isPossible,
 			onPress: report,
-			children: t$5("nobody_came")
+			children: t$7("nobody_came")
 		}),
 		children: [a$1("ol", {
 			class: "nobody",
 			children: [
 				a$1(Part, {
 					isDone: attempts.length >= ATTEMPTS,
-					title: t$5("try_twice"),
+					title: t$7("try_twice"),
 					children: [
 						a$1("p", {
 							class: "soft",
-							children: t$5("attempt_tells")
+							children: t$7("attempt_tells")
 						}),
 						attempts.length > 0 && a$1("p", {
 							class: "soft number",
-							children: t$5("tried_at", { times: list(attempts.map((at) => time(at))) })
+							children: t$7("tried_at", { times: list(attempts.map((at) => time(at))) })
 						}),
 						a$1(Ways, { ways: [...callTo(doorOf(task)?.phone), {
-							text: t$5("tried"),
+							text: t$7("tried"),
 							icon: "bell",
 							onPress: () => void says.attempt()
 						}] })
@@ -7017,7 +7488,7 @@ var NobodySheet = (props) => {
 				}),
 				a$1(Part, {
 					isDone: isOver.value,
-					title: t$5("wait_until", { time: time(until) }),
+					title: t$7("wait_until", { time: time(until) }),
 					children: !isOver.value && a$1(Countdown, {
 						until,
 						urgent_s: 0,
@@ -7027,13 +7498,13 @@ var NobodySheet = (props) => {
 					})
 				}),
 				a$1(Part, {
-					title: t$5("what_then"),
-					children: a$1("p", { children: t$5("paid_and_back", { kitchen }) })
+					title: t$7("what_then"),
+					children: a$1("p", { children: t$7("paid_and_back", { kitchen }) })
 				})
 			]
 		}), !isPossible && a$1("p", {
 			class: "soft small",
-			children: t$5("not_yet")
+			children: t$7("not_yet")
 		})]
 	});
 };
@@ -7071,11 +7542,11 @@ var SignatureField = (props) => {
 			width: WIDTH,
 			height: HEIGHT,
 			role: "img",
-			"aria-label": t$5("sign_field")
+			"aria-label": t$7("sign_field")
 		}), a$1(Button, {
 			kind: "quiet",
 			onPress: clear,
-			children: t$5("clear")
+			children: t$7("clear")
 		})]
 	});
 };
@@ -7150,11 +7621,11 @@ var HandOver = ({ task, says }) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$5("delivered"),
+			text: t$7("delivered"),
 			icon: "check",
 			onPress: () => go()
 		}),
-		children: a$1("h2", { children: t$5("hand_over") })
+		children: a$1("h2", { children: t$7("hand_over") })
 	});
 };
 var AtDoor = (props) => {
@@ -7173,12 +7644,12 @@ var AtDoor = (props) => {
 		ways: a$1(Ways, { ways: [
 			...callTo(stop?.phone),
 			{
-				text: t$5("nobody_opens"),
+				text: t$7("nobody_opens"),
 				icon: "bell",
 				onPress: turn("nobody")
 			},
 			{
-				text: t$5("problem"),
+				text: t$7("problem"),
 				icon: "help",
 				onPress: turn("problem")
 			}
@@ -7187,7 +7658,7 @@ var AtDoor = (props) => {
 		children: [
 			a$1(StopHead, {
 				small: true,
-				name: stop?.label ?? t$5("customer"),
+				name: stop?.label ?? t$7("customer"),
 				bell: stop?.recipient,
 				note: stop?.door_note
 			}),
@@ -7205,16 +7676,16 @@ var Cash = (step) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$5("has_cash"),
+			text: t$7("has_cash"),
 			icon: "check",
 			onPress: () => step.onDone()
 		}),
 		children: [a$1("h2", {
 			class: "amount",
-			children: cash && t$5("take_cash", { amount: money(cash) })
+			children: cash && t$7("take_cash", { amount: money(cash) })
 		}), a$1("p", {
 			class: "soft",
-			children: t$5("take_cash_detail")
+			children: t$7("take_cash_detail")
 		})]
 	});
 };
@@ -7228,14 +7699,14 @@ var Age = (step) => {
 		foot: a$1($, { children: [a$1(Button, {
 			large: true,
 			onPress: open(true),
-			children: t$5("is_too_young")
+			children: t$7("is_too_young")
 		}), a$1(NextStep, {
-			text: t$5("is_old_enough"),
+			text: t$7("is_old_enough"),
 			onPress: () => step.onDone()
 		})] }),
 		children: [
-			a$1("h2", { children: t$5("check_age") }),
-			a$1("p", { children: t$5("check_age_detail") }),
+			a$1("h2", { children: t$7("check_age") }),
+			a$1("p", { children: t$7("check_age_detail") }),
 			isRefused.value && a$1(ProblemSheet, {
 				...step,
 				first: "refused",
@@ -7256,19 +7727,19 @@ var Pin = ({ problem, ...step }) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$5("delivered"),
+			text: t$7("delivered"),
 			icon: "check",
 			disabled: !isFull,
 			onPress: send
 		}),
 		children: [
-			a$1("h2", { children: t$5("ask_pin") }),
+			a$1("h2", { children: t$7("ask_pin") }),
 			a$1("p", {
 				class: "soft aside",
-				children: t$5("ask_pin_detail")
+				children: t$7("ask_pin_detail")
 			}),
 			a$1(PinPad, {
-				label: t$5("ask_pin"),
+				label: t$7("ask_pin"),
 				value: pin.value,
 				problem: isNew.value ? void 0 : problem,
 				onChange: (value) => {
@@ -7285,12 +7756,12 @@ var Signature = (step) => {
 	return a$1(AtDoor, {
 		...step,
 		foot: a$1(NextStep, {
-			text: t$5("delivered"),
+			text: t$7("delivered"),
 			icon: "check",
 			disabled: !image.value,
 			onPress: send
 		}),
-		children: [a$1("h2", { children: t$5("let_sign") }), a$1(SignatureField, { onChange: (signature) => {
+		children: [a$1("h2", { children: t$7("let_sign") }), a$1(SignatureField, { onChange: (signature) => {
 			image.value = signature;
 		} })]
 	});
@@ -7302,7 +7773,7 @@ var Photo = (step) => {
 	const isAsked = delivery.proof?.includes("photo");
 	const asked = step.task.order?.payment_state === "cash_due" ? "photo_in_person" : "photo_at_door";
 	const why = isForSupport ? "photo_for_support" : isAsked ? asked : "photo_far";
-	const text = t$5(isForSupport ? "send_photo" : "delivered");
+	const text = t$7(isForSupport ? "send_photo" : "delivered");
 	const send = () => step.onDone(void 0, image.value);
 	return a$1(AtDoor, {
 		...step,
@@ -7313,11 +7784,11 @@ var Photo = (step) => {
 			onPress: send
 		}),
 		children: [
-			a$1("h2", { children: t$5("take_photo") }),
-			a$1("p", { children: t$5(why) }),
+			a$1("h2", { children: t$7("take_photo") }),
+			a$1("p", { children: t$7(why) }),
 			a$1(PhotoInput, {
 				camera: true,
-				label: t$5("take_photo"),
+				label: t$7("take_photo"),
 				value: image.value,
 				onChange: (photo) => {
 					image.value = photo;
@@ -7329,8 +7800,8 @@ var Photo = (step) => {
 var WithSupport = (step) => a$1(AtDoor, {
 	...step,
 	children: [
-		a$1("h2", { children: t$5("with_support") }),
-		a$1("p", { children: t$5("with_support_detail") }),
+		a$1("h2", { children: t$7("with_support") }),
+		a$1("p", { children: t$7("with_support_detail") }),
 		a$1(SupportContact, {})
 	]
 });
@@ -7342,11 +7813,11 @@ var phoneAt = (task) => {
 var Readiness = ({ task }) => task.order && !isCooking(task) ? a$1(Badge, {
 	kind: "good",
 	icon: "check",
-	children: t$5("ready")
+	children: t$7("ready")
 }) : a$1(Badge, {
 	kind: "warm",
 	icon: "clock",
-	children: t$5("ready_at", { time: time(task.delivery.ready_at) })
+	children: t$7("ready_at", { time: time(task.delivery.ready_at) })
 });
 var ToKitchen = ({ task, says }) => {
 	const { order } = task;
@@ -7359,26 +7830,26 @@ var ToKitchen = ({ task, says }) => {
 	const far = metresTo(stop, task);
 	return a$1(Stage, {
 		map: a$1(RouteMap, {
-			label: t$5("pick_up"),
+			label: t$7("pick_up"),
 			task
 		}),
 		ways: a$1(Ways, { ways: [
 			...stop ? [navigationTo(stop)] : [],
 			...callTo(phoneAt(task)),
 			{
-				text: t$5("problem"),
+				text: t$7("problem"),
 				icon: "help",
 				onPress: open(true)
 			}
 		] }),
 		foot: a$1(NextStep, {
-			text: stop?.from_courier ? meeting("arrived") : t$5("at_kitchen"),
+			text: stop?.from_courier ? meeting("arrived") : t$7("at_kitchen"),
 			onPress: () => says.step("at_store")
 		}),
 		children: [
 			a$1(NextTurn, { task }),
 			a$1(StopHead, {
-				what: t$5("pick_up"),
+				what: t$7("pick_up"),
 				far,
 				aside: a$1(Readiness, { task }),
 				name,
@@ -7417,12 +7888,12 @@ var AtKitchen = ({ task, says }) => {
 	};
 	return a$1(Stage, {
 		ways: a$1(Ways, { ways: [...callTo(phoneAt(task)), {
-			text: t$5("problem"),
+			text: t$7("problem"),
 			icon: "help",
 			onPress: open(true)
 		}] }),
 		foot: a$1(NextStep, {
-			text: t$5("has_food"),
+			text: t$7("has_food"),
 			icon: "bag",
 			onPress: take
 		}),
@@ -7434,7 +7905,7 @@ var AtKitchen = ({ task, says }) => {
 						class: "side",
 						children: [a$1("span", {
 							class: "grow",
-							children: t$5("ask_for")
+							children: t$7("ask_for")
 						}), a$1(Readiness, { task })]
 					}),
 					a$1("p", {
@@ -7460,7 +7931,7 @@ var AtKitchen = ({ task, says }) => {
 };
 var Bag = ({ order }) => a$1("section", {
 	class: "bag",
-	children: [a$1("h2", { children: t$5("check_bag") }), a$1("ul", { children: order.receipt.lines.map(({ quantity, title, options }, at) => a$1("li", { children: [a$1("b", {
+	children: [a$1("h2", { children: t$7("check_bag") }), a$1("ul", { children: order.receipt.lines.map(({ quantity, title, options }, at) => a$1("li", { children: [a$1("b", {
 		class: "number",
 		children: [count$1(quantity), "×"]
 	}), a$1("span", { children: [a$1("bdi", { children: title }), options.length > 0 && a$1("span", {
@@ -7482,18 +7953,18 @@ var TakeEarly = ({ says, onBack }) => {
 			onPress: onBack,
 			children: shared("back")
 		}), a$1(NextStep, {
-			text: t$5("has_food"),
+			text: t$7("has_food"),
 			disabled: code.value.length < 4,
 			onPress: take
 		})] }),
 		children: [
-			a$1("h2", { children: t$5("ask_kitchen_number") }),
+			a$1("h2", { children: t$7("ask_kitchen_number") }),
 			a$1("p", {
 				class: "soft",
-				children: t$5("ask_kitchen_number_detail")
+				children: t$7("ask_kitchen_number_detail")
 			}),
 			a$1(PinPad, {
-				label: t$5("kitchen_number"),
+				label: t$7("kitchen_number"),
 				value: code.value,
 				problem: problem.value,
 				onChange: (value) => {
@@ -7506,7 +7977,7 @@ var TakeEarly = ({ says, onBack }) => {
 				large: true,
 				wide: true,
 				onPress: () => says.step("picked_up"),
-				children: t$5("is_ready_there")
+				children: t$7("is_ready_there")
 			})
 		]
 	});
@@ -7885,17 +8356,17 @@ var SIGNS = {
 };
 var newsText = ({ kind, number = "", other = "", amount, until }) => {
 	switch (kind) {
-		case "tipped": return t$5("news_tipped", {
+		case "tipped": return t$7("news_tipped", {
 			number,
 			amount: amount ? money(amount) : ""
 		});
-		case "paid_out": return t$5("news_paid_out", { amount: amount ? money(amount) : "" });
-		case "delayed": return t$5("news_delayed", {
+		case "paid_out": return t$7("news_paid_out", { amount: amount ? money(amount) : "" });
+		case "delayed": return t$7("news_delayed", {
 			number,
 			time: until ? time(until) : ""
 		});
 		case "joined":
-		case "swapped": return t$5(`news_${kind}`, {
+		case "swapped": return t$7(`news_${kind}`, {
 			number,
 			other
 		});
@@ -7905,14 +8376,14 @@ var newsText = ({ kind, number = "", other = "", amount, until }) => {
 		case "approved":
 		case "banned":
 		case "unbanned":
-		case "measured": return t$5(`news_${kind}`);
-		default: return t$5(`news_${kind}`, { number });
+		case "measured": return t$7(`news_${kind}`);
+		default: return t$7(`news_${kind}`, { number });
 	}
 };
 var Messages = ({ items }) => items.length === 0 ? a$1(Empty, {
 	icon: "bell",
-	title: t$5("no_messages"),
-	children: t$5("no_messages_detail")
+	title: t$7("no_messages"),
+	children: t$7("no_messages_detail")
 }) : a$1(Rows, { children: items.map((item) => a$1(Row$1, {
 	picture: a$1(Icon, { name: SIGNS[item.kind] }),
 	title: newsText(item),
@@ -7943,7 +8414,7 @@ var Giving = () => {
 				large: true,
 				wide: true,
 				onPress: markRead,
-				children: t$5("ok")
+				children: t$7("ok")
 			})]
 		}, item.id))
 	});
@@ -7979,7 +8450,7 @@ var take = async (order_id) => {
 			kind: "bad"
 		});
 	}
-	await refresh();
+	await refresh$1();
 	await resume(order_id);
 };
 var resume = async (order_id) => {
@@ -8033,7 +8504,7 @@ var LossCard = ({ loss }) => a$1("div", {
 	children: a$1("section", {
 		class: "card stack",
 		children: [
-			a$1("h2", { children: t$5("news_unassigned", { number: loss.number }) }),
+			a$1("h2", { children: t$7("news_unassigned", { number: loss.number }) }),
 			a$1("p", { children: w(loss.reason) }),
 			a$1("div", {
 				class: "side",
@@ -8044,7 +8515,7 @@ var LossCard = ({ loss }) => a$1("div", {
 					children: w("take_back")
 				}), a$1(Button, {
 					onPress: () => dismissLoss(loss),
-					children: t$5("ok")
+					children: t$7("ok")
 				})]
 			})
 		]
@@ -8061,25 +8532,25 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 	const isReady = Date.parse(ready_at) <= now();
 	const stops = [{
 		point: pickup.point,
-		label: t$5("kitchen"),
+		label: t$7("kitchen"),
 		isDoor: false
 	}, {
 		point: drop.point,
-		label: t$5("customer"),
+		label: t$7("customer"),
 		isDoor: true
 	}];
 	return a$1(Stage, {
 		map: a$1(WayMap, {
-			label: t$5("new_delivery"),
+			label: t$7("new_delivery"),
 			stops,
 			here
 		}),
 		foot: a$1($, { children: [a$1(Button, {
 			large: true,
 			onPress: onDecline,
-			children: t$5("decline")
+			children: t$7("decline")
 		}), a$1(NextStep, {
-			text: t$5("take"),
+			text: t$7("take"),
 			onPress: onTake
 		})] }),
 		children: a$1("div", {
@@ -8089,7 +8560,7 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 					class: "small",
 					role: "status",
 					children: [
-						a$1("b", { children: t$5("news_unassigned", { number: loss.number }) }),
+						a$1("b", { children: t$7("news_unassigned", { number: loss.number }) }),
 						" ",
 						w(loss.reason)
 					]
@@ -8101,7 +8572,7 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 						children: a$1(Badge, {
 							kind: "warm",
 							icon: "bell",
-							children: t$5("new_delivery")
+							children: t$7("new_delivery")
 						})
 					}), a$1(Countdown, {
 						until: expires_at,
@@ -8116,7 +8587,7 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 						children: money(pay)
 					}), a$1("span", {
 						class: "facts",
-						children: [a$1("b", { children: t$5("in_all", { distance: distance(wholeWay(offer, here)) }) }), a$1("span", { children: isReady ? t$5("ready") : t$5("ready_at", { time: time(ready_at) }) })]
+						children: [a$1("b", { children: t$7("in_all", { distance: distance(wholeWay(offer, here)) }) }), a$1("span", { children: isReady ? t$7("ready") : t$7("ready_at", { time: time(ready_at) }) })]
 					})]
 				}),
 				a$1("p", {
@@ -8124,7 +8595,7 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 					children: [a$1(OrderSize, { size: offer.size }), offer.cash && a$1(Badge, {
 						kind: "warm",
 						icon: "card",
-						children: t$5("take_cash", { amount: money(offer.cash) })
+						children: t$7("take_cash", { amount: money(offer.cash) })
 					})]
 				}),
 				a$1("ol", {
@@ -8133,11 +8604,11 @@ var Offer = ({ offer, here, carried, loss, onTake, onDecline, onEnd }) => {
 						icon: "pot",
 						name,
 						more: address,
-						children: toKitchen === void 0 ? void 0 : t$5("from_here", { distance: distance(toKitchen) })
+						children: toKitchen === void 0 ? void 0 : t$7("from_here", { distance: distance(toKitchen) })
 					}), a$1(Leg, {
 						icon: "home",
-						name: t$5("customer"),
-						children: t$5("further", { distance: distance(wayToDoor(offer)) })
+						name: t$7("customer"),
+						children: t$7("further", { distance: distance(wayToDoor(offer)) })
 					})]
 				}),
 				a$1(Carried, {
@@ -8153,13 +8624,13 @@ var Carried = ({ offer, carried }) => {
 	if (together.length > 0) return a$1("p", { children: a$1(Badge, {
 		kind: "good",
 		icon: "bag",
-		children: t$5("same_kitchen", { numbers: list(together.map(({ number }) => number)) })
+		children: t$7("same_kitchen", { numbers: list(together.map(({ number }) => number)) })
 	}) });
 	const count = carried.length;
 	if (count === 0) return null;
 	return a$1("p", {
 		class: "soft",
-		children: count === 1 ? t$5("you_carry_one") : t$5("you_carry_some", { count })
+		children: count === 1 ? t$7("you_carry_one") : t$7("you_carry_some", { count })
 	});
 };
 var Leg = ({ icon, name, more, children }) => a$1("li", {
@@ -8189,7 +8660,8 @@ var Leg = ({ icon, name, more, children }) => a$1("li", {
 var over = y$1([]);
 var GRACE_MS = 2e3;
 var offered = O(() => work.value?.offers.find(({ offer_id }) => !over.value.includes(offer_id)));
-var close = ({ offer_id }) => {
+var close = ({ offer_id, order_id }) => {
+	closeNotifications((one) => one.kind === "courier_offer" && one.order_id === order_id);
 	over.value = [...over.value.slice(-20), offer_id];
 };
 var reply = async (offer, status) => {
@@ -8209,13 +8681,13 @@ var reply = async (offer, status) => {
 			within_ms
 		});
 	} catch (error) {
-		const text = isRefused(error, "offer_closed", "not_offerable") ? t$5("offer_gone") : explain(error).text;
+		const text = isRefused(error, "offer_closed", "not_offerable") ? t$7("offer_gone") : explain(error).text;
 		if (status === "accepted") toast({
 			text,
 			kind: "bad"
 		});
 	}
-	await refresh();
+	await refresh$1();
 	close(offer);
 	await resume(order_id);
 };
@@ -8228,9 +8700,9 @@ var ringForOffers = () => {
 			const offer = offered.peek();
 			if (!offer) return;
 			const { pay, expires_at } = offer;
-			announce(t$5("offer_heard", {
+			announce(t$7("offer_heard", {
 				pay: pay ? money(pay) : "",
-				distance: t$5("in_all", { distance: distance(wholeWay(offer, here.peek())) })
+				distance: t$7("in_all", { distance: distance(wholeWay(offer, here.peek())) })
 			}));
 			ring((Date.parse(expires_at) - now()) / 1e3, stop.signal);
 		});
@@ -8270,12 +8742,12 @@ var Refused = ({ entries, onAgain, onDismiss }) => {
 							large: true,
 							wide: true,
 							onPress: () => onAgain(order_id),
-							children: t$5("send_again")
+							children: t$7("send_again")
 						}), a$1(Button, {
 							large: true,
 							wide: true,
 							onPress: () => onDismiss(order_id),
-							children: t$5("ok")
+							children: t$7("ok")
 						})]
 					})
 				]
@@ -8284,9 +8756,9 @@ var Refused = ({ entries, onAgain, onDismiss }) => {
 	});
 };
 var titleOf$1 = (said) => {
-	if (said.kind !== "step") return t$5(said.kind === "picture" ? "step_picture" : "step_attempt");
+	if (said.kind !== "step") return t$7(said.kind === "picture" ? "step_picture" : "step_attempt");
 	const { status } = said;
-	return status === "accepted" || status === "declined" ? status : t$5(`step_${status}`);
+	return status === "accepted" || status === "declined" ? status : t$7(`step_${status}`);
 };
 var adviceFor = (problem, { number, order_id }) => {
 	const { code, errors = [] } = problem;
@@ -8295,14 +8767,14 @@ var adviceFor = (problem, { number, order_id }) => {
 		text,
 		canRepeat: false
 	});
-	if (code === "not_yours" && fateOf(order_id)) return once(t$5("news_unassigned", { number }));
-	if (code === "not_yours" || code === "order_unknown") return once(t$5("do_bring_back"));
-	if (code === "proof_missing") return once(t$5("do_show"));
-	if (code === "pin_wrong") return once(t$5("do_pin"));
-	if (isAbout("/reason")) return once(t$5("do_wait"));
-	if (isAbout("/occurred_at")) return once(t$5("do_support", { number }));
+	if (code === "not_yours" && fateOf(order_id)) return once(t$7("news_unassigned", { number }));
+	if (code === "not_yours" || code === "order_unknown") return once(t$7("do_bring_back"));
+	if (code === "proof_missing") return once(t$7("do_show"));
+	if (code === "pin_wrong") return once(t$7("do_pin"));
+	if (isAbout("/reason")) return once(t$7("do_wait"));
+	if (isAbout("/occurred_at")) return once(t$7("do_support", { number }));
 	if (code === "out_of_order" && problem.state !== "delivered") return {
-		text: t$5("do_ask_kitchen"),
+		text: t$7("do_ask_kitchen"),
 		canRepeat: true
 	};
 	return {
@@ -8323,7 +8795,7 @@ var Pending = () => {
 			class: "refusals",
 			children: [a$1("p", {
 				class: "refusal",
-				children: t$5("steps_wait_login")
+				children: t$7("steps_wait_login")
 			}), a$1(Button, {
 				kind: "main",
 				large: true,
@@ -8345,38 +8817,38 @@ var Screen = ({ children, ...screen }) => {
 	const { name } = pages.now.value;
 	const ways = [
 		{
-			text: t$5("shift"),
+			text: t$7("shift"),
 			href: pages.to("shift"),
 			icon: "bike",
 			open: name === "shift",
 			count: work.value?.deliveries.length
 		},
 		{
-			text: t$5("pay"),
+			text: t$7("pay"),
 			href: pages.to("pay"),
 			icon: "card",
 			open: name === "pay"
 		},
 		{
-			text: t$5("messages"),
+			text: t$7("messages"),
 			href: pages.to("messages"),
 			icon: "bell",
 			open: name === "messages",
 			count: unread()
 		},
 		{
-			text: t$5("me"),
+			text: t$7("me"),
 			href: pages.to("me"),
 			icon: "person",
-			open: name === "me"
+			open: name === "me" || name === "tracker"
 		}
 	];
 	const waiting = outbox.waiting.value.filter((entry) => entry.owner === owner.value).length;
 	return a$1(Frame, {
 		login: LoginSheet,
-		app: city().value?.name ?? t$5("app"),
+		app: city().value?.name ?? t$7("app"),
 		ways,
-		connectionDetail: waiting > 0 ? t$5("steps_wait", { count: waiting }) : void 0,
+		connectionDetail: waiting > 0 ? t$7("steps_wait", { count: waiting }) : void 0,
 		...screen,
 		children: [
 			a$1(Pending, {}),
@@ -8418,7 +8890,7 @@ var Delivery = ({ task, says, all, onChoose }) => {
 	return a$1(Screen, {
 		full: true,
 		menu: "none",
-		title: `${nameOf(task)} · ${t$5(title)}`,
+		title: `${nameOf(task)} · ${t$7(title)}`,
 		head: a$1(Numbers, {
 			all,
 			open: order_id,
@@ -8426,7 +8898,7 @@ var Delivery = ({ task, says, all, onChoose }) => {
 		}),
 		tools: a$1(ButtonLink, {
 			icon: "list",
-			label: t$5("menu"),
+			label: t$7("menu"),
 			href: pages.to("messages")
 		}),
 		children: a$1(Page, {
@@ -8533,16 +9005,16 @@ var PLAN_MS = 6e4;
 var stored = (name) => contentRevision.value >= 0 ? contentOf(name).value : void 0;
 var plan = () => contentOf("plan");
 var route = () => contentOf("route");
-var chosen$1 = y$1();
+var chosen$2 = y$1();
 var itinerary = O(() => itineraryOf({
 	deliveries: work.value?.deliveries ?? [],
 	plan: stored("plan") ?? [],
 	here: here.value,
-	chosen: chosen$1.value,
+	chosen: chosen$2.value,
 	kitchenOf: (order_id) => memoryOf(order_id).kitchen
 }));
 var choose = (order_id) => {
-	chosen$1.value = itinerary.peek().visits.find((visit) => visit.order_id === order_id)?.key;
+	chosen$2.value = itinerary.peek().visits.find((visit) => visit.order_id === order_id)?.key;
 };
 var legs = O(() => {
 	const { keys = [], legs: all = [] } = stored("route") ?? {};
@@ -8579,7 +9051,7 @@ var followLeg = (signal) => {
 		const [place, before] = [here.value, progress.peek()];
 		const now = place && progressOn(own, place, before);
 		progress.value = now;
-		if (now?.isOff && !before?.isOff) speak(t$5("off_route"));
+		if (now?.isOff && !before?.isOff) speak(t$7("off_route"));
 	});
 	const tell = x(() => {
 		const due = isSpeaking.value && progress.value && callOf(progress.value);
@@ -8709,6 +9181,16 @@ var startRoute = async () => {
 	during(() => isCarrying.value, keepRoute);
 	during(() => isRiding.value && leg.value, followLeg);
 };
+// src/courier/tracker/state.ts
+var TRACKER = "tracker";
+var ownPath = () => ({ id: me.value?.courier_id ?? "me" });
+var readTracker = () => answer("GET /v1/delivery/{id}/tracker", { path: ownPath() });
+var chosen$1 = y$1();
+var trackerApp = () => chosen$1.value ?? small.read("tracker-app") ?? "traccar";
+var chooseTrackerApp = (app) => {
+	chosen$1.value = app;
+	small.write("tracker-app", app);
+};
 // src/courier/waiting.tsx
 var EVERY_MS = 1e4;
 var LiveWaiting = ({ here }) => {
@@ -8766,9 +9248,9 @@ var Row = ({ offer, here }) => {
 				children: [
 					a$1("bdi", { children: address }),
 					a$1("br", {}),
-					t$5("in_all", { distance: distance(wholeWay(offer, here)) }),
+					t$7("in_all", { distance: distance(wholeWay(offer, here)) }),
 					" · ",
-					Date.parse(ready_at) <= now() ? t$5("ready") : t$5("ready_at", { time: time(ready_at) })
+					Date.parse(ready_at) <= now() ? t$7("ready") : t$7("ready_at", { time: time(ready_at) })
 				]
 			}),
 			a$1("p", {
@@ -8776,7 +9258,7 @@ var Row = ({ offer, here }) => {
 				children: [a$1(OrderSize, { size }), cash && a$1(Badge, {
 					kind: "warm",
 					icon: "card",
-					children: t$5("take_cash", { amount: money(cash) })
+					children: t$7("take_cash", { amount: money(cash) })
 				})]
 			}),
 			a$1(Button, {
@@ -8795,7 +9277,7 @@ var says = (delivery) => {
 		const isOver = !work.peek()?.deliveries.some((one) => one.order_id === order_id);
 		const number = delivery.number ?? numberOf(order_id);
 		if (status === "delivered" && isOver) toast({
-			text: t$5("was_delivered", { number }),
+			text: t$7("was_delivered", { number }),
 			kind: "good"
 		});
 	};
@@ -8818,7 +9300,7 @@ var OfferPage = () => {
 	const offer = offered.value;
 	if (!offer) return null;
 	return a$1(Screen, {
-		title: t$5("new_delivery"),
+		title: t$7("new_delivery"),
 		full: true,
 		menu: "none",
 		children: a$1(Offer, {
@@ -8836,7 +9318,7 @@ var AtWork = () => {
 	const deliveries = work.value?.deliveries ?? [];
 	const { next } = itinerary.value;
 	if (!next) return a$1(Screen, {
-		title: t$5("shift"),
+		title: t$7("shift"),
 		full: true,
 		children: a$1(OnOrOff, {})
 	});
@@ -8900,6 +9382,7 @@ var LiveShift = ({ courier, city: { name, centre, time_zone } }) => {
 			});
 		}
 	};
+	const tracker = useContent(TRACKER, readTracker).value;
 	const earned = today.value && earnedIn(today.value);
 	const place = work.value?.wait_at;
 	return a$1(Shift, {
@@ -8918,7 +9401,12 @@ var LiveShift = ({ courier, city: { name, centre, time_zone } }) => {
 		waitAt: place && Date.parse(place.until) > now() ? place : void 0,
 		waiting: a$1(LiveWaiting, { here: here.value }),
 		trouble: trouble.value,
-		isAwake: isAwake.value,
+		isAwake: canStayAwake() && !isLockRefused.value,
+		needsTap: isLockRefused.value,
+		tracker: tracker && {
+			app: tracker.active ? trackerApp() : void 0,
+			href: pages.to("tracker")
+		},
 		isSilent: isSilent.value,
 		phone: me.value && {
 			number: me.value.phone,
@@ -8981,12 +9469,12 @@ var OwnPhone = () => {
 			phone.value = (await call("PATCH /v1/me", { body: { phone: phone.value } })).phone ?? "";
 			await readMe();
 			toast({
-				text: t$5("saved"),
+				text: t$7("saved"),
 				kind: "good"
 			});
 		} catch (error) {
 			const { text, fields } = explain(error);
-			problem.value = fields["/phone"] ? t$5("own_phone_wrong") : text;
+			problem.value = fields["/phone"] ? t$7("own_phone_wrong") : text;
 		} finally {
 			isBusy.value = false;
 		}
@@ -8995,16 +9483,16 @@ var OwnPhone = () => {
 		class: "card stack",
 		onSubmit: save,
 		children: [a$1(Field, {
-			label: t$5("own_phone"),
+			label: t$7("own_phone"),
 			type: "tel",
 			autocomplete: "tel",
 			value: phone,
-			hint: t$5("own_phone_seen"),
+			hint: t$7("own_phone_seen"),
 			problem: problem.value
 		}), a$1(Submit, {
 			kind: "plain",
 			busy: isBusy.value,
-			children: t$5("save_phone")
+			children: t$7("save_phone")
 		})]
 	});
 };
@@ -9020,6 +9508,16 @@ var Me = (props) => {
 					a$1(OwnPhone, {}),
 					quality && a$1(Score, { of: quality }),
 					a$1(Riding, { ...props }),
+					a$1(Rows, { children: [a$1(Row$1, {
+						picture: a$1(Icon, { name: "place" }),
+						title: t$6("title"),
+						detail: t$6("invite"),
+						href: pages.to("tracker")
+					}), a$1(Row$1, {
+						picture: a$1(Icon, { name: "sound" }),
+						title: t$7("test_sound"),
+						onPress: trySound
+					})] }),
 					notifications && a$1(Reach, {
 						notifications,
 						onChange: onNotifications
@@ -9027,11 +9525,11 @@ var Me = (props) => {
 					a$1("section", {
 						class: "card",
 						children: a$1(OneOf, {
-							label: t$5("look"),
+							label: t$7("look"),
 							value: look.value,
 							options: LOOKS.map((value) => ({
 								value,
-								text: t$5(`look_${value}`)
+								text: t$7(`look_${value}`)
 							})),
 							onChange: chooseLook
 						})
@@ -9041,7 +9539,7 @@ var Me = (props) => {
 			a$1(Button, {
 				kind: "quiet",
 				onPress: () => onLogOut("everywhere"),
-				children: t$5("log_out_everywhere")
+				children: t$7("log_out_everywhere")
 			}),
 			a$1(SupportContact, {}),
 			a$1(LegalLinks, {})
@@ -9059,8 +9557,8 @@ var Riding = ({ autoAccept, onAutoAccept }) => {
 		class: "card stack",
 		children: [
 			a$1(Switch, {
-				label: t$5("auto_accept"),
-				detail: t$5("auto_accept_detail"),
+				label: t$7("auto_accept"),
+				detail: t$7("auto_accept_detail"),
 				on: autoAccept ?? false,
 				disabled: autoAccept === void 0,
 				onChange: (isOn) => isSending.value || change(isOn)
@@ -9071,7 +9569,7 @@ var Riding = ({ autoAccept, onAutoAccept }) => {
 				children: shared("sending")
 			}),
 			canSpeak() && a$1(Switch, {
-				label: t$5("speak_turns"),
+				label: t$7("speak_turns"),
 				on: isSpeaking.value,
 				onChange: chooseVoice
 			})
@@ -9084,11 +9582,11 @@ var LOST = [
 	"late",
 	"stars"
 ];
-var lostText = (part) => t$5(`lost_${LOST.find((known) => known === part) ?? "other"}`);
+var lostText = (part) => t$7(`lost_${LOST.find((known) => known === part) ?? "other"}`);
 var Score = ({ of: { score, window_days, parts, measure } }) => a$1("section", {
 	class: "card score",
 	children: [
-		a$1("h2", { children: t$5("quality") }),
+		a$1("h2", { children: t$7("quality") }),
 		typeof score === "number" ? a$1($, { children: [
 			a$1("p", {
 				class: "points number",
@@ -9096,7 +9594,7 @@ var Score = ({ of: { score, window_days, parts, measure } }) => a$1("section", {
 			}),
 			a$1("p", {
 				class: "soft",
-				children: t$5("quality_detail", { count: window_days })
+				children: t$7("quality_detail", { count: window_days })
 			}),
 			a$1("ul", { children: parts.filter(({ lost }) => lost > 0).map(({ part, lost }) => a$1("li", {
 				class: "side",
@@ -9105,12 +9603,12 @@ var Score = ({ of: { score, window_days, parts, measure } }) => a$1("section", {
 					children: lostText(part)
 				}), a$1("b", {
 					class: "number",
-					children: t$5("points", { count: lost })
+					children: t$7("points", { count: lost })
 				})]
 			}, part)) })
 		] }) : a$1("p", {
 			class: "soft",
-			children: t$5("quality_none")
+			children: t$7("quality_none")
 		}),
 		measure && a$1(Holds, { measure })
 	]
@@ -9124,9 +9622,9 @@ var MEASURES = [
 var Holds = ({ measure: { action, until, reason } }) => a$1("div", {
 	class: "measure",
 	children: [a$1(Icon, { name: "alert" }), a$1("p", { children: [
-		a$1("b", { children: t$5(`measure_${MEASURES.find((known) => known === action) ?? "warn"}`) }),
+		a$1("b", { children: t$7(`measure_${MEASURES.find((known) => known === action) ?? "warn"}`) }),
 		" ",
-		until && t$5("measure_until", { time: `${day(until)} ${time(until)}` }),
+		until && t$7("measure_until", { time: `${day(until)} ${time(until)}` }),
 		reason && a$1("span", {
 			class: "detail",
 			children: a$1("bdi", { children: reason })
@@ -9159,11 +9657,11 @@ var Reach = (props) => {
 	return a$1("section", {
 		class: "card",
 		children: a$1(AnyOf, {
-			label: t$5("reach_me"),
+			label: t$7("reach_me"),
 			values: chosen.value,
 			options: CHANNELS.map((value) => ({
 				value,
-				text: t$5(value)
+				text: t$7(value)
 			})),
 			onChange: change
 		})
@@ -9188,7 +9686,7 @@ var Receipt = ({ lines }) => a$1("dl", {
 var Pay = ({ earnings, onSave }) => {
 	const { total, deliveries, parts, rows } = earnedIn(earnings);
 	const lines = parts.map(({ name, amount }) => ({
-		text: t$5(`part_${name}`),
+		text: t$7(`part_${name}`),
 		amount
 	}));
 	return a$1("div", {
@@ -9201,13 +9699,13 @@ var Pay = ({ earnings, onSave }) => {
 					children: money(total)
 				}), a$1("span", {
 					class: "number",
-					children: t$5("deliveries", { count: deliveries })
+					children: t$7("deliveries", { count: deliveries })
 				})]
 			}),
 			rows.length === 0 ? a$1(Empty, {
 				icon: "bike",
-				title: t$5("nothing_earned"),
-				children: t$5("nothing_earned_detail")
+				title: t$7("nothing_earned"),
+				children: t$7("nothing_earned_detail")
 			}) : a$1("section", {
 				class: "card",
 				children: a$1(Receipt, { lines })
@@ -9222,14 +9720,14 @@ var Pay = ({ earnings, onSave }) => {
 				wide: true,
 				icon: "list",
 				onPress: onSave,
-				children: t$5("save_table")
+				children: t$7("save_table")
 			})] })
 		]
 	});
 };
 var titleOf = ({ what, order_id }) => {
-	if (what === "paid_out") return t$5("row_payout");
-	return order_id ? t$5("row_order", { number: numberOf(order_id) }) : t$5("row_other");
+	if (what === "paid_out") return t$7("row_payout");
+	return order_id ? t$7("row_order", { number: numberOf(order_id) }) : t$7("row_other");
 };
 var Next = ({ earnings }) => {
 	const next = payoutOf(earnings);
@@ -9241,7 +9739,7 @@ var Next = ({ earnings }) => {
 				class: "side",
 				children: [a$1("b", {
 					class: "grow",
-					children: t$5("next_payout")
+					children: t$7("next_payout")
 				}), a$1("b", { children: a$1(Money, { of: {
 					...next,
 					amount: Math.max(next.amount, 0)
@@ -9251,13 +9749,13 @@ var Next = ({ earnings }) => {
 				class: "side",
 				children: [a$1("span", {
 					class: "grow",
-					children: [t$5("cash_in_hand"), a$1("span", {
+					children: [t$7("cash_in_hand"), a$1("span", {
 						class: "soft small detail",
-						children: t$5("cash_detail")
+						children: t$7("cash_detail")
 					})]
 				}), a$1(Money, { of: cash })]
 			}),
-			next.amount < 0 && a$1("p", { children: t$5("you_owe", { amount: money({
+			next.amount < 0 && a$1("p", { children: t$7("you_owe", { amount: money({
 				...next,
 				amount: -next.amount
 			}) }) })
@@ -9272,14 +9770,14 @@ var PeriodBar = ({ unit, back, name, onTurn }) => a$1("div", {
 		children: ["day", "week"].map((one) => a$1(Button, {
 			pressed: one === unit,
 			onPress: () => onTurn(one, 0),
-			children: t$5(one)
+			children: t$7(one)
 		}, one))
 	}), a$1("div", {
 		class: "side",
 		children: [
 			a$1(Button, {
 				icon: "back",
-				label: t$5("earlier"),
+				label: t$7("earlier"),
 				onPress: () => onTurn(unit, back + 1)
 			}),
 			a$1("b", {
@@ -9289,7 +9787,7 @@ var PeriodBar = ({ unit, back, name, onTurn }) => a$1("div", {
 			}),
 			a$1(Button, {
 				icon: "next",
-				label: t$5("later"),
+				label: t$7("later"),
 				disabled: back === 0,
 				onPress: () => onTurn(unit, back - 1)
 			})
@@ -9341,11 +9839,11 @@ var PayPage = () => {
 		read,
 		children: (earnings) => a$1(Pay, {
 			earnings,
-			onSave: () => save().catch(complain)
+			onSave: () => save().catch(complain$1)
 		})
 	}, name)] });
 };
-var complain = (error) => toast({
+var complain$1 = (error) => toast({
 	text: explain(error).text,
 	kind: "bad"
 });
@@ -9361,11 +9859,11 @@ var MePage = () => {
 			await call("PUT /v1/me/notifications", { body: next });
 			contentOf("notifications").set(next);
 			toast({
-				text: t$5("saved"),
+				text: t$7("saved"),
 				kind: "good"
 			});
 		} catch (error) {
-			complain(error);
+			complain$1(error);
 		}
 	};
 	const courier = useContent("courier", readCourier);
@@ -9377,11 +9875,11 @@ var MePage = () => {
 			});
 			await courier.refresh(readCourier);
 			toast({
-				text: t$5("saved"),
+				text: t$7("saved"),
 				kind: "good"
 			});
 		} catch (error) {
-			complain(error);
+			complain$1(error);
 		}
 	};
 	return a$1(Me, {
@@ -9390,7 +9888,222 @@ var MePage = () => {
 		onNotifications: change,
 		autoAccept: courier.value && (courier.value.auto_accept ?? false),
 		onAutoAccept: accept,
-		onLogOut: (where) => logOut(where).catch(complain)
+		onLogOut: (where) => logOut(where).catch(complain$1)
+	});
+};
+// src/ui/copy.ts
+var copyFrom = async (element) => {
+	if (!element) return false;
+	try {
+		await navigator.clipboard.writeText(element.textContent ?? "");
+		return true;
+	} catch {
+		getSelection()?.selectAllChildren(element);
+		return document.execCommand("copy");
+	}
+};
+// src/courier/tracker/page.tsx
+var LOOK_MS = 5e3;
+var APPS = ["traccar", "owntracks"];
+var refresh = () => contentOf(TRACKER).refresh(readTracker);
+var complain = (error) => toast({
+	text: explain(error).text,
+	kind: "bad"
+});
+var shownKey = y$1();
+onForget(() => {
+	shownKey.value = void 0;
+});
+var TrackerPage = () => {
+	y$2(() => {
+		const timer = setInterval(() => document.hidden || refresh(), LOOK_MS);
+		return () => clearInterval(timer);
+	}, []);
+	const make = async () => {
+		shownKey.value = (await call("POST /v1/delivery/{id}/tracker", { path: ownPath() })).key;
+		await refresh();
+	};
+	const end = async () => {
+		await call("DELETE /v1/delivery/{id}/tracker", { path: ownPath() });
+		shownKey.value = void 0;
+		await refresh();
+	};
+	return a$1(Shown, {
+		name: TRACKER,
+		read: readTracker,
+		children: (tracker) => a$1(TrackerSetup, {
+			tracker,
+			app: trackerApp(),
+			secret: tracker.active ? shownKey.value : void 0,
+			onMake: () => make().catch(complain),
+			onEnd: () => end().catch(complain)
+		})
+	});
+};
+var TrackerSetup = ({ tracker, app, secret, onMake, onEnd }) => a$1("div", {
+	class: "tracker-page stack",
+	children: [
+		a$1("p", { children: t$6("about") }),
+		a$1("p", {
+			class: "soft",
+			children: t$6("off_shift")
+		}),
+		tracker.active && !secret && a$1(Heard, {
+			of: tracker,
+			onEnd
+		}),
+		a$1("section", {
+			class: "card stack",
+			children: [
+				a$1("h2", { children: t$6("install") }),
+				a$1(OneOf, {
+					bare: true,
+					label: t$6("which"),
+					value: app,
+					options: APPS.map((value) => ({
+						value,
+						text: TRACKERS[value].name,
+						detail: t$6(`${value}_about`)
+					})),
+					onChange: chooseTrackerApp
+				}),
+				a$1("div", {
+					class: "pair",
+					children: Object.entries(storesOf(app)).map(([store, href]) => a$1("a", {
+						class: "button plain",
+						href,
+						target: "_blank",
+						rel: "noreferrer",
+						children: store
+					}, store))
+				})
+			]
+		}),
+		a$1("section", {
+			class: "card stack",
+			children: [a$1("h2", { children: t$6("connect") }), secret ? a$1(Connect, {
+				app,
+				secret
+			}) : a$1($, { children: [a$1("p", {
+				class: "soft",
+				children: t$6(tracker.active ? "replaces" : "key_about")
+			}), a$1(Button, {
+				kind: tracker.active ? "plain" : "main",
+				icon: "lock",
+				onPress: onMake,
+				children: t$6(tracker.active ? "make_new" : "make")
+			})] })]
+		}),
+		a$1("section", {
+			class: "card stack",
+			children: [
+				a$1("h2", { children: t$6("run") }),
+				a$1("p", {
+					class: "soft",
+					children: t$6("allow")
+				}),
+				app === "owntracks" && a$1("p", {
+					class: "soft",
+					children: t$6("owntracks_modes")
+				}),
+				app === "traccar" && tracker.active && a$1("div", {
+					class: "pair",
+					children: [a$1(ButtonLink, {
+						href: "org.traccar.client://action/start",
+						children: t$6("start")
+					}), a$1(ButtonLink, {
+						href: "org.traccar.client://action/stop",
+						children: t$6("stop")
+					})]
+				})
+			]
+		}),
+		secret && a$1(Heard, {
+			of: tracker,
+			onEnd
+		})
+	]
+});
+var Heard = ({ of: { heard_at }, onEnd }) => a$1("section", {
+	class: "card stack",
+	children: [
+		a$1("div", {
+			class: "side wrap",
+			children: [a$1("h2", {
+				class: "grow",
+				children: t$6("yours")
+			}), a$1(Badge, {
+				kind: "good",
+				icon: "check",
+				children: t$6("active")
+			})]
+		}),
+		a$1("p", { children: heard_at ? t$6("heard", {
+			day: day(heard_at),
+			time: time(heard_at)
+		}) : t$6("not_heard") }),
+		a$1(Button, {
+			onPress: onEnd,
+			children: t$6("end")
+		})
+	]
+});
+var Connect = ({ app, secret }) => {
+	const url = serverOf(app, location.origin, city().value?.slug ?? "");
+	return a$1($, { children: [
+		app === "owntracks" && a$1("p", { children: t$6("owntracks_links") }),
+		a$1(ButtonLink, {
+			kind: "main",
+			href: setupLink(app, url, secret),
+			children: t$6("set_up", { app: TRACKERS[app].name })
+		}),
+		a$1("p", {
+			class: "soft",
+			children: t$6("key_once")
+		}),
+		a$1("details", { children: [a$1("summary", { children: t$6("by_hand") }), a$1("div", {
+			class: "stack",
+			children: [
+				a$1(Value, {
+					name: t$6("server"),
+					text: url
+				}),
+				app === "owntracks" && a$1(Value, {
+					name: t$6("user"),
+					text: "courier"
+				}),
+				a$1(Value, {
+					name: t$6(app === "traccar" ? "identifier" : "password"),
+					text: secret
+				}),
+				a$1("p", {
+					class: "soft",
+					children: t$6(`${app}_settings`)
+				})
+			]
+		})] })
+	] });
+};
+var Value = ({ name, text }) => {
+	const shown = _$1(null);
+	const copy = async () => toast({ text: t$6(await copyFrom(shown.current) ? "copied" : "selected") });
+	return a$1("div", {
+		class: "side",
+		children: [a$1("p", {
+			class: "grow",
+			children: [a$1("span", {
+				class: "soft small",
+				children: name
+			}), a$1("code", {
+				ref: shown,
+				dir: "ltr",
+				children: text
+			})]
+		}), a$1(Button, {
+			label: `${t$6("copy")}: ${name}`,
+			onPress: copy,
+			children: t$6("copy")
+		})]
 	});
 };
 // src/courier/main.tsx
@@ -9399,7 +10112,7 @@ var Stranger = () => {
 	if (!(pages.now.value.name === "apply" || account.value !== void 0)) {
 		const { name = "", centre } = city().value ?? {};
 		return a$1(Screen, {
-			title: t$5("app"),
+			title: t$7("app"),
 			full: true,
 			menu: "none",
 			tools: a$1(CitySwitch, {}),
@@ -9413,7 +10126,7 @@ var Stranger = () => {
 	}
 	const back = account.value ? void 0 : { href: pages.to("shift") };
 	return a$1(Screen, {
-		title: t$5("apply"),
+		title: t$7("apply"),
 		menu: "none",
 		back,
 		tools: a$1(CitySwitch, {}),
@@ -9425,7 +10138,7 @@ var Page = () => {
 	const isCourier = me.value?.courier_id || work.value;
 	const isApplying = pages.now.value.name === "apply";
 	if (account.value && !me.value && !isCourier && !isApplying) return a$1(Screen, {
-		title: t$5("app"),
+		title: t$7("app"),
 		menu: "none",
 		children: a$1(Skeleton, {})
 	});
@@ -9433,16 +10146,21 @@ var Page = () => {
 	if (offered.value) return a$1(OfferPage, {});
 	switch (pages.now.value.name) {
 		case "pay": return a$1(Screen, {
-			title: t$5("pay"),
+			title: t$7("pay"),
 			children: a$1(PayPage, {})
 		});
 		case "messages": return a$1(Screen, {
-			title: t$5("messages"),
+			title: t$7("messages"),
 			children: a$1(MessagesPage, {})
 		});
 		case "me": return a$1(Screen, {
-			title: t$5("me"),
+			title: t$7("me"),
 			children: a$1(MePage, {})
+		});
+		case "tracker": return a$1(Screen, {
+			title: t$6("title"),
+			back: { href: pages.to("me") },
+			children: a$1(TrackerPage, {})
 		});
 		case "lost": return a$1(Screen, {
 			title: shared("page_unknown"),
@@ -9469,6 +10187,7 @@ var onStart = () => {
 	prepareSound();
 	ringForOffers();
 	startVoice();
+	startPush("courier", "/courier/", pages.go);
 	startWork(tell).then(watchLosses).then(watchShift).then(startRoute);
 };
 startApp({

@@ -1,7 +1,8 @@
-import { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, CitySwitch, Count, Cover, Doors, Empty, Facts as Facts$1, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OTHER_CITY_MS, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS as STEPS$1, SheetEnd, Shown, Skeleton, Stars, Submit, SupportContact, Switch, T, Trip, UNITS, _, a, account, addressOf, ago, alone, amountOf, announce, answer, applyCoupon, askForCode, atMost, avoid, avoided, awaitedCode, blocksSamples, call, changesAt, checkoutOf, choose, chooseLanguage, chosen, cities, city, cityName, cityOfId, clearFilters, closeByBack, conditionsOf, contentOf, count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, d, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, elsewhere, endedAt, explain, explainProblem, favourites, findCity, forget, forgetCode, ground, guest, happeningOf, hasCities, hasFailed, header, inCity, inCurrency, isCancellable, isCarried, isFiltered, isOrderable, isOver, isRefused, j, keep, keptAs, lacksCourier, language, learnMe, leaveNode, linesOf as linesOf$1, list, loadFavourites, loadOrders, login, loginAsked, loginIn, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openCity, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, otherCity, otherDecimals, ownOrders, pages, pathOf, pauseFor, personal, photoOf, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, recallElsewhere, refresh, renewed, restaurantName, restaurantOf, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t as t$11, t$1 as t$10, taxRate, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y as y$1, y$1 as y } from "./customer.js";
+import { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, CitySwitch, Count, Cover, Doors, Empty, Facts as Facts$1, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, O, OTHER_CITY_MS, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS as STEPS$1, SheetEnd, Shown, Skeleton, Stars, Submit, SupportContact, Switch, T, Trip, UNITS, _, a, account, addressOf, ago, alone, amountOf, announce, answer, applyCoupon, askForCode, atMost, avoid, avoided, awaitedCode, blocksSamples, call, changesAt, checkoutOf, choose, chooseLanguage, chosen, cities, city, cityName, cityOfId, clearFilters, closeByBack, conditionsOf, contentOf, count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, d, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, elsewhere, endedAt, explain, explainProblem, f, favourites, findCity, forget, forgetCode, ground, guest, happeningOf, hasCities, hasFailed, header, inCity, inCurrency, isCancellable, isCarried, isFiltered, isOrderable, isOver, isRefused, j, keep, keptAs, lacksCourier, language, learnMe, leaveNode, linesOf as linesOf$1, list, loadFavourites, loadOrders, login, loginAsked, loginIn, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onForget, onlyOrderable, openCity, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, otherCity, otherDecimals, ownOrders, pages, pathOf, pauseFor, personal, photoOf, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, recallElsewhere, refresh, registerWorker, renewed, restaurantName, restaurantOf, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t as t$12, t$1 as t$11, taxRate, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, x, y, y$1 } from "./customer.js";
 // src/core/visits.ts
 var MOST_OFFERS = 3;
 var EXCHANGE_MS = 8e3;
+var newLogins = y(0);
 var user = () => me.value ?? guest.value?.me;
 var isLoggedIn = () => Boolean(login.value ?? guest.value);
 var readUser = async (city = guest.value?.city) => {
@@ -23,6 +24,7 @@ var adopt = async (entered, city) => {
 	if (before && before !== entered.account_id) await forget(city);
 	keep(entered, city);
 	small.write("last", entered.account_id, city);
+	if (!city) newLogins.value++;
 	if (city) await readUser(city).catch(() => void 0);
 	else await readMe().catch(() => void learnMe());
 };
@@ -146,6 +148,7 @@ var changePassword = async (old, password) => {
 		...tokens,
 		account_id: held.account_id
 	}, city);
+	if (!city) newLogins.value++;
 };
 var logOut = async (where = "here") => {
 	if (where === "everywhere") await call("POST /v1/logout/all", { city: guest.value?.city });
@@ -178,7 +181,7 @@ var enter = async (entered) => {
 	loginAsked.value?.answer(true);
 };
 // src/core/texts/visits/index.ts
-var t$9 = speakLoaded("visits");
+var t$10 = speakLoaded("visits");
 // src/ui/sheet.tsx
 var FIELD = "textarea, input:not([type=radio], [type=checkbox], [type=file], [type=date])";
 var Sheet = ({ title, onClose, children, foot, head, aside }) => {
@@ -188,7 +191,7 @@ var Sheet = ({ title, onClose, children, foot, head, aside }) => {
 	const close = _(onClose);
 	close.current = onClose;
 	d(() => closeByBack(() => close.current()), []);
-	y(() => {
+	y$1(() => {
 		const { current } = dialog;
 		const opener = document.activeElement;
 		if (!current?.open) current?.showModal();
@@ -260,7 +263,7 @@ var AccountForm = ({ action, onSend, children }) => {
 	const problems = useSignal({});
 	const isBusy = useSignal(false);
 	const form = _(null);
-	y(() => form.current?.querySelector("input")?.focus(), []);
+	y$1(() => form.current?.querySelector("input")?.focus(), []);
 	const submit = async (event) => {
 		event.preventDefault();
 		if (isBusy.value) return;
@@ -443,21 +446,21 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 		try {
 			await link(isByCode.value ? { code } : { password: secret.value });
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "": t$9("link_wrong", { city }) };
+			if (isRefused(error, "credentials_wrong")) return { "": t$10("link_wrong", { city }) };
 			throw error;
 		}
 		asked.answer(true);
 	};
 	return a(Sheet, {
-		title: t$9("link_title"),
+		title: t$10("link_title"),
 		onClose: () => asked.answer(false),
 		children: [
-			a("p", { children: t$9("link_why", {
+			a("p", { children: t$10("link_why", {
 				city,
 				contact
 			}) }),
 			a(AccountForm, {
-				action: t$9("link"),
+				action: t$10("link"),
 				onSend: send,
 				children: (problems) => isByCode.value ? a(Field, {
 					label: shared("code", { contact }),
@@ -467,7 +470,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 					autocomplete: "one-time-code",
 					problem: problems["/code"]
 				}) : a(Field, {
-					label: t$9("link_password", { city }),
+					label: t$10("link_password", { city }),
 					type: "password",
 					value: secret,
 					autocomplete: "current-password",
@@ -492,7 +495,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 			a(Button, {
 				kind: "quiet",
 				onPress: onOther,
-				children: t$9("link_not")
+				children: t$10("link_not")
 			})
 		]
 	});
@@ -510,7 +513,7 @@ var LoginSheet = ({ asked, first }) => {
 		}
 		isTrying.value = false;
 	};
-	y(() => void (isTrying.value && tryVisit()), []);
+	y$1(() => void (isTrying.value && tryVisit()), []);
 	if (isTrying.value) return null;
 	const error = failure.value;
 	if (isRefused(error, "link_needed") && guest.value) {
@@ -530,7 +533,7 @@ var LoginSheet = ({ asked, first }) => {
 		first: isSilent ? void 0 : first,
 		children: (isSilent || error !== void 0 && !isLoginRefused(error)) && a($, { children: [a("p", {
 			role: "alert",
-			children: isSilent ? t$9("home_silent") : explain(error).text
+			children: isSilent ? t$10("home_silent") : explain(error).text
 		}), a(Button, {
 			onPress: tryVisit,
 			children: shared("try_again")
@@ -621,6 +624,195 @@ var PasswordStep = ({ contact }) => {
 		})] })
 	});
 };
+// src/start/push/registration.ts
+var bytesOf = (base64url) => Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
+var registrationsOf = async (path) => (await navigator.serviceWorker.getRegistrations()).filter(({ scope }) => scope.startsWith(location.origin + path));
+var hasKey = ({ options }, key) => new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0)).join() === bytesOf(key).join();
+var activated = (registration) => new Promise((resolve, reject) => {
+	const worker = registration.installing ?? registration.waiting;
+	const look = () => {
+		if (registration.active) resolve();
+		else if (!worker || worker.state === "redundant") reject(new Error("no service worker"));
+	};
+	worker?.addEventListener("statechange", look);
+	look();
+});
+var registrationFor = async (path, city, key) => {
+	const all = await registrationsOf(path);
+	const at = (scope) => all.find((one) => one.scope === location.origin + scope);
+	const narrow = `${path}push/${city}/`;
+	const main = at(path) ?? await registerWorker(path);
+	await activated(main);
+	const first = await main.pushManager.getSubscription();
+	if (first && hasKey(first, key)) return main;
+	const isTaken = first !== null && hasCities();
+	const chosen = at(narrow) ?? (isTaken ? await registerWorker(path, narrow) : main);
+	await activated(chosen);
+	const held = await chosen.pushManager.getSubscription();
+	if (held && !hasKey(held, key)) await held.unsubscribe();
+	return chosen;
+};
+// src/start/push/support.ts
+var obstacleOf = (browser) => {
+	if (!browser.isSecure) return "needs_https";
+	if (browser.hasPush) return void 0;
+	return browser.standalone === false && browser.hasTouch ? "needs_install" : "unsupported";
+};
+var thisBrowser = () => ({
+	isSecure: isSecureContext,
+	hasPush: "serviceWorker" in navigator && "PushManager" in window && "Notification" in window,
+	standalone: navigator.standalone,
+	hasTouch: navigator.maxTouchPoints > 0
+});
+// src/start/push/device.ts
+var DEVICE = "push-device";
+var OFF = "push-off";
+var SUBSCRIBE_MS = 6e4;
+var app;
+var ready;
+var device = y();
+var permission = y("default");
+var isOff = y(false);
+var isRenewing = y(false);
+var cityKey = O(() => city().value?.push_key ?? void 0);
+var obstacle = () => obstacleOf(thisBrowser());
+var pushState = () => {
+	if (!cityKey.value) return "unavailable";
+	if (permission.value === "granted" && device.value) return "on";
+	return obstacle() ?? (permission.value === "denied" ? "blocked" : "off");
+};
+var isPushSettled = () => isOff.value || isRenewing.value;
+var keepDevice = (id) => {
+	device.value = id;
+	if (id) small.write(DEVICE, id);
+	else small.forget(DEVICE);
+};
+var keepOff = (off) => {
+	isOff.value = off;
+	small.write(OFF, off);
+};
+var recall = () => {
+	permission.value = Notification.permission;
+	device.value = small.read(DEVICE);
+	isOff.value = small.read(OFF) ?? false;
+};
+var inTurn = (act) => alone(`fd.${app?.name}.push`, act);
+var prepare = async () => {
+	const { number, push_key } = city().value ?? {};
+	if (!(app && number && push_key)) throw new Error("the city has no key for push");
+	ready = await registrationFor(app.path, number, push_key);
+	return ready;
+};
+var subscribe = async ({ pushManager }) => {
+	const applicationServerKey = bytesOf(cityKey.peek() ?? "");
+	const asked = pushManager.subscribe({
+		userVisibleOnly: true,
+		applicationServerKey
+	});
+	const subscription = await atMost(SUBSCRIBE_MS, asked);
+	if (!subscription) throw new Error("the browser gave no subscription");
+	return subscription;
+};
+var subscribeAnew = () => inTurn(() => prepare().then(subscribe));
+var register = async (subscription) => {
+	const who = account.peek();
+	if (!who) return;
+	const { endpoint, keys: { p256dh = "", auth = "" } = {} } = subscription.toJSON();
+	const body = {
+		endpoint,
+		keys: {
+			p256dh,
+			auth
+		},
+		app: app?.name
+	};
+	const { device_id } = await call("POST /v1/me/devices", { body });
+	if (account.peek() === who && !isOff.peek()) keepDevice(device_id);
+};
+var renew = async (signal) => {
+	isRenewing.value = permission.peek() === "granted";
+	const isWanted = () => permission.peek() === "granted" && !isOff.peek() && !signal?.aborted;
+	try {
+		const subscription = await inTurn(async () => {
+			const registration = await prepare();
+			return isWanted() ? subscribe(registration) : void 0;
+		});
+		if (subscription) await untilAnswered(async () => isWanted() && register(subscription), signal);
+	} catch {
+		if (!signal?.aborted) keepDevice(void 0);
+	} finally {
+		if (!signal?.aborted) isRenewing.value = false;
+	}
+};
+var turnPushOn = async () => {
+	try {
+		const subscription = await (ready ? subscribe(ready) : Notification.requestPermission().then(subscribeAnew));
+		keepOff(false);
+		if (await needLogin()) await register(subscription);
+	} catch (error) {
+		ready = void 0;
+		if (Notification.permission === "granted") throw error;
+	} finally {
+		permission.value = Notification.permission;
+	}
+};
+var unsubscribe = async ({ pushManager }) => (await pushManager.getSubscription())?.unsubscribe();
+var turnPushOff = async () => {
+	const path = { device_id: device.peek() ?? "" };
+	const deleted = call("DELETE /v1/me/devices/{device_id}", { path }).catch((error) => {
+		if (!isRefused(error)) throw error;
+	});
+	const dropped = inTurn(() => prepare().then(unsubscribe));
+	await Promise.any([deleted, dropped]).catch(() => deleted);
+	keepOff(true);
+	keepDevice(void 0);
+};
+var sendPushTest = async () => {
+	const send = () => call("POST /v1/me/devices/{device_id}/test", { path: { device_id: device.peek() ?? "" } });
+	return send().catch(async (error) => {
+		if (!(isRefused(error) && "problem" in error.failure && error.failure.problem?.status === 404)) throw error;
+		await register(await subscribeAnew());
+		return send();
+	});
+};
+var closeNotifications = async (isOver) => {
+	if (!app || permission.peek() !== "granted") return;
+	for (const registration of await registrationsOf(app.path)) {
+		const shown = await registration.getNotifications().catch(() => []);
+		for (const one of shown) if (isOver(one.data ?? {})) one.close();
+	}
+};
+var leave = () => {
+	keepDevice(void 0);
+	const all = async () => Promise.all((await registrationsOf(app?.path ?? "")).map(unsubscribe));
+	Promise.allSettled([inTurn(all), closeNotifications(() => true)]);
+};
+var startPush = (name, path, open) => {
+	if (app || obstacle() || false) return;
+	app = {
+		name,
+		path
+	};
+	recall();
+	onForget(leave, DEVICE);
+	navigator.serviceWorker.addEventListener("message", ({ data }) => {
+		if (typeof data?.open === "string" && data.open.startsWith(path)) open(data.open);
+	});
+	const look = () => {
+		const before = permission.peek();
+		recall();
+		if (account.peek() && cityKey.peek() && before !== permission.peek()) renew();
+	};
+	document.addEventListener("visibilitychange", look);
+	window.addEventListener("focus", look);
+	x(() => {
+		newLogins.value;
+		if (!(account.value && cityKey.value)) return void 0;
+		const stop = new AbortController();
+		f(() => void renew(stop.signal));
+		return () => stop.abort();
+	});
+};
 // src/core/contents.ts
 var ALLERGENS = [
 	"gluten",
@@ -652,7 +844,7 @@ var contentsOf = (...parts) => {
 var foundIn = ({ declared, named }, allergens) => [...declared, ...named].filter((one) => allergens.includes(one));
 var isFreeOf = (contents, allergens) => allergens.length === 0 || contents.isStated && foundIn(contents, allergens).length === 0;
 // src/core/texts/customer-menu/index.ts
-var t$8 = speakLoaded("customer-menu");
+var t$9 = speakLoaded("customer-menu");
 // src/customer/menu/allergens.ts
 var DIETS = [
 	"vegan",
@@ -662,7 +854,7 @@ var DIETS = [
 	"gluten_free",
 	"lactose_free"
 ];
-var allergenWords = (names) => names.map((name) => t$8.find(`has_${name}`) ?? name.replaceAll("_", " "));
+var allergenWords = (names) => names.map((name) => t$9.find(`has_${name}`) ?? name.replaceAll("_", " "));
 // src/customer/find/filter-sheet.tsx
 var SORTS = [
 	"distance",
@@ -695,7 +887,7 @@ var Limit = ({ label, field, values, textOf }) => a(OneOf, {
 	value: `${chosen.value[field] ?? ANY}`,
 	options: [{
 		value: ANY,
-		text: t$8("any")
+		text: t$9("any")
 	}, ...values.map((value) => ({
 		value: `${value}`,
 		text: textOf(value)
@@ -707,11 +899,11 @@ var PriceLimit = () => {
 	const { max_price: limit } = chosen.value;
 	const typed = useText(limit ? `${limit / 10 ** decimalsOf(currency)}` : "");
 	const read = (text) => amountOf(text, currency)?.amount || void 0;
-	y(() => {
+	y$1(() => {
 		if (limit === void 0 && read(typed.peek())) typed.value = "";
 	});
 	return a(Field, {
-		label: t$8("price_limit", { currency }),
+		label: t$9("price_limit", { currency }),
 		inputMode: "decimal",
 		autocomplete: "off",
 		value: typed,
@@ -723,11 +915,11 @@ var Sort = ({ isSearch }) => {
 	const sorts = isSearch ? ["match", ...SORTS] : SORTS;
 	return a(OneOf, {
 		chips: true,
-		label: t$8("sort"),
+		label: t$9("sort"),
 		value: chosen.value.sort ?? usual,
 		options: sorts.map((value) => ({
 			value,
-			text: t$8(`sort_${value}`)
+			text: t$9(`sort_${value}`)
 		})),
 		onChange: (value) => choose({ sort: value === usual ? void 0 : value })
 	});
@@ -736,16 +928,16 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 	const { open = false, free = false, levels = [], diets = [] } = chosen.value;
 	const { offers = false } = chosen.value;
 	return a(Sheet, {
-		title: t$10("filters"),
+		title: t$11("filters"),
 		onClose,
 		foot: a($, { children: [a(Button, {
 			onPress: clearFilters,
-			children: t$10("no_filters")
+			children: t$11("no_filters")
 		}), a(Button, {
 			kind: "main",
 			wide: true,
 			onPress: onClose,
-			children: t$8("show_results")
+			children: t$9("show_results")
 		})] }),
 		children: a("div", {
 			class: "filter-sheet stack",
@@ -753,63 +945,63 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 				a(Sort, { isSearch }),
 				a("div", { children: [
 					a(Switch, {
-						label: t$8("only_open"),
+						label: t$9("only_open"),
 						on: open,
 						onChange: (on) => choose({ open: on })
 					}),
 					(free || wish().door && wish().fulfilment === "delivery") && a(Switch, {
-						label: t$10("free_delivery"),
+						label: t$11("free_delivery"),
 						on: free,
 						onChange: (on) => choose({ free: on })
 					}),
 					(offers || withOffers > 0) && a(Switch, {
-						label: t$8("only_offers", { count: withOffers }),
+						label: t$9("only_offers", { count: withOffers }),
 						on: offers,
 						onChange: (on) => choose({ offers: on })
 					})
 				] }),
 				a(PriceLimit, {}),
 				a(Limit, {
-					label: t$8("within"),
+					label: t$9("within"),
 					field: "max_minutes",
 					values: MINUTES,
 					textOf: minutes
 				}),
 				a(Limit, {
-					label: t$8("least_stars"),
+					label: t$9("least_stars"),
 					field: "min_rating",
 					values: STARS,
 					textOf: (stars) => `★ ${count(stars, 1)}`
 				}),
 				(hasLevels || levels.length > 0) && a(AnyOf, {
 					chips: true,
-					label: t$8("price_level"),
+					label: t$9("price_level"),
 					values: levels,
 					options: LEVELS.map((value) => ({
 						value,
-						text: t$8(`level_${value}`)
+						text: t$9(`level_${value}`)
 					})),
 					onChange: (values) => choose({ levels: values })
 				}),
 				a(AnyOf, {
 					chips: true,
-					label: t$8("i_eat"),
-					hint: t$8("diet_hint"),
+					label: t$9("i_eat"),
+					hint: t$9("diet_hint"),
 					values: diets,
 					options: DIETS.map((value) => ({
 						value,
-						text: t$8(value)
+						text: t$9(value)
 					})),
 					onChange: (values) => choose({ diets: values })
 				}),
 				a(AnyOf, {
 					chips: true,
-					label: t$8("without"),
-					hint: t$8("without_hint"),
+					label: t$9("without"),
+					hint: t$9("without_hint"),
 					values: avoided().allergens,
 					options: ALLERGENS.map((value) => ({
 						value,
-						text: t$8(`has_${value}`)
+						text: t$9(`has_${value}`)
 					})),
 					onChange: (values) => avoid({ allergens: values })
 				})
@@ -818,7 +1010,7 @@ var FilterSheet = ({ isSearch, hasLevels, withOffers, onClose }) => {
 	});
 };
 // src/core/texts/storefront/index.ts
-var t$7 = speakLoaded("storefront");
+var t$8 = speakLoaded("storefront");
 // src/ui/dishes.ts
 var KINDS$3 = `pizza: *pizza margherita
 burger: *burger ^hamburguer ^hamburguesa
@@ -938,7 +1130,7 @@ var POLL_MS = 15e3;
 var usePolling = (isWanted, load) => {
 	const newest = _(load);
 	newest.current = load;
-	y(() => {
+	y$1(() => {
 		if (!isWanted) return;
 		const poll = () => document.hidden || newest.current();
 		const timer = setInterval(poll, POLL_MS);
@@ -950,7 +1142,7 @@ var usePolling = (isWanted, load) => {
 	}, [isWanted]);
 };
 // src/core/texts/availability/index.ts
-var t$6 = speakLoaded("availability");
+var t$7 = speakLoaded("availability");
 // src/customer/slots.ts
 var useSlots = (id, isWanted, days) => {
 	const { door, fulfilment } = wish();
@@ -965,7 +1157,7 @@ var useSlots = (id, isWanted, days) => {
 		path: { id },
 		query
 	}));
-	y(() => {
+	y$1(() => {
 		if (isWanted) load();
 	}, [name, isWanted]);
 	usePolling(isWanted, load);
@@ -973,7 +1165,7 @@ var useSlots = (id, isWanted, days) => {
 };
 // src/customer/shortage.tsx
 var DAYS$1 = 3;
-var shortageWords = ({ why }) => why === "nobody" && wish().at ? t$6("nobody_then") : t$6.find(why) ?? t$6("nobody");
+var shortageWords = ({ why }) => why === "nobody" && wish().at ? t$7("nobody_then") : t$7.find(why) ?? t$7("nobody");
 var ShortageNotice = ({ id, shortage, hasPickup, slots }) => {
 	const { why, refused } = shortage;
 	const isLaterBetter = !slots && why !== "busy" && why !== "too_large";
@@ -991,16 +1183,16 @@ var ShortageNotice = ({ id, shortage, hasPickup, slots }) => {
 					shortageWords(shortage)
 				]
 			}),
-			why === "too_large" && a("p", { children: t$6("split") }),
-			why !== "busy" && a("p", { children: t$6(refused ? "updates" : "may_wait") }),
+			why === "too_large" && a("p", { children: t$7("split") }),
+			why !== "busy" && a("p", { children: t$7(refused ? "updates" : "may_wait") }),
 			a("div", {
 				class: "side wrap",
 				children: [hasPickup && a(Button, {
 					onPress: () => wishFor({ fulfilment: "pickup" }),
-					children: t$10("pick_up")
+					children: t$11("pick_up")
 				}), later && a(Button, {
 					onPress: () => wishFor({ at: later }),
-					children: t$6("deliver_at", {
+					children: t$7("deliver_at", {
 						day: day(later),
 						time: time(later)
 					})
@@ -1024,12 +1216,12 @@ var ListShortage = ({ of, name, read }) => {
 // src/customer/find/no-match.tsx
 var NoMatch = () => a(Empty, {
 	icon: "settings",
-	title: t$10("nobody_like_this"),
+	title: t$11("nobody_like_this"),
 	action: isFiltered() && a(Button, {
 		onPress: clearFilters,
-		children: t$10("no_filters")
+		children: t$11("no_filters")
 	}),
-	children: avoided().allergens.length > 0 && t$10("only_stated")
+	children: avoided().allergens.length > 0 && t$11("only_stated")
 });
 // src/customer/find/found.tsx
 var LIMIT$1 = 20;
@@ -1075,7 +1267,7 @@ var Samples = ({ words, point, otherwise }) => {
 	const found = useContent(`search/${JSON.stringify(query)}`, read).value;
 	if (!found?.restaurants.length) return a($, { children: otherwise });
 	return a(RestaurantList, {
-		title: t$10("no_orders_yet"),
+		title: t$11("no_orders_yet"),
 		of: found.restaurants
 	});
 };
@@ -1084,7 +1276,7 @@ var keepAllergens = ({ without = [] }) => {
 	const added = without.filter((one) => !allergens.includes(one));
 	if (added.length === 0) return;
 	avoid({ allergens: [...allergens, ...added] });
-	toast({ text: t$7("allergens_kept", { allergens: list(allergenWords(added)) }) });
+	toast({ text: t$8("allergens_kept", { allergens: list(allergenWords(added)) }) });
 };
 var Results = ({ words, point, found, next }) => {
 	const more = useSignal([]);
@@ -1108,24 +1300,24 @@ var Results = ({ words, point, found, next }) => {
 			class: dishes.length > 0 ? "shelf" : void 0,
 			hidden: restaurants.length === 0,
 			children: a(RestaurantList, {
-				title: t$8("restaurants"),
+				title: t$9("restaurants"),
 				of: restaurants,
 				onOpen
 			})
 		}),
 		a(Dishes$1, {
-			title: t$8("dishes"),
+			title: t$9("dishes"),
 			of: dishes,
 			onOpen
 		}),
 		a(Dishes$1, {
-			title: t$8("similar_dishes"),
+			title: t$9("similar_dishes"),
 			of: all.flatMap((page) => page.similar_dishes ?? []),
 			onOpen
 		}),
 		cursor && a(Button, {
 			onPress: () => load(cursor),
-			children: t$8("more_results")
+			children: t$9("more_results")
 		}),
 		blocksSamples() ? a(Samples, {
 			words,
@@ -1137,21 +1329,21 @@ var Results = ({ words, point, found, next }) => {
 var Hints = ({ found }) => {
 	const { did_you_mean: other, understood, cuisine, left_out: left } = found;
 	return a($, { children: [
-		other && a("p", { children: t$8.parts("did_you_mean", { words: a("a", {
+		other && a("p", { children: t$9.parts("did_you_mean", { words: a("a", {
 			href: pages.to("find", {}, { q: other }),
 			children: a("bdi", { children: other })
 		}) }) }),
 		understood && a("p", {
 			class: "soft",
-			children: t$8("understood", { words: understood })
+			children: t$9("understood", { words: understood })
 		}),
 		cuisine && a("p", {
 			class: "soft",
-			children: t$8("only_cuisine", { cuisine: cuisineName(cuisine) })
+			children: t$9("only_cuisine", { cuisine: cuisineName(cuisine) })
 		}),
 		!cuisine && left.length > 0 && a("p", {
 			class: "soft",
-			children: t$8("left_out", { words: left.join(" ") })
+			children: t$9("left_out", { words: left.join(" ") })
 		})
 	] });
 };
@@ -1161,27 +1353,27 @@ var Nothing = ({ words, elsewhere, hasWishes }) => {
 		const pickUp = () => wishFor({ fulfilment: "pickup" });
 		const action = a(Button, {
 			onPress: pickUp,
-			children: t$10("pick_up")
+			children: t$11("pick_up")
 		});
 		return a(Empty, {
 			icon: "map",
-			title: t$8("nothing_found", { words }),
+			title: t$9("nothing_found", { words }),
 			action,
-			children: t$8("elsewhere", { names: list(elsewhere.map(({ name }) => name)) })
+			children: t$9("elsewhere", { names: list(elsewhere.map(({ name }) => name)) })
 		});
 	}
 	const action = a(Button, {
 		onPress: () => pages.go(pages.to("find")),
-		children: t$8("show_all")
+		children: t$9("show_all")
 	});
 	return a(Empty, {
 		icon: "search",
-		title: t$8("nothing_found", { words }),
+		title: t$9("nothing_found", { words }),
 		action,
 		children: [
-			t$8("nothing_found_hint"),
+			t$9("nothing_found_hint"),
 			" ",
-			hasWishes && t$10("only_stated")
+			hasWishes && t$11("only_stated")
 		]
 	});
 };
@@ -1208,7 +1400,7 @@ var Dishes$1 = ({ title: heading, of, onOpen }) => of.length === 0 ? null : a("s
 					" ",
 					more > 0 && a("span", {
 						class: "soft small",
-						children: t$8("more_dishes", { count: more })
+						children: t$9("more_dishes", { count: more })
 					}),
 					a("bdi", {
 						class: "said soft",
@@ -1237,7 +1429,7 @@ var read$2 = async (ids, point) => {
 	};
 };
 var Liked = ({ point }) => {
-	y(() => {
+	y$1(() => {
 		loadFavourites();
 	}, []);
 	const known = favourites().value;
@@ -1245,8 +1437,8 @@ var Liked = ({ point }) => {
 	const ids = known.restaurant_ids.slice(-20).reverse();
 	if (ids.length === 0) return a(Empty, {
 		icon: "heart",
-		title: t$10("none_liked"),
-		children: t$10("none_liked_hint")
+		title: t$11("none_liked"),
+		children: t$11("none_liked_hint")
 	});
 	return a(Shown, {
 		name: `liked/${point.lat},${point.lng}/${ids.join()}`,
@@ -1277,42 +1469,42 @@ var AllClosed = ({ of }) => {
 		role: "status",
 		children: [a("p", {
 			class: "strong",
-			children: t$7("all_closed")
-		}), a("p", { children: Number.isFinite(at) ? t$7("all_closed_hint", {
+			children: t$8("all_closed")
+		}), a("p", { children: Number.isFinite(at) ? t$8("all_closed_hint", {
 			day: day(at),
 			time: time(at)
-		}) : t$7("come_back") })]
+		}) : t$8("come_back") })]
 	});
 };
 var OutOfReach = () => {
 	const { door, fulfilment } = wish();
 	if (!door) return a(Empty, {
 		icon: "place",
-		title: t$7("address_first")
+		title: t$8("address_first")
 	});
 	if (fulfilment === "pickup") return a(Empty, {
 		icon: "map",
-		title: t$7("no_pickup_here")
+		title: t$8("no_pickup_here")
 	});
 	const pickUp = a(Button, {
 		onPress: () => wishFor({ fulfilment: "pickup" }),
-		children: t$10("pick_up")
+		children: t$11("pick_up")
 	});
 	return a(Empty, {
 		icon: "map",
-		title: t$10("nobody_here"),
+		title: t$11("nobody_here"),
 		action: pickUp,
-		children: t$10("nobody_here_hint")
+		children: t$11("nobody_here_hint")
 	});
 };
 var NoRestaurants = () => a(Empty, {
 	icon: "pot",
-	title: t$7("no_restaurants"),
+	title: t$8("no_restaurants"),
 	action: a("a", {
 		href: inCity("/kitchen/"),
-		children: t$7("register")
+		children: t$8("register")
 	}),
-	children: t$7("come_back")
+	children: t$8("come_back")
 });
 // src/customer/find/times.tsx
 var Times = ({ possible, value, onChange }) => {
@@ -1326,7 +1518,7 @@ var Times = ({ possible, value, onChange }) => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$10("day"),
+			label: t$11("day"),
 			value: chosenDay,
 			options: [...days].map(([value, first]) => ({
 				value,
@@ -1338,7 +1530,7 @@ var Times = ({ possible, value, onChange }) => {
 			children: [a("label", {
 				class: "name",
 				for: id,
-				children: t$10("time")
+				children: t$11("time")
 			}), a("div", {
 				class: "box",
 				children: [a(Icon, { name: "clock" }), a("select", {
@@ -1369,14 +1561,14 @@ var When = () => {
 		class: "stack",
 		children: [a(OneOf, {
 			chips: true,
-			label: t$10("when"),
+			label: t$11("when"),
 			value: at ? "later" : "soon",
 			options: [{
 				value: "soon",
-				text: t$10("soon")
+				text: t$11("soon")
 			}, {
 				value: "later",
-				text: t$10("later")
+				text: t$11("later")
 			}],
 			onChange: (value) => wishFor({ at: value === "soon" ? void 0 : possible[0] })
 		}), at && a(Times, {
@@ -1392,7 +1584,7 @@ var Where = ({ done, onClose }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$10("where_and_when"),
+		title: t$11("where_and_when"),
 		onClose,
 		foot: a(Button, {
 			kind: "main",
@@ -1405,14 +1597,14 @@ var Where = ({ done, onClose }) => {
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$10("way"),
+				label: t$11("way"),
 				value: wish().fulfilment,
 				options: [{
 					value: "delivery",
-					text: t$10("delivery")
+					text: t$11("delivery")
 				}, {
 					value: "pickup",
-					text: t$10("pickup")
+					text: t$11("pickup")
 				}],
 				onChange: (fulfilment) => wishFor({ fulfilment })
 			}),
@@ -1431,18 +1623,18 @@ var WithoutMap = ({ street, onChoose }) => {
 		street,
 		point,
 		lacksNumber: !/\d/.test(street),
-		note: t$7("no_position_note")
+		note: t$8("no_position_note")
 	};
 	return a($, { children: [a(Button, {
 		onPress: () => onChoose(door),
-		children: t$7("no_position")
+		children: t$8("no_position")
 	}), a("p", {
 		class: "soft small",
-		children: t$7("no_position_hint")
+		children: t$8("no_position_hint")
 	})] });
 };
 // src/core/texts/customer-me/index.ts
-var t$5 = speakLoaded("customer-me");
+var t$6 = speakLoaded("customer-me");
 // src/customer/me/addresses.tsx
 var NAME$5 = "addresses";
 var read$1 = () => answer("GET /v1/me/addresses");
@@ -1458,7 +1650,7 @@ var AddressesPage = () => {
 		onPress: () => {
 			open.value = "new";
 		},
-		children: t$5("add_address")
+		children: t$6("add_address")
 	});
 	return a("div", {
 		class: "column stack",
@@ -1467,9 +1659,9 @@ var AddressesPage = () => {
 			read: read$1,
 			children: ({ addresses }) => addresses.length === 0 ? a(Empty, {
 				icon: "home",
-				title: t$5("no_addresses"),
+				title: t$6("no_addresses"),
 				action: add,
-				children: t$5("no_addresses_hint")
+				children: t$6("no_addresses_hint")
 			}) : a($, { children: [a(Rows, { children: addresses.map(doorOf).map((door) => a(Row, {
 				picture: a(Icon, { name: "home" }),
 				title: a("bdi", { children: door.label ?? door.street }),
@@ -1505,7 +1697,7 @@ var Place = ({ of, unit }) => {
 		}), a(Button, {
 			kind: "quiet",
 			onPress: () => choose(void 0),
-			children: t$5("change")
+			children: t$6("change")
 		})]
 	});
 };
@@ -1544,18 +1736,18 @@ var Edit = ({ door, onClose }) => {
 		}
 	};
 	return a(Sheet, {
-		title: door ? t$5("change_address") : t$5("add_address"),
+		title: door ? t$6("change_address") : t$6("add_address"),
 		onClose,
 		foot: a($, { children: [id && a(Button, {
 			kind: "bad",
 			onPress: () => finish(call("DELETE /v1/me/addresses/{id}", { path: { id } })),
-			children: t$5("delete")
+			children: t$6("delete")
 		}), a(Button, {
 			kind: "main",
 			wide: true,
 			disabled: !isWhole,
 			onPress: save,
-			children: t$5("save")
+			children: t$6("save")
 		})] }),
 		children: [
 			a(Place, {
@@ -1563,20 +1755,20 @@ var Edit = ({ door, onClose }) => {
 				unit
 			}),
 			value && !value.address_id && a(Field, {
-				label: value.lacksNumber ? t$5("number_and_floor") : t$5("floor"),
+				label: value.lacksNumber ? t$6("number_and_floor") : t$6("floor"),
 				optional: !value.lacksNumber,
 				value: unit,
 				problem: problem.value?.fields["/lines"]
 			}),
 			a(Field, {
-				label: t$5("address_name"),
+				label: t$6("address_name"),
 				optional: true,
-				placeholder: t$5("address_names"),
+				placeholder: t$6("address_names"),
 				value: label,
 				problem: problem.value?.fields["/label"]
 			}),
 			a(Field, {
-				label: t$5("door_note"),
+				label: t$6("door_note"),
 				optional: true,
 				value: note,
 				problem: problem.value?.fields["/door_note"],
@@ -1591,7 +1783,7 @@ var Edit = ({ door, onClose }) => {
 	});
 };
 // src/core/texts/customer-order/index.ts
-var t$4 = speakLoaded("customer-order");
+var t$5 = speakLoaded("customer-order");
 // src/customer/cards.ts
 var NAME$4 = "cards";
 var names = () => {
@@ -1680,13 +1872,15 @@ var testCardsOf = (gateway) => gateway === "sandbox" ? [
 // src/customer/pay/stripe.ts
 var SCRIPT = `https://js.stripe.com/endive/stripe.js`;
 var SECRET = "stripe:";
+var hasPolicy = false;
 var letStripeIn = ({ trustedTypes }) => {
 	const createScriptURL = (url) => {
 		const { origin } = new URL(url, location.href);
 		if (/^https:\/\/([\w-]+\.)?js\.stripe\.com$/.test(origin)) return url;
 		throw new Error(`${url} is no script of Stripe's`);
 	};
-	trustedTypes?.createPolicy("default", { createScriptURL });
+	if (!hasPolicy) trustedTypes?.createPolicy("default", { createScriptURL });
+	hasPolicy = true;
 };
 var load = async (key) => {
 	const page = window;
@@ -1748,7 +1942,7 @@ var confirmPayment = async (key, url) => {
 var cards = () => contentOf("cards");
 var loadCards = () => cards().refresh(() => answer("GET /v1/me/payment-methods"));
 var cardName = ({ brand, last_four: four, method }) => {
-	const name = brand ? brand.slice(0, 1).toUpperCase() + brand.slice(1) : t$4(method ?? "card");
+	const name = brand ? brand.slice(0, 1).toUpperCase() + brand.slice(1) : t$5(method ?? "card");
 	return four ? `${name} ·· ${four}` : name;
 };
 var usable = ({ named }) => (cards().value?.payment_methods ?? []).filter((card) => !named || paymentOf({
@@ -1770,13 +1964,13 @@ var readMeans = async (wallet) => {
 	if (choice === "card") {
 		const form = wallet.form.current;
 		const key = city().value?.payment.public_key ?? "";
-		const card = form ? await readCard(key, form) : t$4("card_form_missing");
+		const card = form ? await readCard(key, form) : t$5("card_form_missing");
 		if (typeof card !== "string") return {
 			kind: "new",
 			card,
 			keep
 		};
-		wallet.problem.value = card || t$4("card_form_missing");
+		wallet.problem.value = card || t$5("card_form_missing");
 		return;
 	}
 	const [kind, name = ""] = choice.split(":");
@@ -1797,7 +1991,7 @@ var useWallet = (how = {}) => {
 	const keep = useSignal(false);
 	const problem = useSignal();
 	const form = _(null);
-	y(() => {
+	y$1(() => {
 		if (account.value) loadCards();
 	}, [account.value]);
 	const whole = {
@@ -1820,16 +2014,16 @@ var optionsOf = (wallet) => {
 	}));
 	if (gateway === "stripe") options.push({
 		value: "card",
-		text: t$4(options.length > 0 ? "new_card" : "card")
+		text: t$5(options.length > 0 ? "new_card" : "card")
 	});
 	else for (const name of testCardsOf(gateway)) options.push({
 		value: `test:${name}`,
-		text: t$4(`test_${name}`),
+		text: t$5(`test_${name}`),
 		detail: cardName(TEST_CARDS[name])
 	});
 	if (wallet.cash) options.push({
 		value: "cash",
-		text: t$4("cash")
+		text: t$5("cash")
 	});
 	return options;
 };
@@ -1843,11 +2037,11 @@ var Ways = ({ wallet }) => {
 		children: [
 			gateway !== "stripe" && a("p", {
 				class: "soft small",
-				children: t$4("test_city")
+				children: t$5("test_city")
 			}),
 			a(OneOf, {
 				bare: true,
-				label: t$4("pay_with"),
+				label: t$5("pay_with"),
 				value: choice,
 				options: optionsOf(wallet),
 				onChange: (value) => {
@@ -1857,7 +2051,7 @@ var Ways = ({ wallet }) => {
 			}),
 			choice === "card" && a(CardForm, { wallet }),
 			isNew && a(Switch, {
-				label: t$4("keep_card"),
+				label: t$5("keep_card"),
 				on: wallet.keep.value,
 				onChange: (on) => {
 					wallet.keep.value = on;
@@ -1875,7 +2069,7 @@ var Wrong = ({ words }) => words.value ? a("p", {
 var CardForm = ({ wallet }) => {
 	const host = _(null);
 	const key = city().value?.payment.public_key;
-	y(() => {
+	y$1(() => {
 		let isGone = false;
 		const show = async () => {
 			if (!(host.current && key)) throw new Error("the city has no public key");
@@ -1887,7 +2081,7 @@ var CardForm = ({ wallet }) => {
 			});
 		};
 		show().catch(() => {
-			wallet.problem.value = t$4("card_form_missing");
+			wallet.problem.value = t$5("card_form_missing");
 		});
 		return () => {
 			isGone = true;
@@ -1910,13 +2104,13 @@ var CardsPage = () => {
 			read: () => answer("GET /v1/me/payment-methods"),
 			children: ({ payment_methods: all }) => all.length === 0 ? a(Empty, {
 				icon: "card",
-				title: t$5("no_cards"),
-				children: t$5("no_cards_hint")
+				title: t$6("no_cards"),
+				children: t$6("no_cards_hint")
 			}) : a(Rows, { children: all.map((card) => a(Row, {
 				title: cardName(card),
 				end: card.default ? a(Badge, {
 					kind: "good",
-					children: t$5("used_first")
+					children: t$6("used_first")
 				}) : void 0,
 				onPress: () => {
 					open.value = card;
@@ -1949,16 +2143,16 @@ var CardSheet = ({ card, onClose }) => {
 			kind: "bad",
 			wide: true,
 			onPress: () => change(call("DELETE /v1/me/payment-methods/{id}", { path })),
-			children: t$5("delete")
+			children: t$6("delete")
 		}), !card.default && a(Button, {
 			kind: "main",
 			wide: true,
 			onPress: () => change(call("PUT /v1/me/payment-methods/{id}/default", { path })),
-			children: t$5("use_first")
+			children: t$6("use_first")
 		})] }),
 		children: [a("p", {
 			class: "soft",
-			children: t$5("card_hint")
+			children: t$6("card_hint")
 		}), problem.value && a("p", {
 			class: "problem",
 			role: "alert",
@@ -2006,8 +2200,8 @@ var hasOpenOrderElsewhere = async () => {
 };
 var useAllOrders = () => {
 	const others = knownCities().filter((city) => otherCity(city));
-	y(() => void learnHome(), []);
-	y(() => void others.map(loadOrdersIn), [others.join()]);
+	y$1(() => void learnHome(), []);
+	y$1(() => void others.map(loadOrdersIn), [others.join()]);
 	const older = useSignal({});
 	for (const { value } of others.map(ordersIn)) if (value) otherDecimals.set(value.currency, value.decimals);
 	const { orders, shortest } = joinPages([0, ...others].map((city) => {
@@ -2055,25 +2249,25 @@ var download = (name, content) => {
 	link.click();
 	URL.revokeObjectURL(link.href);
 };
-var pendingIn = y$1("");
+var pendingIn = y("");
 var DataPage = () => {
 	const isLeaving = useSignal(false);
 	const problem = useSignal();
-	y(() => void learnHome(), []);
+	y$1(() => void learnHome(), []);
 	const take = async () => {
 		problem.value = void 0;
 		try {
 			const archive = await call("POST /v1/me/export", { city: guest.value?.city });
 			download("my-data.json", archive);
-			if (archive.missing?.length) problem.value = t$9("export_missing", { cities: cityNames(archive.missing) });
+			if (archive.missing?.length) problem.value = t$10("export_missing", { cities: cityNames(archive.missing) });
 		} catch (error) {
 			problem.value = explain(error).text;
 		}
 	};
 	if (pendingIn.value && !user()) return a(Empty, {
 		icon: "clock",
-		title: t$5("left"),
-		children: t$9("erasure_pending", { cities: pendingIn.value })
+		title: t$6("left"),
+		children: t$10("erasure_pending", { cities: pendingIn.value })
 	});
 	return a("div", {
 		class: "column stack",
@@ -2081,15 +2275,15 @@ var DataPage = () => {
 			a("section", {
 				class: "card stack",
 				children: [
-					a("h2", { children: t$5("export") }),
+					a("h2", { children: t$6("export") }),
 					a("p", {
 						class: "soft",
-						children: t$5("export_hint")
+						children: t$6("export_hint")
 					}),
 					a(Button, {
 						icon: "receipt",
 						onPress: take,
-						children: t$5("download")
+						children: t$6("download")
 					}),
 					problem.value && a("p", {
 						class: "problem",
@@ -2101,17 +2295,17 @@ var DataPage = () => {
 			a("section", {
 				class: "card stack",
 				children: [
-					a("h2", { children: t$5("leave") }),
+					a("h2", { children: t$6("leave") }),
 					a("p", {
 						class: "soft",
-						children: t$5("leave_hint")
+						children: t$6("leave_hint")
 					}),
 					a(Button, {
 						kind: "bad",
 						onPress: () => {
 							isLeaving.value = true;
 						},
-						children: t$5("leave")
+						children: t$6("leave")
 					})
 				]
 			}),
@@ -2133,7 +2327,7 @@ var useLeaving = () => {
 		try {
 			await act();
 		} catch (error) {
-			problem$1.value = isRefused(error, "credentials_wrong") ? t$5("password_wrong") : explain(error).text;
+			problem$1.value = isRefused(error, "credentials_wrong") ? t$6("password_wrong") : explain(error).text;
 		}
 	};
 	const sendIt = () => attempt(async () => {
@@ -2162,7 +2356,7 @@ var useLeaving = () => {
 		const { pending = [] } = await leaveForGood(drawn.current ?? secret.value);
 		pendingIn.value = cityNames(pending);
 		if (pendingIn.value) return;
-		toast({ text: t$5("left") });
+		toast({ text: t$6("left") });
 		pages.go(pages.to("find"));
 	});
 	return {
@@ -2179,7 +2373,7 @@ var Leave = ({ onClose }) => {
 	const { contact, isByCode, secret, problem, sendIt, forgot, leave } = useLeaving();
 	const hasPassword = userHasPassword();
 	return a(Sheet, {
-		title: t$5("leave"),
+		title: t$6("leave"),
 		onClose,
 		foot: a(Button, {
 			kind: "bad",
@@ -2187,27 +2381,27 @@ var Leave = ({ onClose }) => {
 			large: true,
 			disabled: !secret.value,
 			onPress: leave,
-			children: t$5("leave_now")
+			children: t$6("leave_now")
 		}),
 		children: [
 			a("p", { children: [
 				a(Icon, { name: "alert" }),
 				" ",
-				t$5("leave_what"),
+				t$6("leave_what"),
 				" ",
-				hasCities() && t$9("in_all_cities")
+				hasCities() && t$10("in_all_cities")
 			] }),
 			isByCode ? a(Field, {
-				label: t$5("code_sent", { contact }),
+				label: t$6("code_sent", { contact }),
 				inputMode: "numeric",
 				autocomplete: "one-time-code",
 				value: secret
 			}, "code") : hasPassword ? a(Field, {
-				label: t$5("password"),
+				label: t$6("password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: secret
-			}, "password") : a("p", { children: t$5("leave_code", { contact }) }),
+			}, "password") : a("p", { children: t$6("leave_code", { contact }) }),
 			hasPassword && !isByCode ? a(Button, {
 				kind: "quiet",
 				onPress: forgot,
@@ -2263,7 +2457,7 @@ var LoginsPage = () => a("div", {
 		kind: "bad",
 		wide: true,
 		onPress: () => logOut("everywhere").catch(complain$1),
-		children: t$5("log_out_everywhere")
+		children: t$6("log_out_everywhere")
 	})]
 });
 var Login = ({ session }) => {
@@ -2276,19 +2470,150 @@ var Login = ({ session }) => {
 	};
 	const isHere = session.this_login;
 	return a(Row, {
-		title: a("bdi", { children: session.device ? deviceName(session.device) : t$5("some_device") }),
-		detail: t$5("seen", { ago: ago(session.seen_at ?? session.opened_at) }),
+		title: a("bdi", { children: session.device ? deviceName(session.device) : t$6("some_device") }),
+		detail: t$6("seen", { ago: ago(session.seen_at ?? session.opened_at) }),
 		end: isHere ? a(Badge, {
 			kind: "good",
-			children: t$5("this_device")
+			children: t$6("this_device")
 		}) : a(Button, {
 			onPress: () => end().catch(complain$1),
-			children: t$5("log_out")
+			children: t$6("log_out")
 		})
 	});
 };
 // src/core/texts/account/index.ts
-var t$3 = speakLoaded("account");
+var t$4 = speakLoaded("account");
+// src/core/texts/push/index.ts
+var t$3 = speakLoaded("push");
+// src/start/push/card.tsx
+var DISMISSED = "push-dismissed";
+var DISMISSED_MS = 2592e6;
+var textOf = (error) => error instanceof CallError ? explain(error).text : t$3("failed");
+var PushCard = ({ state = pushState(), first }) => {
+	const outcome = useSignal(first);
+	const run = (act) => async () => {
+		outcome.value = void 0;
+		await act().catch((error) => {
+			outcome.value = {
+				text: textOf(error),
+				isBad: true
+			};
+		});
+	};
+	const test = async () => {
+		const { sent, reason } = await sendPushTest();
+		outcome.value = {
+			text: t$3(sent ? "test_sent" : "test_failed"),
+			isBad: !sent,
+			reason
+		};
+	};
+	const { text, isBad, reason } = outcome.value ?? {};
+	return a("section", {
+		class: "card stack push-card",
+		children: [
+			a("div", {
+				class: "side wrap",
+				children: [a("h2", {
+					class: "grow",
+					children: t$3("title")
+				}), state === "on" ? a(Badge, {
+					kind: "good",
+					icon: "check",
+					children: t$3("on")
+				}) : a(Badge, {
+					kind: state === "blocked" ? "warm" : "plain",
+					children: t$3(state === "blocked" ? "blocked" : "off")
+				})]
+			}),
+			a("p", {
+				class: "soft",
+				children: t$3(`${state}_about`)
+			}),
+			state === "off" && a(Button, {
+				icon: "bell",
+				onPress: run(turnPushOn),
+				children: t$3("turn_on")
+			}),
+			state === "on" && a("div", {
+				class: "side wrap",
+				children: [a(Button, {
+					icon: "bell",
+					onPress: run(test),
+					children: t$3("test")
+				}), a(Button, {
+					kind: "quiet",
+					onPress: run(turnPushOff),
+					children: t$3("turn_off")
+				})]
+			}),
+			text && a("div", {
+				role: isBad ? "alert" : "status",
+				children: [a("p", {
+					class: isBad ? "problem" : void 0,
+					children: text
+				}), reason && a("p", {
+					class: "soft small",
+					lang: "en",
+					dir: "ltr",
+					children: reason
+				})]
+			})
+		]
+	});
+};
+var turnOn = async () => {
+	try {
+		await turnPushOn();
+		const state = pushState();
+		if (state === "on") toast({
+			text: t$3("on_about"),
+			kind: "good"
+		});
+		if (state === "blocked") toast({
+			text: t$3("blocked_about"),
+			kind: "bad"
+		});
+	} catch (error) {
+		toast({
+			text: textOf(error),
+			kind: "bad"
+		});
+	}
+};
+var Invitation = ({ app, state, onDismiss }) => a("div", {
+	class: "push-invitation stack",
+	children: [a("div", {
+		class: "side",
+		children: [a("p", {
+			class: "grow strong",
+			children: t$3(`why_${app}`)
+		}), a(Button, {
+			kind: "quiet",
+			icon: "close",
+			label: t$3("not_now"),
+			onPress: onDismiss
+		})]
+	}), state === "off" ? a(Button, {
+		icon: "bell",
+		onPress: turnOn,
+		children: t$3("turn_on")
+	}) : a("p", { children: t$3("needs_install_about") })]
+});
+var PushInvitation = ({ app }) => {
+	const dismissed = useSignal(small.read(DISMISSED) ?? 0);
+	const state = pushState();
+	if (!((state === "off" || state === "needs_install") && !isPushSettled() && account.value) || Date.now() - dismissed.value < DISMISSED_MS) return null;
+	const dismiss = () => {
+		dismissed.value = Date.now();
+		small.write(DISMISSED, dismissed.value);
+	};
+	return a(Invitation, {
+		app,
+		state,
+		onDismiss: dismiss
+	});
+};
 // src/start/account.tsx
 var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
 	class: "stack",
@@ -2296,6 +2621,7 @@ var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
 		a(CitySwitch, {}),
 		isLoggedIn() && a(Person, {}),
 		children,
+		isLoggedIn() && a(PushCard, {}),
 		a("section", {
 			class: "card",
 			children: a(OneOf, {
@@ -2340,7 +2666,7 @@ var speak = (chosen) => {
 var Person = () => {
 	const open = useSignal();
 	const channels = useChannels();
-	y(() => void untilAnswered(readUser).then(learnHome, () => void 0), []);
+	y$1(() => void untilAnswered(readUser).then(learnHome, () => void 0), []);
 	const show = (sheet) => () => {
 		open.value = sheet;
 	};
@@ -2371,14 +2697,14 @@ var Person = () => {
 					})]
 				}), a(Button, {
 					icon: "edit",
-					label: t$3("change_name"),
+					label: t$4("change_name"),
 					onPress: show("name")
 				})]
 			}),
 			a(Button, {
 				icon: "lock",
 				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$3("change_password") : shared("set_password")
+				children: hasPassword ? t$4("change_password") : shared("set_password")
 			}),
 			open.value === "name" && a(NameSheet, { onClose: show() }),
 			open.value === "password" && a(PasswordSheet, {
@@ -2399,10 +2725,10 @@ var NameSheet = ({ onClose }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$3("change_name"),
+		title: t$4("change_name"),
 		onClose,
 		children: a(AccountForm, {
-			action: t$3("save"),
+			action: t$4("save"),
 			onSend: save,
 			children: (problems) => a(Field, {
 				label: shared("your_name"),
@@ -2422,7 +2748,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		try {
 			await changePassword(old.value, password.value);
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$3("old_wrong") };
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$4("old_wrong") };
 			throw error;
 		}
 		toast({
@@ -2432,13 +2758,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$3("change_password"),
+		title: t$4("change_password"),
 		onClose,
 		children: [a(AccountForm, {
 			action: shared("save_password"),
 			onSend: save,
 			children: (problems) => a($, { children: [a(Field, {
-				label: t$3("old_password"),
+				label: t$4("old_password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: old,
@@ -2593,18 +2919,18 @@ var LikeDish = (dish) => {
 		kind: "quiet",
 		icon: "heart",
 		onPress: () => likeDish(dish, !isOn),
-		children: t$5(isOn ? "unlike_dish" : "like_dish")
+		children: t$6(isOn ? "unlike_dish" : "like_dish")
 	});
 };
 var LikedDishes = ({ onClose }) => a(Sheet, {
-	title: t$5("liked_dishes"),
+	title: t$6("liked_dishes"),
 	onClose,
 	children: a(Shown, {
 		name: "favourites",
 		read: () => answer("GET /v1/me/favourites"),
 		children: ({ dishes }) => dishes.length === 0 ? a("p", {
 			class: "soft",
-			children: t$5("liked_dishes_hint")
+			children: t$6("liked_dishes_hint")
 		}) : a("ul", {
 			class: "stack",
 			children: dishes.map((dish) => a(LikedDish, { ...dish }, dish.dish_id))
@@ -2624,14 +2950,14 @@ var LikedDish = (liked) => {
 			href: pages.to("menu", { id }, { dish: liked.dish_id }),
 			children: [a("bdi", {
 				class: "strong",
-				children: dish ? inWords(dish.title) : menu.value ? t$5("dish_gone") : unread
+				children: dish ? inWords(dish.title) : menu.value ? t$6("dish_gone") : unread
 			}), a("bdi", {
 				class: "soft small detail",
 				children: restaurant?.name
 			})]
 		}), a(Button, {
 			icon: "close",
-			label: t$5("unlike_dish"),
+			label: t$6("unlike_dish"),
 			onPress: () => likeDish(liked, false)
 		})]
 	});
@@ -2648,10 +2974,10 @@ var MePage = () => a("div", {
 var LoggedOut = () => a("section", {
 	class: "card stack",
 	children: [
-		a("h2", { children: t$5("nobody") }),
+		a("h2", { children: t$6("nobody") }),
 		a("p", {
 			class: "soft",
-			children: t$5("nobody_hint")
+			children: t$6("nobody_hint")
 		}),
 		a(Button, {
 			kind: "main",
@@ -2659,7 +2985,7 @@ var LoggedOut = () => a("section", {
 			large: true,
 			icon: "person",
 			onPress: needLogin,
-			children: t$5("log_in")
+			children: t$6("log_in")
 		})
 	]
 });
@@ -2671,32 +2997,32 @@ var Links = () => {
 	return a($, { children: [a(Rows, { children: [
 		a(Row, {
 			picture: a(Icon, { name: "home" }),
-			title: t$5("addresses"),
+			title: t$6("addresses"),
 			href: pages.to("addresses")
 		}),
 		a(Row, {
 			picture: a(Icon, { name: "card" }),
-			title: t$5("cards"),
+			title: t$6("cards"),
 			href: pages.to("cards")
 		}),
 		a(Row, {
 			picture: a(Icon, { name: "heart" }),
-			title: t$5("liked_dishes"),
+			title: t$6("liked_dishes"),
 			onPress: () => void needLogin().then((isIn) => show(isIn)())
 		}),
 		a(Row, {
 			picture: a(Icon, { name: "bell" }),
-			title: t$5("messages"),
+			title: t$6("messages"),
 			href: pages.to("messages")
 		}),
 		a(Row, {
 			picture: a(Icon, { name: "lock" }),
-			title: t$5("logins"),
+			title: t$6("logins"),
 			href: pages.to("logins")
 		}),
 		a(Row, {
 			picture: a(Icon, { name: "shield" }),
-			title: t$5("my_data"),
+			title: t$6("my_data"),
 			href: pages.to("data")
 		})
 	] }), isOpen.value && a(LikedDishes, { onClose: show(false) })] });
@@ -2735,7 +3061,7 @@ var Messages = ({ known }) => {
 			};
 			contentOf(NAME$2).set(await call("PUT /v1/me/notifications", { body }));
 			toast({
-				text: t$5("saved"),
+				text: t$6("saved"),
 				kind: "good"
 			});
 		} catch (error) {
@@ -2747,8 +3073,8 @@ var Messages = ({ known }) => {
 		[topic]: channels
 	} });
 	const quiet = known.quiet_hours;
-	const missing = (text) => text ? void 0 : t$5("time_missing");
-	const wrongEnd = () => missing(to.value) ?? (to.value === from.value ? t$5("same_time") : void 0);
+	const missing = (text) => text ? void 0 : t$6("time_missing");
+	const wrongEnd = () => missing(to.value) ?? (to.value === from.value ? t$6("same_time") : void 0);
 	const setQuiet = async () => {
 		if (from.value && !wrongEnd()) await save({ quiet_hours: {
 			from: from.value,
@@ -2762,17 +3088,18 @@ var Messages = ({ known }) => {
 	};
 	const options = CHANNELS.map((value) => ({
 		value,
-		text: t$5(`by_${value}`)
+		text: t$6(`by_${value}`)
 	}));
 	const hasOffers = (channelsOf(known, "offers") ?? []).length > 0;
 	return a("div", {
 		class: "column stack",
 		children: [
+			a(PushCard, {}),
 			a("section", {
 				class: "card",
 				children: a(AnyOf, {
-					label: t$5("about_orders"),
-					hint: t$5("about_orders_hint"),
+					label: t$6("about_orders"),
+					hint: t$6("about_orders_hint"),
 					values: channelsOf(known, "orders") ?? USUAL,
 					options,
 					onChange: (values) => choose("orders", values)
@@ -2781,8 +3108,8 @@ var Messages = ({ known }) => {
 			a("section", {
 				class: "card",
 				children: a(Switch, {
-					label: t$5("about_offers"),
-					detail: t$5("about_offers_hint"),
+					label: t$6("about_offers"),
+					detail: t$6("about_offers_hint"),
 					on: hasOffers,
 					onChange: (on) => choose("offers", on ? ["email"] : [])
 				})
@@ -2790,8 +3117,8 @@ var Messages = ({ known }) => {
 			a("section", {
 				class: "card stack",
 				children: [a(Switch, {
-					label: t$5("quiet_hours"),
-					detail: t$5("quiet_hint"),
+					label: t$6("quiet_hours"),
+					detail: t$6("quiet_hint"),
 					on: quiet != null,
 					onChange: (on) => on ? setQuiet() : endQuiet()
 				}), quiet && a("div", {
@@ -2799,12 +3126,12 @@ var Messages = ({ known }) => {
 					onChange: setQuiet,
 					children: [a(Field, {
 						type: "time",
-						label: t$5("from"),
+						label: t$6("from"),
 						value: from,
 						invalid: missing(from.value)
 					}), a(Field, {
 						type: "time",
-						label: t$5("to"),
+						label: t$6("to"),
 						value: to,
 						invalid: wrongEnd()
 					})]
@@ -2820,20 +3147,20 @@ var Messages = ({ known }) => {
 };
 // src/customer/me/orders.tsx
 var OrdersPage = () => {
-	y(() => {
+	y$1(() => {
 		loadOrders();
 	}, [account.value]);
-	y(() => void (pages.now.value.query.has("login") && needLogin()), []);
+	y$1(() => void (pages.now.value.query.has("login") && needLogin()), []);
 	if (!isLoggedIn()) {
 		const log = a(Button, {
 			onPress: needLogin,
-			children: t$5("log_in")
+			children: t$6("log_in")
 		});
 		return a(Empty, {
 			icon: "bag",
-			title: t$5("orders_of_whom"),
+			title: t$6("orders_of_whom"),
 			action: log,
-			children: t$5("orders_hint")
+			children: t$6("orders_hint")
 		});
 	}
 	return a(AllOrders, {});
@@ -2876,16 +3203,16 @@ var AllOrders = () => {
 };
 var MissingCity = ({ city: number, error, needsLogin }) => {
 	const city = cityName(number);
-	const why = isRefused(error) ? `${city}: ${explain(error).text}` : t$9("orders_silent", { city });
+	const why = isRefused(error) ? `${city}: ${explain(error).text}` : t$10("orders_silent", { city });
 	return a("section", {
 		class: "card stack",
 		role: "status",
-		children: [a("p", { children: needsLogin ? t$9("orders_need_login", { city }) : why }), needsLogin ? a(ButtonLink, {
+		children: [a("p", { children: needsLogin ? t$10("orders_need_login", { city }) : why }), needsLogin ? a(ButtonLink, {
 			href: pages.to("orders", {}, {
 				city: findCity(number)?.slug ?? "",
 				login: "1"
 			}),
-			children: t$5("log_in")
+			children: t$6("log_in")
 		}) : a(Button, {
 			onPress: () => otherCity(number) ? loadOrdersIn(number) : loadOrders(),
 			children: shared("try_again")
@@ -2897,13 +3224,13 @@ var Orders = ({ all, onOlder }) => {
 		const find = a(ButtonLink, {
 			kind: "main",
 			href: pages.to("find"),
-			children: t$5("find_something")
+			children: t$6("find_something")
 		});
 		return a(Empty, {
 			icon: "bag",
-			title: t$5("no_orders"),
+			title: t$6("no_orders"),
 			action: find,
-			children: t$5("orders_hint")
+			children: t$6("orders_hint")
 		});
 	}
 	const open = all.filter((order) => !isOver(order));
@@ -2913,21 +3240,21 @@ var Orders = ({ all, onOlder }) => {
 		children: [
 			open.length > 0 && a("section", {
 				class: "stack",
-				children: [a("h2", { children: t$5("under_way") }), a("ul", {
+				children: [a("h2", { children: t$6("under_way") }), a("ul", {
 					class: "stack",
 					children: open.map((order) => a(OrderCard, { order }, order.order_id))
 				})]
 			}),
 			ended.length > 0 && a("section", {
 				class: "stack",
-				children: [a("h2", { children: t$5("earlier") }), a("ul", {
+				children: [a("h2", { children: t$6("earlier") }), a("ul", {
 					class: "stack",
 					children: ended.map((order) => a(OrderCard, { order }, order.order_id))
 				})]
 			}),
 			onOlder && a(Button, {
 				onPress: onOlder,
-				children: t$5("older_orders")
+				children: t$6("older_orders")
 			})
 		]
 	});
@@ -2960,7 +3287,7 @@ var OrderCard = ({ order }) => {
 					a("span", {
 						class: "small number",
 						children: [
-							isEnded ? date(order.placed_at, zone) : t$10("promised", { span: span(order.promised.from, order.promised.to, zone) }),
+							isEnded ? date(order.placed_at, zone) : t$11("promised", { span: span(order.promised.from, order.promised.to, zone) }),
 							" ",
 							"· ",
 							money(order.receipt.total)
@@ -2981,9 +3308,9 @@ var OrderCard = ({ order }) => {
 					city && a(Badge, { children: cityName(city) })
 				]
 			}), isEnded && !otherCity(city) && a(Button, {
-				label: t$5("order_again_at", { name: order.restaurant_name ?? "" }),
+				label: t$6("order_again_at", { name: order.restaurant_name ?? "" }),
 				onPress: () => orderAgain(order),
-				children: t$5("order_again")
+				children: t$6("order_again")
 			})]
 		})]
 	});
@@ -3019,11 +3346,11 @@ var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 // src/customer/menu/contents-note.tsx
 var isRisky = (contents) => !isFreeOf(contents, avoided().allergens);
 var wordsOf = ({ declared, named, isStated, age }, isOption = false) => [
-	declared.length > 0 && t$8("contains", { allergens: list(allergenWords(declared)) }),
-	!isStated && t$8(declared.length > 0 ? "partly_stated" : "not_stated"),
-	named.length > 0 && t$8("text_names", { allergens: list(allergenWords(named)) }),
-	isStated && declared.length + named.length === 0 && t$8(isOption ? "adds_nothing" : "contains_nothing"),
-	age > 0 && t$8("from_age", { age })
+	declared.length > 0 && t$9("contains", { allergens: list(allergenWords(declared)) }),
+	!isStated && t$9(declared.length > 0 ? "partly_stated" : "not_stated"),
+	named.length > 0 && t$9("text_names", { allergens: list(allergenWords(named)) }),
+	isStated && declared.length + named.length === 0 && t$9(isOption ? "adds_nothing" : "contains_nothing"),
+	age > 0 && t$9("from_age", { age })
 ].filter(Boolean).join(" ");
 var Caution = ({ text }) => a("span", {
 	class: "caution small detail",
@@ -3043,7 +3370,7 @@ var RiskWarning = ({ of }) => {
 	return a("p", {
 		class: "problem",
 		role: "alert",
-		children: [a(Icon, { name: "alert" }), found.length > 0 ? t$8("risk_found", { allergens: list(allergenWords(found)) }) : t$8("risk_not_stated")]
+		children: [a(Icon, { name: "alert" }), found.length > 0 ? t$9("risk_found", { allergens: list(allergenWords(found)) }) : t$9("risk_not_stated")]
 	});
 };
 // src/customer/menu/fit.ts
@@ -3068,13 +3395,13 @@ var isAnswered = (group, chosen) => {
 	return units >= group.min && units <= group.max;
 };
 var hintOf = ({ min, max, free = 0 }) => {
-	const given = free > 0 ? ` ${t$8("free_options", { count: free })}` : "";
-	if (min === max) return t$8("choose_exactly", { count: min }) + given;
-	if (min > 0) return t$8("choose_range", {
+	const given = free > 0 ? ` ${t$9("free_options", { count: free })}` : "";
+	if (min === max) return t$9("choose_exactly", { count: min }) + given;
+	if (min > 0) return t$9("choose_range", {
 		min,
 		max
 	}) + given;
-	return t$8("choose_up_to", { count: max }) + given;
+	return t$9("choose_up_to", { count: max }) + given;
 };
 var shown = (option) => {
 	const isGone = !isThere(option.stock);
@@ -3082,7 +3409,7 @@ var shown = (option) => {
 	return {
 		value: option.option_id,
 		text: a("bdi", { children: inWords(option.title) }),
-		detail: isGone ? t$8("sold_out") : a(ContentsNote, {
+		detail: isGone ? t$9("sold_out") : a(ContentsNote, {
 			isOption: true,
 			of: contentsOf(option)
 		}),
@@ -3106,7 +3433,7 @@ var Question = ({ group, chosen, isAsked, onChange }) => {
 	}))]);
 	const refusal = group.min === 0 ? [{
 		value: NONE,
-		text: t$8("none_of_these")
+		text: t$9("none_of_these")
 	}] : [];
 	const isCounted = group.options.some((option) => (option.max_quantity ?? 1) > 1);
 	return a("div", {
@@ -3189,38 +3516,38 @@ var Facts = ({ dish, contents }) => a($, { children: [
 	}),
 	a("p", {
 		class: "small",
-		children: [a(ContentsNote, { of: contents }), dish.calories ? t$8("calories", { count: dish.calories }) : null]
+		children: [a(ContentsNote, { of: contents }), dish.calories ? t$9("calories", { count: dish.calories }) : null]
 	}),
 	a("p", {
 		class: "side wrap badges",
 		children: dietsOf(dish, contents).map((name) => a(Badge, {
 			kind: "good",
-			children: t$8.find(name) ?? name
+			children: t$9.find(name) ?? name
 		}, name))
 	})
 ] });
 var Wishes = ({ note, instead }) => a($, { children: [a(Field, {
-	label: t$8("note"),
+	label: t$9("note"),
 	optional: true,
 	lines: 2,
 	value: note,
 	maxLength: NOTE_LETTERS,
-	placeholder: t$8("note_example")
+	placeholder: t$9("note_example")
 }), a(OneOf, {
-	label: t$8("if_unavailable"),
+	label: t$9("if_unavailable"),
 	value: instead.value,
 	options: [
 		{
 			value: "remove",
-			text: t$8("if_remove")
+			text: t$9("if_remove")
 		},
 		{
 			value: "substitute",
-			text: t$8("if_substitute")
+			text: t$9("if_substitute")
 		},
 		{
 			value: "cancel_order",
-			text: t$8("if_cancel")
+			text: t$9("if_cancel")
 		}
 	],
 	onChange: (value) => {
@@ -3267,7 +3594,7 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 		onClose();
 	};
 	const restaurant = restaurantOf(menu.restaurant_id).value;
-	const refusal = isOrderable(restaurant) ? why && t$8(why) : t$7("sample_blocked");
+	const refusal = isOrderable(restaurant) ? why && t$9(why) : t$8("sample_blocked");
 	const foot = refusal ? a("p", {
 		class: "strong grow",
 		children: refusal
@@ -3288,7 +3615,7 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 				wide: true,
 				large: true,
 				onPress: add,
-				children: t$8(line ? "change_for" : adding, { price })
+				children: t$9(line ? "change_for" : adding, { price })
 			})]
 		})]
 	});
@@ -3306,7 +3633,7 @@ var DishSheet = ({ menu, dish, name, onClose, line, place }) => {
 			children: [
 				restaurant?.sample && a("p", {
 					class: "card notice small",
-					children: t$7("sample_hint")
+					children: t$8("sample_hint")
 				}),
 				a(Facts, {
 					dish,
@@ -3416,7 +3743,7 @@ var addAtOnce = (menu, { dish_id, restaurant_name }) => {
 		dish_id,
 		quantity: 1
 	});
-	announce(t$8("added", { dish: inWords(dish.title) }));
+	announce(t$9("added", { dish: inWords(dish.title) }));
 	return true;
 };
 var has = (dishes, reason) => dishes.some((dish) => dish.reason === reason);
@@ -3452,7 +3779,7 @@ var useRecommended = (menu, basket) => {
 	const content = contentOf(`${query.with ? "goes-well" : "popular"}/${path.id}`);
 	const newest = _(query);
 	newest.current = query;
-	y(() => {
+	y$1(() => {
 		content.refresh(() => answer("GET /v1/restaurants/{id}/recommendations", {
 			path,
 			query: newest.current
@@ -3550,7 +3877,7 @@ var HoursTable = ({ hours }) => a("dl", {
 	class: "hours",
 	children: DAYS.map((name, at) => a("div", { children: [a("dt", { children: weekday(MONDAY + at * DAY_MS) }), a("dd", {
 		class: "number",
-		children: (hours[name] ?? []).join(", ") || t$8("closed")
+		children: (hours[name] ?? []).join(", ") || t$9("closed")
 	})] }, name))
 });
 var AboutSheet = ({ of, onClose }) => a(Sheet, {
@@ -3583,10 +3910,10 @@ var AboutSheet = ({ of, onClose }) => a(Sheet, {
 		a("section", {
 			class: "stack",
 			children: [
-				a("h3", { children: t$8("hours") }),
+				a("h3", { children: t$9("hours") }),
 				of.sample_hours && a("p", {
 					class: "soft",
-					children: t$7("hours_guessed")
+					children: t$8("hours_guessed")
 				}),
 				a(HoursTable, { hours: of.hours }),
 				(of.closings ?? []).map(({ closing_id: id, from, to, reason }) => a("p", {
@@ -3595,7 +3922,7 @@ var AboutSheet = ({ of, onClose }) => a(Sheet, {
 						a(Badge, {
 							icon: "alert",
 							kind: "warm",
-							children: t$8("closed_from_to", {
+							children: t$9("closed_from_to", {
 								from: date(`${from}T12:00Z`),
 								to: date(`${to}T12:00Z`)
 							})
@@ -3607,16 +3934,16 @@ var AboutSheet = ({ of, onClose }) => a(Sheet, {
 			]
 		}),
 		(of.legal_name || of.vat_id) && a("section", { children: [
-			a("h3", { children: t$7("run_by") }),
+			a("h3", { children: t$8("run_by") }),
 			a("p", { children: a("bdi", { children: of.legal_name }) }),
-			of.vat_id && a("p", { children: t$7("vat_id", { id: of.vat_id }) })
+			of.vat_id && a("p", { children: t$8("vat_id", { id: of.vat_id }) })
 		] }),
 		a(ReviewList, { id: of.restaurant_id })
 	]
 });
 var ReviewList = ({ id }) => a("section", {
 	class: "stack",
-	children: [a("h3", { children: t$8("reviews") }), a(Paged, {
+	children: [a("h3", { children: t$9("reviews") }), a(Paged, {
 		name: `reviews/${id}`,
 		read: (cursor) => answer("GET /v1/restaurants/{id}/reviews", {
 			path: { id },
@@ -3629,7 +3956,7 @@ var ReviewList = ({ id }) => a("section", {
 			class: "stack",
 			children: [data.length === 0 && a("li", {
 				class: "soft",
-				children: t$8("no_reviews")
+				children: t$9("no_reviews")
 			}), data.map((review) => a(Said, { review }, review.rating_id))]
 		})
 	})]
@@ -3658,7 +3985,7 @@ var Said = ({ review: { stars, rated_at: at, text, reply } }) => a("li", {
 		reply && a("p", {
 			class: "reply soft",
 			children: [
-				a("b", { children: t$8("answer") }),
+				a("b", { children: t$9("answer") }),
 				" ",
 				a("bdi", { children: reply })
 			]
@@ -3677,37 +4004,37 @@ var Avoid = () => {
 		icon: "shield",
 		pressed: count > 0,
 		onPress: open(true),
-		children: count > 0 ? t$8("avoid_chosen", { count }) : t$8("allergens")
+		children: count > 0 ? t$9("avoid_chosen", { count }) : t$9("allergens")
 	}), isOpen.value && a(Sheet, {
-		title: t$8("avoid"),
+		title: t$9("avoid"),
 		onClose: open(false),
 		foot: a(Button, {
 			kind: "main",
 			wide: true,
 			large: true,
 			onPress: open(false),
-			children: t$8("show_menu")
+			children: t$9("show_menu")
 		}),
 		children: [
 			a("p", {
 				class: "soft",
-				children: t$8("avoid_hint")
+				children: t$9("avoid_hint")
 			}),
 			a(AnyOf, {
-				label: t$8("i_eat"),
+				label: t$9("i_eat"),
 				values: diets,
 				options: DIETS.map((value) => ({
 					value,
-					text: t$8(value)
+					text: t$9(value)
 				})),
 				onChange: (values) => avoid({ diets: values })
 			}),
 			a(AnyOf, {
-				label: t$8("without"),
+				label: t$9("without"),
 				values: allergens,
 				options: ALLERGENS.map((value) => ({
 					value,
-					text: t$8(`has_${value}`)
+					text: t$9(`has_${value}`)
 				})),
 				onChange: (values) => avoid({ allergens: values })
 			})
@@ -3720,7 +4047,7 @@ var Offers$1 = ({ of }) => a("div", {
 	children: offersOf(of).map((offer) => {
 		const { code, until } = offer;
 		const isOn = couponOf(of.restaurant_id).toUpperCase() === code.toUpperCase();
-		const end = until ? [t$7("offer_until", { date: date(Date.parse(until) - 1) })] : [];
+		const end = until ? [t$8("offer_until", { date: date(Date.parse(until) - 1) })] : [];
 		return a("button", {
 			type: "button",
 			class: "side",
@@ -3741,7 +4068,7 @@ var Offers$1 = ({ of }) => a("div", {
 				isOn && a(Icon, { name: "check" }),
 				a("b", {
 					class: "small",
-					children: t$7(isOn ? "offer_kept" : "offer_use")
+					children: t$8(isOn ? "offer_kept" : "offer_use")
 				})
 			]
 		}, code);
@@ -3757,14 +4084,14 @@ var share = async ({ restaurant_id: id, name: title }) => {
 			url
 		});
 		await navigator.clipboard.writeText(url);
-		toast({ text: t$7("link_copied") });
+		toast({ text: t$8("link_copied") });
 	} catch (error) {
-		if (!(error instanceof DOMException && error.name === "AbortError")) toast({ text: t$7("link_not_copied") });
+		if (!(error instanceof DOMException && error.name === "AbortError")) toast({ text: t$8("link_not_copied") });
 	}
 };
 var ShareButton = ({ of }) => a(Button, {
 	icon: "share",
-	label: t$7("share"),
+	label: t$8("share"),
 	onPress: () => void share(of)
 });
 // src/customer/menu/about.tsx
@@ -3781,7 +4108,7 @@ var About = ({ restaurant: of }) => {
 	usePolling(Boolean(shortage), () => restaurantOf(id).load(readRestaurant(id)));
 	return a("section", {
 		class: "about stack",
-		"aria-label": t$8("about"),
+		"aria-label": t$9("about"),
 		children: [
 			a(Cover, {
 				of,
@@ -3799,7 +4126,7 @@ var About = ({ restaurant: of }) => {
 						class: "strong",
 						children: cuisineNames(of.cuisines)
 					}),
-					of.sample_hours && a(Badge, { children: t$10("sample_hours") })
+					of.sample_hours && a(Badge, { children: t$11("sample_hours") })
 				]
 			}),
 			of.description && a("p", {
@@ -3821,18 +4148,18 @@ var About = ({ restaurant: of }) => {
 				class: "side wrap actions",
 				children: [a(Avoid, {}), a(Button, {
 					onPress: show("about"),
-					children: t$7("info")
+					children: t$8("info")
 				})]
 			}),
 			of.sample && a("div", {
 				class: "card notice",
 				children: [a("p", {
 					class: "strong",
-					children: t$10("sample")
+					children: t$11("sample")
 				}), a("p", { children: [
-					t$7("sample_hint"),
+					t$8("sample_hint"),
 					" ",
-					!takesOrders && t$7("sample_blocked")
+					!takesOrders && t$8("sample_blocked")
 				] })]
 			}),
 			takesOrders && !at && !state.open && a(Closed, {
@@ -3850,7 +4177,7 @@ var About = ({ restaurant: of }) => {
 				onClose: show()
 			}),
 			sheet.value === "where" && a(Where, {
-				done: t$8("show_menu"),
+				done: t$9("show_menu"),
 				onClose: show()
 			})
 		]
@@ -3858,8 +4185,8 @@ var About = ({ restaurant: of }) => {
 };
 var whereAndWhen = () => {
 	const { door, fulfilment, at } = wish();
-	const address = door ? door.street || t$10("here") : t$7("fee_unknown");
-	const where = fulfilment === "pickup" ? t$10("pickup") : address;
+	const address = door ? door.street || t$11("here") : t$8("fee_unknown");
+	const where = fulfilment === "pickup" ? t$11("pickup") : address;
 	return at ? `${where} · ${day(at)} ${time(at)}` : where;
 };
 var Terms = ({ of }) => {
@@ -3871,11 +4198,11 @@ var Terms = ({ of }) => {
 			a(Trip, { of }),
 			freeFrom && a("span", {
 				class: "soft",
-				children: t$7("free_from", { amount: money(freeFrom) })
+				children: t$8("free_from", { amount: money(freeFrom) })
 			}),
 			of.minimum.amount > 0 && a("span", {
 				class: "soft",
-				children: t$8("minimum", { amount: money(of.minimum) })
+				children: t$9("minimum", { amount: money(of.minimum) })
 			})
 		]
 	});
@@ -3892,16 +4219,16 @@ var Closed = ({ of, state }) => {
 			children: [
 				a(Icon, { name: "clock" }),
 				" ",
-				state.reason === "off" ? t$8(`no_${fulfilment}`) : opening(state.next_open)
+				state.reason === "off" ? t$9(`no_${fulfilment}`) : opening(state.next_open)
 			]
 		}), a("div", {
 			class: "side wrap",
 			children: [isOtherOpen && a(Button, {
 				onPress: () => wishFor({ fulfilment: other }),
-				children: t$8(`take_${other}`)
+				children: t$9(`take_${other}`)
 			}), state.next_open && a(Button, {
 				onPress: () => wishFor({ at: state.next_open ?? void 0 }),
-				children: t$8("order_for_later")
+				children: t$9("order_for_later")
 			})]
 		})]
 	});
@@ -3918,17 +4245,17 @@ var BasketBar = ({ id }) => {
 	const lacking = fulfilment === "delivery" && sum < least ? least - sum : 0;
 	const count = countOf(lines);
 	const href = pages.to("pay", { id });
-	const lack = lacking > 0 && t$8("lacking", { amount: money(inCurrency(lacking)) });
+	const lack = lacking > 0 && t$9("lacking", { amount: money(inCurrency(lacking)) });
 	return a("aside", {
 		class: count > 0 ? "basket" : "basket bare",
-		"aria-label": t$8("basket"),
+		"aria-label": t$9("basket"),
 		children: [a("div", {
 			class: "whole card stack",
 			children: [
-				a("h2", { children: t$8("basket") }),
+				a("h2", { children: t$9("basket") }),
 				count === 0 && a("p", {
 					class: "soft",
-					children: t$8("basket_empty")
+					children: t$9("basket_empty")
 				}),
 				a("ul", {
 					class: "stack",
@@ -3937,7 +4264,7 @@ var BasketBar = ({ id }) => {
 						children: [a("span", {
 							class: "grow",
 							children: [
-								a("bdi", { children: title || t$8("gone") }),
+								a("bdi", { children: title || t$9("gone") }),
 								options && a("bdi", {
 									class: "soft small detail",
 									children: options
@@ -3965,7 +4292,7 @@ var BasketBar = ({ id }) => {
 					large: true,
 					wide: true,
 					href,
-					children: t$8("to_pay", { amount: money(inCurrency(sum)) })
+					children: t$9("to_pay", { amount: money(inCurrency(sum)) })
 				})
 			]
 		}), count > 0 && a("a", {
@@ -3975,7 +4302,7 @@ var BasketBar = ({ id }) => {
 				a(Count, { value: count }),
 				a("span", {
 					class: "grow",
-					children: [t$8("view_basket"), lack && a("span", {
+					children: [t$9("view_basket"), lack && a("span", {
 						class: "small detail",
 						children: lack
 					})]
@@ -3994,7 +4321,7 @@ var CategoryBar = ({ sections }) => {
 	const bar = _(null);
 	const read = useSignal(sections[0]?.id);
 	const names = sections.map(({ id }) => id).join();
-	y(() => {
+	y$1(() => {
 		const seen = new Set();
 		const look = (entries) => {
 			for (const { target, isIntersecting } of entries) if (isIntersecting) seen.add(target.id);
@@ -4009,7 +4336,7 @@ var CategoryBar = ({ sections }) => {
 		}
 		return () => watch.disconnect();
 	}, [names]);
-	y(() => {
+	y$1(() => {
 		const current = bar.current?.querySelector("[aria-current]");
 		if (!(current && bar.current)) return;
 		const middle = current.offsetLeft - (bar.current.clientWidth - current.clientWidth) / 2;
@@ -4028,7 +4355,7 @@ var CategoryBar = ({ sections }) => {
 	};
 	return a("nav", {
 		class: "categories",
-		"aria-label": t$8("categories"),
+		"aria-label": t$9("categories"),
 		children: a("div", {
 			ref: bar,
 			class: "bar",
@@ -4059,7 +4386,7 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 			dish_id: dish.dish_id,
 			quantity: 1
 		});
-		announce(t$8("added", { dish: title }));
+		announce(t$9("added", { dish: title }));
 	};
 	return a("li", {
 		id: `dish-${dish.dish_id}`,
@@ -4080,7 +4407,7 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 						children: words
 					}),
 					a(ContentsNote, { of: contents }),
-					!isRisky(contents) && hasRiskyOptions(menu, dish, avoided().allergens) && a(Caution, { text: t$8("risky_options") }),
+					!isRisky(contents) && hasRiskyOptions(menu, dish, avoided().allergens) && a(Caution, { text: t$9("risky_options") }),
 					a("span", {
 						class: "facts",
 						children: [
@@ -4090,11 +4417,11 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 							}),
 							why && a(Badge, {
 								icon: "clock",
-								children: t$8(why)
+								children: t$9(why)
 							}),
 							!why && mark && a(Badge, {
 								kind: "good",
-								children: t$8(mark)
+								children: t$9(mark)
 							})
 						]
 					})
@@ -4109,10 +4436,10 @@ var DishRow = ({ menu, dish, name, onOpen }) => {
 		}), !why && isOrderable(restaurantOf(menu.restaurant_id).value) && a("button", {
 			type: "button",
 			class: "add",
-			"aria-label": count > 0 ? t$8("add_another", {
+			"aria-label": count > 0 ? t$9("add_another", {
 				dish: title,
 				count
-			}) : t$8("add_dish", { dish: title }),
+			}) : t$9("add_dish", { dish: title }),
 			onClick: add,
 			children: count > 0 ? a(Count, { value: count }) : a(Icon, { name: "add" })
 		})]
@@ -4145,7 +4472,7 @@ var sectionsOf = (menu) => {
 	}));
 	sections.push({
 		id: "more",
-		title: t$8("more_to_eat"),
+		title: t$9("more_to_eat"),
 		dishes: others
 	});
 	return sections.filter(({ dishes }) => dishes.length > 0);
@@ -4164,12 +4491,12 @@ var Dishes = ({ menu }) => {
 	const lacksStatements = avoided().allergens.length > 0 && !contentsOf(...menu.dishes).isStated;
 	const dish = menu.dishes.find(({ dish_id }) => dish_id === open.value);
 	const name = restaurantOf(menu.restaurant_id).value?.name ?? "";
-	y(() => {
+	y$1(() => {
 		if (dish) document.getElementById(`dish-${dish.dish_id}`)?.scrollIntoView({ block: "center" });
 	}, []);
 	if (all.length === 0) return a(Empty, {
 		icon: "list",
-		title: t$8("menu_empty")
+		title: t$9("menu_empty")
 	});
 	return a($, { children: [
 		isOrderable(restaurantOf(menu.restaurant_id).value) && a(Recommended, { menu }),
@@ -4179,16 +4506,16 @@ var Dishes = ({ menu }) => {
 			role: "status",
 			children: [a("span", {
 				class: "grow",
-				children: [t$8("dishes_left_out", { count: hidden }), lacksStatements && a("span", {
+				children: [t$9("dishes_left_out", { count: hidden }), lacksStatements && a("span", {
 					class: "small detail",
-					children: t$8("not_stated_left_out")
+					children: t$9("not_stated_left_out")
 				})]
 			}), a(Button, {
 				kind: "quiet",
 				onPress: () => {
 					showAll.value = !showAll.value;
 				},
-				children: showAll.value ? t$8("hide_again") : t$8("show_all")
+				children: showAll.value ? t$9("hide_again") : t$9("show_all")
 			})]
 		}),
 		sections.map((section) => a("section", {
@@ -4240,7 +4567,7 @@ var smallerPhoto = async (file) => {
 var PhotoInput = ({ label, value, onChange, camera }) => {
 	const problem = useSignal();
 	const shown = useSignal();
-	y(() => {
+	y$1(() => {
 		const address = value && URL.createObjectURL(value);
 		shown.value = address;
 		return () => address && URL.revokeObjectURL(address);
@@ -4314,11 +4641,11 @@ var askedFor = ({ receipt }, lines) => lines.reduce((sum, { line, quantity }) =>
 }, 0);
 // src/customer/order/delay.tsx
 var moment = (at) => day(at) === day(Date.now()) ? time(at) : `${time(at)} (${day(at)})`;
-var FreeFrom = ({ at }) => a("p", { children: t$6("free_from", { time: moment(at) }) });
-var freeNow = ({ promised }) => t$4(now() > Date.parse(promised.to) ? "cancel_late" : "cancel_free");
+var FreeFrom = ({ at }) => a("p", { children: t$7("free_from", { time: moment(at) }) });
+var freeNow = ({ promised }) => t$5(now() > Date.parse(promised.to) ? "cancel_late" : "cancel_free");
 var Delay = ({ order, status, onCancel }) => {
 	const { arrival, overdue, overdue_at: at } = status;
-	const cause = t$6.find(`waits_for_${arrival?.waits_for}`);
+	const cause = t$7.find(`waits_for_${arrival?.waits_for}`);
 	if (!(cause || overdue)) return null;
 	return a("div", {
 		class: "card stack notice",
@@ -4328,7 +4655,7 @@ var Delay = ({ order, status, onCancel }) => {
 			children: cause
 		}), overdue ? a($, { children: [a("p", { children: freeNow(order) }), a(Button, {
 			onPress: onCancel,
-			children: t$6("cancel_free")
+			children: t$7("cancel_free")
 		})] }) : at && a(FreeFrom, { at })]
 	});
 };
@@ -4344,7 +4671,7 @@ var Cancel = ({ order, status, onClose, onChange }) => {
 	const problem = useSignal();
 	const reason = useSignal("customer_changed_mind");
 	const path = { order_id: order.order_id };
-	y(() => {
+	y$1(() => {
 		const body = { reason: reason.peek() };
 		call("POST /v1/order/{order_id}/cancel", {
 			path,
@@ -4374,26 +4701,26 @@ var Cancel = ({ order, status, onClose, onChange }) => {
 		}
 	};
 	const pays = cost.value?.customer_pays;
-	const free = (cost.value?.fault ?? "customer") !== "customer" ? freeNow(order) : t$4("cancel_free");
+	const free = (cost.value?.fault ?? "customer") !== "customer" ? freeNow(order) : t$5("cancel_free");
 	return a(Sheet, {
-		title: t$4("cancel_order"),
+		title: t$5("cancel_order"),
 		onClose,
 		foot: a($, { children: [a(Button, {
 			wide: true,
 			onPress: onClose,
-			children: t$4("keep_order")
+			children: t$5("keep_order")
 		}), a(Button, {
 			kind: "bad",
 			wide: true,
 			disabled: !pays,
 			onPress: cancel,
-			children: t$4("cancel_order")
+			children: t$5("cancel_order")
 		})] }),
 		children: [
 			pays && a("p", {
 				class: "strong",
 				role: "status",
-				children: pays.amount === 0 ? free : t$4("cancel_costs", { amount: money(pays) })
+				children: pays.amount === 0 ? free : t$5("cancel_costs", { amount: money(pays) })
 			}),
 			pays && pays.amount > 0 && status?.overdue_at && a(FreeFrom, { at: status.overdue_at }),
 			!pays && !problem.value && a(Skeleton, {
@@ -4406,11 +4733,11 @@ var Cancel = ({ order, status, onClose, onChange }) => {
 				children: problem.value
 			}),
 			a(OneOf, {
-				label: t$4("cancel_why"),
+				label: t$5("cancel_why"),
 				value: reason.value,
 				options: REASONS.map((value) => ({
 					value,
-					text: t$4(`because_${value}`)
+					text: t$5(`because_${value}`)
 				})),
 				onChange: (value) => {
 					reason.value = value;
@@ -4427,13 +4754,13 @@ var KINDS$1 = {
 	refused: "bad"
 };
 var standing = ({ state, answer_by: until, asked, amount }) => {
-	if (state === "open" && until) return t$4("claim_open", {
+	if (state === "open" && until) return t$5("claim_open", {
 		day: day(until),
 		time: time(until),
 		amount: money(asked)
 	});
-	if (state === "settled" && amount) return t$4("claim_settled", { amount: money(amount) });
-	return state === "refused" ? t$4("claim_refused") : t$4("claim_contested");
+	if (state === "settled" && amount) return t$5("claim_settled", { amount: money(amount) });
+	return state === "refused" ? t$5("claim_refused") : t$5("claim_contested");
 };
 var ClaimCard = ({ claim, order }) => {
 	const { state, kind, lines, answer, decision } = claim;
@@ -4445,10 +4772,10 @@ var ClaimCard = ({ claim, order }) => {
 				class: "side",
 				children: [a("h2", {
 					class: "grow",
-					children: t$4.find(`wrong_${kind}`) ?? kind
+					children: t$5.find(`wrong_${kind}`) ?? kind
 				}), a(Badge, {
 					kind: KINDS$1[state] ?? "plain",
-					children: t$4.find(`claim_is_${state}`) ?? state
+					children: t$5.find(`claim_is_${state}`) ?? state
 				})]
 			}),
 			dishes && a("p", {
@@ -4608,7 +4935,7 @@ var useLiveOrder = (id) => {
 		seen.value = courier ? seenOf(courier) ?? seen.value : void 0;
 	};
 	const isEnded = order.value !== void 0 && isOver(order.value);
-	y(() => {
+	y$1(() => {
 		load();
 		if (isEnded) {
 			loadOrders();
@@ -4641,10 +4968,10 @@ var useLiveOrder = (id) => {
 // src/customer/order/contact.tsx
 var Contacts = ({ order, status }) => {
 	const calls = [{
-		title: t$4("call_courier"),
+		title: t$5("call_courier"),
 		phone: status?.courier_phone
 	}, {
-		title: t$4("call_restaurant"),
+		title: t$5("call_restaurant"),
 		phone: useRestaurantOf(order)?.phone
 	}].filter(({ phone }) => phone);
 	return a($, { children: [
@@ -4657,7 +4984,7 @@ var Contacts = ({ order, status }) => {
 		a(SupportContact, {}),
 		a("p", {
 			class: "soft small",
-			children: t$4("name_the_order", { number: order.number })
+			children: t$5("name_the_order", { number: order.number })
 		})
 	] });
 };
@@ -4666,7 +4993,7 @@ var PickupPlace = ({ order }) => {
 	if (!restaurant) return null;
 	const { name, address, position: point, phone } = restaurant;
 	return a($, { children: [a("p", { children: [
-		t$4("collect_at"),
+		t$5("collect_at"),
 		" ",
 		a("bdi", {
 			class: "strong",
@@ -4682,11 +5009,11 @@ var PickupPlace = ({ order }) => {
 				point,
 				label: name
 			}, navigator.userAgent),
-			children: t$4("directions")
+			children: t$5("directions")
 		}), phone && a(ButtonLink, {
 			icon: "phone",
 			href: `tel:${phone}`,
-			children: t$4("call_restaurant")
+			children: t$5("call_restaurant")
 		})]
 	})] });
 };
@@ -4718,11 +5045,11 @@ var WhileItIsOpen = ({ order, live }) => {
 			a("section", {
 				class: "card stack",
 				children: [
-					a("h2", { children: t$4(`now_${happeningOf(order)}`) }),
-					a("p", { children: t$4("promised", { window: `${day(order.promised.from)}, ${span(order.promised.from, order.promised.to)}` }) }),
+					a("h2", { children: t$5(`now_${happeningOf(order)}`) }),
+					a("p", { children: t$5("promised", { window: `${day(order.promised.from)}, ${span(order.promised.from, order.promised.to)}` }) }),
 					order.fulfilment === "delivery" && a("p", {
 						class: "soft",
-						children: t$4("late_rule")
+						children: t$5("late_rule")
 					})
 				]
 			}),
@@ -4733,19 +5060,19 @@ var WhileItIsOpen = ({ order, live }) => {
 			a(Rows, { children: [
 				["confirm", "declined"].includes(happeningOf(order)) && a(Row, {
 					picture: a(Icon, { name: "card" }),
-					title: t$4("finish_paying"),
+					title: t$5("finish_paying"),
 					href: pages.to("order", { id: order.order_id })
 				}),
 				(isCancellable(order) || status?.overdue) && a(Row, {
 					picture: a(Icon, { name: "close" }),
-					title: t$4("cancel_order"),
-					detail: t$4("cancel_hint"),
+					title: t$5("cancel_order"),
+					detail: t$5("cancel_hint"),
 					onPress: open(true)
 				}),
 				a(Row, {
 					picture: a(Icon, { name: "bag" }),
-					title: t$4("after_it_came"),
-					detail: t$4("after_hint")
+					title: t$5("after_it_came"),
+					detail: t$5("after_hint")
 				})
 			] }),
 			isCancelling.value && a(Cancel, {
@@ -4761,7 +5088,7 @@ var claimsOf = (id) => contentOf(`claims/${id}`);
 var loadClaims = (id) => claimsOf(id).refresh(() => answer("GET /v1/order/{order_id}/claims", { path: { order_id: id } }));
 var Complain = ({ order }) => {
 	const id = order.order_id;
-	y(() => {
+	y$1(() => {
 		loadClaims(id);
 	}, [id]);
 	const claims = claimsOf(id).value ?? [];
@@ -4777,11 +5104,11 @@ var Complain = ({ order }) => {
 			isInTime && isCharged && a(Form, { order }, claims.length),
 			!isInTime && isCharged && a("p", {
 				class: "card soft",
-				children: t$4("claims_over")
+				children: t$5("claims_over")
 			}),
 			!isCharged && a("p", {
 				class: "card",
-				children: t$4("pays_nothing")
+				children: t$5("pays_nothing")
 			}),
 			a(Contacts, { order })
 		]
@@ -4814,7 +5141,7 @@ var useClaim = (order) => {
 			await loadClaims(order.order_id);
 		} catch (error) {
 			const { text, fields } = explain(error);
-			problem.value = fields["/lines"] ? t$4("claimed_before") : text;
+			problem.value = fields["/lines"] ? t$5("claimed_before") : text;
 		} finally {
 			isBusy.value = false;
 		}
@@ -4839,8 +5166,8 @@ var Form = ({ order }) => {
 	const needsLines = chosen !== void 0 && isAboutLines(chosen);
 	const submit = (event) => {
 		event.preventDefault();
-		if (!chosen) problem.value = t$4("choose_kind");
-		else if (needsLines && lines.length === 0) problem.value = t$4("choose_lines");
+		if (!chosen) problem.value = t$5("choose_kind");
+		else if (needsLines && lines.length === 0) problem.value = t$5("choose_lines");
 		else send(chosen, needsLines ? lines : [], text.value, photo.value);
 	};
 	return a("form", {
@@ -4848,11 +5175,11 @@ var Form = ({ order }) => {
 		onSubmit: submit,
 		children: [
 			a(OneOf, {
-				label: t$4("what_is_wrong"),
+				label: t$5("what_is_wrong"),
 				value: chosen,
 				options: kindsFor(order).map((value) => ({
 					value,
-					text: t$4(`wrong_${value}`)
+					text: t$5(`wrong_${value}`)
 				})),
 				onChange: (value) => {
 					kind.value = value;
@@ -4861,7 +5188,7 @@ var Form = ({ order }) => {
 			}),
 			chosen === "allergy" && a("p", {
 				class: "problem",
-				children: t$4("allergy_hint")
+				children: t$5("allergy_hint")
 			}),
 			needsLines && a(Which, {
 				order,
@@ -4869,7 +5196,7 @@ var Form = ({ order }) => {
 			}),
 			chosen && a($, { children: [
 				a(Field, {
-					label: t$4("in_your_words"),
+					label: t$5("in_your_words"),
 					optional: true,
 					lines: 3,
 					value: text,
@@ -4883,7 +5210,7 @@ var Form = ({ order }) => {
 				}),
 				a("p", {
 					class: "soft small",
-					children: needsLines && lines.length > 0 ? t$4("claim_next_amount", { amount: money(inCurrency(askedFor(order, lines))) }) : t$4("claim_next")
+					children: needsLines && lines.length > 0 ? t$5("claim_next_amount", { amount: money(inCurrency(askedFor(order, lines))) }) : t$5("claim_next")
 				})
 			] }),
 			problem.value && a("p", {
@@ -4895,7 +5222,7 @@ var Form = ({ order }) => {
 				large: true,
 				wide: true,
 				busy: isBusy.value,
-				children: t$4("send")
+				children: t$5("send")
 			})
 		]
 	});
@@ -4904,7 +5231,7 @@ var Which = ({ order, counts }) => a("fieldset", {
 	class: "options",
 	children: [a("legend", {
 		class: "strong",
-		children: t$4("which_dishes")
+		children: t$5("which_dishes")
 	}), order.receipt.lines.map(({ title, quantity }, line) => a("div", {
 		class: "option",
 		children: [a("span", {
@@ -4945,7 +5272,7 @@ var Receipt = ({ lines }) => a("dl", {
 // src/customer/rated.ts
 var NAME$1 = "rated";
 var MOST = 30;
-var known = y$1();
+var known = y();
 var all = () => {
 	known.value ??= small.read(NAME$1) ?? [];
 	return known.value;
@@ -4963,15 +5290,15 @@ var minus = ({ amount, currency }) => ({
 var feesOf = (bill, tip = 0) => {
 	const { currency } = bill.total;
 	const lines = [
-		[t$4("dishes"), bill.dishes],
-		[t$4("coupon"), minus(bill.discount)],
-		[t$4("delivery"), bill.delivery_fee],
-		[t$4("delivery_discount"), minus(bill.delivery_discount)],
-		[t$4("service_fee"), bill.service_fee],
-		[t$4("small_order_fee"), bill.small_order_fee],
-		[t$4("bag_fee"), bill.bag_fee],
-		[t$4("tax_added"), bill.tax_added],
-		[t$4("tip"), {
+		[t$5("dishes"), bill.dishes],
+		[t$5("coupon"), minus(bill.discount)],
+		[t$5("delivery"), bill.delivery_fee],
+		[t$5("delivery_discount"), minus(bill.delivery_discount)],
+		[t$5("service_fee"), bill.service_fee],
+		[t$5("small_order_fee"), bill.small_order_fee],
+		[t$5("bag_fee"), bill.bag_fee],
+		[t$5("tax_added"), bill.tax_added],
+		[t$5("tip"), {
 			amount: bill.tip.amount + tip,
 			currency
 		}]
@@ -4980,7 +5307,7 @@ var feesOf = (bill, tip = 0) => {
 		amount
 	}));
 	lines.push({
-		text: t$4("total"),
+		text: t$5("total"),
 		amount: {
 			amount: bill.total.amount + tip,
 			currency
@@ -4989,15 +5316,15 @@ var feesOf = (bill, tip = 0) => {
 	});
 	return lines;
 };
-var belowDishes = (bill) => feesOf(bill).filter(({ text }) => text !== t$4("dishes"));
+var belowDishes = (bill) => feesOf(bill).filter(({ text }) => text !== t$5("dishes"));
 var taxesOf = (bill) => bill.taxes.filter(({ tax }) => tax.amount !== 0).map(({ millionths, tax }) => ({
-	text: t$4("tax", { rate: taxRate(millionths) }),
+	text: t$5("tax", { rate: taxRate(millionths) }),
 	amount: tax
 }));
 var costOf = (order) => {
 	if (!isOver(order) || order.state === "completed") return void 0;
 	const pays = order.bill?.customer_pays;
-	return !pays || pays.amount === 0 ? t$4("pays_nothing") : t$4("pays", { amount: money(pays) });
+	return !pays || pays.amount === 0 ? t$5("pays_nothing") : t$5("pays", { amount: money(pays) });
 };
 // src/core/refunds.ts
 var refundsOfReceipt = ({ refunds = [], payments = [] }) => refunds.filter(({ state, payment_id: id }) => state !== "failed" && !payments.some((one) => one.tip_for && one.payment_id === id));
@@ -5006,12 +5333,12 @@ var details = ({ legal_name, brand, address, vat_id, legal, version }) => {
 	const lines = [
 		legal_name || brand,
 		address,
-		vat_id && `${t$11("vat_id")}: ${vat_id}`
+		vat_id && `${t$12("vat_id")}: ${vat_id}`
 	];
 	return a("div", {
 		class: "small",
 		children: [
-			lines.some(Boolean) && a("b", { children: t$11("seller") }),
+			lines.some(Boolean) && a("b", { children: t$12("seller") }),
 			a("p", {
 				class: "company-address",
 				children: lines.filter(Boolean).join("\n")
@@ -5041,11 +5368,11 @@ var Seller = ({ version }) => {
 var Business = ({ of }) => a("p", {
 	class: "soft small",
 	children: [
-		a("b", { children: t$4("food_from") }),
+		a("b", { children: t$5("food_from") }),
 		a("br", {}),
 		a("bdi", { children: [of.legal_name || of.name, of.address].filter(Boolean).join(", ") }),
 		a("br", {}),
-		of.vat_id && t$4("tax_number", { id: of.vat_id })
+		of.vat_id && t$5("tax_number", { id: of.vat_id })
 	]
 });
 var ReceiptSheet = ({ order, onClose }) => {
@@ -5062,20 +5389,20 @@ var ReceiptSheet = ({ order, onClose }) => {
 		amount: total
 	}));
 	const back = refundsOfReceipt(order).map(({ amount }) => ({
-		text: t$4("refunded"),
+		text: t$5("refunded"),
 		amount: {
 			...amount,
 			amount: -amount.amount
 		}
 	}));
 	return a(Sheet, {
-		title: t$4("receipt"),
+		title: t$5("receipt"),
 		onClose,
 		foot: a(Button, {
 			wide: true,
 			icon: "print",
 			onPress: () => print(),
-			children: t$4("print")
+			children: t$5("print")
 		}),
 		children: [
 			a("p", {
@@ -5086,7 +5413,7 @@ var ReceiptSheet = ({ order, onClose }) => {
 					date(at),
 					", ",
 					time(at),
-					order.number && ` · ${t$4("order_number", { number: order.number })}`,
+					order.number && ` · ${t$5("order_number", { number: order.number })}`,
 					address && a($, { children: [a("br", {}), a("bdi", { children: address.lines })] })
 				]
 			}),
@@ -5094,7 +5421,7 @@ var ReceiptSheet = ({ order, onClose }) => {
 			cost && a("p", {
 				class: "strong",
 				children: [
-					t$4(`now_${happeningOf(order)}`),
+					t$5(`now_${happeningOf(order)}`),
 					a("br", {}),
 					cost
 				]
@@ -5113,7 +5440,7 @@ var ReceiptSheet = ({ order, onClose }) => {
 var PayAgain = ({ order, payment, onChange }) => {
 	if (payment?.state === "action_required" && payment.action_url) return a(Confirm, {
 		url: payment.action_url,
-		hint: t$4("confirm_hint"),
+		hint: t$5("confirm_hint"),
 		onChange
 	});
 	if (payment?.state !== "failed") return null;
@@ -5123,7 +5450,7 @@ var PayAgain = ({ order, payment, onChange }) => {
 		onChange
 	});
 };
-var declineOf = ({ decline }) => t$4.find(`decline_${decline}`) ?? t$4("decline_card_declined");
+var declineOf = ({ decline }) => t$5.find(`decline_${decline}`) ?? t$5("decline_card_declined");
 var Confirm = ({ url, hint, waits = false, onChange }) => {
 	const problem = useSignal();
 	const isBegun = _(waits);
@@ -5131,19 +5458,19 @@ var Confirm = ({ url, hint, waits = false, onChange }) => {
 	const confirm = async () => {
 		const key = city().value?.payment.public_key ?? "";
 		problem.value = void 0;
-		problem.value = await confirmPayment(key, url).catch(() => t$4("card_form_missing"));
+		problem.value = await confirmPayment(key, url).catch(() => t$5("card_form_missing"));
 		await onChange();
 	};
-	y(() => {
+	y$1(() => {
 		if (!isHere || isBegun.current) return;
 		isBegun.current = true;
 		confirm();
 	}, [isHere]);
 	return a("section", {
 		class: "card stack attention",
-		"aria-label": t$4("confirm_title"),
+		"aria-label": t$5("confirm_title"),
 		children: [
-			a("h2", { children: t$4("confirm_title") }),
+			a("h2", { children: t$5("confirm_title") }),
 			a("p", {
 				class: "soft",
 				children: hint
@@ -5157,13 +5484,13 @@ var Confirm = ({ url, hint, waits = false, onChange }) => {
 				kind: "main",
 				wide: true,
 				onPress: confirm,
-				children: t$4("confirm")
+				children: t$5("confirm")
 			}) : a("a", {
 				class: "button main wide",
 				href: url,
 				target: "_blank",
 				rel: "noopener",
-				children: [a(Icon, { name: "lock" }), t$4("confirm")]
+				children: [a(Icon, { name: "lock" }), t$5("confirm")]
 			})
 		]
 	});
@@ -5197,9 +5524,9 @@ var AnotherCard = ({ order, payment, onChange }) => {
 	};
 	return a("section", {
 		class: "card stack attention",
-		"aria-label": t$4("declined_title"),
+		"aria-label": t$5("declined_title"),
 		children: [
-			a("h2", { children: t$4("declined_title") }),
+			a("h2", { children: t$5("declined_title") }),
 			a("p", { children: declineOf(payment) }),
 			a(Ways, { wallet }),
 			problem.value && a("p", {
@@ -5212,7 +5539,7 @@ var AnotherCard = ({ order, payment, onChange }) => {
 				large: true,
 				wide: true,
 				onPress: pay,
-				children: t$4("pay_amount", { amount: money(payment.amount) })
+				children: t$5("pay_amount", { amount: money(payment.amount) })
 			})
 		]
 	});
@@ -5240,8 +5567,8 @@ var reload = ({ order_id }) => orderOf(order_id).refresh(() => answer("GET /v1/o
 var explainTip = (error) => {
 	if (error instanceof CallError && error.failure.kind === "refused") {
 		const { minimum, errors } = error.failure.problem;
-		if (typeof minimum === "number") return t$4("tip_at_least", { amount: money(inCurrency(minimum)) });
-		if (errors?.[0]?.pointer === "/tips") return t$4("tips_used_up");
+		if (typeof minimum === "number") return t$5("tip_at_least", { amount: money(inCurrency(minimum)) });
+		if (errors?.[0]?.pointer === "/tips") return t$5("tips_used_up");
 	}
 	return explain(error).text;
 };
@@ -5280,7 +5607,7 @@ var useTipping = (order) => {
 var Tips = ({ order }) => {
 	const tips = (order.payments ?? []).filter(({ tip_for }) => tip_for);
 	const isOpen = tips.map(stageOf).some((stage) => stage === "paying" || stage === "confirm");
-	y(() => {
+	y$1(() => {
 		if (!isOpen) return;
 		const timer = setInterval(() => document.hidden || reload(order), LOOK_MS);
 		return () => clearInterval(timer);
@@ -5288,7 +5615,7 @@ var Tips = ({ order }) => {
 	if (tips.length === 0) return null;
 	return a("ul", {
 		class: "card stack",
-		"aria-label": t$4("tips"),
+		"aria-label": t$5("tips"),
 		children: tips.map((tip) => a(Tip, {
 			order,
 			tip,
@@ -5298,7 +5625,7 @@ var Tips = ({ order }) => {
 };
 var Tip = ({ order, tip, isLast }) => {
 	const stage = stageOf(tip);
-	y(() => {
+	y$1(() => {
 		if (stage === "paid") savePaidCard(tip.payment_id);
 	}, [stage]);
 	return a("li", {
@@ -5309,15 +5636,15 @@ var Tip = ({ order, tip, isLast }) => {
 				role: "status",
 				children: [a("span", {
 					class: "grow",
-					children: t$4("tip_of", { amount: money(tip.amount) })
+					children: t$5("tip_of", { amount: money(tip.amount) })
 				}), a(Badge, {
 					kind: KINDS[stage],
-					children: t$4(`tip_${stage}`)
+					children: t$5(`tip_${stage}`)
 				})]
 			}),
 			stage === "confirm" && tip.action_url && a(Confirm, {
 				url: tip.action_url,
-				hint: t$4("tip_confirm_hint"),
+				hint: t$5("tip_confirm_hint"),
 				waits: !isLast,
 				onChange: () => reload(order)
 			}),
@@ -5348,7 +5675,7 @@ var TipAgain = ({ order, tip }) => {
 		a(Button, {
 			wide: true,
 			onPress: pay,
-			children: t$4("pay_amount", { amount: money(tip.amount) })
+			children: t$5("pay_amount", { amount: money(tip.amount) })
 		})
 	] });
 };
@@ -5357,7 +5684,7 @@ var SIGNS = {
 	completed: "check",
 	no_show: "alert"
 };
-var reasonOf = ({ reject_reason: rejected, cancel_reason: cancelled }) => (rejected && t$4.find(`rejected_${rejected}`)) ?? (cancelled && t$4.find(`cancelled_${cancelled}`)) ?? void 0;
+var reasonOf = ({ reject_reason: rejected, cancel_reason: cancelled }) => (rejected && t$5.find(`rejected_${rejected}`)) ?? (cancelled && t$5.find(`cancelled_${cancelled}`)) ?? void 0;
 var IN_VAIN = [
 	"closing_early",
 	"busy",
@@ -5385,7 +5712,7 @@ var Next = ({ order }) => {
 			wide: true,
 			icon: "star",
 			href: pages.to("rate", { id: order.order_id }),
-			children: isDone ? t$4("other_stars") : t$4("how_was_it")
+			children: isDone ? t$5("other_stars") : t$5("how_was_it")
 		}),
 		isInVain && a(ButtonLink, {
 			kind: "main",
@@ -5393,21 +5720,21 @@ var Next = ({ order }) => {
 			wide: true,
 			icon: "search",
 			href: pages.to("find"),
-			children: t$4("other_restaurants")
+			children: t$5("other_restaurants")
 		}),
 		isTooFar ? a(Button, {
 			large: true,
 			wide: true,
 			icon: "bag",
 			onPress: pickUp,
-			children: t$4("take_pickup")
+			children: t$5("take_pickup")
 		}) : a(Button, {
 			kind: isFirst ? "main" : "plain",
 			large: true,
 			wide: true,
 			icon: "turn",
 			onPress: () => orderAgain(order),
-			children: t$4("same_again")
+			children: t$5("same_again")
 		})
 	] });
 };
@@ -5424,13 +5751,13 @@ var Ended = ({ order }) => {
 		children: [
 			a("section", {
 				class: "stack outcome",
-				"aria-label": t$4("state"),
+				"aria-label": t$5("state"),
 				children: [
 					a("span", {
 						class: isGood ? "sign good" : "sign",
 						children: a(Icon, { name: SIGNS[order.state] ?? "close" })
 					}),
-					a("h2", { children: t$4(`now_${happening}`) }),
+					a("h2", { children: t$5(`now_${happening}`) }),
 					a("p", {
 						class: "soft",
 						children: [a("bdi", { children: order.restaurant_name }), ended && ` · ${date(ended)}, ${time(ended)}`]
@@ -5446,7 +5773,7 @@ var Ended = ({ order }) => {
 			a(Next, { order }),
 			a("section", {
 				class: "card",
-				"aria-label": t$4("receipt"),
+				"aria-label": t$5("receipt"),
 				children: [
 					a(Receipt, { lines: [...linesOf(order), ...isGood ? belowDishes(order.receipt) : []] }),
 					a(Refunds, { order }),
@@ -5456,14 +5783,14 @@ var Ended = ({ order }) => {
 						onPress: () => {
 							isOpen.value = true;
 						},
-						children: t$4(isGood ? "whole_receipt" : "receipt")
+						children: t$5(isGood ? "whole_receipt" : "receipt")
 					})
 				]
 			}),
 			a(Rows, { children: a(Row, {
 				picture: a(Icon, { name: "help" }),
-				title: t$4("something_wrong"),
-				detail: order.claim_ids?.length ? t$4("claims_made") : void 0,
+				title: t$5("something_wrong"),
+				detail: order.claim_ids?.length ? t$5("claims_made") : void 0,
 				href: pages.to("help", path)
 			}) }),
 			isOpen.value && a(ReceiptSheet, {
@@ -5489,10 +5816,10 @@ var Refunds = ({ order: { refunds = [] } }) => a("ul", {
 		class: "side",
 		children: [a("span", {
 			class: "grow",
-			children: t$4("refund", { amount: money(amount) })
+			children: t$5("refund", { amount: money(amount) })
 		}), a(Badge, {
 			kind: state === "done" ? "good" : state === "failed" ? "bad" : "warm",
-			children: t$4.find(`refund_${state}`) ?? state
+			children: t$5.find(`refund_${state}`) ?? state
 		})]
 	}, id))
 });
@@ -5514,25 +5841,25 @@ var rescued = speakLoaded("rescued");
 var TICK_MS = 5e3;
 var Ago = ({ since }) => {
 	const tick = useSignal(0);
-	y(() => {
+	y$1(() => {
 		const timer = setInterval(() => {
 			tick.value++;
 		}, TICK_MS);
 		return () => clearInterval(timer);
 	}, [tick]);
-	return a("span", { children: t$4("seen_ago", { ago: ago(since) }) }, tick.value);
+	return a("span", { children: t$5("seen_ago", { ago: ago(since) }) }, tick.value);
 };
 var sentenceOf = (happening, status) => {
-	if (happening === "ready" && status?.arrival?.waits_for) return t$6("ready");
+	if (happening === "ready" && status?.arrival?.waits_for) return t$7("ready");
 	const name = status?.courier?.first_name;
-	if (name && (happening === "on_the_way" || happening === "at_door" || happening === "at_kitchen")) return t$4(`named_${happening}`, { name });
-	return t$4(`now_${happening}`);
+	if (name && (happening === "on_the_way" || happening === "at_door" || happening === "at_kitchen")) return t$5(`named_${happening}`, { name });
+	return t$5(`now_${happening}`);
 };
 var Now = ({ order, status, seen }) => {
 	const happening = happeningOf(order);
 	const sentence = changesCourier(order) ? rescued("changes_courier") : sentenceOf(happening, status);
 	const isFirst = _(true);
-	y(() => {
+	y$1(() => {
 		if (!isFirst.current) announce(sentence);
 		isFirst.current = false;
 	}, [sentence]);
@@ -5542,11 +5869,11 @@ var Now = ({ order, status, seen }) => {
 	const isLater = day(window.from) !== day(Date.now());
 	return a("section", {
 		class: "now stack",
-		"aria-label": t$4("state"),
+		"aria-label": t$5("state"),
 		children: [
 			a("p", {
 				class: "soft small",
-				children: [order.number && `${t$4("order_number", { number: order.number })} · `, a("bdi", { children: order.restaurant_name })]
+				children: [order.number && `${t$5("order_number", { number: order.number })} · `, a("bdi", { children: order.restaurant_name })]
 			}),
 			!hasFailed(happening) && a("p", {
 				class: "window number",
@@ -5555,14 +5882,14 @@ var Now = ({ order, status, seen }) => {
 						class: "day",
 						children: [day(window.from), " "]
 					}),
-					happening === "at_door" ? t$4("step_door") : span(window.from, window.to),
+					happening === "at_door" ? t$5("step_door") : span(window.from, window.to),
 					isGuess && a("span", {
 						class: "left soft",
-						children: [" ", t$6("uncertain")]
+						children: [" ", t$7("uncertain")]
 					}),
 					left && a("span", {
 						class: "left soft",
-						children: [" ", t$4("in_about", { minutes: minutes(left) })]
+						children: [" ", t$5("in_about", { minutes: minutes(left) })]
 					})
 				]
 			}),
@@ -5593,11 +5920,11 @@ var Steps = ({ order, happening }) => {
 			return a("li", {
 				class: isDone ? "done" : isNow ? "under-way" : void 0,
 				"aria-current": isNow ? "step" : void 0,
-				children: [t$4(`step_${step}`), isDone && a("span", {
+				children: [t$5(`step_${step}`), isDone && a("span", {
 					class: "heard",
 					children: [
 						" (",
-						t$4("done"),
+						t$5("done"),
 						")"
 					]
 				})]
@@ -6147,7 +6474,7 @@ var MapView = (props) => {
 		width: 0
 	});
 	const own = ground.value;
-	y(() => {
+	y$1(() => {
 		if (!host.current) return;
 		const showScale = (metres, width) => {
 			scale.value = {
@@ -6170,7 +6497,7 @@ var MapView = (props) => {
 	]);
 	const fit = props.fit ?? pins.map(({ at }) => at);
 	const toFit = JSON.stringify(fit);
-	y(() => {
+	y$1(() => {
 		if (!isMoved.current) map.current?.fit(JSON.parse(toFit), {
 			...ROOM$1,
 			...room
@@ -6181,8 +6508,8 @@ var MapView = (props) => {
 		room
 	]);
 	const toDraw = JSON.stringify(line ?? []);
-	y(() => map.current?.line(JSON.parse(toDraw)), [toDraw, own]);
-	y(() => {
+	y$1(() => map.current?.line(JSON.parse(toDraw)), [toDraw, own]);
+	y$1(() => {
 		const elements = host.current?.querySelectorAll(".pin") ?? [];
 		map.current?.pin([...elements].flatMap((element, place) => {
 			const at = pins[place]?.at;
@@ -6194,7 +6521,7 @@ var MapView = (props) => {
 		}));
 	});
 	const around = areas[0]?.corners[0];
-	y(() => {
+	y$1(() => {
 		if (cover.current && around) map.current?.cover(cover.current, around);
 	});
 	const placeAt = (x, y) => {
@@ -6334,13 +6661,13 @@ var OrderMap = ({ order, courier, seen }) => {
 		pins.push({
 			name: "door",
 			at,
-			label: t$4("your_door"),
+			label: t$5("your_door"),
 			icon: "home",
 			kind: "good"
 		});
 	}
 	if (seen) {
-		const label = courier ?? t$4("courier");
+		const label = courier ?? t$5("courier");
 		pins.push({
 			name: "courier",
 			at: seen.at,
@@ -6350,7 +6677,7 @@ var OrderMap = ({ order, courier, seen }) => {
 		});
 	}
 	return a(MapView, {
-		label: t$4("map"),
+		label: t$5("map"),
 		pins,
 		room: ROOM
 	});
@@ -6363,7 +6690,7 @@ var ROOM = {
 var Countdown = ({ until, urgent_s = 30, onEnd }) => {
 	const end = new Date(until).getTime();
 	const left = useSignal((end - now()) / 1e3);
-	y(() => {
+	y$1(() => {
 		let timer;
 		const tick = () => {
 			left.value = (end - now()) / 1e3;
@@ -6415,13 +6742,13 @@ var Proposal = ({ order, proposal, onChange }) => {
 	const isFewer = instead?.dish_id === before?.dish_id;
 	return a("section", {
 		class: "card stack attention",
-		"aria-label": t$4("proposal"),
+		"aria-label": t$5("proposal"),
 		children: [
 			a("div", {
 				class: "side",
 				children: [a("h2", {
 					class: "grow",
-					children: t$4("proposal_title", { dish })
+					children: t$5("proposal_title", { dish })
 				}), a(Countdown, {
 					until,
 					urgent_s: 60,
@@ -6429,7 +6756,7 @@ var Proposal = ({ order, proposal, onChange }) => {
 				})]
 			}),
 			instead && a("p", { children: [
-				isFewer ? t$4("proposal_fewer") : t$4("proposal_instead"),
+				isFewer ? t$5("proposal_fewer") : t$5("proposal_instead"),
 				" ",
 				a("b", { children: [
 					instead.quantity,
@@ -6447,7 +6774,7 @@ var Proposal = ({ order, proposal, onChange }) => {
 			] }),
 			allergens.length > 0 && a("p", {
 				class: "problem",
-				children: [a(Icon, { name: "alert" }), t$4("new_allergens", { allergens: list(allergenWords(allergens)) })]
+				children: [a(Icon, { name: "alert" }), t$5("new_allergens", { allergens: list(allergenWords(allergens)) })]
 			}),
 			contents && a(RiskWarning, { of: [contents] }),
 			problem.value && a("p", {
@@ -6462,19 +6789,19 @@ var Proposal = ({ order, proposal, onChange }) => {
 						kind: isAdvised ? "main" : "plain",
 						wide: true,
 						onPress: answer("accept"),
-						children: t$4("take_it")
+						children: t$5("take_it")
 					}),
 					a(Button, {
 						kind: isAdvised ? "plain" : "main",
 						wide: true,
 						onPress: answer("cancel_line"),
-						children: t$4("leave_it_out", { amount: before ? money(before.total) : "" })
+						children: t$5("leave_it_out", { amount: before ? money(before.total) : "" })
 					}),
 					a(Button, {
 						kind: "quiet",
 						wide: true,
 						onPress: answer("cancel_order"),
-						children: t$4("cancel_all")
+						children: t$5("cancel_all")
 					})
 				]
 			})
@@ -6492,7 +6819,7 @@ var OrderPage = ({ id }) => {
 	const { order, status, load } = live;
 	const { value, error, at } = order;
 	const isPaid = PAID.includes(value?.payment_state ?? "");
-	y(() => {
+	y$1(() => {
 		if (isPaid) savePaidCard(id);
 	}, [isPaid, id]);
 	return a(Loaded, {
@@ -6550,33 +6877,34 @@ var UnderWay = ({ order, status, live }) => {
 				a(Pin, { order }),
 				order.payment_state === "cash_due" && !hasFailed(happening) && a("p", {
 					class: "pin-card strong",
-					children: t$4("cash_ready", { amount: money(order.receipt.total) })
+					children: t$5("cash_ready", { amount: money(order.receipt.total) })
 				}),
 				order.fulfilment === "pickup" && a(PickupPlace, { order }),
+				!(isPaying || hasFailed(happening)) && a(PushInvitation, { app: "customer" }),
 				a("div", {
 					class: "side wrap ways",
 					children: [
 						status?.courier_phone && a(ButtonLink, {
 							icon: "phone",
 							href: `tel:${status.courier_phone}`,
-							children: t$4("call_courier")
+							children: t$5("call_courier")
 						}),
 						a(ButtonLink, {
 							icon: "help",
 							href: pages.to("help", { id: order.order_id }),
-							children: t$4("something_wrong")
+							children: t$5("something_wrong")
 						}),
 						a(Button, {
 							icon: "receipt",
 							onPress: () => {
 								sheet.value = "receipt";
 							},
-							children: t$4("receipt")
+							children: t$5("receipt")
 						}),
 						isCancellable(order) && (isPaying || !status?.overdue) && a(Button, {
 							kind: "quiet",
 							onPress: cancel,
-							children: t$4("cancel_order")
+							children: t$5("cancel_order")
 						})
 					]
 				}),
@@ -6602,7 +6930,7 @@ var Pin = ({ order: { door_pin: door, pickup_pin: counter } }) => {
 		children: [
 			a("span", {
 				class: "small",
-				children: door ? t$4("say_at_door") : t$4("say_at_counter")
+				children: door ? t$5("say_at_door") : t$5("say_at_counter")
 			}),
 			a("b", {
 				class: "number",
@@ -6655,7 +6983,7 @@ var entryOf = (id, key) => ({
 // src/customer/pay/part.tsx
 var Part = ({ title, tools, problem, answers, children }) => {
 	const part = _(null);
-	y(() => {
+	y$1(() => {
 		if (!problem) return;
 		part.current?.scrollIntoView({
 			block: "center",
@@ -6694,15 +7022,15 @@ var CouponPart = ({ id, quote, answer, problem }) => {
 	const text = entryOf(id, "typedCoupon");
 	const applied = couponOf(id);
 	const isOurs = answer?.about === "coupon";
-	const why = isOurs && answer.why ? t$4.find(`coupon_${answer.why}`) : void 0;
+	const why = isOurs && answer.why ? t$5.find(`coupon_${answer.why}`) : void 0;
 	const used = quote?.receipt.coupon;
 	const take = (code) => applyCoupon(id, code);
 	return a(Part, {
-		title: t$4("coupon"),
+		title: t$5("coupon"),
 		problem: isOurs ? why ?? problem : void 0,
 		answers: a(Button, {
 			onPress: () => take(""),
-			children: t$4("without_coupon")
+			children: t$5("without_coupon")
 		}),
 		children: [
 			a("form", {
@@ -6715,23 +7043,23 @@ var CouponPart = ({ id, quote, answer, problem }) => {
 					class: "grow",
 					children: a(Field, {
 						bare: true,
-						label: t$4("coupon"),
-						placeholder: t$4("coupon_code"),
+						label: t$5("coupon"),
+						placeholder: t$5("coupon_code"),
 						value: text
 					})
 				}), applied && !isOurs && [applied, ""].includes(text.value.trim()) ? a(Button, {
 					onPress: () => take(""),
-					children: t$4("remove")
+					children: t$5("remove")
 				}) : a(Button, {
 					disabled: !text.value.trim(),
 					onPress: () => take(text.value),
-					children: t$4("use")
+					children: t$5("use")
 				})]
 			}),
 			used && !isOurs && a("p", {
 				class: "gain small",
 				role: "status",
-				children: t$4("coupon_saves", { amount: money(used.amount) })
+				children: t$5("coupon_saves", { amount: money(used.amount) })
 			}),
 			applied && !quote && !isOurs && a("p", {
 				class: "soft small",
@@ -6759,7 +7087,7 @@ var Offers = ({ id }) => {
 		}), a(Button, {
 			label: t("apply_offer", { code: offer.code }),
 			onPress: () => applyCoupon(id, offer.code),
-			children: t$4("use")
+			children: t$5("use")
 		})]
 	}, offer.code)) });
 };
@@ -6777,12 +7105,12 @@ var TipChoice = ({ tip, typed, dishes }) => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$4("tip"),
+			label: t$5("tip"),
 			value,
 			options: [
 				{
 					value: "0",
-					text: t$4("no_tip")
+					text: t$5("no_tip")
 				},
 				...offered.map((amount) => ({
 					value: `${amount}`,
@@ -6790,7 +7118,7 @@ var TipChoice = ({ tip, typed, dishes }) => {
 				})),
 				{
 					value: "other",
-					text: t$4("other_amount")
+					text: t$5("other_amount")
 				}
 			],
 			onChange: (chosen) => {
@@ -6798,10 +7126,10 @@ var TipChoice = ({ tip, typed, dishes }) => {
 				tip.value = chosen === "other" ? 0 : Number(chosen);
 			}
 		}), isOther && a(Field, {
-			label: t$4("other_amount"),
+			label: t$5("other_amount"),
 			value: { value: other.value ?? "" },
 			inputMode: decimalsOf(currency) > 0 ? "decimal" : "numeric",
-			invalid: other.value?.trim() && !amountOf(other.value, currency) ? t$4("amount_unreadable") : void 0,
+			invalid: other.value?.trim() && !amountOf(other.value, currency) ? t$5("amount_unreadable") : void 0,
 			onInput: (text) => {
 				other.value = text;
 				tip.value = amountOf(text, currency)?.amount ?? 0;
@@ -6827,19 +7155,19 @@ var useTipQuestion = () => {
 	return {
 		isMeant,
 		sheet: asked.value && a(Sheet, {
-			title: t$4("tip_question", { amount: asked.value.amount }),
+			title: t$5("tip_question", { amount: asked.value.amount }),
 			onClose: answer(false),
 			foot: a($, { children: [a(Button, {
 				wide: true,
 				onPress: answer(true),
-				children: t$4("tip_meant")
+				children: t$5("tip_meant")
 			}), a(Button, {
 				kind: "main",
 				wide: true,
 				onPress: answer(false),
-				children: t$4("tip_change")
+				children: t$5("tip_change")
 			})] }),
-			children: a("p", { children: t$4("tip_above_order", { total: asked.value.total }) })
+			children: a("p", { children: t$5("tip_above_order", { total: asked.value.total }) })
 		})
 	};
 };
@@ -6883,7 +7211,7 @@ var useRating = (order) => {
 	const { isMeant, sheet } = useTipQuestion();
 	const needsKitchen = !restaurant.value && (text.value.trim() || hasThumbs(dishes));
 	const send = async () => {
-		problem.value = needsKitchen ? t$4("stars_first") : void 0;
+		problem.value = needsKitchen ? t$5("stars_first") : void 0;
 		if (needsKitchen) return;
 		const { total, tip: before } = order.receipt;
 		if (!await isMeant(tip.value, total.amount - before.amount)) return;
@@ -6895,7 +7223,7 @@ var useRating = (order) => {
 				text: text.value
 			});
 			if (tip.value === 0) toast({
-				text: t$4("thanks"),
+				text: t$5("thanks"),
 				kind: "good"
 			});
 			else if (!await sendTip(tip.value)) return;
@@ -6933,7 +7261,7 @@ var Rate = ({ order }) => {
 				class: "card stack",
 				children: [
 					a(Given, {
-						label: order.restaurant_name ?? t$4("restaurant"),
+						label: order.restaurant_name ?? t$5("restaurant"),
 						stars: restaurant
 					}),
 					a(Thumbs, {
@@ -6941,7 +7269,7 @@ var Rate = ({ order }) => {
 						dishes
 					}),
 					a(Field, {
-						label: t$4("your_review"),
+						label: t$5("your_review"),
 						optional: true,
 						lines: 3,
 						value: text,
@@ -6952,15 +7280,15 @@ var Rate = ({ order }) => {
 			order.courier_id && a("section", {
 				class: "card stack",
 				children: a(Given, {
-					label: t$4("courier"),
+					label: t$5("courier"),
 					stars: courier
 				})
 			}),
 			openUntil(order).tips(now()) && a("section", {
 				class: "card stack",
-				"aria-label": t$4("tip"),
+				"aria-label": t$5("tip"),
 				children: [
-					a("h2", { children: t$4("tip") }),
+					a("h2", { children: t$5("tip") }),
 					a(TipChoice, {
 						tip,
 						dishes: order.receipt.dishes.amount
@@ -6978,7 +7306,7 @@ var Rate = ({ order }) => {
 				large: true,
 				wide: true,
 				onPress: send,
-				children: tip.value > 0 ? t$4("send_with_tip", { amount: money(inCurrency(tip.value)) }) : t$4("send")
+				children: tip.value > 0 ? t$5("send_with_tip", { amount: money(inCurrency(tip.value)) }) : t$5("send")
 			}),
 			sheet
 		]
@@ -7006,13 +7334,13 @@ var Thumbs = ({ order, dishes }) => a("ul", {
 				a(Button, {
 					icon: "like",
 					pressed: given === UP,
-					label: t$4("liked_it", { dish: title }),
+					label: t$5("liked_it", { dish: title }),
 					onPress: give(UP)
 				}),
 				a(Button, {
 					icon: "dislike",
 					pressed: given === DOWN,
-					label: t$4("not_liked", { dish: title }),
+					label: t$5("not_liked", { dish: title }),
 					onPress: give(DOWN)
 				})
 			]
@@ -7136,7 +7464,7 @@ var ABOUT_THE_LOGIN = [
 	"token_expired",
 	"refresh_reused"
 ];
-var checking = y$1(false);
+var checking = y(false);
 var isChecking = checking;
 var running;
 var openAttempt = () => {
@@ -7225,7 +7553,7 @@ var ContactPart = ({ id, answer, isTried, onCorrect }) => {
 	const refused = answer?.about === "contact" ? answer.field : void 0;
 	const missing = isTried ? missingContact(id) : {};
 	const fields = _(null);
-	y(() => {
+	y$1(() => {
 		if ((isTried || refused) && fields.current) showInvalidField(fields.current);
 	}, [isTried, refused]);
 	return a(Part, {
@@ -7273,7 +7601,7 @@ var useShortage = (id, pricing, answer) => {
 		restaurant.load(readRestaurant(id));
 	});
 	const present = at ? void 0 : restaurant.value;
-	y(() => {
+	y$1(() => {
 		if (pricing.isCurrent && !pricing.isAsking.peek()) pricing.refresh();
 	}, [present?.courier_shortage?.why]);
 	if (fulfilment === "pickup") return void 0;
@@ -7289,28 +7617,28 @@ var DoorPart = (props) => {
 		asked.value = 0;
 	};
 	const place = _(null);
-	y(() => {
+	y$1(() => {
 		if (asked.value > 0) place.current?.querySelector("input")?.focus();
 	}, [asked.value]);
 	const isOurs = answer?.about === "door" || answer?.about === "fulfilment";
 	const other = fulfilment === "pickup" ? "delivery" : "pickup";
 	return a(Part, {
-		title: fulfilment === "pickup" ? t$4("pick_up_at") : t$4("bring_to"),
+		title: fulfilment === "pickup" ? t$5("pick_up_at") : t$5("bring_to"),
 		tools: a(Button, {
 			kind: "quiet",
 			onPress: open(true),
-			children: t$4("change")
+			children: t$5("change")
 		}),
 		problem: isOurs ? problem : props.conflict,
 		answers: !isOurs ? a(InPerson, { id }) : a($, { children: [a(Button, {
 			onPress: () => wishFor({ fulfilment: other }),
-			children: t$4(`take_${other}`)
+			children: t$5(`take_${other}`)
 		}), answer?.about === "door" && a($, { children: [a(Button, {
 			onPress: open(true),
-			children: t$4("other_address")
+			children: t$5("other_address")
 		}), a(ButtonLink, {
 			href: pages.to("find"),
-			children: t$4("other_restaurants")
+			children: t$5("other_restaurants")
 		})] })] }),
 		children: [fulfilment === "pickup" ? a("p", { children: [
 			a(Icon, { name: "place" }),
@@ -7330,7 +7658,7 @@ var DoorPart = (props) => {
 };
 var InPerson = ({ id }) => a(Button, {
 	onPress: () => putCheckout(id, { contactless: false }),
-	children: t$4("into_my_hands")
+	children: t$5("into_my_hands")
 });
 var Choose = () => {
 	const choose = (door) => wishFor({ door });
@@ -7347,7 +7675,7 @@ var Spot = ({ door }) => {
 	return a("div", {
 		class: "spot",
 		children: [a(MapView, {
-			label: t$4("your_door"),
+			label: t$5("your_door"),
 			pins: [],
 			fit: [first],
 			onMove: (point) => wishFor({ door: {
@@ -7362,7 +7690,7 @@ var Spot = ({ door }) => {
 			})
 		}), a("p", {
 			class: "soft small",
-			children: t$4("move_map")
+			children: t$5("move_map")
 		})]
 	});
 };
@@ -7388,39 +7716,39 @@ var DoorFields = ({ id, door, asked }) => {
 			] }),
 			door.lacksNumber && a(Spot, { door }),
 			a(Field, {
-				label: !door.lacksNumber ? t$4("floor") : door.street ? t$4("number_and_floor") : t$4("whole_address"),
+				label: !door.lacksNumber ? t$5("floor") : door.street ? t$5("number_and_floor") : t$5("whole_address"),
 				optional: !door.lacksNumber,
 				value: { value: door.unit ?? "" },
-				invalid: asked.value > 0 && isLacking ? t$4("number_missing") : void 0,
+				invalid: asked.value > 0 && isLacking ? t$5("number_missing") : void 0,
 				onInput: (value) => change({ unit: value })
 			}),
 			a(Field, {
-				label: t$4("door_note"),
+				label: t$5("door_note"),
 				optional: true,
 				value: { value: door.note ?? "" },
 				maxLength: 300,
-				placeholder: t$4("door_note_example"),
+				placeholder: t$5("door_note_example"),
 				onInput: (value) => change({ note: value })
 			}),
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$4("handing_over"),
+				label: t$5("handing_over"),
 				value: contactless.value ? "door" : "hand",
 				options: [{
 					value: "hand",
-					text: t$4("into_my_hands")
+					text: t$5("into_my_hands")
 				}, {
 					value: "door",
-					text: t$4("at_the_door")
+					text: t$5("at_the_door")
 				}],
 				onChange: (value) => {
 					contactless.value = value === "door";
 				}
 			}),
 			!contactless.value && a(Switch, {
-				label: t$4("for_a_pin"),
-				detail: t$4("for_a_pin_hint"),
+				label: t$5("for_a_pin"),
+				detail: t$5("for_a_pin_hint"),
 				on: pin.value,
 				onChange: (on) => {
 					pin.value = on;
@@ -7431,10 +7759,10 @@ var DoorFields = ({ id, door, asked }) => {
 };
 // src/customer/pay/lines.tsx
 var troubleOf = (menu, { line }, trouble) => {
-	if (trouble !== "wrong") return t$4(trouble);
+	if (trouble !== "wrong") return t$5(trouble);
 	const dish = menu.dishes.find(({ dish_id }) => dish_id === line.dish_id);
-	if (!dish) return t$4("line_gone");
-	return whyNot(menu, dish, wantedAt()) === "not_then" ? t$4("line_not_then") : t$4("line_options");
+	if (!dish) return t$5("line_gone");
+	return whyNot(menu, dish, wantedAt()) === "not_then" ? t$5("line_not_then") : t$5("line_options");
 };
 var Lines = ({ id, answer, problem, priced, contents }) => {
 	const open = useSignal();
@@ -7450,18 +7778,18 @@ var Lines = ({ id, answer, problem, priced, contents }) => {
 		kind: "quiet",
 		icon: "add",
 		href: pages.to("menu", { id }),
-		children: t$4("add_more")
+		children: t$5("add_more")
 	});
 	const hasTroubles = Object.keys(troubles).length > 0;
 	const line = open.value === void 0 ? void 0 : lines[open.value];
 	const dish = menu.dishes.find(({ dish_id }) => dish_id === line?.dish_id);
 	return a(Part, {
-		title: t$4("basket"),
+		title: t$5("basket"),
 		tools: more,
 		problem: isOurs ? problem : void 0,
 		answers: hasTroubles && a(Button, {
 			onPress: keepOthers,
-			children: t$4("without_these")
+			children: t$5("without_these")
 		}),
 		children: [
 			a(Changes, { id }),
@@ -7506,7 +7834,7 @@ var Line = ({ shown, contents, trouble, total, onQuantity, onOpen }) => {
 				children: [
 					a("bdi", {
 						class: "strong",
-						children: title || t$4("line_gone")
+						children: title || t$5("line_gone")
 					}),
 					options && a("bdi", {
 						class: "soft small detail",
@@ -7551,18 +7879,18 @@ var Changes = ({ id }) => {
 			children: [
 				a(Icon, { name: "alert" }),
 				" ",
-				added.length > 0 && t$8("new_since", {
+				added.length > 0 && t$9("new_since", {
 					dish,
 					allergens: list(allergenWords(added))
 				}),
 				" ",
-				!isStated && t$8("not_stated_now", { dish })
+				!isStated && t$9("not_stated_now", { dish })
 			]
-		}, place)), changes.map(({ dish_id, title, what, was, now }) => a("li", { children: what === "price" && now ? t$4("price_was", {
+		}, place)), changes.map(({ dish_id, title, what, was, now }) => a("li", { children: what === "price" && now ? t$5("price_was", {
 			dish: title,
 			was: money(was),
 			now: money(now)
-		}) : t$4("left_out_dish", { dish: title }) }, dish_id))]
+		}) : t$5("left_out_dish", { dish: title }) }, dish_id))]
 	});
 };
 // src/customer/pay/pricing.ts
@@ -7609,7 +7937,7 @@ var usePricing = (wanted) => {
 			if (isLast()) isAsking.value = false;
 		}
 	};
-	y(() => {
+	y$1(() => {
 		if (!text) {
 			quote.value = void 0;
 			return;
@@ -7620,13 +7948,13 @@ var usePricing = (wanted) => {
 		return () => clearTimeout(timer);
 	}, [text]);
 	const isLost = lost.value !== void 0 && !quote.value;
-	y(() => {
+	y$1(() => {
 		if (!isLost) return;
 		const timer = setInterval(() => ask(true), AGAIN_MS);
 		return () => clearInterval(timer);
 	}, [isLost, text]);
 	const ends = quote.value?.expires_at;
-	y(() => {
+	y$1(() => {
 		if (!ends) return;
 		const left = Date.parse(ends) - now() - EARLY_MS;
 		const timer = setTimeout(() => ask(false), Math.max(left, 1e3));
@@ -7715,11 +8043,11 @@ var firstLines = (id) => {
 	const { fulfilment } = wish();
 	const fee = fulfilment === "delivery" ? restaurantOf(id).value?.delivery_fee.amount ?? 0 : 0;
 	const lines = [{
-		text: t$4("dishes"),
+		text: t$5("dishes"),
 		amount: inCurrency(dishesSum(id))
 	}];
 	if (fee > 0) lines.push({
-		text: t$4("delivery"),
+		text: t$5("delivery"),
 		amount: inCurrency(fee)
 	});
 	return lines;
@@ -7741,13 +8069,13 @@ var nextOf = ({ isMissingDoor, isRefused, isLost, hasTotal }) => {
 };
 var labelOf = (next, total = "", shortage) => {
 	if (next === "order_for") return t(next, { total });
-	return next === "look_above" && shortage?.refused ? t$6("other_ways") : t$4(next);
+	return next === "look_above" && shortage?.refused ? t$7("other_ways") : t$5(next);
 };
 var Wait = ({ shortage, quote }) => {
 	const promised = shortage.why === "busy" && quote?.promised;
 	return a("p", {
 		class: "changed strong small",
-		children: promised ? t$6("arrives", { window: span(promised.from, promised.to) }) : shortageWords(shortage)
+		children: promised ? t$7("arrives", { window: span(promised.from, promised.to) }) : shortageWords(shortage)
 	});
 };
 var Summary = (props) => {
@@ -7765,13 +8093,13 @@ var Summary = (props) => {
 	});
 	return a("aside", {
 		class: "summary",
-		"aria-label": t$4("total"),
+		"aria-label": t$5("total"),
 		children: [
 			a("div", {
 				class: "fees card",
 				children: [a(Receipt, { lines: quote ? feesOf(quote.receipt, tip) : firstLines(id) }), !account.value && a("p", {
 					class: "soft small",
-					children: t$4("total_later")
+					children: t$5("total_later")
 				})]
 			}),
 			a(LegalConsent, {}),
@@ -7786,7 +8114,7 @@ var Summary = (props) => {
 					was && quote && a("p", {
 						class: "changed strong",
 						role: "status",
-						children: [a(Icon, { name: "alert" }), t$4("price_changed", {
+						children: [a(Icon, { name: "alert" }), t$5("price_changed", {
 							was: money(was),
 							now: money(quote.receipt.total)
 						})]
@@ -7825,7 +8153,7 @@ var TimePart = ({ id, quote, answer, problem }) => {
 	const next = slots?.find((one) => at && one >= at) ?? slots?.[0];
 	const offered = offeredTimes(answer, slots);
 	const first = slots?.[0];
-	y(() => {
+	y$1(() => {
 		if (isChoosing.value && !(at ?? wish().at) && first) wishFor({ at: first });
 	}, [
 		isChoosing.value,
@@ -7838,17 +8166,17 @@ var TimePart = ({ id, quote, answer, problem }) => {
 	};
 	const canBeSoon = restaurantOf(id).value?.[wish().fulfilment].open !== false;
 	return a(Part, {
-		title: t$4("when"),
+		title: t$5("when"),
 		problem: gone ?? (isOurs ? problem : void 0),
 		answers: a($, { children: [(isOurs ? offered : next ? [next] : []).map((from) => a(Button, {
 			onPress: () => choose(from),
-			children: t$4("at_time", {
+			children: t$5("at_time", {
 				day: day(from),
 				time: time(from)
 			})
 		}, from)), at && canBeSoon && a(Button, {
 			onPress: () => choose(void 0),
-			children: t$4("as_soon_as_possible")
+			children: t$5("as_soon_as_possible")
 		})] }),
 		children: [
 			quote && !gone && !lacksCourier(quote) && a("p", {
@@ -7861,14 +8189,14 @@ var TimePart = ({ id, quote, answer, problem }) => {
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$4("when"),
+				label: t$5("when"),
 				value: at || isChoosing.value ? "later" : "soon",
 				options: [{
 					value: "soon",
-					text: t$4("as_soon_as_possible")
+					text: t$5("as_soon_as_possible")
 				}, {
 					value: "later",
-					text: t$4("later")
+					text: t$5("later")
 				}],
 				onChange: (value) => {
 					isChoosing.value = value === "later";
@@ -7882,7 +8210,7 @@ var TimePart = ({ id, quote, answer, problem }) => {
 			}),
 			(at || isChoosing.value) && slots?.length === 0 && a("p", {
 				class: "soft",
-				children: t$4("no_slots")
+				children: t$5("no_slots")
 			})
 		]
 	});
@@ -7942,7 +8270,7 @@ var Pay = ({ id, menu }) => {
 	const shortage = useShortage(id, pricing, answer);
 	const isMissingDoor = fulfilment === "delivery" && !hasDoor(door);
 	const isMenuOld = (quote?.receipt.menu_version ?? 0) > menu.version || answer?.about === "lines";
-	y(() => {
+	y$1(() => {
 		if (isMenuOld) menuOf(id).refresh(readMenu(id));
 	}, [isMenuOld, quote]);
 	if (isChecking.value) return a(Checking, {});
@@ -8004,7 +8332,7 @@ var Pay = ({ id, menu }) => {
 							onCorrect
 						}),
 						a(Part, {
-							title: t$4("pay_with"),
+							title: t$5("pay_with"),
 							problem: conflicts.cash ?? conflicts.card ?? about("means"),
 							answers: conflicts.cash && a(InPerson, { id }),
 							children: a(Ways, { wallet })
@@ -8064,7 +8392,7 @@ var TipPart = ({ id, quote, problem }) => {
 	}) : null;
 	const dishes = quote?.receipt.dishes.amount ?? dishesSum(id);
 	return a(Part, {
-		title: t$4("tip"),
+		title: t$5("tip"),
 		problem,
 		children: a(TipChoice, {
 			tip,
@@ -8074,17 +8402,17 @@ var TipPart = ({ id, quote, problem }) => {
 	});
 };
 var NotePart = ({ id, problem }) => a(Part, {
-	title: t$4("for_kitchen"),
+	title: t$5("for_kitchen"),
 	problem,
 	children: a(Field, {
 		bare: true,
-		label: t$4("for_kitchen"),
-		placeholder: t$4("kitchen_example"),
+		label: t$5("for_kitchen"),
+		placeholder: t$5("kitchen_example"),
 		value: entryOf(id, "note")
 	})
 });
 var Who = () => a(Part, {
-	title: t$4("who"),
+	title: t$5("who"),
 	children: [a("p", {
 		class: "soft",
 		children: t("who_hint")
@@ -8099,10 +8427,10 @@ var Checking = () => a("div", {
 	role: "status",
 	children: [
 		a("span", { class: "busy" }),
-		a("h2", { children: t$4("checking") }),
+		a("h2", { children: t$5("checking") }),
 		a("p", {
 			class: "soft",
-			children: t$4("checking_hint")
+			children: t$5("checking_hint")
 		})
 	]
 });
@@ -8110,11 +8438,11 @@ var NothingThere = ({ id }) => {
 	const name = restaurantOf(id).value?.name ?? "";
 	return a(Empty, {
 		icon: "bag",
-		title: t$4("basket_empty"),
+		title: t$5("basket_empty"),
 		action: a(ButtonLink, {
 			kind: "main",
 			href: pages.to("menu", { id }),
-			children: t$4("to_menu", { name })
+			children: t$5("to_menu", { name })
 		})
 	});
 };
@@ -8131,7 +8459,7 @@ var WITH_ACCOUNT = [
 var OtherPage = () => guest.value && WITH_ACCOUNT.includes(pages.now.value.name) ? a(Admission, {}) : a(Selected, {});
 var Admission = () => {
 	const isOver = useSignal(false);
-	y(() => {
+	y$1(() => {
 		needLogin().then(() => {
 			isOver.value = true;
 		});
@@ -8166,4 +8494,4 @@ var resumeOrder = async () => {
 		openPlaced(open.restaurant_id, (await finish(open)).order_id);
 	} catch {}
 };
-export { FilterSheet, Found, HomeShelf, Liked, ListShortage, LoginSheet, NobodyOpen, OtherPage, Where, WithoutMap, resumeOrder, returnToCity };
+export { FilterSheet, Found, HomeShelf, Liked, ListShortage, LoginSheet, NobodyOpen, OtherPage, Where, WithoutMap, resumeOrder, returnToCity, startPush };

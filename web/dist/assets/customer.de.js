@@ -1,12 +1,4 @@
 export default {
-	"cities": {
-		"choose": "Wählen Sie Ihre Stadt",
-		"all": "Alle Städte",
-		"change": "{city}: Stadt wechseln",
-		"locate": "Meinen Standort verwenden",
-		"not_located": "Wir haben an Ihrem Standort keine Stadt gefunden. Wählen Sie unten eine.",
-		"unknown": "In der Stadt dieses Links liefern wir nicht."
-	},
 	"shared": {
 		"back": "Zurück",
 		"close": "Schließen",
@@ -78,7 +70,16 @@ export default {
 		"new_password": "Neues Passwort",
 		"password_hint": "Mindestens 8 Zeichen. Ihre anderen Geräte werden abgemeldet.",
 		"save_password": "Passwort speichern",
-		"password_saved": "Ihr Passwort ist gespeichert"
+		"password_saved": "Ihr Passwort ist gespeichert",
+		"too_old": "Dieser Browser ist zu alt. Aktualisieren Sie ihn oder nutzen Sie einen anderen. Ein iPhone braucht iOS 17.5."
+	},
+	"cities": {
+		"choose": "Wählen Sie Ihre Stadt",
+		"all": "Alle Städte",
+		"change": "{city}: Stadt wechseln",
+		"locate": "Meinen Standort verwenden",
+		"not_located": "Wir haben an Ihrem Standort keine Stadt gefunden. Wählen Sie unten eine.",
+		"unknown": "In der Stadt dieses Links liefern wir nicht."
 	},
 	"customer": {
 		"app": "Essen bestellen",

@@ -1,12 +1,4 @@
 export default {
-	"cities": {
-		"choose": "Choose your city",
-		"all": "All cities",
-		"change": "{city}: change city",
-		"locate": "Use my location",
-		"not_located": "We found no city at your location. Choose one below.",
-		"unknown": "We do not deliver in the city of this link."
-	},
 	"shared": {
 		"back": "Back",
 		"close": "Close",
@@ -78,7 +70,16 @@ export default {
 		"new_password": "New password",
 		"password_hint": "At least 8 characters. Your other devices will be logged out.",
 		"save_password": "Save password",
-		"password_saved": "Your password is saved"
+		"password_saved": "Your password is saved",
+		"too_old": "This browser is too old. Update it, or use another one. An iPhone needs iOS 17.5."
+	},
+	"cities": {
+		"choose": "Choose your city",
+		"all": "All cities",
+		"change": "{city}: change city",
+		"locate": "Use my location",
+		"not_located": "We found no city at your location. Choose one below.",
+		"unknown": "We do not deliver in the city of this link."
 	},
 	"customer": {
 		"app": "Food delivery",

@@ -1,12 +1,4 @@
 export default {
-	"cities": {
-		"choose": "Elija su ciudad",
-		"all": "Todas las ciudades",
-		"change": "{city}: cambiar de ciudad",
-		"locate": "Usar mi ubicación",
-		"not_located": "No encontramos ninguna ciudad en su ubicación. Elija una abajo.",
-		"unknown": "No repartimos en la ciudad de este enlace."
-	},
 	"shared": {
 		"back": "Atrás",
 		"close": "Cerrar",
@@ -78,7 +70,16 @@ export default {
 		"new_password": "Nueva contraseña",
 		"password_hint": "Al menos 8 caracteres. Se cerrará la sesión en sus otros dispositivos.",
 		"save_password": "Guardar contraseña",
-		"password_saved": "Contraseña guardada"
+		"password_saved": "Contraseña guardada",
+		"too_old": "Este navegador es demasiado antiguo. Actualícelo o use otro. Un iPhone necesita iOS 17.5."
+	},
+	"cities": {
+		"choose": "Elija su ciudad",
+		"all": "Todas las ciudades",
+		"change": "{city}: cambiar de ciudad",
+		"locate": "Usar mi ubicación",
+		"not_located": "No encontramos ninguna ciudad en su ubicación. Elija una abajo.",
+		"unknown": "No repartimos en la ciudad de este enlace."
 	},
 	"customer": {
 		"app": "Comida a domicilio",

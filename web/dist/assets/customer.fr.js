@@ -1,12 +1,4 @@
 export default {
-	"cities": {
-		"choose": "Choisissez votre ville",
-		"all": "Toutes les villes",
-		"change": "{city} : changer de ville",
-		"locate": "Utiliser ma position",
-		"not_located": "Aucune ville trouvée à votre position. Choisissez-en une ci-dessous.",
-		"unknown": "Nous ne livrons pas dans la ville de ce lien."
-	},
 	"shared": {
 		"back": "Retour",
 		"close": "Fermer",
@@ -78,7 +70,16 @@ export default {
 		"new_password": "Nouveau mot de passe",
 		"password_hint": "Au moins 8 caractères. Vos autres appareils seront déconnectés.",
 		"save_password": "Enregistrer le mot de passe",
-		"password_saved": "Mot de passe enregistré"
+		"password_saved": "Mot de passe enregistré",
+		"too_old": "Ce navigateur est trop ancien. Mettez-le à jour ou utilisez-en un autre. Un iPhone demande iOS 17.5."
+	},
+	"cities": {
+		"choose": "Choisissez votre ville",
+		"all": "Toutes les villes",
+		"change": "{city} : changer de ville",
+		"locate": "Utiliser ma position",
+		"not_located": "Aucune ville trouvée à votre position. Choisissez-en une ci-dessous.",
+		"unknown": "Nous ne livrons pas dans la ville de ce lien."
 	},
 	"customer": {
 		"app": "Livraison de repas",

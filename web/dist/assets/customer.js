@@ -2087,6 +2087,8 @@ var loadTexts = async (script) => {
 	if (!scripts.has(script)) scripts.set(script, new Promise(follow));
 	await scripts.get(script);
 };
+// src/core/texts/shared/index.ts
+var shared = speakLoaded("shared");
 // src/map/tiles.ts
 var UNITS = 4096;
 var MOST_TILES = 96;
@@ -2234,8 +2236,6 @@ var follow = (map) => {
 };
 // src/core/texts/cities/index.ts
 var t$3 = speakLoaded("cities");
-// src/core/texts/shared/index.ts
-var shared = speakLoaded("shared");
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var f = Symbol.for("pv");
 var o = 0;
@@ -2759,15 +2759,21 @@ var CitySwitch = ({ href = startIn() }) => {
 };
 // src/start/version.ts
 var LOOK_MS$1 = 36e5;
+var SETTLE_MS = 3e5;
 var waiting = y$1();
 O(() => waiting.value !== void 0);
+var changeOver = (worker) => {
+	if (!worker || Math.abs(Date.now() - (small.read("changed") ?? 0)) < SETTLE_MS) return;
+	small.write("changed", Date.now());
+	worker.postMessage("change over");
+};
 var keepApp = async (path) => {
 	const workers = navigator.serviceWorker;
 	if (!workers) return;
 	const hadOne = workers.controller !== null;
 	workers.addEventListener("controllerchange", () => hadOne && location.reload());
-	const registration = await workers.register(addressOfWorker(`${path}sw.js`), { scope: path });
-	if (hadOne) registration.waiting?.postMessage("change over");
+	const registration = await registerWorker(path);
+	if (hadOne) changeOver(registration.waiting);
 	registration.addEventListener("updatefound", () => {
 		const worker = registration.installing;
 		worker?.addEventListener("statechange", () => {
@@ -2776,16 +2782,19 @@ var keepApp = async (path) => {
 	});
 	setInterval(() => registration.update().catch(() => void 0), LOOK_MS$1);
 };
-var addressOfWorker = (address) => {
+var createScriptURL = (url) => {
+	if (!/^\/[a-z]+\/sw\.js$/.test(url)) throw new Error(`${url} is no service worker of ours`);
+	return url;
+};
+var policy;
+var registerWorker = (path, scope = path) => {
 	const { trustedTypes } = window;
-	const createScriptURL = (url) => {
-		if (!/^\/[a-z]+\/sw\.js$/.test(url)) throw new Error(`${url} is no service worker of ours`);
-		return url;
-	};
-	return trustedTypes?.createPolicy("fd", { createScriptURL }).createScriptURL(address) ?? address;
+	policy ??= trustedTypes?.createPolicy("fd", { createScriptURL }) ?? { createScriptURL };
+	return navigator.serviceWorker.register(policy.createScriptURL(`${path}sw.js`), { scope });
 };
 // src/start/start.tsx
 var LOOK_MS = 5e3;
+var isRecent = () => "any" in AbortSignal && "popover" in document.body && CSS.supports("color:light-dark(red,red)");
 var startApp = async ({ name, path, touch, page: Page, onStart }) => {
 	nameDevice(name);
 	if (touch) document.documentElement.dataset.touch = touch;
@@ -2793,6 +2802,10 @@ var startApp = async ({ name, path, touch, page: Page, onStart }) => {
 	const root = document.getElementById("app");
 	if (!root) throw new Error("index.html has no <div id=\"app\">");
 	const texts = loadTexts(name);
+	if (!isRecent()) return texts.then(() => J(a("p", {
+		class: "card",
+		children: shared("too_old")
+	}), root));
 	if (!await enterCity()) return texts.then(() => J(a(CityList, {}), root));
 	startSession();
 	if (account.peek() && !me.peek()) learnMe();
@@ -2955,6 +2968,99 @@ var Skeleton = ({ rows = 4, plain }) => a("div", {
 		children: shared("loading")
 	}), Array.from({ length: rows }, (_, row) => a("div", { class: plain ? "grey text" : "grey entry" }, row))]
 });
+// src/core/router.ts
+var router = (base, pages) => {
+	const now = y$1(placeAt(base, pages, location.href));
+	const look = () => {
+		now.value = placeAt(base, pages, location.href);
+	};
+	const go = (address, how) => {
+		if (leavesCity(address)) return location[how ?? "assign"](address);
+		visit(inCity(address), how);
+		look();
+		if (!how) scrollTo(0, 0);
+	};
+	followHistory(look);
+	document.addEventListener("click", (event) => {
+		const address = linkOf(event, base);
+		if (address === void 0) return;
+		event.preventDefault();
+		if (event.target instanceof Element && event.target.closest("a.back") && cameFrom(address)) goBack();
+		else if (address !== location.href) go(address);
+	});
+	return {
+		now,
+		go,
+		to: (name, ...[values, query]) => inCity(addressOf$1(base, pages[name] ?? "", values, query)),
+		back: (otherwise) => {
+			if (!goBack()) go(otherwise, "replace");
+		}
+	};
+};
+var placeAt = (base, pages, address) => {
+	const { pathname, searchParams: query } = new URL(address);
+	const parts = pathname.slice(base.length).replace(/\/$/, "").split("/");
+	for (const [name, path] of Object.entries(pages)) {
+		const values = valuesOf(path.split("/"), parts);
+		if (values) return {
+			name,
+			values,
+			query
+		};
+	}
+	return {
+		name: "lost",
+		values: {},
+		query
+	};
+};
+var valuesOf = (path, parts) => {
+	if (path.length !== parts.length) return void 0;
+	const values = {};
+	for (const [at, wanted] of path.entries()) {
+		const part = parts[at] ?? "";
+		if (!wanted.startsWith(":")) {
+			if (wanted !== part) return void 0;
+		} else {
+			if (part === "") return void 0;
+			try {
+				values[wanted.slice(1)] = decodeURIComponent(part);
+			} catch {
+				return;
+			}
+		}
+	}
+	return values;
+};
+var addressOf$1 = (base, path, values = {}, query = {}) => {
+	const filled = path.replace(/:(\w+)/g, (_, name) => encodeURIComponent(values[name] ?? ""));
+	const search = new URLSearchParams(query).toString();
+	return base + filled + (search && `?${search}`);
+};
+var linkOf = (event, base) => {
+	const isPlain = event.button === 0 && !(event.metaKey || event.ctrlKey || event.shiftKey);
+	if (event.defaultPrevented || !isPlain || !(event.target instanceof Element)) return void 0;
+	const link = event.target.closest("a");
+	if (!link?.href || link.target || link.hasAttribute("download")) return void 0;
+	const { origin, pathname, hash } = new URL(link.href);
+	return origin === location.origin && `${pathname}/`.startsWith(base) && hash === "" ? link.href : void 0;
+};
+// src/customer/pages.ts
+var pages = router("/app/", {
+	find: "",
+	menu: "r/:id",
+	pay: "r/:id/pay",
+	order: "order/:id",
+	help: "order/:id/help",
+	rate: "order/:id/rate",
+	orders: "orders",
+	me: "me",
+	addresses: "me/addresses",
+	cards: "me/cards",
+	messages: "me/messages",
+	logins: "me/logins",
+	data: "me/data"
+});
 // \0vite/preload-helper.js
 var __vitePreload = async (load, files = []) => {
 	const styles = files.map((file) => new Promise((resolve) => {
@@ -2977,6 +3083,7 @@ var loadLater = async () => {
 	isMissing.value = false;
 	try {
 		[later.value] = await Promise.all([__vitePreload(() => import("./customer-later.js"), __vite__mapDeps([0])), loadTexts("customer-later")]);
+		later.peek()?.startPush("customer", "/app/", pages.go);
 	} catch {
 		isMissing.value = true;
 	}
@@ -3411,99 +3518,6 @@ var openUntil = (order) => {
 	};
 };
 var hasFailed = (happening) => happening === "stuck" || happening === "coming_back";
-// src/core/router.ts
-var router = (base, pages) => {
-	const now = y$1(placeAt(base, pages, location.href));
-	const look = () => {
-		now.value = placeAt(base, pages, location.href);
-	};
-	const go = (address, how) => {
-		if (leavesCity(address)) return location[how ?? "assign"](address);
-		visit(inCity(address), how);
-		look();
-		if (!how) scrollTo(0, 0);
-	};
-	followHistory(look);
-	document.addEventListener("click", (event) => {
-		const address = linkOf(event, base);
-		if (address === void 0) return;
-		event.preventDefault();
-		if (event.target instanceof Element && event.target.closest("a.back") && cameFrom(address)) goBack();
-		else if (address !== location.href) go(address);
-	});
-	return {
-		now,
-		go,
-		to: (name, ...[values, query]) => inCity(addressOf$1(base, pages[name] ?? "", values, query)),
-		back: (otherwise) => {
-			if (!goBack()) go(otherwise, "replace");
-		}
-	};
-};
-var placeAt = (base, pages, address) => {
-	const { pathname, searchParams: query } = new URL(address);
-	const parts = pathname.slice(base.length).replace(/\/$/, "").split("/");
-	for (const [name, path] of Object.entries(pages)) {
-		const values = valuesOf(path.split("/"), parts);
-		if (values) return {
-			name,
-			values,
-			query
-		};
-	}
-	return {
-		name: "lost",
-		values: {},
-		query
-	};
-};
-var valuesOf = (path, parts) => {
-	if (path.length !== parts.length) return void 0;
-	const values = {};
-	for (const [at, wanted] of path.entries()) {
-		const part = parts[at] ?? "";
-		if (!wanted.startsWith(":")) {
-			if (wanted !== part) return void 0;
-		} else {
-			if (part === "") return void 0;
-			try {
-				values[wanted.slice(1)] = decodeURIComponent(part);
-			} catch {
-				return;
-			}
-		}
-	}
-	return values;
-};
-var addressOf$1 = (base, path, values = {}, query = {}) => {
-	const filled = path.replace(/:(\w+)/g, (_, name) => encodeURIComponent(values[name] ?? ""));
-	const search = new URLSearchParams(query).toString();
-	return base + filled + (search && `?${search}`);
-};
-var linkOf = (event, base) => {
-	const isPlain = event.button === 0 && !(event.metaKey || event.ctrlKey || event.shiftKey);
-	if (event.defaultPrevented || !isPlain || !(event.target instanceof Element)) return void 0;
-	const link = event.target.closest("a");
-	if (!link?.href || link.target || link.hasAttribute("download")) return void 0;
-	const { origin, pathname, hash } = new URL(link.href);
-	return origin === location.origin && `${pathname}/`.startsWith(base) && hash === "" ? link.href : void 0;
-};
-// src/customer/pages.ts
-var pages = router("/app/", {
-	find: "",
-	menu: "r/:id",
-	pay: "r/:id/pay",
-	order: "order/:id",
-	help: "order/:id/help",
-	rate: "order/:id/rate",
-	orders: "orders",
-	me: "me",
-	addresses: "me/addresses",
-	cards: "me/cards",
-	messages: "me/messages",
-	logins: "me/logins",
-	data: "me/data"
-});
 // src/customer/wish.ts
 var NAME = "wish";
 var DOORS = "doors";
@@ -5015,4 +5029,4 @@ startApp({
 });
 var LATER_MS = 1e3;
 window.addEventListener("load", () => setTimeout(loadLater, LATER_MS), { once: true });
-export { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, CitySwitch, Count, Cover, Doors, Empty, Facts, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, OTHER_CITY_MS, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS, SheetEnd, Shown, Skeleton, Stars, Submit, SupportContact, Switch, T, Trip, UNITS, _$1 as _, a, account, addressOf, ago, alone, amountOf, announce, answer, applyCoupon, askForCode, atMost, avoid, avoided, awaitedCode, blocksSamples, call, changesAt, checkoutOf, choose, chooseLanguage, chosen, cities, city, cityName, cityOfId, clearFilters, closeByBack, conditionsOf, contentOf, count$1 as count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, d$2 as d, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, elsewhere, endedAt, explain, explainProblem, favourites, findCity, forget, forgetCode, ground, guest, happeningOf, hasCities, hasFailed, header, inCity, inCurrency, isCancellable, isCarried, isFiltered, isOrderable, isOver, isRefused, j$1 as j, keep, keptAs, lacksCourier, language, learnMe, leaveNode, linesOf, list, loadFavourites, loadOrders, login, loginAsked, loginIn, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onlyOrderable, openCity, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, otherCity, otherDecimals, ownOrders, pages, pathOf, pauseFor, personal, photoOf, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, recallElsewhere, refresh, renewed, restaurantName, restaurantOf, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t$1 as t, t$2 as t$1, taxRate, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, y$1 as y, y$2 as y$1 };
+export { $, AnyOf, Awaited, Badge, Button, ButtonLink, CallError, CitySwitch, Count, Cover, Doors, Empty, Facts, Field, Icon, LANGUAGES, LegalConsent, LegalLink, LegalLinks, Loaded, O, OTHER_CITY_MS, OneOf, PICKUP_STEPS, Picture, PlaceSearch, Rating, RestaurantList, Row, Rows, STEPS, SheetEnd, Shown, Skeleton, Stars, Submit, SupportContact, Switch, T, Trip, UNITS, _$1 as _, a, account, addressOf, ago, alone, amountOf, announce, answer, applyCoupon, askForCode, atMost, avoid, avoided, awaitedCode, blocksSamples, call, changesAt, checkoutOf, choose, chooseLanguage, chosen, cities, city, cityName, cityOfId, clearFilters, closeByBack, conditionsOf, contentOf, count$1 as count, countAvoided, countChosen, countOf, countdown, couponOf, cuisineName, cuisineNames, d$2 as d, date, day, decimalsOf, digitsOf, discountOf, dishQuery, distance, doorLines, doorOf, drawKey, elsewhere, endedAt, explain, explainProblem, f$1 as f, favourites, findCity, forget, forgetCode, ground, guest, happeningOf, hasCities, hasFailed, header, inCity, inCurrency, isCancellable, isCarried, isFiltered, isOrderable, isOver, isRefused, j$1 as j, keep, keptAs, lacksCourier, language, learnMe, leaveNode, linesOf, list, loadFavourites, loadOrders, login, loginAsked, loginIn, me, menuName, menuOf, minutes, minutesLeft, missed, missedTime, money, needLogin, now, offersOf, onForget, onlyOrderable, openCity, openOrders, openPlaced, openStream, openUntil, opening, orderAgain, otherCity, otherDecimals, ownOrders, pages, pathOf, pauseFor, personal, photoOf, problem, putCheckout, putLine, putLines, queryAt, reached, readMe, readMenu, readRestaurant, recallElsewhere, refresh, registerWorker, renewed, restaurantName, restaurantOf, sendCode, setQuantity, shared, showInvalidField, small, spacedPhone, span, speakLoaded, stateOf, stepOf, summaryOf, t$1 as t, t$2 as t$1, taxRate, time, timeZone, toast, untilAnswered, useContent, useSignal, useText, wantedAt, weekday, whenOf, wish, wishFor, x, y$1 as y, y$2 as y$1 };

@@ -1,12 +1,4 @@
 export default {
-	"cities": {
-		"choose": "Escolha a sua cidade",
-		"all": "Todas as cidades",
-		"change": "{city}: mudar de cidade",
-		"locate": "Usar a minha localização",
-		"not_located": "Não encontrámos nenhuma cidade na sua localização. Escolha uma abaixo.",
-		"unknown": "Não fazemos entregas na cidade desta ligação."
-	},
 	"shared": {
 		"back": "Voltar",
 		"close": "Fechar",
@@ -78,7 +70,16 @@ export default {
 		"new_password": "Nova palavra-passe",
 		"password_hint": "Pelo menos 8 caracteres. A sessão termina nos seus outros dispositivos.",
 		"save_password": "Guardar palavra-passe",
-		"password_saved": "Palavra-passe guardada"
+		"password_saved": "Palavra-passe guardada",
+		"too_old": "Este navegador é demasiado antigo. Atualize-o ou use outro. Um iPhone precisa do iOS 17.5."
+	},
+	"cities": {
+		"choose": "Escolha a sua cidade",
+		"all": "Todas as cidades",
+		"change": "{city}: mudar de cidade",
+		"locate": "Usar a minha localização",
+		"not_located": "Não encontrámos nenhuma cidade na sua localização. Escolha uma abaixo.",
+		"unknown": "Não fazemos entregas na cidade desta ligação."
 	},
 	"customer": {
 		"app": "Comida ao domicílio",

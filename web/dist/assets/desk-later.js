@@ -1,6 +1,6 @@
-import { $, A, AccountForm, AnyOf, Badge, Button, ButtonLink, CallError, Cards, Choose as Choose$1, CitySwitch, Decide as Decide$2, Deed, Empty, Facts, Field, Icon, LANGUAGES, Later, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, OrdersOf, Parts, PersonContact, Reason, Row, Rows, SIGNS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Tabled, Until as Until$1, _, a, account, addressOf, ago, answer, askForCode, beginningOf, call, callIn, changePassword, checklist, chooseLanguage, cities, city, cityName, closeOver, contentOf as contentOf$2, count, countdown, courierName, couriers, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, guest, hasCities, healthOf, inCity, inCurrency, isHomeSilent, isIn, isLoggedIn, isLoginRefused, isOptional, isRefused, j, language, lastDayOf, learnHome, like, list, load as load$1, localOf, logOut, may, mayJudge, metresBetween, minutes, momentOf, money, nameOf as nameOf$4, now, numberIn, openOver, openingPage, otherCity, pageOf, pages, placeOf, problem, readApplications, readChecklist, readCouriers, readMe, readUser, restaurant, restaurants, said, say as say$1, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t as t$13, t$1 as t$11, t$2 as t$12, taxRate, time, timeZone, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, usePeople, useRestaurants, useRows, useSignal, useText, useTold, user, userHasPassword, whyNoCode, y as y$1, y$1 as y } from "./desk.js";
+import { $, A, AccountForm, AnyOf, Badge, Button, ButtonLink, CallError, Cards, Choose as Choose$1, CitySwitch, Decide as Decide$2, Deed, Empty, Facts, Field, Icon, LANGUAGES, Later, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, OrdersOf, Parts, PersonContact, PushCard, Reason as Reason$1, Row, Rows, SIGNS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Tabled, Until as Until$1, _, a, account, addressOf, ago, answer, askForCode, beginningOf, call, callIn, changePassword, checklist, chooseLanguage, cities, city, cityName, closeOver, contentOf as contentOf$2, count, countdown, courierName, couriers, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, guest, hasCities, healthOf, inCity, inCurrency, isHomeSilent, isIn, isLoggedIn, isLoginRefused, isOptional, isRefused, j, language, lastDayOf, learnHome, like, list, load as load$1, localOf, logOut, may, mayJudge, metresBetween, minutes, momentOf, money, nameOf as nameOf$4, now, numberIn, openOver, openingPage, otherCity, pageOf, pages, placeOf, problem, readApplications, readChecklist, readCouriers, readMe, readUser, restaurant, restaurants, said, say as say$1, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t as t$14, t$1 as t$12, t$2 as t$13, taxRate, time, timeZone, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, usePeople, useRestaurants, useRows, useSignal, useText, useTold, user, userHasPassword, whyNoCode, y as y$1, y$1 as y } from "./desk.js";
 // src/core/texts/account/index.ts
-var t$10 = speakLoaded("account");
+var t$11 = speakLoaded("account");
 // src/start/account.tsx
 var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
 	class: "stack",
@@ -8,6 +8,7 @@ var AccountSettings = ({ onLogOut = () => logOut(), children }) => a("div", {
 		a(CitySwitch, {}),
 		isLoggedIn() && a(Person$1, {}),
 		children,
+		isLoggedIn() && a(PushCard, {}),
 		a("section", {
 			class: "card",
 			children: a(OneOf, {
@@ -83,14 +84,14 @@ var Person$1 = () => {
 					})]
 				}), a(Button, {
 					icon: "edit",
-					label: t$10("change_name"),
+					label: t$11("change_name"),
 					onPress: show("name")
 				})]
 			}),
 			a(Button, {
 				icon: "lock",
 				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$10("change_password") : shared("set_password")
+				children: hasPassword ? t$11("change_password") : shared("set_password")
 			}),
 			open.value === "name" && a(NameSheet, { onClose: show() }),
 			open.value === "password" && a(PasswordSheet, {
@@ -111,10 +112,10 @@ var NameSheet = ({ onClose }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$10("change_name"),
+		title: t$11("change_name"),
 		onClose,
 		children: a(AccountForm, {
-			action: t$10("save"),
+			action: t$11("save"),
 			onSend: save,
 			children: (problems) => a(Field, {
 				label: shared("your_name"),
@@ -134,7 +135,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		try {
 			await changePassword(old.value, password.value);
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$10("old_wrong") };
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$11("old_wrong") };
 			throw error;
 		}
 		toast({
@@ -144,13 +145,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		onClose();
 	};
 	return a(Sheet, {
-		title: t$10("change_password"),
+		title: t$11("change_password"),
 		onClose,
 		children: [a(AccountForm, {
 			action: shared("save_password"),
 			onSend: save,
 			children: (problems) => a($, { children: [a(Field, {
-				label: t$10("old_password"),
+				label: t$11("old_password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: old,
@@ -171,13 +172,24 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 	});
 };
 // src/core/texts/desk-city/index.ts
-var t$9 = speakLoaded("desk-city", "desk");
+var t$10 = speakLoaded("desk-city", "desk");
 // src/core/texts/integrations/index.ts
-var t$8 = speakLoaded("integrations");
+var t$9 = speakLoaded("integrations");
+// src/ui/copy.ts
+var copyFrom = async (element) => {
+	if (!element) return false;
+	try {
+		await navigator.clipboard.writeText(element.textContent ?? "");
+		return true;
+	} catch {
+		getSelection()?.selectAllChildren(element);
+		return document.execCommand("copy");
+	}
+};
 // src/start/integrations/action.tsx
 var textOf = (error) => {
 	const { text, fields } = explain(error);
-	return t$8.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
+	return t$9.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
 };
 var Action = ({ title, show, bad, waits, onDo, onDone, children }) => {
 	const problem = useSignal("");
@@ -225,34 +237,32 @@ var Action = ({ title, show, bad, waits, onDo, onDone, children }) => {
 };
 var Secret = ({ text }) => {
 	const isCopied = useSignal(false);
+	const shown = _(null);
 	if (text === null) return a("p", {
 		role: "alert",
-		children: t$8("secret_lost")
+		children: t$9("secret_lost")
 	});
 	const copy = async () => {
-		try {
-			await navigator.clipboard.writeText(text);
-			isCopied.value = true;
-		} catch {
-			toast({
-				text: t$8("copy_by_hand"),
-				kind: "bad"
-			});
-		}
+		isCopied.value = await copyFrom(shown.current);
+		if (!isCopied.value) toast({
+			text: t$9("copy_by_hand"),
+			kind: "bad"
+		});
 	};
 	return a($, { children: [
 		a("p", {
 			role: "status",
-			children: t$8("secret_once")
+			children: t$9("secret_once")
 		}),
 		a("code", {
+			ref: shown,
 			class: "card",
 			children: text
 		}),
 		a(Button, {
 			kind: "main",
 			onPress: copy,
-			children: t$8(isCopied.value ? "copied" : "copy")
+			children: t$9(isCopied.value ? "copied" : "copy")
 		})
 	] });
 };
@@ -281,20 +291,20 @@ var Keys = ({ restaurant_id, show }) => {
 	const revoke = ({ key_id: id, label }) => show(a(Action, {
 		...dialog,
 		bad: true,
-		title: t$8("revoke"),
+		title: t$9("revoke"),
 		onDo: () => call("DELETE /v1/keys/{id}", {
 			path: { id },
 			query
 		}),
-		children: a("p", { children: t$8("revoke_what", { label }) })
+		children: a("p", { children: t$9("revoke_what", { label }) })
 	}));
 	return a("section", {
 		class: "stack",
 		children: [
-			a("h2", { children: t$8("keys") }),
+			a("h2", { children: t$9("keys") }),
 			a("p", {
 				class: "soft",
-				children: t$8("keys_about")
+				children: t$9("keys_about")
 			}),
 			a(Shown, {
 				name,
@@ -303,23 +313,23 @@ var Keys = ({ restaurant_id, show }) => {
 					class: "card stack",
 					children: [
 						a("h3", { children: a("bdi", { children: key.label }) }),
-						a("p", { children: list(rightsOf(key).map((right) => t$8(`may_${right}`))) }),
+						a("p", { children: list(rightsOf(key).map((right) => t$9(`may_${right}`))) }),
 						a("p", {
 							class: "soft small",
-							children: key.expires_at ? t$8("ends", {
+							children: key.expires_at ? t$9("ends", {
 								date: date(key.expires_at),
 								time: time(key.expires_at)
-							}) : t$8("made", { date: date(key.made_at) })
+							}) : t$9("made", { date: date(key.made_at) })
 						}),
 						a("div", {
 							class: "side wrap",
 							children: [a(Button, {
 								onPress: () => make(key),
-								children: t$8("renew")
+								children: t$9("renew")
 							}), a(Button, {
 								kind: "bad",
 								onPress: () => revoke(key),
-								children: t$8("revoke")
+								children: t$9("revoke")
 							})]
 						})
 					]
@@ -328,7 +338,7 @@ var Keys = ({ restaurant_id, show }) => {
 			a("div", { children: a(Button, {
 				icon: "add",
 				onPress: () => make(),
-				children: t$8("add_key")
+				children: t$9("add_key")
 			}) })
 		]
 	});
@@ -352,23 +362,23 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 	const offered = restaurant_id ? SCOPES : [...SCOPES, "fleet"];
 	return a(Action, {
 		...dialog,
-		title: t$8(old ? "renew" : "add_key"),
+		title: t$9(old ? "renew" : "add_key"),
 		waits: !label.value.trim() || rights.value.length === 0,
 		onDo: make,
 		children: [
-			old && a("p", { children: t$8("renew_what") }),
+			old && a("p", { children: t$9("renew_what") }),
 			a(Field, {
-				label: t$8("label"),
+				label: t$9("label"),
 				value: label,
 				maxLength: 100,
 				autocomplete: "off"
 			}),
 			a(AnyOf, {
-				label: t$8("rights"),
+				label: t$9("rights"),
 				values: rights.value,
 				options: offered.map((value) => ({
 					value,
-					text: t$8(`may_${value}`)
+					text: t$9(`may_${value}`)
 				})),
 				onChange: (values) => {
 					rights.value = values;
@@ -379,9 +389,9 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 };
 // src/start/integrations/attempts.tsx
 var resultOf = ({ taken, status, problem }) => {
-	if (taken) return t$8("taken");
-	if (status) return t$8("refused", { status });
-	return t$8(problem === "address_refused" ? "wrong_url" : "no_answer");
+	if (taken) return t$9("taken");
+	if (status) return t$9("refused", { status });
+	return t$9(problem === "address_refused" ? "wrong_url" : "no_answer");
 };
 var Attempts = ({ id, show }) => {
 	const path = { id };
@@ -394,17 +404,17 @@ var Attempts = ({ id, show }) => {
 	const replay = (event) => report(call("POST /v1/webhooks/{id}/replay", {
 		path,
 		body: { event }
-	}).then(() => t$8("queued")));
+	}).then(() => t$9("queued")));
 	const foot = a($, { children: [a("p", {
 		class: "grow",
 		role: "status",
 		children: result.value
 	}), a(Button, {
 		onPress: test,
-		children: t$8("test")
+		children: t$9("test")
 	})] });
 	return a(Sheet, {
-		title: t$8("attempts"),
+		title: t$9("attempts"),
 		onClose: () => show(null),
 		foot,
 		children: a(Shown, {
@@ -412,13 +422,13 @@ var Attempts = ({ id, show }) => {
 			read: () => answer("GET /v1/webhooks/{id}/attempts", { path }),
 			children: ({ data }) => data.length === 0 ? a("p", {
 				class: "soft",
-				children: t$8("no_attempts")
+				children: t$9("no_attempts")
 			}) : a(Rows, { children: data.map((one) => a(Row, {
 				title: resultOf(one),
 				detail: `${day(one.at)}, ${time(one.at)}`,
 				end: one.event && a(Button, {
 					onPress: () => replay(one.event),
-					children: t$8("replay")
+					children: t$9("replay")
 				})
 			}, one.at + one.event)) })
 		})
@@ -436,10 +446,10 @@ var Webhooks = (owned) => {
 	return a("section", {
 		class: "stack",
 		children: [
-			a("h2", { children: t$8("webhooks") }),
+			a("h2", { children: t$9("webhooks") }),
 			a("p", {
 				class: "soft",
-				children: t$8("webhooks_about")
+				children: t$9("webhooks_about")
 			}),
 			a(Shown, {
 				name,
@@ -452,7 +462,7 @@ var Webhooks = (owned) => {
 			a("div", { children: a(Button, {
 				icon: "add",
 				onPress: () => show(a(Form$2, { ...edited })),
-				children: t$8("add_webhook")
+				children: t$9("add_webhook")
 			}) })
 		]
 	});
@@ -465,15 +475,15 @@ var Card = ({ hook, ...edited }) => {
 		const bad = name === "remove";
 		const sheet = a(Action, {
 			...edited,
-			title: t$8(name),
+			title: t$9(name),
 			bad,
 			onDo,
-			children: a("p", { children: t$8(`${name}_what`) })
+			children: a("p", { children: t$9(`${name}_what`) })
 		});
 		return a(Button, {
 			kind: bad ? "bad" : "plain",
 			onPress: () => show(sheet),
-			children: t$8(name)
+			children: t$9(name)
 		});
 	};
 	const isOn = state === "on";
@@ -493,17 +503,17 @@ var Card = ({ hook, ...edited }) => {
 			a("p", { children: [
 				a(Badge, {
 					kind: health === "on" ? "good" : "warm",
-					children: t$8(`is_${health}`)
+					children: t$9(`is_${health}`)
 				}),
 				" ",
-				off && t$8.find(`off_${off.why}`)
+				off && t$9.find(`off_${off.why}`)
 			] }),
 			a("p", {
 				class: "soft small",
 				children: [
-					types.join(", ") || t$8("all_events"),
+					types.join(", ") || t$9("all_events"),
 					" · ",
-					t$8("counts", {
+					t$9("counts", {
 						delivered,
 						failed
 					})
@@ -517,14 +527,14 @@ var Card = ({ hook, ...edited }) => {
 							id: path.id,
 							show
 						})),
-						children: t$8("attempts")
+						children: t$9("attempts")
 					}),
 					a(Button, {
 						onPress: () => show(a(Form$2, {
 							...edited,
 							old: hook
 						})),
-						children: t$8("edit")
+						children: t$9("edit")
 					}),
 					button(isOn ? "pause" : "resume", turn),
 					button("renew", renew),
@@ -558,18 +568,18 @@ var Form$2 = ({ restaurant_id, old, ...dialog }) => {
 	};
 	return a(Action, {
 		...dialog,
-		title: t$8(old ? "save" : "add_webhook"),
+		title: t$9(old ? "save" : "add_webhook"),
 		waits: !url.value.trim(),
 		onDo: save,
 		children: [a(Field, {
-			label: t$8("url"),
+			label: t$9("url"),
 			value: url,
 			placeholder: "https://",
 			autocomplete: "off"
 		}), a(Field, {
-			label: t$8("types"),
+			label: t$9("types"),
 			value: types,
-			hint: t$8("types_hint"),
+			hint: t$9("types_hint"),
 			autocomplete: "off"
 		})]
 	});
@@ -585,7 +595,7 @@ var Integrations = ({ restaurantId }) => {
 		children: [
 			a("p", {
 				class: "soft",
-				children: t$8("about")
+				children: t$9("about")
 			}),
 			a(Keys, {
 				restaurant_id: restaurantId,
@@ -600,7 +610,9 @@ var Integrations = ({ restaurantId }) => {
 	});
 };
 // src/core/texts/desk-opening/index.ts
-var t$7 = speakLoaded("desk-opening");
+var t$8 = speakLoaded("desk-opening");
+// src/core/texts/desk-channels/index.ts
+var t$7 = speakLoaded("desk-channels");
 // src/desk/opening/fresh.tsx
 var Fresh = ({ read, every_ms, children }) => {
 	const state = useSignal({});
@@ -631,20 +643,179 @@ var Fresh = ({ read, every_ms, children }) => {
 		children
 	});
 };
+// src/desk/opening/channels.tsx
+var LOOK_MS$9 = 1e4;
+var providerName = (provider) => t$7.find(`by_${provider}`) ?? provider;
+var ChannelsLink = () => a("a", {
+	href: openingPage("channels"),
+	children: t$7("link")
+});
+var ChannelsPage = () => a(Fresh, {
+	read: () => call("GET /v1/admin/notices/channels"),
+	every_ms: LOOK_MS$9,
+	children: (channels) => a(ChannelList, { of: channels })
+});
+var ChannelList = ({ of: { channels, twilio } }) => a($, { children: [
+	a("section", {
+		class: "card stack",
+		children: [
+			a("h2", { children: t$7("title") }),
+			a("p", {
+				class: "soft",
+				children: t$7("about")
+			}),
+			a("a", {
+				href: openingPage("messages"),
+				children: t$7("configure")
+			})
+		]
+	}),
+	channels.map((one) => a(ChannelCard, { of: one }, one.channel)),
+	twilio && a("section", {
+		class: "card stack",
+		children: [
+			a("h3", { children: "Twilio" }),
+			a("label", { children: [t$7("sent_today", {
+				sent: twilio.sent_today,
+				limit: twilio.daily_limit
+			}), a("progress", {
+				value: twilio.sent_today,
+				max: twilio.daily_limit
+			})] }),
+			twilio.sent_today >= twilio.daily_limit && a("p", {
+				class: "problem",
+				children: t$7("limit_reached")
+			}),
+			twilio.countries.length > 0 && a("p", {
+				class: "soft",
+				children: t$7("countries", { countries: list(twilio.countries) })
+			})
+		]
+	})
+] });
+var State$1 = ({ of: { providers, problem } }) => {
+	if (providers.length === 0) return a(Badge, { children: t$7("off") });
+	if (problem) return a(Badge, {
+		kind: "bad",
+		icon: "alert",
+		children: t$7("fails")
+	});
+	return providers.every((provider) => provider === "unsent") ? a(Badge, {
+		kind: "warm",
+		icon: "alert",
+		children: t$7("stored_only")
+	}) : a(Badge, {
+		kind: "good",
+		icon: "check",
+		children: t$7("on")
+	});
+};
+var Reason = ({ text }) => text ? a("pre", {
+	lang: "en",
+	dir: "ltr",
+	children: text
+}) : null;
+var ChannelCard = ({ of }) => {
+	const { channel, providers, problem } = of;
+	const name = t$7.find(channel) ?? channel;
+	return a("section", {
+		class: "card stack",
+		"aria-label": name,
+		children: [
+			a("div", {
+				class: "side wrap",
+				children: [a("h3", {
+					class: "grow",
+					children: name
+				}), a(State$1, { of })]
+			}),
+			a("p", {
+				class: "soft",
+				children: providers.length > 0 ? t$7("provider", { names: list(providers.map(providerName)) }) : t$7("off_about")
+			}),
+			a(Reason, { text: problem }),
+			providers.length > 0 && may("operator") && a(TestForm, { channel })
+		]
+	});
+};
+var TestForm = ({ channel }) => {
+	const to = useText();
+	const isBusy = useSignal(false);
+	const result = useSignal({});
+	const send = async (event) => {
+		event.preventDefault();
+		if (isBusy.value) return;
+		const body = channel === "push" ? { channel } : {
+			channel,
+			to: to.value.trim()
+		};
+		result.value = body.to === "" ? { field: t$7("to_missing") } : {};
+		if (body.to === "") return;
+		isBusy.value = true;
+		try {
+			result.value = { tested: await call("POST /v1/admin/notices/test", { body }) };
+		} catch (error) {
+			const { text, fields } = explain(error);
+			const isField = fields["/to"] && channel !== "push";
+			result.value = isField ? { field: t$7(`${channel === "email" ? "email" : "phone"}_wrong`) } : { refusal: text };
+		} finally {
+			isBusy.value = false;
+		}
+	};
+	const { tested, field, refusal } = result.value;
+	return a("form", {
+		class: "stack",
+		noValidate: true,
+		onSubmit: send,
+		children: [
+			channel === "push" ? a("p", { children: t$7.parts("to_own", { account: a("a", {
+				href: pages.to("account"),
+				children: t$7("account")
+			}) }) }) : a(Field, {
+				label: t$7(channel === "email" ? "to_email" : "to_phone"),
+				type: channel === "email" ? "email" : "tel",
+				value: to,
+				problem: field
+			}),
+			a("div", { children: a(Submit, {
+				kind: "plain",
+				busy: isBusy.value,
+				children: t$7("send")
+			}) }),
+			refusal && a("p", {
+				class: "problem",
+				role: "alert",
+				children: refusal
+			}),
+			tested && a(TestResult, { of: tested })
+		]
+	});
+};
+var TestResult = ({ of: { sent, provider, reason } }) => a("div", {
+	class: "stack",
+	role: sent ? "status" : "alert",
+	children: [provider === "unsent" ? a("a", {
+		href: openingPage("codes"),
+		children: t$7("was_stored")
+	}) : a("p", {
+		class: sent ? "strong" : "problem",
+		children: t$7(sent ? "was_sent" : "not_sent", { name: providerName(provider) })
+	}), a(Reason, { text: reason })]
+});
 // src/desk/opening/codes.tsx
 var LOOK_MS$8 = 3e3;
 var Codes = () => a($, { children: [
-	a("h2", { children: t$7("codes") }),
+	a("h2", { children: t$8("codes") }),
 	a("p", {
 		class: "soft",
-		children: t$7("codes_about")
+		children: t$8("codes_about")
 	}),
 	a(Fresh, {
 		read: () => call("GET /v1/admin/notices/unsent"),
 		every_ms: LOOK_MS$8,
 		children: ({ messages }) => a("ul", {
 			class: "stack",
-			children: [messages.length === 0 && a("li", { children: t$7("no_codes") }), messages.map(({ at, hint, title, text }) => a("li", {
+			children: [messages.length === 0 && a("li", { children: t$8("no_codes") }), messages.map(({ at, hint, title, text }) => a("li", {
 				class: "opening-message",
 				children: [a("b", { children: [
 					time(at),
@@ -657,34 +828,32 @@ var Codes = () => a($, { children: [
 ] });
 var CodesLink = ({ steps = checklist().value?.steps }) => may("operator") && steps?.some(({ step, test_only }) => step === "messages" && test_only) ? a("a", {
 	href: openingPage("codes"),
-	children: t$7("codes")
+	children: t$8("codes")
 }) : null;
 // src/desk/opening/copyable.tsx
 var appLink = (publicUrl, app) => inCity(`${publicUrl}/${app}/`);
 var Copyable = ({ text }) => {
+	const shown = _(null);
 	const copy = async () => {
-		try {
-			await navigator.clipboard.writeText(text);
-			toast({
-				text: t$7("copied"),
-				kind: "good"
-			});
-		} catch {
-			toast({
-				text: t$7("copy_by_hand"),
-				kind: "bad"
-			});
-		}
+		if (await copyFrom(shown.current)) toast({
+			text: t$8("copied"),
+			kind: "good"
+		});
+		else toast({
+			text: t$8("copy_by_hand"),
+			kind: "bad"
+		});
 	};
 	return a("div", {
 		class: "side wrap",
 		children: [a("pre", {
+			ref: shown,
 			class: "grow",
 			dir: "ltr",
 			children: text
 		}), a(Button, {
 			onPress: copy,
-			children: t$7("copy")
+			children: t$8("copy")
 		})]
 	});
 };
@@ -723,12 +892,12 @@ var Choose = ({ first }) => {
 		class: "stack",
 		children: [a(OneOf, {
 			bare: true,
-			label: t$7("availability"),
+			label: t$8("availability"),
 			value: choice.value,
 			options: CHOICES.map((value) => ({
 				value,
-				text: t$7(value),
-				detail: t$7(`${value}_about`)
+				text: t$8(value),
+				detail: t$8(`${value}_about`)
 			})),
 			onChange: (value) => {
 				choice.value = value;
@@ -736,7 +905,7 @@ var Choose = ({ first }) => {
 		}), a(Button, {
 			kind: "main",
 			onPress: save,
-			children: t$7("save")
+			children: t$8("save")
 		})]
 	});
 };
@@ -745,7 +914,7 @@ var AvailabilityStep = ({ step }) => may("operator") ? a(Fresh, {
 	children: ({ now }) => a(Choose, { first: step.done && !now.refuse_without_courier ? "accept" : "refuse" })
 }) : a("p", {
 	class: "soft",
-	children: t$7("only_operators")
+	children: t$8("only_operators")
 });
 // src/desk/opening/draft.ts
 var savedText = ({ company, legal }, pointer) => {
@@ -807,7 +976,7 @@ var openDraft = async () => {
 	drafts.set(key, draft);
 	return draft;
 };
-var rebase = (draft, newer) => Object.fromEntries(draft.rebase(newer).map(([pointer, theirs]) => [pointer, t$7("theirs", { text: theirs.slice(0, QUOTED) })]));
+var rebase = (draft, newer) => Object.fromEntries(draft.rebase(newer).map(([pointer, theirs]) => [pointer, t$8("theirs", { text: theirs.slice(0, QUOTED) })]));
 var save = async (draft) => {
 	const headers = { "If-Match": `"${draft.version}"` };
 	const { company } = await call("PATCH /v1/admin/company", {
@@ -822,7 +991,7 @@ var save = async (draft) => {
 	});
 	await checklist().refresh(readChecklist);
 	toast({
-		text: t$7("saved"),
+		text: t$8("saved"),
 		kind: "good"
 	});
 	pages.go(openingPage());
@@ -834,7 +1003,7 @@ var markFields = async (draft, error) => {
 		if (newer) Object.assign(fields, rebase(draft, newer));
 	}
 	draft.problems.value = fields;
-	return fields["/legal"] ? t$7("all_too_long") : text;
+	return fields["/legal"] ? t$8("all_too_long") : text;
 };
 var Form$1 = ({ draft, children }) => {
 	const isBusy = useSignal(false);
@@ -863,10 +1032,10 @@ var Form$1 = ({ draft, children }) => {
 			}),
 			may("operator") ? a(Submit, {
 				busy: isBusy.value,
-				children: t$7("save")
+				children: t$8("save")
 			}) : a("p", {
 				class: "soft",
-				children: t$7("only_operators")
+				children: t$8("only_operators")
 			})
 		]
 	});
@@ -884,7 +1053,7 @@ var DraftField = ({ draft, at, most = 300, ...field }) => {
 	const clear = () => {
 		if (problem) draft.problems.value = others;
 	};
-	const invalid = [...value.value].length > most ? t$7("too_long", { most }) : field.invalid;
+	const invalid = [...value.value].length > most ? t$8("too_long", { most }) : field.invalid;
 	return a(Field, {
 		...field,
 		value,
@@ -999,7 +1168,7 @@ var LogoField = ({ hash }) => {
 		children: shared("sending")
 	});
 	if (!hash.value) return a(PhotoInput, {
-		label: t$7("choose_logo"),
+		label: t$8("choose_logo"),
 		value: void 0,
 		onChange: choose
 	});
@@ -1008,10 +1177,10 @@ var LogoField = ({ hash }) => {
 		children: [a("img", {
 			class: "opening-logo",
 			src: addressOf(`/img/${hash.value}-320.jpg`),
-			alt: t$7("logo")
+			alt: t$8("logo")
 		}), a(Button, {
 			onPress: () => choose(),
-			children: t$7("remove_logo")
+			children: t$8("remove_logo")
 		})]
 	});
 };
@@ -1029,10 +1198,10 @@ var ColourField = ({ draft }) => {
 	return a($, { children: [a(DraftField, {
 		draft,
 		at: "/colour",
-		label: t$7("colour"),
-		hint: t$7("colour_hint"),
+		label: t$8("colour"),
+		hint: t$8("colour_hint"),
 		placeholder: USUAL_COLOUR,
-		invalid: typed && !isColour ? t$7("colour_invalid") : void 0,
+		invalid: typed && !isColour ? t$8("colour_invalid") : void 0,
 		optional: true
 	}), a("label", {
 		class: "side",
@@ -1042,31 +1211,31 @@ var ColourField = ({ draft }) => {
 			onInput: ({ currentTarget }) => {
 				colour.value = currentTarget.value;
 			}
-		}), t$7("pick_colour")]
+		}), t$8("pick_colour")]
 	})] });
 };
 var CompanyStep = () => a(CompanyForm, { children: (draft) => a($, { children: [
 	a(DraftField, {
 		draft,
 		at: "/brand",
-		label: t$7("brand"),
+		label: t$8("brand"),
 		most: 60
 	}),
 	a(DraftField, {
 		draft,
 		at: "/legal_name",
-		label: t$7("legal_name")
+		label: t$8("legal_name")
 	}),
 	a(DraftField, {
 		draft,
 		at: "/address",
-		label: t$7("address"),
+		label: t$8("address"),
 		lines: 3
 	}),
 	a(DraftField, {
 		draft,
 		at: "/vat_id",
-		label: t$11("vat_id"),
+		label: t$12("vat_id"),
 		most: 60
 	}),
 	a(ColourField, { draft }),
@@ -1075,12 +1244,12 @@ var CompanyStep = () => a(CompanyForm, { children: (draft) => a($, { children: [
 var SupportStep = () => a(CompanyForm, { children: (draft) => a($, { children: [a(DraftField, {
 	draft,
 	at: "/support_phone",
-	label: t$7("support_phone"),
+	label: t$8("support_phone"),
 	type: "tel"
 }), a(DraftField, {
 	draft,
 	at: "/support_email",
-	label: t$7("support_email"),
+	label: t$8("support_email"),
 	type: "email"
 })] }) });
 var LegalFields = ({ draft }) => {
@@ -1096,20 +1265,20 @@ var LegalFields = ({ draft }) => {
 	});
 	return a($, { children: [
 		a(Choose$1, {
-			label: t$7("language"),
+			label: t$8("language"),
 			value: chosen,
 			options
 		}),
 		a("p", {
 			class: "soft small",
-			children: t$7("legal_hint")
+			children: t$8("legal_hint")
 		}),
 		PAGES.map((page) => {
 			const at = `/legal/${page}/${chosen.value}`;
 			return a(DraftField, {
 				draft,
 				at,
-				label: t$11(page),
+				label: t$12(page),
 				lines: 8,
 				most: 1e5
 			}, at);
@@ -1177,19 +1346,20 @@ var ConfigurationStep = ({ step: { step, test_only }, publicUrl }) => {
 	const known = city().value;
 	const recipe = known && recipes(known, publicUrl)[step];
 	if (!recipe) return null;
-	const how = t$7.find(`${step}_how`);
+	const how = t$8.find(`${step}_how`);
 	return a($, { children: [
 		step === "messages" && test_only && may("operator") && a("a", {
 			href: openingPage("codes"),
-			children: t$7("codes")
+			children: t$8("codes")
 		}),
+		step === "messages" && a(ChannelsLink, {}),
 		how && a("p", { children: how }),
 		recipe.first && a(Copyable, { text: recipe.first.join("\n") }),
-		a("p", { children: t$7("configure") }),
+		a("p", { children: t$8("configure") }),
 		a(Copyable, { text: recipe.lines.join("\n") }),
 		a("p", {
 			class: "soft small",
-			children: t$7("manual", { page: `docs/operate/${recipe.manual}.md` })
+			children: t$8("manual", { page: `docs/operate/${recipe.manual}.md` })
 		})
 	] });
 };
@@ -1197,17 +1367,17 @@ var ConfigurationStep = ({ step: { step, test_only }, publicUrl }) => {
 var JoiningStep = ({ step, publicUrl }) => {
 	const isCourier = step.step === "courier";
 	return a($, { children: [
-		a("p", { children: t$7(isCourier ? "courier_how" : "restaurant_how") }),
+		a("p", { children: t$8(isCourier ? "courier_how" : "restaurant_how") }),
 		a(Copyable, { text: appLink(publicUrl, isCourier ? "courier" : "kitchen") }),
 		a("div", {
 			class: "side wrap",
 			children: [a(ButtonLink, {
 				kind: "main",
 				href: pages.to("queue", { part: "approvals" }),
-				children: t$7("applications")
+				children: t$8("applications")
 			}), !isCourier && a(ButtonLink, {
 				href: pages.to("list", { part: "restaurants" }),
-				children: t$7("add_yourself")
+				children: t$8("add_yourself")
 			})]
 		})
 	] });
@@ -1231,7 +1401,7 @@ var Decide$1 = ({ step, links }) => {
 		children: [!step.done && a(Button, {
 			kind: "main",
 			onPress: keep,
-			children: t$7("keep")
+			children: t$8("keep")
 		}), Object.entries(links).map(([part, text]) => a(ButtonLink, {
 			href: pages.to("part", { part }),
 			children: text
@@ -1243,11 +1413,11 @@ var TaxesStep = ({ step }) => a(Fresh, {
 	children: ({ now }) => a("div", {
 		class: "stack",
 		children: [
-			a(Facts, { of: Object.entries(now.classes).map(([name, rate]) => [name === "standard" ? t$7("standard_rate") : name, taxRate(rate)]) }),
-			a("p", { children: t$7(now.included ? "tax_included" : "tax_added") }),
+			a(Facts, { of: Object.entries(now.classes).map(([name, rate]) => [name === "standard" ? t$8("standard_rate") : name, taxRate(rate)]) }),
+			a("p", { children: t$8(now.included ? "tax_included" : "tax_added") }),
 			a(Decide$1, {
 				step,
-				links: { taxes: t$7("change_taxes") }
+				links: { taxes: t$8("change_taxes") }
 			})
 		]
 	})
@@ -1259,15 +1429,15 @@ var FeesStep = ({ step }) => a(Fresh, {
 	children: ([{ now: fees }, { now: rules }]) => a("div", {
 		class: "stack",
 		children: [a(Facts, { of: [
-			[t$7("delivery_fee"), fees.delivery?.base == null ? t$7("by_restaurant") : amount$1(fees.delivery.base)],
-			[t$7("service_fee"), amount$1(fees.service) + plusShare(fees.service_millionths)],
-			[t$7("commission"), taxRate(rules.commission_millionths ?? 0)],
-			[t$7("courier_pay"), `${amount$1(rules.courier_base)} + ${amount$1(rules.courier_per_km)}/km`]
+			[t$8("delivery_fee"), fees.delivery?.base == null ? t$8("by_restaurant") : amount$1(fees.delivery.base)],
+			[t$8("service_fee"), amount$1(fees.service) + plusShare(fees.service_millionths)],
+			[t$8("commission"), taxRate(rules.commission_millionths ?? 0)],
+			[t$8("courier_pay"), `${amount$1(rules.courier_base)} + ${amount$1(rules.courier_per_km)}/km`]
 		] }), a(Decide$1, {
 			step,
 			links: {
-				fees: t$7("change_fees"),
-				settings: t$7("change_pay")
+				fees: t$8("change_fees"),
+				settings: t$8("change_pay")
 			}
 		})]
 	})
@@ -1290,23 +1460,23 @@ var STEPS = {
 };
 // src/desk/opening/page.tsx
 var LOOK_MS$7 = 1e4;
-var nameOf$3 = (name) => t$7.find(name) ?? t$11.find(name) ?? name;
-var aboutOf = ({ step, advice }) => t$7.find(`${step}_about`) ?? advice;
+var nameOf$3 = (name) => t$8.find(name) ?? t$12.find(name) ?? name;
+var aboutOf = ({ step, advice }) => t$8.find(`${step}_about`) ?? advice;
 var State = ({ step }) => {
 	if (step.test_only) return a(Badge, {
 		kind: "warm",
 		icon: "alert",
-		children: t$7("test_only")
+		children: t$8("test_only")
 	});
 	return step.done ? a(Badge, {
 		kind: "good",
 		icon: "check",
-		children: t$7("done")
-	}) : a(Badge, { children: t$7("to_do") });
+		children: t$8("done")
+	}) : a(Badge, { children: t$8("to_do") });
 };
 var StepRow = ({ step, number }) => {
 	const parts = step.lacks.map(nameOf$3).join(", ");
-	const left = parts ? t$7("lacks", { parts }) : aboutOf(step);
+	const left = parts ? t$8("lacks", { parts }) : aboutOf(step);
 	return a(Row, {
 		href: openingPage(step.step),
 		picture: a("span", {
@@ -1319,7 +1489,7 @@ var StepRow = ({ step, number }) => {
 			" ",
 			step.test_only && a(State, { step })
 		] }),
-		detail: step.done ? t$7("done") : left
+		detail: step.done ? t$8("done") : left
 	});
 };
 var Steps = ({ steps, public_url }) => {
@@ -1328,8 +1498,8 @@ var Steps = ({ steps, public_url }) => {
 		a("section", {
 			class: "card stack",
 			children: [
-				a("h2", { children: t$7(done === steps.length ? "all_done" : "title") }),
-				a("label", { children: [t$7("progress", {
+				a("h2", { children: t$8(done === steps.length ? "all_done" : "title") }),
+				a("label", { children: [t$8("progress", {
 					done,
 					all: steps.length
 				}), a("progress", {
@@ -1338,9 +1508,10 @@ var Steps = ({ steps, public_url }) => {
 				})] }),
 				steps.some((step) => step.test_only) && a("p", {
 					class: "soft",
-					children: t$7("still_testing")
+					children: t$8("still_testing")
 				}),
-				a(CodesLink, { steps })
+				a(CodesLink, { steps }),
+				a(ChannelsLink, {})
 			]
 		}),
 		a(Rows, { children: steps.map((step, at) => a(StepRow, {
@@ -1349,21 +1520,23 @@ var Steps = ({ steps, public_url }) => {
 		}, step.step)) }),
 		a("section", {
 			class: "card stack",
-			children: [a("h2", { children: t$7("customers_link") }), a(Copyable, { text: appLink(public_url, "app") })]
+			children: [a("h2", { children: t$8("customers_link") }), a(Copyable, { text: appLink(public_url, "app") })]
 		})
 	] });
 };
-var Detail = ({ children }) => a($, { children: [a("div", { children: a(ButtonLink, {
+var Back = () => a("div", { children: a(ButtonLink, {
 	kind: "quiet",
 	icon: "back",
 	href: openingPage(),
-	children: t$7("all_steps")
-}) }), a("section", {
+	children: t$8("all_steps")
+}) });
+var Detail = ({ children }) => a($, { children: [a(Back, {}), a("section", {
 	class: "card stack",
 	children
 })] });
 var contentOf$1 = (list, open) => {
 	if (open === "codes") return a(Detail, { children: a(Codes, {}) });
+	if (open === "channels") return a($, { children: [a(Back, {}), a(ChannelsPage, {})] });
 	const step = list.steps.find((it) => it.step === open);
 	if (!step) return a(Steps, { ...list });
 	const Screen = STEPS[step.step];
@@ -1569,7 +1742,7 @@ var linkOf = (id, team) => {
 	return page ? a("a", {
 		href: page,
 		children: [name ?? shortOf(id), " "]
-	}, id) : t$9.find(`actor_${id}`) ?? a("code", { children: [id, " "] }, id);
+	}, id) : t$10.find(`actor_${id}`) ?? a("code", { children: [id, " "] }, id);
 };
 var orderCalled = async (number, to) => {
 	for (let cursor;;) {
@@ -1620,7 +1793,7 @@ var Filters = ({ team, onFind }) => {
 	};
 	const all = {
 		value: "",
-		text: t$9("only_all")
+		text: t$10("only_all")
 	};
 	const actors = [...team.map(({ account_id: value, name }) => ({
 		value,
@@ -1631,7 +1804,7 @@ var Filters = ({ team, onFind }) => {
 		OTHER
 	].map((value) => ({
 		value,
-		text: t$9(`actor_${value}`)
+		text: t$10(`actor_${value}`)
 	}))];
 	const commands = Object.keys(en$1).map((value) => ({
 		value,
@@ -1643,7 +1816,7 @@ var Filters = ({ team, onFind }) => {
 		children: [
 			a(Until$1, {
 				value: from,
-				label: t$9("period_from"),
+				label: t$10("period_from"),
 				least: ""
 			}),
 			a(Until$1, {
@@ -1651,29 +1824,29 @@ var Filters = ({ team, onFind }) => {
 				least: from.value
 			}),
 			a(Choose$1, {
-				label: t$9("actor"),
+				label: t$10("actor"),
 				value: actor,
 				options: [all, ...actors]
 			}),
 			actor.value === OTHER && a(Field, {
-				label: t$9("id"),
+				label: t$10("id"),
 				value: other,
 				placeholder: "acc_…"
 			}),
 			a(Choose$1, {
-				label: t$9("command"),
+				label: t$10("command"),
 				value: command,
 				options: [all, ...commands]
 			}),
 			a(Field, {
-				label: t$9("number_or_id"),
+				label: t$10("number_or_id"),
 				value: subject,
 				autocomplete: "off"
 			}),
 			a(Submit, {
 				kind: "plain",
 				icon: "search",
-				children: t$9("find")
+				children: t$10("find")
 			})
 		]
 	});
@@ -1683,12 +1856,12 @@ var verdictOf = ({ verdict }) => {
 	const known = VERDICTS.find((one) => one === verdict);
 	if (known) return a(Badge, {
 		kind: known === "yes" ? "good" : "plain",
-		children: t$9(`verdict_${known}`)
+		children: t$10(`verdict_${known}`)
 	});
 	return a($, { children: [
 		a(Badge, {
 			kind: "bad",
-			children: t$9("verdict_no")
+			children: t$10("verdict_no")
 		}),
 		" ",
 		a("code", { children: verdict })
@@ -1717,11 +1890,11 @@ var Audit = () => {
 				children: ({ index, at, hash }) => a("details", {
 					class: "card",
 					children: [
-						a("summary", { children: t$9("last_entry") }),
-						a(Facts, { of: [[t$9("entry"), `${index} · ${date(at)}, ${time(at)}`], [t$9("seal"), a("code", { children: hash }, "seal")]] }),
+						a("summary", { children: t$10("last_entry") }),
+						a(Facts, { of: [[t$10("entry"), `${index} · ${date(at)}, ${time(at)}`], [t$10("seal"), a("code", { children: hash }, "seal")]] }),
 						a("p", {
 							class: "soft small",
-							children: t$9("audit_more")
+							children: t$10("audit_more")
 						})
 					]
 				})
@@ -1731,44 +1904,44 @@ var Audit = () => {
 				onFind: find
 			}),
 			a(Tabled, {
-				label: t$9("audit"),
+				label: t$10("audit"),
 				of: rows,
 				keyOf: ({ index }) => `${index}`,
 				empty: {
 					icon: "shield",
-					title: t$9("no_entries"),
-					text: t$9("widen_search")
+					title: t$10("no_entries"),
+					text: t$10("widen_search")
 				},
 				columns: [
 					{
-						text: t$9("command"),
+						text: t$10("command"),
 						width: 1.8,
 						show: ({ command }) => a("b", { children: commandName(command) })
 					},
 					{
-						text: t$9("when"),
+						text: t$10("when"),
 						width: 1.6,
 						show: ({ at }) => `${date(at)}, ${time(at)}`
 					},
 					{
-						text: t$9("actor"),
+						text: t$10("actor"),
 						show: ({ actor }) => linkOf(actor, team)
 					},
 					{
-						text: t$9("subject"),
+						text: t$10("subject"),
 						show: ({ subject }) => subject?.split(" ").map((id) => linkOf(id, team))
 					},
 					{
-						text: t$9("reason"),
+						text: t$10("reason"),
 						width: 1.5,
 						show: ({ reason }) => reason && a("bdi", { children: reason })
 					},
 					{
-						text: t$9("verdict"),
+						text: t$10("verdict"),
 						show: verdictOf
 					},
 					{
-						text: t$9("entry"),
+						text: t$10("entry"),
 						width: "6rem",
 						number: true,
 						show: ({ index }) => index
@@ -1857,37 +2030,37 @@ var MoneyPage = () => {
 				hidden: all.length === 0,
 				children: a(Facts, { of: all.filter(({ holder }) => OWN.includes(holder)).map(({ holder, amount }) => [say("holder", holder), money(amount)]) })
 			}),
-			a("h2", { children: t$9("to_pay") }),
+			a("h2", { children: t$10("to_pay") }),
 			a(ToPay, {
 				balances,
 				onDone: again
 			}),
-			a("h2", { children: t$9("payouts") }),
+			a("h2", { children: t$10("payouts") }),
 			a(Tabled, {
-				label: t$9("payouts"),
+				label: t$10("payouts"),
 				of: paid,
 				keyOf: ({ payout_id }) => payout_id,
 				empty: {
 					icon: "card",
-					title: t$9("no_payouts")
+					title: t$10("no_payouts")
 				},
 				columns: [
 					{
-						text: t$9("recipient"),
+						text: t$10("recipient"),
 						width: 2,
 						show: ({ payee }) => a("bdi", { children: nameOf$4(payee) })
 					},
 					{
-						text: t$9("when"),
+						text: t$10("when"),
 						show: ({ made_at: at }) => date(at)
 					},
 					{
-						text: t$9("reason"),
+						text: t$10("reason"),
 						width: 2,
 						show: ({ reason }) => a("bdi", { children: reason })
 					},
 					{
-						text: t$9("amount"),
+						text: t$10("amount"),
 						number: true,
 						show: ({ amount }) => money(amount)
 					}
@@ -1899,32 +2072,32 @@ var MoneyPage = () => {
 var ToPay = ({ balances, onDone }) => {
 	const columns = [
 		{
-			text: t$9("recipient"),
+			text: t$10("recipient"),
 			width: 2,
 			show: ({ holder }) => a("bdi", { children: nameOf$4(holder) })
 		},
 		{
-			text: t$9("entries"),
+			text: t$10("entries"),
 			number: true,
 			show: ({ entries }) => count(entries)
 		},
 		{
-			text: t$9("earned"),
+			text: t$10("earned"),
 			number: true,
 			show: (row) => money(found(row).earned)
 		},
 		{
-			text: t$9("cash_kept"),
+			text: t$10("cash_kept"),
 			number: true,
 			show: (row) => money(found(row).cash)
 		},
 		{
-			text: t$9("to_pay"),
+			text: t$10("to_pay"),
 			number: true,
 			show: (row) => a("b", { children: money(found(row).left) })
 		},
 		{
-			text: t$9("pay"),
+			text: t$10("pay"),
 			acts: true,
 			show: (row) => {
 				const own = {
@@ -1936,9 +2109,9 @@ var ToPay = ({ balances, onDone }) => {
 					onDone
 				}));
 				return mayJudge("operator", own) && a(Button, {
-					label: `${t$9("pay")}: ${nameOf$4(row.holder)}`,
+					label: `${t$10("pay")}: ${nameOf$4(row.holder)}`,
 					onPress: open,
-					children: t$9("pay")
+					children: t$10("pay")
 				});
 			}
 		}
@@ -1946,7 +2119,7 @@ var ToPay = ({ balances, onDone }) => {
 	const open = payables(balances.all ?? []);
 	const found = ({ holder }) => open.get(holder);
 	return a(Tabled, {
-		label: t$9("to_pay"),
+		label: t$10("to_pay"),
 		of: balances,
 		columns,
 		keyOf: ({ holder }) => holder,
@@ -1954,8 +2127,8 @@ var ToPay = ({ balances, onDone }) => {
 		where: ({ holder }) => open.has(holder),
 		empty: {
 			icon: "check",
-			title: t$9("nothing_to_pay"),
-			text: t$9("nothing_to_pay_more")
+			title: t$10("nothing_to_pay"),
+			text: t$10("nothing_to_pay_more")
 		}
 	});
 };
@@ -1976,13 +2149,13 @@ var PayDeed = ({ of, onDone }) => {
 	const amount = money(of.left);
 	return a(Deed, {
 		title: nameOf$4(of.payee),
-		what: of.left.amount < 0 ? t$9("pay_in_what", { amount }) : t$9("pay_what", { amount }),
-		act: t$9("book"),
-		done: t$9("booked"),
+		what: of.left.amount < 0 ? t$10("pay_in_what", { amount }) : t$10("pay_what", { amount }),
+		act: t$10("book"),
+		done: t$10("booked"),
 		onDo: pay,
-		children: a(Reason, {
+		children: a(Reason$1, {
 			value: reason,
-			hint: t$9("on_statement")
+			hint: t$10("on_statement")
 		})
 	});
 };
@@ -2042,17 +2215,17 @@ var Books = () => {
 			},
 			children: [
 				a(Choose$1, {
-					label: t$9("account"),
+					label: t$10("account"),
 					value: account,
 					options: [{
 						value: "",
-						text: t$9("only_all")
+						text: t$10("only_all")
 					}, ...accounts]
 				}),
 				a("div", {
 					class: "grow",
 					children: a(Field, {
-						label: t$9("books_of"),
+						label: t$10("books_of"),
 						value: typed,
 						placeholder: "ord_…, res_…, cou_…",
 						autocomplete: "off"
@@ -2060,30 +2233,30 @@ var Books = () => {
 				}),
 				a(Button, {
 					onPress: save,
-					children: t$9("as_table")
+					children: t$10("as_table")
 				})
 			]
 		}), a(Tabled, {
-			label: t$9("books"),
+			label: t$10("books"),
 			of: rows,
 			keyOf: ({ place }) => place,
 			empty: {
 				icon: "list",
-				title: t$9("no_entries"),
-				text: t$9("books_empty")
+				title: t$10("no_entries"),
+				text: t$10("books_empty")
 			},
 			columns: [
 				{
-					text: t$9("when"),
+					text: t$10("when"),
 					show: ({ at }) => `${day(at)}, ${time(at)}`
 				},
 				{
-					text: t$9("what"),
+					text: t$10("what"),
 					width: 1.3,
 					show: ({ what }) => say("ledger", what)
 				},
 				{
-					text: t$9("order"),
+					text: t$10("order"),
 					width: "4.5rem",
 					show: ({ order_id: id }) => id && a("a", {
 						href: pageOf(id),
@@ -2091,7 +2264,7 @@ var Books = () => {
 					})
 				},
 				{
-					text: t$9("postings"),
+					text: t$10("postings"),
 					width: 3,
 					show: ({ postings }) => a("ul", {
 						class: "postings",
@@ -2224,7 +2397,7 @@ var Fields = ({ of, names, onChange, disabled }) => a($, { children: names.map((
 	label: say("field", name),
 	unit: unitOf(name),
 	value: of[name] ?? (isOptional(name) ? null : 0),
-	empty: isOptional(name) ? say.find("empty", name) ?? t$9("none") : void 0,
+	empty: isOptional(name) ? say.find("empty", name) ?? t$10("none") : void 0,
 	hint: say.find("hint", name),
 	disabled,
 	onChange: (value) => onChange({ [name]: value ?? void 0 })
@@ -2246,7 +2419,7 @@ var Others = ({ of }) => of.length === 0 ? null : a("section", {
 		children: [
 			a(Icon, { name: "alert" }),
 			" ",
-			t$9("others_changed")
+			t$10("others_changed")
 		]
 	}), a("ul", { children: of.map(({ path, was, is, isOurs }) => a("li", { children: [
 		a("bdi", { children: path.map((name) => say("field", name)).join(" › ") }),
@@ -2260,7 +2433,7 @@ var Others = ({ of }) => of.length === 0 ? null : a("section", {
 			class: "soft",
 			children: [
 				"(",
-				t$9("yours_stays"),
+				t$10("yours_stays"),
 				")"
 			]
 		})
@@ -2275,7 +2448,7 @@ var RestaurantChoice = ({ chosen, ...group }) => {
 		of: rows,
 		empty: {
 			icon: "pot",
-			title: t$12("no_restaurants"),
+			title: t$13("no_restaurants"),
 			text: group.problem
 		},
 		children: (all) => {
@@ -2288,20 +2461,20 @@ var RestaurantChoice = ({ chosen, ...group }) => {
 			}));
 			return a($, { children: [
 				all.length > OFFERED && a(Field, {
-					label: t$12("find_restaurant"),
+					label: t$13("find_restaurant"),
 					icon: "search",
 					type: "search",
 					value: words
 				}),
 				a(AnyOf, {
 					...group,
-					label: t$12("restaurants"),
+					label: t$13("restaurants"),
 					values: chosen,
 					options
 				}),
 				found.length === 0 && a("p", {
 					class: "soft",
-					children: t$12("nothing_found", { text: words.value })
+					children: t$13("nothing_found", { text: words.value })
 				})
 			] });
 		}
@@ -2358,9 +2531,9 @@ var CouponDeed = ({ coupon, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: coupon ? coupon.code : t$9("add_coupon"),
-		act: coupon ? t$9("change") : t$9("add_coupon"),
-		done: t$9("coupon_saved"),
+		title: coupon ? coupon.code : t$10("add_coupon"),
+		act: coupon ? t$10("change") : t$10("add_coupon"),
+		done: t$10("coupon_saved"),
 		words: SETTING_WORDS,
 		waits: draft.value.value.code.length < 3 || lacksPayer(draft.value.value),
 		onDo: save,
@@ -2392,16 +2565,16 @@ var Named = ({ draft }) => {
 	const read = () => draft.set({ code: code.value.trim() });
 	return a($, { children: [
 		a(Field, {
-			label: t$9("code"),
+			label: t$10("code"),
 			value: code,
-			hint: t$9("code_hint"),
+			hint: t$10("code_hint"),
 			maxLength: 40,
-			invalid: /[^\p{L}\p{N}_-]/u.test(code.value.trim()) ? t$9("code_hint") : void 0,
+			invalid: /[^\p{L}\p{N}_-]/u.test(code.value.trim()) ? t$10("code_hint") : void 0,
 			onInput: read
 		}),
 		a(OneOf, {
 			chips: true,
-			label: t$9("gives"),
+			label: t$10("gives"),
 			value: kindOf$1(terms),
 			options: [
 				"percent",
@@ -2419,7 +2592,7 @@ var Named = ({ draft }) => {
 		}),
 		a(Until$1, {
 			value: from,
-			label: t$9("from_day"),
+			label: t$10("from_day"),
 			least: "",
 			onInput: () => draft.set({ from: beginningOf(from.value) })
 		}),
@@ -2434,18 +2607,18 @@ var Bounds = ({ draft, isOld }) => {
 	const { first_order: isFirst, payer, disabled: isOff } = draft.value.value;
 	return a($, { children: [
 		a(Switch, {
-			label: t$9("first_order"),
+			label: t$10("first_order"),
 			on: isFirst ?? false,
 			onChange: (first_order) => draft.set({ first_order })
 		}),
 		a(Switch, {
-			label: t$9("public_coupon"),
+			label: t$10("public_coupon"),
 			on: draft.value.value.public ?? false,
 			onChange: (on) => draft.set({ public: on })
 		}),
 		a(OneOf, {
 			chips: true,
-			label: t$9("payer"),
+			label: t$10("payer"),
 			value: payer ?? "platform",
 			options: ["platform", "restaurant"].map((value) => ({
 				value,
@@ -2455,12 +2628,12 @@ var Bounds = ({ draft, isOld }) => {
 		}),
 		a(RestaurantChoice, {
 			chosen: draft.value.value.restaurants ?? [],
-			hint: t$9(payer === "restaurant" ? "paying_restaurants" : "any_restaurant"),
-			problem: lacksPayer(draft.value.value) ? t$9("paying_restaurants") : void 0,
+			hint: t$10(payer === "restaurant" ? "paying_restaurants" : "any_restaurant"),
+			problem: lacksPayer(draft.value.value) ? t$10("paying_restaurants") : void 0,
 			onChange: (restaurants) => draft.set({ restaurants })
 		}),
 		isOld && a(Switch, {
-			label: t$9("switched_off"),
+			label: t$10("switched_off"),
 			on: isOff ?? false,
 			onChange: (disabled) => draft.set({ disabled })
 		})
@@ -2488,29 +2661,29 @@ var amount = (value) => money({
 	currency: city().value?.currency ?? "EUR"
 });
 var givesOf = ({ gives }) => {
-	if (gives === "free_delivery") return t$9("free_delivery");
+	if (gives === "free_delivery") return t$10("free_delivery");
 	if ("fixed" in gives) return amount(gives.fixed.amount);
 	const { millionths, up_to: most } = gives.percent;
 	const share = taxRate(millionths);
-	return most ? t$9("up_to", {
+	return most ? t$10("up_to", {
 		share,
 		amount: amount(most)
 	}) : share;
 };
 var stateOf$2 = ({ disabled, until, from }) => {
 	const now = Date.now();
-	if (disabled) return a(Badge, { children: t$9("is_off") });
-	if (until && Date.parse(until) < now) return a(Badge, { children: t$9("is_over") });
+	if (disabled) return a(Badge, { children: t$10("is_off") });
+	if (until && Date.parse(until) < now) return a(Badge, { children: t$10("is_over") });
 	if (from && Date.parse(from) > now) return a(Badge, {
 		kind: "warm",
 		children: date(from)
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$9("is_good")
+		children: t$10("is_good")
 	});
 };
-var placesOf = ({ restaurants: ids = [] }) => ids.length > 3 ? count(ids.length) : ids.map((id) => nameOf$4(id)).join(", ") || t$9("only_all");
+var placesOf = ({ restaurants: ids = [] }) => ids.length > 3 ? count(ids.length) : ids.map((id) => nameOf$4(id)).join(", ") || t$10("only_all");
 var Coupons = () => {
 	useRestaurants();
 	const rows = useRows("coupons", (cursor) => call("GET /v1/admin/coupons", { query: {
@@ -2521,66 +2694,66 @@ var Coupons = () => {
 	useTold({ types: ["coupon.put"] }, again);
 	const columns = [
 		{
-			text: t$9("code"),
+			text: t$10("code"),
 			show: ({ code }) => a("b", { children: code })
 		},
 		{
-			text: t$9("gives"),
+			text: t$10("gives"),
 			width: 1.5,
 			show: givesOf
 		},
 		{
-			text: t$9("restaurants"),
+			text: t$10("restaurants"),
 			width: 1.5,
 			show: placesOf
 		},
 		{
-			text: t$9("payer"),
+			text: t$10("payer"),
 			show: ({ payer }) => say("fault", payer ?? "platform")
 		},
 		{
-			text: t$9("state"),
+			text: t$10("state"),
 			show: stateOf$2
 		},
 		{
-			text: t$9("used"),
+			text: t$10("used"),
 			number: true,
 			show: ({ used, total }) => total ? `${count(used)} / ${count(total)}` : count(used)
 		},
 		{
-			text: t$9("cost"),
+			text: t$10("cost"),
 			number: true,
 			show: ({ spent }) => money(spent)
 		}
 	];
 	if (may("operator")) columns.push({
-		text: t$9("change"),
+		text: t$10("change"),
 		acts: true,
 		show: (coupon) => a(Button, {
-			label: `${t$9("change")}: ${coupon.code}`,
+			label: `${t$10("change")}: ${coupon.code}`,
 			onPress: () => openOver(a(CouponDeed, {
 				coupon,
 				onDone: again
 			})),
-			children: t$9("change")
+			children: t$10("change")
 		})
 	});
 	const add = may("operator") && a(Button, {
 		icon: "add",
 		onPress: () => openOver(a(CouponDeed, { onDone: again })),
-		children: t$9("add_coupon")
+		children: t$10("add_coupon")
 	});
 	return a("div", {
 		class: "stack",
 		children: [add && a("div", { children: add }), a(Tabled, {
-			label: t$9("coupons"),
+			label: t$10("coupons"),
 			of: rows,
 			columns,
 			keyOf: ({ coupon_id }) => coupon_id,
 			empty: {
 				icon: "receipt",
-				title: t$9("no_coupons"),
-				text: t$9("no_coupons_more")
+				title: t$10("no_coupons"),
+				text: t$10("no_coupons_more")
 			}
 		})]
 	});
@@ -2635,14 +2808,14 @@ var Terms = ({ read, put, about, children }) => {
 			}),
 			from && a("p", {
 				class: "note",
-				children: t$9("planned_from", {
+				children: t$10("planned_from", {
 					date: date(from),
 					time: time(from)
 				})
 			}),
 			isFixed && a("p", {
 				class: "note",
-				children: t$9("only_operators")
+				children: t$10("only_operators")
 			}),
 			a(Others, { of: draft.value.others.value }),
 			children(draft.value, isFixed),
@@ -2696,35 +2869,35 @@ var Foot = (props) => {
 				children: typeof value === "string" ? a("p", {
 					class: "problem",
 					children: value
-				}) : value ? a(Effect, { of: value }) : a("p", { children: t$9("not_saved") })
+				}) : value ? a(Effect, { of: value }) : a("p", { children: t$10("not_saved") })
 			}),
 			a(Button, {
 				kind: "quiet",
 				onPress: () => draft.reset(),
-				children: t$9("take_back")
+				children: t$10("take_back")
 			}),
 			a(Button, {
 				saves: true,
 				onPress: test,
-				children: t$9("try_out")
+				children: t$10("try_out")
 			}),
 			a(Button, {
 				kind: "main",
 				onPress: () => openOver(a(PutDeed, { ...props })),
-				children: t$9("put_in_force")
+				children: t$10("put_in_force")
 			})
 		]
 	});
 };
-var Effect = ({ of }) => of.orders === 0 ? a("p", { children: t$9("put_what") }) : a("p", { children: [
-	t$9("would_have", {
+var Effect = ({ of }) => of.orders === 0 ? a("p", { children: t$10("put_what") }) : a("p", { children: [
+	t$10("would_have", {
 		count: of.orders,
 		dearer: count(of.dearer),
 		cheaper: count(of.cheaper)
 	}),
 	" ",
-	of.not_deliverable > 0 && a("b", { children: [t$9("would_not_deliver", { count: of.not_deliverable }), " "] }),
-	t$9("totals", {
+	of.not_deliverable > 0 && a("b", { children: [t$10("would_not_deliver", { count: of.not_deliverable }), " "] }),
+	t$10("totals", {
 		before: money(of.before),
 		after: money(of.after)
 	})
@@ -2743,16 +2916,16 @@ var PutDeed = (props) => {
 		props.draft.reset();
 	};
 	return a(Deed, {
-		title: t$9("put_in_force"),
-		what: effect.value ? a(Effect, { of: effect.value }) : t$9("put_what"),
-		act: t$9("put_in_force"),
-		done: t$9("in_force"),
+		title: t$10("put_in_force"),
+		what: effect.value ? a(Effect, { of: effect.value }) : t$10("put_what"),
+		act: t$10("put_in_force"),
+		done: t$10("in_force"),
 		words: SETTING_WORDS,
 		onDo: save,
 		children: a(Until$1, {
 			value: from,
-			label: t$9("from_day"),
-			hint: t$9("at_once")
+			label: t$10("from_day"),
+			hint: t$10("at_once")
 		})
 	});
 };
@@ -2876,7 +3049,7 @@ var Day = ({ name, ranges, onChange }) => {
 		value: typed,
 		placeholder: "18:00-22:00",
 		autocomplete: "off",
-		invalid: !isValid(typed.value) ? t$9("no_hours") : void 0,
+		invalid: !isValid(typed.value) ? t$10("no_hours") : void 0,
 		onInput: (text) => {
 			if (isValid(text)) onChange(rangesIn(text));
 		}
@@ -2890,7 +3063,7 @@ var WAY = [
 	"free_from"
 ];
 var FeesPage = () => a(Terms, {
-	about: t$9("fees_about"),
+	about: t$10("fees_about"),
 	read: () => call("GET /v1/admin/fees"),
 	put: async (asked) => (await answer("PUT /v1/admin/fees", asked)).value,
 	children: (draft, isFixed) => {
@@ -2898,10 +3071,10 @@ var FeesPage = () => a(Terms, {
 		return a("div", {
 			class: "card fields",
 			children: [
-				a("h3", { children: t$9("way_fee") }),
+				a("h3", { children: t$10("way_fee") }),
 				a("p", {
 					class: "all soft small",
-					children: t$9("zones_have_fees")
+					children: t$10("zones_have_fees")
 				}),
 				a(Fields, {
 					of: delivery,
@@ -2912,7 +3085,7 @@ var FeesPage = () => a(Terms, {
 						...members
 					} })
 				}),
-				a("h3", { children: t$9("platform_fee") }),
+				a("h3", { children: t$10("platform_fee") }),
 				a(Fields, {
 					of: fees,
 					names: [
@@ -2926,7 +3099,7 @@ var FeesPage = () => a(Terms, {
 					disabled: isFixed,
 					onChange: (members) => draft.set(members)
 				}),
-				a("h3", { children: t$9("peaks") }),
+				a("h3", { children: t$10("peaks") }),
 				a(Peaks, {
 					peaks,
 					isFixed,
@@ -2949,7 +3122,7 @@ var Peaks = ({ peaks, isFixed, onChange }) => {
 		children: [
 			a("legend", {
 				class: "heard",
-				children: t$9("peaks")
+				children: t$10("peaks")
 			}),
 			a(NumberField, {
 				label: say("field", "factor_millionths"),
@@ -2970,7 +3143,7 @@ var Peaks = ({ peaks, isFixed, onChange }) => {
 			!isFixed && a(Button, {
 				kind: "quiet",
 				onPress: () => remove(at),
-				children: t$9("remove")
+				children: t$10("remove")
 			})
 		]
 	}, keys[at])), !isFixed && a(Button, {
@@ -2979,7 +3152,7 @@ var Peaks = ({ peaks, isFixed, onChange }) => {
 			hours: {},
 			factor_millionths: 125e4
 		}]),
-		children: t$9("add_peak")
+		children: t$10("add_peak")
 	})] });
 };
 // src/desk/city/holidays.tsx
@@ -2991,14 +3164,14 @@ var HolidaysPage = () => a(Terms, {
 		const put = (days) => draft.set({ holidays: [...new Set(days)].sort((a, b) => a.localeCompare(b)) });
 		return a($, { children: [!isFixed && a(Add, { onAdd: (day) => put([...holidays, day]) }), holidays.length === 0 ? a("p", {
 			class: "soft",
-			children: t$9("no_holidays")
+			children: t$10("no_holidays")
 		}) : a(Rows, { children: holidays.map((day) => a(Row, {
 			title: date(beginningOf(day) ?? day),
 			end: !isFixed && a(Button, {
 				kind: "quiet",
-				label: `${t$9("remove")}: ${day}`,
+				label: `${t$10("remove")}: ${day}`,
 				onPress: () => put(holidays.filter((one) => one !== day)),
-				children: t$9("remove")
+				children: t$10("remove")
 			})
 		}, day)) })] });
 	}
@@ -3012,7 +3185,7 @@ var Add = ({ onAdd }) => {
 	return a("div", {
 		class: "side wrap end",
 		children: [a(Field, {
-			label: t$9("day"),
+			label: t$10("day"),
 			type: "date",
 			value: day,
 			invalid: faultOfDay(day.value)
@@ -3021,7 +3194,7 @@ var Add = ({ onAdd }) => {
 			icon: "add",
 			onPress: add,
 			disabled: !day.value,
-			children: t$9("add")
+			children: t$10("add")
 		})]
 	});
 };
@@ -3034,7 +3207,7 @@ var ServerText = ({ of }) => {
 		children: text
 	}, text) : []);
 	if (lines.length === 0 || language.value === "en") return a($, { children: lines });
-	return a("details", { children: [a("summary", { children: t$12("server_text") }), lines] });
+	return a("details", { children: [a("summary", { children: t$13("server_text") }), lines] });
 };
 // src/desk/city/nodes.tsx
 var LOOK_MS$6 = 5e3;
@@ -3104,13 +3277,13 @@ var NodesView = ({ of, onDone }) => {
 			children: [a("div", {
 				class: "grow",
 				children: [
-					a("h2", { children: t$9("level", { level: `${level.level}` }) }),
+					a("h2", { children: t$10("level", { level: `${level.level}` }) }),
 					a("p", {
 						class: "soft",
-						children: [level.held && `${t$9("held")} `, level.rises_at ? t$9("rises_at", {
+						children: [level.held && `${t$10("held")} `, level.rises_at ? t$10("rises_at", {
 							date: date(level.rises_at),
 							time: time(level.rises_at)
-						}) : level.waits_for && t$9("waits_for")]
+						}) : level.waits_for && t$10("waits_for")]
 					}),
 					a(ServerText, { of: [level.waits_for] })
 				]
@@ -3119,13 +3292,13 @@ var NodesView = ({ of, onDone }) => {
 					hold: !level.held,
 					onDone
 				})),
-				children: t$9(level.held ? "release" : "hold")
+				children: t$10(level.held ? "release" : "hold")
 			}), a(Button, {
 				onPress: () => openOver(a(LeadDeed, {
 					nodes,
 					onDone
 				})),
-				children: t$9("transfer")
+				children: t$10("transfer")
 			})] })]
 		}), a("ul", {
 			class: "columns",
@@ -3137,19 +3310,19 @@ var missingAt = (health) => health?.standby && health.missing?.length === 1 ? []
 var stateOf$1 = ({ own, health, level }) => {
 	if (!own && !health && !level?.answers) return a(Badge, {
 		kind: "bad",
-		children: t$9("no_answer")
+		children: t$10("no_answer")
 	});
 	if (health && !health.ready && (!health.standby || missingAt(health).length > 0)) return a(Badge, {
 		kind: "bad",
-		children: t$9("not_ready")
+		children: t$10("not_ready")
 	});
 	if (health?.warnings?.length) return a(Badge, {
 		kind: "warm",
-		children: t$9("ready_but")
+		children: t$10("ready_but")
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$9("ready")
+		children: t$10("ready")
 	});
 };
 var Node = ({ of }) => {
@@ -3163,7 +3336,7 @@ var Node = ({ of }) => {
 				children: [
 					a("h3", {
 						class: "grow",
-						children: t$9("node", { id: `${id}` })
+						children: t$10("node", { id: `${id}` })
 					}),
 					a(Badge, {
 						kind: role === "leader" ? "good" : "plain",
@@ -3181,24 +3354,24 @@ var Node = ({ of }) => {
 				children: a(ServerText, { of: complaints })
 			}),
 			a(Facts, { of: [
-				[t$9("address"), address],
+				[t$10("address"), address],
 				[t$5("region"), region],
 				[t$5("round_trip"), region && trip != null && `${count(trip)} ms`],
-				[t$9("release_name"), level?.release],
-				[t$9("supports"), level?.supported_level],
-				[t$9("lag"), lag != null && count(lag)],
-				[t$9("applied"), own && count(own.applied)],
-				[t$9("index_at"), own && count(own.derived)],
-				[t$9("test_only"), health?.test_only?.[0] && a(ServerText, { of: health.test_only }, "tests")]
+				[t$10("release_name"), level?.release],
+				[t$10("supports"), level?.supported_level],
+				[t$10("lag"), lag != null && count(lag)],
+				[t$10("applied"), own && count(own.applied)],
+				[t$10("index_at"), own && count(own.derived)],
+				[t$10("test_only"), health?.test_only?.[0] && a(ServerText, { of: health.test_only }, "tests")]
 			] })
 		]
 	});
 };
 var HoldDeed = ({ hold, onDone }) => a(Deed, {
-	title: t$9(hold ? "hold" : "release"),
-	what: t$9(hold ? "hold_what" : "release_what"),
-	act: t$9(hold ? "hold" : "release"),
-	done: t$9("decided"),
+	title: t$10(hold ? "hold" : "release"),
+	what: t$10(hold ? "hold_what" : "release_what"),
+	act: t$10(hold ? "hold" : "release"),
+	done: t$10("decided"),
 	onDo: async () => {
 		await call("PUT /v1/admin/cluster/level/hold", { body: { hold } });
 		await onDone();
@@ -3207,10 +3380,10 @@ var HoldDeed = ({ hold, onDone }) => a(Deed, {
 var LeadDeed = ({ nodes, onDone }) => {
 	const next = nodes.filter(({ role, own }) => role === "follower" && own).toSorted((a, b) => (a.lag ?? 0) - (b.lag ?? 0))[0];
 	return a(Deed, {
-		title: t$9("transfer"),
-		what: next ? t$9("transfer_what", { id: `${next.id}` }) : t$9("transfer_none"),
-		act: t$9("transfer"),
-		done: t$9("decided"),
+		title: t$10("transfer"),
+		what: next ? t$10("transfer_what", { id: `${next.id}` }) : t$10("transfer_none"),
+		act: t$10("transfer"),
+		done: t$10("decided"),
 		waits: !next,
 		onDo: async () => {
 			await call("POST /v1/admin/cluster/transfer", { body: { to: next?.id } });
@@ -3255,7 +3428,7 @@ var NAMES$2 = [
 	"two_typos_millionths"
 ];
 var RankingPage = () => a(Terms, {
-	about: t$9("ranking_about"),
+	about: t$10("ranking_about"),
 	read: () => call("GET /v1/admin/search/weights"),
 	put: (asked) => call("PUT /v1/admin/search/weights", asked),
 	children: (draft, isFixed) => a("div", {
@@ -3308,7 +3481,7 @@ var RulesView = ({ draft, onOld }) => {
 				class: "card fields",
 				children: [
 					a(OneOf, {
-						label: t$9("mode"),
+						label: t$10("mode"),
 						value: set.mode,
 						options: ["shadow", "enforce"].map((value) => ({
 							value,
@@ -3319,7 +3492,7 @@ var RulesView = ({ draft, onOld }) => {
 						onChange: (mode) => draft.set({ mode })
 					}),
 					a(OneOf, {
-						label: t$9("unreviewed"),
+						label: t$10("unreviewed"),
 						value: set.unreviewed,
 						options: ["cancel", "release"].map((value) => ({
 							value,
@@ -3346,12 +3519,12 @@ var RulesView = ({ draft, onOld }) => {
 				children: [
 					a("p", {
 						class: "grow",
-						children: t$9("not_saved")
+						children: t$10("not_saved")
 					}),
 					a(Button, {
 						kind: "quiet",
 						onPress: () => draft.reset(),
-						children: t$9("take_back")
+						children: t$10("take_back")
 					}),
 					a(Button, {
 						kind: "main",
@@ -3359,7 +3532,7 @@ var RulesView = ({ draft, onOld }) => {
 							draft,
 							onOld
 						})),
-						children: t$9("put_in_force")
+						children: t$10("put_in_force")
 					})
 				]
 			})
@@ -3401,7 +3574,7 @@ var RuleList = ({ rules, isFixed, onChange }) => {
 };
 var RulesDeed = ({ draft, onOld }) => {
 	const reason = useText();
-	const effect = useSignal(t$9("put_what"));
+	const effect = useSignal(t$10("put_what"));
 	const ask = async (dry_run) => {
 		const headers = { "If-Match": `"${draft.version}"` };
 		const query = {
@@ -3424,7 +3597,7 @@ var RulesDeed = ({ draft, onOld }) => {
 		ask(true).then(({ dry_run: tried }) => {
 			if (!tried) return;
 			const { orders, now, then } = tried;
-			effect.value = t$9("rules_would", {
+			effect.value = t$10("rules_would", {
 				count: orders,
 				review: count(now.review),
 				deny: count(now.deny),
@@ -3436,10 +3609,10 @@ var RulesDeed = ({ draft, onOld }) => {
 		});
 	}, []);
 	return a(Deed, {
-		title: t$9("put_in_force"),
+		title: t$10("put_in_force"),
 		what: effect.value,
-		act: t$9("put_in_force"),
-		done: t$9("in_force"),
+		act: t$10("put_in_force"),
+		done: t$10("in_force"),
 		words: SETTING_WORDS,
 		waits: !reason.value.trim(),
 		onDo: async () => {
@@ -3447,7 +3620,7 @@ var RulesDeed = ({ draft, onOld }) => {
 			draft.others.value = [];
 			await onOld();
 		},
-		children: a(Reason, { value: reason })
+		children: a(Reason$1, { value: reason })
 	});
 };
 // src/desk/city/settings.tsx
@@ -3495,9 +3668,9 @@ var SettingsPage = () => a(Terms, {
 // src/desk/city/taxes.tsx
 var STANDARD = "standard";
 var ALL = 1e6;
-var nameOf$2 = (name) => name === STANDARD ? t$9("standard_class") : name;
+var nameOf$2 = (name) => name === STANDARD ? t$10("standard_class") : name;
 var TaxesPage = () => a(Terms, {
-	about: t$9("taxes_about"),
+	about: t$10("taxes_about"),
 	read: () => call("GET /v1/admin/taxes"),
 	put: async (asked) => (await answer("PUT /v1/admin/taxes", asked)).value,
 	children: (draft, isFixed) => {
@@ -3520,8 +3693,8 @@ var TaxesPage = () => a(Terms, {
 				a("div", {
 					class: "all",
 					children: a(Switch, {
-						label: t$9("tax_included"),
-						detail: t$9("tax_included_more"),
+						label: t$10("tax_included"),
+						detail: t$10("tax_included_more"),
 						on: included,
 						disabled: isFixed,
 						onChange: (on) => draft.set({ included: on })
@@ -3534,7 +3707,7 @@ var TaxesPage = () => a(Terms, {
 						children: a(NumberField, {
 							label: nameOf$2(name),
 							most: ALL,
-							hint: t$9(name === STANDARD ? "standard_hint" : "class_hint"),
+							hint: t$10(name === STANDARD ? "standard_hint" : "class_hint"),
 							unit: "percent",
 							value: classes[name],
 							disabled: isFixed,
@@ -3542,7 +3715,7 @@ var TaxesPage = () => a(Terms, {
 						})
 					}), !isFixed && name !== STANDARD && a(Button, {
 						icon: "close",
-						label: `${t$9("remove")}: ${name}`,
+						label: `${t$10("remove")}: ${name}`,
 						onPress: () => remove(name)
 					})]
 				}, name)),
@@ -3554,15 +3727,15 @@ var TaxesPage = () => a(Terms, {
 							taken: names,
 							onAdd: setRate
 						})),
-						children: t$9("new_class")
+						children: t$10("new_class")
 					})
 				}),
 				a("div", {
 					class: "all",
 					children: a(OneOf, {
 						chips: true,
-						label: t$9("fees_class"),
-						hint: t$9("fees_class_hint"),
+						label: t$10("fees_class"),
+						hint: t$10("fees_class_hint"),
 						value: ofFees,
 						options: names.map((name) => ({
 							value: name,
@@ -3577,23 +3750,23 @@ var TaxesPage = () => a(Terms, {
 	}
 });
 var AddRate = ({ taken, onAdd }) => {
-	const name = useText(taken.length === 1 ? t$9("drinks") : "");
+	const name = useText(taken.length === 1 ? t$10("drinks") : "");
 	const rate = useSignal(null);
 	const isTaken = taken.some((one) => one.toLowerCase() === name.value.trim().toLowerCase());
 	return a(Deed, {
-		title: t$9("new_class"),
-		act: t$9("add"),
+		title: t$10("new_class"),
+		act: t$10("add"),
 		waits: !name.value.trim() || rate.value === null,
 		onDo: async () => onAdd(name.value.trim(), rate.value ?? 0),
 		children: [a(Field, {
-			label: t$9("name"),
+			label: t$10("name"),
 			value: name,
-			hint: t$9("class_hint"),
-			invalid: isTaken ? t$9("own_name") : void 0,
+			hint: t$10("class_hint"),
+			invalid: isTaken ? t$10("own_name") : void 0,
 			maxLength: 40,
 			autocomplete: "off"
 		}), a(NumberField, {
-			label: t$9("tax"),
+			label: t$10("tax"),
 			unit: "percent",
 			value: rate.value,
 			most: ALL,
@@ -3659,7 +3832,7 @@ var LEAST = 3;
 var ZonesPage = () => {
 	const chosen = useSignal(0);
 	return a(Terms, {
-		about: t$9("zones_about"),
+		about: t$10("zones_about"),
 		read: () => call("GET /v1/admin/zones"),
 		put: async (asked) => (await answer("PUT /v1/admin/zones", asked)).value,
 		children: (draft, isFixed) => a(Editor$1, {
@@ -3677,7 +3850,7 @@ var Editor$1 = ({ draft, chosen, isFixed }) => {
 	const fees = useContent("fees", () => answer("GET /v1/admin/fees"));
 	const add = () => {
 		const area = square(centreOf(zones));
-		const name = [t$9("new_zone"), ...zones.map((_, place) => `${t$9("new_zone")} ${place + 2}`)].find((free) => zones.every((one) => one.name !== free)) ?? "";
+		const name = [t$10("new_zone"), ...zones.map((_, place) => `${t$10("new_zone")} ${place + 2}`)].find((free) => zones.every((one) => one.name !== free)) ?? "";
 		draft.set({ zones: [...zones, {
 			name,
 			area,
@@ -3716,13 +3889,13 @@ var Editor$1 = ({ draft, chosen, isFixed }) => {
 				}),
 				zones.length === 0 && a("p", {
 					class: "soft",
-					children: t$9("no_zones")
+					children: t$10("no_zones")
 				}),
 				!isFixed && a(Button, {
 					saves: true,
 					icon: "add",
 					onPress: add,
-					children: t$9("add_zone")
+					children: t$10("add_zone")
 				}),
 				zone && a("section", {
 					class: "card stack",
@@ -3734,7 +3907,7 @@ var Editor$1 = ({ draft, chosen, isFixed }) => {
 					}), !isFixed && a(Button, {
 						kind: "bad",
 						onPress: () => put(),
-						children: t$9("remove_zone")
+						children: t$10("remove_zone")
 					})]
 				}, `${at}of${zones.length}`)
 			]
@@ -3770,7 +3943,7 @@ var ZoneMap = ({ zones, at, isFixed, onChoose, onChange }) => {
 	const pins = area.map((place, number) => ({
 		name: `${number}`,
 		at: place,
-		label: t$9("corner", { number: `${number + 1}` }),
+		label: t$10("corner", { number: `${number + 1}` }),
 		kind: number === corner.value ? "bad" : "dot",
 		onPress: () => {
 			corner.value = number;
@@ -3789,14 +3962,14 @@ var ZoneMap = ({ zones, at, isFixed, onChoose, onChange }) => {
 			class: "side",
 			children: [a(Button, {
 				onPress: () => shape(withMiddle(area)),
-				children: t$9("add_corner")
+				children: t$10("add_corner")
 			}), a(Button, {
 				disabled: !mayRemove,
 				onPress: remove,
-				children: t$9("remove_corner")
+				children: t$10("remove_corner")
 			})]
 		}), a(MapView, {
-			label: t$9("zones"),
+			label: t$10("zones"),
 			fit: fit.value,
 			areas,
 			onPlace: press,
@@ -3807,11 +3980,11 @@ var ZoneMap = ({ zones, at, isFixed, onChoose, onChange }) => {
 var ZoneFields = ({ zone, taken, isFixed, onChange }) => {
 	const name = useSignal(zone.name);
 	return a($, { children: [a(Field, {
-		label: t$9("name"),
+		label: t$10("name"),
 		value: name,
 		disabled: isFixed,
 		maxLength: 80,
-		invalid: ["", ...taken].includes(name.value.trim()) ? t$9("own_name") : void 0,
+		invalid: ["", ...taken].includes(name.value.trim()) ? t$10("own_name") : void 0,
 		onInput: (text) => onChange({
 			...zone,
 			name: text.trim()
@@ -3847,7 +4020,7 @@ var PARTS = {
 	audit: Audit,
 	integrations: () => may("operator") ? a(Integrations, {}) : a("p", {
 		class: "note",
-		children: t$9("only_operators")
+		children: t$10("only_operators")
 	}),
 	nodes: Nodes
 };
@@ -3858,11 +4031,11 @@ var CityPage = ({ part = "zones" }) => {
 	const Page = PARTS[open];
 	const parts = NAMES$1.map((name) => ({
 		name,
-		text: t$9(name),
+		text: t$10(name),
 		href: pages.to("part", { part: name })
 	}));
 	return a(Parts, {
-		label: t$9("city"),
+		label: t$10("city"),
 		parts,
 		open,
 		children: a(Page, {}, open)
@@ -4420,7 +4593,7 @@ var PlanTabs = ({ open }) => {
 		href: pages.to("hours")
 	}];
 	return a(Parts, {
-		label: t$12("plans"),
+		label: t$13("plans"),
 		parts,
 		open,
 		children: open === "hours" ? a(HoursPage, {}) : a(PlansPage, {})
@@ -4542,13 +4715,13 @@ var reasonOf = (error) => {
 var figuresOf = ({ counts: of }) => {
 	const free = of.couriers_free - (of.couriers_free_unreachable ?? 0);
 	return [
-		`${count(of.open_orders)} ${t$12("under_way", { count: of.open_orders })}`,
-		`${count(of.late_orders)} ${t$12("late")}`,
-		`${count(of.couriers_online)} ${t$12("couriers_free", {
+		`${count(of.open_orders)} ${t$13("under_way", { count: of.open_orders })}`,
+		`${count(of.late_orders)} ${t$13("late")}`,
+		`${count(of.couriers_online)} ${t$13("couriers_free", {
 			count: of.couriers_online,
 			free
 		})}`,
-		`${count(of.restaurants_open)} ${t$12("kitchens_open", { count: of.restaurants_open })}`
+		`${count(of.restaurants_open)} ${t$13("kitchens_open", { count: of.restaurants_open })}`
 	].join(" · ");
 };
 var CityRow = ({ city, overview, error }) => a(Row, {
@@ -4603,20 +4776,20 @@ var BanDeed = ({ subject, onDone }) => {
 	};
 	return a(Deed, {
 		bad: true,
-		title: t$12("ban_title", { who: /^(cou|res)_/.test(subject) ? nameOf$4(subject) : `${say$1("kind", kind)} ${shortOf(subject)}` }),
+		title: t$13("ban_title", { who: /^(cou|res)_/.test(subject) ? nameOf$4(subject) : `${say$1("kind", kind)} ${shortOf(subject)}` }),
 		what: person?.home_city && !everywhere.value ? t$5("ban_here") : say$1("banned", kind),
-		act: t$12("ban"),
-		done: t$12("banned"),
+		act: t$13("ban"),
+		done: t$13("banned"),
 		waits: !reason.value.trim(),
 		onDo: ban,
 		children: [
-			a(Reason, { value: reason }),
+			a(Reason$1, { value: reason }),
 			a(Until$1, {
 				value: until,
-				hint: t$12("for_good")
+				hint: t$13("for_good")
 			}),
 			(kind === "account" || kind === "restaurant") && a(Switch, {
-				label: t$12("cancel_open"),
+				label: t$13("cancel_open"),
 				on: cancel_open.value,
 				onChange: (on) => {
 					cancel_open.value = on;
@@ -4648,13 +4821,13 @@ var UnbanDeed = ({ subject, home, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$12("unban"),
-		what: home ? t$5("unban_everywhere", { city: cityName(home) }) : t$12("unban_what"),
-		act: t$12("unban"),
-		done: t$12("unbanned"),
+		title: t$13("unban"),
+		what: home ? t$5("unban_everywhere", { city: cityName(home) }) : t$13("unban_what"),
+		act: t$13("unban"),
+		done: t$13("unbanned"),
 		waits: !reason.value.trim(),
 		onDo: lift,
-		children: a(Reason, { value: reason })
+		children: a(Reason$1, { value: reason })
 	});
 };
 var AppealDeed = ({ subject, onDone }) => {
@@ -4667,15 +4840,15 @@ var AppealDeed = ({ subject, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$12("appeal"),
-		what: t$12("appeal_note"),
-		act: t$12("write_down"),
-		done: t$12("written"),
+		title: t$13("appeal"),
+		what: t$13("appeal_note"),
+		act: t$13("write_down"),
+		done: t$13("written"),
 		waits: !note.value.trim(),
 		onDo: write,
-		children: a(Reason, {
+		children: a(Reason$1, {
 			value: note,
-			hint: t$12("last_note")
+			hint: t$13("last_note")
 		})
 	});
 };
@@ -4710,14 +4883,14 @@ var BanState = ({ subject }) => {
 		return a(Button, {
 			kind: "bad",
 			onPress: open,
-			children: t$12("ban")
+			children: t$13("ban")
 		});
 	}
 	return a($, { children: [a(Badge, {
 		kind: "bad",
 		icon: "lock",
 		children: [
-			value.expires_at ? t$12("banned_until", { date: date(value.expires_at) }) : t$12("banned"),
+			value.expires_at ? t$13("banned_until", { date: date(value.expires_at) }) : t$13("banned"),
 			":",
 			" ",
 			a("bdi", { children: value.reason })
@@ -4732,14 +4905,14 @@ var BanActs = ({ ban: { subject, home_city }, onDone }) => a($, { children: [may
 		subject,
 		onDone
 	})),
-	children: t$12("appeal")
+	children: t$13("appeal")
 }), may("operator") && a(Button, {
 	onPress: () => openOver(a(UnbanDeed, {
 		subject,
 		home: home_city,
 		onDone
 	})),
-	children: t$12("unban")
+	children: t$13("unban")
 })] });
 // src/desk/people/bans.tsx
 var KINDS = [
@@ -4769,28 +4942,28 @@ var Bans = () => {
 			show: ({ subject }) => nameOf$4(subject)
 		},
 		{
-			text: t$12("reason"),
+			text: t$13("reason"),
 			width: 2.5,
 			show: ({ reason }) => a("bdi", { children: reason })
 		},
 		{
-			text: t$12("since_when"),
+			text: t$13("since_when"),
 			width: "9.5rem",
 			show: ({ banned_at: at }) => date(at)
 		},
 		{
-			text: t$12("until"),
+			text: t$13("until"),
 			width: "9.5rem",
-			show: ({ expires_at: at }) => at ? date(at) : t$12("for_good_short")
+			show: ({ expires_at: at }) => at ? date(at) : t$13("for_good_short")
 		},
 		{
-			text: t$12("appeal"),
+			text: t$13("appeal"),
 			width: 2,
 			show: ({ appeal }) => appeal && a("bdi", { children: appeal })
 		}
 	];
 	if (may("support")) columns.push({
-		text: t$12("decide"),
+		text: t$13("decide"),
 		width: "19rem",
 		acts: true,
 		show: (ban) => a(BanActs, {
@@ -4803,7 +4976,7 @@ var Bans = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$12("which"),
+			label: t$13("which"),
 			value: kind.value,
 			options: KINDS.map((value) => ({
 				value,
@@ -4813,15 +4986,15 @@ var Bans = () => {
 				kind.value = value;
 			}
 		}), a(Tabled, {
-			label: t$12("bans"),
+			label: t$13("bans"),
 			of: rows,
 			columns,
 			keyOf: ({ subject }) => subject,
 			href: ({ subject }) => pageOf(subject),
 			empty: {
 				icon: "shield",
-				title: t$12("nobody_banned"),
-				text: t$12("nobody_banned_more")
+				title: t$13("nobody_banned"),
+				text: t$13("nobody_banned_more")
 			}
 		})]
 	});
@@ -4837,7 +5010,7 @@ var Restaurants = () => {
 		if (sample) return a(Badge, { children: j("invented") });
 		return a(Badge, {
 			kind: open ? "good" : "plain",
-			children: t$12(open ? "is_open" : "is_closed")
+			children: t$13(open ? "is_open" : "is_closed")
 		});
 	};
 	return a("div", {
@@ -4854,38 +5027,38 @@ var Restaurants = () => {
 			a(Field, {
 				bare: true,
 				icon: "search",
-				label: t$12("narrow"),
-				placeholder: t$12("narrow"),
+				label: t$13("narrow"),
+				placeholder: t$13("narrow"),
 				value: words
 			}),
 			a(Tabled, {
-				label: t$12("restaurants"),
+				label: t$13("restaurants"),
 				of: rows,
 				where: ({ name, address }) => like(`${name} ${address}`, words.value),
 				empty: {
 					icon: "pot",
-					title: t$12("no_restaurants")
+					title: t$13("no_restaurants")
 				},
 				keyOf: ({ restaurant_id }) => restaurant_id,
 				href: ({ restaurant_id: id }) => pageOf(id),
 				columns: [
 					{
-						text: t$12("name"),
+						text: t$13("name"),
 						width: 2,
 						show: ({ name }) => a("bdi", { children: name })
 					},
 					{
-						text: t$12("address"),
+						text: t$13("address"),
 						width: 2,
 						show: ({ address }) => a("bdi", { children: address })
 					},
 					{
-						text: t$12("state"),
+						text: t$13("state"),
 						width: 1.5,
 						show: state
 					},
 					{
-						text: t$12("stars"),
+						text: t$13("stars"),
 						width: "7rem",
 						number: true,
 						show: ({ rating, rating_count: of }) => rating ? `${count(rating, 1)} (${count(of)})` : "–"
@@ -4897,7 +5070,7 @@ var Restaurants = () => {
 };
 var Unapproved = ({ rejection }) => rejection == null ? a(Badge, {
 	kind: "warm",
-	children: t$12("is_new")
+	children: t$13("is_new")
 }) : a(Badge, {
 	kind: "bad",
 	children: j("rejected")
@@ -4908,20 +5081,20 @@ var stateOf = (of) => {
 	if (!approved) return a(Badge, { children: j("erased") });
 	if (of.quarantined) return a(Badge, {
 		kind: "bad",
-		children: t$12("quarantined")
+		children: t$13("quarantined")
 	});
-	if (!online) return a(Badge, { children: t$12("off_shift") });
+	if (!online) return a(Badge, { children: t$13("off_shift") });
 	if ((of.age_ms ?? 18e4) >= 18e4) return a(Badge, {
 		kind: "bad",
-		children: t$12("unreachable")
+		children: t$13("unreachable")
 	});
 	if (carrying.length > 0) return a(Badge, {
 		kind: "warm",
-		children: t$12("carries", { count: carrying.length })
+		children: t$13("carries", { count: carrying.length })
 	});
 	return a(Badge, {
 		kind: "good",
-		children: t$12(offered ? "is_asked" : "free")
+		children: t$13(offered ? "is_asked" : "free")
 	});
 };
 var read = async () => {
@@ -4937,31 +5110,31 @@ var Couriers = () => {
 		children: [a(Field, {
 			bare: true,
 			icon: "search",
-			label: t$12("narrow"),
-			placeholder: t$12("narrow"),
+			label: t$13("narrow"),
+			placeholder: t$13("narrow"),
 			value: words
 		}), a(Tabled, {
-			label: t$12("couriers"),
+			label: t$13("couriers"),
 			of: rows,
 			where: ({ courier_id: id, name, vehicle }) => like(`${name ?? ""} ${id} ${say$1("vehicle", vehicle)}`, words.value),
 			empty: {
 				icon: "bike",
-				title: t$12("no_couriers")
+				title: t$13("no_couriers")
 			},
 			keyOf: ({ courier_id }) => courier_id,
 			href: ({ courier_id: id }) => pageOf(id),
 			columns: [
 				{
-					text: t$12("courier"),
+					text: t$13("courier"),
 					width: 2,
 					show: ({ courier_id: id, name }) => a("bdi", { children: name ?? courierName(id) })
 				},
 				{
-					text: t$12("vehicle"),
+					text: t$13("vehicle"),
 					show: ({ vehicle }) => say$1("vehicle", vehicle)
 				},
 				{
-					text: t$12("state"),
+					text: t$13("state"),
 					width: 1.5,
 					show: stateOf
 				}
@@ -4982,7 +5155,7 @@ var Score = ({ of }) => {
 };
 var Held = ({ of: { measure } }) => measure ? a(Badge, {
 	kind: "bad",
-	children: [say$1("measure", measure.action), measure.until && `, ${t$12("until")} ${date(measure.until)}`]
+	children: [say$1("measure", measure.action), measure.until && `, ${t$13("until")} ${date(measure.until)}`]
 }) : null;
 var worst = ({ parts }) => parts.filter(({ lost }) => lost > 0).toSorted((a, b) => b.lost - a.lost).map(({ part, lost }) => `${say$1("flaw", part)} −${lost}`).join(", ");
 var QualityList = () => {
@@ -4998,47 +5171,47 @@ var QualityList = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$12("which"),
+			label: t$13("which"),
 			value: kind.value,
 			options: ["restaurant", "courier"].map((value) => ({
 				value,
-				text: t$12(`${value}s`)
+				text: t$13(`${value}s`)
 			})),
 			onChange: (value) => {
 				kind.value = value;
 			}
 		}), a(Tabled, {
-			label: t$12("quality"),
+			label: t$13("quality"),
 			of: rows,
 			empty: {
 				icon: "chart",
-				title: t$12("no_quality"),
-				text: t$12("no_score")
+				title: t$13("no_quality"),
+				text: t$13("no_score")
 			},
 			keyOf: ({ subject }) => subject,
 			href: ({ subject }) => pageOf(subject),
 			columns: [
 				{
-					text: t$12("name"),
+					text: t$13("name"),
 					width: 1.5,
 					show: ({ subject }) => a("bdi", { children: nameOf$4(subject) })
 				},
 				{
-					text: t$12("score"),
+					text: t$13("score"),
 					width: "5rem",
 					show: ({ score }) => a(Score, { of: score })
 				},
 				{
-					text: t$12("lost_for"),
+					text: t$13("lost_for"),
 					width: 2.5,
 					show: worst
 				},
 				{
-					text: t$12("measure"),
+					text: t$13("measure"),
 					show: (of) => a(Held, { of })
 				},
 				{
-					text: t$12("orders"),
+					text: t$13("orders"),
 					width: "5rem",
 					number: true,
 					show: ({ orders }) => count(orders)
@@ -5062,7 +5235,7 @@ var QualityCard = ({ of, onDone }) => {
 					a("h2", {
 						class: "grow",
 						children: [
-							t$12("quality"),
+							t$13("quality"),
 							" ",
 							a(Score, { of: score })
 						]
@@ -5073,14 +5246,14 @@ var QualityCard = ({ of, onDone }) => {
 							of,
 							onDone
 						})),
-						children: t$12("take_measure")
+						children: t$13("take_measure")
 					})
 				]
 			}),
 			measure?.reason && a("bdi", { children: measure.reason }),
 			a("p", {
 				class: "soft small",
-				children: score == null ? t$12("no_score") : t$12("orders_in_days", {
+				children: score == null ? t$13("no_score") : t$13("orders_in_days", {
 					count: orders,
 					days
 				})
@@ -5140,17 +5313,17 @@ var MeasureDeed = ({ of, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$12("take_measure"),
-		what: value ? say$1(isCourier ? "courier" : "kitchen", value) : t$12("measure_what"),
-		act: value ? say$1("do", value) : t$12("take_measure"),
+		title: t$13("take_measure"),
+		what: value ? say$1(isCourier ? "courier" : "kitchen", value) : t$13("measure_what"),
+		act: value ? say$1("do", value) : t$13("take_measure"),
 		bad: value === "pause" || value === "hide",
-		done: t$12("decided"),
+		done: t$13("decided"),
 		waits: !(value && reason.value.trim()),
 		onDo: act,
 		children: [
 			a(OneOf, {
 				chips: true,
-				label: t$12("measure"),
+				label: t$13("measure"),
 				value,
 				options: options.map((one) => ({
 					value: one,
@@ -5162,11 +5335,11 @@ var MeasureDeed = ({ of, onDone }) => {
 			}),
 			value !== "clear" && a(Until$1, {
 				value: until,
-				hint: t$12("until_taken_back")
+				hint: t$13("until_taken_back")
 			}),
-			a(Reason, {
+			a(Reason$1, {
 				value: reason,
-				hint: t$12("reason_for_them")
+				hint: t$13("reason_for_them")
 			})
 		]
 	});
@@ -5182,31 +5355,31 @@ var FindColleague = ({ onFound }) => {
 	};
 	const link = a("code", { children: location.origin + pages.to("now") });
 	return a(Sheet, {
-		title: t$12("add_colleague"),
+		title: t$13("add_colleague"),
 		onClose: closeOver,
 		children: [
-			a("p", { children: t$12.parts("colleague_steps", { link }) }),
+			a("p", { children: t$13.parts("colleague_steps", { link }) }),
 			a("form", {
 				class: "stack",
 				onSubmit: find,
 				children: [a(Field, {
-					label: t$12("colleague_contact"),
+					label: t$13("colleague_contact"),
 					value: typed,
 					autocomplete: "off"
 				}), a(Submit, {
 					icon: "search",
-					children: t$12("find")
+					children: t$13("find")
 				})]
 			}),
 			asked.value && a(Listed, {
 				of: people,
 				empty: {
 					icon: "person",
-					title: t$12("nothing_found", { text: asked.value })
+					title: t$13("nothing_found", { text: asked.value })
 				},
 				children: (found) => a(Rows, { children: found.map((one) => a(Row, {
 					title: a("bdi", { children: one.name }),
-					detail: t$12("compare_id", { id: shortOf(one.account_id) }),
+					detail: t$13("compare_id", { id: shortOf(one.account_id) }),
 					onPress: () => onFound(one)
 				}, one.account_id)) })
 			})
@@ -5232,42 +5405,42 @@ var Roles = () => {
 	const nameOf = (id) => rows.all?.find((one) => one.account_id === id)?.name ?? shortOf(id);
 	const columns = [
 		{
-			text: t$12("name"),
+			text: t$13("name"),
 			width: 1.5,
 			show: ({ account_id: id }) => a("bdi", { children: nameOf(id) })
 		},
 		{
-			text: t$12("role"),
+			text: t$13("role"),
 			width: 1.5,
 			show: ({ role, holds }) => a($, { children: [
 				say$1("role", role),
 				" ",
 				!holds && a(Badge, {
 					kind: "warm",
-					children: t$12("second_missing")
+					children: t$13("second_missing")
 				})
 			] })
 		},
 		{
-			text: t$12("reason"),
+			text: t$13("reason"),
 			width: 2,
-			show: ({ reason }) => a("bdi", { children: reason === FOUNDED ? t$12("founded") : reason })
+			show: ({ reason }) => a("bdi", { children: reason === FOUNDED ? t$13("founded") : reason })
 		},
 		{
-			text: t$12("given_by"),
+			text: t$13("given_by"),
 			show: ({ by }) => a("a", {
 				href: pageOf(by),
 				children: nameOf(by)
 			})
 		},
 		{
-			text: t$12("until"),
+			text: t$13("until"),
 			width: "9.5rem",
-			show: ({ until }) => until ? date(until) : t$12("for_good_short")
+			show: ({ until }) => until ? date(until) : t$13("for_good_short")
 		}
 	];
 	if (may("operator")) columns.push({
-		text: t$12("decide"),
+		text: t$13("decide"),
 		width: "18rem",
 		acts: true,
 		show: (role) => a(RoleActs, {
@@ -5280,16 +5453,16 @@ var Roles = () => {
 		children: [may("operator") && a("div", { children: a(Button, {
 			icon: "add",
 			onPress: () => openOver(a(FindColleague, { onFound: give })),
-			children: t$12("add_colleague")
+			children: t$13("add_colleague")
 		}) }), a(Tabled, {
-			label: t$12("roles"),
+			label: t$13("roles"),
 			of: rows,
 			columns,
 			keyOf: ({ account_id, holds }) => `${account_id}${holds}`,
 			href: ({ account_id: id }) => pageOf(id),
 			empty: {
 				icon: "people",
-				title: t$12("no_roles")
+				title: t$13("no_roles")
 			}
 		})]
 	});
@@ -5303,7 +5476,7 @@ var RoleActs = ({ of, onDone }) => {
 			asked: of,
 			onDone
 		})),
-		children: t$12("agree")
+		children: t$13("agree")
 	}), a(Button, {
 		kind: "bad",
 		onPress: () => openOver(a(EndRoleDeed, {
@@ -5311,12 +5484,12 @@ var RoleActs = ({ of, onDone }) => {
 			name,
 			onDone
 		})),
-		children: t$12("end_role")
+		children: t$13("end_role")
 	})] });
 };
 var RoleDeed = ({ id, name, asked, onDone }) => {
 	const role = useSignal(asked?.role);
-	const reason = useText(asked?.reason ?? t$12("joins_team"));
+	const reason = useText(asked?.reason ?? t$13("joins_team"));
 	const until = useText(lastDayOf(asked?.until));
 	const give = async () => {
 		const end = until.value === lastDayOf(asked?.until) ? asked?.until : endOf(until.value);
@@ -5330,17 +5503,17 @@ var RoleDeed = ({ id, name, asked, onDone }) => {
 			body
 		});
 		await onDone();
-		return holds ? void 0 : t$12("second_needed");
+		return holds ? void 0 : t$13("second_needed");
 	};
 	return a(Deed, {
-		title: t$12("role_of", { who: name ?? shortOf(id) }),
-		act: t$12("give_role"),
-		done: t$12("role_given"),
+		title: t$13("role_of", { who: name ?? shortOf(id) }),
+		act: t$13("give_role"),
+		done: t$13("role_given"),
 		waits: !(role.value && reason.value.trim()),
 		onDo: give,
 		children: [
 			a(OneOf, {
-				label: t$12("role"),
+				label: t$13("role"),
 				value: role.value,
 				options: ROLES$1.map((value) => ({
 					value,
@@ -5353,9 +5526,9 @@ var RoleDeed = ({ id, name, asked, onDone }) => {
 			}),
 			a(Until$1, {
 				value: until,
-				hint: t$12("until_taken_back")
+				hint: t$13("until_taken_back")
 			}),
-			a(Reason, { value: reason })
+			a(Reason$1, { value: reason })
 		]
 	});
 };
@@ -5371,13 +5544,13 @@ var EndRoleDeed = ({ id, name, onDone }) => {
 	};
 	return a(Deed, {
 		bad: true,
-		title: t$12("role_of", { who: name ?? shortOf(id) }),
-		what: t$12("end_role_what"),
-		act: t$12("end_role"),
-		done: t$12("role_ended"),
+		title: t$13("role_of", { who: name ?? shortOf(id) }),
+		what: t$13("end_role_what"),
+		act: t$13("end_role"),
+		done: t$13("role_ended"),
 		waits: !reason.value.trim(),
 		onDo: end,
-		children: a(Reason, { value: reason })
+		children: a(Reason$1, { value: reason })
 	});
 };
 // src/desk/people/page.tsx
@@ -5394,17 +5567,17 @@ var PeoplePage = ({ part = "restaurants" }) => {
 	if (!open) return a(Lost, { start: pages.to("people") });
 	const parts = NAMES.map((name) => ({
 		name,
-		text: t$12(name),
+		text: t$13(name),
 		href: pages.to("list", { part: name })
 	}));
 	const Page = LISTS[open];
 	return a(Parts, {
-		label: t$12("people"),
+		label: t$13("people"),
 		parts,
 		open,
 		children: [a("p", {
 			class: "soft hint",
-			children: t$12("find_people")
+			children: t$13("find_people")
 		}), a(Page, {})]
 	});
 };
@@ -5419,8 +5592,8 @@ var Person = ({ id }) => a(Shown, {
 		of: found
 	}) : a(Empty, {
 		icon: "person",
-		title: t$12("person_gone"),
-		children: t$12("person_gone_more")
+		title: t$13("person_gone"),
+		children: t$13("person_gone_more")
 	})
 });
 var PersonView = ({ id, of }) => {
@@ -5443,16 +5616,16 @@ var PersonView = ({ id, of }) => {
 				class: "card side wrap top",
 				children: [
 					a(Facts, { of: [
-						[t$12("since_when"), date(since)],
+						[t$13("since_when"), date(since)],
 						[t$5("home"), home ? cityName(home) : void 0],
-						[t$12("id"), a("code", { children: id }, "id")],
-						[t$12("role"), role && say$1("role", role.role)],
-						[t$12("courier"), rider && a("a", {
+						[t$13("id"), a("code", { children: id }, "id")],
+						[t$13("role"), role && say$1("role", role.role)],
+						[t$13("courier"), rider && a("a", {
 							href: pageOf(rider.courier_id),
 							children: courierName(rider.courier_id)
 						})],
-						[t$12("charged_orders"), owed && count(owed.charged_orders)],
-						[t$12("debt"), owed && money(owed.debt)]
+						[t$13("charged_orders"), owed && count(owed.charged_orders)],
+						[t$13("debt"), owed && money(owed.debt)]
 					] }),
 					a(ShowContact, { account: id }),
 					a("div", {
@@ -5463,14 +5636,14 @@ var PersonView = ({ id, of }) => {
 									of: owed,
 									onDone: () => tab.again()
 								})),
-								children: t$12("clear_debt")
+								children: t$13("clear_debt")
 							}),
 							may("operator") && a(Button, {
 								onPress: () => openOver(a(RoleDeed, {
 									id,
 									onDone: () => roles.again()
 								})),
-								children: t$12("give_role")
+								children: t$13("give_role")
 							}),
 							may("operator") && role && a(Button, {
 								kind: "bad",
@@ -5478,7 +5651,7 @@ var PersonView = ({ id, of }) => {
 									id,
 									onDone: () => roles.again()
 								})),
-								children: t$12("end_role")
+								children: t$13("end_role")
 							}),
 							may("operator") && a(Data, {
 								id,
@@ -5489,7 +5662,7 @@ var PersonView = ({ id, of }) => {
 					})
 				]
 			}),
-			a("h2", { children: t$12("orders") }),
+			a("h2", { children: t$13("orders") }),
 			a(OrdersOf, { account_id: id })
 		]
 	});
@@ -5511,16 +5684,16 @@ var DebtDeed = ({ of, onDone }) => {
 	};
 	const amount = money(of.debt);
 	return a(Deed, {
-		title: t$12("clear_debt"),
-		what: how.value === "paid" ? t$12("debt_paid_what", { amount }) : t$12("debt_gone_what", { amount }),
-		act: t$12("clear_debt"),
-		done: t$12("debt_cleared"),
+		title: t$13("clear_debt"),
+		what: how.value === "paid" ? t$13("debt_paid_what", { amount }) : t$13("debt_gone_what", { amount }),
+		act: t$13("clear_debt"),
+		done: t$13("debt_cleared"),
 		waits: !reason.value.trim(),
 		onDo: clear,
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$12("clear_debt"),
+			label: t$13("clear_debt"),
 			value: how.value,
 			options: ["paid", "forgiven"].map((value) => ({
 				value,
@@ -5529,19 +5702,19 @@ var DebtDeed = ({ of, onDone }) => {
 			onChange: (value) => {
 				how.value = value;
 			}
-		}), a(Reason, { value: reason })]
+		}), a(Reason$1, { value: reason })]
 	});
 };
 var Data = ({ id, name }) => a($, { children: [a(Button, {
 	onPress: () => openOver(a(ExportDeed, { id })),
-	children: t$12("export")
+	children: t$13("export")
 }), a(Button, {
 	kind: "bad",
 	onPress: () => openOver(a(EraseDeed, {
 		id,
 		name
 	})),
-	children: t$12("erase")
+	children: t$13("erase")
 })] });
 var Unfinished = ({ title, text }) => a(Sheet, {
 	title,
@@ -5562,20 +5735,20 @@ var ExportDeed = ({ id }) => {
 		saveFile(`${id}.json`, JSON.stringify(archive, null, 2), "application/json");
 		if (!archive.missing?.length) return void 0;
 		return a(Unfinished, {
-			title: t$12("export"),
-			text: t$13("export_missing", { cities: cityNames(archive.missing) })
+			title: t$13("export"),
+			text: t$14("export_missing", { cities: cityNames(archive.missing) })
 		});
 	};
 	return a(Deed, {
-		title: t$12("export"),
-		what: t$12("export_what"),
-		act: t$12("export_act"),
-		done: t$12("exported"),
+		title: t$13("export"),
+		what: t$13("export_what"),
+		act: t$13("export_act"),
+		done: t$13("exported"),
 		waits: !reason.value.trim(),
 		onDo: read,
-		children: a(Reason, {
+		children: a(Reason$1, {
 			value: reason,
-			hint: t$12("letter")
+			hint: t$13("letter")
 		})
 	});
 };
@@ -5589,31 +5762,31 @@ var EraseDeed = ({ id, name }) => {
 			path: { account_id: id },
 			body
 		});
-		const done = t$12("erased", { index: `${index}` });
+		const done = t$13("erased", { index: `${index}` });
 		if (!pending?.length) return done;
-		const rest = t$13("erasure_pending", { cities: cityNames(pending) });
+		const rest = t$14("erasure_pending", { cities: cityNames(pending) });
 		return a(Unfinished, {
-			title: t$12("erase"),
+			title: t$13("erase"),
 			text: `${done} ${rest}`
 		});
 	};
 	return a(Deed, {
 		bad: true,
-		title: t$12("erase_title", { name }),
+		title: t$13("erase_title", { name }),
 		what: a($, { children: [
-			t$12("erase_what"),
+			t$13("erase_what"),
 			" ",
-			hasCities() && t$13("in_all_cities")
+			hasCities() && t$14("in_all_cities")
 		] }),
-		act: t$12("erase_act"),
-		done: t$12("decided"),
+		act: t$13("erase_act"),
+		done: t$13("decided"),
 		waits: !reason.value.trim() || again.value.trim().toUpperCase() !== end,
 		onDo: erase,
-		children: [a(Reason, {
+		children: [a(Reason$1, {
 			value: reason,
-			hint: t$12("letter")
+			hint: t$13("letter")
 		}), a(Field, {
-			label: t$12("type_again", { end }),
+			label: t$13("type_again", { end }),
 			value: again,
 			autocomplete: "off",
 			maxLength: 4
@@ -6805,7 +6978,7 @@ var ProfileCard = ({ place, onChange }) => {
 			}),
 			a(MapView, {
 				still: true,
-				label: t$12("address"),
+				label: t$13("address"),
 				pins: [{
 					name: id,
 					at: place.position,
@@ -6814,9 +6987,9 @@ var ProfileCard = ({ place, onChange }) => {
 				}]
 			}),
 			a(Facts, { of: [
-				[t$12("state"), t$12(place.open ? "is_open" : "is_closed")],
-				[t$12("why"), place.delivery.reason && say$1("closed", place.delivery.reason)],
-				[t$12("address"), given(place.address)],
+				[t$13("state"), t$13(place.open ? "is_open" : "is_closed")],
+				[t$13("why"), place.delivery.reason && say$1("closed", place.delivery.reason)],
+				[t$13("address"), given(place.address)],
 				[r("cuisines"), given(cuisineNames(place.cuisines))],
 				[r("phone"), place.phone ? a("a", {
 					href: `tel:${place.phone}`,
@@ -6828,7 +7001,7 @@ var ProfileCard = ({ place, onChange }) => {
 				[r("delivery_fee"), money(place.delivery_fee)],
 				[r("delivery_radius_m"), distance(place.delivery_radius_m)],
 				[r("preparation_minutes"), place.preparation_minutes],
-				[t$12("id"), a("code", { children: id }, "id")]
+				[t$13("id"), a("code", { children: id }, "id")]
 			] }),
 			may("operator") && a(Button, {
 				icon: "edit",
@@ -6852,18 +7025,18 @@ var HoursCard = ({ place: { hours, sample_hours } }) => a("section", {
 		j("hours"),
 		" ",
 		sample_hours && a(Invented, {})
-	] }), DAYS.some((day) => hours[day]?.length) ? a(Facts, { of: DAYS.map((day) => [dayName(day, language.value), hours[day]?.join(", ") || t$12("is_closed")]) }) : a("p", { children: a(Missing, {}) })]
+	] }), DAYS.some((day) => hours[day]?.length) ? a(Facts, { of: DAYS.map((day) => [dayName(day, language.value), hours[day]?.join(", ") || t$13("is_closed")]) }) : a("p", { children: a(Missing, {}) })]
 });
 var MenuCard = ({ place }) => a("section", {
 	class: "card stack",
 	children: [a("h2", { children: [
-		t$12("menu"),
+		t$13("menu"),
 		" ",
 		place.sample && a(Invented, {})
 	] }), place.dish_count > 0 && may("support") ? a("details", {
 		open: !place.approved,
-		children: [a("summary", { children: t$12("dishes", { count: place.dish_count }) }), a(Dishes, { id: place.restaurant_id }, place.menu_version)]
-	}) : a("p", { children: place.dish_count > 0 ? t$12("dishes", { count: place.dish_count }) : a(Missing, {}) })]
+		children: [a("summary", { children: t$13("dishes", { count: place.dish_count }) }), a(Dishes, { id: place.restaurant_id }, place.menu_version)]
+	}) : a("p", { children: place.dish_count > 0 ? t$13("dishes", { count: place.dish_count }) : a(Missing, {}) })]
 });
 var named = (words) => words[language.value] ?? Object.values(words)[0];
 var Dishes = ({ id }) => {
@@ -6961,7 +7134,7 @@ var RestaurantPage = ({ id }) => {
 					onChange: again
 				}),
 				place.approved && a(Marks, { id }),
-				a("h2", { children: t$12("orders") }),
+				a("h2", { children: t$13("orders") }),
 				a(OrdersOf, { restaurant_id: id })
 			]
 		})
@@ -6978,7 +7151,7 @@ var CourierPage = ({ id }) => {
 		read: readCouriers,
 		children: ({ data }) => {
 			const courier = data.find(({ courier_id }) => courier_id === id);
-			if (!courier) return a("p", { children: t$12("courier_gone") });
+			if (!courier) return a("p", { children: t$13("courier_gone") });
 			const { online, position, vehicle, carrying } = courier;
 			return a("div", {
 				class: "stack apart",
@@ -6998,19 +7171,19 @@ var CourierPage = ({ id }) => {
 							a(PersonContact, { of: courier }),
 							position && a(MapView, {
 								still: true,
-								label: t$12("courier"),
+								label: t$13("courier"),
 								pins: [{
 									name: id,
 									at: position,
-									label: t$12("courier"),
+									label: t$13("courier"),
 									icon: "bike"
 								}]
 							}),
 							a(Facts, { of: [
-								[t$12("state"), t$12(online ? "on_shift" : "off_shift")],
-								[t$12("vehicle"), say$1("vehicle", vehicle)],
-								[t$12("carries_now"), carrying.length],
-								[t$12("id"), a("code", { children: id }, "id")]
+								[t$13("state"), t$13(online ? "on_shift" : "off_shift")],
+								[t$13("vehicle"), say$1("vehicle", vehicle)],
+								[t$13("carries_now"), carrying.length],
+								[t$13("id"), a("code", { children: id }, "id")]
 							] }),
 							courier.approved && a(Later, {
 								page: "ShiftLines",
@@ -7149,7 +7322,7 @@ var Fraud = () => {
 			children: [a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$9("which"),
+				label: t$10("which"),
 				value: state.value,
 				options: [
 					"open",
@@ -7167,14 +7340,14 @@ var Fraud = () => {
 				kind: "quiet",
 				icon: "settings",
 				href: pages.to("part", { part: "rules" }),
-				children: t$9("rules")
+				children: t$10("rules")
 			})]
 		}), a(Cards, {
 			of: rows,
 			empty: {
 				icon: "shield",
-				title: t$9("no_fraud"),
-				text: t$9("no_fraud_more")
+				title: t$10("no_fraud"),
+				text: t$10("no_fraud_more")
 			},
 			children: (one) => a(FraudCase, {
 				of: one,
@@ -7213,7 +7386,7 @@ var FraudCase = ({ of, onDone }) => {
 					}),
 					a(Badge, {
 						kind: points >= 80 ? "bad" : "warm",
-						children: t$9("points", { count: points })
+						children: t$10("points", { count: points })
 					})
 				]
 			}),
@@ -7240,7 +7413,7 @@ var FraudCase = ({ of, onDone }) => {
 			state === "open" && decide_by && a("p", {
 				class: "soft",
 				children: [
-					t$9("decide_by"),
+					t$10("decide_by"),
 					" ",
 					a(Countdown, {
 						until: decide_by,
@@ -7251,7 +7424,7 @@ var FraudCase = ({ of, onDone }) => {
 			reason && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t$9("reason"), ":"]
+					children: [t$10("reason"), ":"]
 				}),
 				" ",
 				a("bdi", { children: reason })
@@ -7270,11 +7443,11 @@ var FraudCase = ({ of, onDone }) => {
 					})] }),
 					state !== "denied" && a("a", {
 						href: pageOf(order_id),
-						children: t$9("order")
+						children: t$10("order")
 					}),
 					a("a", {
 						href: pageOf(account_id),
-						children: t$9("customer")
+						children: t$10("customer")
 					}),
 					may("operator") && [device, card].map((mark) => mark && a("button", {
 						type: "button",
@@ -7283,7 +7456,7 @@ var FraudCase = ({ of, onDone }) => {
 							subject: mark,
 							onDone
 						})),
-						children: t$9(mark === device ? "ban_device" : "ban_card")
+						children: t$10(mark === device ? "ban_device" : "ban_card")
 					}, mark))
 				]
 			})
@@ -7319,13 +7492,13 @@ var DecideDeed = ({ of, decision, onDone }) => {
 	const isOver = of.state === "denied";
 	return a(Deed, {
 		title: `${say("fraud", decision)}: ${shortOf(of.order_id)}`,
-		what: t$9(decision === "deny" ? "deny_what" : isOver ? "appeal_what" : "allow_what"),
+		what: t$10(decision === "deny" ? "deny_what" : isOver ? "appeal_what" : "allow_what"),
 		act: say("fraud", decision),
 		bad: decision === "deny",
-		done: t$9("decided"),
+		done: t$10("decided"),
 		waits: !reason.value.trim(),
 		onDo: decide,
-		children: a(Reason, { value: reason })
+		children: a(Reason$1, { value: reason })
 	});
 };
 // src/desk/queues/messages.tsx
@@ -7347,51 +7520,51 @@ var Messages = () => {
 	};
 	const columns = [
 		{
-			text: t$12("message"),
+			text: t$13("message"),
 			width: 1.4,
 			show: ({ kind }) => nameOf(kind)
 		},
 		{
-			text: t$12("by_way"),
+			text: t$13("by_way"),
 			show: ({ channel }) => say("channel", channel)
 		},
 		{
-			text: t$12("recipient"),
+			text: t$13("recipient"),
 			show: ({ recipient }) => a("a", {
 				href: pageOf(recipient),
 				children: shortOf(recipient)
 			})
 		},
 		{
-			text: t$12("order"),
+			text: t$13("order"),
 			show: ({ order_id: id }) => id && a("a", {
 				href: pageOf(id),
 				children: shortOf(id)
 			})
 		},
 		{
-			text: t$12("when"),
+			text: t$13("when"),
 			show: ({ at }) => ago(at)
 		},
 		{
-			text: t$12("tries"),
+			text: t$13("tries"),
 			width: "5rem",
 			number: true,
 			show: ({ tries }) => count(tries)
 		},
 		{
-			text: t$12("problem"),
+			text: t$13("problem"),
 			width: 2,
 			show: ({ error }) => a(ServerText, { of: [error] })
 		}
 	];
 	if (may("support")) columns.push({
-		text: t$12("send_again"),
+		text: t$13("send_again"),
 		width: "10rem",
 		acts: true,
 		show: ({ notice_id: id }) => a(Button, {
 			onPress: () => retry(id),
-			children: t$12("send_again")
+			children: t$13("send_again")
 		})
 	});
 	return a("div", {
@@ -7401,7 +7574,7 @@ var Messages = () => {
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$12("which"),
+				label: t$13("which"),
 				value: state.value,
 				options: ["failed", "waiting"].map((value) => ({
 					value,
@@ -7412,14 +7585,14 @@ var Messages = () => {
 				}
 			}),
 			a(Tabled, {
-				label: t$12("messages"),
+				label: t$13("messages"),
 				columns,
 				keyOf: ({ notice_id }) => notice_id,
 				of: rows,
 				empty: {
 					icon: "check",
-					title: t$12("no_messages"),
-					text: t$12("no_messages_more")
+					title: t$13("no_messages"),
+					text: t$13("no_messages_more")
 				}
 			})
 		]
@@ -7502,7 +7675,7 @@ var titleOf = ({ name, courier_id, vehicle }) => `${name ?? shortOf(courier_id)}
 var detailOf = ({ fit, passed, age_ms: age }) => [
 	t.find(`fit_${fit}`),
 	passed && t("passed"),
-	age && age >= 18e4 && t$12("courier_seen", { ago: ago(now() - age) })
+	age && age >= 18e4 && t$13("courier_seen", { ago: ago(now() - age) })
 ].filter(Boolean).join(" · ");
 var CallList = ({ of }) => a($, { children: of.map((courier) => a("div", {
 	class: "to-call",
@@ -7518,16 +7691,16 @@ var CourierChoice = (props) => {
 	const { of, value, orAnybody } = props;
 	if (of.length === 0) return a("p", {
 		class: "problem",
-		children: t$12("nobody_free")
+		children: t$13("nobody_free")
 	});
 	const options = of.map((courier) => ({
 		value: courier.courier_id,
 		text: titleOf(courier),
 		detail: detailOf(courier),
-		end: courier.distance_m == null ? t$12("no_position") : distance(courier.distance_m)
+		end: courier.distance_m == null ? t$13("no_position") : distance(courier.distance_m)
 	}));
 	return a(OneOf, {
-		label: t$12("couriers"),
+		label: t$13("couriers"),
 		value: value.value,
 		options: orAnybody ? [{
 			value: "",
@@ -7615,15 +7788,15 @@ var Rescue = (props) => {
 };
 var wordsOf = (action) => {
 	if (action === "offer" || action === "unassign") return {
-		text: t$12(action),
-		detail: t$12(`${action}_what`),
-		done: t$12(`${action}ed`)
+		text: t$13(action),
+		detail: t$13(`${action}_what`),
+		done: t$13(`${action}ed`)
 	};
 	const detail = t(`${action}_what`);
 	return action === "cancel" || action === "lost" ? {
 		text: t("cancel"),
 		detail,
-		done: t$12("cancelled"),
+		done: t$13("cancelled"),
 		bad: true
 	} : {
 		text: t(action),
@@ -7664,8 +7837,8 @@ var RescueDeed = (props) => {
 	const others = known.data.filter((one) => !isInvolved(one));
 	const lacks = action === "offer" ? !to.value : action === "hand_over" && !(place.value ?? last);
 	return a(Deed, {
-		title: action === "offer" || action === "unassign" ? t$12(`${action}_title`) : t("title"),
-		act: words?.text ?? t$12("decide"),
+		title: action === "offer" || action === "unassign" ? t$13(`${action}_title`) : t("title"),
+		act: words?.text ?? t$13("decide"),
 		done: words?.done,
 		bad: words?.bad,
 		waits: !action || lacks,
@@ -7677,7 +7850,7 @@ var RescueDeed = (props) => {
 			}),
 			a(CallList, { of: known.data.filter(isInvolved) }),
 			a(OneOf, {
-				label: t$12("what_now"),
+				label: t$13("what_now"),
 				value: action,
 				options: actions.map((value) => ({
 					value,
@@ -7711,7 +7884,7 @@ var RescueDeed = (props) => {
 					isPaid.value = on;
 				}
 			}),
-			action && action !== "offer" && action !== "cancel" && a(Reason, { value: reason }),
+			action && action !== "offer" && action !== "cancel" && a(Reason$1, { value: reason }),
 			others.length > 0 && a("details", {
 				class: "calls",
 				open: !withFood(known) || askable.length === 0,

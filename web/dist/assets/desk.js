@@ -1,7 +1,7 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["desk-later.css"])))=>i.map(i=>d[i]);
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$9;
+var t$10;
 var r$3;
 var i$2;
 var f$3;
@@ -39,7 +39,7 @@ function m$3(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$9,
+		__v: o || ++t$10,
 		__i: -1,
 		__u: 0
 	};
@@ -291,7 +291,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$9 = 0, r$3 = function(n) {
+} }, t$10 = 0, r$3 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -302,7 +302,7 @@ n$1 = { __e: function(n, t, r, i) {
 	return n.__v.__b - t.__v.__b;
 }, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$2 = 0, a$3 = {}, s$1 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$8;
+var t$9;
 var r$2;
 var u$1;
 var o$2 = Object.is;
@@ -315,7 +315,7 @@ var v$1 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$2(n) {
-	var u = t$8++;
+	var u = t$9++;
 	e$1.__h && e$1.__h(r$2, u, i$1 || n), i$1 = 0;
 	var o = r$2.__H || (r$2.__H = {
 		__: [],
@@ -381,7 +381,7 @@ e$1.__k = x$1, e$1.__r = function(n) {
 	var u = n.__c, o = u.__H;
 	o && (r$2 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$2 = u, t$8 = 0;
+	})), r$2 = u, t$9 = 0;
 }, e$1.diffed = function(n) {
 	v$1 && v$1(n);
 	var t = n.__c;
@@ -440,7 +440,7 @@ function C(n, t) {
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$7() {
+function t$8() {
 	if (!(v > 1)) {
 		var i, t = !1;
 		(function() {
@@ -485,7 +485,7 @@ function r$1(i) {
 	try {
 		return i();
 	} finally {
-		t$7();
+		t$8();
 	}
 }
 var n;
@@ -641,7 +641,7 @@ Object.defineProperty(l.prototype, "value", {
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$7();
+				t$8();
 			}
 		}
 	}
@@ -769,7 +769,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$7();
+			t$8();
 		}
 	}
 }
@@ -787,7 +787,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$7();
+		t$8();
 	}
 }
 function m$1(i, t) {
@@ -1128,18 +1128,18 @@ var COMMON = [
 	"look",
 	"voice"
 ];
-var app = "fd";
+var app$1 = "fd";
 var openCity;
 var firstCity$1;
 var nameDevice = (name) => {
-	app = name;
+	app$1 = name;
 };
 var keepForCity = (open, first) => {
 	openCity = open;
 	firstCity$1 = first;
 };
-var appIn = (city = openCity) => city === firstCity$1 ? app : `${app}@${city}`;
-var keptAs = (name, city) => `fd.${COMMON.includes(name) ? app : appIn(city)}.${name}`;
+var appIn = (city = openCity) => city === firstCity$1 ? app$1 : `${app$1}@${city}`;
+var keptAs = (name, city) => `fd.${COMMON.includes(name) ? app$1 : appIn(city)}.${name}`;
 var small = {
 	read(name, city) {
 		try {
@@ -1860,7 +1860,7 @@ var startSession = () => {
 	recallElsewhere();
 	speakFor({
 		header,
-		renew
+		renew: renew$1
 	});
 	if (recallCode()) askForCode();
 	if (typeof window === "undefined") return;
@@ -1871,6 +1871,10 @@ var startSession = () => {
 	});
 };
 var askForCode = () => void askLogin("needed");
+var onForget = (clear, ...names) => {
+	clearers.add(clear);
+	personal.push(...names);
+};
 var readMe = async () => {
 	person.value = await call("GET /v1/me");
 	small.write("me", person.value);
@@ -1885,7 +1889,7 @@ var forget = async (city) => {
 	for (const clear of clearers) clear();
 	await forgetContent();
 };
-var renew = async (refused, city) => {
+var renew$1 = async (refused, city) => {
 	const held = loginIn(city);
 	if (held && headerOf(held) !== refused) return true;
 	if (held && await refresh(held, city)) return true;
@@ -1910,6 +1914,7 @@ var askLogin = (why) => {
 // src/core/visits.ts
 var MOST_OFFERS = 3;
 var EXCHANGE_MS = 8e3;
+var newLogins = y$1(0);
 var user = () => me.value ?? guest.value?.me;
 var isLoggedIn = () => Boolean(login.value ?? guest.value);
 var readUser = async (city = guest.value?.city) => {
@@ -1926,6 +1931,7 @@ var adopt = async (entered, city) => {
 	if (before && before !== entered.account_id) await forget(city);
 	keep(entered, city);
 	small.write("last", entered.account_id, city);
+	if (!city) newLogins.value++;
 	if (city) await readUser(city).catch(() => void 0);
 	else await readMe().catch(() => void learnMe());
 };
@@ -2043,6 +2049,7 @@ var changePassword = async (old, password) => {
 		...tokens,
 		account_id: held.account_id
 	}, city);
+	if (!city) newLogins.value++;
 };
 var logOut = async (where = "here") => {
 	if (where === "everywhere") await call("POST /v1/logout/all", { city: guest.value?.city });
@@ -2257,9 +2264,9 @@ var loadTexts = async (script) => {
 	await scripts.get(script);
 };
 // src/core/texts/cities/index.ts
-var t$6 = speakLoaded("cities");
+var t$7 = speakLoaded("cities");
 // src/core/texts/desk/index.ts
-var t$5 = speakLoaded("desk");
+var t$6 = speakLoaded("desk");
 // src/core/texts/shared/index.ts
 var shared = speakLoaded("shared");
 // src/map/tiles.ts
@@ -2886,8 +2893,8 @@ var CityList = () => {
 	const last = findCity(small.read("last-city"));
 	const back = last && { back: { href: startIn(last.slug) } };
 	return a(Shell, {
-		title: t$6("choose"),
-		app: t$6("choose"),
+		title: t$7("choose"),
+		app: t$7("choose"),
 		menu: "none",
 		connection: "on",
 		...back,
@@ -2896,16 +2903,16 @@ var CityList = () => {
 			children: [
 				Boolean(linkedCity(location.href)) && a("p", {
 					role: "alert",
-					children: t$6("unknown")
+					children: t$7("unknown")
 				}),
 				a(Button, {
 					icon: "map",
 					onPress: locate,
-					children: t$6("locate")
+					children: t$7("locate")
 				}),
 				isLost.value && a("p", {
 					role: "alert",
-					children: t$6("not_located")
+					children: t$7("not_located")
 				}),
 				a(Rows$1, { children: cities.value.toSorted((a, b) => a.name.localeCompare(b.name)).map((city) => a(Row, {
 					picture: a(Icon, { name: "city" }),
@@ -2923,7 +2930,7 @@ var CitySwitch = ({ href = startIn() }) => {
 		children: a(ButtonLink, {
 			icon: "city",
 			href,
-			label: t$6("change", { city }),
+			label: t$7("change", { city }),
 			children: [a("bdi", { children: city }), a(Icon, { name: "down" })]
 		})
 	}) : null;
@@ -2945,7 +2952,7 @@ var noteForSupport = (problem) => {
 	needsSupport.value = true;
 };
 // src/core/texts/company/index.ts
-var t$4 = speakLoaded("company");
+var t$5 = speakLoaded("company");
 // src/start/company.tsx
 var company = () => city().value?.company;
 var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
@@ -2955,7 +2962,7 @@ var SupportContact = () => {
 	return a("p", {
 		class: "company-links support-contact",
 		children: [
-			a("b", { children: t$4("support") }),
+			a("b", { children: t$5("support") }),
 			phone && a("a", {
 				href: `tel:${phone}`,
 				children: [a(Icon, { name: "phone" }), a("bdi", { children: spacedPhone(phone) })]
@@ -2993,7 +3000,7 @@ var LegalLink = ({ page, version }) => {
 		href: pathOf$1("GET /legal/{page}", { page }, query),
 		target: "_blank",
 		rel: "noopener",
-		children: t$4(page)
+		children: t$5(page)
 	});
 };
 var LegalLinks = () => {
@@ -3009,7 +3016,7 @@ var LegalConsent = () => {
 	if (pages.length === 0) return null;
 	return a("p", {
 		class: "soft small",
-		children: pages.map((page) => [t$4.parts(`consent_${page}`, { link: a(LegalLink, { page }) }), " "])
+		children: pages.map((page) => [t$5.parts(`consent_${page}`, { link: a(LegalLink, { page }) }), " "])
 	});
 };
 // src/ui/sheet-end.ts
@@ -3110,11 +3117,11 @@ var explainProblem = (problem) => {
 	noteForSupport(problem);
 	const fields = (problem.errors ?? []).map(({ pointer }) => [pointer, fieldText(pointer)]);
 	return {
-		text: textOf$1(problem),
+		text: textOf$2(problem),
 		fields: Object.fromEntries(fields)
 	};
 };
-var textOf$1 = (problem$1) => {
+var textOf$2 = (problem$1) => {
 	const code = SAME[problem$1.code] ?? problem$1.code;
 	const text = WITH_VALUES[code]?.(problem$1) ?? problem.find(code);
 	if (text) return text;
@@ -3126,7 +3133,7 @@ var fieldText = (pointer) => {
 	return last ? problem(`field_${last}`) : problem("field");
 };
 // src/core/texts/visits/index.ts
-var t$3 = speakLoaded("visits");
+var t$4 = speakLoaded("visits");
 // src/ui/field.tsx
 var Field = (field) => {
 	const id = j$2();
@@ -3448,21 +3455,21 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 		try {
 			await link$1(isByCode.value ? { code } : { password: secret.value });
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "": t$3("link_wrong", { city }) };
+			if (isRefused(error, "credentials_wrong")) return { "": t$4("link_wrong", { city }) };
 			throw error;
 		}
 		asked.answer(true);
 	};
 	return a(Sheet, {
-		title: t$3("link_title"),
+		title: t$4("link_title"),
 		onClose: () => asked.answer(false),
 		children: [
-			a("p", { children: t$3("link_why", {
+			a("p", { children: t$4("link_why", {
 				city,
 				contact
 			}) }),
 			a(AccountForm, {
-				action: t$3("link"),
+				action: t$4("link"),
 				onSend: send,
 				children: (problems) => isByCode.value ? a(Field, {
 					label: shared("code", { contact }),
@@ -3472,7 +3479,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 					autocomplete: "one-time-code",
 					problem: problems["/code"]
 				}) : a(Field, {
-					label: t$3("link_password", { city }),
+					label: t$4("link_password", { city }),
 					type: "password",
 					value: secret,
 					autocomplete: "current-password",
@@ -3497,7 +3504,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 			a(Button, {
 				kind: "quiet",
 				onPress: onOther,
-				children: t$3("link_not")
+				children: t$4("link_not")
 			})
 		]
 	});
@@ -3535,7 +3542,7 @@ var LoginSheet = ({ asked, first }) => {
 		first: isSilent ? void 0 : first,
 		children: (isSilent || error !== void 0 && !isLoginRefused(error)) && a($, { children: [a("p", {
 			role: "alert",
-			children: isSilent ? t$3("home_silent") : explain(error).text
+			children: isSilent ? t$4("home_silent") : explain(error).text
 		}), a(Button, {
 			onPress: tryVisit,
 			children: shared("try_again")
@@ -3652,15 +3659,21 @@ var Lost = ({ start }) => a(Empty, {
 });
 // src/start/version.ts
 var LOOK_MS$3 = 36e5;
+var SETTLE_MS = 3e5;
 var waiting$1 = y$1();
 O(() => waiting$1.value !== void 0);
+var changeOver = (worker) => {
+	if (!worker || Math.abs(Date.now() - (small.read("changed") ?? 0)) < SETTLE_MS) return;
+	small.write("changed", Date.now());
+	worker.postMessage("change over");
+};
 var keepApp = async (path) => {
 	const workers = navigator.serviceWorker;
 	if (!workers) return;
 	const hadOne = workers.controller !== null;
 	workers.addEventListener("controllerchange", () => hadOne && location.reload());
-	const registration = await workers.register(addressOfWorker(`${path}sw.js`), { scope: path });
-	if (hadOne) registration.waiting?.postMessage("change over");
+	const registration = await registerWorker(path);
+	if (hadOne) changeOver(registration.waiting);
 	registration.addEventListener("updatefound", () => {
 		const worker = registration.installing;
 		worker?.addEventListener("statechange", () => {
@@ -3669,16 +3682,205 @@ var keepApp = async (path) => {
 	});
 	setInterval(() => registration.update().catch(() => void 0), LOOK_MS$3);
 };
-var addressOfWorker = (address) => {
+var createScriptURL = (url) => {
+	if (!/^\/[a-z]+\/sw\.js$/.test(url)) throw new Error(`${url} is no service worker of ours`);
+	return url;
+};
+var policy;
+var registerWorker = (path, scope = path) => {
 	const { trustedTypes } = window;
-	const createScriptURL = (url) => {
-		if (!/^\/[a-z]+\/sw\.js$/.test(url)) throw new Error(`${url} is no service worker of ours`);
-		return url;
+	policy ??= trustedTypes?.createPolicy("fd", { createScriptURL }) ?? { createScriptURL };
+	return navigator.serviceWorker.register(policy.createScriptURL(`${path}sw.js`), { scope });
+};
+// src/start/push/registration.ts
+var bytesOf = (base64url) => Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
+var registrationsOf = async (path) => (await navigator.serviceWorker.getRegistrations()).filter(({ scope }) => scope.startsWith(location.origin + path));
+var hasKey = ({ options }, key) => new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0)).join() === bytesOf(key).join();
+var activated = (registration) => new Promise((resolve, reject) => {
+	const worker = registration.installing ?? registration.waiting;
+	const look = () => {
+		if (registration.active) resolve();
+		else if (!worker || worker.state === "redundant") reject(new Error("no service worker"));
 	};
-	return trustedTypes?.createPolicy("fd", { createScriptURL }).createScriptURL(address) ?? address;
+	worker?.addEventListener("statechange", look);
+	look();
+});
+var registrationFor = async (path, city, key) => {
+	const all = await registrationsOf(path);
+	const at = (scope) => all.find((one) => one.scope === location.origin + scope);
+	const narrow = `${path}push/${city}/`;
+	const main = at(path) ?? await registerWorker(path);
+	await activated(main);
+	const first = await main.pushManager.getSubscription();
+	if (first && hasKey(first, key)) return main;
+	const isTaken = first !== null && hasCities();
+	const chosen = at(narrow) ?? (isTaken ? await registerWorker(path, narrow) : main);
+	await activated(chosen);
+	const held = await chosen.pushManager.getSubscription();
+	if (held && !hasKey(held, key)) await held.unsubscribe();
+	return chosen;
+};
+// src/start/push/support.ts
+var obstacleOf = (browser) => {
+	if (!browser.isSecure) return "needs_https";
+	if (browser.hasPush) return void 0;
+	return browser.standalone === false && browser.hasTouch ? "needs_install" : "unsupported";
+};
+var thisBrowser = () => ({
+	isSecure: isSecureContext,
+	hasPush: "serviceWorker" in navigator && "PushManager" in window && "Notification" in window,
+	standalone: navigator.standalone,
+	hasTouch: navigator.maxTouchPoints > 0
+});
+// src/start/push/device.ts
+var DEVICE = "push-device";
+var OFF = "push-off";
+var SUBSCRIBE_MS = 6e4;
+var app;
+var ready;
+var device = y$1();
+var permission = y$1("default");
+var isOff = y$1(false);
+var isRenewing = y$1(false);
+var cityKey = O(() => city().value?.push_key ?? void 0);
+var obstacle = () => obstacleOf(thisBrowser());
+var pushState = () => {
+	if (!cityKey.value) return "unavailable";
+	if (permission.value === "granted" && device.value) return "on";
+	return obstacle() ?? (permission.value === "denied" ? "blocked" : "off");
+};
+var isPushSettled = () => isOff.value || isRenewing.value;
+var keepDevice = (id) => {
+	device.value = id;
+	if (id) small.write(DEVICE, id);
+	else small.forget(DEVICE);
+};
+var keepOff = (off) => {
+	isOff.value = off;
+	small.write(OFF, off);
+};
+var recall = () => {
+	permission.value = Notification.permission;
+	device.value = small.read(DEVICE);
+	isOff.value = small.read(OFF) ?? false;
+};
+var inTurn = (act) => alone(`fd.${app?.name}.push`, act);
+var prepare = async () => {
+	const { number, push_key } = city().value ?? {};
+	if (!(app && number && push_key)) throw new Error("the city has no key for push");
+	ready = await registrationFor(app.path, number, push_key);
+	return ready;
+};
+var subscribe = async ({ pushManager }) => {
+	const applicationServerKey = bytesOf(cityKey.peek() ?? "");
+	const subscription = await atMost(SUBSCRIBE_MS, pushManager.subscribe({
+		userVisibleOnly: true,
+		applicationServerKey
+	}));
+	if (!subscription) throw new Error("the browser gave no subscription");
+	return subscription;
+};
+var subscribeAnew = () => inTurn(() => prepare().then(subscribe));
+var register = async (subscription) => {
+	const who = account.peek();
+	if (!who) return;
+	const { endpoint, keys: { p256dh = "", auth = "" } = {} } = subscription.toJSON();
+	const { device_id } = await call("POST /v1/me/devices", { body: {
+		endpoint,
+		keys: {
+			p256dh,
+			auth
+		},
+		app: app?.name
+	} });
+	if (account.peek() === who && !isOff.peek()) keepDevice(device_id);
+};
+var renew = async (signal) => {
+	isRenewing.value = permission.peek() === "granted";
+	const isWanted = () => permission.peek() === "granted" && !isOff.peek() && !signal?.aborted;
+	try {
+		const subscription = await inTurn(async () => {
+			const registration = await prepare();
+			return isWanted() ? subscribe(registration) : void 0;
+		});
+		if (subscription) await untilAnswered(async () => isWanted() && register(subscription), signal);
+	} catch {
+		if (!signal?.aborted) keepDevice(void 0);
+	} finally {
+		if (!signal?.aborted) isRenewing.value = false;
+	}
+};
+var turnPushOn = async () => {
+	try {
+		const subscription = await (ready ? subscribe(ready) : Notification.requestPermission().then(subscribeAnew));
+		keepOff(false);
+		if (await needLogin()) await register(subscription);
+	} catch (error) {
+		ready = void 0;
+		if (Notification.permission === "granted") throw error;
+	} finally {
+		permission.value = Notification.permission;
+	}
+};
+var unsubscribe = async ({ pushManager }) => (await pushManager.getSubscription())?.unsubscribe();
+var turnPushOff = async () => {
+	const deleted = call("DELETE /v1/me/devices/{device_id}", { path: { device_id: device.peek() ?? "" } }).catch((error) => {
+		if (!isRefused(error)) throw error;
+	});
+	const dropped = inTurn(() => prepare().then(unsubscribe));
+	await Promise.any([deleted, dropped]).catch(() => deleted);
+	keepOff(true);
+	keepDevice(void 0);
+};
+var sendPushTest = async () => {
+	const send = () => call("POST /v1/me/devices/{device_id}/test", { path: { device_id: device.peek() ?? "" } });
+	return send().catch(async (error) => {
+		if (!(isRefused(error) && "problem" in error.failure && error.failure.problem?.status === 404)) throw error;
+		await register(await subscribeAnew());
+		return send();
+	});
+};
+var closeNotifications = async (isOver) => {
+	if (!app || permission.peek() !== "granted") return;
+	for (const registration of await registrationsOf(app.path)) {
+		const shown = await registration.getNotifications().catch(() => []);
+		for (const one of shown) if (isOver(one.data ?? {})) one.close();
+	}
+};
+var leave = () => {
+	keepDevice(void 0);
+	const all = async () => Promise.all((await registrationsOf(app?.path ?? "")).map(unsubscribe));
+	Promise.allSettled([inTurn(all), closeNotifications(() => true)]);
+};
+var startPush = (name, path, open) => {
+	if (app || obstacle() || false) return;
+	app = {
+		name,
+		path
+	};
+	recall();
+	onForget(leave, DEVICE);
+	navigator.serviceWorker.addEventListener("message", ({ data }) => {
+		if (typeof data?.open === "string" && data.open.startsWith(path)) open(data.open);
+	});
+	const look = () => {
+		const before = permission.peek();
+		recall();
+		if (account.peek() && cityKey.peek() && before !== permission.peek()) renew();
+	};
+	document.addEventListener("visibilitychange", look);
+	window.addEventListener("focus", look);
+	x(() => {
+		newLogins.value;
+		if (!(account.value && cityKey.value)) return void 0;
+		const stop = new AbortController();
+		f$1(() => void renew(stop.signal));
+		return () => stop.abort();
+	});
 };
 // src/start/start.tsx
 var LOOK_MS$2 = 5e3;
+var isRecent = () => "any" in AbortSignal && "popover" in document.body && CSS.supports("color:light-dark(red,red)");
 var startApp = async ({ name, path, touch, page: Page, onStart }) => {
 	nameDevice(name);
 	if (touch) document.documentElement.dataset.touch = touch;
@@ -3686,6 +3888,10 @@ var startApp = async ({ name, path, touch, page: Page, onStart }) => {
 	const root = document.getElementById("app");
 	if (!root) throw new Error("index.html has no <div id=\"app\">");
 	const texts = loadTexts(name);
+	if (!isRecent()) return texts.then(() => J(a("p", {
+		class: "card",
+		children: shared("too_old")
+	}), root));
 	if (!await enterCity()) return texts.then(() => J(a(CityList, {}), root));
 	startSession();
 	if (account.peek() && !me.peek()) learnMe();
@@ -3861,8 +4067,8 @@ var FindField = ({ text }) => {
 			bare: true,
 			icon: "search",
 			type: "search",
-			label: t$5("find_label"),
-			placeholder: t$5("find_hint"),
+			label: t$6("find_label"),
+			placeholder: t$6("find_hint"),
 			value: typed,
 			autocomplete: "off"
 		}), a("kbd", { children: "Ctrl K" })]
@@ -4037,7 +4243,7 @@ var Listed = ({ of, empty, children }) => {
 	return a($, { children: [
 		all.length > 0 ? children(all) : !problem && a("p", {
 			role: "status",
-			children: t$5("still_searching")
+			children: t$6("still_searching")
 		}),
 		problem && a("p", {
 			class: "side problem",
@@ -4082,7 +4288,7 @@ var More = ({ onPress }) => {
 		class: "more",
 		children: a(Button, {
 			onPress,
-			children: t$5("more")
+			children: t$6("more")
 		})
 	});
 };
@@ -4299,39 +4505,39 @@ var dayOf = (at) => at ? localOf(at, zone())[0] : "";
 var lastDayOf = (end) => end ? dayOf(new Date(Date.parse(end) - 1).toISOString()) : "";
 // src/desk/parts/said.ts
 var PLAIN = {
-	name: (field) => t$5.find(field),
+	name: (field) => t$6.find(field),
 	number: (_, value) => count$1(value)
 };
 var ruleOf = (rule, show) => {
 	const [, least, most, rest] = /from (\d+) to (\d+)( letters| of them)?$/.exec(rule) ?? [];
 	if (least && most) {
-		if (!rest) return t$5("rule_between", {
+		if (!rest) return t$6("rule_between", {
 			least: show(Number(least)),
 			most: show(Number(most))
 		});
-		return t$5(rest === " letters" ? "rule_letters" : "rule_items", {
+		return t$6(rest === " letters" ? "rule_letters" : "rule_items", {
 			least,
 			most
 		});
 	}
-	if (rule.endsWith("in the future")) return t$5("rule_future");
-	if (rule.endsWith("within a year")) return t$5("rule_year");
-	return t$5("rule_other", { rule });
+	if (rule.endsWith("in the future")) return t$6("rule_future");
+	if (rule.endsWith("within a year")) return t$6("rule_year");
+	return t$6("rule_other", { rule });
 };
 var said = (error, words = PLAIN) => {
 	const { text, fields } = explain(error);
 	if (!(error instanceof CallError && error.failure.kind === "refused")) return text;
 	const rules = (error.failure.problem.errors ?? []).map(({ pointer, detail }) => {
 		const field = pointer.split("/").findLast((part) => !/^\d*$/.test(part)) ?? "";
-		if (field === "q") return t$5("find_help");
-		if (field === "area") return t$5("rule_area");
+		if (field === "q") return t$6("find_help");
+		if (field === "area") return t$6("rule_area");
 		if ([
 			"login",
 			"phone",
 			"email"
 		].includes(field)) return fields[pointer];
 		const rule = ruleOf(detail, (value) => words.number(field, value));
-		const name = words.name(field) ?? t$5.find(field) ?? field.replaceAll("_", " ");
+		const name = words.name(field) ?? t$6.find(field) ?? field.replaceAll("_", " ");
 		return name ? `${name}: ${rule}` : rule;
 	});
 	return rules.length > 0 ? rules.join(" ") : text;
@@ -4407,11 +4613,11 @@ var useRows = (name, ask) => {
 // src/desk/parts/until.tsx
 var faultOfDay = (day, least = "") => {
 	if (day === "") return void 0;
-	if (!isDay(day)) return t$5("no_date");
+	if (!isDay(day)) return t$6("no_date");
 	const first = beginningOf(least);
-	return first && day < least ? t$5("not_before", { date: date(first) }) : void 0;
+	return first && day < least ? t$6("not_before", { date: date(first) }) : void 0;
 };
-var Until = ({ label = t$5("until"), least, ...field }) => a(Field, {
+var Until = ({ label = t$6("until"), least, ...field }) => a(Field, {
 	...field,
 	optional: true,
 	label,
@@ -4514,7 +4720,7 @@ var OrderState = ({ of }) => {
 };
 var COLUMNS = () => [
 	{
-		text: t$5("number"),
+		text: t$6("number"),
 		width: "4.5rem",
 		show: ({ number }) => a("span", {
 			class: "number",
@@ -4522,34 +4728,34 @@ var COLUMNS = () => [
 		})
 	},
 	{
-		text: t$5("state"),
+		text: t$6("state"),
 		width: 1.6,
 		show: (order) => a(OrderState, { of: order })
 	},
 	{
-		text: t$5("restaurant"),
+		text: t$6("restaurant"),
 		width: 1.8,
 		show: (order) => a("bdi", { children: order.restaurant_name })
 	},
 	{
-		text: t$5("placed"),
+		text: t$6("placed"),
 		width: 1.2,
 		show: ({ placed_at: at }) => `${now() - Date.parse(at) > RECENT_MS ? date(at) : day(at)}, ${time(at)}`
 	},
 	{
-		text: t$5("promised"),
+		text: t$6("promised"),
 		width: 1,
 		show: ({ promised }) => span(promised.from, promised.to)
 	},
 	{
-		text: t$5("total"),
+		text: t$6("total"),
 		width: "6rem",
 		number: true,
 		show: ({ receipt }) => money(receipt.total)
 	}
 ];
 var table = () => ({
-	label: t$5("orders"),
+	label: t$6("orders"),
 	columns: COLUMNS(),
 	keyOf: ({ order_id }) => order_id,
 	href: ({ order_id }) => pageOf(order_id)
@@ -4564,14 +4770,14 @@ var OrdersOf = (query) => {
 		cursor,
 		limit: 20
 	} }));
-	const columns = COLUMNS().filter(({ text }) => !query.restaurant_id || text !== t$5("restaurant"));
+	const columns = COLUMNS().filter(({ text }) => !query.restaurant_id || text !== t$6("restaurant"));
 	return a(Tabled, {
 		...table(),
 		columns,
 		of: rows,
 		empty: {
 			icon: "bag",
-			title: t$5("no_orders")
+			title: t$6("no_orders")
 		}
 	});
 };
@@ -4603,7 +4809,7 @@ var Orders = ({ query }) => {
 		"all"
 	].map((value) => ({
 		value,
-		text: t$5(`only_${value}`)
+		text: t$6(`only_${value}`)
 	}));
 	return a("div", {
 		class: "stack",
@@ -4612,13 +4818,13 @@ var Orders = ({ query }) => {
 			children: [a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$5("which"),
+				label: t$6("which"),
 				options,
 				value: only,
 				onChange: (value) => pages.go(pages.to("orders", {}, { only: value }), "replace")
 			}), a(Field, {
 				bare: true,
-				label: t$5("day"),
+				label: t$6("day"),
 				type: "date",
 				value: date,
 				invalid: faultOfDay(date.value)
@@ -4629,8 +4835,8 @@ var Orders = ({ query }) => {
 			where: only === "late" ? (order) => isLate$1(order, now()) : void 0,
 			empty: {
 				icon: "receipt",
-				title: t$5("no_orders"),
-				text: t$5("no_orders_more")
+				title: t$6("no_orders"),
+				text: t$6("no_orders_more")
 			}
 		})]
 	});
@@ -4658,7 +4864,7 @@ var couriers = () => contentOf("couriers");
 var readCouriers = () => answer("GET /v1/admin/couriers", { query: { all: true } });
 var load = () => overview().load(readOverview);
 // src/desk/plans/courier-name.ts
-var courierName = (id) => couriers().value?.data.find(({ courier_id }) => courier_id === id)?.name ?? t$5("courier_name", { id: shortOf(id) });
+var courierName = (id) => couriers().value?.data.find(({ courier_id }) => courier_id === id)?.name ?? t$6("courier_name", { id: shortOf(id) });
 var useCourierNames = (isAtWork) => {
 	const load = () => couriers().refresh(readCouriers);
 	y$2(() => {
@@ -4753,19 +4959,19 @@ var Found = ({ text }) => {
 	}, [only]);
 	if (lists.every(({ isEmpty }) => isEmpty)) return a(Empty, {
 		icon: "search",
-		title: t$5("nothing_found", { text }),
-		children: t$5("find_help")
+		title: t$6("nothing_found", { text }),
+		children: t$6("find_help")
 	});
 	return a("div", {
 		class: "stack apart",
 		children: [
 			a(Hits, {
-				title: t$5("orders"),
+				title: t$6("orders"),
 				of: orders,
 				children: (rows) => a(OrderTable, { rows })
 			}),
 			a(Hits, {
-				title: t$5("restaurants"),
+				title: t$6("restaurants"),
 				of: kitchens,
 				children: (rows) => a(Rows$1, { children: rows.map(({ restaurant_id: id, name, address }) => a(Row, {
 					href: pageOf(id),
@@ -4774,12 +4980,12 @@ var Found = ({ text }) => {
 				}, id)) })
 			}),
 			a(Hits, {
-				title: t$5("people"),
+				title: t$6("people"),
 				of: people,
 				children: (rows) => a(Rows$1, { children: rows.map(({ account_id: id, name, created_at: since }) => a(Row, {
 					href: pageOf(id),
 					title: a("bdi", { children: name }),
-					detail: t$5("since", { date: date(since) })
+					detail: t$6("since", { date: date(since) })
 				}, id)) })
 			})
 		]
@@ -4827,11 +5033,11 @@ var useAttention = (isAtWork) => {
 		document.title = document.title.replace(/^(\(\d+\) )?/, count);
 		if (!fresh) return;
 		const action = {
-			text: t$5("look"),
+			text: t$6("look"),
 			onPress: () => pages.go(pages.to("now"))
 		};
 		toast({
-			text: `${t$5("needs_you")}: ${fresh.number}`,
+			text: `${t$6("needs_you")}: ${fresh.number}`,
 			kind: "bad",
 			action: pages.now.value.name === "now" ? void 0 : action
 		});
@@ -4863,7 +5069,7 @@ var Loaded = ({ value, at, problem, onRetry, waiting, children }) => {
 	}), children(value)] });
 };
 // src/core/texts/desk-gaps/index.ts
-var t$2 = speakLoaded("desk-gaps");
+var t$3 = speakLoaded("desk-gaps");
 // src/desk/hours/gap-link.tsx
 var LOOK_MS = 6e4;
 var GapLink = () => {
@@ -4884,7 +5090,7 @@ var GapLink = () => {
 				children: gaps.value ?? "–"
 			}),
 			" ",
-			t$2("gaps", { count })
+			t$3("gaps", { count })
 		]
 	}) });
 };
@@ -5615,6 +5821,137 @@ var PinSign = (pin) => {
 		})
 	});
 };
+// src/core/texts/push/index.ts
+var t$2 = speakLoaded("push");
+// src/start/push/card.tsx
+var DISMISSED = "push-dismissed";
+var DISMISSED_MS = 2592e6;
+var textOf$1 = (error) => error instanceof CallError ? explain(error).text : t$2("failed");
+var PushCard = ({ state = pushState(), first }) => {
+	const outcome = useSignal(first);
+	const run = (act) => async () => {
+		outcome.value = void 0;
+		await act().catch((error) => {
+			outcome.value = {
+				text: textOf$1(error),
+				isBad: true
+			};
+		});
+	};
+	const test = async () => {
+		const { sent, reason } = await sendPushTest();
+		outcome.value = {
+			text: t$2(sent ? "test_sent" : "test_failed"),
+			isBad: !sent,
+			reason
+		};
+	};
+	const { text, isBad, reason } = outcome.value ?? {};
+	return a("section", {
+		class: "card stack push-card",
+		children: [
+			a("div", {
+				class: "side wrap",
+				children: [a("h2", {
+					class: "grow",
+					children: t$2("title")
+				}), state === "on" ? a(Badge, {
+					kind: "good",
+					icon: "check",
+					children: t$2("on")
+				}) : a(Badge, {
+					kind: state === "blocked" ? "warm" : "plain",
+					children: t$2(state === "blocked" ? "blocked" : "off")
+				})]
+			}),
+			a("p", {
+				class: "soft",
+				children: t$2(`${state}_about`)
+			}),
+			state === "off" && a(Button, {
+				icon: "bell",
+				onPress: run(turnPushOn),
+				children: t$2("turn_on")
+			}),
+			state === "on" && a("div", {
+				class: "side wrap",
+				children: [a(Button, {
+					icon: "bell",
+					onPress: run(test),
+					children: t$2("test")
+				}), a(Button, {
+					kind: "quiet",
+					onPress: run(turnPushOff),
+					children: t$2("turn_off")
+				})]
+			}),
+			text && a("div", {
+				role: isBad ? "alert" : "status",
+				children: [a("p", {
+					class: isBad ? "problem" : void 0,
+					children: text
+				}), reason && a("p", {
+					class: "soft small",
+					lang: "en",
+					dir: "ltr",
+					children: reason
+				})]
+			})
+		]
+	});
+};
+var turnOn = async () => {
+	try {
+		await turnPushOn();
+		const state = pushState();
+		if (state === "on") toast({
+			text: t$2("on_about"),
+			kind: "good"
+		});
+		if (state === "blocked") toast({
+			text: t$2("blocked_about"),
+			kind: "bad"
+		});
+	} catch (error) {
+		toast({
+			text: textOf$1(error),
+			kind: "bad"
+		});
+	}
+};
+var Invitation = ({ app, state, onDismiss }) => a("div", {
+	class: "push-invitation stack",
+	children: [a("div", {
+		class: "side",
+		children: [a("p", {
+			class: "grow strong",
+			children: t$2(`why_${app}`)
+		}), a(Button, {
+			kind: "quiet",
+			icon: "close",
+			label: t$2("not_now"),
+			onPress: onDismiss
+		})]
+	}), state === "off" ? a(Button, {
+		icon: "bell",
+		onPress: turnOn,
+		children: t$2("turn_on")
+	}) : a("p", { children: t$2("needs_install_about") })]
+});
+var PushInvitation = ({ app }) => {
+	const dismissed = useSignal(small.read(DISMISSED) ?? 0);
+	const state = pushState();
+	if (!((state === "off" || state === "needs_install") && !isPushSettled() && account.value) || Date.now() - dismissed.value < DISMISSED_MS) return null;
+	const dismiss = () => {
+		dismissed.value = Date.now();
+		small.write(DISMISSED, dismissed.value);
+	};
+	return a(Invitation, {
+		app,
+		state,
+		onDismiss: dismiss
+	});
+};
 // src/core/texts/desk-order/index.ts
 var t$1 = speakLoaded("desk-order");
 // src/desk/parts/choose.tsx
@@ -5636,7 +5973,7 @@ var Choose = ({ label, value, options }) => {
 				},
 				children: [value.value === void 0 && a("option", {
 					value: "",
-					children: t$5("choose")
+					children: t$6("choose")
 				}), options.map((option) => a("option", {
 					value: option.value,
 					children: option.text
@@ -5714,11 +6051,11 @@ var Deed = ({ title, what, act, bad, done, onDo, waits, words, children }) => {
 	});
 };
 var Reason = ({ value, hint }) => a(Field, {
-	label: t$5("reason"),
+	label: t$6("reason"),
 	value,
 	lines: 2,
 	maxLength: 500,
-	hint: hint ?? t$5("reason_for")
+	hint: hint ?? t$6("reason_for")
 });
 // src/desk/order/answer.tsx
 var MINUTES = [
@@ -5764,18 +6101,18 @@ var AnswerDeed = (props) => {
 	};
 	const said = status.value;
 	return a(Deed, {
-		title: t$5("answer_title"),
-		what: t$5("answer_what"),
-		act: said ? nameOf$1(said) : t$5("answer"),
+		title: t$6("answer_title"),
+		what: t$6("answer_what"),
+		act: said ? nameOf$1(said) : t$6("answer"),
 		bad: said === "rejected" || said === "no_show",
-		done: t$5("answered"),
+		done: t$6("answered"),
 		waits: !said || said === "rejected" && !reason.value,
 		onDo: answer,
 		children: [
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$5("what_now"),
+				label: t$6("what_now"),
 				value: said,
 				options: next.map((value) => ({
 					value,
@@ -5787,7 +6124,7 @@ var AnswerDeed = (props) => {
 			}),
 			said === "accepted" && a(OneOf, {
 				chips: true,
-				label: t$5("ready_in"),
+				label: t$6("ready_in"),
 				value: ready.value,
 				options: MINUTES.map((value) => ({
 					value,
@@ -5798,7 +6135,7 @@ var AnswerDeed = (props) => {
 				}
 			}),
 			said === "rejected" && a(Choose, {
-				label: t$5("reason"),
+				label: t$6("reason"),
 				value: reason,
 				options: REASONS$1.map((value) => ({
 					value,
@@ -5843,15 +6180,15 @@ var DirectDeed = (props) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$5("direct_title"),
-		what: t$5("direct_what"),
-		act: to.value ? say("to", to.value) : t$5("decide"),
+		title: t$6("direct_title"),
+		what: t$6("direct_what"),
+		act: to.value ? say("to", to.value) : t$6("decide"),
 		bad: to.value === "lost" || to.value === "disposed",
-		done: t$5("decided"),
+		done: t$6("decided"),
 		waits: !(to.value && reason.value.trim()),
 		onDo: direct,
 		children: [a(OneOf, {
-			label: t$5("what_now"),
+			label: t$6("what_now"),
 			value: to.value,
 			options: (WAYS[state] ?? []).map((way) => ({
 				value: way,
@@ -5928,20 +6265,20 @@ var Reopen = () => {
 		await cluster.refresh(read$3);
 	};
 	const deed = a(Deed, {
-		title: t$5("reopen"),
-		what: t$5("reopen_what"),
-		act: t$5("reopen"),
-		done: t$5("decided"),
+		title: t$6("reopen"),
+		what: t$6("reopen_what"),
+		act: t$6("reopen"),
+		done: t$6("decided"),
 		onDo: open
 	});
 	return a("div", {
 		class: "card stack",
 		children: [a("p", {
 			class: "problem",
-			children: t$5("restored")
+			children: t$6("restored")
 		}), may("operator") && a(Button, {
 			onPress: () => openOver(deed),
-			children: t$5("reopen")
+			children: t$6("reopen")
 		})]
 	});
 };
@@ -5958,13 +6295,14 @@ var Needs = ({ needs, at }) => a("section", {
 	children: [
 		a("h2", {
 			id: "needs",
-			children: t$5("needs_you")
+			children: t$6("needs_you")
 		}),
 		a(Reopen, {}),
+		a(PushInvitation, { app: "desk" }),
 		needs.length === 0 ? a(Empty, {
 			icon: "check",
-			title: t$5("all_well"),
-			children: t$5("all_well_more")
+			title: t$6("all_well"),
+			children: t$6("all_well_more")
 		}) : a("ul", {
 			class: "rows card",
 			onKeyDown: step,
@@ -6008,7 +6346,7 @@ var One = ({ need, at }) => {
 				children: a("time", {
 					class: "number",
 					dateTime: since,
-					children: passed < 100 ? minutes(passed) : t$5("hours", { count: Math.round(passed / 60) })
+					children: passed < 100 ? minutes(passed) : t$6("hours", { count: Math.round(passed / 60) })
 				})
 			}),
 			a(Act, { need })
@@ -6025,8 +6363,8 @@ var Act = ({ need }) => {
 	const { kind, order_id, delivery_id, restaurant_id, notice_id } = need;
 	const look = a(ButtonLink, {
 		href: placeOf(need),
-		label: `${t$5("look")}: ${need.number ?? ""}`,
-		children: t$5("look")
+		label: `${t$6("look")}: ${need.number ?? ""}`,
+		children: t$6("look")
 	});
 	if (!may("support")) return look;
 	const button = (text, sheet) => a(Button, {
@@ -6039,13 +6377,13 @@ var Act = ({ need }) => {
 		deliveryId: delivery_id,
 		orderId: order_id
 	});
-	if (kind === "courier_missing") return button(t$5("find_courier"), rescue);
-	if (STUCK.includes(kind)) return button(t$5("rescue"), rescue);
-	if (kind === "delivery_failed" && delivery_id) return a($, { children: [button(t$5("decide"), a(DirectDeed, {
+	if (kind === "courier_missing") return button(t$6("find_courier"), rescue);
+	if (STUCK.includes(kind)) return button(t$6("rescue"), rescue);
+	if (kind === "delivery_failed" && delivery_id) return a($, { children: [button(t$6("decide"), a(DirectDeed, {
 		deliveryId: delivery_id,
 		state: "failed"
-	})), MISHAPS.includes(need.detail ?? "") && button(t$5("rescue"), rescue)] });
-	if (kind === "pin_locked" && delivery_id) return button(t$5("decide"), a(DirectDeed, {
+	})), MISHAPS.includes(need.detail ?? "") && button(t$6("rescue"), rescue)] });
+	if (kind === "pin_locked" && delivery_id) return button(t$6("decide"), a(DirectDeed, {
 		deliveryId: delivery_id,
 		state: "at_door"
 	}));
@@ -6055,11 +6393,11 @@ var Act = ({ need }) => {
 			restaurantId: restaurant_id,
 			next: nextOf(need.detail === "not_started" ? "accepted" : "placed", "")
 		});
-		return button(t$5("answer_short"), sheet);
+		return button(t$6("answer_short"), sheet);
 	}
 	if (kind === "failed_notice" && notice_id) return a(Button, {
 		onPress: () => sendAgain(notice_id),
-		children: t$5("send_again")
+		children: t$6("send_again")
 	});
 	return look;
 };
@@ -6067,7 +6405,7 @@ var sendAgain = async (id) => {
 	try {
 		await call("POST /v1/admin/notices/{id}/retry", { path: { id } });
 		toast({
-			text: t$5("sent_again"),
+			text: t$6("sent_again"),
 			kind: "good"
 		});
 		await load();
@@ -6091,11 +6429,11 @@ var courierPin = (courier) => {
 	if (!(online && position)) return [];
 	const isSilent = (age ?? 0) >= SILENT_MS;
 	const isFree = carrying.length === 0 && !offered;
-	const load = isFree ? t$5("free") : t$5("carries", { count: carrying.length });
+	const load = isFree ? t$6("free") : t$6("carries", { count: carrying.length });
 	return [{
 		name: id,
 		at: position,
-		label: `${courier.name ?? t$5("courier")}, ${say("vehicle", vehicle)}, ${isSilent ? t$5("unreachable") : load}`,
+		label: `${courier.name ?? t$6("courier")}, ${say("vehicle", vehicle)}, ${isSilent ? t$6("unreachable") : load}`,
 		kind: isSilent ? "dot silent" : isFree ? "dot free" : "dot",
 		inList: true,
 		onPress: () => pages.go(pageOf(id) ?? "")
@@ -6127,7 +6465,7 @@ var CityView = ({ needs }) => {
 	const centre = city().value?.centre;
 	const fit = first.current.length > 0 ? first.current : centre ? [centre] : [];
 	return a(MapView, {
-		label: t$5("map_of_city"),
+		label: t$6("map_of_city"),
 		pins,
 		fit,
 		children: a("p", {
@@ -6135,12 +6473,12 @@ var CityView = ({ needs }) => {
 			children: [
 				a("span", {
 					class: "free",
-					children: t$5("free")
+					children: t$6("free")
 				}),
-				a("span", { children: t$5("carrying") }),
+				a("span", { children: t$6("carrying") }),
 				a("span", {
 					class: "silent",
-					children: t$5("unreachable")
+					children: t$6("unreachable")
 				})
 			]
 		})
@@ -6199,18 +6537,18 @@ var Strip = ({ of }) => {
 	const figures = [
 		[
 			of.open_orders,
-			t$5("under_way", { count: of.open_orders }),
+			t$6("under_way", { count: of.open_orders }),
 			pages.to("orders")
 		],
 		[
 			of.late_orders,
-			t$5("late"),
+			t$6("late"),
 			pages.to("orders", {}, { only: "late" }),
 			of.late_orders > 0
 		],
 		[
 			of.couriers_online,
-			t$5("couriers_free", {
+			t$6("couriers_free", {
 				count: of.couriers_online,
 				free
 			}),
@@ -6219,7 +6557,7 @@ var Strip = ({ of }) => {
 		],
 		[
 			of.restaurants_open,
-			t$5("kitchens_open", { count: of.restaurants_open }),
+			t$6("kitchens_open", { count: of.restaurants_open }),
 			pages.to("list", { part: "restaurants" })
 		]
 	];
@@ -6227,7 +6565,7 @@ var Strip = ({ of }) => {
 		const href = pages.to("list", { part: "couriers" });
 		figures.splice(3, 0, [
 			of.couriers_unreachable,
-			t$5("unreachable"),
+			t$6("unreachable"),
 			href,
 			true
 		]);
@@ -6292,7 +6630,7 @@ var FAULTS = [
 var useFault = () => useSignal(void 0);
 var FaultChoice = ({ value }) => a(OneOf, {
 	chips: true,
-	label: t$5("fault"),
+	label: t$6("fault"),
 	value: value.value,
 	options: FAULTS.map((fault) => ({
 		value: fault,
@@ -6360,9 +6698,9 @@ var CancelDeed = ({ order, onDone }) => {
 	}, [why, who]);
 	return a(Deed, {
 		bad: true,
-		title: t$5("cancel_of", { number }),
-		act: t$5("cancel_order"),
-		done: t$5("cancelled"),
+		title: t$6("cancel_of", { number }),
+		act: t$6("cancel_order"),
+		done: t$6("cancelled"),
 		what: a(Cost, { of: bill.value }),
 		waits: !(why && typeof bill.value === "object"),
 		onDo: async () => {
@@ -6370,7 +6708,7 @@ var CancelDeed = ({ order, onDone }) => {
 			await onDone();
 		},
 		children: [a(Choose, {
-			label: t$5("reason"),
+			label: t$6("reason"),
 			value: reason,
 			options: (isCarried ? LATE_REASONS : REASONS).map((one) => ({
 				value: one,
@@ -6380,18 +6718,18 @@ var CancelDeed = ({ order, onDone }) => {
 	});
 };
 var Cost = ({ of }) => {
-	if (of === void 0) return a("p", { children: t$5("cancel_what") });
+	if (of === void 0) return a("p", { children: t$6("cancel_what") });
 	if (typeof of === "string") return a("p", {
 		class: "problem",
 		children: of
 	});
 	const { customer_pays: pays, restaurant_paid, courier_paid, callout, fault } = of;
 	return a("ul", { children: [
-		a("li", { children: pays.amount > 0 ? t$5("customer_pays", { amount: money(pays) }) : t$5("customer_free") }),
-		a("li", { children: t$5(restaurant_paid ? "kitchen_paid" : "kitchen_unpaid") }),
-		courier_paid && a("li", { children: t$5("courier_paid") }),
-		callout.amount > 0 && a("li", { children: t$5("callout", { amount: money(callout) }) }),
-		fault && a("li", { children: t$5("borne_by", { who: say("fault", fault) }) })
+		a("li", { children: pays.amount > 0 ? t$6("customer_pays", { amount: money(pays) }) : t$6("customer_free") }),
+		a("li", { children: t$6(restaurant_paid ? "kitchen_paid" : "kitchen_unpaid") }),
+		courier_paid && a("li", { children: t$6("courier_paid") }),
+		callout.amount > 0 && a("li", { children: t$6("callout", { amount: money(callout) }) }),
+		fault && a("li", { children: t$6("borne_by", { who: say("fault", fault) }) })
 	] });
 };
 // src/desk/order/changes.tsx
@@ -6408,7 +6746,7 @@ var pathOf = ({ restaurant_id: id, order_id }) => ({
 });
 var delayOf = (order) => ({
 	title: t$1("delay"),
-	what: t$5("answer_what"),
+	what: t$6("answer_what"),
 	options: DELAYS.map((more) => ({
 		text: `+${minutes(more)}`,
 		send: () => {
@@ -6423,7 +6761,7 @@ var delayOf = (order) => ({
 });
 var soldOutOf = (order) => ({
 	title: t$1("sold_out"),
-	what: t$5("answer_what"),
+	what: t$6("answer_what"),
 	options: order.receipt.lines.map(({ quantity, title }, line) => ({
 		text: `${quantity} × ${title}`,
 		send: () => call("POST /v1/restaurant/{id}/order/{order_id}/substitution", {
@@ -6448,7 +6786,7 @@ var answerOf = ({ order_id, receipt }, proposal) => {
 		text: t$1("leave_out"),
 		send: send("cancel_line")
 	}, {
-		text: t$5("cancel_order"),
+		text: t$6("cancel_order"),
 		send: send("cancel_order")
 	}];
 	if (instead) {
@@ -6489,7 +6827,7 @@ var ChangeDeed = ({ title, what, options, onDone }) => {
 		title,
 		what,
 		act: title,
-		done: t$5("answered"),
+		done: t$6("answered"),
 		waits: !chosen.value,
 		onDo: send,
 		children: a(OneOf, {
@@ -6664,7 +7002,7 @@ var ClaimCard = ({ claim, onDone }) => {
 					children: [
 						say("claim", kind),
 						" · ",
-						t$5("asks_for", { amount: money(claim.asked) })
+						t$6("asks_for", { amount: money(claim.asked) })
 					]
 				}), a(Badge, {
 					kind: claim.state === "contested" ? "warm" : "plain",
@@ -6676,7 +7014,7 @@ var ClaimCard = ({ claim, onDone }) => {
 				class: "side wrap",
 				children: photos.map((hash) => a(Photo, {
 					name: hash,
-					label: t$5("photo_of", { number: shortOf(order_id) }),
+					label: t$6("photo_of", { number: shortOf(order_id) }),
 					read: () => call("GET /v1/images/{hash}", {
 						path: { hash },
 						query: { width: 640 }
@@ -6686,24 +7024,24 @@ var ClaimCard = ({ claim, onDone }) => {
 			answer && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t$5("kitchen_says"), ":"]
+					children: [t$6("kitchen_says"), ":"]
 				}),
 				" ",
 				a("bdi", { children: answer })
 			] }),
 			claim.answer_by && isOpen(claim) && a("p", {
 				class: "soft small",
-				children: t$5("answer_by", { time: time(claim.answer_by) })
+				children: t$6("answer_by", { time: time(claim.answer_by) })
 			}),
 			amount && fault && a("p", { children: [
 				a("b", { children: money(amount) }),
 				" · ",
-				t$5("borne_by", { who: say("fault", fault) })
+				t$6("borne_by", { who: say("fault", fault) })
 			] }),
 			decision && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t$5("decision"), ":"]
+					children: [t$6("decision"), ":"]
 				}),
 				" ",
 				a("bdi", { children: decision })
@@ -6711,15 +7049,15 @@ var ClaimCard = ({ claim, onDone }) => {
 			a("footer", {
 				class: "side wrap",
 				children: [isOpen(claim) && mayJudge("support", claim) && a(Button, {
-					label: `${t$5("decide")}: ${shortOf(order_id)}`,
+					label: `${t$6("decide")}: ${shortOf(order_id)}`,
 					onPress: () => openOver(a(SettleDeed, {
 						claim,
 						onDone
 					}, claim_id)),
-					children: t$5("decide")
+					children: t$6("decide")
 				}), a("a", {
 					href: pageOf(order_id),
-					children: t$5("to_order", { number: shortOf(order_id) })
+					children: t$6("to_order", { number: shortOf(order_id) })
 				})]
 			})
 		]
@@ -6751,26 +7089,26 @@ var SettleDeed = ({ claim, onDone }) => {
 	const isNo = amount.amount === 0;
 	return a(Deed, {
 		title: say("claim", claim.kind),
-		what: isNo ? t$5("settle_no") : t$5("settle_what", { amount: money(asked) }),
-		act: !isNo ? t$5("refund_amount", { amount: money(amount) }) : t$5("refuse"),
+		what: isNo ? t$6("settle_no") : t$6("settle_what", { amount: money(asked) }),
+		act: !isNo ? t$6("refund_amount", { amount: money(amount) }) : t$6("refuse"),
 		bad: isNo,
-		done: t$5("decided"),
+		done: t$6("decided"),
 		waits: !(who && reason.value.trim()),
 		onDo: settle,
 		children: [
 			a(NumberField, {
-				label: t$5("amount"),
+				label: t$6("amount"),
 				unit: "money",
 				value: typed.value,
 				onChange: (value) => {
 					typed.value = value ?? 0;
 				},
-				hint: t$5("zero_refuses")
+				hint: t$6("zero_refuses")
 			}),
 			a(FaultChoice, { value: fault }),
 			a(Reason, {
 				value: reason,
-				hint: t$5("reason_for_all")
+				hint: t$6("reason_for_all")
 			})
 		]
 	});
@@ -6818,7 +7156,7 @@ var Facts = ({ of }) => a("dl", {
 });
 // src/desk/order/payment.tsx
 var PaymentSheet = ({ id }) => a(Sheet, {
-	title: t$5("payment"),
+	title: t$6("payment"),
 	onClose: closeOver,
 	children: [a(Shown, {
 		name: `payment/${id}`,
@@ -6831,29 +7169,29 @@ var Report = ({ title, text }) => a("details", { children: [a("summary", { child
 	children: text
 })] });
 var Sides = ({ of: { ours, theirs, silence } }) => a($, { children: [
-	a("h3", { children: t$5("ours") }),
+	a("h3", { children: t$6("ours") }),
 	a(Facts, { of: [
-		[t$5("state"), say("payment", ours.state)],
-		[t$5("amount"), money(ours.amount)],
-		[t$5("taken"), money(ours.to_capture)],
-		[t$5("given_back"), money(ours.refunded)],
-		[t$5("id"), a("code", { children: ours.payment_id }, "id")]
+		[t$6("state"), say("payment", ours.state)],
+		[t$6("amount"), money(ours.amount)],
+		[t$6("taken"), money(ours.to_capture)],
+		[t$6("given_back"), money(ours.refunded)],
+		[t$6("id"), a("code", { children: ours.payment_id }, "id")]
 	] }),
-	a("h3", { children: t$5("theirs") }),
+	a("h3", { children: t$6("theirs") }),
 	theirs.length === 0 && (silence ? a(Report, {
 		title: t$1("gateway_silent"),
 		text: silence
 	}) : a("p", {
 		class: "soft",
-		children: t$5("no_gateway")
+		children: t$6("no_gateway")
 	})),
 	theirs.map((view) => a(Facts, { of: [
-		[t$5("state"), say("payment", view.state)],
-		[t$5("amount"), money(view.amount)],
-		[t$5("taken"), money(view.captured)],
-		[t$5("given_back"), money(view.refunded)],
-		[t$5("disputed"), view.disputed && money(view.disputed)],
-		[t$5("id"), a("code", { children: view.gateway_ref }, "id")]
+		[t$6("state"), say("payment", view.state)],
+		[t$6("amount"), money(view.amount)],
+		[t$6("taken"), money(view.captured)],
+		[t$6("given_back"), money(view.refunded)],
+		[t$6("disputed"), view.disputed && money(view.disputed)],
+		[t$6("id"), a("code", { children: view.gateway_ref }, "id")]
 	] }, view.gateway_ref))
 ] });
 var AskAgain = ({ id }) => {
@@ -6867,7 +7205,7 @@ var AskAgain = ({ id }) => {
 			heard.value = asked.length > 0 ? a(Report, {
 				title: t$1("gateway_asked"),
 				text: asked.join("; ")
-			}) : t$5("nothing_open");
+			}) : t$6("nothing_open");
 		} catch (error) {
 			heard.value = said(error);
 		}
@@ -6876,7 +7214,7 @@ var AskAgain = ({ id }) => {
 		class: "side wrap",
 		children: [a(Button, {
 			onPress: ask,
-			children: t$5("ask_gateway")
+			children: t$6("ask_gateway")
 		}), a("div", {
 			role: "status",
 			children: heard.value
@@ -6893,34 +7231,34 @@ var feesOf = (receipt) => {
 	};
 	return [
 		{
-			text: t$5("delivery_fee"),
+			text: t$6("delivery_fee"),
 			amount: fees.delivery_fee
 		},
 		{
-			text: t$5("service_fee"),
+			text: t$6("service_fee"),
 			amount: fees.service_fee
 		},
 		{
-			text: t$5("small_fee"),
+			text: t$6("small_fee"),
 			amount: fees.small_order_fee
 		},
 		{
-			text: t$5("bag"),
+			text: t$6("bag"),
 			amount: fees.bag_fee
 		},
 		{
-			text: t$5("coupon"),
+			text: t$6("coupon"),
 			amount: coupon ? less : {
 				...discount,
 				amount: 0
 			}
 		},
 		{
-			text: t$5("tax"),
+			text: t$6("tax"),
 			amount: fees.tax_added
 		},
 		{
-			text: t$5("tip"),
+			text: t$6("tip"),
 			amount: fees.tip
 		}
 	].filter(({ amount }) => amount.amount !== 0);
@@ -6928,7 +7266,7 @@ var feesOf = (receipt) => {
 var Priced = ({ order: { receipt, note } }) => a("section", {
 	class: "card stack",
 	children: [
-		a("h2", { children: t$5("receipt") }),
+		a("h2", { children: t$6("receipt") }),
 		note && a("p", {
 			class: "note",
 			children: a("bdi", { children: note })
@@ -6945,7 +7283,7 @@ var Priced = ({ order: { receipt, note } }) => a("section", {
 			})),
 			...feesOf(receipt),
 			{
-				text: t$5("total"),
+				text: t$6("total"),
 				amount: receipt.total,
 				total: true
 			}
@@ -6962,10 +7300,10 @@ var Paid = ({ order }) => {
 	return a("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: t$5("payment") }),
+			a("h2", { children: t$6("payment") }),
 			order.bill && order.state !== "completed" && a("p", {
 				class: "strong",
-				children: t$5("customer_pays", { amount: money(order.bill.customer_pays) })
+				children: t$6("customer_pays", { amount: money(order.bill.customer_pays) })
 			}),
 			payments.length === 0 && a("p", { children: say("payment", state) }),
 			a("ul", {
@@ -6994,7 +7332,7 @@ var Paid = ({ order }) => {
 					}), a(Button, {
 						kind: "quiet",
 						onPress: () => openOver(a(PaymentSheet, { id })),
-						children: t$5("look")
+						children: t$6("look")
 					})]
 				}, id)), refunds.map(({ refund_id: id, amount, state: how, fault, tip, made_at: at }) => a("li", { children: [
 					a("b", {
@@ -7013,7 +7351,7 @@ var Paid = ({ order }) => {
 							time(at),
 							" ·",
 							" ",
-							tip?.amount === amount.amount ? t$5("tip") : t$5("borne_by", { who: say("fault", fault) })
+							tip?.amount === amount.amount ? t$6("tip") : t$6("borne_by", { who: say("fault", fault) })
 						]
 					})
 				] }, id))]
@@ -7050,12 +7388,12 @@ var Stepper = ({ name, value, onChange, least = 0, most = 99 }) => a("div", {
 // src/desk/order/refund.tsx
 var extrasOf = (order) => [{
 	value: "fees",
-	text: t$5("by_fees"),
+	text: t$6("by_fees"),
 	left: feesLeft(order),
 	what: { fees: true }
 }, ...tipsLeft(order).map(({ id, left }) => ({
 	value: id,
-	text: `${t$5("tip")} ${money(left)}`,
+	text: `${t$6("tip")} ${money(left)}`,
 	left,
 	what: { tip: id }
 }))].filter(({ left }) => left.amount > 0);
@@ -7098,26 +7436,26 @@ var RefundDeed = ({ order, onDone }) => {
 		await onDone();
 	};
 	return a(Deed, {
-		title: t$5("refund_of", { number }),
-		act: amount.amount > 0 ? t$5("refund_amount", { amount: money(amount) }) : t$5("refund"),
-		done: t$5("refund_done"),
+		title: t$6("refund_of", { number }),
+		act: amount.amount > 0 ? t$6("refund_amount", { amount: money(amount) }) : t$6("refund"),
+		done: t$6("refund_done"),
 		waits: amount.amount === 0 || isTooMuch || !who || !reason.value.trim(),
-		what: t$5("refund_what", { most: money(most) }),
+		what: t$6("refund_what", { most: money(most) }),
 		onDo: give,
 		children: [
 			a(OneOf, {
 				chips: true,
 				bare: true,
-				label: t$5("refund"),
+				label: t$6("refund"),
 				value: by.value,
 				options: [
 					{
 						value: "lines",
-						text: t$5("by_lines")
+						text: t$6("by_lines")
 					},
 					{
 						value: "amount",
-						text: t$5("by_amount")
+						text: t$6("by_amount")
 					},
 					...extras
 				],
@@ -7131,15 +7469,15 @@ var RefundDeed = ({ order, onDone }) => {
 				of: receipt.lines,
 				counts
 			}) : a(Field, {
-				label: t$5("amount"),
+				label: t$6("amount"),
 				value: typed,
 				inputMode: "decimal"
 			}),
 			isTooMuch && a("p", {
 				class: "problem",
-				children: t$5("at_most", { amount: money(most) })
+				children: t$6("at_most", { amount: money(most) })
 			}),
-			isTip ? a("p", { children: t$5("tip_back") }) : a(FaultChoice, { value: fault }),
+			isTip ? a("p", { children: t$6("tip_back") }) : a(FaultChoice, { value: fault }),
 			a(Reason, { value: reason })
 		]
 	});
@@ -7181,7 +7519,7 @@ var Timeline = ({ order }) => {
 	return a("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: t$5("happened") }),
+			a("h2", { children: t$6("happened") }),
 			a("ol", {
 				class: "timeline",
 				children: timeline.map(({ at, occurred_at: occurred, what }, place) => a("li", { children: [a("time", {
@@ -7190,17 +7528,17 @@ var Timeline = ({ order }) => {
 					children: time(occurred ?? at)
 				}), a("span", { children: [textOf(what), isLate(at, occurred) && a("small", {
 					class: "soft",
-					children: [" ", t$5("told_at", { time: time(at) })]
+					children: [" ", t$6("told_at", { time: time(at) })]
 				})] })] }, `${place}${what}`))
 			}),
 			why && a("p", { children: [
 				a("span", {
 					class: "soft",
-					children: [t$5("reason"), ":"]
+					children: [t$6("reason"), ":"]
 				}),
 				" ",
 				say("reason", why),
-				fault && `, ${t$5("borne_by", { who: say("fault", fault) })}`
+				fault && `, ${t$6("borne_by", { who: say("fault", fault) })}`
 			] })
 		]
 	});
@@ -7328,7 +7666,7 @@ var Way = ({ order, onDone }) => {
 		kind: "good"
 	});
 	if (rider?.at) {
-		const label = t$5("courier_seen", { ago: ago(rider.seen ?? 0) });
+		const label = t$6("courier_seen", { ago: ago(rider.seen ?? 0) });
 		pins.push({
 			name: "courier",
 			at: rider.at,
@@ -7350,14 +7688,14 @@ var Way = ({ order, onDone }) => {
 	return a("section", {
 		class: "card stack",
 		children: [
-			a("h2", { children: t$5("way") }),
+			a("h2", { children: t$6("way") }),
 			pins.length > 0 && a(MapView, {
-				label: t$5("way"),
+				label: t$6("way"),
 				pins
 			}),
 			state && a("p", { children: [a("b", { children: say("delivery", state) }), rider?.seen && a("span", {
 				class: "soft",
-				children: [" · ", t$5("courier_seen", { ago: ago(rider.seen) })]
+				children: [" · ", t$6("courier_seen", { ago: ago(rider.seen) })]
 			})] }),
 			a(Carrying, {
 				order,
@@ -7365,19 +7703,19 @@ var Way = ({ order, onDone }) => {
 			}),
 			state === "delivered" && may("support") && a(Photo, {
 				name: order.order_id,
-				label: t$5("proof"),
+				label: t$6("proof"),
 				read: () => call("GET /v1/order/{order_id}/proof/{kind}", { path: {
 					order_id: order.order_id,
 					kind: "photo"
 				} })
 			}),
 			a(Facts, { of: [
-				[t$5("courier"), courier && party("courier", courier, courierName(courier))],
-				[t$5("customer"), order.account_id && party("customer", order.account_id)],
-				[t$5("address"), address && a("bdi", { children: address.lines })],
-				[t$5("door_note"), address?.door_note && a("bdi", { children: address.door_note })],
-				[t$5("restaurant"), party("restaurant", kitchen, order.restaurant_name)],
-				[t$5("id"), a("code", { children: order.order_id }, "id")]
+				[t$6("courier"), courier && party("courier", courier, courierName(courier))],
+				[t$6("customer"), order.account_id && party("customer", order.account_id)],
+				[t$6("address"), address && a("bdi", { children: address.lines })],
+				[t$6("door_note"), address?.door_note && a("bdi", { children: address.door_note })],
+				[t$6("restaurant"), party("restaurant", kitchen, order.restaurant_name)],
+				[t$6("id"), a("code", { children: order.order_id }, "id")]
 			] })
 		]
 	});
@@ -7400,8 +7738,8 @@ var Carrying = ({ order, onDone }) => {
 			children: text
 		});
 	};
-	if (TAKEN.includes(state)) return rescue(t$5("unassign"), "unassign");
-	if (FREE.includes(state)) return rescue(t$5("find_courier"));
+	if (TAKEN.includes(state)) return rescue(t$6("unassign"), "unassign");
+	if (FREE.includes(state)) return rescue(t$6("find_courier"));
 	if (!canBeDirected(state)) return null;
 	const open = () => openOver(a(DirectDeed, {
 		deliveryId: id,
@@ -7410,15 +7748,15 @@ var Carrying = ({ order, onDone }) => {
 	}));
 	return a($, { children: [a(Button, {
 		onPress: open,
-		children: t$5("decide")
-	}), rescue(t$5("rescue"))] });
+		children: t$6("decide")
+	}), rescue(t$6("rescue"))] });
 };
 // src/desk/order/page.tsx
 var nameOf = (id) => `order/${id}`;
 var read$1 = (id) => () => answer("GET /v1/order/{order_id}", { path: { order_id: id } });
 var orderTitle = (id) => {
 	const order = contentOf(nameOf(id)).value;
-	return order ? t$5("order_title", { number: order.number }) : t$5("order");
+	return order ? t$6("order_title", { number: order.number }) : t$6("order");
 };
 var OrderPage = ({ id }) => {
 	const load = () => contentOf(nameOf(id)).refresh(read$1(id));
@@ -7451,7 +7789,7 @@ var OrderView = ({ order, onChange }) => {
 						date(order.placed_at),
 						" ·",
 						" ",
-						t$5("promised_at", { span: span(order.promised.from, order.promised.to) })
+						t$6("promised_at", { span: span(order.promised.from, order.promised.to) })
 					]
 				}),
 				a(Acts, {
@@ -7497,7 +7835,7 @@ var Acts = ({ order, onDone }) => {
 				next,
 				onDone
 			})),
-			children: t$5("answer")
+			children: t$6("answer")
 		}),
 		a(Changes, {
 			order,
@@ -7509,7 +7847,7 @@ var Acts = ({ order, onDone }) => {
 				order,
 				onDone
 			})),
-			children: t$5("refund")
+			children: t$6("refund")
 		}),
 		canBeCancelled(order) && a(Button, {
 			kind: "bad",
@@ -7517,7 +7855,7 @@ var Acts = ({ order, onDone }) => {
 				order,
 				onDone
 			})),
-			children: t$5("cancel_order")
+			children: t$6("cancel_order")
 		})
 	] });
 };
@@ -7527,10 +7865,10 @@ var forgetPeople = async () => {
 	await Promise.all(own.map(({ name }) => large.forget("content", name))).catch(() => void 0);
 };
 // src/desk/people/titles.ts
-var personName = (id) => contentOf(`person/${id}`).value?.accounts[0]?.name ?? t$5("account");
+var personName = (id) => contentOf(`person/${id}`).value?.accounts[0]?.name ?? t$6("account");
 var workName = (id) => {
 	if (id.startsWith("cou_")) return courierName(id);
-	return contentOf(`restaurant/${id}`).value?.name ?? t$5("restaurant");
+	return contentOf(`restaurant/${id}`).value?.name ?? t$6("restaurant");
 };
 // src/core/texts/reviews/index.ts
 var r = speakLoaded("reviews");
@@ -7584,7 +7922,7 @@ var Decide$1 = (props) => {
 			if (id.startsWith("res_")) await call("POST /v1/admin/restaurant/{id}/approve", { path: { id } });
 			else await call("POST /v1/admin/courier/{id}/approve", { path: { id } });
 			toast({
-				text: t$5("approved"),
+				text: t$6("approved"),
 				kind: "good"
 			});
 			await onDone();
@@ -7602,15 +7940,15 @@ var Decide$1 = (props) => {
 		children: j("reject")
 	}) : a(Badge, {
 		kind: "warm",
-		children: t$5("is_new")
+		children: t$6("is_new")
 	});
 	return a("div", {
 		class: "side wrap",
 		children: [may("operator") && a(Button, {
 			kind: "main",
-			label: `${t$5("approve")}: ${name}`,
+			label: `${t$6("approve")}: ${name}`,
 			onPress: approve,
-			children: t$5("approve")
+			children: t$6("approve")
 		}), rejection == null ? reject : a("p", { children: [
 			a(Badge, {
 				kind: "bad",
@@ -7652,13 +7990,13 @@ var read = async () => {
 	const people = couriers.value.data.filter(({ awaits_approval }) => awaits_approval).map((courier) => ({
 		id: courier.courier_id,
 		name: courier.name ?? courierName(courier.courier_id),
-		detail: `${t$5("courier")} · ${say("vehicle", courier.vehicle)}`,
+		detail: `${t$6("courier")} · ${say("vehicle", courier.vehicle)}`,
 		people: [courier]
 	}));
 	const places = restaurants.value.data.filter(({ rejection }) => rejection == null).map(({ restaurant_id: id, name, address, dish_count: count, owners }) => ({
 		id,
 		name,
-		detail: `${address} · ${t$5("dishes", { count })}`,
+		detail: `${address} · ${t$6("dishes", { count })}`,
 		people: owners
 	}));
 	return { data: [...people, ...places] };
@@ -7677,7 +8015,7 @@ var Approvals = () => {
 		of: rows,
 		empty: {
 			icon: "check",
-			title: t$5("nobody_new")
+			title: t$6("nobody_new")
 		},
 		children: (all) => a("div", {
 			class: "cards",
@@ -7734,20 +8072,20 @@ var Complaints = () => {
 		children: [a(OneOf, {
 			chips: true,
 			bare: true,
-			label: t$5("which"),
+			label: t$6("which"),
 			value: state.value,
 			options: [
 				{
 					value: "contested",
-					text: t$5("to_decide")
+					text: t$6("to_decide")
 				},
 				{
 					value: "open",
-					text: t$5("with_kitchen")
+					text: t$6("with_kitchen")
 				},
 				{
 					value: "settled",
-					text: t$5("done_ones")
+					text: t$6("done_ones")
 				}
 			],
 			onChange: (value) => {
@@ -7757,8 +8095,8 @@ var Complaints = () => {
 			of: rows,
 			empty: {
 				icon: "check",
-				title: t$5("no_complaints"),
-				text: t$5("no_complaints_more")
+				title: t$6("no_complaints"),
+				text: t$6("no_complaints_more")
 			},
 			children: (claim) => a(ClaimCard, {
 				claim,
@@ -7881,7 +8219,7 @@ var ReviewCard = (props) => {
 				] }), order && a("a", {
 					href: pageOf(order),
 					children: [
-						t$5("order"),
+						t$6("order"),
 						" ",
 						shortOf(order)
 					]
@@ -7946,17 +8284,17 @@ var Unsettled = () => {
 	return a("div", {
 		class: "stack",
 		children: [a(Compare, { onDone: () => rows.again() }), a(Tabled, {
-			label: t$5("unsettled"),
+			label: t$6("unsettled"),
 			of: rows,
 			empty: {
 				icon: "check",
-				title: t$5("all_settled"),
-				text: t$5("all_settled_more")
+				title: t$6("all_settled"),
+				text: t$6("all_settled_more")
 			},
 			keyOf: ({ payment_id }) => payment_id,
 			columns: [
 				{
-					text: t$5("order"),
+					text: t$6("order"),
 					width: "5rem",
 					show: ({ order_id: id }) => a("a", {
 						href: pageOf(id),
@@ -7964,25 +8302,25 @@ var Unsettled = () => {
 					})
 				},
 				{
-					text: t$5("state"),
+					text: t$6("state"),
 					width: 1.5,
 					show: ({ state }) => say("payment", state)
 				},
 				{
-					text: t$5("since_when"),
+					text: t$6("since_when"),
 					show: ({ created_at: at }) => ago(at)
 				},
 				{
-					text: t$5("amount"),
+					text: t$6("amount"),
 					number: true,
 					show: ({ amount }) => money(amount)
 				},
 				{
-					text: t$5("look"),
+					text: t$6("look"),
 					acts: true,
 					show: ({ payment_id: id }) => a(Button, {
 						onPress: () => openOver(a(PaymentSheet, { id })),
-						children: t$5("look")
+						children: t$6("look")
 					})
 				}
 			]
@@ -8007,15 +8345,15 @@ var Compare = ({ onDone }) => {
 			children: [
 				a("p", {
 					class: "grow",
-					children: t$5("compare_what")
+					children: t$6("compare_what")
 				}),
 				a(Button, {
 					onPress: () => compare(true),
-					children: t$5("compare")
+					children: t$6("compare")
 				}),
 				may("support") && typeof value === "object" && value.repaired.length > 0 && a(Button, {
 					onPress: () => compare(false),
-					children: t$5("repair")
+					children: t$6("repair")
 				})
 			]
 		}), a("div", {
@@ -8024,9 +8362,9 @@ var Compare = ({ onDone }) => {
 				class: "problem",
 				children: value
 			}), typeof value === "object" && a(Facts, { of: [
-				[t$5("checked"), value.checked],
-				[t$5("missed"), value.repaired.length],
-				...value.differences.map((one) => [`${say("differs", one.kind)} ${one.gateway_ref}`, t$5("differs", {
+				[t$6("checked"), value.checked],
+				[t$6("missed"), value.repaired.length],
+				...value.differences.map((one) => [`${say("differs", one.kind)} ${one.gateway_ref}`, t$6("differs", {
 					ours: one.ours,
 					theirs: one.theirs
 				})])
@@ -8087,13 +8425,13 @@ var QueuesPage = ({ part = "complaints" }) => {
 	const { counts } = overview().value ?? {};
 	const parts = NAMES.map((name) => ({
 		name,
-		text: name === "reviews" ? r(name) : t$5(name),
+		text: name === "reviews" ? r(name) : t$6(name),
 		href: pages.to("queue", { part: name }),
 		count: counts && QUEUES[name].count(counts)
 	}));
 	const { page: Page } = QUEUES[open];
 	return a(Parts, {
-		label: t$5("queues"),
+		label: t$6("queues"),
 		parts,
 		open,
 		children: a(Page, {})
@@ -8111,9 +8449,9 @@ var titleOf = (place, ways) => {
 	if (place.name === "order") return orderTitle(place.values.id);
 	if (place.name === "person") return personName(place.values.id);
 	if (place.name === "work") return workName(place.values.id);
-	if (place.name === "account") return t$5("my_account");
-	if (place.name === "cities") return t$6("all");
-	if (place.name === "find") return t$5("find");
+	if (place.name === "account") return t$6("my_account");
+	if (place.name === "cities") return t$7("all");
+	if (place.name === "find") return t$6("find");
 	return ways.find(({ open }) => open)?.text ?? shared("page_unknown");
 };
 var backOf = ({ name, values }) => {
@@ -8176,7 +8514,7 @@ var Door = () => {
 	});
 	if (account.value === void 0) return a(Empty, {
 		icon: "lock",
-		title: t$5("for_operators"),
+		title: t$6("for_operators"),
 		action: button
 	});
 	if (me.value === void 0) return a(Skeleton, {});
@@ -8190,9 +8528,9 @@ var Door = () => {
 	})] });
 	return a(Empty, {
 		icon: "lock",
-		title: t$5("no_role"),
+		title: t$6("no_role"),
 		action: actions,
-		children: t$5("ask_for_role", {
+		children: t$6("ask_for_role", {
 			contact: me.value.contact ?? account.value,
 			id: shortOf(account.value)
 		})
@@ -8223,7 +8561,7 @@ var Page = () => {
 	const open = wayOf(place);
 	const { needs = [], counts } = overview().value ?? {};
 	const way = (name, icon) => ({
-		text: t$5(name),
+		text: t$6(name),
 		href: pages.to(name),
 		icon,
 		open: name === open
@@ -8248,7 +8586,7 @@ var Page = () => {
 	];
 	return a(Frame, {
 		title: titleOf(place, ways),
-		app: city().value?.name ?? t$5("app"),
+		app: city().value?.name ?? t$6("app"),
 		ways: isAtWork ? ways : [],
 		menu: "side",
 		back: isAtWork ? backOf(place) : void 0,
@@ -8258,7 +8596,7 @@ var Page = () => {
 			a(CitySwitch, { href: pages.to("cities") }),
 			a(ButtonLink, {
 				icon: "person",
-				label: t$5("my_account"),
+				label: t$6("my_account"),
 				href: pages.to("account")
 			})
 		] }) : a(CitySwitch, {}),
@@ -8267,10 +8605,14 @@ var Page = () => {
 		children: isAtWork ? a(Content, { place }) : a(Door, {})
 	});
 };
+var onStart = () => {
+	forgetPeople();
+	startPush("desk", "/desk/", pages.go);
+};
 startApp({
 	name: "desk",
 	path: "/desk/",
 	page: Page,
-	onStart: () => void forgetPeople()
+	onStart
 });
-export { $, A$1 as A, AccountForm, AnyOf, Badge, Button, ButtonLink, CallError, Cards, Choose, CitySwitch, Decide$1 as Decide, Deed, Empty, Facts, Field, Icon, LANGUAGES, Later, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, OrdersOf, Parts, PersonContact, Reason, Row, Rows$1 as Rows, SIGNS, SILENT_MS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Tabled, Until, _$1 as _, a, account, addressOf$1 as addressOf, ago, answer, askForCode, beginningOf, call, callIn, changePassword, checklist, chooseLanguage, cities, city, cityName, closeOver, contentOf, count$1 as count, countdown, courierName, couriers, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, guest, hasCities, healthOf, inCity, inCurrency, isHomeSilent, isIn, isLoggedIn, isLoginRefused, isOptional, isRefused, j, language, lastDayOf, learnHome, like, list, load, localOf, logOut, may, mayJudge, metresBetween, minutes, momentOf, money, nameOf$2 as nameOf, now, numberIn, openOver, openingPage, otherCity, pageOf, pages, placeOf$1 as placeOf, problem, readApplications, readChecklist, readCouriers, readMe, readUser, restaurant, restaurants, said, say, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t$3 as t, t$4 as t$1, t$5 as t$2, taxRate, time, timeZone, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, usePeople, useRestaurants, useRows, useSignal, useText, useTold, user, userHasPassword, whyNoCode, y$1 as y, y$2 as y$1 };
+export { $, A$1 as A, AccountForm, AnyOf, Badge, Button, ButtonLink, CallError, Cards, Choose, CitySwitch, Decide$1 as Decide, Deed, Empty, Facts, Field, Icon, LANGUAGES, Later, LegalLinks, Listed, Loaded, Lost, MapView, NumberField, OneOf, OrdersOf, Parts, PersonContact, PushCard, Reason, Row, Rows$1 as Rows, SIGNS, SILENT_MS, Sheet, ShowContact, Shown, Skeleton, Submit, Switch, Tabled, Until, _$1 as _, a, account, addressOf$1 as addressOf, ago, answer, askForCode, beginningOf, call, callIn, changePassword, checklist, chooseLanguage, cities, city, cityName, closeOver, contentOf, count$1 as count, countdown, courierName, couriers, date, day, dayOf, distance, drawKey, endOf, explain, faultOfDay, guest, hasCities, healthOf, inCity, inCurrency, isHomeSilent, isIn, isLoggedIn, isLoginRefused, isOptional, isRefused, j, language, lastDayOf, learnHome, like, list, load, localOf, logOut, may, mayJudge, metresBetween, minutes, momentOf, money, nameOf$2 as nameOf, now, numberIn, openOver, openingPage, otherCity, pageOf, pages, placeOf$1 as placeOf, problem, readApplications, readChecklist, readCouriers, readMe, readUser, restaurant, restaurants, said, say, sayWith, sendAgain, sendCode, shared, shortOf, showInvalidField, spacedPhone, speakLoaded, spotOf, t$4 as t, t$5 as t$1, t$6 as t$2, taxRate, time, timeZone, toast, typedOf, unitOf, untilAnswered, useChannels, useComputed, useContent, useNow, usePeople, useRestaurants, useRows, useSignal, useText, useTold, user, userHasPassword, whyNoCode, y$1 as y, y$2 as y$1 };

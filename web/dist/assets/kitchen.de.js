@@ -176,15 +176,10 @@ export default {
 		"ordered": "Bestellt",
 		"discount": "Rabatt",
 		"no_past": "Noch keine früheren Bestellungen",
-		"off_shift": "Dieses Gerät klingelt erst für neue Bestellungen, wenn Sie die Schicht starten."
-	},
-	"cities": {
-		"choose": "Wählen Sie Ihre Stadt",
-		"all": "Alle Städte",
-		"change": "{city}: Stadt wechseln",
-		"locate": "Meinen Standort verwenden",
-		"not_located": "Wir haben an Ihrem Standort keine Stadt gefunden. Wählen Sie unten eine.",
-		"unknown": "In der Stadt dieses Links liefern wir nicht."
+		"off_shift": "Dieses Gerät klingelt erst für neue Bestellungen, wenn Sie die Schicht starten.",
+		"about_other": "Diese Mitteilung betrifft {name}.",
+		"switch_to": "Wechseln",
+		"may_go_dark": "Der Bildschirm kann ausgehen. Tippen Sie hier, damit er anbleibt, oder schalten Sie den Ruhezustand aus."
 	},
 	"shared": {
 		"back": "Zurück",
@@ -257,7 +252,16 @@ export default {
 		"new_password": "Neues Passwort",
 		"password_hint": "Mindestens 8 Zeichen. Ihre anderen Geräte werden abgemeldet.",
 		"save_password": "Passwort speichern",
-		"password_saved": "Ihr Passwort ist gespeichert"
+		"password_saved": "Ihr Passwort ist gespeichert",
+		"too_old": "Dieser Browser ist zu alt. Aktualisieren Sie ihn oder nutzen Sie einen anderen. Ein iPhone braucht iOS 17.5."
+	},
+	"cities": {
+		"choose": "Wählen Sie Ihre Stadt",
+		"all": "Alle Städte",
+		"change": "{city}: Stadt wechseln",
+		"locate": "Meinen Standort verwenden",
+		"not_located": "Wir haben an Ihrem Standort keine Stadt gefunden. Wählen Sie unten eine.",
+		"unknown": "In der Stadt dieses Links liefern wir nicht."
 	},
 	"problems": {
 		"no_node": "Der Dienst ist gerade nicht erreichbar. Bitte versuchen Sie es noch einmal.",
@@ -1057,6 +1061,30 @@ export default {
 		"change_password": "Passwort ändern",
 		"old_password": "Aktuelles Passwort",
 		"old_wrong": "Dieses Passwort ist falsch. Versuchen Sie es erneut."
+	},
+	"push": {
+		"title": "Mitteilungen",
+		"on": "An",
+		"off": "Aus",
+		"blocked": "Blockiert",
+		"on_about": "Dieses Gerät erhält Mitteilungen, auch wenn die App geschlossen ist.",
+		"off_about": "Erhalten Sie Mitteilungen auf diesem Gerät, auch wenn die App geschlossen ist.",
+		"blocked_about": "Ihr Browser blockiert Mitteilungen. Erlauben Sie sie über das Symbol neben der Adresse, bei einer installierten App in den Einstellungen des Geräts.",
+		"unavailable_about": "Diese Stadt kann noch keine Mitteilungen senden.",
+		"needs_https_about": "Mitteilungen brauchen eine sichere Adresse, die mit https:// beginnt.",
+		"needs_install_about": "Tippen Sie auf iPhone oder iPad zuerst auf „Teilen“ und dann auf „Zum Home-Bildschirm“. Öffnen Sie die App dort und melden Sie sich an.",
+		"unsupported_about": "Dieser Browser kann keine Mitteilungen zeigen. Versuchen Sie einen anderen Browser oder ein Fenster, das nicht privat ist.",
+		"turn_on": "Mitteilungen einschalten",
+		"turn_off": "Ausschalten",
+		"not_now": "Nicht jetzt",
+		"failed": "Der Browser konnte die Mitteilungen nicht ändern. Prüfen Sie die Verbindung und versuchen Sie es erneut.",
+		"test": "Test an mich senden",
+		"test_sent": "Der Test ist unterwegs. Wenn nichts erscheint, prüfen Sie „Nicht stören“ und die Einstellungen für Mitteilungen auf diesem Gerät.",
+		"test_failed": "Der Test wurde nicht gesendet. Schalten Sie die Mitteilungen aus und wieder ein und versuchen Sie es erneut.",
+		"why_customer": "Bleiben Sie über Ihre Bestellung informiert, auch wenn Sie diese Seite schließen.",
+		"why_kitchen": "Erfahren Sie von neuen Bestellungen, auch wenn diese App geschlossen ist.",
+		"why_courier": "Erhalten Sie Angebote, während das Handy in der Tasche ist.",
+		"why_desk": "Erhalten Sie Warnungen, auch wenn diese Seite geschlossen ist."
 	},
 	"paged": {
 		"show_more": "Mehr anzeigen"

@@ -176,15 +176,10 @@ export default {
 		"ordered": "Ordered",
 		"discount": "Discount",
 		"no_past": "No past orders yet",
-		"off_shift": "This device does not ring for new orders until you start the shift."
-	},
-	"cities": {
-		"choose": "Choose your city",
-		"all": "All cities",
-		"change": "{city}: change city",
-		"locate": "Use my location",
-		"not_located": "We found no city at your location. Choose one below.",
-		"unknown": "We do not deliver in the city of this link."
+		"off_shift": "This device does not ring for new orders until you start the shift.",
+		"about_other": "This notification is about {name}.",
+		"switch_to": "Switch",
+		"may_go_dark": "The screen may turn off. Tap here to keep it on, or turn off sleep mode."
 	},
 	"shared": {
 		"back": "Back",
@@ -257,7 +252,16 @@ export default {
 		"new_password": "New password",
 		"password_hint": "At least 8 characters. Your other devices will be logged out.",
 		"save_password": "Save password",
-		"password_saved": "Your password is saved"
+		"password_saved": "Your password is saved",
+		"too_old": "This browser is too old. Update it, or use another one. An iPhone needs iOS 17.5."
+	},
+	"cities": {
+		"choose": "Choose your city",
+		"all": "All cities",
+		"change": "{city}: change city",
+		"locate": "Use my location",
+		"not_located": "We found no city at your location. Choose one below.",
+		"unknown": "We do not deliver in the city of this link."
 	},
 	"problems": {
 		"no_node": "We cannot be reached at the moment. Please try again.",
@@ -1057,6 +1061,30 @@ export default {
 		"change_password": "Change password",
 		"old_password": "Current password",
 		"old_wrong": "This password is wrong. Try again."
+	},
+	"push": {
+		"title": "Notifications",
+		"on": "On",
+		"off": "Off",
+		"blocked": "Blocked",
+		"on_about": "This device gets notifications, also while the app is closed.",
+		"off_about": "Get notifications on this device, also while the app is closed.",
+		"blocked_about": "Your browser blocks notifications. Allow them under the icon beside the address. For an installed app, allow them in the settings of the device.",
+		"unavailable_about": "This city cannot send notifications yet.",
+		"needs_https_about": "Notifications need a secure address that begins with https://.",
+		"needs_install_about": "On an iPhone or iPad, first tap Share and then “Add to Home Screen”. Open the app from there and log in.",
+		"unsupported_about": "This browser cannot show notifications. Try another browser, or a window that is not private.",
+		"turn_on": "Turn on notifications",
+		"turn_off": "Turn off",
+		"not_now": "Not now",
+		"failed": "The browser could not change the notifications. Check the connection and try again.",
+		"test": "Send me a test",
+		"test_sent": "The test is on its way. If nothing appears, check “Do not disturb” and the notification settings of this device.",
+		"test_failed": "The test was not sent. Turn notifications off and on again, then try once more.",
+		"why_customer": "Hear about your order, also after you close this page.",
+		"why_kitchen": "Hear of new orders, also while this app is closed.",
+		"why_courier": "Get offers while the phone is in your pocket.",
+		"why_desk": "Get alerts, also while this page is closed."
 	},
 	"paged": {
 		"show_more": "Show more"

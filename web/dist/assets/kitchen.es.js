@@ -176,15 +176,10 @@ export default {
 		"ordered": "Pedido",
 		"discount": "Descuento",
 		"no_past": "Aún no hay pedidos anteriores",
-		"off_shift": "Este dispositivo no suena con pedidos nuevos hasta que empiece el turno."
-	},
-	"cities": {
-		"choose": "Elija su ciudad",
-		"all": "Todas las ciudades",
-		"change": "{city}: cambiar de ciudad",
-		"locate": "Usar mi ubicación",
-		"not_located": "No encontramos ninguna ciudad en su ubicación. Elija una abajo.",
-		"unknown": "No repartimos en la ciudad de este enlace."
+		"off_shift": "Este dispositivo no suena con pedidos nuevos hasta que empiece el turno.",
+		"about_other": "Esta notificación es de {name}.",
+		"switch_to": "Cambiar",
+		"may_go_dark": "La pantalla puede apagarse. Toque aquí para mantenerla encendida o desactive la suspensión."
 	},
 	"shared": {
 		"back": "Atrás",
@@ -257,7 +252,16 @@ export default {
 		"new_password": "Nueva contraseña",
 		"password_hint": "Al menos 8 caracteres. Se cerrará la sesión en sus otros dispositivos.",
 		"save_password": "Guardar contraseña",
-		"password_saved": "Contraseña guardada"
+		"password_saved": "Contraseña guardada",
+		"too_old": "Este navegador es demasiado antiguo. Actualícelo o use otro. Un iPhone necesita iOS 17.5."
+	},
+	"cities": {
+		"choose": "Elija su ciudad",
+		"all": "Todas las ciudades",
+		"change": "{city}: cambiar de ciudad",
+		"locate": "Usar mi ubicación",
+		"not_located": "No encontramos ninguna ciudad en su ubicación. Elija una abajo.",
+		"unknown": "No repartimos en la ciudad de este enlace."
 	},
 	"problems": {
 		"no_node": "El servicio no está disponible en este momento. Inténtelo de nuevo.",
@@ -1057,6 +1061,30 @@ export default {
 		"change_password": "Cambiar la contraseña",
 		"old_password": "Contraseña actual",
 		"old_wrong": "Esta contraseña es incorrecta. Inténtelo de nuevo."
+	},
+	"push": {
+		"title": "Notificaciones",
+		"on": "Activadas",
+		"off": "Desactivadas",
+		"blocked": "Bloqueadas",
+		"on_about": "Este dispositivo recibe notificaciones, también con la aplicación cerrada.",
+		"off_about": "Reciba notificaciones en este dispositivo, también con la aplicación cerrada.",
+		"blocked_about": "Su navegador bloquea las notificaciones. Permítalas en el icono junto a la dirección o, si instaló la aplicación, en los ajustes del dispositivo.",
+		"unavailable_about": "Esta ciudad aún no puede enviar notificaciones.",
+		"needs_https_about": "Las notificaciones necesitan una dirección segura que empiece por https://.",
+		"needs_install_about": "En un iPhone o iPad, toque primero Compartir y luego «Añadir a pantalla de inicio». Abra la aplicación desde allí e inicie sesión.",
+		"unsupported_about": "Este navegador no puede mostrar notificaciones. Pruebe otro navegador o una ventana que no sea privada.",
+		"turn_on": "Activar notificaciones",
+		"turn_off": "Desactivar",
+		"not_now": "Ahora no",
+		"failed": "El navegador no pudo cambiar las notificaciones. Compruebe la conexión e inténtelo de nuevo.",
+		"test": "Enviarme una prueba",
+		"test_sent": "La prueba está en camino. Si no aparece nada, revise «No molestar» y los ajustes de notificaciones del dispositivo.",
+		"test_failed": "La prueba no se envió. Desactive y active las notificaciones e inténtelo de nuevo.",
+		"why_customer": "Reciba avisos de su pedido aunque cierre esta página.",
+		"why_kitchen": "Entérese de los pedidos nuevos aunque esta aplicación esté cerrada.",
+		"why_courier": "Reciba ofertas con el teléfono en el bolsillo.",
+		"why_desk": "Reciba alertas aunque esta página esté cerrada."
 	},
 	"paged": {
 		"show_more": "Mostrar más"

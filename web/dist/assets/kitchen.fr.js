@@ -176,15 +176,10 @@ export default {
 		"ordered": "Commandée",
 		"discount": "Remise",
 		"no_past": "Pas encore de commandes passées",
-		"off_shift": "Cet appareil ne sonne pour les commandes qu’une fois le service commencé."
-	},
-	"cities": {
-		"choose": "Choisissez votre ville",
-		"all": "Toutes les villes",
-		"change": "{city} : changer de ville",
-		"locate": "Utiliser ma position",
-		"not_located": "Aucune ville trouvée à votre position. Choisissez-en une ci-dessous.",
-		"unknown": "Nous ne livrons pas dans la ville de ce lien."
+		"off_shift": "Cet appareil ne sonne pour les commandes qu’une fois le service commencé.",
+		"about_other": "Cette notification concerne {name}.",
+		"switch_to": "Changer",
+		"may_go_dark": "L’écran peut s’éteindre. Touchez ici pour le garder allumé, ou désactivez la veille."
 	},
 	"shared": {
 		"back": "Retour",
@@ -257,7 +252,16 @@ export default {
 		"new_password": "Nouveau mot de passe",
 		"password_hint": "Au moins 8 caractères. Vos autres appareils seront déconnectés.",
 		"save_password": "Enregistrer le mot de passe",
-		"password_saved": "Mot de passe enregistré"
+		"password_saved": "Mot de passe enregistré",
+		"too_old": "Ce navigateur est trop ancien. Mettez-le à jour ou utilisez-en un autre. Un iPhone demande iOS 17.5."
+	},
+	"cities": {
+		"choose": "Choisissez votre ville",
+		"all": "Toutes les villes",
+		"change": "{city} : changer de ville",
+		"locate": "Utiliser ma position",
+		"not_located": "Aucune ville trouvée à votre position. Choisissez-en une ci-dessous.",
+		"unknown": "Nous ne livrons pas dans la ville de ce lien."
 	},
 	"problems": {
 		"no_node": "Le service est injoignable pour le moment. Réessayez.",
@@ -1057,6 +1061,30 @@ export default {
 		"change_password": "Changer le mot de passe",
 		"old_password": "Mot de passe actuel",
 		"old_wrong": "Ce mot de passe est incorrect. Réessayez."
+	},
+	"push": {
+		"title": "Notifications",
+		"on": "Activées",
+		"off": "Désactivées",
+		"blocked": "Bloquées",
+		"on_about": "Cet appareil reçoit des notifications, même si l’application est fermée.",
+		"off_about": "Recevez des notifications sur cet appareil, même si l’application est fermée.",
+		"blocked_about": "Votre navigateur bloque les notifications. Autorisez-les par l’icône à côté de l’adresse ou, pour une application installée, dans les réglages de l’appareil.",
+		"unavailable_about": "Cette ville ne peut pas encore envoyer de notifications.",
+		"needs_https_about": "Les notifications demandent une adresse sécurisée qui commence par https://.",
+		"needs_install_about": "Sur iPhone ou iPad, touchez d’abord Partager, puis « Sur l’écran d’accueil ». Ouvrez-y l’application et connectez-vous.",
+		"unsupported_about": "Ce navigateur ne peut pas afficher de notifications. Essayez un autre navigateur ou une fenêtre non privée.",
+		"turn_on": "Activer les notifications",
+		"turn_off": "Désactiver",
+		"not_now": "Plus tard",
+		"failed": "Le navigateur n’a pas pu modifier les notifications. Vérifiez la connexion et réessayez.",
+		"test": "M’envoyer un test",
+		"test_sent": "Le test est en route. Si rien n’apparaît, vérifiez « Ne pas déranger » et les réglages de notification de l’appareil.",
+		"test_failed": "Le test n’a pas été envoyé. Désactivez puis réactivez les notifications, et réessayez.",
+		"why_customer": "Suivez votre commande, même après avoir fermé cette page.",
+		"why_kitchen": "Soyez averti des nouvelles commandes, même si cette application est fermée.",
+		"why_courier": "Recevez des offres avec le téléphone dans la poche.",
+		"why_desk": "Recevez les alertes, même si cette page est fermée."
 	},
 	"paged": {
 		"show_more": "Afficher plus"

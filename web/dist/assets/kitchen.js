@@ -1,6 +1,6 @@
 // node_modules/preact/dist/preact.mjs
 var n$1;
-var t$12;
+var t$13;
 var r$4;
 var i$2;
 var f$3;
@@ -38,7 +38,7 @@ function m$4(r, i, f, u, o) {
 		__e: null,
 		__c: null,
 		constructor: h$3,
-		__v: o || ++t$12,
+		__v: o || ++t$13,
 		__i: -1,
 		__u: 0
 	};
@@ -290,7 +290,7 @@ n$1 = { __e: function(n, t, r, i) {
 		}
 	}
 	throw u$2 = 0, n;
-} }, t$12 = 0, r$4 = function(n) {
+} }, t$13 = 0, r$4 = function(n) {
 	return null != n && n.constructor === h$3;
 }, x$2.prototype.setState = function(n, t) {
 	var r = this.__s;
@@ -301,7 +301,7 @@ n$1 = { __e: function(n, t, r, i) {
 	return n.__v.__b - t.__v.__b;
 }, e$2 = Symbol(), l$2 = /(PointerCapture)$|Capture$/i, c$3 = 0, a$4 = {}, s$3 = 0;
 // node_modules/preact/hooks/dist/hooks.mjs
-var t$11;
+var t$12;
 var r$3;
 var u$1;
 var o$2 = Object.is;
@@ -314,7 +314,7 @@ var v$1 = e$1.diffed;
 var l$1 = e$1.__c;
 var h$2 = e$1.unmount;
 function m$3(n) {
-	var u = t$11++;
+	var u = t$12++;
 	e$1.__h && e$1.__h(r$3, u, i$1 || n), i$1 = 0;
 	var o = r$3.__H || (r$3.__H = {
 		__: [],
@@ -401,7 +401,7 @@ e$1.__k = x$1, e$1.__r = function(n) {
 	var u = n.__c, o = u.__H;
 	o && (r$3 == u ? u.__h = [] : (o.__h.some(z), o.__h.some(B)), o.__h = [], o.__.some(function(n) {
 		n.__N && (n.__ = n.__N), n.u = n.__N = void 0;
-	})), r$3 = u, t$11 = 0;
+	})), r$3 = u, t$12 = 0;
 }, e$1.diffed = function(n) {
 	v$1 && v$1(n);
 	var t = n.__c;
@@ -463,7 +463,7 @@ function D(n, t) {
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var i = Symbol.for("preact-signals");
-function t$10() {
+function t$11() {
 	if (!(v > 1)) {
 		var i, t = !1;
 		(function() {
@@ -508,7 +508,7 @@ function r$2(i) {
 	try {
 		return i();
 	} finally {
-		t$10();
+		t$11();
 	}
 }
 var n;
@@ -664,7 +664,7 @@ Object.defineProperty(l.prototype, "value", {
 			try {
 				for (var r = this.t; void 0 !== r; r = r.x) r.t.N();
 			} finally {
-				t$10();
+				t$11();
 			}
 		}
 	}
@@ -792,7 +792,7 @@ function p$1(i) {
 			throw t;
 		} finally {
 			o$1 = n;
-			t$10();
+			t$11();
 		}
 	}
 }
@@ -810,7 +810,7 @@ function S(i) {
 	try {
 		if (8 & this.f) g$1(this);
 	} finally {
-		t$10();
+		t$11();
 	}
 }
 function m$2(i, t) {
@@ -1152,18 +1152,18 @@ var COMMON$1 = [
 	"look",
 	"voice"
 ];
-var app = "fd";
+var app$1 = "fd";
 var openCity$1;
 var firstCity$1;
 var nameDevice = (name) => {
-	app = name;
+	app$1 = name;
 };
 var keepForCity = (open, first) => {
 	openCity$1 = open;
 	firstCity$1 = first;
 };
-var appIn = (city = openCity$1) => city === firstCity$1 ? app : `${app}@${city}`;
-var keptAs = (name, city) => `fd.${COMMON$1.includes(name) ? app : appIn(city)}.${name}`;
+var appIn = (city = openCity$1) => city === firstCity$1 ? app$1 : `${app$1}@${city}`;
+var keptAs = (name, city) => `fd.${COMMON$1.includes(name) ? app$1 : appIn(city)}.${name}`;
 var small = {
 	read(name, city) {
 		try {
@@ -1882,7 +1882,7 @@ var startSession = () => {
 	recallElsewhere();
 	speakFor({
 		header,
-		renew
+		renew: renew$1
 	});
 	if (recallCode()) askForCode();
 	if (typeof window === "undefined") return;
@@ -1893,6 +1893,10 @@ var startSession = () => {
 	});
 };
 var askForCode = () => void askLogin("needed");
+var onForget = (clear, ...names) => {
+	clearers.add(clear);
+	personal.push(...names);
+};
 var readMe = async () => {
 	person.value = await call("GET /v1/me");
 	small.write("me", person.value);
@@ -1907,7 +1911,7 @@ var forget = async (city) => {
 	for (const clear of clearers) clear();
 	await forgetContent();
 };
-var renew = async (refused, city) => {
+var renew$1 = async (refused, city) => {
 	const held = loginIn(city);
 	if (held && headerOf(held) !== refused) return true;
 	if (held && await refresh$1(held, city)) return true;
@@ -2121,7 +2125,85 @@ var loadTexts = async (script) => {
 	await scripts.get(script);
 };
 // src/core/texts/kitchen/index.ts
-var t$9 = speakLoaded("kitchen");
+var t$10 = speakLoaded("kitchen");
+// src/core/visits.ts
+var MOST_OFFERS = 3;
+var EXCHANGE_MS = 8e3;
+var newLogins = y$1(0);
+var user = () => me.value ?? guest.value?.me;
+var isLoggedIn = () => Boolean(login.value ?? guest.value);
+var readUser = async (city = guest.value?.city) => {
+	if (!city) return readMe();
+	const found = await call("GET /v1/me", {
+		city,
+		within_ms: OTHER_CITY_MS
+	});
+	if (loginIn(city)) small.write("me", found, city);
+	recallElsewhere();
+};
+var adopt = async (entered, city) => {
+	const before = loginIn(city)?.account_id ?? small.read("last", city);
+	if (before && before !== entered.account_id) await forget(city);
+	keep(entered, city);
+	small.write("last", entered.account_id, city);
+	if (!city) newLogins.value++;
+	if (city) await readUser(city).catch(() => void 0);
+	else await readMe().catch(() => void learnMe());
+};
+var isLoginRefused = (error) => isRefused(error, "token_missing", "token_invalid", "token_expired", "session_unknown");
+var isHomeSilent = (error) => error instanceof CallError && "last" in error.failure && error.failure.last === "home_unreachable";
+var exchange = async (from, city) => {
+	await header(from);
+	const held = loginIn(from);
+	if (!held) return;
+	if (held.ends_at < now()) throw new CallError({
+		kind: "not_done",
+		last: "home_unreachable"
+	});
+	try {
+		const entered = await call("POST /v1/token/exchange", {
+			body: { subject_token: held.access },
+			city,
+			anonymous: true,
+			within_ms: EXCHANGE_MS
+		});
+		if (loginIn(from)) await adopt(entered, city);
+	} catch (error) {
+		if (isLoginRefused(error)) await atMost(OTHER_CITY_MS, refresh$1(held, from));
+		throw error;
+	}
+};
+var visit$1 = (city) => alone(keptAs("visit", city), async () => {
+	const best = guest.value?.city;
+	const offers = [...new Set([best, ...elsewhere.value.map((one) => one.city)])];
+	let refusal;
+	for (const from of offers.slice(0, MOST_OFFERS)) {
+		if (loginIn(city)) break;
+		await exchange(from, city).catch((error) => {
+			if (!(isLoginRefused(error) || isHomeSilent(error))) throw error;
+			refusal ??= error;
+		});
+	}
+	if (refusal && !loginIn(city)) throw refusal;
+	return loginIn(city) !== void 0;
+});
+var learnHome = async () => {
+	if (!(hasCities() && isLoggedIn())) return;
+	const home = otherCity(user()?.home_city ?? void 0);
+	try {
+		if (home) await visit$1(home);
+		await readUser(home);
+	} catch {}
+};
+var userHasPassword = () => {
+	const { has_password, home_city } = user() ?? {};
+	const atHome = elsewhere.value.find(({ city }) => city === home_city)?.me;
+	return Boolean(has_password || home_city && (atHome?.has_password ?? true));
+};
+var link$1 = async (body) => adopt(await call("POST /v1/me/link", {
+	body,
+	loginOf: guest.value?.city
+}));
 // src/map/tiles.ts
 var UNITS = 4096;
 var MOST_TILES = 96;
@@ -2221,7 +2303,7 @@ var paletteOf = (brand) => {
 };
 // src/start/brand.ts
 var coloured = [];
-var link$1 = (rel) => document.querySelector(`link[rel=${rel}]`);
+var link = (rel) => document.querySelector(`link[rel=${rel}]`);
 var applyBrand = ({ company, slug }) => {
 	if (!company) return;
 	const { style } = document.documentElement;
@@ -2231,10 +2313,10 @@ var applyBrand = ({ company, slug }) => {
 	for (const name of coloured) style.setProperty(name, `light-dark(${palette[name]})`);
 	const logo = company.logo?.urls[0]?.url;
 	if (logo) for (const rel of ["icon", "apple-touch-icon"]) {
-		link$1(rel)?.removeAttribute("type");
-		link$1(rel)?.setAttribute("href", addressOf$1(logo));
+		link(rel)?.removeAttribute("type");
+		link(rel)?.setAttribute("href", addressOf$1(logo));
 	}
-	const manifest = link$1("manifest");
+	const manifest = link("manifest");
 	manifest?.setAttribute("href", `${manifest.getAttribute("href")?.split("?")[0]}?city=${slug}`);
 };
 // src/start/city.ts
@@ -2267,10 +2349,234 @@ var follow$1 = (map) => {
 		load
 	});
 };
-// src/core/texts/cities/index.ts
-var t$8 = speakLoaded("cities");
+// src/start/version.ts
+var LOOK_MS$3 = 36e5;
+var SETTLE_MS = 3e5;
+var waiting$1 = y$1();
+O(() => waiting$1.value !== void 0);
+var changeOver = (worker) => {
+	if (!worker || Math.abs(Date.now() - (small.read("changed") ?? 0)) < SETTLE_MS) return;
+	small.write("changed", Date.now());
+	worker.postMessage("change over");
+};
+var changeOverWhen = (isQuiet) => x(() => {
+	if (waiting$1.value && isQuiet()) changeOver(waiting$1.value);
+});
+var keepApp = async (path) => {
+	const workers = navigator.serviceWorker;
+	if (!workers) return;
+	const hadOne = workers.controller !== null;
+	workers.addEventListener("controllerchange", () => hadOne && location.reload());
+	const registration = await registerWorker(path);
+	if (hadOne) changeOver(registration.waiting);
+	registration.addEventListener("updatefound", () => {
+		const worker = registration.installing;
+		worker?.addEventListener("statechange", () => {
+			if (worker.state === "installed" && hadOne) waiting$1.value = worker;
+		});
+	});
+	setInterval(() => registration.update().catch(() => void 0), LOOK_MS$3);
+};
+var createScriptURL = (url) => {
+	if (!/^\/[a-z]+\/sw\.js$/.test(url)) throw new Error(`${url} is no service worker of ours`);
+	return url;
+};
+var policy;
+var registerWorker = (path, scope = path) => {
+	const { trustedTypes } = window;
+	policy ??= trustedTypes?.createPolicy("fd", { createScriptURL }) ?? { createScriptURL };
+	return navigator.serviceWorker.register(policy.createScriptURL(`${path}sw.js`), { scope });
+};
+// src/start/push/registration.ts
+var bytesOf = (base64url) => Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
+var registrationsOf = async (path) => (await navigator.serviceWorker.getRegistrations()).filter(({ scope }) => scope.startsWith(location.origin + path));
+var hasKey = ({ options }, key) => new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0)).join() === bytesOf(key).join();
+var activated = (registration) => new Promise((resolve, reject) => {
+	const worker = registration.installing ?? registration.waiting;
+	const look = () => {
+		if (registration.active) resolve();
+		else if (!worker || worker.state === "redundant") reject(new Error("no service worker"));
+	};
+	worker?.addEventListener("statechange", look);
+	look();
+});
+var registrationFor = async (path, city, key) => {
+	const all = await registrationsOf(path);
+	const at = (scope) => all.find((one) => one.scope === location.origin + scope);
+	const narrow = `${path}push/${city}/`;
+	const main = at(path) ?? await registerWorker(path);
+	await activated(main);
+	const first = await main.pushManager.getSubscription();
+	if (first && hasKey(first, key)) return main;
+	const isTaken = first !== null && hasCities();
+	const chosen = at(narrow) ?? (isTaken ? await registerWorker(path, narrow) : main);
+	await activated(chosen);
+	const held = await chosen.pushManager.getSubscription();
+	if (held && !hasKey(held, key)) await held.unsubscribe();
+	return chosen;
+};
+// src/start/push/support.ts
+var obstacleOf = (browser) => {
+	if (!browser.isSecure) return "needs_https";
+	if (browser.hasPush) return void 0;
+	return browser.standalone === false && browser.hasTouch ? "needs_install" : "unsupported";
+};
+var thisBrowser = () => ({
+	isSecure: isSecureContext,
+	hasPush: "serviceWorker" in navigator && "PushManager" in window && "Notification" in window,
+	standalone: navigator.standalone,
+	hasTouch: navigator.maxTouchPoints > 0
+});
+// src/start/push/device.ts
+var DEVICE = "push-device";
+var OFF = "push-off";
+var SUBSCRIBE_MS = 6e4;
+var app;
+var ready;
+var device = y$1();
+var permission = y$1("default");
+var isOff = y$1(false);
+var isRenewing = y$1(false);
+var cityKey = O(() => city().value?.push_key ?? void 0);
+var obstacle = () => obstacleOf(thisBrowser());
+var pushState = () => {
+	if (!cityKey.value) return "unavailable";
+	if (permission.value === "granted" && device.value) return "on";
+	return obstacle() ?? (permission.value === "denied" ? "blocked" : "off");
+};
+var isPushSettled = () => isOff.value || isRenewing.value;
+var keepDevice = (id) => {
+	device.value = id;
+	if (id) small.write(DEVICE, id);
+	else small.forget(DEVICE);
+};
+var keepOff = (off) => {
+	isOff.value = off;
+	small.write(OFF, off);
+};
+var recall = () => {
+	permission.value = Notification.permission;
+	device.value = small.read(DEVICE);
+	isOff.value = small.read(OFF) ?? false;
+};
+var inTurn = (act) => alone(`fd.${app?.name}.push`, act);
+var prepare = async () => {
+	const { number, push_key } = city().value ?? {};
+	if (!(app && number && push_key)) throw new Error("the city has no key for push");
+	ready = await registrationFor(app.path, number, push_key);
+	return ready;
+};
+var subscribe = async ({ pushManager }) => {
+	const applicationServerKey = bytesOf(cityKey.peek() ?? "");
+	const subscription = await atMost(SUBSCRIBE_MS, pushManager.subscribe({
+		userVisibleOnly: true,
+		applicationServerKey
+	}));
+	if (!subscription) throw new Error("the browser gave no subscription");
+	return subscription;
+};
+var subscribeAnew = () => inTurn(() => prepare().then(subscribe));
+var register = async (subscription) => {
+	const who = account.peek();
+	if (!who) return;
+	const { endpoint, keys: { p256dh = "", auth = "" } = {} } = subscription.toJSON();
+	const { device_id } = await call("POST /v1/me/devices", { body: {
+		endpoint,
+		keys: {
+			p256dh,
+			auth
+		},
+		app: app?.name
+	} });
+	if (account.peek() === who && !isOff.peek()) keepDevice(device_id);
+};
+var renew = async (signal) => {
+	isRenewing.value = permission.peek() === "granted";
+	const isWanted = () => permission.peek() === "granted" && !isOff.peek() && !signal?.aborted;
+	try {
+		const subscription = await inTurn(async () => {
+			const registration = await prepare();
+			return isWanted() ? subscribe(registration) : void 0;
+		});
+		if (subscription) await untilAnswered(async () => isWanted() && register(subscription), signal);
+	} catch {
+		if (!signal?.aborted) keepDevice(void 0);
+	} finally {
+		if (!signal?.aborted) isRenewing.value = false;
+	}
+};
+var turnPushOn = async () => {
+	try {
+		const subscription = await (ready ? subscribe(ready) : Notification.requestPermission().then(subscribeAnew));
+		keepOff(false);
+		if (await needLogin()) await register(subscription);
+	} catch (error) {
+		ready = void 0;
+		if (Notification.permission === "granted") throw error;
+	} finally {
+		permission.value = Notification.permission;
+	}
+};
+var unsubscribe = async ({ pushManager }) => (await pushManager.getSubscription())?.unsubscribe();
+var turnPushOff = async () => {
+	const deleted = call("DELETE /v1/me/devices/{device_id}", { path: { device_id: device.peek() ?? "" } }).catch((error) => {
+		if (!isRefused(error)) throw error;
+	});
+	const dropped = inTurn(() => prepare().then(unsubscribe));
+	await Promise.any([deleted, dropped]).catch(() => deleted);
+	keepOff(true);
+	keepDevice(void 0);
+};
+var sendPushTest = async () => {
+	const send = () => call("POST /v1/me/devices/{device_id}/test", { path: { device_id: device.peek() ?? "" } });
+	return send().catch(async (error) => {
+		if (!(isRefused(error) && "problem" in error.failure && error.failure.problem?.status === 404)) throw error;
+		await register(await subscribeAnew());
+		return send();
+	});
+};
+var closeNotifications = async (isOver) => {
+	if (!app || permission.peek() !== "granted") return;
+	for (const registration of await registrationsOf(app.path)) {
+		const shown = await registration.getNotifications().catch(() => []);
+		for (const one of shown) if (isOver(one.data ?? {})) one.close();
+	}
+};
+var leave$1 = () => {
+	keepDevice(void 0);
+	const all = async () => Promise.all((await registrationsOf(app?.path ?? "")).map(unsubscribe));
+	Promise.allSettled([inTurn(all), closeNotifications(() => true)]);
+};
+var startPush = (name, path, open) => {
+	if (app || obstacle() || false) return;
+	app = {
+		name,
+		path
+	};
+	recall();
+	onForget(leave$1, DEVICE);
+	navigator.serviceWorker.addEventListener("message", ({ data }) => {
+		if (typeof data?.open === "string" && data.open.startsWith(path)) open(data.open);
+	});
+	const look = () => {
+		const before = permission.peek();
+		recall();
+		if (account.peek() && cityKey.peek() && before !== permission.peek()) renew();
+	};
+	document.addEventListener("visibilitychange", look);
+	window.addEventListener("focus", look);
+	x(() => {
+		newLogins.value;
+		if (!(account.value && cityKey.value)) return void 0;
+		const stop = new AbortController();
+		f$1(() => void renew(stop.signal));
+		return () => stop.abort();
+	});
+};
 // src/core/texts/shared/index.ts
 var shared = speakLoaded("shared");
+// src/core/texts/cities/index.ts
+var t$9 = speakLoaded("cities");
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
 var f = Symbol.for("pv");
 var o = 0;
@@ -2663,7 +2969,7 @@ var followHistory = (onPage) => {
 		remember();
 	});
 };
-var visit$1 = (address, how) => {
+var visit = (address, how) => {
 	if (how) history.replaceState(entry(), "", address);
 	else history.pushState({
 		steps: (entry().steps ?? 0) + 1,
@@ -2733,7 +3039,7 @@ var enterCity = async () => {
 		keepForCity(city.number, first ?? listed.number);
 		small.write("first-city", first ?? listed.number);
 		small.write("last-city", city.number);
-		visit$1(inCity(location.pathname + location.search) + location.hash, "replace");
+		visit(inCity(location.pathname + location.search) + location.hash, "replace");
 	}
 	fresh.then(update);
 	return true;
@@ -2750,8 +3056,8 @@ var CityList = () => {
 	const last = findCity(small.read("last-city"));
 	const back = last && { back: { href: startIn(last.slug) } };
 	return a$1(Shell, {
-		title: t$8("choose"),
-		app: t$8("choose"),
+		title: t$9("choose"),
+		app: t$9("choose"),
 		menu: "none",
 		connection: "on",
 		...back,
@@ -2760,16 +3066,16 @@ var CityList = () => {
 			children: [
 				Boolean(linkedCity(location.href)) && a$1("p", {
 					role: "alert",
-					children: t$8("unknown")
+					children: t$9("unknown")
 				}),
 				a$1(Button, {
 					icon: "map",
 					onPress: locate,
-					children: t$8("locate")
+					children: t$9("locate")
 				}),
 				isLost.value && a$1("p", {
 					role: "alert",
-					children: t$8("not_located")
+					children: t$9("not_located")
 				}),
 				a$1(Rows$1, { children: cities.value.toSorted((a, b) => a.name.localeCompare(b.name)).map((city) => a$1(Row, {
 					picture: a$1(Icon, { name: "city" }),
@@ -2787,44 +3093,14 @@ var CitySwitch = ({ href = startIn() }) => {
 		children: a$1(ButtonLink, {
 			icon: "city",
 			href,
-			label: t$8("change", { city }),
+			label: t$9("change", { city }),
 			children: [a$1("bdi", { children: city }), a$1(Icon, { name: "down" })]
 		})
 	}) : null;
 };
-// src/start/version.ts
-var LOOK_MS$3 = 36e5;
-var waiting$1 = y$1();
-O(() => waiting$1.value !== void 0);
-var changeOver = () => waiting$1.value?.postMessage("change over");
-var changeOverWhen = (isQuiet) => x(() => {
-	if (waiting$1.value && isQuiet()) changeOver();
-});
-var keepApp = async (path) => {
-	const workers = navigator.serviceWorker;
-	if (!workers) return;
-	const hadOne = workers.controller !== null;
-	workers.addEventListener("controllerchange", () => hadOne && location.reload());
-	const registration = await workers.register(addressOfWorker(`${path}sw.js`), { scope: path });
-	if (hadOne) registration.waiting?.postMessage("change over");
-	registration.addEventListener("updatefound", () => {
-		const worker = registration.installing;
-		worker?.addEventListener("statechange", () => {
-			if (worker.state === "installed" && hadOne) waiting$1.value = worker;
-		});
-	});
-	setInterval(() => registration.update().catch(() => void 0), LOOK_MS$3);
-};
-var addressOfWorker = (address) => {
-	const { trustedTypes } = window;
-	const createScriptURL = (url) => {
-		if (!/^\/[a-z]+\/sw\.js$/.test(url)) throw new Error(`${url} is no service worker of ours`);
-		return url;
-	};
-	return trustedTypes?.createPolicy("fd", { createScriptURL }).createScriptURL(address) ?? address;
-};
 // src/start/start.tsx
 var LOOK_MS$2 = 5e3;
+var isRecent = () => "any" in AbortSignal && "popover" in document.body && CSS.supports("color:light-dark(red,red)");
 var startApp = async ({ name, path, touch, page: Page, onStart }) => {
 	nameDevice(name);
 	if (touch) document.documentElement.dataset.touch = touch;
@@ -2832,6 +3108,10 @@ var startApp = async ({ name, path, touch, page: Page, onStart }) => {
 	const root = document.getElementById("app");
 	if (!root) throw new Error("index.html has no <div id=\"app\">");
 	const texts = loadTexts(name);
+	if (!isRecent()) return texts.then(() => J(a$1("p", {
+		class: "card",
+		children: shared("too_old")
+	}), root));
 	if (!await enterCity()) return texts.then(() => J(a$1(CityList, {}), root));
 	startSession();
 	if (account.peek() && !me.peek()) learnMe();
@@ -2952,11 +3232,11 @@ var explainProblem = (problem) => {
 	noteForSupport(problem);
 	const fields = (problem.errors ?? []).map(({ pointer }) => [pointer, fieldText(pointer)]);
 	return {
-		text: textOf$2(problem),
+		text: textOf$3(problem),
 		fields: Object.fromEntries(fields)
 	};
 };
-var textOf$2 = (problem$1) => {
+var textOf$3 = (problem$1) => {
 	const code = SAME[problem$1.code] ?? problem$1.code;
 	const text = WITH_VALUES[code]?.(problem$1) ?? problem.find(code);
 	if (text) return text;
@@ -3334,18 +3614,18 @@ var isRemade = ({ state, timeline }) => [
 // src/core/texts/rescued/index.ts
 var rescued = speakLoaded("rescued");
 // src/core/texts/kitchen-courier/index.ts
-var t$7 = speakLoaded("kitchen-courier");
+var t$8 = speakLoaded("kitchen-courier");
 // src/kitchen/board/courier-note.tsx
 var CourierNote = ({ order }) => {
 	const { lacks_courier, courier_expected_at: at } = order;
 	if (at) return a$1("p", {
 		class: "soft",
-		children: t$7("expected", { time: time$1(at) })
+		children: t$8("expected", { time: time$1(at) })
 	});
 	if (!lacks_courier) return null;
 	return a$1("p", {
 		class: "said",
-		children: [a$1(Icon, { name: "bike" }), t$7("nobody")]
+		children: [a$1(Icon, { name: "bike" }), t$8("nobody")]
 	});
 };
 // src/kitchen/board/ticket.tsx
@@ -3356,7 +3636,7 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 	const age = ageToCheck(order);
 	return a$1("article", {
 		class: `ticket ${look ?? ""}`,
-		"aria-label": t$9("order", { number }),
+		"aria-label": t$10("order", { number }),
 		"data-moved": place % 4,
 		onPointerDown: onTouch,
 		children: a$1("div", {
@@ -3374,7 +3654,7 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 							}),
 							a$1("span", {
 								class: "heard",
-								children: t$9("details")
+								children: t$10("details")
 							}),
 							a$1(Icon, { name: "next" })
 						]
@@ -3403,7 +3683,7 @@ var Ticket = ({ order, way, end, look, place, onTouch, onOpen, children }) => {
 						note && !isUrgent && a$1(Note, { text: note }),
 						age > 0 && a$1(Note, {
 							urgent: false,
-							text: t$9("check_age", { age })
+							text: t$10("check_age", { age })
 						}),
 						a$1(CourierNote, { order })
 					]
@@ -3437,7 +3717,7 @@ var Note = ({ text, urgent }) => {
 	const isUrgent = urgent ?? isAllergy(text);
 	return a$1("p", {
 		class: isUrgent ? "said allergy" : "said",
-		children: [a$1(Icon, { name: isUrgent ? "alert" : "note" }), a$1("span", { children: [isUrgent && a$1("b", { children: [t$9("allergy"), " "] }), a$1("bdi", { children: text })] })]
+		children: [a$1(Icon, { name: isUrgent ? "alert" : "note" }), a$1("span", { children: [isUrgent && a$1("b", { children: [t$10("allergy"), " "] }), a$1("bdi", { children: text })] })]
 	});
 };
 var Due = ({ at }) => {
@@ -3447,7 +3727,7 @@ var Due = ({ at }) => {
 		class: isLate ? "due late" : "due",
 		children: [a$1("bdi", {
 			class: "left number",
-			children: left.value === 0 ? t$9("now") : isLate ? `+${minutes(-left.value)}` : minutes(left.value)
+			children: left.value === 0 ? t$10("now") : isLate ? `+${minutes(-left.value)}` : minutes(left.value)
 		}), a$1("time", {
 			class: "number",
 			dateTime: at,
@@ -3478,11 +3758,11 @@ var Columns = ({ places, onOpen }) => {
 		class: "board",
 		children: [
 			a$1(Column, {
-				name: t$9("new"),
+				name: t$10("new"),
 				icon: "bell",
 				class: "fresh",
 				count: fresh.length,
-				empty: t$9("no_new"),
+				empty: t$10("no_new"),
 				children: fresh.map((order, place) => a$1(Fresh, {
 					order,
 					place,
@@ -3490,11 +3770,11 @@ var Columns = ({ places, onOpen }) => {
 				}, order.order_id))
 			}),
 			a$1(Column, {
-				name: t$9("cooking"),
+				name: t$10("cooking"),
 				icon: "pot",
 				class: "cooking",
 				count: cooking.length,
-				empty: t$9("no_cooking"),
+				empty: t$10("no_cooking"),
 				children: [cooking.map((order, place) => a$1(Cooking, {
 					order,
 					place,
@@ -3505,11 +3785,11 @@ var Columns = ({ places, onOpen }) => {
 				})]
 			}),
 			a$1(Column, {
-				name: t$9("ready"),
+				name: t$10("ready"),
 				icon: "bag",
 				class: "ready",
 				count: ready.length + returning.length,
-				empty: t$9("no_ready"),
+				empty: t$10("no_ready"),
 				children: [returning.map((order, place) => a$1(Returning, {
 					order,
 					place
@@ -3547,19 +3827,19 @@ var Fresh = ({ order, place, onOpen }) => {
 			children: [a$1("p", {
 				class: "grow soft",
 				"aria-hidden": "true",
-				children: !slot && t$9("ready_in")
+				children: !slot && t$10("ready_in")
 			}), a$1("button", {
 				type: "button",
 				class: "cannot",
 				onClick: () => onOpen("reject", order),
-				children: t$9("cannot")
+				children: t$10("cannot")
 			})]
 		}), slot ? a$1(Button, {
 			kind: "main",
 			large: true,
 			wide: true,
 			onPress: () => take(),
-			children: t$9("accept_for", {
+			children: t$10("accept_for", {
 				day: day(slot),
 				time: time$1(slot)
 			})
@@ -3568,7 +3848,7 @@ var Fresh = ({ order, place, onOpen }) => {
 			disabled: isSending.value,
 			children: [a$1("legend", {
 				class: "heard",
-				children: t$9("ready_in")
+				children: t$10("ready_in")
 			}), READY_IN.map((answer) => a$1(Button, {
 				large: true,
 				kind: answer === own ? "main" : "plain",
@@ -3602,7 +3882,7 @@ var Cooking = ({ order, place, onOpen }) => {
 			role: "status",
 			children: [a$1("span", {
 				class: "grow",
-				children: t$9("asked")
+				children: t$10("asked")
 			}), a$1(Countdown, {
 				until: substitution.answer_by,
 				urgent_s: 0
@@ -3614,20 +3894,20 @@ var Cooking = ({ order, place, onOpen }) => {
 				large: true,
 				icon: "pot",
 				onPress: () => told$1(say(order, { status: "preparing" })),
-				children: t$9("start")
+				children: t$10("start")
 			}), a$1(Button, {
 				kind: isWaiting ? "plain" : "main",
 				large: true,
 				icon: "check",
 				onPress: () => told$1(say(order, { status: "ready" })),
-				children: t$9("is_ready")
+				children: t$10("is_ready")
 			})]
 		})
 	});
 };
 var Later = ({ orders, onOpen }) => a$1("section", {
 	class: "later",
-	children: [a$1("h3", { children: t$9("later") }), a$1("ul", { children: orders.map((order) => a$1("li", { children: a$1("button", {
+	children: [a$1("h3", { children: t$10("later") }), a$1("ul", { children: orders.map((order) => a$1("li", { children: a$1("button", {
 		type: "button",
 		onClick: () => onOpen("details", order),
 		children: [
@@ -3662,25 +3942,25 @@ var Ready = ({ order, place, onOpen }) => a$1(Ticket, {
 		large: true,
 		wide: true,
 		onPress: () => onOpen("hand_over", order),
-		children: t$9("hand_over")
+		children: t$10("hand_over")
 	})
 });
 var Waits = ({ since }) => {
 	return a$1("bdi", {
 		class: "waits number",
-		children: t$9("waits", { minutes: minutes(useComputed(() => Math.max(0, -minutesTo(since, second.value))).value) })
+		children: t$10("waits", { minutes: minutes(useComputed(() => Math.max(0, -minutesTo(since, second.value))).value) })
 	});
 };
 var Returning = ({ order, place }) => a$1(Ticket, {
 	order,
 	place,
 	look: "late",
-	way: t$9("comes_back"),
+	way: t$10("comes_back"),
 	end: null,
 	children: order.handover_code && a$1("p", {
 		class: "code",
 		children: [
-			t$9("say_code"),
+			t$10("say_code"),
 			" ",
 			a$1("b", {
 				class: "number",
@@ -3690,13 +3970,13 @@ var Returning = ({ order, place }) => a$1(Ticket, {
 	})
 });
 var Way = ({ order }) => {
-	if (order.fulfilment === "pickup") return a$1($, { children: t$9("pickup") });
-	if (order.state === "placed") return a$1($, { children: t$9("delivery") });
+	if (order.fulfilment === "pickup") return a$1($, { children: t$10("pickup") });
+	if (order.state === "placed") return a$1($, { children: t$10("delivery") });
 	if (order.delivery_state === "at_store") return a$1("b", {
 		class: "is-here",
-		children: [a$1(Icon, { name: "bike" }), t$9("courier_here")]
+		children: [a$1(Icon, { name: "bike" }), t$10("courier_here")]
 	});
-	return a$1($, { children: t$9(order.delivery_state === "assigned" ? "courier_coming" : "courier_sought") });
+	return a$1($, { children: t$10(order.delivery_state === "assigned" ? "courier_coming" : "courier_sought") });
 };
 // src/core/phone.ts
 var NUMBER = /^\+([17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})(\d+)$/;
@@ -3782,9 +4062,9 @@ var Paper = ({ order }) => {
 			children: [when !== "asap" && a$1("small", { children: day(ready) }), time$1(ready)]
 		})] }),
 		a$1("p", { children: [
-			t$9(order.fulfilment === "pickup" ? "pickup" : "delivery"),
+			t$10(order.fulfilment === "pickup" ? "pickup" : "delivery"),
 			" · ",
-			t$9("placed_at"),
+			t$10("placed_at"),
 			" ",
 			time$1(order.placed_at)
 		] }),
@@ -3793,12 +4073,12 @@ var Paper = ({ order }) => {
 		a$1("ul", { children: receipt.lines.map((line, at) => a$1(Line$1, { line }, at)) }),
 		age > 0 && a$1("p", {
 			class: "framed",
-			children: t$9("check_age", { age })
+			children: t$10("check_age", { age })
 		}),
 		isCash && a$1("p", {
 			class: "cash",
 			children: [
-				t$9("to_pay"),
+				t$10("to_pay"),
 				" ",
 				a$1("b", { children: money(receipt.total) })
 			]
@@ -3816,7 +4096,7 @@ var Line$1 = ({ line }) => a$1("li", { children: [a$1("b", { children: [line.qua
 ] })] });
 var Said = ({ text }) => a$1("p", {
 	class: isAllergy(text) ? "framed warning" : "framed",
-	children: [isAllergy(text) && a$1("b", { children: [t$9("allergy"), " "] }), text]
+	children: [isAllergy(text) && a$1("b", { children: [t$10("allergy"), " "] }), text]
 });
 // src/kitchen/print/print.tsx
 var PATIENCE_MS$1 = 6e4;
@@ -3887,26 +4167,26 @@ var DetailSheet = ({ order, onReject, onReplace, onClose }) => {
 	const { note, promised, substitution, handover_code: code } = order;
 	return a$1(Sheet, {
 		aside: true,
-		title: t$9("order", { number: numberOf$1(order) }),
+		title: t$10("order", { number: numberOf$1(order) }),
 		onClose,
 		children: [
 			a$1("dl", {
 				class: "facts",
 				children: [
 					a$1(Fact, {
-						name: t$9("promised"),
+						name: t$10("promised"),
 						children: [order.when === "asap" ? "" : `${day(promised.from)}, `, span(promised.from, promised.to)]
 					}),
 					order.ready_at && a$1(Fact, {
-						name: t$9("ready_at"),
+						name: t$10("ready_at"),
 						children: time$1(order.ready_at)
 					}),
 					a$1(Fact, {
-						name: t$9("total"),
+						name: t$10("total"),
 						children: money(order.receipt.total)
 					}),
 					code && order.fulfilment === "delivery" && a$1(Fact, {
-						name: t$9("courier_code"),
+						name: t$10("courier_code"),
 						children: code
 					})
 				]
@@ -3924,28 +4204,28 @@ var DetailSheet = ({ order, onReject, onReplace, onClose }) => {
 			a$1(Dishes$1, { lines: order.receipt.lines }),
 			substitution && a$1("p", {
 				class: "asked",
-				children: t$9("asked")
+				children: t$10("asked")
 			}),
 			isCooking && !substitution && a$1($, { children: [a$1(Delay, { order }), a$1(Button, {
 				large: true,
 				wide: true,
 				icon: "turn",
 				onPress: onReplace,
-				children: t$9("something_missing")
+				children: t$10("something_missing")
 			})] }),
 			a$1(Button, {
 				large: true,
 				wide: true,
 				icon: "print",
 				onPress: () => printTicket(order),
-				children: t$9("print")
+				children: t$10("print")
 			}),
 			a$1(Button, {
 				kind: "bad",
 				large: true,
 				wide: true,
 				onPress: onReject,
-				children: t$9(order.state === "placed" ? "cannot" : "cancel_this")
+				children: t$10(order.state === "placed" ? "cannot" : "cancel_this")
 			})
 		]
 	});
@@ -3965,7 +4245,7 @@ var Delay = ({ order }) => {
 	return a$1("fieldset", {
 		class: "longer",
 		children: [
-			a$1("legend", { children: t$9("needs_longer") }),
+			a$1("legend", { children: t$10("needs_longer") }),
 			LONGER$1.map((more) => a$1(Button, {
 				large: true,
 				onPress: () => needLonger(more),
@@ -4152,20 +4432,20 @@ var HandOverSheet = ({ order, onClose }) => {
 		if (!problem.value) onClose();
 	};
 	return a$1(Sheet, {
-		title: t$9("hand_over_order", { number: numberOf$1(order) }),
+		title: t$10("hand_over_order", { number: numberOf$1(order) }),
 		onClose,
 		foot: a$1(Button, {
 			kind: "quiet",
 			wide: true,
 			onPress: () => close("no_show"),
-			children: t$9("nobody_came")
+			children: t$10("nobody_came")
 		}),
 		children: [
 			a$1(Dishes$1, { lines: order.receipt.lines }),
 			order.payment_state === "cash_due" && a$1("p", {
 				class: "asked",
 				children: [
-					t$9("to_pay"),
+					t$10("to_pay"),
 					" ",
 					a$1("b", {
 						class: "number",
@@ -4174,16 +4454,16 @@ var HandOverSheet = ({ order, onClose }) => {
 				]
 			}),
 			age > 0 && a$1(Switch, {
-				label: t$9("age_checked", { age }),
-				detail: t$9("age_hint"),
+				label: t$10("age_checked", { age }),
+				detail: t$10("age_hint"),
 				on: isAgeChecked.value,
 				onChange: into(isAgeChecked)
 			}),
 			age > 0 && !isAgeChecked.value ? a$1(Problem, { text: problem.value }) : a$1($, { children: [a$1("p", {
 				class: "strong",
-				children: t$9("ask_for_pin")
+				children: t$10("ask_for_pin")
 			}), a$1(PinPad, {
-				label: t$9("ask_for_pin"),
+				label: t$10("ask_for_pin"),
 				length: DIGITS,
 				value: pin.value,
 				problem: problem.value,
@@ -4286,11 +4566,11 @@ var RejectSheet = ({ order, onClose }) => {
 		await end("out_of_stock");
 		if (!problem.value) await takeOff(missing.value ?? []);
 	};
-	const title = t$9(isNew ? "reject" : "cancel_order", { number: numberOf$1(order) });
+	const title = t$10(isNew ? "reject" : "cancel_order", { number: numberOf$1(order) });
 	if (missing.value) {
 		const dishes = new Map(order.receipt.lines.map(({ dish_id: id, title }) => [id, title]));
 		return a$1(Sheet, {
-			title: t$9("what_is_out"),
+			title: t$10("what_is_out"),
 			onClose,
 			foot: a$1(Button, {
 				kind: "bad",
@@ -4303,7 +4583,7 @@ var RejectSheet = ({ order, onClose }) => {
 				a$1(Problem, { text: problem.value }),
 				a$1(AnyOf, {
 					bare: true,
-					label: t$9("what_is_out"),
+					label: t$10("what_is_out"),
 					values: missing.value,
 					options: [...dishes].map(([value, text]) => ({
 						value,
@@ -4313,7 +4593,7 @@ var RejectSheet = ({ order, onClose }) => {
 				}),
 				a$1("p", {
 					class: "soft",
-					children: t$9("out_until_morning")
+					children: t$10("out_until_morning")
 				})
 			]
 		});
@@ -4324,14 +4604,14 @@ var RejectSheet = ({ order, onClose }) => {
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$9(isNew ? "reject_hint" : "cancel_hint")
+				children: t$10(isNew ? "reject_hint" : "cancel_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			(isNew ? REJECT : CANCEL).map((reason) => a$1(Button, {
 				large: true,
 				wide: true,
 				onPress: () => choose(reason),
-				children: t$9(`because_${reason}`)
+				children: t$10(`because_${reason}`)
 			}, reason))
 		]
 	});
@@ -4418,13 +4698,13 @@ var useText = (first = "") => useSignal(first);
 // src/core/texts/kitchen-manage/index.ts
 var m = speakLoaded("kitchen-manage");
 // src/kitchen/menu/allergens.ts
-var allergen = (name) => t$9.find(`allergen_${name}`) ?? name;
+var allergen = (name) => t$10.find(`allergen_${name}`) ?? name;
 var contentsWords = ({ declared, named, isStated, age }) => [
-	declared.length > 0 && t$9("contains", { allergens: list(declared.map(allergen)) }),
-	!isStated && t$9(declared.length > 0 ? "partly_stated" : "not_stated"),
-	named.length > 0 && t$9("text_names", { allergens: list(named.map(allergen)) }),
-	isStated && declared.length + named.length === 0 && t$9("contains_nothing"),
-	age > 0 && t$9("from_age", { age })
+	declared.length > 0 && t$10("contains", { allergens: list(declared.map(allergen)) }),
+	!isStated && t$10(declared.length > 0 ? "partly_stated" : "not_stated"),
+	named.length > 0 && t$10("text_names", { allergens: list(named.map(allergen)) }),
+	isStated && declared.length + named.length === 0 && t$10("contains_nothing"),
+	age > 0 && t$10("from_age", { age })
 ].filter(Boolean).join(" ");
 var DIETS = [
 	"vegan",
@@ -4466,7 +4746,7 @@ var ReplaceSheet = ({ order, onClose }) => {
 	};
 	y$2(() => void sold.refresh(), []);
 	return a$1(Sheet, {
-		title: line ? t$9("instead_of", { dish: line.title }) : t$9("what_is_missing"),
+		title: line ? t$10("instead_of", { dish: line.title }) : t$10("what_is_missing"),
 		onClose,
 		children: [a$1(Problem, { text: problem.value }), line ? a$1(Proposals, {
 			line,
@@ -4493,19 +4773,19 @@ var Proposals = ({ line, isOnly, onOffer }) => {
 	return a$1($, { children: [
 		a$1("p", {
 			class: "soft",
-			children: t$9("propose_hint")
+			children: t$10("propose_hint")
 		}),
 		fewer.map((quantity) => a$1(Button, {
 			large: true,
 			wide: true,
 			onPress: () => onOffer({ fewer: { quantity } }),
-			children: t$9("only_so_many", { count: quantity })
+			children: t$10("only_so_many", { count: quantity })
 		}, quantity)),
 		!isOnly && a$1(Button, {
 			large: true,
 			wide: true,
 			onPress: () => onOffer("remove"),
-			children: t$9("leave_out")
+			children: t$10("leave_out")
 		}),
 		a$1(Loaded, {
 			value: menu.value,
@@ -4526,18 +4806,18 @@ var Substitutes = (props) => {
 	return a$1("section", {
 		class: "stack",
 		children: [
-			a$1("h3", { children: t$9("another_dish") }),
+			a$1("h3", { children: t$10("another_dish") }),
 			props.dishes.length > FEW && a$1(Field, {
 				bare: true,
 				type: "search",
 				icon: "search",
-				label: t$9("find_dish"),
-				placeholder: t$9("find_dish"),
+				label: t$10("find_dish"),
+				placeholder: t$10("find_dish"),
 				value: wanted
 			}),
 			found.length === 0 && a$1("p", {
 				class: "soft",
-				children: t$9("no_substitute")
+				children: t$10("no_substitute")
 			}),
 			a$1(Rows$1, { children: found.map((dish) => a$1(Row, {
 				title: a$1("bdi", { children: named(dish.title) }),
@@ -4572,7 +4852,7 @@ var Chosen = ({ menu, line, dish, onOffer }) => {
 		}),
 		added.length > 0 && a$1(Note, {
 			urgent: true,
-			text: t$9("contains_new", { allergens: list(added.map(allergen)) })
+			text: t$10("contains_new", { allergens: list(added.map(allergen)) })
 		}),
 		asked.map(({ option_group_id: id, title, max, options }) => a$1(AnyOf, {
 			label: named(title),
@@ -4594,11 +4874,11 @@ var Chosen = ({ menu, line, dish, onOffer }) => {
 			large: true,
 			wide: true,
 			onPress: () => onOffer({ replace }),
-			children: t$9("propose")
+			children: t$10("propose")
 		}),
 		a$1("p", {
 			class: "soft small",
-			children: t$9("propose_hint")
+			children: t$10("propose_hint")
 		})
 	] });
 };
@@ -4670,7 +4950,7 @@ var readAccess = async () => {
 };
 var useAccess = () => useLooking(readAccess, !workplace(), `${account.value} ${me.value?.verified}`);
 // src/core/texts/company/index.ts
-var t$6 = speakLoaded("company");
+var t$7 = speakLoaded("company");
 // src/start/company.tsx
 var company = () => city().value?.company;
 var hasSupport = () => Boolean(company()?.support_phone || company()?.support_email);
@@ -4692,7 +4972,7 @@ var SupportContact = () => {
 	return a$1("p", {
 		class: "company-links support-contact",
 		children: [
-			a$1("b", { children: t$6("support") }),
+			a$1("b", { children: t$7("support") }),
 			phone && a$1("a", {
 				href: `tel:${phone}`,
 				children: [a$1(Icon, { name: "phone" }), a$1("bdi", { children: spacedPhone(phone) })]
@@ -4730,7 +5010,7 @@ var LegalLink = ({ page, version }) => {
 		href: pathOf("GET /legal/{page}", { page }, query),
 		target: "_blank",
 		rel: "noopener",
-		children: t$6(page)
+		children: t$7(page)
 	});
 };
 var LegalLinks = () => {
@@ -4746,7 +5026,7 @@ var LegalConsent = () => {
 	if (pages.length === 0) return null;
 	return a$1("p", {
 		class: "soft small",
-		children: pages.map((page) => [t$6.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
+		children: pages.map((page) => [t$7.parts(`consent_${page}`, { link: a$1(LegalLink, { page }) }), " "])
 	});
 };
 // src/start/frame.tsx
@@ -4773,82 +5053,6 @@ var Frame = ({ login: Login, over, children, ...shell }) => {
 		})
 	});
 };
-// src/core/visits.ts
-var MOST_OFFERS = 3;
-var EXCHANGE_MS = 8e3;
-var user = () => me.value ?? guest.value?.me;
-var isLoggedIn = () => Boolean(login.value ?? guest.value);
-var readUser = async (city = guest.value?.city) => {
-	if (!city) return readMe();
-	const found = await call("GET /v1/me", {
-		city,
-		within_ms: OTHER_CITY_MS
-	});
-	if (loginIn(city)) small.write("me", found, city);
-	recallElsewhere();
-};
-var adopt = async (entered, city) => {
-	const before = loginIn(city)?.account_id ?? small.read("last", city);
-	if (before && before !== entered.account_id) await forget(city);
-	keep(entered, city);
-	small.write("last", entered.account_id, city);
-	if (city) await readUser(city).catch(() => void 0);
-	else await readMe().catch(() => void learnMe());
-};
-var isLoginRefused = (error) => isRefused(error, "token_missing", "token_invalid", "token_expired", "session_unknown");
-var isHomeSilent = (error) => error instanceof CallError && "last" in error.failure && error.failure.last === "home_unreachable";
-var exchange = async (from, city) => {
-	await header(from);
-	const held = loginIn(from);
-	if (!held) return;
-	if (held.ends_at < now()) throw new CallError({
-		kind: "not_done",
-		last: "home_unreachable"
-	});
-	try {
-		const entered = await call("POST /v1/token/exchange", {
-			body: { subject_token: held.access },
-			city,
-			anonymous: true,
-			within_ms: EXCHANGE_MS
-		});
-		if (loginIn(from)) await adopt(entered, city);
-	} catch (error) {
-		if (isLoginRefused(error)) await atMost(OTHER_CITY_MS, refresh$1(held, from));
-		throw error;
-	}
-};
-var visit = (city) => alone(keptAs("visit", city), async () => {
-	const best = guest.value?.city;
-	const offers = [...new Set([best, ...elsewhere.value.map((one) => one.city)])];
-	let refusal;
-	for (const from of offers.slice(0, MOST_OFFERS)) {
-		if (loginIn(city)) break;
-		await exchange(from, city).catch((error) => {
-			if (!(isLoginRefused(error) || isHomeSilent(error))) throw error;
-			refusal ??= error;
-		});
-	}
-	if (refusal && !loginIn(city)) throw refusal;
-	return loginIn(city) !== void 0;
-});
-var learnHome = async () => {
-	if (!(hasCities() && isLoggedIn())) return;
-	const home = otherCity(user()?.home_city ?? void 0);
-	try {
-		if (home) await visit(home);
-		await readUser(home);
-	} catch {}
-};
-var userHasPassword = () => {
-	const { has_password, home_city } = user() ?? {};
-	const atHome = elsewhere.value.find(({ city }) => city === home_city)?.me;
-	return Boolean(has_password || home_city && (atHome?.has_password ?? true));
-};
-var link = async (body) => adopt(await call("POST /v1/me/link", {
-	body,
-	loginOf: guest.value?.city
-}));
 // src/core/logins.ts
 var LOGOUT_MS = 3e3;
 var logIn = async (contact, password) => enter(await call("POST /v1/login", {
@@ -4893,6 +5097,7 @@ var changePassword = async (old, password) => {
 		...tokens,
 		account_id: held.account_id
 	}, city);
+	if (!city) newLogins.value++;
 };
 var logOut = async (where = "here") => {
 	if (where === "everywhere") await call("POST /v1/logout/all", { city: guest.value?.city });
@@ -4917,7 +5122,7 @@ var enter = async (entered) => {
 	loginAsked.value?.answer(true);
 };
 // src/core/texts/visits/index.ts
-var t$5 = speakLoaded("visits");
+var t$6 = speakLoaded("visits");
 // src/start/login/channels.ts
 var useChannels = () => useContent("login-channels", () => answer("GET /v1/login/channels", { anonymous: true })).value ?? {
 	sms: true,
@@ -5115,23 +5320,23 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 		const code = digitsOf(secret.value);
 		if (isByCode.value && !code) return { "/code": shared("code_short") };
 		try {
-			await link(isByCode.value ? { code } : { password: secret.value });
+			await link$1(isByCode.value ? { code } : { password: secret.value });
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "": t$5("link_wrong", { city }) };
+			if (isRefused(error, "credentials_wrong")) return { "": t$6("link_wrong", { city }) };
 			throw error;
 		}
 		asked.answer(true);
 	};
 	return a$1(Sheet, {
-		title: t$5("link_title"),
+		title: t$6("link_title"),
 		onClose: () => asked.answer(false),
 		children: [
-			a$1("p", { children: t$5("link_why", {
+			a$1("p", { children: t$6("link_why", {
 				city,
 				contact
 			}) }),
 			a$1(AccountForm, {
-				action: t$5("link"),
+				action: t$6("link"),
 				onSend: send,
 				children: (problems) => isByCode.value ? a$1(Field, {
 					label: shared("code", { contact }),
@@ -5141,7 +5346,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 					autocomplete: "one-time-code",
 					problem: problems["/code"]
 				}) : a$1(Field, {
-					label: t$5("link_password", { city }),
+					label: t$6("link_password", { city }),
 					type: "password",
 					value: secret,
 					autocomplete: "current-password",
@@ -5166,7 +5371,7 @@ var LinkSheet = ({ asked, contact, onOther }) => {
 			a$1(Button, {
 				kind: "quiet",
 				onPress: onOther,
-				children: t$5("link_not")
+				children: t$6("link_not")
 			})
 		]
 	});
@@ -5177,7 +5382,7 @@ var LoginSheet = ({ asked, first }) => {
 	const failure = useSignal();
 	const tryVisit = async () => {
 		try {
-			if (await visit()) return asked.answer(true);
+			if (await visit$1()) return asked.answer(true);
 			failure.value = void 0;
 		} catch (error) {
 			failure.value = error;
@@ -5204,7 +5409,7 @@ var LoginSheet = ({ asked, first }) => {
 		first: isSilent ? void 0 : first,
 		children: (isSilent || error !== void 0 && !isLoginRefused(error)) && a$1($, { children: [a$1("p", {
 			role: "alert",
-			children: isSilent ? t$5("home_silent") : explain(error).text
+			children: isSilent ? t$6("home_silent") : explain(error).text
 		}), a$1(Button, {
 			onPress: tryVisit,
 			children: shared("try_again")
@@ -5302,7 +5507,7 @@ var router = (base, pages) => {
 	};
 	const go = (address, how) => {
 		if (leavesCity(address)) return location[how ?? "assign"](address);
-		visit$1(inCity(address), how);
+		visit(inCity(address), how);
 		look();
 		if (!how) scrollTo(0, 0);
 	};
@@ -5394,6 +5599,41 @@ var pages = router("/kitchen/", {
 	tablet: "tablet",
 	account: "account"
 });
+// src/core/awake.ts
+var OCCASIONS = [
+	"visibilitychange",
+	"pointerup",
+	"click",
+	"keyup"
+];
+var refused$2 = y$1(false);
+var isLockRefused = refused$2;
+var canStayAwake = () => {
+	const { wakeLock, standalone, userAgent } = navigator;
+	const [, major, minor] = /OS (\d+)_(\d+)[_\d]* like Mac/.exec(userAgent) ?? [];
+	return wakeLock !== void 0 && !(standalone && Number(major) * 100 + Number(minor) < 1804);
+};
+var stayAwake = (signal) => {
+	if (!canStayAwake()) return;
+	let held;
+	const hold = async () => {
+		if (held || document.hidden) return;
+		const lock = await navigator.wakeLock.request("screen").catch(() => void 0);
+		if (held || signal.aborted) return lock?.release();
+		held = lock;
+		refused$2.value = !lock;
+		lock?.addEventListener("release", () => {
+			held = void 0;
+			refused$2.value = !(signal.aborted || document.hidden);
+		});
+	};
+	for (const kind of OCCASIONS) document.addEventListener(kind, hold, { signal });
+	signal.addEventListener("abort", () => {
+		refused$2.value = false;
+		held?.release();
+	});
+	hold();
+};
 // src/kitchen/board/ended.ts
 var PAGE$3 = 100;
 var cancellations = followed(() => `cancellations/${here().id}`, async () => {
@@ -5416,11 +5656,11 @@ var confirmEnds = async (ended) => {
 	} });
 	await cancellations.refresh();
 };
-var endingOf = ({ state }) => t$9.find(`ended_${state}`) ?? state;
+var endingOf = ({ state }) => t$10.find(`ended_${state}`) ?? state;
 var whyEnded = ({ state, cancel_reason, reject_reason, bill }) => {
 	if (state === "completed" || state === "handed_off") return "";
 	const reason = cancel_reason ?? reject_reason;
-	return [reason && `${t$9.find(`because_${reason}`) ?? t$9("because_operator")}.`, bill && t$9(bill.restaurant_paid ? "you_are_paid" : "you_are_not_paid")].filter(Boolean).join(" ");
+	return [reason && `${t$10.find(`because_${reason}`) ?? t$10("because_operator")}.`, bill && t$10(bill.restaurant_paid ? "you_are_paid" : "you_are_not_paid")].filter(Boolean).join(" ");
 };
 var dishLine = ({ receipt }) => receipt.lines.map(({ quantity, title }) => `${quantity}× ${title}`).join(", ");
 // src/kitchen/board/cancellations.tsx
@@ -5439,7 +5679,7 @@ var Cancellations = () => {
 				class: "grow",
 				children: [
 					a$1("p", { children: [
-						t$9("order", { number: numberOf$1(order) }),
+						t$10("order", { number: numberOf$1(order) }),
 						" · ",
 						endingOf(order)
 					] }),
@@ -5450,7 +5690,7 @@ var Cancellations = () => {
 					a$1("p", {
 						class: "small",
 						children: [
-							t$9("stop_order"),
+							t$10("stop_order"),
 							" ",
 							whyEnded(order)
 						]
@@ -5458,11 +5698,11 @@ var Cancellations = () => {
 				]
 			}), a$1(Button, {
 				onPress: () => confirm([order]),
-				children: t$9("got_it")
+				children: t$10("got_it")
 			})]
 		}, order.order_id)), ended.length > 1 && a$1(Button, {
 			onPress: () => confirm(ended),
-			children: t$9("confirm_all")
+			children: t$10("confirm_all")
 		})]
 	});
 };
@@ -5826,7 +6066,7 @@ var hide = ({ currentTarget }) => {
 	currentTarget.hidden = true;
 };
 // src/core/texts/numbers/index.ts
-var t$4 = speakLoaded("numbers");
+var t$5 = speakLoaded("numbers");
 // src/start/number.ts
 var SCALES = {
 	percent: {
@@ -5906,9 +6146,9 @@ var NumberField = (props) => {
 	const faultOf = (text) => {
 		if (text.trim() === "" && empty !== void 0) return void 0;
 		const number = numberOf(text, unit, currency);
-		if (number === void 0) return t$4("no_number", { example: shown(numberOf("12.5", unit, currency)) || "12" });
-		if (least !== void 0 && number < least) return t$4("at_least", { number: shown(least) });
-		return most !== void 0 && number > most ? t$4("at_most", { number: shown(most) }) : void 0;
+		if (number === void 0) return t$5("no_number", { example: shown(numberOf("12.5", unit, currency)) || "12" });
+		if (least !== void 0 && number < least) return t$5("at_least", { number: shown(least) });
+		return most !== void 0 && number > most ? t$5("at_most", { number: shown(most) }) : void 0;
 	};
 	const read = (text) => {
 		isEdited.value = true;
@@ -6081,7 +6321,7 @@ var en = {
 	wine_bar: "Wine bar"
 };
 // src/core/texts/cuisines/index.ts
-var t$3 = speakLoaded("cuisines");
+var t$4 = speakLoaded("cuisines");
 // src/core/cuisines.ts
 var CUISINES = Object.keys(en);
 var MAIN_KEYS = new Map(`african west_african nigerian senegalese ghanaian south_african
@@ -6149,9 +6389,9 @@ wine_bar wine`.split("\n").flatMap((line) => {
 var spaced = (cuisine) => cuisine.replace(/[\s_]+/g, " ").trim();
 var cuisineKey = (cuisine) => {
 	const key = spaced(cuisine).toLowerCase().normalize("NFD").replace(/[\u0300-\u036f]/g, "").replace(/[ -]/g, "_");
-	return [key, key.replace(/s$/, "")].map((form) => MAIN_KEYS.get(form) ?? form).find((form) => t$3.find(form)) ?? key;
+	return [key, key.replace(/s$/, "")].map((form) => MAIN_KEYS.get(form) ?? form).find((form) => t$4.find(form)) ?? key;
 };
-var cuisineName = (cuisine) => t$3.find(cuisineKey(cuisine)) ?? spaced(cuisine).replace(/^./u, (first) => first.toUpperCase());
+var cuisineName = (cuisine) => t$4.find(cuisineKey(cuisine)) ?? spaced(cuisine).replace(/^./u, (first) => first.toUpperCase());
 // src/start/restaurant/cuisine-field.tsx
 var COMMON = [
 	"regional",
@@ -7428,27 +7668,57 @@ var ASLEEP_MS = 15e3;
 var WAKING_MS = 15e3;
 var heardAt = y$1(0);
 var lookedAt = y$1(0);
+var failedAt;
 var silentSince = O(() => lookedAt.value - heardAt.value >= 6e4 ? heardAt.value : void 0);
 var heard = (at = Date.now()) => {
 	heardAt.value = at;
+	failedAt = void 0;
+};
+var failed = (at = Date.now()) => {
+	failedAt ??= at;
+	look$1(at);
 };
 var look$1 = (at = Date.now()) => {
-	if (at - lookedAt.peek() > ASLEEP_MS) heardAt.value = Math.max(heardAt.peek(), at - ALARM_MS + WAKING_MS);
+	const hasSlept = at - lookedAt.peek() > ASLEEP_MS;
+	const hasFailed = failedAt !== void 0 && at - failedAt >= WAKING_MS;
+	if (hasSlept && !hasFailed) heardAt.value = Math.max(heardAt.peek(), at - ALARM_MS + WAKING_MS);
 	lookedAt.value = at;
 };
-// src/kitchen/shift/awake.ts
-var locks = () => navigator.wakeLock;
-var canStayAwake = () => locks() !== void 0;
-var stayAwake = (signal) => {
-	let held;
-	const hold = async () => {
-		if (document.hidden || signal.aborted) return;
-		held = await locks()?.request("screen").catch(() => void 0);
-		if (signal.aborted) await held?.release();
-	};
-	document.addEventListener("visibilitychange", hold, { signal });
-	signal.addEventListener("abort", () => void held?.release());
-	hold();
+// src/kitchen/shift/notified.ts
+var choose = (restaurant_id) => {
+	const place = me.value?.restaurants.find((one) => one.restaurant_id === restaurant_id);
+	if (!place || tablet.value?.restaurant_id === restaurant_id) return;
+	const change = () => changeTablet({ restaurant_id });
+	if (!isOnShift()) change();
+	else {
+		const action = {
+			text: t$10("switch_to"),
+			onPress: change
+		};
+		toast({
+			text: t$10("about_other", { name: place.name }),
+			action
+		});
+	}
+};
+var followLinkedRestaurant = () => x(() => {
+	const id = pages.now.value.query.get("restaurant");
+	if (!(id && me.value)) return;
+	const address = new URL(location.href);
+	address.searchParams.delete("restaurant");
+	f$1(() => {
+		choose(id);
+		pages.go(address.pathname + address.search, "replace");
+	});
+});
+var closeAnswered = () => {
+	const answered = (orders.content().value ?? []).filter(({ state }) => state !== "placed");
+	closeNotifications(({ kind, order_id }) => (kind === "kitchen_new" || kind === "kitchen_again") && answered.some((order) => order.order_id === order_id));
+};
+// src/core/audio-session.ts
+var ignoreSilentMode = () => {
+	const { audioSession } = navigator;
+	if (audioSession) audioSession.type = "playback";
 };
 // src/kitchen/shift/bells.ts
 var SOUNDS = {
@@ -7573,6 +7843,7 @@ var look = () => {
 var opened = () => {
 	try {
 		if (!context) {
+			ignoreSilentMode();
 			context = new AudioContext({ latencyHint: "interactive" });
 			context.onstatechange = look;
 		}
@@ -7965,6 +8236,7 @@ var ABOUT = {
 var told = ({ type }) => ABOUT[type.split(".")[0] ?? ""]?.();
 var heardAll = () => {
 	if (orders.content().error === void 0) heard();
+	else failed();
 };
 var readAll = async () => {
 	await Promise.all([
@@ -7983,6 +8255,7 @@ var watch = async (id, signal) => {
 	const listener = {
 		onOpen: readAll,
 		onAlive: heardAll,
+		onLost: () => failed(),
 		onEvent: told,
 		whileHidden: true
 	};
@@ -7994,6 +8267,7 @@ var watch = async (id, signal) => {
 		}, listener);
 	} catch (error) {
 		refusal.value = explain(error).text;
+		failed();
 		await pauseFor(REFUSED_MS, signal).catch(() => void 0);
 	}
 };
@@ -8036,6 +8310,7 @@ var runShift = (restaurant) => {
 			if (tablet.value?.prints) printNew(placesOf(known(), minuteNow()).cooking);
 		}),
 		x(tell),
+		x(closeAnswered),
 		x(() => {
 			const minute = minuteNow();
 			f$1(() => followHours(minute));
@@ -8052,7 +8327,7 @@ var runShift = (restaurant) => {
 var waitingBefore = 0;
 var tell = () => {
 	const count = known().filter(({ state }) => state === "placed").length;
-	if (count > waitingBefore) announce(t$9("orders_wait", { count }));
+	if (count > waitingBefore) announce(t$10("orders_wait", { count }));
 	waitingBefore = count;
 };
 var ringsAlone = () => small.read("rings_alone") ?? false;
@@ -8095,6 +8370,7 @@ var Bars = ({ board }) => a$1("div", {
 });
 var Faults = () => a$1($, { children: [
 	!canRing.value && a$1(Muted, {}),
+	isLockRefused.value && a$1(GoesDark, {}),
 	silentSince.value !== void 0 && a$1(Silent, { since: silentSince.value }),
 	refused.value && a$1(Bar, {
 		look: "bad",
@@ -8112,16 +8388,24 @@ var Muted = () => a$1("button", {
 	onClick: unlockSound,
 	children: [a$1(Icon, { name: "bell" }), a$1("span", {
 		class: "grow",
-		children: t$9(hasNoSound.value ? "no_sound" : "muted")
+		children: t$10(hasNoSound.value ? "no_sound" : "muted")
+	})]
+});
+var GoesDark = () => a$1("button", {
+	type: "button",
+	class: "bar warm",
+	children: [a$1(Icon, { name: "sun" }), a$1("span", {
+		class: "grow",
+		children: t$10("may_go_dark")
 	})]
 });
 var Silent = ({ since }) => a$1(Bar, {
 	look: "bad",
 	icon: "wifi_off",
-	text: t$9("silent", { time: time$1(since) }),
+	text: t$10("silent", { time: time$1(since) }),
 	action: isAlarming() && a$1(Button, {
 		onPress: noteSilence,
-		children: t$9("quiet")
+		children: t$10("quiet")
 	})
 });
 var HowItIs = () => {
@@ -8137,10 +8421,10 @@ var HowItIs = () => {
 	if (paused) return a$1(Bar, {
 		look: "warm",
 		icon: "pause",
-		text: t$9("paused_until", { time: time$1(paused) }),
+		text: t$10("paused_until", { time: time$1(paused) }),
 		action: a$1(Button, {
 			onPress: open,
-			children: t$9("open_again")
+			children: t$10("open_again")
 		})
 	});
 	if (!more) return null;
@@ -8148,13 +8432,13 @@ var HowItIs = () => {
 	return a$1(Bar, {
 		look: "warm",
 		icon: "clock",
-		text: until ? t$9("busy_until", {
+		text: until ? t$10("busy_until", {
 			longer,
 			time: time$1(until)
-		}) : t$9("busy", { longer }),
+		}) : t$10("busy", { longer }),
 		action: a$1(Button, {
 			onPress: open,
-			children: t$9("as_usual")
+			children: t$10("as_usual")
 		})
 	});
 };
@@ -8163,12 +8447,12 @@ var Waiting = () => {
 	if (count === 0) return null;
 	const action = a$1(ButtonLink, {
 		href: pages.to("board"),
-		children: t$9("to_board")
+		children: t$10("to_board")
 	});
 	return a$1(Bar, {
 		look: "warm",
 		icon: "bell",
-		text: t$9("orders_wait", { count }),
+		text: t$10("orders_wait", { count }),
 		action
 	});
 };
@@ -8211,21 +8495,21 @@ var BusySheet = ({ onClose }) => {
 	const lasts = useSignal("60");
 	const until = () => lasts.value ? inMinutes(Number(lasts.value)) : void 0;
 	return a$1(Sheet, {
-		title: t$9("busy_title"),
+		title: t$10("busy_title"),
 		onClose,
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$9("busy_hint")
+				children: t$10("busy_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			a$1(OneOf, {
 				chips: true,
-				label: t$9("for_how_long"),
+				label: t$10("for_how_long"),
 				value: lasts.value,
 				options: BUSY_FOR.map((value) => ({
 					value,
-					text: value ? minutes(Number(value)) : t$9("rest_of_day")
+					text: value ? minutes(Number(value)) : t$10("rest_of_day")
 				})),
 				onChange: into(lasts)
 			}),
@@ -8237,7 +8521,7 @@ var BusySheet = ({ onClose }) => {
 					extra_minutes: more,
 					until: until()
 				}),
-				children: t$9("longer_by", { longer: minutes(more) })
+				children: t$10("longer_by", { longer: minutes(more) })
 			}, more))
 		]
 	});
@@ -8245,12 +8529,12 @@ var BusySheet = ({ onClose }) => {
 var PauseSheet = ({ onClose }) => {
 	const { problem, say } = useSaying(onClose);
 	return a$1(Sheet, {
-		title: t$9("pause_title"),
+		title: t$10("pause_title"),
 		onClose,
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$9("pause_hint")
+				children: t$10("pause_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			PAUSES.map((count) => a$1(Button, {
@@ -8260,7 +8544,7 @@ var PauseSheet = ({ onClose }) => {
 					mode: "paused",
 					until: inMinutes(count)
 				}),
-				children: t$9("pause_until", {
+				children: t$10("pause_until", {
 					minutes: minutes(count),
 					time: time$1(inMinutes(count))
 				})
@@ -8269,7 +8553,7 @@ var PauseSheet = ({ onClose }) => {
 				large: true,
 				wide: true,
 				onPress: () => say({ mode: "paused" }),
-				children: t$9("rest_of_day")
+				children: t$10("rest_of_day")
 			})
 		]
 	});
@@ -8278,7 +8562,7 @@ var PauseSheet = ({ onClose }) => {
 var Quiet = ({ title, children }) => a$1(Frame, {
 	login: LoginSheet,
 	title,
-	app: t$9("app"),
+	app: t$10("app"),
 	menu: "none",
 	tools: a$1($, { children: [a$1(CitySwitch, {}), a$1(ButtonLink, {
 		icon: "person",
@@ -8306,33 +8590,33 @@ var OnBoard = ({ children }) => {
 	return a$1(Frame, {
 		login: LoginSheet,
 		full: true,
-		title: t$9("board"),
-		app: workplace()?.name ?? t$9("app"),
+		title: t$10("board"),
+		app: workplace()?.name ?? t$10("app"),
 		menu: "none",
 		head: a$1(House, {}),
 		tools: a$1("nav", {
 			class: "tools",
-			"aria-label": t$9("tools"),
+			"aria-label": t$10("tools"),
 			children: [
 				a$1(Button, {
 					icon: "clock",
 					onPress: open("busy"),
-					children: t$9("busy_button")
+					children: t$10("busy_button")
 				}),
 				a$1(Button, {
 					icon: "pause",
 					onPress: open("pause"),
-					children: t$9("pause")
+					children: t$10("pause")
 				}),
 				a$1(ButtonLink, {
 					icon: "pot",
 					href: pages.to("stock"),
-					children: [t$9("sold_out"), out > 0 && a$1(Count, { value: out })]
+					children: [t$10("sold_out"), out > 0 && a$1(Count, { value: out })]
 				}),
 				a$1(ButtonLink, {
 					icon: "settings",
 					href: pages.to("manage"),
-					label: t$9("manage")
+					label: t$10("manage")
 				})
 			]
 		}),
@@ -8350,7 +8634,7 @@ var OnBoard = ({ children }) => {
 var Managed = ({ title, ways, up, children }) => a$1(Frame, {
 	login: LoginSheet,
 	title,
-	app: workplace()?.name ?? t$9("app"),
+	app: workplace()?.name ?? t$10("app"),
 	menu: ways ? "side" : "none",
 	ways,
 	back: ways ? void 0 : { href: up },
@@ -8383,20 +8667,31 @@ var House = () => {
 	});
 };
 var hours = (isOpen, change) => {
-	if (!change) return t$9(isOpen ? "open" : "closed");
+	if (!change) return t$10(isOpen ? "open" : "closed");
 	const at = {
 		day: day(change),
 		time: time$1(change)
 	};
-	if (at.day === day(now())) return t$9(isOpen ? "open_until" : "closed_until", at);
-	return t$9(isOpen ? "open_until_day" : "closed_until_day", at);
+	if (at.day === day(now())) return t$10(isOpen ? "open_until" : "closed_until", at);
+	return t$10(isOpen ? "open_until_day" : "closed_until_day", at);
 };
 // src/core/texts/integrations/index.ts
-var t$2 = speakLoaded("integrations");
+var t$3 = speakLoaded("integrations");
+// src/ui/copy.ts
+var copyFrom = async (element) => {
+	if (!element) return false;
+	try {
+		await navigator.clipboard.writeText(element.textContent ?? "");
+		return true;
+	} catch {
+		getSelection()?.selectAllChildren(element);
+		return document.execCommand("copy");
+	}
+};
 // src/start/integrations/action.tsx
-var textOf$1 = (error) => {
+var textOf$2 = (error) => {
 	const { text, fields } = explain(error);
-	return t$2.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
+	return t$3.find(`wrong_${Object.keys(fields)[0]?.split("/")[1]}`) ?? text;
 };
 var Action = ({ title, show, bad, waits, onDo, onDone, children }) => {
 	const problem = useSignal("");
@@ -8414,7 +8709,7 @@ var Action = ({ title, show, bad, waits, onDo, onDone, children }) => {
 			else show(null);
 		} catch (error) {
 			if (error instanceof CallError && error.failure.kind === "refused") key.current = drawKey();
-			problem.value = textOf$1(error);
+			problem.value = textOf$2(error);
 		} finally {
 			isBusy.value = false;
 		}
@@ -8444,34 +8739,32 @@ var Action = ({ title, show, bad, waits, onDo, onDone, children }) => {
 };
 var Secret = ({ text }) => {
 	const isCopied = useSignal(false);
+	const shown = _$1(null);
 	if (text === null) return a$1("p", {
 		role: "alert",
-		children: t$2("secret_lost")
+		children: t$3("secret_lost")
 	});
 	const copy = async () => {
-		try {
-			await navigator.clipboard.writeText(text);
-			isCopied.value = true;
-		} catch {
-			toast({
-				text: t$2("copy_by_hand"),
-				kind: "bad"
-			});
-		}
+		isCopied.value = await copyFrom(shown.current);
+		if (!isCopied.value) toast({
+			text: t$3("copy_by_hand"),
+			kind: "bad"
+		});
 	};
 	return a$1($, { children: [
 		a$1("p", {
 			role: "status",
-			children: t$2("secret_once")
+			children: t$3("secret_once")
 		}),
 		a$1("code", {
+			ref: shown,
 			class: "card",
 			children: text
 		}),
 		a$1(Button, {
 			kind: "main",
 			onPress: copy,
-			children: t$2(isCopied.value ? "copied" : "copy")
+			children: t$3(isCopied.value ? "copied" : "copy")
 		})
 	] });
 };
@@ -8500,20 +8793,20 @@ var Keys = ({ restaurant_id, show }) => {
 	const revoke = ({ key_id: id, label }) => show(a$1(Action, {
 		...dialog,
 		bad: true,
-		title: t$2("revoke"),
+		title: t$3("revoke"),
 		onDo: () => call("DELETE /v1/keys/{id}", {
 			path: { id },
 			query
 		}),
-		children: a$1("p", { children: t$2("revoke_what", { label }) })
+		children: a$1("p", { children: t$3("revoke_what", { label }) })
 	}));
 	return a$1("section", {
 		class: "stack",
 		children: [
-			a$1("h2", { children: t$2("keys") }),
+			a$1("h2", { children: t$3("keys") }),
 			a$1("p", {
 				class: "soft",
-				children: t$2("keys_about")
+				children: t$3("keys_about")
 			}),
 			a$1(Shown, {
 				name,
@@ -8522,23 +8815,23 @@ var Keys = ({ restaurant_id, show }) => {
 					class: "card stack",
 					children: [
 						a$1("h3", { children: a$1("bdi", { children: key.label }) }),
-						a$1("p", { children: list(rightsOf(key).map((right) => t$2(`may_${right}`))) }),
+						a$1("p", { children: list(rightsOf(key).map((right) => t$3(`may_${right}`))) }),
 						a$1("p", {
 							class: "soft small",
-							children: key.expires_at ? t$2("ends", {
+							children: key.expires_at ? t$3("ends", {
 								date: date(key.expires_at),
 								time: time$1(key.expires_at)
-							}) : t$2("made", { date: date(key.made_at) })
+							}) : t$3("made", { date: date(key.made_at) })
 						}),
 						a$1("div", {
 							class: "side wrap",
 							children: [a$1(Button, {
 								onPress: () => make(key),
-								children: t$2("renew")
+								children: t$3("renew")
 							}), a$1(Button, {
 								kind: "bad",
 								onPress: () => revoke(key),
-								children: t$2("revoke")
+								children: t$3("revoke")
 							})]
 						})
 					]
@@ -8547,7 +8840,7 @@ var Keys = ({ restaurant_id, show }) => {
 			a$1("div", { children: a$1(Button, {
 				icon: "add",
 				onPress: () => make(),
-				children: t$2("add_key")
+				children: t$3("add_key")
 			}) })
 		]
 	});
@@ -8570,23 +8863,23 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 	const offered = restaurant_id ? SCOPES : [...SCOPES, "fleet"];
 	return a$1(Action, {
 		...dialog,
-		title: t$2(old ? "renew" : "add_key"),
+		title: t$3(old ? "renew" : "add_key"),
 		waits: !label.value.trim() || rights.value.length === 0,
 		onDo: make,
 		children: [
-			old && a$1("p", { children: t$2("renew_what") }),
+			old && a$1("p", { children: t$3("renew_what") }),
 			a$1(Field, {
-				label: t$2("label"),
+				label: t$3("label"),
 				value: label,
 				maxLength: 100,
 				autocomplete: "off"
 			}),
 			a$1(AnyOf, {
-				label: t$2("rights"),
+				label: t$3("rights"),
 				values: rights.value,
 				options: offered.map((value) => ({
 					value,
-					text: t$2(`may_${value}`)
+					text: t$3(`may_${value}`)
 				})),
 				onChange: (values) => {
 					rights.value = values;
@@ -8597,9 +8890,9 @@ var NewKey = ({ restaurant_id, old, ...dialog }) => {
 };
 // src/start/integrations/attempts.tsx
 var resultOf = ({ taken, status, problem }) => {
-	if (taken) return t$2("taken");
-	if (status) return t$2("refused", { status });
-	return t$2(problem === "address_refused" ? "wrong_url" : "no_answer");
+	if (taken) return t$3("taken");
+	if (status) return t$3("refused", { status });
+	return t$3(problem === "address_refused" ? "wrong_url" : "no_answer");
 };
 var Attempts = ({ id, show }) => {
 	const path = { id };
@@ -8612,17 +8905,17 @@ var Attempts = ({ id, show }) => {
 	const replay = (event) => report(call("POST /v1/webhooks/{id}/replay", {
 		path,
 		body: { event }
-	}).then(() => t$2("queued")));
+	}).then(() => t$3("queued")));
 	const foot = a$1($, { children: [a$1("p", {
 		class: "grow",
 		role: "status",
 		children: result.value
 	}), a$1(Button, {
 		onPress: test,
-		children: t$2("test")
+		children: t$3("test")
 	})] });
 	return a$1(Sheet, {
-		title: t$2("attempts"),
+		title: t$3("attempts"),
 		onClose: () => show(null),
 		foot,
 		children: a$1(Shown, {
@@ -8630,13 +8923,13 @@ var Attempts = ({ id, show }) => {
 			read: () => answer("GET /v1/webhooks/{id}/attempts", { path }),
 			children: ({ data }) => data.length === 0 ? a$1("p", {
 				class: "soft",
-				children: t$2("no_attempts")
+				children: t$3("no_attempts")
 			}) : a$1(Rows$1, { children: data.map((one) => a$1(Row, {
 				title: resultOf(one),
 				detail: `${day(one.at)}, ${time$1(one.at)}`,
 				end: one.event && a$1(Button, {
 					onPress: () => replay(one.event),
-					children: t$2("replay")
+					children: t$3("replay")
 				})
 			}, one.at + one.event)) })
 		})
@@ -8654,10 +8947,10 @@ var Webhooks = (owned) => {
 	return a$1("section", {
 		class: "stack",
 		children: [
-			a$1("h2", { children: t$2("webhooks") }),
+			a$1("h2", { children: t$3("webhooks") }),
 			a$1("p", {
 				class: "soft",
-				children: t$2("webhooks_about")
+				children: t$3("webhooks_about")
 			}),
 			a$1(Shown, {
 				name,
@@ -8670,7 +8963,7 @@ var Webhooks = (owned) => {
 			a$1("div", { children: a$1(Button, {
 				icon: "add",
 				onPress: () => show(a$1(Form, { ...edited })),
-				children: t$2("add_webhook")
+				children: t$3("add_webhook")
 			}) })
 		]
 	});
@@ -8683,15 +8976,15 @@ var Card = ({ hook, ...edited }) => {
 		const bad = name === "remove";
 		const sheet = a$1(Action, {
 			...edited,
-			title: t$2(name),
+			title: t$3(name),
 			bad,
 			onDo,
-			children: a$1("p", { children: t$2(`${name}_what`) })
+			children: a$1("p", { children: t$3(`${name}_what`) })
 		});
 		return a$1(Button, {
 			kind: bad ? "bad" : "plain",
 			onPress: () => show(sheet),
-			children: t$2(name)
+			children: t$3(name)
 		});
 	};
 	const isOn = state === "on";
@@ -8711,17 +9004,17 @@ var Card = ({ hook, ...edited }) => {
 			a$1("p", { children: [
 				a$1(Badge, {
 					kind: health === "on" ? "good" : "warm",
-					children: t$2(`is_${health}`)
+					children: t$3(`is_${health}`)
 				}),
 				" ",
-				off && t$2.find(`off_${off.why}`)
+				off && t$3.find(`off_${off.why}`)
 			] }),
 			a$1("p", {
 				class: "soft small",
 				children: [
-					types.join(", ") || t$2("all_events"),
+					types.join(", ") || t$3("all_events"),
 					" · ",
-					t$2("counts", {
+					t$3("counts", {
 						delivered,
 						failed
 					})
@@ -8735,14 +9028,14 @@ var Card = ({ hook, ...edited }) => {
 							id: path.id,
 							show
 						})),
-						children: t$2("attempts")
+						children: t$3("attempts")
 					}),
 					a$1(Button, {
 						onPress: () => show(a$1(Form, {
 							...edited,
 							old: hook
 						})),
-						children: t$2("edit")
+						children: t$3("edit")
 					}),
 					button(isOn ? "pause" : "resume", turn),
 					button("renew", renew),
@@ -8776,18 +9069,18 @@ var Form = ({ restaurant_id, old, ...dialog }) => {
 	};
 	return a$1(Action, {
 		...dialog,
-		title: t$2(old ? "save" : "add_webhook"),
+		title: t$3(old ? "save" : "add_webhook"),
 		waits: !url.value.trim(),
 		onDo: save,
 		children: [a$1(Field, {
-			label: t$2("url"),
+			label: t$3("url"),
 			value: url,
 			placeholder: "https://",
 			autocomplete: "off"
 		}), a$1(Field, {
-			label: t$2("types"),
+			label: t$3("types"),
 			value: types,
-			hint: t$2("types_hint"),
+			hint: t$3("types_hint"),
 			autocomplete: "off"
 		})]
 	});
@@ -8803,7 +9096,7 @@ var Integrations = ({ restaurantId }) => {
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$2("about")
+				children: t$3("about")
 			}),
 			a$1(Keys, {
 				restaurant_id: restaurantId,
@@ -10845,8 +11138,8 @@ var StockPage = () => {
 		onRetry: stock.refresh,
 		children: (lines) => lines.length === 0 ? a$1(Empty, {
 			icon: "pot",
-			title: t$9("no_dishes"),
-			children: t$9("no_dishes_hint")
+			title: t$10("no_dishes"),
+			children: t$10("no_dishes_hint")
 		}) : a$1(Lines$1, { lines })
 	});
 };
@@ -10863,13 +11156,13 @@ var Lines$1 = ({ lines }) => {
 				bare: true,
 				type: "search",
 				icon: "search",
-				label: t$9("find_dish"),
-				placeholder: t$9("find_dish"),
+				label: t$10("find_dish"),
+				placeholder: t$10("find_dish"),
 				value: wanted
 			}),
 			a$1("p", {
 				class: "soft",
-				children: t$9(found.length === 0 ? "none_found" : "touch_to_take_off")
+				children: t$10(found.length === 0 ? "none_found" : "touch_to_take_off")
 			}),
 			a$1("ul", { children: found.map((line) => a$1(Line, {
 				line,
@@ -10923,19 +11216,19 @@ var Line = ({ line, onCount }) => {
 				})]
 			}), isSending.value ? a$1("span", { class: "busy" }) : a$1(Icon, { name: out ? "close" : "check" })]
 		}), a$1(Button, {
-			label: t$9("count_dish", { dish: name }),
+			label: t$10("count_dish", { dish: name }),
 			onPress: onCount,
-			children: t$9("count")
+			children: t$10("count")
 		})]
 	});
 };
 var stateOf = (line) => {
 	const { until, left } = line;
-	if (isOut(line)) return until ? t$9("out_until", {
+	if (isOut(line)) return until ? t$10("out_until", {
 		day: day(until),
 		time: time$1(until)
-	}) : t$9("sold_out");
-	return left == null ? t$9("there") : t$9("portions_left", { count: left });
+	}) : t$10("sold_out");
+	return left == null ? t$10("there") : t$10("portions_left", { count: left });
 };
 var CountSheet = ({ line, onClose }) => {
 	const count = useSignal(line.left ?? 5);
@@ -10958,12 +11251,12 @@ var CountSheet = ({ line, onClose }) => {
 			large: true,
 			wide: true,
 			onPress: () => change("quantity"),
-			children: t$9("sell_so_many", { count: count.value })
+			children: t$10("sell_so_many", { count: count.value })
 		}),
 		children: [
 			a$1("p", {
 				class: "soft",
-				children: t$9("count_hint")
+				children: t$10("count_hint")
 			}),
 			a$1(Problem, { text: problem.value }),
 			a$1("div", {
@@ -10992,13 +11285,144 @@ var CountSheet = ({ line, onClose }) => {
 				large: true,
 				wide: true,
 				onPress: () => change("in_stock"),
-				children: t$9("do_not_count")
+				children: t$10("do_not_count")
 			})
 		]
 	});
 };
 // src/core/texts/account/index.ts
-var t$1 = speakLoaded("account");
+var t$2 = speakLoaded("account");
+// src/core/texts/push/index.ts
+var t$1 = speakLoaded("push");
+// src/start/push/card.tsx
+var DISMISSED = "push-dismissed";
+var DISMISSED_MS = 2592e6;
+var textOf$1 = (error) => error instanceof CallError ? explain(error).text : t$1("failed");
+var PushCard = ({ state = pushState(), first }) => {
+	const outcome = useSignal(first);
+	const run = (act) => async () => {
+		outcome.value = void 0;
+		await act().catch((error) => {
+			outcome.value = {
+				text: textOf$1(error),
+				isBad: true
+			};
+		});
+	};
+	const test = async () => {
+		const { sent, reason } = await sendPushTest();
+		outcome.value = {
+			text: t$1(sent ? "test_sent" : "test_failed"),
+			isBad: !sent,
+			reason
+		};
+	};
+	const { text, isBad, reason } = outcome.value ?? {};
+	return a$1("section", {
+		class: "card stack push-card",
+		children: [
+			a$1("div", {
+				class: "side wrap",
+				children: [a$1("h2", {
+					class: "grow",
+					children: t$1("title")
+				}), state === "on" ? a$1(Badge, {
+					kind: "good",
+					icon: "check",
+					children: t$1("on")
+				}) : a$1(Badge, {
+					kind: state === "blocked" ? "warm" : "plain",
+					children: t$1(state === "blocked" ? "blocked" : "off")
+				})]
+			}),
+			a$1("p", {
+				class: "soft",
+				children: t$1(`${state}_about`)
+			}),
+			state === "off" && a$1(Button, {
+				icon: "bell",
+				onPress: run(turnPushOn),
+				children: t$1("turn_on")
+			}),
+			state === "on" && a$1("div", {
+				class: "side wrap",
+				children: [a$1(Button, {
+					icon: "bell",
+					onPress: run(test),
+					children: t$1("test")
+				}), a$1(Button, {
+					kind: "quiet",
+					onPress: run(turnPushOff),
+					children: t$1("turn_off")
+				})]
+			}),
+			text && a$1("div", {
+				role: isBad ? "alert" : "status",
+				children: [a$1("p", {
+					class: isBad ? "problem" : void 0,
+					children: text
+				}), reason && a$1("p", {
+					class: "soft small",
+					lang: "en",
+					dir: "ltr",
+					children: reason
+				})]
+			})
+		]
+	});
+};
+var turnOn = async () => {
+	try {
+		await turnPushOn();
+		const state = pushState();
+		if (state === "on") toast({
+			text: t$1("on_about"),
+			kind: "good"
+		});
+		if (state === "blocked") toast({
+			text: t$1("blocked_about"),
+			kind: "bad"
+		});
+	} catch (error) {
+		toast({
+			text: textOf$1(error),
+			kind: "bad"
+		});
+	}
+};
+var Invitation = ({ app, state, onDismiss }) => a$1("div", {
+	class: "push-invitation stack",
+	children: [a$1("div", {
+		class: "side",
+		children: [a$1("p", {
+			class: "grow strong",
+			children: t$1(`why_${app}`)
+		}), a$1(Button, {
+			kind: "quiet",
+			icon: "close",
+			label: t$1("not_now"),
+			onPress: onDismiss
+		})]
+	}), state === "off" ? a$1(Button, {
+		icon: "bell",
+		onPress: turnOn,
+		children: t$1("turn_on")
+	}) : a$1("p", { children: t$1("needs_install_about") })]
+});
+var PushInvitation = ({ app }) => {
+	const dismissed = useSignal(small.read(DISMISSED) ?? 0);
+	const state = pushState();
+	if (!((state === "off" || state === "needs_install") && !isPushSettled() && account.value) || Date.now() - dismissed.value < DISMISSED_MS) return null;
+	const dismiss = () => {
+		dismissed.value = Date.now();
+		small.write(DISMISSED, dismissed.value);
+	};
+	return a$1(Invitation, {
+		app,
+		state,
+		onDismiss: dismiss
+	});
+};
 // src/start/account.tsx
 var AccountSettings = ({ onLogOut = () => logOut(), children }) => a$1("div", {
 	class: "stack",
@@ -11006,6 +11430,7 @@ var AccountSettings = ({ onLogOut = () => logOut(), children }) => a$1("div", {
 		a$1(CitySwitch, {}),
 		isLoggedIn() && a$1(Person, {}),
 		children,
+		isLoggedIn() && a$1(PushCard, {}),
 		a$1("section", {
 			class: "card",
 			children: a$1(OneOf, {
@@ -11081,14 +11506,14 @@ var Person = () => {
 					})]
 				}), a$1(Button, {
 					icon: "edit",
-					label: t$1("change_name"),
+					label: t$2("change_name"),
 					onPress: show("name")
 				})]
 			}),
 			a$1(Button, {
 				icon: "lock",
 				onPress: hasPassword ? show("password") : setByCode,
-				children: hasPassword ? t$1("change_password") : shared("set_password")
+				children: hasPassword ? t$2("change_password") : shared("set_password")
 			}),
 			open.value === "name" && a$1(NameSheet, { onClose: show() }),
 			open.value === "password" && a$1(PasswordSheet, {
@@ -11109,10 +11534,10 @@ var NameSheet = ({ onClose }) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$1("change_name"),
+		title: t$2("change_name"),
 		onClose,
 		children: a$1(AccountForm, {
-			action: t$1("save"),
+			action: t$2("save"),
 			onSend: save,
 			children: (problems) => a$1(Field, {
 				label: shared("your_name"),
@@ -11132,7 +11557,7 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		try {
 			await changePassword(old.value, password.value);
 		} catch (error) {
-			if (isRefused(error, "credentials_wrong")) return { "/old": t$1("old_wrong") };
+			if (isRefused(error, "credentials_wrong")) return { "/old": t$2("old_wrong") };
 			throw error;
 		}
 		toast({
@@ -11142,13 +11567,13 @@ var PasswordSheet = ({ onClose, onForgot }) => {
 		onClose();
 	};
 	return a$1(Sheet, {
-		title: t$1("change_password"),
+		title: t$2("change_password"),
 		onClose,
 		children: [a$1(AccountForm, {
 			action: shared("save_password"),
 			onSend: save,
 			children: (problems) => a$1($, { children: [a$1(Field, {
-				label: t$1("old_password"),
+				label: t$2("old_password"),
 				type: "password",
 				autocomplete: "current-password",
 				value: old,
@@ -11961,7 +12386,7 @@ var Overview = ({ parts }) => a$1("div", {
 	class: "stack",
 	children: [!isOnShift() && a$1("p", {
 		class: "soft",
-		children: t$9("off_shift")
+		children: t$10("off_shift")
 	}), a$1(Rows$1, { children: parts.map(({ name, icon, text, href }) => {
 		const State = STATES$1[name];
 		return a$1(Row, {
@@ -12046,7 +12471,7 @@ var PastPage = () => {
 			read: read$1,
 			children: (orders) => orders.length === 0 ? a$1(Empty, {
 				icon: "receipt",
-				title: t$9("no_past")
+				title: t$10("no_past")
 			}) : a$1(Rows$1, { children: orders.map((order) => a$1(Row, {
 				title: a$1($, { children: [
 					numberOf$1(order),
@@ -12079,20 +12504,20 @@ var PastSheet = ({ order, onClose }) => {
 	const last = timeline.findLast(({ what }) => what === `order.${state}`);
 	return a$1(Sheet, {
 		aside: true,
-		title: t$9("order", { number: numberOf$1(order) }),
+		title: t$10("order", { number: numberOf$1(order) }),
 		onClose,
 		children: [
 			a$1("p", { children: [
 				a$1(Ending, { order }),
 				" ",
-				a$1(Badge, { children: t$9(order.fulfilment) })
+				a$1(Badge, { children: t$10(order.fulfilment) })
 			] }),
 			!wasServed(order) && a$1("p", { children: whyEnded(order) }),
 			a$1("dl", {
 				class: "facts",
 				children: [
 					a$1(Fact, {
-						name: t$9("ordered"),
+						name: t$10("ordered"),
 						children: placedAt(order)
 					}),
 					last && a$1(Fact, {
@@ -12108,11 +12533,11 @@ var PastSheet = ({ order, onClose }) => {
 						children: money(receipt.dishes)
 					}),
 					receipt.coupon && a$1(Fact, {
-						name: t$9("discount"),
+						name: t$10("discount"),
 						children: money(receipt.coupon.amount)
 					}),
 					a$1(Fact, {
-						name: t$9("total"),
+						name: t$10("total"),
 						children: money(receipt.total)
 					})
 				]
@@ -12123,7 +12548,7 @@ var PastSheet = ({ order, onClose }) => {
 				wide: true,
 				icon: "print",
 				onPress: () => printTicket(order),
-				children: t$9("print")
+				children: t$10("print")
 			})
 		]
 	});
@@ -12703,7 +13128,7 @@ var TabletPage = () => {
 			a$1("section", {
 				class: "card stack",
 				children: [a$1(Switch, {
-					label: t$9("prints"),
+					label: t$10("prints"),
 					detail: m("prints_hint"),
 					on: tablet.value?.prints ?? false,
 					onChange: (prints) => changeTablet({ prints })
@@ -12800,7 +13225,7 @@ var Manage = () => {
 	const Screen = SCREENS[name];
 	const open = BELOW[name] ?? name;
 	const ways = [{
-		text: t$9("board"),
+		text: t$10("board"),
 		href: pages.to("board"),
 		icon: "bell"
 	}, ...parts().map((part) => ({
@@ -12809,7 +13234,7 @@ var Manage = () => {
 	}))];
 	const above = BELOW[name] ?? (!workplace() || name === "manage" || name === "stock" && isOnShift() ? "board" : "manage");
 	return a$1(Managed, {
-		title: name === "manage" ? t$9("manage") : m(`way_${name}`),
+		title: name === "manage" ? t$10("manage") : m(`way_${name}`),
 		ways: isWide.value && workplace() ? ways : void 0,
 		up: pages.to(above),
 		children: a$1(Screen, {}, name)
@@ -12832,14 +13257,14 @@ var runOffShift = () => {
 var Start = () => {
 	if (!account.value) return a$1(Empty, {
 		icon: "pot",
-		title: t$9("start_title"),
+		title: t$10("start_title"),
 		action: a$1($, { children: [a$1(Button, {
 			kind: "main",
 			large: true,
 			onPress: needLogin,
 			children: shared("log_in")
 		}), a$1(RegisterButton, {})] }),
-		children: t$9("log_in_hint")
+		children: t$10("log_in_hint")
 	});
 	const places = me.value?.restaurants;
 	if (!places) return a$1(Skeleton, {});
@@ -12852,9 +13277,9 @@ var Choose = ({ places }) => {
 		await startShift(id, prints.value);
 		if (!canRing.value) return;
 		toast({
-			text: t$9("heard"),
+			text: t$10("heard"),
 			action: {
-				text: t$9("once_more"),
+				text: t$10("once_more"),
 				onPress: () => ringOnce("order")
 			}
 		});
@@ -12862,9 +13287,9 @@ var Choose = ({ places }) => {
 	return a$1("section", {
 		class: "start-shift card",
 		children: [
-			a$1("h2", { children: places.length === 1 ? a$1("bdi", { children: places[0]?.name }) : t$9("start_title") }),
+			a$1("h2", { children: places.length === 1 ? a$1("bdi", { children: places[0]?.name }) : t$10("start_title") }),
 			places.length > 1 && a$1(OneOf, {
-				label: t$9("where"),
+				label: t$10("where"),
 				value: id,
 				options: places.map(({ restaurant_id: value, name }) => ({
 					value,
@@ -12875,8 +13300,8 @@ var Choose = ({ places }) => {
 			a$1(Setup, {}),
 			!lacksApproval() && a$1($, { children: [
 				a$1(Switch, {
-					label: t$9("prints"),
-					detail: t$9("prints_hint"),
+					label: t$10("prints"),
+					detail: t$10("prints_hint"),
 					on: prints.value,
 					onChange: into(prints)
 				}),
@@ -12886,16 +13311,17 @@ var Choose = ({ places }) => {
 					wide: true,
 					icon: "bell",
 					onPress: start,
-					children: t$9("start_shift")
+					children: t$10("start_shift")
 				}),
 				a$1("p", {
 					class: "soft",
-					children: t$9("start_hint")
+					children: t$10("start_hint")
 				}),
 				!canStayAwake() && a$1("p", {
 					class: "soft",
-					children: t$9("screen_hint")
+					children: t$10("screen_hint")
 				}),
+				a$1(PushInvitation, { app: "kitchen" }),
 				a$1(Phone, { id }, id)
 			] }),
 			a$1(ButtonLink, {
@@ -12903,7 +13329,7 @@ var Choose = ({ places }) => {
 				wide: true,
 				icon: "settings",
 				href: pages.to("manage"),
-				children: t$9("manage")
+				children: t$10("manage")
 			}),
 			a$1(RegisterButton, {})
 		]
@@ -12915,12 +13341,13 @@ var Phone = ({ id }) => {
 	if (!value) return null;
 	return a$1("p", {
 		class: "soft side",
-		children: [a$1(Icon, { name: "phone" }), value.phone_ends ? t$9("we_call", { digits: value.phone_ends }) : t$9("we_call_owners")]
+		children: [a$1(Icon, { name: "phone" }), value.phone_ends ? t$10("we_call", { digits: value.phone_ends }) : t$10("we_call_owners")]
 	});
 };
 // src/kitchen/main.tsx
 var Page = () => {
 	useAccess();
+	y$2(followLinkedRestaurant, []);
 	const { name } = pages.now.value;
 	const isOn = isOnShift();
 	const restaurant = isOn || workplace() ? here().id : void 0;
@@ -12933,16 +13360,20 @@ var Page = () => {
 		account.value
 	]);
 	if (restaurant ? !isOn && name === "board" : name !== "account") return a$1(Quiet, {
-		title: t$9("app"),
+		title: t$10("app"),
 		children: a$1(Start, {})
 	});
 	if (name !== "board") return a$1(Manage, {}, restaurant);
 	return a$1(OnBoard, { children: a$1(Board, {}) });
+};
+var onStart = () => {
+	recallTablet();
+	startPush("kitchen", "/kitchen/", pages.go);
 };
 startApp({
 	name: "kitchen",
 	path: "/kitchen/",
 	touch: "large",
 	page: Page,
-	onStart: recallTablet
+	onStart
 });

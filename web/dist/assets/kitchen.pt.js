@@ -176,15 +176,10 @@ export default {
 		"ordered": "Pedido",
 		"discount": "Desconto",
 		"no_past": "Ainda não há pedidos anteriores",
-		"off_shift": "Este dispositivo só toca com novos pedidos depois de começar o turno."
-	},
-	"cities": {
-		"choose": "Escolha a sua cidade",
-		"all": "Todas as cidades",
-		"change": "{city}: mudar de cidade",
-		"locate": "Usar a minha localização",
-		"not_located": "Não encontrámos nenhuma cidade na sua localização. Escolha uma abaixo.",
-		"unknown": "Não fazemos entregas na cidade desta ligação."
+		"off_shift": "Este dispositivo só toca com novos pedidos depois de começar o turno.",
+		"about_other": "Esta notificação é de {name}.",
+		"switch_to": "Mudar",
+		"may_go_dark": "O ecrã pode apagar-se. Toque aqui para o manter ligado ou desative a suspensão."
 	},
 	"shared": {
 		"back": "Voltar",
@@ -257,7 +252,16 @@ export default {
 		"new_password": "Nova palavra-passe",
 		"password_hint": "Pelo menos 8 caracteres. A sessão termina nos seus outros dispositivos.",
 		"save_password": "Guardar palavra-passe",
-		"password_saved": "Palavra-passe guardada"
+		"password_saved": "Palavra-passe guardada",
+		"too_old": "Este navegador é demasiado antigo. Atualize-o ou use outro. Um iPhone precisa do iOS 17.5."
+	},
+	"cities": {
+		"choose": "Escolha a sua cidade",
+		"all": "Todas as cidades",
+		"change": "{city}: mudar de cidade",
+		"locate": "Usar a minha localização",
+		"not_located": "Não encontrámos nenhuma cidade na sua localização. Escolha uma abaixo.",
+		"unknown": "Não fazemos entregas na cidade desta ligação."
 	},
 	"problems": {
 		"no_node": "O serviço não está disponível de momento. Tente novamente.",
@@ -1057,6 +1061,30 @@ export default {
 		"change_password": "Alterar palavra-passe",
 		"old_password": "Palavra-passe atual",
 		"old_wrong": "Esta palavra-passe está errada. Tente novamente."
+	},
+	"push": {
+		"title": "Notificações",
+		"on": "Ativadas",
+		"off": "Desativadas",
+		"blocked": "Bloqueadas",
+		"on_about": "Este dispositivo recebe notificações, mesmo com a aplicação fechada.",
+		"off_about": "Receba notificações neste dispositivo, mesmo com a aplicação fechada.",
+		"blocked_about": "O seu navegador bloqueia as notificações. Permita-as no ícone junto ao endereço ou, se instalou a aplicação, nas definições do dispositivo.",
+		"unavailable_about": "Esta cidade ainda não pode enviar notificações.",
+		"needs_https_about": "As notificações precisam de um endereço seguro que comece por https://.",
+		"needs_install_about": "Num iPhone ou iPad, toque primeiro em Partilhar e depois em «Adicionar ao ecrã principal». Abra aí a aplicação e inicie sessão.",
+		"unsupported_about": "Este navegador não consegue mostrar notificações. Tente outro navegador ou uma janela que não seja privada.",
+		"turn_on": "Ativar notificações",
+		"turn_off": "Desativar",
+		"not_now": "Agora não",
+		"failed": "O navegador não conseguiu alterar as notificações. Verifique a ligação e tente de novo.",
+		"test": "Enviar-me um teste",
+		"test_sent": "O teste está a caminho. Se nada aparecer, verifique «Não incomodar» e as definições de notificações do dispositivo.",
+		"test_failed": "O teste não foi enviado. Desative e volte a ativar as notificações e tente de novo.",
+		"why_customer": "Receba avisos do seu pedido, mesmo depois de fechar esta página.",
+		"why_kitchen": "Saiba dos novos pedidos, mesmo com esta aplicação fechada.",
+		"why_courier": "Receba ofertas com o telemóvel no bolso.",
+		"why_desk": "Receba alertas, mesmo com esta página fechada."
 	},
 	"paged": {
 		"show_more": "Mostrar mais"

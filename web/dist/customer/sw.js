@@ -1,12 +1,14 @@
 /**
-* Opens an app without a network: its page, script and style of one version lie on the device.
+* Opens an app without a network, from the files of one version on the device, and shows its push
+* messages.
 *
-* The build writes one file for each app, with its name and path; the node puts the version in place
-* of HASH. Requests to the city are none of this file's business.
+* The build writes one file for each app, with its name and path. The node fills in the version and
+* the hash of the page's security headers.
 */
 const worker = self;
 const APP = "customer";
 const PATH = "/app/";
+const TITLE = "Food delivery";
 /** Folder of this version. The node replaces only this whole path. */
 const ASSETS = "/assets/HASH/";
 const VERSION = ASSETS.split("/")[2] ?? "";
@@ -25,7 +27,13 @@ const LATER = [
 	"customer.fr.js",
 	"customer.pt.js"
 ];
-const CACHE = `fd-${APP}-${VERSION}`;
+/** A stored page keeps its headers, so other headers need another worker and another cache. */
+const POLICY = "POLICY_HASH";
+const CACHE = `fd-${APP}-${VERSION}-${POLICY}`;
+/** Whether this worker stores the app. One with a narrower scope only gets a further city's pushes. */
+const IS_MAIN = new URL(worker.registration.scope).pathname === PATH;
+/** Maximum wait for the page of a city that this device has not stored yet. */
+const PAGE_MS = 5e3;
 const FILES = [
 	PATH,
 	`${PATH}app.webmanifest`,
@@ -52,23 +60,173 @@ const forgetOthers = async () => {
 	await Promise.all(old.map((name) => caches.delete(name)));
 	await worker.clients.claim();
 };
-const answerWith = async (request) => {
-	const cache = await caches.open(CACHE);
-	// Every address of the app is the same page.
-	const name = request.mode === "navigate" ? PATH : request;
-	// Nodes send `Vary: Origin`, and pages ask with other headers than this worker did.
-	const kept = await cache.match(name, { ignoreVary: true });
-	return kept ?? fetch(request);
+/** Returns a stored file. Nodes send `Vary: Origin`, and pages ask with other headers than workers. */
+const stored = (name) => caches.match(name, {
+	cacheName: CACHE,
+	ignoreVary: true
+});
+/** Address of the app's page in the city that a link names, by `?city=` or by an id in its path. */
+const pageOf = ({ pathname, searchParams }) => {
+	const letters = /\b[a-z]{3}_([0-7]\w{3})\w{22}\b/.exec(pathname.toLowerCase())?.[1] ?? "";
+	const digits = [...letters].map((letter) => "0123456789abcdefghjkmnpqrstvwxyz".indexOf(letter));
+	const city = searchParams.get("city") || digits.reduce((sum, one) => sum * 32 + one, 0) >> 2;
+	return city ? `${PATH}?city=${encodeURIComponent(city)}` : PATH;
 };
-worker.addEventListener("install", (event) => event.waitUntil(keepFiles()));
-worker.addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
+/** Reads a page with its current headers, and stores it if it is of this version. */
+const renewPage = async (address) => {
+	const signal = AbortSignal.timeout(PAGE_MS);
+	const answer = await fetch(address, {
+		cache: "no-cache",
+		redirect: "error",
+		signal
+	});
+	if (!answer.ok) return undefined;
+	if ((await answer.clone().text()).includes(VERSION) && await caches.has(CACHE)) {
+		await (await caches.open(CACHE)).put(address, answer.clone()).catch(() => undefined);
+	}
+	return answer;
+};
+/**
+* Answers with the page of the link's city, because cities behind one address have their own brands
+* and headers. The page without a city stands in only if that one can be neither found nor loaded.
+*/
+const answerPage = async (event) => {
+	const address = pageOf(new URL(event.request.url));
+	const fresh = renewPage(address).catch(() => undefined);
+	event.waitUntil(fresh);
+	return await stored(address) ?? await fresh ?? await stored(PATH) ?? fetch(event.request);
+};
+/** Pauses before each attempt to report a receipt. The node waits for 30 s. */
+const RECEIPT_PAUSES_MS = [
+	0,
+	1e3,
+	4e3
+];
+const RECEIPT_MS = 6e3;
+/** Pages for kinds of messages, below the app's path. */
+const PAGES = {
+	customer: { test: "me" },
+	kitchen: {
+		kitchen_claim: "claims",
+		kitchen_warned: "quality",
+		kitchen_limited: "quality",
+		kitchen_paused: "quality",
+		kitchen_freed: "quality",
+		kitchen_rejected: "setup",
+		webhook_off: "integrations",
+		webhook_ended: "integrations"
+	},
+	courier: { courier_measured: "me" },
+	desk: {
+		operators_review: "queues/fraud",
+		operators_difference: "queues/unsettled",
+		webhook_off: "city/integrations",
+		webhook_ended: "city/integrations"
+	}
+};
+/** Address of the page that a message concerns. */
+const addressOf = ({ kind = "", city, order_id, restaurant_id }) => {
+	const below = (folder, id) => id && `${folder}/${encodeURIComponent(id)}`;
+	const ofRecord = {
+		customer: below("order", order_id) ?? "orders",
+		desk: below("orders", order_id) ?? below("people/work", restaurant_id)
+	};
+	const query = new URLSearchParams(city ? { city } : {});
+	if (APP === "kitchen" && restaurant_id) query.set("restaurant", restaurant_id);
+	return PATH + (PAGES[APP]?.[kind] ?? ofRecord[APP] ?? "") + `?${query}`.replace(/\?$/, "");
+};
+/** Reads a push message, and drops what has the wrong type. */
+const readPush = (data) => {
+	try {
+		const fits = ([name, value]) => typeof value === (name === "urgent" ? "boolean" : "string") && value !== "";
+		return Object.fromEntries(Object.entries(data?.json()).filter(fits));
+	} catch {
+		return {};
+	}
+};
+let lastTurn = 0;
+/** Closes earlier notifications that this one replaces. Safari does not replace them by `tag`. */
+const closeReplaced = async ({ id, kind, city, turn }) => {
+	for (const notification of await worker.registration.getNotifications()) {
+		const other = notification.data ?? {};
+		const isOffer = kind === "courier_offer" && other.kind === kind && other.city === city;
+		if ((other.turn ?? turn) < turn && (isOffer || id && other.id === id)) notification.close();
+	}
+};
+/** Tells the city that a message was shown, so that no SMS or e-mail follows. */
+const reportReceipt = async ({ id, city, receipt }) => {
+	if (!(id && receipt)) return;
+	const headers = {
+		"Content-Type": "application/json",
+		...city && { "Fd-City": city }
+	};
+	for (const pause of RECEIPT_PAUSES_MS) {
+		await new Promise((resolve) => setTimeout(resolve, pause));
+		const answer = await fetch(`/v1/notices/${encodeURIComponent(id)}/received`, {
+			method: "POST",
+			headers,
+			body: JSON.stringify({ receipt }),
+			credentials: "omit",
+			signal: AbortSignal.timeout(RECEIPT_MS)
+		}).catch(() => undefined);
+		if (answer && answer.status < 500) return;
+	}
+};
+/** Shows every message, also an unreadable one. Safari otherwise takes the permission away. */
+const showPush = async (push) => {
+	const { id, kind, city, order_id } = push;
+	lastTurn = Math.max(Date.now(), lastTurn + 1);
+	const data = {
+		id,
+		kind,
+		city,
+		order_id,
+		address: addressOf(push),
+		turn: lastTurn
+	};
+	await worker.registration.showNotification(push.title ?? TITLE, {
+		body: push.text,
+		lang: push.language,
+		tag: id,
+		icon: `${ASSETS}${APP}.png`,
+		requireInteraction: push.urgent,
+		data
+	});
+	await Promise.allSettled([closeReplaced(data), reportReceipt(push)]);
+};
+/** Shows a page in an open window of the app and its city, or else in a new window. */
+const openPage = async ({ address = PATH, city }) => {
+	const all = await worker.clients.matchAll({
+		type: "window",
+		includeUncontrolled: true
+	});
+	const open = all.find(({ url }) => {
+		const { pathname, searchParams } = new URL(url);
+		return pathname.startsWith(PATH) && (!city || (searchParams.get("city") ?? city) === city);
+	});
+	// The page changes its address itself. After a reload it could not ring until the next tap.
+	open?.postMessage({ open: address });
+	if (!await open?.focus().catch(() => undefined)) await worker.clients.openWindow(address);
+};
+worker.addEventListener("install", (event) => event.waitUntil(IS_MAIN ? keepFiles() : worker.skipWaiting()));
+worker.addEventListener("activate", (event) => {
+	if (IS_MAIN) event.waitUntil(forgetOthers());
+});
 worker.addEventListener("message", ({ data }) => {
 	if (data === "change over") void worker.skipWaiting();
 });
 worker.addEventListener("fetch", (event) => {
 	const { request } = event;
 	const { origin, pathname } = new URL(request.url);
-	if (request.method !== "GET" || origin !== worker.location.origin) return;
-	const isPage = request.mode === "navigate" && pathname.startsWith(PATH);
-	if (isPage || FILES.includes(pathname)) event.respondWith(answerWith(request));
+	if (!IS_MAIN || request.method !== "GET" || origin !== worker.location.origin) return;
+	if (request.mode === "navigate" && pathname.startsWith(PATH)) {
+		event.respondWith(answerPage(event));
+	} else if (FILES.includes(pathname)) {
+		event.respondWith(stored(request).then((kept) => kept ?? fetch(request)));
+	}
+});
+worker.addEventListener("push", (event) => event.waitUntil(showPush(readPush(event.data))));
+worker.addEventListener("notificationclick", (event) => {
+	event.notification.close();
+	event.waitUntil(openPage(event.notification.data ?? {}));
 });

@@ -5,7 +5,7 @@ import type { States } from "../states.ts";
 
 const nothing = async () => undefined;
 const page = (more: Partial<TrackerSetup>) => () => (
-  <Screen title="Location with the screen off" back={{ href: "#me" }}>
+  <Screen title="Tracker app" back={{ href: "#me" }}>
     <TrackerSetup
       tracker={{ active: true }}
       app="traccar"

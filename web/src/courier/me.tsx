@@ -41,6 +41,7 @@ export const Me = (props: Me) => {
           <Row
             picture={<Icon name="place" />}
             title={trackerText("title")}
+            detail={trackerText("invite")}
             href={pages.to("tracker")}
           />
           <Row picture={<Icon name="sound" />} title={t("test_sound")} onPress={trySound} />

@@ -11,7 +11,7 @@ import { t } from "../core/texts/courier/index.ts";
 import { t as trackerText } from "../core/texts/tracker/index.ts";
 import { metresBetween, type Place } from "../map/projection.ts";
 import { PushInvitation } from "../start/push/card.tsx";
-import { Button } from "../ui/button.tsx";
+import { Button, ButtonLink } from "../ui/button.tsx";
 import { OneOf } from "../ui/choice.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import { MapView, type Pin } from "../ui/map-view.tsx";
@@ -135,8 +135,7 @@ const Hints = ({ isOn, trouble, isAwake, needsTap, isSilent, phone, tracker }: S
     {isOn && isSilent && <Hint icon="bell">{t("is_silent")}</Hint>}
     {isOn && !trouble && (
       <Hint icon="sun">
-        {needsTap && `${t("tap_for_screen")} `}
-        {t(isAwake ? "stays_on" : "goes_dark")}
+        {t(isAwake ? "stays_on" : "goes_dark")} {needsTap && t("tap_for_screen")}
       </Hint>
     )}
   </>
@@ -144,20 +143,18 @@ const Hints = ({ isOn, trouble, isAwake, needsTap, isSilent, phone, tracker }: S
 
 /** Starts the tracker with the shift and stops it afterwards, or offers to set one up. */
 const TrackerHint = ({ isOn, app, href }: { isOn: boolean; app?: TrackerApp; href: string }) => {
+  if (app !== "traccar") {
+    const invitation = <a href={href}>{trackerText("invite")}</a>;
+    return <Hint icon="place">{app ? trackerText("owntracks_modes") : invitation}</Hint>;
+  }
   const step = isOn ? "start" : "stop";
   return (
-    <Hint icon="place">
-      {!app && <a href={href}>{trackerText("invite")}</a>}
-      {app === "owntracks" && trackerText("owntracks_modes")}
-      {app === "traccar" && (
-        <>
-          <a class="button plain tracker-link" href={isOn ? TRACCAR_START : TRACCAR_STOP}>
-            {trackerText(step)}
-          </a>
-          {trackerText(`${step}_about`)}
-        </>
-      )}
-    </Hint>
+    <div class="side wrap">
+      <ButtonLink icon={isOn ? "play" : "pause"} href={isOn ? TRACCAR_START : TRACCAR_STOP}>
+        {trackerText(step)}
+      </ButtonLink>
+      <p class="tracker-hint soft small">{trackerText(`${step}_about`)}</p>
+    </div>
   );
 };
 

@@ -8,7 +8,7 @@
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 
-const APP = "APP_NAME";
+const APP: string = "APP_NAME";
 const PATH = "APP_PATH";
 const TITLE = "APP_TITLE";
 /** Folder of this version. The node replaces only this whole path. */

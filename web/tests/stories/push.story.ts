@@ -6,6 +6,7 @@ import type { Page } from "playwright-core";
 import { watch } from "../browser.ts";
 import { eventually, fakeSubscriptions, openPushDevice, pushTo, subscriptionsOf } from "../push.ts";
 import { directory } from "../stand-in/cities.ts";
+import { customerPart } from "../stand-in/customer.ts";
 import { distFiles } from "../stand-in/dist.ts";
 import { pushKeyOf, reach, SMS_REASON, withPushKey } from "../stand-in/reach.ts";
 import type { Part } from "../stand-in/server.ts";
@@ -168,6 +169,22 @@ test("push that is refused says how to allow it, and its invitation can be dismi
   await page.getByRole("link", { name: "My account" }).click();
   await button(page, "Turn on notifications").click();
   await page.getByText("Your browser blocks notifications.").waitFor();
+});
+
+test("push is offered to a customer who has ordered", { skip }, async (t) => {
+  const { open, context } = await openApps(
+    t,
+    [withPushKey(), customerPart({ step_ms: 1_500 })],
+    PHONE,
+  );
+  await fakeSubscriptions(context);
+  const page = await open("/app/");
+  await returns(page);
+  await page.getByRole("link", { name: /2 dishes are in your basket/ }).click();
+  await page.getByRole("radio", { name: /Cash/ }).check();
+  await page.getByRole("button", { name: /^Order and pay/ }).click();
+  await page.getByText("Hear about your order").waitFor();
+  await turnOn(page);
 });
 
 test("desk shows the reason of a provider that refuses a test", { skip }, async (t) => {

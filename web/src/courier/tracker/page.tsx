@@ -90,7 +90,7 @@ export const TrackerSetup = ({ tracker, app, secret, onMake, onEnd }: TrackerSet
   <div class="tracker-page stack">
     <p>{t("about")}</p>
     <p class="soft">{t("off_shift")}</p>
-    {tracker.active && <Heard of={tracker} onEnd={onEnd} />}
+    {tracker.active && !secret && <Heard of={tracker} onEnd={onEnd} />}
     <section class="card stack">
       <h2>{t("install")}</h2>
       <OneOf
@@ -136,6 +136,8 @@ export const TrackerSetup = ({ tracker, app, secret, onMake, onEnd }: TrackerSet
         </div>
       )}
     </section>
+    {/* During the set-up this comes last, so that the steps do not move. */}
+    {secret && <Heard of={tracker} onEnd={onEnd} />}
   </div>
 );
 

@@ -8,7 +8,6 @@ import { account } from "../../core/session.ts";
 import { t } from "../../core/texts/push/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Icon } from "../../ui/icon.tsx";
 import { toast } from "../../ui/toast.tsx";
 import {
   isPushSettled,
@@ -108,18 +107,17 @@ type Invitation = { app: PushingApp; state: PushState; onDismiss: () => void };
 
 export const Invitation = ({ app, state, onDismiss }: Invitation) => (
   <div class="push-invitation stack">
-    <p class="side">
-      <Icon name="bell" />
-      <span class="grow">
-        <b>{t(`why_${app}`)}</b> {state === "needs_install" && t("needs_install_about")}
-      </span>
-    </p>
-    <div class="side wrap">
-      {state === "off" && <Button onPress={turnOn}>{t("turn_on")}</Button>}
-      <Button kind="quiet" onPress={onDismiss}>
-        {t("not_now")}
-      </Button>
+    <div class="side">
+      <p class="grow strong">{t(`why_${app}`)}</p>
+      <Button kind="quiet" icon="close" label={t("not_now")} onPress={onDismiss} />
     </div>
+    {state === "off" ? (
+      <Button icon="bell" onPress={turnOn}>
+        {t("turn_on")}
+      </Button>
+    ) : (
+      <p>{t("needs_install_about")}</p>
+    )}
   </div>
 );
 

@@ -243,7 +243,7 @@ export const de: Translation<typeof en> = {
   auto_accept: "Bestellungen ohne Nachfrage hinzufügen",
   auto_accept_detail:
     "In dem Restaurant, zu dem Sie fahren, dürfen wir eine Bestellung hinzufügen oder Ihre gegen eine andere tauschen. Die App sagt es Ihnen sofort.",
-  reach_me: "Benachrichtigung bei geschlossener App per",
+  reach_me: "Wenn keine Mitteilung ankommt, benachrichtigen per",
   sms: "SMS",
   email: "E-Mail",
   look: "Anzeige",

@@ -246,7 +246,7 @@ export const en = {
   auto_accept: "Add orders without asking",
   auto_accept_detail:
     "At the restaurant that you are going to, we may add an order or exchange yours for another one. The app tells you at once.",
-  reach_me: "When this app is closed, notify me by",
+  reach_me: "If no notification gets through, reach me by",
   sms: "Text message",
   email: "E-mail",
   look: "Display",

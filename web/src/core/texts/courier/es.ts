@@ -235,7 +235,7 @@ export const es: Translation<typeof en> = {
   auto_accept: "Añadir pedidos sin preguntar",
   auto_accept_detail:
     "En el restaurante al que va, podemos añadir un pedido o cambiar el suyo por otro. La aplicación le avisa al momento.",
-  reach_me: "Con la aplicación cerrada, avísenme por",
+  reach_me: "Si no llega una notificación, avisarme por",
   sms: "SMS",
   email: "Correo electrónico",
   look: "Pantalla",

@@ -241,7 +241,7 @@ export const fr: Translation<typeof en> = {
   auto_accept: "Ajouter des commandes sans me demander",
   auto_accept_detail:
     "Au restaurant où vous allez, nous pouvons ajouter une commande ou échanger la vôtre contre une autre. L’application vous prévient aussitôt.",
-  reach_me: "Quand l’application est fermée, prévenez-moi par",
+  reach_me: "Si aucune notification n’arrive, me prévenir par",
   sms: "SMS",
   email: "E-mail",
   look: "Affichage",

@@ -234,7 +234,7 @@ export const pt: Translation<typeof en> = {
   auto_accept: "Acrescentar encomendas sem perguntar",
   auto_accept_detail:
     "No restaurante para onde vai, podemos acrescentar uma encomenda ou trocar a sua por outra. A aplicação avisa de imediato.",
-  reach_me: "Com a aplicação fechada, avisem-me por",
+  reach_me: "Se não chegar uma notificação, avisar-me por",
   sms: "SMS",
   email: "E-mail",
   look: "Ecrã",

@@ -2,7 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const de: Translation<typeof en> = {
-  title: "Standort ohne Bildschirm",
+  title: "Tracker-App",
   about:
     "Diese App kann Ihren Standort nur senden, solange sie zu sehen ist. Eine kostenlose Tracker-App sendet weiter, wenn das Handy in der Tasche ist oder Sie navigieren.",
   off_shift: "Standorte, die außerhalb Ihrer Schicht ankommen, werden sofort verworfen.",

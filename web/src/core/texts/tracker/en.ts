@@ -1,7 +1,7 @@
 /** Texts about the tracker apps that send a courier's position while the screen is off. */
 
 export const en = {
-  title: "Location with the screen off",
+  title: "Tracker app",
   about:
     "This app can share your location only while it is on the screen. A free tracker app goes on while the phone is in your pocket or you navigate.",
   off_shift: "Locations that arrive while you are off shift are dropped at once.",

@@ -2,7 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const es: Translation<typeof en> = {
-  title: "Ubicación sin pantalla",
+  title: "Rastreador",
   about:
     "Esta aplicación solo comparte su ubicación mientras está en pantalla. Un rastreador gratuito sigue haciéndolo con el teléfono en el bolsillo o mientras navega.",
   off_shift: "Las ubicaciones que llegan fuera de su turno se descartan de inmediato.",

@@ -2,7 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const fr: Translation<typeof en> = {
-  title: "Position écran éteint",
+  title: "Traceur",
   about:
     "Cette application ne partage votre position que si elle est à l’écran. Un traceur gratuit continue quand le téléphone est dans votre poche ou pendant le guidage.",
   off_shift: "Les positions reçues en dehors de votre service sont aussitôt supprimées.",

@@ -2,7 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const pt: Translation<typeof en> = {
-  title: "Localização sem ecrã",
+  title: "Localizador",
   about:
     "Esta aplicação só partilha a sua localização enquanto está no ecrã. Um localizador gratuito continua com o telemóvel no bolso ou durante a navegação.",
   off_shift: "As localizações recebidas fora do seu turno são logo descartadas.",
