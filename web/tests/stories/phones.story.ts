@@ -13,6 +13,7 @@ import { distFiles } from "../stand-in/dist.ts";
 import { reach, TRACKER_KEY } from "../stand-in/reach.ts";
 import type { Files, Part } from "../stand-in/server.ts";
 import { standIn } from "../stand-in.ts";
+import { reopenAndChangeOver } from "./change-over.ts";
 import { logIn, newDevice, openApps, skip } from "./opened.ts";
 import { returns } from "./returns.ts";
 
@@ -221,21 +222,17 @@ test("phone: new headers replace the stored page, with one reload", { skip }, as
   const [before] = await page.evaluate(() => caches.keys());
   payByStripe(true);
   await update(page);
-  await page.reload();
-  const isChanged = `caches.keys().then((all) => all.length === 1 && all[0] !== "${before}")`;
-  const isReloaded = () => page.evaluate(isChanged).catch(() => false);
-  await eventually(isReloaded);
-  const other = await open("/app/");
-  await page.close();
-  assert.equal(await allowsStripe(other, other.url()), true);
+  await reopenAndChangeOver(page);
+  assert.ok((await page.evaluate(() => caches.keys())).some((name) => name !== before));
+  assert.equal(await allowsStripe(page, page.url()), true);
 
   // Another node still has the old headers.
   payByStripe(false);
-  await update(other);
-  await other.addInitScript("ServiceWorker.prototype.postMessage = () => console.error('again')");
-  await other.reload();
-  await other.evaluate(async () => void (await navigator.serviceWorker.getRegistrations()));
-  await other.locator(".restaurant").first().waitFor();
+  await update(page);
+  await page.addInitScript("ServiceWorker.prototype.postMessage = () => console.error('again')");
+  await page.reload();
+  await page.evaluate(async () => void (await navigator.serviceWorker.getRegistrations()));
+  await page.locator(".restaurant").first().waitFor();
 });
 
 test("phone: page of another city does not get the headers of the first", { skip }, async (t) => {

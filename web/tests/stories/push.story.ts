@@ -174,7 +174,7 @@ test("push that is refused says how to allow it, and its invitation can be dismi
 test("push is offered to a customer who has ordered", { skip }, async (t) => {
   const { open, context } = await openApps(
     t,
-    [withPushKey(), customerPart({ step_ms: 1_500 })],
+    [withPushKey(), customerPart({ step_ms: 3_000 })],
     PHONE,
   );
   await fakeSubscriptions(context);

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { APPS } from "../../tools/build/apps.ts";
+import { reopenAndChangeOver } from "./change-over.ts";
 import { openApps, skip } from "./opened.ts";
 
 /** Heading of each app before a login. */
@@ -78,7 +79,7 @@ test("new version is used when the app is opened again", { skip }, async (t) => 
     });
   });
   assert.equal(versionOf(await script()), before, "an open page stays as it is");
-  await page.reload();
+  await reopenAndChangeOver(page);
   await page.waitForFunction((old) => !document.scripts[0]?.src.includes(old ?? ""), before);
   const caches = await page.evaluate(async () => (await window.caches.keys()).length);
   assert.ok(caches >= 1);
