@@ -114,6 +114,14 @@ export const openPushDevice = async (look?: BrowserContextOptions, given?: Subsc
   return { device, close };
 };
 
+/** Runs in the service worker. Sets `hasShown` when the next notification is shown. */
+const WATCH_SHOWING = `self.hasShown = false;
+  registration.showNotification = async (...all) => {
+    await ServiceWorkerRegistration.prototype.showNotification.apply(registration, all);
+    hasShown = true;
+  };
+  undefined`;
+
 /**
  * Runs in the service worker. Browsers open and focus windows only after a real tap, so the calls
  * are recorded instead.
@@ -157,25 +165,31 @@ export const pushTo = async (device: BrowserContext, scope: string) => {
         requireInteraction,
       }));
     }, scope);
+  const worker = () =>
+    eventually(async () => {
+      for (const one of device.serviceWorkers()) {
+        if ((await one.evaluate("registration.scope").catch(() => "")) === scope) return one;
+      }
+      return undefined;
+    });
   return {
-    /** Delivers the decrypted content of a push message. */
-    deliver: (content: object | string) => {
+    /**
+     * Delivers the decrypted content of a push message, and waits until the worker has shown it.
+     * Chromium can lose a notification if the list is read while it is being shown.
+     */
+    deliver: async (content: object | string) => {
       const data = typeof content === "string" ? content : JSON.stringify(content);
-      return inspector.send("ServiceWorker.deliverPushMessage", { origin, registrationId, data });
+      const running = await worker();
+      await running.evaluate(WATCH_SHOWING);
+      await inspector.send("ServiceWorker.deliverPushMessage", { origin, registrationId, data });
+      await eventually(() => running.evaluate("hasShown"));
     },
     shown,
     /** Waits until the notifications are as wanted, and returns them. */
     until: (isWanted: (all: Seen[]) => boolean) =>
       eventually(() => shown().then((all) => (isWanted(all) ? all : undefined))),
     /** Taps a notification. Returns the address of the window that is opened or focused. */
-    tap: async (tag: string): Promise<{ opened?: string; focused?: string }> => {
-      const worker = await eventually(async () => {
-        for (const one of device.serviceWorkers()) {
-          if ((await one.evaluate("registration.scope").catch(() => "")) === scope) return one;
-        }
-        return undefined;
-      });
-      return worker.evaluate(tapInWorker(tag));
-    },
+    tap: async (tag: string): Promise<{ opened?: string; focused?: string }> =>
+      (await worker()).evaluate(tapInWorker(tag)),
   };
 };

@@ -7711,8 +7711,12 @@ var followLinkedRestaurant = () => x(() => {
 		pages.go(address.pathname + address.search, "replace");
 	});
 });
+var closedFor = new Set();
 var closeAnswered = () => {
 	const answered = (orders.content().value ?? []).filter(({ state }) => state !== "placed");
+	const isNews = answered.some(({ order_id }) => !closedFor.has(order_id));
+	closedFor = new Set(answered.map(({ order_id }) => order_id));
+	if (!isNews) return;
 	closeNotifications(({ kind, order_id }) => (kind === "kitchen_new" || kind === "kitchen_again") && answered.some((order) => order.order_id === order_id));
 };
 // src/core/audio-session.ts

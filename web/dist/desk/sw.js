@@ -145,6 +145,8 @@ const readPush = (data) => {
 	}
 };
 let lastTurn = 0;
+/** Work on earlier messages. Chromium can lose a notification if the list is read meanwhile. */
+let showing = Promise.resolve();
 /** Closes earlier notifications that this one replaces. Safari does not replace them by `tag`. */
 const closeReplaced = async ({ id, kind, city, turn }) => {
 	for (const notification of await worker.registration.getNotifications()) {
@@ -184,15 +186,17 @@ const showPush = async (push) => {
 		address: addressOf(push),
 		turn: lastTurn
 	};
-	await worker.registration.showNotification(push.title ?? TITLE, {
+	const options = {
 		body: push.text,
 		lang: push.language,
 		tag: id,
 		icon: `${ASSETS}${APP}.png`,
 		requireInteraction: push.urgent,
 		data
-	});
-	await Promise.allSettled([closeReplaced(data), reportReceipt(push)]);
+	};
+	const shown = showing.then(() => worker.registration.showNotification(push.title ?? TITLE, options));
+	showing = shown.then(() => closeReplaced(data)).catch(() => undefined);
+	await Promise.all([showing, shown.then(() => reportReceipt(push))]);
 };
 /** Shows a page in an open window of the app and its city, or else in a new window. */
 const openPage = async ({ address = PATH, city }) => {

@@ -153,6 +153,8 @@ const readPush = (data: PushMessageData | null): Push => {
 };
 
 let lastTurn = 0;
+/** Work on earlier messages. Chromium can lose a notification if the list is read meanwhile. */
+let showing: Promise<void> = Promise.resolve();
 
 /** Closes earlier notifications that this one replaces. Safari does not replace them by `tag`. */
 const closeReplaced = async ({ id, kind, city, turn }: Shown) => {
@@ -185,15 +187,19 @@ const showPush = async (push: Push) => {
   const { id, kind, city, order_id } = push;
   lastTurn = Math.max(Date.now(), lastTurn + 1);
   const data: Shown = { id, kind, city, order_id, address: addressOf(push), turn: lastTurn };
-  await worker.registration.showNotification(push.title ?? TITLE, {
+  const options = {
     body: push.text,
     lang: push.language,
     tag: id,
     icon: `${ASSETS}${APP}.png`,
     requireInteraction: push.urgent,
     data,
-  });
-  await Promise.allSettled([closeReplaced(data), reportReceipt(push)]);
+  };
+  const shown = showing.then(() =>
+    worker.registration.showNotification(push.title ?? TITLE, options),
+  );
+  showing = shown.then(() => closeReplaced(data)).catch(() => undefined);
+  await Promise.all([showing, shown.then(() => reportReceipt(push))]);
 };
 
 /** Shows a page in an open window of the app and its city, or else in a new window. */

@@ -34,9 +34,16 @@ export const followLinkedRestaurant = () =>
     });
   });
 
+let closedFor = new Set<string>();
+
 /** Closes the notifications of new orders that somebody has answered. Runs as an effect. */
 export const closeAnswered = () => {
   const answered = (orders.content().value ?? []).filter(({ state }) => state !== "placed");
+  // Chromium can lose a notification if the list is read while it is being shown. So the list is
+  // not read when an order comes in.
+  const isNews = answered.some(({ order_id }) => !closedFor.has(order_id));
+  closedFor = new Set(answered.map(({ order_id }) => order_id));
+  if (!isNews) return;
   void closeNotifications(
     ({ kind, order_id }) =>
       (kind === "kitchen_new" || kind === "kitchen_again") &&
