@@ -348,6 +348,11 @@ export type Change = {
   what: Changed;
 };
 export type Changed = "gone" | "out_of_stock" | "price";
+export type ChannelStatus = {
+  channel: NoticeChannel;
+  problem?: string | null;
+  providers: NoticeProvider[];
+};
 export type ChoiceVerdict = "chosen" | "dearer" | "no_place" | "declined" | "unfit";
 export type City = {
   bounds: CityBounds;
@@ -363,7 +368,7 @@ export type City = {
   nodes: string[];
   number: number;
   payment: CityPayment;
-  push_key?: string;
+  push_key?: string | null;
   samples_blocked?: boolean;
   slug: string;
   time_zone: string;
@@ -774,16 +779,16 @@ export type DeliveryLoss = {
 export type DeliveryState = "waiting" | "unassigned" | "offering" | "assigned" | "at_store" | "picked_up" | "at_door" | "delivered" | "failed" | "returning" | "returned" | "disposed" | "cancelled" | "lost";
 export type DemandBasis = "weeks" | "days" | "last_hour" | "nothing";
 export type Device = {
-  app?: PushApp;
+  app?: PushApp | null;
   device_id: string;
   renewed_at: Time;
   this_login: boolean;
 };
 export type DeviceRequest = {
-  app?: PushApp;
-  endpoint?: string;
-  keys?: PushKeys;
-  token?: string;
+  app?: PushApp | null;
+  endpoint?: string | null;
+  keys?: SubscriptionKeys | null;
+  token?: string | null;
 };
 export type Devices = {
   devices: Device[];
@@ -2072,6 +2077,9 @@ export type NewKeyAnswer = {
   bearer?: string | null;
   key: Key;
 };
+export type NewTracker = {
+  key: string;
+};
 export type NewWebhook = {
   after?: string | null;
   restaurant_id?: string | null;
@@ -2102,7 +2110,21 @@ export type Notice = {
   tries: number;
 };
 export type NoticeChannel = "push" | "sms" | "email" | "voice";
+export type NoticeChannels = {
+  channels: ChannelStatus[];
+  twilio?: TwilioUse | null;
+};
+export type NoticeProvider = "web_push" | "twilio" | "smtp" | "relay" | "unsent";
 export type NoticeState = "waiting" | "failed";
+export type NoticeTest = {
+  provider: NoticeProvider;
+  reason?: string | null;
+  sent: boolean;
+};
+export type NoticeTestRequest = {
+  channel: NoticeChannel;
+  to?: string | null;
+};
 export type Notifications = {
   channels?: Record<string, unknown>;
   language?: string | null;
@@ -2590,6 +2612,7 @@ export type ProposeRequest = {
   instead: Instead;
   line: number;
 };
+export type PushApp = "customer" | "kitchen" | "courier" | "desk";
 export type Quality = {
   kind: QualityKind;
   measure?: Measure | null;
@@ -2710,6 +2733,9 @@ export type ReceiptOption = {
   price: Money;
   quantity: number;
   title: string;
+};
+export type ReceiptRequest = {
+  receipt: string;
 };
 export type Recommendation = {
   dish_id: string;
@@ -3172,6 +3198,10 @@ export type Stop = {
 };
 export type StopCommitment = "accepted" | "offered" | "planned";
 export type StopKind = "pickup" | "drop";
+export type SubscriptionKeys = {
+  auth: string;
+  p256dh: string;
+};
 export type Substitution = {
   answer_by: Time;
   instead?: ReceiptLine | null;
@@ -3264,6 +3294,11 @@ export type Tokens = {
   expires_in: number;
   refresh_token: string;
 };
+export type Tracker = {
+  active: boolean;
+  heard_at?: Time | null;
+  made_at?: Time | null;
+};
 export type Trail = {
   courier_id?: string | null;
   expires_at?: Time | null;
@@ -3281,6 +3316,11 @@ export type TravelTable = NavFacts & {
   destinations: NavWaypoint[];
   durations: (number[])[];
   sources: NavWaypoint[];
+};
+export type TwilioUse = {
+  countries: string[];
+  daily_limit: number;
+  sent_today: number;
 };
 export type UnassignRequest = {
   reason: string;
@@ -3438,94 +3478,9 @@ export type Zones = {
   effective_from?: Time | null;
   zones: Zone[];
 };
-export type PushApp = "customer" | "kitchen" | "courier" | "desk";
-export type PushKeys = {
-  auth: string;
-  p256dh: string;
-};
-export type NoticeTest = {
-  provider: string;
-  reason?: string;
-  sent: boolean;
-};
-export type NoticeTestRequest = {
-  channel: NoticeChannel;
-  to?: string;
-};
-export type NoticeChannels = {
-  channels: ({
-    channel: NoticeChannel;
-    problem?: string;
-    providers: string[];
-  })[];
-  twilio?: {
-    countries: string[];
-    daily_limit: number;
-    sent_today: number;
-  };
-};
-export type Tracker = {
-  active: boolean;
-  heard_at?: Time;
-  made_at?: Time;
-};
-export type TrackerKey = {
-  key: string;
-};
 
 /** Every request of the API. */
 export type Routes = {
-  "POST /v1/me/devices/{device_id}/test": {
-    path: { device_id: string };
-    query: None;
-    headers: None;
-    body: undefined;
-    answer: NoticeTest;
-  };
-  "GET /v1/admin/notices/channels": {
-    path: None;
-    query: None;
-    headers: None;
-    body: undefined;
-    answer: NoticeChannels;
-  };
-  "POST /v1/admin/notices/test": {
-    path: None;
-    query: None;
-    headers: None;
-    body: NoticeTestRequest;
-    answer: NoticeTest;
-  };
-  "POST /v1/notices/{id}/received": {
-    path: { id: string };
-    query: None;
-    headers: None;
-    body: {
-    receipt: string;
-  };
-    answer: undefined;
-  };
-  "GET /v1/delivery/{id}/tracker": {
-    path: { id: string };
-    query: None;
-    headers: None;
-    body: undefined;
-    answer: Tracker;
-  };
-  "POST /v1/delivery/{id}/tracker": {
-    path: { id: string };
-    query: None;
-    headers: None;
-    body: undefined;
-    answer: TrackerKey;
-  };
-  "DELETE /v1/delivery/{id}/tracker": {
-    path: { id: string };
-    query: None;
-    headers: None;
-    body: undefined;
-    answer: undefined;
-  };
   "GET /health": {
     path: None;
     query: None;
@@ -3967,12 +3922,26 @@ export type Routes = {
     body: undefined;
     answer: Page_Notice;
   };
+  "GET /v1/admin/notices/channels": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: NoticeChannels;
+  };
   "GET /v1/admin/notices/outbox": {
     path: None;
     query: None;
     headers: None;
     body: undefined;
     answer: Outbox;
+  };
+  "POST /v1/admin/notices/test": {
+    path: None;
+    query: None;
+    headers: None;
+    body: NoticeTestRequest;
+    answer: NoticeTest;
   };
   "GET /v1/admin/notices/unsent": {
     path: None;
@@ -4478,6 +4447,27 @@ export type Routes = {
     body: undefined;
     answer: EventStream;
   };
+  "GET /v1/delivery/{id}/tracker": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Tracker;
+  };
+  "POST /v1/delivery/{id}/tracker": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: NewTracker;
+  };
+  "DELETE /v1/delivery/{id}/tracker": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: undefined;
+  };
   "GET /v1/delivery/{id}/vehicles": {
     path: { id: string };
     query: None;
@@ -4674,6 +4664,13 @@ export type Routes = {
     body: undefined;
     answer: undefined;
   };
+  "POST /v1/me/devices/{device_id}/test": {
+    path: { device_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: NoticeTest;
+  };
   "GET /v1/me/export": {
     path: None;
     query: None;
@@ -4820,6 +4817,20 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: TravelTable;
+  };
+  "POST /v1/notices/{id}/received": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: ReceiptRequest;
+    answer: undefined;
+  };
+  "POST /v1/notices/{id}/twilio/{attempt}": {
+    path: { id: string; attempt: number };
+    query: None;
+    headers: { "X-Twilio-Signature": string };
+    body: Blob;
+    answer: undefined;
   };
   "GET /v1/opening": {
     path: None;
@@ -5380,6 +5391,27 @@ export type Routes = {
     headers: None;
     body: RefreshRequest;
     answer: Tokens;
+  };
+  "GET /v1/track/osmand": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: undefined;
+  };
+  "POST /v1/track/osmand": {
+    path: None;
+    query: None;
+    headers: None;
+    body: Blob;
+    answer: undefined;
+  };
+  "POST /v1/track/owntracks": {
+    path: None;
+    query: None;
+    headers: None;
+    body: Record<string, unknown>;
+    answer: string[];
   };
   "GET /v1/webhooks": {
     path: None;

@@ -6,8 +6,10 @@ use crate::http::{HttpResponse, send};
 use crate::people::{PASSWORD, TestKitchen, TestPerson, menu};
 use api::apps::{ASSETS, App, are_at};
 use api::codes::Code;
+use data_encoding::HEXLOWER;
 use reqwest::Method;
 use serde_json::json;
+use sha2::{Digest as _, Sha256};
 use std::collections::BTreeSet;
 use tokio::process::Command;
 
@@ -60,6 +62,9 @@ async fn its_page_is_the_same_at_each_node(city: &TestCity, app: App) {
     assert_eq!((head.status, head.body.len()), (200, 0));
     assert_eq!(head.header("content-length"), Some(&*page.body.len().to_string()));
 
+    // Devices store the page with its headers, so other headers need another service worker.
+    let of_headers = HEXLOWER.encode(&Sha256::digest(format!("{policy}\n{device}"))[..4]);
+    assert!(city.at(2).get(&format!("{start}sw.js")).await.text().contains(&of_headers), "{start}");
     for (file, kind) in [
         ("sw.js", "text/javascript; charset=utf-8"),
         ("app.webmanifest", "application/manifest+json"),

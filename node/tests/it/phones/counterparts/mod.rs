@@ -2,6 +2,7 @@
 //! certificate authority.
 
 mod certificates;
+mod closed_apps;
 mod pebble;
 mod push;
 mod push_service;
