@@ -199,7 +199,7 @@ async fn customer_is_told_of_a_call_at_the_account_if_the_order_has_a_foreign_nu
 #[tokio::test(flavor = "multi_thread")]
 async fn relay_serves_until_the_city_is_at_level_three_and_a_channel_without_one_is_reported() {
     let (twilio, relay) = (FakeTwilio::start().await, Relay::start().await);
-    let sms_url = relay.tables().lines().find(|it| it.starts_with("sms_url")).map(str::to_owned);
+    let sms_url = relay.tables().lines().find(|it| it.contains("sms_url")).map(str::to_owned);
     let mut setup = twilio.setup("");
     let with_relay = format!("[notices]\ntoken_file = \"token\"\n{}", sms_url.unwrap());
     setup.tables = setup.tables.replace("[notices]", &with_relay);
