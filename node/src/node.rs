@@ -85,16 +85,14 @@ impl Node {
         let (keys, roads) = (CityKeys::new(&city_key), CityRoads::default());
         let passwords = Passwords::new(keys.clone())?;
         let found = founding::wishes(&config, password, &keys, &passwords).await?;
-        let (writer, reader) = store(&config)?;
-        let vault = Vault::new(keys.clone(), people(&config, &keys, reader.clone())?);
+        let (writer, reader, vault) = open_data(&config, &keys)?;
         let (tokens, metrics) = (settings::tokens(&config, &keys)?, Metrics::new());
         let cities = OtherCities::of(&config, &tokens, &metrics)?;
         let ((port, plain), stop) = (bind(&config)?, CancellationToken::new());
-        let facts = Arc::new(settings::facts(&config)?);
+        let (facts, reached) = (Arc::new(settings::facts(&config)?), watch::Sender::new(0));
         let (threads, city) = start_log(&config, &keys, &clock, writer).await?;
         let (couriers, kitchens, tracking) = maps(&config)?;
         let (menus, indexer) = MenuIndexer::new(reader.clone(), &kitchens, &config.city.language)?;
-        let (reached, reached_so_far) = watch::channel(0);
         let (clock, speed) = (Clock::of(&city, clock), config.dispatch.simulated_speed);
         let eta = Arc::new(Eta::new((&kitchens, &couriers, &roads), &reader, &clock, speed));
         let parts = AppState::new(NodeParts {
@@ -122,7 +120,7 @@ impl Node {
             menus,
             map,
             roads,
-            reached: reached_so_far,
+            reached: reached.subscribe(),
             pictures: Pictures::new(),
             live: LiveHub::new(stop.clone(), metrics.clone()),
             webhooks: settings::webhooks(&config),
@@ -236,14 +234,14 @@ fn store(config: &Config) -> anyhow::Result<(storage::Writer, Reader)> {
         .with_context(|| format!("opening {}", dir.display()))
 }
 
-/// Opens the encryption keys of people, which are stored in a file beside the database. Fails if
-/// the configured secrets cannot decrypt them.
-fn people(config: &Config, keys: &CityKeys, reader: Reader) -> anyhow::Result<People> {
-    let file = settings::vault_file(config);
+/// Opens the database and the encryption keys of people, which are stored in a file beside it.
+/// Fails if the configured secrets cannot decrypt them.
+fn open_data(config: &Config, keys: &CityKeys) -> anyhow::Result<(storage::Writer, Reader, Vault)> {
+    let ((writer, reader), file) = (store(config)?, settings::vault_file(config));
     let people = People::open(&file, &settings::vault_keys(config, keys)?, reader.clone())
         .with_context(|| format!("opening {}", file.display()))?;
     key_check::before_start(keys, &people, &reader)?;
-    Ok(people)
+    Ok((writer, reader, Vault::new(keys.clone(), people)))
 }
 
 fn router(parts: &AppState, config: &Config) -> anyhow::Result<axum::Router> {

@@ -3,7 +3,7 @@
 //!
 //! Messages that are sent at once share one log entry for many events. The same entry stores
 //! messages that must wait, have failed, or still wait for their provider's answer. Each channel
-//! (push, text message, mail, voice call) has its own loop for those, in `retries.rs`. So a provider
+//! (push, text message, mail, voice call) has a loop for those, in `retries.rs`. So a provider
 //! that hangs delays neither new messages nor the other channels. After a change of leader, the new
 //! one plans all messages again that were not recorded. They have the same ids, so that nobody sees
 //! them twice. Messages for Twilio, which knows no ids, are stored first: see `paid.rs`.

@@ -10,6 +10,8 @@ mod trackers;
 
 pub use trackers::{TrackerPoint, osmand, owntracks};
 
+pub use crate::tracking::DeviceState;
+
 use crate::tracking::Tracking;
 use api::pings::Motion;
 use devices::Devices;
@@ -41,18 +43,6 @@ pub struct Pings {
     /// Time of the last request of each courier's tracker app at this node.
     trackers: Arc<Mutex<HashMap<CourierId, Timestamp>>>,
     metrics: Metrics,
-}
-
-/// Statement of a courier's device about the quality of its positions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct DeviceState {
-    /// True if an app on the device simulates the positions.
-    pub mock_location: bool,
-    /// Accuracy of the positions in metres. `None` if it is unknown.
-    pub accuracy_m: Option<u8>,
-    /// Time of the last position from a tracker app. `None` if the courier's own app has reported
-    /// since.
-    pub tracker_at: Option<Timestamp>,
 }
 
 impl Pings {

@@ -1,8 +1,8 @@
 //! Sends stored messages by Twilio, which charges for each and does not recognise repeats.
 //!
 //! The log allows each attempt once, before its request. The answer or a callback settles it. If
-//! neither comes, the leader looks for the message at Twilio. One that is missing there is sent once
-//! more if it is urgent.
+//! neither comes, the leader looks for the message at Twilio. One that is missing there is sent
+//! once more if it is urgent.
 
 use super::Notifier;
 use domain::limits::NOTICE_ANSWER_MS;

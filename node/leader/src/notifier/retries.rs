@@ -1,5 +1,5 @@
-//! Sends the stored messages of one channel when they are due. Each attempt is a task of its own, so
-//! that one without an answer holds up no other.
+//! Sends the stored messages of one channel when they are due. Each attempt is a task of its own,
+//! so that one without an answer holds up no other.
 
 use super::{Notifier, PAGE};
 use domain::Unreadable;

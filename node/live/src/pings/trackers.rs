@@ -1,8 +1,8 @@
 //! Takes positions from tracker apps, which report while the screen is off. `osmand.rs` and
 //! `owntracks.rs` read their requests.
 //!
-//! A tracker repeats a refused point for ever, and all newer ones wait behind it. So nothing here is
-//! an error: a point that cannot be used is dropped.
+//! A tracker repeats a refused point for ever, and all newer ones wait behind it. So nothing here
+//! is an error: a point that cannot be used is dropped.
 
 pub mod osmand;
 pub mod owntracks;
@@ -20,7 +20,7 @@ use serde_json::Value;
 const OWN_APP_MS: i64 = 10 * SECOND_MS;
 /// Time by which a phone's clock may be ahead.
 const CLOCK_AHEAD_MS: i64 = 5 * MINUTE_MS;
-/// Worst accuracy of a usable point, in metres. Phones indoors guess worse, which looks like faking.
+/// Worst accuracy of a usable point, in metres. Worse guesses indoors look like faking.
 const VAGUE_M: f64 = 100.0;
 /// Number from which a time counts milliseconds and not seconds.
 const MILLISECONDS_FROM: f64 = 1e11;
@@ -106,8 +106,8 @@ fn number(value: &Value) -> Option<f64> {
     value.as_f64().or_else(|| value.as_str()?.trim().parse().ok()).filter(|it: &f64| it.is_finite())
 }
 
-/// Reads a time in seconds, in milliseconds, or in the form of RFC 3339. The outer `None` means that
-/// it cannot be read, the inner one that there is none.
+/// Reads a time in seconds, in milliseconds, or in the form of RFC 3339. The outer `None` means
+/// that it cannot be read, the inner one that there is none.
 fn time(value: &Value) -> Option<Option<Timestamp>> {
     if value.is_null() {
         return Some(None);

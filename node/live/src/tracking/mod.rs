@@ -20,7 +20,6 @@ pub use trail::TrailPoint;
 pub use trail::decode as decode_trail;
 pub use window::Onlooker;
 
-use crate::pings::DeviceState;
 use api::orders::CourierOnMap;
 use domain::Event;
 use domain::delivery::Delivery;
@@ -115,6 +114,18 @@ impl std::fmt::Debug for Tracking {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Tracking").field("settings", &self.shared.settings).finish_non_exhaustive()
     }
+}
+
+/// Statement of a courier's device about the quality of its positions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DeviceState {
+    /// True if an app on the device simulates the positions.
+    pub mock_location: bool,
+    /// Accuracy of the positions in metres. `None` if it is unknown.
+    pub accuracy_m: Option<u8>,
+    /// Time of the last position from a tracker app. `None` if the courier's own app has reported
+    /// since.
+    pub tracker_at: Option<Timestamp>,
 }
 
 impl Tracking {

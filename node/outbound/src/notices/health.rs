@@ -18,8 +18,8 @@ const AT_ONCE_BY_HOST: (usize, usize) = (128, 512);
 const FAILING_AFTER: u32 = 3;
 /// Time after the last failure for which a provider counts as failing.
 const REMEMBERED: Duration = Duration::from_secs(3_600);
-/// Time without an answer to any open request after which a provider counts as failing. Mail servers
-/// may take much longer before a request is given up.
+/// Time without an answer to any open request after which a provider counts as failing. Mail
+/// servers may take much longer before a request is given up.
 const HANGS_AFTER: Duration = Duration::from_secs(30);
 /// Maximum number of push services whose failures are remembered.
 const HOSTS: usize = 1_000;

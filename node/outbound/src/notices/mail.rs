@@ -21,7 +21,7 @@ use reqwest::Url;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
 
-/// Maximum time until the server has accepted the recipient. It has no mail yet, so a retry is safe.
+/// Maximum time until the server accepts the recipient. It has no mail yet, so a retry is safe.
 const BEGUN_WITHIN: Duration = Duration::from_secs(60);
 /// Maximum time for the rest. A shorter time could send mails twice: RFC 5321, section 4.5.3.2,
 /// gives a server 2 minutes for the start of the data, 3 for the data and 10 for its answer.

@@ -217,8 +217,8 @@ impl Providers {
         Ok(progress)
     }
 
-    /// Sends a message by Twilio, after the log has accepted a `BeginSending` for it. Twilio reports
-    /// the delivery of a stored notification's `attempt`.
+    /// Sends a message by Twilio, after the log has accepted a `BeginSending` for it. Twilio
+    /// reports the delivery of a stored notification's `attempt`.
     ///
     /// # Errors
     /// If the message was not sent, or the result is unknown.

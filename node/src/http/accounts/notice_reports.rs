@@ -26,8 +26,8 @@ const RECORDED_WITHIN: Duration = Duration::from_secs(4);
 
 /// Confirm that a push message has arrived
 ///
-/// For the service worker of an app; needs no login. Without it, an urgent message goes on by SMS or
-/// e-mail after 30 seconds.
+/// For the service worker of an app; needs no login. Without it, an urgent message goes on by SMS
+/// or e-mail after 30 seconds.
 #[utoipa::path(post, path = "/notices/{id}/received", tag = "accounts",
     params(("id" = String, Path, description = "`id` of the push message, ntc_..")),
     request_body = ReceiptRequest,

@@ -26,8 +26,8 @@ use storage::CityView;
 
 /// Make a key for my tracker app
 ///
-/// The key can only report positions. It replaces any earlier one, and ends with a ban, with erasure
-/// and when all logins of the account end. A repeated request makes another key.
+/// The key can only report positions. It replaces any earlier one, and ends with a ban, with
+/// erasure and when all logins of the account end. A repeated request makes another key.
 #[utoipa::path(post, path = "/delivery/{id}/tracker", tag = "couriers", security(("bearer" = [])),
     params(("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
     responses((status = 201, body = NewTracker, description = "The key"),
@@ -77,7 +77,7 @@ pub(super) async fn end_tracker(courier: CourierSelf, log: Log) -> ApiResult<imp
 /// `device_id`. With a valid key the answer is 200, also if the position is dropped.
 #[utoipa::path(post, path = "/track/osmand", tag = "couriers",
     request_body(content = String, content_type = "application/x-www-form-urlencoded",
-        description = "Fields `id`, `lat`, `lon`, `timestamp`, `speed` (knots), `bearing`, `accuracy`",
+        description = "`id`, `lat`, `lon`, `timestamp`, `speed` (knots), `bearing`, `accuracy`",
         example = "id=KEY&lat=43.55&lon=-5.92&timestamp=1798670405"),
     responses((status = 200, description = "The key is valid"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]

@@ -1,6 +1,6 @@
 //! Tests in a real browser that an order reaches apps whose pages are closed.
 
-use super::push_service::PushService;
+use super::push_service::PushPeer;
 use crate::city::{CitySetup, TestCity};
 use crate::http::Api;
 use crate::people::{DOOR, KITCHEN, PASSWORD};
@@ -23,7 +23,7 @@ async fn shows(api: &Api, path: &str, is_wanted: impl AsyncFn(Value) -> bool) {
 #[tokio::test(flavor = "multi_thread")]
 async fn people_use_the_apps() {
     let Some(web) = web_folder().await else { return };
-    let Some(service) = PushService::start().await else { return };
+    let Some(service) = PushPeer::start().await else { return };
     let setup = CitySetup { tables: PLAIN_PUSH.to_owned(), ..CitySetup::default() };
     let mut city = TestCity::start_as(&setup).await;
     let restaurant = format!("Casa Marisol {MARKUP}");

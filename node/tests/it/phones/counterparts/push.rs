@@ -1,6 +1,6 @@
 //! Tests Web Push with a push service that decrypts.
 
-use super::push_service::PushService;
+use super::push_service::PushPeer;
 use crate::city::{CitySetup, TestCity, until};
 use crate::orders::walks::{kitchen_says, state_is};
 use crate::people::{DOOR, KITCHEN};
@@ -18,7 +18,7 @@ const OTHER_KEY: &str =
 
 #[tokio::test(flavor = "multi_thread")]
 async fn order_reaches_kitchen_courier_and_customer_without_any_page() {
-    let Some(service) = PushService::start().await else { return };
+    let Some(service) = PushPeer::start().await else { return };
     let setup = CitySetup { tables: PLAIN_PUSH.to_owned(), ..CitySetup::default() };
     let mut city = TestCity::start_as(&setup).await;
     let cast = Cast::of(&city, "Café \"Ñ\" <b> 🍜").await;
@@ -61,7 +61,7 @@ async fn order_reaches_kitchen_courier_and_customer_without_any_page() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn urgent_push_without_a_receipt_goes_on_by_text_message() {
-    let Some(service) = PushService::start().await else { return };
+    let Some(service) = PushPeer::start().await else { return };
     let twilio = FakeTwilio::start().await;
     let setup = twilio.setup(PLAIN_PUSH);
     let city = TestCity::start_as(&setup).await;
@@ -91,7 +91,7 @@ async fn urgent_push_without_a_receipt_goes_on_by_text_message() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn nothing_is_pushed_after_a_logout_and_expired_devices_are_forgotten() {
-    let Some(service) = PushService::start().await else { return };
+    let Some(service) = PushPeer::start().await else { return };
     let setup = CitySetup { tables: PLAIN_PUSH.to_owned(), ..CitySetup::default() };
     let city = TestCity::start_as(&setup).await;
     let cast = Cast::of(&city, "Casa Marisol").await;

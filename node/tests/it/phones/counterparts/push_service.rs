@@ -19,7 +19,7 @@ const SERVE: &str = "
         console.log(url);
     });";
 
-pub(super) struct PushService {
+pub(super) struct PushPeer {
     pub(super) url: String,
     _process: Child,
 }
@@ -31,7 +31,7 @@ pub(super) struct SubscribedApp {
     pub(super) device_id: String,
 }
 
-impl PushService {
+impl PushPeer {
     /// Starts the service. Skips the test and returns `None` if it is not installed.
     pub(super) async fn start() -> Option<Self> {
         let file = "node_modules/web-push-testing/src/server.js";
