@@ -297,11 +297,13 @@ impl Client {
         if let Some(seen) = call.seen {
             request = request.header("If-Match", format!("\"{seen}\""));
         }
+        if call.is_slow {
+            // It takes long at any node, as a large file does.
+            request = request.timeout(ATTEMPT.max(self.deadline / 3 * 2));
+        }
         match (call.body, call.file) {
             (Some(body), _) => request.json(body),
             (None, Some(file)) => {
-                // A large file takes long at any node, so its attempt gets most of the time.
-                let request = request.timeout(ATTEMPT.max(self.deadline / 3 * 2));
                 request.header(header::CONTENT_TYPE, media_type(file)).body(file.to_vec())
             }
             (None, None) => request,

@@ -4,7 +4,7 @@ mod health;
 mod overview;
 mod status;
 
-pub(crate) use health::node_health;
+pub(crate) use health::{HTTPS_FAILS, node_health};
 pub(crate) use status::NodeHealth;
 
 use crate::city_time::local;

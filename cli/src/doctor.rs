@@ -2,7 +2,7 @@
 
 mod cities;
 
-use crate::city::{NodeHealth, node_health};
+use crate::city::{HTTPS_FAILS, NodeHealth, node_health};
 use crate::config::problems_of_all;
 use crate::connection::{DEFAULT_URL, GlobalOptions};
 use crate::exit::{Exit, UnknownOutcome};
@@ -100,7 +100,9 @@ pub(crate) async fn run(command: Doctor, global: &GlobalOptions) -> anyhow::Resu
     };
     let exit = match checked {
         Err(error) if Exit::of(&error) == Exit::Usage => return Err(error),
-        Err(error) if global.chosen_city().is_some() => {
+        Err(error)
+            if global.chosen_city().is_some() || format!("{error:#}").contains(HTTPS_FAILS) =>
+        {
             findings.wrong("city", format!("{error:#}"));
             Exit::No
         }
@@ -250,7 +252,8 @@ fn check_nodes(nodes: &[NodeHealth], findings: &mut Findings) {
     for node in nodes {
         let about = format!("node {}", node.id);
         let Some(health) = &node.health else {
-            let what = format!("does not answer at {}: see its log, and start it", node.http_addr);
+            let why = node.https_problem.as_deref().unwrap_or("see its log, and start it");
+            let what = format!("does not answer at {}: {why}", node.http_addr);
             findings.wrong(&about, what);
             continue;
         };
@@ -297,7 +300,12 @@ mod tests {
             ..Health::default()
         };
         change(&mut health);
-        NodeHealth { id, http_addr: format!("10.0.0.{id}:8080"), health: Some(health) }
+        NodeHealth {
+            id,
+            http_addr: format!("10.0.0.{id}:8080"),
+            health: Some(health),
+            https_problem: None,
+        }
     }
 
     fn wrong_in(nodes: &[NodeHealth]) -> Vec<String> {
@@ -314,7 +322,12 @@ mod tests {
 
     #[test]
     fn each_problem_of_a_node_is_reported() {
-        let silent = NodeHealth { id: 3, http_addr: "10.0.0.3:8080".to_owned(), health: None };
+        let silent = NodeHealth {
+            id: 3,
+            http_addr: "10.0.0.3:8080".to_owned(),
+            health: None,
+            https_problem: None,
+        };
         let behind = node(2, |health| {
             health.applied = 1;
             health.warnings = vec!["the clock is off".to_owned()];

@@ -6,6 +6,7 @@ use crate::exit::Exit;
 use crate::listing::Listing;
 use crate::output::{Columns, name, or_dash, table};
 use crate::word::word;
+use api::client::ApiCall;
 use api::notices::{Notice, NoticeChannels, NoticeTest, NoticeTestRequest, Outbox};
 use api::texts::escape_for_terminal;
 use api::wire::Confirmation;
@@ -78,11 +79,12 @@ pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Res
         }
         Command::Test { channel, to } => {
             let wish = NoticeTestRequest { channel, to };
-            let test: NoticeTest = city.post_for(&format!("{NOTICES}/test"), &wish).await?;
+            let path = format!("{NOTICES}/test");
+            let test: NoticeTest = city.send(ApiCall::post(&path, &wish).slow()).await?;
             let provider = test.provider.title();
             global.output().value(&test, || match &test.reason {
                 None => format!("sent: {provider} has taken the message\n"),
-                Some(reason) => format!("not sent ({provider}): {}\n", escape_for_terminal(reason)),
+                Some(reason) => format!("failed ({provider}): {}\n", escape_for_terminal(reason)),
             })?;
             return Ok(if test.sent { Exit::Yes } else { Exit::No });
         }

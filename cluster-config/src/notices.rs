@@ -95,7 +95,11 @@ impl Notices {
         for (key, url) in notices.urls() {
             let mails = key == "email_url" && url.is_some_and(|url| is_smtp(url));
             if url.is_some_and(|url| !(is_safe(url) || (mails && is_safe_smtp(url)))) {
-                s.wrong(key, "must be an https:// URL; http:// is only allowed for this machine");
+                let what = match mails {
+                    true => "must be encrypted: use smtps://, or add ?tls=required for STARTTLS",
+                    false => "must be an https:// URL; http:// is only allowed for this machine",
+                };
+                s.wrong(key, what);
             }
         }
         let some = notices.urls().iter().any(|(_, url)| url.is_some()) || notices.twilio.is_some();

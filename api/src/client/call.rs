@@ -17,6 +17,8 @@ pub struct ApiCall<'a, B: Serialize = ()> {
     pub(super) file: Option<&'a [u8]>,
     /// True if the request is repeated after a rate limit has passed.
     pub(super) waits: bool,
+    /// True if a healthy node may take long to answer.
+    pub(super) is_slow: bool,
 }
 
 // Written by hand, because a derived `Clone` requires `B: Clone`, and the body is only borrowed.
@@ -34,7 +36,7 @@ impl<'a> ApiCall<'a> {
 
     /// Creates a POST request with the bytes of a file.
     pub fn post_file(path: &'a str, file: &'a [u8]) -> Self {
-        Self { file: Some(file), ..Self::empty(Method::POST, path) }
+        Self { file: Some(file), is_slow: true, ..Self::empty(Method::POST, path) }
     }
 }
 
@@ -49,6 +51,7 @@ impl<'a, B: Serialize> ApiCall<'a, B> {
             body: None,
             file: None,
             waits: true,
+            is_slow: false,
         }
     }
 
@@ -88,6 +91,12 @@ impl<'a, B: Serialize> ApiCall<'a, B> {
     #[must_use]
     pub fn without_waiting(self) -> Self {
         Self { waits: false, ..self }
+    }
+
+    /// Gives one attempt most of the time, for a request that waits for somebody else.
+    #[must_use]
+    pub fn slow(self) -> Self {
+        Self { is_slow: true, ..self }
     }
 
     /// Sets the idempotency key.

@@ -12,26 +12,44 @@ use futures_util::future::join_all;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
+/// Beginning of the reason why a node that runs cannot be asked.
+pub(crate) const HTTPS_FAILS: &str = "HTTPS fails";
+
 /// Answer of a URL to a health request.
 enum HealthReply {
     Node(Box<Health>),
     /// The answer is not from a node, but from a directory, a proxy or another server.
     Another,
-    Nobody,
+    /// No answer, with the last error.
+    Nobody(String),
 }
 
 impl HealthReply {
     fn health(self) -> Option<Health> {
         match self {
             Self::Node(health) => Some(*health),
-            Self::Another | Self::Nobody => None,
+            Self::Another | Self::Nobody(_) => None,
         }
+    }
+
+    /// Describes why HTTPS fails at a node that runs.
+    fn https_problem(&self) -> Option<String> {
+        let Self::Nobody(why) = self else { return None };
+        let is_of_tls = why.contains("certificate") || why.contains("fatal alert");
+        let advice = "A node without a certificate says why on port 80. For an authority of your \
+                      own, set SSL_CERT_FILE";
+        is_of_tls.then(|| format!("{HTTPS_FAILS} ({why}). {advice}"))
     }
 
     fn of_node_at(self, url: &str) -> Option<NodeHealth> {
         let http_addr = url.split_once("://").map_or(url, |(_, at)| at).to_owned();
         let health = self.health()?;
-        Some(NodeHealth { id: health.node_id, http_addr, health: Some(health) })
+        Some(NodeHealth {
+            id: health.node_id,
+            http_addr,
+            health: Some(health),
+            https_problem: None,
+        })
     }
 }
 
@@ -40,7 +58,9 @@ async fn ask(client: Client) -> HealthReply {
         Ok(done) => {
             serde_json::from_value(done.value).map_or(HealthReply::Another, HealthReply::Node)
         }
-        Err(CallError::NotDone { .. } | CallError::Unknown { .. }) => HealthReply::Nobody,
+        Err(CallError::NotDone { last } | CallError::Unknown { last, .. }) => {
+            HealthReply::Nobody(last)
+        }
         Err(CallError::Refused(_) | CallError::Unreadable(_) | CallError::Redirected { .. }) => {
             HealthReply::Another
         }
@@ -48,8 +68,10 @@ async fn ask(client: Client) -> HealthReply {
 }
 
 async fn ask_at(url: &str) -> HealthReply {
-    let Ok(client) = Client::new(vec![url.to_owned()]) else { return HealthReply::Nobody };
-    ask(client).await
+    match Client::new(vec![url.to_owned()]) {
+        Ok(client) => ask(client).await,
+        Err(error) => HealthReply::Nobody(error.to_string()),
+    }
 }
 
 /// Returns the health of all nodes that can be found through `--url`. Empty if a node is ready but
@@ -78,8 +100,10 @@ pub(crate) async fn node_health(global: &GlobalOptions) -> anyhow::Result<Vec<No
 async fn at_urls(global: &GlobalOptions) -> Result<Vec<NodeHealth>, UnknownOutcome> {
     let urls = global.urls();
     let said = join_all(urls.iter().map(|url| ask_at(url))).await;
-    if said.iter().all(|said| matches!(said, HealthReply::Nobody)) {
-        return Err(UnknownOutcome(format!("no answer from {}", urls.join(", "))));
+    if said.iter().all(|said| matches!(said, HealthReply::Nobody(_))) {
+        let why = said.iter().find_map(HealthReply::https_problem).map(|it| format!(": {it}"));
+        let why = why.unwrap_or_default();
+        return Err(UnknownOutcome(format!("no answer from {}{why}", urls.join(", "))));
     }
     Ok(urls.iter().zip(said).filter_map(|(url, said)| said.of_node_at(url)).collect())
 }
@@ -94,7 +118,7 @@ async fn through_directory(
         match ask(directory.clone().with_header(NODE_HEADER, url)).await {
             // A directory of an earlier release answers for itself.
             HealthReply::Another => ask_at(url).await.of_node_at(url),
-            said @ (HealthReply::Node(_) | HealthReply::Nobody) => said.of_node_at(url),
+            said @ (HealthReply::Node(_) | HealthReply::Nobody(_)) => said.of_node_at(url),
         }
     };
     let nodes = city.reachable_nodes()?;
@@ -113,11 +137,36 @@ pub(super) async fn of_members(
     };
     let scheme = if is_https { "https" } else { "http" };
     let of_member = async |(id, http_addr): (u64, String)| {
-        let health = match known.iter().find(|node| node.id == id) {
-            Some(node) => node.health.clone(),
-            None => ask_at(&format!("{scheme}://{http_addr}")).await.health(),
+        let said = match known.iter().find(|node| node.id == id).and_then(|it| it.health.clone()) {
+            Some(health) => HealthReply::Node(Box::new(health)),
+            None => ask_at(&format!("{scheme}://{http_addr}")).await,
         };
-        NodeHealth { id, http_addr, health }
+        NodeHealth { id, http_addr, https_problem: said.https_problem(), health: said.health() }
     };
     join_all(members.into_iter().map(&of_member)).await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::io::{Read, Write};
+    use std::net::TcpListener;
+
+    /// The TLS record by which a server without a certificate refuses a client.
+    const ACCESS_DENIED: [u8; 7] = [21, 3, 3, 0, 2, 2, 49];
+
+    #[tokio::test]
+    async fn node_without_a_certificate_is_told_apart_from_one_that_is_down() {
+        let [runs, down] = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
+        let urls = [&runs, &down].map(|it| format!("https://{}", it.local_addr().unwrap()));
+        drop(down);
+        std::thread::spawn(move || {
+            for mut stream in runs.incoming().flatten() {
+                let _ = stream.read(&mut [0; 4_096]).and_then(|_| stream.write_all(&ACCESS_DENIED));
+            }
+        });
+        let (refused, silent) = tokio::join!(ask_at(&urls[0]), ask_at(&urls[1]));
+        assert!(refused.https_problem().unwrap().contains("port 80"));
+        assert_eq!(silent.https_problem(), None);
+    }
 }

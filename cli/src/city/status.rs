@@ -29,6 +29,9 @@ pub(crate) struct NodeHealth {
     pub(crate) http_addr: String,
     /// Health report of the node. `None` if the node does not answer.
     pub(crate) health: Option<Health>,
+    /// Reason why a node that runs cannot be asked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) https_problem: Option<String>,
 }
 
 impl NodeHealth {
@@ -213,7 +216,7 @@ mod tests {
             without_backup: None,
             ..Health::default()
         });
-        NodeHealth { id, http_addr: format!("10.0.0.{id}:8080"), health }
+        NodeHealth { id, http_addr: format!("10.0.0.{id}:8080"), health, https_problem: None }
     }
 
     #[test]

@@ -72,8 +72,8 @@ pub(super) fn add_nodes(
 pub(super) fn next_steps(domain: &str, nodes: u64) -> String {
     format!(
         "Next steps, as in docs/start/going-public.md:\n\
-         1. In DNS, point node1.{domain} to node{nodes}.{domain} at one server each,\n   \
-         and {domain} and desk.{domain} at all of them.\n\
+         1. In DNS, give node1.{domain} .. node{nodes}.{domain} one server each,\n   \
+         and {domain} and desk.{domain} all of them.\n\
          2. Append [payments] and [notices] to each node's file, and run `fdctl config check`.\n\
          3. Copy the files to the servers, and start the nodes.\n\
          4. Open https://desk.{domain}/ and log in with secrets/founder-password.\n"

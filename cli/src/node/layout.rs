@@ -137,7 +137,7 @@ mod tests {
         let node = |(id, letter): (u64, char)| {
             let (standby, region) = (letter.is_uppercase(), Some(letter.to_lowercase().collect()));
             let health = Health { ready: !standby, standby, region, ..Health::default() };
-            NodeHealth { id, http_addr: String::new(), health: Some(health) }
+            NodeHealth { id, http_addr: String::new(), health: Some(health), https_problem: None }
         };
         let mut nodes: Vec<_> = (1..).zip(regions.chars()).map(node).collect();
         change_last(nodes.last_mut().unwrap().health.as_mut().unwrap());

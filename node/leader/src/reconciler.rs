@@ -42,7 +42,7 @@ pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
     // Before the founding every comparison fails, and all would be repeated at the same moment.
     let mut applied = desk.city.applied_watch();
     let founded = applied.wait_for(|_| !matches!(desk.reader.view().city(), Ok(None)));
-    if !stop.run_until_cancelled(founded).await.is_some_and(|waited| waited.is_ok()) {
+    if stop.run_until_cancelled(founded).await.is_none_or(|waited| waited.is_err()) {
         return;
     }
     let every_ms = i64::from(desk.reconcile_s) * 1_000;

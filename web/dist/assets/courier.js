@@ -1322,7 +1322,7 @@ var pathOf = (route, path = {}, query = {}) => {
 	return text ? `${filled}?${text}` : filled;
 };
 var sentOf = (route, asked = {}, after = 0) => {
-	const { path, query, body, signal, within_ms, anonymous } = asked;
+	const { path, query, body, signal, within_ms, slow, anonymous } = asked;
 	const method = route.slice(0, route.indexOf(" "));
 	const key = asked.key ?? (method === "POST" ? drawKey() : void 0);
 	const headers = { "Accept-Language": language.peek() };
@@ -1344,6 +1344,7 @@ var sentOf = (route, asked = {}, after = 0) => {
 		cache: "no-store",
 		signal,
 		within_ms,
+		slow: slow || isFile,
 		anonymous
 	};
 };
@@ -1448,7 +1449,7 @@ var leaveNode = () => {
 };
 var renewed = async (who, code) => who !== void 0 && LOGIN_OVER.includes(code) && identity.renew(who);
 var atAnyNode = async (sent, who) => {
-	const patience = sent.body instanceof Blob ? FILE_PATIENCE : PATIENCE;
+	const patience = sent.slow ? FILE_PATIENCE : PATIENCE;
 	const until = Date.now() + (sent.within_ms ?? patience.call_ms);
 	const ask = (node, rest) => {
 		const signal = sent.signal ? AbortSignal.any([sent.signal, rest]) : rest;
@@ -3010,7 +3011,10 @@ var turnPushOff = async () => {
 	keepDevice(void 0);
 };
 var sendPushTest = async () => {
-	const send = () => call("POST /v1/me/devices/{device_id}/test", { path: { device_id: device.peek() ?? "" } });
+	const send = () => call("POST /v1/me/devices/{device_id}/test", {
+		path: { device_id: device.peek() ?? "" },
+		slow: true
+	});
 	return send().catch(async (error) => {
 		if (!(isRefused(error) && "problem" in error.failure && error.failure.problem?.status === 404)) throw error;
 		await register(await subscribeAnew());

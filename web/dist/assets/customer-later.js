@@ -768,7 +768,10 @@ var turnPushOff = async () => {
 	keepDevice(void 0);
 };
 var sendPushTest = async () => {
-	const send = () => call("POST /v1/me/devices/{device_id}/test", { path: { device_id: device.peek() ?? "" } });
+	const send = () => call("POST /v1/me/devices/{device_id}/test", {
+		path: { device_id: device.peek() ?? "" },
+		slow: true
+	});
 	return send().catch(async (error) => {
 		if (!(isRefused(error) && "problem" in error.failure && error.failure.problem?.status === 404)) throw error;
 		await register(await subscribeAnew());

@@ -1324,7 +1324,7 @@ var pathOf = (route, path = {}, query = {}) => {
 	return text ? `${filled}?${text}` : filled;
 };
 var sentOf = (route, asked = {}, after = 0) => {
-	const { path, query, body, signal, within_ms, anonymous } = asked;
+	const { path, query, body, signal, within_ms, slow, anonymous } = asked;
 	const method = route.slice(0, route.indexOf(" "));
 	const key = asked.key ?? (method === "POST" ? drawKey() : void 0);
 	const headers = { "Accept-Language": language.peek() };
@@ -1346,6 +1346,7 @@ var sentOf = (route, asked = {}, after = 0) => {
 		cache: "no-store",
 		signal,
 		within_ms,
+		slow: slow || isFile,
 		anonymous
 	};
 };
@@ -1450,7 +1451,7 @@ var leaveNode = () => {
 };
 var renewed = async (who, code) => who !== void 0 && LOGIN_OVER.includes(code) && identity.renew(who);
 var atAnyNode = async (sent, who) => {
-	const patience = sent.body instanceof Blob ? FILE_PATIENCE : PATIENCE;
+	const patience = sent.slow ? FILE_PATIENCE : PATIENCE;
 	const until = Date.now() + (sent.within_ms ?? patience.call_ms);
 	const ask = (node, rest) => {
 		const signal = sent.signal ? AbortSignal.any([sent.signal, rest]) : rest;

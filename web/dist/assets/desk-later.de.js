@@ -310,7 +310,7 @@ export default {
 		"courier_pay": "Lohn des Kuriers"
 	},
 	"desk-channels": {
-		"title": "Nachrichten",
+		"title": "Nachrichten testen",
 		"link": "Nachrichten prüfen und testen",
 		"about": "So erreicht die Stadt Kunden, Küchen, Kuriere und Sie. Ein Test ist eine echte Nachricht, die der Anbieter berechnen kann.",
 		"configure": "So richten Sie einen Anbieter ein",
@@ -341,7 +341,7 @@ export default {
 		"email_wrong": "Geben Sie eine gültige E-Mail-Adresse ein.",
 		"send": "Test senden",
 		"was_sent": "Der Anbieter ({name}) hat den Test angenommen. Prüfen Sie, ob er ankommt.",
-		"not_sent": "Der Test wurde nicht gesendet ({name}).",
+		"not_sent": "Der Test ist fehlgeschlagen ({name}).",
 		"was_stored": "Der Test wurde nicht gesendet. Zu den ungesendeten Nachrichten."
 	},
 	"desk-actions": {

@@ -310,7 +310,7 @@ export default {
 		"courier_pay": "Courier's pay"
 	},
 	"desk-channels": {
-		"title": "Messages",
+		"title": "Test the messages",
 		"link": "Check and test the messages",
 		"about": "How the city reaches customers, kitchens, couriers and you. A test is a real message, which the provider may charge for.",
 		"configure": "How to set up a provider",
@@ -341,7 +341,7 @@ export default {
 		"email_wrong": "Enter a valid e-mail address.",
 		"send": "Send a test",
 		"was_sent": "The provider ({name}) has taken the test. Check that it arrives.",
-		"not_sent": "The test was not sent ({name}).",
+		"not_sent": "The test failed ({name}).",
 		"was_stored": "The test was not sent. See the unsent messages."
 	},
 	"desk-actions": {

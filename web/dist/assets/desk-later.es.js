@@ -310,7 +310,7 @@ export default {
 		"courier_pay": "Pago del repartidor"
 	},
 	"desk-channels": {
-		"title": "Mensajes",
+		"title": "Probar los mensajes",
 		"link": "Comprobar y probar los mensajes",
 		"about": "Así contacta la ciudad con clientes, cocinas, repartidores y con usted. Una prueba es un mensaje real, que el proveedor puede cobrar.",
 		"configure": "Cómo configurar un proveedor",
@@ -341,7 +341,7 @@ export default {
 		"email_wrong": "Escriba una dirección de correo válida.",
 		"send": "Enviar una prueba",
 		"was_sent": "El proveedor ({name}) aceptó la prueba. Compruebe que llega.",
-		"not_sent": "La prueba no se envió ({name}).",
+		"not_sent": "La prueba falló ({name}).",
 		"was_stored": "La prueba no se envió. Ver los mensajes no enviados."
 	},
 	"desk-actions": {

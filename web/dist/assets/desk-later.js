@@ -753,7 +753,10 @@ var TestForm = ({ channel }) => {
 		if (body.to === "") return;
 		isBusy.value = true;
 		try {
-			result.value = { tested: await call("POST /v1/admin/notices/test", { body }) };
+			result.value = { tested: await call("POST /v1/admin/notices/test", {
+				body,
+				slow: true
+			}) };
 		} catch (error) {
 			const { text, fields } = explain(error);
 			const isField = fields["/to"] && channel !== "push";
@@ -1311,9 +1314,11 @@ var recipes = ({ slug, centre }, publicUrl) => {
 				"email_url = \"smtps://user@mail.example.net\"",
 				"mail_from = \"orders@example.net\"",
 				"mail_password_file = \"secrets/mail-password\"",
-				"",
-				"[http]",
-				`public_urls = ["${url}"]`
+				...url === publicUrl ? [] : [
+					"",
+					"[http]",
+					`public_urls = ["${url}"]`
+				]
 			],
 			manual: "messages"
 		},

@@ -310,7 +310,7 @@ export default {
 		"courier_pay": "Pagamento do estafeta"
 	},
 	"desk-channels": {
-		"title": "Mensagens",
+		"title": "Testar as mensagens",
 		"link": "Verificar e testar as mensagens",
 		"about": "Assim a cidade contacta clientes, cozinhas, estafetas e a sua equipa. Um teste é uma mensagem real, que o fornecedor pode cobrar.",
 		"configure": "Como configurar um fornecedor",
@@ -341,7 +341,7 @@ export default {
 		"email_wrong": "Escreva um endereço de e-mail válido.",
 		"send": "Enviar um teste",
 		"was_sent": "O fornecedor ({name}) aceitou o teste. Confirme que chega.",
-		"not_sent": "O teste não foi enviado ({name}).",
+		"not_sent": "O teste falhou ({name}).",
 		"was_stored": "O teste não foi enviado. Ver as mensagens não enviadas."
 	},
 	"desk-actions": {

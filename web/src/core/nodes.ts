@@ -162,7 +162,7 @@ type Tried =
  * Sends a request to the nodes one after the other. It pauses only after all of them have failed.
  */
 const atAnyNode = async (sent: Sent, who: string | undefined): Promise<Done<unknown>> => {
-  const patience = sent.body instanceof Blob ? FILE_PATIENCE : PATIENCE;
+  const patience = sent.slow ? FILE_PATIENCE : PATIENCE;
   const until = Date.now() + (sent.within_ms ?? patience.call_ms);
   const ask = (node: string, rest: AbortSignal) => {
     const signal = sent.signal ? AbortSignal.any([sent.signal, rest]) : rest;

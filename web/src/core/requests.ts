@@ -30,6 +30,8 @@ type Manner = {
   signal?: AbortSignal;
   /** Timeout for all attempts at all nodes together. */
   within_ms?: number;
+  /** Whether a healthy node may take long, so that no other one is asked meanwhile. */
+  slow?: boolean;
   /** Whether the request is sent without the login. */
   anonymous?: boolean;
   /** Number of the city that is asked, with its login. The default is the city of the page. */
@@ -64,6 +66,7 @@ export type Sent = {
   cache: RequestCache;
   signal?: AbortSignal;
   within_ms?: number;
+  slow?: boolean;
   anonymous?: boolean;
   /** Number of the city that is asked. `undefined` for the city of the page. */
   city?: number;
@@ -90,7 +93,7 @@ export const pathOf = (route: string, path: Values = {}, query: Values = {}): st
 
 /** Creates the request for a route. */
 export const sentOf = (route: string, asked: Loose = {}, after = 0): Sent => {
-  const { path, query, body, signal, within_ms, anonymous } = asked;
+  const { path, query, body, signal, within_ms, slow, anonymous } = asked;
   const method = route.slice(0, route.indexOf(" "));
   const key = asked.key ?? (method === "POST" ? drawKey() : undefined);
   const headers: Record<string, string> = { "Accept-Language": language.peek() };
@@ -113,6 +116,7 @@ export const sentOf = (route: string, asked: Loose = {}, after = 0): Sent => {
     cache: "no-store",
     signal,
     within_ms,
+    slow: slow || isFile,
     anonymous,
   };
 };

@@ -142,6 +142,7 @@ impl Permit {
         }
         let (failures, outages) =
             (state.failures.saturating_add(1), state.outages.saturating_add(1));
+        let was_failing = state.failures >= FAILING_AFTER;
         (state.failures, state.outages) = match result {
             Ok(_) | Err(SendError::Gone) => (0, 0),
             Err(SendError::Busy) => return,
@@ -150,6 +151,10 @@ impl Permit {
             Err(SendError::NotAccepted(_)) => (failures.max(FAILING_AFTER), outages),
         };
         state.last_failure = result.as_ref().err().map(|error| (Instant::now(), error.to_string()));
+        if let Some(reason) = state.problem().filter(|_| !was_failing && result.is_err()) {
+            let (channel, provider) = (self.route.channel.name(), self.route.provider.title());
+            tracing::warn!(channel, provider, reason, "a provider of messages fails");
+        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! Sends mails by SMTP. The commands are sent one by one, because only a refused recipient is a
 //! reason to give a mail up: an operator can correct everything else.
 
-use super::reasons::{root_cause, without_contacts};
+use super::reasons::{root_cause, with_advice, without_contacts};
 use super::{OutgoingMessage, SendError};
 use anyhow::Context;
 use api::texts::one_line;
@@ -213,7 +213,10 @@ fn said(error: &Error) -> String {
     match error.status() {
         Some(status) => format!("{status} {text}"),
         None if error.is_timeout() => "time-out".to_owned(),
-        None => text,
+        None if text.contains("corrupt message") => {
+            format!("{text}; a port for STARTTLS needs smtp:// with ?tls=required")
+        }
+        None => with_advice(text),
     }
 }
 

@@ -35,7 +35,15 @@ pub(super) fn unanswered(error: reqwest::Error) -> String {
     if error.is_timeout() {
         return "time-out".to_owned();
     }
-    without_contacts(&root_cause(&error.without_url()))
+    with_advice(without_contacts(&root_cause(&error.without_url())))
+}
+
+/// Adds what to do about a certificate of an unknown authority.
+pub(super) fn with_advice(reason: String) -> String {
+    match reason.contains("UnknownIssuer") {
+        true => format!("{reason}; name its authority in SSL_CERT_FILE"),
+        false => reason,
+    }
 }
 
 /// Reads the beginning of a body. An error ends it.

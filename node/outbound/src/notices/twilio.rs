@@ -179,7 +179,9 @@ impl Twilio {
         match status {
             _ if status.is_success() => Ok(body),
             StatusCode::TOO_MANY_REQUESTS => Err(SendError::NoAnswer(said)),
-            StatusCode::UNAUTHORIZED => Err(SendError::NotAccepted(said)),
+            StatusCode::UNAUTHORIZED => {
+                Err(SendError::NotAccepted(format!("{said}; check account and token_file")))
+            }
             _ if status.is_server_error() => Err(SendError::Unknown(said)),
             _ => Err(SendError::Refused(said)),
         }

@@ -64,6 +64,11 @@ pub enum PeerTopic {
     Unsent,
     /// Providers of messages that have failed the other node lately.
     Providers,
+    /// Time of the last request of a courier's tracker app to the other node.
+    Tracker {
+        /// Id of the courier.
+        courier: CourierId,
+    },
     /// Ids of the secret keys that the other node uses.
     Keys,
     /// Asks the other node to hash its state right after a future log entry and to keep the hash.

@@ -148,7 +148,7 @@ pub(super) fn send(
     let letter = OutgoingMessage::new(key, to, code_text(language, digits), language, CODE_MS);
     let letter = letter.signed(desk.reads.here().company()?.as_deref(), language);
     tokio::spawn(async move {
-        if let Err(error) = Box::pin(send_now(&parts, &log, &letter)).await {
+        if let Err(error) = Box::pin(send_now(&parts, &log, &letter, None)).await {
             tracing::warn!(%error, ?letter, "a one-time code could not be sent");
         }
     });

@@ -2,10 +2,10 @@
 
 use super::notices::{about, device_id};
 use crate::http::AppState;
-use crate::http::cluster::members;
+use crate::http::cluster::members::{self, own_problems};
 use crate::http::middleware::limits::Origin;
 use crate::http::request::auth::{Caller, FullAccess, Operator, Person};
-use crate::http::request::body::Json;
+use crate::http::request::body::{Json, idempotency_key};
 use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::request::messages::send_now;
 use crate::http::request::reading::Reads;
@@ -16,6 +16,7 @@ use api::notices::{
 };
 use api::problem::Problem;
 use axum::extract::{Path, State};
+use axum::http::HeaderMap;
 use domain::ids::{DeviceId, NoticeId};
 use domain::notice::{Channel, DropDevice, NoticeCommand};
 use domain::time::MINUTE_MS;
@@ -40,7 +41,7 @@ pub(super) async fn channels(
     State(parts): State<AppState>,
     _: Operator,
 ) -> ApiResult<axum::Json<NoticeChannels>> {
-    let mut problems = parts.providers.problems();
+    let mut problems = own_problems(&parts);
     problems.extend(members::ask_others::<ProviderProblem>(&parts, PeerTopic::Providers).await);
     let status = |channel| ChannelStatus {
         channel,
@@ -58,7 +59,8 @@ pub(super) async fn channels(
 
 /// Send a test message on one channel
 ///
-/// Waits up to 8 seconds for the provider. A test by Twilio counts towards the daily limit.
+/// Waits up to 8 seconds for the provider. A test by Twilio counts towards the daily limit, and
+/// is not sent again for the same Idempotency-Key.
 #[utoipa::path(post, path = "/notices/test", tag = "admin", security(("bearer" = [])),
     request_body = NoticeTestRequest,
     responses((status = 200, body = NoticeTest, description = "The provider's answer"),
@@ -68,6 +70,7 @@ pub(super) async fn test(
     operator: Operator<FullAccess>,
     log: Log,
     reads: Reads,
+    headers: HeaderMap,
     Json(NoticeTestRequest { channel, to }): Json<NoticeTestRequest>,
 ) -> ApiResult<axum::Json<NoticeTest>> {
     let invalid = |rule: String| ApiError::field(Code::FieldInvalid, "/to", rule);
@@ -79,7 +82,9 @@ pub(super) async fn test(
     };
     let to = (channel, contact.map_err(|why| invalid(why.to_string()))?.text);
     let language = Language::first_of([parts.facts.language.as_str()]);
-    let key = NoticeId::derive(parts.number, &[&parts.vault.random::<16>()?]);
+    let drawn = parts.vault.random::<16>()?.to_vec();
+    let request = idempotency_key(&headers)?.map_or(drawn, String::into_bytes);
+    let key = NoticeId::derive(parts.number, &[&request, &[channel as u8], to.1.as_bytes()]);
     let letter = OutgoingMessage::new(key, to, test_text(language), language, 10 * MINUTE_MS);
     let letter = letter.signed(reads.here().company()?.as_deref(), language);
     Ok(axum::Json(shown(&parts, &letter, try_out(&parts, &log, &letter).await)))
@@ -138,7 +143,11 @@ async fn push(
 /// Sends a test. Twilio accepts messages that then fail, so it is asked for a while.
 async fn try_out(parts: &AppState, log: &Log, letter: &OutgoingMessage) -> Result<(), SendError> {
     let until = Instant::now() + TEST_WITHIN;
-    let sent = timeout_at(until, Box::pin(send_now(parts, log, letter))).await;
+    let sent = timeout_at(
+        until,
+        Box::pin(send_now(parts, log, letter, letter.key.0.last_chunk().copied())),
+    )
+    .await;
     let id = sent.map_err(|_| SendError::Unknown("no answer within 8 seconds".to_owned()))??;
     let Some((twilio, id)) = parts.providers.twilio().zip(id) else { return Ok(()) };
     for _ in 0..DELIVERY_CHECKS.0 {

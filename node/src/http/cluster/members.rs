@@ -11,6 +11,7 @@ use crate::http::request::error::{ApiError, ApiResult};
 use crate::http::site::unsent::own_unsent;
 use api::codes::Code;
 use futures_util::future::join_all;
+use node_outbound::notices::ProviderProblem;
 use node_people::vault::PeerTopic;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -65,6 +66,13 @@ pub(crate) async fn ask_others<T: DeserializeOwned>(parts: &AppState, about: Pee
     join_all(requests).await.into_iter().flatten().flatten().collect()
 }
 
+/// Lists the providers that have failed this node lately, each with the node's id.
+pub(crate) fn own_problems(parts: &AppState) -> Vec<ProviderProblem> {
+    let (mut problems, id) = (parts.providers.problems(), parts.city.status().node_id);
+    problems.iter_mut().for_each(|problem| problem.text += &format!(" (at node {id})"));
+    problems
+}
+
 /// Answers another node's request for information about this node. `None` if this node cannot
 /// answer now.
 pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Vec<u8>> {
@@ -83,7 +91,10 @@ pub(crate) async fn answer_peer(parts: &AppState, about: PeerTopic) -> Option<Ve
         PeerTopic::Choice { delivery } => written(Ok(own_choice(parts, delivery).await?)),
         PeerTopic::WaitingPlaces => written(Ok(parts.plans.wire_suggestions())),
         PeerTopic::Unsent => written(Ok(own_unsent(parts))),
-        PeerTopic::Providers => written(Ok(parts.providers.problems())),
+        PeerTopic::Providers => written(Ok(own_problems(parts))),
+        PeerTopic::Tracker { courier } => {
+            written(Ok(Vec::from_iter(parts.pings.tracker_heard_at(courier))))
+        }
         PeerTopic::Keys => {
             written(Ok(node_people::key_check::KeyNames::of(&parts.vault, &parts.tokens)))
         }

@@ -1,6 +1,7 @@
 //! Tracker apps, which report a courier's positions while the screen is off, and their keys.
 
 use crate::http::AppState;
+use crate::http::cluster::members;
 use crate::http::middleware::limits::Origin;
 use crate::http::request::auth::CourierSelf;
 use crate::http::request::error::{ApiError, ApiResult};
@@ -20,6 +21,7 @@ use domain::courier::Courier;
 use domain::sealed::Digest;
 use domain::tracking::{SetTrackerKey, TrackerKey, TrackingCommand};
 use node_live::pings::{TrackerPoint, osmand, owntracks};
+use node_people::vault::PeerTopic;
 use node_process::clock;
 use std::sync::Arc;
 use storage::CityView;
@@ -56,8 +58,13 @@ pub(super) async fn show_tracker(
     let record = read.view.courier(courier.courier_id)?;
     let record = record.ok_or_else(|| ApiError::new(Code::CourierUnknown))?;
     let made_at = valid_key(&read.view, &record)?.map(|key| key.made_at);
-    let heard_at = parts.pings.tracker_heard_at(record.id);
-    let heard_at = heard_at.filter(|at| made_at.is_some_and(|made_at| *at >= made_at)).map(Time);
+    let mut heard_at = None;
+    if made_at.is_some() {
+        // Off shift, only the node that the tracker reports to knows of it.
+        let others = members::ask_others(&parts, PeerTopic::Tracker { courier: record.id }).await;
+        let all = others.into_iter().chain(parts.pings.tracker_heard_at(record.id));
+        heard_at = all.max().filter(|at| Some(*at) >= made_at).map(Time);
+    }
     let state = Tracker { active: made_at.is_some(), made_at: made_at.map(Time), heard_at };
     Ok((FdIndex(read.index), axum::Json(state)))
 }

@@ -87,7 +87,7 @@ pub(super) async fn invite(
 async fn send(logins: &LoginContext, letter: OutgoingMessage) -> bool {
     let (parts, log) = (logins.parts.clone(), logins.log.clone());
     let sending = tokio::spawn(async move {
-        let result = Box::pin(send_now(&parts, &log, &letter)).await;
+        let result = Box::pin(send_now(&parts, &log, &letter, None)).await;
         if let Err(error) = &result {
             tracing::warn!(%error, ?letter, "an invitation could not be sent");
         }

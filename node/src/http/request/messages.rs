@@ -13,6 +13,7 @@ use node_outbound::notices::{OutgoingMessage, SendError, TwilioId};
 const KEPT_FOR_ORDERS: u32 = 5;
 
 /// Sends a message once. One for Twilio is counted in the log first, and its id is returned.
+/// With `once`, a repeat at any node with the same number is not sent to Twilio.
 ///
 /// # Errors
 /// If the message was not sent, or the result is unknown.
@@ -20,6 +21,7 @@ pub(crate) async fn send_now(
     parts: &AppState,
     log: &Log,
     letter: &OutgoingMessage,
+    once: Option<[u8; 8]>,
 ) -> Result<Option<TwilioId>, SendError> {
     let providers = &parts.providers;
     let is_paid = providers.of(letter)? == NoticeProvider::Twilio;
@@ -29,10 +31,13 @@ pub(crate) async fn send_now(
     let uncounted = |why: &str| SendError::NoAnswer(format!("it could not be counted: {why}"));
     let permit = providers.reserve(letter, false)?;
     let nonce = parts.vault.random().map_err(|error| uncounted(&error.to_string()))?;
-    let nonce = u64::from_le_bytes(nonce);
+    let nonce = u64::from_le_bytes(once.unwrap_or(nonce));
     let daily_limit = twilio.daily_limit() - twilio.daily_limit() / KEPT_FOR_ORDERS;
     let begin = NoticeCommand::Begin(BeginSending { nonce, attempt: None, daily_limit });
     match log.decide(Actor::System, Command::Notice(Box::new(begin))).await {
+        Ok(Ok(done)) if once.is_some() && !done.changed => {
+            Err(SendError::Unknown("an earlier attempt of this request has sent it".to_owned()))
+        }
         Ok(Ok(_)) => providers.send_paid(permit, letter, None).await.map(Some),
         Ok(Err(Rejection::TooOften { .. })) => Err(providers.limit_reached(permit, daily_limit)),
         Ok(Err(why)) => Err(uncounted(&why.to_string())),

@@ -100,7 +100,11 @@ async fn push_has_the_required_headers_and_refusals_show_the_reason_of_the_servi
         cast.answered(&city, "accepted").await;
     }
     let problem = until("a problem", async || of_push().await.get("problem").cloned()).await;
-    assert_eq!(problem, "the push service 127.0.0.1: refused: 403 BadJwtToken");
+    let at = city.leader().await;
+    assert_eq!(
+        problem,
+        format!("the push service 127.0.0.1: refused: 403 BadJwtToken (at node {at})")
+    );
     let health = city.at(city.leader().await).get("/health").await.text();
     assert!(health.contains("push messages fail") && !health.contains("BadJwtToken"), "{health}");
 

@@ -172,7 +172,9 @@ async fn valid_key_always_gets_200_and_ends_with_a_new_key_or_a_ban() {
     assert_eq!(send(empty).await.ok(200), json!([]));
     let there = city.by(2, &courier.person);
     assert_eq!(shown_at(&there).await, Value::Null);
-    assert!(there.get("/v1/delivery/me/tracker").await.ok(200)["heard_at"].is_string());
+    for asked in [&own, &there] {
+        assert!(asked.get("/v1/delivery/me/tracker").await.ok(200)["heard_at"].is_string());
+    }
 
     // While the page reports at one node, another ignores the tracker.
     let by_page = |at_s: i64| {

@@ -3,9 +3,11 @@
 use super::Cast;
 use super::fake_twilio::{FakeTwilio, Reaction};
 use crate::city::{CitySetup, TestCity, keep_clear_of, until};
+use crate::http::send;
 use crate::orders::walks::kitchen_says;
 use crate::relay::{Relay, TOKEN};
 use api::codes::Code;
+use reqwest::Method;
 use serde_json::json;
 use std::time::Duration;
 
@@ -100,7 +102,11 @@ async fn overload_and_a_wrong_token_are_retried_and_other_refusals_show_their_co
         .await;
         if tries == 2 {
             let all = city.by(1, &cast.founder).get("/v1/admin/notices/channels").await.ok(200);
-            let problem = "Twilio: not accepted: 401, error 20003 No message to … today";
+            let problem = format!(
+                "Twilio: not accepted: 401, error 20003 No message to … today; check account and \
+                 token_file (at node {})",
+                city.leader().await
+            );
             assert_eq!(all["channels"][1]["problem"], problem, "{all}");
             assert_eq!(all["twilio"]["countries"], json!(["ES"]));
         }
@@ -212,5 +218,24 @@ async fn relay_serves_until_the_city_is_at_level_three_and_a_channel_without_one
     let health = city.at(1).get("/health").await.text();
     assert!(health.contains("voice messages fail at Twilio: it needs feature level 3"), "{health}");
     assert!(!health.contains("sms messages") && twilio.requests().is_empty(), "{health}");
+    city.end().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn repeated_test_is_sent_once() {
+    let (twilio, _, city, cast) = start("").await;
+    twilio.reacts([Reaction::Takes(Duration::from_secs(600))]);
+    let test = async |node: usize| {
+        let request = city.by(node, &cast.founder).request(Method::POST, "/v1/admin/notices/test");
+        let body = json!({"channel": "sms", "to": "+34600999001"});
+        send(request.header("idempotency-key", "one").json(&body)).await.ok(200)["reason"].take()
+    };
+    let (first, second) = tokio::join!(test(1), async {
+        twilio.request(1).await;
+        test(2).await
+    });
+    assert_eq!(first, "unknown result: no answer within 8 seconds");
+    assert_eq!(second, "unknown result: an earlier attempt of this request has sent it");
+    assert_eq!(twilio.requests().len(), 1);
     city.end().await;
 }

@@ -116,7 +116,7 @@ const TestForm = ({ channel }: { channel: NoticeChannel }) => {
     if (body.to === "") return;
     isBusy.value = true;
     try {
-      result.value = { tested: await call("POST /v1/admin/notices/test", { body }) };
+      result.value = { tested: await call("POST /v1/admin/notices/test", { body, slow: true }) };
     } catch (error) {
       const { text, fields } = explain(error);
       const isField = fields["/to"] && channel !== "push";

@@ -39,9 +39,8 @@ const recipes = ({ slug, centre }: City, publicUrl: string): Record<string, Reci
         'email_url = "smtps://user@mail.example.net"',
         'mail_from = "orders@example.net"',
         'mail_password_file = "secrets/mail-password"',
-        "",
-        "[http]",
-        `public_urls = ["${url}"]`,
+        // A city with HTTPS has its addresses, and must keep all of them.
+        ...(url === publicUrl ? [] : ["", "[http]", `public_urls = ["${url}"]`]),
       ],
       manual: "messages",
     },

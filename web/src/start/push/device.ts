@@ -143,7 +143,10 @@ export const turnPushOff = async (): Promise<void> => {
 /** Lets the city send a test to this device. */
 export const sendPushTest = async () => {
   const send = () =>
-    call("POST /v1/me/devices/{device_id}/test", { path: { device_id: device.peek() ?? "" } });
+    call("POST /v1/me/devices/{device_id}/test", {
+      path: { device_id: device.peek() ?? "" },
+      slow: true,
+    });
   return send().catch(async (error: unknown) => {
     if (
       !(isRefused(error) && "problem" in error.failure && error.failure.problem?.status === 404)

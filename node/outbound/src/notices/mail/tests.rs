@@ -163,6 +163,64 @@ async fn server_that_never_greets_is_reported_and_left_after_a_minute() {
     assert_eq!(result, Err(SendError::NoAnswer("time-out".to_owned())));
 }
 
+/// Starts a server with TLS that takes every mail. Returns its URL and its certificate.
+fn server_with_own_certificate() -> (String, String) {
+    let own = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap();
+    let _ = rustls::crypto::ring::default_provider().install_default();
+    let config = rustls::ServerConfig::builder().with_no_client_auth();
+    let key = own.signing_key.serialize_der().try_into().unwrap();
+    let config = Arc::new(config.with_single_cert(vec![own.cert.der().clone()], key).unwrap());
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("smtps://{}", listener.local_addr().unwrap());
+    std::thread::spawn(move || {
+        for stream in listener.incoming().flatten() {
+            let tls = rustls::ServerConnection::new(Arc::clone(&config)).unwrap();
+            let _ = take_mails(rustls::StreamOwned::new(tls, stream));
+        }
+    });
+    (url, own.cert.pem())
+}
+
+fn take_mails(stream: impl std::io::Read + std::io::Write) -> std::io::Result<()> {
+    let (mut stream, mut line) = (std::io::BufReader::new(stream), String::new());
+    stream.get_mut().write_all(b"220 hello\r\n")?;
+    let mut in_text = false;
+    while std::io::BufRead::read_line(&mut stream, &mut line)? > 0 {
+        match (in_text, std::mem::take(&mut line).trim_end()) {
+            (false, "DATA") => {
+                in_text = true;
+                stream.get_mut().write_all(b"354 go on\r\n")?;
+            }
+            (false, _) | (true, ".") => {
+                in_text = false;
+                stream.get_mut().write_all(b"250 yes\r\n")?;
+            }
+            (true, _) => {}
+        }
+    }
+    Ok(())
+}
+
+/// The trusted authorities are those of the process, so the test starts itself again.
+#[tokio::test]
+async fn own_authority_is_trusted_by_ssl_cert_file_and_named_as_the_cause_without() {
+    const URL: &str = "FD_TEST_MAIL_URL";
+    if let Ok(url) = std::env::var(URL) {
+        return assert_eq!(providers(&url, None).send(&letter(1), true).await, Ok(()));
+    }
+    let (url, authority) = server_with_own_certificate();
+    let error = providers(&url, None).send(&letter(1), true).await.unwrap_err().to_string();
+    assert!(error.ends_with("UnknownIssuer; name its authority in SSL_CERT_FILE"), "{error}");
+
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, authority).unwrap();
+    let mut again = std::process::Command::new(std::env::current_exe().unwrap());
+    again.args(["--exact", std::thread::current().name().unwrap()]);
+    again.env(URL, url).env("SSL_CERT_FILE", file.path());
+    let report = String::from_utf8(again.output().unwrap().stdout).unwrap();
+    assert!(report.contains(" 1 passed"), "{report}");
+}
+
 #[tokio::test]
 async fn only_a_refused_recipient_ends_the_attempts() {
     let server = MailServer::start(true).await;

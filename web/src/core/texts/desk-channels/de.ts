@@ -2,7 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const de: Translation<typeof en> = {
-  title: "Nachrichten",
+  title: "Nachrichten testen",
   link: "Nachrichten prüfen und testen",
   about:
     "So erreicht die Stadt Kunden, Küchen, Kuriere und Sie. Ein Test ist eine echte Nachricht, die der Anbieter berechnen kann.",
@@ -35,6 +35,6 @@ export const de: Translation<typeof en> = {
   email_wrong: "Geben Sie eine gültige E-Mail-Adresse ein.",
   send: "Test senden",
   was_sent: "Der Anbieter ({name}) hat den Test angenommen. Prüfen Sie, ob er ankommt.",
-  not_sent: "Der Test wurde nicht gesendet ({name}).",
+  not_sent: "Der Test ist fehlgeschlagen ({name}).",
   was_stored: "Der Test wurde nicht gesendet. Zu den ungesendeten Nachrichten.",
 };

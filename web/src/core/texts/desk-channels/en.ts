@@ -1,7 +1,7 @@
 /** Texts of the desk's page about the channels for messages. */
 
 export const en = {
-  title: "Messages",
+  title: "Test the messages",
   link: "Check and test the messages",
   about:
     "How the city reaches customers, kitchens, couriers and you. A test is a real message, which the provider may charge for.",
@@ -33,6 +33,6 @@ export const en = {
   email_wrong: "Enter a valid e-mail address.",
   send: "Send a test",
   was_sent: "The provider ({name}) has taken the test. Check that it arrives.",
-  not_sent: "The test was not sent ({name}).",
+  not_sent: "The test failed ({name}).",
   was_stored: "The test was not sent. See the unsent messages.",
 } as const;

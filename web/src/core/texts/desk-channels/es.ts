@@ -2,7 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const es: Translation<typeof en> = {
-  title: "Mensajes",
+  title: "Probar los mensajes",
   link: "Comprobar y probar los mensajes",
   about:
     "Así contacta la ciudad con clientes, cocinas, repartidores y con usted. Una prueba es un mensaje real, que el proveedor puede cobrar.",
@@ -35,6 +35,6 @@ export const es: Translation<typeof en> = {
   email_wrong: "Escriba una dirección de correo válida.",
   send: "Enviar una prueba",
   was_sent: "El proveedor ({name}) aceptó la prueba. Compruebe que llega.",
-  not_sent: "La prueba no se envió ({name}).",
+  not_sent: "La prueba falló ({name}).",
   was_stored: "La prueba no se envió. Ver los mensajes no enviados.",
 };

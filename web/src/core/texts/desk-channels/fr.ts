@@ -2,7 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const fr: Translation<typeof en> = {
-  title: "Messages",
+  title: "Tester les messages",
   link: "Vérifier et tester les messages",
   about:
     "Voici comment la ville joint les clients, les cuisines, les livreurs et vous. Un test est un vrai message, que le fournisseur peut facturer.",
@@ -35,6 +35,6 @@ export const fr: Translation<typeof en> = {
   email_wrong: "Saisissez une adresse e-mail valide.",
   send: "Envoyer un test",
   was_sent: "Le fournisseur ({name}) a accepté le test. Vérifiez qu’il arrive.",
-  not_sent: "Le test n’a pas été envoyé ({name}).",
+  not_sent: "Le test a échoué ({name}).",
   was_stored: "Le test n’a pas été envoyé. Voir les messages non envoyés.",
 };

@@ -2,7 +2,7 @@ import type { Translation } from "../speak.ts";
 import type { en } from "./en.ts";
 
 export const pt: Translation<typeof en> = {
-  title: "Mensagens",
+  title: "Testar as mensagens",
   link: "Verificar e testar as mensagens",
   about:
     "Assim a cidade contacta clientes, cozinhas, estafetas e a sua equipa. Um teste é uma mensagem real, que o fornecedor pode cobrar.",
@@ -34,6 +34,6 @@ export const pt: Translation<typeof en> = {
   email_wrong: "Escreva um endereço de e-mail válido.",
   send: "Enviar um teste",
   was_sent: "O fornecedor ({name}) aceitou o teste. Confirme que chega.",
-  not_sent: "O teste não foi enviado ({name}).",
+  not_sent: "O teste falhou ({name}).",
   was_stored: "O teste não foi enviado. Ver as mensagens não enviadas.",
 };
