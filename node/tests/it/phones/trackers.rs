@@ -110,7 +110,7 @@ fn one_ride_gives_the_same_trail_and_speeds_in_each_form() {
                 }
                 town.step(1).await;
                 let has_state = async || town.status(&id).await["delivery_state"] == state;
-                town.within(20, state, async || has_state().await.then_some(())).await;
+                until(state, async || has_state().await.then_some(())).await;
             }
             town.cooked(&town.kitchen, &id).await;
             town.says(&courier, &id, "picked_up").await.ok(200);
