@@ -6,6 +6,7 @@ use crate::people::PASSWORD;
 use reqwest::redirect::Policy;
 use reqwest::tls::TlsInfo;
 use reqwest::{Client, Response};
+use rustix::process::Signal;
 use serde_json::{Value, json};
 use std::net::SocketAddr;
 
@@ -132,12 +133,15 @@ async fn leader_killed_at_any_step_causes_no_second_certificate() {
     // The authority logs each request when it arrives, before the leader can store the answer.
     for step in ["sign-me-up", "order-plz", "authZ", "chalZ", "finalize-order", "certZ"] {
         let request = format!("POST /{step}");
-        let before = public.pebble.count(&request);
-        let arrives = log.wait_for(|log| log.matches(&request).count() > before);
-        drop(tokio::time::timeout(PATIENCE, arrives).await.expect(step).unwrap());
+        let arrives = log.wait_for(|log| log.contains(&request));
+        let has_arrived = tokio::time::timeout(PATIENCE, arrives).await.is_ok();
+        assert!(has_arrived, "no {step} in {}", *log.borrow());
+        // Otherwise the next leader could take all steps while the killed node starts.
+        public.pebble.signal(Signal::STOP);
         let leader = until("a leader", async || public.city.leading()).await;
         public.city.kill_node(leader).await;
         public.city.try_start_node(leader).await.unwrap();
+        public.pebble.signal(Signal::CONT);
     }
     public.serves_all_hosts().await;
     assert_eq!(public.pebble.count(ISSUED), 4, "{}", *public.pebble.log.borrow());

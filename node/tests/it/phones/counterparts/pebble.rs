@@ -4,6 +4,7 @@ use crate::city::{own_ports, until};
 use api::server::{CertificateFiles, ConnectionLimiter, Https, Limits, serve};
 use axum::routing::get;
 use reqwest::{Certificate, Client, ClientBuilder};
+use rustix::process::{Pid, Signal, kill_process};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::Stdio;
@@ -23,7 +24,9 @@ pub(super) struct Pebble {
     root: Certificate,
     names_url: String,
     dir: TempDir,
-    _kept: ([Child; 2], std::net::TcpListener),
+    /// The authority and its name server.
+    children: [Child; 2],
+    _ports: std::net::TcpListener,
 }
 
 impl Pebble {
@@ -70,8 +73,15 @@ impl Pebble {
             root,
             names_url,
             dir,
-            _kept: (children, kept),
+            children,
+            _ports: kept,
         })
+    }
+
+    /// Sends a signal to the authority, to pause it or to let it go on.
+    pub(super) fn signal(&self, signal: Signal) {
+        let id = self.children[0].id().unwrap().try_into().unwrap();
+        kill_process(Pid::from_raw(id).unwrap(), signal).unwrap();
     }
 
     /// File with the certificate of the authority's own server.
