@@ -15,7 +15,7 @@ pub struct Notices {
     // Not written if it is the default, because the previous release does not know this key.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub allow_unsent: bool,
-    /// Whether messages go to browsers by Web Push.
+    /// True if messages go to browsers by Web Push.
     // Not written if it is the default, because the previous release does not know this key.
     #[serde(skip_serializing_if = "Clone::clone")]
     pub web_push: bool,
