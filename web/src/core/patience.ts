@@ -9,7 +9,7 @@ type Patience = {
   silent_ms: number;
 };
 export const PATIENCE: Patience = { call_ms: 20_000, node_ms: 12_000, silent_ms: 4_000 };
-/** Timeouts for pictures. Phones send them slowly, so only one node gets them at a time. */
+/** Timeouts for pictures and other slow requests. Only one node gets them at a time. */
 export const FILE_PATIENCE: Patience = { call_ms: 120_000, node_ms: 60_000, silent_ms: 60_000 };
 /**
  * Minimum remaining time for another attempt. A shorter one would probably time out, and its result
