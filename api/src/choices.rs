@@ -17,11 +17,12 @@ use utoipa::{PartialSchema, ToSchema};
 /// Domain enums that do not provide a list of their own values, so this file has to list them.
 mod known {
     pub(super) use crate::orders::WaitsFor;
+    pub(super) use crate::payouts::{PayoutStatus, PayoutWay, StepName};
     pub(super) use crate::plans::{ReasonSource, StopCommitment};
     pub(super) use crate::shifts::{DemandBasis, ShiftState};
     pub(super) use crate::waiting::LossReason;
     pub(super) use domain::account::{CodePurpose, DebtSettlement, OperatorRole, StaffRole};
-    pub(super) use domain::city::Misfit;
+    pub(super) use domain::city::{Misfit, Seller};
     pub(super) use domain::claim::ClaimKind;
     pub(super) use domain::courier::Vehicle;
     pub(super) use domain::delivery::{ChoiceVerdict, Direction, FailReason, ProofNeeded};
@@ -31,11 +32,14 @@ mod known {
     pub(super) use domain::order::{
         CancelReason, Fault, Fulfilment, RejectReason, SubstitutionAnswer,
     };
+    pub(super) use domain::paper::NoInvoice;
     pub(super) use domain::payment::{DifferenceKind, TipRecipient};
+    pub(super) use domain::payout::Obstacle;
     pub(super) use domain::pricing::IfUnavailable;
     pub(super) use domain::quality::{MeasureLevel, ScoreCategory};
     pub(super) use domain::rating::ReportReason;
     pub(super) use domain::refund::RefundStatus;
+    pub(super) use domain::sales::SoldItem;
     pub(super) use domain::stock::Supply;
     pub(super) use domain::webhook::OffReason;
 }
@@ -174,14 +178,32 @@ choices! {
     /// Recipient of a tip.
     TipFor = all!(TipRecipient: Courier Kitchen), as "courier";
     /// Payment gateway.
-    GatewayName = ["embedded", "sandbox", "stripe"], as "stripe";
+    GatewayName = ["embedded", "sandbox", "stripe", "none"], as "stripe";
     /// Purpose of an amount in the ledger.
-    PostingKind = all!(PostingKind: Dishes Coupon Commission DeliveryFee Fees Tax Tip DeliveryBase
-        Distance CallOut Loss Capture Cash Refund Dispute Debt Payout), as "dishes";
+    PostingKind = posting_kinds(), as "dishes";
+    /// Step from the menu price of an order to the restaurant's earnings.
+    EarningStep = earning_steps(), as "commission";
+    /// Party that sells something, and owes the tax on it.
+    Seller = all!(Seller: Platform Restaurant), as "restaurant";
+    /// Kind of taxed sale.
+    SoldItem = all!(SoldItem: Dishes Fees Commission), as "dishes";
+    /// Kind of numbered paper.
+    PaperKind = domain::paper::PaperKind::ALL, as "receipt";
+    /// Reason why a paper is no tax invoice.
+    NoInvoice = all!(NoInvoice: DetailsMissing OtherSystem BeforeNumbering PlatformSells),
+        as "details_missing";
+    /// Way of a payout: the gateway, a SEPA file, by hand, or set off against a courier's cash.
+    PayoutWay = all!(PayoutWay: Connect Sepa ByHand SetOff), as "sepa";
+    /// State of a payout. The gateway is asked again for one that it has `refused`.
+    PayoutState = all!(PayoutStatus: InTransit Refused Paid Failed), as "paid";
+    /// Reason why a payout run leaves somebody out.
+    PayoutObstacle = all!(Obstacle: NoAccount OnHold NoCompanyAccount NotEuro OwnMatter Negative
+        RunFull), as "no_account";
     /// Why a ledger entry was written.
     LedgerWhat = all!(LedgerKind: OrderEnded Captured CapturedUnowed CashCollected TipCaptured
         Refunded RefundedByHand RefundReturned DisputeOpened DisputeWon DisputeLost DebtPaid
-        DebtForgiven PaidOut Rescued), as "order_ended";
+        DebtForgiven PaidOut Rescued PayoutSettled PayoutFailed CashHandedIn RefundHandedOver
+        TaxPaid), as "order_ended";
     /// Type of a difference between a payment and the gateway's record.
     DifferenceKind = all!(DifferenceKind: OnlyTheirs OnlyOurs Status Captured Refunded Refused
         Inquiry), as "captured";
@@ -220,6 +242,16 @@ choices! {
     NeedKind = crate::overview::NeedKind::ALL, as "order_late";
     /// Role of a node in Raft.
     NodeRole = ["leader", "follower", "candidate", "learner", "stopped"], as "leader";
+}
+
+fn posting_kinds() -> [known::PostingKind; 18] {
+    all!(PostingKind: Dishes Coupon Commission DeliveryFee Fees Tax Tip DeliveryBase Distance
+        CallOut Loss Capture Cash Refund Dispute Debt Payout CommissionTax)
+}
+
+fn earning_steps() -> Vec<Value> {
+    let own = names(all!(StepName: Discount TaxAdded TaxOfPlatform NotCharged));
+    [own, names(posting_kinds())].concat()
 }
 
 fn reject_reasons() -> [known::RejectReason; 7] {

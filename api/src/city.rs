@@ -97,11 +97,15 @@ pub struct CityMap {
 /// Settings that an app needs to accept cards.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct CityPayment {
-    /// Payment gateway. `embedded` and `sandbox` accept test cards and move no money.
+    /// Payment gateway. `embedded` and `sandbox` accept test cards and move no money. With `none`
+    /// the city takes no cards.
     #[schema(value_type = choices::GatewayName)]
     pub gateway: String,
     /// Public key for the gateway's payment form, if it needs one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "pk_live_1")]
     pub public_key: Option<String>,
+    /// True if the city takes no cash.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub no_cash: bool,
 }

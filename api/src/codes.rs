@@ -1,10 +1,10 @@
 //! Table of all error codes. A code never changes its meaning. New codes may be added.
 
 mod page;
+mod rejections;
 
 pub use page::documentation;
 
-use domain::Rejection;
 use std::fmt;
 
 macro_rules! codes {
@@ -88,6 +88,9 @@ codes! {
     ScopeMissing "scope_missing" 403 false
         "The API key does not have the required scope"
         "Use a key with the scope that `detail` names, or log in.";
+    LoginNotFresh "login_not_fresh" 403 false
+        "This needs a recent login"
+        "Log in again with a password or a code, and repeat the request within 15 minutes.";
     Forbidden "forbidden" 403 false
         "Your role does not allow this"
         "Use an account with the role that `detail` names.";
@@ -133,6 +136,15 @@ codes! {
     CourierUnknown "courier_unknown" 404 false
         "Courier not found"
         "Check the id, and that you may see this courier.";
+    PaperUnknown "paper_unknown" 404 false
+        "Paper not found"
+        "Check the id. An order has receipts once it has ended and the customer pays for it.";
+    PayoutUnknown "payout_unknown" 404 false
+        "Payout or payout run not found"
+        "Check the id.";
+    RefundUnknown "refund_unknown" 404 false
+        "Refund not found"
+        "Check the id, and that the order was paid in cash.";
     ClaimUnknown "claim_unknown" 404 false
         "Claim not found"
         "Check the id, and that you may see this claim.";
@@ -212,6 +224,18 @@ codes! {
     CouponRefused "coupon_refused" 409 false
         "The coupon cannot be used for this order"
         "`why` is the reason. Order without the coupon, or change the basket.";
+    MethodOff "method_off" 409 false
+        "The city does not take this way to pay"
+        "Choose another one. `payment` of `GET /v1/city` says which it takes.";
+    PayoutMovedOn "payout_moved_on" 409 false
+        "The payout's current state does not allow this"
+        "Read the run again. `detail` names the cause.";
+    RunNotReleased "run_not_released" 409 false
+        "The backup does not have the payout run yet"
+        "Wait until the run has `is_released`. If that takes long, see `fdctl backup status`.";
+    FileDownloaded "file_downloaded" 409 false
+        "The bank may have this file already"
+        "Check at your bank. If it lacks the file, repeat the request with `again`.";
     CashBarred "cash_barred" 409 false
         "An earlier cash order is not paid yet"
         "Pay by card, or settle the `debt` first.";
@@ -392,102 +416,6 @@ impl Code {
     pub fn from_text(text: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|code| code.as_str() == text)
     }
-}
-
-// A macro, because a function with this table would exceed the line limit of functions.
-macro_rules! decided {
-    ($($why:pat => $code:ident,)*) => {
-        impl Code {
-            /// Error code of a rejection. The match is exhaustive, so a new rejection does not
-            /// compile without a code. `CityUnknown` becomes `NoLeader`: the caller has to wait
-            /// until the first leader has founded the city.
-            pub fn of(why: &Rejection) -> Self {
-                match why { $($why => Self::$code,)* }
-            }
-        }
-    };
-}
-
-decided! {
-    Rejection::SessionEnded => TokenExpired,
-    Rejection::Banned => Banned,
-    Rejection::Forbidden | Rejection::OwnMatter | Rejection::NotApproved => Forbidden,
-    Rejection::CredentialsWrong => CredentialsWrong,
-    Rejection::CodeWrong => CodeWrong,
-    Rejection::TooOften { .. } | Rejection::TooMuch { .. } => RateLimited,
-    Rejection::RefreshReused => RefreshReused,
-    Rejection::IdReused => IdReused,
-    Rejection::LinkNeeded => LinkNeeded,
-    Rejection::ContactTaken => ContactTaken,
-    Rejection::VersionChanged { .. } => VersionChanged,
-    Rejection::CityFounded => CityFounded,
-    Rejection::CityClosed => CityClosed,
-    Rejection::AboveLevel { .. } => FeatureWaits,
-    Rejection::CityUnknown => NoLeader,
-    Rejection::AccountUnknown => AccountUnknown,
-    Rejection::AddressUnknown => AddressUnknown,
-    Rejection::PaymentMethodUnknown => PaymentMethodUnknown,
-    Rejection::SessionUnknown => SessionUnknown,
-    Rejection::RestaurantUnknown => RestaurantUnknown,
-    Rejection::DishUnknown => DishUnknown,
-    Rejection::QuoteUnknown => QuoteUnknown,
-    Rejection::OrderUnknown | Rejection::WorkUnknown => OrderUnknown,
-    Rejection::DeliveryUnknown => DeliveryUnknown,
-    Rejection::CourierUnknown => CourierUnknown,
-    Rejection::FieldInvalid { .. } => FieldInvalid,
-    Rejection::BasketInvalid { .. } => BasketInvalid,
-    Rejection::BelowMinimum { .. } => BelowMinimum,
-    Rejection::TipTooHigh { .. } => TipTooHigh,
-    Rejection::RestaurantClosed { .. } => RestaurantClosed,
-    Rejection::RestaurantPaused { .. } => RestaurantPaused,
-    Rejection::NotDeliverable => NotDeliverable,
-    Rejection::OutOfStock { .. } => OutOfStock,
-    Rejection::PriceChanged { .. } => PriceChanged,
-    Rejection::QuoteExpired => QuoteExpired,
-    Rejection::QuoteUsed { .. } => QuoteUsed,
-    Rejection::OrdersOpen => OrdersOpen,
-    Rejection::OrderMovedOn { .. } => OrderMovedOn,
-    Rejection::TooLate => TooLate,
-    Rejection::OutOfOrder { .. } => OutOfOrder,
-    Rejection::NotYours => NotYours,
-    Rejection::KeyInvalid => KeyInvalid,
-    Rejection::ScopeMissing { .. } => ScopeMissing,
-    Rejection::KeyUnknown => KeyUnknown,
-    Rejection::LastOperator => LastOperator,
-    Rejection::WebhookUnknown => WebhookUnknown,
-    Rejection::WebhooksTooMany { .. } => WebhooksTooMany,
-    Rejection::ReplaysTooMany { .. } => ReplaysTooMany,
-    Rejection::LimitReached { .. } => LimitReached,
-    Rejection::OfferClosed => OfferClosed,
-    Rejection::NotOfferable => NotOfferable,
-    Rejection::PaymentUnknown => PaymentUnknown,
-    Rejection::PaymentOpen => PaymentOpen,
-    Rejection::PaymentMovedOn { .. } => PaymentMovedOn,
-    Rejection::NotRateable => NotRateable,
-    Rejection::CourierNotReady => CourierNotReady,
-    Rejection::NotDue => NotDue,
-    Rejection::SlotFull { .. } => SlotFull,
-    Rejection::CouponRefused { .. } => CouponRefused,
-    Rejection::FulfilmentOff => FulfilmentOff,
-    Rejection::CashBarred { .. } => CashBarred,
-    Rejection::TooEarly { .. } => TooEarly,
-    Rejection::PinWrong { .. } => PinWrong,
-    Rejection::ProofMissing { .. } => ProofMissing,
-    Rejection::ProposalOpen => ProposalOpen,
-    Rejection::ProposalClosed => ProposalClosed,
-    Rejection::ClaimClosed => ClaimClosed,
-    Rejection::ClaimUnknown => ClaimUnknown,
-    Rejection::NoticeUnknown => NoticeUnknown,
-    Rejection::CourierPaused { .. } => CourierPaused,
-    Rejection::CaseUnknown => CaseUnknown,
-    Rejection::CaseClosed => CaseClosed,
-    Rejection::OperatorNotBanned => OperatorNotBanned,
-    Rejection::BanUnknown => BanUnknown,
-    Rejection::OrderDeclined => OrderDeclined,
-    Rejection::RatingUnknown => RatingUnknown,
-    Rejection::ImageUnknown => ImageUnknown,
-    Rejection::ClosingUnknown => ClosingUnknown,
-    Rejection::OverCaptured { .. } => OverCaptured,
 }
 
 #[cfg(test)]

@@ -2,10 +2,12 @@
 
 use crate::choices;
 use crate::orders::{Payment, TimelineStep};
+use crate::payouts::{PayoutStatus, PayoutWay};
 use crate::receipts::Receipt;
 use crate::reconcile::Attempt;
 use crate::wire::{Money, Time};
-use domain::ids::{AccountId, DeliveryId, OrderId, PaymentId, PayoutId};
+use domain::calendar::LocalDate;
+use domain::ids::{AccountId, DeliveryId, OrderId, PaperId, PaymentId, PayoutId, RunId};
 use domain::ledger::{LedgerKind, PostingKind};
 use domain::payment::{PaymentStatus, TipRecipient};
 use serde::{Deserialize, Serialize};
@@ -110,8 +112,8 @@ pub struct Earnings {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[schema(as = PostingShown)]
 pub struct PostingView {
-    /// Holder of the balance: `gateway`, `till`, `bank`, `platform`, `tax`, `disputed`, an id, or
-    /// `cash:cou_..`.
+    /// Holder of the balance: `gateway`, `till`, `bank`, `platform`, `tax`, `disputed`,
+    /// `in_transit`, `refunds_owed`, an id, or `cash:cou_..`.
     #[schema(example = "platform")]
     pub holder: String,
     #[schema(value_type = choices::PostingKind)]
@@ -150,6 +152,10 @@ pub struct BalanceRow {
     /// Number of ledger entries.
     #[schema(example = 17)]
     pub entries: u64,
+    /// Name of the restaurant or courier; absent for other holders.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Casa Lola")]
+    pub name: Option<String>,
 }
 
 /// Request body of `POST /v1/admin/payouts`.
@@ -188,6 +194,40 @@ pub struct PayoutView {
     #[schema(value_type = String, example = "acc_0004hnq5w1k60vy4q8d3j2m7zc")]
     pub made_by: AccountId,
     pub made_at: Time,
+    /// Name of the restaurant or courier.
+    #[serde(default)]
+    #[schema(example = "Casa Lola")]
+    pub name: String,
+    /// Absent for a payout that was recorded alone.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "run_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub run_id: Option<RunId>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<choices::PayoutWay>)]
+    pub way: Option<PayoutWay>,
+    /// Absent for old payouts, which are all paid.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<choices::PayoutState>)]
+    pub state: Option<PayoutStatus>,
+    /// Code of the gateway, or the reason of an operator, if it is `refused` or `failed`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "balance_insufficient")]
+    pub problem: Option<String>,
+    /// Last day whose earnings are included.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = Date, example = "2026-03-29")]
+    pub through: Option<LocalDate>,
+    /// Earnings in it by purpose.
+    #[serde(default)]
+    pub parts: Vec<AmountPart>,
+    /// Balance brought from or carried to other payouts. `parts` and `other`, less `cash`, are
+    /// `amount`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub other: Option<Money>,
+    /// Its statement; absent until it is paid.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "doc_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub statement_id: Option<PaperId>,
 }
 
 /// `GET /v1/admin/payments/{id}/evidence`: evidence for the bank that an order was placed and

@@ -99,6 +99,9 @@ pub struct PlaceOrderRequest {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "Ana Sousa")]
     pub recipient: Option<String>,
+    /// Buyer to name on the receipts; they name nobody if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub invoice_to: Option<crate::papers::InvoiceTo>,
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref)] // serde requires a reference

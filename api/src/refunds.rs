@@ -71,6 +71,9 @@ pub struct Refund {
     /// Tip in `amount`; absent if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tip: Option<Money>,
+    /// True until the customer has received the refund of a cash order.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub owed: bool,
 }
 
 /// Costs of an ended order, and who pays them.

@@ -5,9 +5,11 @@
 
 pub use crate::vehicles::DispatchTerms;
 
+use crate::choices;
 use crate::restaurants::Hours;
 use crate::wire::{Money, Point, Time};
 use domain::calendar::LocalDate;
+use domain::city::Seller;
 use domain::ids::ZoneId;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -289,6 +291,31 @@ pub struct Settings {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = 180000)]
     pub alert_operators_ms: Option<i64>,
+    /// When the change takes effect; at once if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub effective_from: Option<Time>,
+}
+
+/// The seller of the food, and the ways to pay. An order keeps the seller of its placing.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Selling {
+    /// `restaurant`: it owes the tax on the food, and pays tax on the commission. `platform`: it
+    /// resells the food and owes all tax. Absent until operators choose; the platform sells then.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<choices::Seller>)]
+    pub seller: Option<Seller>,
+    /// Tax class of the commission if restaurants sell; `standard` if absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "standard")]
+    pub commission_class: Option<String>,
+    /// Customers may pay in cash.
+    pub cash: bool,
+    /// False if tax invoices come from other software, so that papers say that they are none. If
+    /// absent, false in the time zones of Portugal, Spain and Italy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = true)]
+    pub tax_invoices: Option<bool>,
     /// When the change takes effect; at once if absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub effective_from: Option<Time>,

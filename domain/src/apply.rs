@@ -9,6 +9,7 @@ use crate::account::sign_up::sign_up;
 use crate::account::tab::clear_debt;
 use crate::account::visit::revocation::with_outbox;
 use crate::authority::standing;
+use crate::books::apply_books;
 use crate::bulk::counted;
 use crate::city::certificates::store_certificates;
 use crate::city::founding::found_city;
@@ -152,6 +153,7 @@ decide! {
     Command::RetryPayment(wish) => retry_payment(city, stamp, actor, wish),
     Command::TipOrder(wish) => tip_order(city, stamp, actor, wish),
     Command::MakePayout(wish) => make_payout(city, stamp, actor, wish),
+    Command::Books(wish) => apply_books(city, stamp, actor, *wish),
     Command::OfferDelivery(wish) => offer_delivery(city, stamp, actor, wish),
     Command::TakeOffer(wish) => take_offer(city, stamp, actor, wish),
     Command::DeclineOffer(wish) => decline_offer(city, stamp, actor, wish),

@@ -2,6 +2,7 @@
 
 use crate::access::AccessCommand;
 use crate::account::*;
+use crate::books::BooksCommand;
 use crate::city::{Certificates, FoundCity, Operate, RestoreCommand, SetTerms, TrimFeed};
 use crate::claim::{AnswerClaim, MakeClaim, SettleClaim};
 use crate::company::CompanyCommand;
@@ -105,6 +106,7 @@ pub enum Command {
     Tracking(Box<TrackingCommand>),
     Company(CompanyCommand),
     StoreCertificates(Box<Certificates>),
+    Books(Box<BooksCommand>),
 }
 
 /// Generates the code that returns the name of each command, from one row per command. A plain
@@ -189,7 +191,7 @@ names! {
     RaiseLevel "raise_level";
     StoreCertificates "store_certificates";
     [Own Attempt Access Hours Webhook Notice Moderation Fraud Operate Restore Dispatch Tracking
-        Company]
+        Company Books]
 }
 
 /// Generates a pattern that matches any of these commands, whatever their data.
@@ -270,6 +272,7 @@ impl Command {
             Self::Restore(c) => return c.subject(),
             Self::Dispatch(c) => c.subject(),
             Self::Tracking(c) => c.subject(),
+            Self::Books(c) => return c.subject(),
             any_of!(Company StoreCertificates) => return None,
         })
     }
@@ -295,6 +298,7 @@ impl Command {
             Self::Access(c) => c.reason(),
             Self::Restore(c) => c.reason(),
             Self::Dispatch(c) => c.reason(),
+            Self::Books(c) => c.reason(),
             any_of! {
                 FoundCity SignUp OpenSession RotateSession CloseSession Attempt PutRestaurant
                 ApproveRestaurant PutMenu EditMenu SignUpCourier ApproveCourier SetCourierOnline

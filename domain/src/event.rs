@@ -434,7 +434,7 @@ events! {
     RefundPending = "refund.pending" of refund_id by order_id to [customer] {
         refund_id: RefundId, order_id: OrderId, amount: Money, fault: Fault
     }
-    /// The order was paid in cash, so somebody must hand the money back. It counts as refunded.
+    /// The order was paid in cash, so somebody must hand the money back. `refund.done` follows then.
     RefundByHand = "refund.by_hand" of refund_id by order_id to [customer] {
         refund_id: RefundId, order_id: OrderId, amount: Money, fault: Fault
     }
@@ -457,6 +457,24 @@ events! {
     CourierPaidOut = "payout.made_to_courier" of payout_id with courier_id to [courier] {
         payout_id: PayoutId, courier_id: CourierId, amount: Money
     }
+    RunMade = "payout.run_made" of run_id to [] { run_id: RunId, amount: Money }
+    RunChanged = "payout.run_changed" of run_id to [] { run_id: RunId }
+    PayoutFailed = "payout.failed" of payout_id to [] {
+        payout_id: PayoutId, run_id: RunId, amount: Money
+    }
+    TransferRefused = "payout.refused" of payout_id to [] {
+        payout_id: PayoutId, run_id: RunId, amount: Money, attempt: u32
+    }
+    RestaurantAccountSet = "payout.restaurant_account_set" of restaurant_id at restaurant_id
+        to [restaurant] { restaurant_id: RestaurantId }
+    CourierAccountSet = "payout.courier_account_set" of courier_id with courier_id
+        to [courier] { courier_id: CourierId }
+    CompanyAccountSet = "payout.company_account_set" of version to [] { version: u64 }
+    CashHandedIn = "payout.cash_handed_in" of courier_id with courier_id
+        to [courier] { courier_id: CourierId, amount: Money }
+    TaxPaid = "payout.tax_paid" of booking_id to [] { booking_id: BookingId, amount: Money }
+    CommissionChanged = "restaurant.commission_changed" of restaurant_id at restaurant_id
+        to [restaurant] { restaurant_id: RestaurantId }
     ClaimMade = "claim.made" of claim_id by order_id to [customer, restaurant] {
         claim_id: ClaimId, order_id: OrderId, restaurant_id: RestaurantId
     }

@@ -200,6 +200,12 @@ ids! {
     RefundId "ref_";
     /// Id of a payout of earnings.
     PayoutId "pot_";
+    /// Id of a payout run.
+    RunId "run_";
+    /// Id of a receipt, credit note, invoice or statement.
+    PaperId "doc_";
+    /// Id of a hand-in of cash or a payment of tax.
+    BookingId "bkg_";
     /// Id of an order's delivery.
     DeliveryId "dlv_";
     /// Id of an offer of a delivery to a courier.

@@ -68,6 +68,7 @@
 //! | `order/reservations.rs` | stock, slot capacity and coupon that an order reserves |
 //! | `payment/fact.rs` | reports of the payment gateway |
 //! | [`ledger`] | balances of customers, restaurants, couriers and the platform |
+//! | [`sales`], [`paper`], [`payout`] | daily sums, numbered papers and payout runs |
 //! | [`deadline`] | moments at which the leader must act |
 //! | [`payment::Work`] | tasks for the payment gateway |
 
@@ -78,6 +79,7 @@ pub mod area;
 mod audience;
 pub mod audit;
 mod authority;
+pub mod books;
 pub mod bulk;
 pub mod calendar;
 pub mod city;
@@ -111,7 +113,9 @@ mod names;
 pub mod notice;
 pub mod order;
 mod outcome;
+pub mod paper;
 pub mod payment;
+pub mod payout;
 mod pieces;
 pub mod position;
 pub mod pricing;
@@ -123,6 +127,7 @@ pub mod refund;
 mod rejection;
 pub mod restaurant;
 pub mod role;
+pub mod sales;
 #[cfg(any(test, feature = "script"))]
 pub mod script;
 pub mod sealed;
@@ -144,5 +149,5 @@ pub use entry::{Actor, Proposal, Stamp};
 pub use event::Event;
 pub use level::Level;
 pub use outcome::{Outcome, Verdict, Write};
-pub use rejection::{BasketProblem, Rejection};
+pub use rejection::{BasketProblem, PayoutProblem, Rejection};
 pub use view::{OrderOwner, RecordResult, Unreadable, View};

@@ -32,6 +32,18 @@ pub const CUISINES: usize = 12;
 pub const RANGES_PER_DAY: usize = 6;
 /// The highest price, fee, tip or total, in minor units. Sums of a basket cannot overflow.
 pub const AMOUNT: i64 = 100_000_000;
+/// Highest payment of tax in minor units.
+pub const TAX_PAYMENT: i64 = 1_000_000_000_000;
+/// Payouts in one run.
+pub const RUN_PAYOUTS: usize = 2_000;
+/// Length of a payout run's reason, which banks show to the recipients.
+pub const REFERENCE_LETTERS: usize = 100;
+/// Commission invoices in one log entry.
+pub const INVOICES_AT_ONCE: usize = 100;
+/// Time after a login in which its owner may change where payouts go.
+pub const FRESH_LOGIN_MS: i64 = 15 * MINUTE_MS;
+/// Time for which payouts wait after their destination has changed.
+pub const PAYOUT_HOLD_MS: i64 = 2 * DAY_MS;
 /// Maximum number of restaurants at which one person can have a role.
 pub const STAFF_OF: usize = 100;
 /// Maximum number of entries whose events one command can delete from the feed.

@@ -13,6 +13,10 @@ pub struct Money(pub i64);
 impl Money {
     pub const ZERO: Self = Self(0);
 
+    pub fn is_zero(&self) -> bool {
+        *self == Self::ZERO
+    }
+
     /// Adds an amount. `None` on overflow.
     pub fn checked_add(self, other: Self) -> Option<Self> {
         self.0.checked_add(other.0).map(Self)

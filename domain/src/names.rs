@@ -4,6 +4,7 @@
 use crate::access::AccessCommand;
 use crate::account::visit::{RevocationCommand, VisitCommand};
 use crate::account::{AttemptCommand, BelongingsChange, ChangeBelongings, OwnCommand};
+use crate::books::BooksCommand;
 use crate::city::{Operate, RestoreCommand};
 use crate::command::Command;
 use crate::company::CompanyCommand;
@@ -119,6 +120,24 @@ names! {
         Measure "take_measure";
         ReportReview "report_review";
         ModerateReview "moderate_review";
+    }
+    BooksCommand {
+        SetCommission "set_commission";
+        SetBankAccount "set_bank_account";
+        SetConnectAccount "set_connect_account";
+        ConfirmConnectAccount "confirm_connect_account";
+        MakeRun "make_payout_run";
+        ReleaseRun "release_payout_run";
+        DownloadFile "download_payout_file";
+        SettleRun "settle_payout_run";
+        SettlePayout "settle_payout";
+        RecordTransfer "record_transfer";
+        RetryTransfer "retry_transfer";
+        HandInCash "hand_in_cash";
+        PayTax "pay_tax";
+        HandOverRefund "hand_over_refund";
+        CountPast "count_past";
+        IssueInvoices "issue_invoices";
     }
     CompanyCommand { Set "set_company"; Confirm "confirm_opening_step"; }
     FraudCommand { PutRules "put_fraud_rules"; Decide "decide_fraud_case"; }

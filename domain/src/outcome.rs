@@ -4,8 +4,10 @@ use crate::deadline::Deadline;
 use crate::entry::Stamp;
 use crate::event::Event;
 use crate::ledger::LedgerChanges;
+use crate::paper::SeriesChanges;
 use crate::records::*;
-use crate::rejection::Rejection;
+use crate::rejection::{PayoutProblem, Rejection};
+use crate::sales::SalesChanges;
 use crate::view::Unreadable;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -84,6 +86,15 @@ pub enum Write {
     Ledger(Arc<LedgerEntry>),
     Balance(Arc<Balance>),
     Payout(Arc<Payout>),
+    PayoutRun(Arc<PayoutRun>),
+    PayeeTerms(Arc<PayeeTerms>),
+    DropPayeeTerms(Holder),
+    Booking(Arc<Booking>),
+    Books(Arc<Books>),
+    Paper(Arc<Paper>),
+    PaperSeries(Arc<PaperSeries>),
+    PeriodSums(Arc<PeriodSums>),
+    PeriodDishes(Arc<PeriodDishes>),
     /// Average rating of a dish.
     DishScore(Arc<DishScore>),
     Image(Arc<Image>),
@@ -162,6 +173,12 @@ impl From<Rejection> for Stop {
     }
 }
 
+impl From<PayoutProblem> for Stop {
+    fn from(problem: PayoutProblem) -> Self {
+        Self::Rejected(Rejection::PayoutMovedOn { problem })
+    }
+}
+
 impl From<Unreadable> for Stop {
     fn from(error: Unreadable) -> Self {
         Self::Unreadable(error)
@@ -205,12 +222,15 @@ pub(crate) struct Changes {
     events: Vec<Event>,
     works: u32,
     pub(crate) books: LedgerChanges,
+    pub(crate) sales: SalesChanges,
+    pub(crate) series: SeriesChanges,
 }
 
 impl Changes {
     pub(crate) fn new(stamp: &Stamp) -> Self {
-        let books = LedgerChanges::default();
-        Self { stamp: *stamp, writes: Vec::new(), events: Vec::new(), works: 0, books }
+        let (books, sales, series) = Default::default();
+        let (writes, events) = (Vec::new(), Vec::new());
+        Self { stamp: *stamp, writes, events, works: 0, books, sales, series }
     }
 
     pub(crate) fn stamp(&self) -> Stamp {
@@ -239,7 +259,7 @@ impl Changes {
     }
 
     pub(crate) fn yes(mut self) -> Outcome {
-        self.writes.extend(self.books.close());
+        self.writes.extend(self.books.close().chain(self.sales.close()).chain(self.series.close()));
         let verdict = Verdict::Yes { changed: true, index: self.stamp.index };
         Outcome { verdict, writes: self.writes, events: self.events }
     }

@@ -3,6 +3,7 @@
 
 pub use crate::account::visit::{Revocation, Visitor};
 pub use crate::account::{Account, Attempts, Belongings, Session, Tab};
+pub use crate::books::Books;
 pub use crate::city::{Certificates, City, CityTerms};
 pub use crate::claim::Claim;
 pub use crate::company::{Company, CompanyVersion, ConfirmedSteps};
@@ -13,18 +14,21 @@ pub use crate::fraud::{FraudCase, FraudRules, Trace, TraceKey};
 pub use crate::ids::*;
 pub use crate::image::{Image, ImageHash};
 pub use crate::key::{ApiKeys, KeyOwner};
-pub use crate::ledger::{Balance, Holder, LedgerEntry, Payout};
+pub use crate::ledger::{Balance, Booking, Holder, LedgerEntry, Payout};
 pub use crate::level::CityLevel;
 pub use crate::menu::{Dish, Menu, OptionGroup};
 pub use crate::notice::{Notice, Notified, Preferences, SentToday};
 pub use crate::order::Order;
+pub use crate::paper::{Paper, PaperSeries};
 pub use crate::payment::{Difference, GatewayEvent, Payment, Work, WorkId};
+pub use crate::payout::{PayeeTerms, PayoutRun};
 pub use crate::quality::{Quality, QualitySubject};
 pub use crate::quote::Quote;
 pub use crate::rating::{DishScore, Rating};
 pub use crate::refund::Refund;
 pub use crate::restaurant::Restaurant;
 pub use crate::role::Roster;
+pub use crate::sales::{Period, PeriodDishes, PeriodSums};
 pub use crate::sealed::Digest;
 pub use crate::slot::Slot;
 pub use crate::stock::{Stock, StockTarget};
@@ -120,6 +124,26 @@ macro_rules! records {
             balances: balance(holder: Holder) -> Balance = holder, [Balance(it) = it.holder];
             /// A payout that was made.
             payouts: payout(id: PayoutId) -> Payout = id, [Payout(it) = it.id];
+            /// A payout run.
+            payout_runs: payout_run(id: RunId) -> PayoutRun = id, [PayoutRun(it) = it.id];
+            /// Accounts and commission of a restaurant, a courier or the company. `None` if none
+            /// were set.
+            payees: payee(owner: Holder) -> PayeeTerms = owner,
+                [PayeeTerms(it) = it.owner, DropPayeeTerms(owner)];
+            /// A hand-in of cash or a payment of tax.
+            bookings: booking(id: BookingId) -> Booking = id, [Booking(it) = it.id];
+            /// Progress of the bookkeeping. `None` below feature level 3.
+            books: books() -> Books = (), [Books(it) = ()];
+            /// A receipt, credit note, invoice or statement.
+            papers: paper(id: PaperId) -> Paper = id, [Paper(it) = it.id];
+            /// Counter of a series of papers. `None` before its first paper.
+            paper_series: paper_series(id: PaperId) -> PaperSeries = id, [PaperSeries(it) = it.id];
+            /// Sums of a restaurant or of the whole city. `None` if nothing happened in the period.
+            period_sums: period_sums(period: Period, restaurant: Option<RestaurantId>) -> PeriodSums
+                = (period, restaurant), [PeriodSums(it) = (it.period, it.restaurant_id)];
+            /// Dishes that a restaurant has sold. `None` if it sold none in the period.
+            period_dishes: period_dishes(period: Period, restaurant: RestaurantId) -> PeriodDishes
+                = (period, restaurant), [PeriodDishes(it) = (it.period, it.restaurant_id)];
             /// Star ratings of a dish. `None` if it has none.
             dish_scores: dish_score(restaurant: RestaurantId, id: DishId) -> DishScore
                 = (restaurant, id), [DishScore(it) = (it.restaurant_id, it.dish_id)];

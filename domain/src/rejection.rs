@@ -323,6 +323,39 @@ pub enum Rejection {
     /// A visitor's contact belongs to a local account, which may be somebody else's.
     #[error("an account of this city has the same contact: link it with its password or a code")]
     LinkNeeded,
+
+    // ---- cash and payouts ----
+    #[error("this city takes no cash: pay by card")]
+    CashOff,
+    #[error("this needs a login of the last 15 minutes: log in again, then repeat it")]
+    LoginNotFresh,
+    #[error("there is no such refund of a cash order")]
+    RefundUnknown,
+    #[error("there is no such payout or run")]
+    PayoutUnknown,
+    #[error("{problem}")]
+    PayoutMovedOn { problem: PayoutProblem },
+    #[error("the backup does not have this run yet: try again soon, or check the backup")]
+    RunNotReleased,
+    /// `at` is the last download. `None` if none is known, as after a restore.
+    #[error("your bank may have this file already: check there, since sending it again pays twice")]
+    FileDownloaded { at: Option<Timestamp> },
+}
+
+/// Reason why a payout or run does not allow a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "snake_case")]
+pub enum PayoutProblem {
+    #[error("this payout belongs to no run, and cannot be changed")]
+    NotInRun,
+    #[error("this payout has ended, and cannot be changed")]
+    Ended,
+    #[error("the payment gateway decides this payout: it can be given up only while it is refused")]
+    AtGateway,
+    #[error("this run has no payouts by SEPA file")]
+    NoFile,
+    #[error("a payout in this file has failed: cancel the open ones, and make a new run")]
+    FileOutdated,
 }
 
 fn scope_missing(scope: Option<Scope>) -> String {

@@ -131,6 +131,14 @@ hot! {
     ledger: LedgerEntry, 1;
     balances: Balance, 40;
     payouts: Payout, 1;
+    payout_runs: PayoutRun, 0;
+    payees: PayeeTerms, 10;
+    bookings: Booking, 0;
+    books: Books, 0;
+    papers: Paper, 1;
+    paper_series: PaperSeries, 10;
+    period_sums: PeriodSums, 20;
+    period_dishes: PeriodDishes, 5;
     images: Image, 0;
     webhooks: Webhook, 5;
     webhooks_of: WebhooksOf, 1;

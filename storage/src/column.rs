@@ -4,6 +4,7 @@
 //! |---|---|---|
 //! | `orders` | kind, id | order, payment, delivery, rating, claim, refund, notice, trail |
 //! | | | webhook call of the gateway, difference from its records, payout |
+//! | | | payout run, booking by hand, paper |
 //! | | kind, log index, number; kind, holder | ledger entry; balance |
 //! | `accounts` | kind, id, (id) | account, session, courier, coupon and its uses, tab |
 //! | | | notification settings, saved items |
@@ -15,6 +16,8 @@
 //! | | kind, party kind, id | quality record of a restaurant or courier |
 //! | | kind | level of the city |
 //! | | kind | paid messages of the day; certificates for HTTPS |
+//! | | kind; kind, holder; kind, id | books; accounts for payouts; counter of a series of papers |
+//! | | kind, scope, day, (id) | sums or sold dishes of a day or month |
 //! | | kind, id; kind, city, id | visitor; request to a city to read a person again |
 //! | `menus` | kind, restaurant, (id) | restaurant, menu, dish, option group, stock, slot, score |
 //! | `quotes` | id | quote; separate, since quotes are many and soon deleted |
@@ -100,6 +103,9 @@ pub(crate) enum KeyKind {
     Balance = 11,
     Notice = 12,
     Trail = 106,
+    PayoutRun = 123,
+    Booking = 124,
+    Paper = 125,
     // accounts
     Account = 16,
     Session = 17,
@@ -131,6 +137,11 @@ pub(crate) enum KeyKind {
     Revocation = 120,
     SentToday = 121,
     Certificates = 122,
+    PayeeTerms = 126,
+    Books = 127,
+    PaperSeries = 128,
+    PeriodSums = 129,
+    PeriodDishes = 130,
     // menus
     Restaurant = 32,
     Menu = 33,
@@ -165,6 +176,14 @@ pub(crate) enum KeyKind {
     UnseenEnd = 113,
     ReportedReview = 114,
     HiddenReview = 115,
+    PaperOfCity = 131,
+    PaperOfPayee = 132,
+    PayoutOfCity = 133,
+    PayoutOfPayee = 134,
+    OpenTransfer = 135,
+    RunOfCity = 136,
+    UnreleasedRun = 137,
+    OwedRefund = 138,
     // queues
     Deadline = 80,
     Work = 81,

@@ -18,6 +18,7 @@
 //! has a file in `record/`, and column.rs lists where it is stored.
 
 mod audit;
+mod books;
 mod cache;
 mod checkpoint;
 pub mod codec;
@@ -48,6 +49,7 @@ mod state;
 mod view;
 
 pub use audit::ChainChecked;
+pub use books::{HolderGroup, NewestPage};
 pub use commit::Batch;
 pub use domain::Cursor;
 #[cfg(feature = "memory")]

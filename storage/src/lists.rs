@@ -431,7 +431,7 @@ impl CityView {
     }
 
     /// Decodes the records in a range of a column, which must all be of one kind.
-    fn scan<T: Record>(
+    pub(crate) fn scan<T: Record>(
         &self,
         column: Column,
         from: RowKey,

@@ -100,6 +100,10 @@ pub(crate) fn erase(
         courier.tracker = None;
         courier.revision = stamp.index;
         changes.write(Write::Courier(Arc::new(courier)));
+        let owner = crate::ledger::Holder::Courier(courier_id);
+        if city.payee(owner)?.is_some() {
+            changes.write(Write::DropPayeeTerms(owner));
+        }
     }
     for restaurant_id in account.staff.keys() {
         drop_phone_of(city, &mut changes, &account, *restaurant_id)?;

@@ -89,6 +89,30 @@ impl LocalDate {
         self.0.duration_since(earlier.0).as_hours() / 24
     }
 
+    pub fn year(self) -> i16 {
+        self.0.year()
+    }
+
+    /// First day of this date's month.
+    #[must_use]
+    pub fn month_start(self) -> Self {
+        Self(self.0.first_of_month())
+    }
+
+    /// Last day of this date's month.
+    #[must_use]
+    pub fn month_end(self) -> Self {
+        Self(self.0.last_of_month())
+    }
+
+    /// The local date of a moment in the log, whose times are all in the supported range.
+    pub fn of_entry(at: Timestamp, time_zone: &str) -> Self {
+        Self::of(at, time_zone).unwrap_or(Self::EPOCH)
+    }
+
+    /// 1 January 1970.
+    pub const EPOCH: Self = Self(Date::constant(1970, 1, 1));
+
     /// Day of the week, from 0 for Monday.
     pub fn weekday(self) -> usize {
         usize::try_from(self.0.weekday().to_monday_zero_offset()).unwrap_or(0)

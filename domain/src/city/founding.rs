@@ -4,11 +4,13 @@ use super::{City, Rules};
 use crate::account::sign_up::new_account;
 use crate::account::{OperatorRole, SignUp};
 use crate::authority::require_system;
+use crate::books::Books;
 use crate::calendar::is_known_zone;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::CityNumber;
+use crate::level::Level;
 use crate::limits::{NAME_LETTERS, OFFER_MS, RULE_MS};
 use crate::money::Currency;
 use crate::outcome::{Changes, Outcome, Stop, Write};
@@ -65,6 +67,9 @@ pub(crate) fn found_city(
     account.operator = Some(OperatorRole::Operator);
 
     let mut changes = Changes::new(stamp);
+    if stamp.level >= Level::THREE {
+        changes.write(Write::Books(Arc::new(Books::of_new_city(stamp.at, &wanted.time_zone))));
+    }
     changes.write(Write::City(Arc::new(wanted)));
     changes.write(Write::Account(Arc::new(account)));
     changes.event(Event::CityFounded { number });

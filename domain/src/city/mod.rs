@@ -8,6 +8,7 @@ pub(crate) mod operate;
 pub(crate) mod policy;
 pub(crate) mod restore;
 pub(crate) mod search_weights;
+mod selling;
 pub(crate) mod set_terms;
 pub(crate) mod terms;
 pub(crate) mod trim_feed;
@@ -23,6 +24,7 @@ pub use operate::Operate;
 pub use policy::Policy;
 pub use restore::{LastRestore, RestoreCommand};
 pub use search_weights::SearchWeights;
+pub use selling::{CommissionTax, Seller, Selling};
 pub use set_terms::{SetTerms, TermsSection};
 pub use terms::{
     CityTerms, DeliveryFee, Fees, Peak, STANDARD, ScheduledValue, Taxes, Zone, ZoneFound,

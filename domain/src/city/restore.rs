@@ -13,6 +13,7 @@ use crate::level::Level;
 use crate::outcome::{Changes, Outcome, Stop, Write};
 use crate::rejection::Rejection;
 use crate::role::leave_roster;
+use crate::time::Timestamp;
 use crate::view::View;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -28,6 +29,9 @@ pub struct LastRestore {
     /// Whether only operators can change anything.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub closed: bool,
+    /// Time of the restore, which names the new series of papers. `None` below feature level 3.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub at: Option<Timestamp>,
 }
 
 /// The steps of a restore.
@@ -91,7 +95,8 @@ pub(crate) fn apply_restore(
 fn begin(city: &impl View, stamp: &Stamp, actor: &Actor, kept: u64) -> Result<Outcome, Stop> {
     require_system(actor)?;
     let mut restored = Arc::unwrap_or_clone(city.city()?.ok_or(Rejection::CityUnknown)?);
-    restored.restored = Some(LastRestore { kept, from: stamp.index, closed: true });
+    let at = (stamp.level >= Level::THREE).then_some(stamp.at);
+    restored.restored = Some(LastRestore { kept, from: stamp.index, closed: true, at });
     let mut changes = Changes::new(stamp);
     changes.write(Write::City(Arc::new(restored)));
     changes.write(Write::TrimFeed(stamp.index.saturating_sub(1)));

@@ -2,7 +2,7 @@
 
 use super::founding::check_rules;
 use super::terms::{CityTerms, DeliveryFee, Fees, STANDARD, ScheduledValue, Taxes, Zone};
-use super::{DispatchTerms, Policy, Rules, SearchWeights, terms_of};
+use super::{DispatchTerms, Policy, Rules, SearchWeights, Selling, terms_of};
 use crate::account::OperatorRole;
 use crate::authority::require_operator;
 use crate::calendar::LocalDate;
@@ -49,6 +49,7 @@ pub enum TermsSection {
     Search(SearchWeights),
     Policy(Policy),
     Dispatch(DispatchTerms),
+    Selling(Selling),
 }
 
 impl SetTerms {
@@ -60,7 +61,9 @@ impl SetTerms {
             | TermsSection::Holidays(_)
             | TermsSection::Rules(_) => Level::ONE,
             TermsSection::Search(_) => Level::TWO,
-            TermsSection::Policy(_) | TermsSection::Dispatch(_) => Level::THREE,
+            TermsSection::Policy(_) | TermsSection::Dispatch(_) | TermsSection::Selling(_) => {
+                Level::THREE
+            }
         }
     }
 }
@@ -91,6 +94,10 @@ pub(crate) fn set_terms(
         TermsSection::Search(weights) => plan(&mut terms.search, from, weights),
         TermsSection::Policy(policy) => plan(&mut terms.policy, from, policy),
         TermsSection::Dispatch(dispatch) => plan(&mut terms.dispatch, from, dispatch),
+        TermsSection::Selling(selling) => {
+            selling.check(before.taxes.at(from.unwrap_or(stamp.at)))?;
+            plan(&mut terms.selling, from, selling);
+        }
     }
     if terms == before {
         return Ok(Outcome::unchanged(terms.revision));
@@ -128,6 +135,7 @@ fn rolled(terms: CityTerms, at: Timestamp) -> CityTerms {
         search: terms.search.rolled(at),
         policy: terms.policy.rolled(at),
         dispatch: terms.dispatch.rolled(at),
+        selling: terms.selling.rolled(at),
         revision: terms.revision,
     }
 }
@@ -142,6 +150,8 @@ fn check(section: &TermsSection) -> Result<(), Rejection> {
         TermsSection::Search(weights) => weights.check(),
         TermsSection::Policy(policy) => policy.check(),
         TermsSection::Dispatch(dispatch) => dispatch.check(),
+        // Its only check needs the current taxes.
+        TermsSection::Selling(_) => Ok(()),
     }
 }
 

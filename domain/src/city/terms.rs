@@ -3,7 +3,7 @@
 //! All are one record with one version, and each receipt names the version it was priced with. Each
 //! section can have one planned successor.
 
-use super::{City, DispatchTerms, Policy, Rules, SearchWeights};
+use super::{City, DispatchTerms, Policy, Rules, SearchWeights, Selling};
 use crate::area::Polygon;
 use crate::calendar::{LocalDate, WeeklyHours};
 use crate::ids::ZoneId;
@@ -29,6 +29,8 @@ pub struct CityTerms {
     pub policy: ScheduledValue<Policy>,
     #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
     pub dispatch: ScheduledValue<DispatchTerms>,
+    #[serde(default, skip_serializing_if = "ScheduledValue::is_default")]
+    pub selling: ScheduledValue<Selling>,
     /// Log index of the last change.
     pub revision: u64,
 }
@@ -169,6 +171,7 @@ impl CityTerms {
             search: ScheduledValue::default(),
             policy: ScheduledValue::default(),
             dispatch: ScheduledValue::default(),
+            selling: ScheduledValue::default(),
             revision: 0,
         }
     }

@@ -14,7 +14,7 @@ use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{CourierId, DeliveryId};
-use crate::ledger::order_end::worth;
+use crate::ledger::order_end::{charge_commission, worth};
 use crate::ledger::{Holder, LedgerKind, PostingKind};
 use crate::limits::TEXT_LETTERS;
 use crate::money::Money;
@@ -260,7 +260,7 @@ impl OrderCase {
             let restaurant = Holder::Restaurant(order.restaurant_id);
             let meal = worth(&order.receipt, settled.payer, level);
             draft.owe(Holder::Platform, restaurant, PostingKind::Loss, meal);
-            draft.owe(restaurant, Holder::Platform, PostingKind::Commission, settled.commission);
+            charge_commission(&mut draft, order, settled.commission);
         }
         self.book(city, draft)
     }

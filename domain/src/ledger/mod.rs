@@ -6,20 +6,26 @@
 //! city owe the restaurant its share; a capture moves the customer's debt to the gateway.
 //! [`LedgerDraft::owe`] always posts both sides, so an entry cannot be unbalanced.
 
+pub(crate) mod booking;
 pub(crate) mod order_end;
 pub(crate) mod payout;
 pub(crate) mod refund;
 
+pub use booking::{Booking, HandInCash, PayTax};
 pub use payout::{MakePayout, Payee, Payout};
 
 use crate::ids::{AccountId, CourierId, OrderId, PaymentId, RestaurantId};
+use crate::level::Level;
 use crate::money::Money;
+use crate::order::Order;
 use crate::order::case::OrderCase;
 use crate::outcome::{Changes, Write};
+use crate::refund::PaidPart;
 use crate::time::Timestamp;
 use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
@@ -49,6 +55,10 @@ pub enum Holder {
     Courier(CourierId),
     /// Cash that a courier has collected from customers.
     CourierCash(CourierId),
+    /// Payouts of runs that are not confirmed yet, as a negative amount.
+    InTransit,
+    /// Refunds of cash orders that the customers have not received yet, as a negative amount.
+    RefundsOwed,
 }
 
 /// Purpose of a posting.
@@ -84,6 +94,8 @@ pub enum PostingKind {
     /// A customer's debt that was paid later.
     Debt,
     Payout,
+    /// Tax on the commission, if the restaurant sells the food.
+    CommissionTax,
 }
 
 /// Kind of ledger entry.
@@ -108,6 +120,15 @@ pub enum LedgerKind {
     PaidOut,
     /// A courier lost an order after the pick-up. Written from feature level 3 on.
     Rescued,
+    /// The bank or the gateway has made a payout of a run. This and the following kinds are
+    /// written from feature level 3 on.
+    PayoutSettled,
+    /// A payout of a run has failed, and its recipient has the balance again.
+    PayoutFailed,
+    CashHandedIn,
+    /// A customer has received the refund of a cash order.
+    RefundHandedOver,
+    TaxPaid,
 }
 
 /// An entry of the ledger.
@@ -123,6 +144,9 @@ pub struct LedgerEntry {
     pub payment_id: Option<PaymentId>,
     /// Changes of balances. Their sum is zero.
     pub postings: Vec<Posting>,
+    /// True if the entry was added to the daily sums when it was written.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub counted: bool,
 }
 
 /// The change of one holder's balance.
@@ -135,7 +159,7 @@ pub struct Posting {
 }
 
 /// Balance of a holder: the sum of all their postings.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Balance {
     pub holder: Holder,
     pub amount: Money,
@@ -143,12 +167,39 @@ pub struct Balance {
     pub entries: u64,
     /// Log index of the last change.
     pub revision: u64,
+    /// Earnings of a restaurant or courier that are in no payout yet. Those from below feature
+    /// level 3 are missing.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub unpaid: Earnings,
+}
+
+/// Amounts that a restaurant or courier has earned, by purpose. Costs are negative.
+pub type Earnings = BTreeMap<PostingKind, Money>;
+
+/// Adds an amount to earnings. A purpose whose sum is zero is removed.
+pub fn add_earning(earnings: &mut Earnings, kind: PostingKind, amount: i64) {
+    let sum = earnings.entry(kind).or_default();
+    sum.0 = sum.0.saturating_add(amount);
+    if *sum == Money::ZERO {
+        earnings.remove(&kind);
+    }
+}
+
+impl LedgerKind {
+    /// Returns whether entries of this kind pay balances instead of earning them.
+    pub fn is_payout(self) -> bool {
+        matches!(
+            self,
+            Self::PaidOut | Self::PayoutSettled | Self::PayoutFailed | Self::CashHandedIn
+        )
+    }
 }
 
 /// Balance of a holder. Zero if no entry names them.
 pub(crate) fn balance_of(city: &impl View, holder: Holder) -> Result<Balance, Unreadable> {
-    let none = Balance { holder, amount: Money::ZERO, entries: 0, revision: 0 };
-    Ok(city.balance(holder)?.map_or(none, |balance| *balance))
+    let none =
+        Balance { holder, amount: Money::ZERO, entries: 0, revision: 0, unpaid: Earnings::new() };
+    Ok(city.balance(holder)?.map_or(none, Arc::unwrap_or_clone))
 }
 
 /// A ledger entry that is being prepared.
@@ -158,11 +209,13 @@ pub(crate) struct LedgerDraft {
     order_id: Option<OrderId>,
     payment_id: Option<PaymentId>,
     postings: BTreeMap<(Holder, PostingKind), i64>,
+    /// Parts of the payment that a refund gives back, for the daily sums.
+    pub(crate) refunded: Option<Vec<PaidPart>>,
 }
 
 impl LedgerDraft {
     pub(crate) fn new(what: LedgerKind) -> Self {
-        Self { what, order_id: None, payment_id: None, postings: BTreeMap::new() }
+        Self { what, order_id: None, payment_id: None, postings: BTreeMap::new(), refunded: None }
     }
 
     pub(crate) fn about(
@@ -209,7 +262,16 @@ impl Changes {
     /// Adds a ledger entry and updates the balances of its holders. Ignores an entry without
     /// postings.
     pub(crate) fn book(&mut self, city: &impl View, draft: LedgerDraft) -> Result<(), Unreadable> {
-        let LedgerDraft { what, order_id, payment_id, postings } = draft;
+        self.book_for(city, draft, None)
+    }
+
+    fn book_for(
+        &mut self,
+        city: &impl View,
+        draft: LedgerDraft,
+        order: Option<&Order>,
+    ) -> Result<(), Unreadable> {
+        let LedgerDraft { what, order_id, payment_id, postings, refunded } = draft;
         let posting = |((holder, kind), amount): ((Holder, PostingKind), i64)| {
             (amount != 0).then_some(Posting { holder, kind, amount: Money(amount) })
         };
@@ -218,17 +280,15 @@ impl Changes {
             return Ok(());
         }
         let stamp = self.stamp();
+        let counted = stamp.level >= Level::THREE;
         // Postings are sorted by holder, so each holder counts the entry once.
         let mut last = None;
-        for Posting { holder, amount, .. } in &postings {
-            let balance = match self.books.balances.get_mut(holder) {
-                Some(balance) => balance,
-                None => {
-                    let found = balance_of(city, *holder)?;
-                    self.books.balances.entry(*holder).or_insert(found)
-                }
-            };
+        for Posting { holder, kind, amount } in &postings {
+            let balance = self.balance_mut(city, *holder)?;
             balance.amount.0 = balance.amount.0.saturating_add(amount.0);
+            if counted && !what.is_payout() && Payee::of(*holder).is_some() {
+                add_earning(&mut balance.unpaid, *kind, -amount.0);
+            }
             if last != Some(*holder) {
                 balance.entries += 1;
                 balance.revision = stamp.index;
@@ -238,18 +298,33 @@ impl Changes {
         let number = self.books.entries;
         self.books.entries += 1;
         let (index, at) = (stamp.index, stamp.at);
-        let entry = LedgerEntry { index, number, at, what, order_id, payment_id, postings };
+        let entry =
+            LedgerEntry { index, number, at, what, order_id, payment_id, postings, counted };
+        if counted {
+            self.count_entry(city, &entry, order, refunded.as_deref())?;
+        }
         self.write(Write::Ledger(Arc::new(entry)));
         Ok(())
+    }
+
+    /// Returns a balance with the changes of this log entry, which will store it.
+    pub(crate) fn balance_mut(
+        &mut self,
+        city: &impl View,
+        holder: Holder,
+    ) -> Result<&mut Balance, Unreadable> {
+        Ok(match self.books.balances.entry(holder) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(balance_of(city, holder)?),
+        })
     }
 }
 
 impl OrderCase {
     /// Adds a ledger entry for this order.
     pub(crate) fn book(&mut self, city: &impl View, draft: LedgerDraft) -> Result<(), Unreadable> {
-        let mut booked = Ok(());
-        self.with_changes(|changes| booked = changes.book(city, draft));
-        booked
+        let (changes, order) = self.changes_and_order();
+        changes.book_for(city, draft, Some(order))
     }
 
     /// Prepares a ledger entry about this order and its current payment.
@@ -267,20 +342,24 @@ impl LedgerEntry {
 
 /// The text does not name a holder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a holder is gateway, till, bank, platform, tax, disputed, or an id")]
+#[error(
+    "a holder is gateway, till, bank, platform, tax, disputed, in_transit, refunds_owed, or an id"
+)]
 pub struct HolderError;
 
 /// Prefix of the text id of the ledger account for a courier's cash. The courier's id follows it.
 const CASH: &str = "cash:";
 
 impl Holder {
-    const NAMED: [(Self, &'static str); 6] = [
+    const NAMED: [(Self, &'static str); 8] = [
         (Self::Gateway, "gateway"),
         (Self::Till, "till"),
         (Self::Bank, "bank"),
         (Self::Platform, "platform"),
         (Self::Tax, "tax"),
         (Self::Disputed, "disputed"),
+        (Self::InTransit, "in_transit"),
+        (Self::RefundsOwed, "refunds_owed"),
     ];
 }
 
@@ -296,7 +375,9 @@ impl fmt::Display for Holder {
             | Self::Bank
             | Self::Platform
             | Self::Tax
-            | Self::Disputed => {
+            | Self::Disputed
+            | Self::InTransit
+            | Self::RefundsOwed => {
                 let named = Self::NAMED.iter().find(|(holder, _)| holder == self);
                 f.write_str(named.map_or("", |(_, name)| name))
             }

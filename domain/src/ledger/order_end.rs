@@ -1,13 +1,14 @@
 //! Posts the end of an order to the ledger, according to its bill.
 //!
 //! The customer's payment is split as on the receipt: tax to the state, dishes to the restaurant,
-//! fees to the platform, the tip to the courier, or to the restaurant for pickup. The platform
-//! deducts its commission and pays the courier. The payer of a coupon bears the discount. The
-//! platform bears pay for which no customer was charged, except for a courier's wasted trip that
-//! the restaurant caused.
+//! fees to the platform, the tip to the courier, or to the restaurant for pickup. A restaurant that
+//! sells the food also gets its tax, and pays tax on the commission. The platform deducts its
+//! commission and pays the courier. The payer of a coupon bears the discount. The platform bears
+//! pay for which no customer was charged, except for a courier's wasted trip that the restaurant
+//! caused.
 
 use super::{Holder, LedgerDraft, LedgerKind, PostingKind};
-use crate::city::Rules;
+use crate::city::{Rules, Seller};
 use crate::coupon::Payer;
 use crate::ids::CourierId;
 use crate::level::Level;
@@ -27,6 +28,8 @@ pub(crate) struct CustomerPayment {
     /// Other fees of the platform, without tax.
     pub(crate) fees: Money,
     pub(crate) tax: Money,
+    /// Part of `tax` that is on the dishes.
+    pub(crate) dish_tax: Money,
     pub(crate) tip: Money,
 }
 
@@ -38,8 +41,8 @@ impl CustomerPayment {
         let receipt = &order.receipt;
         let dish_tax = Money(receipt.lines.iter().map(|line| line.tax.0).sum());
         let dishes_paid = receipt.dishes_with_tax();
-        let mut parts =
-            Self { dishes: Money(dishes_paid.0 - dish_tax.0), tax: dish_tax, ..Self::default() };
+        let dishes = Money(dishes_paid.0 - dish_tax.0);
+        let mut parts = Self { dishes, tax: dish_tax, dish_tax, ..Self::default() };
         let completed = bill.fault.is_none();
         if completed || bill.courier_paid {
             let way_paid = receipt.delivery_with_tax();
@@ -121,7 +124,10 @@ impl OrderCase {
             Some(held) => city.coupon(held.coupon_id)?.map(|coupon| coupon.terms.payer),
             None => None,
         };
-        let commission = worth(&order.receipt, payer, level).part(rules.commission_millionths);
+        let own = city.payee(Holder::Restaurant(order.restaurant_id))?;
+        let rate = own.and_then(|it| it.commission_millionths);
+        let commission =
+            worth(&order.receipt, payer, level).part(rate.unwrap_or(rules.commission_millionths));
         let pay = order.agreed_pay(rules).total();
         let courier_pay = if bill.courier_paid { pay } else { Money::ZERO };
         Ok(Settlement { commission: commission.unwrap_or_default(), courier_pay, payer })
@@ -138,11 +144,13 @@ fn sell(
 ) {
     let customer = Holder::Customer(order.customer_id);
     let restaurant = Holder::Restaurant(order.restaurant_id);
-    let CustomerPayment { dishes, delivery, fees, tax, tip } = CustomerPayment::of(order, bill);
+    let CustomerPayment { dishes, delivery, fees, tax, dish_tax, tip } =
+        CustomerPayment::of(order, bill);
     draft.owe(customer, restaurant, PostingKind::Dishes, dishes);
     draft.owe(customer, Holder::Platform, PostingKind::DeliveryFee, delivery);
     draft.owe(customer, Holder::Platform, PostingKind::Fees, fees);
-    draft.owe(customer, Holder::Tax, PostingKind::Tax, tax);
+    draft.owe(customer, dish_tax_holder(order), PostingKind::Tax, dish_tax);
+    draft.owe(customer, Holder::Tax, PostingKind::Tax, Money(tax.0 - dish_tax.0));
     draft.owe(customer, courier.map_or(restaurant, Holder::Courier), PostingKind::Tip, tip);
     let whole = bill.is_owed_for() && (bill.fault.is_none() || bill.courier_paid);
     if whole && payer == Some(Payer::Restaurant) {
@@ -172,7 +180,23 @@ fn pay_kitchen(
     } else {
         draft.owe(Holder::Platform, restaurant, PostingKind::Loss, worth);
     }
+    charge_commission(draft, order, commission);
+}
+
+/// Posts the commission for an order, and the tax on it.
+pub(crate) fn charge_commission(draft: &mut LedgerDraft, order: &Order, commission: Money) {
+    let restaurant = Holder::Restaurant(order.restaurant_id);
     draft.owe(restaurant, Holder::Platform, PostingKind::Commission, commission);
+    let tax = order.tax_on_commission(commission);
+    draft.owe(restaurant, Holder::Tax, PostingKind::CommissionTax, tax);
+}
+
+/// Returns the holder that receives the tax on an order's dishes.
+pub(super) fn dish_tax_holder(order: &Order) -> Holder {
+    match order.seller() {
+        Seller::Platform => Holder::Tax,
+        Seller::Restaurant => Holder::Restaurant(order.restaurant_id),
+    }
 }
 
 /// Posts the courier's pay, at the cost of the platform or of a restaurant that caused a wasted

@@ -3,13 +3,16 @@
 use super::{Holder, LedgerDraft, LedgerKind, PostingKind, balance_of};
 use crate::account::OperatorRole;
 use crate::authority::{AffectedParty, person, require_operator, require_other_judge};
+use crate::books::founded;
 use crate::entry::{Actor, Stamp};
 use crate::event::Event;
 use crate::field;
 use crate::ids::{AccountId, CourierId, PayoutId, RestaurantId};
+use crate::level::Level;
 use crate::limits::TEXT_LETTERS;
 use crate::money::Money;
 use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
+use crate::payout::PayoutDetails;
 use crate::rejection::Rejection;
 use crate::sealed::Digest;
 use crate::time::Timestamp;
@@ -34,7 +37,7 @@ pub struct MakePayout {
 }
 
 /// Recipient of a payout.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Payee {
     Restaurant(RestaurantId),
@@ -55,9 +58,28 @@ pub struct Payout {
     pub made_at: Timestamp,
     pub made_index: u64,
     pub request: Digest,
+    /// Period, way and state. `None` below feature level 3, until the city has counted its past.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub details: Option<Box<PayoutDetails>>,
 }
 
 impl Payee {
+    /// Finds the payee whose earnings a holder has. `None` for all other holders.
+    pub fn of(holder: Holder) -> Option<Self> {
+        if let Holder::Restaurant(id) = holder {
+            return Some(Self::Restaurant(id));
+        }
+        if let Holder::Courier(id) = holder { Some(Self::Courier(id)) } else { None }
+    }
+
+    /// Bytes of the restaurant's or courier's id.
+    pub fn id_bytes(self) -> [u8; 16] {
+        match self {
+            Self::Restaurant(id) => id.0,
+            Self::Courier(id) => id.0,
+        }
+    }
+
     /// Ledger account that holds the payee's earnings.
     pub fn holder(self) -> Holder {
         match self {
@@ -66,7 +88,7 @@ impl Payee {
         }
     }
 
-    fn concerned(self) -> AffectedParty {
+    pub(crate) fn concerned(self) -> AffectedParty {
         match self {
             Self::Restaurant(id) => AffectedParty::Restaurant(id),
             Self::Courier(id) => AffectedParty::Courier(id),
@@ -75,7 +97,7 @@ impl Payee {
 
     /// Ledger account for the cash that a courier has collected from customers. `None` for
     /// restaurants.
-    fn cash(self) -> Option<Holder> {
+    pub fn cash(self) -> Option<Holder> {
         match self {
             Self::Restaurant(_) => None,
             Self::Courier(id) => Some(Holder::CourierCash(id)),
@@ -83,12 +105,25 @@ impl Payee {
     }
 }
 
+impl Payout {
+    /// Returns the event that tells the payee of the money.
+    pub(crate) fn made_event(&self) -> Event {
+        let (payout_id, amount) = (self.id, self.amount);
+        match self.payee {
+            Payee::Restaurant(restaurant_id) => {
+                Event::RestaurantPaidOut { payout_id, restaurant_id, amount }
+            }
+            Payee::Courier(courier_id) => Event::CourierPaidOut { payout_id, courier_id, amount },
+        }
+    }
+}
+
 /// Returns the payee's earnings, the cash that they have collected, and the log index of the last
 /// change of either.
-fn standing(city: &impl View, payee: Payee) -> Result<(Money, Money, u64), Unreadable> {
+pub(crate) fn standing(city: &impl View, payee: Payee) -> Result<(Money, Money, u64), Unreadable> {
     let earned = balance_of(city, payee.holder())?;
     let cash = payee.cash().map(|cash| balance_of(city, cash)).transpose()?;
-    let revision = cash.map_or(0, |cash| cash.revision).max(earned.revision);
+    let revision = cash.as_ref().map_or(0, |cash| cash.revision).max(earned.revision);
     let cash = cash.map_or(Money::ZERO, |cash| cash.amount);
     Ok((Money(earned.amount.0.saturating_neg()), cash, revision))
 }
@@ -131,7 +166,7 @@ pub(crate) fn make_payout(
     let mut changes = Changes::new(stamp);
     changes.book(city, draft)?;
     let (made_at, made_index) = (stamp.at, stamp.index);
-    changes.write(Write::Payout(Arc::new(Payout {
+    let mut payout = Payout {
         id: payout_id,
         payee,
         amount,
@@ -141,12 +176,16 @@ pub(crate) fn make_payout(
         made_at,
         made_index,
         request,
-    })));
-    changes.event(match payee {
-        Payee::Restaurant(restaurant_id) => {
-            Event::RestaurantPaidOut { payout_id, restaurant_id, amount }
-        }
-        Payee::Courier(courier_id) => Event::CourierPaidOut { payout_id, courier_id, amount },
-    });
+        details: None,
+    };
+    if stamp.level >= Level::THREE {
+        let mut details = PayoutDetails::of_single(&payout, &founded(city)?.time_zone);
+        details.earnings = std::mem::take(&mut changes.balance_mut(city, payee.holder())?.unpaid);
+        payout.details = Some(Box::new(details));
+        changes.issue_statement(city, &payout)?;
+        changes.note_payout(city)?;
+    }
+    changes.event(payout.made_event());
+    changes.write(Write::Payout(Arc::new(payout)));
     Ok(changes.yes())
 }

@@ -1,8 +1,9 @@
 //! Posts captures, cash payments, refunds and disputes to the ledger.
 
-use super::order_end::tax_of;
+use super::order_end::{dish_tax_holder, tax_of};
 use super::{Holder, LedgerDraft, LedgerKind, PostingKind};
 use crate::authority::AffectedParty;
+use crate::city::Seller;
 use crate::ids::RefundId;
 use crate::money::Money;
 use crate::order::Fault;
@@ -70,11 +71,17 @@ impl OrderCase {
             RefundDirection::Back if by_hand => LedgerKind::RefundedByHand,
             RefundDirection::Back => LedgerKind::Refunded,
         };
-        let source = if by_hand { Holder::Till } else { Holder::Gateway };
+        let source = match (by_hand, refund.is_owed) {
+            (false, _) => Holder::Gateway,
+            (true, false) => Holder::Till,
+            (true, true) => Holder::RefundsOwed,
+        };
         let mut draft = self.draft(what);
         if let Some(split) = &refund.split {
             self.post_split(&mut draft, refund, split, way, source);
-            return self.book(city, draft);
+            draft.refunded = Some(split.parts.clone());
+            self.book(city, draft)?;
+            return self.issue_credit_notes(city, refund, split, way);
         }
         let (bearer, tax) = if refund.id == RefundId::of_unowed(self.payment().id) {
             (Holder::Customer(self.payment().customer_id), Money::ZERO)
@@ -117,8 +124,16 @@ impl OrderCase {
         };
         let tax: Money = split.parts.iter().map(|part| part.tax).sum();
         let rest = Money(refund.amount.0 - tax.0 - split.borne.0 - split.tip_back.0);
+        let dishes = split.parts.iter().filter(|part| part.item.is_dish());
+        let dish_tax: Money = dishes.map(|part| part.tax).sum();
+        let dish_tax_kind = match self.order().seller() {
+            Seller::Platform => PostingKind::Refund,
+            Seller::Restaurant => PostingKind::Tax,
+        };
         for (from, to, kind, amount) in [
-            (Holder::Tax, source, PostingKind::Refund, tax),
+            (dish_tax_holder(self.order()), source, dish_tax_kind, dish_tax),
+            (Holder::Tax, source, PostingKind::Refund, Money(tax.0 - dish_tax.0)),
+            (Holder::Tax, restaurant, PostingKind::CommissionTax, split.commission_tax_back),
             (self.bearer(refund.fault), source, PostingKind::Refund, split.borne),
             (tipped, source, PostingKind::Refund, split.tip_back),
             (Holder::Platform, source, PostingKind::Refund, rest),
@@ -182,6 +197,11 @@ impl OrderCase {
             | LedgerKind::DebtPaid
             | LedgerKind::DebtForgiven
             | LedgerKind::Rescued
+            | LedgerKind::PayoutSettled
+            | LedgerKind::PayoutFailed
+            | LedgerKind::CashHandedIn
+            | LedgerKind::RefundHandedOver
+            | LedgerKind::TaxPaid
             | LedgerKind::PaidOut => {
                 draft.owe(Holder::Disputed, Holder::Gateway, PostingKind::Dispute, amount);
             }

@@ -144,6 +144,12 @@ kinds! {
     KitchenRejected = "kitchen_rejected": Work Kitchen, Person false 10080;
     CourierApproved = "courier_approved": Work Courier, Person false 10080;
     CourierRejected = "courier_rejected": Work Courier, Person false 10080;
+    /// Messages about cash and payouts, sent from feature level 3 on.
+    RefundOwed = "refund_owed": Orders Customer, Person false 10080;
+    KitchenAccountSet = "kitchen_account_set": Work Kitchen, Person true 2880;
+    CourierAccountSet = "courier_account_set": Work Courier, Person true 2880;
+    OperatorsAccountSet = "operators_account_set": Work Desk, Person false 2880;
+    OperatorsPayout = "operators_payout": Work Desk, Person false 1440;
 }
 
 impl NoticeKind {

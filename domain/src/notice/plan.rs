@@ -69,6 +69,7 @@ pub fn planned(city: &impl View, event: &Event) -> Result<Vec<PlannedNotice>, Un
     plan.of_other_events(event);
     plan.of_fraud_cases(city, event)?;
     plan.of_measures(event);
+    plan.of_payouts(city, event)?;
     plan.said.extend(crate::joining::notice::planned(city, event)?);
     Ok(plan.said)
 }
@@ -117,6 +118,11 @@ pub fn is_wanted(kind: NoticeKind, order: &Order) -> bool {
         | NoticeKind::KitchenRejected
         | NoticeKind::CourierApproved
         | NoticeKind::CourierRejected
+        | NoticeKind::RefundOwed
+        | NoticeKind::KitchenAccountSet
+        | NoticeKind::CourierAccountSet
+        | NoticeKind::OperatorsAccountSet
+        | NoticeKind::OperatorsPayout
         | NoticeKind::CourierMeasured
         | NoticeKind::OperatorsPaused
         | NoticeKind::CourierOffer
@@ -277,6 +283,47 @@ impl NoticePlanner {
             Event::ClaimRefused { .. } => self.customer(NoticeKind::ClaimRefused),
             _ => {}
         }
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "few events are about payouts")]
+    fn of_payouts(&mut self, city: &impl View, event: &Event) -> Result<(), Unreadable> {
+        let mut about = self.about();
+        let (whom, kind) = match *event {
+            Event::RefundByHand { refund_id, amount, .. } => {
+                if city.refund(refund_id)?.is_some_and(|refund| refund.is_owed) {
+                    about.amount = Some(amount);
+                    self.customer_with(NoticeKind::RefundOwed, about);
+                }
+                return Ok(());
+            }
+            Event::RestaurantAccountSet { restaurant_id } => {
+                about.restaurant_id = Some(restaurant_id);
+                (RecipientGroup::Deciders(restaurant_id), NoticeKind::KitchenAccountSet)
+            }
+            Event::CourierAccountSet { courier_id } => {
+                (RecipientGroup::Courier(courier_id), NoticeKind::CourierAccountSet)
+            }
+            Event::CompanyAccountSet { .. } => {
+                (RecipientGroup::Operators, NoticeKind::OperatorsAccountSet)
+            }
+            Event::TransferRefused { amount, attempt: 1, .. } => {
+                about.amount = Some(amount);
+                (RecipientGroup::Operators, NoticeKind::OperatorsPayout)
+            }
+            // Operators know of the failures that they have recorded themselves.
+            Event::PayoutFailed { payout_id, amount, .. } => {
+                let payout = city.payout(payout_id)?;
+                if !payout.is_some_and(|it| it.details.as_ref().is_some_and(|it| it.is_transfer()))
+                {
+                    return Ok(());
+                }
+                about.amount = Some(amount);
+                (RecipientGroup::Operators, NoticeKind::OperatorsPayout)
+            }
+            _ => return Ok(()),
+        };
+        self.say(whom, kind, about);
+        Ok(())
     }
 
     /// Notifies operators of an order that waits for a fraud review. A denied order needs no

@@ -329,6 +329,11 @@ impl OrderCase {
         change(&mut self.changes);
     }
 
+    /// Gives access to the writes while the order is read.
+    pub(crate) fn changes_and_order(&mut self) -> (&mut Changes, &Order) {
+        (&mut self.changes, &self.order)
+    }
+
     /// Adds a request to the payment gateway. The payment does not wait for its answer.
     pub(crate) fn work(&mut self, work: Work) -> WorkId {
         self.changes.work(work)

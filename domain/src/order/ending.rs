@@ -74,6 +74,10 @@ impl OrderCase {
         self.event(event);
         self.end_delivery();
         self.book_end(city, &bill, carrier)?;
+        if self.level() >= crate::Level::THREE {
+            self.count_sale(city)?;
+            self.issue_receipts(city)?;
+        }
         self.settle(city, matches!(ending, OrderEnding::Completed), bill.customer_pays)?;
         self.release_holds(city, &bill)
     }

@@ -23,6 +23,7 @@ mod ride;
 pub(crate) mod sale;
 pub(crate) mod schedule;
 pub(crate) mod start;
+mod step;
 pub(crate) mod substitute;
 pub(crate) mod tip_limit;
 
@@ -44,15 +45,18 @@ pub use schedule::{
     ASAP_WINDOW_MS, Forecast, KitchenLoad, OrderTiming, RelativeWindow, Window, travel_ms,
 };
 pub use start::StartOrder;
+pub use step::{OrderStep, StepKind};
 pub use substitute::{
     AnswerSubstitution, ItemChange, ProposalAnswer, ProposeSubstitution, Substitution,
     SubstitutionAnswer,
 };
 
+use crate::city::{CommissionTax, Seller};
 use crate::coupon::CouponHold;
 use crate::entry::Stamp;
 use crate::fraud::{Assessment, Marks};
 use crate::ids::{AccountId, ClaimId, DeliveryId, OrderId, PaymentId, RefundId, RestaurantId};
+use crate::money::Money;
 use crate::position::Position;
 use crate::pricing::Receipt;
 use crate::quality::Flaw;
@@ -145,6 +149,15 @@ pub struct Order {
     /// Version of the company and its legal texts at the time of ordering. `None` if none was set.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub company_version: Option<u64>,
+    /// Tax on the commission if the restaurant sells the food. `None` if the platform sells it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub commission_tax: Option<CommissionTax>,
+    /// Name and address for the receipts, encrypted for the city. The order's end moves them there.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub buyer: Option<Sealed>,
+    /// True if the entry that ended the order has added it to the daily sums.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub counted: bool,
     /// When the kitchen should start. A scheduled order has a deadline for it, which notifies the
     /// kitchen and starts the search for a courier.
     #[serde(default)]
@@ -346,6 +359,9 @@ impl Order {
             promised: Window::default(),
             kitchen_load: None,
             company_version: None,
+            commission_tax: None,
+            buyer: None,
+            counted: false,
             contact: None,
             kitchen_at: stamp.at,
             kitchen_awaited: false,
@@ -367,6 +383,18 @@ impl Order {
             timeline: Vec::new(),
             revision: stamp.index,
         }
+    }
+
+    /// Party that sells the dishes of this order.
+    pub fn seller(&self) -> Seller {
+        if self.commission_tax.is_some() { Seller::Restaurant } else { Seller::Platform }
+    }
+
+    /// Computes the tax on a commission for this order.
+    pub(crate) fn tax_on_commission(&self, commission: Money) -> Money {
+        commission
+            .part(self.commission_tax.as_ref().map_or(0, |it| it.millionths))
+            .unwrap_or_default()
     }
 
     /// Whether the kitchen has seen the order.
@@ -462,33 +490,4 @@ pub enum Fault {
     Restaurant,
     Courier,
     Platform,
-}
-
-/// A step on the timeline of an order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OrderStep {
-    /// When the step was recorded.
-    pub at: Timestamp,
-    pub what: StepKind,
-    /// When the step happened, if an offline phone reported it later.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub occurred_at: Option<Timestamp>,
-}
-
-/// Kind of step on a timeline.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum StepKind {
-    Order(OrderState),
-    Delivery(crate::delivery::DeliveryState),
-    Delayed,
-    /// The kitchen should start a scheduled order.
-    KitchenDue,
-    SubstitutionProposed,
-    SubstitutionAnswered,
-    Refunded,
-    /// Another courier is sent to fetch the food from the first one.
-    HandOver,
-    /// The kitchen is asked to cook the order again.
-    Remake,
 }

@@ -55,6 +55,9 @@ pub struct PlaceOrder {
     /// Name and phone number that the customer gave for this order, encrypted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contact: Option<Sealed>,
+    /// Name and address for the receipts, encrypted for the city. `None` for receipts without.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub buyer: Option<Sealed>,
     /// Whether the courier leaves the food at the door.
     pub contactless: bool,
     /// Whether the customer wants a PIN at the door. The city's rules can require one as well.
@@ -109,7 +112,7 @@ impl PlaceOrder {
     pub(crate) fn since(&self) -> Level {
         match &self.goods {
             _ if self.contact.is_some() || self.forecast.is_some() => Level::THREE,
-            _ if self.saved_revision.is_some() => Level::THREE,
+            _ if self.saved_revision.is_some() || self.buyer.is_some() => Level::THREE,
             OrderContent::Quote(_) => self.method.since(),
             OrderContent::Basket(wanted) => wanted.since().max(self.method.since()),
         }
@@ -172,7 +175,7 @@ pub(crate) fn place_order(
         }
         OrderContent::Basket(wanted) => (Cow::Borrowed(wanted), None),
     };
-    cash_allowed(city, customer_id, &command.method)?;
+    cash_allowed(city, stamp, customer_id, &command.method)?;
     check_bans(city, stamp, &command.marks)?;
     let promised = quote.as_ref().map(|quote| &quote.receipt);
     let mut sale = sell(city, &founded, stamp, customer_id, &wanted, promised)?;
@@ -233,6 +236,9 @@ fn check(wish: &PlaceOrder) -> Result<(), Rejection> {
     if let Some(contact) = &wish.contact {
         field::sealed("/recipient", contact)?;
     }
+    if let Some(buyer) = &wish.buyer {
+        field::sealed("/invoice_to", buyer)?;
+    }
     check_method(&wish.method)
 }
 
@@ -264,15 +270,19 @@ fn usable(
     Ok(quote)
 }
 
-/// Rejects cash payments of customers who owe money for an earlier cash order.
+/// Rejects cash in a city without it, and from customers who owe money for an earlier cash order.
 pub(crate) fn cash_allowed(
     city: &impl View,
+    stamp: &Stamp,
     customer_id: AccountId,
     method: &Method,
 ) -> Result<(), Stop> {
     match method {
         Method::Cash => {}
         Method::Card { .. } | Method::Wallet { .. } | Method::SingleUse { .. } => return Ok(()),
+    }
+    if city.terms()?.is_some_and(|terms| terms.selling.at(stamp.at).refuses_cash) {
+        return Err(Rejection::CashOff.into());
     }
     let debt = city.tab(customer_id)?.map_or(Money::ZERO, |tab| tab.debt);
     if debt > Money::ZERO { Err(Rejection::CashBarred { debt: debt.0 }.into()) } else { Ok(()) }
@@ -318,6 +328,8 @@ fn open_case(
     order.pins = pins;
     order.note = wish.note.clone();
     order.contact.clone_from(&wish.contact);
+    order.buyer.clone_from(&wish.buyer);
+    order.commission_tax = terms.selling.at(stamp.at).commission_tax(terms.taxes.at(stamp.at));
     order.payment_id = payment_id;
     order.attempts = vec![payment_id];
     order.delivery_id = delivery.as_ref().map(|delivery| delivery.id);

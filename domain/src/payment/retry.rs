@@ -62,7 +62,7 @@ pub(crate) fn retry_payment(
     }
     check_method(&method)?;
     field::length("/attempts", order.attempts.len() + 1, 1..=ORDER_ATTEMPTS)?;
-    cash_allowed(city, order.customer_id, &method)?;
+    cash_allowed(city, stamp, order.customer_id, &method)?;
     // Marks of the earlier attempt still count, so leaving them out does not avoid the fraud rules.
     let marks = marks.or(order.marks);
     check_bans(city, stamp, &marks)?;

@@ -226,6 +226,7 @@ impl OrderCase {
             request,
             revision: made_index,
             split,
+            is_owed: status == RefundStatus::ByHand && self.level() >= Level::THREE,
         };
         self.order_mut().refunds.push(refund_id);
         if fault != Fault::Platform && target != RefundTarget::Tip {

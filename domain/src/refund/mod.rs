@@ -1,10 +1,12 @@
 //! Refunds. Each is a record with its own id, so that a repeated request does not refund twice.
 
 pub(crate) mod answer;
+pub(crate) mod hand_over;
 pub(crate) mod make;
 pub(crate) mod parts;
 mod split;
 
+pub use hand_over::HandOverRefund;
 pub use make::{RefundContent, RefundOrder};
 pub use parts::{PaidItem, PaidPart};
 pub use split::RefundSplit;
@@ -48,6 +50,10 @@ pub struct Refund {
     /// was captured without being owed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub split: Option<RefundSplit>,
+    /// True until the customer has received the refund of a cash order. Below feature level 3 such
+    /// a refund counts as handed over at once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_owed: bool,
 }
 
 /// Status of a refund.

@@ -21,11 +21,11 @@ pub enum PaidItem {
 }
 
 impl PaidItem {
-    pub(super) fn is_dish(self) -> bool {
+    pub fn is_dish(self) -> bool {
         matches!(self, Self::Line(_))
     }
 
-    pub(super) fn is_fee(self) -> bool {
+    pub fn is_fee(self) -> bool {
         matches!(self, Self::DeliveryFee | Self::OtherFees)
     }
 }
@@ -73,7 +73,7 @@ pub(crate) enum RefundTarget {
 }
 
 /// Parts of what the customer pays for an ended order.
-pub(super) fn paid_parts(order: &Order) -> Vec<PaidPart> {
+pub(crate) fn paid_parts(order: &Order) -> Vec<PaidPart> {
     let mut parts = Vec::new();
     let Some(bill) = order.bill.filter(|bill| bill.is_owed_for()) else { return parts };
     let (receipt, paid) = (&order.receipt, CustomerPayment::of(order, &bill));
@@ -93,6 +93,18 @@ pub(super) fn paid_parts(order: &Order) -> Vec<PaidPart> {
     }
     parts.push(PaidPart::tip(paid.tip));
     parts
+}
+
+/// Divides a refund without a split among the parts of its order, each with the same share.
+pub(crate) fn even_parts(order: &Order, amount: Money, tax: Money) -> Vec<PaidPart> {
+    let mut left = Unrefunded(paid_parts(order));
+    left.subtract_evenly(amount, tax);
+    let gone = |(whole, left): (PaidPart, PaidPart)| PaidPart {
+        net: Money(whole.net.0 - left.net.0),
+        tax: Money(whole.tax.0 - left.tax.0),
+        ..whole
+    };
+    paid_parts(order).into_iter().zip(left.0).map(gone).collect()
 }
 
 /// The parts of a payment that have not been refunded.

@@ -30,6 +30,9 @@ pub struct RefundSplit {
     pub tip_back: Money,
     /// Commission that the restaurant gets back.
     pub commission_back: Money,
+    /// Tax on that commission.
+    #[serde(default, skip_serializing_if = "Money::is_zero")]
+    pub commission_tax_back: Money,
     /// Payment for the platform's coupon that the restaurant gives back.
     pub coupon_back: Money,
 }
@@ -170,7 +173,9 @@ fn undo_sale(
     let lost = net_of(&parts, PaidItem::is_dish).0 + coupon.0;
     let commission = share(commission, lost, worth(receipt, payer, level).0);
     split.coupon_back = rest(coupon, earlier.clone().map(|it| it.coupon_back).sum());
-    split.commission_back = rest(commission, earlier.map(|it| it.commission_back).sum());
+    split.commission_back = rest(commission, earlier.clone().map(|it| it.commission_back).sum());
+    let tax = order.tax_on_commission(commission);
+    split.commission_tax_back = rest(tax, earlier.map(|it| it.commission_tax_back).sum());
 }
 
 fn net_of(parts: &[PaidPart], is_chosen: impl Fn(PaidItem) -> bool) -> Money {

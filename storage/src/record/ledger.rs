@@ -51,6 +51,8 @@ pub(super) fn with_holder(row: RowKey, holder: Holder) -> RowKey {
         Holder::Restaurant(id) => row.byte(8).bytes(&id.0),
         Holder::Courier(id) => row.byte(9).bytes(&id.0),
         Holder::CourierCash(id) => row.byte(10).bytes(&id.0),
+        Holder::InTransit => row.byte(11).bytes(&nobody),
+        Holder::RefundsOwed => row.byte(12).bytes(&nobody),
     }
 }
 

@@ -8,6 +8,7 @@ pub(crate) mod audit;
 pub(crate) mod balance;
 pub(crate) mod ban;
 mod belongings;
+mod books;
 mod certificates;
 mod city;
 pub(crate) mod claim;
@@ -35,6 +36,7 @@ pub(crate) mod notice;
 mod notified;
 mod option_group;
 pub(crate) mod order;
+pub(crate) mod paper;
 mod payment;
 pub(crate) mod payout;
 mod preferences;
@@ -44,6 +46,7 @@ pub(crate) mod rating;
 mod refund;
 mod restaurant;
 mod roster;
+pub(crate) mod sales;
 #[cfg(test)]
 pub(crate) mod samples;
 mod sent_today;
@@ -121,6 +124,11 @@ pub(crate) struct IndexRow {
 impl IndexRow {
     pub(crate) fn new(column: Column, row: RowKey) -> Self {
         Self { column, row, value: RowKey::empty() }
+    }
+
+    /// Returns the key of a record in a list that is ordered newest first.
+    pub(crate) fn listed(list: RowKey, at: Timestamp, id: [u8; 16]) -> Self {
+        Self::new(Column::Index, list.time_backwards(at).bytes(&id))
     }
 }
 

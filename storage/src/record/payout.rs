@@ -1,22 +1,40 @@
-//! Payouts that were made. Key: kind, payout id.
+//! Payouts that were made. Key: kind, payout id. Those with details are in lists, newest first:
+//! of the city, of their payee, and of open transfers.
 
-use super::Record;
+use super::{IndexRow, Record};
 use crate::column::{Column, KeyKind};
 use crate::row::RowKey;
 use domain::ids::PayoutId;
-use domain::ledger::Payout;
+use domain::ledger::{Payee, Payout};
 
 /// Returns the start of the keys of all payouts.
 pub(crate) fn all() -> RowKey {
     RowKey::new(KeyKind::Payout)
 }
 
+/// Returns the start of the list of a payee's payouts, or with `None` of all.
+pub(crate) fn list(payee: Option<Payee>) -> RowKey {
+    match payee {
+        Some(payee) => RowKey::new(KeyKind::PayoutOfPayee).bytes(&payee.id_bytes()),
+        None => RowKey::new(KeyKind::PayoutOfCity),
+    }
+}
+
 impl Record for Payout {
     type Key = PayoutId;
     const COLUMN: Column = Column::Orders;
+    const INDEXED: bool = true;
 
     fn row(key: PayoutId) -> RowKey {
         all().bytes(&key.0)
+    }
+
+    fn index(&self, into: &mut Vec<IndexRow>) {
+        let Some(details) = &self.details else { return };
+        let is_open_transfer = details.is_transfer() && details.is_open();
+        let open = is_open_transfer.then(|| RowKey::new(KeyKind::OpenTransfer));
+        let lists = [list(None), list(Some(self.payee))].into_iter().chain(open);
+        into.extend(lists.map(|list| IndexRow::listed(list, self.made_at, self.id.0)));
     }
 }
 

@@ -1,6 +1,7 @@
-//! Refunds to customers. Key: kind, refund id. An order contains the ids of its refunds.
+//! Refunds to customers. Key: kind, refund id. An order contains the ids of its refunds. Those that
+//! are owed have a list: kind, time in reverse order, refund id.
 
-use super::Record;
+use super::{IndexRow, Record};
 use crate::column::{Column, KeyKind};
 use crate::row::RowKey;
 use domain::ids::RefundId;
@@ -9,9 +10,16 @@ use domain::refund::Refund;
 impl Record for Refund {
     type Key = RefundId;
     const COLUMN: Column = Column::Orders;
+    const INDEXED: bool = true;
 
     fn row(key: RefundId) -> RowKey {
         RowKey::new(KeyKind::Refund).bytes(&key.0)
+    }
+
+    fn index(&self, into: &mut Vec<IndexRow>) {
+        if self.is_owed {
+            into.push(IndexRow::listed(RowKey::new(KeyKind::OwedRefund), self.made_at, self.id.0));
+        }
     }
 }
 

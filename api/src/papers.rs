@@ -1,0 +1,91 @@
+//! Receipts, credit notes, commission invoices and statements.
+
+use crate::choices;
+use crate::wire::{Money, Time};
+use domain::calendar::LocalDate;
+use domain::city::Seller;
+use domain::ids::{OrderId, PaperId, PayoutId, RestaurantId};
+use domain::paper::{NoInvoice, PaperKind};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// A numbered paper. `GET /v1/papers/{id}/pdf` has the document.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct PaperRow {
+    #[schema(value_type = String, example = "doc_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub paper_id: PaperId,
+    #[schema(value_type = choices::PaperKind)]
+    pub kind: PaperKind,
+    /// The series, followed by `sequence`.
+    #[schema(example = "R1-2026-000123")]
+    pub number: String,
+    #[schema(example = "R1-2026")]
+    pub series: String,
+    /// Place in the series, from 1 and without gaps.
+    #[schema(example = 123)]
+    pub sequence: u64,
+    pub issued_at: Time,
+    /// Day of issue in the city's time zone.
+    #[schema(value_type = String, format = Date, example = "2026-03-29")]
+    pub date: LocalDate,
+    /// Party in whose name it is issued.
+    #[schema(value_type = choices::Seller)]
+    pub seller: Seller,
+    /// Legal name of that party.
+    #[schema(example = "Marisol Reparto S.L.")]
+    pub issuer: String,
+    /// Restaurant of the order, invoice or statement.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "res_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub restaurant_id: Option<RestaurantId>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "ord_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub order_id: Option<OrderId>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "pot_0004hnq5w1k60vy4q8d3j2m7zc")]
+    pub payout_id: Option<PayoutId>,
+    /// First day of the month of a commission invoice.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = Date, example = "2026-03-01")]
+    pub month: Option<LocalDate>,
+    /// Number of the paper that a credit note corrects.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "R1-2026-000122")]
+    pub corrects: Option<String>,
+    /// Sum with tax and without the tip. Negative in the credit note of a refund.
+    pub total: Money,
+    pub tip: Money,
+    /// The total by rate.
+    pub taxes: Vec<PaperTax>,
+    /// Reason why it is no tax invoice; absent if it is one, and for statements.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<choices::NoInvoice>)]
+    pub no_invoice: Option<NoInvoice>,
+}
+
+/// Amounts of a paper at one rate.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct PaperTax {
+    /// Rate: 100000 is 10 %; absent for amounts without tax.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = 100000)]
+    pub millionths: Option<i64>,
+    pub net: Money,
+    pub tax: Money,
+}
+
+/// Buyer to name on the receipts of an order. The receipts keep it after an erasure of the account.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct InvoiceTo {
+    /// Name of the person or business.
+    #[schema(example = "Nowak Design")]
+    pub name: String,
+    /// Postal address. It may have several lines.
+    #[serde(default)]
+    #[schema(example = "Calle Mayor 3, 33201 Marisol")]
+    pub address: String,
+    #[serde(default)]
+    #[schema(example = "ESB12345674")]
+    pub vat_id: String,
+}

@@ -1,0 +1,70 @@
+//! The seller of the food, and the ways to pay. They apply from feature level 3 on.
+
+use super::{STANDARD, Taxes};
+use crate::field;
+use crate::rejection::Rejection;
+use serde::{Deserialize, Serialize};
+
+/// Time zones of Portugal, Spain and Italy, where invoices must come from certified software or
+/// pass through a system of the state.
+const ZONES_WITH_OWN_SYSTEM: [&str; 7] = [
+    "Europe/Lisbon",
+    "Atlantic/Azores",
+    "Atlantic/Madeira",
+    "Europe/Madrid",
+    "Africa/Ceuta",
+    "Atlantic/Canary",
+    "Europe/Rome",
+];
+
+/// Party that sells the food to the customer, and so owes the tax on it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Seller {
+    Platform,
+    Restaurant,
+}
+
+/// Section of the terms about sales.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Selling {
+    /// `None` until operators choose. The platform sells then.
+    pub seller: Option<Seller>,
+    /// Tax class of the commission if restaurants sell. `None` for the standard class.
+    pub commission_class: Option<String>,
+    pub refuses_cash: bool,
+    /// True if papers may serve as tax invoices. `None` to decide by the city's time zone.
+    pub tax_invoices: Option<bool>,
+}
+
+/// Tax on the commission of an order that its restaurant sells.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CommissionTax {
+    pub class: String,
+    pub millionths: i64,
+}
+
+impl Selling {
+    /// Returns the tax on the commission of a new order. `None` if the platform sells.
+    pub(crate) fn commission_tax(&self, taxes: &Taxes) -> Option<CommissionTax> {
+        let named = self.commission_class.as_deref().filter(|it| taxes.classes.contains_key(*it));
+        (self.seller == Some(Seller::Restaurant)).then(|| CommissionTax {
+            class: named.unwrap_or(STANDARD).to_owned(),
+            millionths: taxes.rate(named),
+        })
+    }
+
+    /// Returns whether papers may serve as tax invoices in a city with this time zone.
+    pub fn allows_tax_invoices(&self, time_zone: &str) -> bool {
+        self.tax_invoices.unwrap_or(!ZONES_WITH_OWN_SYSTEM.contains(&time_zone))
+    }
+
+    pub(super) fn check(&self, taxes: &Taxes) -> Result<(), Rejection> {
+        if self.commission_class.as_ref().is_none_or(|class| taxes.classes.contains_key(class)) {
+            return Ok(());
+        }
+        let classes: Vec<&str> = taxes.classes.keys().map(String::as_str).collect();
+        let rule = format!("one of the city's tax classes: {}", classes.join(", "));
+        Err(field::invalid("/commission_class", rule))
+    }
+}

@@ -1,0 +1,113 @@
+//! Money that operators book by hand: cash from couriers, and tax for the state.
+
+use super::{Holder, LedgerDraft, LedgerKind, PostingKind, balance_of};
+use crate::account::OperatorRole;
+use crate::authority::{AffectedParty, require_operator, require_other_judge};
+use crate::entry::{Actor, Stamp};
+use crate::event::Event;
+use crate::field;
+use crate::ids::{BookingId, CourierId};
+use crate::limits::{TAX_PAYMENT, TEXT_LETTERS};
+use crate::money::Money;
+use crate::outcome::{Changes, Outcome, Stop, Write, repeated};
+use crate::rejection::Rejection;
+use crate::sealed::Digest;
+use crate::view::{Unreadable, View};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// Moves cash that a courier has collected to the till. Allowed for support staff and operators.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HandInCash {
+    /// Derived from the operator and the request's idempotency key.
+    pub booking_id: BookingId,
+    pub courier_id: CourierId,
+    pub amount: Money,
+    pub request: Digest,
+}
+
+/// Books a payment of tax from the bank account. Allowed for operators only.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PayTax {
+    /// Derived from the operator and the request's idempotency key.
+    pub booking_id: BookingId,
+    /// Negative if the state has returned tax.
+    pub amount: Money,
+    pub reason: String,
+    pub request: Digest,
+}
+
+/// A booking that was made. It is stored so that a repeat is recognised.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Booking {
+    pub id: BookingId,
+    /// Holder whose balance the booking has lowered.
+    pub holder: Holder,
+    pub made_index: u64,
+    pub request: Digest,
+}
+
+pub(crate) fn hand_in_cash(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    HandInCash { booking_id, courier_id, amount, request }: HandInCash,
+) -> Result<Outcome, Stop> {
+    require_operator(city, actor, OperatorRole::Support)?;
+    require_other_judge(city, stamp, actor, &[AffectedParty::Courier(courier_id)])?;
+    let holder = Holder::CourierCash(courier_id);
+    if let Some(made) = city.booking(booking_id)? {
+        return repeated(made.holder == holder && made.request == request, made.made_index);
+    }
+    city.courier(courier_id)?.ok_or(Rejection::CourierUnknown)?;
+    let held = balance_of(city, holder)?.amount;
+    if !(Money(1)..=held).contains(&amount) {
+        let currency = city.city()?.ok_or(Rejection::CityUnknown)?.currency;
+        let held = format!("{} {}", held.in_units(currency.as_str()), currency.as_str());
+        let rule = format!("more than 0, and at most the {held} that the courier holds");
+        return Err(field::invalid("/amount", rule).into());
+    }
+    let mut draft = LedgerDraft::new(LedgerKind::CashHandedIn);
+    draft.owe(Holder::Till, holder, PostingKind::Cash, amount);
+    let booking = Booking { id: booking_id, holder, made_index: stamp.index, request };
+    let mut changes = booked(city, stamp, draft, booking)?;
+    changes.note_payout(city)?;
+    changes.event(Event::CashHandedIn { courier_id, amount });
+    Ok(changes.yes())
+}
+
+pub(crate) fn pay_tax(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    PayTax { booking_id, amount, reason, request }: PayTax,
+) -> Result<Outcome, Stop> {
+    require_operator(city, actor, OperatorRole::Operator)?;
+    let holder = Holder::Tax;
+    if let Some(made) = city.booking(booking_id)? {
+        return repeated(made.holder == holder && made.request == request, made.made_index);
+    }
+    field::letters("/reason", &reason, 0..=TEXT_LETTERS)?;
+    field::number("/amount", amount.0, -TAX_PAYMENT..=TAX_PAYMENT)?;
+    if amount.is_zero() {
+        return Err(field::invalid("/amount", "something to pay").into());
+    }
+    let mut draft = LedgerDraft::new(LedgerKind::TaxPaid);
+    draft.owe(holder, Holder::Bank, PostingKind::Payout, amount);
+    let booking = Booking { id: booking_id, holder, made_index: stamp.index, request };
+    let mut changes = booked(city, stamp, draft, booking)?;
+    changes.event(Event::TaxPaid { booking_id, amount });
+    Ok(changes.yes())
+}
+
+fn booked(
+    city: &impl View,
+    stamp: &Stamp,
+    draft: LedgerDraft,
+    booking: Booking,
+) -> Result<Changes, Unreadable> {
+    let mut changes = Changes::new(stamp);
+    changes.book(city, draft)?;
+    changes.write(Write::Booking(Arc::new(booking)));
+    Ok(changes)
+}

@@ -1,0 +1,104 @@
+//! Issues the commission invoices of a month from its sums.
+
+use super::issue::Business;
+use super::{LineItem, NoInvoice, Paper, PaperKind, PaperLine, PaperSubject, Recipient};
+use crate::authority::require_system;
+use crate::books::{Books, founded};
+use crate::calendar::LocalDate;
+use crate::entry::{Actor, Stamp};
+use crate::field;
+use crate::ids::{PaperId, RestaurantId};
+use crate::ledger::{Payee, PostingKind};
+use crate::limits::INVOICES_AT_ONCE;
+use crate::money::Money;
+use crate::outcome::{Changes, Outcome, Stop, Write};
+use crate::rejection::Rejection;
+use crate::sales::{Period, SoldItem, Sums};
+use crate::view::{Unreadable, View};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// Issues commission invoices for a month that has ended. Proposed by the leader.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct IssueInvoices {
+    /// First day of the month.
+    pub month: LocalDate,
+    /// Restaurants to invoice. Those without commission, or with an invoice, are passed over.
+    pub restaurants: BTreeSet<RestaurantId>,
+    /// True if no other restaurant is left, so that the next month follows.
+    pub is_last: bool,
+}
+
+pub(crate) fn issue_invoices(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    IssueInvoices { month, restaurants, is_last }: IssueInvoices,
+) -> Result<Outcome, Stop> {
+    require_system(actor)?;
+    field::length("/restaurants", restaurants.len(), 0..=INVOICES_AT_ONCE)?;
+    let books = Books::of(city)?;
+    let today = LocalDate::of_entry(stamp.at, &founded(city)?.time_zone);
+    if books.next_invoices != Some(month) || today <= month.month_end() {
+        return Err(Rejection::NotDue.into());
+    }
+    let mut changes = Changes::new(stamp);
+    let mut is_changed = is_last;
+    for restaurant_id in restaurants {
+        if let Some(paper) = invoice(city, stamp, restaurant_id, month)? {
+            changes.issue(city, paper)?;
+            is_changed = true;
+        }
+    }
+    if is_last {
+        let next_invoices = month.month_end().plus_days(1);
+        changes.write(Write::Books(Arc::new(Books { next_invoices, ..books })));
+    }
+    Ok(if is_changed { changes.yes() } else { Outcome::unchanged(stamp.index) })
+}
+
+/// Prepares an invoice. `None` if it exists, or if there is no commission.
+fn invoice(
+    city: &impl View,
+    stamp: &Stamp,
+    restaurant_id: RestaurantId,
+    month: LocalDate,
+) -> Result<Option<Paper>, Unreadable> {
+    let id = PaperId::of_invoice(restaurant_id, month);
+    let sums = city.period_sums(Period::Month(month), Some(restaurant_id))?;
+    let lines = sums.map(|it| lines(&it.sums)).unwrap_or_default();
+    if lines.is_empty() || city.paper(id)?.is_some() {
+        return Ok(None);
+    }
+    let name = (id, PaperKind::CommissionInvoice);
+    let mut paper = Paper::begin(city, name, stamp.at, PaperSubject::Month(month))?;
+    let restaurant = Business::of_restaurant(city, restaurant_id)?;
+    if lines.iter().all(|line| line.millionths.is_none()) {
+        paper.no_invoice = Some(NoInvoice::PlatformSells);
+    } else if !restaurant.is_complete {
+        paper.no_invoice = Some(NoInvoice::DetailsMissing);
+    }
+    paper.recipient = Some(Recipient::Business(restaurant.party));
+    Ok(Some(Paper { payee: Some(Payee::Restaurant(restaurant_id)), lines, ..paper }))
+}
+
+fn lines(sums: &Sums) -> Vec<PaperLine> {
+    let mut lines = Vec::new();
+    for row in sums.taxes.iter().filter(|row| row.item == SoldItem::Commission) {
+        let line = |item, net, tax| PaperLine {
+            millionths: Some(row.millionths),
+            tax,
+            ..PaperLine::untaxed(item, net)
+        };
+        lines.push(line(LineItem::Commission, row.net, row.tax));
+        let (net, tax) = (Money(-row.refunded_net.0), Money(-row.refunded_tax.0));
+        lines.push(line(LineItem::CommissionBack, net, tax));
+    }
+    // The rest belongs to orders that the platform has sold.
+    let all = sums.earnings.get(&PostingKind::Commission).map_or(0, |it| -it.0);
+    let taxed: Money = lines.iter().map(|line| line.net).sum();
+    lines.push(PaperLine::untaxed(LineItem::Commission, Money(all - taxed.0)));
+    lines.retain(|line| !line.gross().is_zero());
+    lines
+}

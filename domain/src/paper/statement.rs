@@ -1,0 +1,59 @@
+//! Issues the statement of a payout, once it is paid.
+
+use super::issue::Business;
+use super::{LineItem, Paper, PaperKind, PaperLine, PaperParty, PaperSubject, Recipient};
+use crate::ids::PaperId;
+use crate::ledger::{Payee, Payout};
+use crate::money::Money;
+use crate::outcome::Changes;
+use crate::view::{Unreadable, View};
+
+impl Payout {
+    /// Lists the steps from the payee's earnings to the amount of the payout, which is their sum.
+    pub fn lines(&self) -> Vec<PaperLine> {
+        let paid = self.amount.0 + self.cash.0;
+        let earned = self.details.as_ref().map_or(paid, |it| it.earned.0);
+        let earnings = self.details.iter().flat_map(|it| &it.earnings);
+        let known: i64 = earnings.clone().map(|(_, amount)| amount.0).sum();
+        let steps = [(LineItem::BroughtForward, earned - known)]
+            .into_iter()
+            .chain(earnings.map(|(kind, amount)| (LineItem::Earned(*kind), amount.0)))
+            .chain([(LineItem::CarriedForward, paid - earned), (LineItem::CashKept, -self.cash.0)]);
+        let steps = steps.filter(|(_, amount)| *amount != 0);
+        steps.map(|(item, amount)| PaperLine::untaxed(item, Money(amount))).collect()
+    }
+}
+
+impl Changes {
+    pub(crate) fn issue_statement(
+        &mut self,
+        city: &impl View,
+        payout: &Payout,
+    ) -> Result<(), Unreadable> {
+        let Some(details) = &payout.details else { return Ok(()) };
+        let subject = PaperSubject::Payout {
+            payout_id: payout.id,
+            since: details.since,
+            through: details.through,
+            reason: payout.reason.clone(),
+        };
+        let recipient = match (payout.payee, &details.name) {
+            (Payee::Restaurant(id), _) => {
+                Recipient::Business(Business::of_restaurant(city, id)?.party)
+            }
+            (Payee::Courier(_), Some(name)) => Recipient::Person(name.clone()),
+            (Payee::Courier(id), None) => {
+                Recipient::Business(PaperParty { name: id.to_string(), ..PaperParty::default() })
+            }
+        };
+        let name = (PaperId::of_statement(payout.id), PaperKind::Statement);
+        let paper = Paper {
+            recipient: Some(recipient),
+            payee: Some(payout.payee),
+            lines: payout.lines(),
+            no_invoice: None,
+            ..Paper::begin(city, name, self.stamp().at, subject)?
+        };
+        self.issue(city, paper)
+    }
+}

@@ -1,0 +1,173 @@
+//! Ends the payouts of a run as paid or failed.
+
+use super::{PayoutDetails, PayoutRoute, PayoutState};
+use crate::account::OperatorRole;
+use crate::authority::{require_operator, require_other_judge};
+use crate::entry::{Actor, Stamp};
+use crate::event::Event;
+use crate::field;
+use crate::ids::{PayoutId, RunId};
+use crate::ledger::{Holder, LedgerDraft, LedgerKind, Payout, PostingKind, add_earning};
+use crate::limits::TEXT_LETTERS;
+use crate::outcome::{Changes, Outcome, Stop, Write};
+use crate::rejection::{PayoutProblem, Rejection};
+use crate::view::{Unreadable, View};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// Ends all open payouts of a run that an operator can end. Allowed for operators only.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SettleRun {
+    pub run_id: RunId,
+    /// Reason why the payouts were not made. `None` if they were.
+    pub failure: Option<String>,
+}
+
+/// Ends one payout of a run, or takes it back after the bank has returned it. Allowed for operators
+/// only.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SettlePayout {
+    pub payout_id: PayoutId,
+    /// Reason why the payout was not made. `None` if it was.
+    pub failure: Option<String>,
+}
+
+/// A payout of a run, while a log entry changes it.
+pub(super) struct RunPayout {
+    payout: Payout,
+    pub(super) details: PayoutDetails,
+    pub(super) run_id: RunId,
+}
+
+impl RunPayout {
+    pub(super) fn load(city: &impl View, id: PayoutId) -> Result<Self, Stop> {
+        let mut payout = Arc::unwrap_or_clone(city.payout(id)?.ok_or(Rejection::PayoutUnknown)?);
+        let details = *payout.details.take().ok_or(PayoutProblem::NotInRun)?;
+        let run_id = details.run_id.ok_or(PayoutProblem::NotInRun)?;
+        Ok(Self { payout, details, run_id })
+    }
+
+    /// Stores the payout in a new state, and returns it.
+    pub(super) fn store(mut self, changes: &mut Changes, state: PayoutState) -> Arc<Payout> {
+        let Stamp { index, at, .. } = changes.stamp();
+        let details = PayoutDetails { state, changed_at: at, revision: index, ..self.details };
+        self.payout.details = Some(Box::new(details));
+        let payout = Arc::new(self.payout);
+        changes.write(Write::Payout(Arc::clone(&payout)));
+        payout
+    }
+
+    pub(super) fn pay(self, city: &impl View, changes: &mut Changes) -> Result<(), Unreadable> {
+        let source = if self.details.is_transfer() { Holder::Gateway } else { Holder::Bank };
+        let mut draft = LedgerDraft::new(LedgerKind::PayoutSettled);
+        draft.owe(Holder::InTransit, source, PostingKind::Payout, self.payout.amount);
+        changes.book(city, draft)?;
+        let payout = self.store(changes, PayoutState::Paid);
+        changes.event(payout.made_event());
+        changes.issue_statement(city, &payout)
+    }
+
+    /// Gives the balance back. Cash that was set off stays so.
+    pub(super) fn fail(
+        self,
+        city: &impl View,
+        changes: &mut Changes,
+        reason: String,
+    ) -> Result<(), Unreadable> {
+        let Payout { id: payout_id, payee, amount, .. } = self.payout;
+        let is_open = self.details.is_open();
+        let mut draft = LedgerDraft::new(LedgerKind::PayoutFailed);
+        let source = if is_open { Holder::InTransit } else { Holder::Bank };
+        draft.owe(source, payee.holder(), PostingKind::Payout, amount);
+        changes.book(city, draft)?;
+        if is_open {
+            // No statement has shown these amounts, so the next one does.
+            let unpaid = &mut changes.balance_mut(city, payee.holder())?.unpaid;
+            self.details.earnings.iter().for_each(|(kind, it)| add_earning(unpaid, *kind, it.0));
+            add_earning(unpaid, PostingKind::Cash, -self.payout.cash.0);
+        }
+        changes.event(Event::PayoutFailed { payout_id, run_id: self.run_id, amount });
+        self.store(changes, PayoutState::Failed(reason));
+        Ok(())
+    }
+
+    /// Returns whether an operator may end the payout like this. Only the gateway can end a
+    /// transfer, unless it has refused the last attempt.
+    fn may_end(&self, fails: bool) -> bool {
+        match (&self.details.route, &self.details.state) {
+            (PayoutRoute::SetOff, _) | (_, PayoutState::Failed(_)) => false,
+            (PayoutRoute::Connect(_), state) => fails && matches!(state, PayoutState::Refused(_)),
+            (PayoutRoute::Sepa(_) | PayoutRoute::ByHand(_), _) => fails || self.details.is_open(),
+        }
+    }
+}
+
+pub(crate) fn settle_run(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    SettleRun { run_id, failure }: SettleRun,
+) -> Result<Outcome, Stop> {
+    require_operator(city, actor, OperatorRole::Operator)?;
+    let run = city.payout_run(run_id)?.ok_or(Rejection::PayoutUnknown)?;
+    let (mut open, mut revision) = (Vec::new(), run.revision);
+    for id in &run.payouts {
+        let payout = RunPayout::load(city, *id)?;
+        revision = revision.max(payout.details.revision);
+        if payout.details.is_open() && payout.may_end(failure.is_some()) {
+            open.push(payout);
+        }
+    }
+    if open.is_empty() {
+        return Ok(Outcome::unchanged(revision));
+    }
+    end(city, stamp, actor, open, failure)
+}
+
+pub(crate) fn settle_payout(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    SettlePayout { payout_id, failure }: SettlePayout,
+) -> Result<Outcome, Stop> {
+    require_operator(city, actor, OperatorRole::Operator)?;
+    let payout = RunPayout::load(city, payout_id)?;
+    let details = &payout.details;
+    if !details.is_open() && details.has_failed() == failure.is_some() {
+        return Ok(Outcome::unchanged(details.revision));
+    }
+    if !payout.may_end(failure.is_some()) {
+        let is_with_gateway = details.is_transfer() && details.is_open();
+        let why = if is_with_gateway { PayoutProblem::AtGateway } else { PayoutProblem::Ended };
+        return Err(why.into());
+    }
+    end(city, stamp, actor, vec![payout], failure)
+}
+
+fn end(
+    city: &impl View,
+    stamp: &Stamp,
+    actor: &Actor,
+    payouts: Vec<RunPayout>,
+    failure: Option<String>,
+) -> Result<Outcome, Stop> {
+    let mut changes = Changes::new(stamp);
+    let Some(reason) = failure else {
+        for payout in payouts {
+            if !city.payout_run(payout.run_id)?.is_some_and(|run| run.is_released) {
+                return Err(Rejection::RunNotReleased.into());
+            }
+            payout.pay(city, &mut changes)?;
+        }
+        return Ok(changes.yes());
+    };
+    field::letters("/reason", &reason, 1..=TEXT_LETTERS)?;
+    // A failure gives a balance back, so nobody declares that of their own payout.
+    let payees: Vec<_> = payouts.iter().map(|it| it.payout.payee.concerned()).collect();
+    require_other_judge(city, stamp, actor, &payees)?;
+    for payout in payouts {
+        payout.fail(city, &mut changes, reason.clone())?;
+    }
+    changes.note_payout(city)?;
+    Ok(changes.yes())
+}
