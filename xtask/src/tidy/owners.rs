@@ -13,8 +13,8 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("rpds", &["storage"]),
     ("rmp-serde", &["storage"]),
     ("tantivy", &["search"]),
-    // For search, and for names in menu files and on maps.
-    ("unicode-normalization", &["search", "menu-files", "cli"]),
+    // For search, and for names in menu files, on maps and on papers.
+    ("unicode-normalization", &["search", "menu-files", "cli", "papers"]),
     ("calamine", &["menu-files"]),
     ("cfb", &["menu-files"]),
     ("chardetng", &["menu-files"]),
@@ -22,8 +22,17 @@ const OWNERS: &[(&str, &[&str])] = &[
     ("encoding_rs", &["menu-files"]),
     // Nodes escape the texts of legal pages and link previews.
     ("htmlescape", &["menu-files", "node"]),
-    ("quick-xml", &["menu-files"]),
+    // For reading workbooks, and for writing the files for banks.
+    ("quick-xml", &["menu-files", "papers"]),
     ("zip", &["menu-files"]),
+    ("dejavu", &["papers"]),
+    ("deunicode", &["papers"]),
+    ("iban_validate", &["papers"]),
+    ("miniz_oxide", &["papers"]),
+    ("pdf-writer", &["papers"]),
+    ("subsetter", &["papers"]),
+    ("ttf-parser", &["papers"]),
+    ("unicode-bidi", &["papers"]),
     ("rstar", &["geo-index"]),
     // For configuration, and for the synonyms of search.
     ("toml", &["cluster-config", "search"]),
