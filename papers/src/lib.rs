@@ -21,7 +21,7 @@ pub enum Error {
     #[error("the file would be empty")]
     Empty,
     /// A transfer has an amount that SEPA does not allow.
-    #[error("transfer {id} is {} EUR, and SEPA allows 0.01 to 999999999.99", amount.in_units("EUR"))]
+    #[error("transfer {id} is {} EUR, but must be 0.01 to 999999999.99", amount.in_units("EUR"))]
     Amount { id: String, amount: Money },
     /// An id or a holder of the named file or transfer is empty in the banks' character set.
     #[error("the {field} of {id} has no character that banks accept")]

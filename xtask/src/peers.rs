@@ -1,7 +1,8 @@
 //! External programs that tests and benchmarks use: a fake of Stripe, the reference for webhook
 //! signatures, an API fuzzer, a mail server, a message broker, a packet filter, a file system tool,
-//! a browser, a fake of S3, a push service, Twilio's library, a certificate authority, two search
-//! engines, etcd and Redis. They are not part of fd, and the quick tests run without them.
+//! a browser, a fake of S3, a push service, Twilio's library, a certificate authority, readers of
+//! PDF, the schema of SEPA files, two search engines, etcd and Redis. They are not part of fd, and
+//! the quick tests run without them.
 //!
 //! Most lie in `peers` in the user's cache. Each Python program has an environment there, with
 //! pinned versions (`peers/NAME/bin`). Servers are unpacked there and run through `peers/bin`. A
@@ -24,6 +25,7 @@ const PYTHON: &[(&str, &[&str])] = &[
     ("aiosmtpd", &["aiosmtpd==1.4.6", "atpublic==9.0.0", "attrs==26.1.0"]),
     ("moto", &["moto[s3]==5.2.7", "flask==3.1.3", "flask-cors==6.0.5"]),
     ("twilio", &["twilio==9.14.1"]),
+    ("sepaxml", &["sepaxml==2.7.0", "xmlschema==4.3.2", "elementpath==5.1.4"]),
 ];
 
 /// Name of each folder with npm packages, and the packages that are installed in it.
@@ -38,6 +40,8 @@ const UNPACKED: &[(&str, &str)] = &[
     ("promtool", "prometheus"),
     ("pebble", "pebble"),
     ("pebble-challtestsrv", "pebble"),
+    ("qpdf", "qpdf"),
+    ("pdftotext", "poppler-utils"),
 ];
 
 /// Programs that are installed on the machine, each with its Debian package.

@@ -1,7 +1,23 @@
-//! Draws papers as PDF.
+//! Draws papers as PDF, on A4 pages and with the used part of the font inside the file.
+
+mod arabic;
+mod font;
+mod heading;
+mod locale;
+mod pages;
+mod tables;
+mod text;
+mod words;
 
 use crate::Error;
 use domain::paper::{Paper, PaperParty};
+use font::Fonts;
+use locale::Locale;
+use pages::{PAGE_HEIGHT, PAGE_WIDTH, Pages};
+use pdf_writer::{Filter, Pdf, Rect, Ref, Stream, TextStr};
+
+/// Level of zlib. Higher ones take longer and save little.
+const COMPRESSION: u8 = 3;
 
 /// A paper, with its recipient in clear text.
 #[derive(Clone, Debug)]
@@ -11,10 +27,64 @@ pub struct Sheet<'a> {
     pub recipient: Option<PaperParty>,
 }
 
-/// Draws papers into one file. Each begins a new page. Nothing is drawn yet.
+/// Draws papers into one file. Each begins a new page, and counts its own pages.
 ///
 /// # Errors
-/// Always.
-pub fn pdf(_sheets: &[Sheet<'_>]) -> Result<Vec<u8>, Error> {
-    Err(Error::Empty)
+/// [`Error::Empty`], [`Error::TooManyCharacters`] or [`Error::Font`].
+pub fn pdf(sheets: &[Sheet<'_>]) -> Result<Vec<u8>, Error> {
+    let first = sheets.first().ok_or(Error::Empty)?.paper;
+    let mut fonts = Fonts::new()?;
+    let mut file = PdfFile { pdf: Pdf::new(), next: Ref::new(1) };
+    let [catalog, tree, info, regular, bold] = file.ids();
+    let mut page_ids = Vec::new();
+    for content in sheets.iter().flat_map(|sheet| draw(sheet, &mut fonts)) {
+        let [page_id, content_id] = file.ids();
+        file.stream(content_id, &content, |_| {});
+        let mut page = file.pdf.page(page_id);
+        page.parent(tree).media_box(Rect::new(0.0, 0.0, PAGE_WIDTH, PAGE_HEIGHT));
+        page.contents(content_id);
+        page.resources().fonts().pairs([(font::REGULAR, regular), (font::BOLD, bold)]);
+        page_ids.push(page_id);
+    }
+    fonts.regular.embed(&mut file, regular)?;
+    fonts.bold.embed(&mut file, bold)?;
+
+    let count = i32::try_from(page_ids.len()).expect("each page has an id, and ids are i32");
+    file.pdf.pages(tree).kids(page_ids).count(count);
+    let locale = Locale::of(first);
+    file.pdf.catalog(catalog).pages(tree).lang(TextStr(locale.word(words::LANGUAGE)));
+    if sheets.len() == 1 {
+        file.pdf.document_info(info).title(TextStr(&heading::name(first, locale)));
+    }
+    Ok(file.pdf.finish())
+}
+
+/// Returns the content of each page of a paper.
+fn draw(sheet: &Sheet<'_>, fonts: &mut Fonts) -> Vec<Vec<u8>> {
+    let (paper, locale) = (sheet.paper, Locale::of(sheet.paper));
+    let mut pages = Pages::new(fonts);
+    heading::draw(&mut pages, sheet, locale);
+    tables::draw(&mut pages, paper, locale);
+    heading::draw_remarks(&mut pages, paper, locale);
+    pages.finish(&heading::name(paper, locale), |page, count| {
+        locale.fill(words::PAGE, &[&page.to_string(), &count.to_string()])
+    })
+}
+
+/// A file that is being written, and the id of its next object.
+struct PdfFile {
+    pdf: Pdf,
+    next: Ref,
+}
+
+impl PdfFile {
+    fn ids<const N: usize>(&mut self) -> [Ref; N] {
+        std::array::from_fn(|_| self.next.bump())
+    }
+
+    /// Writes a compressed stream. `describe` may add to its dictionary.
+    fn stream(&mut self, id: Ref, data: &[u8], describe: impl FnOnce(&mut Stream<'_>)) {
+        let packed = miniz_oxide::deflate::compress_to_vec_zlib(data, COMPRESSION);
+        describe(self.pdf.stream(id, &packed).filter(Filter::FlateDecode));
+    }
 }

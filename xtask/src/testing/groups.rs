@@ -57,6 +57,7 @@ const SLOW: &[(&str, &[Pattern])] = &[
         "with programs of other projects",
         &[
             Program("archive", "s3"),
+            Named("papers", "counterparts"),
             Named("node", "counterparts"),
             Named("node", "alert_rules_pass_their_own_tests"),
             Named("node", "events_deleted_before_publishing_are_reported_to_the_broker"),

@@ -1,0 +1,148 @@
+//! Reads the files with programs of other projects: qpdf, pdftotext and the schema of SEPA.
+//!
+//! With `FD_PAPER_SAMPLES` set to a folder, the drawn files stay there for a look at their layout.
+
+use crate::samples::{self, ODD_TEXTS, dish, draw, kinds, receipt, sepa_file, transfers};
+use domain::money::Money;
+use domain::paper::Paper;
+use papers::SepaTransfer;
+use std::path::PathBuf;
+use std::process::Command;
+
+fn output(command: &mut Command) -> Result<String, String> {
+    let output = command.output().unwrap();
+    let [out, err] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
+    if output.status.success() { Ok(out) } else { Err(out + &err) }
+}
+
+/// Draws papers, checks the file, and returns its text with single spaces. `None` if the test is
+/// skipped.
+fn read(name: &str, papers: &[Paper]) -> Option<String> {
+    let (qpdf, pdftotext) = (test_needs::program("qpdf")?, test_needs::program("pdftotext")?);
+    let temporary = tempfile::tempdir().unwrap();
+    let kept = std::env::var_os("FD_PAPER_SAMPLES").map(PathBuf::from);
+    let file = kept.as_deref().unwrap_or(temporary.path()).join(format!("{name}.pdf"));
+    std::fs::write(&file, draw(papers)).unwrap();
+    output(Command::new(qpdf).arg("--check").arg(&file)).unwrap();
+    let text = output(Command::new(pdftotext).arg("-layout").arg(&file).arg("-")).unwrap();
+    // pdftotext puts these marks around text that runs from right to left.
+    let text = text.replace(['\u{202B}', '\u{202C}'], "");
+    Some(text.split_whitespace().collect::<Vec<_>>().join(" "))
+}
+
+#[track_caller]
+fn assert_contains(text: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(text.contains(part), "{part:?} is not in {text:?}");
+    }
+}
+
+#[test]
+fn each_kind_shows_its_facts() {
+    let expected: [&[&str]; 8] = [
+        &[
+            "Receipt and invoice R1-2026-000123",
+            "VAT ID: ESB12345674",
+            "Payment Card",
+            "2 10.90 21.80 10% 2.18 23.98",
+            "Tiramisù 3 13.64 10% 1.36 15.00",
+            "coupon discount of 2.00 EUR",
+            "10% 35.44 3.54 38.98 21% 3.22 0.67 3.89 Total 42.87 EUR",
+            "Tip (not part of the sale) 2.50 EUR Amount paid 45.37 EUR",
+            "prepared by the restaurant Trattoria Da Nino",
+        ],
+        &["before receipts were numbered"],
+        &["Corrects R1-K7P2XQ-2026-000123", "Amount refunded -6.01 EUR", "name of the seller"],
+        &["Credit note cancellation", "Cancels C1-K7P2XQ-2026-000122", "Total 5.01 EUR"],
+        &["February 2026", "No tax 44.00 0.00 44.00", "Total 2,235.68 EUR", "already deducted"],
+        &["Commission summary", "by another system"],
+        &["23 Feb 2026 to 1 Mar 2026", "Week 9", "Tax on the commission -129.79"],
+        &["Description Amount EUR", "keep as pay -80.00 Paid out 359.40 EUR"],
+    ];
+    for ((name, paper), parts) in kinds("en").into_iter().zip(expected) {
+        let Some(text) = read(&format!("en-{name}"), &[paper]) else { return };
+        assert_contains(&text, parts);
+        let has_notice = ["unnumbered", "summary", "restaurant", "courier"].contains(&name);
+        assert_eq!(text.contains("not a tax invoice"), has_notice, "{name}");
+    }
+}
+
+#[test]
+fn each_language_has_its_words_and_formats() {
+    for (language, parts) in [
+        ("de-AT", ["Provisionsrechnung", "2.235,68 EUR", "07.03.2026"]),
+        ("es", ["Factura de comisiones", "2.235,68 EUR", "febrero de 2026"]),
+        ("fr", ["Facture de commission", "2 235,68 EUR", "07/03/2026"]),
+        ("pt-PT", ["Fatura de comissões", "2 235,68 EUR", "não serve de fatura"]),
+        ("pl", ["Commission invoice", "2,235.68 EUR", "7 Mar 2026"]),
+    ] {
+        let Some(text) = read(language, &kinds(language).map(|(_, paper)| paper)) else { return };
+        assert_contains(&text, &parts);
+        assert_contains(&text, &["Żaneta Wiśniewska", "Łódź"]);
+    }
+}
+
+#[test]
+fn texts_of_users_are_extracted_as_they_are() {
+    let Some(text) = read("odd", &[samples::odd_receipt()]) else { return };
+    assert_eq!([text.matches('Ж').count(), text.matches('Щ').count()], [200, 200]);
+    let lines = ODD_TEXTS.iter().map(|text| dish(text, 1, 500)).collect();
+    let Some(text) = read("scripts", &[Paper { lines, ..receipt() }]) else { return };
+    assert_contains(&text, ODD_TEXTS);
+}
+
+#[test]
+fn widest_number_stays_on_one_line_and_yen_have_no_decimals() {
+    let series = "R65535-WMWMWM-2026-6B3A1F20DD".to_owned();
+    let paper = Paper { series, currency: "JPY".to_owned().try_into().unwrap(), ..receipt() };
+    let Some(text) = read("yen", &[paper]) else { return };
+    assert_contains(&text, &["Number R65535-WMWMWM-2026-6B3A1F20DD-000123", "Total 4,287 JPY"]);
+}
+
+#[test]
+fn long_paper_keeps_every_line_and_numbers_its_pages() {
+    let tall = Paper { lines: vec![dish(&"word ".repeat(1_000), 1, 500)], ..receipt() };
+    let Some(text) = read("long", &[samples::long_receipt(), tall]) else { return };
+    assert!((1..=100).all(|it| text.contains(&format!("Dish {it:03} 1 5.00 5.00 10% 0.50 5.50"))));
+    assert_contains(&text, &["Page 1 of 4", "Page 4 of 4", "Total 550.00 EUR"]);
+    assert_eq!(text.matches("word").count(), 1_000);
+    let mut pages_with_lines = text.split("Page ").filter(|it| it.contains("word"));
+    assert!(pages_with_lines.all(|page| page.contains("Description")));
+}
+
+/// Returns the transfers of a valid file, or the reason why it is invalid. `None` if the test is
+/// skipped.
+fn check_sepa(xml: &str) -> Option<Result<String, String>> {
+    let python = test_needs::python_program("sepaxml", "python")?;
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, xml).unwrap();
+    let script = include_str!("../check_sepa.py");
+    Some(output(Command::new(python).args(["-c", script]).arg(file.path())))
+}
+
+#[test]
+fn sepa_file_matches_the_schema_and_its_own_sums() {
+    let mut all = transfers().to_vec();
+    for (place, text) in ODD_TEXTS.iter().enumerate() {
+        let (id, amount) = (format!("//pot_{place}//{}", text.repeat(9)), Money(99_999_999_999));
+        let mut transfer = SepaTransfer { id, amount, text: text.repeat(50), ..all[0].clone() };
+        transfer.creditor.holder = format!("A{}", text.repeat(30));
+        all.push(transfer);
+    }
+    for bic in [None, Some("CAIXESBB")] {
+        let Some(read) = check_sepa(&sepa_file(&all, bic).unwrap()) else { return };
+        let first = "pot-1|1234.56|PL61109010140000071219812874|Lodz + Syn|Week 9 d'ete\n";
+        assert_contains(&read.unwrap(), &[first, "|0.01|DE89370400440532013000|Jorg Weiss|\n"]);
+    }
+}
+
+#[test]
+fn checker_refuses_a_wrong_sum_check_digit_element_or_character() {
+    let xml = sepa_file(&transfers(), None).unwrap();
+    for (right, wrong) in
+        [("1234.57", "1234.58"), ("DE89", "DE88"), ("BICFI", "BIC"), ("n-1", "n_1")]
+    {
+        let Some(read) = check_sepa(&xml.replace(right, wrong)) else { return };
+        assert!(read.is_err(), "{wrong}");
+    }
+}
