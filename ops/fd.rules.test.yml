@@ -406,6 +406,26 @@ tests:
       - eval_time: 1860s
         alertname: FdPaymentsNotCompared
         exp_alerts: []
+  - name: FdPayoutsWait
+    interval: 60s
+    input_series:
+      - series: 'fd_payouts_oldest_seconds{city="a",instance="n1"}'
+        values: '3700x13 0x18'
+    alert_rule_test:
+      - eval_time: 720s
+        alertname: FdPayoutsWait
+        exp_alerts:
+          - exp_labels:
+              city: 'a'
+              severity: 'ticket'
+            exp_annotations:
+              summary: 'a: a payout has waited for an hour'
+              description: >-
+                It waits for the backup or for the gateway. `fdctl ledger payouts` shows refusals,
+                `fdctl backup status` the backup, and the leader's log a gateway that is silent.
+      - eval_time: 1860s
+        alertname: FdPayoutsWait
+        exp_alerts: []
   - name: FdReplicaBehind
     interval: 60s
     input_series:

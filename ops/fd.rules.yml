@@ -204,6 +204,15 @@ groups:
           description: >-
             Missed payments and disputes are not booked. `fdctl payments reconcile --dry-run` shows
             whether the gateway answers, and the leader's log names the part that fails.
+      - alert: FdPayoutsWait
+        expr: 'max by (city) (fd_payouts_oldest_seconds) > 3600'
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.city }}: a payout has waited for an hour'
+          description: >-
+            It waits for the backup or for the gateway. `fdctl ledger payouts` shows refusals,
+            `fdctl backup status` the backup, and the leader's log a gateway that is silent.
       - alert: FdReplicaBehind
         expr: 'max by (city, node) (fd_raft_lag) > 10000'
         for: 10m

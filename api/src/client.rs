@@ -229,6 +229,22 @@ impl Client {
         &self,
         call: ApiCall<'_, B>,
     ) -> Result<ApiResponse<T>, CallError> {
+        let ApiResponse { value: bytes, status, index, replayed } =
+            self.send_for_bytes(call).await?;
+        let body: &[u8] = if bytes.is_empty() { b"null" } else { &bytes };
+        let value =
+            serde_json::from_slice(body).map_err(|e| CallError::Unreadable(e.to_string()))?;
+        Ok(ApiResponse { value, status, index, replayed })
+    }
+
+    /// Sends a request like [`Self::send`], for an answer that is a file.
+    ///
+    /// # Errors
+    /// See [`CallError`].
+    pub async fn send_for_bytes<B: Serialize>(
+        &self,
+        call: ApiCall<'_, B>,
+    ) -> Result<ApiResponse<Vec<u8>>, CallError> {
         let until = Instant::now() + self.deadline;
         let (mut pause, mut tainted, mut redirects) = (PAUSE_FIRST, false, 0);
         let first = self.first.unwrap_or_else(|| self.shared.preferred.load(Ordering::Relaxed));
@@ -310,10 +326,7 @@ impl Client {
         }
     }
 
-    async fn read<T: DeserializeOwned>(
-        &self,
-        response: Response,
-    ) -> Result<ApiResponse<T>, CallError> {
+    async fn read(&self, response: Response) -> Result<ApiResponse<Vec<u8>>, CallError> {
         let status = response.status().as_u16();
         let headers = response.headers();
         let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
@@ -323,10 +336,7 @@ impl Client {
             self.read_after(index);
         }
         let bytes = response.bytes().await.map_err(|e| CallError::Unreadable(e.to_string()))?;
-        let body: &[u8] = if bytes.is_empty() { b"null" } else { &bytes };
-        let value =
-            serde_json::from_slice(body).map_err(|e| CallError::Unreadable(e.to_string()))?;
-        Ok(ApiResponse { value, status, index, replayed })
+        Ok(ApiResponse { value: bytes.into(), status, index, replayed })
     }
 }
 

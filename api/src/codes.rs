@@ -400,6 +400,9 @@ codes! {
     HomeUnreachable "home_unreachable" 503 true
         "The city where the person signed up does not answer"
         "Repeat the request later. Verified people who were here before can log in with a code.";
+    GatewaySilent "gateway_silent" 503 false
+        "The payment gateway has not done this"
+        "`detail` says whether to try again or to check the account at the gateway.";
     NoNode "no_node" 503 true
         "No node of the city answers"
         "Repeat the request after `retry_after_ms`.";

@@ -258,6 +258,22 @@ impl CityClient {
         }
     }
 
+    /// Sends a request whose answer is a file.
+    ///
+    /// # Errors
+    /// If the request is rejected, or no node answers.
+    pub(crate) async fn download<B: Serialize>(
+        &self,
+        call: ApiCall<'_, B>,
+    ) -> Result<Vec<u8>, CallError> {
+        match self.client.send_for_bytes(call.clone()).await {
+            Err(CallError::Refused(problem)) if problem.status == 401 && self.renew().await => {
+                Ok(self.client.send_for_bytes(call).await?.value)
+            }
+            done => Ok(done?.value),
+        }
+    }
+
     /// Gets a new access token after the current one was rejected. Returns `false` if that is not
     /// possible.
     async fn renew(&self) -> bool {

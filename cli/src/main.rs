@@ -10,6 +10,7 @@ mod amount;
 mod audit;
 mod backup;
 mod ban;
+mod books;
 mod cities;
 mod city;
 mod city_time;
@@ -109,6 +110,17 @@ enum Noun {
     Payments(payments::Command),
     #[command(subcommand)]
     Ledger(ledger::Command),
+    /// Show sales, refunds, margin, tax and delivery times; of the last 7 days if no period is given
+    Report(books::report::ReportArgs),
+    /// Pay restaurants and couriers in runs, and set their bank accounts
+    #[command(subcommand)]
+    Payout(books::payout::Command),
+    /// List and save receipts, credit notes, commission invoices and statements
+    #[command(subcommand)]
+    Paper(books::paper::Command),
+    /// Choose who sells the food, whether the city takes cash, and single commissions
+    #[command(subcommand)]
+    Selling(books::selling::Command),
     #[command(subcommand)]
     Restaurant(restaurant::Command),
     #[command(subcommand)]
@@ -237,6 +249,10 @@ async fn obey(noun: Noun, global: &GlobalOptions) -> anyhow::Result<Exit> {
         Noun::Tax(command) => terms::tax(command, global).await,
         Noun::Holiday(command) => terms::holiday(command, global).await,
         Noun::Settings(command) => terms::settings(command, global).await,
+        Noun::Report(args) => books::report::run(args, global).await,
+        Noun::Payout(command) => books::payout::run(command, global).await,
+        Noun::Paper(command) => books::paper::run(command, global).await,
+        Noun::Selling(command) => books::selling::run(command, global).await,
         Noun::Policy(command) => terms::policy(command, global).await,
         Noun::Dispatch(command) => terms::dispatch(command, global).await,
         Noun::Feed(command) => feed::run(command, global).await,

@@ -68,7 +68,7 @@ impl Gateway {
         let here = decimals(currency)?;
         match self {
             // These gateways move no money and accept every amount.
-            Self::Embedded | Self::Sandbox => {
+            Self::Embedded | Self::Sandbox | Self::None => {
                 Some(ChargeRules { here, there: here, step: 1, smallest: 1 })
             }
             Self::Stripe => stripe(currency, here),

@@ -57,6 +57,8 @@ pub enum Gateway {
     Sandbox,
     /// Stripe.
     Stripe,
+    /// No gateway. The city takes only cash.
+    None,
 }
 
 impl Payments {

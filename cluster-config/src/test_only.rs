@@ -19,6 +19,7 @@ impl Payments {
     pub fn takes_test_cards(&self, key: Option<&str>) -> bool {
         match self.gateway {
             Gateway::Embedded | Gateway::Sandbox => true,
+            Gateway::None => false,
             Gateway::Stripe => {
                 key.is_some_and(|key| TEST_KEYS.iter().any(|start| key.starts_with(start)))
             }
@@ -52,7 +53,7 @@ pub(crate) fn check(
     if payments.is_some_and(|it| it.takes_test_cards(None) && !it.allow_test_cards) {
         let what = format!(
             "this gateway accepts test cards, but other machines can reach {address}: choose \
-             \"stripe\", or set allow_test_cards = true"
+             \"stripe\", or \"none\" for cash only, or set allow_test_cards = true"
         );
         document.wrong("payments.gateway", what);
     }

@@ -272,7 +272,7 @@ fn all_mistakes_are_reported_at_once() {
             line 21: cluster.bootstrap: invalid type: string "yes", expected a boolean
             line 22: cluster.members[0].raft: must be host:port, such as 10.0.0.1:8080 or node-1.example.net:8080
             line 22: cluster.members[1]: must be a table, not integer
-            line 32: payments.gateway: unknown variant `bank`, expected one of `embedded`, `sandbox`, `stripe`
+            line 32: payments.gateway: unknown variant `bank`, expected one of `embedded`, `sandbox`, `stripe`, `none`
             line 35: http.cors_origins: must be origins, such as https://order.example.net, or "*"
             line 38: log.level: must be error, warn, info, debug or trace, or directives such as info,raft=debug
             node.raft_advertise: required, because 0.0.0.0:9080 is not an address that others can connect to

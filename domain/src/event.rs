@@ -459,12 +459,10 @@ events! {
     }
     RunMade = "payout.run_made" of run_id to [] { run_id: RunId, amount: Money }
     RunChanged = "payout.run_changed" of run_id to [] { run_id: RunId }
-    PayoutFailed = "payout.failed" of payout_id to [] {
-        payout_id: PayoutId, run_id: RunId, amount: Money
-    }
-    TransferRefused = "payout.refused" of payout_id to [] {
-        payout_id: PayoutId, run_id: RunId, amount: Money, attempt: u32
-    }
+    PayoutFailed = "payout.failed" of payout_id
+        to [] { payout_id: PayoutId, run_id: RunId, amount: Money }
+    TransferRefused = "payout.refused" of payout_id
+        to [] { payout_id: PayoutId, run_id: RunId, amount: Money, attempt: u32 }
     RestaurantAccountSet = "payout.restaurant_account_set" of restaurant_id at restaurant_id
         to [restaurant] { restaurant_id: RestaurantId }
     CourierAccountSet = "payout.courier_account_set" of courier_id with courier_id

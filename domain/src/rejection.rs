@@ -350,7 +350,7 @@ pub enum PayoutProblem {
     NotInRun,
     #[error("this payout has ended, and cannot be changed")]
     Ended,
-    #[error("the payment gateway decides this payout: it can be given up only while it is refused")]
+    #[error("the payment gateway decides this payout: you can end it only while it is refused")]
     AtGateway,
     #[error("this run has no payouts by SEPA file")]
     NoFile,

@@ -145,6 +145,7 @@ pub(crate) fn desk(parts: &AppState, config: &Config) -> LeaderContext {
         facts: Arc::clone(&parts.facts),
         reconcile_s: config.payments.reconcile_s,
         keep_days: config.feed.keep_days,
+        backup: parts.backup.clone(),
         clock: parts.clock.clone(),
         metrics: parts.metrics.clone(),
     }

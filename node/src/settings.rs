@@ -67,6 +67,7 @@ pub(crate) fn facts(config: &Config) -> anyhow::Result<CityFacts> {
         language: config.city.language.clone(),
         test_only: test_only(config)?,
         shares_address: !config.cities.directories.is_empty(),
+        takes_cards: config.payments.gateway != cluster_config::Gateway::None,
         public_urls: config.http.public_urls.clone(),
         own_url: format!("{scheme}://{}", config.node.http_advertise),
         boundary: config.city.boundary.as_deref().map(boundary).transpose()?,
@@ -125,6 +126,7 @@ pub(crate) fn gateway(config: &Config, reader: Reader) -> anyhow::Result<Gateway
     let webhook_secret = webhook_secret.unwrap_or_default().into_bytes();
     let currency = config.city.currency.as_str();
     Ok(match of.gateway {
+        cluster_config::Gateway::None => Gateway::None,
         cluster_config::Gateway::Embedded => {
             Gateway::Embedded(EmbeddedGateway::new(Duration::from_millis(of.embedded_latency_ms)))
         }
@@ -198,6 +200,7 @@ pub(crate) fn describe_city(
         cluster_config::Gateway::Embedded => "embedded",
         cluster_config::Gateway::Sandbox => "sandbox",
         cluster_config::Gateway::Stripe => "stripe",
+        cluster_config::Gateway::None => "none",
     };
     let [south_west, north_east] = area(config)?.corners();
     let currency = of.currency.as_str();
@@ -222,6 +225,7 @@ pub(crate) fn describe_city(
         payment: CityPayment {
             gateway: gateway.to_owned(),
             public_key: payments.public_key.clone(),
+            no_cash: false,
         },
         company: None,
         samples_blocked: false,

@@ -308,6 +308,7 @@ impl PlaceBench {
             forecast: None,
         };
         let command = Command::PlaceOrder(Box::new(PlaceOrder {
+            buyer: None,
             order_id: OrderId(bytes(7, self.pick(u64::MAX))),
             forecast: None,
             goods: OrderContent::Basket(wanted),

@@ -76,6 +76,20 @@ impl CityView {
         Ok(found)
     }
 
+    /// Returns ledger entries like [`Self::ledger`]. Without `after` they begin at `since`.
+    pub fn ledger_since(
+        &self,
+        since: Timestamp,
+        after: Option<crate::LedgerPlace>,
+        limit: usize,
+    ) -> Result<Vec<Arc<LedgerEntry>>, Error> {
+        if after.is_some() {
+            return self.ledger(after, limit);
+        }
+        let Some(first) = self.ledger_from(since)? else { return Ok(Vec::new()) };
+        self.ledger(Some((first.index - 1, u32::MAX)), limit)
+    }
+
     /// Returns the sums of all restaurants in a period, ordered by their ids.
     pub fn restaurant_sums(
         &self,

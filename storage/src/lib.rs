@@ -67,7 +67,7 @@ pub use log::{LogDb, SyncCallback};
 pub use money::{LedgerPlace, UnsettledWork};
 pub use notices::{NoticeCursor, NoticePage};
 pub use orders::OrderFilter;
-pub use query::{Assignments, CityView, MenuGraph, OrderCursor, OrderPage, PAGE};
+pub use query::{Assignments, CityView, ListPosition, MenuGraph, OrderCursor, OrderPage, PAGE};
 pub use record::audit::AuditedProposal;
 pub use scrub::Scrub;
 

@@ -35,9 +35,9 @@ pub struct OrderCursor {
 
 /// Position of a record in a list that is ordered newest first.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ListPosition {
-    pub(crate) at: Timestamp,
-    pub(crate) id: [u8; 16],
+pub struct ListPosition {
+    pub at: Timestamp,
+    pub id: [u8; 16],
 }
 
 /// A page of orders, newest first.

@@ -290,6 +290,7 @@ fn write_orders(
         let basket = basket::choose(menu, 500, &mut random).context("a menu feeds somebody")?;
         let door = travel::near(cluster.founding.centre, 1_500.0, &mut random);
         let request = PlaceOrderRequest {
+            invoice_to: None,
             quote_id: None,
             restaurant_id: Some(menu.restaurant_id),
             basket: Some(basket),

@@ -119,6 +119,7 @@ impl Taste {
         let basket: Vec<BasketLine> = basket.into_iter().map(with_wish).collect();
         let address = (self.fulfilment == Fulfilment::Delivery).then_some(address);
         let mut request = PlaceOrderRequest {
+            invoice_to: None,
             quote_id: None,
             restaurant_id: Some(restaurant),
             basket: Some(basket),

@@ -218,7 +218,7 @@ mod tests {
         assert!(matches!(open(&mut script, "op"), Verdict::Yes { changed: true, .. }));
         assert!(matches!(open(&mut script, "op"), Verdict::Yes { changed: false, .. }));
         let restored = script.city.city().unwrap().unwrap().restored.unwrap();
-        assert_eq!(restored, LastRestore { kept, from: index, closed: false });
+        assert_eq!(restored, LastRestore { kept, from: index, closed: false, at: restored.at });
         let told = script.line("10:06 signup carol");
         assert!(told.contains("yes"), "{told}");
     }

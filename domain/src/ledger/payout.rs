@@ -37,7 +37,7 @@ pub struct MakePayout {
 }
 
 /// Recipient of a payout.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Payee {
     Restaurant(RestaurantId),

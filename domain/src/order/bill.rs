@@ -76,7 +76,7 @@ pub enum Situation {
 
 impl Bill {
     /// Whether the customer had to pay for the dishes, also if a coupon covered the whole price.
-    pub(crate) fn is_owed_for(&self) -> bool {
+    pub fn is_owed_for(&self) -> bool {
         let customers = match self.fault {
             None | Some(Fault::Customer) => true,
             Some(Fault::Restaurant | Fault::Courier | Fault::Platform) => false,

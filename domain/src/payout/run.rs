@@ -154,7 +154,7 @@ pub(crate) fn make_run(
     }
     field::letters("/reason", &reason, 0..=REFERENCE_LETTERS)?;
     field::length("/payouts", lines.len(), 1..=RUN_PAYOUTS)?;
-    if !lines.is_sorted_by(|one, next| one.payee < next.payee) {
+    if !lines.is_sorted_by(|one, next| one.payee.holder() < next.payee.holder()) {
         return Err(field::invalid("/payouts", "each payee once").into());
     }
     let books = Books::of(city)?;

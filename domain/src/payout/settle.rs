@@ -15,7 +15,8 @@ use crate::view::{Unreadable, View};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// Ends all open payouts of a run that an operator can end. Allowed for operators only.
+/// Ends the open payouts of a run. Of its transfers, only refused ones fail with it, and none is
+/// paid. Allowed for operators only.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettleRun {
     pub run_id: RunId,
@@ -96,7 +97,7 @@ impl RunPayout {
     fn may_end(&self, fails: bool) -> bool {
         match (&self.details.route, &self.details.state) {
             (PayoutRoute::SetOff, _) | (_, PayoutState::Failed(_)) => false,
-            (PayoutRoute::Connect(_), state) => fails && matches!(state, PayoutState::Refused(_)),
+            (PayoutRoute::Connect(_), state) => matches!(state, PayoutState::Refused(_)),
             (PayoutRoute::Sepa(_) | PayoutRoute::ByHand(_), _) => fails || self.details.is_open(),
         }
     }
@@ -114,7 +115,8 @@ pub(crate) fn settle_run(
     for id in &run.payouts {
         let payout = RunPayout::load(city, *id)?;
         revision = revision.max(payout.details.revision);
-        if payout.details.is_open() && payout.may_end(failure.is_some()) {
+        let is_meant = failure.is_some() || !payout.details.is_transfer();
+        if is_meant && payout.details.is_open() && payout.may_end(failure.is_some()) {
             open.push(payout);
         }
     }

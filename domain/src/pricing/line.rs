@@ -214,6 +214,6 @@ fn find_option<'a, 'b>(
 }
 
 /// The text in this language, otherwise in the first one available.
-fn in_language(words: &LocalizedText, language: &str) -> String {
+pub fn in_language(words: &LocalizedText, language: &str) -> String {
     words.get(language).or_else(|| words.values().next()).cloned().unwrap_or_default()
 }

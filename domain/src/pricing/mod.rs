@@ -12,6 +12,7 @@ pub(crate) mod rounding;
 mod taxes;
 
 pub use fees::TripFee;
+pub use line::in_language;
 pub use price::{price, price_line_alone, reprice};
 pub(crate) use taxes::count;
 

@@ -475,7 +475,9 @@ impl Script {
         };
         let cash = words.has("cash");
         let pin = |number: &str| Some(Pin { digest: digest(number), sealed: sealed(number) });
+        let (pickup, door, handover) = (pin("123456"), pin("1234"), pin("4321"));
         Command::PlaceOrder(Box::new(PlaceOrder {
+            buyer: words.get("buyer").map(sealed),
             order_id: self.order_id(words.subject),
             forecast: None,
             goods,
@@ -486,12 +488,7 @@ impl Script {
             saved_revision: None,
             pin_at_door: words.has("pin"),
             contact: None,
-            pins: Pins {
-                pickup: pin("123456"),
-                door: pin("1234"),
-                handover: pin("4321"),
-                ..Pins::default()
-            },
+            pins: Pins { pickup, door, handover, ..Pins::default() },
             expected_total: words.number("seen").map(Money),
             marks: self.marks(words),
             request: digest(&format!("{:?}", words.list)),

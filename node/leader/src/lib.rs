@@ -4,6 +4,7 @@
 //! Every task finds its work in the database. So the next leader continues a task that stopped. Two
 //! leaders at the same time do no harm, because the second result for the same work is rejected.
 
+mod books;
 mod certificates;
 mod deadlines;
 mod deliveries;
@@ -13,6 +14,7 @@ mod message_ids;
 mod notifier;
 mod opening;
 mod payments;
+mod payouts;
 mod reconciler;
 mod retention;
 mod revocations;
@@ -33,6 +35,7 @@ use node_outbound::sinks::Nats;
 use node_outbound::webhooks::Sender;
 use node_payments::gateways::Gateway;
 use node_people::vault::Vault;
+use node_process::backup_state::BackupState;
 use node_process::clock::Clock;
 use node_process::facts::CityFacts;
 use node_process::metrics::Metrics;
@@ -75,6 +78,8 @@ pub struct LeaderContext {
     pub gateway: Gateway,
     /// Seconds between two comparisons with the gateway's records.
     pub reconcile_s: u32,
+    /// Progress of the backup, for which payouts wait.
+    pub backup: BackupState,
     /// Clock for the tasks.
     pub clock: Clock,
     /// Number of days for which events are kept in the event feed.
@@ -179,10 +184,12 @@ fn start(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
 
 fn start_in_open_city(desk: &LeaderContext, stop: &CancellationToken) -> JoinSet<()> {
     JoinSet::from_iter([
+        books::run(desk.clone(), stop.clone()).boxed(),
         deadlines::run(desk.clone(), stop.clone()).boxed(),
         dispatcher::run(desk.clone(), stop.clone()).boxed(),
         notifier::run(desk.clone(), stop.clone()).boxed(),
         payments::run(desk.clone(), stop.clone()).boxed(),
+        payouts::run(desk.clone(), stop.clone()).boxed(),
         reconciler::run(desk.clone(), stop.clone()).boxed(),
         retention::run(desk.clone(), desk.keep_days, stop.clone()).boxed(),
         webhooks::run(desk.clone(), stop.clone()).boxed(),

@@ -17,6 +17,8 @@ pub struct CityFacts {
     pub shares_address: bool,
     /// Currency of all amounts.
     pub currency: String,
+    /// False if `payments.gateway` is `none`.
+    pub takes_cards: bool,
     /// IANA time zone of opening hours and dates.
     pub time_zone: String,
     /// Language of menus and messages for people whose own language is not available.

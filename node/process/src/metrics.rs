@@ -81,6 +81,7 @@ struct Money {
     intervals: Family<ReconcileLabels, Gauge>,
     open: Gauge,
     oldest: Gauge,
+    payouts: Gauge,
 }
 
 impl Money {
@@ -102,13 +103,16 @@ impl Money {
         registry.register("outbox_open", help, open.clone());
         let help = "Age of the oldest payment operation waiting for the gateway, on the leader";
         registry.register("outbox_oldest_seconds", help, oldest.clone());
+        let payouts = Gauge::default();
+        let help = "Age of the oldest payout waiting for the backup or the gateway, on the leader";
+        registry.register("payouts_oldest_seconds", help, payouts.clone());
         let ages = Family::<ReconcileLabels, Gauge>::default();
         let help = "Time since the last complete comparison with the gateway, on the leader";
         registry.register("reconcile_age_seconds", help, ages.clone());
         let intervals = Family::<ReconcileLabels, Gauge>::default();
         let help = "Planned time between two comparisons with the gateway";
         registry.register("reconcile_interval_seconds", help, intervals.clone());
-        Self { calls, retries, events, reconciled, ages, intervals, open, oldest }
+        Self { calls, retries, events, reconciled, ages, intervals, open, oldest, payouts }
     }
 }
 
@@ -296,6 +300,11 @@ impl Metrics {
     pub fn outbox(&self, open: usize, oldest: Duration) {
         self.parts.money.open.set(signed(open as u64));
         self.parts.money.oldest.set(signed(oldest.as_secs()));
+    }
+
+    /// Sets the age of the oldest run that waits for the backup, or transfer that is not made.
+    pub fn payouts_wait(&self, oldest: Duration) {
+        self.parts.money.payouts.set(signed(oldest.as_secs()));
     }
 
     /// Counts the corrections after a comparison with the payment gateway: changes that were missed

@@ -15,7 +15,20 @@ use storage::{CityView, PAGE};
 const LISTED: [(&str, &[&str]); 4] = [
     (
         "Money that has moved. Do not pay it a second time",
-        &["make_payout", "refund_order", "answer_claim", "settle_claim", "clear_debt"],
+        &[
+            "make_payout",
+            "make_payout_run",
+            "download_payout_file",
+            "settle_payout_run",
+            "settle_payout",
+            "hand_in_cash",
+            "hand_over_refund",
+            "pay_tax",
+            "refund_order",
+            "answer_claim",
+            "settle_claim",
+            "clear_debt",
+        ],
     ),
     (
         "Bans and approvals",
@@ -44,11 +57,21 @@ const LISTED: [(&str, &[&str]); 4] = [
             "rotate_webhook",
             "drop_webhook",
             "drop_payment_method",
+            "set_bank_account",
+            "set_connect_account",
         ],
     ),
     (
         "Terms and menus, with their prices and allergens",
-        &["set_terms", "set_company", "put_coupon", "put_fraud_rules", "put_menu", "edit_menu"],
+        &[
+            "set_terms",
+            "set_company",
+            "set_commission",
+            "put_coupon",
+            "put_fraud_rules",
+            "put_menu",
+            "edit_menu",
+        ],
     ),
 ];
 
@@ -154,7 +177,12 @@ impl LaterChanges {
             after = Some(last.id);
             for payout in page.iter().filter(|payout| payout.made_index >= from) {
                 let amount = format!("{} {currency}", payout.amount.in_units(currency));
-                self.amounts.insert(payout.made_index, amount);
+                let known = self.amounts.entry(payout.made_index).or_default();
+                if payout.details.as_ref().is_some_and(|details| details.run_id.is_some()) {
+                    *known += &format!("\n      {amount} to {}", payout.payee.holder());
+                } else {
+                    *known = amount;
+                }
             }
         }
         Ok(())

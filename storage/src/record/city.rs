@@ -37,7 +37,7 @@ mod tests {
 
     #[test]
     fn golden_bytes_of_a_city_restored_from_a_backup_do_not_change() {
-        let restored = Some(LastRestore { kept: 812, from: 1 << 32, closed: true });
+        let restored = Some(LastRestore { kept: 812, from: 1 << 32, closed: true, at: None });
         expect_test::expect![[r#"
             \01\01\89\a6number\07\a4name\a5Porto\a8currency\a3EUR\a9time_zone\adEurope/Lisbon
             \a8language\a2pt\a6centre\82\a6lat_e7\ce\18\86\ee@\a6lng_e7\d2\fa\de\10\eb\a5rule

@@ -63,6 +63,7 @@ impl TestFeed {
             language: "en".to_owned(),
             test_only: Vec::new(),
             shares_address: false,
+            takes_cards: true,
             public_urls: Vec::new(),
             own_url: String::new(),
             boundary: None,

@@ -253,6 +253,41 @@ texts! {
         pt "{restaurant} volta a receber encomendas como habitualmente."
         fr "{restaurant} reçoit de nouveau des commandes comme d'habitude."
     }
+    RefundOwed {
+        en "We owe you {amount} for order {number}. Our support will arrange the payment."
+        de "Sie erhalten {amount} für Bestellung {number} zurück. Unser Support zahlt sie aus."
+        es "Le debemos {amount} del pedido {number}. Nuestro soporte acordará el pago."
+        pt "Devemos-lhe {amount} da encomenda {number}. O nosso apoio combina o pagamento."
+        fr "Nous vous devons {amount} pour la commande {number}. L'assistance s'en occupe."
+    }
+    KitchenAccountSet {
+        en "Payouts of {restaurant} go to a new account. Not you? Contact our support now."
+        de "Auszahlungen von {restaurant} gehen auf ein neues Konto. Nicht Sie? Sofort melden."
+        es "Los pagos a {restaurant} van a otra cuenta. ¿No fue usted? Avise al soporte."
+        pt "Os pagamentos a {restaurant} vão para outra conta. Não foi você? Avise o apoio."
+        fr "Les versements à {restaurant} changent de compte. Pas vous ? Prévenez-nous vite."
+    }
+    CourierAccountSet {
+        en "Your payouts go to a new account. Not you? Contact our support now."
+        de "Ihre Auszahlungen gehen auf ein neues Konto. Nicht Sie? Bitte sofort melden."
+        es "Sus pagos van a otra cuenta. ¿No fue usted? Avise al soporte."
+        pt "Os seus pagamentos vão para outra conta. Não foi você? Avise o apoio."
+        fr "Vos versements changent de compte. Pas vous ? Prévenez-nous vite."
+    }
+    OperatorsAccountSet {
+        en "The company's bank account for payouts was set. Check it in the desk."
+        de "Das Firmenkonto für Auszahlungen wurde festgelegt. Bitte prüfen."
+        es "Se ha fijado la cuenta de la empresa para los pagos. Compruébela."
+        pt "A conta da empresa para pagamentos foi definida. Verifique-a."
+        fr "Le compte de l'entreprise pour les versements a été défini. Vérifiez-le."
+    }
+    OperatorsPayout {
+        en "A payout of {amount} was not made. See why under Payouts."
+        de "Eine Auszahlung von {amount} ist nicht erfolgt. Der Grund steht unter Auszahlungen."
+        es "No se ha hecho un pago de {amount}. Vea el motivo en Pagos."
+        pt "Um pagamento de {amount} não foi feito. Veja o motivo em Pagamentos."
+        fr "Un versement de {amount} n'a pas été fait. Voyez le motif dans Versements."
+    }
     KitchenApproved {
         en "{restaurant} is approved. Open the kitchen app to take orders."
         de "{restaurant} ist freigegeben. Bestellungen nehmen Sie in der Küchen-App an."

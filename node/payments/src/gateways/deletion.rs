@@ -23,7 +23,7 @@ impl Gateway {
     /// Starts a background task that deletes this data at the payment gateway.
     pub fn forget_soon(&self, what: GatewayDeletion) {
         let gateway = match self {
-            Self::Embedded(_) | Self::Sandbox(_) => return,
+            Self::None | Self::Embedded(_) | Self::Sandbox(_) => return,
             Self::Stripe(_) => self.clone(),
         };
         tokio::spawn(async move {

@@ -7,6 +7,7 @@
 //! result is assumed.
 
 mod city_tag;
+mod connect;
 mod declines;
 mod deletion;
 mod embedded;
@@ -15,6 +16,7 @@ mod remote;
 mod sandbox;
 mod stripe;
 
+pub use connect::AccountState;
 pub use declines::public_word;
 pub use deletion::GatewayDeletion;
 pub use embedded::EmbeddedGateway;
@@ -125,6 +127,8 @@ pub enum Gateway {
     Embedded(EmbeddedGateway),
     Sandbox(Arc<SandboxClient>),
     Stripe(Arc<Stripe>),
+    /// The city takes no cards.
+    None,
 }
 
 impl Gateway {
@@ -134,6 +138,7 @@ impl Gateway {
             Self::Embedded(_) => "embedded",
             Self::Sandbox(_) => "sandbox",
             Self::Stripe(_) => "stripe",
+            Self::None => "none",
         }
     }
 
@@ -146,6 +151,8 @@ impl Gateway {
             Self::Embedded(embedded) => embedded.ask(job).await,
             Self::Sandbox(sandbox) => sandbox.ask(job).await,
             Self::Stripe(stripe) => stripe.ask(job).await,
+            // Payments of an earlier gateway wait until it is configured again.
+            Self::None => Err(NoAnswer::Refused { status: 404, code: "no_gateway".to_owned() }),
         }?;
         match (job.work, &answer) {
             // Already known. Returning it would end the retries.
@@ -166,7 +173,7 @@ impl Gateway {
         gateway_ref: Option<&str>,
     ) -> Result<Vec<RemotePayment>, NoAnswer> {
         match self {
-            Self::Embedded(_) => Ok(Vec::new()),
+            Self::None | Self::Embedded(_) => Ok(Vec::new()),
             Self::Sandbox(sandbox) => sandbox.look_up(payment.id).await,
             Self::Stripe(stripe) => stripe.look_up(payment, gateway_ref).await,
         }
@@ -183,7 +190,7 @@ impl Gateway {
         since: Timestamp,
     ) -> Result<PaymentPage, NoAnswer> {
         match self {
-            Self::Embedded(_) => Ok(PaymentPage { sights: Vec::new(), next: None }),
+            Self::None | Self::Embedded(_) => Ok(PaymentPage { sights: Vec::new(), next: None }),
             Self::Sandbox(sandbox) => sandbox.list(cursor, since).await,
             Self::Stripe(stripe) => stripe.list(cursor, since).await,
         }
@@ -200,7 +207,7 @@ impl Gateway {
     ) -> Result<DisputesPage, NoAnswer> {
         match self {
             // The sandbox includes disputes in its charges.
-            Self::Embedded(_) | Self::Sandbox(_) => Ok(DisputesPage::default()),
+            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Ok(DisputesPage::default()),
             Self::Stripe(stripe) => stripe.disputes(cursor, since).await,
         }
     }
@@ -211,7 +218,7 @@ impl Gateway {
     pub async fn action_url(&self, payment: &Payment) -> Option<String> {
         let kept = payment.action_url.as_deref()?;
         match self {
-            Self::Embedded(_) | Self::Sandbox(_) => Some(kept.to_owned()),
+            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Some(kept.to_owned()),
             Self::Stripe(stripe) => stripe.action_url(kept).await,
         }
     }
@@ -219,7 +226,7 @@ impl Gateway {
     /// Minimum amount that the gateway charges to a card.
     pub fn smallest(&self) -> Money {
         match self {
-            Self::Embedded(_) | Self::Sandbox(_) => Money(1),
+            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Money(1),
             Self::Stripe(stripe) => stripe.smallest(),
         }
     }
@@ -227,7 +234,7 @@ impl Gateway {
     /// Deletes a card at the gateway.
     async fn forget_card(&self, token: &str) -> Result<(), NoAnswer> {
         match self {
-            Self::Embedded(_) | Self::Sandbox(_) => Ok(()),
+            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Ok(()),
             Self::Stripe(stripe) => stripe.forget_card(token).await,
         }
     }
@@ -235,7 +242,7 @@ impl Gateway {
     /// Deletes a customer and their cards at the gateway.
     async fn forget_person(&self, account_id: AccountId) -> Result<(), NoAnswer> {
         match self {
-            Self::Embedded(_) | Self::Sandbox(_) => Ok(()),
+            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Ok(()),
             Self::Stripe(stripe) => stripe.forget_person(account_id).await,
         }
     }
@@ -246,7 +253,7 @@ impl Gateway {
     /// If the gateway does not answer.
     pub async fn let_go(&self, gateway_ref: &str) -> Result<(), NoAnswer> {
         match self {
-            Self::Embedded(_) => Ok(()),
+            Self::None | Self::Embedded(_) => Ok(()),
             Self::Sandbox(sandbox) => sandbox.let_go(gateway_ref).await,
             Self::Stripe(stripe) => stripe.let_go(gateway_ref).await,
         }
@@ -264,7 +271,7 @@ impl Gateway {
         now: Timestamp,
     ) -> Result<Option<InboundEvent>, InboundError> {
         match self {
-            Self::Embedded(_) => Err(SignatureError::Malformed.into()),
+            Self::None | Self::Embedded(_) => Err(SignatureError::Malformed.into()),
             Self::Sandbox(sandbox) => sandbox.inbound(headers, body, now),
             Self::Stripe(stripe) => stripe.inbound(headers, body, now).await,
         }
@@ -273,7 +280,7 @@ impl Gateway {
     /// Whether the gateway stores payments that can be compared with those of this city.
     pub fn can_be_compared(&self) -> bool {
         match self {
-            Self::Embedded(_) => false,
+            Self::None | Self::Embedded(_) => false,
             Self::Sandbox(_) | Self::Stripe(_) => true,
         }
     }

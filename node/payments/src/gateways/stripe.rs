@@ -25,6 +25,7 @@ use std::fmt;
 use std::time::{Duration, Instant};
 use storage::Reader;
 
+mod connect;
 mod convert;
 mod customers;
 mod events;

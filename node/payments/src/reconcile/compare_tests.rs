@@ -190,6 +190,7 @@ fn captured_refunded_and_disputed_amounts_are_compared() {
     seen.refunds[0].refund_id = Some(refund_id);
     let refund = |status| {
         Arc::new(Refund {
+            is_owed: false,
             id: refund_id,
             order_id: OrderId::derive(CITY, &[b"one"]),
             payment_id: payment_id(),

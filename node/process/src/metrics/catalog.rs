@@ -50,6 +50,7 @@ impl Metrics {
                 Money {
                     calls,
                     retries: _,
+                    payouts: _,
                     events,
                     reconciled,
                     ages: _,

@@ -19,9 +19,9 @@ use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use convert::{
-    parse_dispatch, parse_fees, parse_holidays, parse_policy, parse_settings, parse_taxes,
-    parse_weights, parse_zones, render_dispatch, render_fees, render_holidays, render_policy,
-    render_settings, render_taxes, render_weights, render_zones,
+    parse_dispatch, parse_fees, parse_holidays, parse_policy, parse_selling, parse_settings,
+    parse_taxes, parse_weights, parse_zones, render_dispatch, render_fees, render_holidays,
+    render_policy, render_selling, render_settings, render_taxes, render_weights, render_zones,
 };
 use domain::city::{CityTerms, ScheduledValue, SetTerms, TermsSection, ZoneFound};
 use domain::money::Money;
@@ -143,6 +143,10 @@ sections! {
     policy
     /// Replace the city's limits for late orders, refunds and tips
     put_policy "/policy" policy Policy parse_policy, render_policy;
+    /// Get the seller of the food, and the ways to pay
+    selling
+    /// Replace the seller of the food, and the ways to pay
+    put_selling "/selling" selling Selling parse_selling, render_selling;
     /// Get the city's settings for deliveries, with the load and range of vehicles
     dispatch_terms
     /// Replace the city's settings for deliveries, with the load and range of vehicles

@@ -64,22 +64,23 @@ pub(super) async fn of_restaurant(
     Params(period): Params<Period>,
 ) -> ApiResult<Response> {
     let ReadSnapshot { view, index, .. } = reads.current().await?;
-    let account = view.account(staff.caller.account_id())?;
-    let manages = account.is_some_and(|account| {
-        account.staff.get(&staff.restaurant_id) >= Some(&StaffRole::Manager)
-            || account.operator >= Some(OperatorRole::Support)
-    });
-    if !manages {
-        return Err(ApiError::because(
-            Code::Forbidden,
-            "only managers and owners can see earnings",
-        ));
-    }
+    require_manager(&view, &staff)?;
     let holder = Holder::Restaurant(staff.restaurant_id);
     if wants_csv(period.format.as_deref(), &headers)? {
         return Ok((FdIndex(index), table(facts, &view, reads, holder, &period)?).into_response());
     }
     answer(&facts, &view, index, holder, None, &period)
+}
+
+/// Refuses staff who may not see the restaurant's money.
+pub(super) fn require_manager(view: &CityView, staff: &Staff) -> ApiResult<()> {
+    let manages = view.account(staff.caller.account_id())?.is_some_and(|account| {
+        account.staff.get(&staff.restaurant_id) >= Some(&StaffRole::Manager)
+            || account.operator >= Some(OperatorRole::Support)
+    });
+    let refusal =
+        || ApiError::because(Code::Forbidden, "only managers and owners can see earnings");
+    if manages { Ok(()) } else { Err(refusal()) }
 }
 
 /// List a courier's earnings and payouts
@@ -179,7 +180,7 @@ fn gather(
 
 /// Converts a ledger entry to a row of a restaurant's or courier's earnings. Amounts that the city
 /// owes them are positive.
-fn row(facts: &CityFacts, entry: &LedgerEntry, holder: Holder) -> shape::EarningsRow {
+pub(super) fn row(facts: &CityFacts, entry: &LedgerEntry, holder: Holder) -> shape::EarningsRow {
     let own = entry.postings.iter().filter(|posting| posting.holder == holder);
     let parts: Vec<shape::AmountPart> =
         own.map(|posting| part(facts, posting.kind, -posting.amount.0)).collect();
@@ -193,7 +194,7 @@ fn row(facts: &CityFacts, entry: &LedgerEntry, holder: Holder) -> shape::Earning
     }
 }
 
-fn part(facts: &CityFacts, kind: PostingKind, amount: i64) -> shape::AmountPart {
+pub(super) fn part(facts: &CityFacts, kind: PostingKind, amount: i64) -> shape::AmountPart {
     shape::AmountPart { kind, amount: facts.money(Money(amount)) }
 }
 

@@ -1,33 +1,30 @@
-//! The ledger for operators: entries, balances, payouts, and evidence for disputed payments.
+//! The ledger for operators: entries, balances, and evidence for disputed payments.
 
+use super::books::name_of;
 use super::reconcile::attempt;
-use crate::http::middleware::frame::Key;
 use crate::http::orders::render;
-use crate::http::request::auth::{Operator, Writes};
-use crate::http::request::body::KeyedJson;
+use crate::http::request::auth::Operator;
 use crate::http::request::csv_table::{CsvChunk, Entries, wants_csv};
 use crate::http::request::error::{ApiError, ApiResult};
-use crate::http::request::headers::KEY;
+use crate::http::request::names;
 use crate::http::request::params::{self, Params};
 use crate::http::request::reading::{FdIndex, ReadSnapshot, Reads};
-use crate::http::request::writing::Log;
 use api::codes::Code;
 use api::money as shape;
 use api::problem::Problem;
 use api::wire::{Page, Time};
 use axum::extract::{Path, State};
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::HeaderMap;
 use axum::response::{IntoResponse, Response};
-use domain::Command;
 use domain::delivery::Delivery;
-use domain::ids::{CityNumber, OrderId, PaymentId, PayoutId};
-use domain::ledger::{Holder, LedgerEntry, MakePayout, Payee, Payout};
-use domain::money::Money;
+use domain::ids::{OrderId, PaymentId};
+use domain::ledger::{Holder, LedgerEntry, Payee};
 use domain::time::Timestamp;
+use node_people::vault::Vault;
 use node_process::facts::CityFacts;
 use serde::Deserialize;
 use std::sync::Arc;
-use storage::{CityView, LedgerPlace, PAGE};
+use storage::{CityView, HolderGroup, LedgerPlace, PAGE};
 
 /// Query of the ledger's lists: filters by party (`holder`) and order, the page, and the format
 /// (JSON or CSV).
@@ -35,12 +32,23 @@ use storage::{CityView, LedgerPlace, PAGE};
 pub(super) struct LedgerQuery {
     holder: Option<String>,
     order_id: Option<String>,
+    kind: Option<String>,
+    from: Option<Time>,
+    to: Option<Time>,
     cursor: Option<String>,
     limit: Option<usize>,
     format: Option<String>,
 }
 
 impl LedgerQuery {
+    fn since(&self) -> Timestamp {
+        self.from.map_or(Timestamp(i64::MIN), |from| from.0)
+    }
+
+    fn is_before_end(&self, entry: &LedgerEntry) -> bool {
+        self.to.is_none_or(|to| entry.at < to.0)
+    }
+
     fn limit(&self) -> ApiResult<usize> {
         match self.limit {
             None => Ok(PAGE / 2),
@@ -57,6 +65,8 @@ impl LedgerQuery {
     params(("holder" = Option<String>, Query,
         description = "Only entries of this holder, as in `postings`, such as bank"),
         ("order_id" = Option<String>, Query, description = "Only entries of this order, ord_.."),
+        ("from" = Option<String>, Query, description = "Only entries from this time on, RFC 3339"),
+        ("to" = Option<String>, Query, description = "Only entries before this time, RFC 3339"),
         ("cursor" = Option<String>, Query,
             description = "`next_cursor` of the previous page; the first page if absent"),
         ("limit" = Option<usize>, Query,
@@ -76,6 +86,7 @@ pub(super) async fn entries(
     let limit = asked.limit()?;
     let csv = wants_csv(asked.format.as_deref(), &headers)?;
     let mut entries = found(&view, &asked, limit + 1)?;
+    entries.retain(|entry| entry.at >= asked.since() && asked.is_before_end(entry));
     if csv && asked.limit.is_none() && asked.order_id.is_none() {
         return Ok((FdIndex(index), whole_table(facts, &view, reads, &asked)?).into_response());
     }
@@ -96,7 +107,7 @@ pub(super) async fn entries(
 fn found(view: &CityView, asked: &LedgerQuery, limit: usize) -> ApiResult<Vec<Arc<LedgerEntry>>> {
     let after = asked.cursor.as_deref().map(parse_place).transpose()?;
     match (&asked.holder, &asked.order_id) {
-        (None, None) => Ok(view.ledger(after, limit)?),
+        (None, None) => Ok(view.ledger_since(asked.since(), after, limit)?),
         (Some(holder), None) => {
             let holder = parse_holder(holder)?;
             let wrong =
@@ -105,7 +116,7 @@ fn found(view: &CityView, asked: &LedgerQuery, limit: usize) -> ApiResult<Vec<Ar
                 Some(place) => Some(view.ledger_entry(place)?.ok_or_else(wrong)?),
                 None => None,
             };
-            Ok(view.ledger_of(holder, Timestamp(i64::MIN), after.as_deref(), limit)?)
+            Ok(view.ledger_of(holder, asked.since(), after.as_deref(), limit)?)
         }
         (None, Some(order_id)) => {
             let order_id: OrderId = params::id(order_id, Code::OrderUnknown)?;
@@ -119,9 +130,21 @@ fn found(view: &CityView, asked: &LedgerQuery, limit: usize) -> ApiResult<Vec<Ar
     }
 }
 
+fn parse_group(text: &str) -> ApiResult<HolderGroup> {
+    const GROUPS: [(&str, HolderGroup); 5] = [
+        ("own", HolderGroup::Own),
+        ("customers", HolderGroup::Customers),
+        ("restaurants", HolderGroup::Restaurants),
+        ("couriers", HolderGroup::Couriers),
+        ("cash", HolderGroup::CourierCash),
+    ];
+    let found = GROUPS.iter().find(|(name, _)| *name == text).map(|(_, group)| *group);
+    found.ok_or_else(|| names::unknown("kind", text, GROUPS.map(|(name, _)| name)))
+}
+
 fn parse_holder(text: &str) -> ApiResult<Holder> {
-    let rule = "must be acc_.., res_.., cou_.., cash:cou_.., gateway, till, bank, platform, tax or \
-        disputed";
+    let rule = "must be acc_.., res_.., cou_.., cash:cou_.., gateway, till, bank, platform, tax, \
+        disputed, in_transit or refunds_owed";
     text.parse().map_err(|_| ApiError::field(Code::ParamInvalid, "holder", rule))
 }
 
@@ -129,12 +152,15 @@ fn parse_holder(text: &str) -> ApiResult<Holder> {
 ///
 /// One balance for each restaurant, courier, customer and internal account with ledger entries.
 #[utoipa::path(get, path = "/balances", tag = "admin", security(("bearer" = [])),
-    params(("cursor" = Option<String>, Query,
+    params(("kind" = Option<String>, Query,
+        description = "Only one kind: own, customers, restaurants, couriers or cash"),
+        ("cursor" = Option<String>, Query,
         description = "`next_cursor` of the previous page; the first page if absent"),
         ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 199; 100 if absent")),
     responses((status = 200, body = Page<shape::BalanceRow>, description = "Balances"),
         (status = "default", body = Problem, description = "Error; `code` names the reason")))]
 pub(super) async fn balances(
+    State(vault): State<Vault>,
     State(facts): State<Arc<CityFacts>>,
     _: Operator,
     reads: Reads,
@@ -145,89 +171,26 @@ pub(super) async fn balances(
     let wrong =
         |_| ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list");
     let after = asked.cursor.as_deref().map(str::parse::<Holder>).transpose().map_err(wrong)?;
-    let mut found = view.balances(after, limit + 1)?;
+    let mut found = match asked.kind.as_deref().map(parse_group).transpose()? {
+        Some(group) => view.balances_of(group, after).take(limit + 1).collect::<Result<_, _>>()?,
+        None => view.balances(after, limit + 1)?,
+    };
     let has_more = found.len() > limit;
     found.truncate(limit);
     let next_cursor = found.last().filter(|_| has_more).map(|last| last.holder.to_string());
-    let row = |balance: &Arc<domain::ledger::Balance>| shape::BalanceRow {
-        holder: balance.holder.to_string(),
-        amount: facts.money(balance.amount),
-        entries: balance.entries,
-    };
-    let data = found.iter().map(row).collect();
-    Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
-}
-
-/// Record a payout of all earnings to a restaurant or courier
-///
-/// Covers all earnings that are not paid out yet, minus the cash that the payee holds. The city
-/// only records the payout: make the bank transfer yourself. Requires an Idempotency-Key, so that a
-/// repeated request does not record it twice.
-#[utoipa::path(post, path = "/payouts", tag = "admin", security(("bearer" = [])),
-    params(("Idempotency-Key" = String, Header,
-        description = "Any unique text, required; the same key is executed only once")),
-    request_body = shape::PayoutRequest,
-    responses((status = 201, body = shape::PayoutView, description = "The payout"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
-pub(super) async fn pay(
-    State(city): State<CityNumber>,
-    State(facts): State<Arc<CityFacts>>,
-    operator: Operator<Writes>,
-    log: Log,
-    reads: Reads,
-    KeyedJson { body, key, request }: KeyedJson<shape::PayoutRequest>,
-) -> ApiResult<impl IntoResponse> {
-    let key = Key::required(key)?;
-    let shape::PayoutRequest { payee, amount, reason } = body;
-    let payee = match payee.parse() {
-        Ok(Holder::Restaurant(id)) => Payee::Restaurant(id),
-        Ok(Holder::Courier(id)) => Payee::Courier(id),
-        Ok(
-            Holder::Gateway
-            | Holder::Till
-            | Holder::Bank
-            | Holder::Platform
-            | Holder::Tax
-            | Holder::Disputed
-            | Holder::Customer(_)
-            | Holder::CourierCash(_),
-        )
-        | Err(_) => {
-            return Err(ApiError::field(Code::FieldInvalid, "/payee", "must be res_.. or cou_.."));
+    let mut data = Vec::new();
+    for balance in found {
+        let mut payee = Payee::of(balance.holder);
+        if let Holder::CourierCash(id) = balance.holder {
+            payee = Some(Payee::Courier(id));
         }
-    };
-    let account_id = operator.caller.account_id();
-    let payout_id = PayoutId::derive(city, &[&account_id.0, key.text.as_bytes()]);
-    let wish = MakePayout { payout_id, payee, amount: Money(amount), reason, request };
-    let done = log.propose(operator.caller.actor(), Command::MakePayout(wish)).await?;
-    let view = reads.after_write(done.index).await?.view;
-    let payout = view.payout(payout_id)?.ok_or_else(|| ApiError::new(Code::Internal))?;
-    Ok((StatusCode::CREATED, [(KEY, key.text)], done, axum::Json(paid(&facts, &payout))))
-}
-
-/// List payouts to restaurants and couriers
-#[utoipa::path(get, path = "/payouts", tag = "admin", security(("bearer" = [])),
-    params(("cursor" = Option<String>, Query,
-        description = "`next_cursor` of the previous page; the first page if absent"),
-        ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 199; 100 if absent")),
-    responses((status = 200, body = Page<shape::PayoutView>, description = "The payouts, by id"),
-        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
-pub(super) async fn payouts(
-    State(facts): State<Arc<CityFacts>>,
-    _: Operator,
-    reads: Reads,
-    Params(asked): Params<LedgerQuery>,
-) -> ApiResult<impl IntoResponse> {
-    let ReadSnapshot { view, index, .. } = reads.current().await?;
-    let limit = asked.limit()?;
-    let wrong =
-        |_| ApiError::field(Code::ParamInvalid, "cursor", "must be a cursor from this list");
-    let after = asked.cursor.as_deref().map(str::parse::<PayoutId>).transpose().map_err(wrong)?;
-    let mut found = view.payouts(after, limit + 1)?;
-    let has_more = found.len() > limit;
-    found.truncate(limit);
-    let next_cursor = found.last().filter(|_| has_more).map(|last| last.id.to_string());
-    let data = found.iter().map(|payout| paid(&facts, payout)).collect();
+        data.push(shape::BalanceRow {
+            holder: balance.holder.to_string(),
+            amount: facts.money(balance.amount),
+            entries: balance.entries,
+            name: payee.map(|payee| name_of(&view, &vault, payee)).transpose()?,
+        });
+    }
     Ok((FdIndex(index), axum::Json(Page { data, next_cursor, has_more })))
 }
 
@@ -278,18 +241,6 @@ fn proofs(delivery: &Delivery) -> Vec<String> {
     shown.iter().filter(|(there, _)| *there).map(|(_, name)| (*name).to_owned()).collect()
 }
 
-fn paid(facts: &CityFacts, payout: &Payout) -> shape::PayoutView {
-    shape::PayoutView {
-        payout_id: payout.id,
-        payee: payout.payee.holder().to_string(),
-        amount: facts.money(payout.amount),
-        cash: facts.money(payout.cash),
-        reason: payout.reason.clone(),
-        made_by: payout.made_by,
-        made_at: Time(payout.made_at),
-    }
-}
-
 fn shown(facts: &CityFacts, entry: &LedgerEntry) -> shape::LedgerRow {
     let posting = |posting: &domain::ledger::Posting| shape::PostingView {
         holder: posting.holder.to_string(),
@@ -331,9 +282,11 @@ fn whole_table(
         None => None,
     };
     let holder = asked.holder.as_deref().map(parse_holder).transpose()?;
-    let mut entries = Entries { reads, holder, since: Timestamp(i64::MIN), after };
+    let mut entries = Entries { reads, holder, since: asked.since(), after };
+    let to = asked.to.map_or(Timestamp(i64::MAX), |to| to.0);
     Ok(CsvChunk::new(&HEAD).followed_by(move |table| {
-        let found = entries.next()?;
+        let mut found = entries.next()?;
+        found.retain(|entry| entry.at < to);
         found.iter().for_each(|entry| add(table, &facts, &shown(&facts, entry)));
         Ok(found.len() == PAGE)
     }))

@@ -1,5 +1,6 @@
 //! Payments after an order was placed: retries with another card, and tips.
 
+pub(crate) mod books;
 mod coupons;
 mod debts;
 mod earnings;
@@ -63,6 +64,7 @@ pub(super) async fn retry(
     let order_id: OrderId = params::id(&order_id, Code::OrderUnknown)?;
     let key = Key::or_drawn(key, &vault)?;
     let method = method(&body.payment, &reads)?;
+    payment_methods::require_taken(&facts, &method)?;
     let payment_id = named(city, person.caller.account_id(), order_id, "attempt", &key);
     let marks = marks_of(&vault, city, &person.account, &device, &method);
     let wish = RetryPayment { order_id, payment_id, method, marks, request };
@@ -97,6 +99,7 @@ pub(super) async fn tip(
     let order_id: OrderId = params::id(&order_id, Code::OrderUnknown)?;
     let key = Key::required(key)?;
     let method = method(&body.payment, &reads)?;
+    payment_methods::require_taken(&facts, &method)?;
     let payment_id = named(city, person.caller.account_id(), order_id, "tip", &key);
     let (amount, to) = (Money(body.amount), body.to);
     let smallest = gateway.smallest();

@@ -28,6 +28,7 @@ use domain::payment::Method;
 use domain::sealed::Sealed;
 use node_payments::gateways::{Gateway, GatewayDeletion};
 use node_people::vault::Vault;
+use node_process::facts::CityFacts;
 use serde::{Deserialize, Serialize};
 
 /// Longest payment token of a gateway, in bytes.
@@ -264,6 +265,14 @@ pub(super) fn method(payment: &Payment, reads: &Reads) -> ApiResult<Method> {
         PaymentMethod::Wallet => Ok(Method::Wallet { token: token()? }),
         PaymentMethod::Cash => Ok(Method::Cash),
     }
+}
+
+/// Refuses cards and wallets in a city without a gateway.
+pub(crate) fn require_taken(facts: &CityFacts, method: &Method) -> ApiResult<()> {
+    if facts.takes_cards || *method == Method::Cash {
+        return Ok(());
+    }
+    Err(ApiError::because(Code::MethodOff, "this city takes no cards: pay in cash"))
 }
 
 fn checked(pointer: &str, token: String) -> ApiResult<String> {

@@ -125,5 +125,6 @@ pub(crate) fn render_refund(facts: &CityFacts, refund: &Refund) -> shape::Refund
         taxes: render::taxes(facts, &split.map(RefundSplit::taxes).unwrap_or_default()),
         fees: part(RefundSplit::fees),
         tip: part(RefundSplit::tip),
+        owed: refund.is_owed,
     }
 }

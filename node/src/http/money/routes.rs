@@ -1,16 +1,16 @@
 //! Lists the routes for payments, refunds, coupons and the ledger.
 
 use super::{
-    coupons, debts, earnings, inbox, ledger, own_coupons, payment_methods, reconcile, refunds,
+    books, coupons, debts, earnings, inbox, ledger, own_coupons, payment_methods, reconcile,
+    refunds,
 };
 use crate::http::money;
 use crate::http::route_macro::routes;
 use crate::http::subject::SubjectRoutes;
-use utoipa_axum::router::OpenApiRouter;
 
 pub(crate) fn all() -> SubjectRoutes {
     SubjectRoutes {
-        v1: OpenApiRouter::new()
+        v1: books::routes::of_people()
             .routes(routes!(payment_methods::list, payment_methods::add))
             .routes(routes!(payment_methods::remove))
             .routes(routes!(payment_methods::prefer))
@@ -21,14 +21,13 @@ pub(crate) fn all() -> SubjectRoutes {
             .routes(routes!(money::retry))
             .routes(routes!(money::tip))
             .routes(routes!(inbox::take)),
-        admin: OpenApiRouter::new()
+        admin: books::routes::of_operators()
             .routes(routes!(refunds::make))
             .routes(routes!(refunds::cancel))
             .routes(routes!(coupons::make, coupons::list))
             .routes(routes!(coupons::show, coupons::change))
             .routes(routes!(ledger::entries))
             .routes(routes!(ledger::balances))
-            .routes(routes!(ledger::payouts, ledger::pay))
             .routes(routes!(ledger::evidence))
             .routes(routes!(debts::show))
             .routes(routes!(reconcile::unsettled))

@@ -7,6 +7,7 @@ use super::basket_input::{BasketInput, convert_basket};
 use super::{contact, render, samples, shortage};
 use crate::http::AppState;
 use crate::http::accounts::addresses::note;
+use crate::http::money::books::sealing::sealed_buyer;
 use crate::http::money::payment_methods;
 use crate::http::request::auth::{AsKnown, Person, Principal, still_there};
 use crate::http::request::error::{ApiError, ApiResult};
@@ -151,6 +152,8 @@ impl PlaceContext {
         let Customer(person) = &self.customer;
         let customer = person.account.id;
         let method = payment_methods::chosen(vault, reads, customer, saved, body.payment.as_ref())?;
+        payment_methods::require_taken(&self.facts, &method)?;
+        let buyer = body.invoice_to.as_ref().map(|to| sealed_buyer(vault, to)).transpose()?;
         let marks = marks_of(vault, *city, &person.account, device, &method);
         let note = vault.seal(customer, note("/note", body.note.as_deref())?)?;
         let contact = contact::sealed(vault, contacts, reads, customer, &body)?;
@@ -172,6 +175,7 @@ impl PlaceContext {
             tip,
             note,
             contact,
+            buyer,
             contactless,
             pin_at_door,
             pins: vault.draw_pins(order_id, customer)?,

@@ -127,7 +127,7 @@ impl Entries {
         let after = self.after.as_deref();
         let found = match self.holder {
             Some(holder) => view.ledger_of(holder, self.since, after, PAGE)?,
-            None => view.ledger(after.map(|entry| (entry.index, entry.number)), PAGE)?,
+            None => view.ledger_since(self.since, after.map(|it| (it.index, it.number)), PAGE)?,
         };
         self.after = found.last().cloned().or(self.after.take());
         Ok(found)

@@ -197,6 +197,10 @@ impl From<Rejection> for ApiError {
             }
             Rejection::CouponRefused { problem } => fail.with("why", json!(problem)),
             Rejection::CashBarred { debt } => fail.with("debt", json!(debt)),
+            Rejection::FileDownloaded { at } => {
+                fail.with("downloaded_at", json!(at.map(|at| at.to_string())))
+            }
+            Rejection::PayoutMovedOn { problem } => fail.with("why", json!(problem)),
             Rejection::TooEarly { from } => fail.with("from", json!(from.to_string())),
             Rejection::PinWrong { tries_left } => fail.with("tries_left", json!(tries_left)),
             Rejection::ProofMissing { needed } => fail.with("needed", json!(needed)),

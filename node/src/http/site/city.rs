@@ -69,7 +69,9 @@ pub(super) async fn show(
     let samples_blocked = facts.blocks_samples();
     let has_push = reader.view().level()?.is_some_and(|raised| raised.level >= Level::THREE);
     let push_key = providers.push_key().filter(|_| has_push).map(str::to_owned);
-    let city = shape::CityInfo { company, samples_blocked, push_key, ..about.now(&map) };
+    let mut city = shape::CityInfo { company, samples_blocked, push_key, ..about.now(&map) };
+    let now = node_process::clock::now();
+    city.payment.no_cash = reader.view().terms()?.is_some_and(|it| it.selling.at(now).refuses_cash);
     let body = serde_json::to_vec(&city)
         .map_err(|error| ApiError::internal("telling of the city", &error))?;
     let content = Sha256::digest(&body);

@@ -17,6 +17,7 @@ use axum::response::IntoResponse;
 use domain::city::CityTerms;
 use domain::company::{CompanyCommand, ConfirmOpeningStep, LegalPage};
 use domain::{Command, Level};
+use node_process::clock;
 use node_process::facts::TestSetting;
 use storage::CityView;
 
@@ -58,9 +59,11 @@ pub(super) async fn confirm(
 
 fn checklist(parts: &AppState, view: &CityView) -> ApiResult<OpeningChecklist> {
     let mut steps = company_steps(view)?;
+    steps.push(seller_step(view)?);
     steps.extend(price_steps(view)?);
     steps.push(availability_step(view)?);
     steps.extend(node_steps(parts));
+    steps.extend(cash_step(parts, view)?);
     steps.extend([
         step("restaurant", has_restaurant(view)?, "approve a restaurant with a menu of its own"),
         step("courier", has_courier(view)?, "approve a courier; they apply at /courier/"),
@@ -104,6 +107,21 @@ fn company_steps(view: &CityView) -> ApiResult<Vec<OpeningStep>> {
         of_parts("support", &[("support_phone", unreachable), ("support_email", unreachable)]),
         of_parts("legal", &LegalPage::ALL.map(|it| (it.name(), !company.pages.contains(&it)))),
     ])
+}
+
+fn seller_step(view: &CityView) -> ApiResult<OpeningStep> {
+    let is_chosen = view.terms()?.is_some_and(|it| it.selling.at(clock::now()).seller.is_some());
+    let advice = "choose who sells the food in the desk, or with `fdctl selling set --seller \
+        restaurant`, which suits most cities";
+    Ok(step("seller", is_chosen, advice))
+}
+
+/// The step appears only while customers have no way to pay.
+fn cash_step(parts: &AppState, view: &CityView) -> ApiResult<Option<OpeningStep>> {
+    let refuses_cash = view.terms()?.is_some_and(|it| it.selling.at(clock::now()).refuses_cash);
+    let advice = "nobody can pay: run `fdctl selling set --cash true`, or set `payments.gateway`";
+    let lacking = OpeningStep { required: true, ..step("cash", false, advice) };
+    Ok((refuses_cash && !parts.facts.takes_cards).then_some(lacking))
 }
 
 /// Taxes and fees are done once operators have changed or confirmed them.

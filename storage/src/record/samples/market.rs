@@ -62,6 +62,7 @@ pub(crate) fn terms() -> CityTerms {
         fees_class: "standard".to_owned(),
     };
     CityTerms {
+        selling: ScheduledValue::default(),
         version: 2,
         zones: ScheduledValue { now: Vec::new(), next: Some((Timestamp(500), vec![zone])) },
         fees: ScheduledValue::just(fees()),
@@ -166,6 +167,7 @@ pub(crate) fn claim() -> Claim {
 
 pub(crate) fn refund() -> Refund {
     Refund {
+        is_owed: false,
         id: RefundId(id(b'f')),
         order_id: OrderId(id(b'o')),
         payment_id: PaymentId(id(b'p')),
@@ -213,6 +215,7 @@ pub(crate) fn difference() -> Difference {
 pub(crate) fn ledger_entry() -> LedgerEntry {
     let posting = |holder, kind, amount| Posting { holder, kind, amount: Money(amount) };
     LedgerEntry {
+        counted: false,
         index: 44,
         number: 1,
         at: Timestamp(320),
@@ -230,11 +233,12 @@ pub(crate) fn ledger_entry() -> LedgerEntry {
 
 pub(crate) fn balance() -> Balance {
     let holder = Holder::CourierCash(CourierId(id(b'c')));
-    Balance { holder, amount: Money(-1_350), entries: 3, revision: 44 }
+    Balance { holder, amount: Money(-1_350), entries: 3, revision: 44, unpaid: [].into() }
 }
 
 pub(crate) fn payout() -> Payout {
     Payout {
+        details: None,
         id: PayoutId(id(b'p')),
         payee: Payee::Courier(CourierId(id(b'c'))),
         amount: Money(5_000),

@@ -469,6 +469,9 @@ fn bill() -> Bill {
 
 pub(crate) fn order() -> Order {
     Order {
+        commission_tax: None,
+        buyer: None,
+        counted: false,
         id: OrderId(id(b'o')),
         customer_id: AccountId(id(b'a')),
         restaurant_id: RestaurantId(id(b'r')),

@@ -77,6 +77,7 @@ fn providers(url: &str, password: Option<&str>) -> Providers {
         city_number: CityNumber(1),
         slug: String::new(),
         shares_address: false,
+        takes_cards: true,
         currency: String::new(),
         time_zone: String::new(),
         language: String::new(),

@@ -11,7 +11,7 @@ use serde_json::Value;
 /// Parameter that sets the tag of an object.
 pub(super) const TAG_PARAMETER: &str = "metadata[city]";
 /// JSON pointer to the tag of an object.
-const TAG_POINTER: &str = "/metadata/city";
+pub(super) const TAG_POINTER: &str = "/metadata/city";
 /// Log index that stands for the present.
 pub(super) const NOW: u64 = u64::MAX;
 

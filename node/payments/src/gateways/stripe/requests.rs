@@ -30,7 +30,7 @@ const ENDPOINT_PER_S: u32 = 25;
 /// Stripe's limit for searches, per second.
 const SEARCH_PER_S: u32 = 20;
 /// Stripe's error type for an idempotency key that was already used with a different request.
-const OTHER_REQUEST: &str = "idempotency_error";
+pub(super) const OTHER_REQUEST: &str = "idempotency_error";
 /// Maximum number of requests for which the number of the next attempt is stored.
 const USED_UP: usize = 10_000;
 
@@ -160,20 +160,32 @@ impl Api {
     ) -> Result<StripeReply, NoAnswer> {
         let number = self.tries.get(work).unwrap_or(1);
         let key = if number == 1 { work.to_owned() } else { format!("{work}-{number}") };
-        let request = self.request(Method::POST, path).await.header("idempotency-key", key);
-        let request = request.header("content-type", "application/x-www-form-urlencoded");
-        let said = fetch(request.body(form_text(form))).await?;
+        let said = self.post(path, &key, form).await?;
         if is_used_up(&said) {
             self.go_on_from(work, number);
         }
-        let GatewayResponse { status, body, .. } = said;
-        match status {
-            200..=299 => Ok(StripeReply::Yes(body.ok_or(NoAnswer::Unreadable)?)),
-            // Stripe uses this status only for card errors.
-            402 => Ok(StripeReply::Declined(decline(body.as_ref()))),
-            400 | 404 => Ok(StripeReply::Refused(Refusal::read(status, body.as_ref()))),
-            _ => Err(no_answer(status, body.as_ref())),
-        }
+        reply(said)
+    }
+
+    /// Sends a change like [`Self::change`], but always with exactly this idempotency key.
+    pub(super) async fn change_with_key(
+        &self,
+        path: &str,
+        key: &str,
+        form: &[(&str, &str)],
+    ) -> Result<StripeReply, NoAnswer> {
+        reply(self.post(path, key, form).await?)
+    }
+
+    async fn post(
+        &self,
+        path: &str,
+        key: &str,
+        form: &[(&str, &str)],
+    ) -> Result<GatewayResponse, NoAnswer> {
+        let request = self.request(Method::POST, path).await.header("idempotency-key", key);
+        let request = request.header("content-type", "application/x-www-form-urlencoded");
+        fetch(request.body(form_text(form))).await
     }
 
     /// Whether an earlier attempt ended with an error. The caller must then find out whether it
@@ -232,6 +244,16 @@ fn is_used_up(said: &GatewayResponse) -> bool {
         409 => is_kept,
         429 | 500.. => is_kept || header("stripe-should-retry") == Some("false"),
         _ => is_kept || error == Some(OTHER_REQUEST),
+    }
+}
+
+fn reply(GatewayResponse { status, body, .. }: GatewayResponse) -> Result<StripeReply, NoAnswer> {
+    match status {
+        200..=299 => Ok(StripeReply::Yes(body.ok_or(NoAnswer::Unreadable)?)),
+        // Stripe uses this status only for card errors.
+        402 => Ok(StripeReply::Declined(decline(body.as_ref()))),
+        400 | 404 => Ok(StripeReply::Refused(Refusal::read(status, body.as_ref()))),
+        _ => Err(no_answer(status, body.as_ref())),
     }
 }
 

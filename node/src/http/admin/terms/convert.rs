@@ -9,8 +9,8 @@ use api::restaurants::Hours;
 use api::terms as shape;
 use api::wire::Time;
 use domain::city::{
-    CityTerms, DeliveryFee, DispatchTerms, Fees, Peak, Policy, Rules, SearchWeights, Taxes,
-    TermsSection, Zone,
+    CityTerms, DeliveryFee, DispatchTerms, Fees, Peak, Policy, Rules, SearchWeights, Selling,
+    Taxes, TermsSection, Zone,
 };
 use domain::ids::ZoneId;
 use domain::money::Money;
@@ -160,6 +160,29 @@ pub(super) fn render_policy(policy: &Policy, effective_from: Option<Time>) -> sh
         tip_limit_millionths: policy.tip_limit_millionths,
         effective_from,
     }
+}
+
+pub(super) fn parse_selling(
+    asked: &TermsContext,
+    _: &CityTerms,
+    body: shape::Selling,
+) -> ApiResult<TermsSection> {
+    if !body.cash && !asked.facts.takes_cards {
+        let rule = "must be true, since payments.gateway is \"none\" and nobody could pay";
+        return Err(ApiError::field(Code::FieldInvalid, "/cash", rule));
+    }
+    let shape::Selling { seller, commission_class, cash, tax_invoices, .. } = body;
+    Ok(TermsSection::Selling(Selling {
+        seller,
+        commission_class,
+        refuses_cash: !cash,
+        tax_invoices,
+    }))
+}
+
+pub(super) fn render_selling(selling: &Selling, effective_from: Option<Time>) -> shape::Selling {
+    let Selling { seller, commission_class, refuses_cash, tax_invoices } = selling.clone();
+    shape::Selling { seller, commission_class, cash: !refuses_cash, tax_invoices, effective_from }
 }
 
 pub(super) fn parse_dispatch(

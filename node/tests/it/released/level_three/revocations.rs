@@ -80,7 +80,7 @@ fn in_a_visited_city(scene: &mut Scene<'_>) {
             FollowHome { account_id, home_id, facts, name: None, logouts: Logouts::default() };
         Command::from(RevocationCommand::Follow(Box::new(wish)))
     };
-    let restored = Some(LastRestore { kept: 35, from: 1 << 32, closed: false });
+    let restored = Some(LastRestore { kept: 35, from: 1 << 32, closed: false, at: None });
     for (by, command, expected, is_banned) in [
         ("system", follow(facts(20, 1, true)), YES, true),
         ("system", follow(facts(20, 1, true)), SAME, true),

@@ -1,0 +1,292 @@
+//! `fdctl payout`: payout runs, and the accounts that they pay to.
+
+use super::{percent, print_csv, save};
+use crate::amount::TypedAmount;
+use crate::city_time::local;
+use crate::connection::{CityClient, GlobalOptions};
+use crate::exit::Exit;
+use crate::ledger::PAYOUT;
+use crate::listing::Listing;
+use crate::output::{Columns, amount, facts, name, or_dash, table};
+use api::client::ApiCall;
+use api::money::PayoutView;
+use api::payouts::{
+    BankAccountRequest, FailureRequest, FileRequest, PayoutAccount, PreviewLine, RunPreview,
+    RunRequest, RunView,
+};
+use domain::calendar::LocalDate;
+use domain::ids::{PayoutId, RunId};
+use domain::payout::Obstacle;
+use std::path::PathBuf;
+
+const RUNS: &str = "/v1/admin/payout-runs";
+
+#[derive(Debug, clap::Subcommand)]
+pub(crate) enum Command {
+    /// Show or set the bank account of a restaurant, a courier or the company
+    Account(AccountArgs),
+    /// Show what a run would pay, and whom it would leave out
+    Preview(Choices),
+    /// Make a run, if its total is still that of the preview
+    Run {
+        #[command(flatten)]
+        choices: Choices,
+        /// Total that `fdctl payout preview` has shown, such as 1842.50
+        #[arg(long, value_parser = crate::amount::not_negative)]
+        total: TypedAmount,
+        /// Reference on the bank statements
+        #[arg(long, default_value = "")]
+        reason: String,
+    },
+    /// List runs, newest first
+    List {
+        #[command(flatten)]
+        listing: Listing,
+    },
+    /// Show a run with its payouts
+    Show {
+        /// Id of the run, run_..
+        run: RunId,
+        /// Print CSV, with the bank accounts of the payouts by hand
+        #[arg(long)]
+        csv: bool,
+    },
+    /// Save the SEPA file of a run, for your bank
+    File {
+        /// Id of the run, run_..
+        run: RunId,
+        /// New file to write
+        #[arg(long)]
+        out: PathBuf,
+        /// Save it although your bank may have it already
+        #[arg(long)]
+        again: bool,
+    },
+    /// Mark the open payouts of a run, or one payout, as paid
+    Paid {
+        /// Id of a run (run_..) or of a payout (pot_..)
+        #[arg(value_parser = target)]
+        id: Target,
+    },
+    /// Give the balances back, because the bank does not make the payouts or has returned one
+    Fail {
+        /// Id of a run (run_..) for all its open payouts, or of one payout (pot_..)
+        #[arg(value_parser = target)]
+        id: Target,
+        /// Reason, which the recipient can see
+        #[arg(long)]
+        reason: String,
+    },
+    /// Try a transfer again that the gateway has refused
+    Retry {
+        /// Id of the payout, pot_..
+        payout: PayoutId,
+    },
+}
+
+/// The arguments of `payout account`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct AccountArgs {
+    /// company, or the id of a restaurant (res_..) or courier (cou_..)
+    #[arg(value_parser = owner)]
+    owner: String,
+    /// New IBAN; needs a login of the last 15 minutes. Replacing one holds payouts for two days
+    #[arg(long, requires = "holder")]
+    iban: Option<String>,
+    /// Name of the account's holder, as the bank knows it
+    #[arg(long, requires = "iban")]
+    holder: Option<String>,
+    /// BIC, needed only outside of the European Economic Area
+    #[arg(long, requires = "iban")]
+    bic: Option<String>,
+}
+
+/// Choices for a run and its preview.
+#[derive(Debug, clap::Args)]
+pub(crate) struct Choices {
+    /// Last day whose earnings are paid, such as 2026-03-29; today if omitted
+    #[arg(long)]
+    through: Option<LocalDate>,
+    /// Do not set the cash that couriers hold off against their pay
+    #[arg(long)]
+    keep_cash: bool,
+    /// Include those whom neither the gateway nor a SEPA file can reach; you pay them yourself
+    #[arg(long)]
+    by_hand: bool,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Target {
+    Run(RunId),
+    Payout(PayoutId),
+}
+
+fn target(text: &str) -> Result<Target, String> {
+    let found = text.parse().map(Target::Run).or_else(|_| text.parse().map(Target::Payout));
+    found.map_err(|_| "the id of a run (run_..) or of a payout (pot_..)".to_owned())
+}
+
+fn owner(text: &str) -> Result<String, String> {
+    let is_payee = text.parse().ok().and_then(domain::ledger::Payee::of).is_some();
+    let known = (is_payee || text == "company").then(|| text.to_owned());
+    known.ok_or_else(|| "company, res_.. or cou_..".to_owned())
+}
+
+/// Runs a command of `fdctl payout`.
+///
+/// # Errors
+/// If the request is rejected, no node answers, or the file cannot be written.
+pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Result<Exit> {
+    let (city, output) = (CityClient::open(global).await?, global.output());
+    match command {
+        Command::Account(args) => {
+            let account = account(&city, args).await?;
+            output.value(&account, || account_facts(&account))?;
+        }
+        Command::Preview(choices) => {
+            let preview = preview(&city, &choices).await?;
+            output.value(&preview, || preview_text(&preview))?;
+        }
+        Command::Run { choices, total, reason } => {
+            let RunPreview { through, upto, total: now, .. } = preview(&city, &choices).await?;
+            let (total, Choices { keep_cash, by_hand, .. }) =
+                (total.minor(&now.currency)?, choices);
+            let body = RunRequest { through, upto, total, keep_cash, by_hand, reason };
+            let run: RunView = city.send(ApiCall::post(RUNS, &body).drawn_key()).await?;
+            output.value(&run, || run_text(&run))?;
+        }
+        Command::List { listing } => return listing.print(&city, output, RUNS, &[], &RUN).await,
+        Command::Show { run, csv: true } => {
+            return print_csv(&city, global, &format!("{RUNS}/{run}"), Vec::new()).await;
+        }
+        Command::Show { run, csv: false } => {
+            let run: RunView = city.get(&format!("{RUNS}/{run}"), &[]).await?;
+            output.value(&run, || run_text(&run))?;
+        }
+        Command::File { run, out, again } => {
+            let (path, body) = (format!("{RUNS}/{run}/file"), FileRequest { again });
+            return save(&city, global, ApiCall::post(&path, &body).drawn_key(), &out).await;
+        }
+        Command::Paid { id } => change(&city, global, id, "paid", &()).await?,
+        Command::Fail { id, reason } => {
+            let step = if matches!(id, Target::Run(_)) { "cancel" } else { "fail" };
+            change(&city, global, id, step, &FailureRequest { reason }).await?;
+        }
+        Command::Retry { payout } => {
+            change(&city, global, Target::Payout(payout), "retry", &()).await?;
+        }
+    }
+    Ok(Exit::Yes)
+}
+
+async fn change(
+    city: &CityClient,
+    global: &GlobalOptions,
+    id: Target,
+    step: &str,
+    body: &impl serde::Serialize,
+) -> anyhow::Result<()> {
+    match id {
+        Target::Run(id) => {
+            let run: RunView = city.post_for(&format!("{RUNS}/{id}/{step}"), body).await?;
+            global.output().value(&run, || run_text(&run))?;
+        }
+        Target::Payout(id) => {
+            let path = format!("/v1/admin/payouts/{id}/{step}");
+            let payout: PayoutView = city.post_for(&path, body).await?;
+            global.output().value(&payout, || PAYOUT.table(std::slice::from_ref(&payout)))?;
+        }
+    }
+    Ok(())
+}
+
+async fn account(city: &CityClient, args: AccountArgs) -> anyhow::Result<PayoutAccount> {
+    let path = format!("/v1/admin/payout-accounts/{}", args.owner);
+    let Some((holder, iban)) = args.holder.zip(args.iban) else {
+        return Ok(city.get(&path, &[]).await?);
+    };
+    Ok(city.send(ApiCall::put(&path, &BankAccountRequest { holder, iban, bic: args.bic })).await?)
+}
+
+pub(super) fn account_facts(account: &PayoutAccount) -> String {
+    let bank = account.bank.as_ref().map(|bank| format!("{}, {}", bank.iban, bank.holder));
+    let mut known = vec![
+        ("owner", account.owner.clone()),
+        ("way", or_dash(account.way.map(|way| name(&way)))),
+        ("bank account", or_dash(bank)),
+    ];
+    known.extend(account.held_until.map(|until| ("payouts wait until", local(until))));
+    known.extend(account.commission_millionths.map(|rate| ("commission", percent(rate))));
+    facts(known)
+}
+
+async fn preview(city: &CityClient, choices: &Choices) -> anyhow::Result<RunPreview> {
+    let mut query = vec![("keep_cash", choices.keep_cash.to_string())];
+    query.push(("by_hand", choices.by_hand.to_string()));
+    query.extend(choices.through.map(|day| ("through", day.to_string())));
+    let preview: RunPreview = city.get("/v1/admin/payout-preview", &query).await?;
+    if preview.follows_restore {
+        eprintln!("the city was restored since its last run: check at your bank that none is lost");
+    }
+    Ok(preview)
+}
+
+fn preview_text(preview: &RunPreview) -> String {
+    let rows = preview.lines.iter().map(|line| {
+        let [earned, cash, pays] = [&line.earned, &line.cash, &line.amount].map(amount);
+        [line.payee.clone(), line.name.clone(), earned, cash, pays, way(line)]
+    });
+    let lines = table(["payee", "name", "earned", "cash kept", "amount", "way"], rows);
+    let sums = vec![("through", preview.through.to_string()), ("total", amount(&preview.total))];
+    format!("{lines}\n\n{}", facts(sums))
+}
+
+/// Names the way of a payout, or its obstacle and the remedy.
+fn way(line: &PreviewLine) -> String {
+    let Some(obstacle) = line.obstacle else { return or_dash(line.way.map(|way| name(&way))) };
+    let why = match obstacle {
+        Obstacle::NoAccount => "no account; use `payout account` or --by-hand",
+        Obstacle::NoCompanyAccount => "use `payout account company` or --by-hand",
+        Obstacle::NotEuro => "SEPA needs euros; use --by-hand",
+        Obstacle::OwnMatter => "your own matter; another operator pays it",
+        Obstacle::Negative => "owes the city",
+        Obstacle::RunFull => "the run is full; make another one",
+        Obstacle::OnHold => {
+            return format!("left out: new account, until {}", or_dash(line.held_until.map(local)));
+        }
+    };
+    format!("left out: {why}")
+}
+
+const RUN: Columns<RunView, 8> = Columns {
+    names: ["run", "made", "through", "total", "payouts", "open", "failed", "reason"],
+    lines: |run| {
+        let (id, through) = (run.run_id.to_string(), run.through.to_string());
+        let [count, open, failed] = [run.count, run.open, run.failed].map(|it| it.to_string());
+        let (made, total) = (local(run.made_at), amount(&run.total));
+        vec![[id, made, through, total, count, open, failed, run.reason.clone()]]
+    },
+};
+
+fn run_text(run: &RunView) -> String {
+    let id = run.run_id;
+    let mut known = vec![
+        ("run", id.to_string()),
+        ("through", run.through.to_string()),
+        ("total", amount(&run.total)),
+    ];
+    known.extend(run.downloaded_at.map(|at| ("file saved", local(at))));
+    let is_yours = |it: &PayoutView| {
+        it.state == Some(api::payouts::PayoutStatus::InTransit)
+            && it.way != Some(api::payouts::PayoutWay::Connect)
+    };
+    if run.payouts.iter().any(is_yours) {
+        let next = if run.has_file && run.downloads == 0 {
+            format!("`fdctl payout file {id} --out FILE`, and give it to your bank")
+        } else {
+            format!("`fdctl payout paid {id}` once the money has left")
+        };
+        known.push(("next", next));
+    }
+    format!("{}\n\n{}", PAYOUT.table(&run.payouts), facts(known))
+}

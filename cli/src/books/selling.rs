@@ -1,0 +1,121 @@
+//! `fdctl selling`: the seller of the food, cash, and the commission of single restaurants.
+
+use super::payout::account_facts;
+use crate::connection::{CityClient, GlobalOptions};
+use crate::exit::Exit;
+use crate::output::{facts, name};
+use api::client::ApiCall;
+use api::payouts::{CommissionRequest, PayoutAccount};
+use api::terms::{Selling, TermsPut, TermsSection};
+use domain::city::Seller;
+use domain::ids::RestaurantId;
+
+const SELLING: &str = "/v1/admin/selling";
+
+#[derive(Debug, clap::Subcommand)]
+pub(crate) enum Command {
+    /// Show who sells the food, and whether the city takes cash
+    Show,
+    /// Change the values that you name, for orders that are placed from now on
+    Set(SetArgs),
+    /// Set a restaurant's own commission, for orders that end from now on
+    Commission {
+        /// Id of the restaurant, res_..
+        restaurant: RestaurantId,
+        /// Commission on dishes without tax, such as 17.5
+        #[arg(long, value_parser = millionths, required_unless_present = "usual")]
+        percent: Option<i64>,
+        /// Go back to the commission of the city
+        #[arg(long, conflicts_with = "percent")]
+        usual: bool,
+    },
+}
+
+/// The arguments of `selling set`.
+#[derive(Debug, clap::Args)]
+#[group(required = true, multiple = true)]
+pub(crate) struct SetArgs {
+    /// restaurant: it owes the tax on the food, and pays tax on the commission. platform: it resells
+    /// the food and owes all tax
+    #[arg(long, value_parser = crate::word::word::<Seller>)]
+    seller: Option<Seller>,
+    /// Tax class of the commission if restaurants sell, from `fdctl tax show`
+    #[arg(long)]
+    commission_class: Option<String>,
+    /// Allow customers to pay in cash
+    #[arg(long)]
+    cash: Option<bool>,
+    /// false if tax invoices come from other software, so that papers say that they are none
+    #[arg(long)]
+    tax_invoices: Option<bool>,
+}
+
+/// Runs a command of `fdctl selling`.
+///
+/// # Errors
+/// If the request is rejected, or no node answers.
+pub(crate) async fn run(command: Command, global: &GlobalOptions) -> anyhow::Result<Exit> {
+    let city = CityClient::open(global).await?;
+    match command {
+        Command::Show => {}
+        Command::Set(SetArgs { seller, commission_class, cash, tax_invoices }) => {
+            let before: TermsSection<Selling> = city.get(SELLING, &[]).await?;
+            let now = before.now;
+            let body = Selling {
+                seller: seller.or(now.seller),
+                commission_class: commission_class.or(now.commission_class),
+                cash: cash.unwrap_or(now.cash),
+                tax_invoices: tax_invoices.or(now.tax_invoices),
+                effective_from: None,
+            };
+            let _: TermsPut =
+                city.send(ApiCall::put(SELLING, &body).if_version(before.version)).await?;
+        }
+        Command::Commission { restaurant, percent, .. } => {
+            let path = format!("/v1/admin/restaurant/{restaurant}/commission");
+            let body = CommissionRequest { commission_millionths: percent };
+            let account: PayoutAccount = city.send(ApiCall::put(&path, &body)).await?;
+            global.output().value(&account, || account_facts(&account))?;
+            return Ok(Exit::Yes);
+        }
+    }
+    let section: TermsSection<Selling> = city.get(SELLING, &[]).await?;
+    global.output().value(&section, || shown(&section.now))?;
+    Ok(Exit::Yes)
+}
+
+fn shown(selling: &Selling) -> String {
+    let yes_or_no = |yes| if yes { "yes" } else { "no" };
+    let by_zone = "yes, except in Portugal, Spain and Italy";
+    facts(vec![
+        ("seller", selling.seller.map_or("platform, until you choose".to_owned(), |it| name(&it))),
+        ("commission class", selling.commission_class.as_deref().unwrap_or("standard").to_owned()),
+        ("cash", yes_or_no(selling.cash).to_owned()),
+        ("tax invoices", selling.tax_invoices.map_or(by_zone, yes_or_no).to_owned()),
+    ])
+}
+
+/// Parses a percentage with up to four decimals.
+fn millionths(text: &str) -> Result<i64, String> {
+    let number = text.trim().trim_end_matches('%').trim_end();
+    let (whole, decimals) = number.split_once(['.', ',']).unwrap_or((number, ""));
+    let digits = format!("{whole}{decimals:0<4}");
+    let is_plain = !whole.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+    let parsed =
+        digits.parse().ok().filter(|it| is_plain && decimals.len() <= 4 && *it <= 1_000_000);
+    parsed.ok_or_else(|| "a percentage from 0 to 100, such as 17.5".to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::millionths;
+
+    #[test]
+    fn percentage_is_read_with_point_comma_or_sign() {
+        let read = ["17.5", "17,5", "17.5 %", "0", "100", "0.0001"].map(|it| millionths(it).ok());
+        assert_eq!(read, [175_000, 175_000, 175_000, 0, 1_000_000, 1].map(Some));
+        for wrong in ["", "-1", "100.01", "1.00001", "1e1", ".", "+5"] {
+            assert!(millionths(wrong).is_err(), "{wrong}");
+        }
+    }
+}

@@ -1,0 +1,162 @@
+//! Lets the money of payout runs leave once the backup has them: releases runs, makes their
+//! transfers at the gateway, and notices connected accounts that have become ready.
+
+use super::LeaderContext;
+use domain::Command;
+use domain::books::BooksCommand;
+use domain::ids::PayoutId;
+use domain::ledger::{Holder, Payout};
+use domain::payout::{
+    ConfirmConnectAccount, PayoutState, RecordTransfer, ReleaseRun, RetryTransfer,
+};
+use domain::time::{MINUTE_MS, SECOND_MS, Timestamp};
+use futures_util::{StreamExt, stream};
+use node_payments::gateways::AccountState;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio_util::sync::CancellationToken;
+
+/// Interval for looking for runs and transfers.
+const LOOK_EVERY: Duration = Duration::from_millis(500);
+/// Interval for asking the gateway about accounts whose owners have not finished their details.
+const ACCOUNTS_EVERY: Duration = Duration::from_secs(600);
+/// Maximum number of transfers that are requested at once.
+const AT_ONCE: usize = 8;
+/// Longest delay between two requests for a transfer, and the delay after a refusal.
+const RETRY_MS: i64 = 10 * MINUTE_MS;
+
+/// Transfers without an answer: when to ask again, and the delay that led there.
+type Delays = BTreeMap<PayoutId, (Timestamp, i64)>;
+
+pub(super) async fn run(desk: LeaderContext, stop: CancellationToken) {
+    // A gateway that hangs must not delay the release of SEPA files.
+    let releases = async {
+        let mut pacer = desk.clock.pacer();
+        loop {
+            pacer.pause(LOOK_EVERY).await;
+            report(release_runs(&desk).await);
+        }
+    };
+    let transfers = async {
+        let (mut pacer, mut delays) = (desk.clock.pacer(), Delays::new());
+        loop {
+            pacer.pause(LOOK_EVERY).await;
+            report(make_transfers(&desk, &mut delays).await);
+        }
+    };
+    let accounts = async {
+        loop {
+            tokio::time::sleep(ACCOUNTS_EVERY).await;
+            report(confirm_accounts(&desk).await);
+        }
+    };
+    stop.run_until_cancelled(async { tokio::join!(releases, transfers, accounts) }).await;
+    desk.metrics.payouts_wait(Duration::ZERO);
+}
+
+fn report(result: Result<(), storage::Error>) {
+    if let Err(error) = result {
+        tracing::error!(%error, "payouts cannot be read");
+    }
+}
+
+async fn propose(desk: &LeaderContext, command: BooksCommand) {
+    desk.propose("payouts", Command::Books(Box::new(command))).await;
+}
+
+/// Returns whether the backup has a log entry. A city without a backup has nothing to wait for.
+fn is_backed_up(desk: &LeaderContext, index: u64) -> bool {
+    let backup = desk.backup.known();
+    !backup.configured || backup.shipped >= Some(index)
+}
+
+async fn release_runs(desk: &LeaderContext) -> Result<(), storage::Error> {
+    let runs = desk.reader.view().unreleased_runs()?;
+    let transfers = open_transfers(desk)?;
+    let times = runs.iter().map(|it| it.made_at).chain(transfers.iter().map(|it| it.made_at));
+    let waited_ms = times.min().map_or(0, |oldest| desk.clock.now().ms_since(oldest));
+    desk.metrics.payouts_wait(Duration::from_millis(u64::try_from(waited_ms).unwrap_or(0)));
+    for run in runs.iter().filter(|run| is_backed_up(desk, run.made_index)) {
+        propose(desk, BooksCommand::ReleaseRun(ReleaseRun { run_id: run.id })).await;
+    }
+    Ok(())
+}
+
+fn open_transfers(desk: &LeaderContext) -> Result<Vec<Arc<Payout>>, storage::Error> {
+    let (view, mut open, mut before) = (desk.reader.view(), Vec::new(), None);
+    loop {
+        let page = view.open_transfers(before)?;
+        open.extend(page.records);
+        before = page.next;
+        if before.is_none() {
+            return Ok(open);
+        }
+    }
+}
+
+async fn make_transfers(desk: &LeaderContext, delays: &mut Delays) -> Result<(), storage::Error> {
+    let (open, now) = (open_transfers(desk)?, desk.clock.now());
+    let mut before = std::mem::take(delays);
+    let mut due = Vec::new();
+    for payout in open {
+        match before.remove(&payout.id) {
+            Some((until, delay)) if now < until => drop(delays.insert(payout.id, (until, delay))),
+            last => due.push((payout.id, last.map_or(SECOND_MS / 2, |(_, delay)| delay))),
+        }
+    }
+    let steps =
+        stream::iter(due).map(|(id, delay)| async move { (id, delay, step(desk, id).await) });
+    for (id, delay, is_answered) in steps.buffer_unordered(AT_ONCE).collect::<Vec<_>>().await {
+        if !is_answered? {
+            let delay = (delay * 2).min(RETRY_MS);
+            delays.insert(id, (desk.clock.now().plus_ms(delay), delay));
+        }
+    }
+    Ok(())
+}
+
+/// Takes the next step of a transfer, if one is due. Returns false if the gateway did not answer.
+async fn step(desk: &LeaderContext, payout_id: PayoutId) -> Result<bool, storage::Error> {
+    // Read now, since other transfers may have taken long.
+    let Some(payout) = desk.reader.view().payout(payout_id)? else { return Ok(true) };
+    let Some(details) = &payout.details else { return Ok(true) };
+    let attempt = details.attempt;
+    let command = match details.state {
+        PayoutState::Refused(_) if desk.clock.now().ms_since(details.changed_at) >= RETRY_MS => {
+            BooksCommand::RetryTransfer(RetryTransfer { payout_id, refused: attempt })
+        }
+        PayoutState::InTransit if is_backed_up(desk, details.revision) => {
+            match desk.gateway.transfer(&desk.reader, &payout).await {
+                Ok(answer) => {
+                    BooksCommand::RecordTransfer(RecordTransfer { payout_id, attempt, answer })
+                }
+                Err(silence) => {
+                    tracing::warn!(%payout_id, %silence, "a transfer has no result yet");
+                    return Ok(false);
+                }
+            }
+        }
+        PayoutState::InTransit
+        | PayoutState::Refused(_)
+        | PayoutState::Paid
+        | PayoutState::Failed(_) => return Ok(true),
+    };
+    propose(desk, command).await;
+    Ok(true)
+}
+
+async fn confirm_accounts(desk: &LeaderContext) -> Result<(), storage::Error> {
+    let all: Vec<_> = desk.reader.view().payees().collect::<Result<_, _>>()?;
+    for terms in all {
+        let pending = terms.connect.as_ref().filter(|it| it.is_chosen && !it.is_ready);
+        let (Some(connect), Holder::Restaurant(restaurant_id)) = (pending, terms.owner) else {
+            continue;
+        };
+        if desk.gateway.account_state(&connect.id).await == Ok(AccountState::Ready) {
+            let ready = ConfirmConnectAccount { restaurant_id, id: connect.id.clone() };
+            propose(desk, BooksCommand::ConfirmConnectAccount(ready)).await;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,128 @@
+//! Connected accounts of restaurants, and transfers of payouts to them.
+//!
+//! A gateway forgets idempotency keys after a day. So each request for a transfer begins with a
+//! look at the transfers that the gateway has for the payout.
+
+use super::{Gateway, NoAnswer};
+use domain::ids::{PayoutId, RestaurantId};
+use domain::ledger::Payout;
+use domain::money::Money;
+use domain::payout::{PayoutRoute, TransferAnswer};
+use storage::Reader;
+
+/// Code of a transfer that waits because the gateway has one that a restored city does not know.
+const UNKNOWN_TRANSFER: &str = "unknown_transfer";
+
+/// State of a connected account at the gateway.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AccountState {
+    /// The gateway does not know the account.
+    Missing,
+    /// The gateway needs more details before it allows transfers.
+    Pending,
+    Ready,
+}
+
+/// One attempt of a transfer.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Transfer<'a> {
+    pub(super) payout_id: PayoutId,
+    pub(super) attempt: u32,
+    /// Id of the connected account.
+    pub(super) destination: &'a str,
+    pub(super) amount: Money,
+}
+
+impl Transfer<'_> {
+    /// Idempotency key without the city's tag.
+    pub(super) fn key(&self) -> String {
+        format!("{}-transfer-{}", self.payout_id, self.attempt)
+    }
+}
+
+/// Selects transfers at the gateway.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum TransferFilter<'a> {
+    Payout(PayoutId),
+    /// The newest transfers to this connected account.
+    Destination(&'a str),
+}
+
+fn no_gateway() -> NoAnswer {
+    NoAnswer::Refused { status: 404, code: "no_gateway".to_owned() }
+}
+
+/// Each request fails if the gateway gives no definite answer.
+impl Gateway {
+    /// Creates a connected account for a restaurant, and returns its id.
+    pub async fn open_account(&self, restaurant_id: RestaurantId) -> Result<String, NoAnswer> {
+        match self {
+            Self::None => Err(no_gateway()),
+            Self::Embedded(_) | Self::Sandbox(_) => Ok(format!("test_{restaurant_id}")),
+            Self::Stripe(stripe) => stripe.open_account(restaurant_id).await,
+        }
+    }
+
+    /// Reads whether a connected account can receive transfers. Those of test gateways always can.
+    pub async fn account_state(&self, account: &str) -> Result<AccountState, NoAnswer> {
+        match self {
+            Self::None => Err(no_gateway()),
+            Self::Embedded(_) | Self::Sandbox(_) => Ok(AccountState::Ready),
+            Self::Stripe(stripe) => stripe.account_state(account).await,
+        }
+    }
+
+    /// Returns a link for one use, at which the owner of an account enters its details. They come
+    /// back to `done`, or to `again` if the link has expired.
+    pub async fn onboarding_link(
+        &self,
+        account: &str,
+        done: &str,
+        again: &str,
+    ) -> Result<String, NoAnswer> {
+        match self {
+            Self::None => Err(no_gateway()),
+            Self::Embedded(_) | Self::Sandbox(_) => Ok(done.to_owned()),
+            Self::Stripe(stripe) => stripe.onboarding_link(account, done, again).await,
+        }
+    }
+
+    /// Makes the current attempt of a payout's transfer, unless the gateway has made one already.
+    pub async fn transfer(
+        &self,
+        reader: &Reader,
+        payout: &Payout,
+    ) -> Result<TransferAnswer, NoAnswer> {
+        let details = payout.details.as_deref().ok_or(NoAnswer::Undecided)?;
+        let PayoutRoute::Connect(destination) = &details.route else {
+            return Err(NoAnswer::Undecided);
+        };
+        if !self.transfers(TransferFilter::Payout(payout.id)).await?.is_empty() {
+            return Ok(TransferAnswer::Made);
+        }
+        let run = details.run_id.map(|id| reader.view().payout_run(id)).transpose();
+        if run.map_err(super::city_tag::unreadable)?.flatten().is_some_and(|it| it.follows_restore)
+        {
+            for id in self.transfers(TransferFilter::Destination(destination)).await? {
+                if reader.view().payout(id).map_err(super::city_tag::unreadable)?.is_none() {
+                    return Ok(TransferAnswer::Refused(UNKNOWN_TRANSFER.to_owned()));
+                }
+            }
+        }
+        let (payout_id, amount) = (payout.id, payout.amount);
+        let transfer = Transfer { payout_id, attempt: details.attempt, destination, amount };
+        match self {
+            Self::None => Ok(TransferAnswer::Refused("no_gateway".to_owned())),
+            Self::Embedded(_) | Self::Sandbox(_) => Ok(TransferAnswer::Made),
+            Self::Stripe(stripe) => stripe.transfer(transfer).await,
+        }
+    }
+
+    /// Lists the payouts of this city's transfers at the gateway.
+    async fn transfers(&self, filter: TransferFilter<'_>) -> Result<Vec<PayoutId>, NoAnswer> {
+        match self {
+            Self::None | Self::Embedded(_) | Self::Sandbox(_) => Ok(Vec::new()),
+            Self::Stripe(stripe) => stripe.transfers(filter).await,
+        }
+    }
+}

@@ -1,0 +1,322 @@
+//! Bank accounts and connected accounts for payouts, and the commission of single restaurants.
+
+use super::BooksContext;
+use super::sealing::{open_bank, seal_bank};
+use crate::http::money::earnings::require_manager;
+use crate::http::request::auth::{CourierSelf, FullAccess, Operator, Staff};
+use crate::http::request::body::Json;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params;
+use crate::http::request::reading::FdIndex;
+use api::codes::Code;
+use api::payouts::{
+    BankAccountRequest, BankAccountView, CommissionRequest, ConnectLink, PayoutAccount, PayoutWay,
+};
+use api::problem::Problem;
+use api::wire::Time;
+use axum::extract::{Path, State};
+use axum::response::{IntoResponse, Response};
+use domain::Actor;
+use domain::books::BooksCommand;
+use domain::ids::RestaurantId;
+use domain::ledger::{Holder, Payee};
+use domain::payout::{
+    ConfirmConnectAccount, SetBankAccount, SetCommission, SetConnectAccount, may_change_account,
+};
+use node_payments::gateways::{AccountState, Gateway, NoAnswer};
+use papers::BankDetails;
+use storage::CityView;
+
+const COMPANY: &str = "company";
+
+/// Get where a restaurant's payouts go, and its commission
+///
+/// For its managers and owners.
+#[utoipa::path(get, path = "/restaurant/{id}/payout-account", tag = "restaurants",
+    security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 200, body = PayoutAccount,
+            description = "The account"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn restaurant_account(staff: Staff, context: BooksContext) -> ApiResult<Response> {
+    require_manager(&context.reads.current().await?.view, &staff)?;
+    show(&context, Holder::Restaurant(staff.restaurant_id)).await
+}
+
+/// Set the bank account for a restaurant's payouts
+///
+/// For its owners, within 15 minutes after a login. They get a message. If it replaces another
+/// account, payouts wait for two days.
+#[utoipa::path(put, path = "/restaurant/{id}/payout-account", tag = "restaurants",
+    security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "Restaurant id, res_..")),
+    request_body = BankAccountRequest,
+    responses((status = 200, body = PayoutAccount,
+            description = "The account"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn put_restaurant_account(
+    staff: Staff,
+    context: BooksContext,
+    Json(body): Json<BankAccountRequest>,
+) -> ApiResult<Response> {
+    set_bank(&context, staff.caller.actor(), Holder::Restaurant(staff.restaurant_id), &body).await
+}
+
+/// Get where your payouts as a courier go
+#[utoipa::path(get, path = "/delivery/{id}/payout-account", tag = "couriers",
+    security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
+    responses((status = 200, body = PayoutAccount,
+            description = "The account"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn courier_account(
+    courier: CourierSelf,
+    context: BooksContext,
+) -> ApiResult<Response> {
+    show(&context, Holder::Courier(courier.courier_id)).await
+}
+
+/// Set the bank account for your payouts as a courier
+///
+/// Needs a login of the last 15 minutes. If it replaces another account, payouts wait for two days.
+#[utoipa::path(put, path = "/delivery/{id}/payout-account", tag = "couriers",
+    security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "Courier id, cou_.., or `me` for your own")),
+    request_body = BankAccountRequest,
+    responses((status = 200, body = PayoutAccount,
+            description = "The account"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn put_courier_account(
+    courier: CourierSelf,
+    context: BooksContext,
+    Json(body): Json<BankAccountRequest>,
+) -> ApiResult<Response> {
+    set_bank(&context, courier.caller.actor(), Holder::Courier(courier.courier_id), &body).await
+}
+
+/// Get the account of a restaurant, a courier or the company for payouts
+#[utoipa::path(get, path = "/payout-accounts/{owner}", tag = "admin",
+    security(("bearer" = [])),
+    params(
+        ("owner" = String, Path, description = "`company`, res_.. or cou_..")),
+    responses((status = 200, body = PayoutAccount,
+            description = "The account"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn payout_account(
+    _: Operator,
+    context: BooksContext,
+    Path(owner): Path<String>,
+) -> ApiResult<Response> {
+    show(&context, parse_owner(&owner)?).await
+}
+
+/// Set the bank account of a restaurant, a courier or the company
+///
+/// SEPA files pay from the company's account. Needs a login of the last 15 minutes. If it replaces
+/// the account of a restaurant or courier, their payouts wait for two days.
+#[utoipa::path(put, path = "/payout-accounts/{owner}", tag = "admin",
+    security(("bearer" = [])),
+    params(
+        ("owner" = String, Path, description = "`company`, res_.. or cou_..")),
+    request_body = BankAccountRequest,
+    responses((status = 200, body = PayoutAccount,
+            description = "The account"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn put_payout_account(
+    operator: Operator<FullAccess>,
+    context: BooksContext,
+    Path(owner): Path<String>,
+    Json(body): Json<BankAccountRequest>,
+) -> ApiResult<Response> {
+    set_bank(&context, operator.caller.actor(), parse_owner(&owner)?, &body).await
+}
+
+/// Set a restaurant's own commission
+#[utoipa::path(put, path = "/restaurant/{id}/commission", tag = "admin",
+    security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "Restaurant id, res_..")),
+    request_body = CommissionRequest,
+    responses((status = 200, body = PayoutAccount,
+            description = "The account, with its commission"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn put_commission(
+    operator: Operator<FullAccess>,
+    context: BooksContext,
+    Path(id): Path<String>,
+    Json(body): Json<CommissionRequest>,
+) -> ApiResult<Response> {
+    let restaurant_id = params::id(&id, Code::RestaurantUnknown)?;
+    let wish = SetCommission { restaurant_id, millionths: body.commission_millionths };
+    let (done, view) =
+        context.write(operator.caller.actor(), BooksCommand::SetCommission(wish)).await?;
+    let account = shown(&context, &view, Holder::Restaurant(restaurant_id))?;
+    Ok((done, axum::Json(account)).into_response())
+}
+
+/// Have a restaurant paid through a connected account at the payment gateway
+///
+/// For its owners, within 15 minutes after a login. Open the link, and call `check` afterwards.
+/// Payouts go to the account once the gateway allows that.
+#[utoipa::path(post, path = "/restaurant/{id}/payout-account/connect", tag = "restaurants",
+    security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 200, body = ConnectLink,
+            description = "The link to the gateway"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn connect(
+    State(gateway): State<Gateway>,
+    staff: Staff,
+    context: BooksContext,
+) -> ApiResult<Response> {
+    let (restaurant_id, actor) = (staff.restaurant_id, staff.caller.actor());
+    let owner = Holder::Restaurant(restaurant_id);
+    let view = context.reads.newest().await?.view;
+    // Checked before the gateway creates an account that the log would then refuse.
+    let refusal = may_change_account(&view, context.clock.now(), &actor, owner);
+    if let Some(why) = refusal.map_err(|error| ApiError::internal("reading a login", &error))? {
+        return Err(why.into());
+    }
+    if !context.facts.takes_cards {
+        let why = "this city has no payment gateway: enter a bank account";
+        return Err(ApiError::because(Code::MethodOff, why));
+    }
+    let mut id = view.payee(owner)?.and_then(|it| it.connect.clone()).map(|it| it.id);
+    drop(view);
+    if let Some(known) = &id
+        && gateway.account_state(known).await.map_err(unanswered)? == AccountState::Missing
+    {
+        id = None;
+    }
+    let id = match id {
+        Some(id) => id,
+        None => gateway.open_account(restaurant_id).await.map_err(unanswered)?,
+    };
+    let wish = SetConnectAccount { restaurant_id, id: id.clone() };
+    context.write(actor, BooksCommand::SetConnectAccount(wish)).await?;
+    let back = |how| {
+        context.facts.link(&format!("/kitchen/payouts?restaurant={restaurant_id}&connect={how}"))
+    };
+    let url = match confirm(&context, &gateway, restaurant_id, &id).await? {
+        AccountState::Ready => None,
+        AccountState::Pending | AccountState::Missing => {
+            let (done, again) = (back("done"), back("again"));
+            Some(gateway.onboarding_link(&id, &done, &again).await.map_err(unanswered)?)
+        }
+    };
+    let read = context.reads.newest().await?;
+    let account = shown(&context, &read.view, owner)?;
+    Ok((FdIndex(read.index), axum::Json(ConnectLink { url, account })).into_response())
+}
+
+/// Ask the payment gateway whether a restaurant's connected account is ready
+///
+/// For its managers and owners. The city also asks every ten minutes.
+#[utoipa::path(post, path = "/restaurant/{id}/payout-account/connect/check", tag = "restaurants",
+    security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "Restaurant id, res_..")),
+    responses((status = 200, body = PayoutAccount,
+            description = "The account"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn check_connect(
+    State(gateway): State<Gateway>,
+    staff: Staff,
+    context: BooksContext,
+) -> ApiResult<Response> {
+    let owner = Holder::Restaurant(staff.restaurant_id);
+    let view = context.reads.newest().await?.view;
+    require_manager(&view, &staff)?;
+    let pending = view.payee(owner)?.and_then(|it| it.connect.clone()).filter(|it| !it.is_ready);
+    drop(view);
+    if let Some(pending) = pending {
+        confirm(&context, &gateway, staff.restaurant_id, &pending.id).await?;
+    }
+    show(&context, owner).await
+}
+
+/// Reads an account at the gateway, and records it if it is ready.
+async fn confirm(
+    context: &BooksContext,
+    gateway: &Gateway,
+    restaurant_id: RestaurantId,
+    id: &str,
+) -> ApiResult<AccountState> {
+    let state = gateway.account_state(id).await.map_err(unanswered)?;
+    if state == AccountState::Ready {
+        let ready = ConfirmConnectAccount { restaurant_id, id: id.to_owned() };
+        context.write(Actor::System, BooksCommand::ConfirmConnectAccount(ready)).await?;
+    }
+    Ok(state)
+}
+
+fn unanswered(silence: NoAnswer) -> ApiError {
+    let next = if silence.needs_a_person() { "tell our support" } else { "try again" };
+    ApiError::because(Code::GatewaySilent, format!("{silence}; {next}"))
+}
+
+fn parse_owner(text: &str) -> ApiResult<Holder> {
+    let payee = text.parse().ok().filter(|holder| Payee::of(*holder).is_some());
+    let wrong =
+        || ApiError::field(Code::ParamInvalid, "owner", "must be company, res_.. or cou_..");
+    payee.or((text == COMPANY).then_some(Holder::Bank)).ok_or_else(wrong)
+}
+
+async fn set_bank(
+    context: &BooksContext,
+    actor: Actor,
+    owner: Holder,
+    body: &BankAccountRequest,
+) -> ApiResult<Response> {
+    let details = BankDetails::parse(&body.holder, &body.iban, body.bic.as_deref())
+        .map_err(|it| ApiError::field(Code::FieldInvalid, format!("/{}", it.field), it.cause))?;
+    if context.facts.currency == "EUR" && !details.is_sepa() {
+        let rule = "belongs to a country outside of SEPA: enter an account within it";
+        return Err(ApiError::field(Code::FieldInvalid, "/iban", rule));
+    }
+    let wish = SetBankAccount { owner, bank: seal_bank(&context.vault, &details)? };
+    let (done, view) = context.write(actor, BooksCommand::SetBankAccount(wish)).await?;
+    Ok((done, axum::Json(shown(context, &view, owner)?)).into_response())
+}
+
+async fn show(context: &BooksContext, owner: Holder) -> ApiResult<Response> {
+    let read = context.reads.current().await?;
+    Ok((FdIndex(read.index), axum::Json(shown(context, &read.view, owner)?)).into_response())
+}
+
+fn shown(context: &BooksContext, view: &CityView, owner: Holder) -> ApiResult<PayoutAccount> {
+    let (now, terms) = (context.clock.now(), view.payee(owner)?);
+    let terms = terms.as_deref();
+    let own_commission = terms.and_then(|it| it.commission_millionths);
+    let commission_millionths = match Payee::of(owner) {
+        Some(Payee::Restaurant(id)) => {
+            view.restaurant(id)?.ok_or_else(|| ApiError::new(Code::RestaurantUnknown))?;
+            let founded = view.city()?.map(|city| city.rules.commission_millionths);
+            let current = view.terms()?.map(|it| it.rules.at(now).commission_millionths);
+            own_commission.or(current).or(founded)
+        }
+        Some(Payee::Courier(id)) => {
+            view.courier(id)?.ok_or_else(|| ApiError::new(Code::CourierUnknown))?;
+            None
+        }
+        None => None,
+    };
+    let bank = terms.and_then(|it| it.bank.as_ref());
+    let bank = bank.map(|bank| open_bank(&context.vault, &bank.sealed)).transpose()?;
+    let connected = terms.and_then(|it| it.connected()).map(|_| PayoutWay::Connect);
+    Ok(PayoutAccount {
+        owner: if owner == Holder::Bank { COMPANY.to_owned() } else { owner.to_string() },
+        way: connected.or(bank.as_ref().map(|_| PayoutWay::Sepa)),
+        bank: bank.map(|it| BankAccountView { iban: it.masked_iban(), holder: it.holder }),
+        connect_ready: terms.and_then(|it| it.connect.as_ref()).map(|it| it.is_ready),
+        can_connect: commission_millionths.is_some() && context.facts.takes_cards,
+        held_until: terms.and_then(|it| it.held_until).filter(|until| now < *until).map(Time),
+        commission_millionths,
+        has_own_commission: own_commission.is_some(),
+    })
+}

@@ -1,0 +1,380 @@
+//! Lists of papers, and their documents as PDF.
+
+use super::sealing::open_party;
+use super::{BooksContext, day, file, page, percent, position};
+use crate::http::money::earnings::require_manager;
+use crate::http::request::auth::{Operator, Person, Staff};
+use crate::http::request::csv_table::{CsvChunk, wants_csv};
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params::{self, Paging, Params};
+use crate::http::request::reading::{FdIndex, ReadSnapshot};
+use api::choices;
+use api::codes::Code;
+use api::papers::{PaperRow, PaperTax};
+use api::problem::Problem;
+use api::wire::{Page, Time};
+use axum::extract::Path;
+use axum::http::HeaderMap;
+use axum::response::{IntoResponse, Response};
+use domain::account::{Account, StaffRole};
+use domain::calendar::LocalDate;
+use domain::city::Seller;
+use domain::ids::{OrderId, PaperId};
+use domain::ledger::Payee;
+use domain::money::Money;
+use domain::order::Order;
+use domain::paper::{Paper, PaperKind, PaperSubject, Recipient, unnumbered_receipt};
+use node_process::facts::CityFacts;
+use serde::Deserialize;
+use std::sync::Arc;
+use storage::{CityView, ListPosition, NewestPage, PAGE};
+
+const SELLERS: [Seller; 2] = [Seller::Restaurant, Seller::Platform];
+
+#[derive(Debug, Default, Deserialize)]
+pub(super) struct PaperQuery {
+    kind: Option<PaperKind>,
+    restaurant_id: Option<String>,
+    from: Option<String>,
+    to: Option<String>,
+    format: Option<String>,
+}
+
+/// Get the receipts of an ended order as one PDF
+///
+/// An order has a receipt for each of its sellers. For its customer and for operators.
+#[utoipa::path(get, path = "/order/{order_id}/receipt.pdf", tag = "orders",
+    security(("bearer" = [])),
+    params(
+        ("order_id" = String, Path, description = "Order id, ord_..")),
+    responses((status = 200, content_type = "application/pdf", body = String,
+            description = "The receipts"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn receipt_pdf(
+    person: Person,
+    context: BooksContext,
+    Path(order_id): Path<String>,
+) -> ApiResult<Response> {
+    let read = context.reads.current().await?;
+    let order = own_order(&read.view, &person.account, &order_id)?;
+    let mut receipts = stored(&read.view, SELLERS.map(|it| PaperId::of_receipt(order.id, it)))?;
+    if !order.counted {
+        let made = unnumbered_receipt(&read.view, &order);
+        let made = made.map_err(|error| ApiError::internal("making a receipt", &error))?;
+        receipts.extend(made.map(Arc::new));
+    }
+    if receipts.is_empty() {
+        let why = "the order has no receipt, because it has not ended or nothing was charged";
+        return Err(ApiError::because(Code::PaperUnknown, why));
+    }
+    draw(&context, read, receipts, format!("receipt-{}.pdf", order.id.number())).await
+}
+
+/// Get a receipt, credit note, commission invoice or statement as PDF
+///
+/// For its issuer, its recipient and operators. Every node answers with the same bytes.
+#[utoipa::path(get, path = "/papers/{id}/pdf", tag = "orders",
+    security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "Id of the paper, doc_..")),
+    responses((status = 200, content_type = "application/pdf", body = String,
+            description = "The paper"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn paper_pdf(
+    Person { account, .. }: Person,
+    context: BooksContext,
+    Path(id): Path<String>,
+) -> ApiResult<Response> {
+    let read = context.reads.current().await?;
+    let unknown = || ApiError::new(Code::PaperUnknown);
+    let paper = read.view.paper(params::id(&id, Code::PaperUnknown)?)?.ok_or_else(unknown)?;
+    let is_payee = match paper.payee {
+        Some(Payee::Restaurant(id)) => account.staff.get(&id) >= Some(&StaffRole::Manager),
+        Some(Payee::Courier(id)) => account.courier == Some(id),
+        None => false,
+    };
+    let is_customer = match paper.subject {
+        PaperSubject::Order { order_id, .. } => {
+            read.view.order(order_id)?.is_some_and(|order| order.customer_id == account.id)
+        }
+        PaperSubject::Month(_) | PaperSubject::Payout { .. } => false,
+    };
+    if !(is_payee || is_customer || account.operator.is_some()) {
+        return Err(unknown());
+    }
+    let name = format!("{}.pdf", paper.number().unwrap_or_default());
+    draw(&context, read, vec![paper], name).await
+}
+
+/// List the receipts and credit notes of an order
+///
+/// For its customer and for operators.
+#[utoipa::path(get, path = "/order/{order_id}/papers", tag = "orders",
+    security(("bearer" = [])),
+    params(
+        ("order_id" = String, Path, description = "Order id, ord_..")),
+    responses((status = 200, body = Page<PaperRow>,
+            description = "All its papers"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn order_papers(
+    person: Person,
+    context: BooksContext,
+    Path(order_id): Path<String>,
+) -> ApiResult<impl IntoResponse> {
+    let ReadSnapshot { view, index, .. } = context.reads.current().await?;
+    let order = own_order(&view, &person.account, &order_id)?;
+    let all = NewestPage { records: of_order(&view, &order)?, next: None };
+    Ok((FdIndex(index), axum::Json(page(&all, |paper| Ok(row(&context.facts, paper)))?)))
+}
+
+/// List the city's papers, newest first
+///
+/// As CSV the list is complete, and has one line for each paper and tax rate.
+#[utoipa::path(get, path = "/papers", tag = "admin",
+    security(("bearer" = [])),
+    params(
+        ("kind" = Option<choices::PaperKind>, Query, description = "Only this kind of paper"),
+        ("restaurant_id" = Option<String>, Query, description = "Only this restaurant, res_.."),
+        ("from" = Option<String>, Query, description = "First day of issue, as 2026-03-01"),
+        ("to" = Option<String>, Query, description = "Last day of issue, as 2026-03-31"),
+        ("cursor" = Option<String>, Query,
+            description = "`next_cursor` of the previous page; the first page if absent"),
+        ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 100"),
+        ("format" = Option<String>, Query,
+            description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent")),
+    responses((status = 200, body = Page<PaperRow>,
+            description = "The papers"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn papers(
+    _: Operator,
+    context: BooksContext,
+    headers: HeaderMap,
+    Params(paging): Params<Paging>,
+    Params(asked): Params<PaperQuery>,
+) -> ApiResult<Response> {
+    let id = asked.restaurant_id.as_deref().map(|id| params::id(id, Code::RestaurantUnknown));
+    let payee = id.transpose()?.map(Payee::Restaurant);
+    let read = context.reads.current().await?;
+    list(context, read, PaperFilter::of(&asked, payee)?, &paging, &headers, &asked)
+}
+
+/// List a restaurant's papers, newest first
+///
+/// Has the receipts and credit notes in its name, its commission invoices and its statements. For
+/// its managers and owners.
+#[utoipa::path(get, path = "/restaurant/{id}/papers", tag = "restaurants",
+    security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "Restaurant id, res_.."),
+        ("kind" = Option<choices::PaperKind>, Query, description = "Only this kind of paper"),
+        ("from" = Option<String>, Query, description = "First day of issue, as 2026-03-01"),
+        ("to" = Option<String>, Query, description = "Last day of issue, as 2026-03-31"),
+        ("cursor" = Option<String>, Query,
+            description = "`next_cursor` of the previous page; the first page if absent"),
+        ("limit" = Option<usize>, Query, description = "Rows per page, 1 to 100"),
+        ("format" = Option<String>, Query,
+            description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent")),
+    responses((status = 200, body = Page<PaperRow>,
+            description = "The papers"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn restaurant_papers(
+    staff: Staff,
+    context: BooksContext,
+    headers: HeaderMap,
+    Params(paging): Params<Paging>,
+    Params(asked): Params<PaperQuery>,
+) -> ApiResult<Response> {
+    let read = context.reads.current().await?;
+    require_manager(&read.view, &staff)?;
+    let filter = PaperFilter::of(&asked, Some(Payee::Restaurant(staff.restaurant_id)))?;
+    list(context, read, filter, &paging, &headers, &asked)
+}
+
+struct PaperFilter {
+    payee: Option<Payee>,
+    kinds: Vec<PaperKind>,
+    from: Option<LocalDate>,
+    to: Option<LocalDate>,
+}
+
+impl PaperFilter {
+    fn of(asked: &PaperQuery, payee: Option<Payee>) -> ApiResult<Self> {
+        let kinds = asked.kind.map_or(PaperKind::ALL.to_vec(), |kind| vec![kind]);
+        let (from, to) = (day("from", asked.from.as_deref())?, day("to", asked.to.as_deref())?);
+        Ok(Self { payee, kinds, from, to })
+    }
+
+    /// Returns the position just after the last day.
+    fn start(&self, time_zone: &str) -> Option<ListPosition> {
+        let at = self.to?.plus_days(1)?.begins(time_zone)?;
+        Some(ListPosition { at, id: [u8::MAX; 16] })
+    }
+
+    fn read(
+        &self,
+        view: &CityView,
+        before: Option<ListPosition>,
+        limit: usize,
+    ) -> Result<NewestPage<Paper>, storage::Error> {
+        let mut found = view.papers(self.payee, &self.kinds, before, limit)?;
+        if let Some(end) = found.records.iter().position(|paper| Some(paper.date) < self.from) {
+            found.records.truncate(end);
+            found.next = None;
+        }
+        Ok(found)
+    }
+}
+
+fn list(
+    BooksContext { facts, reads, .. }: BooksContext,
+    ReadSnapshot { view, index, .. }: ReadSnapshot,
+    filter: PaperFilter,
+    paging: &Paging,
+    headers: &HeaderMap,
+    asked: &PaperQuery,
+) -> ApiResult<Response> {
+    let mut before = position(paging)?.or_else(|| filter.start(&facts.time_zone));
+    if !wants_csv(asked.format.as_deref(), headers)? {
+        let found = filter.read(&view, before, paging.limit()?)?;
+        let found = page(&found, |paper| Ok(row(&facts, paper)))?;
+        return Ok((FdIndex(index), axum::Json(found)).into_response());
+    }
+    let table = CsvChunk::new(&HEAD).followed_by(move |table| {
+        let found = filter.read(&reads.here(), before, PAGE)?;
+        found.records.iter().for_each(|paper| add(table, &facts, paper));
+        before = found.next;
+        Ok(before.is_some())
+    });
+    Ok((FdIndex(index), table).into_response())
+}
+
+const HEAD: [&str; 16] = [
+    "number",
+    "kind",
+    "date",
+    "seller",
+    "issuer",
+    "issuer_vat_id",
+    "restaurant_id",
+    "order_id",
+    "corrects",
+    "no_invoice",
+    "percent",
+    "net",
+    "tax",
+    "gross",
+    "tip",
+    "currency",
+];
+
+/// Adds a line for each rate. The first one has the tip.
+fn add(table: &mut CsvChunk, facts: &CityFacts, paper: &Paper) {
+    let shown = row(facts, paper);
+    let mut taxes = paper.taxes();
+    if taxes.is_empty() {
+        taxes.insert(None, Default::default());
+    }
+    let mut tip = paper.tip;
+    for (rate, (net, tax)) in taxes {
+        let mut cells = vec![
+            shown.number.clone(),
+            CsvChunk::word(&paper.kind),
+            paper.date.to_string(),
+            CsvChunk::word(&paper.seller),
+            paper.issuer.name.clone(),
+            paper.issuer.vat_id.clone(),
+            shown.restaurant_id.map(|id| id.to_string()).unwrap_or_default(),
+            shown.order_id.map(|id| id.to_string()).unwrap_or_default(),
+            shown.corrects.clone().unwrap_or_default(),
+            CsvChunk::word(&paper.no_invoice),
+            rate.map(percent).unwrap_or_default(),
+        ];
+        let amounts = [net, tax, Money(net.0 + tax.0), std::mem::take(&mut tip)];
+        cells.extend(amounts.map(|amount| amount.in_units(&facts.currency)));
+        cells.push(facts.currency.clone());
+        table.row(&cells);
+    }
+}
+
+fn own_order(view: &CityView, account: &Account, id: &str) -> ApiResult<Arc<Order>> {
+    let id: OrderId = params::id(id, Code::OrderUnknown)?;
+    let may_see =
+        |order: &Arc<Order>| order.customer_id == account.id || account.operator.is_some();
+    view.order(id)?.filter(may_see).ok_or_else(|| ApiError::new(Code::OrderUnknown))
+}
+
+fn stored(view: &CityView, ids: impl IntoIterator<Item = PaperId>) -> ApiResult<Vec<Arc<Paper>>> {
+    Ok(ids.into_iter().filter_map(|id| view.paper(id).transpose()).collect::<Result<_, _>>()?)
+}
+
+/// Returns the receipts of an order, then the credit notes of its refunds.
+pub(super) fn of_order(view: &CityView, order: &Order) -> ApiResult<Vec<Arc<Paper>>> {
+    let mut ids = SELLERS.map(|seller| PaperId::of_receipt(order.id, seller)).to_vec();
+    for refund_id in &order.refunds {
+        for is_cancelled in [false, true] {
+            ids.extend(SELLERS.map(|it| PaperId::of_credit_note(*refund_id, it, is_cancelled)));
+        }
+    }
+    stored(view, ids)
+}
+
+async fn draw(
+    context: &BooksContext,
+    read: ReadSnapshot,
+    all: Vec<Arc<Paper>>,
+    name: String,
+) -> ApiResult<Response> {
+    let work = move |context: &BooksContext, read: ReadSnapshot| {
+        let mut sheets = Vec::new();
+        for paper in &all {
+            let recipient = match &paper.recipient {
+                Some(Recipient::Business(party)) => Some(party.clone()),
+                Some(Recipient::Person(sealed)) => Some(open_party(&context.vault, sealed)?),
+                None => None,
+            };
+            sheets.push(papers::Sheet { paper, recipient });
+        }
+        let bytes = papers::pdf(&sheets).map_err(|it| ApiError::internal("drawing a PDF", &it))?;
+        Ok((FdIndex(read.index), file("application/pdf", &name, bytes)).into_response())
+    };
+    context.long(read, work).await
+}
+
+pub(super) fn row(facts: &CityFacts, paper: &Paper) -> PaperRow {
+    let tax = |(millionths, (net, tax))| PaperTax {
+        millionths,
+        net: facts.money(net),
+        tax: facts.money(tax),
+    };
+    let mut row = PaperRow {
+        paper_id: paper.id,
+        kind: paper.kind,
+        number: paper.number().unwrap_or_default(),
+        series: paper.series.clone(),
+        sequence: paper.sequence,
+        issued_at: Time(paper.issued_at),
+        date: paper.date,
+        seller: paper.seller,
+        issuer: paper.issuer.name.clone(),
+        restaurant_id: None,
+        order_id: None,
+        payout_id: None,
+        month: None,
+        corrects: paper.corrects.as_ref().map(|original| original.number.clone()),
+        total: facts.money(paper.total()),
+        tip: facts.money(paper.tip),
+        taxes: paper.taxes().into_iter().map(tax).collect(),
+        no_invoice: paper.no_invoice,
+    };
+    if let Some(Payee::Restaurant(id)) = paper.payee {
+        row.restaurant_id = Some(id);
+    }
+    match paper.subject {
+        PaperSubject::Order { order_id, restaurant_id, .. } => {
+            (row.order_id, row.restaurant_id) = (Some(order_id), Some(restaurant_id));
+        }
+        PaperSubject::Month(month) => row.month = Some(month),
+        PaperSubject::Payout { payout_id, .. } => row.payout_id = Some(payout_id),
+    }
+    row
+}

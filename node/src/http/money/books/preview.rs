@@ -1,0 +1,235 @@
+//! Computes the payouts of a run: for its preview, and again for its confirmation.
+//!
+//! The balance at a log index is today's balance less the entries since. So the work depends on the
+//! number of payees and on the time since that index, and not on the length of the ledger.
+
+use super::payouts::way_of;
+use super::{BooksContext, day, name_of};
+use crate::http::request::auth::Operator;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params::Params;
+use crate::http::request::reading::{FdIndex, ReadSnapshot};
+use api::codes::Code;
+use api::payouts::{PreviewLine, RunPreview};
+use api::problem::Problem;
+use api::wire::Time;
+use axum::response::IntoResponse;
+use domain::calendar::LocalDate;
+use domain::ledger::{Earnings, Holder, Payee, Payout, add_earning};
+use domain::limits::RUN_PAYOUTS;
+use domain::money::Money;
+use domain::payout::{Obstacle, PayoutRoute, RunLine, route_of};
+use domain::time::Timestamp;
+use domain::{Actor, Stamp};
+use serde::Deserialize;
+use std::sync::Arc;
+use storage::{CityView, HolderGroup, PAGE};
+
+#[derive(Debug, Default, Deserialize)]
+pub(super) struct PreviewQuery {
+    through: Option<String>,
+    #[serde(default)]
+    keep_cash: bool,
+    #[serde(default)]
+    by_hand: bool,
+}
+
+/// Choices of the operator who makes a run.
+#[derive(Clone, Debug)]
+pub(super) struct RunChoices {
+    pub(super) actor: Actor,
+    pub(super) upto: u64,
+    pub(super) keep_cash: bool,
+    pub(super) by_hand: bool,
+}
+
+/// A possible payout, with its way or the reason why it has none.
+pub(super) type PlannedLine = (RunLine, Result<PayoutRoute, Obstacle>);
+
+/// Show what a payout run would pay, and whom it would leave out
+#[utoipa::path(get, path = "/payout-preview", tag = "admin",
+    security(("bearer" = [])),
+    params(
+        ("through" = Option<String>, Query,
+            description = "Last day whose earnings are paid, as 2026-03-29; today if absent"),
+        ("keep_cash" = Option<bool>, Query,
+            description = "Do not set the cash that couriers hold off against their pay"),
+        ("by_hand" = Option<bool>, Query,
+            description = "Include those whom neither the gateway nor a SEPA file can reach")),
+    responses((status = 200, body = RunPreview,
+            description = "The preview"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn preview_run(
+    operator: Operator,
+    context: BooksContext,
+    Params(asked): Params<PreviewQuery>,
+) -> ApiResult<impl IntoResponse> {
+    let through = day("through", asked.through.as_deref())?.unwrap_or_else(|| context.today());
+    let work = move |context: &BooksContext, read: ReadSnapshot| {
+        let upto = last_index(context, &read, through, Code::ParamInvalid)?;
+        let (keep_cash, by_hand) = (asked.keep_cash, asked.by_hand);
+        let choices = RunChoices { actor: operator.caller.actor(), upto, keep_cash, by_hand };
+        let planned = plan(context, &read, &choices)?;
+        let last_run = read.view.books()?.map_or(0, |books| books.run_index);
+        let restored = read.view.city()?.and_then(|city| city.restored);
+        let lines = planned.iter().map(|line| shown(context, &read.view, line));
+        let preview = RunPreview {
+            through,
+            upto,
+            total: context.facts.money(total(&planned)),
+            lines: lines.collect::<ApiResult<_>>()?,
+            follows_restore: restored.is_some_and(|it| it.from > last_run),
+        };
+        Ok((FdIndex(read.index), axum::Json(preview)))
+    };
+    context.long(context.reads.newest().await?, work).await
+}
+
+/// Returns the last log index whose ledger entries belong to a day or an earlier one.
+pub(super) fn last_index(
+    context: &BooksContext,
+    read: &ReadSnapshot,
+    through: LocalDate,
+    code: Code,
+) -> ApiResult<u64> {
+    let end = through.plus_days(1).and_then(|next| next.begins(&context.facts.time_zone));
+    let Some(end) = end.filter(|_| through <= context.today()) else {
+        let name = if code == Code::ParamInvalid { "through" } else { "/through" };
+        return Err(ApiError::field(code, name, "must be today or an earlier day"));
+    };
+    Ok(read.view.ledger_from(end)?.map_or(read.index, |first| first.index - 1))
+}
+
+/// Sums the payouts that have no obstacle.
+pub(super) fn total(planned: &[PlannedLine]) -> Money {
+    planned.iter().filter(|(_, route)| route.is_ok()).map(|(line, _)| line.amount).sum()
+}
+
+/// Computes a line for everybody with a balance, sorted by payee.
+pub(super) fn plan(
+    context: &BooksContext,
+    ReadSnapshot { view, index, .. }: &ReadSnapshot,
+    choices: &RunChoices,
+) -> ApiResult<Vec<PlannedLine>> {
+    let stamp = Stamp::newest(*index, context.clock.now());
+    let next = view.ledger(Some((choices.upto, u32::MAX)), 1)?.pop();
+    let cut = LedgerCut { view, upto: choices.upto, next_at: next.map(|entry| entry.at) };
+    let groups = [HolderGroup::Restaurants, HolderGroup::Couriers].into_iter();
+    let (mut planned, mut payouts) = (Vec::new(), 0);
+    for balance in groups.flat_map(|group| view.balances_of(group, None)) {
+        let balance = balance?;
+        let Some(payee) = Payee::of(balance.holder).filter(|_| !balance.amount.is_zero()) else {
+            continue;
+        };
+        let line = cut.line(payee, -balance.amount.0, &balance.unpaid, choices.keep_cash)?;
+        let route = if line.amount < Money::ZERO {
+            Err(Obstacle::Negative)
+        } else if line.amount.is_zero() && line.cash.is_zero() {
+            continue;
+        } else {
+            route_of(view, &stamp, &choices.actor, &line, choices.by_hand)
+                .map_err(|error| ApiError::internal("planning a payout", &error))?
+        };
+        payouts += usize::from(route.is_ok());
+        let fits = |route| if payouts <= RUN_PAYOUTS { Ok(route) } else { Err(Obstacle::RunFull) };
+        planned.push((line, route.and_then(fits)));
+    }
+    Ok(planned)
+}
+
+/// The ledger, divided at a log index.
+struct LedgerCut<'a> {
+    view: &'a CityView,
+    upto: u64,
+    /// Time of the first entry after `upto`. `None` if there is none.
+    next_at: Option<Timestamp>,
+}
+
+impl LedgerCut<'_> {
+    /// Computes a payout from the payee's present balance and unpaid earnings.
+    fn line(
+        &self,
+        payee: Payee,
+        owed: i64,
+        unpaid: &Earnings,
+        keep_cash: bool,
+    ) -> ApiResult<RunLine> {
+        let previous = last_payout(self.view, payee)?;
+        let previous = previous.as_ref().and_then(|payout| payout.details.as_deref());
+        // Entries that an earlier payout has included must not be taken out of the balance.
+        let upto = previous.map_or(0, |it| it.upto).max(self.upto);
+        let (mut earned, mut earnings) = (owed, unpaid.clone());
+        for (kind, amount) in self.later(payee.holder(), upto)? {
+            earned -= amount.0;
+            add_earning(&mut earnings, kind, -amount.0);
+        }
+        // A refund after the period may have lowered the balance.
+        let due = earned.min(owed);
+        let mut cash = 0;
+        if let Some(holder) = payee.cash().filter(|_| !keep_cash) {
+            let held = self.view.balance(holder)?.map_or(0, |balance| balance.amount.0);
+            let later: Money = self.later(holder, upto)?.into_values().sum();
+            cash = (held + later.0).min(held).min(due).max(0);
+        }
+        Ok(RunLine {
+            payee,
+            upto,
+            since: previous.map(|it| it.through),
+            earned: Money(earned),
+            earnings,
+            cash: Money(cash),
+            amount: Money(due - cash),
+            name: None,
+        })
+    }
+
+    /// Sums what a holder has earned after a log index. Collected cash is negative.
+    fn later(&self, holder: Holder, upto: u64) -> ApiResult<Earnings> {
+        let (mut sums, mut after) = (Earnings::new(), None);
+        let Some(since) = self.next_at else { return Ok(sums) };
+        loop {
+            let page = self.view.ledger_of(holder, since, after.as_deref(), PAGE)?;
+            let entries = page.iter().filter(|it| it.index > upto && !it.what.is_payout());
+            for posting in entries.flat_map(|it| &it.postings).filter(|it| it.holder == holder) {
+                add_earning(&mut sums, posting.kind, -posting.amount.0);
+            }
+            if page.len() < PAGE {
+                return Ok(sums);
+            }
+            after = page.last().cloned();
+        }
+    }
+}
+
+/// Returns a payee's newest payout that has not failed.
+fn last_payout(view: &CityView, payee: Payee) -> ApiResult<Option<Arc<Payout>>> {
+    let mut before = None;
+    loop {
+        let page = view.newest_payouts(Some(payee), before, 4)?;
+        let stands = |it: &Arc<Payout>| it.details.as_ref().is_some_and(|it| !it.has_failed());
+        let found = page.records.into_iter().find(stands);
+        before = page.next;
+        if found.is_some() || before.is_none() {
+            return Ok(found);
+        }
+    }
+}
+
+fn shown(
+    context: &BooksContext,
+    view: &CityView,
+    (line, route): &PlannedLine,
+) -> ApiResult<PreviewLine> {
+    let obstacle = route.as_ref().err().copied();
+    let held_until = view.payee(line.payee.holder())?.and_then(|terms| terms.held_until);
+    Ok(PreviewLine {
+        payee: line.payee.holder().to_string(),
+        name: name_of(view, &context.vault, line.payee)?,
+        earned: context.facts.money(line.earned),
+        cash: context.facts.money(line.cash),
+        amount: context.facts.money(line.amount),
+        way: route.as_ref().ok().map(way_of),
+        obstacle,
+        held_until: held_until.filter(|_| obstacle == Some(Obstacle::OnHold)).map(Time),
+    })
+}

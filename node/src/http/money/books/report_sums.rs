@@ -1,0 +1,199 @@
+//! Makes a report from the stored sums. It reads one record for each day, and one for each
+//! restaurant and month or remaining day, however many orders there were.
+
+use crate::http::money::earnings::part;
+use crate::http::request::error::ApiResult;
+use api::reports::{
+    DeliveryTimes, PlatformFigures, REPORT_DISHES, Report, ReportDay, ReportDish, ReportFigures,
+    ReportRestaurant, ReportTax,
+};
+use domain::calendar::LocalDate;
+use domain::city::Seller;
+use domain::ids::RestaurantId;
+use domain::ledger::PostingKind;
+use domain::money::Money;
+use domain::pricing::in_language;
+use domain::sales::{
+    DELIVERY_LAST_MINUTES, DELIVERY_STEP_MINUTES, Figure, PastCursor, Period, SoldDishes, SoldItem,
+    Sums, TaxSum, add_dishes,
+};
+use node_process::facts::CityFacts;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use storage::CityView;
+
+/// Period and reader of a report.
+pub(super) struct ReportScope<'a> {
+    pub(super) view: &'a CityView,
+    pub(super) facts: &'a CityFacts,
+    pub(super) from: LocalDate,
+    pub(super) to: LocalDate,
+    /// `None` for the whole city.
+    pub(super) restaurant_id: Option<RestaurantId>,
+    /// False for owners, who see nothing of fees, couriers and margin.
+    pub(super) is_for_operator: bool,
+}
+
+impl ReportScope<'_> {
+    pub(super) fn report(&self) -> ApiResult<Report> {
+        let days = self.days()?;
+        let mut total = Sums::default();
+        days.iter().for_each(|(_, sums)| total.add(sums));
+        let day = |(date, sums): &(LocalDate, Sums)| ReportDay {
+            date: *date,
+            figures: self.figures(sums),
+        };
+        let times = |(from_minutes, deliveries): (&u16, &u64)| DeliveryTimes {
+            from_minutes: *from_minutes,
+            to_minutes: (*from_minutes < DELIVERY_LAST_MINUTES)
+                .then(|| from_minutes + DELIVERY_STEP_MINUTES),
+            deliveries: *deliveries,
+        };
+        Ok(Report {
+            from: self.from,
+            to: self.to,
+            time_zone: self.facts.time_zone.clone(),
+            is_complete: self.view.books()?.is_some_and(|books| books.past == PastCursor::Done),
+            total: self.figures(&total),
+            days: days.iter().map(day).collect(),
+            restaurants: if self.restaurant_id.is_none() {
+                self.restaurants()?
+            } else {
+                Vec::new()
+            },
+            taxes: self.taxes(&total),
+            earnings: total
+                .earnings
+                .iter()
+                .map(|(kind, it)| part(self.facts, *kind, it.0))
+                .collect(),
+            dishes: self.dishes()?,
+            delivery_times: total.delivery_minutes.iter().map(times).collect(),
+        })
+    }
+
+    /// Returns the sums of every day, oldest first.
+    pub(super) fn days(&self) -> ApiResult<Vec<(LocalDate, Sums)>> {
+        let dates = std::iter::successors(Some(self.from), |date| date.plus_days(1));
+        let read = |date| {
+            let stored = self.view.period_sums(Period::Day(date), self.restaurant_id)?;
+            Ok((date, stored.map(|it| it.sums.clone()).unwrap_or_default()))
+        };
+        dates.take_while(|date| *date <= self.to).map(read).collect()
+    }
+
+    /// Returns the figures of each restaurant in the scope, those with the most sales first.
+    pub(super) fn restaurants(&self) -> ApiResult<Vec<ReportRestaurant>> {
+        let mut all = BTreeMap::<RestaurantId, Sums>::new();
+        for period in Period::covering(self.from, self.to) {
+            let stored = match self.restaurant_id {
+                Some(id) => self.view.period_sums(period, Some(id))?.into_iter().collect(),
+                None => self.view.restaurant_sums(period).collect::<Result<Vec<_>, _>>()?,
+            };
+            for it in stored {
+                if let Some(id) = it.restaurant_id {
+                    all.entry(id).or_default().add(&it.sums);
+                }
+            }
+        }
+        let mut rows = Vec::new();
+        for (restaurant_id, sums) in all {
+            let (name, figures) = (self.name(restaurant_id)?, self.figures(&sums));
+            rows.push(ReportRestaurant { restaurant_id, name, figures });
+        }
+        rows.sort_by_key(|row| Reverse(row.figures.sales.amount));
+        Ok(rows)
+    }
+
+    /// Returns the dishes with the most portions.
+    pub(super) fn dishes(&self) -> ApiResult<Vec<ReportDish>> {
+        let mut all = BTreeMap::<RestaurantId, SoldDishes>::new();
+        for period in Period::covering(self.from, self.to) {
+            let stored = match self.restaurant_id {
+                Some(id) => self.view.period_dishes(period, id)?.into_iter().collect(),
+                None => self.view.restaurant_dishes(period).collect::<Result<Vec<_>, _>>()?,
+            };
+            for it in stored {
+                add_dishes(all.entry(it.restaurant_id).or_default(), &it.dishes);
+            }
+        }
+        let of_each = all.iter().flat_map(|(id, sold)| sold.iter().map(move |it| (*id, it)));
+        let mut best: Vec<_> = of_each.collect();
+        best.sort_by_key(|(_, (_, sold))| Reverse(**sold));
+        let row = |(restaurant_id, (dish_id, (portions, sales))): (_, (&_, &(u64, Money)))| {
+            let dish = self.view.dish(restaurant_id, *dish_id)?;
+            let title = dish.map(|dish| in_language(&dish.title, &self.facts.language));
+            Ok(ReportDish {
+                restaurant_id,
+                restaurant: self.name(restaurant_id)?,
+                dish_id: *dish_id,
+                title: title.unwrap_or_else(|| dish_id.to_string()),
+                portions: *portions,
+                sales: self.facts.money(*sales),
+            })
+        };
+        best.into_iter().take(REPORT_DISHES).map(row).collect()
+    }
+
+    fn name(&self, id: RestaurantId) -> ApiResult<String> {
+        Ok(self.view.restaurant(id)?.map(|it| it.profile.name.clone()).unwrap_or_default())
+    }
+
+    /// Returns the rows of the taxes that the reader may see.
+    fn visible<'a>(&self, sums: &'a Sums) -> impl Iterator<Item = &'a TaxSum> + Clone + use<'a> {
+        let sees_fees = self.is_for_operator;
+        sums.taxes.iter().filter(move |row| sees_fees || row.item != SoldItem::Fees)
+    }
+
+    pub(super) fn taxes(&self, sums: &Sums) -> Vec<ReportTax> {
+        let money = |amount| self.facts.money(Money(amount));
+        let mut rows: Vec<&TaxSum> = self.visible(sums).collect();
+        rows.sort_by_key(|row| row.seller != Seller::Restaurant);
+        let shown = |row: &TaxSum| {
+            let (net, tax) = (row.net.0 - row.refunded_net.0, row.tax.0 - row.refunded_tax.0);
+            ReportTax {
+                seller: row.seller,
+                item: row.item,
+                millionths: row.millionths,
+                net: money(net),
+                tax: money(tax),
+                gross: money(net + tax),
+                refunded: money(row.refunded_net.0 + row.refunded_tax.0),
+            }
+        };
+        rows.into_iter().map(shown).collect()
+    }
+
+    pub(super) fn figures(&self, sums: &Sums) -> ReportFigures {
+        let money = |amount| self.facts.money(Money(amount));
+        let figure = |figure| sums.figures.get(figure);
+        let of_fees = |name| if self.is_for_operator { figure(name) } else { 0 };
+        let sold = self.visible(sums).filter(|row| row.item != SoldItem::Commission);
+        let sum = |of: fn(&TaxSum) -> i64| money(sold.clone().map(of).sum());
+        let cost = |kind| money(sums.earnings.get(&kind).map_or(0, |earned| -earned.0));
+        let timed = i64::try_from(sums.delivery_minutes.values().sum::<u64>()).unwrap_or(i64::MAX);
+        ReportFigures {
+            orders: figure(Figure::Orders),
+            cancelled: figure(Figure::Cancelled),
+            cash_orders: figure(Figure::CashOrders),
+            sales: sum(|row| row.net.0 + row.tax.0),
+            cash_sales: money(figure(Figure::CashDishes) + of_fees(Figure::CashFees)),
+            discounts: money(figure(Figure::DishDiscounts) + of_fees(Figure::FeeDiscounts)),
+            refunds: sum(|row| row.refunded_net.0 + row.refunded_tax.0),
+            tax: sum(|row| row.tax.0 - row.refunded_tax.0),
+            commission: cost(PostingKind::Commission),
+            commission_tax: cost(PostingKind::CommissionTax),
+            restaurant_earnings: money(sums.earnings.values().map(|earned| earned.0).sum()),
+            delivered: figure(Figure::Delivered),
+            late: figure(Figure::Late),
+            average_delivery_s: (figure(Figure::DeliveryMs) / 1_000).checked_div(timed),
+            platform: self.is_for_operator.then(|| PlatformFigures {
+                fees: sum(|row| if row.item == SoldItem::Fees { row.net.0 + row.tax.0 } else { 0 }),
+                tips: money(figure(Figure::Tips)),
+                courier_pay: money(figure(Figure::CourierPay)),
+                disputes: money(figure(Figure::Disputes)),
+                margin: money(figure(Figure::Margin)),
+            }),
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! Reports for operators and for the owners of restaurants.
+
+use super::report_sums::ReportScope;
+use super::report_tables::ReportTable;
+use super::{BooksContext, day};
+use crate::http::money::earnings::require_manager;
+use crate::http::request::auth::{Operator, Staff};
+use crate::http::request::csv_table::wants_csv;
+use crate::http::request::error::{ApiError, ApiResult};
+use crate::http::request::params::{self, Params};
+use crate::http::request::reading::{FdIndex, ReadSnapshot};
+use api::codes::Code;
+use api::problem::Problem;
+use api::reports::{REPORT_DAYS, Report};
+use axum::http::HeaderMap;
+use axum::response::{IntoResponse, Response};
+use domain::ids::RestaurantId;
+use serde::Deserialize;
+
+#[derive(Debug, Default, Deserialize)]
+pub(super) struct ReportQuery {
+    from: Option<String>,
+    to: Option<String>,
+    restaurant_id: Option<String>,
+    format: Option<String>,
+    table: Option<String>,
+}
+
+/// Get the sales, refunds, margin, tax and delivery times of a period
+///
+/// For the whole city or one restaurant, and for up to 1,100 days.
+#[utoipa::path(get, path = "/report", tag = "admin",
+    security(("bearer" = [])),
+    params(
+        ("from" = Option<String>, Query,
+            description = "First day in the city's time zone; six days before `to` if absent"),
+        ("to" = Option<String>, Query, description = "Last day, as 2026-03-29; today if absent"),
+        ("restaurant_id" = Option<String>, Query, description = "Only this restaurant, res_.."),
+        ("format" = Option<String>, Query,
+            description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent"),
+        ("table" = Option<String>, Query,
+            description = "Table of the CSV: days (the default), restaurants, taxes or dishes")),
+    responses((status = 200, body = Report,
+            description = "The report"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn report(
+    _: Operator,
+    context: BooksContext,
+    headers: HeaderMap,
+    Params(asked): Params<ReportQuery>,
+) -> ApiResult<Response> {
+    let read = context.reads.current().await?;
+    let id = asked.restaurant_id.as_deref().map(|id| params::id(id, Code::RestaurantUnknown));
+    let restaurant_id: Option<RestaurantId> = id.transpose()?;
+    if let Some(id) = restaurant_id {
+        read.view.restaurant(id)?.ok_or_else(|| ApiError::new(Code::RestaurantUnknown))?;
+    }
+    answer(&context, read, &headers, &asked, (restaurant_id, true)).await
+}
+
+/// Get a restaurant's sales, refunds, tax and delivery times of a period
+///
+/// For its managers and owners, and for up to 1,100 days.
+#[utoipa::path(get, path = "/restaurant/{id}/report", tag = "restaurants",
+    security(("bearer" = [])),
+    params(
+        ("id" = String, Path, description = "Restaurant id, res_.."),
+        ("from" = Option<String>, Query,
+            description = "First day in the city's time zone; six days before `to` if absent"),
+        ("to" = Option<String>, Query, description = "Last day, as 2026-03-29; today if absent"),
+        ("format" = Option<String>, Query,
+            description = "`csv` returns a spreadsheet with decimal amounts; JSON if absent"),
+        ("table" = Option<String>, Query,
+            description = "Table of the CSV: days (the default), restaurants, taxes or dishes")),
+    responses((status = 200, body = Report,
+            description = "The report"),
+        (status = "default", body = Problem, description = "Error; `code` names the reason")))]
+pub(super) async fn restaurant_report(
+    staff: Staff,
+    context: BooksContext,
+    headers: HeaderMap,
+    Params(asked): Params<ReportQuery>,
+) -> ApiResult<Response> {
+    let read = context.reads.current().await?;
+    require_manager(&read.view, &staff)?;
+    answer(&context, read, &headers, &asked, (Some(staff.restaurant_id), false)).await
+}
+
+async fn answer(
+    context: &BooksContext,
+    read: ReadSnapshot,
+    headers: &HeaderMap,
+    asked: &ReportQuery,
+    (restaurant_id, is_for_operator): (Option<RestaurantId>, bool),
+) -> ApiResult<Response> {
+    let table = ReportTable::named(asked.table.as_deref())?;
+    let table = wants_csv(asked.format.as_deref(), headers)?.then_some(table);
+    let to = day("to", asked.to.as_deref())?.unwrap_or_else(|| context.today());
+    let from = day("from", asked.from.as_deref())?.or(to.plus_days(-6)).unwrap_or(to);
+    if !(0..REPORT_DAYS).contains(&to.days_since(from)) {
+        let rule = format!("must be on or before {to}, for a period of at most {REPORT_DAYS} days");
+        return Err(ApiError::field(Code::ParamInvalid, "from", rule));
+    }
+    let work = move |context: &BooksContext, ReadSnapshot { view, index, .. }| {
+        let facts = &context.facts;
+        let scope = ReportScope { view: &view, facts, from, to, restaurant_id, is_for_operator };
+        let body = match table {
+            Some(table) => table.write(&scope)?.into_response(),
+            None => axum::Json(scope.report()?).into_response(),
+        };
+        Ok((FdIndex(index), body).into_response())
+    };
+    context.long(read, work).await
+}

@@ -1,0 +1,44 @@
+//! Lists the routes for reports, papers, payouts and cash.
+
+use super::{accounts, cash, order_earnings, papers, payouts, preview, reports, runs};
+use crate::http::AppState;
+use crate::http::route_macro::routes;
+use utoipa_axum::router::OpenApiRouter;
+
+pub(in crate::http::money) fn of_people() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new()
+        .routes(routes!(reports::restaurant_report))
+        .routes(routes!(order_earnings::order_earnings))
+        .routes(routes!(papers::receipt_pdf))
+        .routes(routes!(papers::paper_pdf))
+        .routes(routes!(papers::order_papers))
+        .routes(routes!(papers::restaurant_papers))
+        .routes(routes!(payouts::restaurant_payouts))
+        .routes(routes!(payouts::courier_payouts))
+        .routes(routes!(accounts::restaurant_account, accounts::put_restaurant_account))
+        .routes(routes!(accounts::courier_account, accounts::put_courier_account))
+        .routes(routes!(accounts::connect))
+        .routes(routes!(accounts::check_connect))
+}
+
+pub(in crate::http::money) fn of_operators() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new()
+        .routes(routes!(reports::report))
+        .routes(routes!(papers::papers))
+        .routes(routes!(accounts::payout_account, accounts::put_payout_account))
+        .routes(routes!(accounts::put_commission))
+        .routes(routes!(preview::preview_run))
+        .routes(routes!(runs::runs, runs::make_run))
+        .routes(routes!(runs::run))
+        .routes(routes!(runs::run_file))
+        .routes(routes!(runs::run_paid))
+        .routes(routes!(runs::cancel_run))
+        .routes(routes!(payouts::payouts, payouts::pay))
+        .routes(routes!(payouts::payout_paid))
+        .routes(routes!(payouts::fail_payout))
+        .routes(routes!(payouts::retry_payout))
+        .routes(routes!(cash::hand_in_cash))
+        .routes(routes!(cash::pay_tax))
+        .routes(routes!(cash::owed_refunds))
+        .routes(routes!(cash::refund_paid))
+}

@@ -1,0 +1,66 @@
+//! Encrypts bank accounts and the names on papers. They have the city's key, because the books
+//! outlive the erasure of a person.
+
+use crate::http::request::error::{ApiError, ApiResult};
+use api::codes::Code;
+use api::papers::InvoiceTo;
+use domain::ids::AccountId;
+use domain::paper::PaperParty;
+use domain::payout::BankAccount;
+use domain::sealed::Sealed;
+use node_people::vault::Vault;
+use papers::BankDetails;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+/// Labels that tie a ciphertext to its purpose.
+const BANK: AccountId = AccountId(*b"bank accounts\0\0\0");
+const PARTY: AccountId = AccountId(*b"names on papers\0");
+
+/// Checks and encrypts the buyer of an order.
+pub(crate) fn sealed_buyer(vault: &Vault, to: &InvoiceTo) -> ApiResult<Sealed> {
+    let text = |name: &str, text: &str, least: usize, most: usize| {
+        if (least..=most).contains(&text.trim().chars().count()) {
+            return Ok(text.trim().to_owned());
+        }
+        let rule = format!("must have {least} to {most} characters");
+        Err(ApiError::field(Code::FieldInvalid, format!("/invoice_to/{name}"), rule))
+    };
+    let party = PaperParty {
+        name: text("name", &to.name, 1, 200)?,
+        address: text("address", &to.address, 0, 300)?,
+        vat_id: text("vat_id", &to.vat_id, 0, 60)?,
+    };
+    seal_party(vault, &party)
+}
+
+pub(super) fn seal_party(vault: &Vault, party: &PaperParty) -> ApiResult<Sealed> {
+    Ok(vault.seal_for_city(PARTY, &json(party)?)?)
+}
+
+pub(super) fn open_party(vault: &Vault, sealed: &Sealed) -> ApiResult<PaperParty> {
+    open(vault, PARTY, sealed)
+}
+
+pub(super) fn seal_bank(vault: &Vault, details: &BankDetails) -> ApiResult<BankAccount> {
+    let text = json(details)?;
+    Ok(BankAccount {
+        sealed: vault.seal_for_city(BANK, &text)?,
+        digest: vault.mark("bank account", &text),
+        number: vault.mark("iban", &details.iban),
+    })
+}
+
+pub(super) fn open_bank(vault: &Vault, sealed: &Sealed) -> ApiResult<BankDetails> {
+    open(vault, BANK, sealed)
+}
+
+fn json(value: &impl Serialize) -> ApiResult<String> {
+    serde_json::to_string(value).map_err(|error| ApiError::internal("encrypting", &error))
+}
+
+fn open<T: DeserializeOwned>(vault: &Vault, label: AccountId, sealed: &Sealed) -> ApiResult<T> {
+    let opened = vault.open(label, sealed).and_then(|text| serde_json::from_str(&text).ok());
+    let why = "this node cannot decrypt it: check that all nodes have the same city key";
+    opened.ok_or_else(|| ApiError::because(Code::Internal, why))
+}
