@@ -64,7 +64,7 @@ const files: Files = (path) => {
     const headers = { "Content-Type": "image/svg+xml", "Cache-Control": "max-age=600" };
     return { body: readFileSync(`src/ui/drawings/${drawing}`), headers };
   }
-  const [, name, type] = /^\/(axe|gallery(?:-\w+)?)\.(js|css)$/.exec(path) ?? [];
+  const [, name, type] = /^\/(axe|gallery(?:-[\w-]+)?)\.(js|css)$/.exec(path) ?? [];
   if (!type) return { body: HTML, headers: { "Content-Type": "text/html" } };
   const headers = {
     "Content-Type": `${TYPES[type]}; charset=utf-8`,

@@ -37,6 +37,8 @@ const placeOf = (element: Element) => `${nameOf(element.parentElement)} > ${name
 const problemOf = (text: Text, range: Range): string | undefined => {
   const parent = text.parentElement;
   if (!parent || !text.data.trim() || parent.closest(".heard, svg, .map")) return undefined;
+  // On a phone, the head of a table is for screen readers alone.
+  if (parent.closest("thead")?.clientWidth === 1) return undefined;
   range.selectNodeContents(text);
   const lines = range.getClientRects().length;
   if (lines === 0 || !parent.checkVisibility()) return undefined;

@@ -6,6 +6,7 @@ import { customerPart } from "./stand-in/customer.ts";
 import { deskPart } from "./stand-in/desk.ts";
 import { joiningPart } from "./stand-in/joining.ts";
 import { kitchenPart } from "./stand-in/kitchen.ts";
+import { moneyPart } from "./stand-in/money.ts";
 import { peoplePart } from "./stand-in/people.ts";
 import { reach } from "./stand-in/reach.ts";
 import { type Files, type Part, serve } from "./stand-in/server.ts";
@@ -20,6 +21,7 @@ export const standIn = (more: Part[] = [], files: Files[] = [], port = 0) => {
     kitchenPart(),
     courierPart(),
     deskPart(),
+    moneyPart(),
     joiningPart(),
     cityPart(),
   ];

@@ -5,6 +5,7 @@ import { Messages } from "../../src/courier/messages.tsx";
 import type { Item } from "../../src/courier/news.ts";
 import type { Said, Waiting } from "../../src/courier/outbox.ts";
 import { Pay, PeriodBar } from "../../src/courier/pay.tsx";
+import { PayoutsPage } from "../../src/courier/payouts.tsx";
 import { Refused } from "../../src/courier/refused.tsx";
 import { Screen } from "../../src/courier/screen.tsx";
 import { earningsOf, inMinutes, qualityOf } from "../../tests/stand-in/deliveries.ts";
@@ -15,7 +16,11 @@ const nothing = async () => undefined;
 const pay = (days: number) => (
   <Screen title="Earnings">
     <PeriodBar unit="day" back={0} name="today" onTurn={() => {}} />
-    <Pay earnings={earningsOf(days)} onSave={nothing} />
+    <Pay
+      earnings={earningsOf(days)}
+      lacksAccount={days === 0}
+      table={{ name: "", read: nothing }}
+    />
   </Screen>
 );
 const item = (kind: Item["kind"], minutes: number, more: Partial<Item> = {}): Item => ({
@@ -43,6 +48,11 @@ const states: States = {
   alone: true,
   touch: "large",
   states: {
+    payouts: () => (
+      <Screen title="Payouts" back={{ href: "#back" }}>
+        <PayoutsPage />
+      </Screen>
+    ),
     apply: () => (
       <Screen title="Become a courier" menu="none" back={{ href: "#back" }}>
         <Apply />

@@ -142,6 +142,22 @@ const states: States = {
         })}
       />
     ),
+    "cash refund owed": () => (
+      <Over
+        order={endedOrder("completed", {
+          refunds: [
+            {
+              refund_id: "ref_1",
+              amount: eur(650),
+              fault: "restaurant",
+              state: "by_hand",
+              owed: true,
+              made_at: inMinutes(-5),
+            },
+          ],
+        })}
+      />
+    ),
     receipt: () => (
       <main>
         <h1>Receipt</h1>

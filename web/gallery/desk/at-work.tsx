@@ -16,6 +16,7 @@ const WAYS: Way[] = [
   { text: "Plans", href: "#plans", icon: "map" },
   { text: "Decisions", href: "#queues", icon: "list", count: 17 },
   { text: "People", href: "#people", icon: "people" },
+  { text: "Finances", href: "#money", icon: "chart", count: 2 },
   { text: "City", href: "#city", icon: "city" },
 ];
 

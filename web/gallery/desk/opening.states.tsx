@@ -6,7 +6,7 @@ import type { States } from "../states.ts";
 import { atWork } from "./at-work.tsx";
 
 const at = (open?: string) => () =>
-  atWork("operator", { title: "City", open: 5 }, () => (
+  atWork("operator", { title: "City", open: 6 }, () => (
     <OpeningView list={checklistOf(STEP_NAMES.slice(2))} open={open} />
   ));
 
@@ -16,10 +16,11 @@ const states: States = {
   states: {
     checklist: at(),
     company: at("company"),
+    seller: at("seller"),
     availability: at("availability"),
     "first restaurant": at("restaurant"),
     messages: () =>
-      atWork("operator", { title: "City", open: 5 }, () => (
+      atWork("operator", { title: "City", open: 6 }, () => (
         <div class="opening stack">
           <ChannelList of={CHANNELS} />
           <TestResult of={{ sent: false, provider: "twilio", reason: SMS_REASON }} />

@@ -4,7 +4,7 @@ import type { States } from "../states.ts";
 import { atWork } from "./at-work.tsx";
 
 const city = (part: string) => () =>
-  atWork("operator", { title: "City", open: 5 }, () => <CityPage part={part} />);
+  atWork("operator", { title: "City", open: 6 }, () => <CityPage part={part} />);
 
 const states: States = {
   title: "Desk on a phone",

@@ -23,7 +23,7 @@ import { atWork, SIZE } from "./at-work.tsx";
 const nothing = () => {};
 const orderAt = (at: number, more: Partial<Order> = {}) => ({ ...(orders[at] as Order), ...more });
 const now = { title: "Overview", open: 0, full: true };
-const city = { title: "City", open: 5 };
+const city = { title: "City", open: 6 };
 
 const level: CityLevel = {
   level: 1,

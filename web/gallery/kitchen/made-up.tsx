@@ -27,6 +27,13 @@ import { madeRestaurant } from "../../tests/stand-in/kitchen/house.ts";
 import { madeMenu, madeStock, madeTaxes } from "../../tests/stand-in/kitchen/menu.ts";
 import { fridayOrders } from "../../tests/stand-in/kitchen/orders.ts";
 import { moderatedReviews } from "../../tests/stand-in/kitchen/reviews.ts";
+import {
+  madeAccount,
+  madeOrderEarnings,
+  madePapers,
+  madePayouts,
+} from "../../tests/stand-in/money/made.ts";
+import { madeReport } from "../../tests/stand-in/money/report.ts";
 
 /** Replaces the browser's audio, which starts only after a tap on the page. */
 class SilentAudio {
@@ -57,6 +64,11 @@ const ANSWERS: Record<string, () => unknown> = {
   "/coupons": madeCoupons,
   "/orders": () => ({ data: cancelledOrders(), has_more: false }),
   "/earnings": madeEarnings,
+  "/earnings/ord_a1b2": () => madeOrderEarnings("ord_a1b2"),
+  "/papers": () => ({ data: madePapers(), has_more: false }),
+  "/payout-account": () => madeAccount("res_1"),
+  "/payouts": () => ({ data: madePayouts(), has_more: false }),
+  "/report": () => madeReport({}, true),
   "/menu": madeMenu,
   "/menu/file": madeFile,
   "/quality": madeQuality,

@@ -6,7 +6,7 @@ import type { States } from "../states.ts";
 import { atWork, TABLET } from "./made-up.tsx";
 
 /** Shows the page of this address with sample data. */
-const at = (address: string) => () => {
+export const at = (address: string) => () => {
   untracked(() => {
     atWork({ orders: fridayOrders() });
     if (location.pathname !== address) pages.go(address, "replace");
@@ -30,6 +30,7 @@ const states: States = {
     past: at(pages.to("past")),
     claims: at(pages.to("claims")),
     reviews: at(pages.to("reviews")),
+    sales: at(pages.to("sales")),
     earnings: at(pages.to("earnings")),
     quality: at(pages.to("quality")),
     people: at(pages.to("people")),

@@ -146,7 +146,8 @@ export const taxRate = (millionths: number): string =>
     "tax rate",
   ).format(millionths / 1_000_000);
 
-const times = (
+/** Cached format for times and dates. `name` stands for its options. */
+export const times = (
   name: string,
   options: Intl.DateTimeFormatOptions,
   timeZone = zone.value,

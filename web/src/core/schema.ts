@@ -209,6 +209,7 @@ export type BalanceRow = {
   amount: Money;
   entries: number;
   holder: string;
+  name?: string | null;
 };
 export type Ban = {
   appeal?: string | null;
@@ -232,6 +233,15 @@ export type BanRequest = {
   expires_at?: Time | null;
   reason: string;
   restaurant_id?: string | null;
+};
+export type BankAccountRequest = {
+  bic?: string | null;
+  holder: string;
+  iban: string;
+};
+export type BankAccountView = {
+  holder: string;
+  iban: string;
 };
 export type BasketLine = {
   dish_id: string;
@@ -272,6 +282,10 @@ export type Bill = {
   customer_pays: Money;
   fault?: Fault | null;
   restaurant_paid: boolean;
+};
+export type Booked = {
+  booking_id: string;
+  left: Money;
 };
 export type BulkAnswer = {
   results: BulkResult[];
@@ -326,6 +340,9 @@ export type Case = {
   rules_version: number;
   state: FraudCaseState;
   total: Money;
+};
+export type CashRequest = {
+  amount: number;
 };
 export type Category = {
   category_id: string;
@@ -395,6 +412,7 @@ export type CityMap = {
 };
 export type CityPayment = {
   gateway: GatewayName;
+  no_cash?: boolean;
   public_key?: string | null;
 };
 export type Claim = {
@@ -495,6 +513,9 @@ export type ComingHours = {
   hours: ComingHour[];
   more_couriers: number;
 };
+export type CommissionRequest = {
+  commission_millionths?: number | null;
+};
 export type Company = {
   address: string;
   brand: string;
@@ -531,6 +552,10 @@ export type ConfirmMenuRequest = {
 };
 export type ConfirmStepRequest = {
   step: string;
+};
+export type ConnectLink = {
+  account: PayoutAccount;
+  url?: string | null;
 };
 export type ContactCard = {
   account_id?: string | null;
@@ -777,6 +802,11 @@ export type DeliveryLoss = {
   reason: LossReason;
 };
 export type DeliveryState = "waiting" | "unassigned" | "offering" | "assigned" | "at_store" | "picked_up" | "at_door" | "delivered" | "failed" | "returning" | "returned" | "disposed" | "cancelled" | "lost";
+export type DeliveryTimes = {
+  deliveries: number;
+  from_minutes: number;
+  to_minutes?: number | null;
+};
 export type DemandBasis = "weeks" | "days" | "last_hour" | "nothing";
 export type Device = {
   app?: PushApp | null;
@@ -920,6 +950,11 @@ export type DryRun = {
   not_deliverable: number;
   orders: number;
 };
+export type EarningStep = "discount" | "tax_added" | "tax_of_platform" | "not_charged" | "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout" | "commission_tax";
+export type EarningStepShown = {
+  amount: Money;
+  step: EarningStep;
+};
 export type Earnings = {
   balance: Money;
   cash?: Money | null;
@@ -946,7 +981,7 @@ export type Erased = {
   index: number;
   pending?: OtherCity[];
 };
-export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "no_node";
+export type ErrorCode = "param_invalid" | "body_malformed" | "key_missing" | "token_missing" | "token_invalid" | "token_expired" | "credentials_wrong" | "code_wrong" | "refresh_reused" | "signature_wrong" | "key_invalid" | "scope_missing" | "login_not_fresh" | "forbidden" | "order_declined" | "banned" | "route_unknown" | "account_unknown" | "address_unknown" | "payment_method_unknown" | "session_unknown" | "restaurant_unknown" | "dish_unknown" | "quote_unknown" | "order_unknown" | "payment_unknown" | "delivery_unknown" | "courier_unknown" | "paper_unknown" | "payout_unknown" | "refund_unknown" | "claim_unknown" | "notice_unknown" | "case_unknown" | "ban_unknown" | "rating_unknown" | "image_unknown" | "map_unknown" | "closing_unknown" | "coupon_unknown" | "webhook_unknown" | "key_unknown" | "node_unknown" | "no_city" | "method_not_allowed" | "link_needed" | "contact_taken" | "restaurant_closed" | "restaurant_paused" | "fulfilment_off" | "sample_menu" | "case_closed" | "operator_not_banned" | "courier_paused" | "no_courier" | "slot_full" | "coupon_refused" | "method_off" | "payout_moved_on" | "run_not_released" | "file_downloaded" | "cash_barred" | "not_deliverable" | "out_of_stock" | "price_changed" | "quote_expired" | "quote_used" | "orders_open" | "order_moved_on" | "out_of_order" | "too_late" | "offer_closed" | "not_offerable" | "not_yours" | "payment_moved_on" | "payment_open" | "over_captured" | "not_rateable" | "courier_not_ready" | "too_early" | "pin_wrong" | "proof_missing" | "proposal_open" | "proposal_closed" | "claim_closed" | "not_due" | "city_founded" | "webhooks_too_many" | "last_operator" | "replays_too_many" | "limit_reached" | "cursor_expired" | "version_changed" | "too_large" | "media_type_unsupported" | "city_wrong" | "field_unknown" | "field_invalid" | "basket_invalid" | "below_minimum" | "tip_too_high" | "url_refused" | "id_reused" | "if_match_missing" | "rate_limited" | "internal" | "no_leader" | "verdict_unknown" | "behind" | "warming" | "shedding" | "feature_waits" | "city_closed" | "home_unreachable" | "gateway_silent" | "no_node";
 export type EtaWindow = {
   from: Time;
   to: Time;
@@ -1420,6 +1455,21 @@ export type EventData = {
     order_id: string;
     payment_id: string;
   };
+  "payout.cash_handed_in"?: {
+    amount: number;
+    courier_id: string;
+  };
+  "payout.company_account_set"?: {
+    version: number;
+  };
+  "payout.courier_account_set"?: {
+    courier_id: string;
+  };
+  "payout.failed"?: {
+    amount: number;
+    payout_id: string;
+    run_id: string;
+  };
   "payout.made_to_courier"?: {
     amount: number;
     courier_id: string;
@@ -1429,6 +1479,26 @@ export type EventData = {
     amount: number;
     payout_id: string;
     restaurant_id: string;
+  };
+  "payout.refused"?: {
+    amount: number;
+    attempt: number;
+    payout_id: string;
+    run_id: string;
+  };
+  "payout.restaurant_account_set"?: {
+    restaurant_id: string;
+  };
+  "payout.run_changed"?: {
+    run_id: string;
+  };
+  "payout.run_made"?: {
+    amount: number;
+    run_id: string;
+  };
+  "payout.tax_paid"?: {
+    amount: number;
+    booking_id: string;
   };
   "quote.made"?: {
     quote_id: string;
@@ -1492,6 +1562,9 @@ export type EventData = {
     until: number | null;
   };
   "restaurant.capacity_changed"?: {
+    restaurant_id: string;
+  };
+  "restaurant.commission_changed"?: {
     restaurant_id: string;
   };
   "restaurant.hours_changed"?: {
@@ -1590,7 +1663,7 @@ export type EventPage = {
   next: string;
   oldest: string;
 };
-export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied";
+export type EventType = "city.founded" | "account.signed_up" | "account.banned" | "account.unbanned" | "account.erased" | "account.exported" | "account.renamed" | "restaurant.banned" | "restaurant.unbanned" | "courier.banned" | "courier.unbanned" | "mark.banned" | "mark.unbanned" | "delivery.stranded" | "delivery.ride_impossible" | "rating.withdrawn" | "rating.restored" | "restaurant.measured" | "courier.measured" | "fraud.case_opened" | "fraud.case_decided" | "fraud.rules_changed" | "session.opened" | "session.closed" | "session.all_closed" | "account.password_set" | "staff.granted" | "restaurant.put" | "restaurant.approved" | "restaurant.rejected" | "restaurant.invitations_changed" | "menu.changed" | "courier.signed_up" | "courier.approved" | "courier.rejected" | "courier.went_online" | "courier.went_offline" | "courier.shift_changed" | "courier.quarantined" | "courier.quarantine_ended" | "delivery.arrival_detected" | "quote.made" | "order.pending" | "order.placed" | "order.accepted" | "order.rejected" | "order.expired" | "order.started" | "order.delayed" | "order.ready" | "order.handed_off" | "order.completed" | "order.cancelled" | "order.no_show" | "payment.opened" | "payment.action_required" | "payment.authorized" | "payment.failed" | "payment.capturing" | "payment.captured" | "payment.voiding" | "payment.voided" | "payment.disputed" | "payment.dispute_closed" | "payment.stuck" | "payment.difference_found" | "order.courier_tipped" | "order.kitchen_tipped" | "payment.cash_collected" | "delivery.opened" | "delivery.offered" | "offer.declined" | "offer.expired" | "offer.withdrawn" | "delivery.assigned" | "delivery.unassigned" | "delivery.at_store" | "delivery.picked_up" | "delivery.at_door" | "delivery.delivered" | "delivery.failed" | "delivery.returning" | "delivery.returned" | "delivery.cancelled" | "order.rated" | "city.company_changed" | "city.terms_changed" | "restaurant.availability_changed" | "restaurant.hours_changed" | "restaurant.capacity_changed" | "stock.changed" | "coupon.put" | "coupon.redeemed" | "coupon.returned" | "image.put" | "key.made" | "key.revoked" | "role.granted" | "role.wished" | "role.taken" | "webhook.put" | "webhook.rotated" | "webhook.dropped" | "webhook.replayed" | "webhook.gave_up" | "webhook.gap" | "webhook.turned_off" | "order.seen" | "order.alerted" | "order.kitchen_due" | "order.substitution_proposed" | "order.substitution_answered" | "order.pin_wrong" | "delivery.courier_missing" | "delivery.customer_contacted" | "delivery.proof_attached" | "delivery.resumed" | "delivery.disposed" | "delivery.lost" | "delivery.hand_over_began" | "delivery.hand_over_ended" | "order.remake_ordered" | "refund.pending" | "refund.by_hand" | "refund.done" | "refund.failed" | "debt.added" | "debt.cleared" | "payout.made_to_restaurant" | "payout.made_to_courier" | "payout.run_made" | "payout.run_changed" | "payout.failed" | "payout.refused" | "payout.restaurant_account_set" | "payout.courier_account_set" | "payout.company_account_set" | "payout.cash_handed_in" | "payout.tax_paid" | "restaurant.commission_changed" | "claim.made" | "claim.contested" | "claim.settled" | "claim.refused" | "rating.reported" | "rating.moderated" | "rating.replied";
 export type Evidence = {
   contacts: number;
   delivery_id?: string | null;
@@ -1621,6 +1694,9 @@ export type Explained = {
   words: WordExplained[];
 };
 export type FailReason = "customer_absent" | "wrong_address" | "refused" | "unsafe" | "damaged" | "lost" | "accident" | "vehicle";
+export type FailureRequest = {
+  reason: string;
+};
 export type Fault = "customer" | "restaurant" | "courier" | "platform";
 export type FavouriteDish = {
   dish_id: string;
@@ -1668,6 +1744,9 @@ export type FileRemark = {
   text: string;
   warning?: boolean;
 };
+export type FileRequest = {
+  again?: boolean;
+};
 export type FileSize = {
   allergens?: Allergen[];
   name: string;
@@ -1694,7 +1773,7 @@ export type FraudRulesMode = "shadow" | "enforce";
 export type FraudSignal = "account_orders_hour" | "account_orders_day" | "account_orders_week" | "device_orders_hour" | "device_orders_day" | "card_orders_hour" | "card_orders_day" | "address_orders_hour" | "address_orders_day" | "device_accounts" | "card_accounts" | "address_accounts" | "new_account_total" | "coupon_by_others" | "declines_hour" | "declines_day" | "refund_permille" | "claim_permille" | "total_percent_of_median" | "refused_on_the_way" | "same_courier_week" | "shares_device_with_courier" | "like_banned" | "throwaway_mail" | "no_device" | "impossible_ride_permille";
 export type FraudUnreviewed = "cancel" | "release";
 export type Fulfilment = "delivery" | "pickup";
-export type GatewayName = "embedded" | "sandbox" | "stripe";
+export type GatewayName = "embedded" | "sandbox" | "stripe" | "none";
 export type GatewayRefund = {
   amount: Money;
   done?: boolean | null;
@@ -1784,6 +1863,11 @@ export type InviteRequest = {
   contact: string;
   role: StaffRole;
 };
+export type InvoiceTo = {
+  address?: string;
+  name: string;
+  vat_id?: string;
+};
 export type Key = {
   expires_at?: Time | null;
   fleet?: boolean;
@@ -1807,7 +1891,7 @@ export type LedgerRow = {
   postings: PostingShown[];
   what: LedgerWhat;
 };
-export type LedgerWhat = "order_ended" | "captured" | "captured_unowed" | "cash_collected" | "tip_captured" | "refunded" | "refunded_by_hand" | "refund_returned" | "dispute_opened" | "dispute_won" | "dispute_lost" | "debt_paid" | "debt_forgiven" | "paid_out" | "rescued";
+export type LedgerWhat = "order_ended" | "captured" | "captured_unowed" | "cash_collected" | "tip_captured" | "refunded" | "refunded_by_hand" | "refund_returned" | "dispute_opened" | "dispute_won" | "dispute_lost" | "debt_paid" | "debt_forgiven" | "paid_out" | "rescued" | "payout_settled" | "payout_failed" | "cash_handed_in" | "refund_handed_over" | "tax_paid";
 export type LegalPage = "terms" | "privacy" | "imprint";
 export type LineCount = {
   line: number;
@@ -2095,6 +2179,7 @@ export type NextShift = {
   from: Time;
   until: Time;
 };
+export type NoInvoice = "details_missing" | "other_system" | "before_numbering" | "platform_sells";
 export type NodeRole = "leader" | "follower" | "candidate" | "learner" | "stopped";
 export type Notice = {
   at: Time;
@@ -2258,6 +2343,20 @@ export type Order = {
   unanswered_at?: Time | null;
   when: When;
 };
+export type OrderEarnings = {
+  earned: Money;
+  entries: OrderEntry[];
+  menu_price: Money;
+  order_id: string;
+  papers: PaperRow[];
+  receipt: Receipt;
+  seller: Seller;
+  steps: EarningStepShown[];
+};
+export type OrderEntry = {
+  entry: EarningsRow;
+  payout?: PayoutShown | null;
+};
 export type OrderLinks = {
   order: string;
   status: string;
@@ -2312,6 +2411,15 @@ export type OutboxRow = {
 export type Overview = {
   counts: Counts;
   needs: Need[];
+};
+export type OwedRefund = {
+  amount: Money;
+  customer_id: string;
+  made_at: Time;
+  order_id: string;
+  reason: string;
+  refund_id: string;
+  restaurant_id: string;
 };
 export type OwnCoupons = {
   data: Coupon[];
@@ -2372,6 +2480,16 @@ export type Page_Order = {
   has_more: boolean;
   next_cursor?: string | null;
 };
+export type Page_OwedRefund = {
+  data: OwedRefund[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
+export type Page_PaperRow = {
+  data: PaperRow[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
 export type Page_PayoutShown = {
   data: PayoutShown[];
   has_more: boolean;
@@ -2386,6 +2504,37 @@ export type Page_RestaurantSummary = {
   data: RestaurantSummary[];
   has_more: boolean;
   next_cursor?: string | null;
+};
+export type Page_RunView = {
+  data: RunView[];
+  has_more: boolean;
+  next_cursor?: string | null;
+};
+export type PaperKind = "receipt" | "credit_note" | "commission_invoice" | "statement";
+export type PaperRow = {
+  corrects?: string | null;
+  date: string;
+  issued_at: Time;
+  issuer: string;
+  kind: PaperKind;
+  month?: string | null;
+  no_invoice?: NoInvoice | null;
+  number: string;
+  order_id?: string | null;
+  paper_id: string;
+  payout_id?: string | null;
+  restaurant_id?: string | null;
+  seller: Seller;
+  sequence: number;
+  series: string;
+  taxes: PaperTax[];
+  tip: Money;
+  total: Money;
+};
+export type PaperTax = {
+  millionths?: number | null;
+  net: Money;
+  tax: Money;
 };
 export type Part = {
   amount: Money;
@@ -2425,6 +2574,17 @@ export type PaymentShown = {
   tip_for?: TipFor | null;
 };
 export type PaymentState = "none" | "cash_due" | "cash_collected" | "authorizing" | "action_required" | "failed" | "authorized" | "capturing" | "captured" | "voiding" | "voided" | "disputed" | "lost";
+export type PayoutAccount = {
+  bank?: BankAccountView | null;
+  can_connect: boolean;
+  commission_millionths?: number | null;
+  connect_ready?: boolean | null;
+  has_own_commission: boolean;
+  held_until?: Time | null;
+  owner: string;
+  way?: PayoutWay | null;
+};
+export type PayoutObstacle = "no_account" | "on_hold" | "no_company_account" | "not_euro" | "own_matter" | "negative" | "run_full";
 export type PayoutRequest = {
   amount: number;
   payee: string;
@@ -2435,10 +2595,21 @@ export type PayoutShown = {
   cash: Money;
   made_at: Time;
   made_by: string;
+  name?: string;
+  other?: Money | null;
+  parts?: Part[];
   payee: string;
   payout_id: string;
+  problem?: string | null;
   reason: string;
+  run_id?: string | null;
+  state?: PayoutState | null;
+  statement_id?: string | null;
+  through?: string | null;
+  way?: PayoutWay | null;
 };
+export type PayoutState = "in_transit" | "refused" | "paid" | "failed";
+export type PayoutWay = "connect" | "sepa" | "by_hand" | "set_off";
 export type Peak = {
   factor_millionths: number;
   hours: Hours;
@@ -2485,6 +2656,7 @@ export type PlaceOrderRequest = {
   coupon_code?: string | null;
   expected_total?: number | null;
   fulfilment?: Fulfilment | null;
+  invoice_to?: InvoiceTo | null;
   note?: string | null;
   payment?: Payment | null;
   phone?: string | null;
@@ -2517,6 +2689,13 @@ export type Plans = {
   planned_at?: Time | null;
   unplanned: string[];
 };
+export type PlatformFigures = {
+  courier_pay: Money;
+  disputes: Money;
+  fees: Money;
+  margin: Money;
+  tips: Money;
+};
 export type Point = {
   lat: number;
   lng: number;
@@ -2544,11 +2723,21 @@ export type PositionsTaken = {
   stale: number;
   taken: number;
 };
-export type PostingKind = "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout";
+export type PostingKind = "dishes" | "coupon" | "commission" | "delivery_fee" | "fees" | "tax" | "tip" | "delivery_base" | "distance" | "call_out" | "loss" | "capture" | "cash" | "refund" | "dispute" | "debt" | "payout" | "commission_tax";
 export type PostingShown = {
   amount: Money;
   holder: string;
   kind: PostingKind;
+};
+export type PreviewLine = {
+  amount: Money;
+  cash: Money;
+  earned: Money;
+  held_until?: Time | null;
+  name: string;
+  obstacle?: PayoutObstacle | null;
+  payee: string;
+  way?: PayoutWay | null;
 };
 export type PriceBy = {
   fulfilment?: Fulfilment | null;
@@ -2770,11 +2959,15 @@ export type Refund = {
   fault: Fault;
   fees?: Money | null;
   made_at: Time;
+  owed?: boolean;
   payment_id?: string | null;
   refund_id: string;
   state: RefundState;
   taxes?: TaxLine[];
   tip?: Money | null;
+};
+export type RefundPaidRequest = {
+  by_bank?: boolean;
 };
 export type RefundRequest = {
   amount?: number | null;
@@ -2817,9 +3010,65 @@ export type ReplayRequest = {
 export type ReplyRequest = {
   text: string;
 };
+export type Report = {
+  days: ReportDay[];
+  delivery_times: DeliveryTimes[];
+  dishes: ReportDish[];
+  earnings: Part[];
+  from: string;
+  is_complete: boolean;
+  restaurants: ReportRestaurant[];
+  taxes: ReportTax[];
+  time_zone: string;
+  to: string;
+  total: ReportFigures;
+};
+export type ReportDay = {
+  date: string;
+  figures: ReportFigures;
+};
+export type ReportDish = {
+  dish_id: string;
+  portions: number;
+  restaurant: string;
+  restaurant_id: string;
+  sales: Money;
+  title: string;
+};
+export type ReportFigures = {
+  average_delivery_s?: number | null;
+  cancelled: number;
+  cash_orders: number;
+  cash_sales: Money;
+  commission: Money;
+  commission_tax: Money;
+  delivered: number;
+  discounts: Money;
+  late: number;
+  orders: number;
+  platform?: PlatformFigures | null;
+  refunds: Money;
+  restaurant_earnings: Money;
+  sales: Money;
+  tax: Money;
+};
 export type ReportReason = "personal_data" | "abuse" | "spam" | "off_topic" | "untrue";
+export type ReportRestaurant = {
+  figures: ReportFigures;
+  name: string;
+  restaurant_id: string;
+};
 export type ReportReviewRequest = {
   reason: ReportReason;
+};
+export type ReportTax = {
+  gross: Money;
+  item: SoldItem;
+  millionths: number;
+  net: Money;
+  refunded: Money;
+  seller: Seller;
+  tax: Money;
 };
 export type ResetRequest = {
   code: string;
@@ -2988,6 +3237,37 @@ export type RulesTried = {
   then: Verdicts;
   truncated: boolean;
 };
+export type RunPreview = {
+  follows_restore: boolean;
+  lines: PreviewLine[];
+  through: string;
+  total: Money;
+  upto: number;
+};
+export type RunRequest = {
+  by_hand?: boolean;
+  keep_cash?: boolean;
+  reason?: string;
+  through: string;
+  total: number;
+  upto: number;
+};
+export type RunView = {
+  count: number;
+  downloaded_at?: Time | null;
+  downloads: number;
+  failed: number;
+  has_file: boolean;
+  is_released: boolean;
+  made_at: Time;
+  made_by: string;
+  open: number;
+  payouts: PayoutShown[];
+  reason: string;
+  run_id: string;
+  through: string;
+  total: Money;
+};
 export type SavedAddress = {
   address_id: string;
   door_note?: string | null;
@@ -3047,6 +3327,14 @@ export type SearchWeights = {
   rating_millionths: number;
   restaurant_name_millionths: number;
   two_typos_millionths: number;
+};
+export type Seller = "platform" | "restaurant";
+export type Selling = {
+  cash: boolean;
+  commission_class?: string | null;
+  effective_from?: Time | null;
+  seller?: Seller | null;
+  tax_invoices?: boolean | null;
 };
 export type Session = {
   device?: string | null;
@@ -3119,6 +3407,7 @@ export type Slots = {
   fulfilment: Fulfilment;
   restaurant_id: string;
 };
+export type SoldItem = "dishes" | "fees" | "commission";
 export type StaffList = {
   data: StaffMember[];
 };
@@ -3226,6 +3515,10 @@ export type TaxLine = {
   millionths: number;
   tax: Money;
 };
+export type TaxPaymentRequest = {
+  amount: number;
+  reason?: string;
+};
 export type Taxes = {
   classes: Record<string, number>;
   effective_from?: Time | null;
@@ -3259,6 +3552,11 @@ export type TermsSection_Policy = {
 export type TermsSection_SearchWeights = {
   next?: SearchWeights;
   now: SearchWeights;
+  version: number;
+};
+export type TermsSection_Selling = {
+  next?: Selling;
+  now: Selling;
   version: number;
 };
 export type TermsSection_Settings = {
@@ -3567,7 +3865,7 @@ export type Routes = {
   };
   "GET /v1/admin/balances": {
     path: None;
-    query: { cursor?: string; limit?: number };
+    query: { kind?: string; cursor?: string; limit?: number };
     headers: None;
     body: undefined;
     answer: Page_BalanceRow;
@@ -3775,6 +4073,13 @@ export type Routes = {
     body: undefined;
     answer: Done;
   };
+  "POST /v1/admin/courier/{id}/cash": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: CashRequest;
+    answer: Booked;
+  };
   "POST /v1/admin/courier/{id}/reject": {
     path: { id: string };
     query: None;
@@ -3910,7 +4215,7 @@ export type Routes = {
   };
   "GET /v1/admin/ledger": {
     path: None;
-    query: { holder?: string; order_id?: string; cursor?: string; limit?: number; format?: string };
+    query: { holder?: string; order_id?: string; from?: string; to?: string; cursor?: string; limit?: number; format?: string };
     headers: None;
     body: undefined;
     answer: Page_LedgerRow;
@@ -4006,6 +4311,13 @@ export type Routes = {
     body: undefined;
     answer: Overview;
   };
+  "GET /v1/admin/papers": {
+    path: None;
+    query: { kind?: PaperKind; restaurant_id?: string; from?: string; to?: string; cursor?: string; limit?: number; format?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_PaperRow;
+  };
   "POST /v1/admin/payments/reconcile": {
     path: None;
     query: None;
@@ -4041,9 +4353,72 @@ export type Routes = {
     body: undefined;
     answer: Retried;
   };
-  "GET /v1/admin/payouts": {
+  "GET /v1/admin/payout-accounts/{owner}": {
+    path: { owner: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: PayoutAccount;
+  };
+  "PUT /v1/admin/payout-accounts/{owner}": {
+    path: { owner: string };
+    query: None;
+    headers: None;
+    body: BankAccountRequest;
+    answer: PayoutAccount;
+  };
+  "GET /v1/admin/payout-preview": {
+    path: None;
+    query: { through?: string; keep_cash?: boolean; by_hand?: boolean };
+    headers: None;
+    body: undefined;
+    answer: RunPreview;
+  };
+  "GET /v1/admin/payout-runs": {
     path: None;
     query: { cursor?: string; limit?: number };
+    headers: None;
+    body: undefined;
+    answer: Page_RunView;
+  };
+  "POST /v1/admin/payout-runs": {
+    path: None;
+    query: None;
+    headers: None;
+    body: RunRequest;
+    answer: RunView;
+  };
+  "GET /v1/admin/payout-runs/{id}": {
+    path: { id: string };
+    query: { format?: string };
+    headers: None;
+    body: undefined;
+    answer: RunView;
+  };
+  "POST /v1/admin/payout-runs/{id}/cancel": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: FailureRequest;
+    answer: RunView;
+  };
+  "POST /v1/admin/payout-runs/{id}/file": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: FileRequest;
+    answer: Blob;
+  };
+  "POST /v1/admin/payout-runs/{id}/paid": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: RunView;
+  };
+  "GET /v1/admin/payouts": {
+    path: None;
+    query: { payee?: string; cursor?: string; limit?: number };
     headers: None;
     body: undefined;
     answer: Page_PayoutShown;
@@ -4053,6 +4428,27 @@ export type Routes = {
     query: None;
     headers: None;
     body: PayoutRequest;
+    answer: PayoutShown;
+  };
+  "POST /v1/admin/payouts/{id}/fail": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: FailureRequest;
+    answer: PayoutShown;
+  };
+  "POST /v1/admin/payouts/{id}/paid": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: PayoutShown;
+  };
+  "POST /v1/admin/payouts/{id}/retry": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
     answer: PayoutShown;
   };
   "POST /v1/admin/people/{account_id}/contact": {
@@ -4118,12 +4514,40 @@ export type Routes = {
     body: ActionRequest;
     answer: Quality;
   };
+  "GET /v1/admin/refunds/owed": {
+    path: None;
+    query: { cursor?: string; limit?: number };
+    headers: None;
+    body: undefined;
+    answer: Page_OwedRefund;
+  };
+  "POST /v1/admin/refunds/{id}/paid": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: RefundPaidRequest;
+    answer: Refund;
+  };
+  "GET /v1/admin/report": {
+    path: None;
+    query: { from?: string; to?: string; restaurant_id?: string; format?: string; table?: string };
+    headers: None;
+    body: undefined;
+    answer: Report;
+  };
   "POST /v1/admin/restaurant/{id}/approve": {
     path: { id: string };
     query: None;
     headers: None;
     body: undefined;
     answer: Done;
+  };
+  "PUT /v1/admin/restaurant/{id}/commission": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: CommissionRequest;
+    answer: PayoutAccount;
   };
   "POST /v1/admin/restaurant/{id}/reject": {
     path: { id: string };
@@ -4209,6 +4633,20 @@ export type Routes = {
     body: SearchWeights;
     answer: TermsPut;
   };
+  "GET /v1/admin/selling": {
+    path: None;
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: TermsSection_Selling;
+  };
+  "PUT /v1/admin/selling": {
+    path: None;
+    query: { dry_run?: boolean };
+    headers: { "If-Match": string };
+    body: Selling;
+    answer: TermsPut;
+  };
   "GET /v1/admin/settings": {
     path: None;
     query: None;
@@ -4222,6 +4660,13 @@ export type Routes = {
     headers: { "If-Match": string };
     body: Settings;
     answer: TermsPut;
+  };
+  "POST /v1/admin/tax-payments": {
+    path: None;
+    query: None;
+    headers: None;
+    body: TaxPaymentRequest;
+    answer: Booked;
   };
   "GET /v1/admin/taxes": {
     path: None;
@@ -4376,6 +4821,27 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Done;
+  };
+  "GET /v1/delivery/{id}/payout-account": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: PayoutAccount;
+  };
+  "PUT /v1/delivery/{id}/payout-account": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: BankAccountRequest;
+    answer: PayoutAccount;
+  };
+  "GET /v1/delivery/{id}/payouts": {
+    path: { id: string };
+    query: { cursor?: string; limit?: number };
+    headers: None;
+    body: undefined;
+    answer: Page_PayoutShown;
   };
   "POST /v1/delivery/{id}/positions": {
     path: { id: string };
@@ -4881,6 +5347,13 @@ export type Routes = {
     body: undefined;
     answer: undefined;
   };
+  "GET /v1/order/{order_id}/papers": {
+    path: { order_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Page_PaperRow;
+  };
   "POST /v1/order/{order_id}/payment": {
     path: { order_id: string };
     query: None;
@@ -4891,6 +5364,13 @@ export type Routes = {
   "GET /v1/order/{order_id}/proof/{kind}": {
     path: { order_id: string; kind: string };
     query: { width?: number };
+    headers: None;
+    body: undefined;
+    answer: Blob;
+  };
+  "GET /v1/order/{order_id}/receipt.pdf": {
+    path: { order_id: string };
+    query: None;
     headers: None;
     body: undefined;
     answer: Blob;
@@ -4950,6 +5430,13 @@ export type Routes = {
     headers: None;
     body: VerifyRequest;
     answer: LoginAnswer;
+  };
+  "GET /v1/papers/{id}/pdf": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: Blob;
   };
   "POST /v1/password/reset": {
     path: None;
@@ -5133,6 +5620,13 @@ export type Routes = {
     body: undefined;
     answer: Earnings;
   };
+  "GET /v1/restaurant/{id}/earnings/{order_id}": {
+    path: { id: string; order_id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: OrderEarnings;
+  };
   "PUT /v1/restaurant/{id}/hours": {
     path: { id: string };
     query: None;
@@ -5238,6 +5732,48 @@ export type Routes = {
     body: undefined;
     answer: Page_Order;
   };
+  "GET /v1/restaurant/{id}/papers": {
+    path: { id: string };
+    query: { kind?: PaperKind; from?: string; to?: string; cursor?: string; limit?: number; format?: string };
+    headers: None;
+    body: undefined;
+    answer: Page_PaperRow;
+  };
+  "GET /v1/restaurant/{id}/payout-account": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: PayoutAccount;
+  };
+  "PUT /v1/restaurant/{id}/payout-account": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: BankAccountRequest;
+    answer: PayoutAccount;
+  };
+  "POST /v1/restaurant/{id}/payout-account/connect": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: ConnectLink;
+  };
+  "POST /v1/restaurant/{id}/payout-account/connect/check": {
+    path: { id: string };
+    query: None;
+    headers: None;
+    body: undefined;
+    answer: PayoutAccount;
+  };
+  "GET /v1/restaurant/{id}/payouts": {
+    path: { id: string };
+    query: { cursor?: string; limit?: number };
+    headers: None;
+    body: undefined;
+    answer: Page_PayoutShown;
+  };
   "GET /v1/restaurant/{id}/quality": {
     path: { id: string };
     query: None;
@@ -5251,6 +5787,13 @@ export type Routes = {
     headers: None;
     body: undefined;
     answer: Done;
+  };
+  "GET /v1/restaurant/{id}/report": {
+    path: { id: string };
+    query: { from?: string; to?: string; format?: string; table?: string };
+    headers: None;
+    body: undefined;
+    answer: Report;
   };
   "GET /v1/restaurant/{id}/reviews": {
     path: { id: string };

@@ -25,7 +25,7 @@ export const personal = ["me", "last"];
 const clearers = new Set<() => void>();
 
 /** Reason for the open login dialog, and the function that gets its result. */
-export type Asking = { why: "needed" | "ended"; answer: (isLoggedIn: boolean) => void };
+export type Asking = { why: "needed" | "ended" | "fresh"; answer: (isLoggedIn: boolean) => void };
 
 /** Id of the account that is logged in on this device. */
 export const account: ReadonlySignal<string | undefined> = computed(() => login.value?.account_id);
@@ -69,6 +69,9 @@ export const startSession = () => {
 
 /** Opens the login dialog for the code that was just sent, also if somebody is logged in. */
 export const askForCode = () => void askLogin("needed");
+
+/** Opens the login dialog for a request that needs a recent login. Returns whether one was made. */
+export const logInAgain = (): Promise<boolean> => askLogin("fresh");
 
 /** Calls `clear` at a logout, and before another account logs in. Deletes the named values too. */
 export const onForget = (clear: () => void, ...names: string[]) => {

@@ -14,7 +14,7 @@ export type Earned = {
   rows: EarningsRow[];
 };
 
-const isPayout = ({ what }: EarningsRow) => what === "paid_out";
+const isPayout = ({ what }: EarningsRow) => what === "paid_out" || what === "payout_failed";
 
 export const earnedIn = ({ data, balance: { currency } }: Earnings): Earned => {
   const pay = data.filter((row) => !isPayout(row));

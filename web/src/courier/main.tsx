@@ -3,6 +3,7 @@
 import { now } from "../core/clock.ts";
 import { account, me, needLogin, owner } from "../core/session.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { t as payoutText } from "../core/texts/payouts/index.ts";
 import { shared } from "../core/texts/shared/index.ts";
 import { t as trackerText } from "../core/texts/tracker/index.ts";
 import { city } from "../start/city.ts";
@@ -21,6 +22,7 @@ import type { Item } from "./news.ts";
 import { offered, ringForOffers } from "./offers.ts";
 import { MePage, MessagesPage, PayPage } from "./other-pages.tsx";
 import { pages } from "./pages.ts";
+import { PayoutsPage } from "./payouts.tsx";
 import { startRoute } from "./route.ts";
 import { Screen } from "./screen.tsx";
 import { watchShift } from "./shift-times.tsx";
@@ -71,6 +73,12 @@ const Page = () => {
       return (
         <Screen title={t("pay")}>
           <PayPage />
+        </Screen>
+      );
+    case "payouts":
+      return (
+        <Screen title={payoutText("payouts")} back={{ href: pages.to("pay") }}>
+          <PayoutsPage />
         </Screen>
       );
     case "messages":

@@ -36,7 +36,8 @@ export const newsText = ({ kind, number = "", other = "", amount, until }: Item)
     case "tipped":
       return t("news_tipped", { number, amount: amount ? money(amount) : "" });
     case "paid_out":
-      return t("news_paid_out", { amount: amount ? money(amount) : "" });
+      if (!amount || amount.amount <= 0) return t("news_settled");
+      return t("news_paid_out", { amount: money(amount) });
     case "delayed":
       return t("news_delayed", { number, time: until ? time(until) : "" });
     case "joined":

@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { now } from "../core/clock.ts";
 import { day } from "../core/format.ts";
+import { localOf } from "../core/local.ts";
 import { logOut } from "../core/logins.ts";
 import { answer, call } from "../core/nodes.ts";
 import { explain } from "../core/problems.ts";
@@ -18,6 +19,7 @@ import { Me } from "./me.tsx";
 import { Messages } from "./messages.tsx";
 import { markRead, news } from "./news.ts";
 import { Pay, PeriodBar } from "./pay.tsx";
+import { ACCOUNT, readAccount } from "./payouts.tsx";
 import { assigned, readCourier } from "./work.ts";
 
 const path = { id: "me" };
@@ -33,15 +35,11 @@ export const PayPage = () => {
   const read = () => answer("GET /v1/delivery/{id}/earnings", { path, query });
   // The assignments are loaded again after each event that may change the pay.
   useEffect(() => void contentOf<Earnings>(name).load(read), [assigned.value]);
-  const save = async () => {
-    const asked = { path, query: { ...query, format: "csv" } };
-    // With this format the answer is a text and not JSON, unlike its type.
-    const table: unknown = await call("GET /v1/delivery/{id}/earnings", asked);
-    const link = document.createElement("a");
-    link.href = URL.createObjectURL(new Blob([String(table)], { type: "text/csv" }));
-    link.download = `${query.from.slice(0, 10)}.csv`;
-    link.click();
-    URL.revokeObjectURL(link.href);
+  const account = useContent(ACCOUNT, readAccount).value;
+  const table = {
+    name: `earnings-${localOf(query.from, zone)[0]}.csv`,
+    read: () =>
+      call("GET /v1/delivery/{id}/earnings", { path, query: { ...query, format: "csv" } }),
   };
   return (
     <>
@@ -55,7 +53,9 @@ export const PayPage = () => {
         }}
       />
       <Shown<Earnings> key={name} name={name} read={read}>
-        {(earnings) => <Pay earnings={earnings} onSave={() => save().catch(complain)} />}
+        {(earnings) => (
+          <Pay earnings={earnings} lacksAccount={account && !account.way} table={table} />
+        )}
       </Shown>
     </>
   );

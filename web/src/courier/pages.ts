@@ -5,6 +5,7 @@ import { router } from "../core/router.ts";
 export const pages = router("/courier/", {
   shift: "",
   pay: "pay",
+  payouts: "pay/payouts",
   messages: "messages",
   me: "me",
   tracker: "me/tracker",

@@ -3,21 +3,27 @@
 import { day, money, time } from "../core/format.ts";
 import type { Earnings, EarningsRow } from "../core/schema.ts";
 import { t } from "../core/texts/courier/index.ts";
+import { t as payoutText } from "../core/texts/payouts/index.ts";
+import { Download } from "../start/money/download.tsx";
 import { Button } from "../ui/button.tsx";
 import { Empty } from "../ui/empty.tsx";
+import { Icon } from "../ui/icon.tsx";
 import { Money, Receipt } from "../ui/money.tsx";
 import { Row, Rows } from "../ui/row.tsx";
 import { earnedIn, payoutOf } from "./earned.ts";
+import { pages } from "./pages.ts";
 import "./pay.css";
 import { numberOf } from "./steps.ts";
 
 type Pay = {
   earnings: Earnings;
-  /** Downloads the earnings of the whole period as a file for spreadsheets. */
-  onSave: () => Promise<unknown>;
+  /** Whether the courier has not entered a bank account yet. */
+  lacksAccount?: boolean;
+  /** File with the earnings of the whole period, for spreadsheets. */
+  table: { name: string; read: () => Promise<unknown> };
 };
 
-export const Pay = ({ earnings, onSave }: Pay) => {
+export const Pay = ({ earnings, lacksAccount, table }: Pay) => {
   const { total, deliveries, parts, rows } = earnedIn(earnings);
   const lines = parts.map(({ name, amount }) => ({ text: t(`part_${name}`), amount }));
   return (
@@ -36,6 +42,14 @@ export const Pay = ({ earnings, onSave }: Pay) => {
         </section>
       )}
       <Next earnings={earnings} />
+      <Rows>
+        <Row
+          picture={<Icon name={lacksAccount ? "alert" : "card"} />}
+          title={payoutText("payouts_and_account")}
+          detail={lacksAccount && payoutText("no_account")}
+          href={pages.to("payouts")}
+        />
+      </Rows>
       {rows.length > 0 && (
         <>
           <Rows>
@@ -48,9 +62,9 @@ export const Pay = ({ earnings, onSave }: Pay) => {
               />
             ))}
           </Rows>
-          <Button large wide icon="list" onPress={onSave}>
+          <Download large wide {...table}>
             {t("save_table")}
-          </Button>
+          </Download>
         </>
       )}
     </div>
@@ -59,6 +73,7 @@ export const Pay = ({ earnings, onSave }: Pay) => {
 
 const titleOf = ({ what, order_id }: EarningsRow): string => {
   if (what === "paid_out") return t("row_payout");
+  if (what === "payout_failed") return t("row_payout_failed");
   return order_id ? t("row_order", { number: numberOf(order_id) }) : t("row_other");
 };
 

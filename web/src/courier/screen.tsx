@@ -60,7 +60,12 @@ export const Screen = ({ children, ...screen }: Screen) => {
       open: name === "shift",
       count: work.value?.deliveries.length,
     },
-    { text: t("pay"), href: pages.to("pay"), icon: "card", open: name === "pay" },
+    {
+      text: t("pay"),
+      href: pages.to("pay"),
+      icon: "card",
+      open: name === "pay" || name === "payouts",
+    },
     {
       text: t("messages"),
       href: pages.to("messages"),

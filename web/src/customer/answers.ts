@@ -33,6 +33,7 @@ export type Answer =
   | { about: "means"; cashIsBarred?: boolean }
   | { about: "tip" }
   | { about: "note" }
+  | { about: "buyer"; field: string }
   | { about: "contact"; field: "phone" | "recipient" }
   /** The order was already placed. */
   | { about: "placed"; order_id: string }
@@ -81,6 +82,9 @@ const ofField = (problem: Refusal): Answer => {
   if (pointer.startsWith("/coupon")) return { about: "coupon", why: "unknown" };
   if (pointer.startsWith("/tip")) return { about: "tip" };
   if (pointer.startsWith("/note")) return { about: "note" };
+  if (pointer.startsWith("/invoice_to")) {
+    return { about: "buyer", field: pointer.split("/")[2] ?? "name" };
+  }
   return { about: "nothing" };
 };
 
@@ -109,6 +113,7 @@ const BY_CODE: Record<string, (problem: Refusal, basket: BasketLine[]) => Answer
   }),
   tip_too_high: () => ({ about: "tip" }),
   cash_barred: () => ({ about: "means", cashIsBarred: true }),
+  method_off: () => ({ about: "means" }),
   payment_method_unknown: () => ({ about: "means" }),
   quote_used: ({ order_id: id }) =>
     typeof id === "string" ? { about: "placed", order_id: id } : { about: "nothing" },

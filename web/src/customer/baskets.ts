@@ -6,7 +6,7 @@
 import { signal } from "@preact/signals";
 import { now } from "../core/clock.ts";
 import { keptAs, small } from "../core/device.ts";
-import type { BasketLine } from "../core/schema.ts";
+import type { BasketLine, InvoiceTo } from "../core/schema.ts";
 import { onForget } from "../core/session.ts";
 import type { MeansChoice } from "./cards.ts";
 
@@ -28,6 +28,8 @@ export type Checkout = {
   saveCard: boolean;
   contactless: boolean;
   pin: boolean;
+  /** Person or business that the receipt names. */
+  buyer?: InvoiceTo;
 };
 
 const UNTOUCHED: Checkout = {

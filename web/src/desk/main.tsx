@@ -21,6 +21,7 @@ import type { Way } from "../ui/shell.tsx";
 import { Skeleton } from "../ui/skeleton.tsx";
 import { FindField } from "./find/field.tsx";
 import { Found } from "./find/found.tsx";
+import { owedCount, useOwedCount } from "./money/owed.ts";
 import { useAttention } from "./now/attention.ts";
 import { Now } from "./now/now.tsx";
 import { overview } from "./now/overview.ts";
@@ -38,13 +39,14 @@ import { useCourierNames } from "./plans/courier-name.ts";
 import { firstWaiting, QueuesPage, useCounts, waiting } from "./queues/page.tsx";
 import "./desk.css";
 
-type Section = "now" | "orders" | "plans" | "queues" | "people" | "city";
+type Section = "now" | "orders" | "plans" | "queues" | "people" | "money" | "city";
 type Place = typeof pages.now.value;
 /** Menu entry to which an address belongs. */
 const wayOf = ({ name }: Place) => {
   if (name === "order") return "orders";
   if (name === "hours") return "plans";
   if (name === "queue") return "queues";
+  if (name === "finance" || name === "run") return "money";
   if (name === "part") return "city";
   return name === "list" || name === "person" || name === "work" ? "people" : name;
 };
@@ -62,6 +64,7 @@ const titleOf = (place: Place, ways: Way[]): string => {
 /** List to which the page of a single record returns. */
 const backOf = ({ name, values }: Place) => {
   if (name === "order") return { href: pages.to("orders") };
+  if (name === "run") return { href: pages.to("finance", { part: "payouts" }) };
   if (name === "person") return { href: pages.to("people") };
   if (name !== "work") return undefined;
   const part = values.id.startsWith("cou_") ? "couriers" : "restaurants";
@@ -101,6 +104,12 @@ const Content = ({ place }: { place: Place }) => {
       return <Later page="Person" id={place.values.id} key={place.values.id} />;
     case "work":
       return <Later page="Work" id={place.values.id} key={place.values.id} />;
+    case "money":
+      return <Later page="MoneyPage" />;
+    case "finance":
+      return <Later page="MoneyPage" part={place.values.part} />;
+    case "run":
+      return <Later page="RunPage" id={place.values.id} key={place.values.id} />;
     case "cities":
       return hasCities() ? <Later page="CitiesPage" /> : <Lost start={pages.to("now")} />;
     case "city":
@@ -159,6 +168,7 @@ const Page = () => {
   useCounts(isAtWork && place.name !== "now");
   useCourierNames(isAtWork);
   useAttention(isAtWork);
+  useOwedCount(isAtWork);
   useTold({ types: ["role."] }, () => readMe().catch(() => undefined));
   useEffect(closeOver, [place]);
   const opening = useOpening();
@@ -176,6 +186,7 @@ const Page = () => {
     way("plans", "map"),
     { ...way("queues", "list"), href: firstWaiting(counts), count: waiting(counts) },
     way("people", "people"),
+    { ...way("money", "chart"), count: owedCount.value },
     { ...way("city", "city"), ...opening },
   ];
   return (

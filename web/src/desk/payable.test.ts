@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { payables } from "./city/payable.ts";
+import { payables } from "./money/payable.ts";
 
 const row = (holder: string, amount: number) => ({
   holder,

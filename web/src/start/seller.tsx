@@ -1,4 +1,4 @@
-/** The seller on a receipt, with the legal texts as they were when the order was placed. */
+/** The company on a receipt, with the legal texts as they were when the order was placed. */
 
 import { answer } from "../core/nodes.ts";
 import type { Company } from "../core/schema.ts";

@@ -34,7 +34,7 @@ export const Tabs = <Name extends string>({ label, tabs, open, onOpen, children 
   };
   return (
     <div class="tabs">
-      <div ref={bar} class="bar" role="tablist" aria-label={label} onKeyDown={move}>
+      <div ref={bar} class="tab-bar" role="tablist" aria-label={label} onKeyDown={move}>
         {tabs.map(({ name, text, count }) => (
           <button
             key={name}

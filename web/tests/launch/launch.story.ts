@@ -1,5 +1,5 @@
 /**
- * Goes from an empty city to a delivered and rated order, on four phones and without any API call:
+ * Goes from an empty city to a rated order and its payout, on four phones and without any API call:
  * even the codes are read in the desk. `node/tests/it/site/launch.rs` starts the nodes.
  *
  * `FD_LANGUAGE` chooses another language, and `FD_PLACES` two addresses of another map.
@@ -28,11 +28,13 @@ import {
   opening,
   operating,
   order,
+  paying,
   profile,
   recommended,
   riding,
   shared,
 } from "./texts.ts";
+import { enterAccounts, followOrder, payOut, readSales, seeNothing } from "./week.ts";
 
 type Place = { street: string; latitude: number; longitude: number };
 const [KITCHEN, DOOR]: [Place, Place] = JSON.parse(process.env.FD_PLACES ?? "null") ?? [
@@ -134,6 +136,11 @@ const openCity = async () => {
   await desk.finish(operating("add"));
   await desk.press(operating("put_in_force"));
   await desk.finish(operating("put_in_force"));
+  await openStep(opening("seller_about"));
+  await desk.sees(paying("seller_restaurant"));
+  await desk.page.getByRole("radio", { name: "23" }).check();
+  await desk.press(opening("save"));
+  await desk.sees(opening("title"));
   await openStep(opening("fees_about"));
   await desk.press(opening("keep"));
   await desk.sees(opening("title"));
@@ -144,20 +151,26 @@ const openCity = async () => {
   await desk.sees('gateway = "stripe"');
 };
 
-const register = async () => {
-  owner = await openApp("kitchen", 1);
+const registerRestaurant = async (contact: string, name: string, restaurant: string) => {
+  const owner = await openApp("kitchen", 1);
   await owner.press(joining("register"));
-  await signUp(owner, "ines@example.org", OWNER);
-  await owner.fill({ [profile("name")]: RESTAURANT, [profile("address")]: KITCHEN.street });
+  await signUp(owner, contact, name);
+  await owner.fill({ [profile("name")]: restaurant, [profile("address")]: KITCHEN.street });
   await owner.open(KITCHEN.street);
   await owner.fill({ [profile("find_cuisine")]: "portug" });
   await owner.field(cuisineName("portuguese")).check();
   await owner.fill({
     [profile("phone")]: PHONES.kitchen,
-    [profile("legal_name")]: OWNER,
+    [profile("legal_name")]: name,
     [profile("delivery_fee")]: "1,90",
   });
   await owner.press(joining("send"));
+  await owner.sees(joining("hours_missing"));
+  return owner;
+};
+
+const register = async () => {
+  owner = await registerRestaurant("ines@example.org", OWNER, RESTAURANT);
   await owner.open(joining("hours_missing"));
   await owner.press(managing("add_range", { day: dayName("monday", locale) }));
   for (const end of [0, 1]) await owner.page.locator(".range input").nth(end).fill("00:00");
@@ -282,7 +295,7 @@ const rate = async () => {
   await guest.sees("PT500000000", "PT200000000");
   await goToDesk(operating("city"));
   // Payments, messages and the backup are set in the nodes' files.
-  await desk.page.locator(".opening progress[value='9']").waitFor();
+  await desk.page.locator(".opening progress[value='10']").waitFor();
   await desk.sees(opening("still_testing"));
 };
 
@@ -299,4 +312,14 @@ describe("a company opens an empty city", { skip }, () => {
   story("first-time guest orders, and loses nothing by Back or a reload", buy);
   story("order is cooked and delivered, and its people can call each other", deliver);
   story("guest rates the order and finds the sellers on the receipt", rate);
+  const people = () => ({ desk, owner, courier, guest });
+  story("guest gets a PDF, and the operator reads the sales", () =>
+    readSales(people(), RESTAURANT),
+  );
+  story("owner and courier enter their IBANs, a mistyped one first", () => enterAccounts(people()));
+  story("operator pays out the week with a SEPA file", () => payOut(people()));
+  story("owner follows the order from menu price to payout", () => followOrder(people(), DISH));
+  story("owner of another restaurant sees none of this", async () => {
+    await seeNothing(people(), await registerRestaurant("rui@example.org", "Rui", "O Rival"));
+  });
 });

@@ -1,5 +1,6 @@
 /** A person's phone. With `FD_PICTURES`, it saves a picture of the screen before each tap. */
 
+import { readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { shows } from "../city/people.ts";
 
@@ -41,6 +42,12 @@ export class Phone {
   async finish(name: string) {
     await this.tap(this.page.getByRole("dialog").getByRole("button", { name }).last());
     await this.page.getByRole("dialog").waitFor({ state: "detached" });
+  }
+
+  /** Presses a button that saves a file, and returns the file's content. */
+  async download(name: string): Promise<string> {
+    const [file] = await Promise.all([this.page.waitForEvent("download"), this.press(name)]);
+    return readFileSync(await file.path(), "utf8");
   }
 
   async tap(target: Locator) {

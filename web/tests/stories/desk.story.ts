@@ -167,12 +167,15 @@ const PAGES = [
   `people/work/${orderAt(3).restaurant_id}`,
   "city/zones",
   "city/coupons",
-  "city/payouts",
+  "money/payouts",
+  "money/cash",
+  "money/balances",
   "city/nodes",
 ];
 const OF_OPERATORS =
-  /^(Ban|Lift|Give a role|Remove the role|Approve|Set a|Delete|Export|Allow|Reject|Pay out|Add|Edit|Change|Stay)/;
-const OF_SUPPORT = /Decide|courier|Answer|Send again|Refund|Cancel the order|Clear|Record an/;
+  /^(Ban|Lift|Give a role|Remove the role|Approve|Set a|Delete|Export|Allow|Reject|Pay out|Add|Edit|Change|Stay|Enter|Single|Record a tax)/;
+const OF_SUPPORT =
+  /Decide|courier|Answer|Send again|Refund|Cancel the order|Clear|Record an|Record a hand|Mark as/;
 
 for (const [role, refused] of [
   ["auditor", [OF_OPERATORS, OF_SUPPORT]],

@@ -9,6 +9,7 @@ import { leaveForGood, resetPassword } from "../../core/logins.ts";
 import { call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
 import { drawKey } from "../../core/requests.ts";
+import { saveFile } from "../../core/save.ts";
 import { askForCode, guest } from "../../core/session.ts";
 import { t } from "../../core/texts/customer-me/index.ts";
 import { problem as refusal } from "../../core/texts/problems/index.ts";
@@ -26,16 +27,6 @@ import { loadOrders, openOrders } from "../orders.ts";
 import { pages } from "../pages.ts";
 import { hasOpenOrderElsewhere } from "./city-orders.ts";
 
-/** Downloads content as a file. */
-const download = (name: string, content: unknown) => {
-  const file = new Blob([JSON.stringify(content, null, 2)], { type: "application/json" });
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(file);
-  link.download = name;
-  link.click();
-  URL.revokeObjectURL(link.href);
-};
-
 /** Cities that have not confirmed the deletion yet. It outlasts the logout, unlike the page. */
 const pendingIn = signal("");
 
@@ -47,7 +38,7 @@ export const DataPage = () => {
     problem.value = undefined;
     try {
       const archive = await call("POST /v1/me/export", { city: guest.value?.city });
-      download("my-data.json", archive);
+      saveFile("my-data.json", JSON.stringify(archive, null, 2));
       if (archive.missing?.length) {
         problem.value = visitText("export_missing", { cities: cityNames(archive.missing) });
       }

@@ -13,6 +13,7 @@ import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
 import { pages } from "../pages.ts";
+import { takesCards } from "../pay/means.tsx";
 import { LikedDishes } from "./liked-dishes.tsx";
 import "./me.css";
 
@@ -43,7 +44,9 @@ const Links = () => {
     <>
       <Rows>
         <Row picture={<Icon name="home" />} title={t("addresses")} href={pages.to("addresses")} />
-        <Row picture={<Icon name="card" />} title={t("cards")} href={pages.to("cards")} />
+        {takesCards() && (
+          <Row picture={<Icon name="card" />} title={t("cards")} href={pages.to("cards")} />
+        )}
         <Row
           picture={<Icon name="heart" />}
           title={t("liked_dishes")}

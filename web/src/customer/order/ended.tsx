@@ -8,6 +8,7 @@ import { now } from "../../core/clock.ts";
 import { date, money, time } from "../../core/format.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
+import { SupportContact } from "../../start/company.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
@@ -19,8 +20,9 @@ import { pages } from "../pages.ts";
 import { isRated } from "../rated.ts";
 import { belowDishes, costOf } from "../receipt.ts";
 import { wishFor } from "../wish.ts";
+import { Papers } from "./papers.tsx";
 import { ReceiptSheet } from "./receipt-sheet.tsx";
-import { Tips } from "./tips.tsx";
+import { mayTip, Tips } from "./tips.tsx";
 
 const SIGNS: Record<string, IconName> = { completed: "check", no_show: "alert" };
 
@@ -42,7 +44,7 @@ const Next = ({ order }: { order: Order }) => {
   const why = order.reject_reason ?? order.cancel_reason ?? "";
   const isTooFar = why === "too_far";
   const isInVain = order.state === "expired" || IN_VAIN.includes(why) || isTooFar;
-  const canRate = can.rating(now()) || can.tips(now());
+  const canRate = can.rating(now()) || mayTip(order);
   const isDone = isRated(order.order_id);
   const isFirst = !isInVain && !(canRate && !isDone);
   const pickUp = () => {
@@ -122,6 +124,7 @@ export const Ended = ({ order }: { order: Order }) => {
         >
           {t(isGood ? "whole_receipt" : "receipt")}
         </Button>
+        <Papers order={order} />
       </section>
       <Rows>
         <Row
@@ -156,13 +159,19 @@ const linesOf = ({ receipt }: Order) =>
 /** Amounts that were refunded or are being refunded. */
 const Refunds = ({ order: { refunds = [] } }: { order: Order }) => (
   <ul class="stack refunds">
-    {refunds.map(({ refund_id: id, amount, state }) => (
-      <li key={id} class="side">
-        <span class="grow">{t("refund", { amount: money(amount) })}</span>
-        <Badge kind={state === "done" ? "good" : state === "failed" ? "bad" : "warm"}>
-          {t.find(`refund_${state}`) ?? state}
+    {refunds.map(({ refund_id: id, amount, state, owed }) => (
+      <li key={id} class="side wrap refund">
+        <span>{t("refund", { amount: money(amount) })}</span>
+        <Badge kind={state === "failed" ? "bad" : owed || state === "pending" ? "warm" : "good"}>
+          {t.find(`refund_${owed ? "owed" : state}`) ?? state}
         </Badge>
       </li>
     ))}
+    {refunds.some(({ owed }) => owed) && (
+      <li class="stack">
+        <p class="soft small">{t("refund_owed_how")}</p>
+        <SupportContact />
+      </li>
+    )}
   </ul>
 );

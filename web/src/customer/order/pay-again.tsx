@@ -5,17 +5,19 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import { isRefused } from "../../core/call-error.ts";
 import { money } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import { explain } from "../../core/problems.ts";
 import { drawKey } from "../../core/requests.ts";
 import type { Order, PaymentShown } from "../../core/schema.ts";
+import { t as checkoutText } from "../../core/texts/checkout/index.ts";
 import { t } from "../../core/texts/customer-order/index.ts";
-import { city } from "../../start/city.ts";
+import { city, loadCity } from "../../start/city.ts";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { paymentOf, saveWhenPaid } from "../cards.ts";
-import { useWallet, Ways } from "../pay/means.tsx";
+import { hasNoWay, useWallet, Ways } from "../pay/means.tsx";
 import { confirmPayment, isConfirmedHere } from "../pay/stripe.ts";
 
 type PayAgain = {
@@ -108,7 +110,9 @@ const AnotherCard = ({ order, payment, onChange }: PayAgain & { payment: Payment
       key.current = drawKey();
       await onChange();
     } catch (error) {
-      problem.value = explain(error).text;
+      const isOff = isRefused(error, "method_off");
+      problem.value = isOff ? checkoutText("method_off") : explain(error).text;
+      if (isOff) await loadCity();
       await onChange();
     }
   };
@@ -123,7 +127,7 @@ const AnotherCard = ({ order, payment, onChange }: PayAgain & { payment: Payment
           {problem.value}
         </p>
       )}
-      <Button kind="main" large wide onPress={pay}>
+      <Button kind="main" large wide disabled={hasNoWay(wallet)} onPress={pay}>
         {t("pay_amount", { amount: money(payment.amount) })}
       </Button>
     </section>

@@ -1,7 +1,6 @@
 /** Form for a rating: stars, single dishes, a text, and a tip. Each part is optional. */
 
 import { type Signal, useSignal } from "@preact/signals";
-import { now } from "../../core/clock.ts";
 import { inCurrency, money } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
 import type { Order } from "../../core/schema.ts";
@@ -12,13 +11,12 @@ import { Field, useText } from "../../ui/field.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Stars } from "../../ui/stars.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { openUntil } from "../order-state.ts";
 import { pages } from "../pages.ts";
 import { TipChoice } from "../pay/extras.tsx";
 import { Ways } from "../pay/means.tsx";
 import { useTipQuestion } from "../pay/tip-question.tsx";
 import { rememberRated } from "../rated.ts";
-import { explainTip, useTipping } from "./tips.tsx";
+import { explainTip, mayTip, useTipping } from "./tips.tsx";
 
 export const RatePage = ({ id }: { id: string }) => (
   <Shown<Order>
@@ -110,7 +108,7 @@ const Rate = ({ order }: { order: Order }) => {
           <Given label={t("courier")} stars={courier} />
         </section>
       )}
-      {openUntil(order).tips(now()) && (
+      {mayTip(order) && (
         <section class="card stack" aria-label={t("tip")}>
           <h2>{t("tip")}</h2>
           <TipChoice tip={tip} dishes={order.receipt.dishes.amount} />

@@ -15,7 +15,7 @@ import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { type Means, paymentOf, savePaidCard, saveWhenPaid } from "../cards.ts";
 import { openUntil } from "../order-state.ts";
-import { useWallet, Ways } from "../pay/means.tsx";
+import { takesCards, useWallet, Ways } from "../pay/means.tsx";
 import { orderOf } from "./live.ts";
 import { Confirm, declineOf } from "./pay-again.tsx";
 
@@ -42,6 +42,9 @@ const stageOf = ({ state }: PaymentShown) => STAGES[state] ?? "paying";
 
 const reload = ({ order_id }: Order) =>
   orderOf(order_id).refresh(() => answer("GET /v1/order/{order_id}", { path: { order_id } }));
+
+/** Returns whether the order can get a tip now. That needs a card. */
+export const mayTip = (order: Order): boolean => takesCards() && openUntil(order).tips(now());
 
 /** Explains why a tip was not accepted. */
 export const explainTip = (error: unknown): string => {
@@ -121,9 +124,7 @@ const Tip = ({ order, tip, isLast }: Given & { isLast: boolean }) => {
           onChange={() => reload(order)}
         />
       )}
-      {stage === "unpaid" && isLast && openUntil(order).tips(now()) && (
-        <TipAgain order={order} tip={tip} />
-      )}
+      {stage === "unpaid" && isLast && mayTip(order) && <TipAgain order={order} tip={tip} />}
     </li>
   );
 };

@@ -52,19 +52,22 @@ export const cardName = ({
   return four ? `${name} ·· ${four}` : name;
 };
 
+export const takesCards = (): boolean => city().value?.payment.gateway !== "none";
+
 const usable = ({ named }: Wallet) =>
   (cards().value?.payment_methods ?? []).filter(
-    (card) => !named || paymentOf({ kind: "saved", card }) !== undefined,
+    (card) => takesCards() && (!named || paymentOf({ kind: "saved", card }) !== undefined),
   );
 
 /**
  * The selected way to pay, or else the default one: a saved card if there is one, otherwise a new
- * card.
+ * card, or cash in a city without cards.
  */
-const choiceOf = (wallet: Wallet): MeansChoice => {
+export const choiceOf = (wallet: Wallet): MeansChoice => {
   const saved = usable(wallet);
   const own = saved.find((card) => card.default) ?? saved[0];
   if (wallet.choice.value) return wallet.choice.value;
+  if (!takesCards()) return "cash";
   if (own) return `saved:${own.payment_method_id}`;
   return city().value?.payment.gateway === "stripe" ? "card" : "test:accepted";
 };
@@ -113,7 +116,7 @@ const optionsOf = (wallet: Wallet): Option<MeansChoice>[] => {
   }));
   if (gateway === "stripe")
     options.push({ value: "card", text: t(options.length > 0 ? "new_card" : "card") });
-  else {
+  else if (takesCards()) {
     for (const name of testCardsOf(gateway)) {
       options.push({
         value: `test:${name}`,
@@ -122,11 +125,14 @@ const optionsOf = (wallet: Wallet): Option<MeansChoice>[] => {
       });
     }
   }
-  if (wallet.cash) options.push({ value: "cash", text: t("cash") });
+  if (wallet.cash && !city().value?.payment.no_cash)
+    options.push({ value: "cash", text: t("cash") });
   return options;
 };
 
-/** Returns whether the chosen card is not offered any more, as after it was deleted. */
+export const hasNoWay = (wallet: Wallet): boolean => optionsOf(wallet).length === 0;
+
+/** Returns whether the chosen way is not offered any more, as after its card was deleted. */
 export const isChoiceGone = (wallet: Wallet): boolean =>
   Boolean(city().value && cards().value) &&
   !optionsOf(wallet).some(({ value }) => value === choiceOf(wallet));
@@ -134,10 +140,12 @@ export const isChoiceGone = (wallet: Wallet): boolean =>
 export const Ways = ({ wallet }: { wallet: Wallet }) => {
   const gateway = city().value?.payment.gateway;
   const choice = choiceOf(wallet);
-  const isNew = choice === "card" || choice.startsWith("test:");
+  const isNew = takesCards() && (choice === "card" || choice.startsWith("test:"));
   return (
     <div class="stack">
-      {gateway !== "stripe" && <p class="soft small">{t("test_city")}</p>}
+      {gateway !== "stripe" && (
+        <p class="soft small">{t(takesCards() ? "test_city" : "cash_only")}</p>
+      )}
       <OneOf
         bare
         label={t("pay_with")}
@@ -148,7 +156,7 @@ export const Ways = ({ wallet }: { wallet: Wallet }) => {
           wallet.problem.value = undefined;
         }}
       />
-      {choice === "card" && <CardForm wallet={wallet} />}
+      {isNew && choice === "card" && <CardForm wallet={wallet} />}
       {isNew && (
         <Switch
           label={t("keep_card")}

@@ -1,11 +1,13 @@
 /** Creates an order from the data on the payment page, and handles errors. */
 
 import type { OrderPlaced, Payment, PlaceOrderRequest } from "../../core/schema.ts";
+import { loadCity } from "../../start/city.ts";
 import { answerTo } from "../answers.ts";
 import { placeOrder } from "../attempt.ts";
 import { linesOf } from "../baskets.ts";
 import { type Means, paymentOf, preferCard } from "../cards.ts";
 import { openPlaced } from "../orders.ts";
+import { buyerOf } from "./buyer.tsx";
 import { entriesOf } from "./entries.ts";
 import type { Wallet } from "./means.tsx";
 import { type Pricing, refusalOf } from "./pricing.ts";
@@ -24,6 +26,7 @@ const bodyOf = (id: string, pricing: Pricing): PlaceOrderRequest => {
     recipient: said.recipient.trim(),
     contactless: isPutDown || undefined,
     pin_at_door: (isDelivery && !isPutDown && said.pin) || undefined,
+    invoice_to: buyerOf(id),
     expected_total: (quote?.receipt.total.amount ?? 0) + tip,
   };
 };
@@ -59,6 +62,7 @@ const follow = async (
       openPlaced(id, answer.order_id);
       return false;
     }
+    if (problem.code === "method_off") await loadCity();
     const isOld = answer.about === "price";
     if (!isOld) pricing.refused.value = problem;
     await pricing.refresh();

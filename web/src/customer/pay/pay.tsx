@@ -32,6 +32,7 @@ import {
 } from "../restaurant.ts";
 import { ShortageNotice } from "../shortage.tsx";
 import { addressOf, type Door, whenOf, wish } from "../wish.ts";
+import { BuyerPart } from "./buyer.tsx";
 import { conflictsOf } from "./conflicts.ts";
 import { ContactPart, missingContact } from "./contact.tsx";
 import { useShortage } from "./couriers.ts";
@@ -86,7 +87,7 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
   const largeTip = useTipQuestion();
   const problem = pricing.refused.value;
   const answer = problem && answerTo(problem, linesOf(id));
-  const words = problem && explainProblem(problem).text;
+  const words = problem && (checkoutText.find(problem.code) ?? explainProblem(problem).text);
   const quote = pricing.quote.value;
   const shortage = useShortage(id, pricing, answer);
   const isMissingDoor = fulfilment === "delivery" && !hasDoor(door);
@@ -141,6 +142,11 @@ const Pay = ({ id, menu }: { id: string; menu: Menu }) => {
         )}
         <CouponPart {...part} />
         <NotePart id={id} problem={about("note")} />
+        <BuyerPart
+          id={id}
+          refused={answer?.about === "buyer" ? { field: answer.field, text: words } : undefined}
+          onCorrect={onCorrect}
+        />
       </div>
       <Summary
         id={id}

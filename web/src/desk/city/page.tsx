@@ -1,4 +1,4 @@
-/** Pages about the whole city: settings, money, audit log and nodes. */
+/** Pages about the whole city: settings, audit log and nodes. */
 
 import { t } from "../../core/texts/desk-city/index.ts";
 import { Integrations } from "../../start/integrations/page.tsx";
@@ -8,16 +8,15 @@ import { pages } from "../pages.ts";
 import { Parts } from "../parts/parts.tsx";
 import { may } from "../rights.ts";
 import { Audit } from "./audit.tsx";
-import { Books } from "./books.tsx";
 import { Coupons } from "./coupons.tsx";
 import { DispatchPage } from "./dispatch.tsx";
 import { FeesPage } from "./fees.tsx";
 import { HolidaysPage } from "./holidays.tsx";
-import { MoneyPage } from "./money.tsx";
 import { Nodes } from "./nodes.tsx";
 import { PolicyPage } from "./policy.tsx";
 import { RankingPage } from "./ranking.tsx";
 import { Rules } from "./rules.tsx";
+import { SellingPage } from "./selling.tsx";
 import { SettingsPage } from "./settings.tsx";
 import { TaxesPage } from "./taxes.tsx";
 import { ZonesPage } from "./zones.tsx";
@@ -30,12 +29,11 @@ const PARTS = {
   dispatch: DispatchPage,
   policy: PolicyPage,
   taxes: TaxesPage,
+  selling: SellingPage,
   holidays: HolidaysPage,
   coupons: Coupons,
   rules: Rules,
   ranking: RankingPage,
-  payouts: MoneyPage,
-  books: Books,
   audit: Audit,
   integrations: () =>
     may("operator") ? <Integrations /> : <p class="note">{t("only_operators")}</p>,

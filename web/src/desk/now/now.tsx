@@ -11,6 +11,7 @@ import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { GapLink } from "../hours/gap-link.tsx";
+import { owedCount } from "../money/owed.ts";
 import { pages } from "../pages.ts";
 import { useNow } from "../parts/clock.ts";
 import { useTold } from "../parts/live.ts";
@@ -75,6 +76,11 @@ const Strip = ({ of }: { of: Counts }) => {
   if (of.couriers_unreachable) {
     const href = pages.to("list", { part: "couriers" });
     figures.splice(3, 0, [of.couriers_unreachable, t("unreachable"), href, true]);
+  }
+  const owed = owedCount.value;
+  if (owed > 0) {
+    const href = pages.to("finance", { part: "cash" });
+    figures.push([owed, t("refunds_owed", { count: owed }), href, true]);
   }
   return (
     <ul class="strip">

@@ -8,9 +8,9 @@ import { Button } from "../../ui/button.tsx";
 import { OneOf } from "../../ui/choice.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { pages } from "../pages.ts";
+import { Fresh } from "../parts/fresh.tsx";
 import { may } from "../rights.ts";
 import { checklist, openingPage } from "./checklist.ts";
-import { Fresh } from "./fresh.tsx";
 import type { StepProps } from "./steps.ts";
 
 const CHOICES = ["refuse", "accept"] as const;

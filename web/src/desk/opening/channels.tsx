@@ -10,9 +10,9 @@ import { Badge } from "../../ui/badge.tsx";
 import { Submit } from "../../ui/button.tsx";
 import { Field, useText } from "../../ui/field.tsx";
 import { pages } from "../pages.ts";
+import { Fresh } from "../parts/fresh.tsx";
 import { may } from "../rights.ts";
 import { openingPage } from "./checklist.ts";
-import { Fresh } from "./fresh.tsx";
 
 type Channels = Routes["GET /v1/admin/notices/channels"]["answer"];
 type Channel = Channels["channels"][number];

@@ -4,9 +4,9 @@ import { time } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
 import type { OpeningStep } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-opening/index.ts";
+import { Fresh } from "../parts/fresh.tsx";
 import { may } from "../rights.ts";
 import { checklist, openingPage } from "./checklist.ts";
-import { Fresh } from "./fresh.tsx";
 
 const LOOK_MS = 3_000;
 

@@ -81,6 +81,12 @@ export const ConfigurationStep = ({ step: { step, test_only }, publicUrl }: Step
       {recipe.first && <Copyable text={recipe.first.join("\n")} />}
       <p>{t("configure")}</p>
       <Copyable text={recipe.lines.join("\n")} />
+      {step === "payments" && (
+        <>
+          <p>{t("without_cards")}</p>
+          <Copyable text={'[payments]\ngateway = "none"'} />
+        </>
+      )}
       <p class="soft small">{t("manual", { page: `docs/operate/${recipe.manual}.md` })}</p>
     </>
   );

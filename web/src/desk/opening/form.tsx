@@ -13,10 +13,10 @@ import { Submit } from "../../ui/button.tsx";
 import { Field } from "../../ui/field.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { pages } from "../pages.ts";
+import { Fresh } from "../parts/fresh.tsx";
 import { may } from "../rights.ts";
 import { checklist, openingPage, readChecklist } from "./checklist.ts";
 import { CompanyDraft } from "./draft.ts";
-import { Fresh } from "./fresh.tsx";
 
 /** Length up to which another operator's text is quoted. */
 const QUOTED = 300;

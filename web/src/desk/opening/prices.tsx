@@ -9,9 +9,9 @@ import { Button, ButtonLink } from "../../ui/button.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { pages } from "../pages.ts";
 import { Facts } from "../parts/facts.tsx";
+import { Fresh } from "../parts/fresh.tsx";
 import { may } from "../rights.ts";
 import { checklist, openingPage } from "./checklist.ts";
-import { Fresh } from "./fresh.tsx";
 import type { StepProps } from "./steps.ts";
 
 /** `links` has the texts of links by the part of the city's pages that they open. */

@@ -2,6 +2,7 @@
 
 import type { ComponentType } from "preact";
 import type { OpeningStep } from "../../core/schema.ts";
+import { SellerStep, SellingPage } from "../city/selling.tsx";
 import { AvailabilityStep } from "./availability.tsx";
 import { CompanyStep, LegalStep, SupportStep } from "./company.tsx";
 import { ConfigurationStep } from "./configuration.tsx";
@@ -15,6 +16,8 @@ export const STEPS: Record<string, ComponentType<StepProps>> = {
   support: SupportStep,
   legal: LegalStep,
   taxes: TaxesStep,
+  seller: SellerStep,
+  cash: SellingPage,
   fees: FeesStep,
   availability: AvailabilityStep,
   payments: ConfigurationStep,

@@ -3,6 +3,7 @@
 import { now } from "../../core/clock.ts";
 import { day, date as fullDate, minutes, money, span, time } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
+import { isDay } from "../../core/periods.ts";
 import type { Order } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
@@ -13,7 +14,6 @@ import { pageOf, pages } from "../pages.ts";
 import { minutesSince } from "../parts/clock.ts";
 import { Tabled } from "../parts/listed.tsx";
 import { useTold } from "../parts/live.ts";
-import { isDay } from "../parts/local.ts";
 import { PAGE, useRows } from "../parts/rows.ts";
 import { type Column, Table } from "../parts/table.tsx";
 import { faultOfDay } from "../parts/until.tsx";

@@ -28,6 +28,9 @@ import { Way } from "./way.tsx";
 import { refundable, tipsLeft } from "./worth.ts";
 import "./order.css";
 
+const ENDS = ["completed", "cancelled", "rejected", "expired", "no_show"];
+const isOver = ({ state }: Order) => ENDS.includes(state);
+
 const nameOf = (id: string) => `order/${id}`;
 const read = (id: string) => () => answer("GET /v1/order/{order_id}", { path: { order_id: id } });
 
@@ -69,7 +72,8 @@ export const OrderView = ({ order, onChange }: { order: Order; onChange: () => u
         </div>
         <div class="stack apart">
           <Priced order={order} />
-          <Paid order={order} />
+          <Paid order={order} onChange={onChange} />
+          {isOver(order) && <Later page="OrderPapers" order={order} />}
           {order.claim_ids && order.claim_ids.length > 0 && <Claims order={order} />}
         </div>
         <Way order={order} onDone={onChange} />

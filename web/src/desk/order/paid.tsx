@@ -7,7 +7,9 @@ import { say } from "../../core/texts/desk-words/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Receipt } from "../../ui/money.tsx";
+import { Later } from "../parts/later.tsx";
 import { openOver } from "../parts/over.ts";
+import { mayJudge } from "../rights.ts";
 import { PaymentSheet } from "./payment.tsx";
 
 const optionsOf = ({ options, note }: ReceiptLine): string =>
@@ -58,7 +60,7 @@ export const Priced = ({ order: { receipt, note } }: { order: Order }) => (
 
 const BAD = ["failed", "disputed", "lost"];
 
-export const Paid = ({ order }: { order: Order }) => {
+export const Paid = ({ order, onChange }: { order: Order; onChange: () => unknown }) => {
   const { payments = [], refunds = [], payment_state: state } = order;
   return (
     <section class="card stack">
@@ -80,16 +82,28 @@ export const Paid = ({ order }: { order: Order }) => {
             </Button>
           </li>
         ))}
-        {refunds.map(({ refund_id: id, amount, state: how, fault, tip, made_at: at }) => (
+        {refunds.map(({ refund_id: id, amount, state: how, fault, tip, made_at: at, owed }) => (
           <li key={id}>
             <b class="number">−{money(amount)}</b>{" "}
-            <Badge kind={how === "failed" ? "bad" : "good"}>{say("refund", how)}</Badge>{" "}
+            <Badge kind={owed ? "warm" : how === "failed" ? "bad" : "good"}>
+              {owed ? t("refund_is_owed") : say("refund", how)}
+            </Badge>{" "}
             <small class="soft">
               {time(at)} ·{" "}
               {tip?.amount === amount.amount
                 ? t("tip")
                 : t("borne_by", { who: say("fault", fault) })}
             </small>
+            {owed && mayJudge("support", order) && (
+              <p>
+                <Later
+                  page="OwedButton"
+                  of={{ refund_id: id, amount }}
+                  number={order.number}
+                  onDone={onChange}
+                />
+              </p>
+            )}
           </li>
         ))}
       </ul>

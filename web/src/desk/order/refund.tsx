@@ -47,6 +47,8 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
   const isTooMuch = amount.amount > most.amount;
   const who = isTip ? "customer" : fault.value;
 
+  const isCash = order.payment_state.startsWith("cash_") && !isTip;
+
   const give = async (key: string) => {
     const what = isByLines ? { lines } : { ...extra?.what, amount: amount.amount };
     const body = { ...what, fault: who ?? "platform", reason: reason.value };
@@ -57,9 +59,9 @@ export const RefundDeed = ({ order, onDone }: { order: Order; onDone: () => unkn
     <Deed
       title={t("refund_of", { number })}
       act={amount.amount > 0 ? t("refund_amount", { amount: money(amount) }) : t("refund")}
-      done={t("refund_done")}
+      done={t(isCash ? "refund_cash_done" : "refund_done")}
       waits={amount.amount === 0 || isTooMuch || !who || !reason.value.trim()}
-      what={t("refund_what", { most: money(most) })}
+      what={t(isCash ? "refund_cash_what" : "refund_what", { most: money(most) })}
       onDo={give}
     >
       <OneOf

@@ -1,14 +1,12 @@
 /** Converts dates and times that users enter in the time zone of the city. */
 
 import { localOf, momentOf } from "../../core/local.ts";
+import { isDay } from "../../core/periods.ts";
 import { city } from "../../start/city.ts";
 
 const DAY_MS = 86_400_000;
 
 const zone = () => city().value?.time_zone ?? "UTC";
-
-/** True if a date field has a usable date. While its year is typed, it has dates such as 0020. */
-export const isDay = (date: string): boolean => /^2\d{3}-\d\d-\d\d$/.test(date);
 
 /** Timestamp of the end of a local date. `undefined` if there is no date. */
 export const endOf = (date: string): string | undefined => {

@@ -29,6 +29,8 @@ const ruleOf = (rule: string, show: (value: number) => string): string => {
 export const said = (error: unknown, words = PLAIN): string => {
   const { text, fields } = explain(error);
   if (!(error instanceof CallError && error.failure.kind === "refused")) return text;
+  const own = t.find(`problem_${error.code}`);
+  if (own) return own;
   const rules = (error.failure.problem.errors ?? []).map(({ pointer, detail }) => {
     const field = pointer.split("/").findLast((part) => !/^\d*$/.test(part)) ?? "";
     if (field === "q") return t("find_help");

@@ -3,9 +3,10 @@
 import type { Signal } from "@preact/signals";
 import { now } from "../../core/clock.ts";
 import { date } from "../../core/format.ts";
+import { isDay } from "../../core/periods.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { Field } from "../../ui/field.tsx";
-import { beginningOf, dayOf, isDay } from "./local.ts";
+import { beginningOf, dayOf } from "./local.ts";
 
 type Until = {
   value: Signal<string>;

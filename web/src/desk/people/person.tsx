@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import { cityName, hasCities } from "../../core/cities.ts";
 import { count, date, money } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
+import { saveFile } from "../../core/save.ts";
 import type { PeopleFound, PersonFound, Role, Tab } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk/index.ts";
 import { t as cityText } from "../../core/texts/desk-cities/index.ts";
@@ -24,7 +25,6 @@ import { Facts } from "../parts/facts.tsx";
 import { useTold } from "../parts/live.ts";
 import { closeOver, openOver } from "../parts/over.ts";
 import { useRows } from "../parts/rows.ts";
-import { saveFile } from "../parts/save.ts";
 import { shortOf } from "../parts/short.ts";
 import { courierName } from "../plans/courier-name.ts";
 import { may } from "../rights.ts";
@@ -173,7 +173,7 @@ const ExportDeed = ({ id }: { id: string }) => {
     const body = { reason: reason.value };
     const path = { account_id: id };
     const archive = await call("POST /v1/admin/people/{account_id}/export", { path, body });
-    saveFile(`${id}.json`, JSON.stringify(archive, null, 2), "application/json");
+    saveFile(`${id}.json`, JSON.stringify(archive, null, 2));
     if (!archive.missing?.length) return undefined;
     return (
       <Unfinished

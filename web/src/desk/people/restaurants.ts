@@ -39,6 +39,9 @@ export const restaurants = async (fresh?: "fresh"): Promise<RestaurantSummary[]>
   return content.value;
 };
 
+/** Returns the restaurants that are loaded, by name. */
+export const knownRestaurants = (): RestaurantSummary[] => kept().value ?? [];
+
 /** Returns a restaurant if the list is already loaded. */
 export const restaurant = (id: string | null | undefined): RestaurantSummary | undefined =>
   kept().value?.find(({ restaurant_id }) => restaurant_id === id);

@@ -7,6 +7,7 @@ import { t } from "../../core/texts/desk/index.ts";
 import { say } from "../../core/texts/desk-words/index.ts";
 import { Shown } from "../../start/shown.tsx";
 import { MapView } from "../../ui/map-view.tsx";
+import { PayeeMoney } from "../money/cards.tsx";
 import { couriers, readCouriers } from "../now/overview.ts";
 import { OrdersOf } from "../order/orders.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -62,6 +63,7 @@ const RestaurantPage = ({ id }: { id: string }) => {
             <BanState subject={id} />
           </header>
           <Later page="RestaurantCards" place={place} onChange={again} />
+          {place.approved && <PayeeMoney id={id} />}
           {place.approved && <Marks id={id} />}
           <h2>{t("orders")}</h2>
           <OrdersOf restaurant_id={id} />
@@ -115,6 +117,7 @@ const CourierPage = ({ id }: { id: string }) => {
               </section>
               <Marks id={id} />
             </div>
+            <PayeeMoney id={id} />
           </div>
         );
       }}

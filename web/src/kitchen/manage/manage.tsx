@@ -16,12 +16,12 @@ import { Managed } from "../kitchen.tsx";
 import { FilePage } from "../menu/file-page.tsx";
 import { MenuPage } from "../menu/menu-page.tsx";
 import { QuestionsPage } from "../menu/questions-page.tsx";
+import { Finances, isFinances } from "../money/finances.tsx";
 import { pages } from "../pages.ts";
 import { here, isOnShift, manages, workplace } from "../shift/tablet.ts";
 import { StockPage } from "../stock/stock-page.tsx";
 import { AccountPage } from "./account-page.tsx";
 import { ClaimsPage } from "./claims-page.tsx";
-import { EarningsPage } from "./earnings-page.tsx";
 import { HoursPage } from "./hours-page.tsx";
 import { Overview } from "./overview.tsx";
 import { PastPage } from "./past-page.tsx";
@@ -41,7 +41,7 @@ const ICONS = {
   coupons: "card",
   claims: "alert",
   reviews: "star",
-  earnings: "chart",
+  sales: "chart",
   quality: "shield",
   people: "people",
   integrations: "print",
@@ -67,7 +67,7 @@ const SCREENS: Record<
   setup: SetupPage,
   claims: ClaimsPage,
   reviews: ReviewsPage,
-  earnings: EarningsPage,
+  sales: Finances,
   quality: QualityPage,
   people: PeoplePage,
   integrations: () => <Integrations restaurantId={here().id} />,
@@ -96,7 +96,8 @@ const parts = (): PartOfManage[] =>
     }));
 
 export const Manage = () => {
-  const { name } = pages.now.value;
+  const page = pages.now.value.name;
+  const name = isFinances(page) ? "sales" : page;
   if (name === "board" || name === "lost") {
     return (
       <Managed title={shared("page_unknown")} up={pages.to("board")}>

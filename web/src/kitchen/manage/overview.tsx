@@ -3,13 +3,14 @@
 import type { ComponentChild } from "preact";
 import { ago, count, money } from "../../core/format.ts";
 import { answer } from "../../core/nodes.ts";
-import type { Earnings, Page_Claim, Quality, Restaurant } from "../../core/schema.ts";
+import type { Page_Claim, Quality, Restaurant } from "../../core/schema.ts";
 import { useContent } from "../../core/store.ts";
 import { t } from "../../core/texts/kitchen/index.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Row, Rows } from "../../ui/row.tsx";
+import { useBalance } from "../money/payouts-page.tsx";
 import { house } from "../shift/house.ts";
 import { here, isOnShift } from "../shift/tablet.ts";
 import { isOut, stock } from "../stock/stock.ts";
@@ -50,14 +51,8 @@ const Claims = () => {
 };
 
 const Owed = () => {
-  const { id } = here();
-  const { value } = useContent<Earnings>(`earnings-now/${id}`, () =>
-    answer("GET /v1/restaurant/{id}/earnings", {
-      path: { id },
-      query: { from: new Date().toISOString() },
-    }),
-  );
-  return value ? m("owed", { amount: money(value.balance) }) : null;
+  const balance = useBalance();
+  return balance ? m("owed", { amount: money(balance) }) : null;
 };
 
 const Score = () => {
@@ -81,6 +76,6 @@ const STATES: Partial<Record<Part, () => ComponentChild>> = {
   reviews: of(({ rating, rating_count: people }) =>
     rating == null ? undefined : m("stars_of", { stars: count(rating, 1), count: people }),
   ),
-  earnings: Owed,
+  sales: Owed,
   quality: Score,
 };

@@ -17,8 +17,9 @@ import { dishLine, endingOf, whyEnded } from "../board/ended.ts";
 import { Dishes, Note } from "../board/ticket.tsx";
 import { numberOf } from "../board/view.ts";
 import { into } from "../into.ts";
+import { OrderEarningsSheet } from "../money/order-earnings.tsx";
 import { printTicket } from "../print/print.tsx";
-import { here } from "../shift/tablet.ts";
+import { here, manages } from "../shift/tablet.ts";
 
 const STATES: OrderState[] = [
   "handed_off",
@@ -82,6 +83,8 @@ const Ending = ({ order }: { order: Order }) => (
 
 const PastSheet = ({ order, onClose }: { order: Order; onClose: () => void }) => {
   const { receipt, note, state, timeline } = order;
+  const isFollowed = useSignal(false);
+  const follow = into(isFollowed);
   const last = timeline.findLast(({ what }) => what === `order.${state}`);
   return (
     <Sheet aside title={t("order", { number: numberOf(order) })} onClose={onClose}>
@@ -107,6 +110,12 @@ const PastSheet = ({ order, onClose }: { order: Order; onClose: () => void }) =>
           {t("print")}
         </Button>
       )}
+      {manages() && state !== "handed_off" && (
+        <Button wide icon="chart" onPress={() => follow(true)}>
+          {m("to_payout")}
+        </Button>
+      )}
+      {isFollowed.value && <OrderEarningsSheet id={order.order_id} onClose={() => follow(false)} />}
     </Sheet>
   );
 };

@@ -1,9 +1,4 @@
-/** Periods such as days, weeks and months in the time zone of the city, with summer time. */
-
-export const PERIODS = ["today", "yesterday", "week", "month", "last_month"] as const;
-export type Period = (typeof PERIODS)[number];
-
-const DAY_MS = 86_400_000;
+/** Local dates in the time zone of the city, with summer time. */
 
 /** Difference between the local time of the city and UTC at a moment, in milliseconds. */
 const aheadAt = (at: number, zone: string): number => {
@@ -31,23 +26,6 @@ const midnight = (year: number, month: number, day: number, zone: string): numbe
   // On a day with a change of the clocks, the difference at local midnight can be another one than
   // at midnight UTC.
   return plain - aheadAt(first, zone);
-};
-
-/** Start and end of a period for the API. There is no end if the period includes now. */
-export const boundsOf = (period: Period, now: number, zone: string) => {
-  const local = new Date(now + aheadAt(now, zone));
-  const [year, month, day] = [local.getUTCFullYear(), local.getUTCMonth(), local.getUTCDate()];
-  const at = (m: number, d: number) => new Date(midnight(year, m, d, zone)).toISOString();
-  // Weeks begin on Monday.
-  const sinceMonday = (Math.floor(local.getTime() / DAY_MS) + 3) % 7;
-  const bounds: Record<Period, { from: string; to?: string }> = {
-    today: { from: at(month, day) },
-    yesterday: { from: at(month, day - 1), to: at(month, day) },
-    week: { from: at(month, day - sinceMonday) },
-    month: { from: at(month, 1) },
-    last_month: { from: at(month - 1, 1), to: at(month, 1) },
-  };
-  return bounds[period];
 };
 
 /** Local date of a moment, in the format of date fields. */

@@ -5,7 +5,7 @@ import { type Contents, contentsOf } from "../../core/contents.ts";
 import type { Allergen, Dish, Menu, OptionInput } from "../../core/schema.ts";
 import { m } from "../../core/texts/kitchen-manage/index.ts";
 import { Switch } from "../../ui/choice.tsx";
-import { Select } from "../manage/select.tsx";
+import { Select } from "../../ui/select.tsx";
 import { named } from "../words.ts";
 import { contentsWords } from "./allergens.ts";
 import { dishesInOrder } from "./edit.ts";

@@ -3,8 +3,8 @@
 import type { Signal } from "@preact/signals";
 import type { Dish, DishSize } from "../../core/schema.ts";
 import { s } from "../../core/texts/dish-sizes/index.ts";
+import { Select } from "../../ui/select.tsx";
 import { into } from "../into.ts";
-import { Select } from "../manage/select.tsx";
 
 const SIZES = ["auto", "tiny", "small", "half", "regular", "large", "tray"] as const;
 

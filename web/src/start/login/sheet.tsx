@@ -8,7 +8,7 @@ import { awaitedCode, forgetCode, type Purpose, sendCode } from "../../core/code
 import { logIn } from "../../core/logins.ts";
 import { explain } from "../../core/problems.ts";
 import type { LoginChannels } from "../../core/schema.ts";
-import { type Asking, account, guest } from "../../core/session.ts";
+import { type Asking, account, guest, me } from "../../core/session.ts";
 import { shared } from "../../core/texts/shared/index.ts";
 import { t } from "../../core/texts/visits/index.ts";
 import { isHomeSilent, isLoginRefused, visit } from "../../core/visits.ts";
@@ -64,7 +64,8 @@ export const LoginSheet = ({ asked, first }: LoginSheet) => {
 const LoginSteps = ({ asked, first, children }: LoginSheet & { children: ComponentChildren }) => {
   const awaited = awaitedCode.value;
   const way = useSignal<Way>(awaited?.purpose ?? first ?? "login");
-  const contact = useText(awaited?.contact ?? guest.peek()?.me?.contact ?? "");
+  const known = asked.why === "fresh" ? me.peek() : guest.peek()?.me;
+  const contact = useText(awaited?.contact ?? known?.contact ?? "");
   const channels = useChannels();
   const link = (to: Way, text: string) => (
     <Button
@@ -81,10 +82,11 @@ const LoginSteps = ({ asked, first, children }: LoginSheet & { children: Compone
   return (
     <Sheet title={title} onClose={() => asked.answer(false)}>
       {asked.why === "ended" && <p class="soft">{shared("login_ended")}</p>}
+      {asked.why === "fresh" && <p>{t("login_fresh")}</p>}
       {!awaited && children}
       {awaited ? (
         <CodeSteps awaited={awaited} isTest={channels.test_mode}>
-          {!account.value && link(way.value, shared("other_contact"))}
+          {(!account.value || asked.why === "fresh") && link(way.value, shared("other_contact"))}
         </CodeSteps>
       ) : way.value === "password" ? (
         <>

@@ -11,16 +11,20 @@ const balances: BalanceRow[] = [
   { holder: "platform", amount: money(-734_110), entries: 12_402 },
   { holder: "tax", amount: money(-390_514), entries: 8_811 },
   { holder: "disputed", amount: money(4_180), entries: 2 },
-  ...restaurants.slice(0, 60).map(({ restaurant_id: holder }, at) => ({
+  ...restaurants.slice(0, 12).map(({ restaurant_id: holder, name }, at) => ({
     holder,
+    name,
     amount: money(-(12_000 + at * 1_317)),
     entries: 20 + at,
   })),
-  ...couriers.slice(2, 20).flatMap(({ courier_id: id }, at) => [
+  ...couriers.slice(2, 8).flatMap(({ courier_id: id }, at) => [
     { holder: id, amount: money(-(4_100 + at * 210)), entries: 12 },
     { holder: `cash:${id}`, amount: money(at % 3 ? 0 : 2_350), entries: 3 },
   ]),
 ];
+
+const KINDS: Record<string, string> = { res_: "restaurants", cou_: "couriers", cash: "cash" };
+const kindOf = (holder: string) => KINDS[holder.slice(0, 4)] ?? "own";
 
 const ledger: LedgerRow[] = orders
   .slice(100, 400)
@@ -103,6 +107,8 @@ export const cityTerms = (onChange: (version: number) => void): Part => {
     "PUT /v1/admin/dispatch": (ask) => put("dispatch", ask),
     "GET /v1/admin/policy": () => ({ version, now: held.policy }),
     "PUT /v1/admin/policy": (ask) => put("policy", ask),
+    "GET /v1/admin/selling": () => ({ version, now: held.selling }),
+    "PUT /v1/admin/selling": (ask) => put("selling", ask),
     "GET /v1/admin/fraud/rules": () => ({ version: 2, set }),
     "PUT /v1/admin/fraud/rules": ({ body, query }) => {
       if (query.dry_run === "true") {
@@ -115,8 +121,11 @@ export const cityTerms = (onChange: (version: number) => void): Part => {
     },
     ...integrationsPart(),
     "GET /v1/admin/coupons": ({ query }) => page(coupons, query),
-    "GET /v1/admin/balances": ({ query }) => page(balances, query),
-    "GET /v1/admin/payouts": () => ({ data: [], has_more: false }),
+    "GET /v1/admin/balances": ({ query }) =>
+      page(
+        balances.filter(({ holder }) => kindOf(holder) === query.kind),
+        query,
+      ),
     "GET /v1/admin/ledger": ({ query }) => page(ledger, query),
     "GET /v1/admin/audit/find": ({ query }) => page(audit, query),
     "GET /v1/admin/audit/head": () => ({

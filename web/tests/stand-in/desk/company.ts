@@ -3,7 +3,7 @@
 import type { Company, OpeningChecklist } from "../../../src/core/schema.ts";
 
 export const STEP_NAMES =
-  "company support legal taxes fees availability payments messages map backup restaurant courier".split(
+  "company support legal taxes seller fees availability payments messages map backup restaurant courier".split(
     " ",
   );
 

@@ -7,6 +7,7 @@ import type {
   Holidays,
   Policy,
   RuleSet,
+  Selling,
   Settings,
   Taxes,
   Zones,
@@ -22,6 +23,7 @@ export type Terms = {
   holidays: Holidays;
   settings: Settings;
   policy: Policy;
+  selling: Selling;
   dispatch: DispatchTerms;
 };
 
@@ -65,6 +67,7 @@ export const terms = (): Terms => ({
   taxes: { included: true, classes: { standard: 210_000, food: 100_000 }, fees_class: "standard" },
   holidays: { holidays: ["2026-12-25", "2027-01-01", "2027-01-06"] },
   dispatch: { refuse_without_courier: false, road_fees: false, ...LIMITS },
+  selling: { seller: "restaurant", cash: true },
   policy: {
     late_cancel_ms: 1_200_000,
     no_courier_cancel_ms: 0,

@@ -27,4 +27,14 @@ export const de: Translation<typeof en> = {
     "Ihr Gutschein war noch nicht eingelöst. Prüfen Sie die Summe und bestellen Sie dann.",
   apply_offer: "{code} einlösen",
   order_for: "Zahlungspflichtig bestellen · {total}",
+  method_off: "Diese Zahlungsart ist nicht mehr verfügbar. Wählen Sie eine andere.",
+  no_way_to_pay: "Zurzeit ist keine Zahlungsart verfügbar.",
+  cash_only_at_door:
+    "Hier ist nur Barzahlung möglich. Sie müssen die Bestellung daher persönlich annehmen.",
+  buyer: "Name auf dem Beleg",
+  buyer_about:
+    "Zum Beispiel für Ihre Firma. Der Beleg behält diese Angaben, auch wenn Sie Ihr Konto löschen.",
+  buyer_name: "Person oder Firma",
+  buyer_address: "Rechnungsanschrift",
+  buyer_missing: "Geben Sie einen Namen ein oder leeren Sie die beiden anderen Felder.",
 };

@@ -24,4 +24,13 @@ export const en = {
   coupon_first: "Your coupon was not applied yet. Check the total, then order.",
   apply_offer: "Apply {code}",
   order_for: "Order and pay · {total}",
+  method_off: "This way to pay is not available any more. Choose another one.",
+  no_way_to_pay: "No way to pay is available at the moment.",
+  cash_only_at_door: "Only cash is accepted here, so you must take the order in person.",
+  buyer: "Name on the receipt",
+  buyer_about:
+    "For example for your business. The receipt keeps these details, even if you delete your account.",
+  buyer_name: "Person or company",
+  buyer_address: "Billing address",
+  buyer_missing: "Enter a name, or empty the other two fields.",
 } as const;

@@ -26,4 +26,13 @@ export const es: Translation<typeof en> = {
   coupon_first: "Faltaba aplicar su cupón. Revise el total y haga el pedido.",
   apply_offer: "Aplicar {code}",
   order_for: "Pedir y pagar · {total}",
+  method_off: "Esta forma de pago ya no está disponible. Elija otra.",
+  no_way_to_pay: "Ahora no hay ninguna forma de pago disponible.",
+  cash_only_at_door: "Aquí solo se acepta efectivo, así que debe recibir el pedido en persona.",
+  buyer: "Nombre en el recibo",
+  buyer_about:
+    "Por ejemplo, para su empresa. El recibo conserva estos datos aunque elimine su cuenta.",
+  buyer_name: "Persona o empresa",
+  buyer_address: "Dirección de facturación",
+  buyer_missing: "Escriba un nombre o vacíe los otros dos campos.",
 };

@@ -27,4 +27,14 @@ export const fr: Translation<typeof en> = {
   coupon_first: "Votre bon n’était pas encore appliqué. Vérifiez le total, puis commandez.",
   apply_offer: "Appliquer {code}",
   order_for: "Commander et payer · {total}",
+  method_off: "Ce moyen de paiement n’est plus disponible. Choisissez-en un autre.",
+  no_way_to_pay: "Aucun moyen de paiement n’est disponible pour le moment.",
+  cash_only_at_door:
+    "Seules les espèces sont acceptées ici\u00a0: vous devez recevoir la commande en personne.",
+  buyer: "Nom sur le reçu",
+  buyer_about:
+    "Par exemple pour votre entreprise. Le reçu conserve ces données, même si vous supprimez votre compte.",
+  buyer_name: "Personne ou entreprise",
+  buyer_address: "Adresse de facturation",
+  buyer_missing: "Saisissez un nom, ou videz les deux autres champs.",
 };

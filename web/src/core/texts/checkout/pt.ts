@@ -25,4 +25,13 @@ export const pt: Translation<typeof en> = {
   coupon_first: "Faltava aplicar o seu cupão. Verifique o total e encomende.",
   apply_offer: "Aplicar {code}",
   order_for: "Encomendar e pagar · {total}",
+  method_off: "Esta forma de pagamento já não está disponível. Escolha outra.",
+  no_way_to_pay: "De momento não há nenhuma forma de pagamento.",
+  cash_only_at_door: "Aqui só se aceita dinheiro, por isso tem de receber a encomenda em mão.",
+  buyer: "Nome no recibo",
+  buyer_about:
+    "Por exemplo, para a sua empresa. O recibo mantém estes dados, mesmo que elimine a sua conta.",
+  buyer_name: "Pessoa ou empresa",
+  buyer_address: "Morada de faturação",
+  buyer_missing: "Escreva um nome ou esvazie os outros dois campos.",
 };

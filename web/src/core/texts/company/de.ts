@@ -8,6 +8,6 @@ export const de: Translation<typeof en> = {
   consent_terms: "Wenn Sie fortfahren, akzeptieren Sie unsere {link}.",
   consent_privacy: "Bitte lesen Sie unsere {link}.",
   support: "Unser Support",
-  seller: "Verkäufer",
+  seller: "Bestellt über",
   vat_id: "USt-IdNr.",
 };

@@ -7,6 +7,6 @@ export const en = {
   consent_terms: "By continuing you accept our {link}.",
   consent_privacy: "Please read our {link}.",
   support: "Our support",
-  seller: "Seller",
+  seller: "Ordered through",
   vat_id: "VAT ID",
 } as const;

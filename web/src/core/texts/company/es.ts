@@ -8,6 +8,6 @@ export const es: Translation<typeof en> = {
   consent_terms: "Al continuar acepta nuestros {link}.",
   consent_privacy: "Lea nuestra {link}.",
   support: "Nuestro soporte",
-  seller: "Vendedor",
+  seller: "Pedido a través de",
   vat_id: "NIF",
 };

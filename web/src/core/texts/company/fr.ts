@@ -8,6 +8,6 @@ export const fr: Translation<typeof en> = {
   consent_terms: "En continuant, vous acceptez nos {link}.",
   consent_privacy: "Lisez notre {link}.",
   support: "Notre assistance",
-  seller: "Vendeur",
+  seller: "Commandé via",
   vat_id: "N° de TVA",
 };

@@ -8,6 +8,6 @@ export const pt: Translation<typeof en> = {
   consent_terms: "Ao continuar, aceita os nossos {link}.",
   consent_privacy: "Leia a nossa {link}.",
   support: "O nosso apoio",
-  seller: "Vendedor",
+  seller: "Encomendado através de",
   vat_id: "NIF",
 };

@@ -190,7 +190,7 @@ export const de: Translation<typeof en> = {
   later: "Weiter",
   next_payout: "Nächste Auszahlung",
   cash_in_hand: "Ihr Bargeld",
-  cash_detail: "Der Betrag wird von Ihrer nächsten Auszahlung abgezogen.",
+  cash_detail: "Geben Sie es ab, sonst wird es von Ihrer nächsten Auszahlung abgezogen.",
   you_owe:
     "Sie haben mehr Bargeld als Verdienst. Zahlen Sie bei der nächsten Abrechnung {amount} ein.",
   nothing_earned: "Keine Lieferungen in diesem Zeitraum",
@@ -263,4 +263,6 @@ export const de: Translation<typeof en> = {
   tap_for_screen: "Tippen Sie einmal auf den Bildschirm, damit er anbleibt.",
   test_sound: "Ton für Angebote testen",
   test_sound_hint: "Kein Ton? Stellen Sie lauter und schalten Sie den Stummmodus aus.",
+  row_payout_failed: "Auszahlung zurückgekommen",
+  news_settled: "Ihr Verdienst wurde mit Ihrem Bargeld verrechnet.",
 };

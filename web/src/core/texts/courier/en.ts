@@ -195,7 +195,7 @@ export const en = {
   later: "Next",
   next_payout: "Next payout",
   cash_in_hand: "Cash on hand",
-  cash_detail: "It is deducted from your next payout.",
+  cash_detail: "Hand it in, or it is deducted from your next payout.",
   you_owe: "You have more cash than earnings. Pay in {amount} at the next settlement.",
   nothing_earned: "No deliveries in this period",
   nothing_earned_detail: "Your earnings appear here shortly after each delivery.",
@@ -266,4 +266,6 @@ export const en = {
   tap_for_screen: "Tap the screen once to keep it on.",
   test_sound: "Test the sound for offers",
   test_sound_hint: "No sound? Turn the volume up, and turn off silent mode.",
+  row_payout_failed: "Payout returned",
+  news_settled: "Your earnings were set off against your cash.",
 } as const;

@@ -184,7 +184,7 @@ export const es: Translation<typeof en> = {
   later: "Siguiente",
   next_payout: "Próximo pago",
   cash_in_hand: "Efectivo que lleva",
-  cash_detail: "Se descuenta de su próximo pago.",
+  cash_detail: "Entréguelo o se descuenta de su próximo pago.",
   you_owe: "Lleva más efectivo del que ha ganado. Ingrese {amount} en la próxima liquidación.",
   nothing_earned: "Ninguna entrega en este periodo",
   nothing_earned_detail: "Lo que gana aparece aquí poco después de cada entrega.",
@@ -255,4 +255,6 @@ export const es: Translation<typeof en> = {
   tap_for_screen: "Toque la pantalla una vez para mantenerla encendida.",
   test_sound: "Probar el sonido de las ofertas",
   test_sound_hint: "¿No suena? Suba el volumen y desactive el modo silencio.",
+  row_payout_failed: "Pago devuelto",
+  news_settled: "Sus ingresos se han compensado con su efectivo.",
 };

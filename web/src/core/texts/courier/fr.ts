@@ -190,7 +190,7 @@ export const fr: Translation<typeof en> = {
   later: "Suivant",
   next_payout: "Prochain versement",
   cash_in_hand: "Espèces que vous avez",
-  cash_detail: "C’est déduit de votre prochain versement.",
+  cash_detail: "Remettez-les, sinon elles sont déduites de votre prochain versement.",
   you_owe: "Vous avez plus d’espèces que de gains. Versez {amount} au prochain décompte.",
   nothing_earned: "Aucune livraison sur cette période",
   nothing_earned_detail: "Vos gains apparaissent ici peu après chaque livraison.",
@@ -261,4 +261,6 @@ export const fr: Translation<typeof en> = {
   tap_for_screen: "Touchez l’écran une fois pour le garder allumé.",
   test_sound: "Tester le son des offres",
   test_sound_hint: "Pas de son ? Montez le volume et désactivez le mode silencieux.",
+  row_payout_failed: "Versement retourné",
+  news_settled: "Vos gains ont été compensés par vos espèces.",
 };

@@ -184,7 +184,7 @@ export const pt: Translation<typeof en> = {
   later: "Seguinte",
   next_payout: "Próximo pagamento",
   cash_in_hand: "Dinheiro que tem consigo",
-  cash_detail: "É descontado no seu próximo pagamento.",
+  cash_detail: "Entregue-o, ou é descontado no seu próximo pagamento.",
   you_owe: "Tem mais dinheiro do que ganhou. Entregue {amount} no próximo acerto de contas.",
   nothing_earned: "Nenhuma entrega neste período",
   nothing_earned_detail: "O que ganha aparece aqui pouco depois de cada entrega.",
@@ -254,4 +254,6 @@ export const pt: Translation<typeof en> = {
   tap_for_screen: "Toque uma vez no ecrã para o manter ligado.",
   test_sound: "Testar o som das ofertas",
   test_sound_hint: "Sem som? Aumente o volume e desative o modo silencioso.",
+  row_payout_failed: "Pagamento devolvido",
+  news_settled: "Os seus ganhos foram compensados com o seu dinheiro.",
 };

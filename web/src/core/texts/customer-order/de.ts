@@ -189,7 +189,7 @@ export const de: Translation<typeof en> = {
   refund_pending: "In Bearbeitung",
   refund_done: "Abgeschlossen",
   refund_failed: "Fehlgeschlagen",
-  refund_by_hand: "In bar",
+  refund_by_hand: "Zurückgezahlt",
   something_wrong: "Problem melden",
   claims_made: "Status Ihrer Beschwerde ansehen",
   promised: "Zugesagte Zeit: {window}",
@@ -255,4 +255,8 @@ export const de: Translation<typeof en> = {
   directions: "Route",
   tax_number: "USt-IdNr.: {id}",
   food_from: "Restaurant",
+  refund_owed: "Steht noch aus",
+  refund_owed_how:
+    "Sie haben bar bezahlt. Wir geben das Geld daher persönlich oder per Überweisung zurück. Sprechen Sie das mit unserem Support ab.",
+  cash_only: "Hier ist nur Barzahlung möglich.",
 };

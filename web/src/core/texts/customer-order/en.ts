@@ -192,7 +192,7 @@ export const en = {
   refund_pending: "In progress",
   refund_done: "Completed",
   refund_failed: "Failed",
-  refund_by_hand: "In cash",
+  refund_by_hand: "Paid back",
   // Complaints.
   something_wrong: "Report a problem",
   claims_made: "See the status of your complaint",
@@ -258,4 +258,8 @@ export const en = {
   directions: "Directions",
   tax_number: "Tax number: {id}",
   food_from: "Restaurant",
+  refund_owed: "Still to be paid to you",
+  refund_owed_how:
+    "You paid in cash, so we return the money in person or by bank transfer. Contact our support to arrange it.",
+  cash_only: "Only cash is accepted here.",
 } as const;

@@ -184,7 +184,7 @@ export const es: Translation<typeof en> = {
   refund_pending: "En curso",
   refund_done: "Completado",
   refund_failed: "Fallido",
-  refund_by_hand: "En efectivo",
+  refund_by_hand: "Devuelto",
   something_wrong: "Informar de un problema",
   claims_made: "Ver el estado de su reclamación",
   promised: "Hora prometida: {window}",
@@ -248,4 +248,8 @@ export const es: Translation<typeof en> = {
   directions: "Cómo llegar",
   tax_number: "NIF: {id}",
   food_from: "Restaurante",
+  refund_owed: "Pendiente de entrega",
+  refund_owed_how:
+    "Pagó en efectivo, así que le devolvemos el dinero en persona o por transferencia. Contacte con nuestro soporte para acordarlo.",
+  cash_only: "Aquí solo se acepta efectivo.",
 };

@@ -186,7 +186,7 @@ export const fr: Translation<typeof en> = {
   refund_pending: "En cours",
   refund_done: "Effectué",
   refund_failed: "Échoué",
-  refund_by_hand: "En espèces",
+  refund_by_hand: "Rendu",
   something_wrong: "Signaler un problème",
   claims_made: "Voir le statut de votre réclamation",
   promised: "Heure promise : {window}",
@@ -252,4 +252,8 @@ export const fr: Translation<typeof en> = {
   directions: "Itinéraire",
   tax_number: "N° de TVA : {id}",
   food_from: "Restaurant",
+  refund_owed: "Reste à vous remettre",
+  refund_owed_how:
+    "Vous avez payé en espèces\u00a0: nous rendons donc l’argent en personne ou par virement. Contactez notre assistance pour en convenir.",
+  cash_only: "Seules les espèces sont acceptées ici.",
 };

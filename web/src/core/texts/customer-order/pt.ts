@@ -184,7 +184,7 @@ export const pt: Translation<typeof en> = {
   refund_pending: "Em curso",
   refund_done: "Concluído",
   refund_failed: "Falhou",
-  refund_by_hand: "Em dinheiro",
+  refund_by_hand: "Devolvido",
   something_wrong: "Comunicar um problema",
   claims_made: "Ver o estado da sua reclamação",
   promised: "Hora prometida: {window}",
@@ -248,4 +248,8 @@ export const pt: Translation<typeof en> = {
   directions: "Como chegar",
   tax_number: "NIF: {id}",
   food_from: "Restaurante",
+  refund_owed: "Ainda por entregar",
+  refund_owed_how:
+    "Pagou em dinheiro, por isso devolvemos o valor em mão ou por transferência. Contacte o nosso apoio para combinar.",
+  cash_only: "Aqui só se aceita dinheiro.",
 };

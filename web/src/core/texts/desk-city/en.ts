@@ -11,7 +11,6 @@ export const en = {
   holidays: "Holidays",
   coupons: "Coupons",
   rules: "Fraud rules",
-  payouts: "Payouts",
   books: "Ledger",
   audit: "Audit log",
   nodes: "Nodes",
@@ -86,21 +85,8 @@ export const en = {
     other:
       "Of {count} orders in 7 days: {review} to review, {deny} rejected. Currently {reviewed} and {denied}.",
   },
-  // Money.
-  to_pay: "To pay out",
-  nothing_to_pay: "No payouts due",
-  entries: "Entries",
-  earned: "Earned",
-  cash_kept: "Cash on hand",
-  pay: "Pay out",
-  pay_what: "This records a payout of {amount}. You have to make the bank transfer yourself.",
-  pay_in_what: "This records {amount} in cash that the courier has paid in.",
-  on_statement: "As on the bank statement, for example “week 12”.",
-  book: "Record the payment",
-  booked: "The payment was recorded.",
-  no_payouts: "No payouts yet",
+  // The ledger.
   books_of: "Order or account",
-  as_table: "Download CSV",
   no_entries: "No entries found",
   what: "Entry",
   postings: "Balance changes",
@@ -153,8 +139,6 @@ export const en = {
     "Choose the restaurants that have agreed to pay. The coupon is valid only there.",
   any_restaurant: "If you choose none, the coupon is valid everywhere.",
   no_coupons_more: "Add one to give customers a discount, for example on their first order.",
-  nothing_to_pay_more:
-    "After completed orders, you see here what you owe restaurants and couriers.",
   books_empty: "Each payment, refund and payout is booked here automatically.",
   actor_system: "System",
   actor_anyone: "Not logged in",
@@ -170,4 +154,5 @@ export const en = {
     "These weights sort what customers find. A higher one moves such matches up. You need not change them to open.",
   integrations: "Integrations",
   zones_have_fees: "If you have zones, set the delivery fee of each under Zones.",
+  selling: "Selling",
 } as const;

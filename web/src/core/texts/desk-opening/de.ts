@@ -101,4 +101,11 @@ export const de: Translation<typeof en> = {
   service_fee: "Servicegebühr",
   commission: "Provision",
   courier_pay: "Lohn des Kuriers",
+  seller: "Wer die Speisen verkauft",
+  seller_about:
+    "Davon hängt ab, wer die MwSt. auf die Speisen schuldet und wessen Name auf den Belegen steht.",
+  cash: "Eine Zahlungsart",
+  cash_about:
+    "Diese Stadt nimmt weder Karten noch Bargeld, daher kann niemand bestellen. Erlauben Sie Bargeld.",
+  without_cards: "Um stattdessen nur Bargeld zu nehmen, setzen Sie:",
 };

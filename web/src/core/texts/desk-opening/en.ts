@@ -98,4 +98,9 @@ export const en = {
   service_fee: "Service fee",
   commission: "Commission",
   courier_pay: "Courier's pay",
+  seller: "Who sells the food",
+  seller_about: "This decides who owes the VAT on the food, and whose name is on receipts.",
+  cash: "A way to pay",
+  cash_about: "This city takes neither cards nor cash, so nobody can order. Allow cash.",
+  without_cards: "To take only cash instead, set:",
 } as const;

@@ -99,4 +99,10 @@ export const es: Translation<typeof en> = {
   service_fee: "Gastos de servicio",
   commission: "Comisión",
   courier_pay: "Pago del repartidor",
+  seller: "Quién vende la comida",
+  seller_about: "Decide quién debe el IVA de la comida y qué nombre figura en los recibos.",
+  cash: "Una forma de pago",
+  cash_about:
+    "Esta ciudad no acepta tarjetas ni efectivo, así que nadie puede pedir. Permita el efectivo.",
+  without_cards: "Para aceptar solo efectivo, configure:",
 };

@@ -100,4 +100,10 @@ export const fr: Translation<typeof en> = {
   service_fee: "Frais de service",
   commission: "Commission",
   courier_pay: "Paie du livreur",
+  seller: "Qui vend les plats",
+  seller_about: "Cela décide qui doit la TVA sur les plats et quel nom figure sur les reçus.",
+  cash: "Un moyen de paiement",
+  cash_about:
+    "Cette ville n’accepte ni cartes ni espèces\u00a0: personne ne peut commander. Autorisez les espèces.",
+  without_cards: "Pour n’accepter que les espèces, indiquez\u00a0:",
 };

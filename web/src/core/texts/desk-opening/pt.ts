@@ -99,4 +99,10 @@ export const pt: Translation<typeof en> = {
   service_fee: "Taxa de serviço",
   commission: "Comissão",
   courier_pay: "Pagamento do estafeta",
+  seller: "Quem vende a comida",
+  seller_about: "Decide quem deve o IVA da comida e que nome consta nos recibos.",
+  cash: "Uma forma de pagamento",
+  cash_about:
+    "Esta cidade não aceita cartões nem dinheiro, por isso ninguém pode encomendar. Permita dinheiro.",
+  without_cards: "Para aceitar só dinheiro, defina:",
 };

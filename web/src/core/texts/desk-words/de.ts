@@ -96,7 +96,7 @@ export const de: Translation<typeof en> = {
   refund_pending: "Erstattung läuft",
   refund_done: "Erstattet",
   refund_failed: "Erstattung fehlgeschlagen",
-  refund_by_hand: "Bar zu erstatten",
+  refund_by_hand: "Zurückgezahlt",
   refunded_partially_refunded: "Teilweise erstattet",
   refunded_refunded: "Vollständig erstattet",
   tip_courier: "Trinkgeld für den Kurier",

@@ -102,7 +102,7 @@ export const en = {
   refund_pending: "Refund in progress",
   refund_done: "Refunded",
   refund_failed: "Refund failed",
-  refund_by_hand: "To refund in cash",
+  refund_by_hand: "Paid back",
   refunded_partially_refunded: "Partly refunded",
   refunded_refunded: "Fully refunded",
   tip_courier: "tip for the courier",

@@ -96,7 +96,7 @@ export const es: Translation<typeof en> = {
   refund_pending: "Reembolso en curso",
   refund_done: "Reembolsado",
   refund_failed: "Reembolso fallido",
-  refund_by_hand: "Por reembolsar en efectivo",
+  refund_by_hand: "Devuelto",
   refunded_partially_refunded: "Reembolsado en parte",
   refunded_refunded: "Reembolsado por completo",
   tip_courier: "propina para el repartidor",

@@ -97,7 +97,7 @@ export const fr: Translation<typeof en> = {
   refund_pending: "Remboursement en cours",
   refund_done: "Remboursé",
   refund_failed: "Remboursement échoué",
-  refund_by_hand: "À rembourser en espèces",
+  refund_by_hand: "Rendu",
   refunded_partially_refunded: "Remboursée en partie",
   refunded_refunded: "Entièrement remboursée",
   tip_courier: "pourboire du livreur",

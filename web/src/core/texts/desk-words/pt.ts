@@ -96,7 +96,7 @@ export const pt: Translation<typeof en> = {
   refund_pending: "Reembolso em curso",
   refund_done: "Reembolsado",
   refund_failed: "Reembolso falhado",
-  refund_by_hand: "A reembolsar em dinheiro",
+  refund_by_hand: "Devolvido",
   refunded_partially_refunded: "Reembolsada em parte",
   refunded_refunded: "Totalmente reembolsada",
   tip_courier: "gorjeta para o estafeta",

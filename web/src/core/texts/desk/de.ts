@@ -153,7 +153,8 @@ export const de: Translation<typeof en> = {
   decision: "Entscheidung",
   to_order: "Bestellung {number}",
   refuse: "Ablehnen",
-  settle_what: "Der Kunde möchte {amount}. Der Betrag, den Sie eingeben, wird sofort erstattet.",
+  settle_what:
+    "Der Kunde möchte {amount}. Was Sie eingeben, geht sofort auf seine Karte zurück. Nach einer Barzahlung zahlen Sie es selbst zurück.",
   settle_no: "Der Kunde bekommt keine Erstattung und kann Ihren Grund lesen.",
   zero_refuses: "Geben Sie 0 ein, um die Beschwerde abzulehnen.",
   no_fraud: "Keine verdächtigen Bestellungen",
@@ -301,4 +302,15 @@ export const de: Translation<typeof en> = {
     "Tragen Sie zuerst Auszahlungen, Sperren und entzogene Zugänge nach, die die Wiederherstellung zurückgenommen hat. Offene Bestellungen laufen dann weiter; überfällige werden storniert und erstattet.",
   founded: "Hat die Stadt gegründet",
   quarantined: "Keine Angebote: Positionen wirken gefälscht",
+  money: "Finanzen",
+  refunds_owed: { one: "Barerstattung offen", other: "Barerstattungen offen" },
+  refund_cash_what:
+    "Die Bestellung wurde bar bezahlt. Sie müssen das Geld daher selbst zurückgeben. Höchstens {most} können noch erstattet werden.",
+  refund_cash_done:
+    "Die Erstattung ist offen. Sie steht unter Finanzen, bis Sie sie als bezahlt markieren.",
+  refund_is_owed: "Noch zurückzuzahlen",
+  problem_payout_moved_on:
+    "Die Auszahlung hat sich inzwischen geändert und erlaubt das nicht mehr.",
+  problem_run_not_released:
+    "Die Sicherung enthält diesen Lauf noch nicht. Versuchen Sie es gleich erneut.",
 };

@@ -161,7 +161,8 @@ export const en = {
   decision: "Decision",
   to_order: "Order {number}",
   refuse: "Reject",
-  settle_what: "The customer asks for {amount}. The amount that you enter is refunded at once.",
+  settle_what:
+    "The customer asks for {amount}. What you enter goes back to their card at once. After a cash order you pay it back yourself.",
   settle_no: "The customer gets no refund and can read your reason.",
   zero_refuses: "Enter 0 to reject the complaint.",
   no_fraud: "No suspicious orders",
@@ -303,4 +304,12 @@ export const en = {
     "First record again the payouts, bans and removed access that the restore has undone. Open orders then go on; overdue ones are cancelled and refunded.",
   founded: "Founded the city",
   quarantined: "No offers: positions seem faked",
+  money: "Finances",
+  refunds_owed: { one: "cash refund to pay", other: "cash refunds to pay" },
+  refund_cash_what:
+    "The order was paid in cash, so you must hand the money back yourself. At most {most} can still be refunded.",
+  refund_cash_done: "The refund is owed. It is listed under Finances until you mark it as paid.",
+  refund_is_owed: "Still to be paid back",
+  problem_payout_moved_on: "The payout has changed meanwhile, and does not allow this any more.",
+  problem_run_not_released: "The backup does not have this run yet. Try again in a moment.",
 } as const;

@@ -152,7 +152,8 @@ export const es: Translation<typeof en> = {
   decision: "Decisión",
   to_order: "Pedido {number}",
   refuse: "Rechazar",
-  settle_what: "El cliente pide {amount}. El importe que indique se reembolsa al momento.",
+  settle_what:
+    "El cliente pide {amount}. Lo que indique vuelve a su tarjeta al momento. Si pagó en efectivo, lo devuelve usted.",
   settle_no: "El cliente no recibe reembolso y puede leer su motivo.",
   zero_refuses: "Escriba 0 para rechazar la queja.",
   no_fraud: "No hay pedidos sospechosos",
@@ -294,4 +295,17 @@ export const es: Translation<typeof en> = {
     "Registre antes las liquidaciones, bloqueos y accesos retirados que la restauración deshizo. Los pedidos abiertos continúan; los vencidos se cancelan y reembolsan.",
   founded: "Fundó la ciudad",
   quarantined: "Sin ofertas: las posiciones parecen falsas",
+  money: "Finanzas",
+  refunds_owed: {
+    one: "reembolso en efectivo pendiente",
+    other: "reembolsos en efectivo pendientes",
+  },
+  refund_cash_what:
+    "El pedido se pagó en efectivo, así que debe devolver el dinero usted. Aún se pueden reembolsar como máximo {most}.",
+  refund_cash_done:
+    "El reembolso queda pendiente. Figura en Finanzas hasta que lo marque como pagado.",
+  refund_is_owed: "Pendiente de devolver",
+  problem_payout_moved_on: "La liquidación ha cambiado y ya no lo permite.",
+  problem_run_not_released:
+    "La copia de seguridad aún no tiene esta remesa. Inténtelo en un momento.",
 };

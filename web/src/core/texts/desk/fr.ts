@@ -153,7 +153,8 @@ export const fr: Translation<typeof en> = {
   decision: "Décision",
   to_order: "Commande {number}",
   refuse: "Refuser",
-  settle_what: "Le client demande {amount}. Le montant que vous saisissez est remboursé aussitôt.",
+  settle_what:
+    "Le client demande {amount}. Ce que vous saisissez retourne aussitôt sur sa carte. S’il a payé en espèces, vous le rendez vous-même.",
   settle_no: "Le client n’est pas remboursé et peut lire votre motif.",
   zero_refuses: "Saisissez 0 pour refuser la réclamation.",
   no_fraud: "Aucune commande suspecte",
@@ -299,4 +300,17 @@ export const fr: Translation<typeof en> = {
     "Ressaisissez d’abord les versements, blocages et retraits d’accès annulés par la restauration. Les commandes en cours reprennent ; celles hors délai sont annulées et remboursées.",
   founded: "A fondé la ville",
   quarantined: "Pas d’offres : positions suspectes",
+  money: "Finances",
+  refunds_owed: {
+    one: "remboursement en espèces à faire",
+    other: "remboursements en espèces à faire",
+  },
+  refund_cash_what:
+    "La commande a été payée en espèces\u00a0: vous devez rendre l’argent vous-même. Au plus {most} peuvent encore être remboursés.",
+  refund_cash_done:
+    "Le remboursement est dû. Il figure dans Finances jusqu’à ce que vous le marquiez comme payé.",
+  refund_is_owed: "Reste à rendre",
+  problem_payout_moved_on: "Le versement a changé entre-temps et ne le permet plus.",
+  problem_run_not_released:
+    "La sauvegarde ne contient pas encore ce lot. Réessayez dans un instant.",
 };

@@ -152,7 +152,8 @@ export const pt: Translation<typeof en> = {
   decision: "Decisão",
   to_order: "Encomenda {number}",
   refuse: "Recusar",
-  settle_what: "O cliente pede {amount}. O valor que indicar é reembolsado de imediato.",
+  settle_what:
+    "O cliente pede {amount}. O que indicar volta de imediato ao cartão. Se pagou em dinheiro, cabe-lhe devolvê-lo.",
   settle_no: "O cliente não recebe reembolso e pode ler o seu motivo.",
   zero_refuses: "Escreva 0 para recusar a reclamação.",
   no_fraud: "Sem encomendas suspeitas",
@@ -297,4 +298,16 @@ export const pt: Translation<typeof en> = {
     "Registe primeiro os pagamentos, bloqueios e acessos retirados que o restauro desfez. As encomendas abertas continuam; as expiradas são canceladas e reembolsadas.",
   founded: "Fundou a cidade",
   quarantined: "Sem ofertas: as posições parecem falsas",
+  money: "Finanças",
+  refunds_owed: {
+    one: "reembolso em dinheiro por pagar",
+    other: "reembolsos em dinheiro por pagar",
+  },
+  refund_cash_what:
+    "A encomenda foi paga em dinheiro, por isso tem de devolver o valor. Ainda podem ser reembolsados no máximo {most}.",
+  refund_cash_done: "O reembolso fica em dívida. Consta em Finanças até o marcar como pago.",
+  refund_is_owed: "Ainda por devolver",
+  problem_payout_moved_on: "O pagamento mudou entretanto e já não o permite.",
+  problem_run_not_released:
+    "A cópia de segurança ainda não tem este lote. Tente dentro de momentos.",
 };

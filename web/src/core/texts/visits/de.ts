@@ -18,4 +18,5 @@ export const de: Translation<typeof en> = {
   erasure_pending:
     "Noch nicht bestätigt: {cities}. Die Daten dort werden automatisch gelöscht, sobald die Stadt antwortet und offene Bestellungen beendet sind.",
   in_all_cities: "Das gilt für alle Städte.",
+  login_fresh: "Melden Sie sich zu Ihrer Sicherheit erneut an. Ihre Eingaben bleiben erhalten.",
 };

@@ -14,4 +14,5 @@ export const en = {
   erasure_pending:
     "Not confirmed yet: {cities}. The data there is deleted automatically, once the city answers and its open orders have ended.",
   in_all_cities: "This applies to all cities.",
+  login_fresh: "For your safety, log in again. What you have entered is kept.",
 } as const;

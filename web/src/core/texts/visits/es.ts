@@ -18,4 +18,5 @@ export const es: Translation<typeof en> = {
   erasure_pending:
     "Aún sin confirmar: {cities}. Los datos de allí se borrarán automáticamente cuando la ciudad responda y terminen los pedidos en curso.",
   in_all_cities: "Se aplica a todas las ciudades.",
+  login_fresh: "Por su seguridad, vuelva a entrar. Lo que ha escrito se conserva.",
 };

@@ -19,4 +19,5 @@ export const fr: Translation<typeof en> = {
   erasure_pending:
     "Pas encore confirmé : {cities}. Les données y seront supprimées automatiquement dès que la ville répondra et que les commandes en cours seront terminées.",
   in_all_cities: "Cela vaut pour toutes les villes.",
+  login_fresh: "Pour votre sécurité, reconnectez-vous. Votre saisie est conservée.",
 };

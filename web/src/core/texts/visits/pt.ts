@@ -19,4 +19,5 @@ export const pt: Translation<typeof en> = {
   erasure_pending:
     "Ainda por confirmar: {cities}. Esses dados são apagados automaticamente assim que a cidade responder e as encomendas em curso terminarem.",
   in_all_cities: "Aplica-se a todas as cidades.",
+  login_fresh: "Para sua segurança, entre de novo. O que escreveu é mantido.",
 };

@@ -6,21 +6,21 @@
 import { useComputed } from "@preact/signals";
 import { day, money, time } from "../../core/format.ts";
 import { call } from "../../core/nodes.ts";
+import { instantsOf } from "../../core/periods.ts";
 import type { LedgerRow } from "../../core/schema.ts";
 import { t } from "../../core/texts/desk-city/index.ts";
 import { say } from "../../core/texts/desk-terms/index.ts";
-import { Button } from "../../ui/button.tsx";
+import { t as periodText } from "../../core/texts/periods/index.ts";
+import { Download } from "../../start/money/download.tsx";
+import { fileDays, filtersOf, PeriodChoice, periodOf } from "../../start/money/period.tsx";
 import { Field, useText } from "../../ui/field.tsx";
-import { toast } from "../../ui/toast.tsx";
-import { pageOf } from "../pages.ts";
+import { pageOf, pages } from "../pages.ts";
 import { Choose } from "../parts/choose.tsx";
 import { Tabled } from "../parts/listed.tsx";
 import { PAGE, useRows } from "../parts/rows.ts";
-import { said } from "../parts/said.ts";
-import { saveFile } from "../parts/save.ts";
 import { shortOf } from "../parts/short.ts";
-import { nameOf } from "../people/restaurants.ts";
-import { OWN } from "./money.tsx";
+import { nameOf, useRestaurants } from "../people/restaurants.ts";
+import { OWN } from "./payable.ts";
 
 /** Converts the search text to a filter: an order, or an account of the ledger. */
 const about = (text: string) => {
@@ -37,20 +37,19 @@ export const Books = () => {
   const [typed, account, id] = [useText(), useText(), useText()];
   const wanted = useComputed(() => account.value || id.value);
   const accounts = OWN.map((value) => ({ value, text: say("holder", value) }));
-  const rows = useRows<LedgerRow>(wanted.value, (cursor) =>
-    call("GET /v1/admin/ledger", { query: { ...about(wanted.value), cursor, limit: PAGE } }),
+  useRestaurants();
+  const period = periodOf(filtersOf(pages), "today");
+  const subject = about(wanted.value);
+  // An order has few entries, which are shown whatever their date.
+  const query = subject.order_id ? subject : { ...subject, ...instantsOf(period.days) };
+  const rows = useRows<LedgerRow>(JSON.stringify(query), (cursor) =>
+    call("GET /v1/admin/ledger", { query: { ...query, cursor, limit: PAGE } }),
   );
-  const save = async () => {
-    try {
-      const query = { ...about(wanted.value), format: "csv" };
-      const table: unknown = await call("GET /v1/admin/ledger", { query, within_ms: 60_000 });
-      saveFile("books.csv", `${table}`, "text/csv");
-    } catch (error) {
-      toast({ text: said(error), kind: "bad" });
-    }
-  };
+  const readTable = () =>
+    call("GET /v1/admin/ledger", { query: { ...query, format: "csv" }, slow: true });
   return (
-    <div class="stack">
+    <div class="money-page">
+      {!subject.order_id && <PeriodChoice of={period} />}
       <form
         class="side wrap end"
         onSubmit={(event) => {
@@ -72,7 +71,9 @@ export const Books = () => {
             autocomplete="off"
           />
         </div>
-        <Button onPress={save}>{t("as_table")}</Button>
+        <Download name={`ledger-${fileDays(period.days)}.csv`} read={readTable}>
+          {periodText("csv")}
+        </Download>
       </form>
       <Tabled
         label={t("books")}

@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { now } from "../../core/clock.ts";
 import { explain } from "../../core/problems.ts";
 import { Loaded } from "../../ui/loaded.tsx";
@@ -11,19 +11,24 @@ type Fresh<T> = {
   read: () => Promise<T>;
   /** Pause before reading again. Without it, the answer is read once. */
   every_ms?: number;
+  /** Each change of this number reads the answer again. */
+  revision?: number;
   children: (value: T) => ComponentChildren;
 };
 
-export const Fresh = <T,>({ read, every_ms, children }: Fresh<T>) => {
+export const Fresh = <T,>({ read, every_ms, revision, children }: Fresh<T>) => {
   const state = useSignal<{ value?: T; at?: number; problem?: string }>({});
+  const turn = useRef(0);
   const load = async () => {
-    try {
-      state.value = { value: await read(), at: now() };
-    } catch (error) {
-      state.value = { ...state.peek(), problem: explain(error).text };
-    }
+    const own = ++turn.current;
+    const next = await read().then(
+      (value) => ({ value, at: now() }),
+      (error: unknown) => ({ ...state.peek(), problem: explain(error).text }),
+    );
+    // An answer that was overtaken by a later request is ignored.
+    if (own === turn.current) state.value = next;
   };
-  useEffect(() => void load(), []);
+  useEffect(() => void load(), [revision]);
   useEffect(() => {
     const timer = every_ms && setTimeout(load, every_ms);
     return () => clearTimeout(timer);

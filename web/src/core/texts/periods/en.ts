@@ -1,0 +1,16 @@
+export const en = {
+  period: "Period",
+  today: "Today",
+  yesterday: "Yesterday",
+  week: "This week",
+  last_week: "Last week",
+  month: "This month",
+  last_month: "Last month",
+  always: "All dates",
+  other: "Other period",
+  from: "First day",
+  to: "Last day",
+  reversed: "The last day is before the first.",
+  too_long: "Choose at most {count} days.",
+  csv: "Download CSV",
+} as const;

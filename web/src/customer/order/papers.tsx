@@ -1,0 +1,32 @@
+/** Receipts and credit notes of an ended order, as PDF. */
+
+import { answer, call } from "../../core/nodes.ts";
+import type { Order } from "../../core/schema.ts";
+import { useContent } from "../../core/store.ts";
+import { t } from "../../core/texts/papers/index.ts";
+import { Download } from "../../start/money/download.tsx";
+import { PaperList } from "../../start/money/papers.tsx";
+
+export const Papers = ({ order }: { order: Order }) => {
+  const { order_id, number, state, refunds = [] } = order;
+  const path = { order_id };
+  // Each refund, and each failure of one, adds a credit note.
+  const name = `papers/${order_id}/${refunds.map((refund) => refund.state)}`;
+  const read = () => answer("GET /v1/order/{order_id}/papers", { path });
+  const papers = useContent(name, read).value?.data ?? [];
+  const notes = papers.filter(({ kind }) => kind === "credit_note");
+  return (
+    <>
+      {(state === "completed" || papers.length > 0) && (
+        <Download
+          kind="quiet"
+          name={`receipt-${number}.pdf`}
+          read={() => call("GET /v1/order/{order_id}/receipt.pdf", { path, slow: true })}
+        >
+          {t("get_receipt")}
+        </Download>
+      )}
+      {notes.length > 0 && <PaperList of={notes} />}
+    </>
+  );
+};

@@ -1,0 +1,58 @@
+/** Folded fields for the person or business that the receipt names. */
+
+import { useSignal } from "@preact/signals";
+import type { InvoiceTo } from "../../core/schema.ts";
+import { t } from "../../core/texts/checkout/index.ts";
+import { t as companyText } from "../../core/texts/company/index.ts";
+import { Field } from "../../ui/field.tsx";
+import { checkoutOf, putCheckout } from "../baskets.ts";
+
+/** Maximum lengths, as the server allows them. */
+const LETTERS = { name: 200, address: 300, vat_id: 60 };
+
+const typed = (id: string) => ({ name: "", address: "", vat_id: "", ...checkoutOf(id).buyer });
+
+/** Buyer for the order. `undefined` if the receipt names nobody. */
+export const buyerOf = (id: string): InvoiceTo | undefined => {
+  const { name, address, vat_id } = typed(id);
+  if (!name.trim()) return undefined;
+  return { name: name.trim(), address: address.trim(), vat_id: vat_id.trim() };
+};
+
+type BuyerPart = {
+  id: string;
+  /** Field that the server has refused, with the reason. */
+  refused?: { field: string; text?: string };
+  onCorrect: () => void;
+};
+
+export const BuyerPart = ({ id, refused, onCorrect }: BuyerPart) => {
+  const buyer = typed(id);
+  const isUsed = Object.values(buyer).some((text) => text.trim());
+  const wasUsed = useSignal(isUsed);
+  const field = (name: keyof typeof buyer) => ({
+    value: { value: buyer[name] },
+    maxLength: LETTERS[name],
+    problem: refused?.field === name ? refused.text : undefined,
+    onInput: (text: string) => {
+      putCheckout(id, { buyer: { ...typed(id), [name]: text } });
+      wasUsed.value = true;
+      if (refused) onCorrect();
+    },
+  });
+  return (
+    <details class={refused ? "part card asks buyer" : "part card buyer"} open={wasUsed.value}>
+      <summary class="strong">{t("buyer")}</summary>
+      <div class="stack">
+        <p class="soft small">{t("buyer_about")}</p>
+        <Field
+          {...field("name")}
+          label={t("buyer_name")}
+          invalid={isUsed && !buyer.name.trim() ? t("buyer_missing") : undefined}
+        />
+        <Field {...field("address")} optional label={t("buyer_address")} lines={2} />
+        <Field {...field("vat_id")} optional label={companyText("vat_id")} autocomplete="off" />
+      </div>
+    </details>
+  );
+};

@@ -1,0 +1,159 @@
+/** Cards about money on the pages of a restaurant, a courier and an order. */
+
+import { useSignal } from "@preact/signals";
+import { money, taxRate } from "../../core/format.ts";
+import { answer, call } from "../../core/nodes.ts";
+import type { Order, PayoutAccount } from "../../core/schema.ts";
+import { useContent } from "../../core/store.ts";
+import { t } from "../../core/texts/desk-money/index.ts";
+import { t as paperText } from "../../core/texts/papers/index.ts";
+import { BankCard } from "../../start/money/bank-account.tsx";
+import { Download } from "../../start/money/download.tsx";
+import { PaperList } from "../../start/money/papers.tsx";
+import { Payouts } from "../../start/money/payouts.tsx";
+import { NumberField } from "../../start/number-field.tsx";
+import { Shown } from "../../start/shown.tsx";
+import { Button, ButtonLink } from "../../ui/button.tsx";
+import { pages } from "../pages.ts";
+import { Deed } from "../parts/deed.tsx";
+import { useTold } from "../parts/live.ts";
+import { openOver } from "../parts/over.ts";
+import { nameOf } from "../people/restaurants.ts";
+import { may, mayJudge } from "../rights.ts";
+import { accountOf } from "./accounts.ts";
+import { HandInButton } from "./cash.tsx";
+
+/** Number of payouts that the page of a payee shows at first. */
+const FIRST_PAYOUTS = 5;
+const ALL = 1_000_000;
+
+export const PayeeMoney = ({ id }: { id: string }) => {
+  const { name, kept, read, save } = accountOf(id);
+  useTold({ types: ["payout.", "restaurant.commission"], id }, () => kept.refresh(read));
+  const isCourier = id.startsWith("cou_");
+  return (
+    <div class="columns">
+      <Shown<PayoutAccount> name={name} read={read}>
+        {(account) => (
+          <>
+            {isCourier ? <CourierCash id={id} /> : <Commission of={account} />}
+            <BankCard of={account} save={may("operator") ? save : undefined} />
+          </>
+        )}
+      </Shown>
+      <Payouts
+        payee={id}
+        read={(cursor) =>
+          answer("GET /v1/admin/payouts", { query: { payee: id, cursor, limit: FIRST_PAYOUTS } })
+        }
+      />
+    </div>
+  );
+};
+
+const CourierCash = ({ id }: { id: string }) => {
+  const read = () =>
+    answer("GET /v1/delivery/{id}/earnings", {
+      path: { id },
+      query: { from: new Date().toISOString() },
+    });
+  const earnings = useContent(`earnings-now/${id}`, read);
+  const again = () => earnings.refresh(read);
+  useTold({ types: ["payout.", "delivery."], id }, again);
+  if (!earnings.value) return null;
+  const { balance, cash } = earnings.value;
+  return (
+    <section class="card stack">
+      <h2>{t("balances")}</h2>
+      <p>
+        {t("earned")}: <b>{money(balance)}</b>
+        <span class="money-below">
+          {t("cash_held")}: <b>{money(cash ?? { ...balance, amount: 0 })}</b>
+        </span>
+      </p>
+      {cash && cash.amount > 0 && (
+        <HandInButton id={id} name={nameOf(id)} held={cash} onDone={again} />
+      )}
+    </section>
+  );
+};
+
+const Commission = ({ of }: { of: PayoutAccount }) => {
+  const { owner: restaurant, has_own_commission: isOwn, commission_millionths: rate } = of;
+  return (
+    <section class="card stack">
+      <h2>{t("commission")}</h2>
+      <p>{t(isOwn ? "commission_own" : "commission_city", { rate: taxRate(rate ?? 0) })}</p>
+      {mayJudge("operator", { restaurant_id: restaurant }) && (
+        <Button icon="edit" onPress={() => openOver(<CommissionDeed of={of} />)}>
+          {t("change_commission")}
+        </Button>
+      )}
+      <div class="side wrap">
+        <ButtonLink kind="quiet" icon="chart" href={pages.to("money", {}, { restaurant })}>
+          {t("reports")}
+        </ButtonLink>
+        <ButtonLink
+          kind="quiet"
+          icon="receipt"
+          href={pages.to("finance", { part: "papers" }, { restaurant })}
+        >
+          {paperText("papers")}
+        </ButtonLink>
+      </div>
+    </section>
+  );
+};
+
+const CommissionDeed = ({ of }: { of: PayoutAccount }) => {
+  const rate = useSignal(of.has_own_commission ? of.commission_millionths : null);
+  const change = async () => {
+    const asked = { path: { id: of.owner }, body: { commission_millionths: rate.value } };
+    accountOf(of.owner).kept.set(await call("PUT /v1/admin/restaurant/{id}/commission", asked));
+  };
+  return (
+    <Deed
+      title={nameOf(of.owner)}
+      what={t("commission_what")}
+      act={t("change_commission")}
+      onDo={change}
+    >
+      <NumberField
+        label={t("commission")}
+        unit="percent"
+        value={rate.value}
+        most={ALL}
+        empty={t("commission_empty")}
+        hint={t("commission_empty")}
+        onChange={(value) => {
+          rate.value = value;
+        }}
+      />
+    </Deed>
+  );
+};
+
+export const OrderPapers = ({ order }: { order: Order }) => {
+  const { order_id, number, state, refunds = [] } = order;
+  const path = { order_id };
+  // The end of the order and each change of a refund may add a paper.
+  const name = `papers/${order_id}/${state}/${refunds.map((refund) => refund.state)}`;
+  const read = () => answer("GET /v1/order/{order_id}/papers", { path });
+  const papers = useContent(name, read).value?.data;
+  if (!papers || (papers.length === 0 && state !== "completed")) return null;
+  return (
+    <section class="card stack">
+      <h2>{paperText("papers")}</h2>
+      {papers.length > 0 ? (
+        <PaperList of={papers} />
+      ) : (
+        <Download
+          name={`receipt-${number}.pdf`}
+          read={() => call("GET /v1/order/{order_id}/receipt.pdf", { path, slow: true })}
+        >
+          {paperText("get_receipt")}
+        </Download>
+      )}
+    </section>
+  );
+};

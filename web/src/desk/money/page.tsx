@@ -1,0 +1,104 @@
+/** Pages about the city's money: reports, payouts, cash, papers, balances and the ledger. */
+
+import { answer } from "../../core/nodes.ts";
+import type { PaperRow } from "../../core/schema.ts";
+import { t as cityText } from "../../core/texts/desk-city/index.ts";
+import { t } from "../../core/texts/desk-money/index.ts";
+import { t as paperText } from "../../core/texts/papers/index.ts";
+import { t as payoutText } from "../../core/texts/payouts/index.ts";
+import { t as reportText } from "../../core/texts/reports/index.ts";
+import { Lost } from "../../start/lost.tsx";
+import { PaperSearch } from "../../start/money/paper-search.tsx";
+import { filtersOf, PeriodChoice, periodOf } from "../../start/money/period.tsx";
+import { SalesReport } from "../../start/money/report.tsx";
+import { Select } from "../../ui/select.tsx";
+import { pages } from "../pages.ts";
+import { Parts } from "../parts/parts.tsx";
+import { knownRestaurants, nameOf, useRestaurants } from "../people/restaurants.ts";
+import { Balances } from "./balances.tsx";
+import { Books } from "./books.tsx";
+import { CashPage } from "./cash.tsx";
+import { owedCount } from "./owed.ts";
+import { PayoutsPage } from "./payouts.tsx";
+
+const filters = filtersOf(pages);
+
+const RestaurantFilter = () => {
+  useRestaurants();
+  const all = knownRestaurants().map(({ restaurant_id: value, name: text }) => ({ value, text }));
+  return (
+    <Select
+      label={reportText("restaurant")}
+      value={filters.get("restaurant") ?? ""}
+      options={[{ value: "", text: reportText("all_restaurants") }, ...all]}
+      onChange={(restaurant) => filters.set({ restaurant })}
+    />
+  );
+};
+
+const Reports = () => {
+  const period = periodOf(filters, "week");
+  const restaurant_id = filters.get("restaurant");
+  const kept = Object.fromEntries(pages.now.value.query);
+  return (
+    <div class="money-page">
+      <PeriodChoice of={period} />
+      <div class="money-filters">
+        <RestaurantFilter />
+      </div>
+      <SalesReport
+        subject={restaurant_id ?? "city"}
+        days={period.days}
+        read={(query) => answer("GET /v1/admin/report", { query: { ...query, restaurant_id } })}
+        pageOf={(restaurant) => pages.to("money", {}, { ...kept, restaurant })}
+      />
+    </div>
+  );
+};
+
+/** Names the issuer of a paper, and the restaurant that it concerns if that is another party. */
+const partyOf = ({ issuer, seller, restaurant_id: id }: PaperRow) =>
+  [issuer, id && (seller === "platform" || !issuer) && nameOf(id)].filter(Boolean).join(" · ");
+
+const Papers = () => {
+  const restaurant_id = filters.get("restaurant");
+  return (
+    <PaperSearch
+      subject={restaurant_id ?? "city"}
+      filters={filters}
+      partyOf={partyOf}
+      read={(query) =>
+        answer("GET /v1/admin/papers", { query: { ...query, restaurant_id }, slow: true })
+      }
+    >
+      <RestaurantFilter />
+    </PaperSearch>
+  );
+};
+
+const PARTS = {
+  reports: { page: Reports, text: () => t("reports") },
+  payouts: { page: PayoutsPage, text: () => payoutText("payouts") },
+  cash: { page: CashPage, text: () => t("cash") },
+  papers: { page: Papers, text: () => paperText("papers") },
+  balances: { page: Balances, text: () => t("balances") },
+  books: { page: Books, text: () => cityText("books") },
+};
+const NAMES = Object.keys(PARTS) as (keyof typeof PARTS)[];
+
+export const MoneyPage = ({ part = "reports" }: { part?: string }) => {
+  const open = NAMES.find((name) => name === part);
+  if (!open) return <Lost start={pages.to("money")} />;
+  const Page = PARTS[open].page;
+  const parts = NAMES.map((name) => ({
+    name,
+    text: PARTS[name].text(),
+    href: pages.to("finance", { part: name }),
+    count: name === "cash" ? owedCount.value : undefined,
+  }));
+  return (
+    <Parts label={cityText("money")} parts={parts} open={open}>
+      <Page key={open} />
+    </Parts>
+  );
+};

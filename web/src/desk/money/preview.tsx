@@ -1,0 +1,244 @@
+/** Preview of the next payout run: who gets what, who is left out and why, and its confirmation. */
+
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { isRefused } from "../../core/call-error.ts";
+import { date, inCurrency, money, time } from "../../core/format.ts";
+import { call } from "../../core/nodes.ts";
+import { calendar, daysOf, isDay, plusDays, today } from "../../core/periods.ts";
+import type { PreviewLine, RunPreview } from "../../core/schema.ts";
+import { t } from "../../core/texts/desk-money/index.ts";
+import { t as payoutText } from "../../core/texts/payouts/index.ts";
+import { t as periodText } from "../../core/texts/periods/index.ts";
+import { BankSheet } from "../../start/money/bank-account.tsx";
+import { wayOf } from "../../start/money/payouts.tsx";
+import { filtersOf } from "../../start/money/period.tsx";
+import { Button, ButtonLink } from "../../ui/button.tsx";
+import { OneOf, Switch } from "../../ui/choice.tsx";
+import { Field, useText } from "../../ui/field.tsx";
+import { FigureTable } from "../../ui/figures.tsx";
+import { Receipt } from "../../ui/money.tsx";
+import { pageOf, pages } from "../pages.ts";
+import { Deed } from "../parts/deed.tsx";
+import { Fresh } from "../parts/fresh.tsx";
+import { useTold } from "../parts/live.ts";
+import { closeOver, openOver } from "../parts/over.ts";
+import { may } from "../rights.ts";
+import { accountOf } from "./accounts.ts";
+
+/** Length of a reference, as the server allows it. */
+const REFERENCE_LETTERS = 100;
+const WAYS = ["connect", "sepa", "by_hand", "set_off"] as const;
+
+const filters = filtersOf(pages);
+type Choices = { keep_cash: boolean; by_hand: boolean };
+
+export const NextRun = () => {
+  const typed = useText(filters.get("through") ?? today());
+  const revision = useSignal(0);
+  const isChanged = useSignal(false);
+  const again = () => void revision.value++;
+  useTold({ types: ["payout."] }, again);
+  const isUsable = isDay(typed.value) && typed.value <= today();
+  const choices = { keep_cash: !!filters.get("keep_cash"), by_hand: !!filters.get("by_hand") };
+  const query = { through: typed.value, ...choices };
+  const choose = (through: string) => {
+    typed.value = through;
+    filters.set({ through });
+  };
+  const sunday = daysOf("last_week").to;
+  const days = new Map([
+    [sunday, t("last_sunday")],
+    [plusDays(today(), -1), periodText("yesterday")],
+    [today(), periodText("today")],
+  ]);
+  const onOld = () => {
+    isChanged.value = true;
+    again();
+  };
+  return (
+    <section class="card stack apart">
+      <h2>{t("next_run")}</h2>
+      <div class="money-pair">
+        <div class="stack">
+          <Field
+            type="date"
+            label={t("through")}
+            value={typed}
+            onInput={choose}
+            invalid={isUsable ? undefined : t("through_future")}
+          />
+          <OneOf
+            chips
+            bare
+            label={periodText("to")}
+            value={typed.value}
+            options={[...days].map(([value, text]) => ({ value, text }))}
+            onChange={choose}
+          />
+        </div>
+        <div class="stack">
+          {(["keep_cash", "by_hand"] as const).map((name) => (
+            <Switch
+              key={name}
+              label={t(name)}
+              detail={t(`${name}_about`)}
+              on={choices[name]}
+              onChange={(on) => filters.set({ [name]: on ? "true" : "" })}
+            />
+          ))}
+        </div>
+      </div>
+      {isChanged.value && (
+        <p class="money-note" role="alert">
+          {t("changed")}
+        </p>
+      )}
+      {isUsable && (
+        <Fresh
+          key={JSON.stringify(query)}
+          revision={revision.value}
+          read={() => call("GET /v1/admin/payout-preview", { query, slow: true })}
+        >
+          {(preview) => <Preview of={preview} choices={choices} onOld={onOld} onMended={again} />}
+        </Fresh>
+      )}
+    </section>
+  );
+};
+
+type Confirmed = { of: RunPreview; choices: Choices; onOld: () => void };
+
+const paidOf = ({ lines }: RunPreview) => lines.filter(({ obstacle }) => !obstacle);
+
+const Payee = ({ of, children }: { of: PreviewLine; children?: ComponentChildren }) => (
+  <>
+    <a href={pageOf(of.payee)}>
+      <bdi>{of.name}</bdi>
+    </a>
+    <span class="soft small money-below">{children}</span>
+  </>
+);
+
+const Preview = ({ onMended, ...run }: Confirmed & { onMended: () => void }) => {
+  const { lines, total, follows_restore } = run.of;
+  const paid = paidOf(run.of);
+  const obstacles = [...new Set(lines.flatMap(({ obstacle }) => obstacle ?? []))];
+  return (
+    <>
+      {follows_restore && <p class="money-note">{t("follows_restore")}</p>}
+      {lines.length === 0 && <p class="soft">{t("nothing_to_pay")}</p>}
+      {paid.length > 0 && (
+        <FigureTable
+          label={t("next_run")}
+          heads={[t("recipient"), payoutText("payout")]}
+          rows={paid.map(cellsOf)}
+          sum={[t("recipients", { count: paid.length }), money(total)]}
+        />
+      )}
+      {paid.length > 0 && may("operator") && (
+        <div class="side ends">
+          <Button kind="main" large onPress={() => openOver(<RunDeed {...run} />)}>
+            {t("pay_out", { amount: money(total) })}
+          </Button>
+        </div>
+      )}
+      {obstacles.length > 0 && (
+        <div>
+          <h3>{t("left_out")}</h3>
+          <p class="soft small">{t("left_out_about")}</p>
+        </div>
+      )}
+      {obstacles.map((obstacle) => (
+        <div key={obstacle}>
+          <div class="money-note side wrap">
+            <p class="grow">{t.find(obstacle) ?? obstacle}</p>
+            {may("operator") && <Mend obstacle={obstacle} onDone={onMended} />}
+          </div>
+          <Receipt lines={lines.filter((line) => line.obstacle === obstacle).map(leftOut)} />
+        </div>
+      ))}
+    </>
+  );
+};
+
+const cellsOf = (line: PreviewLine) => {
+  const { way, earned, cash, amount } = line;
+  const less = cash.amount > 0 && t("less_cash", { earned: money(earned), cash: money(cash) });
+  return [
+    <Payee key="name" of={line}>
+      {[wayOf(way), less].filter(Boolean).join(" · ")}
+    </Payee>,
+    <b key="amount">{money(amount)}</b>,
+  ];
+};
+
+const leftOut = (line: PreviewLine) => {
+  const { held_until: until, amount } = line;
+  const wait = until && t("waits_until", { date: date(until), time: time(until) });
+  return { text: <Payee of={line}>{wait}</Payee>, amount };
+};
+
+/** Button that removes an obstacle, if the operator can do that. */
+const Mend = ({ obstacle, onDone }: { obstacle: string; onDone: () => void }) => {
+  if (obstacle === "no_account" || obstacle === "not_euro") {
+    return <Button onPress={() => filters.set({ by_hand: "true" })}>{t("pay_myself")}</Button>;
+  }
+  if (obstacle === "negative") {
+    return (
+      <ButtonLink href={pages.to("finance", { part: "balances" })}>{t("balances")}</ButtonLink>
+    );
+  }
+  const { kept, save } = accountOf("company");
+  const account = kept.value;
+  if (obstacle !== "no_company_account" || !account) return null;
+  const open = () =>
+    openOver(
+      <BankSheet
+        of={account}
+        title={t("company_account")}
+        save={(body) => save(body).then(onDone)}
+        onClose={closeOver}
+      />,
+    );
+  return <Button onPress={open}>{t("add_company_account")}</Button>;
+};
+
+export const RunDeed = ({ of, choices, onOld }: Confirmed) => {
+  const reason = useText();
+  const { through, upto, total, follows_restore } = of;
+  const make = async (key: string) => {
+    const body = { through, upto, total: total.amount, ...choices, reason: reason.value.trim() };
+    try {
+      const { run_id: id } = await call("POST /v1/admin/payout-runs", { body, key, slow: true });
+      pages.go(pages.to("run", { id }));
+    } catch (error) {
+      if (!isRefused(error, "version_changed")) throw error;
+      onOld();
+    }
+  };
+  const ways = WAYS.flatMap((way) => {
+    const lines = paidOf(of).filter((line) => line.way === way);
+    const amount = inCurrency(lines.reduce((sum, line) => sum + line.amount.amount, 0));
+    const text = `${wayOf(way)} · ${t("recipients", { count: lines.length })}`;
+    const detail = <span class="money-below">{t(`then_${way}`)}</span>;
+    return lines.length > 0 ? [{ text, detail, amount }] : [];
+  });
+  return (
+    <Deed
+      title={payoutText("through", { date: calendar(through) })}
+      what={follows_restore && t("follows_restore")}
+      act={t("pay_out", { amount: money(total) })}
+      onDo={make}
+    >
+      <Receipt lines={ways} />
+      <Field
+        optional
+        label={t("reference")}
+        value={reason}
+        hint={t("on_statement")}
+        maxLength={REFERENCE_LETTERS}
+      />
+    </Deed>
+  );
+};

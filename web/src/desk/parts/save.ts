@@ -1,8 +1,0 @@
-/** Downloads a text as a file. */
-export const saveFile = (name: string, text: string, type: string) => {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([text], { type }));
-  link.download = name;
-  link.click();
-  URL.revokeObjectURL(link.href);
-};

@@ -1,0 +1,125 @@
+/** Balance of the restaurant, its payouts, and the account to which they go. */
+
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { now } from "../../core/clock.ts";
+import { money, taxRate } from "../../core/format.ts";
+import { answer, call } from "../../core/nodes.ts";
+import type { BankAccountRequest, Earnings, PayoutAccount } from "../../core/schema.ts";
+import { contentOf, useContent } from "../../core/store.ts";
+import { m } from "../../core/texts/kitchen-manage/index.ts";
+import { t } from "../../core/texts/payouts/index.ts";
+import { BankCard, explainAccount, withFreshLogin } from "../../start/money/bank-account.tsx";
+import { negative } from "../../start/money/parts.ts";
+import { Payouts } from "../../start/money/payouts.tsx";
+import { filtersOf } from "../../start/money/period.tsx";
+import { Shown } from "../../start/shown.tsx";
+import { Button } from "../../ui/button.tsx";
+import { KeyFigures } from "../../ui/figures.tsx";
+import { pages } from "../pages.ts";
+import { here, workplace } from "../shift/tablet.ts";
+
+const accountName = () => `payout-account/${here().id}`;
+const readAccount = () => answer("GET /v1/restaurant/{id}/payout-account", { path: here() });
+const kept = () => contentOf<PayoutAccount>(accountName());
+
+/** Returns the amount that the restaurant has earned and not received yet. */
+export const useBalance = () =>
+  useContent<Earnings>(`earnings-now/${here().id}`, () =>
+    answer("GET /v1/restaurant/{id}/earnings", {
+      path: here(),
+      query: { from: new Date(now()).toISOString() },
+    }),
+  ).value?.balance;
+
+const save = async (body: BankAccountRequest) =>
+  kept().set(await call("PUT /v1/restaurant/{id}/payout-account", { path: here(), body }));
+
+export const PayoutsPage = () => {
+  const balance = useBalance();
+  const isOwner = workplace()?.role === "owner";
+  const rate = kept().value?.commission_millionths;
+  const isDebt = balance !== undefined && balance.amount < 0;
+  const figure = {
+    name: m(isDebt ? "you_owe" : "owed_to_you"),
+    value: balance ? money(isDebt ? negative(balance) : balance) : "–",
+    about: rate != null && m("your_commission", { rate: taxRate(rate) }),
+  };
+  return (
+    <div class="money-pair">
+      <div class="money-page">
+        <KeyFigures of={[figure]} />
+        <Shown<PayoutAccount> name={accountName()} read={readAccount}>
+          {(account) => (
+            <BankCard of={account} save={isOwner ? save : undefined}>
+              {isOwner ? (
+                account.can_connect && <Connect of={account} />
+              ) : (
+                <p class="soft small">{t("only_owners")}</p>
+              )}
+            </BankCard>
+          )}
+        </Shown>
+      </div>
+      <Payouts
+        payee={here().id}
+        read={(cursor) =>
+          answer("GET /v1/restaurant/{id}/payouts", { path: here(), query: { cursor } })
+        }
+      />
+    </div>
+  );
+};
+
+/** Leads the owner to the gateway, which sends them back with `connect=done` or `connect=again`. */
+const Connect = ({ of }: { of: PayoutAccount }) => {
+  const problem = useSignal<string | undefined>();
+  const attempt = (act: () => Promise<void>) => async () => {
+    problem.value = undefined;
+    await act().catch((error: unknown) => {
+      problem.value = explainAccount(error);
+    });
+  };
+  const asked = { path: here(), slow: true };
+  const check = attempt(async () => {
+    await call("POST /v1/restaurant/{id}/payout-account/connect/check", asked);
+    await kept().refresh(readAccount);
+  });
+  const connect = attempt(async () => {
+    const { url, account } = await withFreshLogin(() =>
+      call("POST /v1/restaurant/{id}/payout-account/connect", asked),
+    );
+    kept().set(account);
+    if (url) location.assign(url);
+  });
+  const filters = filtersOf(pages);
+  const back = filters.get("connect");
+  useEffect(() => {
+    if (!back) return;
+    // Coming back proves nothing, so the gateway is asked.
+    if (back === "done") void check();
+    else problem.value = t("connect_expired");
+    filters.set({ connect: "" });
+  }, [back]);
+  if (of.way === "connect") return null;
+  const isBegun = of.connect_ready === false;
+  return (
+    <>
+      {isBegun && <p class="money-note">{t("connect_open")}</p>}
+      {problem.value && (
+        <p class="problem" role="alert">
+          {problem.value}
+        </p>
+      )}
+      <Button wide kind={of.way ? "plain" : "main"} icon="lock" onPress={connect}>
+        {t(isBegun ? "connect_on" : "connect")}
+      </Button>
+      {isBegun && (
+        <Button kind="quiet" onPress={check}>
+          {t("connect_check")}
+        </Button>
+      )}
+      {of.way && <p class="soft small">{t("will_hold")}</p>}
+    </>
+  );
+};
