@@ -68,7 +68,8 @@ export const readSales = async ({ desk, guest }: People, restaurant: string) => 
   await guest.sees(order("same_again"));
   await desk.open(operating("money"));
   await chooseDay(desk);
-  await desk.sees(restaurant, reports("owed_restaurant"), reports("owed_platform"));
+  await desk.page.getByRole("link", { name: restaurant }).waitFor();
+  await desk.sees(reports("owed_restaurant"), reports("owed_platform"));
   await seesAmounts(desk, EARNED, COMMISSION);
   const table = await desk.download(`${periods("csv")}: ${reports("restaurants")}`);
   assert.ok(table.includes(EARNED), table);

@@ -1,7 +1,7 @@
 /** Cards about money on the pages of a restaurant, a courier and an order. */
 
 import { useSignal } from "@preact/signals";
-import { money, taxRate } from "../../core/format.ts";
+import { inCurrency, taxRate } from "../../core/format.ts";
 import { answer, call } from "../../core/nodes.ts";
 import type { Order, PayoutAccount } from "../../core/schema.ts";
 import { useContent } from "../../core/store.ts";
@@ -10,18 +10,22 @@ import { t as paperText } from "../../core/texts/papers/index.ts";
 import { BankCard } from "../../start/money/bank-account.tsx";
 import { Download } from "../../start/money/download.tsx";
 import { PaperList } from "../../start/money/papers.tsx";
+import { negative } from "../../start/money/parts.ts";
 import { Payouts } from "../../start/money/payouts.tsx";
 import { NumberField } from "../../start/number-field.tsx";
 import { Shown } from "../../start/shown.tsx";
 import { Button, ButtonLink } from "../../ui/button.tsx";
+import { Receipt } from "../../ui/money.tsx";
 import { pages } from "../pages.ts";
 import { Deed } from "../parts/deed.tsx";
+import { Fresh } from "../parts/fresh.tsx";
 import { useTold } from "../parts/live.ts";
 import { openOver } from "../parts/over.ts";
 import { nameOf } from "../people/restaurants.ts";
 import { may, mayJudge } from "../rights.ts";
 import { accountOf } from "./accounts.ts";
 import { HandInButton } from "./cash.tsx";
+import { readBalances } from "./payable.ts";
 
 /** Number of payouts that the page of a payee shows at first. */
 const FIRST_PAYOUTS = 5;
@@ -52,28 +56,32 @@ export const PayeeMoney = ({ id }: { id: string }) => {
 };
 
 const CourierCash = ({ id }: { id: string }) => {
-  const read = () =>
-    answer("GET /v1/delivery/{id}/earnings", {
-      path: { id },
-      query: { from: new Date().toISOString() },
-    });
-  const earnings = useContent(`earnings-now/${id}`, read);
-  const again = () => earnings.refresh(read);
-  useTold({ types: ["payout.", "delivery."], id }, again);
-  if (!earnings.value) return null;
-  const { balance, cash } = earnings.value;
+  const revision = useSignal(0);
+  const again = () => void revision.value++;
+  useTold({ types: ["payout.", "delivery.delivered"], id }, again);
+  const read = async () => {
+    const rows = await Promise.all([readBalances("couriers"), readBalances("cash")]);
+    const of = (holder: string) => rows.flat().find((row) => row.holder === holder)?.amount;
+    return { earned: negative(of(id) ?? inCurrency(0)), cash: of(`cash:${id}`) ?? inCurrency(0) };
+  };
   return (
     <section class="card stack">
       <h2>{t("balances")}</h2>
-      <p>
-        {t("earned")}: <b>{money(balance)}</b>
-        <span class="money-below">
-          {t("cash_held")}: <b>{money(cash ?? { ...balance, amount: 0 })}</b>
-        </span>
-      </p>
-      {cash && cash.amount > 0 && (
-        <HandInButton id={id} name={nameOf(id)} held={cash} onDone={again} />
-      )}
+      <Fresh revision={revision.value} read={read}>
+        {({ earned, cash }) => (
+          <>
+            <Receipt
+              lines={[
+                { text: t("earned"), amount: earned },
+                { text: t("cash_held"), amount: cash },
+              ]}
+            />
+            {cash.amount > 0 && (
+              <HandInButton id={id} name={nameOf(id)} held={cash} onDone={again} />
+            )}
+          </>
+        )}
+      </Fresh>
     </section>
   );
 };

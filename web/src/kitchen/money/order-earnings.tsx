@@ -15,6 +15,7 @@ import { Money, Receipt } from "../../ui/money.tsx";
 import { Sheet } from "../../ui/sheet.tsx";
 import { numberOf } from "../board/view.ts";
 import { here } from "../shift/tablet.ts";
+import { arranged } from "./steps.ts";
 
 export const entryName = (what: string): string => m.find(`entry_${what}`) ?? what;
 
@@ -39,7 +40,7 @@ const Steps = ({ of }: { of: OrderEarnings }) => {
     detail: <bdi class="money-below">{dishes.join(", ")}</bdi>,
     amount: of.menu_price,
   };
-  const steps = of.steps.map(({ step, amount }) => lineOf({ kind: step, amount }));
+  const steps = arranged(of.steps).map(({ step, amount }) => lineOf({ kind: step, amount }));
   return (
     <>
       <h3>{m("to_payout")}</h3>

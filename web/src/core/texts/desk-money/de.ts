@@ -83,7 +83,8 @@ export const de: Translation<typeof en> = {
   not_released:
     "Warten auf die Sicherung. Vorher fließt kein Geld, damit eine Wiederherstellung niemanden doppelt bezahlt. Dauert es lange, prüfen Sie die Sicherung unter Stadt › Knoten.",
   step_file: "Laden Sie die SEPA-Datei herunter und in Ihrem Onlinebanking hoch.",
-  step_by_hand: "Bezahlen Sie alle mit „Direkte Zahlung“ selbst: zusammen {amount}.",
+  step_by_hand:
+    "Bezahlen Sie alle mit „Direkte Zahlung“ selbst: zusammen {amount}. Die CSV-Datei enthält die bekannten IBANs.",
   step_paid:
     "Wenn das Geld abgegangen ist, markieren Sie den Lauf als bezahlt. Dann erhalten alle ihre Abrechnung.",
   transfers_open: "Stripe führt seine Überweisungen selbst aus. Sie wechseln hier auf „Bezahlt“.",
@@ -101,7 +102,7 @@ export const de: Translation<typeof en> = {
   cancel_run: "Offene Auszahlungen stornieren",
   fail_what:
     "{amount} gehen zurück ins Guthaben und in den nächsten Lauf. Tun Sie das nur, wenn das Geld nicht abgegangen oder zurückgekommen ist. Sonst zahlen Sie doppelt.",
-  fail_hint: "Zum Beispiel „das Konto ist aufgelöst“.",
+  fail_hint: "Die Empfänger können das lesen. Zum Beispiel „das Konto ist aufgelöst“.",
   mark_failed: "Als gescheitert markieren",
   returned: "Von der Bank zurückgebucht",
   retry: "Jetzt erneut versuchen",

@@ -79,7 +79,8 @@ export const en = {
   not_released:
     "Waiting for the backup. No money leaves before it has this run, so that a restore cannot pay anybody twice. If this takes long, check the backup under City › Nodes.",
   step_file: "Download the SEPA file, and upload it in your online banking.",
-  step_by_hand: "Pay those with “Direct payment” yourself: {amount} in all.",
+  step_by_hand:
+    "Pay those with “Direct payment” yourself: {amount} in all. The CSV has the known IBANs.",
   step_paid: "When the money has left, mark the run as paid. Everybody then gets their statement.",
   transfers_open: "Stripe makes its transfers by itself. They turn to “Paid” here.",
   get_file: "Download the SEPA file",
@@ -96,7 +97,7 @@ export const en = {
   cancel_run: "Cancel the open payouts",
   fail_what:
     "{amount} goes back to the balances, and into the next run. Do this only if the money has not left or has come back. Otherwise you pay twice.",
-  fail_hint: "For example “the account is closed”.",
+  fail_hint: "Recipients can read this. For example “the account is closed”.",
   mark_failed: "Mark as failed",
   returned: "The bank has returned it",
   retry: "Try again now",

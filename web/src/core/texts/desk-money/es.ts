@@ -78,7 +78,8 @@ export const es: Translation<typeof en> = {
   not_released:
     "Esperando la copia de seguridad. Antes no sale dinero, para que una restauración no pague a nadie dos veces. Si tarda, revise la copia en Ciudad › Nodos.",
   step_file: "Descargue el archivo SEPA y súbalo a su banca en línea.",
-  step_by_hand: "Pague usted a quienes tienen «Pago directo»: {amount} en total.",
+  step_by_hand:
+    "Pague usted a quienes tienen «Pago directo»: {amount} en total. El CSV tiene los IBAN conocidos.",
   step_paid:
     "Cuando haya salido el dinero, marque la remesa como pagada. Todos reciben entonces su extracto.",
   transfers_open: "Stripe hace sus transferencias automáticamente. Aquí pasan a «Pagada».",
@@ -96,7 +97,7 @@ export const es: Translation<typeof en> = {
   cancel_run: "Anular las abiertas",
   fail_what:
     "{amount} vuelven a los saldos y entran en la próxima remesa. Hágalo solo si el dinero no ha salido o ha vuelto. Si no, pagará dos veces.",
-  fail_hint: "Por ejemplo, «la cuenta está cerrada».",
+  fail_hint: "Los destinatarios pueden leerlo. Por ejemplo, «la cuenta está cerrada».",
   mark_failed: "Marcar como fallida",
   returned: "El banco la ha devuelto",
   retry: "Reintentar ahora",

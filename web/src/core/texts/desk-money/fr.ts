@@ -84,7 +84,8 @@ export const fr: Translation<typeof en> = {
   not_released:
     "En attente de la sauvegarde. Aucun argent ne part avant, pour qu’une restauration ne paie personne deux fois. Si cela dure, vérifiez la sauvegarde dans Ville › Nœuds.",
   step_file: "Téléchargez le fichier SEPA et déposez-le dans votre banque en ligne.",
-  step_by_hand: "Payez vous-même ceux en «\u00a0Paiement direct\u00a0»\u00a0: {amount} au total.",
+  step_by_hand:
+    "Payez vous-même ceux en «\u00a0Paiement direct\u00a0»\u00a0: {amount} au total. Le CSV contient les IBAN connus.",
   step_paid: "Quand l’argent est parti, marquez le lot comme payé. Chacun reçoit alors son relevé.",
   transfers_open:
     "Stripe fait ses virements automatiquement. Ils passent ici à «\u00a0Payé\u00a0».",
@@ -102,7 +103,7 @@ export const fr: Translation<typeof en> = {
   cancel_run: "Annuler les versements en cours",
   fail_what:
     "{amount} retournent dans les soldes et iront dans le prochain lot. Ne le faites que si l’argent n’est pas parti ou est revenu. Sinon vous payez deux fois.",
-  fail_hint: "Par exemple «\u00a0le compte est clos\u00a0».",
+  fail_hint: "Les bénéficiaires peuvent le lire. Par exemple «\u00a0le compte est clos\u00a0».",
   mark_failed: "Marquer comme échoué",
   returned: "La banque l’a retourné",
   retry: "Réessayer maintenant",

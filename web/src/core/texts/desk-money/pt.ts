@@ -81,7 +81,8 @@ export const pt: Translation<typeof en> = {
   not_released:
     "À espera da cópia de segurança. Antes disso não sai dinheiro, para que um restauro não pague a ninguém duas vezes. Se demorar, verifique a cópia em Cidade › Nós.",
   step_file: "Descarregue o ficheiro SEPA e carregue-o no seu banco online.",
-  step_by_hand: "Pague diretamente a quem tem «Pagamento direto»: {amount} no total.",
+  step_by_hand:
+    "Pague diretamente a quem tem «Pagamento direto»: {amount} no total. O CSV tem os IBAN conhecidos.",
   step_paid:
     "Quando o dinheiro tiver saído, marque o lote como pago. Todos recebem então o extrato.",
   transfers_open: "A Stripe faz as transferências automaticamente. Aqui passam a «Pago».",
@@ -99,7 +100,7 @@ export const pt: Translation<typeof en> = {
   cancel_run: "Anular os pagamentos em aberto",
   fail_what:
     "{amount} voltam aos saldos e entram no próximo lote. Faça-o só se o dinheiro não saiu ou foi devolvido. Caso contrário paga duas vezes.",
-  fail_hint: "Por exemplo, «a conta está encerrada».",
+  fail_hint: "Os destinatários podem lê-lo. Por exemplo, «a conta está encerrada».",
   mark_failed: "Marcar como falhado",
   returned: "O banco devolveu-o",
   retry: "Tentar de novo agora",
